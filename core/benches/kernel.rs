@@ -76,16 +76,19 @@ fn growth_by_partitions() {
     }
 }
 
-/// In a run of 10,000 events.
-#[divan::bench(args = PARTITIONS)]
-fn seek_and_frame_with_partitions(bencher: Bencher, partitions: u16) {
-    let run = run_with(10_000, 1, partitions);
+fn seek_and_frame_in(bencher: Bencher, run: &Run) {
     let mut at = 0;
     bencher.bench_local(|| {
         at = (at + 7_919) % run.len();
         let world = run.world_at(divan::black_box(at));
         of_world(&world, Window::ALL)
     });
+}
+
+/// In a run of 10,000 events.
+#[divan::bench(args = PARTITIONS)]
+fn seek_and_frame_with_partitions(bencher: Bencher, partitions: u16) {
+    seek_and_frame_in(bencher, &run_with(10_000, 1, partitions));
 }
 
 #[divan::bench(args = EVENTS)]
@@ -104,13 +107,7 @@ fn play_with_controller(bencher: Bencher, events: usize) {
 
 #[divan::bench(args = EVENTS)]
 fn seek_and_frame(bencher: Bencher, events: usize) {
-    let run = run_of(events, 1);
-    let mut at = 0;
-    bencher.bench_local(|| {
-        at = (at + 7_919) % run.len();
-        let world = run.world_at(divan::black_box(at));
-        of_world(&world, Window::ALL)
-    });
+    seek_and_frame_in(bencher, &run_of(events, 1));
 }
 
 /// A fork anywhere, with one command more, and where the two runs first differ.

@@ -1,18 +1,11 @@
 //! Logs that age: files that close and go, and readers who come too late. The stories of scene 02a.
 
+use crate::support::{play, timed_story};
 use expect_test::{Expect, expect};
-use kafka_lab::command::Script;
 use kafka_lab::event::EventKind;
 use kafka_lab::frame::on_stage;
-use kafka_lab::timeline::Run;
-use kafka_lab::words::{describe, story};
+use kafka_lab::words::describe;
 use std::fmt::Write;
-
-fn play(script: &str) -> Run {
-    let parsed = Script::parse(script);
-    assert_eq!(parsed.problems, [], "{script}");
-    Run::play(&parsed.script)
-}
 
 /// What the story says of files and of places to read from, and where each log and reader is at the end.
 fn check(script: &str, expected: &Expect) {
@@ -31,8 +24,7 @@ fn check(script: &str, expected: &Expect) {
                 | EventKind::Refused(_)
         );
         if is_told {
-            let said = story(event).to_string().replace(". ", ".\n          ").replace(": ", ":\n          ");
-            writeln!(text, "{:>6} s  {said}", event.tick.0 / 1_000).expect("a string takes it");
+            text += &timed_story(event);
         }
     }
     let world = run.end();

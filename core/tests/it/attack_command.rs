@@ -1,5 +1,6 @@
 //! `kafka-lab attack`, on files as teachers receive them. The judges have their own tests in the `parts` crate.
 
+use crate::support::cli;
 use kafka_lab::parts::attack::promises;
 use kafka_lab::parts::{Part, join};
 use serde_json::{Value, json};
@@ -18,9 +19,8 @@ fn save(name: &str, content: impl AsRef<[u8]>) -> String {
 
 /// The exit code, standard output and standard error.
 fn lab(args: &[&str]) -> (u8, String, String) {
-    let (mut out, mut err) = (Vec::new(), Vec::new());
-    let exit = kafka_lab::cli::run(["kafka-lab"].iter().chain(args).map(OsString::from), &mut out, &mut err);
-    (exit.code(), String::from_utf8_lossy(&out).into(), String::from_utf8_lossy(&err).into())
+    let (exit, out, err) = cli(args);
+    (exit.code(), out, err)
 }
 
 fn results(args: &[&str]) -> (u8, Vec<Value>) {

@@ -1,5 +1,6 @@
 //! Batches encoded and decoded: the same bytes, the same records (KIP-98's format, `DefaultRecordBatch`).
 
+use crate::support::with_right_crc;
 use kafka_lab::bytes::{
     Attributes, BatchHeader, Bytes, Compression, ControlRecord, DirectoryId, Fault, FieldName, Header, LeaderChange,
     Problem, Record, RecordBatch, Records, TimestampType, Voter, fields, sequence_after, sequence_before,
@@ -246,9 +247,7 @@ fn fault_of_record(record: &[u8]) -> Option<Fault> {
     let header = header_of(&RecordBatch::of_records(vec![Record::default()]));
     BatchHeader { batch_length_bytes: length, ..header }.encode(&mut bytes);
     bytes.extend_from_slice(record);
-    let crc = crc32c::crc32c(&bytes[21..]);
-    bytes[17..21].copy_from_slice(&crc.to_be_bytes());
-    RecordBatch::decode(&bytes).err().map(|problem| problem.fault)
+    RecordBatch::decode(&with_right_crc(bytes)).err().map(|problem| problem.fault)
 }
 
 /// Length, attributes, two deltas, no key, no value, the number of headers; numbers are zigzag.

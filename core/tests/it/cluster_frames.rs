@@ -1,27 +1,17 @@
 //! What a frame says of a cluster in which things fail, and that it says no more of it once they are mended.
 
-use kafka_lab::command::Script;
+use crate::support::play_accepted;
 use kafka_lab::event::EventKind;
 use kafka_lab::frame::{CellState, Frame, Health, Membership, Standing, TapeId, Term, Terms, Window, of_world};
 use kafka_lab::ids::{BrokerId, Offset};
-use kafka_lab::timeline::Run;
 use kafka_lab::words::{Noun, Span, caption, describe, lag_check, story};
 
 const THREE: &str = "version 1\ncluster brokers=3 controllers=1 min.insync.replicas=2\n\
     producer p1 acks=all linger.ms=0\nwait 600\nsend p1 key=ada value=+50\nwait 1200\n";
 
-fn play(script: &str) -> Run {
-    let parsed = Script::parse(script);
-    assert_eq!(parsed.problems, []);
-    let run = Run::play(&parsed.script);
-    let refused = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
-    assert_eq!(refused.map(|event| story(event).to_string()), None);
-    run
-}
-
 /// The frame at the end of the three brokers' script and what follows.
 fn after(more: &str) -> Frame {
-    of_world(play(&format!("{THREE}{more}")).end(), Window::ALL)
+    of_world(play_accepted(&format!("{THREE}{more}")).end(), Window::ALL)
 }
 
 fn standing(frame: &Frame, broker: u8) -> Standing {
@@ -85,7 +75,7 @@ fn what_a_fault_shows_is_gone_with_it() {
 
 #[test]
 fn who_is_about_to_leave_or_join_is_told_from_who_is_in() {
-    let run = play(&format!("{THREE}freeze 3\nwait 12000\nthaw 3\nwait 20000\n"));
+    let run = play_accepted(&format!("{THREE}freeze 3\nwait 12000\nthaw 3\nwait 20000\n"));
     let mut seen = Vec::new();
     for moment in 20..=run.len() {
         let is = standing(&of_world(&run.world_at(moment), Window::ALL), 3).membership;
@@ -108,7 +98,7 @@ fn a_leader_that_is_cut_off_leads_an_old_epoch() {
 
 #[test]
 fn a_process_that_has_started_is_starting_until_it_has_caught_up() {
-    let run = play(&format!("{THREE}crash 3\nwait 2000\nstart 3\nwait 30000\n"));
+    let run = play_accepted(&format!("{THREE}crash 3\nwait 2000\nstart 3\nwait 30000\n"));
     let mut seen = Vec::new();
     for moment in 20..=run.len() {
         let is = standing(&of_world(&run.world_at(moment), Window::ALL), 3).health;
@@ -124,7 +114,7 @@ fn where_two_histories_part_is_said_and_a_log_that_only_ends_sooner_does_not_par
     let story = include_str!("../replication/stories/06-kip-101-divergence.lab");
     let by_the_mark = story.replace("elr=false\n", "elr=false\ntruncation-rule high-watermark\n");
     let parts = |script: &str| -> Vec<Option<Offset>> {
-        of_world(play(script).end(), Window::ALL).tapes.iter().map(|tape| tape.parts_at).collect()
+        of_world(play_accepted(script).end(), Window::ALL).tapes.iter().map(|tape| tape.parts_at).collect()
     };
     assert_eq!(parts(&by_the_mark), [Some(Offset(1)), None]);
     assert_eq!(parts(story), [None, None]);
@@ -137,7 +127,7 @@ fn where_two_histories_part_is_said_and_a_log_that_only_ends_sooner_does_not_par
 fn what_was_acknowledged_and_is_not_in_the_leaders_log_is_lost() {
     let story = include_str!("../replication/stories/05-stale-leader.lab");
     let lost = |script: &str| -> Vec<(TapeId, Offset)> {
-        let frame = of_world(play(script).end(), Window::ALL);
+        let frame = of_world(play_accepted(script).end(), Window::ALL);
         let of = |tape: &kafka_lab::frame::Tape| {
             let cells = tape.cells.iter().filter(|cell| cell.state == CellState::Lost);
             cells.map(|cell| (tape.id.clone(), cell.offset)).collect::<Vec<_>>()
@@ -152,7 +142,7 @@ fn what_was_acknowledged_and_is_not_in_the_leaders_log_is_lost() {
 
 #[test]
 fn a_broker_wears_the_colour_of_its_role_in_the_event() {
-    let run = play(&format!(
+    let run = play_accepted(&format!(
         "{THREE}crash 1\nwait 14000\nproducer p2 acks=all linger.ms=0\nsend p2 key=bo value=x\nwait 900\n"
     ));
     let nouns = |wanted: fn(&EventKind) -> bool| -> Vec<(Noun, String)> {
@@ -185,7 +175,7 @@ fn a_broker_wears_the_colour_of_its_role_in_the_event() {
 #[test]
 fn the_caption_names_who_has_to_hold_a_record() {
     let falls_behind = "crash 3\nwait 12000\nsend p1 key=bo value=+20\nwait 1000\n";
-    let said = |rule: &str| caption(play(&format!("{THREE}{rule}{falls_behind}")).end()).to_string();
+    let said = |rule: &str| caption(play_accepted(&format!("{THREE}{rule}{falls_behind}")).end()).to_string();
     let cases = [
         ("", "The high watermark is min(2, 2) = 2. Every in-sync replica is caught up."),
         ("commit-rule leader\n", "The high watermark is min(2) = 2. Under this rule, only the leader counts."),
@@ -203,7 +193,7 @@ fn the_caption_names_who_has_to_hold_a_record() {
 
 #[test]
 fn the_caption_says_what_the_picture_cannot_show_of_a_record_that_waits() {
-    let said = |more: &str| caption(play(&format!("{THREE}{more}")).end()).to_string();
+    let said = |more: &str| caption(play_accepted(&format!("{THREE}{more}")).end()).to_string();
     // The fetch that waits at the leader is answered, but the next one doesn't get there.
     let copied = said("hold 3-1\nsend p1 key=bo value=+20\nwait 100\n");
     assert!(copied.ends_with("= 1. Broker 3 has the record at offset 1 but hasn't confirmed it yet."), "{copied}");
@@ -220,7 +210,7 @@ fn the_caption_says_what_the_picture_cannot_show_of_a_record_that_waits() {
 
 #[test]
 fn the_caption_says_why_it_counts_more_replicas_than_the_isr_has() {
-    let run = play(&format!("{THREE}crash 3\nwait 12000\nstart 3\nwait 3000\n"));
+    let run = play_accepted(&format!("{THREE}crash 3\nwait 12000\nstart 3\nwait 3000\n"));
     let asked = run.events().iter().rposition(|event| matches!(event.kind, EventKind::IsrProposed { .. }));
     let said = caption(&run.world_at(asked.expect("broker 3 rejoins") + 1)).to_string();
     assert!(said.ends_with("min(1, 1, 1) = 1. A replica that is about to rejoin the ISR already counts."), "{said}");
@@ -230,7 +220,7 @@ fn the_caption_says_why_it_counts_more_replicas_than_the_isr_has() {
 #[test]
 fn a_check_for_lagging_replicas_is_told_if_it_is_the_last_to_keep_one() {
     let told = |more: &str| {
-        let run = play(&format!("{THREE}{more}send p1 key=bo value=+20\nwait 70000\n"));
+        let run = play_accepted(&format!("{THREE}{more}send p1 key=bo value=+20\nwait 70000\n"));
         let told = run.events().iter().filter_map(|event| Some((event.tick.0, lag_check(&run, event)?.to_string())));
         told.collect::<Vec<_>>()
     };
@@ -247,7 +237,7 @@ fn a_check_for_lagging_replicas_is_told_if_it_is_the_last_to_keep_one() {
 #[test]
 fn without_epochs_a_follower_of_a_leader_that_was_elected_anew_is_not_out_of_date() {
     let said = |script: &str| {
-        let mut frame = of_world(play(&format!("{THREE}freeze 3\n{script}")).end(), Window::ALL);
+        let mut frame = of_world(play_accepted(&format!("{THREE}freeze 3\n{script}")).end(), Window::ALL);
         frame.keep_to(Terms::ALL.without(Term::LeaderEpoch));
         describe(&frame)
     };
@@ -258,7 +248,7 @@ fn without_epochs_a_follower_of_a_leader_that_was_elected_anew_is_not_out_of_dat
 
 #[test]
 fn the_caption_says_why_idle_followers_that_are_cut_off_stay_in_sync() {
-    let said = |more: &str| caption(play(&format!("{THREE}cut 2-1\ncut 1-3\n{more}")).end()).to_string();
+    let said = |more: &str| caption(play_accepted(&format!("{THREE}cut 2-1\ncut 1-3\n{more}")).end()).to_string();
     let stay = "Broker 2 and broker 3 are cut off but aren't missing any records, so the leader keeps them in the ISR.";
     assert_eq!(said("wait 60000\n"), stay);
     assert!(!said("send p1 key=bo value=+20\nwait 100\n").contains("cut off"));

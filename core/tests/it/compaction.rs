@@ -1,21 +1,13 @@
 //! Logs that are compacted: what the cleaner keeps, what stops it, and who misses something. The stories of scene 05a.
 
+use crate::support::{play, timed_story};
 use expect_test::{Expect, expect};
 use kafka_lab::bytes::Record;
-use kafka_lab::command::Script;
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::BrokerId;
-use kafka_lab::timeline::Run;
-use kafka_lab::words::story;
 use kafka_lab::world::World;
 use std::collections::BTreeMap;
 use std::fmt::Write;
-
-fn play(script: &str) -> Run {
-    let parsed = Script::parse(script);
-    assert_eq!(parsed.problems, [], "{script}");
-    Run::play(&parsed.script)
-}
 
 fn text(bytes: Option<&[u8]>) -> String {
     bytes.map_or_else(|| String::from("null"), |bytes| String::from_utf8_lossy(bytes).into_owned())
@@ -54,8 +46,7 @@ fn check(script: &str, expected: &Expect) {
                 | EventKind::Refused(_)
         );
         if is_told {
-            let said = story(event).to_string().replace(". ", ".\n          ").replace(": ", ":\n          ");
-            writeln!(text, "{:>6} s  {said}", event.tick.0 / 1_000).expect("a string takes it");
+            text += &timed_story(event);
         }
     }
     let world = run.end();

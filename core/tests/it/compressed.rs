@@ -2,6 +2,7 @@
 
 use std::io::Write;
 
+use crate::support::with_right_crc;
 use kafka_lab::bytes::varint::write_varint;
 use kafka_lab::bytes::{
     Attributes, BatchHeader, Bytes, Compression, Fault, PackedFault, Problem, Record, RecordBatch, Records,
@@ -30,9 +31,7 @@ fn packed_batch(compression: Compression, packed: &[u8]) -> Vec<u8> {
     let length = u32::try_from(bytes.len() - 12).expect("a small batch");
     bytes[8..12].copy_from_slice(&length.to_be_bytes());
     bytes[21..23].copy_from_slice(&Attributes::PLAIN.with_compression(compression).0.to_be_bytes());
-    let crc = crc32c::crc32c(&bytes[21..]);
-    bytes[17..21].copy_from_slice(&crc.to_be_bytes());
-    bytes
+    with_right_crc(bytes)
 }
 
 fn decode(compression: Compression, packed: &[u8]) -> Result<Vec<Record>, Problem> {
@@ -147,9 +146,7 @@ fn records_count_against_the_cap_too() {
     let plain = record.repeat(2 * MIB);
     let mut bytes = packed_batch(Compression::Gzip, &gzip(&plain));
     bytes[57..61].copy_from_slice(&u32::try_from(2 * MIB).expect("small").to_be_bytes());
-    let crc = crc32c::crc32c(&bytes[21..]);
-    bytes[17..21].copy_from_slice(&crc.to_be_bytes());
-    let problem = RecordBatch::decode(&bytes).expect_err("240 MiB of records");
+    let problem = RecordBatch::decode(&with_right_crc(bytes)).expect_err("240 MiB of records");
     assert_eq!(problem.fault, Fault::UnpacksTooFar { limit_bytes: UNPACKED_BYTES_MAX });
 }
 

@@ -1,14 +1,13 @@
 //! What Kafka 4.3.1 does where a world once did something else, each difference by its number. Every test names the
 //! class that decides it, and whether a running cluster has shown it.
 
-use kafka_lab::command::Script;
+use crate::support::{at_mark, checked, partition, play_accepted};
 use kafka_lab::event::{Event, EventKind};
 use kafka_lab::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, MessageKind, Offset};
 use kafka_lab::metrics::{Meter, Metric};
-use kafka_lab::rules::election::Registration;
 use kafka_lab::rules::quorum_voting::QuorumMessage;
 use kafka_lab::timeline::Run;
-use kafka_lab::world::{Body, ErrorCode, MetadataRecord, World};
+use kafka_lab::world::{Body, ErrorCode, MetadataRecord};
 
 const THREE: &str = "cluster brokers=3 controllers=1 min.insync.replicas=2\nproducer p1 acks=all linger.ms=0\n\
     send p1 value=a\nwait 2000\n";
@@ -17,20 +16,7 @@ const FOUR: &str = "cluster brokers=4 controllers=1 min.insync.replicas=2 replic
 
 /// Plays a script that nothing is wrong with. No promise is broken on the way.
 fn play(text: &str) -> Run {
-    let parsed = Script::parse(text);
-    assert_eq!(parsed.problems, [], "{text}");
-    let run = Run::play(&parsed.script);
-    let mut world = World::new(run.seed());
-    for event in run.events() {
-        assert!(!matches!(event.kind, EventKind::Refused(_)), "{event:?}");
-        world.apply_event(event);
-        assert_eq!(world.broken_promise(), None, "after {event:?}");
-    }
-    run
-}
-
-fn partition(world: &World) -> &Registration {
-    &world.default_partition().active_controller().expect("a controller leads").known.partition
+    checked(play_accepted(text))
 }
 
 /// When something of this kind happened, in milliseconds.
@@ -75,7 +61,7 @@ fn difference_01_an_idle_producer_writes_to_the_next_leader_at_its_first_try() {
     assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
     // While nobody leads the record waits at its producer.
     let run = play(&format!("{THREE}crash 1\nwait 1000\nsend p1 value=b\nwait 1000\nmark waits\nwait 15000\n"));
-    let waits = run.world_at(run.moment_of_mark("waits").expect("marked"));
+    let waits = at_mark(&run, "waits");
     assert!(waits.default_partition().producers().all(|at| at.in_flight().count() == 0 && at.unsent().count() == 1));
     assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
 }
@@ -94,7 +80,7 @@ fn difference_01_a_leader_that_is_back_as_a_follower_surprises_no_idle_client() 
 #[test]
 fn difference_02_the_preferred_leader_leads_again_within_five_minutes() {
     let run = play(&format!("{THREE}crash 1\nwait 12000\nstart 1\nwait 280000\nmark before\nwait 10000\n"));
-    assert_eq!(partition(&run.world_at(run.moment_of_mark("before").expect("marked"))).leader, Some(BrokerId(2)));
+    assert_eq!(partition(&at_mark(&run, "before")).leader, Some(BrokerId(2)));
     assert_eq!((partition(run.end()).leader, partition(run.end()).leader_epoch), (Some(BrokerId(1)), LeaderEpoch(2)));
 }
 
@@ -105,7 +91,7 @@ fn difference_02_an_unclean_leader_is_elected_within_five_minutes_of_the_permiss
         wait 700\nfreeze 2\nfreeze 3\nwait 45000\ncrash 1\nwait 12000\nthaw 2\nthaw 3\nwait 5000\nmark nobody\n\
         config unclean.leader.election.enable=true\nwait 300000\n";
     let run = play(script);
-    assert_eq!(partition(&run.world_at(run.moment_of_mark("nobody").expect("marked"))).leader, None);
+    assert_eq!(partition(&at_mark(&run, "nobody")).leader, None);
     assert!(partition(run.end()).leader.is_some());
 }
 
@@ -145,7 +131,7 @@ fn difference_08_who_waits_at_a_leader_that_leads_on_is_answered_when_the_mark_p
         "{FOUR}hold 2-1\nwait 600\nsend p1 value=b\nwait 100\nreassign 1,2,4\nwait 1000\nmark on-1-2-4\n\
          release 2-1\nwait 2000\n"
     ));
-    let world = run.world_at(run.moment_of_mark("on-1-2-4").expect("marked"));
+    let world = at_mark(&run, "on-1-2-4");
     assert_eq!(
         (partition(&world).leader_epoch, world.default_partition().state.ledger.acknowledged.size()),
         (LeaderEpoch(1), 1)

@@ -1,19 +1,16 @@
 //! Consumer groups in a world: the stories of scene 07. Facts are those of `kafka-truth.md`, 07.
 
+use crate::support::play;
 use expect_test::{Expect, expect};
-use kafka_lab::command::Script;
 use kafka_lab::event::EventKind;
 use kafka_lab::groups::GroupTurn;
 use kafka_lab::groups::member::MemberTurn;
-use kafka_lab::timeline::Run;
 use kafka_lab::words::story;
 use std::fmt::Write;
 
 /// What becomes of the group and its partitions after `mark here`, and what each member has in the end.
 fn check(script: &str, expected: &Expect) {
-    let parsed = Script::parse(script);
-    assert_eq!(parsed.problems, [], "{script}");
-    let run = Run::play(&parsed.script);
+    let run = play(script);
     let mut text = String::new();
     for event in run.events().iter().skip(run.moment_of_mark("here").unwrap_or(0)) {
         let is_told = match &event.kind {

@@ -1,5 +1,6 @@
 //! Idempotent producers: whatever gets lost on the way, each record is in the log once, and in order.
 
+use crate::support::play;
 use kafka_lab::command::{Command, Script};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, ProducerIndex};
@@ -11,12 +12,6 @@ const ONE: &str = "cluster brokers=1\nnetwork latency.ms=10\n";
 const IDEMPOTENT: &str = "producer p1 linger.ms=0 enable.idempotence=true request.timeout.ms=1000\n";
 /// As before Kafka 3.0, which sends batches again, too.
 const PLAIN: &str = "producer p1 linger.ms=0 retries=9 request.timeout.ms=1000\n";
-
-fn play(text: &str) -> Run {
-    let parsed = Script::parse(text);
-    assert_eq!(parsed.problems, [], "{text}");
-    Run::play(&parsed.script)
-}
 
 /// The records of p1 in the leader's log, as it has numbered them.
 fn stored(world: &World) -> Vec<u32> {

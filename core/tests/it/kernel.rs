@@ -1,5 +1,6 @@
 //! The kernel: a run is the same every time, wherever it is entered, and can be forked anywhere.
 
+use crate::support::{at_mark, parse, play};
 use expect_test::{Expect, expect, expect_file};
 use kafka_lab::command::{COMMANDS, Command, Script};
 use kafka_lab::explain::{Held, Question, Reason, explain};
@@ -15,16 +16,6 @@ use std::sync::Arc;
 
 /// One record, by hand: kafka-truth scenario 04-S1 with one follower.
 const ONE_RECORD: &str = include_str!("../stories/one-record.lab");
-
-fn play(text: &str) -> Run {
-    let parsed = Script::parse(text);
-    assert_eq!(parsed.problems, []);
-    Run::play(&parsed.script)
-}
-
-fn at_mark(run: &Run, mark: &str) -> World {
-    run.world_at(run.moment_of_mark(mark).expect("the mark is in the script"))
-}
 
 #[test]
 fn the_story_of_one_record() {
@@ -274,10 +265,9 @@ fn problems_name_their_place() {
 fn printing_and_parsing_are_inverse() {
     for seed in 0..300 {
         let script = sample::script(seed, 60);
-        let parsed = Script::parse(&script.to_string());
-        assert_eq!(parsed.problems, []);
-        assert!(parsed.script.commands().eq(script.commands()), "seed {seed}");
-        assert_eq!(parsed.script.seed, seed);
+        let parsed = parse(&script.to_string());
+        assert!(parsed.commands().eq(script.commands()), "seed {seed}");
+        assert_eq!(parsed.seed, seed);
     }
 }
 

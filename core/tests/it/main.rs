@@ -33,6 +33,7 @@ mod server;
 mod sessions;
 mod shell;
 mod soak;
+mod support;
 mod transactions;
 mod vectors;
 mod why_not;

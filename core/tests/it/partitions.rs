@@ -1,7 +1,7 @@
 //! Topics with several partitions: which one a record goes to, who leads them, and what holds for each.
 
+use crate::support::play_accepted;
 use expect_test::expect;
-use kafka_lab::command::Script;
 use kafka_lab::event::EventKind;
 use kafka_lab::explain::{Fate, Question, Reason, explain};
 use kafka_lab::goal::{Quantity, Sight};
@@ -9,15 +9,6 @@ use kafka_lab::ids::{BrokerId, ConsumerIndex, PartitionId, ProducerIndex, Record
 use kafka_lab::timeline::Run;
 use kafka_lab::world::World;
 use std::fmt::Write;
-
-fn play(script: &str) -> Run {
-    let parsed = Script::parse(script);
-    assert_eq!(parsed.problems, []);
-    let run = Run::play(&parsed.script);
-    let refused = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
-    assert!(refused.is_none(), "{refused:?}");
-    run
-}
 
 /// Into which partition each record was put, in order.
 fn partitions_of(run: &Run) -> Vec<(RecordId, u16)> {
@@ -49,12 +40,12 @@ fn without_a_key_a_producer_sticks_to_a_partition_for_a_batch_of_bytes() {
     let cluster = "seed 3\ncluster brokers=1 partitions=12";
     let begin = |linger_ms: u32| format!("{cluster}\nproducer p1 linger.ms={linger_ms} {FREELY}\n");
     // Each in a batch of its own.
-    assert_eq!(in_a_row(&play(&format!("{}{}", begin(0), sends(200, ""))))[..2], [97, 97]);
+    assert_eq!(in_a_row(&play_accepted(&format!("{}{}", begin(0), sends(200, ""))))[..2], [97, 97]);
     // All at once: when the first batch is full, a few bytes are still missing.
-    assert_eq!(in_a_row(&play(&format!("{}{}", begin(5), sends(600, ""))))[..2], [296, 296]);
+    assert_eq!(in_a_row(&play_accepted(&format!("{}{}", begin(5), sends(600, ""))))[..2], [296, 296]);
     // Five records were sent before the others came.
     let script = format!("{}{}wait 50\n{}", begin(5), sends(5, ""), sends(300, ""));
-    assert_eq!(in_a_row(&play(&script))[0], 153);
+    assert_eq!(in_a_row(&play_accepted(&script))[0], 153);
 }
 
 /// Of `key-0` to `key-999`, as a real producer moves them.
@@ -63,7 +54,11 @@ fn adding_partitions_moves_keys_and_leaves_their_past_behind() {
     let keys = || (0..1_000).map(|key| format!("send p1 key=key-{key} value=1\n")).collect::<String>();
     let begin = "cluster brokers=3 partitions=3 controllers=1\nnetwork latency.ms=1\nproducer p1\n";
     // Clients look for new partitions every five minutes.
-    let run = play(&format!("{begin}{}wait 1000\ntopic t1 partitions=6\nwait 301000\n{}wait 1000\n", keys(), keys()));
+    let run = play_accepted(&format!(
+        "{begin}{}wait 1000\ntopic t1 partitions=6\nwait 301000\n{}wait 1000\n",
+        keys(),
+        keys()
+    ));
     let partitions = partitions_of(&run);
     let (before, after) = partitions.split_at(1_000);
     let moved = before.iter().zip(after).filter(|((_, before), (_, after))| before != after).count();
@@ -112,7 +107,7 @@ fn one_key_has_half_of_the_load() {
             let _ = writeln!(script, "send p1 key={key} value=1\nsend p1 key=alice value=1\nwait 33");
         }
     }
-    let run = play(&format!("{script}wait 100\n"));
+    let run = play_accepted(&format!("{script}wait 100\n"));
     expect_test::expect![[r#"
         t1-0: led by 1, in sync 1,2,3, ends at 50, mark 50, c1 at 50
         t1-1: led by 2, in sync 1,2,3, ends at 50, mark 50, c2 at 50
@@ -134,10 +129,10 @@ fn each_broker_leads_some_partitions_and_follows_in_others() {
         t1-1: led by 2, in sync 1,2,3, ends at 1, mark 1, c1 at 1
         t1-2: led by 3, in sync 1,2,3, ends at 2, mark 2, c1 at 2
     "#]]
-    .assert_eq(&told(play(script).end()));
+    .assert_eq(&told(play_accepted(script).end()));
     // Its partition is led by another one, and the records that come then are stored there.
     let crashed = format!("{script}crash 2\nwait 12000\nsend p1 key=ada value=2\nsend p1 key=bo value=2\nwait 3000\n");
-    let run = play(&crashed);
+    let run = play_accepted(&crashed);
     expect_test::expect![[r#"
         t1-0: led by 1, in sync 1,3, ends at 0, mark 0, c1 at 0
         t1-1: led by 3, in sync 1,3, ends at 2, mark 2, c1 at 2
@@ -156,7 +151,7 @@ fn each_broker_leads_some_partitions_and_follows_in_others() {
 fn one_request_carries_what_there_is_for_each_partition_of_a_broker() {
     let script = "cluster brokers=2 partitions=4\nproducer p1 linger.ms=5\nsend p1 key=key-0 value=1\n\
         send p1 key=key-3 value=1\nsend p1 key=key-1 value=1\nsend p1 key=alice value=1\nwait 100\n";
-    let run = play(script);
+    let run = play_accepted(script);
     let labels = run.events().iter().filter_map(|event| match &event.kind {
         EventKind::MessageSent { message, .. } if !message.routine => {
             Some(format!("{} {}", message.id, kafka_lab::words::message_label(message)))
@@ -219,7 +214,7 @@ fn busy_key(partitions: u16, readers: u16) -> String {
         }
         script.push_str("wait 10\n");
     }
-    let run = std::sync::Arc::new(play(&script));
+    let run = std::sync::Arc::new(play_accepted(&script));
     let mut told = format!("{partitions} partitions, {readers} readers\n");
     for (second, end) in (1..=SECONDS).zip(1_i64..) {
         let at = run.events().partition_point(|event| event.tick.0 < end * 1_000);
@@ -237,7 +232,7 @@ fn why_a_record_is_not_acknowledged_is_asked_of_its_own_partition() {
     let begin = "cluster brokers=2 partitions=2 replication.factor=1\nproducer p1 linger.ms=1000\n\
         send p1 key=tom value=1\n";
     let why = |more: &str| {
-        let run = play(&format!("{begin}{more}"));
+        let run = play_accepted(&format!("{begin}{more}"));
         explain(run.end(), Question::NotAcknowledged(RecordId { producer: ProducerIndex(1), count: 1 })).reason
     };
     assert_eq!(why(""), Reason::InTheOpenBatch);
@@ -249,7 +244,7 @@ fn why_a_record_is_not_acknowledged_is_asked_of_its_own_partition() {
 /// Two topics by name, in a cluster with racks.
 #[test]
 fn topics_have_names_and_their_replicas_stand_in_different_racks() {
-    let run = play(
+    let run = play_accepted(
         "cluster brokers=4 controllers=1 replication.factor=2 racks=a,a,b,b\nnetwork latency.ms=1\n\
          topic orders.eu partitions=3 replication.factor=3 min.insync.replicas=2\nwait 2000\n\
          producer p1 linger.ms=0\nconsumer c1 auto.offset.reset=earliest topic=orders.eu\n\
@@ -282,7 +277,7 @@ fn topics_have_names_and_their_replicas_stand_in_different_racks() {
 fn five_requests_may_be_in_flight() {
     let begin = |settings: &str| format!("cluster brokers=2\nschedule hand\nproducer p1 linger.ms=0 {settings}\n");
     let sent = |world: &World| world.default_partition().producers().flat_map(|at| at.in_flight()).count();
-    let run = play(&format!("{}{}", begin(""), sends(7, "")));
+    let run = play_accepted(&format!("{}{}", begin(""), sends(7, "")));
     assert_eq!(sent(run.end()), 5);
     let sixth = Question::NotAcknowledged(RecordId { producer: ProducerIndex(1), count: 6 });
     let told = kafka_lab::words::why_not(sixth, &explain(run.end(), sixth)).to_string();
@@ -292,19 +287,21 @@ fn five_requests_may_be_in_flight() {
     .assert_eq(&told.replace(". ", ".\n"));
     let answered = "deliver produce.p1-1.1\nfetch 2\ndeliver fetch.2-1.1\ndeliver fetch-response.1-2.1\n\
                     fetch 2\ndeliver fetch.2-1.2\ndeliver produce-response.1-p1.1\n";
-    let run = play(&format!("{}{}{answered}", begin(""), sends(7, "")));
+    let run = play_accepted(&format!("{}{}{answered}", begin(""), sends(7, "")));
     assert_eq!(
         run.end().default_partition().producers().map(|at| (at.in_flight().count(), at.unsent().count())).next(),
         Some((5, 0))
     );
-    let one = play(&format!("{}{}", begin("max.in.flight.requests.per.connection=1"), sends(3, "")));
+    let one = play_accepted(&format!("{}{}", begin("max.in.flight.requests.per.connection=1"), sends(3, "")));
     assert_eq!(sent(one.end()), 1);
 }
 
 #[test]
 fn a_snapshot_shares_the_partitions_that_have_not_changed() {
     let second = PartitionId { index: 1, ..PartitionId::FIRST };
-    let run = play("cluster brokers=1 partitions=2\nproducer p1\nmark before\nsend p1 partition=1 value=x\nwait 100");
+    let run = play_accepted(
+        "cluster brokers=1 partitions=2\nproducer p1\nmark before\nsend p1 partition=1 value=x\nwait 100",
+    );
     let moment = run.moment_of_mark("before").expect("marked");
     let before = run.world_at(moment);
     let mut after = before.clone();

@@ -1,5 +1,6 @@
 //! What holds for every batch, and for every damage to one.
 
+use crate::support::with_right_crc;
 use kafka_lab::bytes::varint::{read_varint, read_varlong, varint_len, varlong_len, write_varint, write_varlong};
 use kafka_lab::bytes::{Attributes, Bytes, Header, Record, RecordBatch, fields};
 use kafka_lab::ids::{LeaderEpoch, Offset, ProducerEpoch, ProducerId};
@@ -55,15 +56,6 @@ prop_compose! {
             records: records.into_iter().map(place).collect(),
         }
     }
-}
-
-/// Sets the CRC right again after a change, so that the change is met behind it.
-fn with_right_crc(mut bytes: Vec<u8>) -> Vec<u8> {
-    if bytes.len() >= 61 {
-        let crc = crc32c::crc32c(&bytes[21..]);
-        bytes[17..21].copy_from_slice(&crc.to_be_bytes());
-    }
-    bytes
 }
 
 proptest! {

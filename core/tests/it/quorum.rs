@@ -1,6 +1,6 @@
 //! Three controllers: what goes on while one is gone, and what can't happen whatever is lost.
 
-use kafka_lab::command::Script;
+use crate::support::{self, at_mark, checked};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, ControllerId, LeaderEpoch, Tick};
 use kafka_lab::random::{Purpose, draw};
@@ -11,19 +11,7 @@ const BEGIN: &str = "cluster brokers=3 controllers=3 min.insync.replicas=2\nnetw
     producer p1 acks=all linger.ms=0\nwait 3000\n";
 
 fn play(seed: u64, text: &str) -> Run {
-    let parsed = Script::parse(&format!("seed {seed}\n{BEGIN}{text}"));
-    assert_eq!(parsed.problems, []);
-    checked(Run::play(&parsed.script))
-}
-
-/// No promise is broken at any moment.
-fn checked(run: Run) -> Run {
-    let mut world = World::new(run.seed());
-    for event in run.events() {
-        world.apply_event(event);
-        assert_eq!(world.broken_promise(), None, "seed {}, after {event:?}", run.seed());
-    }
-    run
+    checked(support::play(&format!("seed {seed}\n{BEGIN}{text}")))
 }
 
 fn active(world: &World) -> Option<(ControllerId, LeaderEpoch)> {
@@ -54,7 +42,7 @@ fn three_controllers_that_work_keep_their_leader() {
 fn a_dead_controller_is_replaced_and_the_data_plane_goes_on() {
     for seed in 0..30 {
         let run = play(seed, "crash k1\nsend p1 key=a value=1\nwait 1000\nmark written\nwait 8000");
-        let written = run.world_at(run.moment_of_mark("written").expect("marked"));
+        let written = at_mark(&run, "written");
         assert_eq!(
             written.default_partition().state.ledger.acknowledged.size(),
             1,
@@ -74,7 +62,7 @@ fn a_dead_controller_is_replaced_and_the_data_plane_goes_on() {
 #[test]
 fn elections_of_partitions_wait_for_a_controller() {
     let run = play(4, "crash k1\ncrash 1\nwait 9000\nmark waits\nwait 9000");
-    let waits = run.world_at(run.moment_of_mark("waits").expect("marked"));
+    let waits = at_mark(&run, "waits");
     assert_eq!(
         waits.default_partition().controller(ControllerId(2)).expect("a controller").known.partition.leader,
         Some(BrokerId(1))
@@ -92,7 +80,7 @@ fn two_controllers_can_not_both_commit() {
         let text = "cut k1-k2 both=true\ncut k1-k3 both=true\nconfig min.insync.replicas=1\nmark alone\nwait 2000\n\
             mark still\nwait 7000\nmark apart\nheal k1-k2 both=true\nheal k1-k3 both=true\nwait 6000";
         let run = play(seed, text);
-        let at = |mark| run.world_at(run.moment_of_mark(mark).expect("marked"));
+        let at = |mark| at_mark(&run, mark);
         let (alone, still, apart) = (at("alone"), at("still"), at("apart"));
         let old = |world: &World| {
             (
@@ -121,7 +109,7 @@ fn two_controllers_can_not_both_commit() {
 #[test]
 fn a_frozen_controller_comes_back_as_a_follower() {
     let run = play(2, "freeze k1\nwait 10000\nmark frozen\nthaw k1\nwait 5000");
-    let frozen = run.world_at(run.moment_of_mark("frozen").expect("marked"));
+    let frozen = at_mark(&run, "frozen");
     let (new, epoch) = active(&frozen).expect("elected");
     assert_ne!(new, ControllerId(1));
     assert_eq!(active(run.end()), Some((new, epoch)));
@@ -131,7 +119,7 @@ fn a_frozen_controller_comes_back_as_a_follower() {
 #[test]
 fn without_a_majority_the_metadata_stands_still() {
     let run = play(3, "crash k2\ncrash k3\ncrash 3\nwait 30000\nmark alone\nstart k2\nwait 25000");
-    let alone = run.world_at(run.moment_of_mark("alone").expect("marked"));
+    let alone = at_mark(&run, "alone");
     assert_eq!(active(&alone), None);
     assert!(alone.default_partition().controllers().all(|controller| controller.known.partition.isr.len() == 3));
     let (new, _) = active(run.end()).expect("two of three are a majority");
@@ -140,9 +128,8 @@ fn without_a_majority_the_metadata_stands_still() {
 
 #[test]
 fn a_quorum_of_one_is_back_when_its_process_is() {
-    let parsed = Script::parse("cluster brokers=3 controllers=1\nwait 1000\ncrash k1\nwait 20000\nstart k1\nwait 5000");
-    assert_eq!(parsed.problems, []);
-    let run = checked(Run::play(&parsed.script));
+    let script = "cluster brokers=3 controllers=1\nwait 1000\ncrash k1\nwait 20000\nstart k1\nwait 5000";
+    let run = checked(support::play(script));
     assert_eq!(active(run.end()), Some((ControllerId(1), LeaderEpoch(2))));
     assert!(run.end().controllers[&ControllerId(1)].image.brokers.values().all(|known| !known.fenced));
 }

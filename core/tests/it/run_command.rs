@@ -1,20 +1,19 @@
 //! `kafka-lab run`, as a person types it.
 
+use crate::support::cli;
 use expect_test::{Expect, expect};
-use kafka_lab::cli::{Exit, run};
+use kafka_lab::cli::Exit;
 use kafka_lab::command::Script;
 use kafka_lab::link;
 use kafka_lab::parts::{Code, script_with_code};
 use kafka_lab::timeline::{Run, Timeline};
 use kafka_lab_sim::scenario::Scenario;
-use std::ffi::OsString;
 
 fn check(arguments: &[&str], exit: Exit, out: &Expect, err: &Expect) {
-    let arguments = ["kafka-lab", "run"].iter().chain(arguments).map(OsString::from);
-    let (mut to_out, mut to_err) = (Vec::new(), Vec::new());
-    assert_eq!(run(arguments, &mut to_out, &mut to_err), exit);
-    out.assert_eq(&String::from_utf8_lossy(&to_out));
-    err.assert_eq(&String::from_utf8_lossy(&to_err));
+    let (exited, to_out, to_err) = play(arguments);
+    assert_eq!(exited, exit);
+    out.assert_eq(&to_out);
+    err.assert_eq(&to_err);
 }
 
 const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/stories/one-record.lab");
@@ -45,20 +44,7 @@ fn the_hash_and_the_causes() {
     // A derived hash may change with the compiler, so the expected value comes from the library.
     let script = Script::parse(include_str!("../stories/one-record.lab")).script;
     let hash = Run::play(&script).end().hash();
-    let (mut out, mut err) = (Vec::new(), Vec::new());
-    let exit = run(["kafka-lab", "run", SCRIPT, "--hash"].map(Into::into), &mut out, &mut err);
-    assert_eq!(
-        (exit, out, err),
-        (
-            Exit::Fine,
-            format!(
-                "{hash:016x}
-"
-            )
-            .into_bytes(),
-            Vec::new()
-        )
-    );
+    assert_eq!(play(&[SCRIPT, "--hash"]), (Exit::Fine, format!("{hash:016x}\n"), String::new()));
     check(
         &[SCRIPT, "--events", "--at", "12"],
         Exit::Fine,
@@ -87,9 +73,7 @@ fn link_to(mark: &str) -> String {
 }
 
 fn play(arguments: &[&str]) -> (Exit, String, String) {
-    let (mut out, mut err) = (Vec::new(), Vec::new());
-    let exit = run(["kafka-lab", "run"].iter().chain(arguments).map(OsString::from), &mut out, &mut err);
-    (exit, String::from_utf8(out).expect("UTF-8"), String::from_utf8(err).expect("UTF-8"))
+    cli(&[&["run"], arguments].concat())
 }
 
 #[test]
@@ -145,10 +129,7 @@ fn a_script_plays_the_same_however_it_was_saved() {
     let path = std::env::temp_dir().join(format!("kafka-lab-{}-saved.lab", std::process::id()));
     let play = |bytes: &[u8]| {
         std::fs::write(&path, bytes).expect("a file");
-        let (mut out, mut err) = (Vec::new(), Vec::new());
-        let words = ["kafka-lab", "run", "--story", "--hash"].map(std::ffi::OsString::from);
-        let exit = kafka_lab::cli::run(words.into_iter().chain([path.clone().into_os_string()]), &mut out, &mut err);
-        (exit, String::from_utf8(out).expect("UTF-8"), String::from_utf8(err).expect("UTF-8"))
+        play(&["--story", "--hash", path.to_str().expect("UTF-8")])
     };
     let clean = play(script.as_bytes());
     assert!(!clean.1.is_empty());
@@ -224,12 +205,8 @@ fn a_failed_line_is_reported_once() {
 #[test]
 fn a_link_to_a_running_cluster_plays_until_its_time() {
     let script = "version 3\ncluster brokers=1\nproducer shop\ntraffic shop rate=1\nwait 10s\ncrash 1\nwait 10s\n";
-    let play = |packed: &str| {
-        let (address, mut out) = (format!("#/sandbox?live={packed}&ms=3500"), Vec::new());
-        let exit = run(["kafka-lab", "run", &address].map(Into::into), &mut out, &mut Vec::new());
-        (exit, String::from_utf8_lossy(&out).into_owned())
-    };
-    let (exit, out) = play(&link::write_document(script));
+    let play = |packed: &str| play(&[&format!("#/sandbox?live={packed}&ms=3500")]);
+    let (exit, out, _) = play(&link::write_document(script));
     assert_eq!(exit, Exit::Fine);
     assert!(out.contains("3 records sent, 3 acknowledged") && out.contains("#3") && !out.contains("crash"), "{out}");
     assert_eq!(play("2.0.zAAAA").0, Exit::Usage);
@@ -245,9 +222,9 @@ fn a_refused_line_fails_a_script_but_not_a_link() {
     let live = format!("?live={}&ms=20", link::write_document(&fork.script().to_string()));
     for (argument, exit) in [(file, Exit::Problems), (&link::write(fork, fork.len()), Exit::Fine), (&live, Exit::Fine)]
     {
-        let (mut out, mut err) = (Vec::new(), Vec::new());
-        assert_eq!(run(["kafka-lab", "run", argument].map(Into::into), &mut out, &mut err), exit);
-        assert!(String::from_utf8_lossy(&out).contains("That can't be done"));
+        let (exited, out, err) = play(&[argument]);
+        assert_eq!(exited, exit);
+        assert!(out.contains("That can't be done"));
         assert_eq!(err.is_empty(), exit == Exit::Fine);
     }
 }
@@ -259,9 +236,8 @@ fn version_4_plays_from_a_file_and_from_both_kinds_of_link() {
     std::fs::write(file, text).unwrap();
     let (shared, live) = (link::write(&played, played.len()), format!("?live={}&ms=1000", link::write_document(text)));
     for argument in [file, &shared, &live] {
-        let (mut out, mut err) = (Vec::new(), Vec::new());
-        assert_eq!(run(["kafka-lab", "run", argument].map(Into::into), &mut out, &mut err), Exit::Fine);
-        let out = String::from_utf8_lossy(&out);
+        let (exit, out, err) = play(&[argument]);
+        assert_eq!(exit, Exit::Fine);
         assert!(out.contains("orders-2: Producer shop learns") && !out.contains("t1") && err.is_empty(), "{out}");
     }
     assert_eq!(link::read(&shared).problems.len(), 1, "a `Script` can't hold the `send`");
@@ -280,8 +256,8 @@ fn scripts_and_links_are_played_with_the_code_that_they_carry() {
         (&address, Exit::Problems, "returned `-1`"),
         (&address[..address.len() - 8], Exit::Usage, "its code can't be run"),
     ] {
-        let mut err = Vec::new();
-        assert_eq!(run(["kafka-lab", "run", argument].map(OsString::from), &mut Vec::new(), &mut err), exit);
-        assert!(String::from_utf8_lossy(&err).contains(message), "{argument}");
+        let (exited, _, err) = play(&[argument]);
+        assert_eq!(exited, exit);
+        assert!(err.contains(message), "{argument}");
     }
 }

@@ -1,6 +1,7 @@
 //! The soak: random runs full of faults keep every promise inside its premises, and each wrong rule has a schedule,
 //! kept in `schedules/`, on which it fails as is known of it. Kafka's own rule keeps its promises on the same one.
 
+use crate::support::{parse, partition, play};
 use kafka_lab::command::{Command, Script};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, Offset};
@@ -11,6 +12,7 @@ use kafka_lab::soak::{Soaked, Tally, judge, shorten, soak, still_violates};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::violation_words;
 use kafka_lab::world::{Premise, Property, Recording, Violation, Watch, World};
+use std::mem::discriminant;
 
 const COMMIT_LEADER: &str = include_str!("../schedules/commit-leader.lab");
 const COMMIT_MAJORITY: &str = include_str!("../schedules/commit-majority.lab");
@@ -25,29 +27,19 @@ const OUT_AND_BACK: &str = include_str!("../schedules/replica-out-and-back.lab")
 const TOO_LATE: &str = include_str!("../schedules/proposal-too-late.lab");
 const KIP_279: &str = include_str!("../schedules/truncation-kip-279.lab");
 
-fn script(text: &str) -> Script {
-    let parsed = Script::parse(text);
-    assert_eq!(parsed.problems, []);
-    parsed.script
+/// What the schedule comes to, with the rule that it names replaced.
+fn under_rule(text: &str, rule: &Command) -> Soaked {
+    let replaced = |command: &Command| if discriminant(command) == discriminant(rule) { rule } else { command }.clone();
+    let script = parse(text);
+    judge(&Script::of(script.seed, script.commands().map(replaced).collect()))
 }
 
-/// What the schedule comes to, with the rule that it names replaced.
 fn under_commit_rule(text: &str, rule: CommitRule) -> Soaked {
-    let replaced = |command: &Command| match command {
-        Command::CommitRule(_) => Command::CommitRule(rule),
-        other => other.clone(),
-    };
-    let script = script(text);
-    judge(&Script::of(script.seed, script.commands().map(replaced).collect()))
+    under_rule(text, &Command::CommitRule(rule))
 }
 
 fn under_truncation_rule(text: &str, rule: TruncationRule) -> Soaked {
-    let replaced = |command: &Command| match command {
-        Command::TruncationRule(_) => Command::TruncationRule(rule),
-        other => other.clone(),
-    };
-    let script = script(text);
-    judge(&Script::of(script.seed, script.commands().map(replaced).collect()))
+    under_rule(text, &Command::TruncationRule(rule))
 }
 
 /// The violations in words, and the premises that they name.
@@ -121,14 +113,14 @@ fn a_follower_of_an_old_epoch_is_counted_unless_it_is_refused() {
 #[test]
 fn a_leader_that_has_not_heard_of_a_higher_minimum_commits_with_fewer() {
     let lost = "record p2.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
-    let found = found(&judge(&script(MINIMUM_NOT_HEARD)));
+    let found = found(&judge(&parse(MINIMUM_NOT_HEARD)));
     assert_eq!(found, [(lost.to_owned(), vec![Premise::MinInSyncHeard])]);
 }
 
 /// A log that is cut inside a batch ends before the batch, and the mark goes back as far.
 #[test]
 fn the_mark_goes_back_with_a_batch_that_is_cut() {
-    let script = script(CUT_INSIDE_A_BATCH);
+    let script = parse(CUT_INSIDE_A_BATCH);
     let properties: Vec<Property> = judge(&script).found.iter().map(|found| found.violation.of()).collect();
     assert!(!properties.contains(&Property::MarkInsideLog), "{properties:?}");
     let run = Run::play(&script);
@@ -207,7 +199,7 @@ fn the_watch_sees_what_the_whole_check_sees() {
 fn a_script_of_the_soak_is_the_run() {
     for seed in 0..100 {
         let soaked = soak(seed, 200);
-        let printed = script(&soaked.script.to_string());
+        let printed = parse(&soaked.script.to_string());
         assert_eq!(found(&judge(&printed)), found(&soaked), "seed {seed}");
         assert_eq!(Run::play(&printed).end(), Run::play(&soaked.script).end(), "seed {seed}");
     }
@@ -229,7 +221,7 @@ fn a_world_without_causes_ends_the_same() {
 
 #[test]
 fn a_shortened_script_violates_the_same_and_needs_each_command() {
-    let (property, whole) = (Property::AcknowledgedKept, script(COMMIT_LEADER));
+    let (property, whole) = (Property::AcknowledgedKept, parse(COMMIT_LEADER));
     let mut padded: Vec<Command> = whole.commands().cloned().collect();
     padded.insert(5, Command::Mark { name: "nothing".to_owned() });
     let short = shorten(&Script::of(whole.seed, padded.clone()), property, false);
@@ -244,35 +236,33 @@ fn a_shortened_script_violates_the_same_and_needs_each_command() {
 #[test]
 fn who_has_no_replica_any_more_may_be_counted_for_eligible() {
     let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
-    let found = found(&judge(&script(ELIGIBLE_WITHOUT_A_REPLICA)));
+    let found = found(&judge(&parse(ELIGIBLE_WITHOUT_A_REPLICA)));
     assert_eq!(found, [(lost.to_owned(), vec![Premise::ElrOfReplicas])]);
 }
 
 #[test]
 fn a_leader_may_miss_that_a_follower_was_no_replica() {
     let counted = "the leader thinks broker 3's log ends at offset 1, but it ends at 0";
-    let found = found(&judge(&script(OUT_AND_BACK)));
+    let found = found(&judge(&parse(OUT_AND_BACK)));
     assert_eq!(found, [(counted.to_owned(), vec![Premise::NoReignMissed])]);
 }
 
 #[test]
 fn a_proposal_means_one_start_of_a_broker() {
-    let run = Run::play(&script(ANOTHER_START));
+    let run = play(ANOTHER_START);
     let refused = EventKind::IsrRefused { broker: BrokerId(1), error: AlterCheck::IneligibleReplica, falls_back: true };
     assert!(run.events().iter().any(|event| event.kind == refused));
-    let partition = &run.end().default_partition().active_controller().expect("there is one").known.partition;
-    assert_eq!(partition.leader, Some(BrokerId(3)), "it has m0; broker 2 has not");
-    let judged = judge(&script(ANOTHER_START));
+    assert_eq!(partition(run.end()).leader, Some(BrokerId(3)), "it has m0; broker 2 has not");
+    let judged = judge(&parse(ANOTHER_START));
     assert!(judged.found.iter().all(|found| found.violation.of() != Property::AcknowledgedKept), "{:?}", judged.found);
 }
 
 /// The leader proposes for a partition that has changed since; once it has heard of the change it proposes anew.
 #[test]
 fn a_leader_whose_proposal_came_too_late_proposes_again() {
-    let run = Run::play(&script(TOO_LATE));
+    let run = play(TOO_LATE);
     let error = AlterCheck::InvalidUpdateVersion;
     let refused = EventKind::IsrRefused { broker: BrokerId(1), error, falls_back: false };
     assert!(run.events().iter().any(|event| event.kind == refused));
-    let partition = &run.end().default_partition().active_controller().expect("there is one").known.partition;
-    assert_eq!(partition.isr, [BrokerId(1), BrokerId(3)]);
+    assert_eq!(partition(run.end()).isr, [BrokerId(1), BrokerId(3)]);
 }

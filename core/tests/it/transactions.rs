@@ -1,11 +1,10 @@
 //! Transactions in a world: the stories of scene 08, told by the engine. Facts are those of `kafka-truth.md`, 08.
 
+use crate::support::{play, play_accepted};
 use expect_test::{Expect, expect};
-use kafka_lab::command::Script;
 use kafka_lab::event::EventKind;
 use kafka_lab::frame::{Window, of_world};
 use kafka_lab::ids::{PartitionId, ProducerIndex, TopicName};
-use kafka_lab::timeline::Run;
 use kafka_lab::transactions::ProducerStep;
 use kafka_lab::words::{describe, story};
 use kafka_lab::world::World;
@@ -13,9 +12,7 @@ use std::fmt::Write;
 
 /// What happens after `mark here`, without what brokers and readers do all the time, and the first log in the end.
 fn check(script: &str, expected: &Expect) {
-    let parsed = Script::parse(script);
-    assert_eq!(parsed.problems, [], "{script}");
-    let run = Run::play(&parsed.script);
+    let run = play(script);
     let mut text = String::new();
     for event in run.events().iter().skip(run.moment_of_mark("here").unwrap_or(0)) {
         let is_told = matches!(
@@ -206,14 +203,11 @@ fn a_delayed_commit_ends_the_next_transaction_only_under_version_1() {
 
 /// Broker 1 coordinates, and broker 2 leads the partition. p1's batch is still on its way when p1 gives up on it.
 fn late_batch(cluster: &str, producer: &str, then: &str) -> World {
-    let parsed = Script::parse(&format!(
+    let run = play_accepted(&format!(
         "cluster brokers=2 replication.factor=1 partitions=2 transaction.state.log.num.partitions=1 {cluster}\n\
          producer p1 transactional.id=x1 linger.ms=0 request.timeout.ms=1000 {producer}\nwait 100\n\
          hold p1-2\ntransaction p1 begin\nsend p1 partition=1 value=late\n{then}\nwait 500\n"
     ));
-    assert_eq!(parsed.problems, []);
-    let run = Run::play(&parsed.script);
-    assert_eq!(run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_))), None);
     run.end().clone()
 }
 
@@ -255,14 +249,10 @@ fn a_transaction_cannot_commit_after_a_batch_was_given_up() {
 }
 
 fn offsets_read(script: &str) -> Vec<i64> {
-    let parsed = Script::parse(script);
-    assert_eq!(parsed.problems, [], "{script}");
     let mut read = Vec::new();
-    for event in Run::play(&parsed.script).events() {
-        match &event.kind {
-            EventKind::RecordsRead { records, .. } => read.extend(records.iter().map(|(offset, _)| offset.0)),
-            EventKind::Refused(refusal) => panic!("{refusal:?}"),
-            _ => {}
+    for event in play_accepted(script).events() {
+        if let EventKind::RecordsRead { records, .. } = &event.kind {
+            read.extend(records.iter().map(|(offset, _)| offset.0));
         }
     }
     read

@@ -1,8 +1,9 @@
 //! Why something has not happened, in a cluster that fails: each reason is reached by a script, and what is said to
 //! help is done until it has happened. What a person is told must be true.
 
+use crate::support::play_accepted;
 use expect_test::{ExpectFile, expect_file};
-use kafka_lab::command::{Command, Script};
+use kafka_lab::command::Command;
 use kafka_lab::event::EventKind;
 use kafka_lab::explain::{Question, Reason, Remedy, explain};
 use kafka_lab::ids::{BrokerId, ConsumerIndex, Offset, ProducerIndex, RecordId};
@@ -20,12 +21,7 @@ const HAND: &str = "cluster brokers=3 controllers=1 min.insync.replicas=2\nprodu
 const REMEDIES_MOST: usize = 100;
 
 fn after(script: &str) -> World {
-    let parsed = Script::parse(script);
-    assert_eq!(parsed.problems, [], "{script}");
-    let run = Run::play(&parsed.script);
-    let refused: Vec<_> = run.events().iter().filter(|event| matches!(event.kind, EventKind::Refused(_))).collect();
-    assert!(refused.is_empty(), "{refused:?}");
-    run.end().clone()
+    play_accepted(script).end().clone()
 }
 
 /// Does what helps; panics if that is refused.

@@ -1,12 +1,12 @@
 //! The durability matrix: its rows, and that a world plays every run behind it to the same outcome.
 
+use super::plays_to_a_loss;
 use expect_test::{ExpectFile, expect_file};
 use kafka_lab::checker::durability::matrix::{Filling, Loss, Row, rows};
 use kafka_lab::checker::durability::{Action, Knobs, Question, State, play};
 use kafka_lab::checker::{Cost, Model};
-use kafka_lab::command::{Acks, Script};
+use kafka_lab::command::Acks;
 use kafka_lab::ids::Offset;
-use kafka_lab::timeline::Run;
 
 /// Every loss in the matrix but four is found among fewer states, and those have a test of their own. Whole searches
 /// take minutes.
@@ -71,14 +71,6 @@ fn cells_agree(row: &Row) {
         }
         assert_eq!(cell.stops, last.stops.filter(|cost| cost.faults <= faults));
     }
-}
-
-fn plays_to_a_loss(question: &Question, run: &[(Action, State)]) {
-    let played = play(question, run).unwrap_or_else(|stuck| panic!("{stuck:?} of {run:#?}"));
-    assert!(played.world.default_partition().lost_records() > Some(0));
-    let parsed = Script::parse(&played.script.to_string());
-    assert_eq!(parsed.problems, [], "{}", played.script);
-    assert!(Run::play(&parsed.script).end().default_partition().lost_records() > Some(0), "{}", played.script);
 }
 
 /// After the run all is done that the protocol does by itself; a record is sent to whoever leads, and never

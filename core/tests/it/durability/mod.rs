@@ -3,6 +3,7 @@
 mod matrix;
 mod refinement;
 
+use crate::support;
 use kafka_lab::checker::durability::matrix::rows;
 use kafka_lab::checker::durability::{
     Action, Bounds, Fault, Guard, Harm, Inquiry, Knobs, Otherwise, Question, Removed, State, Turn, cost_otherwise,
@@ -36,15 +37,19 @@ fn loss(knobs: Knobs) -> Option<Cost> {
     let found = inquiry.found(Harm::Lost)?;
     let run = in_causal_order(inquiry.question(), &inquiry.run_to(found));
     assert_eq!(run.len(), usize::from(found.cost.steps));
-    let played = play(inquiry.question(), &run).unwrap_or_else(|stuck| panic!("{stuck:?} of {knobs:?}: {run:#?}"));
-    assert!(played.world.default_partition().lost_records() > Some(0), "{knobs:?}");
-    let parsed = Script::parse(&played.script.to_string());
-    assert_eq!(parsed.problems, [], "{}", played.script);
-    assert!(Run::play(&parsed.script).end().default_partition().lost_records() > Some(0), "{}", played.script);
+    plays_to_a_loss(inquiry.question(), &run);
     if let Some(fewer) = found.cost.faults.checked_sub(1) {
         assert_eq!(ask(with_faults(knobs, fewer)).found(Harm::Lost), None, "{knobs:?}");
     }
     Some(found.cost)
+}
+
+fn plays_to_a_loss(question: &Question, run: &[(Action, State)]) {
+    let knobs = question.knobs();
+    let played = play(question, run).unwrap_or_else(|stuck| panic!("{stuck:?} of {knobs:?}: {run:#?}"));
+    assert!(played.world.default_partition().lost_records() > Some(0), "{knobs:?}");
+    let script = played.script.to_string();
+    assert!(support::play(&script).end().default_partition().lost_records() > Some(0), "{script}");
 }
 
 /// The run of these actions, by their short names, each of which can happen and does something.
@@ -441,10 +446,8 @@ fn without_leader_epochs_a_follower_cuts_what_is_committed() {
 }
 
 fn check(words: &[&str]) -> (kafka_lab::cli::Exit, String) {
-    let (mut out, mut err) = (Vec::new(), Vec::new());
-    let words = ["kafka-lab", "check"].iter().chain(words).map(Into::into);
-    let exit = kafka_lab::cli::run(words, &mut out, &mut err);
-    (exit, [out, err].map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).concat())
+    let (exit, out, err) = support::cli(&[&["check"], words].concat());
+    (exit, out + &err)
 }
 
 #[test]

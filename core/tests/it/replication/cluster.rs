@@ -1,14 +1,10 @@
 //! The controller, who leads, and who has not heard of it (truth sheet 04a).
 
 use super::told::tell;
+use crate::support::partition;
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Offset};
-use kafka_lab::rules::election::Registration;
 use kafka_lab::world::World;
-
-fn partition(world: &World) -> &Registration {
-    &world.default_partition().active_controller().expect("a controller leads").known.partition
-}
 
 /// Leader, ISR, leader epoch and partition epoch.
 fn at(world: &World) -> (u8, Vec<u8>, i32, i32) {

@@ -1,5 +1,6 @@
 //! How a story is played and told: at each mark, who is what and holds what; between marks, what decided it.
 
+use crate::support::parse;
 use kafka_lab::command::{Command, Script, ScriptLine};
 use kafka_lab::event::{Event, EventKind};
 use kafka_lab::ids::{BrokerId, Offset, Tick};
@@ -47,9 +48,7 @@ pub(crate) fn go_by(script: &mut Script, rule: TruncationRule) {
 /// Plays a story after a change to its script, without telling it.
 pub(crate) fn play_with(name: &str, change: impl FnOnce(&mut Script)) -> Told {
     let text = std::fs::read_to_string(folder().join(format!("{name}.lab"))).expect("the story is there");
-    let parsed = Script::parse(&text);
-    assert_eq!(parsed.problems, [], "{name}");
-    let mut script = parsed.script;
+    let mut script = parse(&text);
     change(&mut script);
     let run = Run::play(&script);
     assert!(!run.is_cut(), "{name} is too long");

@@ -1,5 +1,6 @@
 //! Where two logs part, and where a follower cuts its own (DIV, TRU, KIP).
 
+use super::epochs::cache;
 use kafka_lab::ids::{LeaderEpoch, Offset};
 use kafka_lab::rules::epoch_cache::EpochCache;
 use kafka_lab::rules::fetch_divergence::{Divergence, check_divergence};
@@ -7,12 +8,6 @@ use kafka_lab::rules::offset_for_leader_epoch::LeaderAnswer;
 use kafka_lab::rules::out_of_range::{OutOfRange, out_of_range};
 use kafka_lab::rules::truncate::{Truncate, truncate_to};
 use kafka_lab::rules::truncation::truncation_point;
-
-fn cache(entries: &[(i32, i64)]) -> EpochCache {
-    let mut cache = EpochCache::default();
-    entries.iter().for_each(|&(epoch, start)| cache.assign(LeaderEpoch(epoch), Offset(start)));
-    cache
-}
 
 fn ends(epoch: i32, end: i64) -> LeaderAnswer {
     LeaderAnswer::Ends { epoch: LeaderEpoch(epoch), end: Offset(end) }

@@ -18,15 +18,11 @@ fn set(numbers: &[u8]) -> BrokerSet {
 fn partition(replicas: &[u8], isr: &[u8], leader: Option<u8>) -> Registration {
     Registration {
         replicas: brokers(replicas),
-        adding: Vec::new(),
-        removing: Vec::new(),
         isr: brokers(isr),
-        elr: vec![],
-        last_known_elr: vec![],
         leader: leader.map(BrokerId),
-        recovering: false,
         leader_epoch: LeaderEpoch(100),
         partition_epoch: 200,
+        ..Registration::unknown()
     }
 }
 

@@ -7,7 +7,7 @@ use kafka_lab::rules::truncate::{Truncate, truncate_to};
 
 const UNDEFINED: (i32, i64) = (-1, -1);
 
-fn cache(entries: &[(i32, i64)]) -> EpochCache {
+pub(super) fn cache(entries: &[(i32, i64)]) -> EpochCache {
     let mut cache = EpochCache::default();
     entries.iter().for_each(|&(epoch, start)| cache.assign(LeaderEpoch(epoch), Offset(start)));
     cache

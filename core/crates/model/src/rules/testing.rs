@@ -24,18 +24,7 @@ pub(super) fn epochs(entries: &[(i32, i64)]) -> Vec<EpochEntry> {
 
 /// Replicas 1, 2 and 3, all in sync, led by 1 in leader epoch 4 and partition epoch 10.
 pub(super) fn led_by_1() -> Registration {
-    Registration {
-        replicas: brokers(&[1, 2, 3]),
-        adding: Vec::new(),
-        removing: Vec::new(),
-        isr: brokers(&[1, 2, 3]),
-        elr: vec![],
-        last_known_elr: vec![],
-        leader: Some(BrokerId(1)),
-        recovering: false,
-        leader_epoch: LeaderEpoch(4),
-        partition_epoch: 10,
-    }
+    Registration { leader_epoch: LeaderEpoch(4), partition_epoch: 10, ..Registration::created(brokers(&[1, 2, 3])) }
 }
 
 /// A batch of one record of producer 7; its sequence and its time are its offset.

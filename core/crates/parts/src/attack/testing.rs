@@ -15,6 +15,10 @@ pub(crate) fn compile(part: Part, source: &str) -> Code {
     Code::compile_part(part, source).unwrap_or_else(|error| panic!("{error}\n{source}"))
 }
 
+pub(crate) fn function(part: Part, body: &str) -> String {
+    format!("fn {}({}) {{ {body} }}", part.name(), part.parameters().join(", "))
+}
+
 /// Leaves out the run, whose debug output is huge.
 pub(crate) fn summary(verdict: &Verdict) -> String {
     match verdict {

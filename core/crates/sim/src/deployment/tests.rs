@@ -66,19 +66,15 @@ fn by_the_consumer_protocol_nobody_waits_for_all() {
     assert!(kept.into_iter().all(|lane| stopped(lane) == 0));
 }
 
+fn one_by_one(settings: Membership, is_static: bool) -> Rollout {
+    let (settings, restarts) = (Membership { is_static, ..settings }, Restarts::OneByOne { pause_ms: 20_000 });
+    Rollout { members: 3, partitions: 6, settings, restarts, down_ms: 5_000, kills: false, works_ms: 0 }
+}
+
 #[test]
 fn static_members_restart_without_a_rebalance() {
     for settings in [eager(), cooperative(), consumer()] {
-        let rollout = |is_static| Rollout {
-            members: 3,
-            partitions: 6,
-            settings: Membership { is_static, ..settings },
-            restarts: Restarts::OneByOne { pause_ms: 20_000 },
-            down_ms: 5_000,
-            kills: false,
-            works_ms: 0,
-        };
-        let (named, random) = (rollout(true).play(), rollout(false).play());
+        let (named, random) = (one_by_one(settings, true).play(), one_by_one(settings, false).play());
         assert_eq!(named.rebalances, 0, "{settings:?}");
         assert!(random.rebalances >= 6, "{settings:?}: {}", random.rebalances);
     }
@@ -149,15 +145,7 @@ fn who_is_killed_costs_more() {
 fn a_world_plays_the_same_rollout() {
     for settings in [eager(), cooperative(), consumer()] {
         for is_static in [false, true] {
-            let rollout = Rollout {
-                members: 3,
-                partitions: 6,
-                settings: Membership { is_static, ..settings },
-                restarts: Restarts::OneByOne { pause_ms: 20_000 },
-                down_ms: 5_000,
-                kills: false,
-                works_ms: 0,
-            };
+            let rollout = one_by_one(settings, is_static);
             let played = rollout.play();
             let parsed = Script::parse(&rollout.script().expect("it is small"));
             assert_eq!(parsed.problems, []);

@@ -183,6 +183,7 @@ impl Elected {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::rules::testing::{brokers, led_by_1};
 
     /// Replicas 1, 2, 3, with these in the ISR and the ELR, led by 1, elected among these live ones.
     fn elect(election: Election, isr: &[u8], elr: &[u8], last: &[u8], live: &[u8]) -> Elected {
@@ -191,19 +192,8 @@ mod tests {
     }
 
     fn case(election: Election, isr: &[u8], elr: &[u8], last: &[u8], live: &[u8]) -> (Registration, Change) {
-        let brokers = |numbers: &[u8]| numbers.iter().copied().map(BrokerId).collect::<Vec<_>>();
-        let partition = Registration {
-            replicas: brokers(&[1, 2, 3]),
-            adding: Vec::new(),
-            removing: Vec::new(),
-            isr: brokers(isr),
-            elr: brokers(elr),
-            last_known_elr: brokers(last),
-            leader: Some(BrokerId(1)),
-            recovering: false,
-            leader_epoch: LeaderEpoch(4),
-            partition_epoch: 10,
-        };
+        let partition =
+            Registration { isr: brokers(isr), elr: brokers(elr), last_known_elr: brokers(last), ..led_by_1() };
         let change = Change {
             election,
             reassign: None,

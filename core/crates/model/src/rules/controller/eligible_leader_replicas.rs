@@ -47,23 +47,17 @@ pub fn last_known_leader<List: BrokerList>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ids::LeaderEpoch;
     use crate::rules::election::Election;
-    use crate::rules::testing::brokers;
+    use crate::rules::testing::{brokers, led_by_1};
 
     /// Replicas 1 to 4, led by 1.
     fn partition(isr: &[u8], elr: &[u8], last_known_elr: &[u8]) -> Registration {
         Registration {
             replicas: brokers(&[1, 2, 3, 4]),
-            adding: Vec::new(),
-            removing: Vec::new(),
             isr: brokers(isr),
             elr: brokers(elr),
             last_known_elr: brokers(last_known_elr),
-            leader: Some(BrokerId(1)),
-            recovering: false,
-            leader_epoch: LeaderEpoch(4),
-            partition_epoch: 10,
+            ..led_by_1()
         }
     }
 

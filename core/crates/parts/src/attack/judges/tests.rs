@@ -1,7 +1,7 @@
 //! Right and wrong versions of the parts that don't involve replication. Most are small edits of a right version.
 
 use super::partitioner::EDGE_KEYS;
-use crate::attack::testing::{assert_passes, assert_refuted};
+use crate::attack::testing::{assert_passes, assert_refuted, function};
 use crate::{Part, describe};
 use kafka_lab_model::rules::partition_for_key::murmur2;
 use kafka_lab_sim::event::EventKind;
@@ -12,10 +12,6 @@ macro_rules! start {
     ($scene:literal, $id:literal) => {
         include_str!(concat!("../../../starts/", $scene, "/", $id, ".rhai"))
     };
-}
-
-fn function(part: Part, body: &str) -> String {
-    format!("fn {}({}) {{ {body} }}", part.name(), part.parameters().join(", "))
 }
 
 fn edit(source: &str, from: &str, to: &str) -> String {

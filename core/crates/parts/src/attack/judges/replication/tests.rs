@@ -7,7 +7,7 @@ use super::writes::{ACKS_1, ACKS_ALL, REJECTS};
 use super::*;
 use crate::attack::SearchStep;
 use crate::attack::judges::judge;
-use crate::attack::testing::{assert_kafka_is_clean, assert_passes, assert_refuted, compile};
+use crate::attack::testing::{assert_kafka_is_clean, assert_passes, assert_refuted, compile, function};
 use crate::describe;
 
 const PARTS: [Part; 4] = [Part::HighWatermark, Part::ChooseLeader, Part::HandleWrite, Part::TruncateTo];
@@ -16,10 +16,6 @@ macro_rules! start {
     ($scene:literal, $id:literal) => {
         include_str!(concat!("../../../../starts/", $scene, "/", $id, ".rhai"))
     };
-}
-
-fn function(part: Part, body: &str) -> String {
-    format!("fn {}({}) {{ {body} }}", part.name(), part.parameters().join(", "))
 }
 
 #[track_caller]
