@@ -62,8 +62,7 @@ pub(super) fn run(args: &CleanArgs, streams: &mut Streams<'_>) -> io::Result<Exi
 }
 
 fn refuse(stop: &Stop, streams: &mut Streams<'_>) -> io::Result<Exit> {
-    writeln!(streams.err, "kafka-lab: {}", stop.why)?;
-    Ok(if stop.is_usage { Exit::Usage } else { Exit::Problems })
+    streams.fail(if stop.is_usage { Exit::Usage } else { Exit::Problems }, &stop.why)
 }
 
 fn cannot_read(path: &Path) -> impl Fn(io::Error) -> Stop {

@@ -22,6 +22,7 @@ mod soak;
 mod verify;
 
 use std::ffi::OsString;
+use std::fmt::Display;
 use std::io::{self, Write};
 
 use clap::{Parser, Subcommand};
@@ -64,6 +65,13 @@ impl Exit {
 pub(crate) struct Streams<'a> {
     pub(crate) out: &'a mut dyn Write,
     pub(crate) err: &'a mut dyn Write,
+}
+
+impl Streams<'_> {
+    /// Says why the command ends this way.
+    fn fail(&mut self, exit: Exit, why: impl Display) -> io::Result<Exit> {
+        writeln!(self.err, "kafka-lab: {why}").map(|()| exit)
+    }
 }
 
 /// Reads and checks what Kafka writes.

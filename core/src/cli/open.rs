@@ -30,12 +30,11 @@ pub(super) struct OpenArgs {
 
 pub(super) fn run(args: &OpenArgs, streams: &mut Streams<'_>) -> io::Result<Exit> {
     let Some(site) = args.site.clone().or_else(site::find) else {
-        writeln!(streams.err, "kafka-lab: there is nothing to open. {}", site::how_to_get())?;
-        return Ok(Exit::Usage);
+        return streams.fail(Exit::Usage, format!("there is nothing to open. {}", site::how_to_get()));
     };
     let server = match SiteServer::bind(site, args.port) {
         Ok(server) => server,
-        Err(error) => return writeln!(streams.err, "kafka-lab: {error}").map(|()| Exit::Problems),
+        Err(error) => return streams.fail(Exit::Problems, error),
     };
     let address = format!("http://{}/", server.address);
     writeln!(streams.out, "The lab is at {address}     (Ctrl-C ends it)")?;

@@ -70,8 +70,8 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
         Ok(text) => text,
         Err(error) => {
             let path = args.script.display();
-            writeln!(streams.err, "kafka-lab: {path}: {error}; give a script file, or a whole link in quotes")?;
-            return Ok(Exit::Usage);
+            return streams
+                .fail(Exit::Usage, format!("{path}: {error}; give a script file, or a whole link in quotes"));
         }
     };
     let link = read_live(&text).or_else(|| link::find(&text).map(shared_run::read));
@@ -82,11 +82,8 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
         writeln!(streams.err, "{name}: {problem}")?;
     }
     if is_link && shared.is_none() {
-        writeln!(
-            streams.err,
-            "kafka-lab: nothing in this link can be played; copy the whole link again, or get the latest lab"
-        )?;
-        return Ok(Exit::Usage);
+        let why = "nothing in this link can be played; copy the whole link again, or get the latest lab";
+        return streams.fail(Exit::Usage, why);
     }
     let run = match carried_code(&text, is_link) {
         Ok(code) => scenario.play_with(code.map(|code| code.rules())),
@@ -103,8 +100,7 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
     };
     let Some(moment) = moment else {
         let wanted = args.at.as_deref().unwrap_or_default();
-        writeln!(streams.err, "kafka-lab: no moment `{wanted}`: expected a mark, or 0 to {}", run.len())?;
-        return Ok(Exit::Usage);
+        return streams.fail(Exit::Usage, format!("no moment `{wanted}`: expected a mark, or 0 to {}", run.len()));
     };
     let refusals = Refusals::of(&run, &unparsed);
     print(args, &run, moment, &refusals, streams.out)?;

@@ -66,11 +66,8 @@ pub(super) fn run(args: &ServeArgs, streams: &mut Streams<'_>) -> io::Result<Exi
     let ServeArgs { listen, port, .. } = *args;
     let Some(advertised_host) = args.advertised_host.clone().or(listen.is_loopback().then(|| listen.to_string()))
     else {
-        writeln!(
-            streams.err,
-            "kafka-lab: --listen {listen} needs --advertised-host, the host that clients connect to"
-        )?;
-        return Ok(Exit::Usage);
+        let why = format!("--listen {listen} needs --advertised-host, the host that clients connect to");
+        return streams.fail(Exit::Usage, why);
     };
     let script = match live::read_script(args.script.as_deref(), streams)? {
         Ok(script) => script,
@@ -85,7 +82,7 @@ pub(super) fn run(args: &ServeArgs, streams: &mut Streams<'_>) -> io::Result<Exi
     let config = Config { listen, port, advertised_host, http: args.http() };
     let mut server = match gateway.and_then(|it| Server::bind(it, &config)) {
         Ok(server) => server,
-        Err(error) => return writeln!(streams.err, "kafka-lab: {error}").map(|()| Exit::Problems),
+        Err(error) => return streams.fail(Exit::Problems, error),
     };
     let mut ready = format!("bootstrap.servers={}\nhttp=http://{}\n", server.bootstrap_servers(), server.http_address);
     if config.http.site.is_some() {
@@ -102,6 +99,6 @@ pub(super) fn run(args: &ServeArgs, streams: &mut Streams<'_>) -> io::Result<Exi
     write!(streams.out, "\n{}", server.report())?;
     match shutdown {
         Shutdown::Signal => Ok(Exit::Fine),
-        Shutdown::RunStopped(reason) => writeln!(streams.err, "kafka-lab: {reason}").map(|()| Exit::Problems),
+        Shutdown::RunStopped(reason) => streams.fail(Exit::Problems, reason),
     }
 }

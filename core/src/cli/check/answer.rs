@@ -6,7 +6,6 @@ use crate::checker::durability::{
 };
 use crate::checker::{Cost, Model};
 use crate::cli::{Exit, Streams};
-use crate::command::Acks;
 use crate::words::count;
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -218,18 +217,13 @@ fn cost_of(Cost { faults, steps }: Cost) -> String {
 
 fn settings(question: &Question) -> String {
     let knobs = question.knobs();
-    let acks = match knobs.acks {
-        Acks::None => "0",
-        Acks::Leader => "1",
-        Acks::All => "all",
-    };
     let on = |on: bool| if on { "on" } else { "off" };
     let removed = Guard::ALL.into_iter().filter(|guard| knobs.removed.contains(*guard));
     let left_out = removed.map(|guard| format!(", without {guard}"));
     let left_out: String =
         left_out.chain(question.forbidden().iter().map(|fault| format!(", no {}", fault.word()))).collect();
     let rule = knobs.truncation.word();
-    let Knobs { replicas, min_isr, unclean, elr, power_loss, initial_isr, .. } = *knobs;
+    let Knobs { replicas, acks, min_isr, unclean, elr, power_loss, initial_isr, .. } = *knobs;
     format!(
         "rf {replicas}, {initial_isr} in sync, acks {acks}, min ISR {min_isr}, {rule}, unclean {}, ELR {}, power {}{}",
         on(unclean),

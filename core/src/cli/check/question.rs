@@ -27,7 +27,8 @@ pub(super) struct QuestionArgs {
     #[arg(long, default_value_t = false, action = clap::ArgAction::Set)]
     unclean: bool,
     /// How a replica truncates records that its leader doesn't have: high-watermark, kip-101, kip-279 or kip-320.
-    #[arg(long, value_parser = truncation, default_value = "kip-320")]
+    #[arg(long, value_parser = |word: &str| choose(&TruncationRule::ALL, TruncationRule::word, word))]
+    #[arg(default_value = "kip-320")]
     truncation: TruncationRule,
     /// Eligible leader replicas (KIP-966).
     #[arg(long, default_value_t = true, action = clap::ArgAction::Set)]
@@ -47,13 +48,13 @@ pub(super) struct QuestionArgs {
     #[arg(long, default_value_t = 4)]
     epochs: u8,
     /// The harm to look for: lost, gone or diverged.
-    #[arg(long, value_parser = harm, default_value = "lost")]
+    #[arg(long, value_parser = |word: &str| choose(&Harm::ALL, Harm::word, word), default_value = "lost")]
     find: Harm,
     /// Leave out one of the protocol's guards, to see what it is for.
-    #[arg(long, value_parser = guard, value_name = "GUARD")]
+    #[arg(long, value_parser = |word: &str| choose(&Guard::ALL, Guard::word, word), value_name = "GUARD")]
     without: Vec<Guard>,
     /// A kind of fault to leave out: crash, power-loss, fence, drop-follower or elect-preferred.
-    #[arg(long, value_parser = fault, value_name = "FAULT")]
+    #[arg(long, value_parser = |word: &str| choose(&Fault::ALL, Fault::word, word), value_name = "FAULT")]
     without_fault: Vec<Fault>,
     /// Search again with each setting changed, and without each kind of fault, to see what would have saved the record.
     #[arg(long)]
@@ -66,19 +67,10 @@ pub(super) struct QuestionArgs {
     script: bool,
 }
 
-fn harm(word: &str) -> Result<Harm, String> {
-    let known = || Harm::ALL.map(Harm::word).join(", ");
-    Harm::ALL.into_iter().find(|harm| harm.word() == word).ok_or_else(|| format!("choose from {}", known()))
-}
-
-fn guard(word: &str) -> Result<Guard, String> {
-    let known = || Guard::ALL.map(Guard::word).join(", ");
-    Guard::ALL.into_iter().find(|guard| guard.word() == word).ok_or_else(|| format!("choose from {}", known()))
-}
-
-fn fault(word: &str) -> Result<Fault, String> {
-    let known = || Fault::ALL.map(Fault::word).join(", ");
-    Fault::ALL.into_iter().find(|fault| fault.word() == word).ok_or_else(|| format!("choose from {}", known()))
+/// The one of `all` that goes by this word.
+fn choose<T: Copy>(all: &[T], word_of: fn(T) -> &'static str, word: &str) -> Result<T, String> {
+    let known = || all.iter().copied().map(word_of).collect::<Vec<_>>().join(", ");
+    all.iter().copied().find(|it| word_of(*it) == word).ok_or_else(|| format!("choose from {}", known()))
 }
 
 fn acks(word: &str) -> Result<Acks, String> {
@@ -88,12 +80,6 @@ fn acks(word: &str) -> Result<Acks, String> {
         "all" | "-1" => Ok(Acks::All),
         _ => Err("choose from 0, 1, all".to_owned()),
     }
-}
-
-fn truncation(word: &str) -> Result<TruncationRule, String> {
-    let known = || TruncationRule::ALL.map(TruncationRule::word).join(", ");
-    let rule = TruncationRule::ALL.into_iter().find(|rule| rule.word() == word);
-    rule.ok_or_else(|| format!("choose from {}", known()))
 }
 
 impl QuestionArgs {

@@ -6,6 +6,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use super::Manner;
+use super::lines::optional_long;
 use super::name::BesideKind;
 use super::problems::Report;
 use super::{index, time_index};
@@ -75,7 +76,7 @@ fn producers(bytes: &[u8], out: &mut dyn Write, report: &mut Report<'_>) -> io::
             entry.producer,
             entry.epoch,
             entry.coordinator_epoch,
-            optional_long(entry.current_txn_first_offset),
+            optional_long(Some(entry.current_txn_first_offset.0).filter(|offset| *offset >= 0)),
             entry.timestamp_ms,
         )?;
         if entry.last_offset >= Offset::ZERO {
@@ -90,11 +91,6 @@ fn producers(bytes: &[u8], out: &mut dyn Write, report: &mut Report<'_>) -> io::
         writeln!(out)?;
     }
     Ok(())
-}
-
-/// As Java prints an `OptionalLong`; below 0 there is none.
-fn optional_long(offset: Offset) -> String {
-    if offset >= Offset::ZERO { format!("OptionalLong[{offset}]") } else { "OptionalLong.empty".to_owned() }
 }
 
 /// The first thing that is wrong with the file, taken alone.

@@ -34,11 +34,12 @@ pub(super) fn dump(
     let mut dump = Dump { out, report, topic, gaps: Gaps::default() };
     loop {
         match entries.step() {
-            Step::Entry(entry) => {
-                if let Some(problem) = dump.entry(&entry)? {
-                    return dump.report.tell(problem);
-                }
-            }
+            Step::Entry(entry) => match dump.entry(&entry) {
+                Ok(()) => {}
+                Err(Stop::Output(error)) => return Err(error),
+                Err(Stop::Bytes(problem)) => return dump.report.tell(DumpProblem::Stops(problem.further(entry.at))),
+                Err(Stop::Record(problem)) => return dump.report.tell(problem),
+            },
             Step::End { at, left_bytes } => return dump.end(at, left_bytes),
             Step::Stop(problem) => return dump.report.tell(DumpProblem::Stops(problem)),
             Step::Unreadable { at, why } => return dump.report.tell(DumpProblem::Unreadable { at, why }),
@@ -53,24 +54,33 @@ struct Dump<'a, 'b> {
     gaps: Gaps,
 }
 
-/// Why a batch was not printed to its end: a problem where Kafka's tool stops.
-type Stopped = Option<DumpProblem>;
+/// Why a batch was not printed to its end: a problem where Kafka's tool stops, or a failed write.
+enum Stop {
+    /// A problem in the entry's bytes, whose place counts from where the entry begins.
+    Bytes(Problem),
+    Record(DumpProblem),
+    Output(io::Error),
+}
 
-/// A problem in the bytes of the entry that begins at `at`.
-fn stops(problem: Problem, at: u64) -> Stopped {
-    Some(DumpProblem::Stops(problem.further(at)))
+impl From<Problem> for Stop {
+    fn from(problem: Problem) -> Stop {
+        Stop::Bytes(problem)
+    }
+}
+
+impl From<io::Error> for Stop {
+    fn from(error: io::Error) -> Stop {
+        Stop::Output(error)
+    }
 }
 
 impl Dump<'_, '_> {
-    fn entry(&mut self, entry: &Entry) -> io::Result<Stopped> {
+    fn entry(&mut self, entry: &Entry) -> Result<(), Stop> {
         if entry.magic < MAGIC { self.message_set(entry) } else { self.batch(entry) }
     }
 
-    fn batch(&mut self, entry: &Entry) -> io::Result<Stopped> {
-        let header = match BatchHeader::decode(&entry.header) {
-            Ok(header) => header,
-            Err(problem) => return Ok(stops(problem, entry.at)),
-        };
+    fn batch(&mut self, entry: &Entry) -> Result<(), Stop> {
+        let header = BatchHeader::decode(&entry.header)?;
         write!(
             self.out,
             "baseOffset: {} lastOffset: {} count: {} baseSequence: {} lastSequence: {} producerId: {} \
@@ -87,10 +97,8 @@ impl Dump<'_, '_> {
             header.attributes.is_control(),
             optional_long(header.delete_horizon_ms()),
         )?;
-        let compression = match header.attributes.compression() {
-            Ok(compression) => compression,
-            Err(fault) => return self.stop_in_line(Problem::new(21, fault), entry.at),
-        };
+        let compression =
+            header.attributes.compression().map_err(|fault| self.stop_in_line(Problem::new(21, fault)))?;
         let is_valid = header.size_bytes().is_ok() && header.check_crc(&entry.bytes).is_ok();
         writeln!(
             self.out,
@@ -109,35 +117,19 @@ impl Dump<'_, '_> {
         self.records(&header, entry)
     }
 
-    fn records(&mut self, header: &BatchHeader, entry: &Entry) -> io::Result<Stopped> {
-        if let Err(problem) = header.size_bytes() {
-            return Ok(stops(problem, entry.at));
-        }
-        let records = match Records::new(header, &entry.bytes) {
-            Ok(records) => records,
-            Err(problem) => return Ok(stops(problem, entry.at)),
-        };
+    fn records(&mut self, header: &BatchHeader, entry: &Entry) -> Result<(), Stop> {
+        header.size_bytes()?;
+        let mut records = Records::new(header, &entry.bytes)?;
         // Kafka unpacks a compressed batch to its end before it prints anything of it.
         if records.is_packed()
             && let Some(problem) = records.clone().find_map(Result::err)
         {
-            return Ok(stops(problem, entry.at));
+            return Err(problem.into());
         }
-        for record in records {
-            match record {
-                Ok(record) => {
-                    let stopped = self.record(header, &record, entry.at)?;
-                    if stopped.is_some() {
-                        return Ok(stopped);
-                    }
-                }
-                Err(problem) => return Ok(stops(problem, entry.at)),
-            }
-        }
-        Ok(None)
+        records.try_for_each(|record| self.record(header, &record?, entry.at))
     }
 
-    fn record(&mut self, header: &BatchHeader, record: &Record, at: u64) -> io::Result<Stopped> {
+    fn record(&mut self, header: &BatchHeader, record: &Record, at: u64) -> Result<(), Stop> {
         self.follows(record.offset, at)?;
         let time = RecordTime {
             kind: header.attributes.timestamp_type().name(),
@@ -148,35 +140,22 @@ impl Dump<'_, '_> {
         let sequence = header.sequence_of(record);
         let keys: Vec<String> = record.headers.iter().map(|header| java_utf8(&header.key)).collect();
         write!(self.out, " sequence: {sequence} headerKeys: [{}]", keys.join(","))?;
-        if header.attributes.is_control() {
-            match ControlRecord::decode(record) {
-                Ok(control) => write!(self.out, "{}", control::words(&control))?,
-                Err(problem) => return self.stop_in_line(problem, at),
-            }
-        } else {
+        if !header.attributes.is_control() {
             return self.contents(record.offset, at, record.key.as_ref(), record.value.as_ref());
         }
-        writeln!(self.out)?;
-        Ok(None)
+        let control = ControlRecord::decode(record).map_err(|problem| self.stop_in_line(problem))?;
+        Ok(writeln!(self.out, "{}", control::words(&control))?)
     }
 
     /// Messages of magic 0 and 1: one, or a packed set.
-    fn message_set(&mut self, entry: &Entry) -> io::Result<Stopped> {
-        let message = match Message::decode(&entry.bytes) {
-            Ok(message) => message,
-            Err(problem) => return Ok(stops(problem, entry.at)),
-        };
+    fn message_set(&mut self, entry: &Entry) -> Result<(), Stop> {
+        let message = Message::decode(&entry.bytes)?;
         write!(self.out, "offset: {}", message.offset)?;
         if message.magic < 0 {
-            return self.stop_in_line(
-                Problem::new(MAGIC_AT, Fault::Magic { found: message.magic, expected: MAGIC }),
-                entry.at,
-            );
+            let fault = Fault::Magic { found: message.magic, expected: MAGIC };
+            return Err(self.stop_in_line(Problem::new(MAGIC_AT, fault)));
         }
-        let compression = match message.compression() {
-            Ok(compression) => compression,
-            Err(fault) => return self.stop_in_line(Problem::new(17, fault), entry.at),
-        };
+        let compression = message.compression().map_err(|fault| self.stop_in_line(Problem::new(17, fault)))?;
         let kind = legacy_time(message.timestamp_type);
         writeln!(
             self.out,
@@ -191,30 +170,17 @@ impl Dump<'_, '_> {
         if let Some(problem) = message.crc_problem() {
             self.report.tell(DumpProblem::Batch(problem.further(entry.at)))?;
         }
-        let messages = match message.messages() {
-            Ok(messages) => messages,
-            Err(problem) => return Ok(stops(problem, entry.at)),
-        };
-        for inner in &messages {
-            let stopped = self.message(inner, kind, entry.at)?;
-            if stopped.is_some() {
-                return Ok(stopped);
-            }
-        }
-        Ok(None)
+        message.messages()?.iter().try_for_each(|inner| self.message(inner, kind, entry.at))
     }
 
-    fn message(&mut self, message: &Message, kind: &'static str, at: u64) -> io::Result<Stopped> {
+    fn message(&mut self, message: &Message, kind: &'static str, at: u64) -> Result<(), Stop> {
         self.follows(message.offset, at)?;
         let time = RecordTime { kind, timestamp_ms: message.timestamp_ms };
-        match message.key_size_bytes().and_then(|key| message.value_size_bytes().map(|value| (key, value))) {
-            Ok((key_size, value_size)) => self.record_start(message.offset, time, key_size, value_size)?,
-            Err(problem) => return Ok(stops(problem, at)),
-        }
+        self.record_start(message.offset, time, message.key_size_bytes()?, message.value_size_bytes()?)?;
         write!(self.out, " isValid: {} crc: {}", message.is_valid(), message.crc)?;
         match message.key().and_then(|key| message.value().map(|value| (key, value))) {
             Ok((key, value)) => self.contents(message.offset, at, key.as_ref(), value.as_ref()),
-            Err(problem) => self.stop_in_line(problem, at),
+            Err(problem) => Err(self.stop_in_line(problem)),
         }
     }
 
@@ -224,13 +190,13 @@ impl Dump<'_, '_> {
     }
 
     /// Ends a record's line with its key and value: through the topic's decoder if it has one.
-    fn contents(&mut self, offset: Offset, at: u64, key: Option<&Bytes>, value: Option<&Bytes>) -> io::Result<Stopped> {
+    fn contents(&mut self, offset: Offset, at: u64, key: Option<&Bytes>, value: Option<&Bytes>) -> Result<(), Stop> {
         if let Some(topic) = self.topic {
             let decoded = records::decode(topic, key, value);
             let problem = decoded.problem().map(|problem| DumpProblem::Record { at, offset, problem });
             let Some(contents) = internal::contents(topic, offset, &decoded) else {
                 self.report.break_line()?;
-                return Ok(problem);
+                return problem.map(Stop::Record).map_or(Ok(()), Err);
             };
             write!(self.out, "{contents}")?;
             problem.map_or(Ok(()), |problem| self.report.tell(problem))?;
@@ -239,8 +205,7 @@ impl Dump<'_, '_> {
                 bytes.map_or(Ok(()), |bytes| write!(self.out, " {name}: {}", java_utf8(bytes)))?;
             }
         }
-        writeln!(self.out)?;
-        Ok(None)
+        Ok(writeln!(self.out)?)
     }
 
     /// Notes a record whose offset does not follow the last one.
@@ -251,9 +216,8 @@ impl Dump<'_, '_> {
         }
     }
 
-    fn stop_in_line(&mut self, problem: Problem, at: u64) -> io::Result<Stopped> {
-        self.report.break_line()?;
-        Ok(stops(problem, at))
+    fn stop_in_line(&mut self, problem: Problem) -> Stop {
+        self.report.break_line().map_or_else(Stop::Output, |()| Stop::Bytes(problem))
     }
 
     fn end(&mut self, at: u64, left_bytes: u64) -> io::Result<()> {
@@ -278,7 +242,7 @@ fn legacy_time(timestamp_type: Option<TimestampType>) -> &'static str {
 }
 
 /// As Java prints an `OptionalLong`.
-fn optional_long(value: Option<i64>) -> String {
+pub(super) fn optional_long(value: Option<i64>) -> String {
     value.map_or_else(|| "OptionalLong.empty".to_owned(), |value| format!("OptionalLong[{value}]"))
 }
 

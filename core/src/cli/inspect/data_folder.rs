@@ -4,6 +4,7 @@ use std::io;
 use std::path::Path;
 
 use super::files::{Files, now_ms};
+use super::name_of;
 use crate::cli::progress::Progress;
 use crate::cli::{Exit, Streams};
 use crate::inspect::{FileGiven, FolderGiven, Survey};
@@ -16,7 +17,7 @@ pub(super) fn run(path: &Path, json: bool, streams: &mut Streams<'_>) -> io::Res
         writeln!(streams.err, "kafka-lab: {}: cannot read: {error}", path.display())
     };
     for inside in sorted(path)? {
-        let name = inside.file_name().map_or_else(String::new, |name| name.to_string_lossy().into_owned());
+        let name = name_of(&inside);
         if !inside.is_dir() {
             let size_bytes = size_of(&inside);
             given.push(FileGiven { name, size_bytes, handle: files.add(inside, size_bytes) });
@@ -25,8 +26,7 @@ pub(super) fn run(path: &Path, json: bool, streams: &mut Streams<'_>) -> io::Res
         match sorted(&inside) {
             Ok(own) => {
                 for file in own.into_iter().filter(|path| path.is_file()) {
-                    let of = file.file_name().map_or_else(String::new, |name| name.to_string_lossy().into_owned());
-                    let (name, size_bytes) = (format!("{name}/{of}"), size_of(&file));
+                    let (name, size_bytes) = (format!("{name}/{}", name_of(&file)), size_of(&file));
                     given.push(FileGiven { name, size_bytes, handle: files.add(file, size_bytes) });
                 }
             }
@@ -54,7 +54,7 @@ pub(super) fn run(path: &Path, json: bool, streams: &mut Streams<'_>) -> io::Res
     Ok(exit.max(if told.is_wrong() { Exit::Problems } else { Exit::Fine }))
 }
 
-fn sorted(folder: &Path) -> io::Result<Vec<std::path::PathBuf>> {
+pub(super) fn sorted(folder: &Path) -> io::Result<Vec<std::path::PathBuf>> {
     let mut all: Vec<_> = std::fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<io::Result<_>>()?;
     all.sort();
     Ok(all)

@@ -19,16 +19,14 @@ pub(super) fn run(
     let mut out = match File::create_new(target) {
         Ok(file) => BufWriter::new(file),
         Err(error) => {
-            writeln!(streams.err, "kafka-lab: {}: cannot write: {error}", target.display())?;
-            return Ok(Exit::Usage);
+            return streams.fail(Exit::Usage, format!("{}: cannot write: {error}", target.display()));
         }
     };
     let (mut salvage, mut progress, mut records) = (Salvage::new(partition), Progress::new(), 0_u64);
     while let Some((handle, range)) = salvage.wants() {
         let piece = files.read(handle, range.clone());
         if piece.is_empty() {
-            writeln!(streams.err, "kafka-lab: {}: byte {}: cannot be read", salvage.file(), range.start)?;
-            return Ok(Exit::Problems);
+            return streams.fail(Exit::Problems, format!("{}: byte {}: cannot be read", salvage.file(), range.start));
         }
         for record in salvage.feed(piece) {
             out.write_all(record.json_line().as_bytes())?;

@@ -59,15 +59,13 @@ pub(super) fn run(args: &InspectArgs, streams: &mut Streams<'_>) -> io::Result<E
             Ok(Given::Nothing(why)) => why,
             Err(error) => format!("cannot read: {error}"),
         };
-        writeln!(streams.err, "kafka-lab: {}: {refusal}", path.display())?;
-        return Ok(Exit::Usage);
+        return streams.fail(Exit::Usage, format!("{}: {refusal}", path.display()));
     }
     if let (Some(target), [partition]) = (&args.export, partitions.as_slice()) {
         return export::run(partition, &mut files, target, streams);
     }
     if args.export.is_some() {
-        writeln!(streams.err, "kafka-lab: --export: found two folders, expected one")?;
-        return Ok(Exit::Usage);
+        return streams.fail(Exit::Usage, "--export: found two folders, expected one");
     }
     read(partitions, &mut files, args.json, streams)
 }
@@ -112,8 +110,7 @@ fn given(path: &Path, files: &mut Files) -> io::Result<Given> {
     let whole = path.canonicalize()?;
     let mut inside = vec![whole.clone()];
     if whole.is_dir() {
-        inside = std::fs::read_dir(&whole)?.map(|entry| Ok(entry?.path())).collect::<io::Result<_>>()?;
-        inside.sort();
+        inside = data_folder::sorted(&whole)?;
         let has_partitions = inside.iter().any(|path| path.is_dir() && is_partition(&name_of(path)));
         inside.retain(|path| path.is_file());
         // One that has lost its log is a partition's folder all the same.

@@ -59,15 +59,11 @@ pub(super) fn check(line: &str) -> Checks {
 }
 
 fn named(name: &str) -> Option<Assignor> {
-    Some(match name {
-        "range" => Assignor::Range,
-        "roundrobin" => Assignor::RoundRobin,
-        "sticky" => Assignor::Sticky,
-        "cooperative-sticky" => Assignor::CooperativeSticky,
-        "server-range" => Assignor::ServerRange,
-        "server-uniform" => Assignor::ServerUniform,
-        _ => return None,
-    })
+    match name {
+        "server-range" => Some(Assignor::ServerRange),
+        "server-uniform" => Some(Assignor::ServerUniform),
+        _ => Assignor::of_client(name),
+    }
 }
 
 fn group(row: &mut Fields) -> Group {

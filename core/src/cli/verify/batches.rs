@@ -57,16 +57,11 @@ struct RowRecord {
 pub(super) fn check(line: &str) -> Checks {
     let row: Row = match serde_json::from_str(line) {
         Ok(row) => row,
-        Err(error) => {
-            let mut checks = Checks::new(line);
-            checks.fail("row", "a batch with the columns of batches.jsonl", error);
-            return checks;
-        }
+        Err(error) => return Checks::new(line).failed("row", "a batch with the columns of batches.jsonl", error),
     };
     let mut checks = Checks::new(format!("{} {}", row.id, row.hex));
     let Ok(bytes) = HEXLOWER_PERMISSIVE.decode(row.hex.as_bytes()).map(Bytes::from) else {
-        checks.fail("hex", "hexadecimal digits", &row.hex);
-        return checks;
+        return checks.failed("hex", "hexadecimal digits", &row.hex);
     };
     match (BatchHeader::decode(&bytes), RecordBatch::decode_shared(&bytes)) {
         (Ok(header), Ok(batch)) => {

@@ -38,7 +38,7 @@ struct Log {
 
 pub(super) fn check(line: &str) -> Checks {
     let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(row.take::<String>("id"));
+    let checks = Checks::new(row.take::<String>("id"));
     // What the operations were made from.
     let _: Option<String> = row.take_if_given("script");
     let mut log = Log {
@@ -51,29 +51,22 @@ pub(super) fn check(line: &str) -> Checks {
         segment_bytes: row.take("segment_bytes"),
         keys_max: row.take("map_capacity"),
     };
-    for (op, mut step) in row.steps("ops") {
-        match op.as_str() {
-            "append" => log.append_records(&mut step),
-            "marker" => log.append_marker(&mut step),
-            "roll" => {
-                step.compare("base", log.log_end.0);
-                log.roll();
-            }
-            "high_watermark" => {
-                log.high_watermark = Offset(step.take("to"));
-                log.producers.open.high_watermark_updated(log.high_watermark);
-                step.compare("lso", log.last_stable_offset().0);
-            }
-            "expire_producers" => log.producers.remove_expired(step.take("time"), EXPIRATION_MS),
-            "clean" => log.clean(&mut step),
-            _ => step.fail("op", "something that happens to a log", op),
+    row.finish_ops(checks, |op, step| match op {
+        "append" => log.append_records(step),
+        "marker" => log.append_marker(step),
+        "roll" => {
+            step.compare("base", log.log_end.0);
+            log.roll();
         }
-        if !step.finish(&mut checks) {
-            return checks;
+        "high_watermark" => {
+            log.high_watermark = Offset(step.take("to"));
+            log.producers.open.high_watermark_updated(log.high_watermark);
+            step.compare("lso", log.last_stable_offset().0);
         }
-    }
-    row.finish(&mut checks);
-    checks
+        "expire_producers" => log.producers.remove_expired(step.take("time"), EXPIRATION_MS),
+        "clean" => log.clean(step),
+        _ => step.fail("op", "something that happens to a log", op),
+    })
 }
 
 impl Log {

@@ -35,8 +35,7 @@ const NOT_GIVEN: &str = "~";
 pub(super) fn check(row: &CsvRow) -> Checks {
     let mut checks = Checks::new(row.get("id"));
     let Some((partition, change)) = inputs(row) else {
-        checks.fail("row", "numbers and names of the columns of election.csv", "something else");
-        return checks;
+        return checks.failed("row", "numbers and names of the columns of election.csv", "something else");
     };
     let (names_leader, after) = match change_partition(&partition, &change) {
         Outcome::Unchanged => (false, None),

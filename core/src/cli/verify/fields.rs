@@ -5,6 +5,10 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use super::row::Checks;
+use crate::ids::Tick;
+
+/// A step lasts so long, if neither it nor the next one says otherwise.
+const STEP_MS: i64 = 100;
 
 /// An object's fields that nobody has looked at yet.
 #[derive(Debug)]
@@ -39,6 +43,20 @@ impl Fields {
             fields.values.shift_remove("op");
             (op, fields)
         })
+    }
+
+    /// The row's `steps`, each with its first and its last tick.
+    pub(super) fn timed_steps(&mut self) -> Vec<(String, Fields, Tick, Tick)> {
+        let mut timed: Vec<(String, Fields, Tick, Tick)> = Vec::new();
+        for (op, mut step) in self.steps("steps") {
+            let at: i64 = step.take("t");
+            if let Some((.., last)) = timed.last_mut() {
+                *last = Tick(at - 1);
+            }
+            let end = at + step.take_if_given("ms").unwrap_or(STEP_MS);
+            timed.push((op, step, Tick(at), Tick(end - 1)));
+        }
+        timed
     }
 
     /// A field that the answers depend on.
@@ -88,6 +106,18 @@ impl Fields {
     /// Notes a field that cannot be compared.
     pub(super) fn fail(&mut self, name: &str, expected: impl ToString, got: impl ToString) {
         self.differing.push((format!("{}{name}", self.place), expected.to_string(), got.to_string()));
+    }
+
+    /// Finishes a row whose `ops` are all that is left of it. The first step that differs ends the comparison.
+    pub(super) fn finish_ops(mut self, mut checks: Checks, mut perform: impl FnMut(&str, &mut Fields)) -> Checks {
+        for (op, mut step) in self.steps("ops") {
+            perform(&op, &mut step);
+            if !step.finish(&mut checks) {
+                return checks;
+            }
+        }
+        self.finish(&mut checks);
+        checks
     }
 
     /// Hands over what differs, and what nobody has looked at. Was all well?

@@ -3,18 +3,15 @@
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::fields::Fields;
 use super::row::Checks;
 use crate::groups::classic::{
-    Answer, ClassicGroup, GroupError, GroupSettings, GroupState, Identity, JoinRequest, Joined, MemberProtocol,
-    Request, SyncRequest,
+    Answer, ClassicGroup, GroupError, GroupSettings, Identity, JoinRequest, Joined, MemberProtocol, Request,
+    SyncRequest,
 };
 use crate::ids::Tick;
-
-/// A step lasts so long, if the next one does not say otherwise.
-const STEP_MS: i64 = 100;
 
 /// The coordinator with its one group, and what the clients know.
 struct Desk {
@@ -48,16 +45,8 @@ pub(super) fn check(line: &str) -> Checks {
         asked: BTreeMap::new(),
         old: Vec::new(),
     };
-    let mut steps: Vec<(String, Fields, i64)> = row
-        .steps("steps")
-        .map(|(op, mut step)| (op, step.take("t"), step))
-        .map(|(op, at, step)| (op, step, at))
-        .collect();
-    let ends: Vec<i64> = steps.iter().skip(1).map(|(_, _, at)| *at).collect();
-    for (number, (op, mut step, at)) in steps.drain(..).enumerate() {
-        let end = ends.get(number).copied().unwrap_or(at + step.take_if_given::<i64>("ms").unwrap_or(STEP_MS));
-        step.take_if_given::<i64>("ms");
-        desk.take(number as Request, &op, &mut step, Tick(at), Tick(end - 1));
+    for (number, (op, mut step, at, last)) in row.timed_steps().into_iter().enumerate() {
+        desk.take(number as Request, &op, &mut step, at, last);
         step.take_if_given::<Value>("leader_pick");
         if !step.finish(&mut checks) {
             return checks;
@@ -115,7 +104,7 @@ impl Desk {
             })
             .collect();
         step.compare("released", (!released.is_empty()).then_some(released));
-        step.compare("state", self.group.as_ref().map_or("Dead", |group| state(group.state())));
+        step.compare("state", self.group.as_ref().map_or("Dead".to_owned(), |group| format!("{:?}", group.state())));
         step.compare("members", self.members());
     }
 
@@ -271,42 +260,28 @@ impl Desk {
 
     fn joined(&self, request: Request, joined: &Joined) -> Value {
         let name = |id: &String| self.name_of_id(id).unwrap_or_default();
-        let mut told = Map::new();
-        told.insert("error".into(), json!("NONE"));
-        told.insert("member".into(), json!(name(&joined.member)));
-        told.insert("generation".into(), json!(joined.generation));
-        told.insert("protocol".into(), json!(joined.protocol));
-        told.insert("leader".into(), json!(name(&joined.leader)));
+        let mut told = json!({
+            "error": "NONE",
+            "member": name(&joined.member),
+            "generation": joined.generation,
+            "protocol": joined.protocol,
+            "leader": name(&joined.leader),
+        });
+        let mut members: Vec<_> = joined.members.iter().collect();
+        members.sort_by_key(|(id, ..)| name(id));
+        let members = members.into_iter().map(|(id, instance, metadata)| match instance {
+            Some(instance) if !self.old.contains(&request) => {
+                json!({ "member": name(id), "instance": instance, "meta": metadata })
+            }
+            _ => json!({ "member": name(id), "meta": metadata }),
+        });
         if !joined.members.is_empty() {
-            let mut members: Vec<(String, Value)> = joined
-                .members
-                .iter()
-                .map(|(id, instance, metadata)| {
-                    let mut member = Map::new();
-                    member.insert("member".into(), json!(name(id)));
-                    if let Some(instance) = instance.as_ref().filter(|_| !self.old.contains(&request)) {
-                        member.insert("instance".into(), json!(instance));
-                    }
-                    member.insert("meta".into(), json!(metadata));
-                    (name(id), Value::Object(member))
-                })
-                .collect();
-            members.sort_by(|one, other| one.0.cmp(&other.0));
-            told.insert("members".into(), members.into_iter().map(|(_, member)| member).collect());
+            told["members"] = members.collect();
         }
         if joined.skips_assignment {
-            told.insert("skip_assignment".into(), json!(true));
+            told["skip_assignment"] = json!(true);
         }
-        Value::Object(told)
-    }
-}
-
-fn state(state: GroupState) -> &'static str {
-    match state {
-        GroupState::Empty => "Empty",
-        GroupState::PreparingRebalance => "PreparingRebalance",
-        GroupState::CompletingRebalance => "CompletingRebalance",
-        GroupState::Stable => "Stable",
+        told
     }
 }
 

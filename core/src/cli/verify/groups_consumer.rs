@@ -9,13 +9,12 @@ use super::fields::Fields;
 use super::row::Checks;
 use crate::assignors::{Assignment, Assignor, Group, Partition, assign};
 use crate::groups::consumer::{
-    Broker, ConsumerGroup, ConsumerGroupError, ConsumerGroupSettings, ConsumerGroupState, Heartbeat, TopicPartition,
+    Broker, ConsumerGroup, ConsumerGroupError, ConsumerGroupSettings, Heartbeat, TopicPartition,
 };
 use crate::ids::Tick;
 
 /// Those of that broker.
 const SETTINGS: ConsumerGroupSettings = ConsumerGroupSettings { session_ms: 2_020, assignment_interval_ms: 0 };
-const STEP_MS: i64 = 100;
 
 /// Partitions by topic, as the file has them.
 type ByTopic = BTreeMap<String, BTreeSet<u32>>;
@@ -89,19 +88,9 @@ pub(super) fn check(line: &str) -> Checks {
     let mut checks = Checks::new(format!("seq {}", row.take::<i64>("seq")));
     row.take::<String>("name");
     let mut desk = Desk { topics: row.take("topics"), targets: BTreeMap::new() };
-    let steps: Vec<(String, Fields, i64)> = row
-        .steps("steps")
-        .map(|(op, mut step)| {
-            let at = step.take("t");
-            (op, step, at)
-        })
-        .collect();
-    let ends: Vec<i64> = steps.iter().skip(1).map(|(_, _, at)| *at).collect();
     let (mut group, mut committed, mut told): (Option<ConsumerGroup>, BTreeMap<TopicPartition, i64>, Value) =
         (None, BTreeMap::new(), Value::Null);
-    for (number, (op, mut step, at)) in steps.into_iter().enumerate() {
-        let waits: Option<i64> = step.take_if_given("ms");
-        let end = ends.get(number).copied().unwrap_or(at + waits.unwrap_or(STEP_MS));
+    for (number, (op, mut step, at, last)) in row.timed_steps().into_iter().enumerate() {
         let after: Option<Value> = step.take_if_given("after");
         if let Some(after) = after.clone().and_then(|after| serde_json::from_value::<After>(after).ok()) {
             let each = after.members.into_iter().map(|member| (member.member, flat(&member.target)));
@@ -109,13 +98,13 @@ pub(super) fn check(line: &str) -> Checks {
         }
         step.take_if_given::<String>("client");
         if let Some(group) = &mut group {
-            group.advance(Tick(at), &desk.topics);
+            group.advance(at, &desk.topics);
         }
-        if let Some(answer) = ask(&op, &mut step, &mut group, &mut desk, &mut committed, Tick(at)) {
+        if let Some(answer) = ask(&op, &mut step, &mut group, &mut desk, &mut committed, at) {
             step.compare("answer", answer);
         }
         if let Some(group) = &mut group {
-            group.advance(Tick(end - 1), &desk.topics);
+            group.advance(last, &desk.topics);
         }
         let is = described(group.as_ref(), &desk);
         let expected = after.unwrap_or_else(|| told.clone());
@@ -212,12 +201,7 @@ fn heartbeat(step: &mut Fields, group: &mut Option<ConsumerGroup>, desk: &mut De
 /// As `ConsumerGroupDescribe` tells it.
 fn described(group: Option<&ConsumerGroup>, desk: &Desk) -> Value {
     let Some(group) = group else { return json!({ "error": "GROUP_ID_NOT_FOUND" }) };
-    let state = match group.state() {
-        ConsumerGroupState::Empty => "Empty",
-        ConsumerGroupState::Assigning => "Assigning",
-        ConsumerGroupState::Reconciling => "Reconciling",
-        ConsumerGroupState::Stable => "Stable",
-    };
+    let state = format!("{:?}", group.state());
     let members: Vec<Value> = group
         .members()
         .iter()

@@ -10,8 +10,7 @@ pub(super) fn check(row: &CsvRow) -> Checks {
     let hex = row.get("key_hex");
     let mut checks = Checks::new(format!("key {hex}"));
     let Ok(key) = HEXLOWER_PERMISSIVE.decode(hex.as_bytes()) else {
-        checks.fail("key_hex", "hexadecimal digits", hex);
-        return checks;
+        return checks.failed("key_hex", "hexadecimal digits", hex);
     };
     for (column, expected) in row.cells() {
         match (column, column.strip_prefix('p').and_then(|partitions| partitions.parse().ok())) {

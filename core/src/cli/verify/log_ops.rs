@@ -55,7 +55,7 @@ struct Log {
 
 pub(super) fn check(line: &str) -> Checks {
     let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(row.take::<String>("id"));
+    let checks = Checks::new(row.take::<String>("id"));
     let limits = TopicLimits {
         segment_bytes: row.take("segment_bytes"),
         max_message_bytes: row.take("max_message_bytes"),
@@ -72,8 +72,8 @@ pub(super) fn check(line: &str) -> Checks {
         high_watermark: Offset::ZERO,
         log_end: Offset::ZERO,
     };
-    for (op, mut step) in row.steps("ops") {
-        log.perform(&op, &mut step);
+    row.finish_ops(checks, |op, step| {
+        log.perform(op, step);
         step.compare("log_start", log.log_start.0);
         step.compare("hw", log.high_watermark.0);
         // Nothing here is transactional.
@@ -82,12 +82,7 @@ pub(super) fn check(line: &str) -> Checks {
         let epochs: Vec<_> = log.epochs.entries().iter().map(|entry| (entry.epoch.0, entry.start.0)).collect();
         step.compare("epochs", epochs);
         step.compare("segments", log.segments.iter().map(|segment| segment.base.0).collect::<Vec<_>>());
-        if !step.finish(&mut checks) {
-            return checks;
-        }
-    }
-    row.finish(&mut checks);
-    checks
+    })
 }
 
 impl Log {

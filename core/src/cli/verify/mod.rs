@@ -126,14 +126,12 @@ fn verify_file(path: &Path, all: bool, streams: &mut Streams<'_>) -> io::Result<
     let text = match read_lines(path) {
         Ok(text) => text,
         Err(error) => {
-            writeln!(streams.err, "kafka-lab: {shown}: cannot read: {error}")?;
-            return Ok(Exit::Usage);
+            return streams.fail(Exit::Usage, format!("{shown}: cannot read: {error}"));
         }
     };
     let Some(table) = text.first().and_then(|line| Table::of_first_line(line)) else {
         let known = TABLES.iter().map(|table| table.name).collect::<Vec<_>>().join(", ");
-        writeln!(streams.err, "kafka-lab: {shown}: found unknown columns, expected those of {known}")?;
-        return Ok(Exit::Usage);
+        return streams.fail(Exit::Usage, format!("{shown}: found unknown columns, expected those of {known}"));
     };
     let mut rows = 0_usize;
     let mut differing = 0_usize;

@@ -31,18 +31,13 @@ struct Stage {
 
 pub(super) fn check(line: &str) -> Checks {
     let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(row.take::<String>("id"));
+    let checks = Checks::new(row.take::<String>("id"));
     let mut stage = stage(&mut row);
-    for (op, mut step) in row.steps("ops") {
+    row.finish_ops(checks, |op, step| {
         stage.now_ms = step.take_if_given("time").unwrap_or(0);
-        stage.perform(&op, &mut step);
-        stage.compare(&mut step);
-        if !step.finish(&mut checks) {
-            return checks;
-        }
-    }
-    row.finish(&mut checks);
-    checks
+        stage.perform(op, step);
+        stage.compare(step);
+    })
 }
 
 fn stage(row: &mut Fields) -> Stage {

@@ -16,7 +16,7 @@ struct Segment {
 
 pub(super) fn check(line: &str) -> Checks {
     let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(row.take::<String>("id"));
+    let checks = Checks::new(row.take::<String>("id"));
     let mut by = Retention {
         deletes: row.take::<String>("cleanup_policy").split(',').any(|policy| policy == "delete"),
         retention_ms: row.take("retention_ms"),
@@ -27,39 +27,32 @@ pub(super) fn check(line: &str) -> Checks {
     };
     let mut segments = vec![Segment::default()];
     let mut log_end = Offset::ZERO;
-    for (op, mut step) in row.steps("ops") {
-        match op.as_str() {
-            "append" => {
-                let (timestamp_ms, bytes): (i64, u64) = (step.take("timestamp"), step.take("bytes"));
-                step.compare("offset", log_end.0);
-                log_end = log_end.plus(step.take("count"));
-                if let Some(active) = segments.last_mut() {
-                    active.bytes = active.bytes.saturating_add(bytes);
-                    active.largest_timestamp_ms = active.largest_timestamp_ms.max(Some(timestamp_ms));
-                }
+    row.finish_ops(checks, |op, step| match op {
+        "append" => {
+            let (timestamp_ms, bytes): (i64, u64) = (step.take("timestamp"), step.take("bytes"));
+            step.compare("offset", log_end.0);
+            log_end = log_end.plus(step.take("count"));
+            if let Some(active) = segments.last_mut() {
+                active.bytes = active.bytes.saturating_add(bytes);
+                active.largest_timestamp_ms = active.largest_timestamp_ms.max(Some(timestamp_ms));
             }
-            "roll" => {
-                step.compare("base", log_end.0);
-                segments.push(Segment { base: log_end.0, ..Segment::default() });
-            }
-            "high_watermark" => by.high_watermark = Offset(step.take("to")),
-            "delete_records" => {
-                match delete_records(Offset(step.take("to")), by.log_start, by.high_watermark) {
-                    DeleteRecords::StartAt(start) => by.log_start = start,
-                    DeleteRecords::Stays => {}
-                    DeleteRecords::AboveHighWatermark => step.compare("error", "OFFSET_OUT_OF_RANGE"),
-                }
-                step.compare("log_start", by.log_start.0);
-            }
-            "retention" => delete_old_segments(&mut step, &mut segments, &mut by, log_end),
-            _ => step.fail("op", "an operation of a log", op),
         }
-        if !step.finish(&mut checks) {
-            return checks;
+        "roll" => {
+            step.compare("base", log_end.0);
+            segments.push(Segment { base: log_end.0, ..Segment::default() });
         }
-    }
-    row.finish(&mut checks);
-    checks
+        "high_watermark" => by.high_watermark = Offset(step.take("to")),
+        "delete_records" => {
+            match delete_records(Offset(step.take("to")), by.log_start, by.high_watermark) {
+                DeleteRecords::StartAt(start) => by.log_start = start,
+                DeleteRecords::Stays => {}
+                DeleteRecords::AboveHighWatermark => step.compare("error", "OFFSET_OUT_OF_RANGE"),
+            }
+            step.compare("log_start", by.log_start.0);
+        }
+        "retention" => delete_old_segments(step, &mut segments, &mut by, log_end),
+        _ => step.fail("op", "an operation of a log", op),
+    })
 }
 
 fn delete_old_segments(step: &mut Fields, segments: &mut Vec<Segment>, by: &mut Retention, log_end: Offset) {

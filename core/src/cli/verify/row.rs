@@ -48,6 +48,12 @@ impl Checks {
         }
     }
 
+    /// Ends with a column without which nothing more can be compared.
+    pub(super) fn failed(mut self, column: &str, expected: impl ToString, got: impl ToString) -> Checks {
+        self.fail(column, expected, got);
+        self
+    }
+
     /// Notes a row that could not be read, or not be computed.
     pub(super) fn fail(&mut self, column: &str, expected: impl ToString, got: impl ToString) {
         let (expected, got) = (expected.to_string(), got.to_string());
@@ -65,9 +71,7 @@ impl CsvRow {
     pub(super) fn new(head: &str, line: &str) -> Result<CsvRow, Checks> {
         let (columns, values) = (split(head), split(line));
         if columns.len() != values.len() {
-            let mut checks = Checks::new(line);
-            checks.fail("columns", columns.len(), values.len());
-            return Err(checks);
+            return Err(Checks::new(line).failed("columns", columns.len(), values.len()));
         }
         Ok(CsvRow { cells: columns.into_iter().zip(values).collect() })
     }

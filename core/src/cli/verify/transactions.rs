@@ -11,7 +11,7 @@ use super::fields::Fields;
 use super::row::Checks;
 use super::sent::{numbered, plain_batch};
 use crate::groups::Who;
-use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerEpoch, ProducerId, Tick, TopicName, TransactionalId};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerEpoch, ProducerId, TopicName, TransactionalId};
 use crate::rules::producer_state::Content;
 use crate::state::{InTransaction, TxnOffsets};
 use crate::transactions::{
@@ -29,9 +29,6 @@ const CONSUMER: ConsumerIndex = ConsumerIndex(1);
 
 /// Takes the place of an error's name.
 const NO_REPLY: &str = "no reply";
-
-/// A step lasts so long, if the next one does not say otherwise.
-const STEP_MS: i64 = 100;
 
 /// The broker, and what the clients know.
 struct Desk {
@@ -66,16 +63,11 @@ pub(super) fn check(line: &str) -> Checks {
     if let Some(prepared) = row.take_if_given::<Prepared>("prepared") {
         desk.prepare(prepared);
     }
-    let timed = |(op, mut step): (String, Fields)| (op, step.take::<i64>("t"), step);
-    let steps: Vec<(String, i64, Fields)> = row.steps("steps").map(timed).collect();
-    let begins: Vec<i64> = steps.iter().map(|(_, at, _)| *at).collect();
     let mut known = Value::Null;
-    for (number, (op, at, mut step)) in steps.into_iter().enumerate() {
-        let lasts = step.take_if_given("ms").unwrap_or(STEP_MS);
-        let end = begins.get(number + 1).copied().unwrap_or(at + lasts);
-        desk.harness.wait_until(Tick(at));
+    for (op, mut step, at, last) in row.timed_steps() {
+        desk.harness.wait_until(at);
         desk.take(&op, &mut step);
-        desk.harness.wait_until(Tick(end - 1));
+        desk.harness.wait_until(last);
         let now_known = desk.known();
         step.compare("after", (now_known != known).then_some(&now_known));
         known = now_known;

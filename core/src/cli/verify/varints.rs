@@ -11,20 +11,17 @@ pub(super) fn check(row: &CsvRow) -> Checks {
     let mut checks = Checks::new(format!("{kind} of {value} {hex}"));
     row.only(&["kind", "value", "bytes_hex", "size"], &mut checks);
     let Ok(bytes) = HEXLOWER_PERMISSIVE.decode(hex.as_bytes()) else {
-        checks.fail("bytes_hex", "hexadecimal digits", hex);
-        return checks;
+        return checks.failed("bytes_hex", "hexadecimal digits", hex);
     };
     let Some(kind) = Kind::of_name(kind.strip_prefix("read_").unwrap_or(kind)) else {
-        checks.fail("kind", "varint, uvarint, varlong or uvarlong, with read_ before it or not", kind);
-        return checks;
+        return checks.failed("kind", "varint, uvarint, varlong or uvarlong, with read_ before it or not", kind);
     };
     let (read_value, read_size) = words(kind.read(&bytes));
     checks.compare("value", value, read_value);
     checks.compare("size", size, read_size);
     if !row.get("kind").starts_with("read_") {
         let Some(written) = kind.write(value) else {
-            checks.fail("value", "a number that fits", value);
-            return checks;
+            return checks.failed("value", "a number that fits", value);
         };
         checks.compare("bytes_hex", hex, HEXLOWER_PERMISSIVE.encode(&written));
         checks.compare("size", size, written.len());
