@@ -377,49 +377,29 @@ impl MessageKind {
     /// Whether it answers a request.
     #[must_use]
     pub fn is_answer(self) -> bool {
-        match self {
-            MessageKind::Produce
-            | MessageKind::Fetch
-            | MessageKind::OffsetCommit
-            | MessageKind::OffsetForLeaderEpoch
-            | MessageKind::Metadata
-            | MessageKind::BrokerRegistration
-            | MessageKind::BrokerHeartbeat
-            | MessageKind::FetchMetadata
-            | MessageKind::AlterPartition
-            | MessageKind::Vote
-            | MessageKind::BeginQuorumEpoch
-            | MessageKind::EndQuorumEpoch
-            | MessageKind::JoinGroup
-            | MessageKind::SyncGroup
-            | MessageKind::GroupHeartbeat
-            | MessageKind::LeaveGroup
-            | MessageKind::InitProducerId
-            | MessageKind::AddPartitionsToTxn
-            | MessageKind::EndTxn
-            | MessageKind::WriteTxnMarkers
-            | MessageKind::TxnOffsetCommit => false,
+        matches!(
+            self,
             MessageKind::ProduceResponse
-            | MessageKind::FetchResponse
-            | MessageKind::OffsetCommitResponse
-            | MessageKind::OffsetForLeaderEpochResponse
-            | MessageKind::MetadataResponse
-            | MessageKind::BrokerRegistrationResponse
-            | MessageKind::BrokerHeartbeatResponse
-            | MessageKind::FetchMetadataResponse
-            | MessageKind::AlterPartitionResponse
-            | MessageKind::VoteResponse
-            | MessageKind::EndQuorumEpochResponse
-            | MessageKind::JoinGroupResponse
-            | MessageKind::SyncGroupResponse
-            | MessageKind::GroupHeartbeatResponse
-            | MessageKind::LeaveGroupResponse
-            | MessageKind::InitProducerIdResponse
-            | MessageKind::AddPartitionsToTxnResponse
-            | MessageKind::EndTxnResponse
-            | MessageKind::WriteTxnMarkersResponse
-            | MessageKind::TxnOffsetCommitResponse => true,
-        }
+                | MessageKind::FetchResponse
+                | MessageKind::OffsetCommitResponse
+                | MessageKind::OffsetForLeaderEpochResponse
+                | MessageKind::MetadataResponse
+                | MessageKind::BrokerRegistrationResponse
+                | MessageKind::BrokerHeartbeatResponse
+                | MessageKind::FetchMetadataResponse
+                | MessageKind::AlterPartitionResponse
+                | MessageKind::VoteResponse
+                | MessageKind::EndQuorumEpochResponse
+                | MessageKind::JoinGroupResponse
+                | MessageKind::SyncGroupResponse
+                | MessageKind::GroupHeartbeatResponse
+                | MessageKind::LeaveGroupResponse
+                | MessageKind::InitProducerIdResponse
+                | MessageKind::AddPartitionsToTxnResponse
+                | MessageKind::EndTxnResponse
+                | MessageKind::WriteTxnMarkersResponse
+                | MessageKind::TxnOffsetCommitResponse
+        )
     }
 
     /// The word for it in the command language.

@@ -51,37 +51,27 @@ impl<'a, W: Watch> Reader<'a, W> {
 
     #[inline]
     pub(super) fn i8(&mut self, field: FieldName) -> Result<i8, Problem> {
-        let value = i8::from_be_bytes(self.array(field)?);
-        self.saw_int(field, 1, value.into());
-        Ok(value)
+        self.array(field).map(|bytes| self.saw_int(field, 1, i8::from_be_bytes(bytes)))
     }
 
     #[inline]
     pub(super) fn i16(&mut self, field: FieldName) -> Result<i16, Problem> {
-        let value = i16::from_be_bytes(self.array(field)?);
-        self.saw_int(field, 2, value.into());
-        Ok(value)
+        self.array(field).map(|bytes| self.saw_int(field, 2, i16::from_be_bytes(bytes)))
     }
 
     #[inline]
     pub(super) fn u16(&mut self, field: FieldName) -> Result<u16, Problem> {
-        let value = u16::from_be_bytes(self.array(field)?);
-        self.saw_int(field, 2, value.into());
-        Ok(value)
+        self.array(field).map(|bytes| self.saw_int(field, 2, u16::from_be_bytes(bytes)))
     }
 
     #[inline]
     pub(super) fn i32(&mut self, field: FieldName) -> Result<i32, Problem> {
-        let value = i32::from_be_bytes(self.array(field)?);
-        self.saw_int(field, 4, value.into());
-        Ok(value)
+        self.array(field).map(|bytes| self.saw_int(field, 4, i32::from_be_bytes(bytes)))
     }
 
     #[inline]
     pub(super) fn i64(&mut self, field: FieldName) -> Result<i64, Problem> {
-        let value = i64::from_be_bytes(self.array(field)?);
-        self.saw_int(field, 8, value);
-        Ok(value)
+        self.array(field).map(|bytes| self.saw_int(field, 8, i64::from_be_bytes(bytes)))
     }
 
     /// Four bytes whose meaning the caller tells the watcher.
@@ -97,38 +87,17 @@ impl<'a, W: Watch> Reader<'a, W> {
 
     #[inline]
     pub(super) fn varint(&mut self, field: FieldName) -> Result<i32, Problem> {
-        match varint::read_varint(self.rest) {
-            Ok((value, size)) => {
-                self.skip(size);
-                self.saw_int(field, size, value.into());
-                Ok(value)
-            }
-            Err(fault) => Err(self.bad_varint(field, fault, varint::VARINT_BYTES_MAX)),
-        }
+        self.pass_varint(field, varint::read_varint(self.rest), varint::VARINT_BYTES_MAX)
     }
 
     #[inline]
     pub(super) fn uvarint(&mut self, field: FieldName) -> Result<u32, Problem> {
-        match varint::read_uvarint(self.rest) {
-            Ok((value, size)) => {
-                self.skip(size);
-                self.saw_int(field, size, value.into());
-                Ok(value)
-            }
-            Err(fault) => Err(self.bad_varint(field, fault, varint::VARINT_BYTES_MAX)),
-        }
+        self.pass_varint(field, varint::read_uvarint(self.rest), varint::VARINT_BYTES_MAX)
     }
 
     #[inline]
     pub(super) fn varlong(&mut self, field: FieldName) -> Result<i64, Problem> {
-        match varint::read_varlong(self.rest) {
-            Ok((value, size)) => {
-                self.skip(size);
-                self.saw_int(field, size, value);
-                Ok(value)
-            }
-            Err(fault) => Err(self.bad_varint(field, fault, varint::VARLONG_BYTES_MAX)),
-        }
+        self.pass_varint(field, varint::read_varlong(self.rest), varint::VARLONG_BYTES_MAX)
     }
 
     /// A varint length and that many bytes; none if the length is negative.
@@ -165,8 +134,22 @@ impl<'a, W: Watch> Reader<'a, W> {
     }
 
     #[inline]
-    fn saw_int(&mut self, field: FieldName, size: usize, value: i64) {
-        self.saw(field, size, FieldValue::Int(value));
+    fn saw_int<T: Copy + Into<i64>>(&mut self, field: FieldName, size: usize, value: T) -> T {
+        self.saw(field, size, FieldValue::Int(value.into()));
+        value
+    }
+
+    /// Moves behind a varint that has just been read, or says why it couldn't be.
+    #[inline]
+    fn pass_varint<T: Copy + Into<i64>>(
+        &mut self,
+        field: FieldName,
+        read: Result<(T, usize), VarintFault>,
+        most_bytes: u8,
+    ) -> Result<T, Problem> {
+        let (value, size) = read.map_err(|fault| self.bad_varint(field, fault, most_bytes))?;
+        self.skip(size);
+        Ok(self.saw_int(field, size, value))
     }
 
     /// Moves on by `size` bytes that are known to be there.

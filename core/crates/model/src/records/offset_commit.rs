@@ -2,7 +2,8 @@
 //!
 //! The tables next door can read and write it too. This is what a world writes, which has no use for the others.
 
-use crate::bytes::varint::{read_uvarint, write_uvarint};
+use super::wire::Wire;
+use crate::bytes::varint::read_uvarint;
 
 /// Where a group goes on in a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,17 +38,12 @@ impl OffsetCommit {
 
     #[must_use]
     pub fn value(&self) -> Vec<u8> {
-        let mut value = VALUE_VERSION.to_be_bytes().to_vec();
-        value.extend(self.offset.to_be_bytes());
-        value.extend(self.leader_epoch.to_be_bytes());
-        write_uvarint(&mut value, u32::try_from(self.metadata.len() + 1).unwrap_or(u32::MAX));
-        value.extend(self.metadata.as_bytes());
-        value.extend(self.committed_ms.to_be_bytes());
+        let mut value = Wire::default();
+        value.short(VALUE_VERSION).long(self.offset).int(self.leader_epoch);
+        value.compact_text(Some(&self.metadata)).long(self.committed_ms);
         // The topic's id is a tagged field.
-        let tagged: &[u32] = if self.topic_id.is_some() { &[1, 0, 16] } else { &[0] };
-        tagged.iter().for_each(|number| write_uvarint(&mut value, *number));
-        value.extend(self.topic_id.into_iter().flatten());
-        value
+        value.tagged(self.topic_id.map(Vec::from));
+        value.0
     }
 
     /// Group, topic and partition, if this is the key of such a record.

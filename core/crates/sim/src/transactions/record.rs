@@ -2,7 +2,6 @@
 //! 0, value version 1 (Kafka: `TransactionLog`).
 
 use super::{TransactionMetadata, TransactionState, TransactionVersion};
-use crate::bytes::varint::{read_uvarint, write_uvarint};
 use crate::ids::{Names, PartitionId, ProducerEpoch, ProducerId, ProducerIdAndEpoch, Tick, TopicName};
 use crate::records::{Unread, Wire};
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,9 +10,9 @@ const KEY_VERSION: i16 = 0;
 const VALUE_VERSION: i16 = 1;
 
 /// The fields that are left out where they say nothing, by their tags.
-const PREVIOUS_PRODUCER: u32 = 0;
-const NEXT_PRODUCER: u32 = 1;
-const CLIENT_VERSION: u32 = 2;
+const PREVIOUS_PRODUCER: usize = 0;
+const NEXT_PRODUCER: usize = 1;
+const CLIENT_VERSION: usize = 2;
 
 const STATES: [TransactionState; 6] = [
     TransactionState::Empty,
@@ -60,10 +59,9 @@ impl TransactionMetadata {
             ),
         ];
         let told: Vec<_> = tagged.into_iter().filter(|(.., is_told)| *is_told).collect();
-        write_length(&mut value, told.len());
+        value.count(told.len());
         for (tag, bytes, _) in told {
-            write_uvarint(&mut value.0, tag);
-            write_length(&mut value, bytes.len());
+            value.count(tag).count(bytes.len());
             value.0.extend(bytes);
         }
         value.0
@@ -72,16 +70,17 @@ impl TransactionMetadata {
     /// Before the first transaction there is no list at all.
     fn write_partitions(&self, value: &mut Wire, names: &Names) {
         if self.state == TransactionState::Empty {
-            return write_uvarint(&mut value.0, 0);
+            value.count(0);
+            return;
         }
         let mut topics: BTreeMap<TopicName, Vec<u16>> = BTreeMap::new();
         self.partitions.iter().for_each(|partition| topics.entry(partition.topic).or_default().push(partition.index));
-        write_length(value, topics.len() + 1);
+        value.count(topics.len() + 1);
         for (topic, partitions) in topics {
             value.compact_text(Some(&names.resolve(topic)));
-            write_length(value, partitions.len() + 1);
+            value.count(partitions.len() + 1);
             partitions.iter().for_each(|index| _ = value.int((*index).into()));
-            write_length(value, 0);
+            value.count(0);
         }
     }
 
@@ -93,7 +92,7 @@ impl TransactionMetadata {
         }
         let producer = ProducerIdAndEpoch { id: ProducerId(value.long()?), epoch: ProducerEpoch(value.short()?) };
         let timeout_ms = value.int()?;
-        let state = *STATES.get(usize::from(*next(&mut value, 1)?.first()?))?;
+        let state = *STATES.get(usize::try_from(value.byte()?).ok()?)?;
         let partitions = read_partitions(&mut value)?;
         let (updated, started) = (Tick(value.long()?), Some(value.long()?).filter(|started| *started >= 0).map(Tick));
         let mut metadata = TransactionMetadata {
@@ -104,11 +103,10 @@ impl TransactionMetadata {
             ..TransactionMetadata::new(producer.id, timeout_ms, updated)
         };
         metadata.producer = producer;
-        for _ in 0..length(&mut value)? {
-            let tag = length(&mut value)?;
-            let length = length(&mut value)?;
-            let mut field = Unread(next(&mut value, length)?);
-            match u32::try_from(tag).ok()? {
+        for _ in 0..value.count()? {
+            let (tag, length) = (value.count()?, value.count()?);
+            let mut field = Unread(value.0.split_off(..length)?);
+            match tag {
                 PREVIOUS_PRODUCER => metadata.previous_producer = ProducerId(field.long()?),
                 NEXT_PRODUCER => metadata.next_producer = ProducerId(field.long()?),
                 CLIENT_VERSION => metadata.client_version = TransactionVersion::of_level(field.short()?),
@@ -121,29 +119,12 @@ impl TransactionMetadata {
 
 fn read_partitions(value: &mut Unread<'_>) -> Option<BTreeSet<PartitionId>> {
     let mut partitions = BTreeSet::new();
-    for _ in 1..length(value)?.max(1) {
-        let name_length = length(value)?.checked_sub(1)?;
-        let topic = TopicName::handle(std::str::from_utf8(next(value, name_length)?).ok()?)?;
-        for _ in 1..length(value)?.max(1) {
+    for _ in 1..value.count()?.max(1) {
+        let topic = TopicName::handle(std::str::from_utf8(value.compact_bytes()??).ok()?)?;
+        for _ in 1..value.count()?.max(1) {
             partitions.insert(PartitionId { topic, index: u16::try_from(value.int()?).ok()? });
         }
-        length(value)?;
+        value.count()?;
     }
     Some(partitions)
-}
-
-fn write_length(value: &mut Wire, length: usize) {
-    write_uvarint(&mut value.0, u32::try_from(length).unwrap_or(u32::MAX));
-}
-
-fn length(value: &mut Unread<'_>) -> Option<usize> {
-    let (length, read) = read_uvarint(value.0).ok()?;
-    next(value, read)?;
-    usize::try_from(length).ok()
-}
-
-fn next<'a>(value: &mut Unread<'a>, length: usize) -> Option<&'a [u8]> {
-    let (taken, rest) = value.0.split_at_checked(length)?;
-    value.0 = rest;
-    Some(taken)
 }
