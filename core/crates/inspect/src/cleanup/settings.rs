@@ -49,6 +49,7 @@ const INTERNAL_TOPICS: [(&str, &str); 2] = [
 ];
 
 /// What `--config` gave, sorted by whose it is.
+#[derive(Default)]
 struct Given<'a> {
     topic: Vec<(&'a str, &'a str)>,
     /// The broker's, under the topic's names: for topics that have none of their own.
@@ -95,14 +96,7 @@ impl Settings {
     /// # Errors
     /// What Kafka would not take, or not for a compacted topic.
     pub fn read(pairs: &[String], topic_name: &str) -> Outcome<Settings> {
-        let mut given = Given {
-            topic: Vec::new(),
-            defaults: Vec::new(),
-            broker: Vec::new(),
-            internal_segment_bytes: None,
-            load_millionths: 9 * MILLION / 10,
-            idle: Vec::new(),
-        };
+        let mut given = Given { load_millionths: 9 * MILLION / 10, ..Given::default() };
         pairs.iter().try_for_each(|pair| given.take(pair))?;
         let internal = INTERNAL_TOPICS.iter().find(|(name, _)| *name == topic_name);
         let own_bytes = internal.and_then(|(_, setting)| Setting::named(setting)).map(|setting| setting.default);

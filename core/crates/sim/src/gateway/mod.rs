@@ -141,11 +141,7 @@ impl Gateway {
         bases.find(|other| *other == base)?;
         let end = bases.next().unwrap_or(log.log_end());
         let batches = log.batches_from(base).take_while(|batch| batch.base_offset() < end);
-        Some(
-            batches
-                .map(|it| Batch { stored: Arc::clone(it), compressed: log.compressed_records(it).cloned() })
-                .collect(),
-        )
+        Some(batches.map(|batch| log.client_batch(batch)).collect())
     }
 
     /// Parses script lines as [`Gateway::execute`] would.

@@ -3,8 +3,9 @@
 use crate::ids::{MessageId, Tick};
 
 /// Where somebody is with a request that is sent again and again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Asking {
+    #[default]
     Idle,
     Asked(Asked),
     /// Not before this tick.

@@ -76,7 +76,7 @@ pub struct AnsweredPart {
 /// What a broker has of a partition: an empty log, where it has no replica.
 ///
 /// Invariant: `log.log_start <= high_watermark <= log.log_end()`.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Replica {
     pub log: ReplicaLog,
     pub high_watermark: Offset,
@@ -92,22 +92,6 @@ pub struct Replica {
     /// The first offset of the earliest transaction that committed reads wait for, and why. As in Kafka's `UnifiedLog`,
     /// it is looked up after an append and when the high watermark is set.
     pub first_unstable: Option<(Offset, Unstable)>,
-}
-
-impl Default for Replica {
-    fn default() -> Self {
-        Replica {
-            log: ReplicaLog::default(),
-            high_watermark: Offset::ZERO,
-            epochs: EpochCache::default(),
-            role: Role::None,
-            disk: Disk::default(),
-            compaction: Compaction::default(),
-            alter_partition: Asking::Idle,
-            producers: ProducerState::default(),
-            first_unstable: None,
-        }
-    }
 }
 
 impl Replica {
@@ -181,11 +165,12 @@ pub struct Duties {
     pub(crate) has_producer_id_block: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Role {
     Leader(Leading),
     Follower(Following),
     /// It has no part in the partition now: it is down, has not been told, or there is no leader.
+    #[default]
     None,
 }
 

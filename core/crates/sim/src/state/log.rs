@@ -5,6 +5,7 @@ use super::log_index::IndexCache;
 use super::segments::Segments;
 use crate::batch::StoredBatch;
 use crate::bytes::Bytes;
+use crate::client::Batch;
 use crate::ids::Offset;
 use rpds::RedBlackTreeMapSync as Shared;
 use std::sync::Arc;
@@ -107,6 +108,11 @@ impl ReplicaLog {
         let is_same = |own: &Arc<StoredBatch>| std::ptr::eq(&**own, batch) || **own == *batch;
         let last = batch.last_offset();
         self.compressed.get(&last).filter(|_| self.batches.get(&last).is_some_and(is_same))
+    }
+
+    /// One of its batches, as an external client gets it.
+    pub(crate) fn client_batch(&self, batch: &Arc<StoredBatch>) -> Batch {
+        Batch { stored: Arc::clone(batch), compressed: self.compressed_records(batch).cloned() }
     }
 
     /// The size of one of its batches, on disk and on the wire.

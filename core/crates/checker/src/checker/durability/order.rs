@@ -36,7 +36,7 @@ fn is_of_controller(action: Action) -> bool {
     matches!(action, Action::Fence(_) | Action::ElectPreferred | Action::Unfence(_))
 }
 
-fn is_enabled(question: &Question, state: &State, action: Action) -> bool {
+pub(super) fn is_enabled(question: &Question, state: &State, action: Action) -> bool {
     let mut is_enabled = false;
     question.enabled(state, &mut |enabled| is_enabled |= enabled == action);
     is_enabled

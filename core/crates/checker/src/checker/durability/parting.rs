@@ -6,6 +6,7 @@
 
 mod words;
 
+use super::order::is_enabled;
 use super::state::{Epoch, State, offset};
 use super::{Action, Question, Record};
 use crate::checker::search::Model;
@@ -165,12 +166,6 @@ fn is_needless(turned: &Question, was: &State, after: &State, is: &State, action
         (state.newest, state.current(), state.acknowledged, of_brokers)
     };
     !is_enabled(turned, is, action) && seen(was) == seen(after)
-}
-
-fn is_enabled(question: &Question, state: &State, action: Action) -> bool {
-    let mut is_enabled = false;
-    question.enabled(state, &mut |enabled| is_enabled |= enabled == action);
-    is_enabled
 }
 
 /// Does the step, or says why it can't be done.

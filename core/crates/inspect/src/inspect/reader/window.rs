@@ -13,7 +13,7 @@ pub const COLUMNS: i64 = 48;
 const OFFSET_MAX: i64 = i64::MAX / 2;
 
 /// A window that is being filled with batches, in the order in which they stand.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Filling {
     from: Place,
     cells: Vec<Cell>,
@@ -49,16 +49,7 @@ pub(super) struct Marks {
 
 impl Filling {
     pub(super) fn new(from: Place) -> Filling {
-        Filling {
-            from,
-            cells: Vec::new(),
-            spans: Vec::new(),
-            segments: Vec::new(),
-            epochs: Vec::new(),
-            rows: Vec::new(),
-            columns: None,
-            is_settled: true,
-        }
+        Filling { from, is_settled: true, ..Filling::default() }
     }
 
     /// With columns for these offsets, whatever batch comes first.

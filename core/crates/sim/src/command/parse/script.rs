@@ -20,7 +20,7 @@ pub const LINES_MAX: usize = 20_000;
 const SET_UP: [&str; 5] = ["cluster", "topic", "producer", "consumer", "share-consumer"];
 
 /// What earlier lines have established.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct Parser {
     version: u32,
     seed: u64,
@@ -56,16 +56,7 @@ impl Scenario {
 
 impl Parser {
     pub(crate) fn new(version: u32) -> Self {
-        Parser {
-            version,
-            seed: 0,
-            names: NameScope::default(),
-            standalone: Vec::new(),
-            warned: Vec::new(),
-            is_saved: false,
-            has_statements: false,
-            brokers: None,
-        }
+        Parser { version, ..Parser::default() }
     }
 
     /// For lines that are inserted into `scenario` at a point where these names are `declared`.

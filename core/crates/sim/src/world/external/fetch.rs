@@ -2,7 +2,7 @@
 
 use super::dispatch::{Forward, HandlerReply};
 use crate::client::{
-    ApiError, Batch, Errors, FetchRequest, FetchedPartition, ListOffsetsRequest, OffsetForLeaderEpochRequest, Response,
+    ApiError, Errors, FetchRequest, FetchedPartition, ListOffsetsRequest, OffsetForLeaderEpochRequest, Response,
     TimestampAndOffset,
 };
 use crate::features::Remark;
@@ -10,9 +10,8 @@ use crate::fingerprint::HashedIfSet;
 use crate::ids::{BrokerId, LeaderEpoch, Offset, Rack};
 use crate::rules::list_offsets::{Asked, TimedRecord, asked_by_timestamp};
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
-use crate::state::{Body, FetchParams, RequestContext, StoredBatch};
+use crate::state::{Body, FetchParams, RequestContext};
 use crate::world::{BrokerView, PartitionView, World};
-use std::sync::Arc;
 
 /// The broker's `fetch.max.bytes`.
 const FETCH_MAX_BYTES: u64 = 57_671_680;
@@ -51,17 +50,13 @@ impl World {
                 Some(Remark::PreferredReadReplica(broker)) => Some(self.node_id(broker)),
                 _ => None,
             };
-            let batch = |stored: &Arc<StoredBatch>| Batch {
-                stored: Arc::clone(stored),
-                compressed: replica.log.compressed_records(stored).cloned(),
-            };
             Some(answer.as_ref().map_err(|error| (*error).into()).map(|fetched| FetchedPartition {
                 high_watermark: fetched.high_watermark,
                 last_stable_offset: replica.last_stable_offset(),
                 log_start_offset: fetched.log_start,
                 diverging_epoch: fetched.diverging,
                 aborted_transactions: fetched.aborted.iter().map(|it| (it.producer, it.first_offset)).collect(),
-                batches: fetched.batches.iter().map(batch).collect(),
+                batches: fetched.batches.iter().map(|batch| replica.log.client_batch(batch)).collect(),
                 preferred_read_replica,
             }))
         }))

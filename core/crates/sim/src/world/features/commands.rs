@@ -3,8 +3,8 @@
 use crate::command::{Command, LogChange, LogSettings, TopicChange};
 use crate::event::{EventKind, Refusal};
 use crate::features::{
-    AddedSettings, ClientOptions, ClientSettings, FeatureRefusal, FeatureStatement, GroupName, GroupOverrides, Note,
-    RemoteStore, ShareEvent, ShareProblem, TierConfig, TierEvent, TierProblem, TierSettings,
+    AddedSettings, ClientOptions, ClientSettings, FeatureRefusal, FeatureStatement, GroupName, Note, RemoteStore,
+    ShareEvent, ShareProblem, TierConfig, TierEvent, TierProblem, TierSettings,
 };
 use crate::ids::{Endpoint, PartitionId, TopicName};
 use crate::world::{Acting, World};
@@ -45,7 +45,7 @@ impl Acting<'_> {
                 let group = GroupName::from(self.world.names.resolve(group));
                 let mut all = self.world.feature_state().group_settings.get(&group).cloned().unwrap_or_default();
                 all.share = settings.over(&all.share);
-                self.configure_group(&group, all);
+                self.emit_share(&group, ShareEvent::Configured(all));
             }
             FeatureStatement::Acknowledge(acknowledge) => self.acknowledge_by_hand(acknowledge)?,
 
@@ -158,10 +158,5 @@ impl Acting<'_> {
                 self.on(partition, |acting| acting.emit(EventKind::LogStartMoved { broker, from, to }));
             }
         }
-    }
-
-    /// Replaces a group's settings with validated ones.
-    pub(in crate::world) fn configure_group(&mut self, group: &GroupName, settings: GroupOverrides) {
-        self.emit_share(group, ShareEvent::Configured(settings));
     }
 }

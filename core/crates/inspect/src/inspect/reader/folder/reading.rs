@@ -76,7 +76,7 @@ pub(in crate::inspect) struct Manner {
 }
 
 /// The folder of one partition.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(in crate::inspect) struct Folder {
     pub(super) name: String,
     pub(super) files: Vec<FileGiven>,
@@ -138,27 +138,18 @@ impl Folder {
         let metadata = if is_metadata && files.len() > 1 { MetadataSnapshots::new(&files) } else { Default::default() };
         let mut history = History::new(manner.is_compared);
         history.keys = Keys::of(&name);
+        let broker = manner.broker.clone().unwrap_or_default();
         let mut folder = Folder {
             name,
             files,
             small,
-            small_done: 0,
-            held: Vec::new(),
-            broker: manner.broker.clone().unwrap_or_default(),
+            broker,
             manner,
-            beside: Beside::default(),
             metadata,
-            has_begun: false,
             segments,
-            at: 0,
             history,
-            gaps: Vec::new(),
-            found: Vec::new(),
-            told: 0,
-            of_kind: BTreeMap::new(),
-            untold: 0,
-            is_over: false,
             passed_over,
+            ..Folder::default()
         };
         folder.go_on();
         folder

@@ -4,7 +4,7 @@ use super::configs::synonym;
 use super::each;
 use crate::client::Errors;
 use crate::client::admin::{AdminResult, ConfigEntry, ConfigOp, ConfigSource, GROUP_CONFIGS, parse_value};
-use crate::features::Values;
+use crate::features::{ShareEvent, Values};
 use crate::settings::value::Kind;
 use crate::state::admin::DynamicConfigs;
 use crate::world::external::handles::check_name;
@@ -68,7 +68,7 @@ impl Acting<'_> {
             }
         }
         if !validate_only {
-            self.configure_group(&group.into(), settings);
+            self.emit_share(&group.into(), ShareEvent::Configured(settings));
         }
         Ok(())
     }
