@@ -2,7 +2,7 @@
 
 use super::{Comparison, Criterion, Fate, Outcome, Quantity, Target};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex};
-use crate::narration::names::{broker, endpoint, high_watermark};
+use crate::narration::names::{broker, endpoint, high_watermark, subject};
 use crate::narration::time::duration;
 use crate::narration::{Noun, Sentence, Span};
 
@@ -10,7 +10,7 @@ use crate::narration::{Noun, Sentence, Span};
 #[must_use]
 pub fn quantity(quantity: &Quantity) -> Sentence {
     let say = |words: &str| Sentence::new().say(words);
-    let at = |id: &BrokerId, what: &str| Sentence::new().span(broker(*id)).say(what);
+    let at = |id: &BrokerId, what: &str| subject(*id).say(what);
     let of = |id: &ConsumerIndex, what: &str| Sentence::new().span(reader(*id)).say(what);
     match quantity {
         Quantity::LogStart(id) => at(id, "'s log start"),
@@ -164,7 +164,7 @@ pub fn value(quantity: &Quantity, value: i64) -> String {
 pub fn criterion(condition: &Criterion, outcome: Outcome) -> Sentence {
     match condition {
         Criterion::Runs { consumer, program } => {
-            let who = Sentence::new().span(endpoint(Endpoint::Consumer(*consumer)));
+            let who = subject(*consumer);
             who.say(if outcome.holds { " runs " } else { " should run " }).noun(Noun::Data, program.word())
         }
         Criterion::Number { left, comparison, right } => {

@@ -1,9 +1,8 @@
 //! What happens to a log as it ages: new segments, and old ones that go.
 
 use super::Sentence;
-use super::names::{broker, offset, offsets};
+use super::names::{offset, offsets, subject};
 use crate::event::EventKind;
-use crate::ids::BrokerId;
 use crate::rules::dirtiest_log::Cleaning;
 use crate::rules::retention::Verdict;
 use crate::rules::roll::Roll;
@@ -13,20 +12,19 @@ pub(crate) fn percent(millionths: u32) -> String {
 }
 
 pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
-    let at = |id: &BrokerId| Sentence::new().span(broker(*id));
     Some(match kind {
         EventKind::LogStartMoved { broker: id, to, .. } => {
-            at(id).say(" deletes everything before offset ").span(offset(*to)).say(". Its log now starts there.")
+            subject(*id).say(" deletes everything before offset ").span(offset(*to)).say(". Its log now starts there.")
         }
         EventKind::SegmentRolled { broker: id, base, why } => {
-            at(id).say(" starts a new segment at offset ").span(offset(*base)).say(match why {
+            subject(*id).say(" starts a new segment at offset ").span(offset(*base)).say(match why {
                 Roll::Stay | Roll::Size => " because the previous one is full.",
                 Roll::Time => " because the previous one is older than segment.ms.",
                 Roll::IndexFull => " because one of the previous segment's indexes is full.",
                 Roll::OffsetsTooFar => " because the previous segment's index can't hold an offset that large.",
             })
         }
-        EventKind::SegmentsDeleted { broker: id, files, to, why } => at(id)
+        EventKind::SegmentsDeleted { broker: id, files, to, why } => subject(*id)
             .say(match files.len() {
                 1 => String::from(" deletes a segment because "),
                 count => format!(" deletes {count} segments because "),
@@ -40,7 +38,7 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
             .say(" The log now starts at offset ")
             .span(offset(*to))
             .say(", and the files will be removed a minute later."),
-        EventKind::CleaningBegan { broker: id, cleaning, why } => at(id)
+        EventKind::CleaningBegan { broker: id, cleaning, why } => subject(*id)
             .say(match why {
                 Cleaning::DirtyEnough => " starts compacting its log because enough of it is dirty.",
                 Cleaning::Overdue | Cleaning::Waits => {
@@ -51,7 +49,7 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
             .say(offsets(cleaning.first_dirty, cleaning.upper_bound.plus(-1)))
             .say(" to find each key's latest offset."),
         EventKind::LogCleaned { broker: id, cleaned } => {
-            let says = at(id).say(" has compacted its log.");
+            let says = subject(*id).say(" has compacted its log.");
             match cleaned.gone.len() {
                 0 => says.say(" There was nothing to remove."),
                 1 => says.say(" 1 record is gone, and the others keep their offsets."),

@@ -1,6 +1,6 @@
 //! The caption under the stage: the rule at work, with the numbers of the moment.
 
-use super::names::{broker, capital, endpoint, high_watermark, offset, partition_first};
+use super::names::{broker, capital, endpoint, high_watermark, offset, partition_first, subject};
 use super::roles::roles_now;
 use super::time::duration;
 use super::{Noun, Sentence};
@@ -188,7 +188,7 @@ fn built_from_log(world: &World) -> Option<Sentence> {
             Sentence::new().say("Both tables are built from the records up to offset ").span(offset(to)).say("."),
         );
     }
-    let built = Sentence::new().span(endpoint(Endpoint::Consumer(first)));
+    let built = subject(first);
     let built = built.say("'s table is built from the records up to offset ").span(offset(to));
     let built = tables.fold(built, |said, (next, to)| {
         said.say(", and ").span(endpoint(Endpoint::Consumer(next))).say("'s up to offset ").span(offset(to))

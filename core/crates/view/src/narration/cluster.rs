@@ -1,24 +1,18 @@
 //! What happens to machines, metadata and roles, as sentences.
 
-use super::names::{broker, brokers, endpoint, high_watermark, list_of, offset, offsets, partition_name};
+use super::names::{
+    broker, brokers, endpoint, high_watermark, list_of, offset, offsets, partition_name, route, subject,
+};
 use super::time::duration;
 use super::{Noun, Sentence, Span, Term};
 use crate::command::LogChange;
 use crate::event::EventKind;
-use crate::ids::{BrokerId, Endpoint, LeaderEpoch, Offset, PartitionId};
+use crate::ids::{Endpoint, LeaderEpoch, Offset, PartitionId};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::election::Registration;
 use crate::rules::truncation::TruncationPoint;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::world::{MetadataRecord, MetadataWants};
-
-fn at(id: BrokerId) -> Sentence {
-    Sentence::new().span(broker(id))
-}
-
-fn of(end: Endpoint) -> Sentence {
-    Sentence::new().span(endpoint(end))
-}
 
 fn in_epoch(epoch: LeaderEpoch) -> Span {
     Span::Noun(Noun::Aside(Term::LeaderEpoch), format!(" in epoch {epoch}"))
@@ -31,50 +25,52 @@ pub(super) fn in_cluster(kind: &EventKind) -> Option<Sentence> {
 
 fn at_machines(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::Crashed { at: at @ Endpoint::Consumer(_), .. } => of(*at).say(" crashes."),
+        EventKind::Crashed { at: at @ Endpoint::Consumer(_), .. } => subject(*at).say(" crashes."),
         EventKind::Crashed { at, lost_power: false, .. } => {
-            of(*at).say(" crashes. Its process is gone, but the operating system still has the data it wrote.")
+            subject(*at).say(" crashes. Its process is gone, but the operating system still has the data it wrote.")
         }
         EventKind::Crashed { at, log_end: Offset::ZERO, lost_power: true } => {
-            of(*at).say(" loses power. No record was on its disk, so its log is now empty.")
+            subject(*at).say(" loses power. No record was on its disk, so its log is now empty.")
         }
-        EventKind::Crashed { at, log_end, lost_power: true } => of(*at)
+        EventKind::Crashed { at, log_end, lost_power: true } => subject(*at)
             .say(" loses power. Only what was on its disk is left, so its log now ends at offset ")
             .span(offset(*log_end))
             .say("."),
         EventKind::Cluster(event) => return super::operations::sentence(*event),
-        EventKind::Stopped { broker: id } => at(*id).say(" writes everything to disk and stops."),
-        EventKind::Started { at: at @ Endpoint::Producer(_) } => of(*at).say("'s program starts again."),
-        EventKind::Started { at } => of(*at).say(" starts."),
-        EventKind::Froze { at } => of(*at).say(" freezes. Its connections stay open."),
-        EventKind::Thawed { at } => of(*at).say(" resumes as if nothing had happened."),
-        EventKind::StopAsked { broker: id } => at(*id).say(" wants to stop, and asks the controller for permission."),
-        EventKind::DiskWiped { broker: id } => at(*id).say("'s disk is wiped."),
-        EventKind::ReplicaDeleted { broker: id } => at(*id).say(" is no longer a replica, and deletes its copy."),
-        EventKind::DiskSlowed { broker: id, ms: 0 } => at(*id).say(" writes at its usual speed again."),
+        EventKind::Stopped { broker: id } => subject(*id).say(" writes everything to disk and stops."),
+        EventKind::Started { at: at @ Endpoint::Producer(_) } => subject(*at).say("'s program starts again."),
+        EventKind::Started { at } => subject(*at).say(" starts."),
+        EventKind::Froze { at } => subject(*at).say(" freezes. Its connections stay open."),
+        EventKind::Thawed { at } => subject(*at).say(" resumes as if nothing had happened."),
+        EventKind::StopAsked { broker: id } => {
+            subject(*id).say(" wants to stop, and asks the controller for permission.")
+        }
+        EventKind::DiskWiped { broker: id } => subject(*id).say("'s disk is wiped."),
+        EventKind::ReplicaDeleted { broker: id } => subject(*id).say(" is no longer a replica, and deletes its copy."),
+        EventKind::DiskSlowed { broker: id, ms: 0 } => subject(*id).say(" writes at its usual speed again."),
         EventKind::DiskSlowed { broker: id, ms } => {
-            at(*id).say(" has a slow disk. Each write takes ").noun(Noun::Data, duration(i64::from(*ms))).say(".")
+            subject(*id).say(" has a slow disk. Each write takes ").noun(Noun::Data, duration(i64::from(*ms))).say(".")
         }
         EventKind::Flushed { broker: id, to } => {
-            at(*id).say(" has everything before offset ").span(offset(*to)).say(" on its disk.")
+            subject(*id).say(" has everything before offset ").span(offset(*to)).say(" on its disk.")
         }
         EventKind::MarkCheckpointed { broker: id, to } => {
-            at(*id).say(" saves its ").span(high_watermark()).say(", ").span(offset(*to)).say(", to disk.")
+            subject(*id).say(" saves its ").span(high_watermark()).say(", ").span(offset(*to)).say(", to disk.")
         }
-        EventKind::ClockSet { broker: id, ahead_ms: 0 } => at(*id).say("'s clock is correct again."),
-        EventKind::ClockSet { broker: id, ahead_ms } => at(*id)
+        EventKind::ClockSet { broker: id, ahead_ms: 0 } => subject(*id).say("'s clock is correct again."),
+        EventKind::ClockSet { broker: id, ahead_ms } => subject(*id)
             .say("'s clock is ")
             .noun(Noun::Data, duration(ahead_ms.saturating_abs()))
             .say(if *ahead_ms < 0 { " behind." } else { " ahead." }),
-        EventKind::DutiesPlanned { broker: id, next_isr_check, .. } => at(*id)
+        EventKind::DutiesPlanned { broker: id, next_isr_check, .. } => subject(*id)
             .say(" runs its periodic checks. The next check for lagging replicas is at ")
             .noun(Noun::Data, duration(next_isr_check.0))
             .say("."),
         EventKind::AskLater { request, until: Some(until) } => {
-            of(request.from).say(" will retry at ").noun(Noun::Data, duration(until.0)).say(".")
+            subject(request.from).say(" will retry at ").noun(Noun::Data, duration(until.0)).say(".")
         }
         EventKind::AskLater { request, until: None } => {
-            of(request.from).say(" waits for new metadata before it retries.")
+            subject(request.from).say(" waits for new metadata before it retries.")
         }
         _ => return None,
     })
@@ -99,9 +95,7 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
             .say("the next ")
             .noun(Noun::Data, kind.word())
             .say(" from ")
-            .span(endpoint(link.from))
-            .say(" to ")
-            .span(endpoint(link.to))
+            .then(route(link.from, link.to))
             .say(" will be lost."),
         EventKind::CommitRuleSet(rule) => say.say(match rule {
             CommitRule::LeaderOnly => "a record now counts as committed once the leader has it.",
@@ -120,14 +114,16 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
             TruncationRule::Kip320 => "from now on, every fetch includes the leader epoch (KIP-320).",
         }),
         EventKind::LeaderLearnt { client, leader: Some(leader), epoch } => {
-            of(*client).say(" learns that ").span(broker(*leader)).say(" leads").span(in_epoch(*epoch)).say(".")
+            subject(*client).say(" learns that ").span(broker(*leader)).say(" leads").span(in_epoch(*epoch)).say(".")
         }
-        EventKind::LeaderLearnt { client, leader: None, .. } => of(*client).say(" learns that there is no leader."),
-        EventKind::LeaderDoubted { client } => of(*client).say(" asks who the leader is."),
+        EventKind::LeaderLearnt { client, leader: None, .. } => {
+            subject(*client).say(" learns that there is no leader.")
+        }
+        EventKind::LeaderDoubted { client } => subject(*client).say(" asks who the leader is."),
         EventKind::PositionValidated { consumer } => {
-            of((*consumer).into()).say(" learns that everything it has read is in the new leader's log.")
+            subject(*consumer).say(" learns that everything it has read is in the new leader's log.")
         }
-        EventKind::TruncationDetected { consumer, from, to } => of((*consumer).into())
+        EventKind::TruncationDetected { consumer, from, to } => subject(*consumer)
             .say(" has read ")
             .say(offsets(*to, from.plus(-1)))
             .say(", but that data isn't in the new leader's log. The consumer goes back to offset ")
@@ -140,7 +136,7 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
 fn in_metadata(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
         EventKind::MetadataAppended { controller, record, .. } => {
-            let controller = of((*controller).into());
+            let controller = subject(*controller);
             match &**record {
                 MetadataRecord::BrokerRegistrationChange { broker: id, fenced: true, shutting_down: false } => {
                     let writes = Noun::Aside(Term::MetadataLog);
@@ -160,18 +156,18 @@ fn in_metadata(kind: &EventKind) -> Option<Sentence> {
             }
         }
         EventKind::MetadataCommitted { controller, to } => {
-            let knows = of((*controller).into()).say(" knows that a majority has the metadata before offset ");
+            let knows = subject(*controller).say(" knows that a majority has the metadata before offset ");
             knows.span(offset(*to)).say(".")
         }
         EventKind::MetadataReplayed { broker: id, record, .. } => {
-            at(*id).say(" learns from the metadata: ").then(record_in_words(record)).say(".")
+            subject(*id).say(" learns from the metadata: ").then(record_in_words(record)).say(".")
         }
-        EventKind::MetadataCaughtUp { broker: id } => at(*id).say(" has caught up with the metadata."),
+        EventKind::MetadataCaughtUp { broker: id } => subject(*id).say(" has caught up with the metadata."),
         EventKind::HeartbeatNoted { controller, broker: id, .. } => {
-            of((*controller).into()).say(" hears from ").span(broker(*id)).say(".")
+            subject(*controller).say(" hears from ").span(broker(*id)).say(".")
         }
         EventKind::MetadataRequestParked { controller, waiting } => {
-            let waits = of((*controller).into()).say(" keeps ").span(endpoint(waiting.request.from)).say(" waiting");
+            let waits = subject(*controller).say(" keeps ").span(endpoint(waiting.request.from)).say(" waiting");
             waits.say(match waiting.wants {
                 MetadataWants::Records { .. } | MetadataWants::Voter { .. } => " until there is new metadata.",
                 MetadataWants::Commit { .. } => " until a majority of the controllers have this change.",
@@ -179,10 +175,10 @@ fn in_metadata(kind: &EventKind) -> Option<Sentence> {
         }
         EventKind::Registered { broker: id, epoch } => {
             let epoch = format!(" with broker epoch {epoch}");
-            at(*id).say(" is registered").noun(Noun::Aside(Term::MetadataLog), epoch).say(".")
+            subject(*id).say(" is registered").noun(Noun::Aside(Term::MetadataLog), epoch).say(".")
         }
         EventKind::ControllerKnown { broker: id, controller } => {
-            at(*id).say(" now talks to ").span(endpoint((*controller).into())).say(".")
+            subject(*id).say(" now talks to ").span(endpoint((*controller).into())).say(".")
         }
         _ => return None,
     })
@@ -275,17 +271,17 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
         EventKind::BecameLeader { broker: id, leading } => {
             let begins = format!(" Its epoch, {}, begins at offset {}.", leading.epoch, leading.epoch_start);
-            at(*id).say(" is now the leader.").noun(Noun::Aside(Term::LeaderEpoch), begins)
+            subject(*id).say(" is now the leader.").noun(Noun::Aside(Term::LeaderEpoch), begins)
         }
         EventKind::BecameFollower { broker: id, following } => {
-            at(*id).say(" now follows ").span(broker(following.leader)).span(in_epoch(following.epoch)).say(".")
+            subject(*id).say(" now follows ").span(broker(following.leader)).span(in_epoch(following.epoch)).say(".")
         }
-        EventKind::LostRole { broker: id } => at(*id).say(" is currently neither a leader nor a follower."),
+        EventKind::LostRole { broker: id } => subject(*id).say(" is currently neither a leader nor a follower."),
         EventKind::LogTruncated { broker: id, from, to, .. } if from == to => {
-            at(*id).say(" drops an epoch that had no records. Its log ends at offset ").span(offset(*to)).say(".")
+            subject(*id).say(" drops an epoch that had no records. Its log ends at offset ").span(offset(*to)).say(".")
         }
         EventKind::LogTruncated { broker: id, from, to, point } => {
-            let cuts = at(*id).say(" truncates its log at offset ").span(offset(*to));
+            let cuts = subject(*id).say(" truncates its log at offset ").span(offset(*to));
             let last = from.plus(-1);
             let gone = match last > *to {
                 true => format!(". The records at {} are gone.", offsets(*to, last)),
@@ -297,27 +293,34 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
                 _ => cuts.say(gone).noun(Noun::Aside(Term::LeaderEpoch), why),
             }
         }
-        EventKind::IsrProposed { broker: id, isr } => at(*id)
+        EventKind::IsrProposed { broker: id, isr } => subject(*id)
             .say(" asks the controller to change the in-sync replicas to ")
             .noun(Noun::Data, brokers(*isr))
             .say("."),
         EventKind::IsrCommitted { broker: id, isr, .. } => {
             let mut ids = isr.iter();
             match (ids.next(), ids.next()) {
-                (Some(only), None) if only == *id => at(*id).say(" learns that it is now the only replica in sync."),
-                (Some(only), None) => at(*id).say(" learns that only ").span(broker(only)).say(" is in sync now."),
-                _ => at(*id).say(" learns that the in-sync replicas are now ").noun(Noun::Data, brokers(*isr)).say("."),
+                (Some(only), None) if only == *id => {
+                    subject(*id).say(" learns that it is now the only replica in sync.")
+                }
+                (Some(only), None) => subject(*id).say(" learns that only ").span(broker(only)).say(" is in sync now."),
+                _ => subject(*id)
+                    .say(" learns that the in-sync replicas are now ")
+                    .noun(Noun::Data, brokers(*isr))
+                    .say("."),
             }
         }
         EventKind::IsrRefused { broker: id, .. } => {
-            at(*id).say(" learns that the controller has refused its change to the in-sync replicas.")
+            subject(*id).say(" learns that the controller has refused its change to the in-sync replicas.")
         }
         EventKind::EpochEndTold { broker: id, ask_next: Some(epoch) } => {
-            at(*id).say(format!(" has to ask about epoch {epoch} next."))
+            subject(*id).say(format!(" has to ask about epoch {epoch} next."))
         }
-        EventKind::EpochEndTold { broker: id, ask_next: None } => at(*id).say(" now knows where to resume fetching."),
+        EventKind::EpochEndTold { broker: id, ask_next: None } => {
+            subject(*id).say(" now knows where to resume fetching.")
+        }
         EventKind::FollowerSeen { leader, follower, .. } => {
-            at(*leader).say(" sees ").span(broker(*follower)).say(" ask for the same offset again.")
+            subject(*leader).say(" sees ").span(broker(*follower)).say(" ask for the same offset again.")
         }
         _ => return None,
     })

@@ -1,8 +1,8 @@
 //! Sentences for share groups, tiered storage and fetching from followers.
 
-use super::names::{broker, endpoint, offset, offsets};
+use super::names::{broker, endpoint, offset, offsets, subject};
 use super::{Sentence, duration};
-use crate::ids::{BrokerId, ConsumerIndex, MessageId, Offset};
+use crate::ids::{BrokerId, MessageId, Offset};
 use kafka_lab_sim::client::Errors;
 use kafka_lab_sim::features::{
     ArchiveReason, FeatureEvent, FeatureRefusal, Note, RecordChange, RecordState, RemoteSegment, ReturnCause,
@@ -50,14 +50,6 @@ fn share_problem(problem: ShareProblem) -> &'static str {
     }
 }
 
-fn at(id: BrokerId) -> Sentence {
-    Sentence::new().span(broker(id))
-}
-
-fn consumer(id: ConsumerIndex) -> Sentence {
-    Sentence::new().span(endpoint(id.into()))
-}
-
 fn plain(text: impl Into<String>) -> Sentence {
     Sentence::new().say(text)
 }
@@ -70,12 +62,12 @@ pub(super) fn sentence(event: &FeatureEvent) -> Sentence {
         FeatureEvent::Noted(Note::BrokersConfigured | Note::ClientConfigured(..) | Note::Rebalanced(_)) => {
             plain("the change takes effect.")
         }
-        FeatureEvent::Noted(Note::Fetch(id, ..)) => at(id).say(" works on a fetch."),
-        FeatureEvent::Noted(Note::Session(ref key, _)) => at(key.broker).say(" updates a share session."),
+        FeatureEvent::Noted(Note::Fetch(id, ..)) => subject(id).say(" works on a fetch."),
+        FeatureEvent::Noted(Note::Session(ref key, _)) => subject(key.broker).say(" updates a share session."),
         FeatureEvent::Noted(Note::Heartbeat(_, ref member, _)) => {
             plain("the coordinator notes when it last heard from ").span(endpoint(member.client)).say(".")
         }
-        FeatureEvent::Noted(Note::Client(id, _)) => consumer(id).say(" keeps track of its requests."),
+        FeatureEvent::Noted(Note::Client(id, _)) => subject(id).say(" keeps track of its requests."),
     }
 }
 
@@ -111,11 +103,11 @@ fn deliveries(records: impl Iterator<Item = (u16, Offset)>) -> String {
 }
 
 fn share(group: &str, event: &ShareEvent) -> Sentence {
-    let client = |member: &kafka_lab_sim::features::MemberId| Sentence::new().span(endpoint(member.client));
+    let client = |member: &kafka_lab_sim::features::MemberId| subject(member.client);
     match event {
         ShareEvent::Configured(settings) if settings.is_empty() => plain(format!("group {group} has the defaults.")),
         ShareEvent::Configured(settings) => plain(format!("group {group} now has{settings}.")),
-        ShareEvent::ConsumerStarted { consumer: id, .. } => consumer(*id).say(" starts as a share consumer."),
+        ShareEvent::ConsumerStarted { consumer: id, .. } => subject(*id).say(" starts as a share consumer."),
         ShareEvent::Joined { member, .. } => client(member).say(format!(" joins share group {group}.")),
         ShareEvent::Assigned { member, partitions, .. } => client(member).say(match partitions.len() {
             0 => " has no partition to read.".into(),
@@ -128,7 +120,7 @@ fn share(group: &str, event: &ShareEvent) -> Sentence {
         ShareEvent::Left { member, timed_out: true } => {
             plain("a session of ").then(client(member)).say(format!(" times out, and share group {group} drops it."))
         }
-        ShareEvent::Loaded { broker, start_offset, is_reset, .. } => at(*broker)
+        ShareEvent::Loaded { broker, start_offset, is_reset, .. } => subject(*broker)
             .say(match is_reset {
                 true => format!(" finds no saved state for {group}, so share.auto.offset.reset starts it at offset "),
                 false => format!(" loads the saved state of {group}, which starts at offset "),
@@ -140,20 +132,20 @@ fn share(group: &str, event: &ShareEvent) -> Sentence {
             records_changed(group, *broker, cause, records, *start_offset)
         }
         ShareEvent::Polled { consumer: id, records } if records.is_empty() => {
-            consumer(*id).say(" polls and gets nothing.")
+            subject(*id).say(" polls and gets nothing.")
         }
         ShareEvent::Polled { consumer: id, records } => {
-            consumer(*id).say(format!(" gets {}.", deliveries(records.iter().map(|it| (it.delivery_count, it.offset)))))
+            subject(*id).say(format!(" gets {}.", deliveries(records.iter().map(|it| (it.delivery_count, it.offset)))))
         }
         ShareEvent::HandlerFailed { consumer: id, offset: failed } => {
-            consumer(*id).say(" fails to process offset ").span(offset(*failed)).say(".")
+            subject(*id).say(" fails to process offset ").span(offset(*failed)).say(".")
         }
         ShareEvent::AcknowledgementSent { consumer: id, records, .. } => {
             let kinds = grouped(records.iter().map(|(delivery, kind)| (kind.word(), delivery.offset)));
             let clauses = kinds.iter().map(|(verb, all)| format!("{verb}s {}", offset_list(all)));
-            consumer(*id).say(format!(" {}.", listed(clauses.collect())))
+            subject(*id).say(format!(" {}.", listed(clauses.collect())))
         }
-        ShareEvent::AcknowledgementFailed { consumer: id, offsets, error, .. } => consumer(*id)
+        ShareEvent::AcknowledgementFailed { consumer: id, offsets, error, .. } => subject(*id)
             .say(format!(" fails to acknowledge {} ({})", offset_list(offsets), error.name()))
             .say(match error {
                 Errors::NotLeaderOrFollower | Errors::UnknownTopicOrPartition => {
@@ -181,7 +173,7 @@ fn records_changed(group: &str, id: BrokerId, cause: &ShareCause, records: &[Rec
     };
     let outcomes = grouped(records.iter().map(|record| (outcome(record), record.offset)));
     let clauses = outcomes.iter().map(|((verb, rest), all)| format!("{verb} {}{rest}", offset_list(all)));
-    let mut result = at(id).say(format!(" {}.", listed(clauses.collect())));
+    let mut result = subject(id).say(format!(" {}.", listed(clauses.collect())));
     if records.first().is_some_and(|record| record.offset < start) {
         result = result.say(" The group's start offset moves to ").span(offset(start)).say(".");
     }
@@ -190,23 +182,21 @@ fn records_changed(group: &str, id: BrokerId, cause: &ShareCause, records: &[Rec
         || records.iter().filter(|it| it.after.lock().is_some()).map(|it| (it.after.delivery_count, it.offset));
     match cause {
         ShareCause::Acquired(_) if locked().next().is_none() => {
-            at(id).say(format!(" skips {all}, where there is nothing to deliver."))
+            subject(id).say(format!(" skips {all}, where there is nothing to deliver."))
         }
         ShareCause::Acquired(member) => {
-            at(id).say(format!(" locks {} for ", deliveries(locked()))).span(endpoint(member.client)).say(".")
+            subject(id).say(format!(" locks {} for ", deliveries(locked()))).span(endpoint(member.client)).say(".")
         }
         ShareCause::Acknowledged(_) => result,
-        ShareCause::LockExpired(member) => {
-            Sentence::new().span(endpoint(member.client)).say("'s lock expires, so ").then(result)
+        ShareCause::LockExpired(member) => subject(member.client).say("'s lock expires, so ").then(result),
+        ShareCause::SessionClosed(member) => subject(member.client).say(" has disconnected, so ").then(result),
+        ShareCause::Unloaded if records.is_empty() => {
+            subject(id).say(format!(" no longer has {group}'s state in memory."))
         }
-        ShareCause::SessionClosed(member) => {
-            Sentence::new().span(endpoint(member.client)).say(" has disconnected, so ").then(result)
-        }
-        ShareCause::Unloaded if records.is_empty() => at(id).say(format!(" no longer has {group}'s state in memory.")),
         ShareCause::Unloaded => {
-            at(id).say(format!(" loses its locks on {all}. Locks aren't saved, so the delivery doesn't count."))
+            subject(id).say(format!(" loses its locks on {all}. Locks aren't saved, so the delivery doesn't count."))
         }
-        ShareCause::LogStartMoved { from } => at(id)
+        ShareCause::LogStartMoved { from } => subject(id)
             .say(format!(" moves {group}'s start offset from {from} to "))
             .span(offset(start))
             .say(", because the log no longer has the oldest records."),
@@ -229,45 +219,45 @@ fn tier(event: &TierEvent) -> Sentence {
         }
         TierEvent::StoreChanged(_) => plain("the remote store is down."),
         TierEvent::CopyStarted { broker, segment } => {
-            at(broker).say(format!(" starts copying {} to the remote store.", named(segment)))
+            subject(broker).say(format!(" starts copying {} to the remote store.", named(segment)))
         }
         TierEvent::Copied { broker, segment } => {
-            at(broker).say(format!(" has copied {} to the remote store.", named(segment)))
+            subject(broker).say(format!(" has copied {} to the remote store.", named(segment)))
         }
         TierEvent::CopyFailed { broker, segment, is_store_down } => {
-            at(broker).say(format!(" can't copy {}, because ", named(segment))).say(match is_store_down {
+            subject(broker).say(format!(" can't copy {}, because ", named(segment))).say(match is_store_down {
                 true => "the remote store is down. Segments stay on disk until they are copied.",
                 false => "it has stopped working as the leader.",
             })
         }
-        TierEvent::Rolled { broker, base } => at(broker)
+        TierEvent::Rolled { broker, base } => subject(broker)
             .say(" starts a new segment at offset ")
             .span(offset(base))
             .say(", because the previous one is past local retention and has to be closed to be copied."),
-        TierEvent::LocalDeleted { broker, ref files, to, .. } => at(broker)
+        TierEvent::LocalDeleted { broker, ref files, to, .. } => subject(broker)
             .say(format!(" deletes {} from its disk. Its local log now starts at offset ", segments(files.len())))
             .span(offset(to))
             .say("."),
         TierEvent::RemoteDeleted { broker, segments: ref gone } => {
-            at(broker).say(format!(" removes {} from the remote store.", segments(gone.len())))
+            subject(broker).say(format!(" removes {} from the remote store.", segments(gone.len())))
         }
-        TierEvent::RemoteRead { broker, client, from, to, took_ms } => at(broker)
+        TierEvent::RemoteRead { broker, client, from, to, took_ms } => subject(broker)
             .say(format!(" reads {} from the remote store for ", offsets(from, to.plus(-1))))
             .span(endpoint(client))
             .say(format!(", which takes {}.", duration(took_ms))),
         TierEvent::RemoteReadFailed { broker, request: MessageId { from: client, .. }, offset, is_store_down } => {
-            at(broker)
+            subject(broker)
                 .say(format!(" can't read offset {offset} for "))
                 .span(endpoint(client))
                 .say(", because the remote store is ")
                 .say(if is_store_down { "down." } else { "slower than remote.fetch.max.wait.ms." })
         }
-        TierEvent::OffsetMoved { leader, follower, is_store_down, .. } => at(leader)
+        TierEvent::OffsetMoved { leader, follower, is_store_down, .. } => subject(leader)
             .say(" tells ")
             .span(broker(follower))
             .say(" that its next offset is only in the remote store (OFFSET_MOVED_TO_TIERED_STORAGE).")
             .say(if is_store_down { " The follower can't catch up until the store is back." } else { "" }),
-        TierEvent::ReplicaRebuilt { broker, from, to, .. } => at(broker)
+        TierEvent::ReplicaRebuilt { broker, from, to, .. } => subject(broker)
             .say(format!(" leaves {} in the remote store, and only copies from offset ", offsets(from, to.plus(-1))))
             .span(offset(to))
             .say("."),
@@ -276,21 +266,21 @@ fn tier(event: &TierEvent) -> Sentence {
 
 fn zone(event: ZoneEvent) -> Sentence {
     match event {
-        ZoneEvent::Redirected { leader, request: MessageId { from: client, .. }, replica } => at(leader)
+        ZoneEvent::Redirected { leader, request: MessageId { from: client, .. }, replica } => subject(leader)
             .say(" sends no records, and points ")
             .span(endpoint(client))
             .say(" to ")
             .span(broker(replica))
             .say(", an in-sync replica in its client.rack."),
         ZoneEvent::ReplicaPreferred { consumer: id, replica } => {
-            consumer(id).say(" now fetches from ").span(broker(replica.broker)).say(", its preferred read replica.")
+            subject(id).say(" now fetches from ").span(broker(replica.broker)).say(", its preferred read replica.")
         }
         ZoneEvent::ReturnedToLeader { consumer: id, from, why } => {
-            consumer(id).say(" goes back to the leader, because ").then(match why {
+            subject(id).say(" goes back to the leader, because ").then(match why {
                 ReturnCause::Expired => plain("metadata.max.age.ms has passed."),
                 ReturnCause::NewLeader => plain("there has been an election."),
                 ReturnCause::Unreachable => plain("it can't reach ").span(broker(from)).say("."),
-                ReturnCause::Error(error) => at(from).say(format!(" answered {}.", error.name())),
+                ReturnCause::Error(error) => subject(from).say(format!(" answered {}.", error.name())),
             })
         }
     }

@@ -1,47 +1,45 @@
 //! What happens in consumer groups.
 
-use super::names::{broker, endpoint, offset};
+use super::names::{endpoint, in_words, offset, subject};
 use super::{Noun, Sentence};
 use crate::event::{EventKind, Refusal};
 use crate::groups::consumer::Reply;
 use crate::groups::member::{ExitReason, Member, MemberTurn};
 use crate::groups::{Coordinated, GroupAnswer, GroupPhase, GroupRequest, GroupTurn};
-use crate::ids::{ConsumerIndex, GroupId};
+use crate::ids::GroupId;
 use crate::state::{ErrorCode, NoOffset};
 
 pub(super) fn in_groups(kind: &EventKind) -> Option<Sentence> {
-    let member = |id: &ConsumerIndex| Sentence::new().span(endpoint((*id).into()));
     Some(match kind {
-        EventKind::MemberTurned { consumer, turn, member: is } => turned(member(consumer), *turn, is),
+        EventKind::MemberTurned { consumer, turn, member: is } => turned(subject(*consumer), *turn, is),
         EventKind::PartitionAssigned { consumer, unstable: true, .. } => {
-            member(consumer).say(" waits, because its starting offset depends on a transaction that is still open.")
+            subject(*consumer).say(" waits, because its starting offset depends on a transaction that is still open.")
         }
         EventKind::PartitionAssigned { consumer, position, .. } => {
-            member(consumer).say(" gets the partition, and reads it from offset ").span(offset(*position)).say(".")
+            subject(*consumer).say(" gets the partition, and reads it from offset ").span(offset(*position)).say(".")
         }
-        EventKind::PartitionRevoked { consumer, lost: false } => member(consumer).say(" gives up the partition."),
+        EventKind::PartitionRevoked { consumer, lost: false } => subject(*consumer).say(" gives up the partition."),
         EventKind::PartitionRevoked { consumer, lost: true } => {
-            member(consumer).say(" has lost the partition. Another consumer may already be reading it.")
+            subject(*consumer).say(" has lost the partition. Another consumer may already be reading it.")
         }
         EventKind::GroupTurned { broker: id, group, turn, coordinated } => {
-            let at = Sentence::new().span(broker(*id));
-            group_turned(at, &group.to_string(), *turn, coordinated)
+            group_turned(subject(*id), &group.to_string(), *turn, coordinated)
         }
-        EventKind::CommitRefused { consumer, error } => super::consumer::commit_failed(member(consumer), *error),
-        EventKind::Consumer(consumer, event) => super::consumer::event(member(consumer), event),
-        EventKind::ConsumerStopped { consumer, why: NoOffset::LogTruncation } => member(consumer)
+        EventKind::CommitRefused { consumer, error } => super::consumer::commit_failed(subject(*consumer), *error),
+        EventKind::Consumer(consumer, event) => super::consumer::event(subject(*consumer), event),
+        EventKind::ConsumerStopped { consumer, why: NoOffset::LogTruncation } => subject(*consumer)
             .say(" stops with a LogTruncationException. The new leader lacks records that it has read, and ")
             .noun(Noun::Data, "auto.offset.reset=none")
             .say(" doesn't let it go back."),
         EventKind::OffsetLoaded { broker: id, group, committed } => {
-            let finds = Sentence::new().span(broker(*id)).say(" takes over group ").noun(Noun::Data, group);
+            let finds = subject(*id).say(" takes over group ").noun(Noun::Data, group);
             match committed {
                 Some((committed, _)) => finds.say(", which has committed offset ").span(offset(*committed)).say("."),
                 None => finds.say(", which has no committed offset for this partition."),
             }
         }
         EventKind::OffsetExpired { broker: id, group, offset: committed } => {
-            let says = Sentence::new().span(broker(*id)).say(" forgets offset ").span(offset(*committed));
+            let says = subject(*id).say(" forgets offset ").span(offset(*committed));
             let says = says.say(", committed by ");
             let says = match group {
                 GroupId::Alone(consumer) => says.span(endpoint((*consumer).into())),
@@ -142,10 +140,6 @@ pub(super) fn answer_label(answer: &GroupAnswer) -> String {
         GroupAnswer::Consumer(Err(error)) => in_words(error.name()),
         GroupAnswer::NotCoordinator => in_words(ErrorCode::NotCoordinator.name()),
     }
-}
-
-fn in_words(name: &str) -> String {
-    name.to_ascii_lowercase().replace('_', " ")
 }
 
 /// Why a command about a consumer could not be done.

@@ -1,7 +1,7 @@
 //! A leader's check for lagging replicas. It has no event of its own unless it removes one, so what it found is read
 //! from the world.
 
-use super::names::{broker, brokers_listed, capital};
+use super::names::{brokers_listed, capital, subject};
 use super::roles::roles_in_run;
 use super::story::story_with_roles;
 use super::time::duration;
@@ -47,7 +47,7 @@ pub fn lag_check(run: &Run, event: &Event) -> Option<Sentence> {
     if kept.is_empty() || !late_at(event.tick.0).is_empty() || world.partitions().len() > 1 {
         return None;
     }
-    let checks = capital(Sentence::new().span(broker(id))).say(" checks for lagging replicas, but keeps ");
+    let checks = capital(subject(id)).say(" checks for lagging replicas, but keeps ");
     let keeps = checks.say(brokers_listed(kept.iter().copied())).say(", which ");
     let keeps = keeps.say(if kept.len() == 1 { "has" } else { "have" }).say(" been behind for less than ");
     Some(keeps.noun(Noun::Data, duration(world.topic.lag_max_ms.into())).say("."))

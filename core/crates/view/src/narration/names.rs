@@ -22,6 +22,16 @@ pub(crate) fn endpoint(end: Endpoint) -> Span {
     }
 }
 
+/// Begins a sentence with a broker, a client or a controller.
+pub(crate) fn subject(who: impl Into<Endpoint>) -> Sentence {
+    Sentence::new().span(endpoint(who.into()))
+}
+
+/// "broker 1 to broker 2".
+pub(crate) fn route(from: Endpoint, to: Endpoint) -> Sentence {
+    subject(from).say(" to ").span(endpoint(to))
+}
+
 /// "partition 0"; of another topic than the first "orders-0".
 #[must_use]
 pub fn partition_name(id: PartitionId) -> String {
@@ -92,6 +102,11 @@ pub(crate) fn key_and_value(key: Option<&str>, value: Option<&str>) -> String {
 
 pub(crate) fn error(error: ErrorCode) -> Span {
     Span::Noun(Noun::Danger, error.name().to_owned())
+}
+
+/// An error's name as a label: "not coordinator".
+pub(super) fn in_words(name: &str) -> String {
+    name.to_ascii_lowercase().replace('_', " ")
 }
 
 /// A sentence that begins with a capital letter.
@@ -232,9 +247,7 @@ pub(crate) fn label(body: &Body) -> String {
         },
         Body::ProduceResponse { answer: Err(error), .. }
         | Body::FetchResponse { answer: Err(error), .. }
-        | Body::OffsetForLeaderEpochResponse { answer: Err(error), .. } => {
-            error.name().to_ascii_lowercase().replace('_', " ")
-        }
+        | Body::OffsetForLeaderEpochResponse { answer: Err(error), .. } => in_words(error.name()),
         Body::OffsetCommit { offset, .. } => format!("commit {offset}"),
         Body::OffsetCommitResponse { answer: Ok(offset), .. } => format!("committed {offset}"),
         Body::OffsetCommitResponse { answer: Err(crate::world::ErrorCode::UnknownTopicId), .. } => {
@@ -337,5 +350,5 @@ pub fn count(number: impl TryInto<u64>, thing: &str) -> String {
 /// "consumer c1", for titles and lists.
 #[must_use]
 pub fn endpoint_name(end: Endpoint) -> String {
-    Sentence::new().span(endpoint(end)).to_string()
+    subject(end).to_string()
 }

@@ -1,6 +1,6 @@
 //! Sentences about cluster operations: adding and removing brokers, deleting topics, full disks and expiry.
 
-use super::names::{broker, endpoint};
+use super::names::subject;
 use super::time::duration;
 use super::{Noun, Sentence};
 
@@ -8,15 +8,13 @@ use crate::command::{ElectionType, MAX_BROKERS};
 use crate::event::{ClusterEvent, ClusterRefusal};
 use crate::ids::{BrokerId, TopicName};
 
-#[expect(clippy::too_many_lines, reason = "one arm per event")]
 pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
-    let about = |id| Sentence::new().span(broker(id));
     Some(match event {
-        ClusterEvent::BrokerAdded { broker, rack, .. } => about(broker)
+        ClusterEvent::BrokerAdded { broker, rack, .. } => subject(broker)
             .say(rack.map_or_else(|| " is added".to_owned(), |rack| format!(" is added in rack {rack}")))
             .say(", with an empty disk. Kafka doesn't reassign partitions to it by itself."),
         ClusterEvent::BrokerRemoved { broker, replicas, offline } => {
-            about(broker).say(removed(broker, replicas, offline))
+            subject(broker).say(removed(broker, replicas, offline))
         }
         ClusterEvent::StatementStarted { word } => Sentence::new().say("command: ").noun(Noun::Data, word).say("."),
         ClusterEvent::ElectionNotNeeded { topic, kind } => {
@@ -24,34 +22,34 @@ pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
             Sentence::new().say(format!("every partition of {topic} already has {leader} leader."))
         }
         ClusterEvent::GroupOffsetCommitted { broker, group, offset } => {
-            about(broker).say(format!(" saves offset {offset} for group {group}."))
+            subject(broker).say(format!(" saves offset {offset} for group {group}."))
         }
         ClusterEvent::NodeIdsSet(ids) => Sentence::new().say(format!("the brokers have the node ids {ids}.")),
         ClusterEvent::ReplicaStalled { broker } => {
-            about(broker).say(" is out of sync, and won't copy this partition until it restarts.")
+            subject(broker).say(" is out of sync, and won't copy this partition until it restarts.")
         }
         ClusterEvent::AddressConfigured { broker, address } => {
-            about(broker).say(format!(" is configured to advertise {address} when it starts."))
+            subject(broker).say(format!(" is configured to advertise {address} when it starts."))
         }
-        ClusterEvent::AddressUnreachable { client, broker, address } => Sentence::new()
-            .span(endpoint(client))
-            .say(format!(" can't connect to {address}, which broker {broker} advertises.")),
-        ClusterEvent::DiskResized { broker, bytes } => about(broker).say(format!("'s disk holds {bytes} bytes.")),
-        ClusterEvent::DiskFilled { broker } => about(broker).say("'s disk is full."),
-        ClusterEvent::DiskFreed { broker } => about(broker).say("'s disk has free space again."),
-        ClusterEvent::LogDirFailed { broker } => about(broker)
+        ClusterEvent::AddressUnreachable { client, broker, address } => {
+            subject(client).say(format!(" can't connect to {address}, which broker {broker} advertises."))
+        }
+        ClusterEvent::DiskResized { broker, bytes } => subject(broker).say(format!("'s disk holds {bytes} bytes.")),
+        ClusterEvent::DiskFilled { broker } => subject(broker).say("'s disk is full."),
+        ClusterEvent::DiskFreed { broker } => subject(broker).say("'s disk has free space again."),
+        ClusterEvent::LogDirFailed { broker } => subject(broker)
             .say(" can't write because its disk is full. That is its only log directory, so it has to halt."),
-        ClusterEvent::StartFailed { broker } => about(broker)
+        ClusterEvent::StartFailed { broker } => subject(broker)
             .say(format!(" exits during startup because its disk is full. Make room with `free-disk {broker}`.")),
         ClusterEvent::TopicDeleted { topic, .. } => Sentence::new()
             .say("topic ")
             .noun(Noun::Data, topic)
             .say(" is deleted, with its records, settings and committed offsets."),
         ClusterEvent::TopicIdLearned { client, .. } => {
-            Sentence::new().span(endpoint(client)).say(" updates its metadata for a topic that was deleted.")
+            subject(client).say(" updates its metadata for a topic that was deleted.")
         }
         ClusterEvent::LogDeleted { broker } => {
-            about(broker).say(" learns that the topic was deleted, and removes its replica.")
+            subject(broker).say(" learns that the topic was deleted, and removes its replica.")
         }
         ClusterEvent::InternalTopicMissing { topic, replication_factor, brokers } => {
             let (prefix, users) = match topic {
@@ -68,12 +66,12 @@ pub(super) fn sentence(event: ClusterEvent) -> Option<Sentence> {
                 TopicName::OFFSETS => ("min.insync.replicas", "groups or offsets"),
                 _ => ("transaction.state.log.min.isr", "transactions"),
             };
-            about(broker).say(format!(
+            subject(broker).say(format!(
                 " is the coordinator, but can't save {what}. {setting} requires {min_isr} in-sync replicas, and the \
                  ISR has {isr}."
             ))
         }
-        ClusterEvent::TransactionalIdExpired { broker, id, expiration_ms } => about(broker)
+        ClusterEvent::TransactionalIdExpired { broker, id, expiration_ms } => subject(broker)
             .say(" forgets transactional id ")
             .noun(Noun::Transaction, id)
             .say(", which has been idle for at least ")

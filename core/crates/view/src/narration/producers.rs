@@ -1,15 +1,11 @@
 //! Sentences about producers.
 
-use super::names::{broker, endpoint, error, key_and_value, label_of_batch, offsets, records};
+use super::names::{error, key_and_value, label_of_batch, offsets, records, subject};
 use super::{Noun, Sentence, Term};
 use crate::event::{EventKind, ProducerEvent};
 use crate::ids::{Offset, ProducerIndex, RecordId};
 use crate::state::{BlockedOn, BlockingCall, Destination};
 use crate::world::ErrorCode;
-
-fn subject(producer: ProducerIndex) -> Sentence {
-    Sentence::new().span(endpoint(producer.into()))
-}
 
 pub(super) fn at_producers(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
@@ -164,8 +160,7 @@ fn describe(producer: ProducerIndex, event: &ProducerEvent) -> Option<Sentence> 
                 1 => ". Splitting it yields a single batch, which it sends again.".to_owned(),
                 count => format!(", so it splits it into {count} batches."),
             }),
-        ProducerEvent::RejectedSilently { broker: id, records: rejected, error: code } => Sentence::new()
-            .span(broker(*id))
+        ProducerEvent::RejectedSilently { broker: id, records: rejected, error: code } => subject(*id)
             .say(format!(" rejects {} from ", records(rejected.len())))
             .then(who)
             .say(" (")

@@ -1,6 +1,6 @@
 //! What controllers do among themselves, as sentences and as labels of their messages.
 
-use super::names::{endpoint, metadata_records, offset, records};
+use super::names::{endpoint, metadata_records, offset, records, subject};
 use super::{Noun, Sentence};
 use crate::event::EventKind;
 use crate::ids::ControllerId;
@@ -9,30 +9,26 @@ use crate::rules::quorum_voter::QuorumVoter;
 use crate::rules::quorum_voting::{QuorumMessage, QuorumTurn};
 use crate::world::{QuorumFetched, QuorumRefusal};
 
-fn of(id: ControllerId) -> Sentence {
-    Sentence::new().span(endpoint(id.into()))
-}
-
 /// What happened, if it is of this kind.
 pub(super) fn in_quorum(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
         EventKind::QuorumTurned { controller, turn, voter } => turned(*controller, *turn, voter),
-        EventKind::MetadataCopied { controller, offset: at, epoch, .. } => of(*controller)
+        EventKind::MetadataCopied { controller, offset: at, epoch, .. } => subject(*controller)
             .say(" copies the metadata at offset ")
             .span(offset(*at))
             .say(", from epoch ")
             .noun(Noun::Data, epoch)
             .say(". It isn't committed yet."),
-        EventKind::MetadataTruncated { controller, from, to } => of(*controller)
+        EventKind::MetadataTruncated { controller, from, to } => subject(*controller)
             .say(" drops ")
             .say(records(usize::try_from(from.0 - to.0).unwrap_or(0)))
             .say(", starting at offset ")
             .span(offset(*to))
             .say(". The active controller's log differs there, but nothing committed is lost."),
         EventKind::MetadataMarkLearned { controller, to } => {
-            of(*controller).say(" learns that the metadata before offset ").span(offset(*to)).say(" is committed.")
+            subject(*controller).say(" learns that the metadata before offset ").span(offset(*to)).say(" is committed.")
         }
-        EventKind::ControllerActivated { controller } => of(*controller)
+        EventKind::ControllerActivated { controller } => subject(*controller)
             .say(" is now the active controller, because a majority has a record from its epoch. ")
             .say("Every broker gets a full session timeout to send a heartbeat."),
         _ => return None,
@@ -43,39 +39,45 @@ fn turned(id: ControllerId, turn: QuorumTurn, voter: &QuorumVoter) -> Sentence {
     let epoch = voter.epoch;
     match turn {
         QuorumTurn::EnteredEpoch => {
-            of(id).say(" enters epoch ").noun(Noun::Data, epoch).say(". It has no leader yet, and hasn't voted.")
+            subject(id).say(" enters epoch ").noun(Noun::Data, epoch).say(". It has no leader yet, and hasn't voted.")
         }
-        QuorumTurn::Voted { candidate } => of(id)
+        QuorumTurn::Voted { candidate } => subject(id)
             .say(" votes for ")
             .span(endpoint(candidate.into()))
             .say(" in epoch ")
             .noun(Noun::Data, epoch)
             .say(", after saving the vote to disk."),
         QuorumTurn::BecameProspective => {
-            of(id).say(" has waited long enough for a leader, and asks the others whether they would vote for it.")
+            subject(id).say(" has waited long enough for a leader, and asks the others whether they would vote for it.")
         }
         QuorumTurn::BecameCandidate => {
-            of(id).say(" stands for election in epoch ").noun(Noun::Data, epoch).say(", and votes for itself.")
+            subject(id).say(" stands for election in epoch ").noun(Noun::Data, epoch).say(", and votes for itself.")
         }
-        QuorumTurn::CountedVote { from, granted } => {
-            of(id).say(if granted { " gets " } else { " doesn't get " }).span(endpoint(from.into())).say("'s vote.")
-        }
-        QuorumTurn::GaveUp => of(id).say(" can't win the election, so it waits."),
-        QuorumTurn::BecameLeader => of(id).say(" is elected in epoch ").noun(Noun::Data, epoch).say("."),
-        QuorumTurn::BecameFollower { leader } => {
-            of(id).say(" follows ").span(endpoint(leader.into())).say(" in epoch ").noun(Noun::Data, epoch).say(".")
-        }
-        QuorumTurn::Resigned => of(id).say(" has gone too long without hearing from a majority, so it resigns."),
+        QuorumTurn::CountedVote { from, granted } => subject(id)
+            .say(if granted { " gets " } else { " doesn't get " })
+            .span(endpoint(from.into()))
+            .say("'s vote."),
+        QuorumTurn::GaveUp => subject(id).say(" can't win the election, so it waits."),
+        QuorumTurn::BecameLeader => subject(id).say(" is elected in epoch ").noun(Noun::Data, epoch).say("."),
+        QuorumTurn::BecameFollower { leader } => subject(id)
+            .say(" follows ")
+            .span(endpoint(leader.into()))
+            .say(" in epoch ")
+            .noun(Noun::Data, epoch)
+            .say("."),
+        QuorumTurn::Resigned => subject(id).say(" has gone too long without hearing from a majority, so it resigns."),
         QuorumTurn::LostLeader => {
-            of(id).say(" learns that its leader has resigned, and waits its turn to stand for election.")
+            subject(id).say(" learns that its leader has resigned, and waits its turn to stand for election.")
         }
-        QuorumTurn::Reminded => of(id).say(" announces its leadership again to controllers that aren't fetching."),
-        QuorumTurn::ToldOfResignation => of(id).say(" tells the others that it no longer leads."),
-        QuorumTurn::HeardResignation => of(id).say(" learns that another controller has received its resignation."),
+        QuorumTurn::Reminded => subject(id).say(" announces its leadership again to controllers that aren't fetching."),
+        QuorumTurn::ToldOfResignation => subject(id).say(" tells the others that it no longer leads."),
+        QuorumTurn::HeardResignation => {
+            subject(id).say(" learns that another controller has received its resignation.")
+        }
         QuorumTurn::NotedFetch { from } => {
-            of(id).say(" notes ").span(endpoint(from.into())).say("'s progress in copying the metadata.")
+            subject(id).say(" notes ").span(endpoint(from.into())).say("'s progress in copying the metadata.")
         }
-        QuorumTurn::HeardLeader => of(id).say(" has heard from the quorum leader."),
+        QuorumTurn::HeardLeader => subject(id).say(" has heard from the quorum leader."),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::names::{
     broker, capital, endpoint, error, high_watermark, label_of_parts, message_label, offset, offsets, records,
-    records_of,
+    records_of, route, subject,
 };
 use super::refusals::refused;
 use super::roles::roles_in;
@@ -33,9 +33,7 @@ pub(super) fn story_with_roles(event: &Event, roles: &dyn Fn(BrokerId) -> Option
             .say("the message “")
             .noun(Noun::Data, message_label(message))
             .say("” from ")
-            .span(endpoint(message.id.from))
-            .say(" to ")
-            .span(endpoint(message.id.to))
+            .then(route(message.id.from, message.id.to))
             .say(" is lost."),
         kind => set_up(kind)
             .or_else(|| super::producers::at_producers(kind))
@@ -98,9 +96,7 @@ fn set_up(kind: &EventKind) -> Option<Sentence> {
             .say("."),
         EventKind::LinkSet { link, latency_ms } => say
             .say("messages from ")
-            .span(endpoint(link.from))
-            .say(" to ")
-            .span(endpoint(link.to))
+            .then(route(link.from, link.to))
             .say(" take ")
             .noun(Noun::Data, format!("{latency_ms} ms"))
             .say("."),
@@ -113,18 +109,12 @@ fn set_up(kind: &EventKind) -> Option<Sentence> {
         EventKind::StorageSet(StorageRule::DeleteOnAcknowledge) => {
             say.say("from now on, a record is deleted for everyone as soon as one reader commits it.")
         }
-        EventKind::LinkHeld { link } => say
-            .say("messages from ")
-            .span(endpoint(link.from))
-            .say(" to ")
-            .span(endpoint(link.to))
-            .say(" are held back."),
-        EventKind::LinkReleased { link } => say
-            .say("messages from ")
-            .span(endpoint(link.from))
-            .say(" to ")
-            .span(endpoint(link.to))
-            .say(" get through again."),
+        EventKind::LinkHeld { link } => {
+            say.say("messages from ").then(route(link.from, link.to)).say(" are held back.")
+        }
+        EventKind::LinkReleased { link } => {
+            say.say("messages from ").then(route(link.from, link.to)).say(" get through again.")
+        }
         _ => return None,
     })
 }
@@ -142,28 +132,24 @@ fn request_words(kind: MessageKind) -> &'static str {
     }
 }
 
-fn client(end: Endpoint) -> Sentence {
-    Sentence::new().span(endpoint(end))
-}
-
 fn at_consumers(kind: &EventKind) -> Option<Sentence> {
     let say = Sentence::new();
     Some(match kind {
         EventKind::ConsumerAdded { consumer, settings, .. } if settings.member.is_some() => {
-            client(Endpoint::Consumer(*consumer)).say(" starts.")
+            subject(*consumer).say(" starts.")
         }
         EventKind::ConsumerAdded { consumer, position, .. } => {
-            client(Endpoint::Consumer(*consumer)).say(" starts at offset ").span(offset(*position)).say(".")
+            subject(*consumer).say(" starts at offset ").span(offset(*position)).say(".")
         }
         EventKind::RecordsFetched { consumer, batches } => {
-            client(Endpoint::Consumer(*consumer)).say(" has ").say(records_in(batches)).say(" in memory.")
+            subject(*consumer).say(" has ").say(records_in(batches)).say(" in memory.")
         }
         EventKind::RecordsRead { consumer, records: read, position, .. } => {
             let what = match (read.first(), read.last()) {
                 (Some((first, _)), Some((last, _))) => offsets(*first, *last),
                 _ => records(0),
             };
-            let reads = client(Endpoint::Consumer(*consumer)).say(" reads ").say(what);
+            let reads = subject(*consumer).say(" reads ").say(what);
             reads.say(". Its position is now ").span(offset(*position)).say(", the next offset it will read.")
         }
         EventKind::PositionReset { consumer, from, to, reset } => say
@@ -180,31 +166,30 @@ fn at_consumers(kind: &EventKind) -> Option<Sentence> {
             .say(". That is what ")
             .noun(Noun::Data, format!("auto.offset.reset={reset}"))
             .say(" tells it to do."),
-        EventKind::ConsumerStopped { consumer, why: NoOffset::OutOfRange } => client(Endpoint::Consumer(*consumer))
+        EventKind::ConsumerStopped { consumer, why: NoOffset::OutOfRange } => subject(*consumer)
             .say(" stops with an OffsetOutOfRangeException. The offset it wants isn't in the log, and ")
             .noun(Noun::Data, "auto.offset.reset=none")
             .say(" doesn't let it look elsewhere."),
-        EventKind::ConsumerStopped { consumer, why: NoOffset::NeverCommitted } => client(Endpoint::Consumer(*consumer))
+        EventKind::ConsumerStopped { consumer, why: NoOffset::NeverCommitted } => subject(*consumer)
             .say(" stops with a NoOffsetForPartitionException. It has no committed offset, and ")
             .noun(Noun::Data, "auto.offset.reset=none")
             .say(" doesn't say where to begin."),
         EventKind::AutoCommitted { consumer } => {
-            client(Endpoint::Consumer(*consumer)).say(" automatically commits the offsets from earlier polls.")
+            subject(*consumer).say(" automatically commits the offsets from earlier polls.")
         }
-        EventKind::PositionSought { consumer, from, to } => client(Endpoint::Consumer(*consumer))
+        EventKind::PositionSought { consumer, from, to } => subject(*consumer)
             .say(if to < from { " jumps back from offset " } else { " jumps from offset " })
             .span(offset(*from))
             .say(" to ")
             .span(offset(*to))
             .say(". The broker isn't told."),
-        EventKind::CommitConfirmed { consumer, offset: to } => client(Endpoint::Consumer(*consumer))
-            .say(" learns that its committed offset, ")
-            .span(offset(*to))
-            .say(", was saved."),
-        EventKind::ConsumerRestarted { consumer, from, to } if from == to => {
-            client(Endpoint::Consumer(*consumer)).say(" restarts, and continues at offset ").span(offset(*to)).say(".")
+        EventKind::CommitConfirmed { consumer, offset: to } => {
+            subject(*consumer).say(" learns that its committed offset, ").span(offset(*to)).say(", was saved.")
         }
-        EventKind::ConsumerRestarted { consumer, from, to } => client(Endpoint::Consumer(*consumer))
+        EventKind::ConsumerRestarted { consumer, from, to } if from == to => {
+            subject(*consumer).say(" restarts, and continues at offset ").span(offset(*to)).say(".")
+        }
+        EventKind::ConsumerRestarted { consumer, from, to } => subject(*consumer)
             .say(" restarts. It has forgotten its position, ")
             .span(offset(*from))
             .say(", and continues at offset ")
@@ -217,7 +202,7 @@ fn at_consumers(kind: &EventKind) -> Option<Sentence> {
 fn in_tables(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
         EventKind::RowChanged { consumer, offset: at, key, from, to } => {
-            let applies = client(Endpoint::Consumer(*consumer))
+            let applies = subject(*consumer)
                 .say(" applies the record at offset ")
                 .span(offset(*at))
                 .say(" to its table: ")
@@ -231,7 +216,7 @@ fn in_tables(kind: &EventKind) -> Option<Sentence> {
                 (_, None) => applies.say("'s row is removed."),
             }
         }
-        EventKind::RowLeft { consumer, offset: at, key, why } => client(Endpoint::Consumer(*consumer))
+        EventKind::RowLeft { consumer, offset: at, key, why } => subject(*consumer)
             .say(match why {
                 Fold::DropRefund => " ignores the refund at offset ",
                 _ => " ignores the record at offset ",
@@ -243,7 +228,7 @@ fn in_tables(kind: &EventKind) -> Option<Sentence> {
             })
             .noun(Noun::Data, key)
             .say(" doesn't change."),
-        EventKind::ProgramDeployed { consumer, program, to } => client(Endpoint::Consumer(*consumer))
+        EventKind::ProgramDeployed { consumer, program, to } => subject(*consumer)
             .say(" now runs ")
             .noun(Noun::Data, program.word())
             .say(". It starts with an empty table, at offset ")
@@ -254,37 +239,36 @@ fn in_tables(kind: &EventKind) -> Option<Sentence> {
 }
 
 fn at_brokers(kind: &EventKind) -> Option<Sentence> {
-    let at = |id: &BrokerId| Sentence::new().span(broker(*id));
     Some(match kind {
         EventKind::BatchAppended { broker: id, batch } if batch.batch.attributes.is_control() => {
             let marker = super::transactions::marker_in(batch);
-            at(id).say(format!(" writes {marker} at offset ")).span(offset(batch.base_offset())).say(".")
+            subject(*id).say(format!(" writes {marker} at offset ")).span(offset(batch.base_offset())).say(".")
         }
-        EventKind::BatchAppended { broker: id, batch } => at(id)
+        EventKind::BatchAppended { broker: id, batch } => subject(*id)
             .say(" writes ")
             .say(records(batch.names.len()))
             .say(" at the end of its log, at ")
             .say(offsets(batch.base_offset(), batch.last_offset()))
             .say(if batch.batch.attributes.is_transactional() { ", as part of an open transaction." } else { "." }),
-        EventKind::DuplicateFound { broker: id, records: names, base } => at(id)
+        EventKind::DuplicateFound { broker: id, records: names, base } => subject(*id)
             .say(" already has this batch, at ")
             .say(offsets(*base, base.plus(i64::try_from(names.len()).unwrap_or(1) - 1)))
             .say(". It recognises the sequence numbers, so it writes nothing."),
-        EventKind::BatchCopied { broker: id, batch } => at(id)
+        EventKind::BatchCopied { broker: id, batch } => subject(*id)
             .say(" adds ")
             .say(records(batch.names.len()))
             .say(" from the leader to its copy of the log, at ")
             .say(offsets(batch.base_offset(), batch.last_offset()))
             .say("."),
         EventKind::FollowerNoted { leader, follower, log_end, .. } => {
-            let knows = at(leader).say(" learns that ").span(broker(*follower));
+            let knows = subject(*leader).say(" learns that ").span(broker(*follower));
             match *log_end {
                 Offset::ZERO => knows.say(" has no records yet."),
                 end => knows.say(" has everything before offset ").span(offset(end)).say("."),
             }
         }
-        EventKind::HighWatermarkAdvanced { broker: id, to, ends, .. } => high_watermark_moved(at(id), *to, ends),
-        EventKind::HighWatermarkLearned { broker: id, to, .. } => at(id)
+        EventKind::HighWatermarkAdvanced { broker: id, to, ends, .. } => high_watermark_moved(subject(*id), *to, ends),
+        EventKind::HighWatermarkLearned { broker: id, to, .. } => subject(*id)
             .say(" learns the leader's ")
             .span(high_watermark())
             .say(" and sets its own to ")
@@ -292,25 +276,24 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .say("."),
         EventKind::Routine(event) => super::routine::routine(event),
         EventKind::RequestParked { broker: id, waiting } => parked(*id, waiting),
-        EventKind::PartAnswered { broker: id, request, .. } => at(id)
+        EventKind::PartAnswered { broker: id, request, .. } => subject(*id)
             .say(" has finished this part of request ")
             .noun(Noun::Data, request)
             .say(". The other parts aren't done yet."),
-        EventKind::OffsetCommitted { broker: id, consumer, offset: to } => at(id)
+        EventKind::OffsetCommitted { broker: id, consumer, offset: to } => subject(*id)
             .say(" saves ")
             .span(offset(*to))
             .say(" as ")
             .span(endpoint(Endpoint::Consumer(*consumer)))
             .say("'s committed offset."),
-        EventKind::RequestGivenUp { request, error: ErrorCode::NetworkException, .. } => Sentence::new()
-            .span(endpoint(request.from))
+        EventKind::RequestGivenUp { request, error: ErrorCode::NetworkException, .. } => subject(request.from)
             .say("'s connection to ")
             .span(endpoint(request.to))
             .say(format!(" is gone, so its last {} will get no reply.", request_words(request.kind))),
-        EventKind::RequestGivenUp { request, .. } => Sentence::new()
-            .span(endpoint(request.from))
-            .say(format!(" stops waiting for the reply to its {}.", request_words(request.kind))),
-        EventKind::BackOffEnded { broker: id } => at(id).say(" is ready to retry."),
+        EventKind::RequestGivenUp { request, .. } => {
+            subject(request.from).say(format!(" stops waiting for the reply to its {}.", request_words(request.kind)))
+        }
+        EventKind::BackOffEnded { broker: id } => subject(*id).say(" is ready to retry."),
         _ => return None,
     })
 }
@@ -331,10 +314,10 @@ fn high_watermark_moved(leader: Sentence, to: Offset, ends: &[(BrokerId, Offset)
 }
 
 fn parked(id: BrokerId, waiting: &Waiting) -> Sentence {
-    let waits = Sentence::new().span(endpoint(waiting.request.from));
+    let waits = subject(waiting.request.from);
     match waiting.wants {
         Wants::Records { offset: from, .. } => {
-            let holds = Sentence::new().span(broker(id)).say(" has nothing to send at offset ").span(offset(from));
+            let holds = subject(id).say(" has nothing to send at offset ").span(offset(from));
             holds.say(" yet, so it keeps ").span(endpoint(waiting.request.from)).say(" waiting.")
         }
         Wants::HighWatermark { mark, .. } => waits
@@ -437,7 +420,7 @@ fn sent_parts(say: Sentence, to: Span, parts: &[Part]) -> Sentence {
 }
 
 fn delivered(message: &Message) -> Sentence {
-    let to = Sentence::new().span(endpoint(message.id.to)).say(" gets ");
+    let to = subject(message.id.to).say(" gets ");
     let from = endpoint(message.id.from);
     let body = match &message.body {
         Body::Parts(parts) => parts.first().map_or(&message.body, |part| &part.body),

@@ -1,6 +1,6 @@
 //! What happens in transactions.
 
-use super::names::{broker, endpoint, offsets, records};
+use super::names::{in_words, offsets, records, subject};
 use super::{Noun, Sentence, Term};
 use crate::event::{EventKind, Refusal};
 use crate::ids::{MessageKind, ProducerIdAndEpoch, ProducerIndex};
@@ -12,30 +12,26 @@ use crate::world::ProducerView;
 
 pub(super) fn in_transactions(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::ProducerTurned { producer, transacting, .. } => {
-            turned(Sentence::new().span(endpoint((*producer).into())), transacting)
-        }
+        EventKind::ProducerTurned { producer, transacting, .. } => turned(subject(*producer), transacting),
         // Its state is the same as before, so nothing is decided here.
         EventKind::TransactionTurned { broker: id, id: transactional_id, news: false, .. } => {
-            let updates = Sentence::new().span(broker(*id)).say(" updates what it knows about ");
+            let updates = subject(*id).say(" updates what it knows about ");
             updates.noun(Noun::Data, transactional_id).say("'s transaction.")
         }
         EventKind::TransactionTurned { broker: id, id: transactional_id, coordinated, .. } => {
-            coordinated_turned(Sentence::new().span(broker(*id)), &transactional_id.to_string(), coordinated)
+            coordinated_turned(subject(*id), &transactional_id.to_string(), coordinated)
         }
-        EventKind::BatchHeld { broker: id, held } => Sentence::new()
-            .span(broker(*id))
+        EventKind::BatchHeld { broker: id, held } => subject(*id)
             .say(" has received ")
             .say(records(held.produced.batch.names.len()))
             .say(". Before it writes, it asks the coordinator about the transaction."),
         EventKind::BatchReleased { broker: id, .. } => {
-            Sentence::new().span(broker(*id)).say(" has heard from the transaction's coordinator.")
+            subject(*id).say(" has heard from the transaction's coordinator.")
         }
         EventKind::ProducersExpired { broker: id } => {
-            Sentence::new().span(broker(*id)).say(" forgets the producer ids that have been idle for a day.")
+            subject(*id).say(" forgets the producer ids that have been idle for a day.")
         }
-        EventKind::RecordsSkipped { consumer, from, to } => Sentence::new()
-            .span(endpoint((*consumer).into()))
+        EventKind::RecordsSkipped { consumer, from, to } => subject(*consumer)
             .say(format!(" skips {}, where there is nothing for it to read.", offsets(*from, to.plus(-1)))),
         _ => return None,
     })
@@ -149,10 +145,6 @@ pub(super) fn label(body: &Body) -> String {
         Body::TxnOffsetCommitResponse { answer: Err(error), .. } => in_words(error.name()),
         _ => String::new(),
     }
-}
-
-fn in_words(name: &str) -> String {
-    name.to_ascii_lowercase().replace('_', " ")
 }
 
 /// Why a command about a transactional producer could not be done.

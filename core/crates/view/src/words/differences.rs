@@ -3,7 +3,9 @@
 use super::{Noun, Sentence, Span, describe_cell};
 use crate::frame::{Cell, CellKind, CellState, FrameDifference, ReaderMarkKind, ReplicaRole, TapeId, TapeMark};
 use crate::ids::{ConsumerIndex, Endpoint, Offset};
-use crate::narration::names::{broker, endpoint, high_watermark, key_and_value, offset, partition_name};
+use crate::narration::names::{
+    broker, endpoint, high_watermark, key_and_value, offset, partition_name, route, subject,
+};
 use crate::timeline::Side;
 use std::fmt;
 
@@ -45,24 +47,24 @@ pub fn frame_difference(difference: &FrameDifference) -> DifferenceRow {
             row(about, number(left.map(|Offset(at)| at)), number(right.map(|Offset(at)| at)))
         }
         FrameDifference::Row { consumer, key, left, right } => {
-            let table = Sentence::new().span(endpoint(Endpoint::Consumer(*consumer))).say("'s row for ");
+            let table = subject(*consumer).say("'s row for ");
             row(table.noun(Noun::Data, key), number(*left), number(*right))
         }
         FrameDifference::Controller { id, left, right } => {
             let said = |is: &Option<Sentence>| is.clone().unwrap_or_else(|| Sentence::new().say("not there"));
-            row(Sentence::new().span(endpoint(Endpoint::Controller(*id))), said(left), said(right))
+            row(subject(*id), said(left), said(right))
         }
         FrameDifference::Reader { partition, left, right } => {
             let said = |reader: &Option<ConsumerIndex>| match reader {
-                Some(reader) => Sentence::new().span(endpoint(Endpoint::Consumer(*reader))),
+                Some(reader) => subject(*reader),
                 None => Sentence::new().say("nobody"),
             };
             let about = Sentence::new().say("reader of ").noun(Noun::Data, partition_name(*partition));
             row(about, said(left), said(right))
         }
         FrameDifference::Message { message, label, on } => {
-            let about = Sentence::new().noun(Noun::Data, label).say(", from ").span(endpoint(message.from));
-            sides(about.say(" to ").span(endpoint(message.to)), *on, "on its way", "not on its way")
+            let about = Sentence::new().noun(Noun::Data, label).say(", from ").then(route(message.from, message.to));
+            sides(about, *on, "on its way", "not on its way")
         }
     }
 }

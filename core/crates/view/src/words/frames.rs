@@ -1,14 +1,14 @@
 //! A whole frame as text.
 
 use super::standing::{in_sync_floor, in_sync_set, standing_lines, wire_words};
-use super::{Sentence, stopped_words};
+use super::stopped_words;
 use crate::frame::{
     Cell, CellKind, CellState, CompactionView, Frame, GroupView, MetadataCell, MetadataView, ReaderMarkKind, TableView,
     Tape, TapeId, Term,
 };
 use crate::ids::{Offset, Tick};
 use crate::narration::aging::percent;
-use crate::narration::names::{endpoint, key_and_value, offsets, partition_first, partition_name};
+use crate::narration::names::{endpoint_name, key_and_value, offsets, partition_first, partition_name, route};
 use crate::narration::time::{clock, duration};
 use crate::world::Folded;
 use std::fmt::Write;
@@ -33,7 +33,7 @@ pub fn describe(frame: &Frame) -> String {
     }
     for actor in &frame.actors {
         let lines: Vec<String> = actor.lines.iter().map(ToString::to_string).collect();
-        let _ = write!(text, "{}", Sentence::new().span(endpoint(actor.id)));
+        text += &endpoint_name(actor.id);
         let _ = if lines.is_empty() { write!(text, ".") } else { write!(text, ": {}.", lines.join(", ")) };
         if !actor.pending.is_empty() {
             let held = actor.pending.iter().map(|record| key_and_value(record.key.as_deref(), record.value.as_deref()));
@@ -45,20 +45,17 @@ pub fn describe(frame: &Frame) -> String {
         text.push('\n');
     }
     for message in &frame.messages {
-        let (from, to) = (endpoint(message.id.from), endpoint(message.id.to));
-        let way = Sentence::new().say("On its way from ").span(from).say(" to ").span(to);
         let when = match message.due {
             Some(due) if due >= frame.tick => format!(", due at {}", duration(due.0)),
             _ => String::from(", waiting"),
         };
-        let _ = writeln!(text, "{way}: {}{when}.", message.label);
+        let _ = writeln!(text, "On its way from {}: {}{when}.", route(message.id.from, message.id.to), message.label);
     }
     for wire in &frame.wires {
         let amiss = wire_words(wire);
         if !amiss.is_empty() {
-            let (from, to) = (endpoint(wire.link.from), endpoint(wire.link.to));
-            let between = Sentence::new().say("Between ").span(from).say(" and ").span(to);
-            let _ = writeln!(text, "{between}: {amiss}.");
+            let (from, to) = (endpoint_name(wire.link.from), endpoint_name(wire.link.to));
+            let _ = writeln!(text, "Between {from} and {to}: {amiss}.");
         }
     }
     for sentence in &frame.picture.spoken {
@@ -74,7 +71,7 @@ fn describe_metadata(view: &MetadataView, text: &mut String) {
     for MetadataCell { offset, about, says, is_committed } in &view.records {
         let _ = writeln!(text, "  {offset}: {about} {says}{}", if *is_committed { "" } else { ", not committed" });
     }
-    let read = view.readers.iter().map(|(who, to)| format!("{to} ({})", Sentence::new().span(endpoint(*who))));
+    let read = view.readers.iter().map(|(who, to)| format!("{to} ({})", endpoint_name(*who)));
     let _ = writeln!(text, "  read up to: {}", read.collect::<Vec<String>>().join(", "));
 }
 

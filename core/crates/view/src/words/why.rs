@@ -4,19 +4,13 @@ use super::{Noun, Sentence};
 use crate::command::Link;
 use crate::explain::{Explanation, Fate, Held, Obstacle, Question, Reason, Remedy};
 use crate::ids::{BrokerId, Endpoint, MessageKind, Offset, Tick};
-use crate::narration::names::{broker, brokers_listed, capital, endpoint, high_watermark, offset, partition_name};
+use crate::narration::names::{
+    broker, brokers_listed, capital, endpoint, high_watermark, offset, partition_name, route, subject,
+};
 use crate::narration::time::duration;
 
 fn at(tick: Tick) -> String {
     duration(tick.0)
-}
-
-fn of(end: Endpoint) -> Sentence {
-    Sentence::new().span(endpoint(end))
-}
-
-fn it(id: BrokerId) -> Sentence {
-    Sentence::new().span(broker(id))
 }
 
 /// The question, as a heading: "Why isn't p1's 2nd record acknowledged?"
@@ -84,7 +78,7 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
             .say(", and won't send anything more until one arrives."),
         Reason::OnTheWay(message) => {
             let what = if message.kind.is_answer() { "'s reply" } else { "'s request" };
-            of(message.from).say(what).say(" hasn't reached ").span(endpoint(message.to)).say(" yet.")
+            subject(message.from).say(what).say(" hasn't reached ").span(endpoint(message.to)).say(" yet.")
         }
         Reason::WithOthers(partition) => say
             .say("it is stored, but the broker sends one reply for the whole request, and ")
@@ -95,18 +89,19 @@ fn of_clients(reason: &Reason) -> Option<Sentence> {
         }
         Reason::GivenUp(fate) => became(say.say("the request was refused or lost, so no reply will come. "), *fate),
         Reason::ProgramEnded(fate) => became(say.say("the producer's program ended before it got a reply. "), *fate),
-        Reason::KnowsNoLeader(client) => of(*client).say(" is trying to find out who the leader is."),
-        Reason::AsksAnother { client, asks, leader } => of(*client)
+        Reason::KnowsNoLeader(client) => subject(*client).say(" is trying to find out who the leader is."),
+        Reason::AsksAnother { client, asks, leader } => subject(*client)
             .say(" is asking ")
             .span(broker(*asks))
             .say(", but the leader is now ")
             .span(broker(*leader))
             .say(". The request will be refused."),
         Reason::LedBefore { broker: id, epoch, now } => {
-            let led = it(*id).say(" led in epoch ").noun(Noun::Data, epoch).say(" and doesn't know yet that epoch ");
+            let led =
+                subject(*id).say(" led in epoch ").noun(Noun::Data, epoch).say(" and doesn't know yet that epoch ");
             led.noun(Noun::Data, now).say(" has begun. Nothing written to this broker will be committed.")
         }
-        Reason::NoOffset(consumer) => of(Endpoint::Consumer(*consumer))
+        Reason::NoOffset(consumer) => subject(*consumer)
             .say(" has stopped. It had no offset to read from, and ")
             .noun(Noun::Data, "auto.offset.reset=none")
             .say(" makes that an error."),
@@ -198,18 +193,20 @@ fn of_brokers(reason: &Reason) -> Option<Sentence> {
         Reason::NoHeartbeat { broker: id, heard: None } => {
             say.say("no controller has heard from ").span(broker(*id)).say(" yet.")
         }
-        Reason::NotRegistered(id) => it(*id).say(" has started, but isn't registered yet."),
-        Reason::NotCaughtUp { broker: id, end, registered_at } => it(*id)
+        Reason::NotRegistered(id) => subject(*id).say(" has started, but isn't registered yet."),
+        Reason::NotCaughtUp { broker: id, end, registered_at } => subject(*id)
             .say(" has to replay the metadata up to its own registration, at offset ")
             .span(offset(*registered_at))
             .say(". So far it has reached offset ")
             .span(offset(*end))
             .say("."),
-        Reason::HeartbeatDue(id) => it(*id).say(" is ready. It will tell the controller so in its next heartbeat."),
+        Reason::HeartbeatDue(id) => {
+            subject(*id).say(" is ready. It will tell the controller so in its next heartbeat.")
+        }
         Reason::LeaderNotThere(id) => {
             say.say("according to the metadata, ").span(broker(*id)).say(" is the leader, but it isn't running.")
         }
-        Reason::LeaderHasNotHeard(id) => it(*id).say(" is the new leader, but doesn't know it yet."),
+        Reason::LeaderHasNotHeard(id) => subject(*id).say(" is the new leader, but doesn't know it yet."),
         Reason::NobodyFit { would_do } => say
             .say("no running broker is known to have every committed record. Bring back broker ")
             .noun(Noun::Data, one_of(would_do))
@@ -232,13 +229,13 @@ fn one_of(list: &[BrokerId]) -> String {
 fn of_members(reason: &Reason) -> Option<Sentence> {
     let say = Sentence::new();
     Some(match reason {
-        Reason::NoReplica(id) => it(*id).say(" has no replica of the partition."),
-        Reason::IsFenced(id) => it(*id).say(" is fenced, and a fenced broker can't be in the ISR."),
-        Reason::ShuttingDown(id) => it(*id).say(" is stopping."),
+        Reason::NoReplica(id) => subject(*id).say(" has no replica of the partition."),
+        Reason::IsFenced(id) => subject(*id).say(" is fenced, and a fenced broker can't be in the ISR."),
+        Reason::ShuttingDown(id) => subject(*id).say(" is stopping."),
         Reason::LeaderHasNotSeen { leader, broker: id } => {
-            it(*leader).say(" is the leader, but doesn't know yet that ").span(broker(*id)).say(" is back.")
+            subject(*leader).say(" is the leader, but doesn't know yet that ").span(broker(*id)).say(" is back.")
         }
-        Reason::LacksCommitted { broker: id, end, mark } => it(*id)
+        Reason::LacksCommitted { broker: id, end, mark } => subject(*id)
             .say(" is behind. It has everything before offset ")
             .span(offset(*end))
             .say(", but the ")
@@ -246,13 +243,13 @@ fn of_members(reason: &Reason) -> Option<Sentence> {
             .say(" is ")
             .span(offset(*mark))
             .say("."),
-        Reason::BelowEpochStart { broker: id, end, start } => it(*id)
+        Reason::BelowEpochStart { broker: id, end, start } => subject(*id)
             .say(" is behind. It has everything before offset ")
             .span(offset(*end))
             .say(", but the leader's epoch began at offset ")
             .span(offset(*start))
             .say("."),
-        Reason::MustFetch(id) => it(*id).say(" will join the ISR on its next fetch."),
+        Reason::MustFetch(id) => subject(*id).say(" will join the ISR on its next fetch."),
         Reason::Proposed(id) => {
             let asked = say.say("the leader has asked the controller to let ").span(broker(*id));
             asked.say(" join, and is waiting for the reply.")
@@ -265,11 +262,10 @@ fn of_members(reason: &Reason) -> Option<Sentence> {
 /// The condition that is not met, and what stands in the way of the next step.
 #[must_use]
 pub fn why_not(question: Question, told: &Explanation) -> Sentence {
-    let mut sentence = because(question, &told.reason);
+    let sentence = because(question, &told.reason);
     let said = |stands: &Obstacle| told.reason == as_reason(*stands);
     if let Some(stands) = told.obstacle.filter(|stands| !said(stands)) {
-        sentence = sentence.say(" ");
-        sentence.spans.extend(obstacle(stands).spans);
+        return sentence.say(" ").then(obstacle(stands));
     }
     sentence
 }
@@ -284,8 +280,8 @@ fn as_reason(obstacle: Obstacle) -> Reason {
 fn obstacle(obstacle: Obstacle) -> Sentence {
     let say = Sentence::new();
     let sentence = match obstacle {
-        Obstacle::Down(end) => of(end).say(" is down."),
-        Obstacle::Frozen(end) => of(end).say(" is frozen."),
+        Obstacle::Down(end) => subject(end).say(" is down."),
+        Obstacle::Frozen(end) => subject(end).say(" is frozen."),
         Obstacle::Cut(link) => on(link, "are lost"),
         Obstacle::Held(link) => on(link, "are held back"),
         Obstacle::OnTheWay(message) => say.say("the message ").noun(Noun::Data, message).say(" is on its way."),
@@ -295,12 +291,12 @@ fn obstacle(obstacle: Obstacle) -> Sentence {
             .say(" will wait at ")
             .span(endpoint(request.to))
             .say(format!(" until {} at the latest.", at(until))),
-        Obstacle::AwaitsAnswer { request, until } => of(request.from)
+        Obstacle::AwaitsAnswer { request, until } => subject(request.from)
             .say(" is waiting for the reply to ")
             .noun(Noun::Data, request)
             .say(format!(", which was lost. It will give up at {}.", at(until))),
-        Obstacle::Pauses { who, until } => of(who).say(format!(" will retry at {}.", at(until))),
-        Obstacle::NotAsked { who, kind } => of(who).say(match kind {
+        Obstacle::Pauses { who, until } => subject(who).say(format!(" will retry at {}.", at(until))),
+        Obstacle::NotAsked { who, kind } => subject(who).say(match kind {
             MessageKind::Fetch | MessageKind::OffsetForLeaderEpoch => " hasn't sent its next fetch yet.",
             MessageKind::BrokerRegistration => " hasn't tried to register yet.",
             MessageKind::BrokerHeartbeat => " hasn't sent its next heartbeat yet.",
@@ -312,8 +308,8 @@ fn obstacle(obstacle: Obstacle) -> Sentence {
             .say("the controller considers ")
             .span(broker(id))
             .say(format!("'s previous process alive until {}, so the broker id is still taken.", at(until))),
-        Obstacle::Busy { who, until } => of(who).say(format!(" will resume at {}.", at(until))),
-        Obstacle::AwaitsNews(end) => of(end).say(" got an error, and is still waiting for new metadata."),
+        Obstacle::Busy { who, until } => subject(who).say(format!(" will resume at {}.", at(until))),
+        Obstacle::AwaitsNews(end) => subject(end).say(" got an error, and is still waiting for new metadata."),
         Obstacle::Electing => say.say("the controllers are electing a leader among themselves."),
         Obstacle::Committing => say.say("this change hasn't reached a majority of the controllers yet."),
         Obstacle::NoController => say.say("there is no controller, so the metadata never changes."),
@@ -322,8 +318,7 @@ fn obstacle(obstacle: Obstacle) -> Sentence {
 }
 
 fn on(link: Link, what: &str) -> Sentence {
-    let say = Sentence::new().say("messages from ").span(endpoint(link.from)).say(" to ").span(endpoint(link.to));
-    say.say(format!(" {what}."))
+    Sentence::new().say("messages from ").then(route(link.from, link.to)).say(format!(" {what}."))
 }
 
 /// What would have to happen: "`start 2`", or when it goes on by itself.
