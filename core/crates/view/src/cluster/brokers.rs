@@ -72,10 +72,8 @@ impl ReplicaCounts {
 
 impl Source<'_> {
     pub(super) fn brokers(self) -> Vec<BrokerBox> {
-        let mut boxes: Vec<BrokerBox> = Vec::new();
-        for broker in self.world.brokers.values() {
-            boxes.insert(boxes.partition_point(|other| other.zone <= broker.rack), self.broker(broker));
-        }
+        let mut boxes: Vec<_> = self.world.brokers.values().map(|broker| self.broker(broker)).collect();
+        boxes.sort_by_key(|it| it.zone);
         boxes
     }
 

@@ -190,13 +190,13 @@ fn asked_to_join(partition: &Partition, follower: BrokerId) -> Option<Join> {
 
 /// Was the log cut because what its broker asked for is not in the leader's? Then nobody was asked about an epoch.
 fn was_out_of_range(run: &Run, event: &Event) -> bool {
-    let trigger = event.trigger.and_then(|id| usize::try_from(id.0).ok()).and_then(|index| run.event(index));
-    trigger.is_some_and(|trigger| match &trigger.kind {
-        EventKind::MessageDelivered { message } => {
-            matches!(message.body, Body::FetchResponse { answer: Err(ErrorCode::OffsetOutOfRange), .. })
-        }
-        _ => false,
-    })
+    matches!(delivered_trigger(run, event), Some(Body::FetchResponse { answer: Err(ErrorCode::OffsetOutOfRange), .. }))
+}
+
+/// What the message said whose delivery triggered this event.
+fn delivered_trigger<'a>(run: &'a Run, event: &Event) -> Option<&'a Body> {
+    let trigger = run.event(usize::try_from(event.trigger?.0).ok()?)?;
+    if let EventKind::MessageDelivered { message } = &trigger.kind { Some(&message.body) } else { None }
 }
 
 /// The rule that let a message go; of one about several partitions, the first part's.
@@ -280,14 +280,8 @@ fn value_at(view: PartitionView<'_>, offset: Offset) -> Option<Option<String>> {
 
 /// The high watermark in the answer that a follower's event was triggered by.
 fn told_mark(run: &Run, event: &Event) -> Option<Offset> {
-    let trigger = usize::try_from(event.trigger?.0).ok()?;
-    match &run.event(trigger)?.kind {
-        EventKind::MessageDelivered { message } => match &message.body {
-            Body::FetchResponse { answer: Ok(fetched), .. } => Some(fetched.high_watermark),
-            _ => None,
-        },
-        _ => None,
-    }
+    let Body::FetchResponse { answer: Ok(fetched), .. } = delivered_trigger(run, event)? else { return None };
+    Some(fetched.high_watermark)
 }
 
 /// The event that decided what a subject is at `moment`: the last that changed it, or, later than that, the answer
@@ -361,15 +355,15 @@ mod tests {
         deliver produce.p1-1.1\nfetch 2\ndeliver fetch.2-1.1\ndeliver fetch-response.1-2.1\n\
         send p1 key=bo value=+20\ndeliver produce.p1-1.2\nfetch 2\ndeliver fetch.2-1.2\ndeliver fetch-response.1-2.2\n";
 
+    /// The rule and the variant behind each of these events that has one.
+    fn decisions<'a>(run: &Run, events: impl IntoIterator<Item = &'a Arc<Event>>) -> Vec<String> {
+        let all = events.into_iter().filter_map(|event| decided(run, event.id));
+        all.map(|decided| format!("{} {}", decided.rule, decided.variant)).collect()
+    }
+
     #[test]
     fn each_event_names_the_rule_that_decided_it() {
         let run = Run::play(&Script::parse(SCRIPT).script);
-        let said: Vec<String> = run
-            .events()
-            .iter()
-            .filter_map(|event| decided(&run, event.id))
-            .map(|decided| format!("{} {}", decided.rule, decided.variant))
-            .collect();
         expect_test::expect![[r#"
             [
                 "batch_is_ready Lingered",
@@ -388,7 +382,7 @@ mod tests {
                 "copy_batch Append",
             ]
         "#]]
-        .assert_debug_eq(&said);
+        .assert_debug_eq(&decisions(&run, run.events()));
     }
 
     /// Of three one is left in sync, and two are asked for.
@@ -462,10 +456,6 @@ mod tests {
             wait 1000\ncut 3-1\nsend p1 value=+1\nwait 20000\nheal 3-1\nwait 40000\n";
         let run = Run::play(&Script::parse(script).script);
         let proposed = run.events().iter().filter(|event| matches!(event.kind, EventKind::IsrProposed { .. }));
-        let said: Vec<String> = proposed
-            .filter_map(|event| decided(&run, event.id))
-            .map(|decided| format!("{} {}", decided.rule, decided.variant))
-            .collect();
-        assert_eq!(said, ["shrink Propose", "may_join Propose"]);
+        assert_eq!(decisions(&run, proposed), ["shrink Propose", "may_join Propose"]);
     }
 }

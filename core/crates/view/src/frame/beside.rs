@@ -7,6 +7,7 @@ use super::{Cell, CellKind, CellState, Frame, GroupLane, ReaderMarkKind, Replica
 use crate::ids::{ConsumerIndex, ControllerId, Endpoint, MessageId, Offset, PartitionId};
 use crate::narration::Sentence;
 use crate::timeline::Side;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// One thing that two frames show otherwise.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -157,9 +158,7 @@ fn in_tape(left: &Tape, right: &Tape, found: &mut Vec<FrameDifference>) {
     mark(TapeMark::HighWatermark, Some(left.high_watermark), Some(right.high_watermark));
     mark(TapeMark::LastStable, left.last_stable, right.last_stable);
     mark(TapeMark::LogEnd, Some(left.log_end), Some(right.log_end));
-    let mut readers: Vec<_> = left.marks.iter().chain(&right.marks).map(|mark| (mark.consumer, mark.kind)).collect();
-    readers.sort_unstable();
-    readers.dedup();
+    let readers: BTreeSet<_> = left.marks.iter().chain(&right.marks).map(|mark| (mark.consumer, mark.kind)).collect();
     for (consumer, kind) in readers {
         let of = |tape: &Tape| {
             let of_reader = tape.marks.iter().find(|mark| (mark.consumer, mark.kind) == (consumer, kind));
@@ -191,18 +190,11 @@ fn is_same_record(left: &Cell, right: &Cell) -> bool {
 }
 
 fn in_controllers(left: &Frame, right: &Frame, found: &mut Vec<FrameDifference>) {
-    let ids = |frame: &Frame| -> Vec<ControllerId> {
-        let controllers = frame.actors.iter().filter_map(|actor| match actor.id {
-            Endpoint::Controller(id) => Some(id),
-            _ => None,
-        });
-        controllers.collect()
-    };
-    let mut all = ids(left);
-    all.extend(ids(right));
-    all.sort_unstable();
-    all.dedup();
-    for id in all {
+    let ids = left.actors.iter().chain(&right.actors).filter_map(|actor| match actor.id {
+        Endpoint::Controller(id) => Some(id),
+        _ => None,
+    });
+    for id in BTreeSet::from_iter(ids) {
         let is = |frame: &Frame| {
             let controller = frame.actors.iter().find(|actor| actor.id == Endpoint::Controller(id));
             controller.and_then(|controller| controller.lines.first().cloned())
@@ -228,28 +220,19 @@ fn in_groups(left: &Frame, right: &Frame, found: &mut Vec<FrameDifference>) {
 }
 
 fn in_tables(left: &Frame, right: &Frame, found: &mut Vec<FrameDifference>) {
-    let mut rows: Vec<(ConsumerIndex, String)> = Vec::new();
-    let tables = |frame: &Frame| -> Vec<(ConsumerIndex, Vec<(String, i64)>)> {
-        let of_consumer = frame.actors.iter().filter_map(|actor| match actor.id {
-            Endpoint::Consumer(id) => Some((id, actor.table.as_ref()?.rows.clone())),
-            _ => None,
-        });
-        of_consumer.collect()
-    };
-    let (left, right) = (tables(left), tables(right));
-    for (consumer, table) in left.iter().chain(&right) {
-        rows.extend(table.iter().map(|(key, _)| (*consumer, key.clone())));
-    }
-    rows.sort_unstable();
-    rows.dedup();
-    for (consumer, key) in rows {
-        let row = |tables: &[(ConsumerIndex, Vec<(String, i64)>)]| {
-            let (_, table) = tables.iter().find(|(id, _)| *id == consumer)?;
-            table.iter().find(|(other, _)| *other == key).map(|(_, row)| *row)
-        };
-        let (left, right) = (row(&left), row(&right));
+    let [left, right] = [left, right].map(|frame| {
+        let mut rows = BTreeMap::new();
+        for actor in &frame.actors {
+            if let (Endpoint::Consumer(id), Some(table)) = (actor.id, &actor.table) {
+                rows.extend(table.rows.iter().map(|(key, row)| ((id, key), *row)));
+            }
+        }
+        rows
+    });
+    for row @ &(consumer, key) in BTreeSet::from_iter(left.keys().chain(right.keys())) {
+        let (left, right) = (left.get(row).copied(), right.get(row).copied());
         if left != right {
-            found.push(FrameDifference::Row { consumer, key, left, right });
+            found.push(FrameDifference::Row { consumer, key: key.clone(), left, right });
         }
     }
 }

@@ -108,10 +108,8 @@ pub(super) fn clients<'a>(view: PartitionView<'_>, consumers: impl Iterator<Item
 
 /// In order of departure; what leaves together is in order of its id, as it is kept.
 pub(super) fn travels(world: &World) -> Vec<&OnTheWay> {
-    let mut travels: Vec<&OnTheWay> = Vec::new();
-    for travel in world.network.on_the_way.values() {
-        travels.insert(travels.partition_point(|other| other.sent <= travel.sent), travel);
-    }
+    let mut travels = Vec::from_iter(world.network.on_the_way.values());
+    travels.sort_by_key(|travel| travel.sent);
     travels
 }
 

@@ -96,16 +96,12 @@ pub(super) fn mark_stood_ms(sight: &Sight) -> i64 {
 
 /// The broker processes that ended, by themselves or not.
 pub(super) fn crashes(sight: &Sight) -> usize {
-    let ended = |kind: &EventKind| {
-        matches!(kind, EventKind::Crashed { at: Endpoint::Broker(_), .. } | EventKind::Stopped { .. })
-    };
-    sight.happened().iter().filter(|event| ended(&event.kind)).count()
+    sight.count(|kind| matches!(kind, EventKind::Crashed { at: Endpoint::Broker(_), .. } | EventKind::Stopped { .. }))
 }
 
 /// The broker processes that ended without stopping first.
 pub(super) fn killed(sight: &Sight) -> usize {
-    let is_killed = |kind: &EventKind| matches!(kind, EventKind::Crashed { at: Endpoint::Broker(_), .. });
-    sight.happened().iter().filter(|event| is_killed(&event.kind)).count()
+    sight.count(|kind| matches!(kind, EventKind::Crashed { at: Endpoint::Broker(_), .. }))
 }
 
 /// Do enough controllers run to elect one of them?
@@ -173,8 +169,7 @@ pub(super) fn fate(sight: &Sight, producer: ProducerIndex) -> Option<Fate> {
 /// How many requests with records a producer has sent.
 pub(super) fn requests(sight: &Sight, producer: ProducerIndex) -> usize {
     let is_one = |id: &MessageId| id.kind == MessageKind::Produce && id.from == Endpoint::Producer(producer);
-    let sent = |kind: &EventKind| matches!(kind, EventKind::MessageSent { message, .. } if is_one(&message.id));
-    sight.happened().iter().filter(|event| sent(&event.kind)).count()
+    sight.count(|kind| matches!(kind, EventKind::MessageSent { message, .. } if is_one(&message.id)))
 }
 
 /// The rules that were not Kafka's at some time of the run.

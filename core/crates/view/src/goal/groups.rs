@@ -79,10 +79,7 @@ impl OfGroup {
                 Some(i64::from(generation) + i64::from(phase == GroupPhase::PreparingRebalance))
             }
             OfGroup::Assigner => assigner(sight).map(|member| i64::from(member.0)),
-            OfGroup::Refused => {
-                let is_refused = |kind: &EventKind| matches!(kind, EventKind::CommitRefused { .. });
-                counted(sight.happened().iter().filter(|event| is_refused(&event.kind)).count())
-            }
+            OfGroup::Refused => counted(sight.count(|kind| matches!(kind, EventKind::CommitRefused { .. }))),
             OfGroup::DoneTwice => counted(work::of_all(sight).values().filter(|done| **done > 1).count()),
             OfGroup::Lag(group) => group_lag(world, sight.summarizer(), group),
             OfGroup::Duplicated => counted(sight.summarizer().counts().duplicated),

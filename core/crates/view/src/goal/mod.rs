@@ -31,7 +31,7 @@ pub use {
     measure::Measure,
 };
 
-use crate::event::Event;
+use crate::event::{Event, EventKind};
 use crate::ids::{PartitionId, TopicName};
 use crate::summary::Summarizer;
 use crate::timeline::{Moment, Run};
@@ -89,6 +89,11 @@ impl Sight {
     /// The events that have happened.
     fn happened(&self) -> &[Arc<Event>] {
         self.run.events().get(..self.moment).unwrap_or_default()
+    }
+
+    /// How many of the events so far match.
+    fn count(&self, matches: impl Fn(&EventKind) -> bool) -> usize {
+        self.happened().iter().filter(|event| matches(&event.kind)).count()
     }
 
     /// The account that the summary and the cluster view's counters read too.

@@ -41,11 +41,10 @@ pub(super) fn of_last_record(sight: &Sight, of: ProducerIndex) -> Option<u16> {
 
 /// The records whose command named their partition.
 pub(super) fn directed(sight: &Sight) -> usize {
-    let is_directed = |kind: &EventKind| match kind {
+    sight.count(|kind| match kind {
         EventKind::Commanded(Command::On { command, .. }) => matches!(**command, Command::Send { .. }),
         _ => false,
-    };
-    sight.happened().iter().filter(|event| is_directed(&event.kind)).count()
+    })
 }
 
 /// The partition that librdkafka would have chosen by default for the key of a producer's last record.

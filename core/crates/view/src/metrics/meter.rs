@@ -137,10 +137,7 @@ impl Meter {
         for (_, of) in self.partitions.iter_mut() {
             of.told.remove(&end);
         }
-        let of_it: Vec<(Metric, Endpoint)> = self.counts.keys().filter(|(_, of)| *of == end).copied().collect();
-        for key in of_it {
-            self.counts.remove(&key);
-        }
+        self.counts.retain(|(_, of), _| *of != end);
     }
 
     fn sent(&mut self, from: Endpoint, body: &Body) {
