@@ -67,6 +67,10 @@ impl Exception {
         Exception::new(&format!("org.apache.kafka.{class}"), message)
     }
 
+    pub(crate) fn config(message: impl Into<String>) -> Self {
+        Exception::kafka("common.config.ConfigException", message)
+    }
+
     /// The exception for an error code.
     pub(crate) fn of(error: impl Into<AdminError>) -> Self {
         let AdminError { error, message } = error.into();

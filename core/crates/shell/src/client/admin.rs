@@ -171,10 +171,8 @@ impl<'a> Admin<'a> {
 
     pub(crate) async fn alter_config(&self, resource: ConfigResource, ops: Vec<(String, ConfigOp)>) -> AdminResult<()> {
         let route = Self::route_for(&resource);
-        only(
-            self.call(route, IncrementalAlterConfigsRequest { resources: vec![(resource, ops)], validate_only: false })
-                .await?,
-        )
+        let request = IncrementalAlterConfigsRequest { resources: vec![(resource, ops)], validate_only: false };
+        only(self.call(route, request).await?)
     }
 
     /// Of every type, in order of name.

@@ -33,10 +33,7 @@ impl Config {
         for (name, text) in given {
             if COMMON.iter().chain(supported).any(|it| it == name) {
                 let value = parse_config(scope, name, text).unwrap_or_else(|| Ok(text.clone()));
-                values.insert(
-                    name.clone(),
-                    value.map_err(|message| Exception::kafka("common.config.ConfigException", message))?,
-                );
+                values.insert(name.clone(), value.map_err(Exception::config)?);
             } else if values.get(name) != Some(text) {
                 process.note(&format!("The lab doesn't support the property {name}, so it has no effect."));
             }

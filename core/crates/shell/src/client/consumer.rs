@@ -105,11 +105,7 @@ impl<'a> Consumer<'a> {
             false => ("CONSUMER", &["partition.assignment.strategy", "heartbeat.interval.ms", "session.timeout.ms"]),
         };
         match excluded.iter().find(|name| properties.contains_key(**name)) {
-            Some(name) => Err(Exception::kafka(
-                "common.config.ConfigException",
-                format!("{name} cannot be set when group.protocol={protocol}"),
-            )
-            .into()),
+            Some(name) => Err(Exception::config(format!("{name} cannot be set when group.protocol={protocol}")).into()),
             None => Ok(consumer),
         }
     }

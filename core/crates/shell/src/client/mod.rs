@@ -100,11 +100,7 @@ impl<'a> Client<'a> {
         let (host, all, mut listed) = (&*process.host, addresses(&process.host), Vec::new());
         for server in bootstrap.split(',').map(str::trim) {
             if server.rsplit_once(':').is_none_or(|(_, port)| port.parse::<u16>().is_err()) {
-                return Err(Exception::kafka(
-                    "common.config.ConfigException",
-                    format!("Invalid url in bootstrap.servers: {server}"),
-                )
-                .into());
+                return Err(Exception::config(format!("Invalid url in bootstrap.servers: {server}")).into());
             }
             let server = server.replace("127.0.0.1", "localhost");
             listed.extend(all.iter().filter(|(_, address)| server.ends_with(address)).map(|(node, _)| *node));

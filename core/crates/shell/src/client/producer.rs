@@ -94,17 +94,14 @@ impl<'a> Producer<'a> {
                 let message = format!(
                     "Invalid value {class} for configuration partitioner.class: Class {class} could not be found."
                 );
-                return Err(Exception::kafka("common.config.ConfigException", message).into());
+                return Err(Exception::config(message).into());
             }
             Some(_) => return crate::failure::unsupported(format!("partitioners other than {ROUND_ROBIN}")),
         };
         let given = properties.iter().map(|(name, value)| (name.as_str(), value.as_str()));
         let given = given.filter(|(name, _)| SUPPORTED.contains(name) || *name == "request.timeout.ms");
         let chosen = settings::check(Scope::Producer, given).map_err(|refused| {
-            Exception::kafka(
-                "common.config.ConfigException",
-                format!("The other settings don't allow this value of {}.", refused.names.join(" and ")),
-            )
+            Exception::config(format!("The other settings don't allow this value of {}.", refused.names.join(" and ")))
         })?;
         Ok(Producer {
             client: Client::new(process, config, bootstrap)?,

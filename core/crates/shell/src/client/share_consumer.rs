@@ -67,7 +67,7 @@ pub(crate) struct ShareConsumer<'a> {
 }
 
 fn validate(properties: &Properties) -> Result<AcquireMode, Exception> {
-    let invalid = |message| Err(Exception::kafka("common.config.ConfigException", message));
+    let invalid = |message| Err(Exception::config(message));
     let forbidden: Vec<_> = FORBIDDEN.into_iter().filter(|name| properties.contains_key(*name)).collect();
     if !forbidden.is_empty() {
         return invalid(format!("{} cannot be set when using a share group.", forbidden.join(", ")));

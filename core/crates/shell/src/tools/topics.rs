@@ -162,7 +162,7 @@ fn parse_setting(pair: &str) -> Outcome<(String, String)> {
     };
     match parse_config(Scope::Topic, name.trim(), value.trim()) {
         Some(Ok(value)) => Ok((name.trim().to_owned(), value)),
-        Some(Err(message)) => Err(Exception::kafka("common.config.ConfigException", message).into()),
+        Some(Err(message)) => Err(Exception::config(message).into()),
         None => {
             Err(Exception::with_message(Errors::InvalidConfig, format!("Unknown topic config name: {name}")).into())
         }

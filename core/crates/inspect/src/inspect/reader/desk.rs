@@ -13,7 +13,7 @@ use crate::inspect::folder::{FolderGiven, Overview};
 use crate::inspect::reader::folder::{Comparison, Folder, Found, Manner, compare};
 use crate::inspect::report::Report;
 use crate::inspect::side_name;
-use crate::inspect::words::{abort_command, finding_words};
+use crate::inspect::words::{abort_command, told_in};
 
 /// Bytes that are needed next.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -305,12 +305,11 @@ impl Desk {
 
 fn told(found: &Found, side: u8, folder: &Folder, names: &[String]) -> Told {
     let Found { file, segment, about, finding } = found;
-    let recovery = folder.recovery(*about);
-    let (what, mut then) = finding_words(finding, names, recovery);
+    let mut told = told_in(folder.file_name(*file), finding, names, folder.recovery(*about));
     if matches!(finding.wrong, Wrong::OpenTransaction { .. })
         && let Some(command) = folder.partition().and_then(|of| Some(abort_command(of, finding.offset?)))
     {
-        then = format!("{then} {command}");
+        told.then = format!("{} {command}", told.then);
     }
     let place = segment.and_then(|segment| u32::try_from(segment).ok()).map(|segment| Place {
         side,
@@ -318,17 +317,5 @@ fn told(found: &Found, side: u8, folder: &Folder, names: &[String]) -> Told {
         position: finding.position,
         offset: finding.offset.unwrap_or(Offset::ZERO),
     });
-    Told {
-        is_wrong: finding.wrong.is_wrong(),
-        harm: finding.wrong.harm(recovery),
-        kind: finding.wrong.name().to_owned(),
-        what,
-        then,
-        side,
-        file: folder.file_name(*file).to_owned(),
-        position: finding.position,
-        offset: finding.offset,
-        place,
-        has_salvage: matches!(finding.wrong, Wrong::ReadableBehind { .. }),
-    }
+    Told { side, place, has_salvage: matches!(finding.wrong, Wrong::ReadableBehind { .. }), ..told }
 }

@@ -6,11 +6,29 @@
 
 use super::beside::{then_beside, what_beside};
 use super::relations::{at_stake, related, then_related};
-use crate::inspect::{Finding, Recovery, Wrong};
+use crate::inspect::{Finding, Recovery, Told, Wrong};
 use kafka_lab_view::words::counted;
 
 const BOOTSTRAP: &str = "A node reads this snapshot at every startup, and can't start while it is damaged.";
 const KEEPS: &str = "The CRC is valid, so recovery keeps the batch. A consumer that reaches it stops with an error.";
+
+/// A finding of this file in words, on the first side and without a place in a log.
+pub(crate) fn told_in(file: &str, finding: &Finding, names: &[String], recovery: Recovery) -> Told {
+    let (what, then) = finding_words(finding, names, recovery);
+    Told {
+        is_wrong: finding.wrong.is_wrong(),
+        harm: finding.wrong.harm(recovery),
+        kind: finding.wrong.name().to_owned(),
+        what,
+        then,
+        side: 0,
+        file: file.to_owned(),
+        position: finding.position,
+        offset: finding.offset,
+        place: None,
+        has_salvage: false,
+    }
+}
 
 /// Two pieces of text: what was found, and what was expected; what is made of it. `names` are those of the folders,
 /// where two are compared; `recovery`: what becomes of the segment that it is about.

@@ -8,3 +8,4 @@ mod relations;
 
 pub(crate) use beside::abort_command;
 pub use findings::finding_words;
+pub(crate) use findings::told_in;

@@ -14,7 +14,7 @@ use crate::inspect::reader::folder::name::{Kind, kind_of};
 use crate::inspect::reader::folder::reaction::{saved_otherwise, unread};
 use crate::inspect::reader::inspector::Inspector;
 use crate::inspect::reader::snapshot_ends::BOOTSTRAP;
-use crate::inspect::words::finding_words;
+use crate::inspect::words::told_in;
 
 /// Where a broker with tiered storage keeps indexes: it passes the folder over.
 const REMOTE_INDEXES: &str = "remote-log-index-cache";
@@ -90,19 +90,5 @@ pub(super) fn owner(broker: &Broker) -> Option<Owner> {
 }
 
 fn told(file: &str, position: u64, wrong: Wrong, recovery: Recovery) -> Told {
-    let finding = Finding { position, offset: None, wrong };
-    let (what, then) = finding_words(&finding, &[], recovery);
-    Told {
-        is_wrong: finding.wrong.is_wrong(),
-        harm: finding.wrong.harm(recovery),
-        kind: finding.wrong.name().to_owned(),
-        what,
-        then,
-        side: 0,
-        file: file.to_owned(),
-        position,
-        offset: None,
-        place: None,
-        has_salvage: false,
-    }
+    told_in(file, &Finding { position, offset: None, wrong }, &[], recovery)
 }
