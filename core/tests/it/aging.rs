@@ -10,10 +10,9 @@ use std::fmt::Write;
 /// What the story says of files and of places to read from, and where each log and reader is at the end.
 fn check(script: &str, expected: &Expect) {
     let run = play(script);
-    let mut text = String::new();
-    for event in run.events() {
-        let is_told = matches!(
-            event.kind,
+    let mut text = timed_story(&run, |kind| {
+        matches!(
+            kind,
             EventKind::SegmentRolled { .. }
                 | EventKind::SegmentsDeleted { .. }
                 | EventKind::LogStartMoved { .. }
@@ -22,11 +21,8 @@ fn check(script: &str, expected: &Expect) {
                 | EventKind::ConsumerRestarted { .. }
                 | EventKind::AutoCommitted { .. }
                 | EventKind::Refused(_)
-        );
-        if is_told {
-            text += &timed_story(event);
-        }
-    }
+        )
+    });
     let world = run.end();
     for broker in world.default_partition().brokers() {
         let files: Vec<String> = broker.log.segments.iter().map(|segment| segment.base.to_string()).collect();

@@ -1,6 +1,6 @@
 //! Logs that are compacted: what the cleaner keeps, what stops it, and who misses something. The stories of scene 05a.
 
-use crate::support::{play, timed_story};
+use crate::support::{broker, play, timed_story};
 use expect_test::{Expect, expect};
 use kafka_lab::bytes::Record;
 use kafka_lab::event::EventKind;
@@ -18,24 +18,15 @@ fn records(world: &World, id: BrokerId) -> Vec<String> {
     let record = |record: &Record| {
         format!("{} {} {}", record.offset, text(record.key.as_deref()), text(record.value.as_deref()))
     };
-    world
-        .default_partition()
-        .broker(id)
-        .expect("a broker")
-        .log
-        .batches()
-        .flat_map(|batch| &batch.batch.records)
-        .map(record)
-        .collect()
+    broker(world, id).log.batches().flat_map(|batch| &batch.batch.records).map(record).collect()
 }
 
 /// What the story says of segments and of cleanings, and what each log holds in the end.
 fn check(script: &str, expected: &Expect) {
     let run = play(script);
-    let mut text = String::new();
-    for event in run.events() {
-        let is_told = matches!(
-            event.kind,
+    let mut text = timed_story(&run, |kind| {
+        matches!(
+            kind,
             EventKind::SegmentsDeleted { .. }
                 | EventKind::CleaningBegan { .. }
                 | EventKind::LogCleaned { .. }
@@ -44,11 +35,8 @@ fn check(script: &str, expected: &Expect) {
                 | EventKind::ConsumerRestarted { .. }
                 | EventKind::SendFailed { .. }
                 | EventKind::Refused(_)
-        );
-        if is_told {
-            text += &timed_story(event);
-        }
-    }
+        )
+    });
     let world = run.end();
     for id in world.brokers.keys() {
         let lines: Vec<String> = records(world, *id).chunks(8).map(|some| some.join(" · ")).collect();
@@ -302,9 +290,7 @@ fn an_unused_offset_expires() {
 /// The latest value of each key that has one.
 fn table(world: &World, id: BrokerId) -> BTreeMap<String, String> {
     let mut table = BTreeMap::new();
-    for record in
-        world.default_partition().broker(id).expect("a broker").log.batches().flat_map(|batch| &batch.batch.records)
-    {
+    for record in broker(world, id).log.batches().flat_map(|batch| &batch.batch.records) {
         let key = text(record.key.as_deref());
         match &record.value {
             Some(value) => _ = table.insert(key, text(Some(value))),

@@ -1,8 +1,8 @@
 //! What Kafka 4.3.1 does where a world once did something else, each difference by its number. Every test names the
 //! class that decides it, and whether a running cluster has shown it.
 
-use crate::support::{at_mark, checked, partition, play_accepted};
-use kafka_lab::event::{Event, EventKind};
+use crate::support::{acknowledged, at_mark, broker, checked, failures, partition, picked, play_accepted};
+use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, MessageKind, Offset};
 use kafka_lab::metrics::{Meter, Metric};
 use kafka_lab::rules::quorum_voting::QuorumMessage;
@@ -24,14 +24,6 @@ fn when(run: &Run, is_it: impl Fn(&EventKind) -> bool) -> Vec<i64> {
     run.events().iter().filter(|event| is_it(&event.kind)).map(|event| event.tick.0).collect()
 }
 
-fn failures(run: &Run) -> Vec<ErrorCode> {
-    let failed = |event: &std::sync::Arc<Event>| match event.kind {
-        EventKind::SendFailed { error, .. } => Some(error),
-        _ => None,
-    };
-    run.events().iter().filter_map(failed).collect()
-}
-
 /// When a message of this kind was sent from here.
 fn sent(run: &Run, kind: MessageKind, from: Endpoint) -> Vec<i64> {
     when(run, |event| match event {
@@ -42,7 +34,7 @@ fn sent(run: &Run, kind: MessageKind, from: Endpoint) -> Vec<i64> {
 
 /// How a broker answered the fetches of somebody, where it refused.
 fn refusals(run: &Run, broker: u8) -> Vec<(Endpoint, ErrorCode)> {
-    let refused = |event: &std::sync::Arc<Event>| match &event.kind {
+    picked(run, |event| match &event.kind {
         EventKind::MessageSent { message, .. } if message.id.from == Endpoint::Broker(BrokerId(broker)) => {
             match &message.body {
                 Body::FetchResponse { answer: Err(error), .. } => Some((message.id.to, *error)),
@@ -50,20 +42,19 @@ fn refusals(run: &Run, broker: u8) -> Vec<(Endpoint, ErrorCode)> {
             }
         }
         _ => None,
-    };
-    run.events().iter().filter_map(refused).collect()
+    })
 }
 
 /// `Sender.sendProducerData`, `NetworkClient.ready`: a batch for a broker that is gone stays, and costs no attempt.
 #[test]
 fn difference_01_an_idle_producer_writes_to_the_next_leader_at_its_first_try() {
     let run = play(&format!("{THREE}crash 1\nwait 12000\nsend p1 value=b\nwait 3000\n"));
-    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), acknowledged(run.end())), (vec![], 2));
     // While nobody leads the record waits at its producer.
     let run = play(&format!("{THREE}crash 1\nwait 1000\nsend p1 value=b\nwait 1000\nmark waits\nwait 15000\n"));
     let waits = at_mark(&run, "waits");
     assert!(waits.default_partition().producers().all(|at| at.in_flight().count() == 0 && at.unsent().count() == 1));
-    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), acknowledged(run.end())), (vec![], 2));
 }
 
 /// `NetworkClient.handleServerDisconnect`, `Metadata.timeToNextUpdate`: it asks who leads when its connection ends, and
@@ -71,9 +62,9 @@ fn difference_01_an_idle_producer_writes_to_the_next_leader_at_its_first_try() {
 #[test]
 fn difference_01_a_leader_that_is_back_as_a_follower_surprises_no_idle_client() {
     let run = play(&format!("{THREE}stop 1\nwait 12000\nstart 1\nwait 20000\nsend p1 value=b\nwait 3000\n"));
-    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), acknowledged(run.end())), (vec![], 2));
     let run = play(&format!("{THREE}crash 1\nwait 12000\nstart 1\nwait 400000\nsend p1 value=b\nwait 3000\n"));
-    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), acknowledged(run.end())), (vec![], 2));
 }
 
 /// `QuorumController.registerElectPreferred`.
@@ -132,11 +123,8 @@ fn difference_08_who_waits_at_a_leader_that_leads_on_is_answered_when_the_mark_p
          release 2-1\nwait 2000\n"
     ));
     let world = at_mark(&run, "on-1-2-4");
-    assert_eq!(
-        (partition(&world).leader_epoch, world.default_partition().state.ledger.acknowledged.size()),
-        (LeaderEpoch(1), 1)
-    );
-    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((partition(&world).leader_epoch, acknowledged(&world)), (LeaderEpoch(1), 1));
+    assert_eq!((failures(&run), acknowledged(run.end())), (vec![], 2));
 }
 
 /// `Partition.getLocalLog` compares epochs first; `DelayedFetch`, case E.
@@ -249,7 +237,7 @@ fn difference_16_a_batch_does_not_grow_over_its_size() {
             "cluster brokers=1 controllers=1\nproducer p1 acks=all linger.ms=1000 batch.size={batch_size}\n\
              {sends}wait 2000\n"
         ));
-        let log = &run.end().default_partition().broker(BrokerId(1)).expect("a broker").log;
+        let log = &broker(run.end(), BrokerId(1)).log;
         log.batches().map(|batch| batch.names.len()).collect::<Vec<_>>()
     };
     assert_eq!([sizes(95), sizes(100), sizes(16_384)], [vec![2, 2, 1], vec![3, 2], vec![5]]);

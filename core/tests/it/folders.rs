@@ -9,8 +9,8 @@ use kafka_lab::files::{ProducerSnapshot, SnapshotEntry};
 use kafka_lab::frame::CellKind;
 use kafka_lab::ids::{Offset, ProducerId};
 use kafka_lab::inspect::{
-    Answer, Ask, CHECKPOINTS, Desk, FileGiven, Filter, FolderGiven, Outcome, Overview, Place, Request, Sought, Told,
-    Window, partitions,
+    Answer, Ask, CHECKPOINTS, Desk, FileGiven, Filter, FolderGiven, Outcome, Overview, Place, RecordList, Request,
+    Sought, Told, Window, partitions,
 };
 
 /// Files by their handles.
@@ -85,6 +85,13 @@ impl Opened {
         }
     }
 
+    fn records(&mut self, from: Place, filter: Filter) -> RecordList {
+        match self.ask(Ask::Records { from, filter }).pop() {
+            Some(Answer::Records(list)) => list,
+            other => panic!("{other:?}"),
+        }
+    }
+
     fn kinds(&self) -> Vec<&str> {
         self.told.iter().map(|told| told.kind.as_str()).collect()
     }
@@ -108,6 +115,24 @@ fn with(case: &str, name: &str, change: impl Fn(&mut Vec<u8>)) -> Opened {
     let folder = disk.folder(case);
     change(disk.file(name));
     Opened::new(disk, vec![folder])
+}
+
+/// A folder that lacks some of its files.
+fn without(case: &str, is_gone: fn(&str) -> bool) -> Opened {
+    let mut disk = Disk::default();
+    let mut folder = disk.folder(case);
+    folder.files.retain(|file| !is_gone(&file.name));
+    Opened::new(disk, vec![folder])
+}
+
+/// A folder for each of these logs.
+fn of_logs(logs: [Vec<u8>; 2]) -> Opened {
+    let name = "00000000000000000000.log";
+    let folder = |handle| {
+        let files = vec![FileGiven { handle, name: name.to_owned(), size_bytes: 0 }];
+        FolderGiven { name: format!("{handle}/t-0"), files }
+    };
+    Opened::new(Disk(logs.map(|log| (name.to_owned(), log)).into()), vec![folder(0), folder(1)])
 }
 
 #[test]
@@ -160,10 +185,7 @@ fn a_gap_is_explained_by_what_lies_beside_it() {
     let thinned = one("05-compaction/keys/04-after-clean-shutdown/ckeys-0");
     assert!(why(&thinned).contains("fewer records than offsets"), "{:?}", thinned.told);
     // The second of three segments taken away.
-    let mut disk = Disk::default();
-    let mut folder = disk.folder("01-plain/create-time/plain-0");
-    folder.files.retain(|file| !file.name.starts_with("00000000000000000033"));
-    let lost = Opened::new(disk, vec![folder]);
+    let lost = without("01-plain/create-time/plain-0", |name| name.starts_with("00000000000000000033"));
     assert_eq!(lost.kinds(), ["gap"]);
     assert!(why(&lost).contains("Nothing here explains it"), "{:?}", lost.told);
 }
@@ -192,10 +214,7 @@ fn the_files_beside_a_log_are_held_against_it() {
     assert!(epochs.kinds().contains(&"wrong leader epoch"), "{:?}", epochs.told);
     let unread = with("03-idempotent/idem-0", "leader-epoch-checkpoint", |file| *file = b"0\n2\n0 0\n".to_vec());
     assert_eq!(unread.kinds(), ["unreadable file"]);
-    let mut disk = Disk::default();
-    let mut folder = disk.folder("04-transactions/txn-0");
-    folder.files.retain(|file| !file.name.ends_with(".txnindex"));
-    let no_index = Opened::new(disk, vec![folder]);
+    let no_index = without("04-transactions/txn-0", |name| name.ends_with(".txnindex"));
     let listed = no_index.kinds().into_iter().filter(|kind| *kind == "wrong transaction index").count();
     assert_eq!(listed, 5, "one for each that was aborted");
 }
@@ -246,10 +265,8 @@ fn what_the_cleaner_took_is_not_held_against_an_older_snapshot() {
 #[test]
 fn damage_in_a_closed_segment_warns_about_the_cleaner() {
     let warns = |name: &str, byte: usize, warning: &str| {
-        let mut disk = Disk::default();
-        let folder = disk.folder("04-transactions/txn-0");
-        disk.file(name)[byte] ^= 0x80;
-        Opened::new(disk, vec![folder]).told.iter().any(|told| told.then.contains(warning))
+        let damaged = with("04-transactions/txn-0", name, |file| file[byte] ^= 0x80);
+        damaged.told.iter().any(|told| told.then.contains(warning))
     };
     let (closed, active, length, crc) = ("00000000000000000005.log", "00000000000000000028.log", 8, 17);
     assert!(warns(closed, length, "If the topic is compacted, the log cleaner gives up"));
@@ -301,9 +318,7 @@ fn two_replicas_that_parted_say_from_which_offset_and_what_would_be_cut() {
     assert_eq!(window.parts[1].differs, (10..15).map(Offset).collect::<Vec<_>>());
     assert_eq!((window.first, window.end), (Offset(0), Offset(15)), "as far as the longer goes");
     let filter = Filter { only_differences: true, ..Filter::default() };
-    let Some(Answer::Records(list)) = opened.ask(Ask::Records { from: Place::default(), filter }).pop() else {
-        panic!("no list")
-    };
+    let list = opened.records(Place::default(), filter);
     assert_eq!(list.rows.iter().map(|row| row.place.offset.0).collect::<Vec<_>>(), [10, 11, 12, 13]);
     let moments = "06-leader-epochs/epochs/06-truncated";
     let cut = two(&format!("{moments}/broker-1/epochs-0"), &format!("{moments}/broker-2/epochs-0"));
@@ -331,17 +346,14 @@ fn a_list_goes_on_where_it_ended() {
     let mut opened = one("01-plain/create-time/plain-0");
     let (mut from, mut offsets) = (Some(Place::default()), Vec::new());
     while let Some(place) = from {
-        let answer = opened.ask(Ask::Records { from: place, filter: Filter::default() }).pop();
-        let Some(Answer::Records(list)) = answer else { panic!("{answer:?}") };
+        let list = opened.records(place, Filter::default());
         offsets.extend(list.rows.iter().map(|row| row.place.offset.0));
         from = list.next;
     }
     let last = offsets.last().copied().expect("records");
     assert_eq!(offsets, (0..=last).collect::<Vec<_>>());
     let filter = Filter { kind: Some(CellKind::Tombstone), ..Filter::default() };
-    let Some(Answer::Records(list)) = opened.ask(Ask::Records { from: Place::default(), filter }).pop() else {
-        panic!("no list")
-    };
+    let list = opened.records(Place::default(), filter);
     assert!(!list.rows.is_empty() && list.rows.iter().all(|row| row.value.is_none()), "{list:?}");
 }
 
@@ -349,9 +361,7 @@ fn a_list_goes_on_where_it_ended() {
 fn records_of_internal_topics_have_their_fields_by_name() {
     let mut opened = one("07-internal/consumer-offsets/__consumer_offsets-0");
     let filter = Filter { text: "OffsetCommit".to_owned(), ..Filter::default() };
-    let Some(Answer::Records(list)) = opened.ask(Ask::Records { from: Place::default(), filter }).pop() else {
-        panic!("no list")
-    };
+    let list = opened.records(Place::default(), filter);
     let row = list.rows.first().expect("an offset commit");
     assert_eq!(row.key.as_deref(), Some("OffsetCommit"));
     assert!(row.value.as_deref().is_some_and(|value| value.contains("group") && value.contains("offset")), "{row:?}");
@@ -362,10 +372,7 @@ fn a_log_that_is_shorter_than_its_index_and_its_snapshot_say_has_lost_its_end() 
     let cut = with("01-plain/create-time/plain-0", "00000000000000000073.log", |file| file.truncate(700));
     let beyond = "index beyond the log";
     assert_eq!(cut.kinds(), ["cut in a header", beyond, "index leads nowhere", beyond, "log too short"]);
-    let mut disk = Disk::default();
-    let mut folder = disk.folder("03-idempotent/idem-0");
-    folder.files.retain(|file| file.name != "00000000000000000035.log");
-    let lost = Opened::new(disk, vec![folder]);
+    let lost = without("03-idempotent/idem-0", |name| name == "00000000000000000035.log");
     assert_eq!(lost.kinds(), ["index without a log", "index without a log", "log too short"]);
 }
 
@@ -399,18 +406,7 @@ fn log_of(offsets: impl Iterator<Item = i64>) -> Vec<u8> {
 
 #[test]
 fn two_logs_are_paged_through_without_a_record_left_out() {
-    let logs = [log_of((0..5).chain(500..510)), log_of((0..300).chain(505..600))];
-    let mut disk = Disk::default();
-    let mut folders = Vec::new();
-    for (handle, log) in (0..).zip(logs) {
-        let name = "00000000000000000000.log".to_owned();
-        folders.push(FolderGiven {
-            name: format!("{handle}/t-0"),
-            files: vec![FileGiven { handle, name: name.clone(), size_bytes: 0 }],
-        });
-        disk.0.push((name, log));
-    }
-    let mut opened = Opened::new(disk, folders);
+    let mut opened = of_logs([log_of((0..5).chain(500..510)), log_of((0..300).chain(505..600))]);
     let seen = |window: &Window, into: &mut [BTreeSet<i64>; 2]| {
         for part in &window.parts {
             let records = part.tape.cells.iter().filter(|cell| cell.kind != CellKind::Gap);
@@ -441,15 +437,7 @@ fn two_logs_are_paged_through_without_a_record_left_out() {
 
 #[test]
 fn every_question_about_two_empty_logs_is_answered() {
-    let mut disk = Disk::default();
-    let name = "00000000000000000000.log".to_owned();
-    let mut folders = Vec::new();
-    for handle in 0..2 {
-        disk.0.push((name.clone(), Vec::new()));
-        let files = vec![FileGiven { handle, name: name.clone(), size_bytes: 0 }];
-        folders.push(FolderGiven { name: format!("{handle}/t-0"), files });
-    }
-    let mut opened = Opened::new(disk, folders);
+    let mut opened = of_logs([Vec::new(), Vec::new()]);
     for ask in [Ask::Window(Place::default()), Ask::Before(Place::default()), Ask::Bytes(Place::default())] {
         assert_eq!(opened.ask(ask.clone()).len(), 1, "{ask:?}");
     }

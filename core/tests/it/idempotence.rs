@@ -1,6 +1,6 @@
 //! Idempotent producers: whatever gets lost on the way, each record is in the log once, and in order.
 
-use crate::support::play;
+use crate::support::{acknowledged, picked, play};
 use kafka_lab::command::{Command, Script};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, ProducerIndex};
@@ -29,11 +29,10 @@ fn numbers(world: &World) -> Vec<(i64, i16, i32)> {
 }
 
 fn duplicates_found_at(run: &Run) -> Vec<BrokerId> {
-    let found = run.events().iter().filter_map(|event| match event.kind {
+    picked(run, |event| match event.kind {
         EventKind::DuplicateFound { broker, .. } => Some(broker),
         _ => None,
-    });
-    found.collect()
+    })
 }
 
 #[test]
@@ -81,7 +80,7 @@ fn a_lost_answer_makes_no_duplicate() {
     let story = "drop-next produce-response 1-p1\nsend p1 key=a value=1\nwait 5000";
     let run = play(&format!("{ONE}{IDEMPOTENT}{story}"));
     assert_eq!((stored(run.end()), duplicates_found_at(&run)), (vec![1], vec![BrokerId(1)]));
-    assert_eq!(run.end().default_partition().state.ledger.acknowledged.size(), 1);
+    assert_eq!(acknowledged(run.end()), 1);
     assert_eq!(stored(play(&format!("{ONE}{PLAIN}{story}")).end()), [1, 1]);
 }
 
@@ -109,7 +108,7 @@ fn whoever_leads_next_knows_the_batch() {
     let cluster = "cluster brokers=3 controllers=1 min.insync.replicas=2\nnetwork latency.ms=10\nwait 3000\n";
     let story = "drop-next produce-response 1-p1\nsend p1 key=a value=1\nwait 200\ncrash 1\nwait 60000";
     let run = play(&format!("{cluster}{IDEMPOTENT}{story}"));
-    assert_eq!((stored(run.end()), run.end().default_partition().state.ledger.acknowledged.size()), (vec![1], 1));
+    assert_eq!((stored(run.end()), acknowledged(run.end())), (vec![1], 1));
     assert_eq!(duplicates_found_at(&run), [BrokerId(2)]);
 }
 
@@ -170,7 +169,7 @@ fn a_restart_between_two_batches_and_their_answers_makes_duplicates() {
 fn nothing_comes_twice_whatever_is_lost() {
     let cluster =
         "cluster brokers=3 controllers=1 min.insync.replicas=2\nnetwork latency.ms=10 jitter.ms=5\nwait 3000\n";
-    let (mut found, mut acknowledged) = (0, 0);
+    let (mut found, mut total) = (0, 0);
     for seed in 0..16 {
         let pick = |step: u64, below: u64| draw(seed, 7, Purpose::Jitter, step, below);
         let mut story = format!("seed {seed}\n{cluster}{IDEMPOTENT}send p1 key=a value=0\nwait 100\n");
@@ -189,7 +188,7 @@ fn nothing_comes_twice_whatever_is_lost() {
         let stored = stored(run.end());
         assert!(stored.is_sorted_by(|one, next| one < next), "seed {seed}: {stored:?}\n{story}");
         found += duplicates_found_at(&run).len();
-        acknowledged += run.end().default_partition().state.ledger.acknowledged.size();
+        total += acknowledged(run.end());
     }
-    assert!(found > 8 && acknowledged > 350, "{found} duplicates, {acknowledged} acknowledged");
+    assert!(found > 8 && total > 350, "{found} duplicates, {total} acknowledged");
 }

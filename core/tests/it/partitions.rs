@@ -1,6 +1,6 @@
 //! Topics with several partitions: which one a record goes to, who leads them, and what holds for each.
 
-use crate::support::play_accepted;
+use crate::support::{broker, picked, play_accepted};
 use expect_test::expect;
 use kafka_lab::event::EventKind;
 use kafka_lab::explain::{Fate, Question, Reason, explain};
@@ -12,11 +12,10 @@ use std::fmt::Write;
 
 /// Into which partition each record was put, in order.
 fn partitions_of(run: &Run) -> Vec<(RecordId, u16)> {
-    let put = run.events().iter().filter_map(|event| match &event.kind {
+    picked(run, |event| match &event.kind {
         EventKind::RecordAccumulated { record, .. } => Some((record.name, event.partition?.index)),
         _ => None,
-    });
-    put.collect()
+    })
 }
 
 /// How many records went to the same partition, one after the other.
@@ -139,10 +138,7 @@ fn each_broker_leads_some_partitions_and_follows_in_others() {
         t1-2: led by 3, in sync 1,3, ends at 3, mark 3, c1 at 3
     "#]]
     .assert_eq(&told(run.end()));
-    assert!(
-        run.end().default_partition().broker(BrokerId(2)).expect("a broker").log.log_end()
-            <= run.end().default_partition().broker(BrokerId(1)).expect("a broker").log.log_end()
-    );
+    assert!(broker(run.end(), BrokerId(2)).log.log_end() <= broker(run.end(), BrokerId(1)).log.log_end());
     assert_eq!(run.end().consumers[&ConsumerIndex(1)].read, 5);
 }
 

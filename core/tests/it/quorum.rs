@@ -1,6 +1,6 @@
 //! Three controllers: what goes on while one is gone, and what can't happen whatever is lost.
 
-use crate::support::{self, at_mark, checked};
+use crate::support::{self, acknowledged, at_mark, checked, controller, picked};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, ControllerId, LeaderEpoch, Tick};
 use kafka_lab::random::{Purpose, draw};
@@ -20,13 +20,12 @@ fn active(world: &World) -> Option<(ControllerId, LeaderEpoch)> {
 
 /// When somebody became active after `after`.
 fn activated(run: &Run, after: Tick) -> Vec<(i64, ControllerId)> {
-    let activated = run.events().iter().filter_map(|event| match event.kind {
+    picked(run, |event| match event.kind {
         EventKind::ControllerActivated { controller } if event.tick > after => {
             Some((event.tick.0 - after.0, controller))
         }
         _ => None,
-    });
-    activated.collect()
+    })
 }
 
 #[test]
@@ -43,11 +42,7 @@ fn a_dead_controller_is_replaced_and_the_data_plane_goes_on() {
     for seed in 0..30 {
         let run = play(seed, "crash k1\nsend p1 key=a value=1\nwait 1000\nmark written\nwait 8000");
         let written = at_mark(&run, "written");
-        assert_eq!(
-            written.default_partition().state.ledger.acknowledged.size(),
-            1,
-            "seed {seed}: a producer does not notice"
-        );
+        assert_eq!(acknowledged(&written), 1, "seed {seed}: a producer does not notice");
         assert_eq!(active(&written), None);
         let elected = activated(&run, Tick(3_000));
         let [(took, new)] = elected.as_slice() else { panic!("seed {seed}: {elected:?}") };
@@ -63,15 +58,9 @@ fn a_dead_controller_is_replaced_and_the_data_plane_goes_on() {
 fn elections_of_partitions_wait_for_a_controller() {
     let run = play(4, "crash k1\ncrash 1\nwait 9000\nmark waits\nwait 9000");
     let waits = at_mark(&run, "waits");
-    assert_eq!(
-        waits.default_partition().controller(ControllerId(2)).expect("a controller").known.partition.leader,
-        Some(BrokerId(1))
-    );
+    assert_eq!(controller(&waits, ControllerId(2)).known.partition.leader, Some(BrokerId(1)));
     let (_, new) = activated(&run, Tick(3_000))[0];
-    assert_ne!(
-        run.end().default_partition().controller(new).expect("a controller").known.partition.leader,
-        Some(BrokerId(1))
-    );
+    assert_ne!(controller(run.end(), new).known.partition.leader, Some(BrokerId(1)));
 }
 
 #[test]
@@ -83,10 +72,7 @@ fn two_controllers_can_not_both_commit() {
         let at = |mark| at_mark(&run, mark);
         let (alone, still, apart) = (at("alone"), at("still"), at("apart"));
         let old = |world: &World| {
-            (
-                world.default_partition().controller(ControllerId(1)).expect("a controller").log_end(),
-                world.default_partition().controller(ControllerId(1)).expect("a controller").committed,
-            )
+            (controller(world, ControllerId(1)).log_end(), controller(world, ControllerId(1)).committed)
         };
         assert!(old(&alone).0 > old(&alone).1, "seed {seed}: it has written");
         assert_eq!(old(&still), old(&alone), "seed {seed}: and commits nothing");
@@ -96,12 +82,8 @@ fn two_controllers_can_not_both_commit() {
             |kind: &EventKind| matches!(kind, EventKind::MetadataTruncated { controller: ControllerId(1), .. });
         assert!(run.events().iter().any(|event| truncated(&event.kind)), "seed {seed}: what it wrote is dropped");
         let logs = run.end().controllers.values().map(|controller| &controller.log);
-        assert!(
-            logs.into_iter()
-                .all(|log| log == &run.end().default_partition().controller(new).expect("a controller").log),
-            "seed {seed}"
-        );
-        assert_eq!(run.end().default_partition().controller(new).expect("a controller").known.topic.min_in_sync, 2);
+        assert!(logs.into_iter().all(|log| log == &controller(run.end(), new).log), "seed {seed}");
+        assert_eq!(controller(run.end(), new).known.topic.min_in_sync, 2);
     }
 }
 
@@ -123,7 +105,7 @@ fn without_a_majority_the_metadata_stands_still() {
     assert_eq!(active(&alone), None);
     assert!(alone.default_partition().controllers().all(|controller| controller.known.partition.isr.len() == 3));
     let (new, _) = active(run.end()).expect("two of three are a majority");
-    assert_eq!(run.end().default_partition().controller(new).expect("a controller").known.partition.isr.len(), 2);
+    assert_eq!(controller(run.end(), new).known.partition.isr.len(), 2);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! What a broker is to its controller: registered, fenced, unfenced, on its way out (kafka-truth 04a).
 
-use crate::support::{self, at_mark, checked};
+use crate::support::{self, at_mark, checked, controller};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, ControllerId};
 use kafka_lab::timeline::Run;
@@ -23,9 +23,7 @@ fn a_broker_that_stops_hands_over_first_and_its_id_stays_taken_until_its_session
     let run = play(
         "stop 1\nwait 100\nmark handed-over\nwait 3000\nmark stopped\nstart 1\nwait 3000\nmark refused\nwait 12000",
     );
-    let partition = |world: &World| {
-        world.default_partition().controller(ControllerId(1)).expect("a controller").known.partition.clone()
-    };
+    let partition = |world: &World| controller(world, ControllerId(1)).known.partition.clone();
     let handed_over = at_mark(&run, "handed-over");
     assert_eq!(handed_over.brokers[&ONE].process, Process::Up);
     assert_ne!(partition(&handed_over).leader, Some(ONE));

@@ -27,6 +27,8 @@ const OUT_AND_BACK: &str = include_str!("../schedules/replica-out-and-back.lab")
 const TOO_LATE: &str = include_str!("../schedules/proposal-too-late.lab");
 const KIP_279: &str = include_str!("../schedules/truncation-kip-279.lab");
 
+const FIRST_LOST: &str = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
+
 /// What the schedule comes to, with the rule that it names replaced.
 fn under_rule(text: &str, rule: &Command) -> Soaked {
     let replaced = |command: &Command| if discriminant(command) == discriminant(rule) { rule } else { command }.clone();
@@ -49,19 +51,17 @@ fn found(soaked: &Soaked) -> Vec<(String, Vec<Premise>)> {
 
 #[test]
 fn what_the_leader_alone_commits_dies_with_it() {
-    let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let wrong = under_commit_rule(COMMIT_LEADER, CommitRule::LeaderOnly);
     let last = found(&wrong).pop();
-    assert_eq!(last, Some((lost.to_owned(), vec![Premise::KafkasCommitRule])));
+    assert_eq!(last, Some((FIRST_LOST.to_owned(), vec![Premise::KafkasCommitRule])));
     let kafkas = under_commit_rule(COMMIT_LEADER, CommitRule::InSyncReplicas);
     assert_eq!((found(&kafkas), kafkas.reached.acknowledged), (vec![], 0));
 }
 
 #[test]
 fn a_majority_does_not_help_where_anybody_in_sync_may_lead() {
-    let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let wrong = under_commit_rule(COMMIT_MAJORITY, CommitRule::Majority);
-    assert_eq!(found(&wrong).pop(), Some((lost.to_owned(), vec![Premise::KafkasCommitRule])));
+    assert_eq!(found(&wrong).pop(), Some((FIRST_LOST.to_owned(), vec![Premise::KafkasCommitRule])));
     let kafkas = under_commit_rule(COMMIT_MAJORITY, CommitRule::InSyncReplicas);
     assert_eq!((found(&kafkas), kafkas.reached.acknowledged), (vec![], 0));
 }
@@ -78,9 +78,8 @@ fn waiting_for_all_replicas_stands_still_while_one_is_dead() {
 /// Truncation to the mark, and what KIP-101 mends of it.
 #[test]
 fn a_replica_that_cuts_to_its_mark_drops_what_was_acknowledged() {
-    let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let wrong = under_truncation_rule(TO_HIGH_WATERMARK, TruncationRule::ToHighWatermark);
-    assert_eq!(found(&wrong).pop(), Some((lost.to_owned(), vec![Premise::KafkasTruncation])));
+    assert_eq!(found(&wrong).pop(), Some((FIRST_LOST.to_owned(), vec![Premise::KafkasTruncation])));
     for mended in [TruncationRule::Kip101, TruncationRule::Kip279, TruncationRule::Kip320] {
         let kept = under_truncation_rule(TO_HIGH_WATERMARK, mended);
         assert_eq!((found(&kept), kept.reached.acknowledged), (vec![], 1), "{mended:?}");
@@ -102,9 +101,8 @@ fn where_the_next_epoch_began_is_not_enough_when_leaders_change_fast() {
 /// Followers of another epoch, and what KIP-320 mends.
 #[test]
 fn a_follower_of_an_old_epoch_is_counted_unless_it_is_refused() {
-    let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let wrong = under_truncation_rule(KIP_279, TruncationRule::Kip279);
-    assert_eq!(found(&wrong).pop(), Some((lost.to_owned(), vec![Premise::KafkasTruncation])));
+    assert_eq!(found(&wrong).pop(), Some((FIRST_LOST.to_owned(), vec![Premise::KafkasTruncation])));
     let kafkas = under_truncation_rule(KIP_279, TruncationRule::Kip320);
     assert_eq!((found(&kafkas), kafkas.reached.appended, kafkas.reached.acknowledged), (vec![], 1, 0));
 }
@@ -235,9 +233,8 @@ fn a_shortened_script_violates_the_same_and_needs_each_command() {
 
 #[test]
 fn who_has_no_replica_any_more_may_be_counted_for_eligible() {
-    let lost = "record p1.1 was acknowledged with acks=all at offset 0, but the leader doesn't have it";
     let found = found(&judge(&parse(ELIGIBLE_WITHOUT_A_REPLICA)));
-    assert_eq!(found, [(lost.to_owned(), vec![Premise::ElrOfReplicas])]);
+    assert_eq!(found, [(FIRST_LOST.to_owned(), vec![Premise::ElrOfReplicas])]);
 }
 
 #[test]

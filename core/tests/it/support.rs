@@ -3,10 +3,11 @@
 use kafka_lab::cli::Exit;
 use kafka_lab::command::Script;
 use kafka_lab::event::{Event, EventKind};
+use kafka_lab::ids::{BrokerId, ControllerId};
 use kafka_lab::rules::election::Registration;
 use kafka_lab::timeline::Run;
 use kafka_lab::words::story;
-use kafka_lab::world::World;
+use kafka_lab::world::{BrokerView, ControllerView, ErrorCode, World};
 
 /// Parses a script that has no problems.
 pub(crate) fn parse(text: &str) -> Script {
@@ -46,10 +47,37 @@ pub(crate) fn partition(world: &World) -> &Registration {
     &world.default_partition().active_controller().expect("a controller leads").known.partition
 }
 
-/// An event's second and its story, with a line for each clause.
-pub(crate) fn timed_story(event: &Event) -> String {
-    let said = story(event).to_string().replace(". ", ".\n          ").replace(": ", ":\n          ");
-    format!("{:>6} s  {said}\n", event.tick.0 / 1_000)
+/// A broker, with its replica of the default partition.
+pub(crate) fn broker(world: &World, id: BrokerId) -> BrokerView<'_> {
+    world.default_partition().broker(id).expect("a broker")
+}
+
+pub(crate) fn controller(world: &World, id: ControllerId) -> ControllerView<'_> {
+    world.default_partition().controller(id).expect("a controller")
+}
+
+/// How many records of the default partition have been acknowledged.
+pub(crate) fn acknowledged(world: &World) -> usize {
+    world.default_partition().state.ledger.acknowledged.size()
+}
+
+/// What `pick` finds in the events, in order.
+pub(crate) fn picked<T>(run: &Run, pick: impl Fn(&Event) -> Option<T>) -> Vec<T> {
+    run.events().iter().filter_map(|event| pick(event)).collect()
+}
+
+/// How sends failed, in order.
+pub(crate) fn failures(run: &Run) -> Vec<ErrorCode> {
+    picked(run, |event| if let EventKind::SendFailed { error, .. } = event.kind { Some(error) } else { None })
+}
+
+/// The second and the story of each matching event, with a line for each clause.
+pub(crate) fn timed_story(run: &Run, is_told: impl Fn(&EventKind) -> bool) -> String {
+    let tell = |event: &Event| {
+        let said = story(event).to_string().replace(". ", ".\n          ").replace(": ", ":\n          ");
+        format!("{:>6} s  {said}\n", event.tick.0 / 1_000)
+    };
+    picked(run, |event| is_told(&event.kind).then(|| tell(event))).concat()
 }
 
 /// Runs the program in this process. Returns its exit, standard output and standard error.

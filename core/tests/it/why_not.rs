@@ -2,7 +2,7 @@
 //! help is done until it has happened. What a person is told must be true.
 
 use crate::support::play_accepted;
-use expect_test::{ExpectFile, expect_file};
+use expect_test::expect_file;
 use kafka_lab::command::Command;
 use kafka_lab::event::EventKind;
 use kafka_lab::explain::{Question, Reason, Remedy, explain};
@@ -65,170 +65,133 @@ fn read_so_far(world: &World, question: Question) -> u64 {
     }
 }
 
-fn check(script: &str, question: Question, expected: &ExpectFile) {
-    let (said, _) = follow(after(script), question, 0);
-    expected.assert_eq(&said);
+fn check_way(script: &str, question: Question, way: usize, story: &str) {
+    let (said, _) = follow(after(script), question, way);
+    expect_file![format!("../stories/why-not/{story}.txt")].assert_eq(&said);
+}
+
+fn check(script: &str, question: Question, story: &str) {
+    check_way(script, question, 0, story);
 }
 
 /// The second way out.
-fn check_other_way(script: &str, question: Question, expected: &ExpectFile) {
-    let (said, _) = follow(after(script), question, 1);
-    expected.assert_eq(&said);
+fn check_other_way(script: &str, question: Question, story: &str) {
+    check_way(script, question, 1, story);
 }
 
 #[test]
 fn the_mark_waits_for_a_follower_that_is_down() {
     let script = format!("{AUTO}wait 500\ncrash 3\nsend p1 value=a\nwait 300\n");
-    check(&script, RECORD, &expect_file!["../stories/why-not/the-mark-waits-for-a-follower-that-is-down.txt"]);
-    check_other_way(
-        &script,
-        RECORD,
-        &expect_file!["../stories/why-not/the-mark-waits-for-a-follower-that-is-down-2.txt"],
-    );
+    check(&script, RECORD, "the-mark-waits-for-a-follower-that-is-down");
+    check_other_way(&script, RECORD, "the-mark-waits-for-a-follower-that-is-down-2");
 }
 
 #[test]
 fn the_mark_waits_for_a_follower_that_stands_still() {
     let script = format!("{AUTO}wait 500\nfreeze 3\nsend p1 value=a\nwait 300\n");
-    check(&script, RECORD, &expect_file!["../stories/why-not/the-mark-waits-for-a-follower-that-stands-still.txt"]);
+    check(&script, RECORD, "the-mark-waits-for-a-follower-that-stands-still");
 }
 
 #[test]
 fn the_mark_waits_for_a_follower_behind_a_cut_link() {
     let script = format!("{AUTO}wait 500\ncut 3-1\nwait 100\nsend p1 value=a\nwait 300\n");
-    check(&script, RECORD, &expect_file!["../stories/why-not/the-mark-waits-for-a-follower-behind-a-cut-link.txt"]);
-    check_other_way(
-        &script,
-        Question::MarkStands,
-        &expect_file!["../stories/why-not/the-mark-waits-for-a-follower-behind-a-cut-link-2.txt"],
-    );
+    check(&script, RECORD, "the-mark-waits-for-a-follower-behind-a-cut-link");
+    check_other_way(&script, Question::MarkStands, "the-mark-waits-for-a-follower-behind-a-cut-link-2");
 }
 
 #[test]
 fn the_mark_waits_for_fetches_that_somebody_has_to_allow() {
     let script = format!("{HAND}send p1 value=a\ndeliver produce.p1-1.1\n");
-    check(
-        &script,
-        RECORD,
-        &expect_file!["../stories/why-not/the-mark-waits-for-fetches-that-somebody-has-to-allow.txt"],
-    );
+    check(&script, RECORD, "the-mark-waits-for-fetches-that-somebody-has-to-allow");
 }
 
 #[test]
 fn a_batch_lingers() {
     let script = "cluster brokers=1\nproducer p1 linger.ms=50\nsend p1 value=a\n";
-    check(script, RECORD, &expect_file!["../stories/why-not/a-batch-lingers.txt"]);
-    check_other_way(script, RECORD, &expect_file!["../stories/why-not/a-batch-lingers-2.txt"]);
+    check(script, RECORD, "a-batch-lingers");
+    check_other_way(script, RECORD, "a-batch-lingers-2");
 }
 
 #[test]
 fn too_few_are_in_sync_and_the_record_waits_for_them() {
     let script = format!("{AUTO}wait 500\nfreeze 2\nfreeze 3\nsend p1 value=a\nwait 12000\n");
-    check(
-        &script,
-        Question::MarkStands,
-        &expect_file!["../stories/why-not/too-few-are-in-sync-and-the-record-waits-for-them.txt"],
-    );
+    check(&script, Question::MarkStands, "too-few-are-in-sync-and-the-record-waits-for-them");
 }
 
 #[test]
 fn too_few_are_in_sync_and_the_record_is_refused() {
     let script = format!("{AUTO}wait 500\ncrash 2\ncrash 3\nfence 2\nfence 3\nwait 100\nsend p1 value=a\nwait 100\n");
-    check(&script, RECORD, &expect_file!["../stories/why-not/too-few-are-in-sync-and-the-record-is-refused.txt"]);
+    check(&script, RECORD, "too-few-are-in-sync-and-the-record-is-refused");
 }
 
 #[test]
 fn the_request_goes_to_a_leader_that_was() {
     let script = format!("{AUTO}wait 500\nfence 1\ncut 1-k1 both=true\nwait 100\nsend p1 value=a\nwait 200\n");
-    check(&script, RECORD, &expect_file!["../stories/why-not/the-request-goes-to-a-leader-that-was.txt"]);
+    check(&script, RECORD, "the-request-goes-to-a-leader-that-was");
     let script = format!("{HAND}fence 1\nlearn 1\ndeliver fetch-metadata.1-k1.1\n");
     let script = format!("{script}deliver fetch-metadata-response.k1-1.1\nsend p1 value=a\n");
-    check(&script, RECORD, &expect_file!["../stories/why-not/the-request-goes-to-a-leader-that-was-2.txt"]);
+    check(&script, RECORD, "the-request-goes-to-a-leader-that-was-2");
 }
 
 #[test]
 fn the_request_is_lost_and_what_became_of_the_record_is_said() {
     let script = format!("{AUTO}wait 500\ndrop-next produce-response 1-p1\nsend p1 value=a\nwait 200\n");
-    check(
-        &script,
-        RECORD,
-        &expect_file!["../stories/why-not/the-request-is-lost-and-what-became-of-the-record-is-said.txt"],
-    );
+    check(&script, RECORD, "the-request-is-lost-and-what-became-of-the-record-is-said");
     let script = format!("{AUTO}wait 500\ndrop-next produce p1-1\nsend p1 value=a\nwait 200\n");
-    check(
-        &script,
-        RECORD,
-        &expect_file!["../stories/why-not/the-request-is-lost-and-what-became-of-the-record-is-said-2.txt"],
-    );
+    check(&script, RECORD, "the-request-is-lost-and-what-became-of-the-record-is-said-2");
 }
 
 #[test]
 fn nobody_leads_because_the_leader_died() {
     let script = format!("{AUTO}wait 500\ncrash 1\nwait 200\n");
-    check(&script, Question::NoLeader, &expect_file!["../stories/why-not/nobody-leads-because-the-leader-died.txt"]);
-    check_other_way(
-        &script,
-        Question::NoLeader,
-        &expect_file!["../stories/why-not/nobody-leads-because-the-leader-died-2.txt"],
-    );
+    check(&script, Question::NoLeader, "nobody-leads-because-the-leader-died");
+    check_other_way(&script, Question::NoLeader, "nobody-leads-because-the-leader-died-2");
 }
 
 #[test]
 fn nobody_leads_because_who_is_fit_is_gone() {
     let script = format!("{AUTO}wait 500\nstop 3\nwait 3000\nstop 2\nwait 3000\nfreeze 1\nfence 1\nwait 200\n");
-    check(&script, Question::NoLeader, &expect_file!["../stories/why-not/nobody-leads-because-who-is-fit-is-gone.txt"]);
+    check(&script, Question::NoLeader, "nobody-leads-because-who-is-fit-is-gone");
     let script = format!("{AUTO}wait 500\ncrash 3\ncrash 2\ncrash 1\nwait 12000\n");
-    check(
-        &script,
-        Question::NoLeader,
-        &expect_file!["../stories/why-not/nobody-leads-because-who-is-fit-is-gone-2.txt"],
-    );
+    check(&script, Question::NoLeader, "nobody-leads-because-who-is-fit-is-gone-2");
 }
 
 #[test]
 fn an_unclean_election_is_another_way() {
     let script =
         format!("{AUTO}wait 500\ncrash 3\nwait 12000\ncrash 2\nwait 12000\ncrash 1\nwait 12000\nstart 3\nwait 3000\n");
-    check_other_way(
-        &script,
-        Question::NoLeader,
-        &expect_file!["../stories/why-not/an-unclean-election-is-another-way.txt"],
-    );
+    check_other_way(&script, Question::NoLeader, "an-unclean-election-is-another-way");
 }
 
 #[test]
 fn a_broker_is_fenced() {
     let fenced = Question::Fenced(BrokerId(3));
     let script = format!("{AUTO}wait 500\ncrash 3\nwait 12000\n");
-    check(&script, fenced, &expect_file!["../stories/why-not/a-broker-is-fenced.txt"]);
+    check(&script, fenced, "a-broker-is-fenced");
     let script = format!("{AUTO}wait 500\nfreeze 3\nwait 12000\n");
-    check(&script, fenced, &expect_file!["../stories/why-not/a-broker-is-fenced-2.txt"]);
+    check(&script, fenced, "a-broker-is-fenced-2");
     let script = format!("{AUTO}wait 500\ncut 3-k1 both=true\nwait 20000\n");
-    check(&script, fenced, &expect_file!["../stories/why-not/a-broker-is-fenced-3.txt"]);
+    check(&script, fenced, "a-broker-is-fenced-3");
     let script = format!("{HAND}fence 3\ncrash 3\nstart 3\n");
-    check(&script, fenced, &expect_file!["../stories/why-not/a-broker-is-fenced-4.txt"]);
+    check(&script, fenced, "a-broker-is-fenced-4");
 }
 
 #[test]
 fn a_replica_is_not_in_sync() {
     let out = Question::NotInSync(BrokerId(3));
     let script = format!("{AUTO}wait 500\nfreeze 3\nwait 12000\nsend p1 value=a\nwait 500\n");
-    check(&script, out, &expect_file!["../stories/why-not/a-replica-is-not-in-sync.txt"]);
+    check(&script, out, "a-replica-is-not-in-sync");
     let script = format!("{AUTO}wait 500\ncut 3-1\nsend p1 value=a\nwait 47000\n");
-    check(&script, out, &expect_file!["../stories/why-not/a-replica-is-not-in-sync-2.txt"]);
+    check(&script, out, "a-replica-is-not-in-sync-2");
     let script =
         format!("{HAND}fence 3\nlearn 1\ndeliver fetch-metadata.1-k1.1\ndeliver fetch-metadata-response.k1-1.1\n");
-    check(&script, out, &expect_file!["../stories/why-not/a-replica-is-not-in-sync-3.txt"]);
+    check(&script, out, "a-replica-is-not-in-sync-3");
 }
 
 #[test]
 fn there_is_no_controller_to_ask() {
     let script = format!("{AUTO}wait 500\nfreeze 3\nwait 12000\ncrash k1\nthaw 3\nwait 2000\n");
-    check(
-        &script,
-        Question::NotInSync(BrokerId(3)),
-        &expect_file!["../stories/why-not/there-is-no-controller-to-ask.txt"],
-    );
+    check(&script, Question::NotInSync(BrokerId(3)), "there-is-no-controller-to-ask");
 }
 
 /// Three controllers, of whom two make a majority.
@@ -236,17 +199,9 @@ fn there_is_no_controller_to_ask() {
 fn the_controllers_have_no_majority() {
     let three = "cluster brokers=3 controllers=3 min.insync.replicas=2\nproducer p1 linger.ms=0\n";
     let script = format!("{three}wait 500\nfreeze 3\nwait 12000\ncrash k1\ncrash k2\nthaw 3\nwait 2000\n");
-    check(
-        &script,
-        Question::NotInSync(BrokerId(3)),
-        &expect_file!["../stories/why-not/the-controllers-have-no-majority.txt"],
-    );
+    check(&script, Question::NotInSync(BrokerId(3)), "the-controllers-have-no-majority");
     let script = format!("{three}wait 500\ncut k1-k2 both=true\ncut k1-k3 both=true\nfence 3\nwait 500\n");
-    check(
-        &script,
-        Question::NotInSync(BrokerId(3)),
-        &expect_file!["../stories/why-not/the-controllers-have-no-majority-2.txt"],
-    );
+    check(&script, Question::NotInSync(BrokerId(3)), "the-controllers-have-no-majority-2");
 }
 
 #[test]
@@ -254,21 +209,9 @@ fn a_record_that_only_a_former_leader_has_is_not_readable() {
     let stale = "send p1 value=a\nwait 300\ncut 1-2 both=true\ncut 1-3 both=true\ncut 1-k1 both=true\nwait 200\n";
     let script = format!("{AUTO}wait 500\n{stale}send p1 value=b\nwait 12000\n");
     let at = |broker, offset| Question::NotReadable { at: BrokerId(broker), offset: Offset(offset) };
-    check(
-        &script,
-        at(1, 1),
-        &expect_file!["../stories/why-not/a-record-that-only-a-former-leader-has-is-not-readable.txt"],
-    );
-    check(
-        &script,
-        at(2, 1),
-        &expect_file!["../stories/why-not/a-record-that-only-a-former-leader-has-is-not-readable-2.txt"],
-    );
-    check(
-        &script,
-        SECOND,
-        &expect_file!["../stories/why-not/a-record-that-only-a-former-leader-has-is-not-readable-3.txt"],
-    );
+    check(&script, at(1, 1), "a-record-that-only-a-former-leader-has-is-not-readable");
+    check(&script, at(2, 1), "a-record-that-only-a-former-leader-has-is-not-readable-2");
+    check(&script, SECOND, "a-record-that-only-a-former-leader-has-is-not-readable-3");
 }
 
 #[test]
@@ -276,34 +219,22 @@ fn a_reader_asks_who_led_before() {
     let script = "consumer c1 auto.offset.reset=earliest\nsend p1 value=a\nwait 1000\nfreeze 1\n\
         wait 12000\nsend p1 value=b\nwait 30000\n";
     let script = format!("{AUTO}wait 500\n{script}");
-    check(
-        &script,
-        Question::ReadsNothing(ConsumerIndex(1)),
-        &expect_file!["../stories/why-not/a-reader-asks-who-led-before.txt"],
-    );
+    check(&script, Question::ReadsNothing(ConsumerIndex(1)), "a-reader-asks-who-led-before");
     let script = format!("{AUTO}consumer c1 poll=hand auto.offset.reset=earliest\nsend p1 value=a\nwait 1000\n");
-    check(
-        &script,
-        Question::ReadsNothing(ConsumerIndex(1)),
-        &expect_file!["../stories/why-not/a-reader-asks-who-led-before-2.txt"],
-    );
+    check(&script, Question::ReadsNothing(ConsumerIndex(1)), "a-reader-asks-who-led-before-2");
 }
 
 /// Nobody fences it, and nobody registers it anew.
 #[test]
 fn without_a_controller_a_follower_comes_back_as_it_was() {
     let script = "cluster brokers=2\nproducer p1 linger.ms=0\nwait 500\ncrash 2\nsend p1 value=a\nwait 300\n";
-    check(script, RECORD, &expect_file!["../stories/why-not/without-a-controller-a-follower-comes-back-as-it-was.txt"]);
+    check(script, RECORD, "without-a-controller-a-follower-comes-back-as-it-was");
     let script = "cluster brokers=2\nwait 500\ncrash 1\nwait 300\n";
-    check(
-        script,
-        Question::NoLeader,
-        &expect_file!["../stories/why-not/without-a-controller-a-follower-comes-back-as-it-was-2.txt"],
-    );
+    check(script, Question::NoLeader, "without-a-controller-a-follower-comes-back-as-it-was-2");
     check(
         "cluster brokers=2\n",
         Question::Fenced(BrokerId(2)),
-        &expect_file!["../stories/why-not/without-a-controller-a-follower-comes-back-as-it-was-3.txt"],
+        "without-a-controller-a-follower-comes-back-as-it-was-3",
     );
 }
 
@@ -331,10 +262,6 @@ fn a_committed_reader_waits_for_an_open_transaction() {
                 consumer c1 isolation.level=read_committed\nwait 2000\n\
                 transaction p1 begin\nsend p1 value=a\nwait 2000\n";
     let reads = Question::ReadsNothing(ConsumerIndex(1));
-    check(open, reads, &expect_file!["../stories/why-not/a-committed-reader-waits-for-an-open-transaction.txt"]);
-    check_other_way(
-        open,
-        reads,
-        &expect_file!["../stories/why-not/a-committed-reader-waits-for-an-open-transaction-2.txt"],
-    );
+    check(open, reads, "a-committed-reader-waits-for-an-open-transaction");
+    check_other_way(open, reads, "a-committed-reader-waits-for-an-open-transaction-2");
 }

@@ -1,7 +1,7 @@
 //! The controller, who leads, and who has not heard of it (truth sheet 04a).
 
 use super::told::tell;
-use crate::support::partition;
+use crate::support::{acknowledged, broker, partition};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Offset};
 use kafka_lab::world::World;
@@ -56,11 +56,8 @@ fn a_partition_moves_to_another_broker_without_having_fewer_copies() {
     assert_eq!(at(&told.at("on-4-2-3")), (4, vec![2, 3, 4], 1, 2));
     let deleted = EventKind::ReplicaDeleted { broker: BrokerId(1) };
     assert!(told.after("waits-for-4").iter().any(|event| event.kind == deleted));
-    assert_eq!(
-        told.at("written").default_partition().broker(BrokerId(1)).expect("a broker").log.log_end(),
-        Offset::ZERO
-    );
-    assert_eq!(told.at("written").default_partition().state.ledger.acknowledged.size(), 4);
+    assert_eq!(broker(&told.at("written"), BrokerId(1)).log.log_end(), Offset::ZERO);
+    assert_eq!(acknowledged(&told.at("written")), 4);
     assert_eq!(at(&told.at("another-order")), (4, vec![2, 3, 4], 1, 3));
     assert_eq!(at(&told.at("led-by-2")), (2, vec![2, 3, 4], 2, 4));
 }
@@ -73,24 +70,20 @@ fn while_no_controller_is_active_the_data_plane_goes_on_and_the_isr_stays() {
     assert!(world.active_controller().is_none());
     assert_eq!(told.ends("data-goes-on"), [(2, 2); 3]);
     assert_eq!(world.default_partition().consumer(ConsumerIndex(1)).expect("a consumer").position, Offset(2));
-    assert_eq!(world.default_partition().state.ledger.acknowledged.size(), 2);
+    assert_eq!(acknowledged(&world), 2);
 
     let world = told.at("isr-waits");
     assert!(world.active_controller().is_none());
     let (_, leading) = world.default_partition().leading(BrokerId(1)).expect("it leads");
     assert_eq!((leading.isr.committed.len(), leading.isr.in_flight.map(BrokerSet::len)), (3, Some(2)));
     assert_eq!(told.ends("isr-waits")[0], (3, 2));
-    assert_eq!(
-        world.default_partition().state.ledger.acknowledged.size(),
-        2,
-        "r2 waits for broker 3, which is in sync still"
-    );
+    assert_eq!(acknowledged(&world), 2, "r2 waits for broker 3, which is in sync still");
 
     let took = told.first_after("controller-dead", |kind| matches!(kind, EventKind::ControllerActivated { .. }));
     assert!(took.is_some_and(|ms| (2_000..=4_000).contains(&ms)), "{took:?}");
     assert_eq!(at(&told.at("another-leads")), (1, vec![1, 2], 0, 1));
     assert_eq!(told.ends("another-leads")[..2], [(3, 3); 2]);
-    assert_eq!(told.at("another-leads").default_partition().state.ledger.acknowledged.size(), 3);
+    assert_eq!(acknowledged(&told.at("another-leads")), 3);
     assert_eq!([at(&told.at("leader-dead")).0, at(&told.at("elected")).0], [1, 2]);
     assert_eq!(told.run.end().broken_promise(), None);
 }

@@ -1,6 +1,6 @@
 //! How a story is played and told: at each mark, who is what and holds what; between marks, what decided it.
 
-use crate::support::parse;
+use crate::support::{failures, parse, picked};
 use kafka_lab::command::{Command, Script, ScriptLine};
 use kafka_lab::event::{Event, EventKind};
 use kafka_lab::ids::{BrokerId, Offset, Tick};
@@ -101,29 +101,23 @@ impl Told {
 
     /// Where a broker cut its log, and how long it was, in order.
     pub(crate) fn cuts(&self, broker: u8) -> Vec<(i64, i64)> {
-        let cut = |event: &Arc<Event>| match event.kind {
+        picked(&self.run, |event| match event.kind {
             EventKind::LogTruncated { broker: id, from, to, .. } if id == BrokerId(broker) => Some((from.0, to.0)),
             _ => None,
-        };
-        self.run.events().iter().filter_map(cut).collect()
+        })
     }
 
     /// Records that a producer was told are there, by when.
     pub(crate) fn acknowledged(&self) -> Vec<(Tick, Offset)> {
-        let told = |event: &Arc<Event>| match event.kind {
+        picked(&self.run, |event| match event.kind {
             EventKind::Acknowledged { base, .. } => Some((event.tick, base)),
             _ => None,
-        };
-        self.run.events().iter().filter_map(told).collect()
+        })
     }
 
     /// How sends failed, in order.
     pub(crate) fn failed(&self) -> Vec<ErrorCode> {
-        let told = |event: &Arc<Event>| match event.kind {
-            EventKind::SendFailed { error, .. } => Some(error),
-            _ => None,
-        };
-        self.run.events().iter().filter_map(told).collect()
+        failures(&self.run)
     }
 
     fn text(&self) -> String {

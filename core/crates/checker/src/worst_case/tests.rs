@@ -28,8 +28,17 @@ fn answered(asked: &Asked) -> Vec<Answer> {
 }
 
 /// The same with slices of so many states.
-fn answered_by(mut desk: Desk, asked: &Asked, states: usize) -> Vec<Answer> {
-    let mut replies = desk.ask(Request { id: 7, ask: Ask::Search(asked.pairs()) });
+fn answered_by(desk: Desk, asked: &Asked, states: usize) -> Vec<Answer> {
+    answers_to(desk, Ask::Search(asked.pairs()), states)
+}
+
+fn rows_told(desk: Desk, rows: Vec<u32>) -> Vec<RowTold> {
+    let answers = answers_to(desk, Ask::Matrix(rows), 1_000).into_iter();
+    answers.filter_map(|answer| if let Answer::Row(row) = answer { Some(row) } else { None }).collect()
+}
+
+fn answers_to(mut desk: Desk, ask: Ask, states: usize) -> Vec<Answer> {
+    let mut replies = desk.ask(Request { id: 7, ask });
     while desk.is_working() {
         replies.extend(desk.work(states));
     }
@@ -241,17 +250,8 @@ fn a_search_that_takes_too_much_memory_says_so_and_what_it_has_seen() {
     assert!(outcomes.iter().any(|outcome| matches!(outcome, Outcome::MemoryFull { .. })), "{outcomes:?}");
 
     let large = rows().iter().position(|row| row.knobs.replicas == 3 && row.knobs.min_isr == 2).expect("a row");
-    let mut desk = Desk::with_bytes_most(bytes_most);
-    desk.ask(Request { id: 1, ask: Ask::Matrix(vec![large as u32]) });
-    let mut replies = Vec::new();
-    while desk.is_working() {
-        replies.extend(desk.work(1_000));
-    }
-    let row = replies.into_iter().find_map(|reply| match reply.answer {
-        Answer::Row(row) => Some(row),
-        _ => None,
-    });
-    let row = row.expect("it is given up, not left out");
+    let told = rows_told(Desk::with_bytes_most(bytes_most), vec![large as u32]);
+    let row = told.into_iter().next().expect("it is given up, not left out");
     assert_eq!((row.loss, row.stop.map(|(faults, _)| faults)), (full, Some(2)));
 }
 
@@ -266,16 +266,7 @@ fn a_row_of_the_matrix_is_the_answer_to_its_question() {
     // Those of one and two replicas are small, and come first.
     let wanted: Vec<u32> = (0..56).filter(|row| row % 5 == 0).collect();
     assert!(wanted.iter().all(|row| rows[*row as usize].knobs.replicas < 3));
-    let mut desk = Desk::new();
-    desk.ask(Request { id: 1, ask: Ask::Matrix(wanted.clone()) });
-    let mut told = Vec::new();
-    while desk.is_working() {
-        let replies = desk.work(1_000);
-        told.extend(replies.into_iter().filter_map(|reply| match reply.answer {
-            Answer::Row(row) => Some(row),
-            _ => None,
-        }));
-    }
+    let told = rows_told(Desk::new(), wanted.clone());
     assert_eq!(told.iter().map(|row| row.row).collect::<Vec<_>>(), wanted);
     for row in told {
         let answers = answered(&rows[row.row as usize]);
