@@ -1,14 +1,13 @@
 //! What Kafka 4.3.1 does where a world once did something else, each difference by its number. Every test names the
 //! class that decides it, and whether a running cluster has shown it.
 
-use kafka_lab::command::Script;
-use kafka_lab::event::{Event, EventKind};
+use crate::support::{acknowledged, at_mark, broker, checked, failures, partition, picked, play_accepted};
+use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, MessageKind, Offset};
 use kafka_lab::metrics::{Meter, Metric};
-use kafka_lab::rules::election::Registration;
 use kafka_lab::rules::quorum_voting::QuorumMessage;
 use kafka_lab::timeline::Run;
-use kafka_lab::world::{Body, ErrorCode, MetadataRecord, World};
+use kafka_lab::world::{Body, ErrorCode, MetadataRecord};
 
 const THREE: &str = "cluster brokers=3 controllers=1 min.insync.replicas=2\nproducer p1 acks=all linger.ms=0\n\
     send p1 value=a\nwait 2000\n";
@@ -17,33 +16,12 @@ const FOUR: &str = "cluster brokers=4 controllers=1 min.insync.replicas=2 replic
 
 /// Plays a script that nothing is wrong with. No promise is broken on the way.
 fn play(text: &str) -> Run {
-    let parsed = Script::parse(text);
-    assert_eq!(parsed.problems, [], "{text}");
-    let run = Run::play(&parsed.script);
-    let mut world = World::new(run.seed());
-    for event in run.events() {
-        assert!(!matches!(event.kind, EventKind::Refused(_)), "{event:?}");
-        world.apply_event(event);
-        assert_eq!(world.broken_promise(), None, "after {event:?}");
-    }
-    run
-}
-
-fn partition(world: &World) -> &Registration {
-    &world.default_partition().active_controller().expect("a controller leads").known.partition
+    checked(play_accepted(text))
 }
 
 /// When something of this kind happened, in milliseconds.
 fn when(run: &Run, is_it: impl Fn(&EventKind) -> bool) -> Vec<i64> {
     run.events().iter().filter(|event| is_it(&event.kind)).map(|event| event.tick.0).collect()
-}
-
-fn failures(run: &Run) -> Vec<ErrorCode> {
-    let failed = |event: &std::sync::Arc<Event>| match event.kind {
-        EventKind::SendFailed { error, .. } => Some(error),
-        _ => None,
-    };
-    run.events().iter().filter_map(failed).collect()
 }
 
 /// When a message of this kind was sent from here.
@@ -56,7 +34,7 @@ fn sent(run: &Run, kind: MessageKind, from: Endpoint) -> Vec<i64> {
 
 /// How a broker answered the fetches of somebody, where it refused.
 fn refusals(run: &Run, broker: u8) -> Vec<(Endpoint, ErrorCode)> {
-    let refused = |event: &std::sync::Arc<Event>| match &event.kind {
+    picked(run, |event| match &event.kind {
         EventKind::MessageSent { message, .. } if message.id.from == Endpoint::Broker(BrokerId(broker)) => {
             match &message.body {
                 Body::FetchResponse { answer: Err(error), .. } => Some((message.id.to, *error)),
@@ -64,20 +42,19 @@ fn refusals(run: &Run, broker: u8) -> Vec<(Endpoint, ErrorCode)> {
             }
         }
         _ => None,
-    };
-    run.events().iter().filter_map(refused).collect()
+    })
 }
 
 /// `Sender.sendProducerData`, `NetworkClient.ready`: a batch for a broker that is gone stays, and costs no attempt.
 #[test]
 fn difference_01_an_idle_producer_writes_to_the_next_leader_at_its_first_try() {
     let run = play(&format!("{THREE}crash 1\nwait 12000\nsend p1 value=b\nwait 3000\n"));
-    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), acknowledged(run.end())), (vec![], 2));
     // While nobody leads the record waits at its producer.
     let run = play(&format!("{THREE}crash 1\nwait 1000\nsend p1 value=b\nwait 1000\nmark waits\nwait 15000\n"));
-    let waits = run.world_at(run.moment_of_mark("waits").expect("marked"));
+    let waits = at_mark(&run, "waits");
     assert!(waits.default_partition().producers().all(|at| at.in_flight().count() == 0 && at.unsent().count() == 1));
-    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), acknowledged(run.end())), (vec![], 2));
 }
 
 /// `NetworkClient.handleServerDisconnect`, `Metadata.timeToNextUpdate`: it asks who leads when its connection ends, and
@@ -85,16 +62,16 @@ fn difference_01_an_idle_producer_writes_to_the_next_leader_at_its_first_try() {
 #[test]
 fn difference_01_a_leader_that_is_back_as_a_follower_surprises_no_idle_client() {
     let run = play(&format!("{THREE}stop 1\nwait 12000\nstart 1\nwait 20000\nsend p1 value=b\nwait 3000\n"));
-    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), acknowledged(run.end())), (vec![], 2));
     let run = play(&format!("{THREE}crash 1\nwait 12000\nstart 1\nwait 400000\nsend p1 value=b\nwait 3000\n"));
-    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
+    assert_eq!((failures(&run), acknowledged(run.end())), (vec![], 2));
 }
 
 /// `QuorumController.registerElectPreferred`.
 #[test]
 fn difference_02_the_preferred_leader_leads_again_within_five_minutes() {
     let run = play(&format!("{THREE}crash 1\nwait 12000\nstart 1\nwait 280000\nmark before\nwait 10000\n"));
-    assert_eq!(partition(&run.world_at(run.moment_of_mark("before").expect("marked"))).leader, Some(BrokerId(2)));
+    assert_eq!(partition(&at_mark(&run, "before")).leader, Some(BrokerId(2)));
     assert_eq!((partition(run.end()).leader, partition(run.end()).leader_epoch), (Some(BrokerId(1)), LeaderEpoch(2)));
 }
 
@@ -105,7 +82,7 @@ fn difference_02_an_unclean_leader_is_elected_within_five_minutes_of_the_permiss
         wait 700\nfreeze 2\nfreeze 3\nwait 45000\ncrash 1\nwait 12000\nthaw 2\nthaw 3\nwait 5000\nmark nobody\n\
         config unclean.leader.election.enable=true\nwait 300000\n";
     let run = play(script);
-    assert_eq!(partition(&run.world_at(run.moment_of_mark("nobody").expect("marked"))).leader, None);
+    assert_eq!(partition(&at_mark(&run, "nobody")).leader, None);
     assert!(partition(run.end()).leader.is_some());
 }
 
@@ -145,12 +122,9 @@ fn difference_08_who_waits_at_a_leader_that_leads_on_is_answered_when_the_mark_p
         "{FOUR}hold 2-1\nwait 600\nsend p1 value=b\nwait 100\nreassign 1,2,4\nwait 1000\nmark on-1-2-4\n\
          release 2-1\nwait 2000\n"
     ));
-    let world = run.world_at(run.moment_of_mark("on-1-2-4").expect("marked"));
-    assert_eq!(
-        (partition(&world).leader_epoch, world.default_partition().state.ledger.acknowledged.size()),
-        (LeaderEpoch(1), 1)
-    );
-    assert_eq!((failures(&run), run.end().default_partition().state.ledger.acknowledged.size()), (vec![], 2));
+    let world = at_mark(&run, "on-1-2-4");
+    assert_eq!((partition(&world).leader_epoch, acknowledged(&world)), (LeaderEpoch(1), 1));
+    assert_eq!((failures(&run), acknowledged(run.end())), (vec![], 2));
 }
 
 /// `Partition.getLocalLog` compares epochs first; `DelayedFetch`, case E.
@@ -263,7 +237,7 @@ fn difference_16_a_batch_does_not_grow_over_its_size() {
             "cluster brokers=1 controllers=1\nproducer p1 acks=all linger.ms=1000 batch.size={batch_size}\n\
              {sends}wait 2000\n"
         ));
-        let log = &run.end().default_partition().broker(BrokerId(1)).expect("a broker").log;
+        let log = &broker(run.end(), BrokerId(1)).log;
         log.batches().map(|batch| batch.names.len()).collect::<Vec<_>>()
     };
     assert_eq!([sizes(95), sizes(100), sizes(16_384)], [vec![2, 2, 1], vec![3, 2], vec![5]]);

@@ -1,5 +1,6 @@
 //! How a story is played and told: at each mark, who is what and holds what; between marks, what decided it.
 
+use crate::support::{failures, parse, picked};
 use kafka_lab::command::{Command, Script, ScriptLine};
 use kafka_lab::event::{Event, EventKind};
 use kafka_lab::ids::{BrokerId, Offset, Tick};
@@ -47,9 +48,7 @@ pub(crate) fn go_by(script: &mut Script, rule: TruncationRule) {
 /// Plays a story after a change to its script, without telling it.
 pub(crate) fn play_with(name: &str, change: impl FnOnce(&mut Script)) -> Told {
     let text = std::fs::read_to_string(folder().join(format!("{name}.lab"))).expect("the story is there");
-    let parsed = Script::parse(&text);
-    assert_eq!(parsed.problems, [], "{name}");
-    let mut script = parsed.script;
+    let mut script = parse(&text);
     change(&mut script);
     let run = Run::play(&script);
     assert!(!run.is_cut(), "{name} is too long");
@@ -102,29 +101,23 @@ impl Told {
 
     /// Where a broker cut its log, and how long it was, in order.
     pub(crate) fn cuts(&self, broker: u8) -> Vec<(i64, i64)> {
-        let cut = |event: &Arc<Event>| match event.kind {
+        picked(&self.run, |event| match event.kind {
             EventKind::LogTruncated { broker: id, from, to, .. } if id == BrokerId(broker) => Some((from.0, to.0)),
             _ => None,
-        };
-        self.run.events().iter().filter_map(cut).collect()
+        })
     }
 
     /// Records that a producer was told are there, by when.
     pub(crate) fn acknowledged(&self) -> Vec<(Tick, Offset)> {
-        let told = |event: &Arc<Event>| match event.kind {
+        picked(&self.run, |event| match event.kind {
             EventKind::Acknowledged { base, .. } => Some((event.tick, base)),
             _ => None,
-        };
-        self.run.events().iter().filter_map(told).collect()
+        })
     }
 
     /// How sends failed, in order.
     pub(crate) fn failed(&self) -> Vec<ErrorCode> {
-        let told = |event: &Arc<Event>| match event.kind {
-            EventKind::SendFailed { error, .. } => Some(error),
-            _ => None,
-        };
-        self.run.events().iter().filter_map(told).collect()
+        failures(&self.run)
     }
 
     fn text(&self) -> String {
