@@ -227,7 +227,8 @@ fn of_consumer(kind: &EventKind, partition: PartitionId) -> Option<Line> {
                 HandlerEvent::Threw(_) => return line(id, Error, "Could not write the output; exiting"),
                 HandlerEvent::WillRetry { offset, .. } => (Warn, offset, "retrying".to_owned()),
                 HandlerEvent::Skipped { offset } => (Warn, offset, "skipping it".to_owned()),
-                HandlerEvent::DeadLettered { offset, output: (_, topic) } | HandlerEvent::Deferred { offset, output: (_, topic), .. } => {
+                HandlerEvent::DeadLettered { offset, output: (_, topic) }
+                | HandlerEvent::Deferred { offset, output: (_, topic), .. } => {
                     (Warn, offset, format!("sending it to {topic}"))
                 }
                 _ => return None,

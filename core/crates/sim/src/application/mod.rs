@@ -12,7 +12,9 @@ pub use database::{
     Database, DatabaseEvent, DatabaseName, DatabaseRole, Destination, OutboxRow, Relay, Row, RowWrite, SaveMode,
     WriteMode,
 };
-pub use handler::{CommitMode, Exception, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Rekey, RetryTopic, Task};
+pub use handler::{
+    CommitMode, Exception, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Rekey, RetryTopic, Task,
+};
 pub use join::JoinTables;
 pub use service::Service;
 

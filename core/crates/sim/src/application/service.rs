@@ -24,6 +24,7 @@ impl Service {
         }
         let name = self.name.to_string().bytes().fold(0_u64, |hash, byte| hash.wrapping_mul(31) ^ u64::from(byte));
         let entity = name ^ (u64::from(origin.producer.0) << 56);
-        self.fail_one_in.is_some_and(|bound| draw(seed, entity, Purpose::Script, origin.count.into(), bound.into()) == 0)
+        self.fail_one_in
+            .is_some_and(|bound| draw(seed, entity, Purpose::Script, origin.count.into(), bound.into()) == 0)
     }
 }

@@ -64,7 +64,11 @@ impl Consumers {
             | HandlerEvent::Joined { output: (record, _), .. } => {
                 self.finish_handled_task(id, (Some(record), None), producers, at);
             }
-            HandlerEvent::PhaseEntered(_) | HandlerEvent::Restored { to: None } | HandlerEvent::CloseRequested | HandlerEvent::TableRestored { .. } | HandlerEvent::CallFailed { .. } => {}
+            HandlerEvent::PhaseEntered(_)
+            | HandlerEvent::Restored { to: None }
+            | HandlerEvent::CloseRequested
+            | HandlerEvent::TableRestored { .. }
+            | HandlerEvent::CallFailed { .. } => {}
         }
     }
 

@@ -232,8 +232,7 @@ impl Summarizer {
         backlog: &Backlog,
     ) -> Option<Reason> {
         let (world, topic) = (partition.world, partition.id.topic);
-        let subscribes =
-            |it: &&Consumer| it.subscribes_to(topic);
+        let subscribes = |it: &&Consumer| it.subscribes_to(topic);
         let subscribers = || world.consumers.values().filter(|it| it.group() == group).filter(subscribes);
         let is_active = |it: &&Consumer| {
             it.process() == Process::Up

@@ -147,7 +147,9 @@ impl Summarizer {
     fn unjoined(&self, members: &[&Consumer]) -> Option<Reason> {
         let (first, mut sides) = (members.first()?, [BTreeMap::new(), BTreeMap::new()]);
         let topics = [first.topic(), first.handler()?.settings.join_topic()?];
-        for (partition, key, _) in members.iter().filter_map(|it| it.handler()).flat_map(|it| it.tables.unmatched(topics)) {
+        for (partition, key, _) in
+            members.iter().filter_map(|it| it.handler()).flat_map(|it| it.tables.unmatched(topics))
+        {
             sides[usize::from(partition.topic != topics[0])].insert(key, partition);
         }
         let mut pairs = sides[0].iter().filter_map(|(key, left)| Some((*left, *sides[1].get(key)?)));

@@ -1,7 +1,8 @@
 //! Parses `process`, `save` and `relay`.
 
 use crate::application::{
-    CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, RetryTopic, SaveMode, Service, WriteMode,
+    CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, RetryTopic, SaveMode, Service,
+    WriteMode,
 };
 use crate::command::Expected;
 use crate::command::parse::{Arguments, Read, consumer, named_producer, producer};
@@ -35,7 +36,9 @@ pub(in crate::command) fn process(rest: &mut Arguments) -> Read<Statement> {
     if settings.joins && (settings.database.is_some() || settings.retry_topic.is_some()) {
         return Err(rest.problem_at_verb(Expected::Rule("no `database` or `retry.topic` with `join.topic`")));
     }
-    let writes = settings.output.is_some() || settings.retry_topic.is_some() || matches!(settings.on_error, OnError::DeadLetter(_));
+    let writes = settings.output.is_some()
+        || settings.retry_topic.is_some()
+        || matches!(settings.on_error, OnError::DeadLetter(_));
     if writes && settings.producer.is_none() {
         return Err(rest.lacks("producer"));
     }

@@ -1,6 +1,8 @@
 //! Prints the options of `process`, `save` and `relay`, leaving out the defaults.
 
-use crate::application::{CommitMode, DatabaseRole, HandlerSettings, OnError, Rekey, RetryTopic, SaveMode, Service, WriteMode};
+use crate::application::{
+    CommitMode, DatabaseRole, HandlerSettings, OnError, Rekey, RetryTopic, SaveMode, Service, WriteMode,
+};
 use crate::command::print::Value;
 use std::fmt;
 

@@ -5,9 +5,9 @@
 mod classic;
 mod consumer;
 
-use crate::fingerprint::HashedIfSet;
 use super::{GroupAnswer, GroupRequest, GroupTopics, Who};
 use crate::command::{GroupProtocol, Membership};
+use crate::fingerprint::HashedIfSet;
 use crate::ids::{Names, PartitionId, Tick, TopicName};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use std::collections::BTreeSet;

@@ -32,7 +32,13 @@ impl World {
         let mut buffered = place.buffer.iter().flat_map(|batch| &batch.batch.records);
         let tasks = polled.iter().filter_map(|&(offset, record)| {
             let found = buffered.find(|it| it.offset == offset)?;
-            Some(Task { partition, offset, record, timestamp: Tick(found.timestamp_ms), row: self.row_of(record, found) })
+            Some(Task {
+                partition,
+                offset,
+                record,
+                timestamp: Tick(found.timestamp_ms),
+                row: self.row_of(record, found),
+            })
         });
         let tasks: Vec<_> = tasks.collect();
         self.at_handler(id, |handler| tasks.into_iter().for_each(|task| handler.enqueue(task)));

@@ -90,7 +90,9 @@ impl World {
                 self.at_consumer(id, |consumer| consumer.handler.0 = None);
             }
             EventKind::Consumer(id, ConsumerEvent::Handler(ref event)) => match **event {
-                HandlerEvent::Processed { offset, .. } | HandlerEvent::Deferred { offset, .. } => self.mark(id, partition, offset, AcknowledgeType::Accept),
+                HandlerEvent::Processed { offset, .. } | HandlerEvent::Deferred { offset, .. } => {
+                    self.mark(id, partition, offset, AcknowledgeType::Accept)
+                }
                 HandlerEvent::Skipped { offset } | HandlerEvent::DeadLettered { offset, .. } => {
                     self.mark(id, partition, offset, AcknowledgeType::Reject);
                 }

@@ -1,9 +1,9 @@
 //! Applies a simulated share consumer's events.
 
-use crate::ids::{Tick, ConsumerIndex, Offset, PartitionId};
 use crate::application::Task;
 use crate::command::{ConsumerSettings, Polls};
 use crate::features::{AcknowledgeType, ClientNote, Delivery, FeatureState, ShareConsumer, ShareGroup};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, Tick};
 use crate::world::World;
 use std::sync::Arc;
 
