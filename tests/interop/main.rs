@@ -2,7 +2,7 @@
 //! what the broker made of it. For `partitions` it sends what a real producer sent, and compares where the records are.
 //! For `cleanings` it writes logs to be compacted, and holds its cleaner's files against those of the broker's.
 //! For `programs` it says what a scene's programs print and store.
-//! For `cluster` and `random` it compares the lab with what a real cluster did.
+//! For `cluster`, `random` and `pipelines` it compares the lab with what a real cluster did.
 //! The other part, with the broker and its clients, is in `java/`.
 
 mod check;
@@ -15,6 +15,7 @@ mod features;
 mod keys;
 mod lines;
 mod members;
+mod pipelines;
 mod played;
 mod program;
 mod random;
@@ -55,6 +56,10 @@ interop generate A..B FOLDER
     writes the random script for each seed
 interop stories|random check|write SEEN
     compares the lab with what a real cluster did; 'write' also updates the repository's recordings and results
+interop pipelines check|write SEEN
+    the same for joins and retry topics
+interop pipelines failing CASE
+    the records that the lab's service fails for, in a retry case given as JSON
 interop printed send|read|restarted
     what this program of scene 01a prints
 interop stored DATA TOPIC
@@ -100,6 +105,9 @@ fn run(words: &[&str]) -> Outcome<String> {
         ["generate", seeds, folder] => random::generate(seeds, Path::new(folder)),
         ["random", "check", seen] => random::check(Path::new(seen)),
         ["random", "write", seen] => random::write(Path::new(seen)),
+        ["pipelines", "check", seen] => pipelines::check(Path::new(seen)),
+        ["pipelines", "write", seen] => pipelines::write(Path::new(seen)),
+        ["pipelines", "failing", case] => pipelines::failing(case),
         ["printed", program] => program::printed(program),
         ["stored", data, topic] => program::check(Path::new(data), topic),
         _ => Err(USAGE.into()),

@@ -2,6 +2,7 @@
 # usage: ./lab interop segments|cleanings|partitions|programs
 #        ./lab interop cluster [--write] [STORY…]
 #        ./lab interop random [--write] [--seeds A..B]
+#        ./lab interop pipelines [--write]
 #        ./lab interop designs
 #        ./lab interop tools [--write] [TRANSCRIPT…]
 #        ./lab interop clients|transcripts|franz-go|streams [--write]
@@ -19,6 +20,8 @@
 #                10000..10025, 20 minutes). Logs, reads, positions, committed offsets and errors must match the lab's
 #                after every step. Seeds from 10000 have a share consumer, and compare record states and delivery
 #                counts. A script that differs is printed with both results
+#   pipelines    runs joins and retry topics as Java programs, and compares the keys that match and the order in which
+#                records take effect (3 minutes). Needs kcat
 #   tools        runs the commands in tests/fixtures/transcripts with Kafka's tools, and compares the output of
 #                `kafka-lab shell` (default: all transcripts). Here, --write updates the transcripts
 #
@@ -49,6 +52,8 @@ case "$*" in
   designs) verb=Designs patience_s=900 ;;
   partitions) verb=Partitions ;;
   programs) verb=Programs ;;
+  pipelines) verb=Pipelines patience_s=600 ;;
+  'pipelines --write') verb=Pipelines patience_s=600 mode='write' ;;
   cluster | cluster\ *)
     verb=Stories patience_s=4200
     shift
@@ -96,6 +101,7 @@ began=$SECONDS
 need_rust
 need_jdk
 need_kafka_jars
+[[ $verb != Pipelines ]] || need_kcat
 [[ $verb != Programs ]] || want_python_client
 if [[ $verb == Programs ]] && has_python_client; then need_python_venv; fi
 
