@@ -120,6 +120,11 @@ impl Cause {
     pub(super) fn at(self, at: impl Into<Stamp>) -> Reason {
         Reason { cause: self, at: at.into() }
     }
+
+    /// Whether a member went too long between polls, over many records or over one.
+    pub(crate) fn is_missed_poll(self) -> bool {
+        matches!(self, Cause::PollIntervalExceeded { .. } | Cause::PollIntervalTooShort { .. })
+    }
 }
 
 #[derive(Clone, Debug, Default)]

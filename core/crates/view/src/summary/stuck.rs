@@ -93,7 +93,7 @@ impl Summarizer {
         }
         // Nothing waits here, because every record has been processed. But none of that work is ever committed.
         for (partition, progress) in group.progress.iter().filter(|_| !members.is_empty()) {
-            let livelock = progress.livelock.filter(|it| matches!(it.cause, Cause::PollIntervalExceeded { .. }));
+            let livelock = progress.livelock.filter(|it| it.cause.is_missed_poll());
             if let Some(reason) = livelock.filter(|_| backlogs.iter().all(|it| it.partition != *partition)) {
                 findings.add(FindingKind::Stuck, client, reason, (*partition, 0));
             }

@@ -224,7 +224,7 @@ fn headline(client: String, finding: &Finding) -> (&'static str, String) {
         FindingKind::Duplicated => ("Duplicated", format!("{records} from {client} {is} in {place} more than once.")),
         FindingKind::Reprocessed => ("Duplicated", format!("{subject} processed {records} in {place} more than once.")),
         FindingKind::Reordered => ("Reordered", format!("{records} from {client} {is} out of order in {place}.")),
-        FindingKind::Stuck if finding.records == 0 && matches!(finding.cause, Cause::PollIntervalExceeded { .. }) => {
+        FindingKind::Stuck if finding.records == 0 && finding.cause.is_missed_poll() => {
             ("Stuck", format!("{subject} keeps repeating its work in {place}, and never commits it."))
         }
         FindingKind::Stuck if finding.records == 0 => ("Stuck", format!("{subject} is blocked.")),
