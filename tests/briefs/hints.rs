@@ -5,7 +5,7 @@ use std::sync::Arc;
 use expect_test::expect_file;
 use kafka_lab_design::brief::Brief;
 use kafka_lab_design::design::{Check, Effect, Knob};
-use kafka_lab_design::topology::{Case, Diagnosis, Fix, NodeId, Setting, System};
+use kafka_lab_design::topology::{Case, Diagnosis, Fix, MaskedCause, NodeId, Setting, System};
 
 use super::{brief, briefs, changed, find, finish};
 
@@ -37,7 +37,7 @@ fn follow_hints(brief: &Brief, from_last: bool) -> String {
     let (mut design, mut launched, mut log) = (brief.start_topology(), None::<Arc<System>>, String::new());
     for _ in 0..STEPS_MAX {
         let system = Arc::new(System::new(design.clone(), brief.context(launched.is_some())));
-        let mut promises = brief.promises(launched.is_some());
+        let mut promises = system.promises(&brief.promises(launched.is_some()));
         if from_last {
             promises.reverse();
         }
@@ -88,7 +88,7 @@ fn the_hints_also_work_from_the_last_promise_up() {
 #[test]
 fn a_setting_that_is_already_at_its_best_is_never_blamed() {
     let case = case(start(EXCHANGE, ""), Check::Latency { ms: 10 });
-    assert_eq!(guess(&case, NodeId::Source, Knob::Linger), None);
+    assert_eq!(guess(&case, NodeId::SOURCE, Knob::Linger), None);
     assert_eq!(guess(&case, NodeId::Cluster, Knob::Zones), Some(("1".to_owned(), Effect::Kept)));
     for solutions in [brief(EXCHANGE).solutions(), Vec::new()] {
         let fix = diagnose(Diagnosis::hint(case.clone(), &solutions)).unwrap();
@@ -100,7 +100,7 @@ fn a_setting_that_is_already_at_its_best_is_never_blamed() {
 #[test]
 fn closing_the_hole_shown_is_progress_but_a_wider_hole_is_not() {
     let case = case(start(PAYMENTS, ""), Check::Durable { failures: 2 });
-    assert_eq!(guess(&case, NodeId::Source, Knob::Acks), Some(("all".to_owned(), Effect::Closed)));
+    assert_eq!(guess(&case, NodeId::SOURCE, Knob::Acks), Some(("all".to_owned(), Effect::Closed)));
     for knob in [Knob::MinInSync, Knob::ReplicationFactor, Knob::UncleanElections, Knob::Retention] {
         assert_eq!(guess(&case, NodeId::Topic(0), knob), None, "{knob:?}");
     }
@@ -108,11 +108,22 @@ fn closing_the_hole_shown_is_progress_but_a_wider_hole_is_not() {
 }
 
 #[test]
+fn a_cause_that_another_failure_hides_is_not_dismissed() {
+    let case = case(start(PAYMENTS, ""), Check::Durable { failures: 2 });
+    let is_needed = |knob| {
+        let solutions = brief(PAYMENTS).solutions();
+        let mut cause = MaskedCause::new(case.clone(), NodeId::Topic(0), Some(Setting::Knob(knob)), solutions);
+        finish(|searched| cause.work(searched))
+    };
+    assert_eq!([Knob::MinInSync, Knob::Retention].map(is_needed), [true, false]);
+}
+
+#[test]
 fn a_worse_key_is_no_fix_for_different_hashes() {
     let brief = brief(EXCHANGE);
     let system = changed(&brief, &brief.start_topology(), "[producer];key=symbol", true);
     let case = case(system, Check::Ordered { by: "symbol".to_owned() });
-    assert_eq!(guess(&case, NodeId::Source, Knob::Key), None);
+    assert_eq!(guess(&case, NodeId::SOURCE, Knob::Key), None);
     assert_eq!(guess(&case, NodeId::Gateway, Knob::Partitioner), Some(("murmur2_random".to_owned(), Effect::Kept)));
 }
 

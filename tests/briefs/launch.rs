@@ -29,7 +29,13 @@ fn committing_before_the_work_only_passes_where_the_story_allows_a_loss() {
 /// Hosts have stored scores out of these totals, and a full score means that the brief is complete.
 #[test]
 fn the_briefs_keep_their_released_totals() {
-    let total = |is_surprised| move |brief: &Brief| brief.promises(is_surprised).iter().map(|it| it.weight).sum::<u8>();
+    let total = |is_surprised: bool| {
+        move |brief: &Brief| {
+            let system = System::new(brief.start_topology(), brief.context(false));
+            let given = brief.promises(is_surprised && brief.has_scored_surprise());
+            system.promises(&given).iter().map(|it| it.weight).sum::<u8>()
+        }
+    };
     let briefs = version_1_briefs();
     assert_eq!(briefs.iter().map(total(false)).collect::<Vec<_>>(), [24, 16, 22, 22, 19, 25, 20, 21, 21, 19, 23]);
     assert_eq!(briefs.iter().map(total(true)).collect::<Vec<_>>(), [28, 21, 26, 26, 19, 25, 23, 26, 26, 19, 28]);

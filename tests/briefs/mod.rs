@@ -3,13 +3,15 @@
 mod features;
 mod hints;
 mod launch;
+mod load;
+mod own;
 mod runs;
 mod structure;
 
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
-use std::sync::{Arc, LazyLock, Mutex};
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use expect_test::expect_file;
 use kafka_lab_design::brief::Brief;
@@ -19,7 +21,7 @@ use kafka_lab_design::topology::{Attack, AttackCache, Edit, Finding, NodeId, Sys
 /// Drives a job to its end. All tests share their searches.
 fn finish<T>(mut work: impl FnMut(&mut AttackCache) -> Option<T>) -> T {
     static SEARCHED: LazyLock<Mutex<AttackCache>> = LazyLock::new(Mutex::default);
-    let mut searched = SEARCHED.lock().expect("no search panics");
+    let mut searched = SEARCHED.lock().unwrap_or_else(PoisonError::into_inner);
     std::iter::repeat_with(|| work(&mut searched)).flatten().next().expect("a result")
 }
 
@@ -84,7 +86,7 @@ fn references_keep_their_promises_and_tempting_designs_break_the_one_they_neglec
             if !is_known || verdicts.iter().all(|(_, verdict)| verdict.is_kept()) != should_hold {
                 wrong.push(format!("{}: {name}", brief.title));
             }
-            assert_eq!(system.trade_offs(&verdicts).len(), if system.gap().is_some() { 1 } else { 3 });
+            assert_eq!(system.trade_offs(&verdicts).len(), if system.first_hop().is_none() { 1 } else { 3 });
         };
         judge("the start", brief.start_topology(), None, false, false);
         for reference in &brief.references {
@@ -97,6 +99,25 @@ fn references_keep_their_promises_and_tempting_designs_break_the_one_they_neglec
     }
     expect_file!["verdicts.txt"].assert_eq(&told);
     assert!(briefs.len() >= 10 && wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn references_pass_the_basic_checks() {
+    let mut wrong = Vec::new();
+    for brief in briefs() {
+        for (reference, is_surprised) in brief.references.iter().flat_map(|it| [(it, false), (it, true)]) {
+            let system = System::new(brief.topology_of(reference), brief.context(is_surprised));
+            let (given, promises) = (brief.promises(is_surprised), system.promises(&brief.promises(is_surprised)));
+            assert!(promises.starts_with(&given) && promises[given.len()..].iter().all(|it| it.weight == 0));
+            for check in [Check::Fits, Check::KeepsUp] {
+                assert!(promises.iter().any(|it| it.check == check));
+                let verdict = attack(&system, &check);
+                let says = format!("{}: {}: {}", brief.title, reference.name, verdict.says);
+                wrong.extend((!verdict.is_kept()).then_some(says));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]
@@ -122,7 +143,7 @@ fn whatever_is_turned_can_be_printed_and_read_again() {
         let nodes = System::new(topology.clone(), context.clone()).nodes();
         for node in nodes.iter().map(|node| node.id).chain([NodeId::Cluster]) {
             for setting in topology.settings(node, &context) {
-                for value in setting.choices(&context).into_iter().rev() {
+                for value in setting.choices(&topology, &context).into_iter().rev() {
                     topology.apply(&Edit::Set(node, setting, value.clone()), &context).unwrap();
                     assert_eq!(topology.get(node, setting), value);
                     assert_eq!(Topology::parse(&topology.to_string(), &context).as_ref(), Ok(&topology));

@@ -12,21 +12,22 @@ use kafka_lab_sim::scenario::Scenario;
 use super::{brief, briefs, changed, find};
 
 /// A box's contents, such as `1 2 2(duplicate)`.
-fn contents(flow: &Flow, node: NodeId) -> String {
+pub(super) fn contents(flow: &Flow, node: NodeId) -> String {
     let node = flow.nodes.iter().find(|it| it.node == node).expect("every box is in a replay");
     let chips = node.lanes.iter().flat_map(|lane| &lane.records).map(|chip| match chip.mark {
         Mark::Plain => chip.number.to_string(),
         mark => format!("{}({})", chip.number, mark.word()),
     });
-    chips.chain(node.note.iter().map(|note| format!("({note})"))).collect::<Vec<_>>().join(" ")
+    let unmatched = node.unmatched.iter().flat_map(|lane| &lane.records).map(|it| format!("{}(unmatched)", it.number));
+    chips.chain(unmatched).chain(node.note.iter().map(|note| format!("({note})"))).collect::<Vec<_>>().join(" ")
 }
 
-fn total(flow: &Flow, node: NodeId) -> usize {
+pub(super) fn total(flow: &Flow, node: NodeId) -> usize {
     flow.nodes.iter().filter(|it| it.node == node).flat_map(|it| &it.lanes).map(|lane| lane.total).sum()
 }
 
 /// A link carries a run as text.
-fn assert_survives_a_link(scenario: &Scenario) {
+pub(super) fn assert_survives_a_link(scenario: &Scenario) {
     let parsed = Scenario::parse(&scenario.to_string());
     assert_eq!(parsed.problems, [], "{scenario}");
     let (direct, linked) = (scenario.play(), parsed.scenario.play());
@@ -34,16 +35,20 @@ fn assert_survives_a_link(scenario: &Scenario) {
     assert!(linked.events().iter().all(|event| !matches!(event.kind, EventKind::Refused(_))), "{scenario}");
 }
 
-/// The captions, and then the box with the harm.
 pub(super) fn watch(system: &System, finding: &Finding) -> Option<String> {
-    let replay = Replay::new(&Arc::new(system.clone()), finding)?;
+    Some(story(system, &Replay::new(&Arc::new(system.clone()), finding)?))
+}
+
+/// The captions, and then the box that was harmed or spared.
+pub(super) fn story(system: &System, replay: &Replay) -> String {
     assert_survives_a_link(replay.scenario());
     let mut captions: Vec<_> = replay.stops().into_iter().map(|ms| replay.frame(ms).caption).collect();
     captions.dedup();
     let end = replay.frame(replay.duration_ms());
-    let (node, harm) = end.harm.clone().expect("it ends on the harm");
+    let spared = end.survived.map(|node| (node, "no harm".to_owned()));
+    let (node, harm) = end.harm.clone().or(spared).expect("it ends on the harm, or on having survived");
     let (captions, clock) = (captions.join("\n  "), end.clock.as_deref().unwrap_or("the end"));
-    Some(format!("  {captions}\n  At {clock}, {harm}. {}: {}\n", system.name(node), contents(&end, node)))
+    format!("  {captions}\n  At {clock}, {harm}. {}: {}\n", system.name(node), contents(&end, node))
 }
 
 /// `replays.txt` is for proofreading. It has one replay for each kind of failure.
@@ -68,6 +73,7 @@ fn every_replay_ends_on_its_harm() {
                 Check::KeepsUp => end.rsplit(':').next().unwrap().split_whitespace().count() >= 4,
                 Check::Ordered { .. } => end.contains("(late)"),
                 Check::Deploys { .. } => end.contains("unread)"),
+                _ if finding.harm.contains("partner") => end.contains("(unmatched)") || story.contains("but "),
                 _ => end.contains("(missing)") || end.contains("(duplicate)"),
             };
             wrong.extend((!shows_harm).then(|| format!("{}: {}\n{story}", brief.title, example.name)));
@@ -81,6 +87,30 @@ fn every_replay_ends_on_its_harm() {
 }
 
 #[test]
+fn a_solution_survives_the_failures_of_its_tempting_designs() {
+    let mut unplayed = Vec::new();
+    for brief in briefs() {
+        let solution = Arc::new(changed(&brief, &brief.solutions()[0], "", true));
+        for example in &brief.tempting {
+            let promise = brief.promises(true).into_iter().find(|it| Some(&it.id) == example.neglects.as_ref());
+            let (tempting, check) = (changed(&brief, &brief.topology_of(example), "", true), promise.unwrap().check);
+            let earlier = find(&tempting, &check, None);
+            match Replay::survived(&solution, &find(&solution, &check, None), Some(&earlier)) {
+                Some(replay) => {
+                    let story = story(&solution, &replay);
+                    let is_harmed = ["(missing)", "(late)"].iter().any(|it| story.contains(it));
+                    assert!(!is_harmed, "{}: {}\n{story}", brief.title, example.name);
+                }
+                None if earlier.has_run() => unplayed.push(format!("{}: {}", brief.title, example.name)),
+                None => {}
+            }
+        }
+    }
+    // A quick deployment is only calculated, and a stall is only tried where it can break the order.
+    assert_eq!(unplayed, ["Push notifications: Add senders", "Push notifications: A share group"]);
+}
+
+#[test]
 fn a_slow_write_is_replayed_against_the_clock() {
     let brief = brief("An exchange");
     let system = changed(&brief, &brief.start_topology(), "", false);
@@ -91,7 +121,7 @@ fn a_slow_write_is_replayed_against_the_clock() {
     );
 }
 
-fn live(system: &System, ms: u32) -> Flow {
+pub(super) fn live(system: &System, ms: u32) -> Flow {
     let mut model = LiveModel::new(Arc::new(system.clone()));
     model.advance(ms);
     model.frame()

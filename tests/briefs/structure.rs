@@ -19,10 +19,11 @@ fn solved(title: &str, solution: usize, changes: &str) -> System {
 fn an_empty_or_disconnected_design_keeps_no_promise() {
     for brief in briefs() {
         let solution = changed(&brief, &brief.solutions()[0], "", false);
-        let cuts = solution.edges().into_iter().map(|edge| {
+        let cuts = solution.edges().into_iter().filter_map(|edge| {
             let mut topology = solution.topology.clone();
-            topology.apply(&Edit::Disconnect(edge.to), &solution.context).unwrap();
-            topology
+            topology.apply(&Edit::Disconnect(edge.from, edge.to), &solution.context).ok()?;
+            // A shared dead-letter topic still has its other writer.
+            (!edge.carries_failures() || topology.input(edge.to).is_none()).then_some(topology)
         });
         for topology in cuts.chain([Topology::empty(&solution.context)]) {
             let system = solution.with_topology(topology);
@@ -42,7 +43,7 @@ fn no_setting_solves_a_structural_brief() {
         let (context, check) = (&plain.context, brief.promises(false).remove(0).check);
         for node in plain.nodes() {
             for setting in plain.topology.settings(node.id, context) {
-                for value in setting.choices(context) {
+                for value in setting.choices(&plain.topology, context) {
                     let mut topology = plain.topology.clone();
                     topology.apply(&Edit::Set(node.id, setting, value), context).unwrap();
                     assert!(!attack(&plain.with_topology(topology), &check).is_kept(), "{setting:?}");
@@ -55,19 +56,19 @@ fn no_setting_solves_a_structural_brief() {
 #[test]
 fn an_edit_that_makes_no_sense_says_why_and_changes_nothing() {
     for (title, edit, why) in [
-        (HOT_KEY, Edit::Connect(Source, Worker(1)), "Put a topic in between"),
+        (HOT_KEY, Edit::Connect(Source(0), Worker(1)), "Put a topic in between"),
         (HOT_KEY, Edit::Connect(Topic(0), Topic(1)), "Put a processor in between"),
         (HOT_KEY, Edit::Connect(Topic(0), Destination(0)), "Put a consumer group in between"),
         (HOT_KEY, Edit::Connect(Topic(1), Worker(0)), "loop"),
         (HOT_KEY, Edit::Connect(Worker(0), Destination(0)), "A processor writes to a topic"),
-        (HOT_KEY, Edit::Set(Source, Setting::Knob(Knob::Key), "parcel".into()), "always uses"),
+        (HOT_KEY, Edit::Set(Source(0), Setting::Knob(Knob::Key), "parcel".into()), "always uses"),
         (HOT_KEY, Edit::Add(NodeKind::Relay), "this source has none"),
         (HOT_KEY, Edit::Remove(Destination(0)), "belongs to the brief"),
         (HOT_KEY, Edit::Remove(Topic(5)), "no longer exists"),
         (HOT_KEY, Edit::Rename(Topic(1), "updates".into()), "taken"),
         (HOT_KEY, Edit::Rename(Topic(1), "a; rm".into()), "letters"),
-        (BAD_RECORDS, Edit::Connect(Topic(1), Worker(1)), "would fail again"),
-        (OUTBOX, Edit::Connect(Source, Relay), "Connect that database"),
+        (HOT_KEY, Edit::Connect(Source(0), Topic(1)), "already sends its records to updates"),
+        (OUTBOX, Edit::Connect(Source(0), Relay), "Connect that database"),
         (OUTBOX, Edit::Connect(Destination(0), Topic(0)), "Connect it to a relay"),
     ] {
         let system = solved(title, 0, "");
@@ -77,7 +78,7 @@ fn an_edit_that_makes_no_sense_says_why_and_changes_nothing() {
     }
     let System { mut topology, context, .. } = solved(OUTBOX, 0, "");
     assert_eq!(
-        (0..9).filter(|_| topology.apply(&Edit::Add(NodeKind::Topic), &context).is_ok()).count(),
+        (0..2 * TOPICS_MAX).filter(|_| topology.apply(&Edit::Add(NodeKind::Topic), &context).is_ok()).count(),
         TOPICS_MAX - 1
     );
 }
@@ -94,7 +95,7 @@ fn the_text_is_read_however_it_was_saved_and_names_a_wrong_line() {
     assert_eq!(Topology::parse(&saved, &context), Ok(topology));
     assert!(Design::parse(&text, &context.workload).is_err(), "version 1's parser never reads half of it");
     for (text, line, says) in [
-        ("version 3", 1, "expected version 2"),
+        ("version 4", 1, "expected version 2 or 3"),
         ("version 2;[topic a];from=topic b", 3, "a section's heading"),
         ("version 2;[topic a];from=producer;[topic b];from=producer", 5, "conflicts"),
         ("version 2;[group a];new-key=parcel", 3, "expected one of consumers"),
@@ -156,7 +157,7 @@ fn the_export_covers_every_box() {
     let page =
         DecisionRecord { title: "T", lead: "L", system: &system, verdicts: &[], answers: &[], link: "x" }.markdown();
     assert!(
-        page.contains("worker-0 -.->|after 1 failure| topic-2") && page.contains(&system.topology.to_string()),
+        page.contains("worker-0 -.->|after 1 attempt| topic-2") && page.contains(&system.topology.to_string()),
         "{page}"
     );
     assert!(page.matches("```").count() == 4 && !page.contains("<b>"), "{page}");

@@ -8,7 +8,7 @@ use std::path::Path;
 
 use kafka_lab::audit::{self, Source};
 use kafka_lab::design::{Brief, Commit, ConfigFile, Design, Group, Topic, Workload, configuration};
-use kafka_lab_design::topology::{Edit, NodeId, System};
+use kafka_lab_design::topology::{Edit, NodeId, Setting, System};
 
 use crate::Outcome;
 
@@ -33,8 +33,10 @@ fn designs(briefs: &Path) -> Outcome<Vec<System>> {
         let mut topologies: Vec<_> = examples.map(|it| brief.topology_of(it)).chain([brief.start_topology()]).collect();
         let reference = System::new(topologies[0].clone(), context.clone());
         for node in reference.nodes().iter().map(|node| node.id).chain([NodeId::Cluster]) {
-            for setting in reference.topology.settings(node, &context) {
-                for choice in setting.choices(&context) {
+            let settings = reference.topology.settings(node, &context).into_iter();
+            // Parameters and roles aren't settings of Kafka's.
+            for setting in settings.filter(|it| !matches!(it, Setting::Parameter(_) | Setting::Role)) {
+                for choice in setting.choices(&reference.topology, &context) {
                     // Topics are slow to create, so each value of their settings is tried with one brief only.
                     if matches!(node, NodeId::Topic(_)) && !tried.insert((setting.name(), choice.clone())) {
                         continue;

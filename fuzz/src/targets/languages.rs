@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use kafka_lab::command::Script;
-use kafka_lab::design::{Brief, Design, Workload};
+use kafka_lab::design::{Brief, Design};
 use kafka_lab::link;
 use kafka_lab_content::lesson::{Document, Runs};
 use kafka_lab_design::topology::{Context, Topology};
@@ -41,14 +41,16 @@ pub fn brief(input: &[u8]) {
 }
 
 pub fn design(input: &[u8]) {
-    static WORKLOAD: LazyLock<Workload> = LazyLock::new(|| Brief::parse(Brief::OWN).expect("a brief").workload(false));
+    static OPEN: LazyLock<Context> = LazyLock::new(|| Brief::parse(Brief::OWN).expect("a brief").context(false));
     with_text(input, |text| {
-        if let Ok(design) = Design::parse(text, &WORKLOAD) {
-            assert_eq!(Design::parse(&design.to_string(), &WORKLOAD), Ok(design));
+        if let Ok(design) = Design::parse(text, &OPEN.workload) {
+            assert_eq!(Design::parse(&design.to_string(), &OPEN.workload), Ok(design));
         }
-        let context = Context::new(WORKLOAD.clone());
-        if let Ok(topology) = Topology::parse(text, &context) {
-            assert_eq!(Topology::parse(&topology.to_string(), &context), Ok(topology));
+        // Only an open brief accepts keys and promises.
+        for context in [&Context::new(OPEN.workload.clone()), &OPEN] {
+            if let Ok(topology) = Topology::parse(text, context) {
+                assert_eq!(Topology::parse(&topology.to_string(), context), Ok(topology));
+            }
         }
     });
 }

@@ -56,9 +56,9 @@ impl Unit {
     }
 }
 
-/// Exactly, without a unit: "0.25".
-pub(crate) fn milliseconds(us: u64) -> String {
-    format!("{}.{:03}", us / 1_000, us % 1_000).trim_end_matches('0').trim_end_matches('.').to_owned()
+/// A number of thousandths, exactly: "0.25".
+pub(crate) fn thousandths(amount: u64) -> String {
+    format!("{}.{:03}", amount / 1_000, amount % 1_000).trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 #[cfg(test)]
@@ -73,7 +73,7 @@ mod tests {
         assert_eq!(["2kb", "2 KB", "2000"].map(|it| Unit::Bytes.parse(it)), [Some(2_000); 3]);
         assert_eq!(["90s", "1.5 min", "90,000"].map(|it| Unit::Milliseconds.parse(it)), [Some(90_000); 3]);
         assert_eq!(["0.25", ".25 ms", "250us"].map(|it| Unit::Microseconds.parse(it)), [Some(250); 3]);
-        assert_eq!([250, 10_000, 1].map(milliseconds), ["0.25", "10", "0.001"]);
+        assert_eq!([250, 10_000, 1].map(thousandths), ["0.25", "10", "0.001"]);
     }
 
     #[test]

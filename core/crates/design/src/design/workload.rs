@@ -125,7 +125,7 @@ impl Key {
     }
 
     /// The share of all records that its busiest value has, in millionths.
-    pub(super) fn hottest(&self) -> u64 {
+    pub(crate) fn hottest(&self) -> u64 {
         let hot = self.hot.iter().max().map(|percent| u64::from(*percent) * MILLION / 100);
         hot.or_else(|| MILLION.checked_div(self.values?)).unwrap_or(0)
     }

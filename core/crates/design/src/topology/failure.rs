@@ -24,6 +24,12 @@ pub(super) struct FailureMode {
 }
 
 impl FailureMode {
+    /// How long the records behind it wait. A crash loop that never ends is a failure of its own, and isn't counted.
+    pub(super) fn waiting_ms(self) -> u64 {
+        let is_looping = self.deferrals == 0 && self.duration_ms.is_some();
+        self.retrying_ms + if is_looping { self.blocked_ms() } else { 0 }
+    }
+
     /// How long its consumer is in a crash loop; `u64::MAX` if that never ends.
     pub(super) fn blocked_ms(self) -> u64 {
         let left = self.duration_ms.map_or(u64::MAX, |ms| ms.saturating_sub(self.retrying_ms + self.deferred_ms));

@@ -6,7 +6,7 @@
 use super::graph::Program;
 use super::{Context, EdgeKind, NodeId, NodeKind, Topology};
 use crate::application::{RetryTopic, Service};
-use crate::design::quantity::{Unit, milliseconds};
+use crate::design::quantity::{Unit, thousandths};
 use crate::design::text::{NAME, is_name};
 use crate::design::units::{MILLION, bytes, scaled, time};
 use crate::design::{Check, Key, Partitioner, SinkKind};
@@ -133,7 +133,7 @@ impl Parameter {
     pub(super) fn print(self, value: u64) -> String {
         match self.unit() {
             None => self.row().2.get(value as usize).copied().unwrap_or_default().to_owned(),
-            Some(Unit::Microseconds) => milliseconds(value),
+            Some(Unit::Microseconds) => thousandths(value),
             Some(_) => value.to_string(),
         }
     }
@@ -144,7 +144,7 @@ impl Parameter {
             Some(Unit::Count) => counted(value),
             Some(Unit::Bytes) => bytes(value),
             Some(Unit::Milliseconds) => time(value),
-            Some(Unit::Microseconds) => format!("{} ms", milliseconds(value)),
+            Some(Unit::Microseconds) => format!("{} ms", thousandths(value)),
         }
     }
 
@@ -208,6 +208,8 @@ impl Topology {
         let Some(mut key) = self.key_of(node, context).filter(|_| parameter.is_of_key()) else {
             return self.parameters.extend((!parameter.is_of_key()).then_some(((node, parameter), value)));
         };
+        // A design's text has room for the busiest value only.
+        key.hot = Vec::from_iter(key.hot.iter().copied().max());
         parameter.set_in(&mut key, value);
         self.define_key(key);
     }
@@ -271,14 +273,16 @@ impl Topology {
 
     /// Each record gets its own value of a new key. The error is what was expected instead.
     pub(super) fn add_key(&mut self, name: &str, context: &Context) -> Result<(), String> {
+        let given = context.workload.key(name);
         if !context.is_open() {
             return Err("one of the brief's keys".to_owned());
         } else if !is_name(name) || name.eq_ignore_ascii_case(crate::design::knob::NO_KEY) {
             return Err(NAME.to_owned());
-        } else if self.keys.len() >= KEYS_MAX {
+        } else if given.is_none() && self.keys(context).len() >= context.workload.keys.len() + KEYS_MAX {
             return Err(format!("one of the keys in use, because a design can have up to {KEYS_MAX}"));
         }
-        self.define_key(Key { name: name.to_owned(), values: None, hot: Vec::new(), contains: Vec::new() });
+        let contains = given.map(|it| it.contains.clone()).unwrap_or_default();
+        self.define_key(Key { name: name.to_owned(), values: None, hot: Vec::new(), contains });
         Ok(())
     }
 

@@ -150,8 +150,7 @@ impl System {
             let blocked_ms = if mode.duration_ms.is_some() { mode.blocked_ms() } else { 0 };
             match input {
                 EdgeKind::Retries => slowed(speed, blocked_ms, mode.deferrals.max(1)),
-                _ if mode.deferrals > 0 => slowed(speed, mode.retrying_ms, mode.one_in),
-                _ => slowed(speed, mode.retrying_ms + blocked_ms, mode.one_in),
+                _ => slowed(speed, mode.waiting_ms(), mode.one_in),
             }
         });
         let sink = match topology.output(node) {

@@ -3,23 +3,27 @@
 use super::edit::NEW_GROUP;
 use super::{Context, Edge, EdgeKind, NodeId, NodeKind, Topology};
 
+/// The name of a new topic for a worker's failures.
+fn name_for(kind: EdgeKind) -> &'static str {
+    if kind == EdgeKind::Retries { "retries" } else { "dead-letters" }
+}
+
 impl Topology {
+    /// Whether a box still has the name that was generated from this one.
+    fn is_named_after(&self, node: NodeId, base: &str) -> bool {
+        self.identifier(node).strip_prefix(base).is_some_and(|rest| rest.is_empty() || rest.parse::<i8>().is_ok())
+    }
+
     /// Returns a note if the connection has given a topic a role.
     pub(super) fn connect(&mut self, from: NodeId, to: NodeId, context: &Context) -> Result<Option<String>, String> {
         let from = if from == NodeId::Gateway { NodeId::SOURCE } else { from };
         let (kind, is_new) = (self.likely_kind(from, to, context), self.input(to).is_none());
         self.insert(Edge { from, to, kind }, context)?;
-        let is_generated = |node, base: &str| {
-            self.identifier(node).strip_prefix(base).is_some_and(|rest| rest.is_empty() || rest.parse::<i8>().is_ok())
-        };
-        if matches!(to, NodeId::Destination(_)) && is_generated(from, NEW_GROUP) {
+        if matches!(to, NodeId::Destination(_)) && self.is_named_after(from, NEW_GROUP) {
             self.rename(from, &self.free_name(from, self.identifier(to)))?;
         } else if kind != EdgeKind::Records && is_new {
-            if is_generated(to, &self.topics[0].name) || is_generated(to, &context.structure.topic) {
-                self.rename(
-                    to,
-                    &self.free_name(to, if kind == EdgeKind::Retries { "retries" } else { "dead-letters" }),
-                )?;
+            if self.is_named_after(to, &self.topics[0].name) || self.is_named_after(to, &context.structure.topic) {
+                self.rename(to, &self.free_name(to, name_for(kind)))?;
             }
             return Ok(Some(format!("It is now a {}. Select it to change that.", self.kind(to, context).word())));
         }
@@ -156,6 +160,9 @@ impl Topology {
 
     /// Turns a dead-letter topic into a retry topic, or back.
     pub(super) fn set_role(&mut self, topic: NodeId, kind: EdgeKind, context: &Context) -> Result<(), String> {
+        if self.holds(topic) != kind && self.is_named_after(topic, name_for(self.holds(topic))) {
+            self.rename(topic, &self.free_name(topic, name_for(kind)))?;
+        }
         let edges: Vec<_> = self.edges.extract_if(.., |edge| edge.to == topic).collect();
         edges.into_iter().try_for_each(|edge| self.insert(Edge { kind, ..edge }, context))
     }

@@ -75,7 +75,6 @@ fn unacknowledged(design: &Design, replicas: u8) -> Finding {
     judge(vec![Trial { finding, breaks: |played| played.number(&Quantity::Stored) == 0 }], "The record was stored.")
 }
 
-/// For a group that reads, works and writes in transactions.
 /// A leader loses power with a record that no follower has. With `is_alone`, its followers are out of sync by then.
 /// `None` unless this design keeps the record.
 pub(crate) fn survived_power_cut(design: &Design, is_alone: bool) -> Option<String> {
@@ -102,6 +101,7 @@ pub(crate) fn survived_power_cut(design: &Design, is_alone: bool) -> Option<Stri
     Played::of(&script).filter(|played| played.number(&Quantity::Stored) > 0).map(|_| script)
 }
 
+/// For a group that reads, works and writes in transactions.
 pub(super) fn for_a_zombie(group: usize) -> Work {
     Work::Searching(Box::new(Search::Pipeline { search: PipelineSearch::new(Pipeline::default(), 1), group }))
 }

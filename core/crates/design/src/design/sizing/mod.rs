@@ -274,7 +274,7 @@ impl Sizing {
     }
 
     /// A share in records a second.
-    pub(super) fn at_peak(&self, share: u64) -> u64 {
+    pub(crate) fn at_peak(&self, share: u64) -> u64 {
         (self.workload.peak_rate() * share + MILLION / 2) / MILLION
     }
 

@@ -5,6 +5,7 @@ use super::fault::Fault;
 use super::join::JoinFault;
 use super::trial::Trial;
 use crate::design::attack::Failure;
+use crate::design::quantity::thousandths;
 use crate::design::units::time;
 use crate::design::{Commit, Knob};
 use crate::topology::{Feature, NodeId, NodeKind, Parameter, Setting, System};
@@ -104,7 +105,8 @@ impl Trial {
             _ => "crashes on it after every restart, and the records behind it never get through",
         };
         let node = NodeId::Worker(worker);
-        let says = format!("A bad record has nowhere to go, so the {} group {fate}.", system.name(node));
+        let noun = if system.topology.is_join(node) { "join" } else { "group" };
+        let says = format!("A bad record has nowhere to go, so the {} {noun} {fate}.", system.name(node));
         system.broken(Failure::BadRecord, (node, None), says)
     }
 
@@ -157,18 +159,19 @@ fn explain_service(system: &System, node: NodeId, is_about_order: bool) -> Findi
         return system.broken(Failure::Reordered, (topic, None), says);
     }
     let mode = topology.failure_modes(node, &system.context).pop();
-    let [lasts, waits] =
-        mode.map_or([0; 2], |it| [it.duration_ms.unwrap_or(0), it.retrying_ms + it.deferred_ms]).map(time);
+    let [lasts_ms, waits_ms] = mode.map_or([0; 2], |it| [it.duration_ms.unwrap_or(0), it.retrying_ms + it.deferred_ms]);
+    // In minutes, two times that differ could look the same.
+    let [lasts, waits] = [lasts_ms, waits_ms].map(|ms| format!("{} s", thousandths(ms)));
+    let when = if waits_ms == 0 { "at once".to_owned() } else { format!("after {waits}") };
     let fate = if topology.dead_letters(node).is_some() {
         "It is set aside, although nothing is wrong with it"
     } else {
         "It is dropped"
     };
-    let says =
-        format!("The service fails for {lasts}, but the {name} group gives up on a record after {waits}. {fate}.");
+    let says = format!("The service fails for {lasts}, but the {name} group gives up on a record {when}. {fate}.");
     let suspect = retry_topic.map_or((node, None), |topic| (topic, Some(Setting::Parameter(Parameter::RetryDelay))));
     let mut finding = system.broken(Failure::GivenUp, suspect, says);
-    let short_ms = mode.and_then(|it| it.duration_ms?.checked_sub(it.retrying_ms + it.deferred_ms));
-    finding.detail = finding.detail.measured("the time that the retries fall short by", short_ms.unwrap_or(0), time);
+    let short_ms = lasts_ms.saturating_sub(waits_ms);
+    finding.detail = finding.detail.measured("the time that the retries fall short by", short_ms, time);
     finding
 }

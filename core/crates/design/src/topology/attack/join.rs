@@ -21,7 +21,7 @@ pub(super) enum JoinFault {
         value: u64,
         from_gateway: bool,
     },
-    /// Two records with one key arrive before their partners.
+    /// Two records arrive before their partners. They agree in every key that can repeat.
     Overwritten,
     CrashBeforePartner,
     /// The second of two records with the same value of this key meets its partner first.
@@ -52,10 +52,15 @@ impl Plan<'_> {
     pub(super) fn joins(&self, route: &[NodeId], breaks: &'static [Harm]) -> Vec<Task> {
         let (system, pruned) = (self.system, self.system.topology.along(&[route]));
         let (keys, mut tasks) = (pruned.keys(&system.context), Vec::new());
-        for &join in route.iter().filter(|it| pruned.is_join(**it)) {
+        for (index, &join) in route.iter().enumerate().filter(|(_, it)| pruned.is_join(**it)) {
             let sides: Vec<_> = pruned.inputs(join).filter_map(|it| self.side(&pruned, it)).collect();
             let [left, right] = &sides[..] else { continue };
             let mut task = |fault, explanation| {
+                // Partners that miss each other do so here, whatever happens further on.
+                let (route, breaks) = match fault {
+                    JoinFault::Pair { .. } => (&route[..route.len().min(index + 2)], &[Harm::Missing][..]),
+                    _ => (route, breaks),
+                };
                 let trial = Trial { route: route.to_vec(), fault: Fault::Join(join, fault) };
                 tasks.push(Task::Trial(Box::new(TrialTask { trial, breaks, explanation })));
             };
@@ -73,16 +78,17 @@ impl Plan<'_> {
                 (1..VALUES_TRIED).find(|value| matches!(homes(*value), [one, other] if one != other)).unwrap_or(1);
             let pair = JoinFault::Pair { partitions: [one.partitions, other.partitions], value, from_gateway };
             task(pair, self.mismatch(left, right));
-            if let Some(key) = keys.iter().find(|it| it.values.is_some() && Some(&it.name) == left.routing.key.as_ref())
-            {
+            let repeated = keys.iter().find(|it| it.values.is_some() && Some(&it.name) == left.routing.key.as_ref());
+            let explain = |key: &Key| {
                 let says = format!(
                     "A join only keeps the latest record of each key, and many records have the same {}. One is \
                      replaced before its partner arrives, and the next is joined twice.",
                     key.name
                 );
                 let (owner, setting) = key_setting(left.owner);
-                task(JoinFault::Overwritten, Some(system.broken(Failure::Removed, (owner, Some(setting)), says)));
-            }
+                system.broken(Failure::Removed, (owner, Some(setting)), says)
+            };
+            task(JoinFault::Overwritten, repeated.map(explain));
             task(JoinFault::CrashBeforePartner, None);
         }
         tasks
@@ -148,12 +154,29 @@ impl Plan<'_> {
     }
 }
 
+impl Topology {
+    /// Gives the inputs of each join that leads to this worker the same number of partitions, so that resizing the
+    /// worker's own inputs doesn't break them.
+    pub(super) fn align_joins_before(&mut self, worker: NodeId) {
+        let fixed: Vec<_> = self.inputs(worker).filter_map(NodeId::topic).collect();
+        let joins: Vec<_> =
+            self.ancestors(worker).into_iter().filter(|it| *it != worker && self.is_join(*it)).collect();
+        // A change can spread by one join in each round.
+        for join in joins.iter().cycle().take(joins.len().pow(2)) {
+            let inputs: Vec<_> = self.inputs(*join).filter_map(NodeId::topic).collect();
+            let partitions = inputs.iter().map(|it| self.topics[*it].partitions).max().unwrap_or(1);
+            inputs.iter().filter(|it| !fixed.contains(it)).for_each(|it| self.topics[*it].partitions = partitions);
+        }
+    }
+}
+
 impl JoinFault {
     pub(super) fn play(&self, join: NodeId, mut topology: Topology, context: &Context) -> Option<Miniature> {
         if let JoinFault::Pair { partitions, .. } = self {
             for (topic, partitions) in Vec::from_iter(topology.inputs(join)).into_iter().zip(*partitions) {
                 topology.topics[topic.topic()?].partitions = partitions;
             }
+            topology.align_joins_before(join);
         }
         let mut run = Miniature::new(&topology, context, Options::default());
         let behind_left = topology.ancestors(topology.input(join)?);
@@ -172,7 +195,11 @@ impl JoinFault {
                 run.trace.cast.shows_hashes = true;
                 records[0] = record_with(&run.keys, value, from_gateway);
             }
-            JoinFault::Overwritten => records.push(records[0].clone()),
+            JoinFault::Overwritten => {
+                let value = |(key, first): (&Key, &u64)| first + u64::from(key.values.is_none());
+                let values = run.keys.iter().zip(&records[0].values).map(value).collect();
+                records.push(Record { values, ..Record::default() });
+            }
             JoinFault::CrashBeforePartner => {}
             JoinFault::LatePartner { by } => {
                 run.trace.cast.ordered_by = Some(by + 1);

@@ -2,12 +2,12 @@
 
 use super::Finding;
 use super::finding::Run;
-use super::overload::Overload;
+use super::overload::{Cause, Overload};
 use super::plan::{Plan, Task};
 use crate::design::attack::{self as hop, Failure, capacity};
 use crate::design::sizing::Demand;
 use crate::design::units::{MILLION, percent, scaled, time};
-use crate::design::{Knob, Part};
+use crate::design::{Knob, Part, Sizing};
 use crate::topology::{NodeId, Setting};
 use crate::words::{count, counted};
 
@@ -25,7 +25,8 @@ impl Plan<'_> {
 
     fn overloaded(&self, finding: Finding, overload: Overload) -> Finding {
         let node = NodeId::Worker(overload.worker);
-        let run = (!finding.verdict.is_kept()).then_some(Run::Overload(overload));
+        let run =
+            (!finding.verdict.is_kept() && overload.route(self.system).is_some()).then_some(Run::Overload(overload));
         Finding { run, ..finding }.pinned(node, format!("{} can't keep up", self.system.name(node)))
     }
 
@@ -40,7 +41,7 @@ impl Plan<'_> {
         );
         let finding = system.broken(Failure::BadRecord, (node, None), says);
         Some(match mode.deferrals {
-            0 => self.overloaded(finding, Overload { worker, is_held_up: true }),
+            0 => self.overloaded(finding, Overload { worker, cause: Cause::BadRecords }),
             _ => finding.pinned(node, "its retries are blocked"),
         })
     }
@@ -63,21 +64,15 @@ impl Plan<'_> {
             _ if is_held_up => lagging(
                 Knob::Consumers,
                 format!(
-                    "A consumer in the {name} group could process {most} records a second, but its queue waits for each one \
-                 that fails. That leaves {speed}, and at the peak it gets {load}."
+                    "A consumer in the {name} group could process {most} records a second, but its queue waits for \
+                     each one that fails. That leaves {speed}, and at the peak it gets {load}."
                 ),
             ),
             sizing if topology.is_share_group(node) => {
                 capacity::share_group_keeps_up(&sizing, &topology.features(topic))
             }
             sizing if inputs == 1 => capacity::keeps_up(&sizing),
-            _ => {
-                let says = format!(
-                    "At the peak, a consumer in the {name} group gets {load} records a second from {}, and can process {speed}.",
-                    count(inputs, "topic")
-                );
-                if demand.lag_growth() == 0 { capacity::calculated(&says) } else { lagging(Knob::Consumers, says) }
-            }
+            _ => return self.traffic_from_several(worker),
         };
         let mut found = found.in_box(&topology.role(node));
         found.verdict.steps.clear();
@@ -86,7 +81,52 @@ impl Plan<'_> {
             let is_retrying = topology.workers[worker].retries > 0;
             finding.suspect = Some((node, is_retrying.then_some(Setting::Retries)));
         }
-        Some(self.overloaded(finding, Overload { worker, is_held_up }))
+        let cause = if is_held_up { self.worst_holdup(node)? } else { Cause::Traffic };
+        Some(self.overloaded(finding, Overload { worker, cause }))
+    }
+
+    /// The kind of failure that costs a worker the most time.
+    fn worst_holdup(&self, worker: NodeId) -> Option<Cause> {
+        let modes = self.system.topology.failure_modes(worker, &self.system.context).into_iter();
+        let worst = modes.max_by_key(|it| scaled(it.waiting_ms(), MILLION, it.one_in))?;
+        Some(if worst.duration_ms.is_some() { Cause::Service } else { Cause::BadRecords })
+    }
+
+    /// In a join, and in the worst assignment of any other group, one consumer has the fullest partition of each input.
+    fn traffic_from_several(&self, worker: usize) -> Option<Finding> {
+        let (system, topology, node) = (self.system, &self.system.topology, NodeId::Worker(worker));
+        let inputs = topology.inputs(node).filter_map(|it| Some((it.topic()?, system.hop(it.topic()?)?)));
+        let (inputs, demand) = (Vec::from_iter(inputs), system.demand(worker)?);
+        let says = format!(
+            "At the peak, a consumer in {} gets {} records a second from {}, and can process {}.",
+            system.name(node),
+            counted(demand.load),
+            count(inputs.len(), "topic"),
+            counted(demand.speed)
+        );
+        let fullest = |hop: &Sizing| hop.at_peak(hop.fullest());
+        let least = Demand { load: inputs.iter().map(|(_, hop)| fullest(hop)).sum(), ..demand };
+        let &(topic, hop) = inputs.iter().rev().max_by_key(|(_, hop)| fullest(hop))?;
+        let found = match hop.key().filter(|key| hop.at_peak(key.hottest()) > demand.speed) {
+            _ if demand.lag_growth() == 0 => capacity::calculated(&says),
+            _ if least.lag_growth() == 0 => {
+                let found = hop::Finding::broken(Failure::Lagging(0), Part::Group(0), Knob::Consumers, says);
+                found.measured(capacity::BUSIEST_LOAD, demand.utilisation(), percent)
+            }
+            hot => {
+                let (failure, part, knob, why) = match hot {
+                    Some(_) => (Failure::HotKey(0), Part::Producer, Knob::Key, "One key alone sends more than that"),
+                    None => {
+                        (Failure::HotPartition(0), Part::Topic, Knob::Partitions, "One partition of each is too much")
+                    }
+                };
+                let found = hop::Finding::broken(failure, part, knob, format!("{says} {why}."));
+                let found = found.hiding([Failure::HotPartition(0), Failure::Lagging(0)]);
+                found.measured("the load from one partition of each topic", least.utilisation(), percent)
+            }
+        };
+        let finding = system.found_in((topic, node), Some(worker), found.in_box(&topology.role(node)));
+        Some(self.overloaded(finding, Overload { worker, cause: Cause::Traffic }))
     }
 
     fn retry_traffic(&self, worker: usize) -> Option<Finding> {

@@ -77,8 +77,26 @@ impl Plan<'_> {
             Some(task(route, Fault::Join(join, JoinFault::LatePartner { by: key }), None))
         };
         trials.extend(joined.iter().filter_map(late).chain(migrations));
-        let rest = joined.first().map(|_| Finding::unknown("The lab can't show that this order holds through a join."));
-        Some(trials.into_iter().map(|it| Task::Trial(Box::new(it))).chain(rest.map(Task::from)).collect())
+        let doubts = [
+            (!joined.is_empty()).then_some("The lab can't show that this order holds through a join."),
+            self.can_fill_a_gap(&routes).then_some(
+                "The lab can't show that this order holds. A record that is given up on one route can still arrive by \
+                 another, after later ones.",
+            ),
+        ];
+        let doubts = doubts.into_iter().flatten().map(|says| Finding::unknown(says).into());
+        Some(trials.into_iter().map(|it| Task::Trial(Box::new(it))).chain(doubts).collect())
+    }
+
+    /// Whether one of two routes with the same ends can leave out a good record.
+    fn can_fill_a_gap(&self, routes: &[&Vec<NodeId>]) -> bool {
+        let drops = |node: &NodeId| {
+            let modes = self.system.topology.failure_modes(*node, &self.system.context);
+            modes.iter().any(|it| it.duration_ms.is_some() && it.is_given_up && !it.blocks)
+        };
+        let has_twin =
+            |one: &Vec<NodeId>| routes.iter().any(|it| *it != one && (it[0], it.last()) == (one[0], one.last()));
+        routes.iter().any(|route| route.iter().any(drops) && has_twin(route))
     }
 
     /// For the topic at this index of a route: the design as it is, and then each change since its launch.

@@ -3,6 +3,7 @@
 use super::Finding;
 use super::fault::Fault;
 use super::finding::{HopRun, Run};
+use super::join::JoinFault;
 use super::trial::{Harm, Trial, TrialResult};
 use crate::command::Acks;
 use crate::design::attack::{self as hop, Failure, aging, capacity};
@@ -206,6 +207,13 @@ impl Plan<'_> {
     fn delivery(&self, routes: &[Vec<NodeId>], breaks: &'static [Harm]) -> Vec<Task> {
         let (topology, is_exact) = (&self.system.topology, breaks.contains(&Harm::Duplicated));
         let mut tasks: Vec<_> = routes.iter().flat_map(|route| self.trials(route, breaks)).collect();
+        // A join that never matches spoils every trial behind it, so it has to be shown first.
+        tasks.sort_by_cached_key(|task| match task {
+            Task::Trial(task) if let Fault::Join(join, JoinFault::Pair { .. }) = task.trial.fault => {
+                topology.ancestors(join).len()
+            }
+            _ => usize::MAX,
+        });
         let good = || routes.iter().filter(|it| is_exact && topology.gives_up_at(it).is_none());
         for route in good() {
             let first = good().find(|it| it[0] == route[0]).filter(|first| *first != route);

@@ -54,7 +54,7 @@ impl Replay {
             }
             Run::Overload(overload) => (
                 Replay::overload(system, *overload)?,
-                match overload.is_held_up {
+                match overload.is_held_up() {
                     true => "Good records wait behind each one that fails, so the backlog keeps growing.".to_owned(),
                     false => "The backlog keeps growing for as long as the peak lasts.".to_owned(),
                 },
@@ -155,8 +155,9 @@ impl Replay {
             |chips: Vec<&Chip>| chips.iter().map(|it| format!("#{}", it.number)).reduce(|all, it| all + ", " + &it);
         let rows = listed(rows.collect()).unwrap_or("nothing".to_owned());
         let link = if is_harmful { "but" } else { "and" };
+        let source = trace.cast.actor(topology.route(end)[0]);
         let caption =
-            format!("The source had {}, {link} {} ends up with {rows}.", listed(sent.clone())?, system.name(end));
+            format!("{source} had {}, {link} {} ends up with {rows}.", listed(sent.clone())?, system.name(end));
         if is_harmful {
             replay.show_missing(&sent, end);
         }
@@ -221,7 +222,7 @@ impl Replay {
         for number in 1..=OVERLOAD_RECORDS as u64 {
             motion.advance();
             let beats = std::mem::take(&mut motion.run.beats);
-            if let Some(fault) = beats.iter().rfind(|beat| beat.subject == Subject::Faults && overload.is_held_up) {
+            if let Some(fault) = beats.iter().rfind(|beat| beat.subject == Subject::Faults && overload.is_held_up()) {
                 motion.caption.clone_from(&fault.caption);
             }
             let (caption, clock) = (motion.caption.clone(), Some(time(number * u64::from(motion.interval_ms))));

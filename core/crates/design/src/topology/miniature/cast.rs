@@ -54,7 +54,7 @@ impl Cast {
     }
 
     /// A box as the subject of a sentence. Its name alone could be a plural.
-    pub(super) fn actor(&self, node: NodeId) -> String {
+    pub(in crate::topology) fn actor(&self, node: NodeId) -> String {
         match node {
             NodeId::Source(_) if self.topology.sources.len() == 1 => "The source".to_owned(),
             NodeId::Source(_) => format!("Source {}", self.name(node)),

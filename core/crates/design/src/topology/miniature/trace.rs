@@ -149,7 +149,12 @@ impl Trace {
                     (self.chips_of(batch.names.clone()), *self.cast.producers.get(&batch.names.first()?.producer)?);
                 let (records, name, index) = (listed(&chips), self.cast.name(topic), partition.index);
                 let hash = if self.cast.uses_crc.contains(&from) { "CRC-32" } else { "murmur2" };
-                let caption = match (self.cast.shows_hashes || self.cast.ordered_by.is_some(), &chips.first()?.key) {
+                // Only a join's inputs have the design's numbers of partitions.
+                let is_joined = self.cast.topology.outputs(topic).any(|it| self.cast.topology.is_join(it.to));
+                let caption = match (
+                    self.cast.shows_hashes && is_joined || self.cast.ordered_by.is_some(),
+                    &chips.first()?.key,
+                ) {
                     (true, Some(key)) => {
                         format!("{records}: key {key} \u{2192} {hash} \u{2192} partition {index} of {name}.")
                     }
