@@ -8,6 +8,8 @@ pub(super) const SELECT_SETTING: &str =
     "Select the setting that you suspect. If the problem is how this box is connected, blame the whole box.";
 pub(super) const BLAME_BOX: &str = "Blame this box";
 pub(super) const BOX_CLEARED: &str = "No single change to this box helps with this failure. Try another box.";
+pub(super) const MASKED: &str = "Needed, but something else fails first. Find that, and then come back to this.";
+pub(super) const TRADED: &str = "That change traded one failure for another.";
 pub(super) const NAME_CAUSE: &str = "Name the cause";
 pub(super) const SKIP: &str = "Just tell me";
 pub(super) const CANCEL: &str = "Cancel";

@@ -1,8 +1,8 @@
 //! The words of the design canvas. Verdicts, figures and questions are the core's, and each brief has its own.
 
 use kafka_lab_design::design::{Basis, Knob, Outcome};
-use kafka_lab_design::topology::{Feature, Finding, Node, NodeKind, Setting};
-use kafka_lab_view::words::count;
+use kafka_lab_design::topology::{Feature, Finding, Node, NodeKind, Parameter, Setting};
+use kafka_lab_view::words::{count, counted};
 
 pub const LEAD: &str = "Design a system that keeps its promises, then let the lab try to break it.";
 pub(super) const NEEDS_SCRIPT: &str = "Building a design needs JavaScript.";
@@ -45,6 +45,11 @@ pub(super) const SEARCHED: &str = " searched";
 pub(super) const LAST_TIME: &str = "Last attack: ";
 pub(super) const HOW_CHECKED: &str = "How it was checked: ";
 pub(super) const WATCH: &str = "Watch it happen";
+pub(super) const WATCH_SURVIVAL: &str = "Watch it survive";
+pub(super) const BASICS: &str = "It has to work at all";
+pub(super) const ADD_PROMISE: &str = "+ Promise";
+pub(super) const THE_BRIEF: &str = "The brief";
+pub(super) const OVERLOADED: &str = "The promises are only kept on paper, because the system can't carry its load.";
 pub(super) const SHIP: &str = "Put it into production";
 pub(super) const IN_PRODUCTION: &str = "The system now holds records, so every change is a migration.";
 pub(super) const UNLAUNCH: &str = "Go back to before launch";
@@ -76,7 +81,8 @@ pub(super) const ALL_KEPT: &str = "Every promise is kept.";
 pub(super) const SOLVED: &str = "Solved: every promise is kept, even after the surprise.";
 
 pub(super) const PICTURE: &str = "Your design";
-pub(super) const HINT: &str = "Select a box or the brokers to change their settings.";
+pub(super) const HINT: &str =
+    "Select a box or the brokers to change their settings. Drag a round handle to connect a box.";
 pub(super) const UNDO: &str = "Undo";
 pub(super) const REDO: &str = "Redo";
 pub(super) const START_OVER: &str = "Reset";
@@ -95,16 +101,31 @@ pub(super) const DISCONNECTED: &str = "Disconnected.";
 pub(super) const DOWN: &str = "down";
 pub(super) const DISK: &str = "disk";
 pub(super) const NETWORK: &str = "network";
-pub(super) const ONLY_CALCULATED: &str = "only calculated";
 pub(super) const SMALL_MODEL: &str = "A small model runs up to 3 partitions. Rates and bars are calculated.";
 pub(super) const SANDBOX: &str = "Open in the sandbox";
 pub(super) const NO_SANDBOX: &str = "The sandbox can't run this design yet. Check that everything is connected.";
-pub(super) const REPLAY: &str = "How it breaks:";
-pub(super) const EARLIER_REPLAY: &str = "How it broke before your change:";
+pub(super) const REPLAY: &str = "This promise breaks:";
+pub(super) const EARLIER_REPLAY: &str = "This promise broke before your change:";
+pub(super) const SURVIVED_REPLAY: &str = "This promise holds:";
+pub(super) const SURVIVED: &str = "survived";
+pub(super) const SKIP: &str = "Skip";
+pub(super) const BOOKMARK: &str = " The bookmark is the committed offset.";
+pub(super) const LOSE_REGION: &str = "Lose the source region";
+pub(super) const DISASTER: &str = "The source region is lost.";
+pub(super) const NO_DISASTER: &str = "Nothing is copied to the standby yet. Connect it first.";
+pub(super) const TIDY: &str = "Tidy";
+pub(super) const TIDIED: &str = "Tidied.";
+pub(super) const CLEAR: &str = "Clear";
+pub(super) const MOVE: &str = "Move";
+pub(super) const AT_THE_EDGE: &str = "There is no room on that side.";
+pub(super) const SET: &str = "Set";
 pub(super) const NO_MORE_REPLAYS: &str = "There is nothing more to replay.";
 
 pub(super) fn add(kind: NodeKind) -> &'static str {
     match kind {
+        NodeKind::Source => "+ Source",
+        NodeKind::Join => "+ Join",
+        NodeKind::Database => "+ Destination",
         NodeKind::Processor => "+ Processor",
         NodeKind::Consumer => "+ Consumer",
         NodeKind::Relay => "+ Relay",
@@ -114,6 +135,34 @@ pub(super) fn add(kind: NodeKind) -> &'static str {
 
 pub(super) fn added(name: &str) -> String {
     format!("Added {name}.")
+}
+
+pub(super) fn moved(name: &str) -> String {
+    format!("Moved {name}.")
+}
+
+pub(super) fn move_box(direction: &str) -> String {
+    format!("Move {direction}")
+}
+
+pub(super) fn another_value(setting: Setting) -> String {
+    format!("Another value for {}", setting.name())
+}
+
+pub(super) fn such_as(example: &str) -> String {
+    format!("such as {example}")
+}
+
+pub(super) fn partition(number: &str) -> String {
+    format!("{number}:")
+}
+
+pub(super) fn attacking(promise: Option<usize>) -> String {
+    promise.map_or(ATTACKING.to_owned(), |index| format!("Attacking promise {}:", index + 1))
+}
+
+pub(super) fn cost(dollars: u64) -> String {
+    format!("Cost {CALCULATED}: {}", monthly(&format!("${}", counted(dollars))))
 }
 
 pub(super) fn removed(name: &str) -> String {
@@ -141,11 +190,11 @@ pub(super) fn instances(instances: u32) -> String {
 }
 
 /// All that a box shows, for a screen reader.
-pub(super) fn describe(node: &Node, input: Option<&Node>) -> String {
+pub(super) fn describe<'a>(node: &Node, inputs: impl Iterator<Item = &'a Node>) -> String {
     let mut parts = vec![title(node) + &node.instances.map(instances).unwrap_or_default()];
     parts.extend(node.facts.iter().cloned());
     parts.extend(node.load.iter().flat_map(|load| [Some(load.says.clone()), load.lag.clone()]).flatten());
-    parts.extend(input.map(|input| format!("fed by {}", title(input))));
+    parts.extend(inputs.map(|input| format!("fed by {}", title(input))));
     parts.join(", ")
 }
 
@@ -194,6 +243,8 @@ pub(super) fn setting(setting: Setting, value: &str) -> String {
         Setting::Feature(Feature::RemoteStorage) => return either("tiered storage", "no tiered storage"),
         Setting::Feature(Feature::LocalRetention) => return format!("{label} on the brokers"),
         Setting::Feature(Feature::FollowerReads) => return either("read from followers", "read from leaders"),
+        Setting::Parameter(it) => return parameter(it, &label),
+        Setting::Role => return format!("holds {label}"),
         Setting::Retries => return format!("retries: {label}"),
         Setting::OnError => return format!("on error: {label}"),
         Setting::Write => return format!("write: {label}"),
@@ -230,6 +281,25 @@ pub(super) fn setting(setting: Setting, value: &str) -> String {
         (Knob::MaxPollInterval, _) => format!("poll within {label}"),
         (Knob::Upserts, _) => either("upserts", "inserts"),
     }
+}
+
+fn parameter(parameter: Parameter, label: &str) -> String {
+    let name = match parameter {
+        Parameter::Peak => "peak",
+        Parameter::Rate => "average",
+        Parameter::RecordBytes => "record size",
+        Parameter::Client => "client",
+        Parameter::BadOneIn => "bad records",
+        Parameter::KeyValues => "key values",
+        Parameter::HotPercent => "busiest key",
+        Parameter::Work => "work per record",
+        Parameter::Sink => "kind",
+        Parameter::FailOneIn => "failures",
+        Parameter::FailDuration => "a failure lasts",
+        Parameter::RetryDelay => "delay",
+        Parameter::RetryAttempts => "attempts",
+    };
+    format!("{name}: {label}")
 }
 
 pub(super) const BACK: &str = "Back to the design";

@@ -9,8 +9,9 @@ pub(super) const CONSUMERS: &str = "Consumers needed";
 pub(super) const CHECK: &str = "Check";
 pub(super) const SHOW_ME: &str = "Show me";
 pub(super) const WHOLE_NUMBER: &str = "Enter a whole number of consumers.";
-pub(super) const FINISHED: &str =
-    "You have built, sized, attacked and defended a system. Your answer is in its decision record.";
+pub(super) const FINISHED: &str = "Your answer is in its decision record, and the brief is complete. For one more \
+                                   twist, press \u{201c}Put it into production\u{201d}.";
+pub(super) const ADAPTED: &str = "You have built, sized, attacked, defended and launched a system.";
 
 pub(super) fn progress(step: usize, steps: usize) -> String {
     format!("Step {step} of {steps}")
@@ -65,6 +66,11 @@ pub(super) fn step(step: Step, (peak, speed): (u64, u64)) -> (&'static str, Stri
              stuck, select a broken promise and ask for a hint.",
         ),
         Step::Defend => ("Defend your design", "Every promise is kept, but at a price. Answer in your own words."),
+        Step::Adapt => (
+            "Meet the surprise",
+            "Production is never quite what the brief said. Find out what breaks now, repair it, and attack again. \
+             This part isn't scored.",
+        ),
     };
     (heading, text.to_owned())
 }

@@ -1,9 +1,11 @@
-// How quickly the design canvas responds, with six topics and the live model running.
+// How quickly the design canvas responds, with a large design and the live model running.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { useLab } from "../harness.mjs";
-import { SIX_TOPICS, button, openCanvas, select, typeDesign } from "../support/canvas.mjs";
+import { SIX_TOPICS, button, dragWire, openCanvas, select, typeDesign } from "../support/canvas.mjs";
+import { buildFulfilment } from "../support/fulfilment.mjs";
+import { click } from "../support/input.mjs";
 
 const lab = await useLab();
 
@@ -41,4 +43,18 @@ test("an attack on six topics ends within 3 s", async (t) => {
   const ms = await timeUntil(button(page, "Attack this design"), ".canvas-status", "promises kept");
   t.diagnostic(`${ms} ms`);
   assert.ok(ms < 3_000);
+});
+
+test("with a join and a retry topic, an edit takes 100 ms, the first verdict 1 s and the last 5 s", async (t) => {
+  const page = await openCanvas(lab, "#/09/own", { clock: "real", reducedMotion: false });
+  await buildFulfilment(page, { press: click, join: dragWire });
+  await select(page, "topic-2");
+  const edits = [];
+  for (const count of ["18", "24", "12"]) {
+    edits.push(await timeUntil(button(page, count), "[data-setting=partitions]", `${count} partitions`));
+  }
+  const first = await timeUntil(button(page, "Attack now"), ".canvas-promises", "broken");
+  const last = first + await timeUntil(page.locator(".canvas-status"), ".canvas-status", "promises kept");
+  t.diagnostic(`edits: ${edits.join(", ")} ms; first verdict: ${first} ms; last: ${last} ms`);
+  assert.ok(Math.max(...edits) < 100 && first < 1_000 && last < 5_000);
 });

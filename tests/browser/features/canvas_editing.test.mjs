@@ -16,7 +16,7 @@ const says = (page, hasText) => page.locator(".canvas-message", { hasText }).wai
 
 test("boxes are renamed, disconnected and removed, a refusal says why, and keys undo it all", async () => {
   const page = await openCanvas(lab, "#/09");
-  assert.equal((await attack(page)).length, 5);
+  assert.equal((await attack(page)).length, await page.locator("[data-promise]").count());
   assert.equal(await page.locator(".design-pins button").count(), 1, "a gap is reported once");
   await button(page, "+ Topic").dragTo(page.locator(".design"));
   await dragWire(page, "source", "topic-0");
@@ -62,7 +62,12 @@ test("records move and lag piles up, except while paused or off the screen, and 
   await until(async () => !await moves(), "the model rests");
 
   await attack(page);
+  await page.locator(".canvas-show", { hasText: "Attacking promise 1" }).waitFor();
+  await page.locator(".design-harm").waitFor();
+  await button(page, "Skip").click();
+  await page.locator(".design-pins button").first().waitFor();
   await act(page, "once", "Watch it happen");
+  await page.locator(".design-bookmark").first().waitFor();
   await page.locator(".design-harm").waitFor();
   await page.getByRole("slider").press("Home");
   await page.locator(".design-harm").waitFor({ state: "detached" });

@@ -53,7 +53,7 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     await configure(page, "topic-0", { partitions: "6" }, press);
     await reaches("Try to break it");
     assert.deepEqual(await broken(page), ["ordered", "durable", "once"]);
-    await areInView(page, "#box-topic-0", name === "touch" ? ".canvas-strip" : ".canvas-promises");
+    await areInView(page, "#box-topic-0", name === "touch" ? ".canvas-strip" : "[data-promise=once]");
     await audit(page, "pins");
 
     await reaches("Watch a promise break");
@@ -81,6 +81,11 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     assert.equal(await page.locator(".course-cell.finished").textContent(), "09");
     await page.reload();
     await reaches("Defend your design");
+    assert.deepEqual(await broken(page, "Put it into production"), ["ordered"]);
+    await reaches("Meet the surprise");
+    await configure(page, "gateway", { partitioner: "murmur2_random" }, press);
+    assert.deepEqual(await broken(page), []);
+    await reaches("defended and launched");
     await closeClean(page);
   });
 

@@ -54,6 +54,23 @@ export async function configure(page, node, values, press = click) {
   await closeSettings(page, press);
 }
 
+/** Types values for a box's settings. `name` renames it. */
+export async function enter(page, node, { name, ...values }, press = click) {
+  await select(page, node, press);
+  if (name) {
+    await press(button(page, "Rename"));
+    await page.getByRole("textbox", { name: "Name" }).fill(name);
+    await page.keyboard.press("Enter");
+    await page.locator(".design-inspector:focus").waitFor();
+  }
+  for (const [key, value] of Object.entries(values)) {
+    await press(setting(page, key));
+    await page.getByRole("textbox", { name: `Another value for ${key}` }).fill(value);
+    await page.keyboard.press("Enter");
+  }
+  await closeSettings(page, press);
+}
+
 /** A setting and its value, as the box's settings list them. */
 export async function readSetting(page, node, name) {
   await select(page, node);

@@ -12,10 +12,20 @@ use web_platform::work::in_memory;
 
 thread_local!(pub(super) static SEARCHED: RefCell<AttackCache> = RefCell::default());
 
-#[derive(Clone, PartialEq)]
+#[derive(Clone)]
 pub(super) struct Target {
     pub system: Arc<System>,
     pub launched: Option<Arc<System>>,
+}
+
+/// Moving a box changes no verdict.
+impl PartialEq for Target {
+    fn eq(&self, other: &Target) -> bool {
+        let (mine, theirs) = (&self.system, &other.system);
+        self.launched == other.launched
+            && mine.context == theirs.context
+            && mine.topology.is_same_design(&theirs.topology)
+    }
 }
 
 /// What the learner was told about the cause of a broken promise.
@@ -108,12 +118,18 @@ impl Attacking {
         self.findings.set(Vec::new());
         self.earlier.set(Vec::new());
         self.causes.set(Vec::new());
+        self.expanded.set(None);
         self.target.set(None);
     }
 
     /// Of the promise in this place.
     pub(super) fn verdict(self, place: usize) -> Option<Verdict> {
         self.findings.read().get(place).map(|(_, finding)| finding.verdict.clone())
+    }
+
+    /// What the attack before this one found for the promise in this place.
+    pub(super) fn before(self, place: usize) -> Option<Finding> {
+        self.earlier.read().get(place).map(|(_, finding)| finding.clone())
     }
 
     pub(super) fn verdicts(self) -> Vec<(Promise, Verdict)> {

@@ -1,7 +1,7 @@
 //! The learner blames a box or a setting by selecting it, or asks for a hint. Either way, the lab tries remedies.
 
 use kafka_lab_design::design::Check;
-use kafka_lab_design::topology::{Diagnosis, Fix, NodeId, Setting, System};
+use kafka_lab_design::topology::{AttackCache, Diagnosis, Fix, MaskedCause, NodeId, Setting, System};
 use leptos::prelude::*;
 
 use super::attack_words as words;
@@ -35,12 +35,17 @@ impl Blaming {
         self.trying.get().map(|_| words::CHECKING.to_owned()).or(self.cleared.get())
     }
 
-    fn run(self, promise: usize, mut diagnosis: Diagnosis, on_done: impl Fn(Option<Fix>) + 'static) {
+    fn run<T>(
+        self,
+        promise: usize,
+        mut work: impl FnMut(&mut AttackCache) -> Option<T> + 'static,
+        on_done: impl Fn(T) + 'static,
+    ) {
         self.trying.set(Some(promise));
         self.slices.run(move || {
-            let Some(fix) = SEARCHED.with_borrow_mut(|cache| diagnosis.work(cache)) else { return true };
+            let Some(answer) = SEARCHED.with_borrow_mut(&mut work) else { return true };
             self.trying.set(None);
-            on_done(fix);
+            on_done(answer);
             false
         });
     }
@@ -58,22 +63,35 @@ impl Board {
         let Some(promise) = self.blaming.asked.get_untracked() else { return };
         let Some(case) = self.attacking.case(promise) else { return };
         let cleared = match setting {
-            Some(it) => words::setting_cleared(&super::words::setting(it, &case.system.topology.get(node, it))),
+            Some(it) => words::setting_cleared(&super::words::setting(it, &case.system.get(node, it))),
             None => words::BOX_CLEARED.to_owned(),
         };
-        self.blaming.run(promise, Diagnosis::guess(case, node, setting), move |fix| match fix {
-            Some(fix) => self.explain(promise, words::confirmed(&fix), Some(fix), box_id(node)),
-            None => self.blaming.cleared.set(Some(cleared.clone())),
-        });
+        let mut diagnosis = Diagnosis::guess(case.clone(), node, setting);
+        let on_done = move |fix: Option<Fix>| {
+            if let Some(fix) = fix {
+                return self.explain(promise, words::confirmed(&fix), Some(fix), box_id(node));
+            }
+            let (solutions, cleared) = (self.opened.read_value().brief.solutions(), cleared.clone());
+            let mut masked = MaskedCause::new(case.clone(), node, setting, solutions);
+            let reply = move |is_needed| {
+                self.blaming.cleared.set(Some(if is_needed { words::MASKED.to_owned() } else { cleared.clone() }));
+            };
+            self.blaming.run(promise, move |cache| masked.work(cache), reply);
+        };
+        self.blaming.run(promise, move |cache| diagnosis.work(cache), on_done);
     }
 
     pub(super) fn hint(self, promise: usize) {
         let opener = format!("hint-{promise}");
         let Some(case) = self.attacking.case(promise) else { return };
-        let diagnosis = Diagnosis::hint(case, &self.opened.read_value().brief.solutions());
-        self.blaming.run(promise, diagnosis, move |fix| {
-            self.explain(promise, fix.as_ref().map_or(words::NO_HINT.to_owned(), words::hint), fix, opener.clone());
-        });
+        let mut diagnosis = Diagnosis::hint(case, &self.opened.read_value().brief.solutions());
+        self.blaming.run(
+            promise,
+            move |cache| diagnosis.work(cache),
+            move |fix: Option<Fix>| {
+                self.explain(promise, fix.as_ref().map_or(words::NO_HINT.to_owned(), words::hint), fix, opener.clone());
+            },
+        );
     }
 
     fn explain(self, promise: usize, mut says: String, fix: Option<Fix>, opener: String) {
@@ -116,7 +134,7 @@ impl Board {
         let Some(target) = self.attacking.target.get().filter(|_| self.has_same_structure.get()) else {
             return Vec::new();
         };
-        let is_unchanged = target.system.topology.get(node, setting) == self.system.get().topology.get(node, setting);
+        let is_unchanged = target.system.get(node, setting) == self.system.get().get(node, setting);
         let names_it = |fix: &Fix| (fix.at, fix.setting) == (node, Some(setting));
         let causes = self.attacking.causes.get().into_iter();
         let causes = causes.filter(|cause| is_unchanged && cause.fix.as_ref().is_some_and(names_it));

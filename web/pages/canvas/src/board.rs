@@ -3,22 +3,22 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_lab_design::design::{Design, Figure, IsrSnapshot, Outcome, Promise, Verdict};
-use kafka_lab_design::topology::{Finding, Replay, System, Topology};
+use kafka_lab_design::design::{Design, Figure, IsrSnapshot, Outcome, Promise};
+use kafka_lab_design::topology::{Finding, System, Topology};
 use leptos::prelude::*;
 
 use super::address::{OWN, Opened};
 use super::attacking::{Attacking, Target};
 use super::blame::Blaming;
-use super::diagram::Focus;
 use super::editing::Editing;
 use super::panels::Tab;
 use super::placement::raise_design;
-use super::player::{Player, Watched};
-use super::{Notice, Score, Scored, words};
+use super::player::Player;
+use super::replays::Show;
+use super::{Notice, words};
 use web_platform::content::CanvasText;
 use web_platform::dom::find;
-use web_platform::focus::{focus, focus_soon, focus_without_scrolling};
+use web_platform::focus::{focus, focus_without_scrolling};
 use web_platform::links::whole_address;
 use web_platform::storage::{Area, Keep, canvas_key};
 use web_platform::work::in_memory;
@@ -53,6 +53,7 @@ pub(super) struct Board {
     pub tab: RwSignal<Tab>,
     pub editing: Editing,
     pub player: Player,
+    pub show: RwSignal<Option<Show>>,
     /// Notified when a written answer changes.
     pub answered: Trigger,
     /// The id of what opened the settings, the question or the replay, which gets the focus back.
@@ -155,7 +156,9 @@ impl Board {
             system,
             shown: Memo::new(move |_| player.watched.get().map_or_else(|| system.get(), |watched| watched.system)),
             figures: Memo::new(move |_| pasted.figures(&system.get())),
-            promises: Memo::new(move |_| opened.read_value().brief.promises(is_surprised.get())),
+            promises: Memo::new(move |_| {
+                system.get().promises(&opened.read_value().brief.promises(is_surprised.get()))
+            }),
             attacking,
             blaming: Blaming::default(),
             is_current: Memo::new(move |_| attacking.target.get() == Some(target())),
@@ -165,6 +168,7 @@ impl Board {
             tab,
             editing,
             player,
+            show: RwSignal::new(None),
             answered: Trigger::new(),
             opener: StoredValue::new(String::new()),
             keep,
@@ -226,10 +230,16 @@ impl Board {
     fn move_in_history(self, steps: isize) {
         self.attacking.stop();
         self.blaming.stop();
+        self.show.set(None);
         self.player.close();
         self.editing.connecting.set(None);
         self.editing.message.set(None);
+        let promised = self.promises.get_untracked();
         self.history.update(|history| history.now = history.now.saturating_add_signed(steps));
+        // Findings go by their promise's place in the list.
+        if promised != self.promises.get_untracked() {
+            self.attacking.clear();
+        }
         let design = self.system.get_untracked().topology.to_string();
         if untrack(|| self.is_pasted()) { self.pasted.text.set(Some(design)) } else { self.save(&design) }
     }
@@ -259,6 +269,7 @@ impl Board {
     pub(super) fn attack_in_view(self) {
         self.dismiss();
         self.attack();
+        self.start_show();
         request_animation_frame(|| match find(".canvas-strip").filter(|strip| strip.client_width() > 0) {
             Some(strip) => {
                 focus_without_scrolling(&strip);
@@ -291,6 +302,9 @@ impl Board {
             self.save(&system.topology.to_string());
         }
         self.attack();
+        if is_launched {
+            self.start_show();
+        }
     }
 
     /// Why Kafka can't turn the launched design into this one, if it can't.
@@ -298,62 +312,14 @@ impl Board {
         self.system.get().migration_refusal(&*self.launched.get()?)
     }
 
-    /// None until every promise of the design as it is now has its verdict.
-    pub(super) fn score(self) -> Option<Score> {
-        let verdicts = self.attacking.verdicts();
-        if !self.is_current.get() || verdicts.len() < self.promises.with(Vec::len) {
-            return None;
-        }
-        let scored = |(Promise { id, says, weight, .. }, verdict): (Promise, Verdict)| Scored {
-            id,
-            says,
-            weight,
-            kept: verdict.is_kept(),
-            reason: verdict.says,
-        };
-        let promises: Vec<Scored> = verdicts.into_iter().map(scored).collect();
-        let total = promises.iter().map(|promise| usize::from(promise.weight)).sum();
-        let points = promises.iter().filter(|promise| promise.kept).map(|promise| usize::from(promise.weight)).sum();
-        let solved = points == total && !self.has_surprise_left();
-        let max = self.score_max();
-        // The surprise only comes once every promise of the first round is kept.
-        let score = if self.has_surprise_left() { points } else { max - total + points };
-        Some(Score { brief: self.opened.read_value().name(), promises, points, total, score, max, solved })
-    }
-
-    pub(super) fn score_max(self) -> usize {
-        let opened = self.opened.read_value();
-        let second_round = opened.brief.surprise.iter().flat_map(|_| opened.brief.promises(true));
-        opened.brief.promises(false).into_iter().chain(second_round).map(|promise| usize::from(promise.weight)).sum()
-    }
-
     /// The broken promises that are pinned on the drawing, by their index. A gap breaks them all, and gets one pin.
     pub(super) fn pins(self) -> Vec<(usize, Finding)> {
-        if !self.has_same_structure.get() || self.player.promise().is_some() {
+        if !self.has_same_structure.get() || self.player.is_watching() {
             return Vec::new();
         }
         let findings = self.attacking.findings.get().into_iter().map(|(_, finding)| finding).enumerate();
         let broken = findings.filter(|(_, finding)| matches!(finding.verdict.outcome, Outcome::Broken(..)));
         broken.take(if self.system.get().gap().is_some() { 1 } else { usize::MAX }).collect()
-    }
-
-    /// Opens a promise's details, and plays its replay if it has one.
-    pub(super) fn watch(self, promise: usize) {
-        self.dismiss();
-        self.attacking.expanded.set(Some(promise));
-        let Some(case) = self.attacking.case(promise) else { return };
-        match Replay::new(&case.system, &case.finding) {
-            Some(replay) => {
-                self.opener.set_value(format!("watch-{promise}"));
-                self.player.watch(Watched {
-                    promise,
-                    focus: Focus::of(&case, &replay),
-                    system: case.system,
-                    replay: Arc::new(replay),
-                });
-            }
-            None => focus_soon(format!("#promise-{promise}")),
-        }
     }
 
     pub(super) fn share_targets(self) -> Vec<ShareTarget> {

@@ -10,7 +10,7 @@ use super::board::Board;
 use super::gallery::Gallery;
 use super::gauges::Gauges;
 use super::panels::Tab;
-use super::promises::{Promises, Strip};
+use super::promises::{Promises, Strip, Summary};
 use super::{attack_words, words};
 use web_platform::course::SceneId;
 use web_platform::dom::{observe_size, set_style_px};
@@ -24,20 +24,30 @@ pub(super) fn BriefColumn(board: Board) -> impl IntoView {
     let surprise = move || surprise.clone().filter(|_| board.is_surprised.get()).map(|told| surprised(board, told));
     let audit = (board.host.is_none() && board.opened.read_value().slug == OWN)
         .then(|| view! { <p><a class="button" href=href(&Route::Audit)>{words::TO_AUDIT}</a></p> });
+    let is_guided = board.opened.read_value().is_guided();
+    // The surprise needs its room.
+    let lead = move || match board.is_surprised.get() {
+        true => view! {
+            <details><summary>{words::THE_BRIEF}</summary><p class="lead">{lead.clone()}</p></details>
+        }
+        .into_any(),
+        false => view! { <p class="lead">{lead.clone()}</p> }.into_any(),
+    };
     view! {
         <div class="canvas-brief">
             <div class="canvas-intro">
                 <Phases board/>
                 <h2 class="canvas-title" tabindex="-1">{title}</h2>
-                <p class="lead">{lead}</p>
+                {move || lead()}
+                {(!is_guided).then(|| view! { <Summary board/> })}
                 {board.host.is_none().then(|| view! { <Gallery board/> })}
                 {audit}
                 {move || surprise()}
             </div>
             <div class="canvas-verdicts">
-                <p class="canvas-status" role="status" tabindex="-1">{move || status(board)}</p>
-                <Promises board/>
                 <Gauges board/>
+                <p class="canvas-status" id="canvas-status" role="status" tabindex="-1">{move || status(board)}</p>
+                <Promises board/>
             </div>
             <NextStep board/>
         </div>
@@ -49,11 +59,11 @@ fn Phases(board: Board) -> impl IntoView {
     let [build, attack, launch, defend] = words::PHASES;
     let current = Memo::new(move |_| match board.score() {
         Some(score) if score.solved => defend,
-        score if board.is_surprised.get() || score.as_ref().is_some_and(|it| it.points == it.total) => launch,
+        score if board.is_surprised.get() || score.as_ref().is_some_and(|it| it.is_clear) => launch,
         _ if board.system.get().gap().is_none() && board.attacking.target.read().is_some() => attack,
         _ => build,
     });
-    let has_launch = board.opened.read_value().brief.surprise.is_some();
+    let has_launch = board.opened.read_value().brief.has_scored_surprise();
     let phases = words::PHASES.into_iter().filter(|phase| has_launch || *phase != launch);
     let phases = phases.zip(1..).map(|(phase, number)| {
         view! { <li aria-current=move || (current.get() == phase).then_some("step")>{format!("{number} {phase}")}</li> }
@@ -85,7 +95,8 @@ fn surprised(board: Board, Surprise { title, says, story, source, .. }: Surprise
 fn status(board: Board) -> String {
     match board.score() {
         Some(_) if board.system.get().gap().is_some() => words::NOT_CONNECTED,
-        Some(score) if score.points < score.total => {
+        Some(score) if !score.is_clear && score.promises.iter().all(|it| it.kept) => words::OVERLOADED,
+        Some(score) if !score.is_clear => {
             let kept = score.promises.iter().filter(|promise| promise.kept).count();
             return words::score(kept, score.promises.len(), score.points, score.total);
         }
@@ -124,7 +135,7 @@ fn use_dock_height() -> NodeRef<Div> {
 fn NextStep(board: Board) -> impl IntoView {
     let step = Memo::new(move |_| match board.score() {
         Some(score) if score.solved => Step::Record,
-        Some(score) if score.points == score.total => Step::Ship,
+        Some(score) if score.is_clear => Step::Ship,
         None if board.attacking.is_running.get() => Step::Stop,
         _ => Step::Attack,
     });
@@ -134,13 +145,19 @@ fn NextStep(board: Board) -> impl IntoView {
         Step::Ship => words::SHIP,
         Step::Record => words::TO_RECORD,
     };
+    let launch = move || {
+        board.set_launched(true);
+        focus_soon(".canvas-surprise h3");
+    };
+    let unscored_launch = move || {
+        let button =
+            || view! { <button class="button" type="button" on:click=move |_| launch()>{words::SHIP}</button> };
+        (step.get() == Step::Record && board.has_surprise_left()).then(button)
+    };
     let press = move |_| match step.get_untracked() {
         Step::Attack => board.attack_in_view(),
         Step::Stop => board.attacking.stop(),
-        Step::Ship => {
-            board.set_launched(true);
-            focus_soon(".canvas-surprise h3");
-        }
+        Step::Ship => launch(),
         Step::Record => {
             board.tab.set(Tab::Record);
             focus_soon(".canvas-record textarea");
@@ -163,6 +180,7 @@ fn NextStep(board: Board) -> impl IntoView {
         <div class="canvas-next" node_ref=use_dock_height()>
             <Strip board/>
             <button class="button primary" type="button" on:click=press>{move || label()}</button>
+            {move || unscored_launch()}
             {next}
             {finish}
         </div>

@@ -1,9 +1,10 @@
 //! Selecting, adding, connecting and removing boxes. The core decides what is allowed, and says why not.
 
-use kafka_lab_design::topology::{Applied, Edit, NodeId, NodeKind, Setting};
+use kafka_lab_design::topology::{Applied, Edit, NodeId, NodeKind, Position, Setting};
 use leptos::prelude::*;
 
 use super::board::Board;
+use super::diagram::Layout;
 use super::words;
 use web_platform::focus::focus_soon;
 
@@ -20,6 +21,14 @@ pub(super) struct Editing {
     pub message: RwSignal<Option<Result<String, String>>>,
 }
 
+/// Each arrow key with its sign, its word, and its step to the right and down.
+pub(super) const MOVES: [(&str, &str, &str, (isize, isize)); 4] = [
+    ("ArrowLeft", "\u{2190}", "left", (-1, 0)),
+    ("ArrowUp", "\u{2191}", "up", (0, -1)),
+    ("ArrowDown", "\u{2193}", "down", (0, 1)),
+    ("ArrowRight", "\u{2192}", "right", (1, 0)),
+];
+
 /// The id of a box's button.
 pub(super) fn box_id(node: NodeId) -> String {
     format!("box-{node}")
@@ -31,10 +40,12 @@ impl Board {
         if let Some(from) = self.editing.connecting.get_untracked() {
             return if from == node { self.close() } else { self.connect(from, node) };
         }
-        if let Some(promise) = untrack(|| self.player.promise()) {
+        if let Some(watched) = self.player.watched.get_untracked() {
+            let promise = watched.promise.filter(|_| !watched.is_survived && !watched.is_in_show);
             self.dismiss();
-            self.blaming.asked.set(untrack(|| self.attacking.cause(promise)).is_none().then_some(promise));
+            self.blaming.asked.set(promise.filter(|it| untrack(|| self.attacking.cause(*it)).is_none()));
         }
+        self.show.set(None);
         self.select(node, None, box_id(node));
     }
 
@@ -56,7 +67,7 @@ impl Board {
     pub(super) fn remove(self, node: NodeId) {
         if self.edit(&Edit::Remove(node), words::removed(&self.name(node))).is_some() {
             self.dismiss();
-            focus_soon(format!("#{}", box_id(NodeId::Source)));
+            focus_soon(if self.system.get_untracked().nodes().is_empty() { ".design" } else { ".design-box" });
         }
     }
 
@@ -78,9 +89,23 @@ impl Board {
         focus_soon(format!("#{}", box_id(to)));
     }
 
-    pub(super) fn disconnect(self, node: NodeId) {
+    pub(super) fn disconnect(self, from: NodeId, to: NodeId) {
         self.close();
-        self.edit(&Edit::Disconnect(node), words::DISCONNECTED.to_owned());
+        self.edit(&Edit::Disconnect(from, to), words::DISCONNECTED.to_owned());
+    }
+
+    pub(super) fn move_to(self, layout: &Layout, node: NodeId, cell: Option<Position>) {
+        match cell.and_then(|cell| layout.moved(node, cell)) {
+            Some(cells) => _ = self.edit(&Edit::Arrange(cells), words::moved(&self.name(node))),
+            None => self.editing.message.set(Some(Err(words::AT_THE_EDGE.to_owned()))),
+        }
+    }
+
+    pub(super) fn move_by(self, layout: &Layout, node: NodeId, (right, down): (isize, isize)) {
+        let moved = |Position { row, column }| {
+            Some(Position { row: row.checked_add_signed(down)?, column: column.checked_add_signed(right)? })
+        };
+        self.move_to(layout, node, layout.node(node).and_then(|placed| moved(placed.cell)));
     }
 
     pub(super) fn name(self, node: NodeId) -> String {
@@ -105,6 +130,7 @@ impl Board {
         self.editing.selected.set(None);
         self.editing.connecting.set(None);
         self.blaming.stop();
+        self.show.set(None);
         self.player.close();
         was_busy
     }
@@ -118,6 +144,7 @@ impl Board {
 
     pub(super) fn is_busy(self) -> bool {
         self.editing.selected.get().or(self.editing.connecting.get()).is_some()
-            || self.player.promise().or(self.blaming.asked.get()).is_some()
+            || self.player.is_watching()
+            || self.blaming.asked.get().is_some()
     }
 }

@@ -1,6 +1,6 @@
 //! Cost and write latency, as bars against the limits that the promises set.
 
-use kafka_lab_design::design::Gauge;
+use kafka_lab_design::design::{Check, Gauge, Promise};
 use leptos::prelude::*;
 
 use super::board::Board;
@@ -12,7 +12,13 @@ pub(super) fn Gauges(board: Board) -> impl IntoView {
         let system = board.system.get();
         board.promises.read().iter().filter_map(|promise| system.gauge(&promise.check)).map(bar).collect_view()
     };
-    view! { <div class="canvas-gauges">{move || gauges()}</div> }
+    // A design of one's own may have no budget.
+    let cost = move || {
+        let (system, has_budget) = (board.system.get(), |it: &Promise| matches!(it.check, Check::Budget { .. }));
+        let is_shown = system.context.is_open() && !board.promises.read().iter().any(has_budget);
+        is_shown.then(|| view! { <p class="canvas-gauge">{words::cost(system.cost())}</p> })
+    };
+    view! { <div class="canvas-gauges">{move || gauges()} {move || cost()}</div> }
 }
 
 pub(super) fn bar(gauge: Gauge) -> AnyView {

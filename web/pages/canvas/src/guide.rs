@@ -4,7 +4,7 @@
 mod words;
 
 use kafka_lab_design::design::Knob;
-use kafka_lab_design::topology::{NodeId, System};
+use kafka_lab_design::topology::{Edit, NodeId, NodeKind, Setting, System, Topology};
 use leptos::prelude::*;
 
 use super::board::{Board, falls_behind};
@@ -28,11 +28,12 @@ enum Step {
     Blame,
     Repair,
     Defend,
+    Adapt,
 }
 
-const STEPS: [Step; 9] = {
+const STEPS: [Step; 10] = {
     use Step::*;
-    [Topic, Consumer, Estimate, Size, Attack, Watch, Blame, Repair, Defend]
+    [Topic, Consumer, Estimate, Size, Attack, Watch, Blame, Repair, Defend, Adapt]
 };
 
 impl Step {
@@ -45,15 +46,16 @@ impl Step {
         let has_cause = !board.attacking.causes.read().is_empty();
         let has_no_run = score.is_some() && board.attacking.findings.read().iter().all(|(_, it)| !it.has_run());
         match self {
-            Step::Topic => system.edges().iter().any(|edge| edge.from == NodeId::Source),
+            Step::Topic => system.edges().iter().any(|edge| edge.from == NodeId::SOURCE),
             Step::Consumer => is_connected,
             Step::Estimate => keeps_up && score.is_some(),
             Step::Size => keeps_up,
             Step::Attack => is_connected && score.is_some(),
             Step::Watch => is_solved || has_cause || is_connected && has_no_run || board.blaming.asked.get().is_some(),
             Step::Blame => is_solved || has_cause,
-            Step::Repair => is_solved,
-            Step::Defend => false,
+            Step::Repair => is_solved || board.is_surprised.get(),
+            Step::Defend => board.is_surprised.get(),
+            Step::Adapt => false,
         }
     }
 }
@@ -68,9 +70,9 @@ fn use_step(board: Board) -> RwSignal<Step> {
     let stored = board.stored(STEPS_DONE).and_then(|done| STEPS.get(done.parse::<usize>().ok()?).copied());
     let step = RwSignal::new(stored.unwrap_or(Step::Topic));
     let start = board.opened.read_value().brief.start_topology();
-    let has_watched = Memo::new(move |_| board.player.offers_replay());
+    let has_watched = Memo::new(move |_| board.player.offers_replay() && board.show.read().is_none());
     Effect::new(move |before: Option<()>| {
-        // The last step needs a solved design, and an empty canvas starts again.
+        // The last steps need a solved design, and an empty canvas starts again.
         let from = step.get().min(if board.system.get().topology == start { Step::Topic } else { Step::Repair });
         if before.is_none() && from > Step::Attack && board.attacking.target.read_untracked().is_none() {
             board.attack();
@@ -89,6 +91,7 @@ pub(super) fn Guide(board: Board) -> impl IntoView {
     let task = move || match step.get() {
         Step::Estimate => Some(estimate(step, rates)),
         Step::Defend => board.score().and_then(|_| untrack(|| trade_off(board))),
+        Step::Adapt => board.score().filter(|it| it.solved).map(|_| view! { <p>{words::ADAPTED}</p> }.into_any()),
         _ => None,
     };
     view! {
@@ -129,10 +132,22 @@ fn estimate(step: RwSignal<Step>, (peak, speed): (u64, u64)) -> AnyView {
     .into_any()
 }
 
+/// Whether the learner has changed this setting from the value that a new box has.
+fn is_chosen(system: &System, knob: Knob) -> bool {
+    let (mut new, setting) = (Topology::empty(&system.context), Setting::Knob(knob));
+    for kind in [NodeKind::Topic, NodeKind::Consumer] {
+        _ = new.apply(&Edit::Add(kind), &system.context);
+    }
+    [NodeId::SOURCE, NodeId::Topic(0), NodeId::Worker(0), NodeId::Cluster].into_iter().any(|node| {
+        new.settings(node, &system.context).contains(&setting) && new.get(node, setting) != system.get(node, setting)
+    })
+}
+
 /// The answer also goes into the decision record.
 fn trade_off(board: Board) -> Option<AnyView> {
-    let trade_offs = board.system.get().trade_offs(&board.attacking.verdicts());
-    let (asked, model) = trade_offs.into_iter().min_by_key(|(asked, _)| asked.knob != Knob::MinInSync)?;
+    let system = board.system.get();
+    let trade_offs = system.trade_offs(&board.attacking.verdicts()).into_iter();
+    let (asked, model) = trade_offs.min_by_key(|(it, _)| (!is_chosen(&system, it.knob), it.knob != Knob::MinInSync))?;
     // On a phone, this step is too tall to stay on screen.
     reveal_soon(".canvas-guide".to_owned(), ".canvas-guide");
     let field = question(board, "guide", asked.clone(), model);

@@ -21,6 +21,8 @@ mod panels;
 mod placement;
 mod player;
 mod promises;
+mod replays;
+mod score;
 mod stage;
 #[cfg(test)]
 mod tests;
@@ -76,6 +78,9 @@ pub struct Score {
     max: usize,
     /// All are kept, and no surprise is left.
     pub solved: bool,
+    /// The promises are kept and the basic checks pass.
+    #[serde(skip)]
+    is_clear: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

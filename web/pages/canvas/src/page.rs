@@ -98,7 +98,7 @@ fn Canvas(board: Board) -> impl IntoView {
     });
     view! {
         <div class="canvas" class:is-busy=move || board.is_busy()
-            class:is-watching=move || board.player.promise().is_some()>
+            class:is-watching=move || board.player.is_watching()>
             <BriefColumn board/>
             <div class="canvas-work">
                 <Stage board/>
@@ -125,7 +125,7 @@ fn report(board: Board) {
         untrack(|| {
             let is_solved = progress.is_solved(SceneId::CANVAS, &board.opened.read_value().slug);
             let is_fresh = board.host.is_none() && board.attacking.target.with(Option::is_none);
-            if is_of_course && is_solved && is_fresh && !board.has_surprise_left() {
+            if is_of_course && is_solved && is_fresh && !board.has_round_left() {
                 board.attack();
             }
         });
@@ -137,6 +137,9 @@ fn report(board: Board) {
             progress.solve(SceneId::CANVAS, &score.brief);
             progress.finish(SceneId::CANVAS);
         }
-        board.tell(Notice::Attacked(score));
+        // An unscored surprise can't take back what was earned before it.
+        if !board.is_surprised.get_untracked() || board.opened.read_value().brief.has_scored_surprise() {
+            board.tell(Notice::Attacked(score));
+        }
     });
 }

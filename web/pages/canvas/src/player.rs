@@ -14,14 +14,36 @@ use web_playback::cursor::Cursor;
 const STILL_STEPS: u32 = 100;
 const STILL_STEP_MS: u32 = 100;
 
+/// In an attack's show, a replay takes about this long, and then rests on its ending.
+const SHOW_MS: u32 = 4_500;
+const SHOW_REST_MS: u32 = 1_500;
+
 #[derive(Clone)]
 pub(super) struct Watched {
-    /// The index of the promise that it breaks.
-    pub promise: usize,
+    /// The index of the promise that it is about.
+    pub promise: Option<usize>,
     /// As it was attacked.
     pub system: Arc<System>,
     pub replay: Arc<Replay>,
     pub focus: Focus,
+    pub is_survived: bool,
+    pub is_in_show: bool,
+}
+
+impl Watched {
+    pub(super) fn new(system: Arc<System>, replay: Replay, shows_load: bool) -> Watched {
+        let focus = Focus::of(&system, &replay, shows_load);
+        let is_survived = replay.frame(replay.duration_ms()).survived.is_some();
+        Watched { promise: None, system, replay: Arc::new(replay), focus, is_survived, is_in_show: false }
+    }
+
+    fn speed(&self) -> u32 {
+        if self.is_in_show { self.replay.duration_ms().div_ceil(SHOW_MS).clamp(1, 4) } else { 1 }
+    }
+
+    fn length_ms(&self) -> u32 {
+        self.replay.duration_ms() + if self.is_in_show { SHOW_REST_MS * self.speed() } else { 0 }
+    }
 }
 
 /// A handle that is copied freely.
@@ -72,6 +94,7 @@ impl Player {
     }
 
     fn advance(self, ms: u32) {
+        let ms = ms * self.watched.read_untracked().as_ref().map_or(1, Watched::speed);
         match self.until_ms.get_untracked() {
             Some(until_ms) if self.position_ms.get_untracked() + ms >= until_ms => return self.seek(until_ms as usize),
             Some(_) => *self.position_ms.write() += ms,
@@ -86,11 +109,15 @@ impl Player {
     }
 
     pub(super) fn promise(self) -> Option<usize> {
-        self.watched.read().as_ref().map(|watched| watched.promise)
+        self.watched.read().as_ref().and_then(|watched| watched.promise)
+    }
+
+    pub(super) fn is_watching(self) -> bool {
+        self.watched.read().is_some()
     }
 
     pub(super) fn watch(self, watched: Watched) {
-        let duration_ms = watched.replay.duration_ms();
+        let duration_ms = watched.length_ms();
         self.watched.set(Some(watched));
         self.seek(0);
         self.play_to(duration_ms as usize);
@@ -119,7 +146,7 @@ impl Player {
 
 impl Cursor for Player {
     fn is_playing(self) -> bool {
-        if self.promise().is_some() { self.until_ms.get().is_some() } else { self.is_model_running.get() }
+        if self.is_watching() { self.until_ms.get().is_some() } else { self.is_model_running.get() }
     }
 
     fn position(self) -> usize {
@@ -127,7 +154,7 @@ impl Cursor for Player {
     }
 
     fn length(self) -> usize {
-        self.watched.read().as_ref().map_or(0, |watched| watched.replay.duration_ms() as usize)
+        self.watched.read().as_ref().map_or(0, |watched| watched.length_ms() as usize)
     }
 
     fn label(self) -> String {
@@ -136,7 +163,7 @@ impl Cursor for Player {
 
     fn toggle(self) {
         let is_playing = self.is_playing();
-        if self.promise().is_none() {
+        if !self.is_watching() {
             return self.is_model_running.set(!is_playing);
         }
         if self.offers_replay() {
@@ -160,6 +187,6 @@ impl Cursor for Player {
     }
 
     fn offers_replay(self) -> bool {
-        self.promise().is_some() && self.position() >= self.length()
+        self.is_watching() && self.position() >= self.length()
     }
 }

@@ -1,29 +1,77 @@
 //! The promises, each with its verdict. A broken one keeps its reason while the design is being repaired.
 
 use kafka_lab_design::design::{Outcome, Promise};
-use kafka_lab_design::topology::{Finding, NodeId};
+use kafka_lab_design::topology::{Edit, Finding, NodeId};
 use kafka_lab_view::words::count;
 use leptos::prelude::*;
 
 use super::board::Board;
 use super::gauges::bar;
+use super::score::is_basic;
 use super::{attack_words, words};
 use web_platform::focus::focus_soon;
+use web_platform::lists::unique;
+use web_widgets::controls::toggle_button;
 
 #[component]
 pub(super) fn Promises(board: Board) -> impl IntoView {
-    // What a surprise adds comes first, right under it.
     let first = board.opened.read_value().brief.promises(false).len();
-    let rows = move || {
-        let mut rows: Vec<_> = board.promises.get().into_iter().enumerate().collect();
-        rows.rotate_left(first);
-        rows
+    let list = move |label: &'static str, basic: bool| {
+        let rows = move || {
+            let mut rows: Vec<_> = board.promises.get().into_iter().enumerate().collect();
+            rows.retain(|(_, promise)| is_basic(promise) == basic);
+            // What a surprise adds comes first, right under it.
+            rows.sort_by_key(|(place, _)| board.is_surprised.get() && *place < first);
+            rows
+        };
+        view! {
+            <ul class="canvas-promises" aria-label=label>
+                <For each=rows key=|(place, promise)| (*place, promise.says.clone())
+                    children=move |(place, promise)| row(board, place, promise)/>
+            </ul>
+        }
+        .into_any()
     };
     view! {
-        <ul class="canvas-promises" aria-label=words::PROMISES>
-            <For each=rows key=|(place, _)| *place children=move |(place, promise)| row(board, place, promise)/>
-        </ul>
+        {list(words::PROMISES, false)}
+        {board.system.get_untracked().context.is_open().then(|| picker(board))}
+        <h3 class="canvas-basics" hidden=move || !board.promises.read().iter().any(is_basic)>
+            {words::BASICS}
+        </h3>
+        {list(words::BASICS, true)}
     }
+}
+
+/// Everything that the design can promise, each as a switch.
+fn picker(board: Board) -> AnyView {
+    let offered = move || {
+        let possible = board.system.get().possible_promises(&board.opened.read_value().brief.promises(false));
+        let made = board.promises.get().into_iter().filter(|it| !is_basic(it));
+        unique(possible.into_iter().chain(made), |one: &Promise, other: &Promise| one.check == other.check)
+    };
+    let promised = move || board.promises.read().iter().map(|it| it.check.clone()).collect::<Vec<_>>();
+    let switch = move |Promise { says, check, .. }: Promise| {
+        let own = check.clone();
+        let toggle = move || _ = board.edit(&Edit::TogglePromise(untrack(promised), check.clone()), String::new());
+        toggle_button("canvas-offer", says, move || promised().contains(&own), toggle)
+    };
+    view! {
+        <details class="canvas-picker">
+            <summary class="button">{words::ADD_PROMISE}</summary>
+            <For each=offered key=|promise| promise.says.clone() children=switch/>
+        </details>
+    }
+    .into_any()
+}
+
+/// The promises' words, for screens that have the list under the design.
+#[component]
+pub(super) fn Summary(board: Board) -> impl IntoView {
+    let items = move || {
+        let promises = board.promises.get().into_iter().filter(|it| !is_basic(it));
+        promises.map(|promise| view! { <li data-says=promise.says></li> }).collect_view()
+    };
+    view! { <ol class="canvas-summary" aria-hidden="true">{move || items()}</ol> }
 }
 
 /// All the verdicts in one line, for screens that can't show the list beside the design.
@@ -116,7 +164,8 @@ fn row(board: Board, place: usize, promise: Promise) -> AnyView {
             {move || finding.read().is_some().then(effect)}
             <div class="canvas-details" hidden=move || !is_expanded.get()>
                 {move || finding.get().map(|finding| details(board, place, &finding))}
-                <p class="canvas-weight">{count(promise.weight, "point")}</p>
+                {move || is_expanded.get().then(|| survival(board, place, &finding.get()?))}
+                <p class="canvas-weight">{(promise.weight > 0).then(|| count(promise.weight, "point"))}</p>
             </div>
         </li>
     }
@@ -130,7 +179,19 @@ fn last_change(board: Board, place: usize) -> Option<(bool, String)> {
     if before.verdict.is_kept() && matches!(now.verdict.outcome, Outcome::Broken(..)) {
         return Some((false, attack_words::NEWLY_BROKEN.to_owned()));
     }
+    if now.is_traded_for(before) {
+        return Some((false, attack_words::TRADED.to_owned()));
+    }
     now.effect_since(before).map(|effect| (effect.helps(), attack_words::effect(&effect)))
+}
+
+fn survival(board: Board, place: usize, finding: &Finding) -> Option<AnyView> {
+    (finding.verdict.is_kept() && board.is_current.get()).then(|| board.replay(place))??;
+    let button = view! {
+        <button class="canvas-link" type="button" id=format!("watch-{place}")
+            on:click=move |_| board.watch(place)>{words::WATCH_SURVIVAL}</button>
+    };
+    Some(button.into_any())
 }
 
 /// A sign for the eyes, and a word for the ears.

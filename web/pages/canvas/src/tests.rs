@@ -74,11 +74,11 @@ fn every_briefs_start_and_solutions_are_legible_while_they_run() {
 
 #[test]
 fn the_largest_designs_are_legible_however_they_are_connected() {
-    use NodeKind::{Consumer, Processor, Relay, Topic};
+    use NodeKind::{Consumer, Join, Processor, Relay, Source, Topic};
     let mut seed = 1_u32;
     for slug in ["bad-records", "outbox", "order-matching"] {
         let mut system = System::new(brief(slug).start_topology(), brief(slug).context(true));
-        for kind in [Topic, Processor, Consumer, Relay].repeat(6) {
+        for kind in [Topic, Processor, Consumer, Relay, Topic, Source, Join].repeat(5) {
             system = edited(&system, &Edit::Add(kind));
         }
         let nodes = system.nodes();
@@ -86,11 +86,16 @@ fn the_largest_designs_are_legible_however_they_are_connected() {
             seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
             nodes[(seed >> 16) as usize % nodes.len()].id
         };
-        for _ in 0..40 {
+        for _ in 0..16 {
             let mut topology = system.topology.clone();
-            (0..25).for_each(|_| _ = topology.apply(&Edit::Connect(pick(), pick()), &system.context));
+            (0..90).for_each(|_| _ = topology.apply(&Edit::Connect(pick(), pick()), &system.context));
             system = system.with_topology(topology);
             assert_legible(&system, &Contents::default());
+            for width in [WIDTHS[0], WIDTHS[3]] {
+                let layout = Layout::new(&system, width);
+                let cells = layout.moved(pick(), layout.node(pick()).unwrap().cell).unwrap();
+                assert_legible(&edited(&system, &Edit::Arrange(cells)), &Contents::default());
+            }
         }
     }
 }
@@ -104,7 +109,7 @@ fn no_box_moves_while_the_first_system_is_assembled() {
     };
     for edit in [
         Edit::Add(NodeKind::Topic),
-        Edit::Connect(NodeId::Source, topic),
+        Edit::Connect(NodeId::SOURCE, topic),
         Edit::Add(NodeKind::Consumer),
         Edit::Connect(topic, worker),
         Edit::Connect(worker, NodeId::Destination(0)),
@@ -114,6 +119,17 @@ fn no_box_moves_while_the_first_system_is_assembled() {
         assert!(before.iter().all(|corner| corners(&system).contains(corner)), "{edit:?}");
     }
     assert_eq!(system.gap(), None);
+}
+
+#[test]
+fn a_dropped_box_takes_the_cell_under_it_and_swaps_with_its_owner() {
+    let system = System::new(payments().start_topology(), payments().context(false));
+    let (before, topic) = (Layout::new(&system, WIDTHS[3]), NodeId::Topic(0));
+    let cell = before.cell_at(before.node(topic).unwrap().bounds.center());
+    let after = Layout::new(&edited(&system, &Edit::Arrange(before.moved(NodeId::SOURCE, cell).unwrap())), WIDTHS[3]);
+    let cell_of = |layout: &Layout, node| layout.node(node).unwrap().cell;
+    assert_eq!(cell_of(&after, NodeId::SOURCE), cell_of(&before, topic));
+    assert_eq!(cell_of(&after, topic), cell_of(&before, NodeId::SOURCE));
 }
 
 #[test]

@@ -13,7 +13,8 @@ use web_drawing::stage::text::{elide, width_px, wrap};
 pub(super) const DROP_X: f64 = 22.0;
 const LABEL_X: f64 = DROP_X + 14.0;
 const HEIGHT_MIN: f64 = 84.0;
-const LOAD_HEIGHT: f64 = 16.0 + 2.0 * LINE;
+/// For one consumer's bar.
+const BAR_PITCH: f64 = 14.0;
 /// A wider box has its kind beside its name.
 const WIDE: f64 = 260.0;
 const FULL: i64 = 1_000_000;
@@ -22,8 +23,10 @@ const FULL: i64 = 1_000_000;
 pub(super) fn tone(kind: NodeKind) -> &'static str {
     match kind {
         NodeKind::Source | NodeKind::Relay => "cv-producer",
-        NodeKind::Topic | NodeKind::Table | NodeKind::DeadLetters | NodeKind::OutputTopic => "cv-leading",
-        NodeKind::Processor | NodeKind::Consumer | NodeKind::ShareGroup => "cv-consumer",
+        NodeKind::Topic | NodeKind::Table | NodeKind::DeadLetters | NodeKind::RetryTopic | NodeKind::OutputTopic => {
+            "cv-leading"
+        }
+        NodeKind::Processor | NodeKind::Join | NodeKind::Consumer | NodeKind::ShareGroup => "cv-consumer",
         NodeKind::Region => "cv-stopped",
         NodeKind::Database | NodeKind::Service | NodeKind::Cluster => "cv-server",
     }
@@ -31,7 +34,7 @@ pub(super) fn tone(kind: NodeKind) -> &'static str {
 
 /// It doesn't depend on the records, so nothing moves while the model runs.
 pub(super) fn height(node: &Node, width: f64) -> f64 {
-    let load = if node.load.is_some() { LOAD_HEIGHT } else { 0.0 };
+    let load = node.load.as_ref().map_or(0.0, |load| 4.0 + load.members.len() as f64 * BAR_PITCH + LINE);
     (heading(node, width).1 + load + SPACE + records::height(node.kind) + SPACE).max(HEIGHT_MIN)
 }
 
@@ -85,12 +88,16 @@ pub(super) fn body(
     let shape = shape.rect(rect(0.0, 0.0, bounds.width, bounds.height), radius, outline);
     let shape = lines.into_iter().fold(shape, Shape::text);
     let Some(load) = node.load.as_ref().filter(|_| shows_load) else { return shape };
-    let (inner, value) = (bounds.width - 2.0 * PADDING, i64::try_from(load.millionths).unwrap_or(i64::MAX));
-    let (fill, ink) = if value > FULL { ("cv-danger", "cv-danger") } else { ("tone-fill", "quiet") };
-    let line = |row: f64, text: &str| label(PADDING, y + 16.0 + row * LINE, elide(text, TextStyle::Small, inner), ink);
-    meter(shape, rect(PADDING, y + 9.0, inner, 7.0), (value, FULL), fill)
-        .text(line(1.0, &load.says))
-        .text(line(2.0, load.lag.as_deref().unwrap_or_default()))
+    let (inner, figure) = (bounds.width - 2.0 * PADDING, |text| width_px(text, TextStyle::Small) + SPACE);
+    let track = inner - load.members.iter().map(|(_, percent)| figure(percent)).fold(0.0, f64::max).min(inner - SPACE);
+    let (shape, y) = load.members.iter().fold((shape, y + 4.0), |(shape, y), (millionths, percent)| {
+        let value = i64::try_from(*millionths).unwrap_or(i64::MAX);
+        let (fill, ink) = if value > FULL { ("cv-danger", "cv-danger") } else { ("tone-fill", "quiet") };
+        let percent = label(PADDING + inner, y + 13.0, elide(percent, TextStyle::Small, inner), ink).right_aligned();
+        (meter(shape, rect(PADDING, y + 5.0, track, 7.0), (value, FULL), fill).text(percent), y + BAR_PITCH)
+    });
+    let (text, ink) = load.lag.as_ref().map_or((&load.says, "quiet"), |lag| (lag, "cv-danger"));
+    shape.text(label(PADDING, y + LINE, elide(text, TextStyle::Small, inner), ink))
 }
 
 /// Two lines at most.
@@ -122,19 +129,21 @@ pub(super) fn note(PlacedNode { node, bounds, .. }: &PlacedNode, text: &str, is_
     plate(shape, lines, TextStyle::SmallBold, |width, height| (bounds.right() - width, bounds.y + 8.0 - height))
 }
 
-pub(super) fn pinned_harm(PlacedNode { node, bounds, .. }: &PlacedNode, harm: &str) -> Shape {
+pub(super) fn pinned_harm(layout: &Layout, PlacedNode { node, bounds, .. }: &PlacedNode, harm: &str) -> Shape {
+    let has_drop = layout.wires.iter().any(|it| it.points[0] == point(bounds.x + DROP_X, bounds.bottom()));
+    let width = bounds.width - if has_drop { LABEL_X } else { 0.0 };
     let shape = Shape::new(format!("pinned-{}", node.id), point(bounds.right(), bounds.bottom()), "design-pinned");
-    let lines = two_lines(harm, TextStyle::SmallBold, bounds.width - LABEL_X).into_iter().zip(1..);
+    let lines = two_lines(harm, TextStyle::SmallBold, width).into_iter().zip(1..);
     lines.fold(shape, |shape, (line, row)| {
         shape.text(label(0.0, f64::from(row) * 13.0 + 2.0, line, "cv-danger").right_aligned())
     })
 }
 
 /// The loudest thing at the end of a replay.
-pub(super) fn callout(layout: &Layout, placed: &PlacedNode, harm: &str) -> Shape {
+pub(super) fn callout(layout: &Layout, placed: &PlacedNode, harm: &str, class: &'static str) -> Shape {
     let (bounds, room) = (placed.bounds, layout.width - 40.0);
     let style = if width_px(harm, TextStyle::Large) <= room { TextStyle::Large } else { TextStyle::Medium };
-    let shape = Shape::new("harm".to_owned(), point(0.0, 0.0), "design-harm tone-danger");
+    let shape = Shape::new("harm".to_owned(), point(0.0, 0.0), class);
     plate(shape, two_lines(harm, style, room), style, |width, height| {
         let x = (bounds.center().x - width / 2.0).min(layout.width - SPACE - width).max(SPACE);
         (x, bounds.bottom() + 23.0 - height / 2.0)

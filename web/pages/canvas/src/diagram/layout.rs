@@ -1,11 +1,9 @@
-//! Turns cells into pixels, and routes the wires between the boxes.
+//! Turns cells into pixels, and pixels into cells.
 
-use std::collections::BTreeMap;
+use kafka_lab_design::topology::{Edge, Node, NodeId, Position as Cell, System};
 
-use kafka_lab_design::topology::{Edge, Node, NodeId, System};
-
-use super::boxes;
-use super::grid::{self, Cell, VERTICAL_COLUMNS};
+use super::grid::{self, Cells, VERTICAL_COLUMNS};
+use super::{boxes, routing};
 use web_drawing::stage::shape::{Bounds, Point, point, rect};
 
 const MARGIN: f64 = 24.0;
@@ -29,15 +27,18 @@ pub(crate) struct Layout {
     /// Row by row.
     pub nodes: Vec<PlacedNode>,
     pub wires: Vec<Wire>,
+    /// How many columns there is room for.
+    columns_max: usize,
+    left: f64,
+    pub(super) gap: f64,
+    pitch: f64,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct PlacedNode {
     pub node: Node,
     pub bounds: Bounds,
-    cell: Cell,
-    /// Where a wire leaves its bottom.
-    drop_x: f64,
+    pub cell: Cell,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -48,19 +49,24 @@ pub(crate) struct Wire {
     pub label: Option<String>,
 }
 
-/// The cells, and whether records flow downwards.
-fn arrange(nodes: &[Node], edges: &[Edge], room: f64) -> (BTreeMap<NodeId, Cell>, bool) {
+/// The cells, and how many columns there is room for. Saved cells are used if they fit.
+fn arrange(nodes: &[Node], edges: &[Edge], saved: &Cells, room: f64) -> (Cells, usize) {
     let columns =
         [BOX_WIDTH_MIN + GAP_MIN, PITCH_MIN].map(|pitch| (((room + GAP_MIN) / pitch) as usize).max(VERTICAL_COLUMNS));
-    let [roomy, tight] = columns.map(|columns| (grid::arrange(nodes, edges, columns), columns == VERTICAL_COLUMNS));
-    let last_row = |cells: &BTreeMap<NodeId, Cell>| cells.values().map(|cell| cell.row).max().unwrap_or(0);
-    if last_row(&tight.0) + 2 <= last_row(&roomy.0) { tight } else { roomy }
+    let [roomy, tight] = columns.map(|columns| (grid::arrange(nodes, edges, columns), columns));
+    if !saved.is_empty() && saved.values().all(|cell| cell.column < tight.1) {
+        return (grid::restore(saved, tight.0), tight.1);
+    }
+    let last_row = |cells: &Cells| cells.values().map(|cell| cell.row).max().unwrap_or(0);
+    let avoids_turning = grid::ranks(edges).into_values().max() == Some(roomy.1);
+    if avoids_turning || last_row(&tight.0) + 2 <= last_row(&roomy.0) { tight } else { roomy }
 }
 
 impl Layout {
     pub(crate) fn new(system: &System, width: f64) -> Layout {
         let (mut nodes, edges, room) = (system.nodes(), system.edges(), width - 2.0 * MARGIN);
-        let (cells, is_vertical) = arrange(&nodes, &edges, room);
+        let (cells, columns_max) = arrange(&nodes, &edges, &system.topology.positions, room);
+        let is_vertical = columns_max == VERTICAL_COLUMNS;
         let columns = cells.values().map(|cell| cell.column + 1).fold(VERTICAL_COLUMNS, usize::max) as f64;
         let spare = (room - columns * BOX_WIDTH_MIN) / (columns - 1.0);
         let gap = (GAP_MIN + (spare - GAP_MIN) * 0.35).clamp(GAP_MIN, GAP_MAX).floor();
@@ -71,23 +77,24 @@ impl Layout {
             cells.get(&edge.from).map(|from| Cell { row: from.row + 1, ..*from }) == cells.get(&edge.to).copied()
         };
         nodes.sort_by_key(|node| cells.get(&node.id));
-        let mut layout = Layout { width, height: MARGIN, is_vertical, nodes: Vec::new(), wires: Vec::new() };
+        let (height, pitch) = (MARGIN, box_width + gap);
+        let mut layout =
+            Layout { width, height, is_vertical, nodes: Vec::new(), wires: Vec::new(), columns_max, left, gap, pitch };
         for mut node in nodes {
             let Some(&cell) = cells.get(&node.id) else { continue };
             let input = edges.iter().find(|edge| edge.to == node.id).filter(|edge| !drops(edge));
             node.facts.retain(|fact| fact != node.kind.word());
             node.facts.extend(input.and_then(|edge| system.edge_label(*edge)));
-            let is_wide = is_vertical && cells.values().filter(|other| other.row == cell.row).count() == 1;
+            let is_wide = is_vertical && !cells.values().any(|other| *other == Cell { column: 1, ..cell });
             let own_width = if is_wide { 2.0 * box_width + gap } else { box_width };
             let beside = layout.nodes.last().filter(|last| last.cell.row == cell.row);
-            let (x, y) =
-                (left + cell.column as f64 * (box_width + gap), beside.map_or(layout.height, |it| it.bounds.y));
+            let (x, y) = (left + cell.column as f64 * pitch, beside.map_or(layout.height, |it| it.bounds.y));
             let bounds = rect(x, y, own_width, boxes::height(&node, own_width));
             layout.height = layout.height.max(bounds.bottom() + ROW_GAP);
-            layout.nodes.push(PlacedNode { node, bounds, cell, drop_x: x + boxes::DROP_X });
+            layout.nodes.push(PlacedNode { node, bounds, cell });
         }
         let wire = |edge: &Edge| {
-            let points = layout.route(layout.node(edge.from)?, layout.node(edge.to)?);
+            let points = routing::route(&layout, *edge)?;
             Some(Wire { edge: *edge, points, label: system.edge_label(*edge).filter(|_| drops(edge)) })
         };
         layout.wires = edges.iter().filter_map(wire).collect();
@@ -98,54 +105,60 @@ impl Layout {
         self.nodes.iter().find(|placed| placed.node.id == id)
     }
 
-    /// The wire that leads to this box.
+    /// The cell that a box gets if it is dropped here.
+    pub(crate) fn cell_at(&self, at: Point) -> Cell {
+        let column = (((at.x - self.left + self.gap / 2.0) / self.pitch).max(0.0) as usize).min(self.columns_max - 1);
+        let row = self.nodes.iter().find(|it| at.y < it.bounds.bottom() + ROW_GAP / 2.0).map(|it| it.cell.row);
+        Cell { row: row.unwrap_or_else(|| self.nodes.last().map_or(0, |last| last.cell.row + 1)), column }
+    }
+
+    /// Every box's cell after this one has moved, swapping places if need be. `None` if there is no such cell.
+    pub(crate) fn moved(&self, id: NodeId, to: Cell) -> Option<Cells> {
+        let from = self.node(id).filter(|_| to.column < self.columns_max)?.cell;
+        let swapped = |cell| {
+            if cell == from {
+                to
+            } else if cell == to {
+                from
+            } else {
+                cell
+            }
+        };
+        let cells: Cells = self.nodes.iter().map(|it| (it.node.id, swapped(it.cell))).collect();
+        // An empty row takes no room, so it gets no number.
+        let rank = |row| (0..row).filter(|above| cells.values().any(|it| it.row == *above)).count();
+        Some(cells.iter().map(|(id, cell)| (*id, Cell { row: rank(cell.row), ..*cell })).collect())
+    }
+
+    /// The first wire that leads to this box.
     pub(crate) fn input(&self, id: NodeId) -> Option<&Wire> {
         self.wires.iter().find(|wire| wire.edge.to == id)
     }
 
-    /// The first wire that leaves this box, not counting dead letters.
+    /// The first wire that leaves this box, not counting failed records.
     pub(crate) fn output(&self, id: NodeId) -> Option<&Wire> {
-        self.wires.iter().find(|wire| wire.edge.from == id && !wire.edge.is_dead_letter)
+        self.wires.iter().find(|wire| wire.edge.from == id && !wire.edge.carries_failures())
     }
 
     /// Where a new connection starts.
     pub(crate) fn port(&self, placed: &PlacedNode) -> Point {
         let has_neighbour = self.nodes.iter().any(|other| other.cell == Cell { column: 1, ..placed.cell });
-        let is_fed_from_right = self.input(placed.node.id).is_some_and(|it| it.points.contains(&placed.side(true)));
+        let is_fed_from_right = self
+            .input(placed.node.id)
+            .and_then(|it| it.points.last())
+            .is_some_and(|end| end.x >= placed.bounds.right());
         match self.output(placed.node.id) {
             Some(wire) => wire.points[0],
-            None if self.is_vertical && !has_neighbour => point(placed.drop_x, placed.bounds.bottom()),
+            None if self.is_vertical && !has_neighbour => {
+                point(placed.bounds.x + boxes::DROP_X, placed.bounds.bottom())
+            }
             None => placed.side(!is_fed_from_right),
-        }
-    }
-
-    fn route(&self, from: &PlacedNode, to: &PlacedNode) -> Vec<Point> {
-        let drop = rect(from.drop_x, from.bounds.bottom(), 1.0, to.bounds.y - from.bounds.bottom());
-        let is_above = drop.height > 0.0 && (to.bounds.x..to.bounds.right()).contains(&drop.x);
-        if is_above && self.nodes.iter().all(|other| !other.bounds.overlaps(drop)) {
-            return vec![point(drop.x, drop.y), point(drop.x, drop.bottom())];
-        }
-        let (start, end, x) = if from.cell.column == to.cell.column {
-            let is_right = from.cell.column > 0;
-            // The wires of different boxes get different tracks.
-            let distance = 13.0 + (from.cell.row % 3) as f64 * 4.0;
-            let start = from.side(is_right);
-            (start, to.side(is_right), start.x + if is_right { distance } else { -distance })
-        } else {
-            let is_rightward = from.cell.column < to.cell.column;
-            let (start, end) = (from.side(is_rightward), to.side(!is_rightward));
-            (start, end, ((start.x + end.x) / 2.0).floor())
-        };
-        if from.cell.row == to.cell.row {
-            vec![start, end]
-        } else {
-            vec![start, point(x, start.y), point(x, end.y), end]
         }
     }
 }
 
 impl PlacedNode {
-    fn side(&self, is_right: bool) -> Point {
+    pub(super) fn side(&self, is_right: bool) -> Point {
         point(if is_right { self.bounds.right() } else { self.bounds.x }, self.bounds.y + PORT_Y)
     }
 }

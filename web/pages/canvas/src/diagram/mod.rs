@@ -4,10 +4,10 @@ mod boxes;
 mod grid;
 mod layout;
 pub(super) mod records;
+mod routing;
 mod wires;
 
-use kafka_lab_design::design::Check;
-use kafka_lab_design::topology::{Case, NodeFlow, NodeId, Replay, System};
+use kafka_lab_design::topology::{NodeFlow, NodeId, Replay, System};
 
 pub(super) use self::layout::{Layout, PlacedNode};
 pub(super) use self::wires::{dragged_box, dragged_wire, transfers};
@@ -24,6 +24,8 @@ pub(super) struct Contents {
     pub pinned: Vec<(NodeId, String)>,
     /// The harm that a replay ends on.
     pub harm: Option<(NodeId, String)>,
+    /// Where a replay could have done harm, but didn't.
+    pub survived: Option<NodeId>,
     pub focus: Option<Focus>,
 }
 
@@ -36,12 +38,20 @@ pub(super) struct Focus {
 
 impl Focus {
     /// The boxes at which something happens, and those that lead to them.
-    pub(super) fn of(case: &Case, replay: &Replay) -> Focus {
+    pub(super) fn of(system: &System, replay: &Replay, shows_load: bool) -> Focus {
         let flows = replay.stops().into_iter().chain([replay.duration_ms()]).flat_map(|ms| replay.frame(ms).nodes);
         let active = flows.filter(|it| it.note.is_some() || it.lanes.iter().any(|lane| !lane.records.is_empty()));
-        let route = |node| std::iter::successors(Some(node), |node| case.system.topology.input(*node));
-        let nodes = active.map(|flow| flow.node).chain([case.finding.at]).flat_map(route);
-        Focus { nodes: unique(nodes, NodeId::eq), shows_load: case.check == Check::KeepsUp }
+        let end = replay.frame(replay.duration_ms());
+        let mut nodes = unique(active.map(|it| it.node).chain(end.harm.map(|it| it.0)).chain(end.survived), NodeId::eq);
+        // A box that has an active input needs no other.
+        let cut_off = |nodes: &[NodeId]| {
+            let mut alone = nodes.iter().filter(|it| !system.topology.inputs(**it).any(|from| nodes.contains(&from)));
+            alone.find_map(|node| system.topology.input(*node))
+        };
+        while let Some(input) = cut_off(&nodes) {
+            nodes.push(input);
+        }
+        Focus { nodes, shows_load }
     }
 }
 
@@ -54,15 +64,17 @@ pub(super) fn shapes(layout: &Layout, contents: &Contents) -> Vec<Shape> {
         let is_here = |(at, _): &&(NodeId, String)| *at == placed.node.id;
         let (pinned, harm) = (contents.pinned.iter().find(is_here), contents.harm.iter().find(is_here));
         let (is_down, focus) = (flow.is_some_and(|flow| flow.is_down), contents.focus.as_ref());
-        let shows_load = focus.is_none_or(|focus| focus.shows_load);
+        let shows_load = focus.is_none_or(|focus| focus.shows_load) && flow.is_none_or(|flow| flow.lanes.len() < 2);
         shapes.push(boxes::body(placed, boxes::Look { is_down, is_harmed: pinned.or(harm).is_some(), shows_load }));
-        shapes.push(records::held(layout, placed, flow.map_or(&[], |flow| &flow.lanes), focus.is_some()));
+        shapes.push(records::held(layout, placed, flow, focus.is_some()));
         shapes.extend(focus.filter(|focus| !focus.nodes.contains(&placed.node.id)).map(|_| boxes::veil(placed)));
         let note = flow.and_then(|flow| flow.note.as_deref()).or(is_down.then_some(words::DOWN));
         labels.extend(note.map(|note| boxes::note(placed, note, is_down)));
-        labels.extend(pinned.map(|(_, harm)| boxes::pinned_harm(placed, harm)));
+        labels.extend(pinned.map(|(_, harm)| boxes::pinned_harm(layout, placed, harm)));
     }
-    labels.extend(contents.harm.iter().filter_map(|(at, harm)| Some(boxes::callout(layout, layout.node(*at)?, harm))));
+    let harm = contents.harm.as_ref().map(|(at, harm)| (*at, harm.as_str(), "design-harm tone-danger"));
+    let ending = harm.or(contents.survived.map(|at| (at, words::SURVIVED, "design-survived cv-consumer")));
+    labels.extend(ending.and_then(|(at, says, class)| Some(boxes::callout(layout, layout.node(at)?, says, class))));
     shapes.extend(labels);
     shapes
 }

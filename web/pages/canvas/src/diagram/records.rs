@@ -1,6 +1,6 @@
 //! The records in a box: a topic's partitions, a group's backlog, a destination's rows.
 
-use kafka_lab_design::topology::{Chip, Lane, Mark, NodeId, NodeKind};
+use kafka_lab_design::topology::{Chip, Lane, Mark, NodeFlow, NodeId, NodeKind};
 
 use super::layout::{Layout, PlacedNode};
 use crate::words;
@@ -18,8 +18,8 @@ const PILE_MAX: usize = 14;
 
 fn lines(kind: NodeKind) -> usize {
     match kind {
-        NodeKind::Database | NodeKind::Service | NodeKind::OutputTopic => 4,
-        NodeKind::Topic | NodeKind::Table | NodeKind::Region => 3,
+        NodeKind::Database | NodeKind::Service | NodeKind::OutputTopic | NodeKind::Region => 4,
+        NodeKind::Topic | NodeKind::Table | NodeKind::Join => 3,
         _ => 1,
     }
 }
@@ -32,9 +32,10 @@ pub(super) fn height(kind: NodeKind) -> f64 {
 pub(super) fn held(
     layout: &Layout,
     PlacedNode { node, bounds, .. }: &PlacedNode,
-    lanes: &[Lane],
+    flow: Option<&NodeFlow>,
     is_labelled: bool,
 ) -> Shape {
+    let (lanes, unmatched) = flow.map_or((&[][..], &[][..]), |flow| (&flow.lanes, &flow.unmatched));
     let corner = point(bounds.x + PADDING, bounds.bottom() - SPACE - height(node.kind));
     let (shape, width) =
         (Shape::new(format!("in-{}", node.id), corner, "design-records"), bounds.width - 2.0 * PADDING);
@@ -42,7 +43,6 @@ pub(super) fn held(
     let slots =
         |shape: Shape, count| (0..count).fold(shape, |shape, index| shape.rect(line(index), 3.0, "design-slot"));
     match (node.id, lanes) {
-        _ if node.kind == NodeKind::Region => standby_cluster(shape, width),
         (NodeId::Destination(_), _) => {
             let records = lanes.first().map(|lane| latest(&lane.records, lines(node.kind))).unwrap_or_default();
             let shape = slots(shape, lines(node.kind));
@@ -57,32 +57,56 @@ pub(super) fn held(
             let indent = shown.iter().map(|lane| width_px(&lane.label, TextStyle::Small) + SPACE).fold(0.0, f64::max);
             shown.iter().enumerate().fold(slots(shape, shown.len().max(1)), |shape, (index, lane)| {
                 let shape = shape.text(label(GAP, line(index).y + 14.0, lane.label.clone(), "quiet"));
-                tape(shape, Bounds { x: indent, width: width - indent, ..line(index) }, &lane.records, is_labelled).0
+                let room = Bounds { x: indent, width: width - indent, ..line(index) };
+                let (shape, cells) = tape(shape, room, &lane.records, is_labelled);
+                lane.uncommitted.into_iter().fold(shape, |shape, beyond| bookmark(shape, room, &cells, beyond))
             })
         }
-        (NodeId::Worker(_) | NodeId::Relay, [lane, ..]) => backlog(slots(shape, 1), line(0), lane, layout, node.id),
+        // Each consumer's backlog takes the place of its bar.
+        (NodeId::Worker(_), [_, _, ..]) => {
+            let members = &lanes[..lanes.len().min(node.load.as_ref().map_or(1, |load| load.members.len()))];
+            let top = height(node.kind) - members.len() as f64 * PITCH;
+            members.iter().enumerate().fold(shape, |shape, (index, lane)| {
+                let line = Bounds { y: top + line(index).y, ..line(0) };
+                queue(shape.rect(line, 3.0, "design-slot"), line, &lane.label, lane, false)
+            })
+        }
+        (NodeId::Worker(_) | NodeId::Relay, [lane, ..]) => {
+            let inputs =
+                layout.wires.iter().filter(|it| it.edge.to == node.id).filter_map(|it| layout.node(it.edge.from));
+            let tables = unmatched.iter().zip(inputs).enumerate();
+            let shape = tables.fold(slots(shape, lines(node.kind)), |shape, (index, (lane, input))| {
+                let name = if lane.total == 0 { input.node.name.clone() } else { words::partition(&lane.label) };
+                queue(shape, line(index), &elide(&name, TextStyle::Small, width - SPACE), lane, is_labelled)
+            });
+            pile(queue(shape, line(lines(node.kind) - 1), "", lane, false), lane, layout, node.id)
+        }
         (_, [lane, ..]) => tape(shape, line(0), &lane.records, is_labelled).0,
         (_, []) => shape,
     }
 }
 
-/// The outlines of some brokers, which stay empty because they aren't simulated.
-fn standby_cluster(shape: Shape, width: f64) -> Shape {
-    let pitch = (width + SPACE) / 3.0;
-    let broker = |shape: Shape, x: f64| {
-        let log = |shape: Shape, y: f64| shape.rect(rect(x + 5.0, y, pitch - SPACE - 10.0, 7.0), 2.0, "cv-track");
-        [6.0, 17.0, 28.0].into_iter().fold(shape.rect(rect(x, 0.0, pitch - SPACE, 41.0), 4.0, "design-ghost"), log)
-    };
-    let note = label(0.0, 2.0 * PITCH + 14.0, words::ONLY_CALCULATED.to_owned(), "cv-warning");
-    [0.0, pitch, 2.0 * pitch].into_iter().fold(shape, broker).text(note)
+/// The committed offset, in front of the last few of these cells.
+fn bookmark(shape: Shape, line: Bounds, cells: &[Bounds], beyond: usize) -> Shape {
+    let committed = cells[..cells.len().saturating_sub(beyond)].last();
+    let [x, y] = [committed.map_or(line.x - GAP, |cell| cell.right()) + GAP / 2.0, line.y - 3.0].map(number);
+    shape.path(format!("M{x} {y}m-5 0h10l-3.5 6v19h-3v-19z"), "design-bookmark")
 }
 
-/// Waiting records are listed in the box, and pile up in front of it.
-fn backlog(shape: Shape, line: Bounds, lane: &Lane, layout: &Layout, id: NodeId) -> Shape {
-    let reserved = width_px(&format!("+{}", lane.total), TextStyle::Small) + GAP;
-    let (shape, shown) = tape(shape, Bounds { width: line.width - reserved, ..line }, &lane.records, false);
-    let more = if lane.total > shown { format!("+{}", lane.total - shown) } else { String::new() };
-    let shape = shape.text(label(line.width, 14.0, more, "cv-danger").right_aligned());
+/// A name, the records that fit, and the number of those that don't.
+fn queue(shape: Shape, line: Bounds, name: &str, lane: &Lane, is_labelled: bool) -> Shape {
+    let indent = if name.is_empty() { 0.0 } else { width_px(name, TextStyle::Small) + SPACE };
+    let reserved = if lane.total > 1 { width_px(&format!("+{}", lane.total), TextStyle::Small) + GAP } else { 0.0 };
+    let room = Bounds { x: indent, width: line.width - indent - reserved, ..line };
+    let (shape, cells) = tape(shape, room, &lane.records, is_labelled);
+    let more = if lane.total > cells.len() { format!("+{}", lane.total - cells.len()) } else { String::new() };
+    shape
+        .text(label(GAP, line.y + 14.0, name.to_owned(), "quiet"))
+        .text(label(line.width, line.y + 14.0, more, "cv-danger").right_aligned())
+}
+
+/// Waiting records pile up in front of their box.
+fn pile(shape: Shape, lane: &Lane, layout: &Layout, id: NodeId) -> Shape {
     let Some([.., before, end]) = layout.input(id).map(|wire| &wire.points[..]).filter(|_| lane.total >= PILE_MIN)
     else {
         return shape;
@@ -116,17 +140,16 @@ pub(super) fn cell_width(text: &str) -> f64 {
     (width_px(text, TextStyle::Small) + 6.0).max(21.0).ceil()
 }
 
-/// Cells side by side, and how many of them fit.
-pub(crate) fn tape(shape: Shape, line: Bounds, records: &[Chip], is_labelled: bool) -> (Shape, usize) {
+/// Cells side by side, and where those that fit are.
+pub(crate) fn tape(shape: Shape, line: Bounds, records: &[Chip], is_labelled: bool) -> (Shape, Vec<Bounds>) {
     let widest = |text: fn(&Chip) -> String| records.iter().map(|chip| cell_width(&text(chip))).fold(0.0, f64::max);
     let room = |text| ((line.width + GAP) / (widest(text) + GAP)) as usize;
     let full: fn(&Chip) -> String = |chip| chip.label.clone();
     let text = if is_labelled && room(full) >= records.len() { full } else { short_label };
     let (shown, width) = (latest(records, room(text)), widest(text));
-    let shape = shown.iter().zip(0..).fold(shape, |shape, (chip, index)| {
-        cell(shape, Bounds { x: line.x + f64::from(index) * (width + GAP), width, ..line }, chip, text(chip))
-    });
-    (shape, shown.len())
+    let cells: Vec<_> =
+        (0..shown.len()).map(|index| Bounds { x: line.x + index as f64 * (width + GAP), width, ..line }).collect();
+    (shown.iter().zip(&cells).fold(shape, |shape, (chip, bounds)| cell(shape, *bounds, chip, text(chip))), cells)
 }
 
 pub(super) fn cell(shape: Shape, bounds: Bounds, chip: &Chip, text: String) -> Shape {
@@ -149,7 +172,7 @@ fn frame(shape: Shape, bounds: Bounds, chip: &Chip) -> (Shape, &'static str) {
     let filled = |shape: Shape| shape.rect(bounds, 3.0, key_fill::class_at(chip.colour));
     match chip.mark {
         Mark::Plain => (filled(shape), "cell-value"),
-        Mark::Bad => (shape.rect(bounds, 3.0, "cv-danger"), "cv-cover"),
+        Mark::Bad | Mark::Failed => (shape.rect(bounds, 3.0, "cv-danger"), "cv-cover"),
         Mark::Tombstone => (shape.rect(bounds, 3.0, "quiet"), "cv-cover"),
         Mark::Missing => (shape.rect(bounds, 3.0, "design-missing"), "cv-danger"),
         Mark::Duplicate | Mark::Late => (filled(shape).rect(bounds, 3.0, "design-wrong"), "cell-value"),

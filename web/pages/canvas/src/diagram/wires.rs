@@ -24,17 +24,13 @@ fn arrow(shape: Shape, points: &[Point], class: &'static str) -> Shape {
 
 pub(super) fn wire(layout: &Layout, wire: &Wire) -> Shape {
     let (edge, end) = (wire.edge, wire.points[wire.points.len() - 1]);
-    let from = layout.node(edge.from).filter(|_| !edge.is_dead_letter);
+    let from = layout.node(edge.from).filter(|_| !edge.carries_failures());
     let tone = from.map_or("tone-quiet", |from| boxes::tone(from.node.kind));
     let shape = Shape::new(format!("{}-to-{}", edge.from, edge.to), point(0.0, 0.0), tone);
     let room = layout.node(edge.to).map_or(0.0, |to| to.bounds.right() - end.x);
     let text = elide(wire.label.as_deref().unwrap_or_default(), TextStyle::Small, room);
-    arrow(shape, &wire.points, if edge.is_dead_letter { "tone-line verdict-path" } else { "tone-line" }).text(label(
-        end.x + 12.0,
-        end.y - 5.0,
-        text,
-        "quiet",
-    ))
+    arrow(shape, &wire.points, if edge.carries_failures() { "tone-line verdict-path" } else { "tone-line" })
+        .text(label(end.x + 12.0, end.y - 5.0, text, "quiet"))
 }
 
 /// With `is_labelled`, each record shows its key as well as its number.

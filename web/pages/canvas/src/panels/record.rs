@@ -139,7 +139,7 @@ fn settings(system: &System) -> AnyView {
     let boxes = system.nodes().into_iter().map(|node| (node.id, words::title(&node)));
     let lines = boxes.chain([(NodeId::Cluster, words::CLUSTER.to_owned())]).filter_map(|(id, title)| {
         let settings = system.topology.settings(id, &system.context).into_iter();
-        let values: Vec<_> = settings.map(|it| words::setting(it, &system.topology.get(id, it))).collect();
+        let values: Vec<_> = settings.map(|it| words::setting(it, &system.get(id, it))).collect();
         (!values.is_empty()).then(|| view! { <li><b>{title}</b> ": " {values.join(", ")}</li> })
     });
     lines.collect_view().into_any()

@@ -6,6 +6,7 @@ use leptos::prelude::*;
 
 use crate::board::Board;
 use crate::words;
+use web_platform::lists::unique;
 use web_widgets::controls::toggle_button;
 use web_widgets::glossary::step_link;
 
@@ -15,28 +16,32 @@ const CHANGES_SHOWN: usize = 3;
 #[component]
 pub(super) fn Choices(board: Board, node: NodeId, setting: Setting) -> impl IntoView {
     let (before, figures) = (board.system.get_untracked(), board.figures.get_untracked());
-    let (mut values, was) = (setting.choices(&before.context), before.topology.get(node, setting));
-    if !values.contains(&was) {
-        values.push(was);
-    }
-    let notes = RwSignal::new(Vec::<String>::new());
-    let choices = values.into_iter().map(|value| {
-        let (edit, before) = (Edit::Set(node, setting, value.clone()), before.clone());
-        // From the design as it was, so that a setting that gave way to one choice comes back with the next.
-        let choose = move || {
-            let mut topology = before.topology.clone();
-            match topology.apply(&edit, &before.context) {
-                Ok(applied) => {
-                    notes.set(applied.notes);
-                    board.change(topology);
-                }
-                Err(why) => notes.set(vec![why]),
-            }
-        };
-        let label = words::choice(setting, &value);
-        toggle_button("button", label, move || board.system.get().topology.get(node, setting) == value, choose)
-    });
-    let (choices, text) = (choices.collect_view(), board.text.get_value());
+    let (was, example) = (before.get(node, setting), setting.example(&before.context));
+    let values = move || {
+        let system = board.system.get();
+        let offered = setting.choices(&system.topology, &system.context);
+        unique(offered.into_iter().chain([was.clone(), system.get(node, setting)]), String::eq)
+    };
+    let (notes, refusal) = (RwSignal::new(Vec::<String>::new()), RwSignal::new(None::<String>));
+    let before = StoredValue::new(before);
+    // From the design as it was, so that a setting that gave way to one choice comes back with the next.
+    let choose = move |value: String| {
+        let before = before.get_value();
+        let mut topology = before.topology.clone();
+        topology.positions.clone_from(&board.system.get_untracked().topology.positions);
+        let applied = topology.apply(&Edit::Set(node, setting, value), &before.context);
+        refusal.set(applied.clone().err());
+        if let Ok(applied) = applied {
+            notes.set(applied.notes);
+            board.change(topology);
+        }
+    };
+    let choice = move |value: String| {
+        let (label, chosen) = (words::choice(setting, &value), value.clone());
+        let is_chosen = move || board.system.get().get(node, setting) == chosen;
+        toggle_button("button", label, is_chosen, move || choose(value.clone()))
+    };
+    let text = board.text.get_value();
     let lesson = text.lessons.iter().find(|(name, _)| name == setting.name()).map(|(_, link)| step_link(link));
     let lines = |class: &'static str, lines: Vec<String>| {
         lines.into_iter().map(|line| view! { <p class=class>{line}</p> }).collect_view()
@@ -44,10 +49,12 @@ pub(super) fn Choices(board: Board, node: NodeId, setting: Setting) -> impl Into
     view! {
         <div class="design-choices" role="group" aria-label=setting.name()>
             <p><b>{setting.name()}</b></p>
-            <p class="canvas-choices">{choices}</p>
+            <p class="canvas-choices"><For each=values key=String::clone children=choice/></p>
+            {example.map(|example| field(setting, example, Callback::new(choose)))}
             <div role="status">
                 {move || lines("design-says", board.blame(node, setting))}
                 {move || lines("design-says canvas-bad", board.refusal().into_iter().collect())}
+                {move || lines("design-says canvas-bad", refusal.get().into_iter().collect())}
                 {move || lines("design-says", notes.get())}
                 {move || changes(&figures, &board.figures.get())}
             </div>
@@ -55,6 +62,22 @@ pub(super) fn Choices(board: Board, node: NodeId, setting: Setting) -> impl Into
             {lesson}
         </div>
     }
+}
+
+/// For a value that isn't offered.
+fn field(setting: Setting, example: &str, choose: Callback<String>) -> AnyView {
+    let typed = RwSignal::new(String::new());
+    let submit = move || _ = Some(typed.get_untracked()).filter(|it| !it.trim().is_empty()).map(|it| choose.run(it));
+    view! {
+        <p class="canvas-choices">
+            <input class="design-value" type="text" spellcheck="false" autocapitalize="off"
+                aria-label=words::another_value(setting) placeholder=words::such_as(example)
+                on:input=move |event| typed.set(event_target_value(&event))
+                on:keydown=move |event| _ = (event.key() == "Enter").then(submit)/>
+            <button class="button" type="button" on:click=move |_| submit()>{words::SET}</button>
+        </p>
+    }
+    .into_any()
 }
 
 /// Guarantees come first, with whatever has crossed a limit.

@@ -1,4 +1,4 @@
-//! Dragging a connection from a box, or a new box from the palette. Both can also be done by pressing.
+//! Dragging a box, a connection from a box, or a new box from the palette. Each can also be done by pressing.
 
 use kafka_lab_design::topology::{NodeId, NodeKind};
 use leptos::ev::{self, PointerEvent};
@@ -17,6 +17,7 @@ const THRESHOLD_PX: f64 = 10.0;
 pub(super) enum Dragged {
     Wire(NodeId),
     Box(NodeKind),
+    Moved(NodeId),
 }
 
 /// A handle that is copied freely. Points are in the window's coordinates.
@@ -30,12 +31,18 @@ fn position(event: &PointerEvent) -> Point {
     point(event.client_x().into(), event.client_y().into())
 }
 
+fn on_drawing(at: Point, layout: &Layout) -> Option<Point> {
+    let drawing = bounds_of(".design-canvas")?;
+    let scale = layout.width / drawing.width();
+    Some(point((at.x - drawing.x()) * scale, (at.y - drawing.y()) * scale))
+}
+
 impl Dragging {
-    pub(super) fn new(board: Board) -> Dragging {
+    pub(super) fn new(board: Board, layout: Memo<Option<Layout>>) -> Dragging {
         let dragging = Dragging::default();
         use_window_event(ev::pointermove, move |event| dragging.follow(board, position(&event)));
-        use_window_event(ev::pointerup, move |event| dragging.release(board, Some(position(&event))));
-        use_window_event(ev::pointercancel, move |_| dragging.release(board, None));
+        use_window_event(ev::pointerup, move |event| dragging.release(board, layout, Some(position(&event))));
+        use_window_event(ev::pointercancel, move |_| dragging.release(board, layout, None));
         dragging
     }
 
@@ -49,14 +56,16 @@ impl Dragging {
             if (at.x - start.x).abs().max((at.y - start.y).abs()) < THRESHOLD_PX {
                 return;
             }
-            if let Dragged::Wire(from) = dragged {
-                board.start_connection(from);
+            match dragged {
+                Dragged::Wire(from) => board.start_connection(from),
+                Dragged::Moved(_) => _ = board.dismiss(),
+                Dragged::Box(_) => {}
             }
         }
         self.moving.set(Some((dragged, at)));
     }
 
-    fn release(self, board: Board, at: Option<Point>) {
+    fn release(self, board: Board, layout: Memo<Option<Layout>>, at: Option<Point>) {
         self.pressed.set_value(None);
         let Some((dragged, _)) = self.moving.get_untracked() else { return };
         self.moving.set(None);
@@ -66,18 +75,25 @@ impl Dragging {
         // Escape may have cancelled the connection.
         match (dragged, board.editing.connecting.get_untracked().zip(target)) {
             (Dragged::Box(kind), _) => _ = under(".design-area").map(|_| board.add(kind)),
+            (Dragged::Moved(node), _) => {
+                let Some(layout) = under(".canvas-stage").and(layout.get_untracked()) else { return };
+                let cell = at.and_then(|at| on_drawing(at, &layout)).map(|at| layout.cell_at(at));
+                if cell != layout.node(node).map(|placed| placed.cell) {
+                    board.move_to(&layout, node, cell);
+                }
+            }
             (Dragged::Wire(_), Some((from, to))) if from != to.id => board.connect(from, to.id),
             (Dragged::Wire(_), _) => board.editing.connecting.set(None),
         }
     }
 
     pub(super) fn shape(self, board: Board, layout: &Layout) -> Option<Shape> {
-        let ((dragged, at), drawing) = (self.moving.get()?, bounds_of(".design-canvas")?);
-        let scale = layout.width / drawing.width();
-        let at = point((at.x - drawing.x()) * scale, (at.y - drawing.y()) * scale);
+        let (dragged, at) = self.moving.get()?;
+        let at = on_drawing(at, layout)?;
         Some(match dragged {
             Dragged::Wire(_) => dragged_wire(layout.port(layout.node(board.editing.connecting.get()?)?), at),
             Dragged::Box(kind) => dragged_box(kind, at),
+            Dragged::Moved(node) => dragged_box(layout.node(node)?.node.kind, at),
         })
     }
 }

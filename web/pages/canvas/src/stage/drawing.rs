@@ -49,7 +49,13 @@ pub(super) fn Drawing(
     let contents = Memo::new(move |_| {
         let flow = player.flow.read();
         let focus = player.watched.get().map(|watched| watched.focus);
-        Contents { nodes: flow.nodes.clone(), harm: flow.harm.clone(), pinned: pinned.get(), focus }
+        Contents {
+            nodes: flow.nodes.clone(),
+            harm: flow.harm.clone(),
+            survived: flow.survived,
+            pinned: pinned.get(),
+            focus,
+        }
     });
     Effect::new(move |_| {
         let Some(layout) = &*layout.read() else { return };
@@ -58,7 +64,7 @@ pub(super) fn Drawing(
     });
     Effect::new(move |_| {
         let Some(layout) = &*layout.read() else { return };
-        let mut shapes = diagram::transfers(layout, &player.flow.read().transfers, player.promise().is_some());
+        let mut shapes = diagram::transfers(layout, &player.flow.read().transfers, player.is_watching());
         shapes.extend(dragging.shape(board, layout));
         paint(Plane::Fixed, &shapes);
     });

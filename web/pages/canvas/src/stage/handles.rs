@@ -1,6 +1,6 @@
 //! The buttons that lie over the drawing: each box, its handle for connections, and its pins.
 
-use kafka_lab_design::topology::NodeId;
+use kafka_lab_design::topology::{NodeId, NodeKind};
 use leptos::ev::{KeyboardEvent, PointerEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -8,10 +8,11 @@ use leptos::prelude::*;
 use super::dragging::{Dragged, Dragging};
 use crate::board::Board;
 use crate::diagram::{Layout, PlacedNode};
-use crate::editing::box_id;
+use crate::editing::{MOVES, box_id};
 use crate::promises::Pins;
 use crate::words;
 use web_platform::dom::set_style_px;
+use web_platform::focus::focus_soon;
 
 #[component]
 pub(super) fn Handles(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>) -> impl IntoView {
@@ -37,24 +38,24 @@ fn handle(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>, id: No
     let has_port = move || match id {
         NodeId::Gateway => false,
         NodeId::Destination(_) => {
-            board.system.get().topology.input(id) == Some(NodeId::Source) || board.can_connect(id, NodeId::Relay)
+            board.system.get().topology.input(id) == Some(NodeId::SOURCE) || board.can_connect(id, NodeId::Relay)
         }
-        _ => layout.read().as_ref().and_then(|layout| layout.input(id)).is_none_or(|wire| !wire.edge.is_dead_letter),
+        _ => layout
+            .read()
+            .as_ref()
+            .and_then(|layout| layout.node(id))
+            .is_none_or(|it| it.node.kind != NodeKind::RetryTopic),
     };
     let is_loose = move || layout.read().as_ref().is_some_and(|layout| layout.output(id).is_none());
     let accepts = move || Some(board.can_connect(editing.connecting.get().filter(|from| *from != id)?, id).to_string());
     let is_connecting = move || editing.connecting.get() == Some(id);
     // A finger on a box scrolls the page.
     let on_box_down = move |event: PointerEvent| {
-        if event.pointer_type() == "mouse" {
-            dragging.press(Dragged::Wire(id), &event);
+        if event.pointer_type() == "mouse" && id != NodeId::Gateway {
+            dragging.press(Dragged::Moved(id), &event);
         }
     };
-    let on_key = move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Delete" | "Backspace") {
-            board.remove(id);
-        }
-    };
+    let on_key = move |event| on_key(board, layout, id, &event);
     let on_port =
         move |_| if editing.connecting.get().is_some() { board.press(id) } else { board.start_connection(id) };
     view! {
@@ -72,7 +73,18 @@ fn handle(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>, id: No
     .into_any()
 }
 
+fn on_key(board: Board, layout: Memo<Option<Layout>>, id: NodeId, event: &KeyboardEvent) {
+    let step = MOVES.into_iter().find(|(key, ..)| event.shift_key() && *key == event.key());
+    if let Some(((.., step), layout)) = step.zip(layout.get_untracked()) {
+        event.prevent_default();
+        board.move_by(&layout, id, step);
+        focus_soon(format!("#{}", box_id(id)));
+    } else if matches!(event.key().as_str(), "Delete" | "Backspace") {
+        board.remove(id);
+    }
+}
+
 fn describe(layout: &Layout, placed: &PlacedNode) -> String {
-    let input = layout.input(placed.node.id).and_then(|wire| layout.node(wire.edge.from));
-    words::describe(&placed.node, input.map(|input| &input.node))
+    let inputs = layout.wires.iter().filter(|wire| wire.edge.to == placed.node.id);
+    words::describe(&placed.node, inputs.filter_map(|wire| Some(&layout.node(wire.edge.from)?.node)))
 }

@@ -1,13 +1,13 @@
 //! The selected box's settings and actions. While a cause is being named, pressing a setting blames it instead.
 
-use kafka_lab_design::topology::{Edit, NodeId, Setting};
+use kafka_lab_design::topology::{Edit, NodeId, NodeKind, Setting};
 use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::choices::Choices;
 use crate::board::Board;
 use crate::diagram::Layout;
-use crate::editing::box_id;
+use crate::editing::{MOVES, box_id};
 use crate::placement::{is_below, place, reveal};
 use crate::{attack_words, words};
 use web_platform::dom::find;
@@ -38,7 +38,8 @@ pub(super) fn Inspector(board: Board, node: NodeId, layout: Memo<Option<Layout>>
         editing.selected.set(None);
         focus_soon(format!("#{}", board.opener.get_value()));
     };
-    let actions = move || if is_guessing.get() { blame_box(board, node) } else { untrack(|| actions(board, node)) };
+    let actions =
+        move || if is_guessing.get() { blame_box(board, node) } else { untrack(|| actions(board, node, layout)) };
     view! {
         <div class="design-inspector" role="group" aria-labelledby="inspector-title" tabindex="-1" node_ref=panel>
             <div class="design-heading">
@@ -86,7 +87,7 @@ fn setting_button(board: Board, node: NodeId, setting: Setting, open: Memo<Optio
     view! {
         <button type="button" data-setting=setting.name() class:is-blamed=move || is_blamed() on:click=press
             aria-pressed=move || open.get().map(|open| (open == setting).to_string())>
-            {move || words::setting(setting, &board.system.get().topology.get(node, setting))}
+            {move || words::setting(setting, &board.system.get().get(node, setting))}
             <span class="unseen">{move || is_blamed().then_some(words::BREAKS)}</span>
         </button>
     }
@@ -108,29 +109,47 @@ fn blame_box(board: Board, node: NodeId) -> AnyView {
     .into_any()
 }
 
-fn actions(board: Board, node: NodeId) -> AnyView {
+fn actions(board: Board, node: NodeId, layout: Memo<Option<Layout>>) -> AnyView {
     let (system, is_renaming) = (board.system.get(), RwSignal::new(false));
     let topology = &system.topology;
-    let is_detachable = topology.clone().apply(&Edit::Disconnect(node), &system.context).is_ok();
-    let input = topology.input(node).filter(|_| is_detachable).map(|input| words::disconnect(&system.name(input)));
-    let action = |label: Option<String>, act: Box<dyn Fn()>| {
-        label.map(|label| view! { <button class="canvas-link" type="button" on:click=move |_| act()>{label}</button> })
+    let action = |label: String, act: Box<dyn Fn()>| {
+        view! { <button class="canvas-link" type="button" on:click=move |_| act()>{label}</button> }
     };
-    let offered = [
-        action(topology.is_renamable(node).then(|| words::RENAME.into()), Box::new(move || is_renaming.set(true))),
-        action(input, Box::new(move || board.disconnect(node))),
-        action(topology.is_removable(node).then(|| words::REMOVE.into()), Box::new(move || board.remove(node))),
-        action(Some(words::ATTACK_NOW.into()), Box::new(move || board.attack_in_view())),
-    ];
+    let is_detachable = |from: &NodeId| topology.clone().apply(&Edit::Disconnect(*from, node), &system.context).is_ok();
+    let disconnect =
+        |from| action(words::disconnect(&system.name(from)), Box::new(move || board.disconnect(from, node)));
+    let is_standby = system.nodes().iter().any(|it| it.id == node && it.kind == NodeKind::Region);
+    let mut offered = Vec::new();
+    offered.extend(
+        is_standby.then(|| action(words::LOSE_REGION.into(), Box::new(move || board.lose_source_region(node)))),
+    );
+    offered.extend(
+        topology.is_renamable(node).then(|| action(words::RENAME.into(), Box::new(move || is_renaming.set(true)))),
+    );
+    offered.extend(topology.inputs(node).filter(is_detachable).map(disconnect));
+    offered.extend(
+        topology.is_removable(node).then(|| action(words::REMOVE.into(), Box::new(move || board.remove(node)))),
+    );
+    let arrows = MOVES.map(|(_, sign, word, step)| {
+        let press = move |_| _ = layout.get_untracked().map(|layout| board.move_by(&layout, node, step));
+        let label = words::move_box(word);
+        view! { <button class="button-plain" type="button" aria-label=label on:click=press>{sign}</button> }
+    });
+    let is_movable = !matches!(node, NodeId::Cluster | NodeId::Gateway);
     view! {
-        <p class="canvas-row design-actions">{offered.collect_view()}</p>
+        <p class="canvas-row design-actions">
+            {offered}
+            <span class="design-moves" hidden=!is_movable>{words::MOVE} {arrows.into_iter().collect_view()}</span>
+            {action(words::ATTACK_NOW.into(), Box::new(move || board.attack_in_view()))}
+        </p>
         {move || is_renaming.get().then(|| rename(board, node, is_renaming))}
     }
     .into_any()
 }
 
 fn rename(board: Board, node: NodeId, is_renaming: RwSignal<bool>) -> AnyView {
-    let (name, problem) = (RwSignal::new(board.name(node)), RwSignal::new(None));
+    let name = RwSignal::new(board.system.get_untracked().topology.identifier(node).to_owned());
+    let problem = RwSignal::new(None);
     let save = move || match board.edit(&Edit::Rename(node, name.get().trim().to_owned()), words::RENAMED.into()) {
         Some(_) => {
             is_renaming.set(false);
@@ -138,10 +157,12 @@ fn rename(board: Board, node: NodeId, is_renaming: RwSignal<bool>) -> AnyView {
         }
         None => problem.set(board.editing.message.write().take().and_then(Result::err)),
     };
+    let select_all = |event: web_sys::FocusEvent| event_target::<web_sys::HtmlInputElement>(&event).select();
     focus_soon("#box-name");
     view! {
         <div class="canvas-row design-actions">
             <input id="box-name" type="text" aria-label=words::NAME spellcheck="false" autocapitalize="off"
+                on:focus=select_all
                 prop:value=name.get_untracked() on:input=move |event| name.set(event_target_value(&event))
                 on:keydown=move |event| _ = (event.key() == "Enter").then(save)/>
             <button class="button" type="button" on:click=move |_| save()>{words::SAVE}</button>

@@ -31,8 +31,9 @@ use web_platform::signals::on_change;
 
 #[component]
 pub(super) fn Stage(board: Board) -> impl IntoView {
-    let (player, dragging, width) = (board.player, Dragging::new(board), RwSignal::new(None));
+    let (player, width) = (board.player, RwSignal::new(None));
     let layout = Memo::new(move |_| width.get().map(|width| Layout::new(&board.shown.get(), width)));
+    let dragging = Dragging::new(board, layout);
     let isr_warning = move || {
         let (isr, design) = board.isr_of(&board.system.get())?;
         Some(view! { <p class="canvas-isr canvas-bad">{isr.warning(&design)}</p> })
@@ -41,9 +42,10 @@ pub(super) fn Stage(board: Board) -> impl IntoView {
     let gap = Memo::new(move |_| board.shown.get().gap().map(|gap| gap.says));
     let caption =
         Memo::new(move |_| Some(player.flow.read().caption.clone()).filter(|it| gap.read().as_ref() != Some(it)));
-    let is_watching = Memo::new(move |_| player.promise().is_some());
+    let is_watching = Memo::new(move |_| player.is_watching() && board.show.read().is_none());
     let has_brokers = Memo::new(move |_| !player.flow.read().brokers.is_empty());
     follow_replay(player);
+    board.run_shows();
     view! {
         <section class="canvas-stage" aria-label=words::PICTURE>
             {board.opened.read_value().is_guided().then(|| view! { <Guide board/> })}
@@ -67,8 +69,11 @@ pub(super) fn Stage(board: Board) -> impl IntoView {
 /// In a design that is taller than the window, keeps the moving record in view, and at the end the harm.
 fn follow_replay(player: Player) {
     let selector = |node| format!("#{}", box_id(node));
-    let receiver = move || player.promise().and_then(|_| Some(player.flow.read().transfers.last()?.to));
+    let receiver = move || player.flow.read().transfers.last().map(|it| it.to).filter(|_| player.is_watching());
     on_change(receiver, move |node| _ = node.map(selector).map(|it| reveal(&it, &it)));
-    let harmed = move || player.flow.read().harm.as_ref().map(|(node, _)| *node).filter(|it| *it != NodeId::Cluster);
-    on_change(harmed, move |node| _ = node.map(|node| reveal_soon(selector(node), ".design-harm")));
+    let end = move || {
+        let flow = player.flow.read();
+        flow.harm.as_ref().map(|(node, _)| *node).or(flow.survived).filter(|it| *it != NodeId::Cluster)
+    };
+    on_change(end, move |node| _ = node.map(|node| reveal_soon(selector(node), ".design-harm, .design-survived")));
 }

@@ -1,6 +1,8 @@
 //! The palette, the history and the ways to show a design to others.
 
-use kafka_lab_design::topology::NodeKind;
+use std::collections::BTreeMap;
+
+use kafka_lab_design::topology::{Edit, NodeKind, Topology};
 use leptos::prelude::*;
 
 use super::dragging::{Dragged, Dragging};
@@ -20,7 +22,19 @@ pub(super) fn Tools(board: Board, dragging: Dragging) -> impl IntoView {
                 on:pointerdown=move |event| dragging.press(Dragged::Box(kind), &event)>{words::add(kind)}</button>
         }
     };
-    let palette = board.system.get_untracked().context.palette().into_iter().map(add).collect_view();
+    let (context, is_guided) = (board.system.get_untracked().context.clone(), board.opened.read_value().is_guided());
+    let is_offered =
+        |it: &NodeKind| !is_guided || matches!(it, NodeKind::Topic | NodeKind::Processor | NodeKind::Consumer);
+    let palette = context.palette().into_iter().filter(is_offered).map(add).collect_view();
+    let is_untidy = move || !board.system.get().topology.positions.is_empty();
+    let tidy = move || _ = board.edit(&Edit::Arrange(BTreeMap::new()), words::TIDIED.to_owned());
+    let clear = context.is_open().then(|| {
+        let clear = move |_| {
+            board.dismiss();
+            board.change(Topology::blank(&context));
+        };
+        view! { <button class="button-plain" type="button" on:click=clear>{words::CLEAR}</button> }
+    });
     let travel = move |steps, label: &'static str| {
         guarded_button("button-plain", label, move || board.can_travel(steps), move || board.travel(steps))
     };
@@ -32,7 +46,9 @@ pub(super) fn Tools(board: Board, dragging: Dragging) -> impl IntoView {
             <div class="canvas-row">
                 {travel(-1, words::UNDO)}
                 {travel(1, words::REDO)}
+                {guarded_button("button-plain", words::TIDY, is_untidy, tidy)}
                 <button class="button-plain" type="button" on:click=start_over>{words::START_OVER}</button>
+                {clear}
             </div>
             <div class="canvas-row canvas-sharing">
                 <button class="button-plain" type="button" on:click=move |_| Tab::Compare.open(board)>
@@ -56,7 +72,11 @@ fn click(board: Board, direction: Direction) -> Option<&'static str> {
         (Direction::Previous, _) => _ = board.dismiss(),
         (Direction::Next, Some(_)) if player.is_playing() => player.step(),
         (Direction::Next, Some(_)) if !player.offers_replay() => player.play_to(player.next_stop()),
-        (Direction::Next, _) if board.score().is_none() => board.attack_in_view(),
+        (Direction::Next, _) if board.score().is_none() => {
+            board.attack_in_view();
+            // The presenter sets the pace.
+            board.show.set(None);
+        }
         (Direction::Next, watched) => {
             board.dismiss();
             let next = board.pins().into_iter().find(|(place, finding)| Some(*place) > watched && finding.has_run());

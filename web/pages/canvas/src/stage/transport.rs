@@ -37,10 +37,12 @@ fn timeline(player: Player, watched: &Watched) -> AnyView {
     let marks: String =
         player.stops().iter().map(|stop| mark_at(*stop as f64 / player.length().max(1) as f64)).collect();
     let clock = Memo::new(move |_| player.flow.read().clock.clone());
+    let end = watched.replay.frame(watched.replay.duration_ms());
+    let has_bookmark = end.nodes.iter().flat_map(|node| &node.lanes).any(|lane| lane.uncommitted.is_some());
     view! {
         {scrubber(player, view! { <path d=marks></path> }.into_any())}
         <b class="canvas-clock">{move || clock.get()}</b>
-        <p class="canvas-scale">{watched.replay.scale()}</p>
+        <p class="canvas-scale">{watched.replay.scale()} {has_bookmark.then_some(words::BOOKMARK)}</p>
     }
     .into_any()
 }
