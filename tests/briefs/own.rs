@@ -318,6 +318,7 @@ fn a_retry_topic_frees_the_queue_and_gives_up_the_order() {
     let dropped = hasty.find(&arrival);
     assert_eq!(contents(&end(&hasty.replay(&dropped)), service), "1 2(missing) 3");
     deferring.survived(&arrival, &dropped);
+    assert!(hasty.replay(&hasty.find(&order)).duration_ms() > 0, "a shorter failure still breaks the order");
 }
 
 #[test]

@@ -277,8 +277,8 @@ fn network_reading(used: u64, limit: u64) -> Reading {
 }
 
 impl ClusterLoad<'_> {
-    /// The cluster's totals, then `groups`, then each topic's own figures. What a group delivers depends on its whole route, so that
-    /// is left to the attacks.
+    /// The cluster's totals, then `groups`, then each topic's own figures. What a group delivers depends on its whole
+    /// route, so that is left to the attacks.
     pub(crate) fn figures(self, groups: Vec<Figure>) -> Vec<Figure> {
         let mut figures = vec![self.cost_figure()];
         let size = self.cluster.size;

@@ -149,7 +149,7 @@ impl Trial {
             Fault::Scatter(scatter) => scatter.play(&topology, context)?,
             Fault::Join(join, fault) => fault.play(*join, topology, context)?,
             _ => {
-                let mut run = Miniature::new(&topology, context, Options::default());
+                let mut run = Miniature::new(&topology, context, self.options(&topology, context).unwrap_or_default());
                 run.wait(Miniature::JOIN_MS);
                 run.trace.cast.ordered_by = self.fault.ordered_by().map(|key| key + 1);
                 // One record goes through first. It shows what is normal, and gives the broker a sequence number.
@@ -162,6 +162,16 @@ impl Trial {
             }
         };
         (!run.is_refused).then_some(run)
+    }
+
+    /// A record can only be overtaken if it arrives, so in a run about order its service recovers in time for the last
+    /// attempt from the retry topic. A restart can delay that attempt by as much as any failure lasts.
+    fn options(&self, topology: &Topology, context: &Context) -> Option<Options> {
+        let Fault::ServiceFailure { worker, by: Some(_) } = self.fault else { return None };
+        let mode = topology.failure_modes(NodeId::Worker(worker), context).pop().filter(|it| it.is_given_up)?;
+        let delay_ms = mode.deferred_ms.checked_div(mode.deferrals)?.try_into().ok()?;
+        let fail_ms = (mode.retrying_ms + mode.deferred_ms).try_into().ok()?;
+        Some(Options { failure_ms: [(worker, (fail_ms, delay_ms))].into(), ..Options::default() })
     }
 
     /// The route's source sends a record, once any joins on the way have its partners.

@@ -72,7 +72,8 @@ impl System {
             (NodeKind::Join, _) => (
                 Knob::Partitions,
                 format!(
-                    "Both inputs of {name} must keep the same partitions and hash. Who could break that, and who would notice?"
+                    "Both inputs of {name} must keep the same partitions and hash. Who could break that, and who \
+                     would notice?"
                 ),
                 "Any team that adds partitions or changes its client library. Records then go unmatched without an \
                  error, so alert on how long they wait for a partner.",
