@@ -9,6 +9,7 @@ fn remedy(setting: &Setting) -> (&'static str, &'static str) {
     match (setting.name, setting.value.as_str()) {
         ("acks", _) => ("producer", "all"),
         ("linger.ms", _) => ("producer", "0"),
+        ("transaction.timeout.ms", "900000") => ("producer", "5000"),
         ("retries" | "delivery.timeout.ms" | "max.block.ms" | "transaction.timeout.ms", _) => ("producer", "900000"),
         ("max.request.size" | "buffer.memory", _) => ("producer", "20000000"),
         ("max.in.flight.requests.per.connection", _) => ("producer", "1"),
