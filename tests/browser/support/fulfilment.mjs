@@ -37,7 +37,7 @@ export async function buildFulfilment(page, { press, join }) {
     await enter(page, node, { name }, press);
   }
   await press(page.getByText("+ Promise"));
-  for (const says of ["meets its partner", "in stock exactly once", "survives any one failure"]) {
+  for (const says of [/^In match,/, "in stock DB exactly once", "survives any one failure"]) {
     await press(page.locator(".canvas-offer", { hasText: says }));
   }
   await press(page.getByText("+ Promise"));

@@ -24,7 +24,10 @@ pub(super) fn Inspector(board: Board, node: NodeId, layout: Memo<Option<Layout>>
     let exists = move || node == NodeId::Cluster || shown.read().is_some();
     let settings = Memo::new(move |_| {
         let system = board.system.get();
-        if exists() { system.topology.settings(node, &system.context) } else { Vec::new() }
+        let mut settings = if exists() { system.topology.settings(node, &system.context) } else { Vec::new() };
+        // The lab has only guessed what such a topic is for.
+        settings.sort_by_key(|it| *it != Setting::Role);
+        settings
     });
     let is_guessing = Memo::new(move |_| board.blaming.asked.get().is_some());
     let open =
