@@ -123,8 +123,8 @@ mod tests {
     #[test]
     fn the_parser_reads_exactly_the_documented_options() {
         for command in REFERENCE {
-            let requires: Vec<_> = command.option_sets.iter().map(|set| set.requires).collect();
-            let line = format!("{} {}", command.help.usage, requires.join(" "));
+            let requires: BTreeSet<_> = command.option_sets.iter().flat_map(|set| set.requires.split(' ')).collect();
+            let line = format!("{} {}", command.help.usage, Vec::from_iter(requires).join(" "));
             let read: BTreeSet<_> = parameters(&line).iter().filter_map(|parameter| parameter.name).collect();
             let mut documented: Vec<_> = command.options().map(|option| option.name).collect();
             documented.sort_unstable();
