@@ -283,6 +283,19 @@ fn a_promise_follows_its_box_and_goes_with_it() {
 }
 
 #[test]
+fn a_new_group_only_brings_a_database_if_no_destination_is_waiting() {
+    let mut canvas = repaired();
+    canvas.edit(Edit::Disconnect(Worker(2), MAIL));
+    canvas.edit(Edit::Connect(Worker(2), STOCK));
+    let mut added_boxes = || {
+        let before = canvas.system.nodes().len();
+        canvas.edit(Edit::Add(NodeKind::Consumer));
+        canvas.system.nodes().len() - before
+    };
+    assert_eq!([added_boxes(), added_boxes()], [1, 2]);
+}
+
+#[test]
 fn a_rate_is_read_as_people_type_it() {
     let mut canvas = fulfilment();
     let peak = canvas.system.topology.settings(CHECKOUT, &canvas.system.context)[0];

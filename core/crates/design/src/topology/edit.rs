@@ -116,8 +116,11 @@ impl Topology {
             (self.topics[index].replication_factor, self.topics[index].min_in_sync) = (replication_factor, min_in_sync);
         }
         // A group brings its own database, unless a destination is waiting for one.
-        let groups = self.workers.iter().filter(|it| !it.is_processor()).count();
-        if kind == NodeKind::Consumer && (self.destinations.len()..DESTINATIONS_MAX).contains(&(groups - 1)) {
+        let is_loose =
+            |it: &NodeId| self.worker(*it).is_some_and(|it| !it.is_processor()) && self.output(*it).is_none();
+        let is_waiting = |it: &NodeId| matches!(it, NodeId::Destination(_)) && self.input(*it).is_none();
+        let is_needed = self.node_ids().filter(is_loose).count() > self.node_ids().filter(is_waiting).count();
+        if kind == NodeKind::Consumer && is_needed && self.destinations.len() < DESTINATIONS_MAX {
             let database = self.add(NodeKind::Database, &self.free_name(destination, &name), context)?;
             self.link(Edge::records(node, database));
         }
