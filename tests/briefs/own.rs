@@ -134,7 +134,7 @@ fn fulfilment() -> Canvas {
     canvas.add(NodeKind::Topic, "mail-retry", &[mailer], "");
     canvas.add(NodeKind::Topic, "parked", &[mailer], "");
     canvas.set(mailer, "retries=0");
-    canvas.promise("In match, each record meets its partner.");
+    canvas.promise("In match, records with the same key meet.");
     canvas.promise("Each record takes effect in stock DB exactly once.");
     canvas.promise("An acknowledged record survives any 1 failure.");
     canvas
@@ -277,7 +277,7 @@ fn the_text_keeps_every_number_position_and_promise() {
 fn a_promise_follows_its_box_and_goes_with_it() {
     let mut canvas = repaired();
     canvas.edit(Edit::Rename(MATCH, "pair".into()));
-    assert_eq!(canvas.system.promises(&[])[0].says, "In pair, each record meets its partner.");
+    assert_eq!(canvas.system.promises(&[])[0].says, "In pair, records with the same key meet.");
     canvas.edit(Edit::Remove(WAREHOUSE));
     assert_eq!((canvas.system.promises(&[]).len(), canvas.broken()), (4, Vec::new()));
 }

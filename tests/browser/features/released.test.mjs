@@ -79,7 +79,9 @@ test("stored progress, parts, designs and drafts are all there", async () => {
   await assertDesign(page, "parcels");
   await shows(page, ".canvas", "New scanners");
   await button(page, "Attack this design").click();
-  await button(page, "Write the decision record").click();
+  // Its one consumer can handle 1,500 of the 8,000 scans a second.
+  await shows(page, ".canvas-status", "can't carry its load");
+  await tab(page, "Decision record");
   assert.equal(await page.locator(".trade-off textarea").first().inputValue(), "Scans are sent again anyway.");
 
   await visit(page, "#/author");

@@ -225,7 +225,8 @@ impl System {
         let retries =
             if speed == most { String::new() } else { format!(", instead of {most}, because retries hold it up") };
         Some(format!(
-            " Each consumer can handle {speed} records a second{retries}. At the peak, the busiest gets {load}."
+            " Each consumer can handle {} a second{retries}. At the peak, the busiest gets {load}.",
+            count(demand.speed, "record")
         ))
     }
 

@@ -144,7 +144,7 @@ impl System {
         let name = end.map(|it| self.name(it)).unwrap_or_default();
         let says = match check {
             Check::AtLeastOnce { .. } if self.kind(end?) == NodeKind::Join => {
-                format!("In {name}, each record meets its partner.")
+                format!("In {name}, records with the same key meet.")
             }
             Check::AtLeastOnce { .. } => format!("Every record reaches {name}."),
             Check::ExactlyOnce { .. } => format!("Each record takes effect in {name} exactly once."),

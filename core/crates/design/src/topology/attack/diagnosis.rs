@@ -7,7 +7,8 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use super::{Attack, AttackCache, Finding};
-use crate::design::{Check, Effect};
+use crate::design::knob::NO_KEY;
+use crate::design::{Check, Effect, Knob};
 use crate::topology::remedy::Remedy;
 use crate::topology::{Edit, NodeId, Setting, System, Topology};
 
@@ -171,7 +172,22 @@ impl MaskedCause {
 
 impl Case {
     fn remedies(&self) -> Vec<Remedy> {
-        self.system.gap().map_or_else(|| self.system.remedies(), |gap| vec![self.system.completion(gap.at)])
+        if let Some(gap) = self.system.gap() {
+            return vec![self.system.completion(gap.at)];
+        }
+        self.system.remedies().into_iter().filter(|it| !self.spoils_a_join(it)).collect()
+    }
+
+    /// A join needs a key, and a load that only falls because the join stops matching is no improvement.
+    fn spoils_a_join(&self, remedy: &Remedy) -> bool {
+        let [Edit::Set(node, setting @ (Setting::Knob(Knob::Key) | Setting::Rekey), value)] = &remedy.edits[..] else {
+            return false;
+        };
+        let topology = &self.system.topology;
+        let inputs = topology.node_ids().filter(|it| topology.is_join(*it)).flat_map(|it| topology.inputs(it));
+        let is_about_load = matches!(self.check, Check::KeepsUp | Check::Fits | Check::Budget { .. });
+        (is_about_load || *setting != Setting::Rekey && value == NO_KEY)
+            && inputs.filter_map(NodeId::topic).any(|topic| topology.key_owners(topic).contains(node))
     }
 
     fn suspects(&self, remedy: &Remedy) -> bool {

@@ -34,9 +34,16 @@ impl Plan<'_> {
         let (system, node) = (self.system, NodeId::Worker(worker));
         let mode =
             system.topology.failure_modes(node, &system.context).into_iter().find(|it| it.blocked_ms() == u64::MAX)?;
-        let behind = if mode.deferrals > 0 { "in its retry topic" } else { "behind it" };
+        let retried = system.topology.retry_topic(node).filter(|_| mode.deferrals > 0);
+        let (behind, growth) = match retried.and_then(|it| system.hop(it.topic()?)) {
+            Some(hop) => {
+                let records = count(hop.workload.peak_rate(), "record");
+                ("in its retry topic", format!(" At the peak, that backlog grows by up to {records} a second."))
+            }
+            None => ("behind it", String::new()),
+        };
         let says = format!(
-            "A bad record crashes {} after every restart, so the records {behind} wait for ever.",
+            "A bad record crashes {} after every restart, so the records {behind} wait for ever.{growth}",
             system.name(node)
         );
         let finding = system.broken(Failure::BadRecord, (node, None), says);
@@ -64,7 +71,7 @@ impl Plan<'_> {
             _ if is_held_up => lagging(
                 Knob::Consumers,
                 format!(
-                    "A consumer in the {name} group could process {most} records a second, but its queue waits for \
+                    "A consumer in {name} could process {most} records a second, but its queue waits for \
                      each one that fails. That leaves {speed}, and at the peak it gets {load}."
                 ),
             ),

@@ -314,7 +314,8 @@ fn is_overloaded(system: &System) -> bool {
 /// A replay has to end on a backlog. Without one, the verdict has to give its figures.
 fn shows_overload(system: &Arc<System>, finding: &Finding) -> bool {
     let Some(replay) = Replay::new(system, finding) else {
-        return !finding.has_run() && (finding.detail.figure() > MILLION || finding.verdict.says.contains("for ever"));
+        return !finding.has_run()
+            && (finding.detail.figure() > MILLION || finding.verdict.says.contains("backlog grows by"));
     };
     let boxes = replay.frame(replay.duration_ms()).nodes.into_iter().filter(|it| it.node == finding.at);
     boxes.flat_map(|it| it.lanes).any(|lane| lane.total >= 3)
