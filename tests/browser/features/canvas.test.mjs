@@ -265,6 +265,7 @@ test("a teacher's brief is embedded, and tells its host of promises and the deci
   });
   const frame = page.frameLocator("iframe");
   await configure(frame, "source", { key: "parcel" });
+  await configure(frame, "worker-0", { consumers: "6" });
   await attack(frame);
   await attack(frame, "Put it into production");
   await configure(frame, "gateway", { partitioner: "murmur2_random" });

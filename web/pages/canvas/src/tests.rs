@@ -86,9 +86,9 @@ fn the_largest_designs_are_legible_however_they_are_connected() {
             seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
             nodes[(seed >> 16) as usize % nodes.len()].id
         };
-        for _ in 0..16 {
+        for _ in 0..8 {
             let mut topology = system.topology.clone();
-            (0..90).for_each(|_| _ = topology.apply(&Edit::Connect(pick(), pick()), &system.context));
+            (0..160).for_each(|_| _ = topology.apply(&Edit::Connect(pick(), pick()), &system.context));
             system = system.with_topology(topology);
             assert_legible(&system, &Contents::default());
             for width in [WIDTHS[0], WIDTHS[3]] {

@@ -30,10 +30,16 @@ fn holds_failures(node: &Node) -> bool {
 
 /// The length of the longest path to each box that has an input.
 pub(super) fn ranks(edges: &[Edge]) -> BTreeMap<NodeId, usize> {
-    let mut ranks = BTreeMap::new();
-    for edge in edges.iter().cycle().take(edges.len().pow(2)).filter(|edge| !is_return(**edge)) {
-        let rank = ranks.get(&edge.from).map_or(1, |rank| rank + 1);
-        ranks.insert(edge.to, ranks.get(&edge.to).map_or(rank, |known| rank.max(*known)));
+    let (mut ranks, mut has_grown) = (BTreeMap::new(), true);
+    // Apart from the return wires, a design has no loops.
+    while std::mem::take(&mut has_grown) {
+        for edge in edges.iter().filter(|edge| !is_return(**edge)) {
+            let rank = ranks.get(&edge.from).map_or(1, |rank| rank + 1);
+            if ranks.get(&edge.to).is_none_or(|known| *known < rank) {
+                ranks.insert(edge.to, rank);
+                has_grown = true;
+            }
+        }
     }
     ranks
 }

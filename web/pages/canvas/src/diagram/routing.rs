@@ -28,12 +28,12 @@ pub(super) fn route(layout: &Layout, edge: Edge) -> Option<Vec<Point>> {
     let beside = |at: Point, is_right: bool, distance: f64| at.x + if is_right { distance } else { -distance };
     let via = |(start, end): (Point, Point), x: f64| vec![start, point(x, start.y), point(x, end.y), end];
     let above = to.bounds.y - 12.0 - track / 2.0;
+    let around = |is_right: bool| {
+        let (start, end) = ends(is_right, is_right);
+        let outer = if is_right == (start.x > end.x) { start } else { end };
+        via((start, end), beside(outer, is_right, 13.0 + track * 2.0 / 3.0))
+    };
     let ways = if from.cell.column == to.cell.column {
-        let around = |is_right: bool| {
-            let (start, end) = ends(is_right, is_right);
-            let outer = if is_right == (start.x > end.x) { start } else { end };
-            via((start, end), beside(outer, is_right, 13.0 + track * 2.0 / 3.0))
-        };
         vec![straight(from, to, is_return(edge)), around(from.cell.column > 0), around(from.cell.column == 0)]
     } else {
         let is_rightward = from.cell.column < to.cell.column;
@@ -42,7 +42,7 @@ pub(super) fn route(layout: &Layout, edge: Edge) -> Option<Vec<Point>> {
             (beside(start, is_rightward, middle + TRACK - track), beside(end, !is_rightward, middle - TRACK + track));
         let over = vec![start, point(near, start.y), point(near, above), point(far, above), point(far, end.y), end];
         let direct = if from.cell.row == to.cell.row { vec![start, end] } else { via((start, end), far) };
-        vec![direct, via((start, end), near), over]
+        vec![direct, via((start, end), near), over, around(true)]
     };
     Some(ways.into_iter().find(|way| is_clear(layout, way)).unwrap_or_else(|| by_margin(layout, from, to, above)))
 }
@@ -70,6 +70,6 @@ fn is_clear(layout: &Layout, way: &[Point]) -> bool {
     way.windows(2).all(|ends| {
         let (from, to) = (ends[0], ends[1]);
         let line = rect(from.x.min(to.x), from.y.min(to.y), (from.x - to.x).abs(), (from.y - to.y).abs());
-        layout.nodes.iter().all(|it| !grow(it.bounds, -1.0).overlaps(line))
+        (1.0..layout.width - 1.0).contains(&to.x) && layout.nodes.iter().all(|it| !grow(it.bounds, -1.0).overlaps(line))
     })
 }
