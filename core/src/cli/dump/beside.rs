@@ -1,6 +1,6 @@
 //! The files beside a log, as Kafka's dump tool prints them. An index is checked against the log beside it.
 
-use std::io::{self, Write};
+use std::io;
 use std::path::Path;
 
 use serde_json::{Value, json};
@@ -24,39 +24,39 @@ pub(super) struct Beside<'a> {
 }
 
 /// Prints one file.
-pub(super) fn dump(file: Beside<'_>, manner: Manner, out: &mut dyn Write, report: &mut Report<'_>) -> io::Result<()> {
+pub(super) fn dump(file: Beside<'_>, manner: Manner, report: &mut Report<'_>) -> io::Result<()> {
     match manner {
-        Manner::Lines => lines(file, out, report),
-        Manner::Json => as_json(file, out, report),
+        Manner::Lines => lines(file, report),
+        Manner::Json => as_json(file, report),
         Manner::Findings => match problem(file) {
             Some(problem) => {
                 report.exit = crate::cli::Exit::Problems;
-                writeln!(out, "{}: {problem}", report.name)
+                writeln!(report.out, "{}: {problem}", report.name)
             }
             None => Ok(()),
         },
     }
 }
 
-fn lines(file: Beside<'_>, out: &mut dyn Write, report: &mut Report<'_>) -> io::Result<()> {
-    writeln!(out, "Dumping {}", report.name)?;
+fn lines(file: Beside<'_>, report: &mut Report<'_>) -> io::Result<()> {
+    writeln!(report.out, "Dumping {}", report.name)?;
     match file.kind {
-        BesideKind::OffsetIndex { base_offset } => index::dump(Offset(base_offset), file, out, report),
-        BesideKind::TimeIndex { base_offset } => time_index::dump(Offset(base_offset), file, out, report),
-        BesideKind::TransactionIndex => transactions(file.bytes, out, report),
-        BesideKind::ProducerSnapshot => producers(file.bytes, out, report),
+        BesideKind::OffsetIndex { base_offset } => index::dump(Offset(base_offset), file, report),
+        BesideKind::TimeIndex { base_offset } => time_index::dump(Offset(base_offset), file, report),
+        BesideKind::TransactionIndex => transactions(file.bytes, report),
+        BesideKind::ProducerSnapshot => producers(file.bytes, report),
     }
 }
 
 /// A cut entry at the end is passed over by Kafka's tool without a word.
-fn transactions(bytes: &[u8], out: &mut dyn Write, report: &mut Report<'_>) -> io::Result<()> {
+fn transactions(bytes: &[u8], report: &mut Report<'_>) -> io::Result<()> {
     let (index, problem) = match TransactionIndex::decode(bytes) {
         Ok(index) => (index, None),
         Err(problem) => (TransactionIndex::whole_entries(bytes).unwrap_or_default(), Some(problem)),
     };
     for AbortedTxn { producer, first_offset, last_offset, last_stable_offset } in &index.entries {
         writeln!(
-            out,
+            report.out,
             "version: 0 producerId: {producer} firstOffset: {first_offset} lastOffset: {last_offset} \
              lastStableOffset: {last_stable_offset}"
         )?;
@@ -64,14 +64,14 @@ fn transactions(bytes: &[u8], out: &mut dyn Write, report: &mut Report<'_>) -> i
     problem.map_or(Ok(()), |problem| report.tell(problem))
 }
 
-fn producers(bytes: &[u8], out: &mut dyn Write, report: &mut Report<'_>) -> io::Result<()> {
+fn producers(bytes: &[u8], report: &mut Report<'_>) -> io::Result<()> {
     let snapshot = match ProducerSnapshot::decode(bytes) {
         Ok(snapshot) => snapshot,
         Err(problem) => return report.tell(problem),
     };
     for entry in &snapshot.entries {
         write!(
-            out,
+            report.out,
             "producerId: {} producerEpoch: {} coordinatorEpoch: {} currentTxnFirstOffset: {} lastTimestamp: {}",
             entry.producer,
             entry.epoch,
@@ -83,12 +83,12 @@ fn producers(bytes: &[u8], out: &mut dyn Write, report: &mut Report<'_>) -> io::
             let SnapshotEntry { last_sequence, last_offset, offset_delta, timestamp_ms, .. } = entry;
             let first_sequence = sequence_before(*last_sequence, *offset_delta);
             write!(
-                out,
+                report.out,
                 " firstSequence: {first_sequence} lastSequence: {last_sequence} lastOffset: {last_offset} \
                  offsetDelta: {offset_delta} timestamp: {timestamp_ms}"
             )?;
         }
-        writeln!(out)?;
+        writeln!(report.out)?;
     }
     Ok(())
 }
@@ -107,15 +107,15 @@ pub(super) fn problem(file: Beside<'_>) -> Option<FileProblem> {
     }
 }
 
-fn as_json(file: Beside<'_>, out: &mut dyn Write, report: &mut Report<'_>) -> io::Result<()> {
+fn as_json(file: Beside<'_>, report: &mut Report<'_>) -> io::Result<()> {
     let (kind, entries) = entries(file);
-    writeln!(out, "{}", json!({"file": report.name, "kind": kind}))?;
+    writeln!(report.out, "{}", json!({"file": report.name, "kind": kind}))?;
     for entry in entries {
-        writeln!(out, "{entry}")?;
+        writeln!(report.out, "{entry}")?;
     }
     match problem(file) {
         Some(problem) => {
-            writeln!(out, "{}", json!({"problem": problem.to_string()}))?;
+            writeln!(report.out, "{}", json!({"problem": problem.to_string()}))?;
             report.tell(problem)
         }
         None => Ok(()),

@@ -3,10 +3,9 @@
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
 
-use crate::bytes::Bytes;
-
+use super::problems::DumpProblem;
 use crate::bytes::legacy::MESSAGE_BYTES_MIN;
-use crate::bytes::{Fault, FieldName, HEADER_BYTES, LOG_OVERHEAD_BYTES, Problem};
+use crate::bytes::{Bytes, Fault, FieldName, HEADER_BYTES, LOG_OVERHEAD_BYTES, Problem};
 
 /// Offset, size, four bytes, magic: what has to be there before a batch is looked at.
 const HEAD_BYTES: usize = 17;
@@ -23,24 +22,6 @@ pub(super) struct Entry {
     pub(super) bytes: Bytes,
     /// The 61 bytes that a batch header takes, beyond the entry's end if it is shorter; fewer at the file's end.
     pub(super) header: Bytes,
-}
-
-/// How far a file could be read.
-#[derive(Clone, Debug)]
-pub(super) enum Step {
-    Entry(Entry),
-    /// Nothing that could be a batch follows; so many bytes are left.
-    End {
-        at: u64,
-        left_bytes: u64,
-    },
-    /// Kafka's reader throws here.
-    Stop(Problem),
-    /// The file is there, and its bytes can't be had.
-    Unreadable {
-        at: u64,
-        why: io::ErrorKind,
-    },
 }
 
 /// The entries of a file, one after the other.
@@ -71,35 +52,32 @@ impl Entries {
         self.end = self.file_bytes.min(at.saturating_add(most_bytes));
     }
 
-    pub(super) fn step(&mut self) -> Step {
-        let at = self.at;
-        self.try_step().unwrap_or_else(|error| Step::Unreadable { at, why: error.kind() })
-    }
-
-    fn try_step(&mut self) -> io::Result<Step> {
+    /// None at the end. Bytes that are left there, but can't be a batch, are a [`DumpProblem::Tail`].
+    pub(super) fn next(&mut self) -> Result<Option<Entry>, DumpProblem> {
         let at = self.at;
         let left_bytes = self.end.saturating_sub(at);
-        let end = Step::End { at, left_bytes };
+        let end = if left_bytes == 0 { Ok(None) } else { Err(DumpProblem::Tail { at, bytes: left_bytes }) };
+        let unreadable = |error: io::Error| DumpProblem::Unreadable { at, why: error.kind() };
         if left_bytes <= HEAD_BYTES as u64 {
-            return Ok(end);
+            return end;
         }
-        let head = self.read(at, HEAD_BYTES)?;
-        let Some(&[.., s0, s1, s2, s3, _, _, _, _, magic]) = head.first_chunk::<HEAD_BYTES>() else { return Ok(end) };
+        let head = self.read(at, HEAD_BYTES).map_err(unreadable)?;
+        let Some(&[.., s0, s1, s2, s3, _, _, _, _, magic]) = head.first_chunk::<HEAD_BYTES>() else { return end };
         let stated = i32::from_be_bytes([s0, s1, s2, s3]);
         let size = match usize::try_from(stated) {
             Ok(size) if size >= MESSAGE_BYTES_MIN => size + LOG_OVERHEAD_BYTES,
             _ => {
                 let least = MESSAGE_BYTES_MIN as i64;
                 let fault = Fault::TooSmall { field: FieldName::BatchLength, found: stated.into(), least };
-                return Ok(Step::Stop(Problem::new(8, fault).further(at)));
+                return Err(DumpProblem::Stops(Problem::new(8, fault).further(at)));
             }
         };
         if size as u64 > left_bytes {
-            return Ok(end);
+            return end;
         }
-        let loaded = self.read(at, size.max(HEADER_BYTES))?;
+        let loaded = self.read(at, size.max(HEADER_BYTES)).map_err(unreadable)?;
         self.at += size as u64;
-        Ok(Step::Entry(Entry {
+        Ok(Some(Entry {
             at,
             magic: i8::from_be_bytes([magic]),
             bytes: loaded.slice(..size.min(loaded.len())),

@@ -1,7 +1,7 @@
 //! What is wrong with a file, a finding a line: the same that the page about segments says.
 
 use std::fs::File;
-use std::io::{self, Read, Seek, SeekFrom, Write};
+use std::io::{self, Read, Seek, SeekFrom};
 
 use super::problems::{DumpProblem, Report};
 use crate::cli::Exit;
@@ -9,7 +9,7 @@ use crate::inspect::{Finding, Inspector, Recovery};
 use crate::words::finding_words;
 
 /// Prints one file's findings. What can't be read is told on standard error.
-pub(super) fn dump(file: &File, name: &str, out: &mut dyn Write, report: &mut Report<'_>) -> io::Result<()> {
+pub(super) fn dump(file: &File, name: &str, report: &mut Report<'_>) -> io::Result<()> {
     let mut inspector = Inspector::new(name, file.metadata()?.len());
     let recovery = Recovery::of_file(name);
     while let Some(range) = inspector.wants() {
@@ -26,11 +26,11 @@ pub(super) fn dump(file: &File, name: &str, out: &mut dyn Write, report: &mut Re
         if finding.wrong.is_wrong() {
             report.exit = Exit::Problems;
         }
-        writeln!(out, "{}: {}", report.name, line(finding, recovery))?;
+        writeln!(report.out, "{}: {}", report.name, line(finding, recovery))?;
     }
     match inspector.totals().untold {
         0 => Ok(()),
-        more => writeln!(out, "{}: and {more} more like these", report.name),
+        more => writeln!(report.out, "{}: and {more} more like these", report.name),
     }
 }
 

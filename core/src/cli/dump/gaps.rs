@@ -1,8 +1,9 @@
 //! Offsets that do not follow each other, as Kafka's dump tool tells them at a file's end.
 
 use std::collections::BTreeMap;
-use std::io::{self, Write};
+use std::io;
 
+use super::problems::Report;
 use crate::ids::Offset;
 
 /// Pairs of neighbouring records whose offsets do not follow each other. Kafka keeps them by the first of the two,
@@ -29,13 +30,8 @@ impl Gaps {
         (offset <= last).then_some(last)
     }
 
-    pub(super) fn tell(&self, name: &str, out: &mut dyn Write) -> io::Result<()> {
-        if !self.pairs.is_empty() {
-            writeln!(out, "Non-consecutive offsets in {name}")?;
-        }
-        for (first, second) in &self.pairs {
-            writeln!(out, "  {first} is followed by {second}")?;
-        }
-        Ok(())
+    pub(super) fn tell(&self, report: &mut Report<'_>) -> io::Result<()> {
+        let pairs = self.pairs.iter().map(|(first, second)| format!("  {first} is followed by {second}"));
+        report.list("Non-consecutive offsets in ", pairs)
     }
 }

@@ -1,7 +1,7 @@
 //! The lines of Kafka's dump tool for an `.index`: its entries, and where the log's batches end at other offsets.
 
 use std::collections::BTreeMap;
-use std::io::{self, Write};
+use std::io;
 
 use super::beside::{Beside, problem};
 use super::log_beside::{IndexStops, LogBeside, first_offset, last_offset};
@@ -13,12 +13,7 @@ use crate::log::{OFFSET_ENTRY_BYTES, absolute, raw_entry};
 const BATCH_BYTES_MAX: u64 = 5 * 1024 * 1024;
 
 /// Prints an index.
-pub(super) fn dump(
-    base_offset: Offset,
-    file: Beside<'_>,
-    out: &mut dyn Write,
-    report: &mut Report<'_>,
-) -> io::Result<()> {
+pub(super) fn dump(base_offset: Offset, file: Beside<'_>, report: &mut Report<'_>) -> io::Result<()> {
     let (entries, _) = file.bytes.as_chunks::<OFFSET_ENTRY_BYTES>();
     let mut log = match LogBeside::open(file.path) {
         Ok(log) => log,
@@ -26,7 +21,7 @@ pub(super) fn dump(
     };
     let is_room = log.is_empty() && file.bytes.iter().all(|byte| *byte == 0);
     if entries.is_empty() || is_room {
-        writeln!(out, "{} is empty.", report.name)?;
+        writeln!(report.out, "{} is empty.", report.name)?;
     }
     let mut mismatches = BTreeMap::new();
     for (number, entry) in entries.iter().enumerate().filter(|_| !is_room) {
@@ -49,14 +44,10 @@ pub(super) fn dump(
                 report.tell(format_args!("byte {at}: offset: found {offset}, expected {in_log}, {place}"))?;
             }
         }
-        writeln!(out, "offset: {offset} position: {position}")?;
+        writeln!(report.out, "offset: {offset} position: {position}")?;
     }
-    if !mismatches.is_empty() {
-        writeln!(out, "Mismatches in :{}", report.name)?;
-    }
-    for (offset, in_log) in mismatches.iter().rev() {
-        writeln!(out, "  Index offset: {offset}, log offset: {in_log}")?;
-    }
+    let line = |(offset, in_log)| format!("  Index offset: {offset}, log offset: {in_log}");
+    report.list("Mismatches in :", mismatches.into_iter().rev().map(line))?;
     problem(file).map_or(Ok(()), |problem| report.tell(problem))
 }
 

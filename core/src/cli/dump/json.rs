@@ -8,7 +8,7 @@ use crate::bytes::Bytes;
 use data_encoding::BASE64;
 use serde_json::{Value, json};
 
-use super::entries::{Entries, Entry, Step};
+use super::entries::{Entries, Entry};
 use super::name::FileKind;
 use super::problems::{DumpProblem, Report};
 use super::{control, internal};
@@ -23,21 +23,18 @@ pub(super) fn dump(
     kind: FileKind,
     topic: Option<InternalTopic>,
     mut entries: Entries,
-    out: &mut dyn Write,
     report: &mut Report<'_>,
 ) -> io::Result<()> {
-    writeln!(out, "{}", file(report.name, kind))?;
+    writeln!(report.out, "{}", file(report.name, kind))?;
     loop {
-        let problems = match entries.step() {
-            Step::Entry(entry) if entry.magic < MAGIC => message_set(&entry, topic, out)?,
-            Step::Entry(entry) => batch(&entry, topic, out)?,
-            Step::End { left_bytes: 0, .. } => return Ok(()),
-            Step::End { at, left_bytes: bytes } => vec![DumpProblem::Tail { at, bytes }],
-            Step::Stop(problem) => vec![DumpProblem::Stops(problem)],
-            Step::Unreadable { at, why } => vec![DumpProblem::Unreadable { at, why }],
+        let problems = match entries.next() {
+            Ok(Some(entry)) if entry.magic < MAGIC => message_set(&entry, topic, report.out)?,
+            Ok(Some(entry)) => batch(&entry, topic, report.out)?,
+            Ok(None) => return Ok(()),
+            Err(problem) => vec![problem],
         };
         for problem in &problems {
-            writeln!(out, "{}", json!({"problem": problem.to_string()}))?;
+            writeln!(report.out, "{}", json!({"problem": problem.to_string()}))?;
             report.tell(*problem)?;
         }
         if problems.iter().any(DumpProblem::is_the_last) {

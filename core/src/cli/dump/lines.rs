@@ -1,16 +1,16 @@
 //! The lines of Kafka's dump tool.
 
-use std::io::{self, Write};
+use std::io;
 
-use crate::bytes::Bytes;
-
-use super::entries::{Entries, Entry, Step};
+use super::entries::{Entries, Entry};
 use super::gaps::Gaps;
 use super::name::FileKind;
 use super::problems::{DumpProblem, Report};
 use super::{control, internal};
 use crate::bytes::legacy::Message;
-use crate::bytes::{BatchHeader, ControlRecord, Fault, MAGIC, MAGIC_AT, Problem, Record, Records, TimestampType};
+use crate::bytes::{
+    BatchHeader, Bytes, ControlRecord, Fault, MAGIC, MAGIC_AT, Problem, Record, Records, TimestampType,
+};
 use crate::cli::java_utf8;
 use crate::ids::Offset;
 use crate::records::{self, InternalTopic};
@@ -20,35 +20,37 @@ pub(super) fn dump(
     kind: FileKind,
     topic: Option<InternalTopic>,
     mut entries: Entries,
-    out: &mut dyn Write,
     report: &mut Report<'_>,
 ) -> io::Result<()> {
-    writeln!(out, "Dumping {}", report.name)?;
+    writeln!(report.out, "Dumping {}", report.name)?;
     match kind {
-        FileKind::Segment { base_offset } => writeln!(out, "Log starting offset: {base_offset}")?,
+        FileKind::Segment { base_offset } => writeln!(report.out, "Log starting offset: {base_offset}")?,
         FileKind::Snapshot { end_offset, epoch } => {
-            writeln!(out, "Snapshot end offset: {end_offset}, epoch: {epoch}")?;
+            writeln!(report.out, "Snapshot end offset: {end_offset}, epoch: {epoch}")?;
         }
-        FileKind::Bootstrap => writeln!(out, "KRaft bootstrap snapshot")?,
+        FileKind::Bootstrap => writeln!(report.out, "KRaft bootstrap snapshot")?,
     }
-    let mut dump = Dump { out, report, topic, gaps: Gaps::default() };
+    let mut dump = Dump { report, topic, gaps: Gaps::default() };
     loop {
-        match entries.step() {
-            Step::Entry(entry) => match dump.entry(&entry) {
+        match entries.next() {
+            Ok(Some(entry)) => match dump.entry(&entry) {
                 Ok(()) => {}
                 Err(Stop::Output(error)) => return Err(error),
                 Err(Stop::Bytes(problem)) => return dump.report.tell(DumpProblem::Stops(problem.further(entry.at))),
                 Err(Stop::Record(problem)) => return dump.report.tell(problem),
             },
-            Step::End { at, left_bytes } => return dump.end(at, left_bytes),
-            Step::Stop(problem) => return dump.report.tell(DumpProblem::Stops(problem)),
-            Step::Unreadable { at, why } => return dump.report.tell(DumpProblem::Unreadable { at, why }),
+            Ok(None) => return dump.gaps.tell(dump.report),
+            Err(tail @ DumpProblem::Tail { bytes, .. }) => {
+                writeln!(dump.report.out, "Found {bytes} invalid bytes at the end of {}", dump.report.name)?;
+                dump.report.tell(tail)?;
+                return dump.gaps.tell(dump.report);
+            }
+            Err(problem) => return dump.report.tell(problem),
         }
     }
 }
 
 struct Dump<'a, 'b> {
-    out: &'a mut dyn Write,
     report: &'a mut Report<'b>,
     topic: Option<InternalTopic>,
     gaps: Gaps,
@@ -82,7 +84,7 @@ impl Dump<'_, '_> {
     fn batch(&mut self, entry: &Entry) -> Result<(), Stop> {
         let header = BatchHeader::decode(&entry.header)?;
         write!(
-            self.out,
+            self.report.out,
             "baseOffset: {} lastOffset: {} count: {} baseSequence: {} lastSequence: {} producerId: {} \
              producerEpoch: {} partitionLeaderEpoch: {} isTransactional: {} isControl: {} deleteHorizonMs: {}",
             header.base_offset,
@@ -101,7 +103,7 @@ impl Dump<'_, '_> {
             header.attributes.compression().map_err(|fault| self.stop_in_line(Problem::new(21, fault)))?;
         let is_valid = header.size_bytes().is_ok() && header.check_crc(&entry.bytes).is_ok();
         writeln!(
-            self.out,
+            self.report.out,
             " position: {} {}: {} size: {} magic: {} compresscodec: {compression} crc: {} isvalid: {}",
             entry.at,
             header.attributes.timestamp_type(),
@@ -131,34 +133,31 @@ impl Dump<'_, '_> {
 
     fn record(&mut self, header: &BatchHeader, record: &Record, at: u64) -> Result<(), Stop> {
         self.follows(record.offset, at)?;
-        let time = RecordTime {
-            kind: header.attributes.timestamp_type().name(),
-            timestamp_ms: header.read_timestamp_ms(record.timestamp_ms),
-        };
+        let time = (header.attributes.timestamp_type().name(), header.read_timestamp_ms(record.timestamp_ms));
         let (key_size, value_size) = (size(record.key.as_deref()), size(record.value.as_deref()));
         self.record_start(record.offset, time, key_size, value_size)?;
         let sequence = header.sequence_of(record);
         let keys: Vec<String> = record.headers.iter().map(|header| java_utf8(&header.key)).collect();
-        write!(self.out, " sequence: {sequence} headerKeys: [{}]", keys.join(","))?;
+        write!(self.report.out, " sequence: {sequence} headerKeys: [{}]", keys.join(","))?;
         if !header.attributes.is_control() {
             return self.contents(record.offset, at, record.key.as_ref(), record.value.as_ref());
         }
         let control = ControlRecord::decode(record).map_err(|problem| self.stop_in_line(problem))?;
-        Ok(writeln!(self.out, "{}", control::words(&control))?)
+        Ok(writeln!(self.report.out, "{}", control::words(&control))?)
     }
 
     /// Messages of magic 0 and 1: one, or a packed set.
     fn message_set(&mut self, entry: &Entry) -> Result<(), Stop> {
         let message = Message::decode(&entry.bytes)?;
-        write!(self.out, "offset: {}", message.offset)?;
+        write!(self.report.out, "offset: {}", message.offset)?;
         if message.magic < 0 {
             let fault = Fault::Magic { found: message.magic, expected: MAGIC };
             return Err(self.stop_in_line(Problem::new(MAGIC_AT, fault)));
         }
         let compression = message.compression().map_err(|fault| self.stop_in_line(Problem::new(17, fault)))?;
-        let kind = legacy_time(message.timestamp_type);
+        let kind = message.timestamp_type.map_or("NoTimestampType", TimestampType::name);
         writeln!(
-            self.out,
+            self.report.out,
             " position: {} {kind}: {} size: {} magic: {} compresscodec: {compression} crc: {} isvalid: {}",
             entry.at,
             message.timestamp_ms,
@@ -175,18 +174,18 @@ impl Dump<'_, '_> {
 
     fn message(&mut self, message: &Message, kind: &'static str, at: u64) -> Result<(), Stop> {
         self.follows(message.offset, at)?;
-        let time = RecordTime { kind, timestamp_ms: message.timestamp_ms };
+        let time = (kind, message.timestamp_ms);
         self.record_start(message.offset, time, message.key_size_bytes()?, message.value_size_bytes()?)?;
-        write!(self.out, " isValid: {} crc: {}", message.is_valid(), message.crc)?;
+        write!(self.report.out, " isValid: {} crc: {}", message.is_valid(), message.crc)?;
         match message.key().and_then(|key| message.value().map(|value| (key, value))) {
             Ok((key, value)) => self.contents(message.offset, at, key.as_ref(), value.as_ref()),
             Err(problem) => Err(self.stop_in_line(problem)),
         }
     }
 
-    fn record_start(&mut self, offset: Offset, time: RecordTime, key_size: i32, value_size: i32) -> io::Result<()> {
-        let RecordTime { kind, timestamp_ms } = time;
-        write!(self.out, "| offset: {offset} {kind}: {timestamp_ms} keySize: {key_size} valueSize: {value_size}")
+    fn record_start(&mut self, offset: Offset, time: (&str, i64), key_size: i32, value_size: i32) -> io::Result<()> {
+        let (kind, timestamp_ms) = time;
+        write!(self.report.out, "| offset: {offset} {kind}: {timestamp_ms} keySize: {key_size} valueSize: {value_size}")
     }
 
     /// Ends a record's line with its key and value: through the topic's decoder if it has one.
@@ -198,14 +197,14 @@ impl Dump<'_, '_> {
                 self.report.break_line()?;
                 return problem.map(Stop::Record).map_or(Ok(()), Err);
             };
-            write!(self.out, "{contents}")?;
+            write!(self.report.out, "{contents}")?;
             problem.map_or(Ok(()), |problem| self.report.tell(problem))?;
         } else {
             for (name, bytes) in [("key", key), ("payload", value)] {
-                bytes.map_or(Ok(()), |bytes| write!(self.out, " {name}: {}", java_utf8(bytes)))?;
+                bytes.map_or(Ok(()), |bytes| write!(self.report.out, " {name}: {}", java_utf8(bytes)))?;
             }
         }
-        Ok(writeln!(self.out)?)
+        Ok(writeln!(self.report.out)?)
     }
 
     /// Notes a record whose offset does not follow the last one.
@@ -219,26 +218,6 @@ impl Dump<'_, '_> {
     fn stop_in_line(&mut self, problem: Problem) -> Stop {
         self.report.break_line().map_or_else(Stop::Output, |()| Stop::Bytes(problem))
     }
-
-    fn end(&mut self, at: u64, left_bytes: u64) -> io::Result<()> {
-        let name = self.report.name;
-        if left_bytes > 0 {
-            writeln!(self.out, "Found {left_bytes} invalid bytes at the end of {name}")?;
-            self.report.tell(DumpProblem::Tail { at, bytes: left_bytes })?;
-        }
-        self.gaps.tell(name, self.out)
-    }
-}
-
-/// What a record line says of time.
-#[derive(Clone, Copy)]
-struct RecordTime {
-    kind: &'static str,
-    timestamp_ms: i64,
-}
-
-fn legacy_time(timestamp_type: Option<TimestampType>) -> &'static str {
-    timestamp_type.map_or("NoTimestampType", TimestampType::name)
 }
 
 /// As Java prints an `OptionalLong`.

@@ -5,8 +5,9 @@ use std::fs::File;
 use std::io;
 use std::path::Path;
 
-use super::entries::{Entries, Entry, Step};
+use super::entries::{Entries, Entry};
 use super::name::stem;
+use super::problems::DumpProblem;
 use crate::bytes::legacy::Message;
 use crate::bytes::{BatchHeader, MAGIC, Problem, Records};
 use crate::ids::Offset;
@@ -23,26 +24,13 @@ pub(super) struct LogBeside {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum IndexStops {
     /// A file that is needed is not there.
-    NoFile {
-        suffix: &'static str,
-    },
+    NoFile { suffix: &'static str },
     /// The position lies outside of the log.
-    OutsideLog {
-        at: usize,
-        position: i32,
-        log_bytes: u64,
-    },
+    OutsideLog { at: usize, position: i32, log_bytes: u64 },
     /// No whole batch begins at the position.
-    NoBatch {
-        at: usize,
-        position: i32,
-    },
+    NoBatch { at: usize, position: i32 },
     /// The log itself is broken.
-    InLog(Problem),
-    Unreadable {
-        at: u64,
-        why: io::ErrorKind,
-    },
+    InLog(DumpProblem),
 }
 
 impl fmt::Display for IndexStops {
@@ -58,7 +46,6 @@ impl fmt::Display for IndexStops {
                 write!(f, "byte {at}: position: found {position}, expected the start of a complete batch in the log")
             }
             IndexStops::InLog(problem) => write!(f, "in the log beside it: {problem}"),
-            IndexStops::Unreadable { at, why } => write!(f, "in the log beside it: byte {at}: cannot continue: {why}"),
         }
     }
 }
@@ -72,7 +59,7 @@ pub(super) fn open(path: &Path, suffix: &'static str) -> Result<File, IndexStops
 impl LogBeside {
     /// Opens the log beside an index.
     pub(super) fn open(path: &Path) -> Result<LogBeside, IndexStops> {
-        let unreadable = |error: io::Error| IndexStops::Unreadable { at: 0, why: error.kind() };
+        let unreadable = |error: io::Error| IndexStops::InLog(DumpProblem::Unreadable { at: 0, why: error.kind() });
         Ok(LogBeside { entries: Entries::new(open(path, ".log")?).map_err(unreadable)?, sound_from: None })
     }
 
@@ -111,11 +98,9 @@ impl LogBeside {
     }
 
     fn next(&mut self) -> Result<Option<Entry>, IndexStops> {
-        match self.entries.step() {
-            Step::Entry(entry) => Ok(Some(entry)),
-            Step::End { .. } => Ok(None),
-            Step::Stop(problem) => Err(IndexStops::InLog(problem)),
-            Step::Unreadable { at, why } => Err(IndexStops::Unreadable { at, why }),
+        match self.entries.next() {
+            Err(DumpProblem::Tail { .. }) => Ok(None),
+            next => next.map_err(IndexStops::InLog),
         }
     }
 
@@ -150,7 +135,7 @@ pub(super) fn first_offset(entry: &Entry) -> Offset {
 
 /// A batch's last offset. Of a message of magic 0 or 1, or a packed set of them, that is the offset in front.
 pub(super) fn last_offset(entry: &Entry) -> Result<Offset, IndexStops> {
-    let in_log = |problem: Problem| IndexStops::InLog(problem.further(entry.at));
+    let in_log = |problem: Problem| IndexStops::InLog(DumpProblem::Stops(problem.further(entry.at)));
     if entry.magic < MAGIC {
         return Message::decode(&entry.bytes).map(|message| message.offset).map_err(in_log);
     }
@@ -165,7 +150,7 @@ pub(super) fn stated_max_timestamp_ms(entry: &Entry) -> Option<i64> {
 
 /// The largest timestamp of a batch's records, as a consumer is told them; −1 if it has none.
 pub(super) fn max_timestamp_ms(entry: &Entry) -> Result<i64, IndexStops> {
-    let in_log = |problem: Problem| IndexStops::InLog(problem.further(entry.at));
+    let in_log = |problem: Problem| IndexStops::InLog(DumpProblem::Stops(problem.further(entry.at)));
     let mut max_ms = -1;
     if entry.magic < MAGIC {
         let messages = Message::decode(&entry.bytes).and_then(|message| message.messages()).map_err(in_log)?;

@@ -30,6 +30,7 @@ use clap::Args;
 use super::{Exit, Streams};
 use beside::Beside;
 use entries::Entries;
+use internal::topic_of;
 use name::Kind;
 use problems::{DumpProblem, Report};
 
@@ -79,7 +80,7 @@ pub(super) fn run(args: &DumpArgs, streams: &mut Streams<'_>) -> io::Result<Exit
 fn dump_file(path: &Path, manner: Manner, streams: &mut Streams<'_>) -> io::Result<Option<Exit>> {
     let shown = path.to_string_lossy();
     let base_name = path.file_name().unwrap_or(path.as_os_str()).to_string_lossy().into_owned();
-    let file = match open(path) {
+    let mut file = match open(path) {
         Ok(file) => file,
         Err(error) => {
             writeln!(streams.err, "kafka-lab: {shown}: cannot read: {error}")?;
@@ -97,35 +98,20 @@ fn dump_file(path: &Path, manner: Manner, streams: &mut Streams<'_>) -> io::Resu
             return Ok(refusal.exit());
         }
     };
-    let mut report = Report { name: &shown, err: streams.err, exit: Exit::Fine };
+    let mut report = Report { name: &shown, out: streams.out, err: streams.err, exit: Exit::Fine };
     match (kind, manner) {
-        (Kind::Log(kind), Manner::Lines) => {
-            let topic = internal::topic_of(path, kind);
-            lines::dump(kind, topic, Entries::new(file)?, streams.out, &mut report)?;
-        }
-        (Kind::Log(kind), Manner::Json) => {
-            let topic = internal::topic_of(path, kind);
-            json::dump(kind, topic, Entries::new(file)?, streams.out, &mut report)?;
-        }
-        (Kind::Log(_), Manner::Findings) => findings::dump(&file, &base_name, streams.out, &mut report)?,
+        (Kind::Log(kind), Manner::Lines) => lines::dump(kind, topic_of(path, kind), Entries::new(file)?, &mut report)?,
+        (Kind::Log(kind), Manner::Json) => json::dump(kind, topic_of(path, kind), Entries::new(file)?, &mut report)?,
+        (Kind::Log(_), Manner::Findings) => findings::dump(&file, &base_name, &mut report)?,
         (Kind::Beside(kind), manner) => {
-            let bytes = match read(file) {
-                Ok(bytes) => bytes,
-                Err(error) => {
-                    report.tell(DumpProblem::Unreadable { at: 0, why: error.kind() })?;
-                    return Ok(Some(report.exit));
-                }
-            };
-            beside::dump(Beside { kind, path, bytes: &bytes }, manner, streams.out, &mut report)?;
+            let mut bytes = Vec::new();
+            match file.read_to_end(&mut bytes) {
+                Ok(_) => beside::dump(Beside { kind, path, bytes: &bytes }, manner, &mut report)?,
+                Err(error) => report.tell(DumpProblem::Unreadable { at: 0, why: error.kind() })?,
+            }
         }
     }
     Ok(Some(report.exit))
-}
-
-fn read(mut file: File) -> io::Result<Vec<u8>> {
-    let mut bytes = Vec::new();
-    file.read_to_end(&mut bytes)?;
-    Ok(bytes)
 }
 
 /// Opens a file, and not a folder.

@@ -1,4 +1,4 @@
-//! What a dump tells on standard error.
+//! Where a dump writes, and what it tells on standard error.
 
 use std::fmt;
 use std::io::{self, Write};
@@ -51,9 +51,10 @@ impl fmt::Display for DumpProblem {
     }
 }
 
-/// Tells a file's problems as they come up: a file may have millions.
+/// Where one file is printed. Its problems are told as they come up: a file may have millions.
 pub(in crate::cli) struct Report<'a> {
     pub(in crate::cli) name: &'a str,
+    pub(in crate::cli) out: &'a mut dyn Write,
     pub(in crate::cli) err: &'a mut dyn Write,
     pub(in crate::cli) exit: Exit,
 }
@@ -62,6 +63,15 @@ impl Report<'_> {
     pub(in crate::cli) fn tell(&mut self, problem: impl fmt::Display) -> io::Result<()> {
         self.exit = Exit::Problems;
         writeln!(self.err, "kafka-lab: {}: {problem}", self.name)
+    }
+
+    /// Prints one of the lists that end a file's dump, under a heading that names the file; nothing if it is empty.
+    pub(in crate::cli) fn list(&mut self, heading: &str, lines: impl IntoIterator<Item = String>) -> io::Result<()> {
+        let mut lines = lines.into_iter().peekable();
+        if lines.peek().is_some() {
+            writeln!(self.out, "{heading}{}", self.name)?;
+        }
+        lines.try_for_each(|line| writeln!(self.out, "{line}"))
     }
 
     /// Ends the line that Kafka's tool, and so ours, stopped within.

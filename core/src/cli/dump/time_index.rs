@@ -1,6 +1,6 @@
 //! The lines of Kafka's dump tool for a `.timeindex`: its entries, and what the log says else.
 
-use std::io::{self, Read, Write};
+use std::io::{self, Read};
 
 use super::beside::{Beside, problem};
 use super::log_beside::{
@@ -13,29 +13,12 @@ use crate::log::{OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES, TimeEntry, absolute, raw_
 /// So many entries at the end of an index are looked at first (Kafka: `AbstractIndex.warmEntries`).
 const WARM_ENTRIES: usize = 8192 / OFFSET_ENTRY_BYTES;
 
-/// What an entry says, beside what the log or the entry before it says.
-type Pair<T> = (T, T);
-
-/// What Kafka's tool lists behind the entries.
-#[derive(Debug, Default)]
-struct Errors {
-    mismatches: Vec<Pair<i64>>,
-    out_of_order: Vec<Pair<i64>>,
-    not_found: Vec<Pair<Offset>>,
-}
-
 /// Prints an index.
-pub(super) fn dump(
-    base_offset: Offset,
-    file: Beside<'_>,
-    out: &mut dyn Write,
-    report: &mut Report<'_>,
-) -> io::Result<()> {
+pub(super) fn dump(base_offset: Offset, file: Beside<'_>, report: &mut Report<'_>) -> io::Result<()> {
     let mut check = match Check::new(base_offset, file) {
         Ok(check) => check,
         Err(stops) => return report.tell(stops),
     };
-    let mut errors = Errors::default();
     let mut before_ms = -1;
     let (entries, _) = file.bytes.as_chunks::<TIME_ENTRY_BYTES>();
     for (number, bytes) in entries.iter().enumerate() {
@@ -45,25 +28,30 @@ pub(super) fn dump(
             break;
         }
         let at = number * TIME_ENTRY_BYTES;
-        let complaint = match check.entry(at, entry, before_ms, &mut errors) {
+        let complaint = match check.entry(at, entry, before_ms) {
             Ok(complaint) => complaint,
             Err(stops) => return report.tell(stops),
         };
         if let Some(complaint) = complaint.filter(|_| *bytes != [0; TIME_ENTRY_BYTES]) {
             report.tell(complaint)?;
         }
-        writeln!(out, "timestamp: {} offset: {}", entry.timestamp_ms, entry.offset)?;
+        writeln!(report.out, "timestamp: {} offset: {}", entry.timestamp_ms, entry.offset)?;
         before_ms = entry.timestamp_ms;
     }
-    errors.print(report.name, out)?;
+    report.list("Found timestamp mismatch in :", check.mismatches)?;
+    report.list("Found out of order timestamp in :", check.out_of_order)?;
+    report.list("The following indexed offsets are not found in :", check.not_found)?;
     problem(file).map_or(Ok(()), |problem| report.tell(problem))
 }
 
-/// The other files of the segment.
+/// The other files of the segment, and the lines that Kafka's tool lists behind the entries.
 struct Check {
     base_offset: Offset,
     log: LogBeside,
     offset_index: Vec<u8>,
+    mismatches: Vec<String>,
+    out_of_order: Vec<String>,
+    not_found: Vec<String>,
 }
 
 impl Check {
@@ -72,22 +60,16 @@ impl Check {
         let mut offset_index = Vec::new();
         let read = open(file.path, ".index")?.read_to_end(&mut offset_index);
         read.map_err(|_| IndexStops::NoFile { suffix: ".index" })?;
-        Ok(Check { base_offset, log, offset_index })
+        Ok(Check { base_offset, log, offset_index, mismatches: vec![], out_of_order: vec![], not_found: vec![] })
     }
 
     /// Compares an entry with the log. Says what is wrong with it.
-    fn entry(
-        &mut self,
-        at: usize,
-        entry: TimeEntry,
-        before_ms: i64,
-        errors: &mut Errors,
-    ) -> Result<Option<String>, IndexStops> {
+    fn entry(&mut self, at: usize, entry: TimeEntry, before_ms: i64) -> Result<Option<String>, IndexStops> {
         let position = lookup(&self.offset_index, self.base_offset, entry.offset);
         let batch = self.log.find(at + 8, position, entry.offset)?;
         let found = batch.as_ref().map_or(Ok(Offset(-1)), last_offset)?;
         if found != entry.offset {
-            errors.not_found.push((entry.offset, found));
+            self.not_found.push(format!("Indexed offset: {}, found log offset: {found}", entry.offset));
         }
         let Some(batch) = batch.filter(|batch| first_offset(batch) <= entry.offset) else {
             let place = at + 8;
@@ -97,14 +79,14 @@ impl Check {
             // Kafka 3 can index the record with the largest timestamp. The tool lists that entry, but look-ups work.
             return Ok(stated_max_timestamp_ms(&batch).and_then(|max_ms| wrong_timestamp(at, entry, max_ms)));
         }
-        let max_ms = max_timestamp_ms(&batch)?;
-        if before_ms >= entry.timestamp_ms {
-            errors.out_of_order.push((entry.timestamp_ms, before_ms));
+        let (index_ms, max_ms) = (entry.timestamp_ms, max_timestamp_ms(&batch)?);
+        if before_ms >= index_ms {
+            self.out_of_order.push(format!("  Index timestamp: {index_ms}, Previously indexed timestamp: {before_ms}"));
         }
-        if max_ms == entry.timestamp_ms {
+        if max_ms == index_ms {
             return Ok(None);
         }
-        errors.mismatches.push((entry.timestamp_ms, max_ms));
+        self.mismatches.push(format!("  Index timestamp: {index_ms}, log timestamp: {max_ms}"));
         // Compaction takes records and leaves the header as it was: an index may be right where the tool complains.
         Ok(wrong_timestamp(at, entry, stated_max_timestamp_ms(&batch).unwrap_or(max_ms)))
     }
@@ -114,30 +96,6 @@ fn wrong_timestamp(at: usize, entry: TimeEntry, expected: i64) -> Option<String>
     let found = entry.timestamp_ms;
     (found != expected)
         .then(|| format!("byte {at}: timestamp: found {found}, expected {expected}, the batch's largest"))
-}
-
-impl Errors {
-    fn print(&self, name: &str, out: &mut dyn Write) -> io::Result<()> {
-        if !self.mismatches.is_empty() {
-            writeln!(out, "Found timestamp mismatch in :{name}")?;
-        }
-        for (index, log) in &self.mismatches {
-            writeln!(out, "  Index timestamp: {index}, log timestamp: {log}")?;
-        }
-        if !self.out_of_order.is_empty() {
-            writeln!(out, "Found out of order timestamp in :{name}")?;
-        }
-        for (index, before) in &self.out_of_order {
-            writeln!(out, "  Index timestamp: {index}, Previously indexed timestamp: {before}")?;
-        }
-        if !self.not_found.is_empty() {
-            writeln!(out, "The following indexed offsets are not found in :{name}")?;
-        }
-        for (index, log) in &self.not_found {
-            writeln!(out, "Indexed offset: {index}, found log offset: {log}")?;
-        }
-        Ok(())
-    }
 }
 
 /// The position that the offset index has for an offset (Kafka: `AbstractIndex.largestLowerBoundSlotFor`). With room
