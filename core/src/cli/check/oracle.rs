@@ -11,6 +11,10 @@ use csv::StringRecord;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+/// The columns of each kind of file.
+const STATES: [&str; 6] = ["spec", "constants", "invariant", "result", "distinct_states", "depth"];
+const LEVELS: [&str; 4] = ["spec", "constants", "level", "new_distinct_states"];
+
 /// A row that could not be judged, or is not equal: what was found, and what was expected.
 type Differs = String;
 
@@ -35,40 +39,27 @@ impl Counts {
     }
 }
 
-/// The columns of a file, by their place in a row.
-#[derive(Clone, Copy, Debug)]
-enum Columns {
-    States { spec: usize, constants: usize, invariant: usize, result: usize, states: usize, depth: usize },
-    Levels { spec: usize, constants: usize, level: usize, states: usize },
+/// A row, read by the names of its columns.
+#[derive(Clone, Copy)]
+struct Row<'a> {
+    header: &'a StringRecord,
+    cells: &'a StringRecord,
 }
 
-impl Columns {
-    fn of(header: &StringRecord) -> Option<Columns> {
-        let column = |name: &str| header.iter().position(|known| known.trim() == name);
-        let (spec, constants) = (column("spec")?, column("constants")?);
-        if let (Some(level), Some(states)) = (column("level"), column("new_distinct_states")) {
-            return Some(Columns::Levels { spec, constants, level, states });
-        }
-        Some(Columns::States {
-            spec,
-            constants,
-            invariant: column("invariant")?,
-            result: column("result")?,
-            states: column("distinct_states")?,
-            depth: column("depth")?,
-        })
+impl<'a> Row<'a> {
+    fn get(self, column: &str) -> &'a str {
+        let place = self.header.iter().position(|known| known.trim() == column);
+        place.and_then(|place| self.cells.get(place)).unwrap_or_default().trim()
     }
 
-    fn model(self, row: &StringRecord) -> Result<(Spec, Constants), Differs> {
-        let (Columns::States { spec, constants, .. } | Columns::Levels { spec, constants, .. }) = self;
-        let (name, text) = (field(row, spec), field(row, constants));
-        let spec = Spec::parse(name).ok_or_else(|| format!("there is no module '{name}'"))?;
-        Ok((spec, Constants::parse(text).map_err(|problem| problem.to_string())?))
+    fn same(self, column: &str, got: impl ToString) -> Result<(), Differs> {
+        let (expected, got) = (self.get(column), got.to_string());
+        if expected == got { Ok(()) } else { Err(format!("{column}: expected {expected}, got {got}")) }
     }
 }
 
-fn field(row: &StringRecord, column: usize) -> &str {
-    row.get(column).unwrap_or_default().trim()
+fn has(header: &StringRecord, columns: &[&str]) -> bool {
+    columns.iter().all(|column| header.iter().any(|known| known.trim() == *column))
 }
 
 pub(super) fn run(files: &[PathBuf], streams: &mut Streams<'_>) -> io::Result<Exit> {
@@ -93,24 +84,19 @@ pub(super) fn run(files: &[PathBuf], streams: &mut Streams<'_>) -> io::Result<Ex
 
 /// How many rows a file has, and how many are equal; or why it can't be read.
 fn judge(file: &Path, counts: &mut Counts, streams: &mut Streams<'_>) -> io::Result<Result<(usize, usize), String>> {
-    let mut reader = match csv::Reader::from_path(file) {
-        Ok(reader) => reader,
+    let (header, mut reader) = match csv::Reader::from_path(file).and_then(|mut it| Ok((it.headers()?.clone(), it))) {
+        Ok(opened) => opened,
         Err(error) => return Ok(Err(format!("cannot read: {error}"))),
     };
-    let columns = match reader.headers() {
-        Ok(header) => Columns::of(header),
-        Err(error) => return Ok(Err(format!("cannot read: {error}"))),
-    };
-    let Some(columns) = columns else {
-        let states = "spec, constants, invariant, result, distinct_states, depth";
-        return Ok(Err(format!("expected the columns {states}, or spec, constants, level, new_distinct_states")));
-    };
+    if !has(&header, &STATES) && !has(&header, &LEVELS) {
+        return Ok(Err(format!("expected the columns {}, or {}", STATES.join(", "), LEVELS.join(", "))));
+    }
     let (mut rows, mut equal) = (0, 0);
     let mut levels: Vec<(Spec, Constants, usize)> = Vec::new();
     for (index, row) in reader.records().enumerate() {
         rows += 1;
         let differs = match &row {
-            Ok(row) => compare(columns, row, &mut levels, counts, streams.err).err(),
+            Ok(cells) => compare(Row { header: &header, cells }, &mut levels, counts, streams.err).err(),
             Err(error) => Some(format!("cannot read: {error}")),
         };
         match differs {
@@ -134,39 +120,36 @@ fn judge(file: &Path, counts: &mut Counts, streams: &mut Streams<'_>) -> io::Res
 }
 
 fn compare(
-    columns: Columns,
-    row: &StringRecord,
+    row: Row<'_>,
     levels: &mut Vec<(Spec, Constants, usize)>,
     counts: &mut Counts,
     err: &mut dyn Write,
 ) -> Result<(), Differs> {
-    let (spec, constants) = columns.model(row)?;
+    let spec = Spec::parse(row.get("spec")).ok_or_else(|| format!("there is no module '{}'", row.get("spec")))?;
+    let constants = Constants::parse(row.get("constants")).map_err(|problem| problem.to_string())?;
     let counted = counts.of(spec, constants, err);
-    match columns {
-        Columns::Levels { level, states, .. } => {
-            let number = whole(row, level)?;
-            match levels.iter_mut().find(|known| (known.0, known.1) == (spec, constants)) {
-                Some(known) => known.2 = known.2.max(number),
-                None => levels.push((spec, constants, number)),
-            }
-            let found = number.checked_sub(1).and_then(|index| counted.levels.get(index)).copied().unwrap_or(0);
-            same("new_distinct_states", field(row, states), found)
+    if has(row.header, &LEVELS) {
+        let level = row.get("level");
+        let number: usize = level.parse().map_err(|_| format!("expected a whole number, found '{level}'"))?;
+        match levels.iter_mut().find(|known| (known.0, known.1) == (spec, constants)) {
+            Some(known) => known.2 = known.2.max(number),
+            None => levels.push((spec, constants, number)),
         }
-        Columns::States { invariant, result, states, depth, .. } => {
-            let (name, result) = (field(row, invariant), field(row, result));
-            if let Some(name) = name.strip_suffix("(stop at first)") {
-                // What TLC had counted when it stopped depends on its order; how long the run is does not.
-                return same("result", result, first(counted, invariant_of(name.trim())?));
-            }
-            if name.starts_with("(none") {
-                same("result", result, "state space exhausted")?;
-            } else {
-                same("result", result, verdict(counted, invariant_of(name)?))?;
-            }
-            same("distinct_states", field(row, states), counted.states())?;
-            same("depth", field(row, depth), counted.depth())
-        }
+        let found = number.checked_sub(1).and_then(|index| counted.levels.get(index)).copied().unwrap_or(0);
+        return row.same("new_distinct_states", found);
     }
+    let name = row.get("invariant");
+    if let Some(name) = name.strip_suffix("(stop at first)") {
+        // What TLC had counted when it stopped depends on its order; how long the run is does not.
+        return row.same("result", first(counted, invariant_of(name.trim())?));
+    }
+    if name.starts_with("(none") {
+        row.same("result", "state space exhausted")?;
+    } else {
+        row.same("result", verdict(counted, invariant_of(name)?))?;
+    }
+    row.same("distinct_states", counted.states())?;
+    row.same("depth", counted.depth())
 }
 
 /// What TLC says when it stops at the first state that breaks an invariant.
@@ -179,14 +162,4 @@ fn first(counted: &Counted, invariant: Invariant) -> String {
 
 fn invariant_of(name: &str) -> Result<Invariant, Differs> {
     Invariant::parse(name).ok_or_else(|| format!("there is no invariant '{name}'"))
-}
-
-fn whole(row: &StringRecord, column: usize) -> Result<usize, Differs> {
-    let text = field(row, column);
-    text.parse().map_err(|_| format!("expected a whole number, found '{text}'"))
-}
-
-fn same(column: &str, expected: &str, got: impl ToString) -> Result<(), Differs> {
-    let got = got.to_string();
-    if expected == got { Ok(()) } else { Err(format!("{column}: expected {expected}, got {got}")) }
 }
