@@ -1,7 +1,6 @@
 //! Starts the cluster of `kafka-lab shell` or `kafka-lab serve`.
 
-use super::{Exit, Streams};
-use kafka_lab_model::text;
+use super::{Exit, Streams, read_text};
 use kafka_lab_shell::DEFAULT_CLUSTER;
 use kafka_lab_sim::gateway::Gateway;
 use kafka_lab_sim::scenario::{Scenario, Statement};
@@ -33,8 +32,4 @@ pub(super) fn start(script: &Scenario, play: impl FnOnce() -> Gateway) -> Result
         None if gateway.nodes().count() == 0 => Err("the script has no `cluster` line".into()),
         None => Ok(gateway),
     }
-}
-
-fn read_text(path: &Path) -> io::Result<String> {
-    Ok(text::decode(&std::fs::read(path)?).map_err(io::Error::other)?.text.into_owned())
 }

@@ -24,6 +24,7 @@ mod verify;
 use std::ffi::OsString;
 use std::fmt::Display;
 use std::io::{self, Write};
+use std::path::Path;
 
 use clap::{Parser, Subcommand};
 
@@ -72,6 +73,11 @@ impl Streams<'_> {
     fn fail(&mut self, exit: Exit, why: impl Display) -> io::Result<Exit> {
         writeln!(self.err, "kafka-lab: {why}").map(|()| exit)
     }
+}
+
+/// A file's text, in whichever encoding it was saved.
+fn read_text(path: &Path) -> io::Result<String> {
+    Ok(crate::text::decode(&std::fs::read(path)?).map_err(io::Error::other)?.text.into_owned())
 }
 
 /// Reads and checks what Kafka writes.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Deserialize;
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use crate::assignors::{Assignment, Assignor, Group, Member, Partition, Topic, assign};
 
 /// A member as the file has it.
@@ -23,9 +23,8 @@ struct Given {
 /// Partitions of each member, by their names.
 type Named = BTreeMap<String, BTreeSet<String>>;
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(row.take::<String>("id"));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::with_id(line);
     let name: String = row.take("assignor");
     for told in ["seq", "step", "what"] {
         row.take_if_given::<serde_json::Value>(told);
@@ -34,8 +33,7 @@ pub(super) fn check(line: &str) -> Checks {
     let order: String = row.take("order");
     let Some(assignor) = named(&name) else {
         row.fail("assignor", "one of Kafka's assignors", name);
-        row.finish(&mut checks);
-        return checks;
+        return row.finish();
     };
     match assign(assignor, &group) {
         Err(_) => row.compare("error", "IllegalStateException"),
@@ -54,8 +52,7 @@ pub(super) fn check(line: &str) -> Checks {
             }
         }
     }
-    row.finish(&mut checks);
-    checks
+    row.finish()
 }
 
 fn named(name: &str) -> Option<Assignor> {

@@ -7,7 +7,7 @@ use data_encoding::HEXLOWER_PERMISSIVE;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::row::Checks;
+use super::row::{Checks, Compared};
 use crate::bytes::{Attributes, BatchHeader, Compression, ControlRecord, Header, Record, RecordBatch, TimestampType};
 use crate::ids::{LeaderEpoch, Offset, ProducerEpoch, ProducerId};
 
@@ -54,7 +54,7 @@ struct RowRecord {
     headers: Vec<(String, Option<String>)>,
 }
 
-pub(super) fn check(line: &str) -> Checks {
+pub(super) fn check(line: &str) -> Compared {
     let row: Row = match serde_json::from_str(line) {
         Ok(row) => row,
         Err(error) => return Checks::new(line).failed("row", "a batch with the columns of batches.jsonl", error),
@@ -75,7 +75,7 @@ pub(super) fn check(line: &str) -> Checks {
         }
         (Err(problem), _) | (_, Err(problem)) => checks.fail("hex", "a batch", problem),
     }
-    checks
+    checks.finish()
 }
 
 fn compare_header(row: &Row, header: &BatchHeader, len: usize, checks: &mut Checks) {

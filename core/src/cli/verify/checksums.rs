@@ -2,9 +2,9 @@
 
 use data_encoding::HEXLOWER_PERMISSIVE;
 
-use super::row::{Checks, CsvRow};
+use super::row::{Checks, Compared, CsvRow};
 
-pub(super) fn check(row: &CsvRow) -> Checks {
+pub(super) fn check(row: &CsvRow) -> Compared {
     let hex = row.get("bytes_hex");
     let mut checks = Checks::new(hex);
     row.only(&["bytes_hex", "crc32c"], &mut checks);
@@ -12,5 +12,5 @@ pub(super) fn check(row: &CsvRow) -> Checks {
         Ok(bytes) => checks.compare("crc32c", row.get("crc32c"), format!("{:08x}", crc32c::crc32c(&bytes))),
         Err(_) => checks.fail("bytes_hex", "hexadecimal digits", hex),
     }
-    checks
+    checks.finish()
 }

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use crate::bytes::{Attributes, Bytes, ControlRecord, NO_SEQUENCE, Record, RecordBatch};
 use crate::ids::{Offset, ProducerEpoch, ProducerId};
 use crate::log::cleaner::{Cleaning, LoggedSegment, clean_in_memory, last_records};
@@ -36,9 +36,8 @@ struct Log {
     keys_max: usize,
 }
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let checks = Checks::new(row.take::<String>("id"));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::with_id(line);
     // What the operations were made from.
     let _: Option<String> = row.take_if_given("script");
     let mut log = Log {
@@ -51,7 +50,7 @@ pub(super) fn check(line: &str) -> Checks {
         segment_bytes: row.take("segment_bytes"),
         keys_max: row.take("map_capacity"),
     };
-    row.finish_ops(checks, |op, step| match op {
+    row.finish_ops(|op, step| match op {
         "append" => log.append_records(step),
         "marker" => log.append_marker(step),
         "roll" => {

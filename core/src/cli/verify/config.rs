@@ -6,23 +6,21 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value, json};
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use crate::settings::{
     Chosen, Idempotence, Scope, acks_number, auto_commits, check as check_settings, delivery_timeout_ms,
     generated_client_id, idempotence,
 };
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(row.take::<String>("id"));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::with_id(line);
     let _: String = row.take("set");
     let props: BTreeMap<String, String> = row.take("props");
     let kind: String = row.take("kind");
     let scopes = [Scope::Producer, Scope::Consumer, Scope::Topic, Scope::Broker];
     let Some(scope) = scopes.into_iter().find(|scope| scope.word() == kind) else {
         row.fail("kind", "producer, consumer, topic or broker", kind);
-        row.finish(&mut checks);
-        return checks;
+        return row.finish();
     };
     let outcome = check_settings(scope, props.iter().map(|(name, text)| (name.as_str(), text.as_str())));
     row.compare("accepted", outcome.is_ok());
@@ -36,8 +34,7 @@ pub(super) fn check(line: &str) -> Checks {
             row.compare("keys", refused.names);
         }
     }
-    row.finish(&mut checks);
-    checks
+    row.finish()
 }
 
 /// Value by value. A client id that a consumer gives itself has a number that the row does not tell.

@@ -1,7 +1,7 @@
 //! `election.csv`: a partition, a change, and the registration after it (Kafka: `PartitionChangeBuilder`,
 //! `PartitionRegistration.merge`).
 
-use super::row::{Checks, CsvRow};
+use super::row::{Checks, Compared, CsvRow};
 use crate::ids::{BrokerId, BrokerSet, LeaderEpoch};
 use crate::rules::election::{Change, Election, Registration};
 use crate::rules::partition_change::{Outcome, change_partition};
@@ -32,7 +32,7 @@ const NO_LEADER: &str = "-1";
 /// Not given, or not set.
 const NOT_GIVEN: &str = "~";
 
-pub(super) fn check(row: &CsvRow) -> Checks {
+pub(super) fn check(row: &CsvRow) -> Compared {
     let mut checks = Checks::new(row.get("id"));
     let Some((partition, change)) = inputs(row) else {
         return checks.failed("row", "numbers and names of the columns of election.csv", "something else");
@@ -60,7 +60,7 @@ pub(super) fn check(row: &CsvRow) -> Checks {
     }
     let known: Vec<&str> = INPUTS.into_iter().chain(answers.iter().map(|(column, _)| *column)).collect();
     row.only(&known, &mut checks);
-    checks
+    checks.finish()
 }
 
 fn inputs(row: &CsvRow) -> Option<(Registration, Change)> {

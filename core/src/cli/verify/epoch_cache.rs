@@ -1,13 +1,12 @@
 //! `epoch_cache.jsonl`: steps with the entries after each, then questions (Kafka: `LeaderEpochFileCache`).
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use crate::ids::{LeaderEpoch, Offset};
 use crate::rules::epoch_cache::{EndOffset, EpochCache, end_offset_for_epoch};
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(row.take::<String>("id"));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::with_id(line);
     let mut cache = EpochCache::default();
     for (op, mut step) in row.steps("ops") {
         let offset = Offset(step.take("offset"));
@@ -19,9 +18,7 @@ pub(super) fn check(line: &str) -> Checks {
         }
         let entries: Vec<_> = cache.entries().iter().map(|entry| (entry.epoch.0, entry.start.0)).collect();
         step.compare("entries", entries);
-        if !step.finish(&mut checks) {
-            return checks;
-        }
+        step.finish()?;
     }
     let log_end = Offset(row.take("leo"));
     row.compare_each("end_offset_for", |asked| {
@@ -37,8 +34,7 @@ pub(super) fn check(line: &str) -> Checks {
     row.compare_each("prev_next", |asked| {
         vec![number(cache.previous_epoch(epoch(asked))), number(cache.next_epoch(epoch(asked)))]
     });
-    row.finish(&mut checks);
-    checks
+    row.finish()
 }
 
 /// An epoch of these files fits; one that does not is answered wrongly, and shown.

@@ -3,7 +3,7 @@
 use crate::bytes::Bytes;
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::{Checks, Compared};
 use crate::ids::{LeaderEpoch, Offset, ProducerEpoch, ProducerId};
 use crate::log::{SegmentFiles, collect_aborted};
 use crate::rules::epoch_cache::EpochCache;
@@ -42,9 +42,8 @@ struct Log {
     log_end: Offset,
 }
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(format!("log {}", row.take::<i64>("log")));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::numbered(line, "log");
     // Its segments are given.
     let _: bool = row.take("small_segments");
     let log = log(&mut row);
@@ -59,12 +58,12 @@ pub(super) fn check(line: &str) -> Checks {
             };
         vec![Some(epoch.into()), Some(end)]
     });
-    for (_, mut step) in row.steps("fetches") {
+    // No fetch depends on another, so all are compared.
+    let fetches = row.steps("fetches").map(|(_, mut step)| {
         log.fetch(&mut step);
-        step.finish(&mut checks);
-    }
-    row.finish(&mut checks);
-    checks
+        step.finish()
+    });
+    fetches.chain([row.finish()]).filter_map(Result::err).reduce(Checks::and).map_or(Ok(()), Err)
 }
 
 fn log(row: &mut Fields) -> Log {

@@ -4,7 +4,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
-use super::row::Checks;
+use super::row::{Checks, Compared};
 use crate::ids::Tick;
 
 /// A step lasts so long, if neither it nor the next one says otherwise.
@@ -16,16 +16,26 @@ pub(super) struct Fields {
     /// What stands before a field's name where it differs: empty, or a step's number and kind.
     place: String,
     values: Map<String, Value>,
-    differing: Vec<(String, String, String)>,
+    checks: Checks,
 }
 
 impl Fields {
-    pub(super) fn of_line(line: &str) -> Fields {
-        Fields::new(String::new(), serde_json::from_str(line).unwrap_or_default())
+    /// A row that is named by its `id`.
+    pub(super) fn with_id(line: &str) -> Fields {
+        let mut row = Fields::new(String::new(), String::new(), serde_json::from_str(line).unwrap_or_default());
+        row.checks.input = row.take("id");
+        row
     }
 
-    fn new(place: String, value: Value) -> Fields {
-        let mut fields = Fields { place, values: Map::new(), differing: Vec::new() };
+    /// A row that is named by the number in a field, as in "seq 12".
+    pub(super) fn numbered(line: &str, name: &str) -> Fields {
+        let mut row = Fields::new(String::new(), String::new(), serde_json::from_str(line).unwrap_or_default());
+        row.checks.input = format!("{name} {}", row.take::<i64>(name));
+        row
+    }
+
+    fn new(input: String, place: String, value: Value) -> Fields {
+        let mut fields = Fields { place, values: Map::new(), checks: Checks::new(input) };
         match value {
             Value::Object(values) => fields.values = values,
             other => fields.fail("row", "an object", other),
@@ -35,11 +45,11 @@ impl Fields {
 
     /// The steps of a sequence, each with its field `op`; empty if a step has none.
     pub(super) fn steps(&mut self, name: &str) -> impl Iterator<Item = (String, Fields)> + use<> {
-        let steps: Vec<Value> = self.take(name);
-        steps.into_iter().enumerate().map(|(number, step)| {
+        let (steps, input) = (self.take::<Vec<Value>>(name), self.checks.input.clone());
+        steps.into_iter().enumerate().map(move |(number, step)| {
             let op = step.get("op").and_then(Value::as_str).unwrap_or_default().to_owned();
             let kind = if op.is_empty() { String::new() } else { format!(", {op}") };
-            let mut fields = Fields::new(format!("step {number}{kind}: "), step);
+            let mut fields = Fields::new(input.clone(), format!("step {number}{kind}: "), step);
             fields.values.shift_remove("op");
             (op, fields)
         })
@@ -105,30 +115,23 @@ impl Fields {
 
     /// Notes a field that cannot be compared.
     pub(super) fn fail(&mut self, name: &str, expected: impl ToString, got: impl ToString) {
-        self.differing.push((format!("{}{name}", self.place), expected.to_string(), got.to_string()));
+        self.checks.fail(&format!("{}{name}", self.place), expected, got);
     }
 
     /// Finishes a row whose `ops` are all that is left of it. The first step that differs ends the comparison.
-    pub(super) fn finish_ops(mut self, mut checks: Checks, mut perform: impl FnMut(&str, &mut Fields)) -> Checks {
+    pub(super) fn finish_ops(mut self, mut perform: impl FnMut(&str, &mut Fields)) -> Compared {
         for (op, mut step) in self.steps("ops") {
             perform(&op, &mut step);
-            if !step.finish(&mut checks) {
-                return checks;
-            }
+            step.finish()?;
         }
-        self.finish(&mut checks);
-        checks
+        self.finish()
     }
 
-    /// Hands over what differs, and what nobody has looked at. Was all well?
-    pub(super) fn finish(self, checks: &mut Checks) -> bool {
-        let well = self.differing.is_empty() && self.values.is_empty();
-        for (column, expected, got) in self.differing {
-            checks.fail(&column, expected, got);
+    /// Hands over what differs, and what nobody has looked at.
+    pub(super) fn finish(mut self) -> Compared {
+        for (name, value) in std::mem::take(&mut self.values) {
+            self.fail(&name, value, "a field that this version does not compare");
         }
-        for (name, value) in self.values {
-            checks.fail(&format!("{}{name}", self.place), value, "a field that this version does not compare");
-        }
-        well
+        self.checks.finish()
     }
 }

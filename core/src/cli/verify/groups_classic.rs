@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use crate::groups::classic::{
     Answer, ClassicGroup, GroupError, GroupSettings, Identity, JoinRequest, Joined, MemberProtocol, Request,
     SyncRequest,
@@ -30,9 +30,8 @@ struct Desk {
     old: Vec<Request>,
 }
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(format!("seq {}", row.take::<i64>("seq")));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::numbered(line, "seq");
     row.take::<String>("name");
     let settings = GroupSettings { initial_delay_ms: row.take("initial_delay_ms"), session_least_ms: 50 };
     let mut desk = Desk {
@@ -48,12 +47,9 @@ pub(super) fn check(line: &str) -> Checks {
     for (number, (op, mut step, at, last)) in row.timed_steps().into_iter().enumerate() {
         desk.take(number as Request, &op, &mut step, at, last);
         step.take_if_given::<Value>("leader_pick");
-        if !step.finish(&mut checks) {
-            return checks;
-        }
+        step.finish()?;
     }
-    row.finish(&mut checks);
-    checks
+    row.finish()
 }
 
 /// The join requests that created the members that Kafka later picked as leaders by chance (`leader_pick`).

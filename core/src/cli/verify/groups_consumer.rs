@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use crate::assignors::{Assignment, Assignor, Group, Partition, assign};
 use crate::groups::consumer::{
     Broker, ConsumerGroup, ConsumerGroupError, ConsumerGroupSettings, Heartbeat, TopicPartition,
@@ -83,9 +83,8 @@ fn worth(group: &Group, of: &[Vec<Partition>]) -> (Vec<usize>, usize, Vec<Partit
     (counts, kept.count(), given)
 }
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(format!("seq {}", row.take::<i64>("seq")));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::numbered(line, "seq");
     row.take::<String>("name");
     let mut desk = Desk { topics: row.take("topics"), targets: BTreeMap::new() };
     let (mut group, mut committed, mut told): (Option<ConsumerGroup>, BTreeMap<TopicPartition, i64>, Value) =
@@ -112,12 +111,9 @@ pub(super) fn check(line: &str) -> Checks {
             step.fail("after", &expected, &is);
         }
         told = is;
-        if !step.finish(&mut checks) {
-            return checks;
-        }
+        step.finish()?;
     }
-    row.finish(&mut checks);
-    checks
+    row.finish()
 }
 
 /// What is answered; nothing where nobody is asked.

@@ -5,14 +5,13 @@ use crate::bytes::Bytes;
 use data_encoding::HEXLOWER;
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use crate::bytes::{Record, RecordBatch};
 use crate::ids::Offset;
 use crate::log::{OffsetIndex, Segment, SegmentConfig, TimeEntry, TimeIndex};
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(row.take::<String>("id"));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::with_id(line);
     let config = SegmentConfig { index_interval_bytes: row.take("index_interval_bytes") };
     let mut segment = Segment::new(Offset(row.take("base_offset")), config);
     append_all(&mut row, &mut segment);
@@ -39,8 +38,7 @@ pub(super) fn check(line: &str) -> Checks {
     if TimeIndex::decode(segment.base_offset(), &times.encode()).as_ref() != Ok(times) {
         row.fail("timeindex_file_hex (read again)", "the same entries", "others");
     }
-    row.finish(&mut checks);
-    checks
+    row.finish()
 }
 
 fn append_all(row: &mut Fields, segment: &mut Segment) {

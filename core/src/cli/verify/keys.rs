@@ -3,10 +3,10 @@
 
 use data_encoding::HEXLOWER_PERMISSIVE;
 
-use super::row::{Checks, CsvRow};
+use super::row::{Checks, Compared, CsvRow};
 use crate::rules::partition_for_key::{murmur2, partition_for_key, to_positive};
 
-pub(super) fn check(row: &CsvRow) -> Checks {
+pub(super) fn check(row: &CsvRow) -> Compared {
     let hex = row.get("key_hex");
     let mut checks = Checks::new(format!("key {hex}"));
     let Ok(key) = HEXLOWER_PERMISSIVE.decode(hex.as_bytes()) else {
@@ -24,5 +24,5 @@ pub(super) fn check(row: &CsvRow) -> Checks {
             _ => checks.fail(column, expected, "a column that this version does not compare"),
         }
     }
-    checks
+    checks.finish()
 }

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use crate::ids::{LeaderEpoch, Offset};
 use crate::rules::append::assign_offsets;
 use crate::rules::append_check::{AppendCheck, ArrivingRecord, TopicLimits, check_append};
@@ -53,9 +53,8 @@ struct Log {
     log_end: Offset,
 }
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let checks = Checks::new(row.take::<String>("id"));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::with_id(line);
     let limits = TopicLimits {
         segment_bytes: row.take("segment_bytes"),
         max_message_bytes: row.take("max_message_bytes"),
@@ -72,7 +71,7 @@ pub(super) fn check(line: &str) -> Checks {
         high_watermark: Offset::ZERO,
         log_end: Offset::ZERO,
     };
-    row.finish_ops(checks, |op, step| {
+    row.finish_ops(|op, step| {
         log.perform(op, step);
         step.compare("log_start", log.log_start.0);
         step.compare("hw", log.high_watermark.0);

@@ -29,9 +29,8 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use serde_json::Value;
 
-use super::{Exit, Streams};
-use crate::text;
-use row::{Checks, CsvRow};
+use super::{Exit, Streams, read_text};
+use row::{Compared, CsvRow, shortened};
 
 /// How many differing rows are printed unless all are asked for.
 const PRINTED_ROWS: usize = 3;
@@ -68,8 +67,8 @@ struct Table {
 /// How a row is judged: a JSON object a line, or a row of a CSV file whose first line names the columns.
 #[derive(Clone, Copy, Debug)]
 enum Check {
-    Json(fn(&str) -> Checks),
-    Csv(fn(&CsvRow) -> Checks),
+    Json(fn(&str) -> Compared),
+    Csv(fn(&CsvRow) -> Compared),
 }
 
 const TABLES: &[Table] = &[
@@ -97,11 +96,11 @@ const TABLES: &[Table] = &[
     csv("murmur2.csv", &["key_hex", "murmur2", "to_positive"], keys::check),
 ];
 
-const fn json(name: &'static str, columns: &'static [&'static str], check: fn(&str) -> Checks) -> Table {
+const fn json(name: &'static str, columns: &'static [&'static str], check: fn(&str) -> Compared) -> Table {
     Table { name, columns, check: Check::Json(check) }
 }
 
-const fn csv(name: &'static str, columns: &'static [&'static str], check: fn(&CsvRow) -> Checks) -> Table {
+const fn csv(name: &'static str, columns: &'static [&'static str], check: fn(&CsvRow) -> Compared) -> Table {
     Table { name, columns, check: Check::Csv(check) }
 }
 
@@ -123,28 +122,32 @@ impl Table {
 
 fn verify_file(path: &Path, all: bool, streams: &mut Streams<'_>) -> io::Result<Exit> {
     let shown = path.display();
-    let text = match read_lines(path) {
+    let text = match read_text(path) {
         Ok(text) => text,
-        Err(error) => {
-            return streams.fail(Exit::Usage, format!("{shown}: cannot read: {error}"));
-        }
+        Err(error) => return streams.fail(Exit::Usage, format!("{shown}: cannot read: {error}")),
     };
-    let Some(table) = text.first().and_then(|line| Table::of_first_line(line)) else {
+    let mut lines: Vec<&str> = text.lines().collect();
+    // A column may be empty, so only lines of nothing at the end are dropped.
+    while lines.pop_if(|line| line.is_empty()).is_some() {}
+    let head = lines.first().copied().unwrap_or_default();
+    let Some(table) = Table::of_first_line(head) else {
         let known = TABLES.iter().map(|table| table.name).collect::<Vec<_>>().join(", ");
         return streams.fail(Exit::Usage, format!("{shown}: found unknown columns, expected those of {known}"));
     };
     let mut rows = 0_usize;
     let mut differing = 0_usize;
-    for (number, line) in rows_of(table.check, &text) {
+    for (number, line) in (1..).zip(lines) {
+        let compared = match table.check {
+            Check::Json(check) => check(line),
+            Check::Csv(_) if number == 1 => continue,
+            Check::Csv(check) => CsvRow::new(head, line).and_then(|row| check(&row)),
+        };
         rows += 1;
-        let checks = check_row(table.check, &text, line);
-        if checks.differences().is_empty() {
-            continue;
-        }
+        let Err(checks) = compared else { continue };
         differing += 1;
         if all || differing <= PRINTED_ROWS {
-            writeln!(streams.out, "{shown}:{number}: {} differs", checks.input())?;
-            for difference in checks.differences() {
+            writeln!(streams.out, "{shown}:{number}: {} differs", shortened(&checks.input))?;
+            for difference in checks.differences {
                 writeln!(streams.out, "  {difference}")?;
             }
         }
@@ -154,31 +157,4 @@ fn verify_file(path: &Path, all: bool, streams: &mut Streams<'_>) -> io::Result<
     }
     writeln!(streams.out, "{shown}: {} of {rows}", rows - differing)?;
     Ok(if differing == 0 { Exit::Fine } else { Exit::Problems })
-}
-
-/// The file's lines; a column may be empty, so only lines of nothing at the end are dropped.
-fn read_lines(path: &Path) -> io::Result<Vec<String>> {
-    let file = std::fs::read(path)?;
-    let read = text::decode(&file).map_err(|other| io::Error::new(io::ErrorKind::InvalidData, other))?;
-    let mut lines: Vec<String> = read.text.lines().map(str::to_owned).collect();
-    while lines.last().is_some_and(String::is_empty) {
-        lines.pop();
-    }
-    Ok(lines)
-}
-
-/// The rows with their line numbers, 1 for the first line.
-fn rows_of(check: Check, text: &[String]) -> impl Iterator<Item = (usize, &str)> {
-    let head = usize::from(matches!(check, Check::Csv(_)));
-    text.iter().enumerate().skip(head).map(|(index, line)| (index + 1, line.as_str()))
-}
-
-fn check_row(check: Check, text: &[String], line: &str) -> Checks {
-    match check {
-        Check::Json(check) => check(line),
-        Check::Csv(check) => match CsvRow::new(text.first().map_or("", String::as_str), line) {
-            Ok(row) => check(&row),
-            Err(checks) => checks,
-        },
-    }
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use crate::command::Acks;
 use crate::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset};
 use crate::rules::acknowledge::{Admission, LateAnswer, answer_waiting};
@@ -29,11 +29,10 @@ struct Stage {
     now_ms: i64,
 }
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let checks = Checks::new(row.take::<String>("id"));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::with_id(line);
     let mut stage = stage(&mut row);
-    row.finish_ops(checks, |op, step| {
+    row.finish_ops(|op, step| {
         stage.now_ms = step.take_if_given("time").unwrap_or(0);
         stage.perform(op, step);
         stage.compare(step);

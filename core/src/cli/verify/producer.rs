@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use super::sent::{numbered, plain_batch};
 use crate::ids::{Offset, PartitionId, ProducerEpoch, ProducerId, ProducerIdAndEpoch, Tick, TransactionalId};
 use crate::rules::end_txn_marker::MarkerVerdict;
@@ -14,9 +14,8 @@ use crate::transactions::{TransactionSupport, TransactionVersion, TxnMarker};
 use crate::world::harness::{Appended, Harness, MarkerRefused};
 use crate::world::{ErrorCode, Replica, StoredBatch};
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(row.take::<String>("id"));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::with_id(line);
     // The follower never fetches, so only the row moves the high watermark.
     let mut harness = Harness::after(&format!(
         "cluster brokers=2 transaction.state.log.num.partitions=1 transaction.partition.verification.enable={}\n\
@@ -34,9 +33,7 @@ pub(super) fn check(line: &str) -> Checks {
         step.compare("hw", replica.high_watermark.0);
         step.compare("first_unstable", replica.first_unstable.map(|(offset, _)| offset.0));
         step.compare("lso", replica.last_stable_offset().0);
-        if !step.finish(&mut checks) {
-            return checks;
-        }
+        step.finish()?;
     }
     if let Some(replica) = harness.replica(PartitionId::FIRST) {
         row.compare("state", listed(replica));
@@ -45,8 +42,7 @@ pub(super) fn check(line: &str) -> Checks {
         let aborted = replica.aborted(Offset::ZERO, replica.log.log_end());
         row.compare("aborted", aborted.iter().map(fields).collect::<Vec<_>>());
     }
-    row.finish(&mut checks);
-    checks
+    row.finish()
 }
 
 fn perform(harness: &mut Harness, op: &str, step: &mut Fields) {

@@ -1,7 +1,7 @@
 //! `retention.jsonl`: a log of segments, and what retention deletes of it (Kafka: `UnifiedLog.deleteOldSegments`).
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use crate::ids::Offset;
 use crate::rules::log_start::{DeleteRecords, delete_records, start_after_retention};
 use crate::rules::retention::{Retention, SegmentFacts, segments_to_delete};
@@ -14,9 +14,8 @@ struct Segment {
     largest_timestamp_ms: Option<i64>,
 }
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let checks = Checks::new(row.take::<String>("id"));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::with_id(line);
     let mut by = Retention {
         deletes: row.take::<String>("cleanup_policy").split(',').any(|policy| policy == "delete"),
         retention_ms: row.take("retention_ms"),
@@ -27,7 +26,7 @@ pub(super) fn check(line: &str) -> Checks {
     };
     let mut segments = vec![Segment::default()];
     let mut log_end = Offset::ZERO;
-    row.finish_ops(checks, |op, step| match op {
+    row.finish_ops(|op, step| match op {
         "append" => {
             let (timestamp_ms, bytes): (i64, u64) = (step.take("timestamp"), step.take("bytes"));
             step.compare("offset", log_end.0);

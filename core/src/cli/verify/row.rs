@@ -5,6 +5,9 @@ use std::fmt;
 /// The most characters of an input or a value that are printed.
 const SHOWN_CHARS: usize = 200;
 
+/// Nothing if the lab computes all that a row says, and otherwise what differs.
+pub(super) type Compared = Result<(), Checks>;
+
 /// A column whose value is not what the lab computes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Difference {
@@ -22,8 +25,8 @@ impl fmt::Display for Difference {
 /// A row's input, and its differing columns.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Checks {
-    input: String,
-    differences: Vec<Difference>,
+    pub(super) input: String,
+    pub(super) differences: Vec<Difference>,
 }
 
 impl Checks {
@@ -31,27 +34,28 @@ impl Checks {
         Checks { input: input.into(), differences: Vec::new() }
     }
 
-    /// What was put in, shortened.
-    pub(super) fn input(&self) -> String {
-        shortened(&self.input)
-    }
-
-    pub(super) fn differences(&self) -> &[Difference] {
-        &self.differences
-    }
-
     /// Notes the column if the two differ.
     pub(super) fn compare(&mut self, column: &str, expected: impl ToString, got: impl ToString) {
         let (expected, got) = (expected.to_string(), got.to_string());
         if expected != got {
-            self.differences.push(Difference { column: column.to_owned(), expected, got });
+            self.fail(column, expected, got);
         }
     }
 
     /// Ends with a column without which nothing more can be compared.
-    pub(super) fn failed(mut self, column: &str, expected: impl ToString, got: impl ToString) -> Checks {
+    pub(super) fn failed(mut self, column: &str, expected: impl ToString, got: impl ToString) -> Compared {
         self.fail(column, expected, got);
+        Err(self)
+    }
+
+    /// With the differences of another part of the same row.
+    pub(super) fn and(mut self, other: Checks) -> Checks {
+        self.differences.extend(other.differences);
         self
+    }
+
+    pub(super) fn finish(self) -> Compared {
+        if self.differences.is_empty() { Ok(()) } else { Err(self) }
     }
 
     /// Notes a row that could not be read, or not be computed.
@@ -71,7 +75,7 @@ impl CsvRow {
     pub(super) fn new(head: &str, line: &str) -> Result<CsvRow, Checks> {
         let (columns, values) = (split(head), split(line));
         if columns.len() != values.len() {
-            return Err(Checks::new(line).failed("columns", columns.len(), values.len()));
+            Checks::new(line).failed("columns", columns.len(), values.len())?;
         }
         Ok(CsvRow { cells: columns.into_iter().zip(values).collect() })
     }
@@ -100,7 +104,7 @@ fn split(line: &str) -> Vec<String> {
     record.iter().map(str::to_owned).collect()
 }
 
-fn shortened(text: &str) -> String {
+pub(super) fn shortened(text: &str) -> String {
     match text.char_indices().nth(SHOWN_CHARS) {
         Some((end, _)) => format!("{}… ({} characters)", text.get(..end).unwrap_or_default(), text.chars().count()),
         None => text.to_owned(),

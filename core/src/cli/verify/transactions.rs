@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use super::fields::Fields;
-use super::row::Checks;
+use super::row::Compared;
 use super::sent::{numbered, plain_batch};
 use crate::groups::Who;
 use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerEpoch, ProducerId, TopicName, TransactionalId};
@@ -46,9 +46,8 @@ struct Prepared {
     epoch: i16,
 }
 
-pub(super) fn check(line: &str) -> Checks {
-    let mut row = Fields::of_line(line);
-    let mut checks = Checks::new(format!("seq {}", row.take::<i64>("seq")));
+pub(super) fn check(line: &str) -> Compared {
+    let mut row = Fields::numbered(line, "seq");
     row.take::<String>("name");
     // As in the rows, requests take no time, and a transaction is aborted as soon as its time is up.
     let harness = Harness::after(&format!(
@@ -71,13 +70,10 @@ pub(super) fn check(line: &str) -> Checks {
         let now_known = desk.known();
         step.compare("after", (now_known != known).then_some(&now_known));
         known = now_known;
-        if !step.finish(&mut checks) {
-            return checks;
-        }
+        step.finish()?;
     }
     row.compare("log", [0, 1].map(|index| desk.listed(partition(index))));
-    row.finish(&mut checks);
-    checks
+    row.finish()
 }
 
 fn transactional_ids(line: &str) -> BTreeMap<String, TransactionalId> {

@@ -1,89 +1,52 @@
 //! `varints.csv`: `kind`, `value`, `bytes_hex`, `size`. A written number, or, with `read_` before the kind, what
 //! reading some bytes gives (Kafka: `ByteUtils`).
 
+use std::str::FromStr;
+
 use data_encoding::HEXLOWER_PERMISSIVE;
 
-use super::row::{Checks, CsvRow};
+use super::row::{Checks, Compared, CsvRow};
 use crate::bytes::varint::{self, VarintFault};
 
-pub(super) fn check(row: &CsvRow) -> Checks {
-    let (kind, value, hex, size) = (row.get("kind"), row.get("value"), row.get("bytes_hex"), row.get("size"));
-    let mut checks = Checks::new(format!("{kind} of {value} {hex}"));
+pub(super) fn check(row: &CsvRow) -> Compared {
+    let (kind, hex) = (row.get("kind"), row.get("bytes_hex"));
+    let mut checks = Checks::new(format!("{kind} of {} {hex}", row.get("value")));
     row.only(&["kind", "value", "bytes_hex", "size"], &mut checks);
     let Ok(bytes) = HEXLOWER_PERMISSIVE.decode(hex.as_bytes()) else {
         return checks.failed("bytes_hex", "hexadecimal digits", hex);
     };
-    let Some(kind) = Kind::of_name(kind.strip_prefix("read_").unwrap_or(kind)) else {
-        return checks.failed("kind", "varint, uvarint, varlong or uvarlong, with read_ before it or not", kind);
+    match kind.strip_prefix("read_").unwrap_or(kind) {
+        "varint" => compare(row, checks, varint::read_varint(&bytes), varint::write_varint, varint::varint_len),
+        "uvarint" => compare(row, checks, varint::read_uvarint(&bytes), varint::write_uvarint, varint::uvarint_len),
+        "varlong" => compare(row, checks, varint::read_varlong(&bytes), varint::write_varlong, varint::varlong_len),
+        "uvarlong" => compare(row, checks, varint::read_uvarlong(&bytes), varint::write_uvarlong, varint::uvarlong_len),
+        _ => checks.failed("kind", "varint, uvarint, varlong or uvarlong, with read_ before it or not", kind),
+    }
+}
+
+fn compare<T: Copy + FromStr + ToString>(
+    row: &CsvRow,
+    mut checks: Checks,
+    read: Result<(T, usize), VarintFault>,
+    write: fn(&mut Vec<u8>, T),
+    len: fn(T) -> usize,
+) -> Compared {
+    let (value, size) = (row.get("value"), row.get("size"));
+    let (read_value, read_size) = match read {
+        Ok((value, size)) => (value.to_string(), size.to_string()),
+        // Kafka's exceptions go by their names.
+        Err(VarintFault::TooLong) => ("IllegalArgumentException".to_owned(), String::new()),
+        Err(VarintFault::Ends) => ("BufferUnderflowException".to_owned(), String::new()),
     };
-    let (read_value, read_size) = words(kind.read(&bytes));
     checks.compare("value", value, read_value);
     checks.compare("size", size, read_size);
     if !row.get("kind").starts_with("read_") {
-        let Some(written) = kind.write(value) else {
-            return checks.failed("value", "a number that fits", value);
-        };
-        checks.compare("bytes_hex", hex, HEXLOWER_PERMISSIVE.encode(&written));
+        let Ok(number) = value.parse() else { return checks.failed("value", "a number that fits", value) };
+        let mut written = Vec::new();
+        write(&mut written, number);
+        checks.compare("bytes_hex", row.get("bytes_hex"), HEXLOWER_PERMISSIVE.encode(&written));
         checks.compare("size", size, written.len());
-        checks.compare("size (computed)", size, kind.len(value).map_or(0, |len| len));
+        checks.compare("size (computed)", size, len(number));
     }
-    checks
-}
-
-#[derive(Clone, Copy)]
-enum Kind {
-    Varint,
-    Uvarint,
-    Varlong,
-    Uvarlong,
-}
-
-impl Kind {
-    fn of_name(name: &str) -> Option<Kind> {
-        match name {
-            "varint" => Some(Kind::Varint),
-            "uvarint" => Some(Kind::Uvarint),
-            "varlong" => Some(Kind::Varlong),
-            "uvarlong" => Some(Kind::Uvarlong),
-            _ => None,
-        }
-    }
-
-    fn read(self, bytes: &[u8]) -> Result<(String, usize), VarintFault> {
-        match self {
-            Kind::Varint => varint::read_varint(bytes).map(|(value, size)| (value.to_string(), size)),
-            Kind::Uvarint => varint::read_uvarint(bytes).map(|(value, size)| (value.to_string(), size)),
-            Kind::Varlong => varint::read_varlong(bytes).map(|(value, size)| (value.to_string(), size)),
-            Kind::Uvarlong => varint::read_uvarlong(bytes).map(|(value, size)| (value.to_string(), size)),
-        }
-    }
-
-    fn write(self, value: &str) -> Option<Vec<u8>> {
-        let mut out = Vec::new();
-        match self {
-            Kind::Varint => varint::write_varint(&mut out, value.parse().ok()?),
-            Kind::Uvarint => varint::write_uvarint(&mut out, value.parse().ok()?),
-            Kind::Varlong => varint::write_varlong(&mut out, value.parse().ok()?),
-            Kind::Uvarlong => varint::write_uvarlong(&mut out, value.parse().ok()?),
-        }
-        Some(out)
-    }
-
-    fn len(self, value: &str) -> Option<usize> {
-        Some(match self {
-            Kind::Varint => varint::varint_len(value.parse().ok()?),
-            Kind::Uvarint => varint::uvarint_len(value.parse().ok()?),
-            Kind::Varlong => varint::varlong_len(value.parse().ok()?),
-            Kind::Uvarlong => varint::uvarlong_len(value.parse().ok()?),
-        })
-    }
-}
-
-/// The two columns, with Kafka's exceptions by their names.
-fn words(outcome: Result<(String, usize), VarintFault>) -> (String, String) {
-    match outcome {
-        Ok((value, size)) => (value, size.to_string()),
-        Err(VarintFault::TooLong) => ("IllegalArgumentException".to_owned(), String::new()),
-        Err(VarintFault::Ends) => ("BufferUnderflowException".to_owned(), String::new()),
-    }
+    checks.finish()
 }
