@@ -40,12 +40,12 @@ pub(super) struct FileRecord {
 #[derive(Clone, Debug)]
 pub(super) struct Batch {
     pub(super) summary: Summary,
-    pub(super) content: Content,
+    content: Content,
     bytes: Bytes,
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Content {
+enum Content {
     Batch(BatchHeader),
     Messages(Message),
 }
@@ -80,27 +80,29 @@ impl Batch {
         }
     }
 
-    pub(super) fn producer(&self) -> Option<ProducerId> {
+    /// None for a message of magic 0 or 1.
+    pub(super) fn header(&self) -> Option<&BatchHeader> {
         match &self.content {
-            Content::Batch(header) => Some(header.producer_id).filter(|id| *id != ProducerId::NONE),
+            Content::Batch(header) => Some(header),
             Content::Messages(_) => None,
         }
     }
 
+    pub(super) fn producer(&self) -> Option<ProducerId> {
+        Some(self.header()?.producer_id).filter(|id| *id != ProducerId::NONE)
+    }
+
     pub(super) fn is_transactional(&self) -> bool {
-        matches!(&self.content, Content::Batch(header) if header.attributes.is_transactional())
+        self.header().is_some_and(|header| header.attributes.is_transactional())
     }
 
     /// Its records are the markers that end a transaction, and the like.
     pub(super) fn is_control(&self) -> bool {
-        matches!(&self.content, Content::Batch(header) if header.attributes.is_control())
+        self.header().is_some_and(|header| header.attributes.is_control())
     }
 
     pub(super) fn leader_epoch(&self) -> Option<LeaderEpoch> {
-        match &self.content {
-            Content::Batch(header) => Some(header.partition_leader_epoch),
-            Content::Messages(_) => None,
-        }
+        Some(self.header()?.partition_leader_epoch)
     }
 
     /// Hands out record after record until there are no more, `see` says false, or one can't be read. Says how many
@@ -129,10 +131,7 @@ impl Batch {
 
     /// Goes over the records, if they are as they should be; says how many there are.
     pub(super) fn skim<'a>(&'a self, see: impl FnMut(Passing<'a>)) -> Option<u32> {
-        match &self.content {
-            Content::Batch(header) if !header.attributes.is_control() => skim(header, &self.bytes, see),
-            _ => None,
-        }
+        skim(self.header().filter(|_| !self.is_control())?, &self.bytes, see)
     }
 
     /// As a line of a list; `at` says which log it stands in.

@@ -185,13 +185,13 @@ impl Desk {
             self.comparison = compare([one.log(), other.log()]);
             if let (Some(relation), [first, _]) = (self.comparison.relation, self.folders.as_mut_slice()) {
                 let offset = relation.offset();
-                first.note(Finding { position: 0, offset, wrong: Wrong::Related(relation) });
+                first.find_in_file(None, Finding { position: 0, offset, wrong: Wrong::Related(relation) });
                 if let Some(sides) = self.comparison.stake {
-                    first.note(Finding { position: 0, offset, wrong: Wrong::AtStake { sides } });
+                    first.find_in_file(None, Finding { position: 0, offset, wrong: Wrong::AtStake { sides } });
                 }
                 if let Some((start, limit)) = self.comparison.within {
                     let wrong = Wrong::ComparedWithin { start, limit };
-                    first.note(Finding { position: 0, offset: None, wrong });
+                    first.find_in_file(None, Finding { position: 0, offset: None, wrong });
                 }
             }
         }

@@ -39,44 +39,6 @@ pub(super) enum Halt {
 
 /// What stands at a place of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Stands {
-    /// Without its bytes.
-    Entry(Entry),
-    Halt(Halt),
-    /// More bytes are needed to tell.
-    Hungry,
-    End,
-}
-
-/// What stands at `at` in a file of `file_bytes`, by the bytes from there on, as far as they are there.
-pub(super) fn stands(at: u64, bytes: &[u8], file_bytes: u64) -> Stands {
-    let left_bytes = file_bytes.saturating_sub(at);
-    if left_bytes == 0 {
-        return Stands::End;
-    }
-    if left_bytes <= HEAD_BYTES as u64 {
-        let is_there = bytes.len() as u64 >= left_bytes;
-        return if is_there { Stands::Halt(Halt::CutInHeader { left_bytes }) } else { Stands::Hungry };
-    }
-    let Some(&[b0, b1, b2, b3, b4, b5, b6, b7, s0, s1, s2, s3, _, _, _, _, magic]) = bytes.first_chunk() else {
-        return Stands::Hungry;
-    };
-    let base = Offset(i64::from_be_bytes([b0, b1, b2, b3, b4, b5, b6, b7]));
-    let magic = i8::from_be_bytes([magic]);
-    let stated = i32::from_be_bytes([s0, s1, s2, s3]);
-    let least = if magic < MAGIC { MESSAGE_BYTES_MIN } else { HEADER_BYTES - LOG_OVERHEAD_BYTES };
-    let size_bytes = match usize::try_from(stated) {
-        Ok(stated) if stated >= least => (stated + LOG_OVERHEAD_BYTES) as u64,
-        _ => return Stands::Halt(Halt::Length { found: stated, least: u32::try_from(least).unwrap_or(u32::MAX) }),
-    };
-    if size_bytes > left_bytes {
-        return Stands::Halt(Halt::CutInBatch { size_bytes, left_bytes });
-    }
-    Stands::Entry(Entry { position: at, size_bytes, magic, base, bytes: None })
-}
-
-/// What comes next in a file.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Framed {
     Entry(Entry),
     /// Nothing more can be cut off. The base offset that stands here, if there are bytes for one.
@@ -86,9 +48,42 @@ pub(super) enum Framed {
         magic: Option<i8>,
         halt: Halt,
     },
-    /// More bytes must be fed first.
+    /// More bytes are needed to tell.
     Hungry,
     End,
+}
+
+/// What stands at `at` in a file of `file_bytes`, by the bytes from there on, as far as they are there. An entry
+/// comes without its bytes.
+pub(super) fn stands(at: u64, bytes: &[u8], file_bytes: u64) -> Framed {
+    let halt = |halt| {
+        let base = bytes.first_chunk().map(|first| Offset(i64::from_be_bytes(*first)));
+        let magic = bytes.get(HEAD_BYTES - 1).map(|byte| i8::from_be_bytes([*byte]));
+        Framed::Halt { position: at, base, magic, halt }
+    };
+    let left_bytes = file_bytes.saturating_sub(at);
+    if left_bytes == 0 {
+        return Framed::End;
+    }
+    if left_bytes <= HEAD_BYTES as u64 {
+        let is_there = bytes.len() as u64 >= left_bytes;
+        return if is_there { halt(Halt::CutInHeader { left_bytes }) } else { Framed::Hungry };
+    }
+    let Some(&[b0, b1, b2, b3, b4, b5, b6, b7, s0, s1, s2, s3, _, _, _, _, magic]) = bytes.first_chunk() else {
+        return Framed::Hungry;
+    };
+    let base = Offset(i64::from_be_bytes([b0, b1, b2, b3, b4, b5, b6, b7]));
+    let magic = i8::from_be_bytes([magic]);
+    let stated = i32::from_be_bytes([s0, s1, s2, s3]);
+    let least = if magic < MAGIC { MESSAGE_BYTES_MIN } else { HEADER_BYTES - LOG_OVERHEAD_BYTES };
+    let size_bytes = match usize::try_from(stated) {
+        Ok(stated) if stated >= least => (stated + LOG_OVERHEAD_BYTES) as u64,
+        _ => return halt(Halt::Length { found: stated, least: u32::try_from(least).unwrap_or(u32::MAX) }),
+    };
+    if size_bytes > left_bytes {
+        return halt(Halt::CutInBatch { size_bytes, left_bytes });
+    }
+    Framed::Entry(Entry { position: at, size_bytes, magic, base, bytes: None })
 }
 
 /// The entries of a file from a position on.
@@ -132,10 +127,12 @@ impl Framer {
             return Framed::End;
         }
         match stands(self.at, &self.held, self.file_bytes) {
-            Stands::Entry(entry) => self.entry(entry),
-            Stands::Halt(halt) => self.halt(halt),
-            Stands::Hungry => Framed::Hungry,
-            Stands::End => Framed::End,
+            Framed::Entry(entry) => self.entry(entry),
+            halt @ Framed::Halt { .. } => {
+                self.halted = true;
+                halt
+            }
+            other => other,
         }
     }
 
@@ -163,12 +160,5 @@ impl Framer {
         };
         self.at += entry.size_bytes;
         Framed::Entry(Entry { bytes, ..entry })
-    }
-
-    fn halt(&mut self, halt: Halt) -> Framed {
-        self.halted = true;
-        let base = self.held.first_chunk().map(|first| Offset(i64::from_be_bytes(*first)));
-        let magic = self.held.get(HEAD_BYTES - 1).map(|byte| i8::from_be_bytes([*byte]));
-        Framed::Halt { position: self.at, base, magic, halt }
     }
 }

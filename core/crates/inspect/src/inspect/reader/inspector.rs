@@ -57,15 +57,11 @@ pub struct Inspector {
     totals: Totals,
     /// The offset in the file's name, where it has one and nothing was read yet.
     name: Option<Offset>,
-    /// The base of the last batch, and the offset that should follow it, where that is sure.
-    last_base: Option<Offset>,
-    expected: Option<Offset>,
+    reached: Reached,
     rebuild: Rebuild,
     latest: Option<Latest>,
     /// None if it is no snapshot of the metadata.
     ends: Option<Ends>,
-    /// A place has been passed where a broker would cut the log.
-    is_damaged: bool,
     behind: Option<Behind>,
     told: BTreeMap<&'static str, u64>,
     findings: Vec<Finding>,
@@ -92,20 +88,17 @@ pub(super) struct Behind {
     pub(super) records: u64,
 }
 
-/// How far the files of a log have been read, for the file that follows.
+/// How far a log has been read. The file that follows goes on from there.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Reached {
     /// The offset that should come next, where that is sure, and the last base offset.
     expected: Option<Offset>,
     last_base: Option<Offset>,
-    is_damaged: bool,
+    /// A place has been passed where a broker would cut the log.
+    pub(super) is_damaged: bool,
 }
 
 impl Reached {
-    pub(super) fn is_damaged(self) -> bool {
-        self.is_damaged
-    }
-
     /// A first file without batches has begun all the same, at the offset in its name.
     pub(super) fn or_begun(self, name: Option<Offset>) -> Reached {
         let begun = name.filter(|_| self.last_base.is_none());
@@ -141,12 +134,10 @@ impl Inspector {
             index: Index::new(places),
             totals: Totals::default(),
             name: offset_in(name).filter(|_| kind_of(name) == Kind::Log),
-            last_base: None,
-            expected: None,
+            reached: Reached::default(),
             rebuild: Rebuild::default(),
             latest: None,
             ends: Ends::of(name),
-            is_damaged: false,
             behind: None,
             told: BTreeMap::new(),
             findings: Vec::new(),
@@ -216,12 +207,12 @@ impl Inspector {
     }
 
     pub(super) fn reached(&self) -> Reached {
-        Reached { expected: self.expected, last_base: self.last_base, is_damaged: self.is_damaged }
+        self.reached
     }
 
     /// Another file of the same log ended there.
     pub(super) fn follow_on(&mut self, reached: Reached) {
-        Reached { expected: self.expected, last_base: self.last_base, is_damaged: self.is_damaged } = reached;
+        self.reached = reached;
     }
 
     /// The largest timestamp, and whose record that is.
@@ -318,9 +309,9 @@ impl Inspector {
         }
         match Batch::of(entry) {
             Some(batch) => self.batch(&batch, alone, witness),
-            None => self.expected = None,
+            None => self.reached.expected = None,
         }
-        self.last_base = Some(base);
+        self.reached.last_base = Some(base);
     }
 
     fn is_first_of(&self, magic: i8) -> bool {
@@ -331,7 +322,7 @@ impl Inspector {
         let summary = batch.summary;
         let (position, base, last) = (summary.position, summary.base, summary.last);
         self.index.note(&summary);
-        if self.is_damaged {
+        if self.reached.is_damaged {
             witness.damage();
         }
         let is_back = self.follow(position, base);
@@ -341,7 +332,7 @@ impl Inspector {
         if let Some(Fault::Crc { stored, computed }) = crc {
             self.find(position, Some(base), Wrong::Crc { stored, computed });
         }
-        if !self.is_damaged
+        if !self.reached.is_damaged
             && let Some(after) = self.rebuild.take(position, last)
         {
             self.find(position, Some(base), Wrong::Unindexable { found: last, after });
@@ -362,12 +353,12 @@ impl Inspector {
         }
         let is_sure = crc.is_none() && last >= base && !is_back;
         witness.batch(batch, records, is_sure);
-        self.expected = is_sure.then_some(Offset(last.0.saturating_add(1)));
+        self.reached.expected = is_sure.then_some(Offset(last.0.saturating_add(1)));
         if is_sure {
             if let Some(latest) = latest {
                 self.latest = Some(latest);
             }
-            if self.is_damaged {
+            if self.reached.is_damaged {
                 let behind = self.behind.get_or_insert(Behind { position, first: base, last, records: 0 });
                 (behind.last, behind.records) = (behind.last.max(last), behind.records + u64::from(records));
             }
@@ -400,7 +391,7 @@ impl Inspector {
     /// Holds a batch's first offset against what was before; true if it is not above it.
     fn follow(&mut self, position: u64, base: Offset) -> bool {
         let name = self.name.take();
-        let after = self.expected.map(|expected| Offset(expected.0 - 1)).or(self.last_base);
+        let after = self.reached.expected.map(|expected| Offset(expected.0 - 1)).or(self.reached.last_base);
         if let Some(after) = after.filter(|after| base <= *after) {
             self.find(position, Some(base), Wrong::OffsetBack { found: base, after });
             return true;
@@ -409,7 +400,7 @@ impl Inspector {
             self.find(position, Some(base), Wrong::BelowName { name });
             return false;
         }
-        let expected = self.expected.or(name.filter(|_| after.is_none()));
+        let expected = self.reached.expected.or(name.filter(|_| after.is_none()));
         if let Some(first) = expected.filter(|expected| *expected < base) {
             self.find(position, Some(base), Wrong::Gap { first, last: Offset(base.0 - 1), why: Why::OneFile });
         }
@@ -439,30 +430,27 @@ impl Inspector {
         };
         let base = tail.base.filter(|_| !matches!(wrong, Wrong::Zeros { .. } | Wrong::Garbage { .. }));
         self.find(tail.position, base, wrong);
-        self.expected = None;
+        self.reached.expected = None;
         if to_end {
             self.stage = Stage::Tail(tail);
             return self.end();
         }
         // Zeros are passed over; a header may begin with some of them.
         let from = tail.at.saturating_sub(ZEROS_MIN).max(tail.position + 1);
-        let least = self.last_base.map_or_else(|| self.name.unwrap_or_default(), |base| base.plus(1));
+        let least = self.reached.last_base.map_or_else(|| self.name.unwrap_or_default(), |base| base.plus(1));
         self.stage = Stage::Search(Resync::new(from, self.file_bytes, least));
     }
 
     /// Whether what stands there begins as the next batch of this file could.
     fn may_be_batch(&self, tail: Tail) -> bool {
         let Some(base) = tail.base else { return true };
-        let from = self.last_base.or(self.name).unwrap_or_default();
+        let from = self.reached.last_base.or(self.name).unwrap_or_default();
         let is_near = base >= from && base.0.saturating_sub(from.0) <= SEGMENT_OFFSETS;
         is_near && tail.magic.is_none_or(|magic| (0..=2).contains(&magic))
     }
 
     fn find(&mut self, position: u64, offset: Option<Offset>, wrong: Wrong) {
-        if wrong.is_cut() {
-            self.is_damaged = true;
-            self.rebuild.stop();
-        }
+        self.reached.is_damaged |= wrong.is_cut();
         let told = self.told.entry(wrong.name()).or_default();
         *told += 1;
         if *told <= OF_A_KIND_MAX {

@@ -5,7 +5,7 @@ use crate::bytes::Bytes;
 
 use super::alone::Alone;
 use super::batch::Batch;
-use super::framer::{Entry, Stands, stands};
+use super::framer::{Entry, Framed, stands};
 
 /// What a reader of files is fed.
 #[derive(Clone, Debug)]
@@ -37,7 +37,7 @@ impl Piece {
     #[must_use]
     pub fn cut(position: u64, file_bytes: u64, bytes: &Bytes) -> Option<Piece> {
         let (mut at, mut batches) = (0, Vec::new());
-        while let Stands::Entry(entry) = stands(position + at as u64, bytes.get(at..)?, file_bytes) {
+        while let Framed::Entry(entry) = stands(position + at as u64, bytes.get(at..)?, file_bytes) {
             let end = at.saturating_add(usize::try_from(entry.size_bytes).unwrap_or(usize::MAX));
             if end > bytes.len() {
                 break;

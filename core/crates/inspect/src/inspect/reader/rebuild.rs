@@ -33,11 +33,6 @@ impl Rebuild {
             }
         }
     }
-
-    /// What comes next is cut away first.
-    pub(super) fn stop(&mut self) {
-        self.has_stopped = true;
-    }
 }
 
 #[cfg(test)]

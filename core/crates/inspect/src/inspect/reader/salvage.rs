@@ -96,7 +96,7 @@ impl Salvage {
     /// Whether there was a place where a broker would truncate the log.
     #[must_use]
     pub fn is_damaged(&self) -> bool {
-        self.reached.is_damaged()
+        self.reached.is_damaged
     }
 
     /// Begins the next segment once the last one is over.

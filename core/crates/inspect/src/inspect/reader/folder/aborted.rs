@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::ids::{Offset, ProducerId};
-use crate::inspect::reader::batch::{Batch, Content};
+use crate::inspect::reader::batch::Batch;
 use crate::rules::last_stable_offset::AbortedTxn;
 
 /// Rows that are kept; the records of later ones are shown as if their transactions had not been aborted.
@@ -32,11 +32,8 @@ impl Aborted {
 
     /// Whether a batch's records are skipped by who reads committed ones only.
     pub(in crate::inspect) fn has(&self, batch: &Batch) -> bool {
-        let Content::Batch(header) = &batch.content else { return false };
-        let attributes = header.attributes;
-        attributes.is_transactional()
-            && !attributes.is_control()
-            && self.has_record(header.producer_id, header.base_offset)
+        let header = batch.header().filter(|_| batch.is_transactional() && !batch.is_control());
+        header.is_some_and(|header| self.has_record(header.producer_id, header.base_offset))
     }
 
     /// Whether what this producer wrote at an offset, in a transaction, was aborted.

@@ -33,22 +33,22 @@ impl Beside {
     ///
     /// # Errors
     /// What is wrong with the file by itself; of an index that is found later, when its log is read.
-    pub(super) fn take(&mut self, (file, name): (usize, &str), bytes: Vec<u8>) -> Result<(), FileProblem> {
+    pub(super) fn take(&mut self, (file, name): (usize, &str), bytes: &[u8]) -> Result<(), FileProblem> {
         let base = offset_in(name).unwrap_or_default();
         match kind_of(name) {
-            Kind::OffsetIndex => _ = self.offset_indexes.insert(base, (file, bytes)),
-            Kind::TimeIndex => _ = self.time_indexes.insert(base, (file, bytes)),
+            Kind::OffsetIndex => _ = self.offset_indexes.insert(base, (file, bytes.to_vec())),
+            Kind::TimeIndex => _ = self.time_indexes.insert(base, (file, bytes.to_vec())),
             Kind::TxnIndex => {
-                let whole = TransactionIndex::whole_entries(&bytes)?.entries;
+                let whole = TransactionIndex::whole_entries(bytes)?.entries;
                 self.aborted.insert(base, (file, whole));
-                TransactionIndex::decode(&bytes)?;
+                TransactionIndex::decode(bytes)?;
             }
-            Kind::Snapshot => self.snapshots.take(file, base, &ProducerSnapshot::decode(&bytes)?),
+            Kind::Snapshot => self.snapshots.take(file, base, &ProducerSnapshot::decode(bytes)?),
             Kind::LeaderEpochs => {
-                self.epochs = LeaderEpochCheckpoint::decode(&bytes)?.map(|checkpoint| (file, checkpoint.entries));
+                self.epochs = LeaderEpochCheckpoint::decode(bytes)?.map(|checkpoint| (file, checkpoint.entries));
             }
-            Kind::Metadata => self.topic_id = Some(PartitionMetadata::decode(&bytes)?.topic_id),
-            Kind::QuorumState => _ = crate::files::QuorumState::decode(&bytes)?,
+            Kind::Metadata => self.topic_id = Some(PartitionMetadata::decode(bytes)?.topic_id),
+            Kind::QuorumState => _ = crate::files::QuorumState::decode(bytes)?,
             _ => {}
         }
         Ok(())

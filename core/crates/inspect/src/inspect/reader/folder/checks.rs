@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use crate::ids::Offset;
 use crate::inspect::reader::batch::Summary;
 use crate::inspect::reader::finding::{Finding, Wrong};
-use crate::log::{OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES, TimeEntry, absolute, raw_entry};
+use crate::log::{TimeEntry, absolute, raw_entry};
 
 /// An entry as it stands in the file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,45 +49,27 @@ pub(super) struct Checks {
 }
 
 impl Checks {
-    /// Takes the index files of a segment that begins at `base`. What is wrong with the files by themselves is found
-    /// at once.
-    pub(super) fn new(
-        base: Offset,
-        offset_index: Option<&[u8]>,
-        time_index: Option<&[u8]>,
-    ) -> (Checks, [Vec<Finding>; 2]) {
-        let mut found = [Vec::new(), Vec::new()];
-        let [in_offsets, in_times] = &mut found;
-        let (positions, last_position) = offset_index.map_or_else(Default::default, |file| {
-            whole::<OFFSET_ENTRY_BYTES>(file, in_offsets);
-            let entries = file.as_chunks::<OFFSET_ENTRY_BYTES>().0;
-            let entries = used(entries).iter().map(|entry| {
-                let (above_base, position) = raw_entry(entry);
-                (absolute(above_base, base), position.into())
-            });
-            in_order(OFFSET_ENTRY_BYTES, entries, |byte, offset, points_to, after| {
-                let wrong = Wrong::IndexOrder { offset, position: points_to, after: after.0, after_position: after.1 };
-                in_offsets.push(Finding { position: byte, offset: Some(offset), wrong });
-            })
-        });
-        let (times, last_time) = time_index.map_or_else(Default::default, |file| {
-            whole::<TIME_ENTRY_BYTES>(file, in_times);
-            let entries = file.as_chunks::<TIME_ENTRY_BYTES>().0;
-            let entries = used(entries).iter().map(|entry| {
-                let TimeEntry { timestamp_ms, offset } = TimeEntry::read(entry, base);
-                (offset, timestamp_ms)
-            });
-            in_order(TIME_ENTRY_BYTES, entries, |byte, offset, time_ms, after| {
-                let wrong = Wrong::TimeIndexOrder { offset, time_ms, after: after.0, after_ms: after.1 };
-                in_times.push(Finding { position: byte, offset: Some(offset), wrong });
-            })
-        });
-        let index = |entries, last, file: Option<&[u8]>| {
-            let has_room = file.and_then(|file| file.last_chunk::<4>()).is_some_and(|last| *last == [0; 4]);
-            Index { entries, has_room, last, ..Index::default() }
+    /// Takes the index files of a segment that begins at `base`; a missing one is empty. What is wrong with the files
+    /// by themselves is found at once.
+    pub(super) fn new(base: Offset, offset_index: &[u8], time_index: &[u8]) -> (Checks, [Vec<Finding>; 2]) {
+        let position = |bytes: &_| {
+            let (above_base, position) = raw_entry(bytes);
+            (absolute(above_base, base), position.into())
         };
-        let positions = index(positions, last_position, offset_index);
-        (Checks { positions, times: index(times, last_time, time_index), ..Checks::default() }, found)
+        let time = |bytes: &_| {
+            let TimeEntry { timestamp_ms, offset } = TimeEntry::read(bytes, base);
+            (offset, timestamp_ms)
+        };
+        let (positions, in_offsets) = Index::read(offset_index, position, |offset, position, after| {
+            Wrong::IndexOrder { offset, position, after: after.offset, after_position: after.points_to }
+        });
+        let (times, in_times) = Index::read(time_index, time, |offset, time_ms, after| Wrong::TimeIndexOrder {
+            offset,
+            time_ms,
+            after: after.offset,
+            after_ms: after.points_to,
+        });
+        (Checks { positions, times, ..Checks::default() }, [in_offsets, in_times])
     }
 
     /// How many entries there are, of the offset index and of the time index.
@@ -128,14 +110,40 @@ impl Checks {
         if let (Some(base), Some(last)) = (active.filter(|_| !self.positions.has_room), last)
             && let Some(entry) = self.positions.last.filter(|entry| !leads(*entry))
         {
-            let wrong = Wrong::IndexLeadsNowhere { base, log_end: last.plus(1) };
-            positions.push(Finding { position: entry.byte, offset: Some(entry.offset), wrong });
+            positions.push(entry.finding(Wrong::IndexLeadsNowhere { base, log_end: last.plus(1) }));
         }
         [positions, self.times.end(last)]
     }
 }
 
 impl Index {
+    /// Keeps the entries that lie above the one before them. The others are findings, as is a cut entry at the end.
+    fn read<const BYTES: usize>(
+        file: &[u8],
+        decode: impl Fn(&[u8; BYTES]) -> (Offset, i64),
+        out_of_order: impl Fn(Offset, i64, &Entry) -> Wrong,
+    ) -> (Index, Vec<Finding>) {
+        let (entries, rest) = file.as_chunks::<BYTES>();
+        let (mut index, mut found) = (Index { has_room: file.ends_with(&[0; 4]), ..Index::default() }, Vec::new());
+        if !rest.is_empty() {
+            let wrong = Wrong::IndexSize { bytes: file.len() as u64, entry_bytes: BYTES as u64 };
+            found.push(Finding { position: (file.len() - rest.len()) as u64, offset: None, wrong });
+        }
+        // Zeros at the end are room that a live broker has set aside.
+        let used = entries.iter().rposition(|entry| *entry != [0; BYTES]).map_or(0, |last| last + 1);
+        for (number, (offset, points_to)) in entries.iter().take(used).map(decode).enumerate() {
+            let entry = Entry { byte: (number * BYTES) as u64, offset, points_to };
+            index.last = Some(entry);
+            match index.entries.last() {
+                Some(last) if offset <= last.offset || points_to <= last.points_to => {
+                    found.push(entry.finding(out_of_order(offset, points_to, last)));
+                }
+                _ => index.entries.push(entry),
+            }
+        }
+        (index, found)
+    }
+
     fn due(&mut self, is_due: impl Fn(&Entry) -> bool) -> Option<Entry> {
         let entry = self.entries.get(self.next).filter(|entry| is_due(entry)).copied()?;
         self.next += 1;
@@ -158,8 +166,7 @@ impl Index {
         let behind: Vec<&Entry> = self.entries.iter().filter(is_behind).collect();
         if let (Some(first), Some(last)) = (behind.first(), behind.last()) {
             self.wrong.retain(|finding| finding.position < first.byte);
-            let wrong = Wrong::IndexBeyond { entries: behind.len() as u64, last: last.offset };
-            self.wrong.push(Finding { position: first.byte, offset: Some(first.offset), wrong });
+            self.wrong.push(first.finding(Wrong::IndexBeyond { entries: behind.len() as u64, last: last.offset }));
         }
         self.next = self.entries.len();
         let mut wrong = std::mem::take(&mut self.wrong);
@@ -174,47 +181,16 @@ impl Index {
     }
 }
 
+impl Entry {
+    fn finding(&self, wrong: Wrong) -> Finding {
+        Finding { position: self.byte, offset: Some(self.offset), wrong }
+    }
+}
+
 fn points_wrong(entry: &Entry, found: Option<Offset>) -> Finding {
-    let wrong = Wrong::IndexPoints { offset: entry.offset, position: entry.points_to, found };
-    Finding { position: entry.byte, offset: Some(entry.offset), wrong }
+    entry.finding(Wrong::IndexPoints { offset: entry.offset, position: entry.points_to, found })
 }
 
 fn time_wrong(entry: &Entry, found: Option<i64>) -> Finding {
-    let wrong = Wrong::TimeIndexPoints { offset: entry.offset, time_ms: entry.points_to, found_ms: found };
-    Finding { position: entry.byte, offset: Some(entry.offset), wrong }
-}
-
-fn whole<const BYTES: usize>(file: &[u8], found: &mut Vec<Finding>) {
-    let rest = file.len() % BYTES;
-    if rest > 0 {
-        let wrong = Wrong::IndexSize { bytes: file.len() as u64, entry_bytes: BYTES as u64 };
-        found.push(Finding { position: (file.len() - rest) as u64, offset: None, wrong });
-    }
-}
-
-/// Without the zeros at the end: room that a live broker has set aside.
-fn used<const BYTES: usize>(entries: &[[u8; BYTES]]) -> &[[u8; BYTES]] {
-    let end = entries.iter().rposition(|entry| *entry != [0; BYTES]).map_or(0, |last| last + 1);
-    entries.get(..end).unwrap_or_default()
-}
-
-/// The entries that lie above the one before them, with their places, and the last one, in order or not; `complain` is
-/// told of those that are not.
-fn in_order(
-    entry_bytes: usize,
-    entries: impl Iterator<Item = (Offset, i64)>,
-    mut complain: impl FnMut(u64, Offset, i64, (Offset, i64)),
-) -> (Vec<Entry>, Option<Entry>) {
-    let (mut kept, mut last): (Vec<Entry>, _) = (Vec::new(), None);
-    for (number, (offset, points_to)) in entries.enumerate() {
-        let entry = Entry { byte: (number * entry_bytes) as u64, offset, points_to };
-        last = Some(entry);
-        match kept.last() {
-            Some(last) if entry.offset <= last.offset || points_to <= last.points_to => {
-                complain(entry.byte, entry.offset, points_to, (last.offset, last.points_to));
-            }
-            _ => kept.push(entry),
-        }
-    }
-    (kept, last)
+    entry.finding(Wrong::TimeIndexPoints { offset: entry.offset, time_ms: entry.points_to, found_ms: found })
 }

@@ -47,7 +47,7 @@ pub(in crate::inspect) struct Comparison {
     pub(in crate::inspect) differs: [Vec<Offset>; 2],
 }
 
-/// Goes through both at once.
+/// Compares them from where both begin, as far as the records of both were kept.
 pub(in crate::inspect) fn compare(logs: [Log<'_>; 2]) -> Comparison {
     if let [Some(a), Some(b)] = logs.map(|log| log.topic_id)
         && a != b
@@ -62,51 +62,30 @@ pub(in crate::inspect) fn compare(logs: [Log<'_>; 2]) -> Comparison {
         Log { rows: log.rows.get(from..to).unwrap_or_default(), ..log }
     });
     let [a, b] = logs;
-    let mut differs = [Vec::new(), Vec::new()];
-    let (mut same, mut first_unlike) = (0_u64, None);
-    let (mut at_a, mut at_b) = (0, 0);
-    loop {
-        match (a.rows.get(at_a), b.rows.get(at_b)) {
-            (None, None) => break,
-            (Some(left), Some(right)) if left.offset == right.offset => {
-                if left.digest == right.digest {
-                    same += 1;
-                } else {
-                    first_unlike = first_unlike.or(Some(left.offset));
-                    differs[0].push(left.offset);
-                    differs[1].push(left.offset);
-                }
-                at_a += 1;
-                at_b += 1;
-            }
-            (Some(left), right) if right.is_none_or(|right| left.offset < right.offset) => {
-                differs[0].push(left.offset);
-                at_a += 1;
-            }
-            (_, Some(right)) => {
-                differs[1].push(right.offset);
-                at_b += 1;
-            }
-            (Some(_), None) => break,
-        }
-    }
-    let relation = relation(logs, &differs, same, first_unlike);
+    let differs = [unmatched(a.rows, b.rows), unmatched(b.rows, a.rows)];
+    let relation = relation(logs, &differs);
     let is_part = limit.is_some() || a.start != b.start;
     let stake = matches!(relation, Some(Relation::Diverged { .. })).then(|| stake(logs, &differs));
     Comparison { relation, within: is_part.then_some((start, limit)), stake, differs }
 }
 
-fn relation(
-    logs: [Log<'_>; 2],
-    differs: &[Vec<Offset>; 2],
-    same: u64,
-    first_unlike: Option<Offset>,
-) -> Option<Relation> {
+/// The offsets at which the other log has no record, or a different one. Goes through both at once.
+fn unmatched(own: &[Row], other: &[Row]) -> Vec<Offset> {
+    let mut other = other.iter().peekable();
+    let is_unmatched = |row: &&Row| {
+        while other.next_if(|other| other.offset < row.offset).is_some() {}
+        other.peek().is_none_or(|other| (other.offset, other.digest) != (row.offset, row.digest))
+    };
+    own.iter().filter(is_unmatched).map(|row| row.offset).collect()
+}
+
+fn relation(logs: [Log<'_>; 2], differs: &[Vec<Offset>; 2]) -> Option<Relation> {
     let ends = ends(logs);
     if logs.iter().any(|log| log.rows.is_empty()) {
         return None;
     }
-    if let Some(at) = first_unlike {
+    // Both have a record there, and not the same one.
+    if let Some(&at) = differs[0].iter().find(|offset| differs[1].binary_search(offset).is_ok()) {
         let epochs = logs.map(|log| epoch_at(log, at));
         return Some(Relation::Diverged { at, epochs, cut: cut(logs, ends) });
     }
@@ -116,7 +95,7 @@ fn relation(
     let inside: [Vec<Offset>; 2] =
         [0, 1].map(|side: usize| differs[side].iter().copied().filter(|offset| *offset < end).collect());
     Some(match (inside[0].len(), inside[1].len()) {
-        (0, 0) if ends[0] == ends[1] => Relation::Same { records: same },
+        (0, 0) if ends[0] == ends[1] => Relation::Same { records: (logs[0].rows.len() - differs[0].len()) as u64 },
         (0, 0) => Relation::Shorter { side: shorter, end, by: differs[usize::from(1 - shorter)].len() as u64 },
         (_, 0) => Relation::Thinned { side: 1, lack: lack(logs, 0, &inside[0]) },
         (0, _) => Relation::Thinned { side: 0, lack: lack(logs, 1, &inside[1]) },
@@ -159,10 +138,9 @@ fn cut(logs: [Log<'_>; 2], ends: [Offset; 2]) -> Option<(u8, Offset)> {
 /// Where one log would be cut, were it to follow the other.
 fn cut_of(logs: [Log<'_>; 2], ends: [Offset; 2], follower: usize) -> Option<Offset> {
     let lasts = logs.map(|log| log.epochs.last().map(|run| run.epoch));
-    let entries = logs
+    let mut entries = logs
         .map(|log| log.epochs.iter().map(|run| EpochEntry { epoch: run.epoch, start: run.first }).collect::<Vec<_>>());
     let leader = 1 - follower;
-    let mut entries = entries;
     // It leads an epoch of its own, which begins where its log ends.
     let latest = lasts.into_iter().flatten().max()?;
     entries[leader].push(EpochEntry { epoch: LeaderEpoch(latest.0.saturating_add(1)), start: ends[leader] });

@@ -9,7 +9,7 @@ use crate::bytes::BatchHeader;
 use crate::fingerprint::Fingerprint;
 use crate::frame::CellKind;
 use crate::ids::{LeaderEpoch, Offset, ProducerId};
-use crate::inspect::reader::batch::{Batch, Content, FileRecord};
+use crate::inspect::reader::batch::{Batch, FileRecord};
 use crate::inspect::reader::inspector::Witness;
 use crate::inspect::{Outcome, TransactionRow};
 use crate::rules::producer_entry::ProducerBatch;
@@ -177,9 +177,7 @@ impl Witness for History {
             self.snapshots.note(last);
             self.log_end = Some(last.plus(1));
         }
-        if let Content::Batch(header) = &batch.content
-            && is_sound
-        {
+        if let Some(header) = batch.header().filter(|_| is_sound) {
             self.epoch(header.partition_leader_epoch, base, last);
             self.signs.is_thinned |= i64::from(records) < last.0 - base.0 + 1 || header.attributes.has_delete_horizon();
             if header.producer_id != ProducerId::NONE {
@@ -197,12 +195,9 @@ fn coordinator_epoch(record: &FileRecord) -> i32 {
 
 fn row(batch: &Batch, record: &FileRecord) -> Row {
     let mut print = Fingerprint::default();
-    let header = match &batch.content {
-        Content::Batch(header) => {
-            [i64::from(header.partition_leader_epoch.0), header.producer_id.0, i64::from(header.producer_epoch.0)]
-        }
-        Content::Messages(_) => [-1; 3],
-    };
+    let header = batch.header().map_or([-1; 3], |header| {
+        [i64::from(header.partition_leader_epoch.0), header.producer_id.0, i64::from(header.producer_epoch.0)]
+    });
     header.into_iter().for_each(|number| print.number(number));
     print.number(record.timestamp_ms);
     print.flag(record.kind == CellKind::AbortMarker);

@@ -2,12 +2,19 @@
 
 use super::broker::Broker;
 use super::name::Kind;
-use crate::files::{FileFault, FileProblem, MetaProperties, NUMBER, Properties};
-use crate::inspect::reader::finding::{Reaction, Wrong};
+use crate::files::{FileFault, FilePlace, FileProblem, MetaProperties, NUMBER, Properties};
+use crate::inspect::reader::finding::{Finding, Reaction, Wrong};
 use crate::text::{self, Saved};
 
+/// The finding about a small file: the `problem` with reading it, or else with how it was saved.
+pub(in crate::inspect) fn finding_in(kind: Kind, bytes: &[u8], problem: Option<FileProblem>) -> Option<Finding> {
+    let problem = problem.or_else(|| saved_otherwise(kind, bytes))?;
+    let position = if let FilePlace::Byte(at) = problem.place { at } else { 0 };
+    Some(Finding { position, offset: None, wrong: unread(kind, problem) })
+}
+
 /// What a broker stumbles over in a text that was saved otherwise than Kafka writes it. It is read here all the same.
-pub(in crate::inspect) fn saved_otherwise(kind: Kind, bytes: &[u8]) -> Option<Wrong> {
+fn saved_otherwise(kind: Kind, bytes: &[u8]) -> Option<FileProblem> {
     let is_text = Broker::has(kind) || matches!(kind, Kind::LeaderEpochs | Kind::Metadata);
     let saved = text::decode(bytes).ok().filter(|_| is_text)?.saved;
     let fault = match (saved, kind) {
@@ -17,7 +24,7 @@ pub(in crate::inspect) fn saved_otherwise(kind: Kind, bytes: &[u8]) -> Option<Wr
         (Saved::Utf8WithMark, _) => FileFault::ByteOrderMark,
         (Saved::Utf16, _) => FileFault::Encoding { found: "text in UTF-16" },
     };
-    Some(unread(kind, FileProblem::in_line(1, "text", fault)))
+    Some(FileProblem::in_line(1, "text", fault))
 }
 
 /// The mark becomes a part of the first key, or makes one of a comment.
@@ -28,7 +35,7 @@ fn reads_with_mark(bytes: &[u8]) -> bool {
 }
 
 /// The finding about a file that can't be read.
-pub(in crate::inspect) fn unread(kind: Kind, problem: FileProblem) -> Wrong {
+fn unread(kind: Kind, problem: FileProblem) -> Wrong {
     let is_number = problem.subject == NUMBER;
     let is_missing = matches!(problem.fault, FileFault::Text { found: None, .. });
     let then = match kind {

@@ -11,8 +11,7 @@ use super::history::History;
 use super::keys::Keys;
 use super::metadata::{FoundIn, MetadataSnapshots};
 use super::name::{Kind, kind_of, offset_in};
-use super::reaction::{saved_otherwise, unread};
-use crate::files::FilePlace;
+use super::reaction::finding_in;
 use crate::ids::Offset;
 use crate::inspect::reader::batch::{Batch, FileRecord};
 use crate::inspect::reader::finding::{Finding, Why, Wrong};
@@ -211,7 +210,7 @@ impl Folder {
                 return;
             }
             let bytes = std::mem::take(&mut self.held);
-            self.take_small(place, bytes);
+            self.take_small(place, &bytes);
             self.small_done += 1;
         }
         if !self.has_begun {
@@ -232,21 +231,15 @@ impl Folder {
         }
     }
 
-    fn take_small(&mut self, place: usize, bytes: Vec<u8>) {
+    fn take_small(&mut self, place: usize, bytes: &[u8]) {
         let Some(name) = self.files.get(place).map(|file| file.name.clone()) else { return };
         let kind = kind_of(&name);
-        let saved = saved_otherwise(kind, &bytes);
         let taken = match Broker::has(kind) {
-            true => Arc::make_mut(&mut self.broker).take(kind, &bytes),
+            true => Arc::make_mut(&mut self.broker).take(kind, bytes),
             false => self.beside.take((place, &name), bytes),
         };
-        let wrong = taken.err().map(|problem| {
-            let position = if let FilePlace::Byte(at) = problem.place { at } else { 0 };
-            (position, unread(kind, problem))
-        });
-        if let Some((position, wrong)) = wrong.or(saved.map(|wrong| (0, wrong))) {
-            let finding = Finding { position, offset: None, wrong };
-            self.tell(Found { file: Some(place), segment: None, about: About::Folder, finding });
+        if let Some(finding) = finding_in(kind, bytes, taken.err()) {
+            self.find_in_file(Some(place), finding);
         }
     }
 
@@ -263,11 +256,10 @@ impl Folder {
         let mut all_found = Vec::new();
         for segment in &mut self.segments {
             let Some(base) = self.files.get(segment.file).and_then(|file| offset_in(&file.name)) else { continue };
-            let offsets = self.beside.offset_indexes.remove(&base);
-            let times = self.beside.time_indexes.remove(&base);
-            let bytes = |index: &Option<(usize, Vec<u8>)>| index.as_ref().map(|(_, bytes)| bytes.clone());
-            segment.indexes = [offsets.as_ref().map(|(file, _)| *file), times.as_ref().map(|(file, _)| *file)];
-            let (checks, found) = Checks::new(base, bytes(&offsets).as_deref(), bytes(&times).as_deref());
+            let indexes = [self.beside.offset_indexes.remove(&base), self.beside.time_indexes.remove(&base)];
+            segment.indexes = indexes.each_ref().map(|index| Some(index.as_ref()?.0));
+            let [offsets, times] = indexes.map(|index| index.unwrap_or_default().1);
+            let (checks, found) = Checks::new(base, &offsets, &times);
             segment.indexed = checks.indexed();
             segment.checks = checks;
             all_found.push((segment.indexes, found));
@@ -304,21 +296,16 @@ impl Folder {
     fn collect(&mut self) {
         let (at, count) = (self.at, self.segments.len());
         let Some(segment) = self.segments.get_mut(at) else { return };
-        let file = Some(segment.file);
         let is_last = at + 1 >= count;
         // An empty segment is how each one begins.
         let is_new = is_last && self.files.len() > 1;
-        let about = About::Segment(at);
         let new: Vec<Finding> = segment.inspector.take_new().to_vec();
         for finding in new {
             match finding.wrong {
                 Wrong::Gap { .. } => self.gaps.push((at, finding)),
                 Wrong::Empty if is_new => {}
-                Wrong::Empty if !is_last => {
-                    let finding = Finding { wrong: Wrong::EmptyBetween, ..finding };
-                    self.tell(Found { file, segment: Some(at), about, finding });
-                }
-                _ => self.tell(Found { file, segment: Some(at), about, finding }),
+                Wrong::Empty if !is_last => self.find_in_segment(at, Finding { wrong: Wrong::EmptyBetween, ..finding }),
+                _ => self.find_in_segment(at, finding),
             }
         }
     }
@@ -334,8 +321,7 @@ impl Folder {
                     _ => self.history.signs.why(*first, *last),
                 };
             }
-            let file = self.segments.get(at).map(|segment| segment.file);
-            self.tell(Found { file, segment: Some(at), about: About::Segment(at), finding });
+            self.find_in_segment(at, finding);
         }
     }
 
@@ -360,7 +346,7 @@ impl Folder {
     }
 
     /// The one way in for findings: of each kind the first are told, and the rest counted.
-    pub(super) fn tell(&mut self, found: Found) {
+    fn tell(&mut self, found: Found) {
         let count = self.of_kind.entry(found.finding.wrong.name()).or_default();
         *count += 1;
         if *count <= OF_A_KIND_MAX { self.found.push(found) } else { self.untold += 1 }
@@ -369,22 +355,24 @@ impl Folder {
     /// A finding about an offset, wherever that stands.
     pub(super) fn find_in_log(&mut self, offset: Offset, wrong: Wrong) {
         let segment = self.segment_of(offset);
-        let place = self.segments.get(segment);
-        let position = place.map_or(0, |segment| segment.inspector.index().for_offset(offset));
-        let file = place.map(|segment| segment.file);
-        let finding = Finding { position, offset: Some(offset), wrong };
-        self.tell(Found { file, segment: Some(segment), about: About::Segment(segment), finding });
+        let position = self.index(segment).map_or(0, |index| index.for_offset(offset));
+        self.find_in_segment(segment, Finding { position, offset: Some(offset), wrong });
+    }
+
+    pub(super) fn find_in_segment(&mut self, at: usize, finding: Finding) {
+        let file = self.segments.get(at).map(|segment| segment.file);
+        self.tell(Found { file, segment: Some(at), about: About::Segment(at), finding });
+    }
+
+    /// A finding about a file beside the log, or about none. What two folders say together is told with the first.
+    pub(in crate::inspect) fn find_in_file(&mut self, file: Option<usize>, finding: Finding) {
+        self.tell(Found { file, segment: None, about: About::Folder, finding });
     }
 
     /// What was found since this was last asked.
     pub(in crate::inspect) fn take_new(&mut self) -> &[Found] {
         let from = std::mem::replace(&mut self.told, self.found.len());
         self.found.get(from..).unwrap_or_default()
-    }
-
-    /// What two folders say together is told with the first.
-    pub(in crate::inspect) fn note(&mut self, finding: Finding) {
-        self.tell(Found { file: None, segment: None, about: About::Folder, finding });
     }
 }
 

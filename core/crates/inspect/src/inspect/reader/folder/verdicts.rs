@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::broker::Broker;
 use super::name::{Kind, kind_of};
-use super::reading::{About, Folder, Found};
+use super::reading::Folder;
 use super::snapshots::Differing;
 use crate::files::ABORTED_TXN_BYTES;
 use crate::ids::{Offset, ProducerId};
@@ -27,13 +27,7 @@ impl Folder {
             (at, Behind { last: next.last, records: first.records + next.records, ..first })
         });
         if let Some((segment, behind)) = joined {
-            let file = self.segments.get(segment).map(|segment| segment.file);
-            self.tell(Found {
-                file,
-                segment: Some(segment),
-                about: About::Segment(segment),
-                finding: behind.finding(),
-            });
+            self.find_in_segment(segment, behind.finding());
         }
     }
 
@@ -69,8 +63,7 @@ impl Folder {
         let nameless = nameless.filter(|(_, file)| no_number(&file.name) && !is_alone);
         wrong.extend(nameless.map(|(file, _)| (Some(file), Wrong::NoOffsetInName)));
         for (file, wrong) in wrong {
-            let finding = Finding { position: 0, offset: None, wrong };
-            self.tell(Found { file, segment: None, about: About::Folder, finding });
+            self.find_in_file(file, Finding { position: 0, offset: None, wrong });
         }
     }
 
@@ -87,9 +80,7 @@ impl Folder {
         let segments = (self.segments.len() - at - 1) as u64;
         let wrong = Wrong::FutureTime { time_ms: latest.time_ms, now_ms, segments };
         let position = segment.inspector.index().for_offset(latest.offset);
-        let finding = Finding { position, offset: Some(latest.offset), wrong };
-        let file = Some(segment.file);
-        self.tell(Found { file, segment: Some(at), about: About::Segment(at), finding });
+        self.find_in_segment(at, Finding { position, offset: Some(latest.offset), wrong });
     }
 
     /// The log must go as far as the files beside it say, and have a file for each index.
@@ -109,8 +100,7 @@ impl Folder {
             }
         }
         for (file, offset, wrong) in found {
-            let finding = Finding { position: 0, offset: Some(offset), wrong };
-            self.tell(Found { file: Some(file), segment: None, about: About::Folder, finding });
+            self.find_in_file(Some(file), Finding { position: 0, offset: Some(offset), wrong });
         }
     }
 
@@ -127,8 +117,7 @@ impl Folder {
                     && (entries.is_empty() || self.beside.log_start.is_some_and(|start| offset >= start));
                 if is_missing || checkpoint.is_some_and(|epoch| epoch != run.epoch) {
                     let wrong = Wrong::EpochDiffers { batch: run.epoch, checkpoint };
-                    let finding = Finding { position: 0, offset: Some(offset), wrong };
-                    self.tell(Found { file: Some(file), segment: None, about: About::Folder, finding });
+                    self.find_in_file(Some(file), Finding { position: 0, offset: Some(offset), wrong });
                     break;
                 }
             }
@@ -158,12 +147,11 @@ impl Folder {
                 if committed.contains(&(txn.producer.0, txn.last_offset)) {
                     let wrong = Wrong::ListedNotAborted { producer: txn.producer, marker: txn.last_offset };
                     let position = (number * ABORTED_TXN_BYTES) as u64;
-                    let finding = Finding { position, offset: Some(txn.first_offset), wrong };
-                    found.push(Found { file: Some(*file), segment: None, about: About::Folder, finding });
+                    found.push((*file, Finding { position, offset: Some(txn.first_offset), wrong }));
                 }
             }
         }
-        found.into_iter().for_each(|found| self.tell(found));
+        found.into_iter().for_each(|(file, finding)| self.find_in_file(Some(file), finding));
     }
 
     /// A snapshot says what the log says below its offset, of all producers that it has not forgotten.
@@ -184,8 +172,7 @@ impl Folder {
             }
             let numbers = |sequence: Sequence| (sequence.epoch, sequence.last_sequence, sequence.last_offset);
             let wrong = Wrong::SnapshotDiffers { producer, snapshot: numbers(snapshot), log: log.map(numbers), below };
-            let finding = Finding { position: 0, offset: below, wrong };
-            self.tell(Found { file: Some(file), segment: None, about: About::Folder, finding });
+            self.find_in_file(Some(file), Finding { position: 0, offset: below, wrong });
         }
     }
 }

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::files::FilePlace;
 use crate::ids::Offset;
 use crate::inspect::Owner;
 use crate::inspect::answer::Told;
@@ -11,7 +10,7 @@ use crate::inspect::folder::partition_name::partition_in;
 use crate::inspect::reader::finding::{Finding, Recovery, Wrong};
 use crate::inspect::reader::folder::broker::Broker;
 use crate::inspect::reader::folder::name::{Kind, kind_of};
-use crate::inspect::reader::folder::reaction::{saved_otherwise, unread};
+use crate::inspect::reader::folder::reaction::finding_in;
 use crate::inspect::reader::inspector::Inspector;
 use crate::inspect::reader::snapshot_ends::BOOTSTRAP;
 use crate::inspect::words::told_in;
@@ -27,13 +26,8 @@ pub(super) fn take(broker: &mut Broker, file: &FileGiven, bytes: &[u8]) -> Vec<T
         return bootstrap(bytes);
     }
     let kind = kind_of(&file.name);
-    let problem = broker.take(kind, bytes).err();
-    let wrong = problem.map(|problem| {
-        let position = if let FilePlace::Byte(at) = problem.place { at } else { 0 };
-        (position, unread(kind, problem))
-    });
-    let wrong = wrong.or_else(|| Some((0, saved_otherwise(kind, bytes)?)));
-    wrong.map(|(position, wrong)| told(&file.name, position, wrong, Recovery::Last)).into_iter().collect()
+    let finding = finding_in(kind, bytes, broker.take(kind, bytes).err());
+    finding.iter().map(|finding| told_in(&file.name, finding, &[], Recovery::Last)).collect()
 }
 
 fn bootstrap(bytes: &[u8]) -> Vec<Told> {
