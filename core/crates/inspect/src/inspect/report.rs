@@ -7,7 +7,7 @@ use super::folder::{CleanerStop, Compaction, Heavy, LatestRow, Outcome, Overview
 use super::records::RecordRow;
 use super::time::{iso_time, time_words};
 use crate::ids::Offset;
-use kafka_lab_view::words::counted;
+use kafka_lab_view::words::{count, counted};
 
 /// Everything that is exported.
 #[derive(Clone, Copy, Debug)]
@@ -87,10 +87,10 @@ impl<'a> Report<'a> {
             out,
             "{}: {}, {}, {}, {}{range}",
             side.name,
-            of(side.segment_count, "segment"),
-            of(side.size_bytes, "byte"),
-            if batches == 1 { "1 batch".to_owned() } else { format!("{} batches", counted(batches)) },
-            of(records, "record")
+            count(side.segment_count, "segment"),
+            count(side.size_bytes, "byte"),
+            count(batches, "batch"),
+            count(records, "record")
         );
         let marks = [
             ("log start", side.log_start),
@@ -138,11 +138,6 @@ impl<'a> Report<'a> {
     }
 }
 
-/// "1 record", "1,024 records".
-pub(super) fn of(number: u64, noun: &str) -> String {
-    if number == 1 { format!("1 {noun}") } else { format!("{} {noun}s", counted(number)) }
-}
-
 /// "a, b, c and 12 more".
 pub(super) fn listed(names: &[impl AsRef<str>]) -> String {
     const SHOWN: usize = 5;
@@ -155,7 +150,7 @@ pub(super) fn listed(names: &[impl AsRef<str>]) -> String {
 fn segment(row: &SegmentRow) -> String {
     let offsets = row.offsets.map_or_else(String::new, |(first, last)| format!(", offsets {first} to {last}"));
     let latest = row.latest.as_ref().map_or_else(String::new, |latest| format!("; {}", latest.words()));
-    format!("{}: {}{offsets}{latest}", row.name, of(row.size_bytes, "byte"))
+    format!("{}: {}{offsets}{latest}", row.name, count(row.size_bytes, "byte"))
 }
 
 impl LatestRow {
@@ -192,13 +187,13 @@ impl Compaction {
             format!(
                 "compaction: {cleaned}; {} can be cleaned next, {share}% of what the cleaner considers (it runs \
                 when that share exceeds min.cleanable.dirty.ratio, 50% by default)",
-                of(*dirty_bytes, "byte")
+                count(*dirty_bytes, "byte")
             ),
-            format!("the cleaner stops at {stop}; {} remain after that point", of(*later_bytes, "byte")),
+            format!("the cleaner stops at {stop}; {} remain after that point", count(*later_bytes, "byte")),
         ];
         for (what, heavy) in [("group", groups), ("key", keys)] {
             lines.extend(heavy.iter().map(|Heavy { name, records, bytes }| {
-                format!("most-written {what}: {name}, {}, {}", of(*records, "record"), of(*bytes, "byte"))
+                format!("most-written {what}: {name}, {}, {}", count(*records, "record"), count(*bytes, "byte"))
             }));
         }
         lines

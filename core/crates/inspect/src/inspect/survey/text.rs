@@ -5,8 +5,8 @@ use std::fmt::Write;
 use super::told::{DataFolder, Owner, PartitionTold};
 use crate::inspect::answer::Told;
 use crate::inspect::folder::partition_name::{Aside, aside_in};
-use crate::inspect::report::{listed, of};
-use kafka_lab_view::words::counted;
+use crate::inspect::report::listed;
+use kafka_lab_view::words::{count, counted};
 
 impl DataFolder {
     /// As text.
@@ -37,7 +37,7 @@ impl DataFolder {
     pub fn about(&self) -> String {
         let owner = self.owner.as_ref().map_or_else(String::new, |owner| format!("{}; ", words(owner)));
         let partitions = self.partitions.len() as u64 + self.unread;
-        format!("{owner}{}, {}", of(partitions, "partition"), of(self.size_bytes, "byte"))
+        format!("{owner}{}, {}", count(partitions, "partition"), count(self.size_bytes, "byte"))
     }
 
     /// Whether the broker stopped cleanly, and what follows from it.
@@ -52,21 +52,21 @@ impl DataFolder {
     /// Whether anything is wrong. That nothing is wrong is only said if everything was read.
     #[must_use]
     pub fn verdict(&self) -> String {
-        let count = |is: fn(&PartitionTold) -> bool| self.partitions.iter().filter(|told| is(told)).count() as u64;
-        let (wrong, in_part) = (count(|told| told.wrong > 0), count(|told| !told.passed_over.is_empty()));
+        let those = |is: fn(&PartitionTold) -> bool| self.partitions.iter().filter(|told| is(told)).count() as u64;
+        let (wrong, in_part) = (those(|told| told.wrong > 0), those(|told| !told.passed_over.is_empty()));
         let mut said = match (wrong, self.is_wrong()) {
             (0, false) if in_part + self.unread == 0 => "nothing is wrong".to_owned(),
             (0, false) => "nothing is wrong in what was read".to_owned(),
             (0, true) => "nothing is wrong with the partitions themselves".to_owned(),
             (wrong, _) => {
-                format!("problems in {} of {}", counted(wrong), of(self.partitions.len() as u64, "partition"))
+                format!("problems in {} of {}", counted(wrong), count(self.partitions.len() as u64, "partition"))
             }
         };
         if wrong == 0 && in_part > 0 {
-            let _ = write!(said, "; some files in {} were not read", of(in_part, "partition"));
+            let _ = write!(said, "; some files in {} were not read", count(in_part, "partition"));
         }
         if self.unread > 0 {
-            let _ = write!(said, "; not read: {}", of(self.unread, "partition"));
+            let _ = write!(said, "; not read: {}", count(self.unread, "partition"));
         }
         said
     }
@@ -118,7 +118,7 @@ fn finding(told: &Told) -> String {
 fn line(partition: &PartitionTold, out: &mut String) {
     let PartitionTold { name, segments, size_bytes, offsets, .. } = partition;
     let offsets = offsets.map_or_else(|| ", empty".to_owned(), |(first, last)| format!(", offsets {first} to {last}"));
-    let _ = write!(out, "  {name}: {}, {}{offsets}", of(*segments, "segment"), of(*size_bytes, "byte"));
+    let _ = write!(out, "  {name}: {}, {}{offsets}", count(*segments, "segment"), count(*size_bytes, "byte"));
     let words = partition.words();
     let _ = if words.is_empty() { writeln!(out) } else { writeln!(out, "; {words}") };
 }

@@ -7,7 +7,7 @@
 use super::beside::{then_beside, what_beside};
 use super::relations::{at_stake, related, then_related};
 use crate::inspect::{Finding, Recovery, Told, Wrong};
-use kafka_lab_view::words::counted;
+use kafka_lab_view::words::{count, counted};
 
 const BOOTSTRAP: &str = "A node reads this snapshot at every startup, and can't start while it is damaged.";
 const KEEPS: &str = "The CRC is valid, so recovery keeps the batch. A consumer that reaches it stops with an error.";
@@ -133,23 +133,25 @@ fn what(finding: &Finding) -> String {
     match &finding.wrong {
         Wrong::Empty => "The file is empty.".to_owned(),
         Wrong::CutInHeader { left_bytes } => {
-            format!("The file ends {} into a batch. The header alone takes 61 bytes.", bytes(*left_bytes))
+            format!("The file ends {} into a batch. The header alone takes 61 bytes.", count(*left_bytes, "byte"))
         }
         Wrong::CutInBatch { size_bytes, left_bytes } => format!(
             "According to its length field, this batch is {} long, but the file only has {} of those bytes.",
-            bytes(*size_bytes),
+            count(*size_bytes, "byte"),
             counted(*left_bytes)
         ),
         Wrong::Length { found, least } => {
             format!("The batch's length field says {found}. The minimum is {least}.")
         }
         Wrong::Zeros { bytes: zeros, to_end: true } => {
-            format!("The file ends with {} of zeros, where a batch should begin.", bytes(*zeros))
+            format!("The file ends with {} of zeros, where a batch should begin.", count(*zeros, "byte"))
         }
         Wrong::Zeros { bytes: zeros, to_end: false } => {
-            format!("There are {} of zeros where a batch should begin, followed by other data.", bytes(*zeros))
+            format!("There are {} of zeros where a batch should begin, followed by other data.", count(*zeros, "byte"))
         }
-        Wrong::Garbage { bytes: left } => format!("The last {} don't look like the start of a batch.", bytes(*left)),
+        Wrong::Garbage { bytes: left } => {
+            format!("The last {} don't look like the start of a batch.", count(*left, "byte"))
+        }
         Wrong::UnknownMagic { found } => {
             format!("The batch's magic is {found} (byte {:02x}). Kafka writes 0, 1 or 2.", found.cast_unsigned())
         }
@@ -162,7 +164,11 @@ fn what(finding: &Finding) -> String {
         }
         Wrong::Compressed(problem) => format!("The batch's records can't be decompressed: {problem}."),
         Wrong::RecordCount { stated, read } => {
-            format!("The batch's header says {}, but the batch has {}.", records(*stated), counted(u64::from(*read)))
+            format!(
+                "The batch's header says {}, but the batch has {}.",
+                count(*stated, "record"),
+                counted(u64::from(*read))
+            )
         }
         Wrong::Records(problem) => format!("The batch's records can't all be read: {problem}."),
         Wrong::OffsetBack { found, after } => format!("Offset {found} comes after offset {after}."),
@@ -170,7 +176,7 @@ fn what(finding: &Finding) -> String {
         Wrong::Gap { first, last, .. } if first == last => format!("Offset {first} is missing."),
         Wrong::Gap { first, last, .. } => format!("Offsets {first} to {last} are missing."),
         Wrong::TooLong { size_bytes } => {
-            format!("This batch is {}. The lab only reads batches up to 64 MiB.", bytes(*size_bytes))
+            format!("This batch is {}. The lab only reads batches up to 64 MiB.", count(*size_bytes, "byte"))
         }
         Wrong::Unindexable { found, after } => format!(
             "A broker can't build this segment's offset index. Entries must be in ascending order, but offset \
@@ -232,12 +238,4 @@ fn then_unindexable(recovery: Recovery) -> &'static str {
             all later ones."
         }
     }
-}
-
-pub(super) fn bytes(number: u64) -> String {
-    if number == 1 { "1 byte".to_owned() } else { format!("{} bytes", counted(number)) }
-}
-
-fn records(number: u32) -> String {
-    if number == 1 { "1 record".to_owned() } else { format!("{} records", counted(u64::from(number))) }
 }

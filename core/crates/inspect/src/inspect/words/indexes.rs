@@ -1,14 +1,14 @@
 //! What is wrong with a segment's indexes, and whether a broker builds them again.
 
-use super::findings::bytes;
 use crate::inspect::{Finding, Recovery, Wrong, iso_time};
-use kafka_lab_view::words::counted;
+use kafka_lab_view::words::{count, counted};
 
 /// Of an index, held against its log.
 pub(super) fn what_index(finding: &Finding, at: &str) -> String {
     match &finding.wrong {
         Wrong::IndexSize { bytes: size, entry_bytes } => {
-            format!("The index is {}, which isn't a multiple of {entry_bytes}, the size of an entry.", bytes(*size))
+            let size = count(*size, "byte");
+            format!("The index is {size}, which isn't a multiple of {entry_bytes}, the size of an entry.")
         }
         Wrong::IndexOrder { offset, position, after, after_position } => format!(
             "The entry says offset {offset} at byte {position}. The one before it says offset {after} at byte \

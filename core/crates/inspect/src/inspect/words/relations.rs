@@ -2,7 +2,7 @@
 
 use crate::ids::Offset;
 use crate::inspect::{Lack, Relation};
-use kafka_lab_view::words::counted;
+use kafka_lab_view::words::{count, counted};
 
 /// "A (broker-1/orders-0)".
 fn name(side: usize, names: &[String]) -> String {
@@ -18,7 +18,7 @@ pub(super) fn related(relation: &Relation, names: &[String]) -> String {
                 "{} and {} both have {}, with matching offsets, keys, values and leader epochs.",
                 name(0, names),
                 name(1, names),
-                of(*records)
+                count(*records, "record")
             )
         }
         Relation::Shorter { side, end, by } => format!(
@@ -47,14 +47,14 @@ pub(super) fn related(relation: &Relation, names: &[String]) -> String {
         Relation::Thinned { side, lack } => format!(
             "{} is missing {} that {} has. Otherwise, the logs match.",
             name(usize::from(*side), names),
-            of(lack.records),
+            count(lack.records, "record"),
             name(usize::from(1 - side), names)
         ),
         Relation::CleanedApart { lacks: [a, b] } => format!(
             "{one} is missing {} that {other} has, and {other} is missing {} that {one} has. Otherwise, the logs \
             match.",
-            of(a.records),
-            of(b.records),
+            count(a.records, "record"),
+            count(b.records, "record"),
             one = name(0, names),
             other = name(1, names),
         ),
@@ -62,8 +62,8 @@ pub(super) fn related(relation: &Relation, names: &[String]) -> String {
         Relation::Each { only: [a, b], first: [from_a, from_b] } => format!(
             "{one} has {} that {other} lacks, starting at offset {from_a}. {other} has {} that {one} lacks, starting \
             at offset {from_b}.",
-            of(*a),
-            of(*b),
+            count(*a, "record"),
+            count(*b, "record"),
             one = name(0, names),
             other = name(1, names),
         ),
@@ -74,7 +74,8 @@ pub(super) fn related(relation: &Relation, names: &[String]) -> String {
 pub(super) fn at_stake(sides: &[Option<(Offset, u64)>; 2], names: &[String]) -> String {
     let loses = |(side, stake): (usize, &Option<(Offset, u64)>)| {
         let (cut, records) = (*stake)?;
-        let lost = if records == 0 { "loses nothing".to_owned() } else { format!("loses {}", of(records)) };
+        let lost =
+            if records == 0 { "loses nothing".to_owned() } else { format!("loses {}", count(records, "record")) };
         let (leader, follower) = (name(1 - side, names), name(side, names));
         Some(format!("If {leader} becomes the leader, {follower} is truncated to offset {cut} and {lost}."))
     };
@@ -89,7 +90,7 @@ pub(super) fn then_related(relation: &Relation, names: &[String]) -> String {
             "This is what you see when a follower hasn't fetched everything yet, or when one log is an older copy. If \
             {} becomes the leader, {} {} lost.",
             name(usize::from(*side), names),
-            of(*by),
+            count(*by, "record"),
             if *by == 1 { "is" } else { "are" }
         ),
         Relation::Diverged { cut: Some((side, cut)), .. } => format!(
@@ -123,10 +124,6 @@ pub(super) fn then_related(relation: &Relation, names: &[String]) -> String {
         }
         Relation::Each { .. } => "Neither is an older or compacted copy of the other.".to_owned(),
     }
-}
-
-fn of(records: u64) -> String {
-    if records == 1 { "1 record".to_owned() } else { format!("{} records", counted(records)) }
 }
 
 /// "Of these, 12 have a later record of the same key, 3 are from aborted transactions. That is what compaction does."

@@ -4,6 +4,7 @@ use crate::attack::{Case, Search, SearchStep};
 use kafka_lab_checker::checker::durability::{Bounds, Found, Harm, Inquiry, Knobs, Question, in_causal_order, play};
 use kafka_lab_model::seam::SharedRules;
 use kafka_lab_sim::command::{Command, Script};
+use kafka_lab_view::words::count;
 
 /// Any state can lead to new calls, and a search can't be interrupted within a step.
 const STATES_PER_STEP: usize = 2;
@@ -34,7 +35,6 @@ impl ModelSearch {
 
     fn coverage(&self) -> String {
         let Knobs { replicas, min_isr, bounds, .. } = *self.inquiry.question().knobs();
-        let count = |number: u8, noun| format!("{number} {noun}{}", if number == 1 { "" } else { "s" });
         let (records, faults) = (count(bounds.records, "record"), count(bounds.faults, "fault"));
         let (states, epochs) = (self.inquiry.states(), bounds.epochs);
         let model = format!(
