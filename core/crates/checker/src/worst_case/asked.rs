@@ -117,11 +117,7 @@ impl Knob {
         let Asked { knobs, harm, without } = asked;
         match self {
             Knob::Replicas => knobs.replicas.to_string(),
-            Knob::Acks => match knobs.acks {
-                Acks::None => "0".to_owned(),
-                Acks::Leader => "1".to_owned(),
-                Acks::All => "all".to_owned(),
-            },
+            Knob::Acks => knobs.acks.to_string(),
             Knob::MinIsr => knobs.min_isr.to_string(),
             Knob::Unclean => knobs.unclean.to_string(),
             Knob::Elr => u8::from(knobs.elr).to_string(),

@@ -121,33 +121,19 @@ impl Question {
     fn take(&self, next: &mut State, action: Action) -> bool {
         let knobs = &self.knobs;
         match action {
-            Action::Fence(id) => next.fence(knobs, id).is_ok(),
-            Action::ElectPreferred => next.elect_preferred(knobs).is_ok(),
-            Action::Restart(id) => next.restart(knobs, id).is_ok(),
-            Action::Unfence(id) => next.unfence(knobs, id).is_ok(),
-            Action::AlterIsr(id) => next.alter_isr(knobs, id).is_ok(),
-            Action::Crash { broker, keep } => {
-                next.crash(broker, keep);
-                true
-            }
-            Action::Learn { broker, epoch } => {
-                next.learn(knobs, broker, epoch);
-                true
-            }
-            Action::Produce(id) => next.produce(knobs, id),
-            Action::Fetch(id) => {
-                next.fetch(knobs, id);
-                true
-            }
-            Action::AskInVain(id) => {
-                next.ask_in_vain(knobs, id);
-                true
-            }
-            Action::CheckIsr(id) => {
-                next.check_isr(knobs, id);
-                true
-            }
+            Action::Fence(id) => return next.fence(knobs, id).is_ok(),
+            Action::ElectPreferred => return next.elect_preferred(knobs).is_ok(),
+            Action::Restart(id) => return next.restart(knobs, id).is_ok(),
+            Action::Unfence(id) => return next.unfence(knobs, id).is_ok(),
+            Action::AlterIsr(id) => return next.alter_isr(knobs, id).is_ok(),
+            Action::Produce(id) => return next.produce(knobs, id),
+            Action::Crash { broker, keep } => next.crash(broker, keep),
+            Action::Learn { broker, epoch } => next.learn(knobs, broker, epoch),
+            Action::Fetch(id) => next.fetch(knobs, id),
+            Action::AskInVain(id) => next.ask_in_vain(knobs, id),
+            Action::CheckIsr(id) => next.check_isr(knobs, id),
         }
+        true
     }
 }
 

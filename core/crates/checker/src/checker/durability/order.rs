@@ -9,27 +9,26 @@ use crate::checker::search::Model;
 pub fn in_causal_order(question: &Question, run: &[(Action, State)]) -> Vec<(Action, State)> {
     let mut ordered = run.to_vec();
     // Each swap brings an act of the controller nearer to the end, so this ends.
-    while let Some(first) = (1..ordered.len()).rev().find_map(|second| swap(question, &mut ordered, second - 1)) {
-        debug_assert!(first < ordered.len(), "a place in the run");
-    }
+    while (1..ordered.len()).rev().any(|second| swap(question, &mut ordered, second - 1)) {}
     ordered
 }
 
 /// Swaps a step with the next one, if the first is the controller's and the second is not, and both come to the same.
-fn swap(question: &Question, run: &mut [(Action, State)], first: usize) -> Option<usize> {
+/// Says whether it did.
+fn swap(question: &Question, run: &mut [(Action, State)], first: usize) -> bool {
     let before = first.checked_sub(1).map_or_else(|| question.initial(), |last| run[last].1);
     let ((act, after_act), (other, end)) = (run[first], run[first + 1]);
     if !is_of_controller(act) || is_of_controller(other) {
-        return None;
+        return false;
     }
-    let middle = question.next(&before, other)?;
+    let Some(middle) = question.next(&before, other) else { return false };
     let is_same = question.next(&middle, act) == Some(end) && middle != before && middle != end;
     let costs_same = other.faults(&before) == other.faults(&after_act) && act.faults(&middle) == act.faults(&before);
     if !is_same || !costs_same || !is_enabled(question, &before, other) || !is_enabled(question, &middle, act) {
-        return None;
+        return false;
     }
     (run[first], run[first + 1]) = ((other, middle), (act, end));
-    Some(first)
+    true
 }
 
 fn is_of_controller(action: Action) -> bool {

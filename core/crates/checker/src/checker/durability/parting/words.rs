@@ -84,18 +84,15 @@ impl Fit {
         let name = if it == Some(broker) { "it".to_owned() } else { format!("broker {broker}") };
         let is_in = |list: BrokerSet| list.contains(broker);
         let unclean = format!("unclean elections are {}", if unclean { "on" } else { "off" });
+        let set = |brokers| NodeIdMap(&[]).set(brokers);
         match elr {
             _ if fenced => format!("{name} counts as dead"),
-            _ if is_in(isr) => format!("{name} is in the ISR {}", NodeIdMap(&[]).set(isr)),
-            Some(elr) if is_in(elr) => format!("{name} is in the ELR {}", NodeIdMap(&[]).set(elr)),
+            _ if is_in(isr) => format!("{name} is in the ISR {}", set(isr)),
+            Some(elr) if is_in(elr) => format!("{name} is in the ELR {}", set(elr)),
             Some(elr) => {
-                format!(
-                    "{name} is neither in the ISR {} nor in the ELR {}, and {unclean}",
-                    NodeIdMap(&[]).set(isr),
-                    NodeIdMap(&[]).set(elr)
-                )
+                format!("{name} is neither in the ISR {} nor in the ELR {}, and {unclean}", set(isr), set(elr))
             }
-            None => format!("{name} is not in the ISR {}, and {unclean}", NodeIdMap(&[]).set(isr)),
+            None => format!("{name} is not in the ISR {}, and {unclean}", set(isr)),
         }
     }
 }
