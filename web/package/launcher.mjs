@@ -75,6 +75,7 @@ function save() {
   const isSaved = session.commit();
   saveTimer = isSaved ? 0 : window.setTimeout(save, RETRY_DELAY_MS);
   warn("notSaved", !isSaved);
+  find("#unfinished").hidden = session.status !== "incomplete";
   if (isSaved) announce("[role=status]", words.saved(session));
 }
 
@@ -149,6 +150,18 @@ picker.onchange = () => picker.files?.[0] && loadWork(picker.files[0]).finally((
 find("#load").onclick = find("#load-now").onclick = () => picker.click();
 find("#download").onclick = find("#download-now").onclick =
   () => download("kafka-lab-work.txt", writeWork(record.attempts));
+const dialog = /** @type {HTMLDialogElement} */ (find("dialog"));
+find("#hand-in").onclick = () => {
+  find("#hand-in-warning").textContent = session ? words.handInWarning(session) : "";
+  dialog.showModal();
+};
+find("#keep-working").onclick = () => dialog.close();
+find("#confirm-hand-in").onclick = () => {
+  dialog.close();
+  session?.handIn();
+  save();
+  find("h1").focus();
+};
 find("#contents").onclick = () => navigate();
 find("#next").onclick = () => navigate(nextItem());
 

@@ -53,7 +53,6 @@ function succeeds(call) {
 /** One visit to a package. It never lowers the score or status that the platform already has. */
 export class Session {
   #api;
-  #masteryScore;
   #startedAt = performance.now();
   #isFinished = false;
   #interactionCount;
@@ -70,7 +69,7 @@ export class Session {
     /** @param {string} name */
     const get = (name) => String(api.LMSGetValue(`cmi.${name}`) ?? "");
     this.#api = api;
-    this.#masteryScore = parseFloat(get("student_data.mastery_score"));
+    this.masteryScore = parseFloat(get("student_data.mastery_score"));
     // Interactions are optional in SCORM 1.2. A platform without them has no count.
     this.#interactionCount = parseInt(get("interactions._count"));
     this.isForCredit = get("core.credit") !== "no-credit" && !["browse", "review"].includes(get("core.lesson_mode"));
@@ -99,9 +98,14 @@ export class Session {
     // Truncated data couldn't be restored.
     if (suspendData.length <= MAX_SUSPEND_DATA) this.suspendData = suspendData;
     this.score = Math.max(this.score, score);
-    if (!complete) return;
-    if (Number.isNaN(this.#masteryScore)) this.#raiseStatus("completed");
-    else this.#raiseStatus(this.score >= this.#masteryScore ? "passed" : "failed");
+    // Work that was handed in too early can still pass.
+    if (complete || (this.status === "failed" && this.score >= this.masteryScore)) this.handIn();
+  }
+
+  /** Reports the work as finished, with the score that it has. Some platforms only record a score then. */
+  handIn() {
+    if (Number.isNaN(this.masteryScore)) this.#raiseStatus("completed");
+    else this.#raiseStatus(this.score >= this.masteryScore ? "passed" : "failed");
   }
 
   /** Writes everything each time, because a closing window may not get to. Returns whether the platform accepted it. */

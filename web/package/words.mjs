@@ -10,7 +10,7 @@ export const START = "Start";
 export const CONTINUE = "Continue";
 export const WARNINGS = {
   noPlatform: "No learning platform is connected, so your work won’t be saved or graded. Open this from your course.",
-  noCredit: "This is a preview or review, so your work won’t be saved or graded.",
+  noCredit: "This is a preview or review, so nothing more is saved or graded.",
   notSaved: "Your latest work couldn’t be saved. Keep this page open, and it will try again.",
   full: "The platform has no room for your latest answers. Your score is still saved.",
   damaged: "Your saved answers couldn’t be read, so they have been cleared. Your best score is kept.",
@@ -37,6 +37,15 @@ export const replace = (items) =>
 export const loaded = (items) => `Loaded your work on ${titles(items)}.`;
 /** @param {{ status: string, score: number }} session */
 export const saved = ({ status, score }) => `${STATUS[status]} · saved score: ${score} of 100`;
+/** @param {{ score: number, masteryScore: number }} session */
+export function handInWarning({ score, masteryScore }) {
+  const outcome = score < masteryScore ? "Yours would be recorded as one." : "Yours passes.";
+  const passing = Number.isNaN(masteryScore)
+    ? "If your teacher has set a pass mark, a score below it is recorded as a fail."
+    : `A score below the pass mark of ${masteryScore} is a fail. ${outcome}`;
+  return `You are handing in ${score} of 100. The platform may make this final: Moodle, for example, can reopen a `
+    + `finished attempt in review mode, where nothing more is saved. ${passing}`;
+}
 /** @type {(percent: number, isComplete: boolean) => string} */
 export const result = (percent, isComplete) => `${isComplete ? "Done" : "To do"} · ${Math.round(percent)}%`;
 

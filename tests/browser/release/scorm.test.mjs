@@ -198,6 +198,33 @@ test("released code is restored, and code that doesn't fit is downloaded and loa
   assert.deepEqual(grade(await close()), ["completed", "100"]);
 });
 
+test("unfinished work is handed in after a warning, can still improve, and is frozen in a review", async () => {
+  const page = await openPlatform();
+  const student_data = { mastery_score: "4" };
+  const first = await launch(page, wholeCourse, { student_data });
+  for (const [choice, status] of [["Keep working", "In progress"], ["Hand in now", "Not passed"]]) {
+    await button(first.launcher, "Hand in…").click();
+    assert.match(await first.launcher.getByRole("dialog").innerText(), /0 of 100.*final.*review mode.*4 is a fail/);
+    await button(first.launcher, choice).click();
+    await first.launcher.getByRole("status").getByText(status).waitFor();
+  }
+  const handedIn = await first.close();
+  assert.deepEqual(grade(handedIn), ["failed", "0"]);
+
+  const second = await launch(page, wholeCourse, { ...resumed(handedIn), student_data });
+  const exercise = await second.open(/^Code03/);
+  await editor(exercise).fill("fn partition_for_key(hash, partitions) { (hash & 0x7fffffff) % partitions }");
+  await button(exercise, "Attack it").click();
+  await second.launcher.getByText("Passed").waitFor();
+  const improved = resumed(await second.close());
+
+  improved.core.lesson_mode = "review";
+  const { launcher } = await launch(page, wholeCourse, improved);
+  await launcher.getByRole("alert").getByText("nothing more is saved").waitFor();
+  await launcher.locator("#contents").click();
+  assert.ok(await button(launcher, "Hand in…").isHidden());
+});
+
 test("the learner is told of a failed save and of damaged data, and keeps the grade", async () => {
   const page = await openPlatform();
   await page.evaluate(() => { window.isDown = true; });

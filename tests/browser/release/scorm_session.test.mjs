@@ -13,6 +13,7 @@ function visit(stored, ...attempts) {
   const session = Session.start(api);
   for (const attempt of attempts) {
     session.update({ suspendData: "full", score: 0, complete: false, ...attempt });
+    if (attempt.handIn) session.handIn();
     assert.ok(session.commit(), api.LMSGetLastError());
   }
   session.finish();
@@ -36,6 +37,16 @@ test("a finished status and a better score are never lowered", () => {
 test("a platform's mastery score decides between passed and failed", () => {
   const statusAt = (score) => visit({ student_data: { mastery_score: "67" } }, { score, complete: true })[0];
   assert.deepEqual([66, 67].map(statusAt), ["failed", "passed"]);
+});
+
+test("handing in at 55 points finishes the attempt, and a later visit can raise it", () => {
+  const cases = [[{}, "completed", "completed"], [{ mastery_score: "60" }, "failed", "passed"]];
+  for (const [student_data, first, later] of cases) {
+    assert.deepEqual(visit({ student_data }, { score: 55, handIn: true }), [first, "55", "full"]);
+    const stored = { student_data, core: { lesson_status: first, score: { raw: "55" } } };
+    assert.deepEqual(visit(stored, { score: 58 }), [first, "58", "full"]);
+    assert.deepEqual(visit(stored, { score: 70 }), [later, "70", "full"]);
+  }
 });
 
 test("suspend data is never too long or truncated", () => {
