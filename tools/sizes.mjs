@@ -17,6 +17,7 @@ const PARTS = {
   scripts: /\.js$/,
   "style sheets": /\.css$/,
   fonts: /\.woff2$/,
+  "link previews": /preview\.png$/,
   other: /./,
 };
 const COMPRESSIBLE = /\.(html|js|css|wasm|json|svg|txt|bin)$/;

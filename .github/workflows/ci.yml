@@ -49,6 +49,11 @@ jobs:
           .ci/run
           if [[ $GITHUB_REF_TYPE == tag ]]; then ./lab release; fi
         shell: bash
+      # Link previews need the address at which the site is published.
+      - if: github.ref == 'refs/heads/main' && vars.SITE_URL
+        run: node tools/set_address.mjs "$SITE_URL" dist
+        env:
+          SITE_URL: ${{ vars.SITE_URL }}
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v4
         with:

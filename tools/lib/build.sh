@@ -16,7 +16,7 @@ build_dev_site() { CARGO_TERM_QUIET=true node tools/dev/build.mjs "$dev_site"; }
 sources_stamp() {
   {
     printf '%s\n' .cargo/config.toml Cargo.toml Cargo.lock LICENSE index.html tools/lib/{build,tools}.sh \
-      tools/{licences,server,sizes}.mjs tools/package-lock.json docs/teaching.md
+      tools/{licences,public_address,server,sizes}.mjs tools/package-lock.json docs/teaching.md
     find core/crates web tools/package tests/{fixtures,results,interop/scripts} -type f
   } | LC_ALL=C sort | tr '\n' '\0' | xargs -0 cksum | { cat; rustc --version 2>/dev/null || true; } | digest
 }
@@ -75,6 +75,7 @@ make_site() {
   "$target/debug/kafka-lab-site" make "$(wasm_of kafka-lab-web)" "$target/lab-late" "$target/lab-site"
   node tools/licences.mjs >"$target/lab-site/licences.txt"
   node tools/package/teachers.mjs "$target/lab-site"
+  node tools/package/previews.mjs "$target/lab-site"
   node tools/sizes.mjs --compress "$target/lab-site"
   step "packaging the downloads" write_downloads "$target/lab-site"
 }

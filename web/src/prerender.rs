@@ -6,10 +6,8 @@ use leptos::prelude::*;
 use page_incidents as incidents;
 use web_platform::content::{Content, file_for, packed};
 use web_platform::course::SceneId;
-use web_platform::links::Depth;
-use web_platform::route::{
-    AUDIT, AUTHOR, CHECKER, CLIENTS, CONFORMANCE, GLOSSARY, Query, REVIEW, Route, SEGMENTS, TEACHERS,
-};
+use web_platform::links::{Depth, folder_of};
+use web_platform::route::{Query, Route};
 use web_platform::words;
 
 /// A page of the built site.
@@ -54,23 +52,7 @@ pub fn pages() -> Vec<Page> {
 }
 
 fn page(route: &Route) -> Page {
-    let folder = match route {
-        Route::Scene { scene, .. } => scene.to_string(),
-        Route::Sandbox { .. } => "sandbox".to_owned(),
-        Route::Segments { .. } => SEGMENTS.to_owned(),
-        Route::Checker { .. } => CHECKER.to_owned(),
-        Route::Glossary { .. } => GLOSSARY.to_owned(),
-        Route::Author { .. } => AUTHOR.to_owned(),
-        Route::Clients => CLIENTS.to_owned(),
-        Route::Teachers => TEACHERS.to_owned(),
-        Route::Review { .. } => REVIEW.to_owned(),
-        Route::Audit => AUDIT.to_owned(),
-        Route::Conformance => CONFORMANCE.to_owned(),
-        Route::Incidents { .. } => route.to_string().trim_start_matches("#/").to_owned(),
-        Route::Front | Route::Contents | Route::Drills { .. } | Route::Embed { .. } | Route::Unknown { .. } => {
-            String::new()
-        }
-    };
+    let folder = folder_of(route);
     let depth = folder.split('/').filter(|part| !part.is_empty()).count();
     let owner = Owner::new();
     let (body_html, description) = owner.with(|| {

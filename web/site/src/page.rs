@@ -50,6 +50,11 @@ fn head(page: &Page, parts: &Parts) -> String {
         format!(r#"<meta http-equiv="content-security-policy" content="{}">"#, policy_for_meta()),
         format!("<title>{}</title>", escape(&page.title)),
         format!(r#"<meta name="description" content="{}">"#, escape(&page.description)),
+        // tools/public_address.mjs adds the address and the picture.
+        format!(r#"<meta property="og:title" content="{}">"#, escape(&page.title)),
+        format!(r#"<meta property="og:description" content="{}">"#, escape(&page.description)),
+        r#"<meta property="og:type" content="website">"#.to_owned(),
+        r#"<meta name="twitter:card" content="summary_large_image">"#.to_owned(),
         format!(r#"<meta name="kafka-lab-page" content="{}">"#, escape(&page.folder)),
         format!(r#"<meta name="kafka-lab-files" content="{}">"#, escape(&late.join(" "))),
     ];

@@ -3,6 +3,7 @@
 //! In the browser a link is a hash route: the page stays, the wasm is there. In the pages that are rendered at
 //! build time it is the other page's own address, so that a reader without script gets on.
 
+use crate::build::IS_HOSTED;
 use crate::route::Route;
 use leptos::prelude::*;
 
@@ -51,13 +52,17 @@ pub fn navigate(route: &Route) {
 pub fn href(route: &Route) -> String {
     #[cfg(not(target_family = "wasm"))]
     if let Some(Depth(depth)) = use_context::<Depth>() {
-        return page_address(route, depth);
+        return if depth == 0 { "./".to_owned() } else { "../".repeat(depth) } + &path_of(route);
     }
     use_context::<Frame>().and_then(|frame| frame.route_to(route)).as_ref().unwrap_or(route).to_string()
 }
 
-/// The whole address of a route, to pass on to somebody else.
+/// The whole address of a route, to pass on to somebody else. On the hosted site it is in the page's own folder,
+/// because a server that makes a link's preview never sees the fragment.
 pub fn whole_address(route: &Route) -> String {
+    if IS_HOSTED && package().is_none() {
+        return site_root() + &path_of(route);
+    }
     let href = window().location().href().unwrap_or_default();
     format!("{}{route}", href.split('#').next().unwrap_or_default())
 }
@@ -75,28 +80,41 @@ pub fn package() -> Option<String> {
     document().document_element()?.get_attribute("data-package")
 }
 
-/// The page's own address, relative to a page `depth` folders down; with the beat as a fragment.
-#[cfg(not(target_family = "wasm"))]
-fn page_address(route: &Route, depth: usize) -> String {
-    let root = if depth == 0 { "./".to_owned() } else { "../".repeat(depth) };
-    match route {
-        Route::Front => root,
-        Route::Scene { scene, beat: None, .. } => format!("{root}{scene}/"),
-        Route::Scene { scene, .. } => format!("{root}{scene}/{route}"),
-        Route::Sandbox { query } if query.0.is_empty() => format!("{root}sandbox/"),
-        Route::Sandbox { .. } => format!("{root}sandbox/{route}"),
-        Route::Incidents { .. } => format!("{root}{}/", route.to_string().trim_start_matches("#/")),
-        Route::Segments { .. } => format!("{root}{}/", crate::route::SEGMENTS),
-        Route::Checker { query } => format!("{root}{}/{query}", crate::route::CHECKER),
-        Route::Glossary { .. } => format!("{root}{}/{route}", crate::route::GLOSSARY),
-        Route::Author { .. } => format!("{root}{}/", crate::route::AUTHOR),
-        Route::Clients => format!("{root}{}/", crate::route::CLIENTS),
-        Route::Teachers => format!("{root}{}/", crate::route::TEACHERS),
-        Route::Review { .. } => format!("{root}{}/", crate::route::REVIEW),
-        Route::Audit => format!("{root}{}/", crate::route::AUDIT),
-        Route::Conformance => format!("{root}{}/", crate::route::CONFORMANCE),
-        Route::Contents | Route::Drills { .. } | Route::Embed { .. } | Route::Unknown { .. } => {
-            format!("{root}{route}")
+/// The folder of the hosted site whose page shows this route. It is empty for the front page, which shows the rest.
+pub fn folder_of(route: &Route) -> String {
+    let page = match route {
+        Route::Scene { scene, .. } if !scene.is_authored() => Route::scene(*scene),
+        Route::Scene { .. } | Route::Contents | Route::Drills { .. } | Route::Embed { .. } | Route::Unknown { .. } => {
+            Route::Front
+        }
+        _ => route.clone(),
+    };
+    page.to_string().trim_start_matches("#/").split('?').next().unwrap_or_default().to_owned()
+}
+
+/// The route's address within the hosted site: its folder, and a fragment unless the folder says it all.
+fn path_of(route: &Route) -> String {
+    let (folder, fragment) = (folder_of(route), route.to_string());
+    let fragment = if fragment.strip_prefix("#/") == Some(&folder) { "" } else { &fragment };
+    format!("{folder}{}{fragment}", if folder.is_empty() { "" } else { "/" })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_is_in_the_folder_of_its_page() {
+        let cases = [
+            ("#/", ""),
+            ("#/04", "04/"),
+            ("#/04/shrink?at=3", "04/#/04/shrink?at=3"),
+            ("#/incidents/disk-full", "incidents/disk-full/"),
+            ("#/checker?acks=1", "checker/#/checker?acks=1"),
+            ("#/drills/late-invoices", "#/drills/late-invoices"),
+        ];
+        for (route, path) in cases {
+            assert_eq!(path_of(&Route::parse(route)), path);
         }
     }
 }
