@@ -107,6 +107,7 @@ test_browser() {
   want_headless_shell
   need_firefox
   need_mkdocs
+  need_mdbook
   want_webkit
   if ! site_is_fresh; then
     test_site

@@ -302,6 +302,16 @@ need_ruff() {
     python3 -m pip install -U --only-binary :all: --target "$home" "ruff==$ruff_version"
 }
 
+mdbook_version=0.5.2
+
+# For the test of the manual's mdBook recipe.
+need_mdbook() {
+  want_prebuilt mdbook "$mdbook_version"
+  [[ $(mdbook --version 2>/dev/null) != *"$mdbook_version" ]] || return 0
+  need_cargo_tool mdbook "$mdbook_version" "mdBook (2 minutes on two cores, once)" --no-default-features mdbook
+  rm -rf "$cache/building"
+}
+
 # MkDocs Material, for the test that embeds the lab in a real course site. Sets LAB_MKDOCS to its packages' folder.
 need_mkdocs() {
   local requirements=tests/browser/support/mkdocs-requirements.txt

@@ -12,10 +12,14 @@
   const HEIGHT_MOST_PX = 20_000;
   // A page that adapts to its frame leaves this much of the window for the host's header.
   const WINDOW_MARGIN_PX = 96;
+  // How near the viewport an embed starts to load.
+  const NEAR_VIEWPORT = { rootMargin: "400px", scrollMargin: "400px" };
+  // A host that listens for these may be waiting for them.
+  const START_EVENTS = ["kafka-lab-ready", "kafka-lab-attempt"];
   const system = matchMedia("(prefers-color-scheme: dark)");
 
   class KafkaLab extends HTMLElement {
-    static observedAttributes = ["src", "scene", "theme", "label", "height", ...OPTIONS];
+    static observedAttributes = ["src", "scene", "theme", "label", "height", "loading", ...OPTIONS];
 
     #frame;
     #origin;
@@ -31,6 +35,11 @@
     #requested;
     #fitWindow = () => this.#resize();
     #latestAttempt;
+    #isWanted = false;
+    #nearness = new IntersectionObserver((entries) => {
+      // A host may hide an embed until it is ready.
+      if (entries.at(-1).isIntersecting || this.getClientRects().length === 0) this.#want();
+    }, NEAR_VIEWPORT);
 
     connectedCallback() {
       this.style.display = "block";
@@ -41,7 +50,8 @@
       for (let ancestor = this; ancestor; ancestor = ancestor.parentElement ?? ancestor.getRootNode().host) {
         this.#hostStyle.observe(ancestor, { attributes: true });
       }
-      this.#build();
+      if (this.#isWanted) this.#build();
+      else this.#wait();
     }
 
     disconnectedCallback() {
@@ -50,6 +60,7 @@
       removeEventListener("resize", this.#fitWindow);
       this.#hostStyle.disconnect();
       this.#sizes.disconnect();
+      this.#nearness.disconnect();
       this.#shadow.replaceChildren();
       this.#frame = undefined;
     }
@@ -58,7 +69,10 @@
       if (before === now) return;
       if (name === "height") this.style.height = /^\d+$/.test(now) ? `${now}px` : now;
       if (name === "attempt" || name === "scene") this.#latestAttempt = undefined;
-      if (!this.#frame) return;
+      // A host that keeps the attempt expects to hear of it.
+      const isEager = name === "attempt" || (name === "loading" && now?.toLowerCase() === "eager");
+      if (isEager && !this.#frame) return this.#want();
+      if (!this.#frame || name === "loading") return;
       if (name === "theme") this.#sendTheme();
       else if (name === "height") this.#sendFit();
       else if (name === "label") this.#frame.title = this.#title();
@@ -66,26 +80,54 @@
       else this.#build();
     }
 
-    /** Plays on from where the stage stands. */
-    play() { this.#send("play"); }
+    addEventListener(type, ...rest) {
+      super.addEventListener(type, ...rest);
+      if (START_EVENTS.includes(type)) this.#want();
+    }
 
-    pause() { this.#send("pause"); }
+    /** Plays on from where the stage stands. */
+    play() { this.#command("play"); }
+
+    pause() { this.#command("pause"); }
 
     /** To a moment, as a number or { moment }, or to the beginning of a step, { beat }. */
-    seek(place) { this.#send("seek", typeof place === "number" ? { moment: place } : place); }
+    seek(place) { this.#command("seek", typeof place === "number" ? { moment: place } : place); }
 
     /** Another scene, another step, a script or a link's run: { scene, beat, script } or { scene, beat, run }. */
-    load(what) { this.#send("load", what); }
+    load(what) { this.#command("load", what); }
 
     /** Resumes from the `attempt` or `full` of an attempt event. Without one, starts a new attempt. */
     restore(attempt) {
       this.#latestAttempt = undefined;
       if (this.getAttribute("attempt") !== (attempt ?? "")) this.setAttribute("attempt", attempt ?? "");
       else if (this.#frame) this.#build();
+      this.#want();
     }
 
     /** Tells the reader that the decision event with this `detail.id` has been stored. */
-    acknowledge(id) { this.#send("ack", { answers: id }); }
+    acknowledge(id) { this.#command("ack", { answers: id }); }
+
+    // Keeps the frame's place, and shows the link inside, until the reader comes near.
+    #wait() {
+      const place = document.createElement("div");
+      Object.assign(place.style, { height: `${FIRST_HEIGHT_PX}px`, minHeight: "100%", maxHeight: "100%" });
+      place.append(document.createElement("slot"));
+      this.#shadow.replaceChildren(place);
+      this.#nearness.observe(this);
+    }
+
+    #want() {
+      if (this.#isWanted) return;
+      this.#isWanted = true;
+      this.#nearness.disconnect();
+      // Otherwise it is about to be connected.
+      if (this.#shadow.firstChild) this.#build();
+    }
+
+    #command(type, fields) {
+      this.#want();
+      this.#send(type, fields);
+    }
 
     #build() {
       const base = this.getAttribute("src") ?? OWN_SCRIPT;
@@ -110,7 +152,6 @@
       const place = this.id || [...this.getRootNode().querySelectorAll(this.localName)].indexOf(this);
       const hash = [...location.href.split("#")[0]].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) >>> 0, 0);
       frame.name = `${NAMESPACE}-${hash}-${place}`;
-      frame.loading = "lazy";
       frame.sandbox = "allow-scripts allow-same-origin allow-forms allow-downloads";
       frame.allow = "clipboard-write";
       frame.title = this.#title();

@@ -134,6 +134,17 @@ describe("the example course page", () => {
     await closeClean(page);
   });
 
+  test("a method call loads a stage that is far from the viewport", async () => {
+    const page = await host();
+    await page.evaluate(() => document.body.insertAdjacentHTML("beforeend",
+      `${"<p>Further reading.</p>".repeat(100)}<kafka-lab id="far"></kafka-lab>`));
+    await until(page, "first", "ready");
+    assert.equal(await page.locator("#far iframe").count(), 0);
+    await call(page, "far", "seek", 20);
+    await page.waitForFunction(() => window.heard.some(([id, { moment }]) => id === "far" && moment === 20));
+    await closeClean(page);
+  });
+
   test("without script the link stands in the stage's place", async () => {
     const page = await lab.open(course.address, { script: false });
     assert.ok(await page.locator("#first a").isVisible());

@@ -27,8 +27,8 @@ export async function useCourse(lab) {
 
 /** The frame inside a <kafka-lab>, once its app runs. */
 export async function frameOf(page, id) {
+  await page.locator(`#${id}`).scrollIntoViewIfNeeded();
   const element = await page.waitForSelector(`#${id} iframe`);
-  await element.scrollIntoViewIfNeeded();
   const frame = await element.contentFrame();
   await frame.waitForSelector(".stage svg .cell-box, .stage svg .ruler-number", { state: "attached" });
   return frame;

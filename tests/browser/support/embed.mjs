@@ -10,8 +10,8 @@ import { appRuns } from "../harness.mjs";
 import { scratchFolder } from "./scratch.mjs";
 
 /** Serves a folder on its own origin until the test ends, opens it, and records the messages in `window.heard`. */
-export async function openHost(t, lab, folder, options = {}) {
-  const policy = `default-src 'self' 'unsafe-inline' data: ${lab.address}`;
+export async function openHost(t, lab, folder, { path = "", policy, ...options } = {}) {
+  policy ??= `default-src 'self' 'unsafe-inline' data: ${lab.address}`;
   const site = await serve(folder, { headers: { "content-security-policy": policy } });
   t.after(() => site.close());
   const page = await lab.open("about:blank", { reducedMotion: true, ...options, waitForApp: false });
@@ -19,7 +19,7 @@ export async function openHost(t, lab, folder, options = {}) {
     window.heard = [];
     addEventListener("message", ({ data }) => window.heard.push(data));
   });
-  await page.goto(site.address);
+  await page.goto(site.address + path);
   return page;
 }
 

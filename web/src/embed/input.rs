@@ -66,7 +66,8 @@ fn is_for_host(event: &KeyboardEvent) -> bool {
     match event.key().as_str() {
         "PageUp" | "PageDown" => true,
         _ if is_in("input, select") => false,
-        "ArrowLeft" | "ArrowRight" => true,
+        // These step, move and choose in the lab. One that misses its control mustn't turn the host's page.
+        "ArrowLeft" | "ArrowRight" => false,
         "ArrowUp" | "ArrowDown" | "Home" | "End" => !can_scroll,
         " " => !can_scroll && !is_in("button, summary, [role=button]"),
         key => key.chars().count() == 1,

@@ -7,12 +7,15 @@ use leptos::prelude::*;
 
 use crate::dom::{matches_media, observe_visibility};
 use crate::events::use_window_event;
+use crate::history::is_framed;
 
 /// A longer gap between two frames isn't made up for.
 const FRAME_MS_MAX: f64 = 100.0;
 
-/// While `is_running` and the tab is visible, calls `on_frame` with the milliseconds since the previous frame.
+/// While `is_running` and the page can be seen, calls `on_frame` with the milliseconds since the previous frame.
 pub fn use_animation_frames(is_running: Signal<bool>, on_frame: impl Fn(f64) + 'static) {
+    let is_in_view = use_is_page_in_view();
+    let is_running = Signal::derive(move || is_in_view.get() && is_running.get());
     let (is_scheduled, visibility) = (StoredValue::new(false), Trigger::new());
     let on_frame: Rc<dyn Fn(f64)> = Rc::new(on_frame);
     use_window_event(leptos::ev::Custom::<web_sys::Event>::new("visibilitychange"), move |_| visibility.notify());
@@ -23,6 +26,15 @@ pub fn use_animation_frames(is_running: Signal<bool>, on_frame: impl Fn(f64) + '
             schedule(is_running, is_scheduled, Rc::clone(&on_frame), wall_ms());
         }
     });
+}
+
+/// An embed counts as visible to the browser even when its host has scrolled it away.
+fn use_is_page_in_view() -> RwSignal<bool> {
+    let is_in_view = RwSignal::new(!is_framed());
+    if let Some(root) = is_framed().then(|| document().document_element()).flatten() {
+        observe_visibility(&root, Box::new(move |is| is_in_view.set(is)));
+    }
+    is_in_view
 }
 
 fn schedule(is_running: Signal<bool>, is_scheduled: StoredValue<bool>, on_frame: Rc<dyn Fn(f64)>, previous_ms: f64) {
