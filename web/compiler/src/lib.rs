@@ -19,6 +19,7 @@ mod noun;
 pub mod pacing;
 pub mod picture;
 pub mod review;
+pub mod search;
 mod sources;
 #[cfg(test)]
 mod tests;

@@ -14,6 +14,7 @@ mod fs;
 mod incidents;
 mod rules;
 mod scenes;
+mod search;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -22,6 +23,7 @@ pub use cache::Cache;
 use kafka_lab_content::glossary::{Glossary, GlossaryText};
 use kafka_lab_content::model::{CanvasText, PracticeText, RuleText, SceneText};
 use kafka_lab_content::review::ReviewText;
+use kafka_lab_content::search::Index;
 use serde::Serialize;
 
 /// Packed files by name, such as `02.bin`.
@@ -49,6 +51,7 @@ pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
         (kafka_lab_content::clients::FILE.to_owned(), encode(&clients::read(&content)?)?),
         (kafka_lab_content::incidents::ERRORS_FILE.to_owned(), encode(&incidents::read_errors(&content)?)?),
         (GlossaryText::FILE.to_owned(), encode(&definitions)?),
+        (Index::FILE.to_owned(), encode(&search::index(&scenes, &definitions, &incidents, &canvas)?)?),
         (ReviewText::FILE.to_owned(), encode(&ReviewText::new(&scenes, canvas::titles(&canvas)?))?),
     ]);
     files.insert(kafka_lab_content::catalogue::FILE.to_owned(), catalogue::json(&scenes, &canvas, &incidents)?);

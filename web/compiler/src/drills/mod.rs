@@ -116,6 +116,11 @@ impl Drill {
         }
     }
 
+    /// One for each of its faults.
+    pub(crate) fn cases(&self) -> impl Iterator<Item = Case> {
+        (0..).take(self.faults.len()).map(|seed| self.case(seed))
+    }
+
     /// # Errors
     /// The first mistake in the table.
     pub fn validate(&self) -> Result<(), String> {
@@ -127,8 +132,7 @@ impl Drill {
         if self.faults.is_empty() {
             return Err("drill: it needs a fault".into());
         }
-        let seeds = (0..).take(self.faults.len());
-        let mut problems = seeds.flat_map(|seed| Scenario::parse(&self.case(seed).script).problems);
+        let mut problems = self.cases().flat_map(|case| Scenario::parse(&case.script).problems);
         problems.next().map_or(Ok(()), |problem| Err(format!("drill: {problem}")))
     }
 }

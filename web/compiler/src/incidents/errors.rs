@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::search::{is_quoted, letters};
 use crate::compile::prose;
 use crate::model::Inline;
+use crate::search::text::{is_quoted, letters};
 
 /// Holds a `Vec<CommonError>`.
 pub const ERRORS_FILE: &str = "errors.bin";

@@ -2,12 +2,9 @@
 
 use super::Incident;
 use crate::model::Inline;
+use crate::search::text::{WORDS_MAX, is_quoted, letters, occurrences, terms};
 
-/// Longer text is a log, in which only errors count.
-const WORDS_MAX: usize = 24;
 const EXPLANATION_WEIGHT: usize = 1;
-const STOP_WORDS: &str = "a after an and apache are at but can common does error errors for from get how i in is it \
-    its kafka keeps me message messages my not of on org our s some t the to was we when why with";
 
 /// The matching incidents, best first. If the query quotes any known errors, its other words are ignored.
 #[must_use]
@@ -34,10 +31,6 @@ pub fn is_weak_match(incident: &Incident, query: &str) -> bool {
     weights.len() < terms.len() || weights.iter().max() == Some(&EXPLANATION_WEIGHT)
 }
 
-fn terms(query: &str) -> Vec<&str> {
-    words(query).filter(|word| !STOP_WORDS.split(' ').any(|stop| stop == *word)).take(WORDS_MAX + 1).collect()
-}
-
 /// Those that score more than half as much as the best one.
 fn best<'a>(incidents: &'a [Incident], score: &dyn Fn(&Incident) -> usize) -> Vec<&'a Incident> {
     let mut ranked: Vec<(usize, &Incident)> = Vec::new();
@@ -51,12 +44,6 @@ fn best<'a>(incidents: &'a [Incident], score: &dyn Fn(&Incident) -> usize) -> Ve
 /// Longer matches are more specific.
 fn error_score(incident: &Incident, quoted: &str) -> usize {
     incident.errors.iter().filter(|error| is_quoted(error, quoted)).map(|error| letters(error).len()).sum()
-}
-
-/// `text` has been reduced to its [`letters`]. Some clients say "Error" where Java says "Exception".
-pub(super) fn is_quoted(error: &str, text: &str) -> bool {
-    let error = letters(error);
-    text.contains(&error) || text.contains(&error.replace("exception", "error"))
 }
 
 /// Zero unless most of the terms match.
@@ -74,24 +61,6 @@ fn weights(incident: &Incident, terms: &[&str]) -> Vec<usize> {
         (EXPLANATION_WEIGHT, format!("{} {}", Inline::plain(cause), Inline::plain(fix))),
     ]
     .map(|(weight, text)| (weight, text.to_ascii_lowercase()));
-    let weights = terms.iter().filter_map(|term| {
-        let stem = stem(term);
-        fields.iter().find(|(_, text)| words(text).any(|word| word.starts_with(stem))).map(|(weight, _)| *weight)
-    });
+    let weights = terms.iter().filter_map(|term| Some(fields.iter().find(|(_, text)| occurrences(term, text) > 0)?.0));
     weights.collect()
-}
-
-/// Drops a common ending, so that "duplicated" finds "duplicates".
-fn stem(term: &str) -> &str {
-    let mut stems = ["ing", "ed", "es", "e", "s"].into_iter().filter_map(|ending| term.strip_suffix(ending));
-    stems.find(|stem| stem.len() > 3).unwrap_or(term)
-}
-
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|letter: char| letter.is_ascii() && !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
-}
-
-/// Ignores case, numbers and punctuation, which differ between clients and between log lines.
-pub(super) fn letters(text: &str) -> String {
-    text.chars().filter(char::is_ascii_alphabetic).map(|letter| letter.to_ascii_lowercase()).collect()
 }

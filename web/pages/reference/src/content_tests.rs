@@ -1,6 +1,7 @@
 //! Checks the glossary and the last page against the compiled scenes.
 
 use kafka_lab_content::glossary::{Body, GlossaryText};
+use kafka_lab_content::search::Index;
 use kafka_lab_view::frame::Term;
 use serde::de::DeserializeOwned;
 
@@ -68,4 +69,27 @@ fn a_search_puts_the_best_match_first() {
         assert_eq!(first(&entry.id), Some(entry.id.as_str()));
     }
     assert_eq!(glossary.search("").len(), glossary.0.len());
+}
+
+#[test]
+fn a_search_has_the_right_step_or_drill_among_its_first_three_results() {
+    let index: Index = file(Index::FILE);
+    let log_line = "[2026-01-05 10:12:01,345] WARN [Producer clientId=checkout] Got error produce response with \
+        correlation id 57 on topic-partition orders-0, retrying (2147483646 attempts left). Error: NOT_ENOUGH_REPLICAS \
+        (org.apache.kafka.clients.producer.internals.Sender)";
+    let cases = [
+        ("max poll", "#/drills/repeated-work"),
+        ("max.poll.interval.ms", "#/07/stuck"),
+        ("dead letter", "#/drills/late-invoices"),
+        ("NOT_ENOUGH_REPLICAS", "#/05/"),
+        ("NotEnoughReplicasException", "#/drills/failing-writes"),
+        (log_line, "#/incidents/not-enough-replicas"),
+        ("tombstone", "#/05a/delete"),
+        ("Outbox", "#/09/outbox"),
+    ];
+    for (query, wanted) in cases {
+        let found: Vec<_> = index.search(query).iter().take(3).map(|it| it.address.clone()).collect();
+        assert!(found.iter().any(|address| address.starts_with(wanted)), "{query}: {found:?}");
+    }
+    assert_eq!([index.search("").len(), index.search("xylophone").len()], [0, 0]);
 }
