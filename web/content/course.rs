@@ -72,6 +72,11 @@ pub const FINISH: &str = "Review the course";
 pub const FINISHED: &str = "finished";
 pub const STARTED: &str = "started";
 
+/// Only the drills that are on a route have a title here.
+pub fn resume(title: Option<&str>) -> String {
+    title.map_or_else(|| "Resume your drill".to_owned(), |title| format!("Resume \u{201c}{title}\u{201d}"))
+}
+
 pub fn scenes_finished(finished: usize, all: usize) -> String {
     format!("You have finished {finished} of {all} scenes.")
 }

@@ -12,7 +12,6 @@ pub const SEARCH: &str = "This search";
 pub const DESIGN: &str = "My design";
 pub const BRIEF: &str = "Only the brief";
 
-pub(super) const CLOSE: &str = "Close";
 pub(super) const WHAT: &str = "What to share";
 pub(super) const LINK: &str = "Link";
 pub(super) const COPY_LINK: &str = "Copy link";

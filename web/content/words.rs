@@ -43,7 +43,7 @@ pub mod help {
     pub const BUTTON: &str = "?";
     pub const CLOSE: &str = "Close";
     /// Besides those that play, which the player lists.
-    pub const KEYS: [(&str, &str); 1] = [("?", "Show this list")];
+    pub const KEYS: [(&str, &str); 2] = [("/", "Search the course"), ("?", "Show this list")];
 }
 
 pub mod notices {

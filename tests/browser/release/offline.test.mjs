@@ -55,6 +55,12 @@ async function useTheCourse(page) {
   const broken = await page.$$eval("[data-outcome=broken]", (rows) => rows.map((row) => row.dataset.promise));
   assert.deepEqual(broken, ["durable", "ordered", "once", "keeps-up"]);
 
+  await click(".header-search");
+  await page.waitForSelector("#search:focus");
+  await page.keyboard.type("tombstone");
+  await click('.search a[href^="#/05a/"]:is(li:nth-child(-n+2) *)');
+  await page.waitForSelector(".beat.open");
+
   // This search runs in the worker.
   await goTo("#/checker");
   await press("Search");

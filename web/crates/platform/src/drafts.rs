@@ -4,13 +4,13 @@ use kafka_lab_content::lesson::Document;
 
 use crate::storage::Keep;
 
-const COUNT: &str = "lesson-drafts";
-const CURRENT: &str = "lesson-draft";
+pub(crate) const COUNT: &str = "lesson-drafts";
+pub(crate) const CURRENT: &str = "lesson-draft";
 
 #[derive(Clone, Copy)]
 pub struct Drafts(pub Keep);
 
-fn key(number: usize) -> String {
+pub(crate) fn key(number: usize) -> String {
     format!("{CURRENT}.{number}")
 }
 

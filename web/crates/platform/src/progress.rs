@@ -1,17 +1,29 @@
-//! The learner's progress: one attempt per scene, and the last step that was open. It never leaves the browser.
+//! The learner's progress: one attempt per scene, and the last step that was open. It only leaves the browser
+//! as a file that the learner saves.
 
 mod attempt;
+mod file;
+mod merge;
+#[cfg(test)]
+mod tests;
+#[path = "../../../content/progress.rs"]
+pub mod words;
 
 use leptos::prelude::*;
 
 pub use self::attempt::{Answer, Attempt};
-use crate::course::{Path, SceneId, Stop, words};
+pub use self::file::{FILE_BYTES_MAX, ProgressFile};
+use crate::course::words::PATHS;
+use crate::course::{Path, SceneId, Stop};
 use crate::query::{RESUME, flag};
 use crate::route::Route;
 use crate::storage::Keep;
 use crate::work::{self, Work};
 
+/// The step of the course that was open last.
 const PLACE: &str = "place";
+/// The same, but it may also be in an optional lesson or a drill.
+const LAST_OPEN: &str = "last-open";
 const PATH: &str = "path";
 /// The slugs of the drills that were passed.
 const DRILLS: &str = "drills";
@@ -120,11 +132,31 @@ impl Progress {
         });
     }
 
-    /// Records the step that is open, if it belongs to the course.
+    /// Records the step or the drill that is open, unless it is a teacher's.
     pub fn stand_at(self, step: &Route) {
-        if !matches!(step, Route::Scene { scene, .. } if scene.is_authored() || scene.is_optional()) {
-            self.write(PLACE, &step.to_string());
+        let names: &[&str] = match step {
+            Route::Scene { scene, .. } if scene.is_authored() => &[],
+            Route::Scene { scene, .. } if !scene.is_optional() => &[PLACE, LAST_OPEN],
+            _ => &[LAST_OPEN],
+        };
+        names.iter().for_each(|name| self.write(name, &step.to_string()));
+    }
+
+    /// Where the learner stopped or, if that is finished, what comes next. `None` for a newcomer, and after the end.
+    pub fn resume(self) -> Option<Route> {
+        let last = [LAST_OPEN, PLACE].map(|name| self.read(name)).into_iter().find(|route| !route.is_empty());
+        match last.as_deref().map(Route::parse) {
+            Some(route @ Route::Scene { scene, .. }) if !self.is_finished(scene) => Some(route),
+            Some(Route::Drills { slug: Some(slug), query }) if !self.is_drill_solved(&slug) => {
+                Some(Route::Drills { slug: Some(slug), query })
+            }
+            _ => self.next_step().filter(|_| self.is_begun()).map(|(_, route)| route),
         }
+    }
+
+    /// Call it when the storage has been changed in another way.
+    pub fn reload(self) {
+        self.changed.notify();
     }
 
     pub fn solve_drill(self, slug: &str) {
@@ -140,7 +172,7 @@ impl Progress {
 
     pub fn path(self) -> Path {
         let id = self.read(PATH);
-        words::PATHS.into_iter().find(|path| path.id == id).unwrap_or(words::PATHS[0])
+        PATHS.into_iter().find(|path| path.id == id).unwrap_or(PATHS[0])
     }
 
     pub fn set_path(self, path: Path) {
@@ -186,7 +218,9 @@ impl Progress {
 
     /// Resets the course.
     pub fn forget(self) -> Forgotten {
-        let keys = SceneId::all().map(attempt_key).chain(LEGACY.into_iter().chain([PLACE, DRILLS]).map(str::to_owned));
+        let keys = SceneId::all()
+            .map(attempt_key)
+            .chain(LEGACY.into_iter().chain([PLACE, LAST_OPEN, DRILLS]).map(str::to_owned));
         let is_challenge = |name: &str| SceneId::all().any(|scene| name.starts_with(&challenge_prefix(scene)));
         let challenges =
             self.keep.names().into_iter().filter(|it| it.strip_prefix(work::PREFIX).is_some_and(is_challenge));

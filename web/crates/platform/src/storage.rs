@@ -6,6 +6,8 @@ use litemap::LiteMap;
 use crate::build::IS_PRERENDER;
 
 const PREFIX: &str = "kafka-lab.";
+/// Before a name, for the time at which its shared value last changed.
+const SAVED_AT: &str = "saved-at.";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Area {
@@ -57,6 +59,12 @@ impl Keep {
     }
 
     pub(super) fn write_to(self, areas: &[Area], name: &str, value: &str) {
+        if areas.contains(&Area::Shared)
+            && self.storage(Area::Shared).is_some()
+            && self.read_from(Area::Shared, name).as_deref() != Some(value)
+        {
+            self.set_saved_ms(name, js_sys::Date::now() as u64);
+        }
         self.remove(Area::Tab, name);
         let stored = areas.iter().filter(|area| self.try_write(**area, name, value)).count();
         if stored > 0 && stored == areas.len() {
@@ -67,12 +75,37 @@ impl Keep {
         self.changed.notify();
     }
 
+    /// Sets a value from elsewhere, which keeps its own time.
+    pub(super) fn restore(self, name: &str, value: &str, saved_ms: u64) {
+        self.write(name, value);
+        self.set_saved_ms(name, saved_ms);
+    }
+
+    pub(super) fn delete(self, name: &str) {
+        self.memory.write_value().remove(name);
+        [Area::Tab, Area::Shared].into_iter().for_each(|area| self.remove(area, name));
+    }
+
+    /// When the value last changed, or 0 if that isn't known. One that couldn't be stored is from this visit.
+    pub(super) fn saved_ms(self, name: &str) -> u64 {
+        if self.memory.read_value().contains_key(name) {
+            return js_sys::Date::now() as u64;
+        }
+        self.read_from(Area::Shared, &[SAVED_AT, name].concat()).and_then(|ms| ms.parse().ok()).unwrap_or(0)
+    }
+
+    fn set_saved_ms(self, name: &str, saved_ms: u64) {
+        self.try_write(Area::Shared, &[SAVED_AT, name].concat(), &saved_ms.to_string());
+    }
+
     fn try_write(self, area: Area, name: &str, value: &str) -> bool {
         self.storage(area).is_some_and(|storage| storage.set_item(&key(name), value).is_ok())
     }
 
     pub(super) fn remove(self, area: Area, name: &str) {
-        self.storage(area).map(|storage| storage.remove_item(&key(name)));
+        for name in [name, &[SAVED_AT, name].concat()] {
+            self.storage(area).map(|storage| storage.remove_item(&key(name)));
+        }
     }
 
     /// Whether the storage refused the last write to any name with this prefix. Reactive.
@@ -97,7 +130,7 @@ impl Keep {
         let mut entries = self.memory.get_value();
         for storage in [Area::Tab, Area::Shared].into_iter().filter_map(|area| self.storage(area)) {
             for key in (0..).map_while(|index| storage.key(index).ok()?) {
-                if let Some(name) = key.strip_prefix(PREFIX) {
+                if let Some(name) = key.strip_prefix(PREFIX).filter(|name| !name.starts_with(SAVED_AT)) {
                     entries.insert(name.to_owned(), String::new());
                 }
             }

@@ -7,6 +7,7 @@ use web_platform::course::{SceneId, Stop, words};
 use web_platform::links::{href, is_reachable};
 use web_platform::parts::{self, BUILD_STEP, Standing, Store};
 use web_platform::progress::Progress;
+use web_platform::progress::words::OPEN;
 use web_platform::query::FROM;
 use web_platform::route::{REVIEW, Route};
 use web_platform::words::scene::NEXT_SCENE;
@@ -30,7 +31,7 @@ pub fn Contents() -> impl IntoView {
             <h2 id="contents" tabindex="-1">{words::CONTENTS}</h2>
             <div class="contents-paths" role="group" aria-label=words::CHOOSE_PATH>{paths.collect_view()}</div>
             <p aria-live="polite">{move || about()}</p>
-            <p><ContinueButton/></p>
+            <p class="contents-actions"><ContinueButton/> <ProgressFileButton/></p>
             {move || chapters(progress)}
         </section>
     }
@@ -124,6 +125,28 @@ pub fn ContinueButton() -> impl IntoView {
         view! { <a class="button primary" href=href(&route)>{label}</a> }.into_any()
     };
     view! { {move || button()} }
+}
+
+/// Leads a returning learner to where they stopped.
+pub fn resume_button(progress: Progress) -> Option<AnyView> {
+    let route = progress.resume()?;
+    let title = match &route {
+        Route::Scene { scene, .. } => Some(scene.entry().title),
+        Route::Drills { slug: Some(slug), .. } => Stop::from_slug(slug).map(Stop::title),
+        _ => return None,
+    };
+    Some(view! { <a class="button primary" href=href(&route)>{words::resume(title)}</a> }.into_any())
+}
+
+/// In context, unless the lab is embedded: whether the dialog that saves and loads progress is open.
+#[derive(Clone, Copy, Debug)]
+pub struct ProgressDialogOpen(pub RwSignal<bool>);
+
+#[component]
+pub fn ProgressFileButton() -> impl IntoView {
+    use_context().map(|ProgressDialogOpen(is_open)| {
+        view! { <button class="button-plain" type="button" on:click=move |_| is_open.set(true)>{OPEN}</button> }
+    })
 }
 
 fn row(progress: Progress, stop: Stop) -> AnyView {

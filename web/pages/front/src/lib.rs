@@ -11,16 +11,18 @@ use leptos::prelude::*;
 
 use web_platform::build::IS_PRERENDER;
 use web_platform::late::{chunk, prerendered};
-use web_widgets::contents::Contents;
+use web_platform::progress::Progress;
+use web_widgets::contents::{Contents, resume_button};
 use web_widgets::navigation::site_map;
 
 #[component]
 pub fn FrontPage() -> impl IntoView {
+    let progress = Progress::use_context();
     view! {
         <div class="hero">
             <div class="hero-intro">
                 <h1 tabindex="-1">{words::HEADING[0]}<em>{words::HEADING[1]}</em></h1>
-                <p>{words::LEAD}</p>
+                <p>{move || resume_button(progress).unwrap_or_else(|| words::LEAD.into_any())}</p>
                 {IS_PRERENDER.then(|| view! { <noscript>{words::NEEDS_SCRIPT}</noscript> })}
             </div>
             <div class="hero-late">{prerendered(running_cluster)}</div>

@@ -27,7 +27,7 @@ pub fn with_file<T: DeserializeOwned + Send + Sync + 'static>(
 /// Says why a file is missing, and offers to fetch it again.
 pub fn fetch_error(content: Content, file: String, problem: NotFetched) -> AnyView {
     view! {
-        <p role="alert">{notices::NOT_LOADED} " " <code>{problem.0}</code></p>
+        <p role="alert">{notices::NOT_LOADED} " " <code translate="no">{problem.0}</code></p>
         <button class="button" type="button" on:click=move |_| content.ask_again(&file)>{notices::AGAIN}</button>
     }
     .into_any()

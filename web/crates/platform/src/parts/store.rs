@@ -47,6 +47,18 @@ impl Saved {
         }
     }
 
+    /// Adds another browser's versions. Returns the code that passed there, if it should be attacked here.
+    pub(crate) fn merge(&mut self, other: Saved, is_newer: bool) -> Option<String> {
+        let passed = other.passed.filter(|code| self.passed.as_ref() != Some(code));
+        other.versions.into_iter().chain(passed.clone()).for_each(|code| self.add_version(code));
+        if is_newer {
+            self.open = other.open;
+        }
+        let unproven = passed.filter(|code| self.passed.is_none() || is_newer && !is_solution(code))?;
+        self.passed.clone().into_iter().for_each(|code| self.add_version(code));
+        Some(unproven)
+    }
+
     fn add_version(&mut self, code: String) {
         if !self.versions.contains(&code) {
             self.versions.push(code);
@@ -59,7 +71,7 @@ impl Saved {
         self.passed.as_ref().or(open).or(self.versions.last())
     }
 
-    fn parse(text: &str) -> Option<Saved> {
+    pub(crate) fn parse(text: &str) -> Option<Saved> {
         let mut lines = text.split('\n').peekable();
         lines.next_if_eq(&HEADER)?;
         let mut saved = Saved::default();
@@ -98,7 +110,11 @@ pub struct Store {
 impl Store {
     #[expect(clippy::new_without_default, reason = "it reads the page's context")]
     pub fn new() -> Self {
-        Store { keep: Keep::use_context(), changed: Trigger::new() }
+        Store::on(Keep::use_context())
+    }
+
+    pub fn on(keep: Keep) -> Self {
+        Store { keep, changed: Trigger::new() }
     }
 
     /// What all tabs have in common.

@@ -76,6 +76,18 @@ impl Attempt {
         self.answers.insert(step, answer);
     }
 
+    /// Everything that either has achieved. A question keeps its answer, unless only the other one is right.
+    pub(super) fn merged(mut self, other: &Attempt) -> Attempt {
+        self.is_finished |= other.is_finished;
+        self.solved = crate::lists::unique(self.solved.into_iter().chain(other.solved.iter().cloned()), String::eq);
+        for (step, answer) in other.answers.iter() {
+            if self.answers.get(step).is_none_or(|own| answer.is_right() && !own.is_right()) {
+                self.set_answer(step.clone(), *answer);
+            }
+        }
+        self
+    }
+
     pub(super) fn is_empty(&self) -> bool {
         !self.is_finished && self.solved.is_empty() && self.answers.is_empty()
     }

@@ -31,7 +31,7 @@ impl Snapshot {
         format!("{HEADER}{saved_ms} {}\n{body}", checksum(&body))
     }
 
-    pub(super) fn decode(text: &str) -> Option<Self> {
+    pub(crate) fn decode(text: &str) -> Option<Self> {
         let (header, mut body) = text.strip_prefix(HEADER)?.split_once('\n')?;
         header.strip_suffix(&checksum(body))?;
         let mut snapshot = Snapshot { numbers: read_numbers(&mut body)?, versions: Vec::new() };

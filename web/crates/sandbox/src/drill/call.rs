@@ -50,6 +50,7 @@ impl Call {
     pub(super) fn open(drill: Drill, seed: u32) -> Self {
         let sandbox = Sandbox::new();
         let work = Work::new(sandbox.saving.keep, &format!("drill.{}.{seed}", drill.slug));
+        let address = super::route(Some(&drill.slug), Some(seed));
         let (drill, seed) = (StoredValue::new(drill), RwSignal::new(seed));
         let call = Call {
             sandbox,
@@ -66,6 +67,7 @@ impl Call {
         };
         untrack(|| work.load().and_then(|saved| call.restore(&saved)).unwrap_or_else(|| call.start()));
         call.keep_saved(work);
+        call.progress.stand_at(&address);
         call
     }
 

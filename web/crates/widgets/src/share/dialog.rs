@@ -1,16 +1,14 @@
 //! The dialog's layout and controls.
 
-use leptos::html::{Dialog, Textarea};
+use leptos::html::Textarea;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlDialogElement, KeyboardEvent, MouseEvent};
 
 use super::embed_code::{EmbedCode, EmbedOptions, HEIGHT_PX_MAX, HEIGHT_PX_MIN, IFRAME_HEIGHT_PX};
 use super::picture::Picture;
 use super::save::SaveButtons;
 use super::{ShareTarget, copy, words};
-use crate::overlay::over_page;
+use crate::overlay::{modal, over_page};
 use web_platform::links::{package, site_root, whole_address};
 
 /// Call it only from a chunk.
@@ -20,15 +18,6 @@ pub fn share_dialog(targets: Vec<ShareTarget>, is_open: RwSignal<bool>) -> AnyVi
 
 #[component]
 fn ShareDialog(targets: Vec<ShareTarget>, is_open: RwSignal<bool>) -> impl IntoView {
-    let dialog = NodeRef::<Dialog>::new();
-    dialog.on_load(|dialog| _ = dialog.show_modal());
-    let close = move || dialog.get_untracked().iter().for_each(HtmlDialogElement::close);
-    let close_on_backdrop = move |event: MouseEvent| {
-        if event.target().is_some_and(|target| target.has_type::<HtmlDialogElement>()) {
-            event.prevent_default();
-            close();
-        }
-    };
     let selected = RwSignal::new(0);
     let labels: Vec<_> = targets.iter().map(|target| target.label).collect();
     let choices = (labels.len() > 1).then(|| radio_group(words::WHAT, &labels, selected));
@@ -44,23 +33,17 @@ fn ShareDialog(targets: Vec<ShareTarget>, is_open: RwSignal<bool>) -> impl IntoV
         None => (!is_embedded).then(|| view! { <EmbedSection target/> }).into_any(),
     };
     let link = Signal::derive(move || whole_address(&target.get().route));
-    view! {
-        <dialog class="share-dialog" aria-labelledby="share-title" node_ref=dialog on:close=move |_| is_open.set(false)
-            on:mousedown=close_on_backdrop on:keydown=|event: KeyboardEvent| event.stop_propagation()>
-            <div class="share-body">
-                <h2 id="share-title">{words::SHARE}</h2>
-                {choices}
-                <section>
-                    <h3>{words::LINK}</h3>
-                    <CopyField class="share-address" label=words::LINK button=words::COPY_LINK text=link/>
-                </section>
-                {embed}
-                {section}
-                {save}
-                <button class="button-plain share-close" type="button" on:click=move |_| close()>{words::CLOSE}</button>
-            </div>
-        </dialog>
-    }
+    let body = view! {
+        {choices}
+        <section>
+            <h3>{words::LINK}</h3>
+            <CopyField class="share-address" label=words::LINK button=words::COPY_LINK text=link/>
+        </section>
+        {embed}
+        {section}
+        {save}
+    };
+    modal("share-dialog", words::SHARE, is_open, body.into_any())
 }
 
 fn radio_group(name: &'static str, labels: &[&'static str], selected: RwSignal<usize>) -> AnyView {

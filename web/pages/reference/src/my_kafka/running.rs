@@ -1,16 +1,14 @@
 //! What My Kafka needs the interpreter for: the living cluster, and attacking several parts in turn.
 
 use kafka_lab_model::seam::Part;
-use kafka_lab_parts::attack::{Attack, Verdict};
 use kafka_lab_parts::{Code, join};
 use leptos::prelude::*;
 
 use super::{CustomPart, PartSet, Status};
 use web_platform::dom::find;
 use web_platform::late::chunk;
-use web_platform::parts::words;
+use web_platform::parts::{prove, words};
 use web_platform::signals::set_if_changed;
-use web_platform::slices::Slices;
 use web_sandbox::custom_cluster;
 
 /// It has the topics, programs and settings that all ten parts need.
@@ -54,53 +52,18 @@ fn scroll_to_cluster() {
 }
 
 chunk! { workshop:
-pub(super) fn attacks(set: PartSet, is_open: RwSignal<bool>) -> AnyView {
-    view! { <Attacks set is_open/> }.into_any()
-}
-}
-
 /// Attacks every unproven part, and then closes. Closing it earlier cancels the rest.
-#[component]
-fn Attacks(set: PartSet, is_open: RwSignal<bool>) -> impl IntoView {
-    let progress = RwSignal::new(None);
-    let mut running: Option<Attack> = None;
-    Slices::default().run(move || {
-        let parts = set.parts.read_value();
-        let Some(custom) = parts.iter().find(|custom| custom.status.get_untracked() == Status::Unproven) else {
-            is_open.set(false);
-            return false;
-        };
-        let start = || Code::compile_part(custom.part, &custom.source).map(|code| Attack::new(custom.part, &code));
-        match running.take().map_or_else(start, Ok).map(|mut attack| (attack.step(), attack)) {
-            Err(error) => custom.status.set(Status::Failed(error.to_string())),
-            Ok((Some(verdict), _)) => conclude(set, custom, verdict),
-            Ok((None, attack)) => {
-                progress.set(Some((custom.part, attack.progress())));
-                running = Some(attack);
-            }
+pub(super) fn attacks(set: PartSet, is_open: RwSignal<bool>) -> AnyView {
+    let mut unproven = set.parts.get_value();
+    unproven.retain(|custom| custom.status.get_untracked() == Status::Unproven);
+    set_if_changed(is_open, !unproven.is_empty());
+    prove(unproven.iter().map(|custom| (custom.part, custom.source.clone())).collect(), move |index, result| {
+        let custom = &unproven[index];
+        if result.is_ok() && !set.is_shared {
+            set.store.update(custom.part, |saved| saved.passed = Some(custom.source.clone()));
         }
-        true
-    });
-    let shown = move || {
-        let (part, progress) = progress.get()?;
-        Some(view! {
-            <label class="workshop-progress">
-                <progress max=progress.total value=progress.done></progress>
-                <span>{words::ATTACKING} {part.name()}</span>
-            </label>
-        })
-    };
-    view! { <div>{move || shown()}</div> }
+        custom.status.set(result.map_or_else(Status::Failed, |()| Status::Passed));
+        set_if_changed(is_open, index + 1 < unproven.len());
+    })
 }
-
-fn conclude(set: PartSet, custom: &CustomPart, verdict: Verdict) {
-    let status = match verdict {
-        Verdict::Passed(_) => Status::Passed,
-        Verdict::Refuted(refutation) => Status::Failed(refutation.harm),
-        Verdict::CannotRun(failure) => Status::Failed(failure.error.to_string()),
-    };
-    if status == Status::Passed && !set.is_shared {
-        set.store.update(custom.part, |saved| saved.passed = Some(custom.source.clone()));
-    }
-    custom.status.set(status);
 }

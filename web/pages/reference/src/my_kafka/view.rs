@@ -32,7 +32,8 @@ pub(crate) fn MyKafka(query: Query, children: Children) -> impl IntoView {
     };
     let failure = |custom: &CustomPart| {
         let Status::Failed(reason) = custom.status.get() else { return None };
-        Some(view! { <p class="my-problem"><code>{custom.part.name()}</code> ": " {reason.replace('`', "")}</p> })
+        let reason = reason.replace('`', "");
+        Some(view! { <p class="my-problem"><code translate="no">{custom.part.name()}</code> ": " {reason}</p> })
     };
     let [is_running, is_attacking, shows_code] = [false; 3].map(RwSignal::new);
     let toggle = |flag: RwSignal<bool>| move |_| flag.update(|flag| *flag = !*flag);

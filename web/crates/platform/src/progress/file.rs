@@ -1,0 +1,104 @@
+//! All of a learner's work as one file: JSON with a format name, a version, a checksum and the stored entries.
+
+use std::collections::BTreeMap;
+
+use kafka_lab_model::text;
+use leptos::prelude::untrack;
+use serde::{Deserialize, Serialize};
+
+use super::merge::Kind;
+use super::{Progress, attempt_key, words};
+use crate::course::SceneId;
+use crate::storage::Keep;
+use crate::work::checksum;
+
+const FORMAT: &str = "kafka-lab progress";
+const VERSION: u32 = 1;
+/// A browser stores about 5 MB, and UTF-16 doubles that.
+pub const FILE_BYTES_MAX: u64 = 10 << 20;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Entry {
+    pub value: String,
+    /// When it was last changed, since 1970. It is 0 for work from before that was recorded.
+    pub saved_ms: u64,
+}
+
+/// Stored work, by its name in the browser's storage.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ProgressFile(pub(super) BTreeMap<String, Entry>);
+
+#[derive(Serialize, Deserialize)]
+struct Json<Entries> {
+    format: String,
+    version: u32,
+    #[serde(default)]
+    checksum: String,
+    #[serde(default)]
+    entries: Entries,
+}
+
+impl ProgressFile {
+    /// What this browser has.
+    pub fn of(keep: Keep) -> Self {
+        let stored = keep.names().into_iter().filter_map(|name| Some((keep.read(&name)?, name)));
+        // Earlier releases had no attempts, and those are only migrated when they are read.
+        let attempts = SceneId::all().map(|scene| (untrack(|| Progress::new(keep).attempt(scene)), attempt_key(scene)));
+        let attempts = attempts.map(|(attempt, name)| (attempt.to_string(), name));
+        let work = stored.chain(attempts).filter(|(value, name)| Kind::of(name).is_some_and(|it| it.has_work(value)));
+        ProgressFile(
+            work.map(|(value, name)| (name.clone(), Entry { value, saved_ms: keep.saved_ms(&name) })).collect(),
+        )
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Makes the storage have exactly this work. It only writes what differs.
+    pub fn store(&self, keep: Keep) {
+        let current = ProgressFile::of(keep);
+        for name in self.0.keys().chain(current.0.keys()).filter(|name| self.0.get(*name) != current.0.get(*name)) {
+            match self.0.get(name) {
+                Some(entry) => keep.restore(name, &entry.value, entry.saved_ms),
+                None => keep.delete(name),
+            }
+            if Kind::of(name) == Some(Kind::Part) {
+                // Otherwise this tab would stay with the code that it had open.
+                keep.delete(&format!("{}{name}", crate::work::PREFIX));
+            }
+        }
+    }
+
+    pub fn encode(&self) -> String {
+        let json = Json { format: FORMAT.to_owned(), version: VERSION, checksum: self.checksum(), entries: &self.0 };
+        serde_json::to_string_pretty(&json).unwrap_or_default() + "\n"
+    }
+
+    /// # Errors
+    /// Why the file can't be loaded, and what to do about it.
+    pub fn decode(bytes: &[u8]) -> Result<Self, String> {
+        let text = text::decode(bytes).map_err(|_| words::OTHER_FILE)?.text;
+        if !text.contains(FORMAT) {
+            return Err(words::OTHER_FILE.to_owned());
+        }
+        let unreadable = |error: serde_json::Error| words::damaged(&words::unreadable_line(error.line()));
+        // A later version may have other entries.
+        let header: Json<serde::de::IgnoredAny> = serde_json::from_str(&text).map_err(unreadable)?;
+        if header.version != VERSION {
+            return Err(words::other_version(header.version));
+        }
+        let file = ProgressFile(serde_json::from_str::<Json<_>>(&text).map_err(unreadable)?.entries);
+        if file.checksum() != header.checksum {
+            return Err(words::damaged(words::EDITED));
+        }
+        match file.0.iter().find(|(name, entry)| !Kind::of(name).is_some_and(|kind| kind.has_work(&entry.value))) {
+            Some((name, _)) => Err(words::damaged(&words::unreadable_entry(name))),
+            None => Ok(file),
+        }
+    }
+
+    fn checksum(&self) -> String {
+        checksum(&serde_json::to_string(&self.0).unwrap_or_default())
+    }
+}
