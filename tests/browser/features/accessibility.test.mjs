@@ -1,10 +1,13 @@
-// axe-core on every page, and on every step of the scenes that phone.test.mjs doesn't cover.
+// axe-core on every page, and on every step of the scenes that phone.test.mjs doesn't cover. Zoom and forced colours.
+import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { LESSONS, LOOKS, OPTIONAL_LESSONS, PAGES, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
+import { assertInView } from "../support/embed.mjs";
 import { LAYOUT_SCENES } from "../support/layout.mjs";
-import { goToStep, stepRoutes } from "../support/steps.mjs";
+import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
+import { layoutSettled } from "../support/waiting.mjs";
 
 const lab = await useLab();
 
@@ -43,3 +46,35 @@ for (const scene of everyNth(4, WITH_STEPS.filter((scene) => !LAYOUT_SCENES.incl
     });
   }
 }
+
+test("at 200% zoom the picture stays in view beside the open step, and no name repeats itself", async () => {
+  const page = await lab.open("#/04", { reducedMotion: true, inside: false });
+  for (const [width, height, step] of [[960, 480, "shrink"], [720, 400, "slow"], [640, 360, "frozen"]]) {
+    await page.setViewportSize({ width, height });
+    await goToStep(page, `#/04/${step}`);
+    await layoutSettled(page);
+    await assertInView(page, ".stage-canvas", ".transport", ".beat.open h2");
+    await readOn(page);
+    await page.locator(".beat.open .continue").scrollIntoViewIfNeeded();
+    await assertInView(page, ".stage-canvas", ".stage-caption", ".beat.open .continue");
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+  }
+  const names = await page.locator(".shape[role]").evaluateAll((shapes) => shapes.map((shape) => shape.ariaLabel));
+  assert.ok(names.includes("broker 1, leader, in sync"), names.join("\n"));
+  assert.deepEqual(names.filter((name) => /\b(\w+ \w+)\b.*\b\1\b/.test(name)), []);
+  await closeClean(page);
+});
+
+test("with forced colours, a chosen value, the timeline's handle and the open tab are marked", async () => {
+  const page = await lab.open("#/sandbox", { reducedMotion: true });
+  await page.emulateMedia({ forcedColors: "active" });
+  await page.getByRole("button", { name: "Terminal" }).click();
+  await page.locator('[data-entity$="checkout"]').click();
+  const colour = (selector, pseudo) =>
+    page.locator(selector).first().evaluate((it, pseudo) => getComputedStyle(it, pseudo).backgroundColor, pseudo);
+  const chosen = await colour('.live-popup [aria-pressed="true"]');
+  assert.notEqual(chosen, await colour('.live-popup [aria-pressed="false"]'));
+  assert.equal(await colour('.shell-tab[aria-pressed="true"]'), chosen);
+  assert.equal(await colour(".track-thumb", "::after"), chosen);
+  await closeClean(page);
+});

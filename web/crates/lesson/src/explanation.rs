@@ -2,11 +2,10 @@
 
 use kafka_lab_view::words::sentence_case;
 use leptos::prelude::*;
-use web_sys::Element;
 
 use web_drawing::sentence::{seconds, sentence};
 use web_drawing::stage::Subject;
-use web_platform::dom::{find, find_all};
+use web_platform::dom::find;
 use web_platform::late::{Late, chunk};
 use web_platform::signals::on_change;
 use web_playback::player::words::explanation as words;
@@ -52,7 +51,7 @@ fn Popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> impl IntoView {
     }
     on_change(move || lab.playback.moment.get(), move |_| close(anchor));
 
-    let label = anchor.get_untracked().and_then(|anchor| title_of(&anchor)).unwrap_or_default();
+    let label = anchor.get_untracked().and_then(|anchor| anchor.get_attribute("aria-label")).unwrap_or_default();
     let subject = lab.playback.selected.get_untracked();
     let event = untrack(|| touched(lab, subject.as_ref()?).filter(|event| lab.can_tell(event)));
     // A reason could give away the answer to an open question.
@@ -69,11 +68,4 @@ fn Popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> impl IntoView {
     });
     let kind = if is_dialog { Kind::Dialog } else { Kind::Tooltip };
     popover(anchor, kind, sentence_case(label), view! { {last_change} {reason} }.into_any(), why)
-}
-
-/// A shape's accessible name starts with the text that is drawn on it, which the title needn't repeat.
-fn title_of(anchor: &Element) -> Option<String> {
-    let name = anchor.get_attribute("aria-label")?;
-    let drawn: Vec<String> = find_all(anchor, "text").iter().filter_map(|text| text.text_content()).collect();
-    Some(name.strip_prefix(&format!("{}: ", drawn.join(" "))).unwrap_or(&name).to_owned())
 }

@@ -22,14 +22,17 @@ pub fn inside(shape: &Shape, hatch_id: &str) -> Vec<Element> {
     elements
 }
 
-/// The name of a shape that can be chosen: what is written on it, so that it can be asked for by voice, then what it
-/// is.
+/// The name of a shape that can be chosen: what it is, and then any text on it that this doesn't already say.
 #[must_use]
 pub fn spoken(shape: &Shape, label: &str) -> String {
+    let words = |text: &str| -> Vec<String> {
+        text.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+    };
+    let said = words(label);
     let texts =
         shape.inks.iter().filter_map(|ink| if let Ink::Text(line) = ink { Some(line.text.as_str()) } else { None });
-    let written = texts.collect::<Vec<_>>().join(" ");
-    if written.is_empty() { label.to_owned() } else { format!("{written}: {label}") }
+    let unsaid = texts.filter(|text| !words(text).iter().all(|word| said.contains(word)));
+    [label].into_iter().chain(unsaid).collect::<Vec<_>>().join(", ")
 }
 
 pub(super) fn of_ink(ink: &Ink, hatch_id: &str) -> Element {
