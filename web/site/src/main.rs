@@ -20,7 +20,8 @@
 //!   it as a `<meta>` too (without `frame-ancestors`, which only works as a header), for hosts that set no headers.
 //! - `web/style/*.css` become one style sheet, in order of their paths; each folder there another, as in `late.css`.
 //!   `url("fonts/x.woff2")` in it means `web/assets/fonts/x.woff2`.
-//! - `web/assets/early.js` runs before the first paint (the reader's theme); keep it tiny.
+//! - `web/assets/early.js` runs before the first paint (the reader's theme); keep it tiny. `translation.js` is
+//!   appended to it.
 
 mod bundle;
 mod compact;
@@ -124,7 +125,8 @@ fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
     let boot = site.add("boot.js", minified(&boot, Language::Js)?.as_bytes())?;
     let (sheet, fonts) = styles::gather(&mut site, Path::new("web"))?;
     let style = site.add("style.css", sheet.as_bytes())?;
-    let early = minified(&files::text(Path::new("web/assets/early.js"))?, Language::ClassicJs)?;
+    let early = files::text(Path::new("web/assets/early.js"))? + &files::text(Path::new("web/assets/translation.js"))?;
+    let early = minified(&early, Language::ClassicJs)?;
     let early = site.add("early.js", early.as_bytes())?;
     site.write(RECOVERY, include_bytes!("../recovery.js"))?;
     let icon = site.add("icon.svg", &files::bytes(Path::new("web/assets/icon.svg"))?)?;

@@ -65,7 +65,7 @@ fn OpenBatch(batch: RecordBatch) -> impl IntoView {
             let is_new = before.get(place).is_some_and(|before| before.hex != row.hex);
             view! {
                 <li class:outside=place < checksum class:checksum=place == checksum class:new=is_new>
-                    <code>{row.hex.clone()}</code>
+                    <code translate="no">{row.hex.clone()}</code>
                     <span>{row.name.clone()} {number(row)}</span>
                 </li>
             }

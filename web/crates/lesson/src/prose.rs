@@ -3,7 +3,7 @@
 use kafka_lab_view::goal::{Measure, Sight};
 use leptos::prelude::*;
 
-use web_drawing::sentence::unbroken;
+use web_drawing::sentence::{unbroken, with_identifiers};
 use web_platform::content::{Block, Inline, noun_class};
 use web_platform::links::prose_link;
 use web_platform::words::scene::UNKNOWN;
@@ -49,19 +49,25 @@ fn plain(span: Inline) -> AnyView {
         // A command is broken between its words, not at their hyphens.
         Inline::Code(text) if text.contains(" --") || text.starts_with("--") => {
             let words = text.split_inclusive(' ').map(|word| view! { <span class="word">{word.to_owned()}</span> });
-            view! { <code>{words.collect_view()}</code> }.into_any()
+            view! { <code translate="no">{words.collect_view()}</code> }.into_any()
         }
-        Inline::Code(text) if stays_whole(&text) => view! { <code class="whole">{text}</code> }.into_any(),
+        Inline::Code(text) if stays_whole(&text) => {
+            view! { <code translate="no" class="whole">{text}</code> }.into_any()
+        }
         // A setting that is longer than a line breaks before its value, not inside it.
         Inline::Code(text) => match text.split_once('=').filter(|(name, _)| name.len() > LONG_NAME) {
-            Some((name, value)) => view! { <code>{name.to_owned()} <wbr/> {format!("={value}")}</code> }.into_any(),
-            None => view! { <code>{text}</code> }.into_any(),
+            Some((name, value)) => {
+                view! { <code translate="no">{name.to_owned()} <wbr/> {format!("={value}")}</code> }.into_any()
+            }
+            None => view! { <code translate="no">{text}</code> }.into_any(),
         },
         Inline::Number { role, text, .. } => {
             let whole = if stays_whole(&text) { " whole" } else { "" };
-            view! { <span class=format!("noun {role}{whole}")>{text}</span> }.into_any()
+            view! { <span class=format!("noun {role}{whole}")>{with_identifiers(&text)}</span> }.into_any()
         }
-        Inline::Noun { role, text } => view! { <span class=format!("noun {role}")>{text}</span> }.into_any(),
+        Inline::Noun { role, text } => {
+            view! { <span class=format!("noun {role}")>{with_identifiers(&text)}</span> }.into_any()
+        }
         Inline::Term { id, span } => web_widgets::definition::term(id, plain(*span)),
         Inline::Link { address, text } => prose_link(&address, text),
         // Without a run there is no number to tell.
@@ -85,7 +91,7 @@ fn inline(span: &Inline, sight: &Sight) -> AnyView {
                 |(quantity, number)| sight.world.names().resolve(quantity.format_value(number)),
             );
             let class = quantity.map_or("noun data", |quantity| noun_class(quantity.noun()));
-            view! { <span class=class>{text}</span> }.into_any()
+            view! { <span class=class>{with_identifiers(&text)}</span> }.into_any()
         }
         other => plain(other),
     }

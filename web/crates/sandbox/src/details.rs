@@ -30,7 +30,7 @@ pub(super) fn metric(sandbox: Sandbox, series: Series) -> (String, AnyView) {
     });
     let body = view! {
         <p>{text.definition}</p>
-        <p class="note">{words::graphs::IN_KAFKA}<code>{text.in_kafka}</code></p>
+        <p class="note">{words::graphs::IN_KAFKA}<code translate="no">{text.in_kafka}</code></p>
         {tables} {rewind}
         <p class="note">{words::graphs::METHOD}</p>
     };
@@ -70,7 +70,7 @@ pub(super) fn table(Table { caption, columns, rows }: Table) -> AnyView {
             <table>
                 <caption>{caption}</caption>
                 <thead><tr>{headings.collect_view()}</tr></thead>
-                <tbody>{rows.collect_view()}</tbody>
+                <tbody translate="no">{rows.collect_view()}</tbody>
             </table>
         </div>
     }

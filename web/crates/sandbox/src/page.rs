@@ -24,6 +24,7 @@ use super::state::Sandbox;
 use super::transport::{SKIP_MS, Transport};
 use super::words;
 use web_drawing::cluster::{ClusterView, Selection, Turn, Turns};
+use web_drawing::sentence::with_identifiers;
 use web_platform::late::Late;
 use web_platform::route::{Query, Route};
 use web_widgets::controls::guarded_button;
@@ -117,7 +118,7 @@ pub(super) fn Notices(sandbox: Sandbox) -> impl IntoView {
     let progress = Memo::new(move |_| sandbox.progress());
     let is_busy = Memo::new(move |_| progress.get().is_some());
     view! {
-        <p class="live-status" role="status">{move || sandbox.status.get()}</p>
+        <p class="live-status" role="status">{move || status_line(&sandbox.status.read())}</p>
         {move || limit.get().map(|limit| view! { <p class="live-limit" role="alert">{limit}</p> })}
         <Show when=move || is_busy.get()>
             <div class="live-progress">
@@ -224,4 +225,9 @@ fn terminal_host(sandbox: Sandbox) -> TerminalHost {
         no_steps: Some(words::NO_STEPS),
         clear: Trigger::new(),
     }
+}
+
+/// The echo of a command, or a sentence.
+pub(crate) fn status_line(text: &str) -> AnyView {
+    view! { <span translate=text.starts_with('>').then_some("no")>{with_identifiers(text)}</span> }.into_any()
 }

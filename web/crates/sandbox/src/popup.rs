@@ -114,7 +114,7 @@ fn kafka_commands(world: &World, rows: &[Row]) -> Option<AnyView> {
     let entries = items.filter(|(_, item)| item.is_current != Some(true)).filter_map(|(row, item)| {
         let command = kafka_equivalent(world, &item.script)?;
         let label = if row.label.is_empty() { item.label.clone() } else { format!("{}: {}", row.label, item.label) };
-        Some(view! { <dt>{label}</dt><dd><code>{command}</code></dd> })
+        Some(view! { <dt>{label}</dt><dd><code translate="no">{command}</code></dd> })
     });
     let entries = Some(entries.collect::<Vec<_>>()).filter(|entries| !entries.is_empty())?;
     Some(view! { <details><summary>{words::KAFKA_COMMANDS}</summary><dl>{entries}</dl></details> }.into_any())

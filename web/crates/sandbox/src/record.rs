@@ -80,7 +80,7 @@ fn contents(slot: &Slot, is_replicated: bool) -> AnyView {
             headers.map(|it| (words::HEADER, format!("{}: {}", text(Some(&it.key)), text(it.value.as_deref())))),
         );
     }
-    let fields = fields.into_iter().map(|(name, text)| view! { <dt>{name}</dt><dd>{text}</dd> });
+    let fields = fields.into_iter().map(|(name, text)| view! { <dt>{name}</dt><dd translate="no">{text}</dd> });
     view! { <dl>{fields.collect_view()}</dl><p class="note">{words::status(slot, is_replicated)}</p> }.into_any()
 }
 

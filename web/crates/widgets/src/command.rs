@@ -13,7 +13,7 @@ pub fn command(text: &str, action: Option<AnyView>) -> AnyView {
     let pieces = text.split_inclusive(' ').map(|word| view! { <span class="word">{word.to_owned()}</span> });
     view! {
         <span class="kafka-command" role="group" aria-label=text.to_owned()>
-            <code>{pieces.collect_view()}</code>
+            <code translate="no">{pieces.collect_view()}</code>
             {action}
             {copy_button(text)}
         </span>

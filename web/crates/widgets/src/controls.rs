@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 
+use web_drawing::sentence::with_identifiers;
 use web_platform::events::consume;
 use web_platform::focus::focus;
 
@@ -13,7 +14,7 @@ pub fn toggle_button(
 ) -> AnyView {
     view! {
         <button class=class type="button" aria-pressed=move || is_pressed().to_string() on:click=move |_| press()>
-            {label.to_string()}
+            {with_identifiers(&label.to_string())}
         </button>
     }
     .into_any()

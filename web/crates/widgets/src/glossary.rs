@@ -7,6 +7,7 @@ use kafka_lab_view::words::count;
 use leptos::prelude::*;
 
 use web_drawing::sentence::code_spans;
+use web_drawing::sentence::with_identifiers;
 use web_platform::content::with_file;
 use web_platform::course::{SceneId, words};
 use web_platform::links::{href, is_reachable};
@@ -52,7 +53,7 @@ pub(crate) fn entry(glossary: &GlossaryText, Entry { name, body, .. }: &Entry) -
             view! { <p>{words::AMBIGUOUS}</p> <dl>{meanings.collect_view()}</dl> }.into_any()
         }
     };
-    view! { <div class="glossary-entry"><dt>{name.clone()}</dt><dd>{body}</dd></div> }.into_any()
+    view! { <div class="glossary-entry"><dt>{with_identifiers(name)}</dt><dd>{body}</dd></div> }.into_any()
 }
 
 /// An embed stays in the scene that its host chose, so there a step of another scene is only named.

@@ -16,7 +16,7 @@ pub fn NotFound(wanted: String) -> impl IntoView {
     view! {
         <div class="page">
             <h1 tabindex="-1">{words::HEADING}</h1>
-            <p>{words::WANTED} <code class="wanted">{wanted}</code> "."</p>
+            <p>{words::WANTED} <code translate="no" class="wanted">{wanted}</code> "."</p>
             <p>{words::EXISTS}</p>
             <ul>
                 <li><a href=href(&Route::Front)>{words::FRONT}</a></li>

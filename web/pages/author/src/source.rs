@@ -34,7 +34,7 @@ pub(super) fn Source(editor: Editor, area: NodeRef<Textarea>) -> impl IntoView {
 
 fn reference(title: &'static str, rows: Vec<(String, &'static str)>) -> AnyView {
     let row = |(example, meaning): (String, &str)| {
-        view! { <dt><code>{example}</code></dt><dd>{meaning.replace('`', "")}</dd> }
+        view! { <dt><code translate="no">{example}</code></dt><dd>{meaning.replace('`', "")}</dd> }
     };
     view! { <details><summary>{title}</summary><dl>{rows.into_iter().map(row).collect_view()}</dl></details> }
         .into_any()

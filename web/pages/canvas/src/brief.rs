@@ -74,7 +74,7 @@ fn Phases(board: Board) -> impl IntoView {
 fn surprised(board: Board, Surprise { title, says, story, source, .. }: Surprise) -> AnyView {
     // A frame may not open windows.
     let source = source.map(|address| match board.host {
-        Some(_) => view! { <code>{address}</code> }.into_any(),
+        Some(_) => view! { <code translate="no">{address}</code> }.into_any(),
         None => view! { <a href=address target="_blank" rel="noreferrer">{words::SOURCE}</a> }.into_any(),
     });
     let story = story.map(|story| view! { <details><summary>{words::REALLY}</summary>{story} " " {source}</details> });

@@ -88,7 +88,7 @@ fn rows(incidents: &[Incident], query: &str, pointed_at: RwSignal<Option<Inciden
                 <a href=href(&route(incident))>{incident.title.clone()}</a>
                 {is_weak_match(incident, query).then(|| view! { <p class="incident-weak">{words::WEAK}</p> })}
                 <p>{incident.symptom.clone()}</p>
-                <code>{incident.errors.first().cloned()}</code>
+                <code translate="no">{incident.errors.first().cloned()}</code>
             </li>
         }
     });

@@ -38,7 +38,7 @@ pub(super) fn page(incident: &Incident) -> AnyView {
     let remote = RwSignal::new(None);
     let start_at = cues[0].0.clone();
     let errors = (!errors.is_empty()).then(|| {
-        let items = errors.into_iter().map(|error| view! { <li><code>{error}</code></li> });
+        let items = errors.into_iter().map(|error| view! { <li><code translate="no">{error}</code></li> });
         view! { <h2>{words::ERRORS}</h2> <ul>{items.collect_view()}</ul> }
     });
     let sources = sources.into_iter().map(|it| view! { <li><a href=it.url rel="noreferrer">{it.title}</a></li> });

@@ -30,8 +30,13 @@ pub(super) fn page() -> AnyView {
 
 fn step(step: &TutorialStep) -> AnyView {
     let text = step.text.split('`').map(str::to_owned).enumerate();
-    let text = text.map(|(at, it)| if at % 2 == 0 { it.into_any() } else { view! { <code>{it}</code> }.into_any() });
-    let output = |text| view! { <p class="note">{words::EXPECTED_OUTPUT}</p><pre class="client-output">{text}</pre> };
+    let text =
+        text.map(
+            |(at, it)| if at % 2 == 0 { it.into_any() } else { view! { <code translate="no">{it}</code> }.into_any() },
+        );
+    let output = |text| {
+        view! { <p class="note">{words::EXPECTED_OUTPUT}</p><pre translate="no" class="client-output">{text}</pre> }
+    };
     view! {
         <section>
             <h2>{step.title.clone()}</h2>
@@ -51,7 +56,7 @@ fn file(SourceFile { name, source }: SourceFile) -> AnyView {
     view! {
         <div class="client-file" role="group" aria-label=label.clone()>
             <p class="review-row">
-                <code>{label.clone()}</code>
+                <code translate="no">{label.clone()}</code>
                 <button class="button" type="button" on:click=save>{words::DOWNLOAD}</button>
                 {copy}
             </p>

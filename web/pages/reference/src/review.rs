@@ -141,7 +141,9 @@ fn design(slug: &str, title: &str) -> AnyView {
             <h3><a href=address>{title.to_owned()}</a></h3>
             <a class="step-link" href=files>{words::DESIGN_FILES}</a>
             {settings.map(|text| view! {
-                <details class="step-link"><summary>{words::DESIGN_SETTINGS}</summary><pre>{text}</pre></details>
+                <details class="step-link">
+                    <summary>{words::DESIGN_SETTINGS}</summary><pre translate="no">{text}</pre>
+                </details>
             })}
         </li>
     }

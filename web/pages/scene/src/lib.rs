@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
+use web_drawing::sentence::with_identifiers;
 use web_lesson::hook::hook_stage;
 use web_lesson::loading::loaded;
 use web_lesson::picture_column::{PictureColumn, StageOverride};
@@ -84,7 +85,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
             <article class="prose">
                 <div class="scene-head"><p class="kicker">{kicker}</p><LessonTools steps inside/></div>
                 <h1 tabindex="-1">{title}</h1>
-                <p class="lead">{lead}</p>
+                <p class="lead">{with_identifiers(&lead)}</p>
                 <StepList steps/>
             </article>
             {move || column()}

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::sentence::with_identifiers;
 use kafka_lab_view::close_up::CloseUp;
 use kafka_lab_view::menu::Target;
 use leptos::html::Div;
@@ -72,7 +73,7 @@ pub fn CloseUpView(
                     {button(it, buttons, selected, on_select)}
                 </For>
             </div>
-            <figcaption class="stage-caption">{move || caption.get()}</figcaption>
+            <figcaption class="stage-caption">{move || with_identifiers(&caption.read())}</figcaption>
             <div class="unseen stage-words">{move || description.get()}</div>
         </figure>
     }

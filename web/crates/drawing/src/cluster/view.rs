@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::sentence::with_identifiers;
 use kafka_lab_view::cluster::{ClusterFrame, Entity, LABEL, REPLAY_NOTE};
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -78,9 +79,9 @@ pub fn ClusterView(
         <figure class="cluster">
             <div class="cluster-canvas" role="group" aria-label=LABEL node_ref=canvas on:click=on_click
                 tabindex=on_select.is_none().then_some("0")>{stills}</div>
-            <div class="unseen cluster-description">{move || description.get()}</div>
+            <div class="unseen cluster-description">{move || with_identifiers(&description.read())}</div>
             <figcaption>
-                <p class="cluster-caption" aria-live="polite">{move || caption.get()}</p>
+                <p class="cluster-caption" aria-live="polite">{move || with_identifiers(&caption.read())}</p>
                 <p class="cluster-note">{REPLAY_NOTE}</p>
             </figcaption>
         </figure>

@@ -385,7 +385,8 @@ fn rewrite(child: &Element, old: &element::Element, new: &element::Element) -> R
         child.set_attribute(name, value)?;
     }
     if old.text != new.text {
-        match child.first_child() {
+        // A translator may have wrapped the text.
+        match child.first_child().filter(|text| text.node_type() == web_sys::Node::TEXT_NODE) {
             Some(text) => text.set_node_value(new.text.as_deref()),
             None => child.set_text_content(new.text.as_deref()),
         }

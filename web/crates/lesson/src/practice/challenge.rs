@@ -91,7 +91,7 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
 /// A solution that is shown, so that it can be done by hand.
 fn commands_of(solution: &str) -> AnyView {
     let commands = solution.lines().map(str::trim).filter(|line| !line.is_empty());
-    let commands = commands.map(|line| view! { <li><code>{line.to_owned()}</code></li> }).collect_view();
+    let commands = commands.map(|line| view! { <li><code translate="no">{line.to_owned()}</code></li> }).collect_view();
     view! { <ol class="solution" aria-label=words::COMMANDS>{commands}</ol> }.into_any()
 }
 

@@ -77,5 +77,6 @@ fn source(steps: Steps, lines: &[LineText]) -> AnyView {
             </span>
         }
     });
-    view! { <pre tabindex="0" aria-label=words::SOURCE><code>{lines.collect_view()}</code></pre> }.into_any()
+    view! { <pre translate="no" tabindex="0" aria-label=words::SOURCE><code>{lines.collect_view()}</code></pre> }
+        .into_any()
 }

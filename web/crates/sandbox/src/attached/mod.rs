@@ -24,6 +24,7 @@ use super::graphs::graphs;
 use super::page::ADDITIONS;
 use super::state::ROOM_FOR_GRAPHS;
 use super::transport::transport;
+use crate::page::status_line;
 use web_drawing::cluster::{ClusterView, Selection};
 use web_platform::animation::{use_animation_frames, wants_motion};
 use web_platform::dom::matches_media;
@@ -57,7 +58,7 @@ pub fn attached_page(is_live: bool) -> AnyView {
                 {(!is_live).then(|| files::open_field(viewer))}
                 <Show when=move || has_samples.get()>{toolbar(viewer, is_live)}</Show>
             </div>
-            <p class="live-status" role="status">{move || status.get()}</p>
+            <p class="live-status" role="status">{move || status_line(&status.read())}</p>
             <Show when=move || has_samples.get() fallback=move || view! { <p class="live-empty">{placeholder}</p> }>
                 <div class="live-body">{untrack(|| picture(viewer, is_moving))}</div>
                 {untrack(|| controls(viewer, is_live))}

@@ -101,7 +101,8 @@ fn trial_list(call: Call, trials: Vec<Trial>, end: Tick) -> AnyView {
 fn debrief(call: Call, incident: &Route) -> AnyView {
     let (case, count) = (call.case.get(), call.action_count());
     let fixes = case.fixes.iter().map(|fix| {
-        view! { <details><summary>{with_code(&fix.label)}</summary><pre>{fix.input.clone()}</pre></details> }
+        let (label, input) = (with_code(&fix.label), fix.input.clone());
+        view! { <details><summary>{label}</summary><pre translate="no">{input}</pre></details> }
     });
     let links = [(incident.clone(), words::INCIDENT), (route(None, None), words::ALL)].map(|(page, label)| {
         is_reachable(&page).then(|| view! { <a class="button-plain" href=href(&page)>{label}</a> })
@@ -130,7 +131,9 @@ fn debrief(call: Call, incident: &Route) -> AnyView {
 fn timeline(call: Call) -> AnyView {
     let (sandbox, onset) = (call.sandbox, Tick(call.case.read().onset_ms.cast_signed()));
     let mut entries = vec![(onset, words::ONSET.into_any()), (call.called_at(), words::CALL.into_any())];
-    entries.extend(call.commands().into_iter().map(|(at, text)| (at, view! { <code>{text}</code> }.into_any())));
+    entries.extend(
+        call.commands().into_iter().map(|(at, text)| (at, view! { <code translate="no">{text}</code> }.into_any())),
+    );
     if let Some((_, end)) = call.verdict.get().filter(|(verdict, _)| verdict.passed) {
         entries.insert(entries.partition_point(|(at, _)| *at < end), (end, words::CONFIRMED.into_any()));
     }

@@ -88,7 +88,7 @@ pub(super) fn view(sandbox: Sandbox, filter: Filter) -> AnyView {
             </label>
         </div>
         <div class="shell-screen" role="group" aria-label=words::LOGS tabindex="0">
-            <div class="drill-log" on:mouseleave=move |_| pointed.set(None)>
+            <div class="drill-log" translate="no" on:mouseleave=move |_| pointed.set(None)>
                 <For each=move || shown.read().1.clone() key=|row| (row.number, row.text.clone()) children=row/>
                 {move || shown.read().1.is_empty().then_some(words::NO_LINES)}
             </div>

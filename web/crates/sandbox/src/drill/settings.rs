@@ -28,7 +28,9 @@ pub(super) fn client_form(sandbox: Sandbox, entity: Entity) -> Option<AnyView> {
     let inputs = fields.iter().cloned().map(|(typed, setting)| {
         view! {
             <label>
-                <span>{setting.is_application.then_some(words::APPLICATION)}{setting.name}</span>
+                <span>
+                    {setting.is_application.then_some(words::APPLICATION)}<span translate="no">{setting.name}</span>
+                </span>
                 <input value=setting.value maxlength="249" pattern="[\\w.:\\-]*" autocapitalize="off" spellcheck="false"
                     on:input=move |event| typed.set_value(event_target_value(&event))/>
             </label>

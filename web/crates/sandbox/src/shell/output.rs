@@ -61,7 +61,7 @@ pub(super) fn Output(sandbox: Sandbox, tab: u8, column: RwSignal<Option<Column>>
         <Show when=move || revision.get() == 0>{welcome(sandbox, editor)}</Show>
         <Show when=move || screen.read().1><p class="shell-note">{words::DROPPED}</p></Show>
         <div class="shell-log" role="log" aria-label=words::OUTPUT tabindex=move || (revision.get() != 0).then_some("0")
-            class:has-subject=move || sandbox.shell.pointed.get().is_some()
+            translate="no" class:has-subject=move || sandbox.shell.pointed.get().is_some()
             on:pointerover=point on:pointerleave=leave on:keydown=|event| event.stop_propagation() node_ref=log></div>
         {move || legend(columns.get())}
     }
@@ -129,7 +129,8 @@ fn last_columns(rows: &[Arc<Row>]) -> Vec<Column> {
 
 /// The explanations, for readers without a pointer.
 fn legend(columns: Vec<Column>) -> Option<AnyView> {
-    let entries = columns.iter().map(|&(name, meaning)| view! { <dt>{name}</dt><dd>{meaning}</dd> }).collect_view();
+    let entry = |&(name, meaning): &Column| view! { <dt translate="no">{name}</dt><dd>{meaning}</dd> };
+    let entries = columns.iter().map(entry).collect_view();
     let legend = view! { <details class="shell-note"><summary>{words::LEGEND}</summary><dl>{entries}</dl></details> };
     (!columns.is_empty()).then(|| legend.into_any())
 }
@@ -139,7 +140,8 @@ fn welcome(sandbox: Sandbox, editor: Editor) -> AnyView {
     let (greeting, examples) =
         if is_drill { (words::DRILL_WELCOME, words::DRILL_EXAMPLES) } else { (words::WELCOME, words::EXAMPLES) };
     let examples = examples.map(|line| {
-        view! { <button class="shell-choice" type="button" on:click=move |_| editor.set(line)>{line}</button> }
+        let choose = move |_| editor.set(line);
+        view! { <button class="shell-choice" type="button" translate="no" on:click=choose>{line}</button> }
     });
     view! { <div class="shell-note"><p>{greeting}</p>{examples.collect_view()}</div> }.into_any()
 }

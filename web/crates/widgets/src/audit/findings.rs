@@ -107,7 +107,7 @@ fn to_canvas(about: String) -> AnyView {
 }
 
 fn fix_step(step: &FixStep) -> AnyView {
-    let code = step.code.clone().map(|code| view! { <pre>{code}</pre> });
+    let code = step.code.clone().map(|code| view! { <pre translate="no">{code}</pre> });
     view! { <li>{step.to_string()}{code}</li> }.into_any()
 }
 

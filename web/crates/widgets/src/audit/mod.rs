@@ -244,7 +244,7 @@ fn Paste(pasting: Pasting) -> impl IntoView {
             <button class="button" type="button" hidden=move || !is_running() on:click=cancel>{words::CANCEL}</button>
             <button class="button-plain" type="button" on:click=try_example
                 hidden=move || has_files() || !pasting.audit.typed.read().is_empty()>{words::TRY_EXAMPLE}</button>
-            <code hidden=move || !has_files()>{move || pasting.audit.file_names.get().join(", ")}</code>
+            <code translate="no" hidden=move || !has_files()>{move || pasting.audit.file_names.get().join(", ")}</code>
             <button class="button-plain" type="button" hidden=move || !has_files()
                 on:click=move |_| pasting.set_files(Vec::new())>{words::REMOVE_FILES}</button>
         </div>

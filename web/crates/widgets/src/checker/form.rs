@@ -10,6 +10,7 @@ use super::answer::announced;
 use super::link::LinkToQuestion;
 use super::search::Search;
 use super::words;
+use web_drawing::sentence::with_identifiers;
 use web_platform::late::retry_note;
 use web_platform::route::Route;
 
@@ -64,8 +65,8 @@ fn Row(search: Search, knob: Knob) -> impl IntoView {
     };
     view! {
         <fieldset class=class>
-            <legend><span class="knob-name">{name}</span></legend>
-            <p class="knob-about">{about}</p>
+            <legend><span class="knob-name">{with_identifiers(&name)}</span></legend>
+            <p class="knob-about">{with_identifiers(&about)}</p>
             <div class="knob-values">{choices}</div>
         </fieldset>
     }

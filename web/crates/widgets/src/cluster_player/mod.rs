@@ -15,6 +15,7 @@ pub use self::clock::CueCommand;
 use crate::controls::choice_button;
 use crate::transport::{play_button, scrubber};
 use web_drawing::cluster::ClusterView;
+use web_drawing::sentence::with_identifiers;
 use web_platform::animation::{use_animation_frames, use_is_on_screen, wants_motion};
 use web_platform::build::IS_BROWSER;
 use web_playback::cursor::Cursor;
@@ -88,7 +89,8 @@ fn SideView(title: String, snapshot: Memo<Snapshot>, playing: RwSignal<bool>) ->
     let frame = Signal::derive(move || Arc::clone(&snapshot.read().frame));
     let counts = Memo::new(move |_| snapshot.read().counts);
     let findings = Memo::new(move |_| snapshot.read().findings.clone());
-    let finding = |FindingText { label, text, .. }| view! { <li><strong>{label}": "</strong>{text}</li> };
+    let finding =
+        |FindingText { label, text, .. }| view! { <li><strong>{label}": "</strong>{with_identifiers(&text)}</li> };
     view! {
         <div class="player-head"><p class="player-title">{title}</p><Counters counts/></div>
         <div class="player-picture"><ClusterView frame playing still_sizes=STILL_SIZES/></div>

@@ -77,7 +77,9 @@ pub fn CodeEditor(
     view! {
         <div class="source-editor">
             <div class="source">
-                <pre aria-hidden="true">{move || lines(&text.read(), language, &diagnostics.read())}</pre>
+                <pre translate="no" aria-hidden="true">
+                    {move || lines(&text.read(), language, &diagnostics.read())}
+                </pre>
                 <textarea node_ref=node_ref aria-label=label aria-describedby=notes_id.clone() spellcheck="false"
                     autocapitalize="off" autocomplete="off"
                     aria-invalid=move || (!diagnostics.read().is_empty()).to_string()
@@ -102,7 +104,7 @@ pub fn CodeEditor(
 /// Highlighted code that can't be edited.
 #[component]
 pub fn CodeBlock(#[prop(into)] code: String, language: Language) -> impl IntoView {
-    view! { <div class="source"><pre>{lines(code.trim_end(), language, &[])}</pre></div> }
+    view! { <div class="source"><pre translate="no">{lines(code.trim_end(), language, &[])}</pre></div> }
 }
 
 fn lines(text: &str, language: Language, diagnostics: &[Diagnostic]) -> AnyView {

@@ -44,8 +44,12 @@ fn source(rule: &RuleText, variant: &str) -> AnyView {
     let lines = rule.lines.iter().enumerate().map(|(number, text)| line(text, marked == Some(number)));
     let lines = lines.collect_view();
     reveal(".code-line.marked");
-    view! { <figure class="rule"><figcaption>{place}</figcaption><pre tabindex="0"><code>{lines}</code></pre></figure> }
-        .into_any()
+    view! {
+        <figure class="rule" translate="no">
+            <figcaption>{place}</figcaption><pre tabindex="0"><code>{lines}</code></pre>
+        </figure>
+    }
+    .into_any()
 }
 
 /// A line of source, its pieces in their colours; `runs` marks the one that decided.

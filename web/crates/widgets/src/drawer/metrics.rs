@@ -208,7 +208,7 @@ fn Plotted(panel: Panel) -> impl IntoView {
     };
     view! {
         <div class="metric">
-            <p><code>{move || known().name}</code> " " {move || known().attribute}</p>
+            <p><code translate="no">{move || known().name}</code> " " {move || known().attribute}</p>
             <p class="note">{move || known().says} {move || format!(" {}{}.", say::SOURCE, known().source)}</p>
             <p class="note" hidden=move || known().attribute != "Count">{say::COUNT}</p>
             <div class="metric-values" aria-hidden="true">

@@ -37,7 +37,7 @@ fn Lines(lab: Lab) -> impl IntoView {
             let (to, command) = (Moment(executed.to), text?);
             Some(view! {
                 <li>
-                    <button class="script-line" type="button" on:click=move |_| lab.playback.seek(to)
+                    <button class="script-line" type="button" translate="no" on:click=move |_| lab.playback.seek(to)
                         aria-current=move || (at_work.get() == place + 1).then_some("true")>
                         {command}
                     </button>

@@ -7,6 +7,7 @@ use kafka_lab_view::words::{
 };
 use leptos::prelude::*;
 
+use web_drawing::sentence::with_identifiers;
 use web_drawing::sentence::{seconds, sentence};
 use web_platform::words::drawer as say;
 use web_playback::run::lab::{Lab, event_at};
@@ -46,5 +47,5 @@ fn item(lab: Lab, run: &Run, finding: &Finding) -> AnyView {
             </button>
         }
     });
-    view! { <li><strong>{label}": "</strong>{text}" "{settings}{button}</li> }.into_any()
+    view! { <li><strong>{label}": "</strong>{with_identifiers(&text)}" "{settings}{button}</li> }.into_any()
 }

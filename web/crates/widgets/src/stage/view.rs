@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use kafka_lab_view::words;
 use leptos::html::Div;
 use leptos::prelude::*;
+use web_drawing::sentence::with_identifiers;
 use web_platform::build::IS_PRERENDER;
 use web_sys::HtmlElement;
 
@@ -90,7 +91,7 @@ fn Described(playback: Playback) -> impl IntoView {
         let frame = if playback.playing.get() { playback.frame.get_untracked() } else { playback.frame.get() };
         words::describe(&frame)
     });
-    view! { <div class="unseen stage-words">{move || described.get()}</div> }
+    view! { <div class="unseen stage-words">{move || with_identifiers(&described.read())}</div> }
 }
 
 type Hand = StoredValue<Option<Stagehand>, LocalStorage>;

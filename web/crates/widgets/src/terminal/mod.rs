@@ -11,6 +11,7 @@ use kafka_lab_sim::world::{Recording, World};
 use kafka_lab_view::refusal::describe_refusal;
 use kafka_lab_view::words::story;
 use leptos::prelude::*;
+use web_drawing::sentence::with_identifiers;
 use web_sys::KeyboardEvent;
 
 use self::prompt::{Editor, Interpreter, Prompt};
@@ -94,7 +95,9 @@ pub fn TerminalPanel(host: TerminalHost) -> impl IntoView {
             </div>
             <Prompt editor sign=Signal::stored("> ") hint="terminal-help" placeholder=words::SHORT/>
             <p class="note terminal-help" id="terminal-help">{words::HELP}</p>
-            <p class="note terminal-help-touch">{words::EXAMPLE} <code>{move || host.example.get()}</code></p>
+            <p class="note terminal-help-touch">
+                {words::EXAMPLE} <code translate="no">{move || host.example.get()}</code>
+            </p>
         </div>
     }
 }
@@ -115,8 +118,8 @@ fn Entry(said: Said) -> impl IntoView {
     let class = if said.wrong_at.is_some() { "terminal-entry wrong" } else { "terminal-entry" };
     view! {
         <li class=class>
-            <code>{format!("{}\n", said.line)} {points}</code>
-            <span class="terminal-answer">{said.answer}</span>
+            <code translate="no">{format!("{}\n", said.line)} {points}</code>
+            <span class="terminal-answer">{with_identifiers(&said.answer)}</span>
         </li>
     }
 }

@@ -40,12 +40,12 @@ pub fn Prompt(
         let label = word.clone();
         view! {
             <button class="shell-choice" type="button" on:click=move |_| editor.replace_word(&word, true)>
-                <b>{label}</b>" "{help}
+                <b translate="no">{label}</b>" "{help}
             </button>
         }
     };
     view! {
-        <label class="shell-prompt">
+        <label class="shell-prompt" translate="no">
             <span aria-hidden="true">{move || sign.get()}</span>
             <span class="shell-field" data-text=move || editor.text.get()>
                 <textarea class="terminal-line" rows="1" aria-label=words::LABEL aria-describedby=hint

@@ -20,7 +20,7 @@ pub(super) fn Export(board: Board) -> impl IntoView {
                     {save_link(board, words::SAVE.to_owned(), name.clone(), content)}
                     {copy_button(words::COPY.to_owned(), content)}
                 </div>
-                <pre>{text}</pre>
+                <pre translate="no">{text}</pre>
             </div>
         }
     };

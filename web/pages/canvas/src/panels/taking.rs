@@ -23,7 +23,7 @@ pub(super) fn copy_button(label: String, text: Signal<String>) -> AnyView {
     let outcome = move || {
         Some(match tried.get().filter(|(tried, _)| *tried == text.get())? {
             (_, true) => words::COPIED.into_any(),
-            (text, false) => view! { {words::NOT_COPIED} <pre>{text}</pre> }.into_any(),
+            (text, false) => view! { {words::NOT_COPIED} <pre translate="no">{text}</pre> }.into_any(),
         })
     };
     view! {

@@ -6,6 +6,7 @@ use leptos::prelude::*;
 
 use crate::board::Board;
 use crate::words;
+use web_drawing::sentence::with_identifiers;
 use web_platform::lists::unique;
 use web_widgets::controls::toggle_button;
 use web_widgets::glossary::step_link;
@@ -39,16 +40,18 @@ pub(super) fn Choices(board: Board, node: NodeId, setting: Setting) -> impl Into
     let choice = move |value: String| {
         let (label, chosen) = (words::choice(setting, &value), value.clone());
         let is_chosen = move || board.system.get().get(node, setting) == chosen;
-        toggle_button("button", label, is_chosen, move || choose(value.clone()))
+        let translate = (label == value).then_some("no");
+        let button = toggle_button("button", label, is_chosen, move || choose(value.clone()));
+        view! { <span class="canvas-choice" translate=translate>{button}</span> }
     };
     let text = board.text.get_value();
     let lesson = text.lessons.iter().find(|(name, _)| name == setting.name()).map(|(_, link)| step_link(link));
     let lines = |class: &'static str, lines: Vec<String>| {
-        lines.into_iter().map(|line| view! { <p class=class>{line}</p> }).collect_view()
+        lines.into_iter().map(|line| view! { <p class=class>{with_identifiers(&line)}</p> }).collect_view()
     };
     view! {
         <div class="design-choices" role="group" aria-label=setting.name()>
-            <p><b>{setting.name()}</b></p>
+            <p><b translate="no">{setting.name()}</b></p>
             <p class="canvas-choices"><For each=values key=String::clone children=choice/></p>
             {example.map(|example| field(setting, example, Callback::new(choose)))}
             <div role="status">
@@ -58,7 +61,7 @@ pub(super) fn Choices(board: Board, node: NodeId, setting: Setting) -> impl Into
                 {move || lines("design-says", notes.get())}
                 {move || changes(&figures, &board.figures.get())}
             </div>
-            <p class="design-says">{setting.says()}</p>
+            <p class="design-says">{with_identifiers(&setting.says())}</p>
             {lesson}
         </div>
     }

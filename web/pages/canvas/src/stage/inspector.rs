@@ -10,6 +10,7 @@ use crate::diagram::Layout;
 use crate::editing::{MOVES, box_id};
 use crate::placement::{is_below, place, reveal};
 use crate::{attack_words, words};
+use web_drawing::sentence::with_identifiers;
 use web_platform::dom::find;
 use web_platform::events::on_leaving;
 use web_platform::focus::{focus_soon, focus_without_scrolling};
@@ -90,7 +91,7 @@ fn setting_button(board: Board, node: NodeId, setting: Setting, open: Memo<Optio
     view! {
         <button type="button" data-setting=setting.name() class:is-blamed=move || is_blamed() on:click=press
             aria-pressed=move || open.get().map(|open| (open == setting).to_string())>
-            {move || words::setting(setting, &board.system.get().get(node, setting))}
+            {move || with_identifiers(&words::setting(setting, &board.system.get().get(node, setting)))}
             <span class="unseen">{move || is_blamed().then_some(words::BREAKS)}</span>
         </button>
     }

@@ -88,7 +88,7 @@ fn row(at: Compared, led: bool) -> impl IntoView {
     let all = usize::try_from(at.agreed).unwrap_or(usize::MAX).saturating_add(at.differences.len());
     view! {
         <tr>
-            <th scope="row"><code>{at.mark}</code></th>
+            <th scope="row"><code translate="no">{at.mark}</code></th>
             <td>{at.agreed} " of " {all}</td>
             {led.then(|| view! { <td>{at.led.map(told)}</td> })}
         </tr>
@@ -98,7 +98,7 @@ fn row(at: Compared, led: bool) -> impl IntoView {
 fn told(led: Led) -> impl IntoView {
     let seconds = |ms: u32| format!("{}.{} s", ms / 1_000, ms % 1_000 / 100);
     view! {
-        <code>{led.after}</code> ": " {seconds(led.kafka_ms)} {words::IN_LAB}
+        <code translate="no">{led.after}</code> ": " {seconds(led.kafka_ms)} {words::IN_LAB}
         {seconds(led.lab_ms)} {words::SECONDS_IN_LAB}
     }
 }
@@ -162,7 +162,7 @@ fn CountsPart(counts: Counts) -> impl IntoView {
                 <tbody>
                     {counts.rows.into_iter().map(|row| view! {
                         <tr>
-                            <th scope="row"><code>{row.name.clone()}</code></th>
+                            <th scope="row"><code translate="no">{row.name.clone()}</code></th>
                             {has_about.then(|| view! { <td>{about(&row.name)}</td> })}
                             <td>{row.agreed} " of " {row.of}</td>
                         </tr>
@@ -176,5 +176,5 @@ fn CountsPart(counts: Counts) -> impl IntoView {
 
 #[component]
 fn Again(command: String) -> impl IntoView {
-    view! { <p>{words::AGAIN} " " <code>{command}</code></p> }
+    view! { <p>{words::AGAIN} " " <code translate="no">{command}</code></p> }
 }

@@ -42,7 +42,8 @@ pub(super) fn Calls(shop: Workshop) -> impl IntoView {
     let output = move || {
         let lines = shop.code.get().ok()?.output(&question.get()?);
         let text = (!lines.is_empty()).then(|| lines.join("\n"))?;
-        Some(view! { <div><dt>{words::PRINTED}</dt><dd><samp class="workshop-output">{text}</samp></dd></div> })
+        let output = view! { <samp translate="no" class="workshop-output">{text}</samp> };
+        Some(view! { <div><dt>{words::PRINTED}</dt><dd>{output}</dd></div> })
     };
     view! {
         <section class="workshop-calls" aria-label=words::INPUTS>
@@ -85,7 +86,7 @@ pub(super) fn new_answer(shop: Workshop, call: &Decision) -> Option<AnyView> {
 
 pub(super) fn answer(answer: &Result<Value, CodeError>) -> AnyView {
     let text = answer.as_ref().map_or_else(|_| words::NO_RESULT.to_owned(), Value::to_string);
-    view! { <code class="workshop-answer">{text}</code> }.into_any()
+    view! { <code translate="no" class="workshop-answer">{text}</code> }.into_any()
 }
 
 /// A call's inputs, without their explanations.
@@ -111,5 +112,5 @@ fn value(name: &str, value: &Value) -> AnyView {
 /// A long time in milliseconds is also given in a larger unit.
 fn literal(name: &str, value: &Value) -> AnyView {
     let time = value.as_int().filter(|ms| name.ends_with("_ms") && *ms >= 10_000);
-    view! { <code>{value.to_string()}</code> {time.map(|ms| format!(" ({})", duration(ms)))} }.into_any()
+    view! { <code translate="no">{value.to_string()}</code> {time.map(|ms| format!(" ({})", duration(ms)))} }.into_any()
 }

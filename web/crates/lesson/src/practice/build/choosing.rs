@@ -38,7 +38,7 @@ pub(super) fn choices(shop: Workshop) -> AnyView {
                 <label>
                     <input type="radio" name=format!("line-{gap}") on:change=move |_| choose(gap, pick)
                         prop:checked=move || picks.read().get(gap) == Some(&pick)/>
-                    <span>{answer} " " <code>{code.trim_end_matches(" {").to_owned()}</code></span>
+                    <span>{answer} " " <code translate="no">{code.trim_end_matches(" {").to_owned()}</code></span>
                 </label>
             }
         });

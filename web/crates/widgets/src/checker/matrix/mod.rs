@@ -9,6 +9,7 @@ use leptos::prelude::*;
 use self::filling::{Filling, Progress};
 use self::table::Table;
 use super::words::matrix as words;
+use web_drawing::sentence::with_identifiers;
 
 /// The matrix, with all its tables open or the first alone. What a cell asks is put into `wanted`.
 #[component]
@@ -27,7 +28,7 @@ pub fn Matrix(wanted: RwSignal<Option<Asked>>, all_open: bool) -> impl IntoView 
     view! {
         <section class="matrix" aria-label=words::HEADING>
             <h2>{words::HEADING}</h2>
-            <p class="matrix-text">{words::TEXT}</p>
+            <p class="matrix-text">{with_identifiers(words::TEXT)}</p>
             <Legend/>
             <Progress filling/>
             <div class="matrix-parts">{tables.collect_view()}</div>

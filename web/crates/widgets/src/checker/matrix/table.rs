@@ -21,7 +21,9 @@ pub(super) fn Table(filling: Filling, wanted: RwSignal<Option<Asked>>, rows: Vec
         let lines = group.iter().map(|(row, asked)| view! { <Row filling wanted row=*row asked=*asked/> });
         view! {
             <tbody>
-                <tr class="matrix-group"><th scope="rowgroup" colspan=(FAULTS.len() + 1).to_string()>{name}</th></tr>
+                <tr class="matrix-group">
+                    <th scope="rowgroup" colspan=(FAULTS.len() + 1).to_string() translate="no">{name}</th>
+                </tr>
                 {lines.collect_view()}
             </tbody>
         }
@@ -49,7 +51,7 @@ fn Row(filling: Filling, wanted: RwSignal<Option<Asked>>, row: u32, asked: Asked
         };
         view! { <td>{move || cell()}</td> }
     });
-    view! { <tr><th scope="row">{name}</th>{cells.into_iter().collect_view()}</tr> }
+    view! { <tr><th scope="row" translate="no">{name}</th>{cells.into_iter().collect_view()}</tr> }
 }
 
 /// What becomes of these settings with so many faults: the way to the answer that says so.
