@@ -28,7 +28,8 @@ function forResvg(sheet) {
     return choices ? choices.split(",").flatMap((choice) => expand(before + choice + after)) : [selector];
   };
   const rules = [...sheet.replace(/@[^{]*\{(?:[^{}]|\{[^{}]*\})*\}/g, "").matchAll(/([^{}]+)\{([^{}]*)\}/g)];
-  return rules.filter(([rule]) => /fill|stroke|opacity|font-|--(tone|sender):/.test(rule)).map(([, selectors, declarations]) => {
+  const painting = rules.filter(([rule]) => /fill|stroke|opacity|font-|--(tone|sender):/.test(rule));
+  return painting.map(([, selectors, declarations]) => {
     const plain = (declarations.includes("paint-order") ? `${declarations};stroke:none` : declarations)
       // A shape's colour is inherited, and so is `color`.
       .replace(/--(tone|sender):/g, "color:")

@@ -95,7 +95,7 @@ test("a progress file restores everything in a fresh browser, and loading it aga
 });
 
 test("loading keeps a newer design, updates the open page, and can be undone", async () => {
-  const file = readFileSync(join(ROOT, "web/crates/platform/src/progress/version_1.json"));
+  const file = readFileSync(join(ROOT, "web/crates/platform/src/progress_file/version_1.json"));
   const page = await open("#/09/payments");
   const loadAndClose = async (outcome, beforeClosing) => {
     await page.getByLabel("Display settings").click();

@@ -20,6 +20,7 @@ pub mod lists;
 pub mod panic;
 pub mod parts;
 pub mod progress;
+pub mod progress_file;
 pub mod query;
 pub mod route;
 pub mod signals;

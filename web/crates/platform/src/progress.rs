@@ -2,17 +2,10 @@
 //! as a file that the learner saves.
 
 mod attempt;
-mod file;
-mod merge;
-#[cfg(test)]
-mod tests;
-#[path = "../../../content/progress.rs"]
-pub mod words;
 
 use leptos::prelude::*;
 
 pub use self::attempt::{Answer, Attempt};
-pub use self::file::{FILE_BYTES_MAX, ProgressFile};
 use crate::course::words::PATHS;
 use crate::course::{Path, SceneId, Stop};
 use crate::query::{RESUME, flag};
@@ -21,12 +14,12 @@ use crate::storage::Keep;
 use crate::work::{self, Work};
 
 /// The step of the course that was open last.
-const PLACE: &str = "place";
+pub(crate) const PLACE: &str = "place";
 /// The same, but it may also be in an optional lesson or a drill.
-const LAST_OPEN: &str = "last-open";
-const PATH: &str = "path";
+pub(crate) const LAST_OPEN: &str = "last-open";
+pub(crate) const PATH: &str = "path";
 /// The slugs of the drills that were passed.
-const DRILLS: &str = "drills";
+pub(crate) const DRILLS: &str = "drills";
 /// The keys of earlier releases. They are read for any scene that has no attempt yet.
 const LEGACY: [&str; 2] = ["finished", "solved"];
 
@@ -44,7 +37,7 @@ pub struct Progress {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forgotten(Vec<(String, String)>);
 
-fn attempt_key(scene: SceneId) -> String {
+pub(crate) fn attempt_key(scene: SceneId) -> String {
     format!("attempt.{}", scene.edition())
 }
 

@@ -7,7 +7,7 @@ use web_platform::course::{SceneId, Stop, words};
 use web_platform::links::{href, is_reachable};
 use web_platform::parts::{self, BUILD_STEP, Standing, Store};
 use web_platform::progress::Progress;
-use web_platform::progress::words::OPEN;
+use web_platform::progress_file::words::OPEN;
 use web_platform::query::FROM;
 use web_platform::route::{REVIEW, Route};
 use web_platform::words::scene::NEXT_SCENE;

@@ -77,7 +77,7 @@ impl Attempt {
     }
 
     /// Everything that either has achieved. A question keeps its answer, unless only the other one is right.
-    pub(super) fn merged(mut self, other: &Attempt) -> Attempt {
+    pub(crate) fn merged(mut self, other: &Attempt) -> Attempt {
         self.is_finished |= other.is_finished;
         self.solved = crate::lists::unique(self.solved.into_iter().chain(other.solved.iter().cloned()), String::eq);
         for (step, answer) in other.answers.iter() {
@@ -88,7 +88,7 @@ impl Attempt {
         self
     }
 
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         !self.is_finished && self.solved.is_empty() && self.answers.is_empty()
     }
 }

@@ -2,10 +2,10 @@
 
 use kafka_lab_model::seam::Part;
 
-use super::file::{Entry, ProgressFile};
-use super::{Attempt, DRILLS, LAST_OPEN, PATH, PLACE};
+use super::{Entry, ProgressFile};
 use crate::drafts;
 use crate::parts::Saved;
+use crate::progress::{Attempt, DRILLS, LAST_OPEN, PATH, PLACE};
 use crate::work::{self, Snapshot};
 
 /// What a name in the browser's storage holds.

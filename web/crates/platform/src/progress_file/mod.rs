@@ -1,14 +1,20 @@
 //! All of a learner's work as one file: JSON with a format name, a version, a checksum and the stored entries.
 
+mod merge;
+#[cfg(test)]
+mod tests;
+#[path = "../../../../content/progress_file.rs"]
+pub mod words;
+
 use std::collections::BTreeMap;
 
 use kafka_lab_model::text;
 use leptos::prelude::untrack;
 use serde::{Deserialize, Serialize};
 
-use super::merge::Kind;
-use super::{Progress, attempt_key, words};
+use self::merge::Kind;
 use crate::course::SceneId;
+use crate::progress::{Progress, attempt_key};
 use crate::storage::Keep;
 use crate::work::checksum;
 
@@ -18,15 +24,15 @@ const VERSION: u32 = 1;
 pub const FILE_BYTES_MAX: u64 = 10 << 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Entry {
-    pub value: String,
+struct Entry {
+    value: String,
     /// When it was last changed, since 1970. It is 0 for work from before that was recorded.
-    pub saved_ms: u64,
+    saved_ms: u64,
 }
 
 /// Stored work, by its name in the browser's storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ProgressFile(pub(super) BTreeMap<String, Entry>);
+pub struct ProgressFile(BTreeMap<String, Entry>);
 
 #[derive(Serialize, Deserialize)]
 struct Json<Entries> {

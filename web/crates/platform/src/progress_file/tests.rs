@@ -2,7 +2,7 @@
 
 use kafka_lab_model::seam::Part;
 
-use super::file::{Entry, ProgressFile};
+use super::{Entry, ProgressFile};
 
 const VERSION_1: &str = include_str!("version_1.json");
 
