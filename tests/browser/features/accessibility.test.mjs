@@ -60,7 +60,9 @@ test("at 200% zoom the picture stays in view beside the open step, and no name r
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
   }
   const names = await page.locator(".shape[role]").evaluateAll((shapes) => shapes.map((shape) => shape.ariaLabel));
-  assert.ok(names.includes("broker 1, leader, in sync"), names.join("\n"));
+  for (const name of ["broker 1, leader, in sync", "ada +50, record at offset 0 on broker 1, committed"]) {
+    assert.ok(names.includes(name), names.join("\n"));
+  }
   assert.deepEqual(names.filter((name) => /\b(\w+ \w+)\b.*\b\1\b/.test(name)), []);
   await closeClean(page);
 });

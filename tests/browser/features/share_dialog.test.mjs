@@ -29,7 +29,8 @@ test("a step's link is copied, and both kinds of HTML work on another site at th
   await button(page, "Share").press("Enter");
   await button(page, "Copy link").click();
   await page.getByText("Copied.").waitFor();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), `${lab.address}#/04/shrink`);
+  const folder = existsSync(join(SITE, "04")) ? "04/" : "";
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), `${lab.address}${folder}#/04/shrink`);
   await button(preview(page), "Show me").click();
   await preview(page).locator(".verdict.shown").waitFor();
   assert.equal(await page.evaluate(() => localStorage.getItem("kafka-lab.attempt.04")), null);

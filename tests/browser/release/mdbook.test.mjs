@@ -83,7 +83,6 @@ test("only embeds near the viewport load or run, and their arrow keys stay in th
   await pressArrows(box(canvas, "source"));
   await pressArrows(canvas.getByRole("button", { name: "Attack this design" }));
   const drill = await visit("#drill");
-  await pressArrows(drill.getByRole("button", { name: "Hint" }));
   await page.locator("#drill").evaluate((element) => element.scrollIntoView({ block: "center" }));
   await assertInView(drill, ".drill-head", ".live-controls");
   assert.equal(await loaded(), 3);
@@ -97,8 +96,8 @@ test("only embeds near the viewport load or run, and their arrow keys stay in th
   await until(async () => await time(drill) !== running, "the drill's clock runs");
   await animationFrames(page, 20);
   assert.equal(await time(sandbox), waiting);
+  await pressArrows(drill.getByRole("button", { name: "Hint" }));
   await pressArrows((await visit("#sandbox")).locator(".cluster-button"));
-  await page.locator("#sandbox").evaluate((element) => element.scrollIntoView());
   await pressArrows((await visit("#checker")).getByRole("button", { name: "Search", exact: true }));
   await animationFrames(page, 5);
   assert.deepEqual([page.url(), await messages(page, "key"), await messages(page, "error")], [chapter, [], []]);

@@ -51,7 +51,9 @@ fn Popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> impl IntoView {
     }
     on_change(move || lab.playback.moment.get(), move |_| close(anchor));
 
-    let label = anchor.get_untracked().and_then(|anchor| anchor.get_attribute("aria-label")).unwrap_or_default();
+    // A shape's name also has the text that is drawn on it, which the title needn't repeat.
+    let label = anchor.get_untracked().and_then(|it| it.get_attribute("data-label").or(it.get_attribute("aria-label")));
+    let label = label.unwrap_or_default();
     let subject = lab.playback.selected.get_untracked();
     let event = untrack(|| touched(lab, subject.as_ref()?).filter(|event| lab.can_tell(event)));
     // A reason could give away the answer to an open question.

@@ -22,17 +22,29 @@ pub fn inside(shape: &Shape, hatch_id: &str) -> Vec<Element> {
     elements
 }
 
-/// The name of a shape that can be chosen: what it is, and then any text on it that this doesn't already say.
+/// The name of a shape that can be chosen. It has what is written on it, so that it can be asked for by voice, and
+/// whatever the label adds to that.
 #[must_use]
 pub fn spoken(shape: &Shape, label: &str) -> String {
-    let words = |text: &str| -> Vec<String> {
-        text.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
-    };
-    let said = words(label);
     let texts =
         shape.inks.iter().filter_map(|ink| if let Ink::Text(line) = ink { Some(line.text.as_str()) } else { None });
-    let unsaid = texts.filter(|text| !words(text).iter().all(|word| said.contains(word)));
-    [label].into_iter().chain(unsaid).collect::<Vec<_>>().join(", ")
+    let written = texts.collect::<Vec<_>>().join(" ");
+    let shown = words(&written);
+    if shown.is_empty() || words(label).windows(shown.len()).any(|said| said == shown) {
+        return label.to_owned();
+    }
+    // "key ada" adds nothing to "ada +50".
+    let is_new = |clause: &&str| match &words(clause)[..] {
+        [_, rest @ ..] if !rest.is_empty() => rest.iter().any(|word| !shown.contains(word)),
+        _ => !shown.contains(clause),
+    };
+    let added = label.split(", ").flat_map(|clause| clause.split(": ")).filter(is_new);
+    [written.as_str()].into_iter().chain(added).collect::<Vec<_>>().join(", ")
+}
+
+fn words(text: &str) -> Vec<&str> {
+    let words = text.split_whitespace().map(|word| word.trim_matches([',', ':', '.', '?', '\u{b7}']));
+    words.filter(|word| !word.is_empty()).collect()
 }
 
 pub(super) fn of_ink(ink: &Ink, hatch_id: &str) -> Element {

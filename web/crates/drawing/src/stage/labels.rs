@@ -122,7 +122,7 @@ pub fn high_watermark(tape_drawn: &Tape) -> String {
     let who = tape(&tape_drawn.id);
     match tape_drawn.role {
         _ if is_down(tape_drawn) => format!("high watermark {} on {who}'s disk", tape_drawn.high_watermark),
-        ReplicaRole::Follower => format!("{who} thinks the high watermark is {}", tape_drawn.high_watermark),
+        ReplicaRole::Follower => format!("{who}'s view of the high watermark: {}", tape_drawn.high_watermark),
         _ => format!("{who}'s high watermark: {}", tape_drawn.high_watermark),
     }
 }

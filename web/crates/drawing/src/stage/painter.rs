@@ -348,6 +348,7 @@ fn fill(document: &Document, group: &SvgElement, shape: &Shape, hatch_id: &str) 
         group.remove_attribute("aria-hidden")?;
         group.set_attribute("role", role)?;
         group.set_attribute("tabindex", tabindex)?;
+        group.set_attribute("data-label", &target.label)?;
         group.set_attribute("aria-label", &element::spoken(shape, &target.label))?;
     } else {
         group.remove_attribute("tabindex")?;
