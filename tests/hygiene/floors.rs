@@ -14,8 +14,8 @@ const LAYERS: [(&str, &str); 10] = [
     ),
     (
         "view",
-        "queries metrics explain narration refusal summary frame cluster external menu close_up fold live drill goal \
-         words ideas link shared_run served manual",
+        "queries batch_bytes metrics explain narration refusal summary frame cluster external menu close_up fold live \
+         drill goal words ideas link shared_run served manual",
     ),
     ("checker", "checker worst_case"),
     ("inspect", "inspect cleanup"),

@@ -13,6 +13,7 @@ use kafka_lab::ids::{BrokerId, GroupIndex};
 use kafka_lab::sample;
 use kafka_lab::soak::soak;
 use kafka_lab::timeline::{Run, first_difference};
+use kafka_lab_sim::scenario::Scenario;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Commands of each random script, after its set-up.
@@ -22,11 +23,28 @@ const COMMANDS: usize = 60;
 #[wasm_bindgen]
 #[must_use]
 pub fn sample_hash(seed: u32) -> u64 {
+    if seed % 50 == 7 {
+        return compressing_run(seed).end().hash();
+    }
     // Only the soak's scripts have consumer groups.
     if seed % 5 == 4 {
         return Run::play(&soak(u64::from(seed), 200).script).end().hash();
     }
     sample::end_hash(u64::from(seed), COMMANDS)
+}
+
+/// Its world holds both codecs' output, for batches that are shorter and longer than an LZ4 block.
+fn compressing_run(seed: u32) -> Run {
+    let mut script = "version 4\ncluster brokers=1\ntopic t1\nwait 200\npage-cache 1 bytes=20000\n".to_owned();
+    for (id, codec) in [("p1", "gzip"), ("p2", "lz4")] {
+        script += &format!("producer {id} compression.type={codec} batch.size=100000\n");
+        for records in [&format!("count={seed} values=json"), "count=500 values=json", "count=9 values=random"] {
+            script += &format!("send {id} {records}\nwait 100\n");
+        }
+    }
+    let parsed = Scenario::parse(&script);
+    assert_eq!(parsed.problems, []);
+    parsed.scenario.play()
 }
 
 /// How many questions [`checker_answer`] answers, from 0 on.

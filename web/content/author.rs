@@ -73,8 +73,12 @@ pub(super) const AFTER_ANSWER: [&str; 2] = ["After the answer", "Explain what ha
 pub(super) const PICTURE: &str = "Picture";
 pub(super) const WHOLE_CLUSTER: &str = "The whole cluster";
 /// Each close-up's name in the file, and its label.
-pub(super) const CLOSE_UPS: [(&str, &str); 3] =
-    [("queue", "Jobs and their workers"), ("tiers", "Disks and the remote store"), ("zones", "Traffic between zones")];
+pub(super) const CLOSE_UPS: [(&str, &str); 4] = [
+    ("queue", "Jobs and their workers"),
+    ("tiers", "Disks and the remote store"),
+    ("zones", "Traffic between zones"),
+    ("cache", "The page cache"),
+];
 pub(super) const OVER_TIME: &str = "Consumers over time";
 pub(super) const REPLICAS_OF: &str = "The replicas of";
 pub(super) const COMMANDS: [&str; 2] = ["What happens", ""];

@@ -15,7 +15,7 @@ pub struct Start {
 }
 
 /// The sandbox opens at the end of the first one's script.
-pub const STARTS: [Start; 9] = [
+pub const STARTS: [Start; 10] = [
     Start {
         id: "shop",
         name: "An online shop",
@@ -80,6 +80,14 @@ pub const STARTS: [Start; 9] = [
         note: "The brokers use the rack-aware replica selector, but only one consumer has set client.rack.",
         script: include_str!("sandbox-follower-reads.lab"),
         close_up: Some(Kind::Zones),
+    },
+    Start {
+        id: "page-cache",
+        name: "Compression and a page cache",
+        note: "The producer uses gzip with linger.ms=500, and segments close every 2 s. Memory and disks are tiny, so \
+               replay a consumer to see who else waits.",
+        script: include_str!("sandbox-page-cache.lab"),
+        close_up: Some(Kind::Cache),
     },
 ];
 
@@ -157,6 +165,9 @@ pub(super) mod views {
             Some(Kind::Queue) => "Queue",
             Some(Kind::Tiers) => "Storage",
             Some(Kind::Zones) => "Zones",
+            Some(Kind::Batches) => "Batches",
+            Some(Kind::Route) => "Route",
+            Some(Kind::Cache) => "Page cache",
         }
     }
 
@@ -236,6 +247,19 @@ pub(super) mod graphs {
                 short_name: "disk %",
                 definition: "How much of the fullest disk its log segments use. A broker halts when its disk is full.",
                 in_kafka: "df -h, on each broker's machine",
+            },
+            Series::BytesFromMemory => Metric {
+                name: "memory, B / s",
+                short_name: "memory",
+                definition: "Bytes that fetches found in a page cache in the last whole second, including followers'.",
+                in_kafka: "the brokers' outgoing traffic, minus their disk reads",
+            },
+            Series::BytesFromDisk => Metric {
+                name: "disk, B / s",
+                short_name: "disk",
+                definition: "Bytes that fetches missed in a page cache in the last whole second. A read counts when it \
+                    is requested, although the disk may take longer.",
+                in_kafka: "kafka.server:type=KafkaServer,name=linux-disk-read-bytes",
             },
         }
     }

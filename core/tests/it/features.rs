@@ -58,7 +58,7 @@ fn random_runs_keep_the_invariants() {
     let mut reached = Reached::new();
     // In seed 9781, both workers are still closing when the script ends.
     (0..60).chain([9781]).for_each(|seed| assert_eq!(soak(seed, &mut reached), Ok(()), "{}", script(seed)));
-    assert_eq!(reached.len(), 13, "something that is checked never happened: {reached:?}");
+    assert_eq!(reached.len(), 14, "something that is checked never happened: {reached:?}");
 }
 
 #[test]

@@ -32,6 +32,12 @@ pub enum View {
     Tiers,
     /// A partition's replicas and clients, by zone.
     Zones,
+    /// Each producer's batches in a partition.
+    Batches,
+    /// A partition's newest batch, at each machine that it passes.
+    Route,
+    /// A partition's batches in its leader's page cache and on its disk.
+    Cache,
 }
 
 impl View {
@@ -41,6 +47,9 @@ impl View {
             View::Queue => Some(Kind::Queue),
             View::Tiers => Some(Kind::Tiers),
             View::Zones => Some(Kind::Zones),
+            View::Batches => Some(Kind::Batches),
+            View::Route => Some(Kind::Route),
+            View::Cache => Some(Kind::Cache),
             View::Cluster | View::Logs | View::Time => None,
         }
     }

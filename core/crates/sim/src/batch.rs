@@ -1,6 +1,6 @@
 //! A batch in a world: Kafka's batch, and the names of the records in it.
 
-use crate::bytes::{Bytes, HEADER_BYTES, Record, RecordBatch};
+use crate::bytes::{Bytes, Compression, HEADER_BYTES, Record, RecordBatch, compress};
 use crate::ids::{LeaderEpoch, Offset, RecordId, Tick};
 
 /// Immutable once it is in a log; shared by every replica, every snapshot and every message that carries it.
@@ -31,6 +31,18 @@ impl StoredBatch {
 
     pub(crate) fn size_bytes(&self, compressed: Option<&Bytes>) -> u64 {
         compressed.map_or_else(|| self.batch.encoded_len(), |records| HEADER_BYTES + records.len()) as u64
+    }
+
+    /// Its records, compressed as its attributes say. `None` if it has none, or the engine can't write that codec.
+    pub(crate) fn compress(&self) -> Option<Bytes> {
+        let compression = self.batch.attributes.compression().ok().filter(|it| *it != Compression::None)?;
+        let plain = self.batch.encode();
+        compress(compression, plain.get(HEADER_BYTES..).filter(|records| !records.is_empty())?).map(Bytes::from)
+    }
+
+    /// Its first and last record, which tell it from the parts that it may be split into.
+    pub(crate) fn record_span(&self) -> Option<(RecordId, RecordId)> {
+        self.names.first().copied().zip(self.names.last().copied())
     }
 
     /// Estimated from constants, so that it is the same on every machine.

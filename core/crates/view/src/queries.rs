@@ -3,7 +3,7 @@
 use crate::rules::producer_state::Content;
 use kafka_lab_sim::features::ShareConsumer;
 
-use crate::ids::{BrokerId, Endpoint};
+use crate::ids::{BrokerId, Endpoint, ProducerIndex};
 use crate::state::Replica;
 use crate::world::{Consumer, PartitionView, Process, Producer, StoredBatch, World};
 
@@ -53,4 +53,37 @@ pub(crate) fn share_members<'a>(
 
 pub(crate) fn has_zoned_clients(world: &World) -> bool {
     world.features().is_some_and(|it| it.clients.keys().any(|client| world.zone_of(*client).is_some()))
+}
+
+pub(crate) fn has_page_cache(world: &World) -> bool {
+    world.features().is_some() && world.brokers.keys().any(|id| world.page_cache(*id).is_some())
+}
+
+/// The size of a producer's batch in a leader's log, and what it would be without compression.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct BatchSize {
+    pub bytes: u64,
+    pub uncompressed_bytes: u64,
+}
+
+impl BatchSize {
+    pub(crate) fn all(view: PartitionView<'_>, producer: ProducerIndex) -> impl Iterator<Item = BatchSize> {
+        let log = readable_replica(view).map(|(_, replica)| &replica.log);
+        log.into_iter().flat_map(move |log| {
+            let own = log.batches().filter(move |batch| batch.names.first().is_some_and(|it| it.producer == producer));
+            own.map(|it| BatchSize { bytes: log.size_bytes(it), uncompressed_bytes: it.batch.encoded_len() as u64 })
+        })
+    }
+
+    pub(crate) fn sum(sizes: impl IntoIterator<Item = BatchSize>) -> BatchSize {
+        sizes.into_iter().fold(BatchSize::default(), |sum, it| BatchSize {
+            bytes: sum.bytes + it.bytes,
+            uncompressed_bytes: sum.uncompressed_bytes + it.uncompressed_bytes,
+        })
+    }
+
+    /// Of the uncompressed size, rounded.
+    pub(crate) fn percent(self) -> Option<u64> {
+        (self.bytes * 100 + self.uncompressed_bytes / 2).checked_div(self.uncompressed_bytes)
+    }
 }

@@ -3,7 +3,7 @@
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, ProducerIndex};
 use kafka_lab_model::rules::offset_for_leader_epoch::LeaderAnswer;
 use kafka_lab_sim::event::{Event, EventKind};
-use kafka_lab_sim::features::{FeatureEvent, RecordState, ShareCause, ShareEvent, TierEvent, ZoneEvent};
+use kafka_lab_sim::features::{CacheEvent, FeatureEvent, RecordState, ShareCause, ShareEvent, TierEvent, ZoneEvent};
 use kafka_lab_sim::groups::member::MemberTurn;
 use kafka_lab_sim::state::{Body, Message, MetadataRecord};
 use kafka_lab_sim::timeline::Run;
@@ -71,6 +71,8 @@ pub(super) enum EventSelector {
     SegmentCopyFailed { broker: BrokerId },
     RemoteRead { broker: BrokerId },
     ReplicaRebuilt { broker: BrokerId },
+
+    BatchesEvicted { broker: BrokerId },
 }
 
 impl EventSelector {
@@ -174,6 +176,7 @@ impl EventSelector {
             FeatureEvent::Tier(TierEvent::CopyFailed { broker, .. }) => Self::SegmentCopyFailed { broker },
             FeatureEvent::Tier(TierEvent::RemoteRead { broker, .. }) => Self::RemoteRead { broker },
             FeatureEvent::Tier(TierEvent::ReplicaRebuilt { broker, .. }) => Self::ReplicaRebuilt { broker },
+            FeatureEvent::Cache(broker, CacheEvent::Evicted { .. }) => Self::BatchesEvicted { broker },
             _ => return None,
         })
     }

@@ -166,7 +166,9 @@ fn check_traffic(script: &Scenario) -> Result<(), String> {
 fn has_large_values(command: &Command) -> bool {
     match command {
         Command::SendMany { records, .. } | Command::Traffic { records, .. } => {
-            matches!(*records.plain_values(), Values::Numbered { size_bytes: Some(bytes) } if bytes > VALUE_BYTES_MAX)
+            matches!(*records.plain_values(),
+                Values::Numbered { size_bytes: Some(bytes) } | Values::Random { size_bytes: bytes }
+                if bytes > VALUE_BYTES_MAX)
         }
         _ => false,
     }

@@ -43,6 +43,10 @@ pub(super) fn graphs(
             <Show when=move || samples.read().last().is_some_and(Sample::has_disk)>
                 {graph(Series::DiskPercent, samples, is_open, explain)}
             </Show>
+            <Show when=move || samples.read().last().is_some_and(Sample::has_page_cache)>
+                {graph(Series::BytesFromMemory, samples, is_open, explain)}
+                {graph(Series::BytesFromDisk, samples, is_open, explain)}
+            </Show>
             <button class="live-graph live-graphs-toggle" type="button" aria-label=words::TOGGLE title=words::TOGGLE
                 aria-expanded=move || is_open.get().to_string()
                 on:click=move |_| is_open.update(|is_open| *is_open = !*is_open)></button>
@@ -58,11 +62,11 @@ fn graph(
 ) -> AnyView {
     let value = Memo::new(move |_| samples.read().last().map_or(0, |sample| sample.value(series)));
     let tone = move || match (series, value.get()) {
-        (Series::CommittedLag, _) => "cv-consumer",
+        (Series::CommittedLag | Series::BytesFromMemory, _) => "cv-consumer",
         (Series::RecordsPerSecond, _) => "cv-producer",
         (_, 0) | (Series::DiskPercent, ..70) => "tone-accent",
         (Series::UnderReplicated | Series::DiskPercent, _) => "tone-warning",
-        (Series::Offline, _) => "tone-danger",
+        (Series::Offline | Series::BytesFromDisk, _) => "tone-danger",
     };
     let top = move || axis_top(peak(&samples.read(), series).0);
     let span =

@@ -5,7 +5,7 @@ use std::fmt;
 use super::problem::Fault;
 
 /// How a batch's records are packed: attribute bits 0 to 2 (Kafka: `CompressionType`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Compression {
     None,
     Gzip,

@@ -5,7 +5,7 @@ use crate::batch::StoredBatch;
 use crate::bytes::{Bytes, Compression, Fault, HEADER_BYTES, Problem, RecordBatch};
 use std::sync::Arc;
 
-/// Decoded before it enters the engine, which therefore needs no codecs.
+/// Decoded before it enters the engine, which therefore never decompresses.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Batch {
     pub(crate) stored: Arc<StoredBatch>,
@@ -48,7 +48,7 @@ impl Batch {
         &self.stored.batch
     }
 
-    /// Compressed records are the producer's own bytes. A batch that the cleaner has rewritten is uncompressed.
+    /// Compressed records are the producer's own bytes. If the cleaner rewrites a batch, only gzip and LZ4 are kept.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         match &self.compressed {

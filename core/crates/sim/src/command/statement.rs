@@ -102,7 +102,7 @@ impl Statement {
         }
     }
 
-    /// Whether it is about share groups, tiered storage or fetching from followers.
+    /// Whether it is about one of the optional features.
     #[must_use]
     pub fn uses_features(&self) -> bool {
         match self {

@@ -91,7 +91,7 @@ commands! {
         summary: "sets the latency in one direction",
         details: "Overrides `network`.",
     }
-    Producer => "producer" in Producers with CLIENT, PRODUCER, ZONE {
+    Producer => "producer" in Producers with CLIENT, PRODUCER, COMPRESSION, ZONE {
         example: "producer p1 acks=all linger.ms=5 batch.size=16384",
         session: "producer web acks=all linger.ms=5",
         summary: "adds a producer",
@@ -464,5 +464,10 @@ commands! {
         example: "remote-store down",
         summary: "takes the remote store down, or brings it up",
         details: "It only affects tiered topics.",
+    }
+    [Statement::Feature(FeatureStatement::PageCache { .. })] => "page-cache" in Cluster with PAGE_CACHE {
+        example: "page-cache 1 bytes=100000 disk.bytes.per.second=50000",
+        summary: "gives a broker a page cache, or resizes it",
+        details: "A new cache is empty, so the broker's logs are flushed first. Without one, reads take no time.",
     }
 }

@@ -1,4 +1,4 @@
-//! How the events and refusals of share groups, tiered storage and follower reads fit into the released types.
+//! How the events and refusals of the optional features fit into the released types.
 
 use super::{ClusterRefusal, EventKind, Refusal, RoutineEvent, Subject};
 use crate::features::{FeatureEvent, FeatureRefusal, ShareEvent, TierEvent, TierProblem};

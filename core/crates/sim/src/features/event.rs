@@ -1,9 +1,9 @@
-//! What the three features do. An event with offsets is about its `Event::partition`.
+//! What the optional features do. An event with offsets is about its `Event::partition`.
 
 use super::{
-    AcknowledgeType, ClientOptions, DelayedFetch, Delivery, GroupName, GroupOverrides, InFlightRecord, MemberId,
-    ReadReplica, Remark, RemoteSegment, RemoteStore, SessionKey, ShareConsumer, ShareMessage, SharePartition,
-    ShareSession, TierSettings,
+    AcknowledgeType, BatchRead, ClientOptions, DelayedFetch, Delivery, GroupName, GroupOverrides, HeldResponse,
+    InFlightRecord, MemberId, PageCacheSettings, ReadReplica, Remark, RemoteSegment, RemoteStore, SessionKey,
+    ShareConsumer, ShareMessage, SharePartition, ShareSession, TierSettings,
 };
 use crate::client::Errors;
 use crate::command::ConsumerSettings;
@@ -17,6 +17,7 @@ pub enum FeatureEvent {
     Share(GroupName, ShareEvent),
     Tier(TierEvent),
     Zone(ZoneEvent),
+    Cache(BrokerId, CacheEvent),
     /// Bookkeeping: a broker or client notes something that changes no outcome by itself.
     Noted(Note),
 }
@@ -159,6 +160,19 @@ pub enum ZoneEvent {
     ReturnedToLeader { consumer: ConsumerIndex, from: BrokerId, why: ReturnCause },
 }
 
+/// Appends, truncations and deletions change a page cache too, without events of their own.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[rustfmt::skip]
+pub enum CacheEvent {
+    Configured(PageCacheSettings),
+    /// One partition's batches in a fetch response. There is at least one.
+    Read { client: Endpoint, batches: Vec<BatchRead> },
+    /// By their last offsets. A `Flushed` comes first if any of them weren't on the disk.
+    Evicted { batches: Vec<Offset> },
+    ResponseHeld { request: MessageId, response: HeldResponse },
+    ResponseReleased { request: MessageId },
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ReturnCause {
     /// `metadata.max.age.ms` has passed.
@@ -202,6 +216,7 @@ impl FeatureEvent {
             }
             Self::Share(_, S::Loaded { broker, .. } | S::RecordsChanged { broker, .. })
             | Self::Zone(Z::Redirected { leader: broker, .. })
+            | Self::Cache(broker, _)
             | Self::Tier(
                 T::CopyStarted { broker, .. }
                 | T::Copied { broker, .. }
@@ -234,7 +249,8 @@ impl FeatureEvent {
             Self::Share(_, ShareEvent::RecordsChanged { cause, records, .. }) => {
                 records.is_empty() && *cause == ShareCause::Unloaded
             }
-            _ => matches!(self, Self::Noted(_)),
+            Self::Cache(_, CacheEvent::Read { batches, .. }) => batches.iter().all(|batch| batch.is_hit),
+            _ => matches!(self, Self::Noted(_) | Self::Cache(_, CacheEvent::ResponseReleased { .. })),
         }
     }
 }

@@ -1,9 +1,11 @@
-//! Share groups, tiered storage and fetching from followers: their state and events.
+//! The state and events of the optional features: share groups, tiered storage, fetching from followers, compression
+//! and the page cache.
 //!
 //! Their settings and statements are in `command/features/`, and the handlers in `world/features/`.
 //! `kafka-lab` doesn't re-export this module.
 
 mod event;
+mod page_cache;
 mod refusal;
 mod share;
 mod tier;
@@ -17,15 +19,17 @@ pub use crate::rules::share_partition::{
 };
 pub use crate::state::consumer::subscription::ReadReplica;
 pub use event::*;
+pub use page_cache::*;
 pub use refusal::*;
 pub use share::*;
 pub use tier::*;
 pub use zone::*;
 
-use crate::ids::{ConsumerIndex, Endpoint, MessageId, PartitionId, TopicName};
+use crate::fingerprint::HashedIfSet;
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, PartitionId, TopicName};
 use rpds::RedBlackTreeMapSync as Map;
 
-/// What the three features add to a world. A copy shares all of its maps.
+/// What the features add to a world. A copy shares all of its maps.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct FeatureState {
     pub share_groups: Map<GroupName, ShareGroup>,
@@ -47,4 +51,5 @@ pub struct FeatureState {
     pub(crate) remarks: Map<(Endpoint, PartitionId), (MessageId, Remark)>,
     pub cross_zone: ZoneBytes,
     pub same_zone: ZoneBytes,
+    pub(crate) page_caches: HashedIfSet<Map<BrokerId, PageCache>>,
 }

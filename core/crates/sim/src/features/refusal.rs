@@ -1,4 +1,4 @@
-//! Why a statement about one of the three features is refused.
+//! Why a statement about one of the optional features is refused.
 
 use super::TierProblem;
 use crate::ids::ConsumerIndex;

@@ -98,9 +98,11 @@ impl ReplicaLog {
         let before = self.clone();
         before.batches.range(..end).for_each(|(last, _)| self.remove(*last));
         for batch in cleaned.segments.iter().flat_map(|segment| &segment.batches) {
-            self.insert(batch, before.compressed_records(batch).cloned());
+            self.insert(batch, before.recompressed(batch));
         }
-        self.segments.replace(cleaned, &before);
+        let mut segments = std::mem::take(&mut self.segments);
+        segments.replace(cleaned, self);
+        self.segments = segments;
     }
 
     /// `None` unless this log has the batch, and it is still as its producer compressed it.
@@ -110,13 +112,20 @@ impl ReplicaLog {
         self.compressed.get(&last).filter(|_| self.batches.get(&last).is_some_and(is_same))
     }
 
+    /// The compressed records of a batch that the cleaner has kept or rewritten.
+    pub(crate) fn recompressed(&self, batch: &StoredBatch) -> Option<Bytes> {
+        self.compressed_records(batch).cloned().or_else(|| batch.compress())
+    }
+
     /// One of its batches, as an external client gets it.
     pub(crate) fn client_batch(&self, batch: &Arc<StoredBatch>) -> Batch {
         Batch { stored: Arc::clone(batch), compressed: self.compressed_records(batch).cloned() }
     }
 
     /// The size of one of its batches, on disk and on the wire.
-    pub(crate) fn size_bytes(&self, batch: &StoredBatch) -> u64 {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn size_bytes(&self, batch: &StoredBatch) -> u64 {
         batch.size_bytes(self.compressed_records(batch))
     }
 

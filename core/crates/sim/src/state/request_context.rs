@@ -19,8 +19,8 @@ pub(crate) struct RequestContext {
     /// If set, the leader adds all of the request's partitions to the transaction at once, and retries until then
     /// while the coordinator is busy. A simulated producer retries by itself.
     pub add_partitions_until: Option<Tick>,
-    /// The compressed records of each batch that has any, by the batch's first record.
-    pub compressed: Vec<(RecordId, Bytes)>,
+    /// The compressed records of each batch that has any, by the batch's first and last record.
+    pub compressed: Vec<((RecordId, RecordId), Bytes)>,
     pub fetch: FetchParams,
     pub group: Option<GroupId>,
     pub offsets: Vec<(PartitionId, OffsetAndMetadata)>,

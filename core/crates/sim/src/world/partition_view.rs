@@ -2,6 +2,7 @@
 
 use super::{History, World};
 use crate::bytes::{Bytes, Compression};
+use crate::client::Batch;
 use crate::event::Subject;
 use crate::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, MessageKind, Offset, PartitionId, RecordId,
@@ -10,6 +11,7 @@ use crate::state::{
     Asking, Broker, Consumer, Controller, Known, LeaderKnown, Leading, PartitionState, Place, Replica, StoredBatch,
 };
 use std::ops::Deref;
+use std::sync::Arc;
 
 /// One partition of a world, from [`World::partition`].
 #[derive(Clone, Copy, Debug)]
@@ -118,20 +120,32 @@ impl<'a> PartitionView<'a> {
         of_broker.or(of_topic).unwrap_or(self.world.topic.config.broker.message_max_bytes)
     }
 
-    /// The compressed form of a batch, from the request or the replica that it comes from. The released
-    /// [`StoredBatch`] has no room for it.
-    pub(super) fn compressed_records(self, batch: &StoredBatch) -> Option<&'a Bytes> {
+    /// The compressed form of a batch, from the replica or the request that it comes from. The released
+    /// [`StoredBatch`] has no room for it. A request with `acks=0` isn't kept, so its batch is compressed again.
+    pub(super) fn compressed_records(self, batch: &StoredBatch) -> Option<Bytes> {
         if batch.batch.attributes.compression() == Ok(Compression::None) {
             return None;
         }
-        self.state.replicas.values().find_map(|replica| replica.log.compressed_records(batch)).or_else(|| {
-            let mut in_requests = self.world.network.unanswered.values().flat_map(|it| &it.context.compressed);
-            in_requests.find(|(first, _)| batch.names.first() == Some(first)).map(|(_, records)| records)
-        })
+        let kept =
+            self.state.replicas.values().find_map(|replica| replica.log.compressed_records(batch)).or_else(|| {
+                let mut in_requests = self.world.network.unanswered.values().flat_map(|it| &it.context.compressed);
+                in_requests.find(|(span, _)| batch.record_span() == Some(*span)).map(|(_, records)| records)
+            });
+        kept.cloned().or_else(|| batch.compress())
     }
 
-    pub(super) fn batch_size_bytes(self, batch: &StoredBatch) -> u64 {
-        batch.size_bytes(self.compressed_records(batch))
+    /// The size of a batch in a message or a log.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn batch_size_bytes(self, batch: &StoredBatch) -> u64 {
+        batch.size_bytes(self.compressed_records(batch).as_ref())
+    }
+
+    /// The bytes of a batch in a message or a log.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn encode_batch(self, batch: &Arc<StoredBatch>) -> Vec<u8> {
+        Batch { stored: Arc::clone(batch), compressed: self.compressed_records(batch) }.encode()
     }
 
     /// The event that last changed this, if any did.

@@ -1,12 +1,21 @@
-//! One partition from up close, as plain data for drawing: as a queue of jobs, across storage tiers or across zones.
+//! One partition from up close, as plain data for drawing: as a queue of jobs, across storage tiers or zones, by its
+//! producers' batches, along one batch's route, or in the page cache.
 //!
 //! Each also shows a world without its feature, so that the two can stand side by side.
 
+mod batches;
+mod cache;
 mod queue;
+mod route;
 mod tiers;
 mod zones;
 
+pub use crate::narration::size;
+pub use crate::queries::BatchSize;
+pub use batches::{Batches, Sender};
+pub use cache::{Cache, CacheReader, CacheState, Column};
 pub use queue::{Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
+pub use route::{Hop, Route, Stamp};
 pub use tiers::{Reader, Segment, Shelf, Tiers};
 pub use zones::{Flow, Resident, Tail, Zone, Zones};
 
@@ -14,7 +23,7 @@ use crate::cluster::{Entity, Fold, Health, Note, ReplicaRole, Source, Tone, meta
 use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId, Tick};
 use crate::menu::Target;
 use crate::narration::sentence_case;
-use crate::queries::has_zoned_clients;
+use crate::queries::{has_page_cache, has_zoned_clients};
 use crate::world::{Consumer, PartitionView, World};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,6 +31,9 @@ pub enum Kind {
     Queue,
     Tiers,
     Zones,
+    Batches,
+    Route,
+    Cache,
 }
 
 /// What a close-up shows. `None` means the first there is.
@@ -38,7 +50,12 @@ impl Focus {
     pub fn all(world: &World) -> Vec<Focus> {
         let has_shares = world.features().is_some_and(|it| !it.share_consumers.is_empty());
         let has_zones = world.has_rack_aware_selector() || has_zoned_clients(world);
-        let kinds = [(Kind::Queue, has_shares), (Kind::Tiers, world.has_remote_storage()), (Kind::Zones, has_zones)];
+        let kinds = [
+            (Kind::Queue, has_shares),
+            (Kind::Tiers, world.has_remote_storage()),
+            (Kind::Zones, has_zones),
+            (Kind::Cache, has_page_cache(world)),
+        ];
         let mut all = Vec::new();
         for (kind, _) in kinds.into_iter().filter(|(_, is_used)| *is_used) {
             for id in world.partitions_of_users() {
@@ -65,6 +82,9 @@ pub enum Content {
     Queue(Queue),
     Tiers(Tiers),
     Zones(Zones),
+    Batches(Batches),
+    Route(Route),
+    Cache(Cache),
 }
 
 /// A box that can be selected.
@@ -182,12 +202,18 @@ impl CloseUp {
             Kind::Queue => Content::Queue(scene.queue(focus.group)),
             Kind::Tiers => Content::Tiers(scene.tiers()),
             Kind::Zones => Content::Zones(scene.zones()),
+            Kind::Batches => Content::Batches(scene.batches()),
+            Kind::Route => Content::Route(scene.route()),
+            Kind::Cache => Content::Cache(scene.cache()),
         };
         let caption = match &content {
             _ if scene.leader().is_none() => "The partition has no running leader.".into(),
             Content::Queue(queue) => queue.caption(),
             Content::Tiers(_) => scene.tiers_caption(),
             Content::Zones(zones) => zones.caption(),
+            Content::Batches(batches) => batches.caption(),
+            Content::Route(route) => route.caption(),
+            Content::Cache(cache) => cache.caption(),
         };
         CloseUp { now, content, caption }
     }
@@ -199,17 +225,10 @@ impl CloseUp {
             Content::Queue(queue) => queue.describe(),
             Content::Tiers(tiers) => tiers.describe(),
             Content::Zones(zones) => zones.describe(),
+            Content::Batches(batches) => batches.describe(),
+            Content::Route(route) => route.describe(),
+            Content::Cache(cache) => cache.describe(),
         };
         lines.join("\n")
-    }
-}
-
-/// "612 B", "1.2 kB".
-#[must_use]
-pub fn size(bytes: u64) -> String {
-    match bytes {
-        ..1_000 => format!("{bytes} B"),
-        1_000..1_000_000 => format!("{}.{} kB", bytes / 1_000, bytes / 100 % 10),
-        _ => format!("{}.{} MB", bytes / 1_000_000, bytes / 100_000 % 10),
     }
 }

@@ -62,6 +62,7 @@ fn reason(cause: Cause) -> Option<&'static str> {
         Cause::TransactionTimeout { .. } => "transaction timed out",
         Cause::TransactionalIdExpired { .. } => "id expired",
         Cause::BadRecordCrash { .. } | Cause::BadRecordSkipped { .. } | Cause::DeadLettered { .. } => "bad record",
+        Cause::EvictedBeforeRead { .. } => "cache misses",
         Cause::CallTimedOut { .. } => "call timed out",
         Cause::FatalError(_) | Cause::MemberRejected { .. } => "fatal error",
         _ => return None,

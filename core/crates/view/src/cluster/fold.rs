@@ -1,5 +1,6 @@
 //! Folds a run's events into what a cluster's picture needs besides the world.
 
+use super::byte_flow::ByteFlow;
 use super::{Activity, ClusterFrame, ProcessLogs};
 use crate::event::Event;
 use crate::ids::Tick;
@@ -11,12 +12,14 @@ pub(crate) struct Fold {
     pub activity: Activity,
     pub summarizer: Summarizer,
     pub logs: ProcessLogs,
+    pub bytes: ByteFlow,
 }
 
 impl Fold {
     pub(crate) fn push(&mut self, event: &Event) {
         self.activity.push(event);
         self.summarizer.push(event);
+        self.bytes.push(event);
         self.logs.push(event, &self.summarizer);
     }
 

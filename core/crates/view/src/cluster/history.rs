@@ -1,9 +1,11 @@
 //! A few metrics over a whole run, in bounded space. Internal topics are left out.
 
 use super::brokers::{PartitionHealth, metadata};
+use super::byte_flow::ReadBytes;
 use super::offsets::{committed_lag, groups_with_offsets};
 use crate::event::{Event, EventKind};
 use crate::ids::Tick;
+use crate::queries::has_page_cache;
 use crate::world::World;
 use std::sync::Arc;
 
@@ -20,6 +22,9 @@ pub enum Series {
     RecordsPerSecond,
     /// Of the fullest disk that has a capacity.
     DiskPercent,
+    /// Read for fetches in a second, by the brokers that have a page cache.
+    BytesFromMemory,
+    BytesFromDisk,
 }
 
 impl Series {
@@ -35,10 +40,13 @@ pub struct Sample {
     values: [i64; 4],
     #[cfg_attr(feature = "serde", serde(default, skip_serializing_if = "Option::is_none"))]
     disk_percent: Option<u8>,
+    /// From memory and from disk. `None` unless a broker has a page cache.
+    #[cfg_attr(feature = "serde", serde(default, skip_serializing_if = "Option::is_none"))]
+    read_bytes: Option<[u64; 2]>,
 }
 
 impl Sample {
-    fn read(world: &World, at: Tick, records_per_second: i64) -> Sample {
+    fn read(world: &World, at: Tick, Throughput { records_in, read }: Throughput) -> Sample {
         let lags = groups_with_offsets(world).into_iter().filter_map(|group| committed_lag(world, group));
         let lag = lags.sum::<i64>() + super::features::share_lag(world);
         let (mut under_replicated, mut offline) = (0, 0);
@@ -50,12 +58,19 @@ impl Sample {
             }
         }
         let disks = world.brokers.keys().filter_map(|id| world.disk_usage(*id)?.percent().try_into().ok());
-        Sample { at, values: [lag, under_replicated, offline, records_per_second], disk_percent: disks.max() }
+        let read_bytes = has_page_cache(world).then_some([read.memory, read.disk]);
+        Sample { at, values: [lag, under_replicated, offline, records_in], disk_percent: disks.max(), read_bytes }
     }
 
     #[must_use]
     pub fn value(&self, series: Series) -> i64 {
-        self.values.get(series as usize).copied().or(self.disk_percent.map(i64::from)).unwrap_or(0)
+        let [memory, disk] = self.read_bytes.unwrap_or_default();
+        match series {
+            Series::DiskPercent => self.disk_percent.map_or(0, i64::from),
+            Series::BytesFromMemory => memory as i64,
+            Series::BytesFromDisk => disk as i64,
+            _ => self.values[series as usize],
+        }
     }
 
     #[must_use]
@@ -63,11 +78,25 @@ impl Sample {
         self.disk_percent.is_some()
     }
 
+    #[must_use]
+    pub fn has_page_cache(&self) -> bool {
+        self.read_bytes.is_some()
+    }
+
     /// Keeps the peaks, so that a short outage still shows in a long run.
     fn merged(self, later: Sample) -> Sample {
         let values = Series::ALL.map(|series| self.value(series).max(later.value(series)));
-        Sample { at: later.at, values, disk_percent: self.disk_percent.max(later.disk_percent) }
+        let earlier = self.read_bytes.unwrap_or_default();
+        let read_bytes = later.read_bytes.map(|bytes| [0, 1].map(|index| bytes[index].max(earlier[index])));
+        Sample { at: later.at, values, disk_percent: self.disk_percent.max(later.disk_percent), read_bytes }
     }
+}
+
+/// What happened between two readings.
+#[derive(Clone, Copy, Debug, Default)]
+struct Throughput {
+    records_in: i64,
+    read: ReadBytes,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -77,8 +106,8 @@ pub struct History {
     merges: u32,
     readings: u64,
     /// Since the last reading.
-    records_in: i64,
-    records_per_second: i64,
+    current: Throughput,
+    last_second: Throughput,
 }
 
 impl History {
@@ -87,14 +116,16 @@ impl History {
             && !batch.batch.attributes.is_control()
             && !event.partition.is_some_and(|partition| partition.topic.is_internal())
         {
-            self.records_in += batch.next_offset().0 - batch.base_offset().0;
+            self.current.records_in += batch.next_offset().0 - batch.base_offset().0;
+        } else if let Some((_, bytes)) = ReadBytes::of(&event.kind) {
+            self.current.read = self.current.read.plus(bytes);
         }
     }
 
     /// Call it every [`SAMPLE_INTERVAL_MS`].
     pub fn sample(&mut self, world: &World, now: Tick) {
-        self.records_per_second = std::mem::take(&mut self.records_in);
-        let sample = Sample::read(world, now, self.records_per_second);
+        self.last_second = std::mem::take(&mut self.current);
+        let sample = Sample::read(world, now, self.last_second);
         let samples = Arc::make_mut(&mut self.samples);
         match samples.last_mut() {
             Some(last) if self.readings.trailing_zeros() < self.merges => *last = last.merged(sample),
@@ -113,7 +144,7 @@ impl History {
     #[must_use]
     pub fn samples(&self, world: &World, now: Tick) -> Vec<Sample> {
         let is_due = self.samples.last().is_some_and(|last| now == last.at.plus_ms(SAMPLE_INTERVAL_MS));
-        let rate = if is_due { self.records_in } else { self.records_per_second };
+        let rate = if is_due { self.current } else { self.last_second };
         self.samples.iter().copied().chain([Sample::read(world, now, rate)]).collect()
     }
 
@@ -130,7 +161,7 @@ mod tests {
     fn a_day_has_few_evenly_spaced_samples_and_keeps_a_one_second_peak() {
         let (world, mut history) = (World::new(0), History::default());
         for second in 0..86_400 {
-            history.records_in = if second == 777 { 90 } else { 5 };
+            history.current.records_in = if second == 777 { 90 } else { 5 };
             history.sample(&world, Tick(second * SAMPLE_INTERVAL_MS));
             assert!(history.samples.len() <= SAMPLES_MAX);
         }

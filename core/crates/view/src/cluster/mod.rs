@@ -6,6 +6,7 @@
 mod activity;
 mod applications;
 mod brokers;
+pub(crate) mod byte_flow;
 mod caption;
 mod clients;
 pub(crate) mod features;
@@ -25,6 +26,7 @@ pub use crate::queries::{Health, readable_replica};
 pub use activity::Activity;
 pub(crate) use brokers::LAGGING_MS;
 pub use brokers::{metadata, misplaced_leaders};
+pub use byte_flow::{READ_WINDOW_MS, ReadBytes};
 pub use clients::RebalanceProtocol;
 pub(crate) use clients::group_lag;
 pub use features::ShareLag;

@@ -165,7 +165,7 @@ pub(super) fn tape(view: PartitionView<'_>, broker: BrokerView<'_>, current: &Cu
         standing: Some(standing),
         parts_at: reference.and_then(|other| broker.log.parts_at(&other.log, window.from)),
         cells,
-        batches: shown().map(|batch| span(batch)).collect(),
+        batches: shown().map(|batch| span(batch, broker.log.size_bytes(batch))).collect(),
         segments: broker.log.segments.iter().map(|segment| border(segment.base)).collect(),
         epochs: epochs(shown().map(AsRef::as_ref)),
         log_start: broker.log.log_start,
@@ -197,8 +197,8 @@ fn border(base: Offset) -> SegmentBorder {
     SegmentBorder { base, file_name: format!("{base:020}.log") }
 }
 
-fn span(batch: &StoredBatch) -> BatchSpan {
-    let size_bytes = u32::try_from(batch.batch.encoded_len()).unwrap_or(u32::MAX);
+fn span(batch: &StoredBatch, size_bytes: u64) -> BatchSpan {
+    let size_bytes = u32::try_from(size_bytes).unwrap_or(u32::MAX);
     BatchSpan { base: batch.base_offset(), last: batch.last_offset(), size_bytes }
 }
 

@@ -1,14 +1,16 @@
-//! Numbers of share groups, tiered storage and reads across zones.
+//! Numbers of the optional features.
 
 use std::fmt;
 
 use kafka_lab_sim::features::{FeatureEvent, TierEvent};
 
 use super::{Sight, reference};
+use crate::cluster::byte_flow::{ReadBytes, Waits, produced};
 use crate::cluster::features::{ShareLag, read_source};
 use crate::event::EventKind;
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, Offset};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, Offset, ProducerIndex};
 use crate::narration::Sentence;
+use crate::queries::BatchSize;
 use crate::summary::TierCounts;
 
 /// The table in `reference.rs` defines each of these.
@@ -32,6 +34,14 @@ pub enum OfFeature {
     CrossZoneReads,
     CrossZoneReplication,
     CrossZoneWrites,
+    StoredBytes(ProducerIndex),
+    UncompressedBytes(ProducerIndex),
+    CompressedPercent(ProducerIndex),
+    Halved,
+    BatchWaitMs(ProducerIndex),
+    MemoryBytes(ConsumerIndex),
+    DiskBytes(ConsumerIndex),
+    DiskReaders,
 }
 
 impl OfFeature {
@@ -68,6 +78,17 @@ impl OfFeature {
             OfFeature::CrossZoneReads => cross_zone?.consume as i64,
             OfFeature::CrossZoneReplication => cross_zone?.replication as i64,
             OfFeature::CrossZoneWrites => cross_zone?.produce as i64,
+            OfFeature::StoredBytes(id) => stored(sight, id).bytes as i64,
+            OfFeature::UncompressedBytes(id) => stored(sight, id).uncompressed_bytes as i64,
+            OfFeature::CompressedPercent(id) => stored(sight, id).percent()? as i64,
+            OfFeature::Halved => {
+                world.producers.keys().filter(|id| stored(sight, **id).percent().is_some_and(|it| it <= 50)).count()
+                    as i64
+            }
+            OfFeature::BatchWaitMs(id) => batch_wait_ms(sight, id),
+            OfFeature::MemoryBytes(id) => read_for(sight, id).memory as i64,
+            OfFeature::DiskBytes(id) => read_for(sight, id).disk as i64,
+            OfFeature::DiskReaders => world.consumers.keys().filter(|id| read_for(sight, **id).disk > 0).count() as i64,
         })
     }
 
@@ -91,8 +112,34 @@ impl OfFeature {
             OfFeature::CrossZoneReads => "bytes read across zones".into(),
             OfFeature::CrossZoneReplication => "bytes replicated across zones".into(),
             OfFeature::CrossZoneWrites => "bytes written across zones".into(),
+            OfFeature::StoredBytes(id) => format!("bytes of {id}'s batches"),
+            OfFeature::UncompressedBytes(id) => format!("bytes of {id}'s batches, without compression"),
+            OfFeature::CompressedPercent(id) => format!("size of {id}'s batches, in % of their uncompressed size"),
+            OfFeature::Halved => "producers whose bytes are at least halved".into(),
+            OfFeature::BatchWaitMs(id) => format!("average wait of a record in {id}, in ms"),
+            OfFeature::MemoryBytes(id) => format!("bytes sent to {id} from memory"),
+            OfFeature::DiskBytes(id) => format!("bytes sent to {id} from disk"),
+            OfFeature::DiskReaders => "consumers that have needed a disk".into(),
         })
     }
+}
+
+fn stored(sight: &Sight, producer: ProducerIndex) -> BatchSize {
+    let partitions = sight.world.partitions_of_users().into_iter();
+    BatchSize::sum(partitions.flat_map(|id| BatchSize::all(sight.world.partition(id), producer)))
+}
+
+fn batch_wait_ms(sight: &Sight, producer: ProducerIndex) -> i64 {
+    let mut waits = Waits::default();
+    for event in sight.happened() {
+        produced(&event.kind).filter(|(_, id, _)| *id == producer).for_each(|(.., batch)| waits.add(batch, event.tick));
+    }
+    waits.mean_ms()
+}
+
+fn read_for(sight: &Sight, consumer: ConsumerIndex) -> ReadBytes {
+    let reads = sight.happened().iter().filter_map(|event| ReadBytes::of(&event.kind));
+    reads.filter(|(client, _)| *client == consumer.into()).fold(ReadBytes::default(), |sum, (_, it)| sum.plus(it))
 }
 
 fn copied(sight: &Sight, follower: BrokerId) -> usize {
@@ -141,6 +188,12 @@ impl fmt::Display for OfFeature {
             OfFeature::RemoteReads(id) => ("remote-reads", id),
             OfFeature::FetchMs(id) => ("fetch-ms", id),
             OfFeature::ReadsFrom(id) => ("reads-from", id),
+            OfFeature::StoredBytes(id) => ("stored-bytes", id),
+            OfFeature::UncompressedBytes(id) => ("uncompressed-bytes", id),
+            OfFeature::CompressedPercent(id) => ("compressed-percent", id),
+            OfFeature::BatchWaitMs(id) => ("batch-wait-ms", id),
+            OfFeature::MemoryBytes(id) => ("memory-bytes", id),
+            OfFeature::DiskBytes(id) => ("disk-bytes", id),
             alone => return f.write_str(reference::name_of(&(*alone).into())),
         };
         write!(f, "{word} {argument}")

@@ -213,6 +213,12 @@ quantities! {
         "fate", Producer(Quantity::Fate), "The state of its last record: 0 pending, 1 acknowledged, 2 failed.";
         "waiting", Producer(Quantity::Waiting), "Its unanswered produce requests, to all brokers.";
         "requests", Producer(Quantity::Requests), "Produce requests that it has sent.";
+        "batch-wait-ms", Producer(OfFeature::BatchWaitMs),
+            "The average time from a record's timestamp to the request that carries it.";
+        "stored-bytes", Producer(OfFeature::StoredBytes), "The size of its batches in the leaders' logs.";
+        "uncompressed-bytes", Producer(OfFeature::UncompressedBytes), "What that would be without compression.";
+        "compressed-percent", Producer(OfFeature::CompressedPercent), "The first as a percentage of the second.";
+        "halved", None(|| OfFeature::Halved), "Producers whose `compressed-percent` is at most 50.";
         "partition", Producer(Quantity::Partition), "The partition number of its last record.";
         "by-librdkafka", Producer(Quantity::ByLibrdkafka),
             "The partition that librdkafka would choose for that record's key.";
@@ -233,6 +239,9 @@ quantities! {
             "Records that brokers have read from the remote store for it.";
         "fetch-ms", Consumer(OfFeature::FetchMs),
             "How long its last fetch with records waited for the remote store, or 0.";
+        "memory-bytes", Consumer(OfFeature::MemoryBytes), "Bytes that brokers have found in a page cache for it.";
+        "disk-bytes", Consumer(OfFeature::DiskBytes), "Bytes that they had to read from the disk instead.";
+        "disk-readers", None(|| OfFeature::DiskReaders), "Consumers whose `disk-bytes` isn't 0.";
     }
     "Tables built by `program=`" {
         "row", ConsumerKey(|(a, b)| Quantity::Row(a, b)), "The key's value in the consumer's table.";

@@ -11,7 +11,7 @@ use kafka_lab_sim::application::{CommitMode, HandlerSettings, WriteMode};
 
 use super::deploys::rolling_deploys;
 use super::servers::{network, process, restore};
-use super::{Row, action, choice, duration, lines, row, shares, tiers, words, zones};
+use super::{Row, action, choice, duration, lines, row, shares, speed, tiers, words, zones};
 
 const KEY_COUNT: u32 = 20;
 
@@ -94,6 +94,7 @@ pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
         current.transactional_id.is_none().then(|| row(words::ACKS, [Acks::None, Acks::Leader, Acks::All].map(acks))),
     );
     rows.extend(zones::client(world, id.into()));
+    rows.extend(speed::producer(world, producer));
     rows.extend([
         row(words::LINGER, [5, 500, 2_000].map(linger)),
         network(world, id.into()),

@@ -5,6 +5,7 @@ mod deploys;
 mod servers;
 pub mod settings;
 mod shares;
+mod speed;
 mod tiers;
 mod topics;
 pub mod words;

@@ -5,7 +5,7 @@ use crate::ids::names::DYNAMIC;
 use crate::ids::{BrokerId, ControllerId, Endpoint, NameKind, ProducerIndex, Rack};
 use crate::world::{Process, World};
 
-use super::{Item, Row, action, choice, duration, lines, row, tiers, words};
+use super::{Item, Row, action, choice, duration, lines, row, speed, tiers, words};
 
 pub(super) fn cluster(world: &World) -> Vec<Row> {
     let consumers = world.consumers.values().filter(|consumer| !super::clients::is_removed(consumer));
@@ -52,6 +52,7 @@ pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
         row(words::DISK, [0, 400, 3_000].map(disk)),
         network(world, id.into()),
     ];
+    rows.extend(speed::broker(world, id));
     rows.extend(broker.node.rack.map(|rack| zone(world, rack)));
     rows.push(row(words::REPLICAS, [spread()].into_iter().chain(drain)));
     rows.push(tiers::new_replicas(world, id));

@@ -41,10 +41,11 @@ pub(super) fn new_replicas(world: &World, broker: BrokerId) -> Row {
     row(words::ADD_REPLICA, world.partitions_of_users().into_iter().filter_map(add).take(6))
 }
 
-/// Sends a consumer back to the records that only the store has.
+/// Sends a consumer back to the records that only the store or the disk has.
 pub(super) fn replay(world: &World, id: ConsumerIndex) -> Row {
     let seeks = world.places(id).filter_map(|(partition, _)| {
-        let log = &world.tier_config(partition.topic).and(world.leader_of(partition))?.1.log;
+        let is_costly = world.tier_config(partition.topic).is_some() || crate::queries::has_page_cache(world);
+        let log = &world.leader_of(partition).filter(|_| is_costly)?.1.log;
         Some(format!("seek {id} offset={} partition={partition}", log.log_start))
     });
     row("", [action(words::REPLAY, lines(seeks))])

@@ -95,6 +95,11 @@ pub const REPLAY: &str = "Read again from the start";
 pub const RUNS_IN: &str = "Runs in zone (restarts it)";
 pub const CLIENT_RACK: &str = "client.rack (restarts it)";
 pub const NOT_SET: &str = "Not set";
+pub const VALUES: &str = "Values";
+pub const JSON: &str = "JSON";
+pub const RANDOM: &str = "Random";
+pub const PAGE_CACHE: &str = "Page cache";
+pub const DISK_READS: &str = "Disk reads per second";
 
 pub const SHARE_GROUP_NOTE: &str = "A share group's members can read the same partition, and lock each record.";
 pub const STORE_LATENCY_NOTE: &str = "A read fails if it takes longer than remote.fetch.max.wait.ms.";

@@ -3,6 +3,7 @@
 use super::servers::racks;
 use super::settings::start_with;
 use super::{Row, choice, row, words};
+use crate::bytes::Compression;
 use crate::ids::{Endpoint, Rack};
 use crate::queries::has_zoned_clients;
 use crate::world::{Process, World};
@@ -11,7 +12,9 @@ use crate::world::{Process, World};
 #[must_use]
 pub fn options(world: &World, client: Endpoint) -> String {
     let Some(options) = world.features().and_then(|it| it.clients.get(&client)) else { return String::new() };
+    let codec = if let Endpoint::Producer(id) = client { world.compression_of(id) } else { Compression::None };
     let options = [
+        (codec != Compression::None).then(|| format!(" compression.type={}", codec.name())),
         options.rack.map(|rack| format!(" client.rack={rack}")),
         options.zone.map(|zone| format!(" zone={zone}")),
         options.metadata_max_age_ms.map(|ms| format!(" metadata.max.age.ms={ms}")),

@@ -1,12 +1,12 @@
-//! Sentences for share groups, tiered storage and fetching from followers.
+//! Sentences for the optional features.
 
 use super::names::{broker, endpoint, offset, offsets, subject};
-use super::{Sentence, duration};
+use super::{Sentence, count, duration};
 use crate::ids::{BrokerId, MessageId, Offset};
 use kafka_lab_sim::client::Errors;
 use kafka_lab_sim::features::{
-    ArchiveReason, FeatureEvent, FeatureRefusal, Note, RecordChange, RecordState, RemoteSegment, ReturnCause,
-    ShareCause, ShareEvent, ShareProblem, TierEvent, TierProblem, ZoneEvent,
+    ArchiveReason, BatchRead, CacheEvent, FeatureEvent, FeatureRefusal, Note, RecordChange, RecordState, RemoteSegment,
+    ReturnCause, ShareCause, ShareEvent, ShareProblem, TierEvent, TierProblem, ZoneEvent,
 };
 
 pub(super) fn refusal(refusal: FeatureRefusal) -> String {
@@ -59,6 +59,7 @@ pub(super) fn sentence(event: &FeatureEvent) -> Sentence {
         FeatureEvent::Share(ref group, ref event) => share(group, event),
         FeatureEvent::Tier(ref event) => tier(event),
         FeatureEvent::Zone(event) => zone(event),
+        FeatureEvent::Cache(id, ref event) => cache(id, event),
         FeatureEvent::Noted(Note::BrokersConfigured | Note::ClientConfigured(..) | Note::Rebalanced(_)) => {
             plain("the change takes effect.")
         }
@@ -160,6 +161,31 @@ fn share(group: &str, event: &ShareEvent) -> Sentence {
             plain(format!("share group {group}'s state in a partition is deleted."))
         }
         ShareEvent::Deleted => plain(format!("share group {group} is deleted.")),
+    }
+}
+
+fn cache(id: BrokerId, event: &CacheEvent) -> Sentence {
+    let batches = |number: usize| if number == 1 { "1 batch".to_owned() } else { format!("{number} batches") };
+    match event {
+        CacheEvent::Configured(settings) => {
+            subject(id).say(format!(" has a page cache of {}.", count(settings.capacity_bytes, "byte")))
+        }
+        CacheEvent::Read { client, batches: all } => {
+            let misses: Vec<&BatchRead> = all.iter().filter(|batch| !batch.is_hit).collect();
+            let what = match misses.len() {
+                0 => format!(" finds {} in its page cache for ", batches(all.len())),
+                number => format!(" has to read {} from its disk for ", batches(number)),
+            };
+            let first = misses.first().copied().or(all.first()).map_or(Offset::ZERO, |batch| batch.base);
+            subject(id).say(what).span(endpoint(*client)).say(", starting at offset ").span(offset(first)).say(".")
+        }
+        CacheEvent::Evicted { batches: all } => {
+            subject(id).say(format!("'s page cache is full, so it drops {}.", batches(all.len())))
+        }
+        CacheEvent::ResponseHeld { request, .. } => subject(request.from).say("'s fetch waits for the disk."),
+        CacheEvent::ResponseReleased { request } => {
+            subject(id).say("'s disk has read the batches for ").span(endpoint(request.from)).say(".")
+        }
     }
 }
 

@@ -40,7 +40,7 @@ pub use lag_check::{lag_check, story_in};
 pub use limits::describe_limit;
 pub(crate) use members::coordinator_lines;
 pub use members::{stopped_words, turn_words};
-pub use names::{count, counted, endpoint_name, message_label, partition_name, sentence_case};
+pub use names::{count, counted, endpoint_name, message_label, partition_name, sentence_case, size};
 pub(crate) use names::{label, label_for, says_nothing_new, without_high_watermark};
 pub use partitions::with_partitions;
 pub use promises::{premise_words, property_words, violation_words};

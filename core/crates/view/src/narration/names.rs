@@ -352,3 +352,13 @@ pub fn count(number: impl TryInto<u64>, thing: &str) -> String {
 pub fn endpoint_name(end: Endpoint) -> String {
     subject(end).to_string()
 }
+
+/// "612 B", "1.2 kB".
+#[must_use]
+pub fn size(bytes: u64) -> String {
+    match bytes {
+        ..1_000 => format!("{bytes} B"),
+        1_000..1_000_000 => format!("{}.{} kB", bytes / 1_000, bytes / 100 % 10),
+        _ => format!("{}.{} MB", bytes / 1_000_000, bytes / 100_000 % 10),
+    }
+}

@@ -223,6 +223,7 @@ impl Cause {
             | RemoteStoreDown
             | RemoteStoreSlow
             | ReadReplicaBehind { .. }
+            | EvictedBeforeRead { .. }
             | TookDetour { .. }
             | HandledSeparately
             | Circling { .. }

@@ -455,6 +455,10 @@ pub enum Cause {
     ReadReplicaBehind {
         broker: BrokerId,
     },
+    /// A consumer that was served from the page cache has needed the disk, although it didn't go back.
+    EvictedBeforeRead {
+        broker: BrokerId,
+    },
     /// A record waited in a retry or dead-letter topic while later ones went on.
     TookDetour {
         topic: TopicName,

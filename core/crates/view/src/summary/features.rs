@@ -1,15 +1,17 @@
-//! The part of the fold that follows share groups and the remote store, and their lines in the account.
+//! The part of the fold that follows share groups, the remote store and page caches, and their lines in the account.
 
-use kafka_lab_sim::features::{ClientOptions, FeatureEvent, GroupName, Note, ShareEvent, TierEvent};
+use kafka_lab_sim::features::{
+    BatchRead, CacheEvent, ClientOptions, FeatureEvent, GroupName, Note, ShareEvent, TierEvent,
+};
 use rpds::RedBlackTreeMapSync;
 
 use super::account::{Account, ShareCounts, TierCounts};
 use super::finding::{Findings, Reason, Stamp};
 use super::log::OFFSET_MAX;
 use super::shares::Tally;
-use super::{Cause, Summarizer, partition_of};
+use super::{Cause, Client, Summarizer, partition_of};
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
-use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId};
 use crate::world::{PartitionView, World};
 
 #[derive(Clone, Debug, Default)]
@@ -20,6 +22,18 @@ pub(super) struct Features {
     pub duplicated: usize,
     /// Why the remote store can't be read.
     store_fault: Option<Reason>,
+    cache_readers: RedBlackTreeMapSync<(ConsumerIndex, PartitionId), CacheReader>,
+}
+
+/// How a consumer has fared with a partition's page cache.
+#[derive(Clone, Copy, Debug)]
+enum CacheReader {
+    /// It has only had hits. The last ended at this offset.
+    Cached(Offset),
+    /// It started outside the cache, or jumped there.
+    Replaying,
+    /// The batch after its last hit was gone.
+    FellOut(Reason),
 }
 
 impl Features {
@@ -36,6 +50,20 @@ impl Features {
         &mut self.tallies[index]
     }
 
+    fn note_reads(&mut self, reader: (ConsumerIndex, PartitionId), broker: BrokerId, reads: &[BatchRead], at: Stamp) {
+        for read in reads {
+            let state = match self.cache_readers.get(&reader) {
+                Some(CacheReader::Replaying | CacheReader::FellOut(_)) => return,
+                _ if read.is_hit => CacheReader::Cached(read.last.plus(1)),
+                Some(CacheReader::Cached(next)) if *next == read.base => {
+                    CacheReader::FellOut(Cause::EvictedBeforeRead { broker }.at(at))
+                }
+                _ => CacheReader::Replaying,
+            };
+            self.cache_readers.insert_mut(reader, state);
+        }
+    }
+
     /// Whatever these read from now on is new to them.
     fn start_over(&mut self, is_affected: &dyn Fn(&Tally) -> bool) {
         self.tallies.iter_mut().filter(|it| is_affected(it)).for_each(|it| it.settle(OFFSET_MAX));
@@ -49,6 +77,9 @@ impl Summarizer {
             kind if let Some(event) = kind.feature() => match event {
                 FeatureEvent::Share(group, event) => self.fold_share(group, event, partition, at),
                 FeatureEvent::Tier(event) => self.fold_tier(event, at),
+                FeatureEvent::Cache(broker, CacheEvent::Read { client: Endpoint::Consumer(id), batches }) => {
+                    features.note_reads((*id, partition), *broker, batches, at);
+                }
                 FeatureEvent::Noted(Note::ClientConfigured(id, options)) => {
                     features.clients.insert_mut(*id, options.clone())
                 }
@@ -132,6 +163,11 @@ impl Summarizer {
                 Some((_, sum)) => *sum = sum.plus(counts),
                 None => account.shares.push((tally.group.clone(), counts)),
             }
+        }
+        for ((consumer, partition), state) in &self.features.cache_readers {
+            let CacheReader::FellOut(reason) = state else { continue };
+            let group = self.consumers.applications.get(consumer).map(|it| Client::Group(it.group()));
+            findings.warn(group, *reason, Some(*partition));
         }
         let partitions = world.partitions_of_users();
         for topic in state.tiered_topics.keys() {

@@ -282,6 +282,9 @@ pub(super) fn explain(cause: Cause) -> String {
             "It reads from broker {broker}, a follower that is behind, and only asks the leader again after \
              metadata.max.age.ms."
         ),
+        EvictedBeforeRead { broker } => {
+            format!("Records left broker {broker}'s page cache before it had read them, so it waited for the disk.")
+        }
         TookDetour { topic } => format!("It waited in {topic} while the later record went on."),
         HandledSeparately => {
             "Order only holds for one reader of one partition, and these were handled separately.".into()

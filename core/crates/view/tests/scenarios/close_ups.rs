@@ -1,10 +1,12 @@
-//! What the close-ups, the cluster's picture and the menus make of share groups, tiered storage and follower reads.
+//! What the close-ups, the cluster's picture and the menus make of the optional features.
 
 use expect_test::expect;
+use kafka_lab_model::ids::Tick;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_view::close_up::{CloseUp, Kind};
-use kafka_lab_view::cluster::ClusterFrame;
+use kafka_lab_view::cluster::{ClusterFrame, Series};
 use kafka_lab_view::fold::FoldedRun;
+use kafka_lab_view::live::LiveCluster;
 use kafka_lab_view::menu::{Target, menu, parse_lines};
 
 use super::play;
@@ -104,4 +106,42 @@ fn a_consumer_keeps_its_zone_and_rack_through_restarts() {
         Bytes across zones: reads 364 B, replication 6.7 kB, writes 882 B.
         No consumer reads from another zone."#]]
     .assert_eq(&close_up(Kind::Zones, &choose(&script, "website", "b")));
+}
+
+const CACHED: &str = "version 4
+cluster brokers=1 offsets.topic.num.partitions=1 offsets.topic.replication.factor=1
+topic orders segment.ms=1900
+wait 200
+page-cache 1 bytes=8000 disk.bytes.per.second=4000
+producer checkout linger.ms=500
+consumer audit
+traffic checkout rate=10 values=json
+wait 8s
+";
+
+#[test]
+fn the_menus_compress_slow_the_disk_and_replay() {
+    let script = choose(&choose(&choose(CACHED, "checkout", "gzip"), "checkout", "Random"), "broker 1", "1.0 kB");
+    expect![[r#"
+        Producer checkout: linger.ms=500, gzip, 51 requests, 37.8 kB sent, 88% of the size.
+        Each batch is compressed on its own."#]]
+    .assert_eq(&close_up(Kind::Batches, &script));
+    expect![[r#"
+        Broker 1: leader, page cache, 8.0 kB, 5 of 63 batches cached since they were written, 4 read from disk.
+        Consumer audit: waits for disk, 295 records behind, lately all from disk, before the rewind all from memory.
+        One consumer reads from the disk, which pushes other batches out of memory."#]]
+    .assert_eq(&close_up(Kind::Cache, &choose(&script, "audit", "Read again from the start")));
+}
+
+#[test]
+fn the_graphs_count_bytes_from_memory_and_from_disk() {
+    let scenario = play(&format!("{CACHED}seek audit offset=0\nwait 2s")).scenario();
+    let mut live = LiveCluster::start(&scenario, None);
+    let mut rates = |ms| {
+        live.seek(Tick(ms));
+        let sample = live.samples().pop().expect("a sample");
+        [Series::BytesFromMemory, Series::BytesFromDisk].map(|series| sample.value(series) > 0)
+    };
+    assert_eq!(rates(8_000), [true, false]);
+    assert!(rates(9_000)[1]);
 }

@@ -90,7 +90,7 @@ fn a_mistake_gets_one_message() {
         ("consumer c1 session.timeout.ms=10s", "together with `group=…`"),
         ("config log.retention.hours=1", "belongs on `cluster`"),
         ("config flush.ms=1", "isn't simulated"),
-        ("producer p1 compression.type=lz4\nproducer p2 compression.type=lz4", "isn't simulated"),
+        ("producer p1 compression.type=zstd\nproducer p2 compression.type=zstd", "needs `gzip` or `lz4`"),
         ("producer shop\nsend shp", "a name from an earlier line"),
         ("producer shop acks=2\nsend shop", "acks=2"),
         ("producer shop\nconsumer shop", "isn't taken"),

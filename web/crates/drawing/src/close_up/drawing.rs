@@ -1,4 +1,4 @@
-//! A close-up as shapes and buttons, and the parts that all three kinds are drawn with.
+//! A close-up as shapes and buttons, and the parts that all kinds are drawn with.
 
 use kafka_lab_view::close_up::Body;
 use kafka_lab_view::cluster::{Entity, Health, Tone};

@@ -1,11 +1,15 @@
-//! Close-ups of one partition, for lessons and the sandbox: as a `queue`, across storage `tiers` or across `zones`.
+//! Close-ups of one partition, for lessons and the sandbox: as a `queue`, across storage `tiers` or `zones`, by its
+//! producers' `batches`, along one batch's `route`, or in the page `cache`.
 //!
 //! Each turns its frame into a `drawing` for the stage's painter, using only the stage's classes.
 
+mod batches;
+mod cache;
 mod drawing;
 #[cfg(not(target_family = "wasm"))]
 mod legibility;
 mod queue;
+mod route;
 mod surface;
 #[cfg(test)]
 mod tests;
@@ -20,7 +24,8 @@ pub use view::CloseUpView;
 use kafka_lab_view::close_up::{CloseUp, Content};
 
 use self::drawing::Drawing;
-use crate::stage::shape::point;
+use crate::stage::shape::{point, rect};
+use crate::stage::svg_text;
 
 /// The narrowest and the widest that a picture is laid out, before it is scaled up.
 const WIDTH_MIN: f64 = 320.0;
@@ -32,6 +37,9 @@ fn draw(close_up: &CloseUp, width: f64, spare: f64) -> Drawing {
         Content::Queue(queue) => queue::draw(queue, width, spare),
         Content::Tiers(tiers) => tiers::draw(tiers, width, spare),
         Content::Zones(zones) => zones::draw(zones, close_up.now, width, spare),
+        Content::Batches(batches) => batches::draw(batches, width, spare),
+        Content::Route(route) => route::draw(route, width, spare),
+        Content::Cache(cache) => cache::draw(cache, width, spare),
     }
 }
 
@@ -47,4 +55,11 @@ fn fit(close_up: &CloseUp, (width_px, height_px): (f64, Option<f64>)) -> Drawing
     // Two pictures side by side differ in height, and must still start level.
     let room = if narrowest < queue::ONE_ROW_WIDTH { point(room.x, 0.0) } else { room };
     Drawing { scale, ..draw(close_up, width, spare).centred(room) }
+}
+
+/// The picture as SVG, for a box of this width and, if it has one, height.
+#[must_use]
+pub fn picture(close_up: &CloseUp, size_px: (f64, Option<f64>)) -> String {
+    let drawing = fit(close_up, size_px);
+    svg_text::of_shapes(&drawing.shapes, rect(0.0, 0.0, drawing.width, drawing.height), &close_up.describe())
 }

@@ -13,6 +13,7 @@ fn the_starting_points_stay_legible_from_an_empty_cluster_through_a_failover() {
         (Kind::Queue, include_str!("../../../../content/sandbox-share-group.lab")),
         (Kind::Tiers, include_str!("../../../../content/sandbox-tiered-storage.lab")),
         (Kind::Zones, include_str!("../../../../content/sandbox-follower-reads.lab")),
+        (Kind::Cache, include_str!("../../../../content/sandbox-page-cache.lab")),
     ] {
         let script =
             script.replace("cluster", "cluster offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1");

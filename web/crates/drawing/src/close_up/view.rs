@@ -12,8 +12,8 @@ use web_platform::build::IS_PRERENDER;
 use web_sys::{HtmlElement, MouseEvent};
 
 use super::drawing::Button;
-use super::fit;
 use super::surface::Surface;
+use super::{fit, picture};
 use crate::cluster::place_button;
 use crate::stage::shape::{Bounds, Plane, rect};
 use crate::stage::svg_text;
@@ -64,7 +64,7 @@ pub fn CloseUpView(
         second.track();
         if playing.get() { frame.get_untracked() } else { frame.get() }.describe()
     });
-    let stills = IS_PRERENDER.then(|| stills(&frame.get_untracked()));
+    let stills = IS_PRERENDER.then(|| svg_text::arrangements(&|width| picture(&frame.get_untracked(), (width, None))));
     view! {
         <figure class="stage close-up">
             <div class="stage-canvas" role="group" aria-label=CloseUp::LABEL node_ref=canvas>
@@ -109,11 +109,4 @@ fn button(
             aria-label=name on:click=press node_ref=node></button>
     }
     .into_any()
-}
-
-fn stills(frame: &CloseUp) -> String {
-    svg_text::arrangements(&|width_px| {
-        let drawing = fit(frame, (width_px, None));
-        svg_text::of_shapes(&drawing.shapes, rect(0.0, 0.0, drawing.width, drawing.height), &frame.describe())
-    })
 }

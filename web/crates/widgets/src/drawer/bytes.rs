@@ -1,9 +1,10 @@
 //! The bytes of a batch: every field with its place, in the table and in the dump; to point at one shows the other.
 
 use kafka_lab_inspect::inspect::FieldRow;
-use kafka_lab_model::bytes::fields;
+use kafka_lab_model::bytes::Field;
 use kafka_lab_model::ids::{Offset, PartitionId};
 use kafka_lab_sim::world::{Body, PartitionView};
+use kafka_lab_view::batch_bytes::open;
 use kafka_lab_view::frame::TapeId;
 use leptos::prelude::*;
 
@@ -21,6 +22,7 @@ const COLOURS: usize = 5;
 struct Shown {
     title: String,
     bytes: Vec<u8>,
+    fields: Vec<Field>,
 }
 
 #[component]
@@ -30,8 +32,8 @@ pub(super) fn Bytes(lab: Lab) -> impl IntoView {
         batch_of(lab.world().partition(lab.playback.unfolded.get().unwrap_or(PartitionId::FIRST)), &thing)
     });
     let batch = move || match shown.get() {
-        Some(Shown { title, bytes }) => {
-            let fields: Vec<FieldRow> = fields(&bytes).fields.iter().map(FieldRow::of).collect();
+        Some(Shown { title, bytes, fields }) => {
+            let fields: Vec<FieldRow> = fields.iter().map(FieldRow::of).collect();
             let title = format!("{title} \u{b7} {} {}", bytes.len(), say::BYTES_LONG);
             view! { <h2 class="bytes-title">{title}</h2> <Inspector bytes fields/> }.into_any()
         }
@@ -46,9 +48,9 @@ fn batch_of(view: PartitionView<'_>, thing: &Subject) -> Option<Shown> {
         let (view, id) = tape.locate(view)?;
         let mut batches = view.broker(id)?.replica.log.batches();
         let batch = batches.find(|batch| batch.base_offset() <= offset && offset <= batch.last_offset())?;
-        Some((format!("{} {}, {} {id}", say::BATCH_AT, batch.base_offset(), say::ON_BROKER), batch.batch.encode()))
+        Some((format!("{} {}, {} {id}", say::BATCH_AT, batch.base_offset(), say::ON_BROKER), open(view, batch)))
     };
-    let (title, bytes) = match thing {
+    let (title, (bytes, fields)) = match thing {
         Subject::Cell { tape, offset } | Subject::Batch { tape, base: offset } => stored(tape, *offset)?,
         Subject::Message(id) => {
             let message = &view.world.network.on_the_way.get(id)?.message;
@@ -57,11 +59,11 @@ fn batch_of(view: PartitionView<'_>, thing: &Subject) -> Option<Shown> {
                 Body::FetchResponse { answer: Ok(fetched), .. } => fetched.batches.first().cloned(),
                 _ => None,
             })?;
-            (format!("{} {}", say::BATCH_IN, view.world.names().resolve(id)), batch.batch.encode())
+            (format!("{} {}", say::BATCH_IN, view.world.names().resolve(id)), open(view, &batch))
         }
         _ => return None,
     };
-    Some(Shown { title, bytes })
+    Some(Shown { title, bytes, fields })
 }
 
 /// The dump of a batch's bytes, and the table of its fields.

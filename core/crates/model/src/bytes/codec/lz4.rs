@@ -1,16 +1,10 @@
 //! LZ4 frames, as far as Kafka reads them (`Lz4BlockInputStream`): blocks independent of each other, one frame.
 //! What follows the frame's end mark is passed over.
 
-use std::hash::Hasher;
-
-use twox_hash::XxHash32;
-
 use super::super::problem::{PackedFault, Problem};
+use super::compress::{LZ4_MAGIC as MAGIC, LZ4_STORED as STORED, lz4_hash as hash};
 use super::output::Output;
 
-const MAGIC: [u8; 4] = [0x04, 0x22, 0x4d, 0x18];
-/// The top bit of a block's length: the block did not shrink and is stored as it is.
-const STORED: u32 = 0x8000_0000;
 /// The most that a packed byte can give: a byte of 255 more in a match's length.
 const GROWTH_MAX: usize = 255;
 
@@ -22,11 +16,6 @@ const FLAG_INDEPENDENT: u8 = 0x20;
 /// The upper two bits: the format's version, 1.
 const FLAG_VERSION: u8 = 0xc0;
 const VERSION_1: u8 = 0x40;
-
-/// What is written: blocks of 64 KiB, independent, without checksums (`Lz4BlockOutputStream`).
-const WRITTEN_FLAGS: u8 = VERSION_1 | FLAG_INDEPENDENT;
-const WRITTEN_BLOCK: u8 = 0x40;
-const INPUT_BYTES: usize = 64 * 1024;
 
 /// Whether the header's own checksum counts. Old clients computed it wrongly in message sets of magic 0 (KAFKA-3160).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,28 +100,6 @@ fn read_header(packed: &[u8], checksum: HeaderChecksum) -> Result<Frame, (usize,
     })
 }
 
-/// Packs into one frame. A block that does not shrink is stored.
-pub(super) fn pack(bytes: &[u8], out: &mut Vec<u8>) {
-    out.extend_from_slice(&MAGIC);
-    out.extend_from_slice(&[WRITTEN_FLAGS, WRITTEN_BLOCK]);
-    out.push(hash(&[WRITTEN_FLAGS, WRITTEN_BLOCK]).to_be_bytes()[2]);
-    for piece in bytes.chunks(INPUT_BYTES) {
-        let packed = lz4_flex::block::compress(piece);
-        let (block, stored) = if packed.len() < piece.len() { (packed.as_slice(), 0) } else { (piece, STORED) };
-        let size = u32::try_from(block.len()).unwrap_or(u32::MAX) | stored;
-        out.extend_from_slice(&size.to_le_bytes());
-        out.extend_from_slice(block);
-    }
-    // The end mark: a block of no bytes.
-    out.extend_from_slice(&0_u32.to_le_bytes());
-}
-
 fn four(packed: &[u8], at: usize) -> Option<[u8; 4]> {
     packed.get(at..).and_then(|rest| rest.first_chunk::<4>()).copied()
-}
-
-fn hash(bytes: &[u8]) -> u32 {
-    let mut hasher = XxHash32::with_seed(0);
-    hasher.write(bytes);
-    hasher.finish_32()
 }

@@ -4,6 +4,7 @@
 //!
 //! Places count from the start of the packed bytes.
 
+pub(super) mod compress;
 #[cfg(feature = "codecs")]
 mod gzip;
 #[cfg(feature = "codecs")]
@@ -65,9 +66,9 @@ pub(super) fn unpack(packed: Packed<'_>) -> Result<Unpacked, Problem> {
 pub(super) fn pack(compression: Compression, bytes: &[u8], out: &mut Vec<u8>) {
     match compression {
         Compression::None => out.extend_from_slice(bytes),
-        Compression::Gzip => gzip::pack(bytes, out),
+        Compression::Gzip => compress::gzip(bytes, out),
         Compression::Snappy => snappy::pack(bytes, out),
-        Compression::Lz4 => lz4::pack(bytes, out),
+        Compression::Lz4 => compress::lz4(bytes, out),
         Compression::Zstd => zstd::pack(bytes, out),
     }
 }

@@ -1,12 +1,14 @@
-//! Parses and prints the lines and options of share groups, tiered storage and fetching from followers.
+//! Parses and prints the lines and options of the optional features.
 
 pub(super) mod options;
 pub(crate) mod settings;
 pub(crate) mod statement;
 
-use self::settings::{AddedSettings, BrokerFeatures, NamedSettings, TierSettings, Values};
+use self::settings::{
+    AddedSettings, BrokerFeatures, CompressionSettings, NamedSettings, PageCacheSettings, TierSettings, Values,
+};
 use self::statement::{Acknowledge, FeatureStatement};
-use super::parse::{Arguments, Read, consumer, group, group_name, partition, topic_of, yes_or_no};
+use super::parse::{Arguments, Read, broker, consumer, group, group_name, partition, topic_of, yes_or_no};
 use super::print::Value;
 use super::{Expected, OffsetReset, read_reset};
 use crate::ids::{Offset, Rack};
@@ -20,16 +22,18 @@ const SELECTORS: &[&str] = &["RackAwareReplicaSelector"];
 pub(super) fn is_unsupported(name: &str, value: &str) -> bool {
     match name {
         "client.rack" => Rack::read(value).is_none(),
+        "compression.type" => !CompressionSettings::CODECS.contains(&value),
         BrokerFeatures::SELECTOR => value != BrokerFeatures::RACK_AWARE && !SELECTORS.contains(&value),
         _ => false,
     }
 }
 
-/// Whether the option belongs to a feature that the brokers haven't enabled. Scripts before version 4 have always
-/// played with these ignored.
+/// Whether a script before version 4 ignores the option, as it always has: compression, and those of features that the
+/// brokers haven't enabled.
 pub(super) fn is_dormant(verb: &str, name: &str, brokers: BrokerFeatures) -> bool {
     match (verb, name) {
         ("consumer", "client.rack" | "metadata.max.age.ms") => !brokers.is_rack_aware,
+        (_, "compression.type") => true,
         _ => TierSettings::has_name(name) && !brokers.has_remote_storage,
     }
 }
@@ -38,6 +42,7 @@ pub(super) fn is_dormant(verb: &str, name: &str, brokers: BrokerFeatures) -> boo
 pub(super) fn requirement(name: &str) -> Option<&'static str> {
     match name {
         "client.rack" => Some("up to 25 characters on a `consumer` line, and a cluster with `replica.selector.class`"),
+        "compression.type" => Some("`gzip` or `lz4`, on a `producer` line in version 4"),
         _ => TierSettings::has_name(name)
             .then_some("a `topic` or `config` line, and a cluster with `remote.log.storage.system.enable=true`"),
     }
@@ -66,6 +71,15 @@ pub(super) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<Feature
             is_up: rest.word(&["up", "down"], |word| matches!(word, "up" | "down").then_some(word == "up"))?,
             latency_ms: rest.number("latency.ms", 1, 600_000)?,
         },
+        "page-cache" => FeatureStatement::PageCache {
+            broker: broker(rest)?,
+            settings: PageCacheSettings {
+                capacity_bytes: rest.needed_number("bytes", 1, i64::MAX)?,
+                disk_bytes_per_second: rest
+                    .number("disk.bytes.per.second", 1, i64::MAX)?
+                    .unwrap_or(PageCacheSettings::DISK_BYTES_PER_SECOND),
+            },
+        },
         _ => return Ok(None),
     }))
 }
@@ -75,7 +89,10 @@ pub(super) fn added_settings(word: &str, rest: &mut Arguments) -> Read<AddedSett
     match word {
         "topic" | "config" => added.tiering = settings(rest)?,
         "consumer" => added.client = settings(rest)?,
-        "producer" => added.client.zone = rest.take("zone", RACK, Rack::read)?,
+        "producer" => {
+            added.client.zone = rest.take("zone", RACK, Rack::read)?;
+            added.compression = settings(rest)?;
+        }
         _ => {}
     }
     Ok(added)
@@ -146,6 +163,9 @@ impl fmt::Display for FeatureStatement {
                 offset.map_or(Ok(()), |offset| write!(f, " offset={offset}"))?;
                 partition.map_or(Ok(()), |partition| write!(f, " partition={partition}"))?;
                 f.write_str(if *commits { "" } else { " commit=false" })
+            }
+            Self::PageCache { broker, settings: PageCacheSettings { capacity_bytes, disk_bytes_per_second } } => {
+                write!(f, "{broker} bytes={capacity_bytes} disk.bytes.per.second={disk_bytes_per_second}")
             }
             Self::RemoteStore { is_up, latency_ms } => {
                 f.write_str(if *is_up { "up" } else { "down" })?;

@@ -1,6 +1,6 @@
-//! Reference rows for share groups, tiered storage and fetching from followers.
+//! Reference rows for the optional features.
 
-use crate::command::features::settings::BrokerFeatures;
+use crate::command::features::settings::{BrokerFeatures, PageCacheSettings};
 use crate::command::reference::DefaultValue::{Described, Required, Value};
 use crate::command::reference::options::{option, untitled};
 use crate::command::reference::{OptionDoc, OptionSet};
@@ -127,3 +127,18 @@ pub(crate) const ACKNOWLEDGE: OptionSet = untitled(&[
 
 pub(crate) const REMOTE_STORE: OptionSet =
     untitled(&[option("latency.ms", Described("unchanged, at first 100"), "Time for each copy or read.")]);
+
+pub(crate) const COMPRESSION: OptionSet = untitled(&[option(
+    "compression.type",
+    Described("`none`"),
+    "Compresses each batch, from version 4. `snappy` and `zstd` aren't simulated.",
+)]);
+
+pub(crate) const PAGE_CACHE: OptionSet = untitled(&[
+    option("bytes", Required, "How much of its logs it holds. The batch that was used longest ago goes first."),
+    option(
+        "disk.bytes.per.second",
+        Value(|| PageCacheSettings::DISK_BYTES_PER_SECOND.to_string()),
+        "How fast the disk reads the rest, one fetch after another.",
+    ),
+]);

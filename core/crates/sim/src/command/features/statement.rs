@@ -1,7 +1,7 @@
-//! The script lines of the three features.
+//! The script lines of the optional features.
 
-use super::settings::{GroupSettings, ShareConsumerSettings};
-use crate::ids::{ConsumerIndex, GroupIndex, Offset, PartitionId, TopicName};
+use super::settings::{GroupSettings, PageCacheSettings, ShareConsumerSettings};
+use crate::ids::{BrokerId, ConsumerIndex, GroupIndex, Offset, PartitionId, TopicName};
 use crate::rules::share_partition::AcknowledgeType;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,6 +10,7 @@ pub enum FeatureStatement {
     ShareGroup { group: GroupIndex, settings: GroupSettings },
     Acknowledge(Acknowledge),
     RemoteStore { is_up: bool, latency_ms: Option<u32> },
+    PageCache { broker: BrokerId, settings: PageCacheSettings },
 }
 
 /// Without an offset or a partition, it is about every record that awaits an acknowledgement.

@@ -4,6 +4,7 @@ pub(super) mod options;
 pub(super) mod parse;
 mod print;
 mod records;
+mod values;
 
 pub use records::{Keys, Rate, RecordTemplate, Values};
 

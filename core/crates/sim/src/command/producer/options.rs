@@ -101,7 +101,8 @@ pub(crate) const RECORDS: OptionSet = OptionSet {
         option("value", Described("null, or numbered"), "The value of every record; null is a tombstone."),
         option("keys", Described("none, or 10 with `hot`"), "How many keys (`k1`, `k2`, …) to draw from, by the seed."),
         option("hot", Described("an even spread"), "The percentage of records that get the key `k1`."),
-        option("bytes", Described("no padding"), "Pads or cuts each numbered value to this size."),
+        option("values", Described("numbered"), "Order events of about 150 bytes, or values that barely compress."),
+        option("bytes", Described("no padding, or 150 if random"), "The size of each numbered or random value."),
         option(
             "timestamp",
             Described("the time of the send"),

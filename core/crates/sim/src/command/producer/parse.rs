@@ -1,6 +1,7 @@
 //! Parses the commands and options of producers.
 
 use super::records::Timestamp;
+use super::values::RANDOM_VALUE_BYTES;
 use super::{IN_FLIGHT, Keys, MAX_IN_FLIGHT, ProducerSettings, Rate, RecordTemplate, TransactionStep, Values};
 use crate::command::parse::{Arguments, NEEDS_VERSION_4, Read, named_consumer, parse_ms, producer, transactional_id};
 use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
@@ -71,6 +72,7 @@ fn records(rest: &mut Arguments) -> Read<RecordTemplate> {
         ("key", "keys", "`key` or `keys`, not both"),
         ("key", "hot", "`key` or `hot`, not both"),
         ("value", "bytes", "`value` or `bytes`, not both"),
+        ("value", "values", "`value` or `values`, not both"),
     ];
     for (fixed, generated, rule) in conflicts {
         if rest.has(fixed) && rest.has(generated) {
@@ -83,8 +85,21 @@ fn records(rest: &mut Arguments) -> Read<RecordTemplate> {
         (None, None) => Keys::Fixed(key),
         (count, hot) => Keys::Random { count: count.unwrap_or(10), hot_percent: hot.unwrap_or(0) },
     };
+    let is_json = rest.option("values", &["json", "random"], |word| match word {
+        "json" | "random" => Some(word == "json"),
+        _ => None,
+    })?;
+    if is_json == Some(true) {
+        rest.take("bytes", Expected::Rule("`values=json` or `bytes`, not both"), |_| None::<()>)?;
+    }
     let size_bytes = rest.number("bytes", 0, MAX_VALUE_BYTES)?;
-    Ok(RecordTemplate { keys, values: if has_value { Values::Fixed(value) } else { Values::Numbered { size_bytes } } })
+    let values = match is_json {
+        Some(true) => Values::Json,
+        Some(false) => Values::Random { size_bytes: size_bytes.unwrap_or(RANDOM_VALUE_BYTES) },
+        None if has_value => Values::Fixed(value),
+        None => Values::Numbered { size_bytes },
+    };
+    Ok(RecordTemplate { keys, values })
 }
 
 fn producer_settings(rest: &mut Arguments, version: u32) -> Read<ProducerSettings> {

@@ -48,6 +48,8 @@ impl fmt::Display for RecordTemplate {
         match self.plain_values() {
             Values::Fixed(value) => write!(f, " value={}", Value(value.as_deref()))?,
             Values::Numbered { size_bytes: Some(size) } => write!(f, " bytes={size}")?,
+            Values::Json => f.write_str(" values=json")?,
+            Values::Random { size_bytes } => write!(f, " values=random bytes={size_bytes}")?,
             _ => {}
         }
         match self.values {

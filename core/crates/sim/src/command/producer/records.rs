@@ -1,5 +1,6 @@
 //! The records that `traffic` and a bulk `send` generate.
 
+use super::values::{json_event, random_text};
 use crate::ids::names::NAMED;
 use crate::ids::{RecordId, Tick};
 use crate::random::{Purpose, draw};
@@ -31,6 +32,12 @@ pub enum Values {
     /// padded or cut to the size if there is one.
     Numbered {
         size_bytes: Option<u32>,
+    },
+    /// An order event in JSON, of about 150 bytes.
+    Json,
+    /// Random characters, which barely compress.
+    Random {
+        size_bytes: u32,
     },
     /// The released [`RecordTemplate`] has no field for a timestamp.
     #[doc(hidden)]
@@ -82,6 +89,8 @@ impl RecordTemplate {
     pub(crate) fn value(&self, record: RecordId) -> Option<String> {
         let size_bytes = match self.plain_values() {
             Values::Fixed(value) => return value.clone(),
+            Values::Json => return Some(json_event(record)),
+            Values::Random { size_bytes } => return Some(random_text(record, *size_bytes as usize)),
             Values::Numbered { size_bytes } => size_bytes,
             Values::Timestamped(..) => &None,
         };
@@ -98,7 +107,7 @@ impl RecordTemplate {
     pub(crate) fn value_len(&self, record: RecordId) -> Option<usize> {
         match self.plain_values() {
             Values::Fixed(value) => value.as_ref().map(String::len),
-            Values::Numbered { size_bytes: Some(size) } => Some(*size as usize),
+            Values::Numbered { size_bytes: Some(size) } | Values::Random { size_bytes: size } => Some(*size as usize),
             _ => self.value(record).map(|value| value.len()),
         }
     }

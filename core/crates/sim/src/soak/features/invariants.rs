@@ -1,12 +1,12 @@
-//! What the three features promise, checked against a second account that is kept from the events alone.
+//! What the optional features promise, checked against a second account that is kept from the events alone.
 
 use crate::command::Command;
 use crate::event::{Event, EventKind};
 use crate::features::{
-    ArchiveReason, FeatureEvent, InFlightRecord, RecordChange, RecordState, ShareCause, ShareEvent, TierEvent,
-    ZoneEvent,
+    ArchiveReason, CacheEvent, FeatureEvent, InFlightRecord, RecordChange, RecordState, ShareCause, ShareEvent,
+    TierEvent, ZoneEvent,
 };
-use crate::ids::{Endpoint, Offset, PartitionId};
+use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId};
 use crate::world::{Body, Message, PartitionView, World};
 use std::collections::BTreeMap;
 
@@ -27,6 +27,8 @@ pub(super) struct Invariants {
     log_starts: BTreeMap<PartitionId, Offset>,
     /// The current command is `delete-records`.
     is_deleting: bool,
+    /// The last fetch that waited for the disk. Its response shows the log as it was before.
+    released: Option<MessageId>,
     pub reached: super::Reached,
 }
 
@@ -59,7 +61,10 @@ impl Invariants {
                 ensure(is_requested || *to <= self.log_start(view().id), "a failover deletes nothing")?;
                 raise(&mut self.log_starts, view().id, *to);
             }
-            (EventKind::MessageSent { message, .. }, _) => self.check_response(world, message)?,
+            (EventKind::MessageSent { message, .. }, _) if message.body.request() != self.released => {
+                self.check_response(world, message)?;
+            }
+            (_, Some(FeatureEvent::Cache(broker, event))) => self.check_cache(view(), *broker, event)?,
             (_, Some(FeatureEvent::Share(group, event))) => self.check_share(view(), group, event)?,
             (_, Some(FeatureEvent::Tier(event))) => self.check_tier(view(), event)?,
             (_, Some(&FeatureEvent::Zone(ZoneEvent::Redirected { leader, request, replica }))) => {
@@ -70,6 +75,28 @@ impl Invariants {
                 ensure(!is_near(leader.into()), "a leader serves its own rack")?;
             }
             (_, Some(FeatureEvent::Zone(ZoneEvent::ReturnedToLeader { .. }))) => self.reach("returns to the leader"),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn check_cache(&mut self, view: PartitionView<'_>, broker: BrokerId, event: &CacheEvent) -> Outcome {
+        let (Some(cache), Some(replica)) = (view.world.page_cache(broker), view.broker(broker)) else { return Ok(()) };
+        let used_bytes: u64 = cache.batches.values().map(|batch| batch.size_bytes).sum();
+        ensure(used_bytes == cache.used_bytes && used_bytes <= cache.settings.capacity_bytes, "a page cache fits")?;
+        let mut cached = cache.batches.keys().filter(|(partition, _)| *partition == view.id);
+        ensure(
+            cached.all(|(_, last)| replica.log.batches.contains_key(last)),
+            "a page cache only has what its log has",
+        )?;
+        match event {
+            CacheEvent::Evicted { batches } => {
+                ensure(batches.iter().all(|last| *last < replica.disk.flushed), "an evicted batch is on the disk")?;
+            }
+            CacheEvent::ResponseReleased { request } => {
+                self.released = Some(*request);
+                self.reach("waits for the disk");
+            }
             _ => {}
         }
         Ok(())

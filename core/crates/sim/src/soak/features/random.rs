@@ -1,4 +1,4 @@
-//! Random scripts with share groups, tiered storage, reads from followers and faults.
+//! Random scripts with the optional features and faults.
 
 use crate::random::{Purpose, draw};
 
@@ -50,6 +50,11 @@ const MOVES: &[&str] = &[
     "share-group g1 share.delivery.count.limit={2|4}",
 ];
 
+/// Every third script starts its producer like this instead.
+const CACHED: &str = "page-cache 1 bytes={1|300|2000} disk.bytes.per.second={2000|50000}
+page-cache {2|3} bytes={150|600} disk.bytes.per.second=5000
+producer p1 compression.type={none|gzip|lz4}";
+
 /// Ends every fault that a move can leave behind.
 const RECOVERY: &str = "remote-store up latency.ms=20\nstart 1\nstart 2\nstart 3\nclose c3\nstart c1\nstart c2\n";
 
@@ -61,6 +66,9 @@ pub fn script(seed: u64) -> String {
         draw(seed, 0, Purpose::Script, count, bound as u64) as usize
     };
     let mut text = format!("seed {seed}\n{SET_UP}");
+    if seed % 3 == 2 {
+        text = text.replace("producer p1", CACHED);
+    }
     for _ in 0..10 {
         let lines = MOVES[below(MOVES.len())].replace('@', ["1", "1", "2", "3"][below(4)]);
         text += &lines.replace('%', ["c1", "c2"][below(2)]).replace("; ", "\n");

@@ -4,7 +4,7 @@
 use super::batch::{Again, DrainedBatch, ProducerBatch};
 use super::deque::BatchDeque;
 use super::in_flight::InFlightRequests;
-use crate::bytes::sequence_after;
+use crate::bytes::{Compression, sequence_after};
 use crate::command::ProducerSettings;
 use crate::ids::{BrokerId, Offset, PartitionId, ProducerIdAndEpoch, RecordId, Tick};
 use crate::pairs::insertion_sort_by_key;
@@ -133,16 +133,19 @@ impl RecordAccumulator {
         &self,
         leader: BrokerId,
         first: PartitionId,
+        compression: Compression,
         now: Tick,
     ) -> LiteMap<PartitionId, Arc<StoredBatch>> {
         let waiting = |is_retry| self.ready.get(&Route { leader, is_retry }).into_iter().flatten();
         let others = waiting(true).take_while(|(at, _)| *at <= now).chain(waiting(false));
-        let others = others.map(|(_, partition)| *partition).filter(|partition| *partition != first);
+        let mut others = others.map(|(_, partition)| *partition).filter(|partition| *partition != first).peekable();
+        let is_alone = others.peek().is_none();
         let (mut batches, mut size_bytes) = (LiteMap::new(), 0);
         for partition in [first].into_iter().chain(others) {
-            let Some(batch) = self.next_batch(partition) else { continue };
-            size_bytes += batch.batch.encoded_len();
-            if size_bytes > self.settings.max_request_size_bytes as usize && !batches.is_empty() {
+            let Some(batch) = self.next_batch(partition, compression) else { continue };
+            // A single batch goes whatever its size, which saves compressing it here.
+            size_bytes += if is_alone { 0 } else { batch.size_bytes(batch.compress().as_ref()) };
+            if size_bytes > u64::from(self.settings.max_request_size_bytes) && !batches.is_empty() {
                 break;
             }
             batches.insert(partition, batch);
@@ -150,7 +153,7 @@ impl RecordAccumulator {
         batches
     }
 
-    fn next_batch(&self, partition: PartitionId) -> Option<Arc<StoredBatch>> {
+    fn next_batch(&self, partition: PartitionId, compression: Compression) -> Option<Arc<StoredBatch>> {
         let deque = self.deque(partition)?;
         if let Some(retry) = deque.retries.first() {
             return Some(Arc::clone(&retry.batch));
@@ -162,6 +165,7 @@ impl RecordAccumulator {
         if self.settings.transactional_id.is_some() {
             batch.batch.attributes = batch.batch.attributes.with_transactional();
         }
+        batch.batch.attributes = batch.batch.attributes.with_compression(compression);
         Some(Arc::new(batch))
     }
 }

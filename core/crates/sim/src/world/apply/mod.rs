@@ -62,6 +62,7 @@ impl World {
         let log_bytes = self.affected_log_bytes(partition, &event.kind);
         self.apply_to_features(partition, &event.kind);
         self.apply_kind(partition, &event.kind);
+        self.update_page_cache(partition, &event.kind);
         if let Some(before) = log_bytes
             && let Some(after) = self.affected_log_bytes(partition, &event.kind)
         {
@@ -120,7 +121,7 @@ impl World {
 
             // Logs, marks and what a leader keeps.
             EventKind::BatchAppended { broker, batch } | EventKind::BatchCopied { broker, batch } => {
-                let compressed = self.partition(partition).compressed_records(batch).cloned();
+                let compressed = self.partition(partition).compressed_records(batch);
                 self.at_replica(partition, *broker, |at| at.write(batch, compressed));
                 self.note_doomed_records(partition, *broker, &batch.names);
             }

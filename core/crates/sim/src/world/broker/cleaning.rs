@@ -282,7 +282,7 @@ impl SegmentStore for LogStore<'_> {
                 Arc::new(StoredBatch { batch: anew, names })
             }
         };
-        let size_bytes = self.log.size_bytes(&left);
+        let size_bytes = left.size_bytes(self.log.recompressed(&left).as_ref());
         self.cleaned.iter_mut().next_back().into_iter().for_each(|segment| segment.batches.push(Arc::clone(&left)));
         Ok(size_bytes)
     }

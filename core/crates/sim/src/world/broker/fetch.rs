@@ -128,7 +128,19 @@ impl Acting<'_> {
         mut results: Vec<(PartitionId, Result<Fetched, ErrorCode>)>,
     ) {
         self.withhold_remote(id, request, &mut results);
+        self.world.limit_to_one_segment(id, &mut results);
         self.world.limit_response(id, &self.world.fetch_params(request), &mut results);
+        if !self.read_through_cache(id, request, &results) {
+            self.send_fetch_results(id, request, results);
+        }
+    }
+
+    pub(in crate::world) fn send_fetch_results(
+        &mut self,
+        id: BrokerId,
+        request: MessageId,
+        results: Vec<(PartitionId, Result<Fetched, ErrorCode>)>,
+    ) {
         let parts = results.into_iter().map(|(partition, answer)| {
             let routine =
                 answer.as_ref().is_ok_and(|it| self.world.partition(partition).brings_nothing_new(request.from, it));

@@ -114,6 +114,7 @@ impl Acting<'_> {
         self.check_disk_space(id)?;
         self.roll_for(id, batch);
         self.emit(EventKind::BatchCopied { broker: id, batch: Arc::clone(batch) });
+        self.evict_overflow(id);
         Ok(())
     }
 

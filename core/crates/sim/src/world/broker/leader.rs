@@ -174,6 +174,7 @@ impl Acting<'_> {
         self.check_disk_space(id)?;
         self.roll_for(id, &batch);
         self.emit_then(EventKind::BatchAppended { broker: id, batch });
+        self.evict_overflow(id);
         self.settle(id, &before, &after);
         Ok((base, self.acknowledgement(id, acks, last, admitted.is_some())?))
     }

@@ -101,8 +101,9 @@ impl Acting<'_> {
             batch.max_timestamp_ms =
                 append_time_ms.unwrap_or(batch.records.iter().map(|record| record.timestamp_ms).fold(-1, i64::max));
             let names: Vec<_> = ids.by_ref().take(batch.records.len()).collect();
-            context.compressed.extend(names.first().copied().zip(sent.compressed.clone()));
-            Ok(Body::Produce { batch: Arc::new(StoredBatch { batch, names }), acks, timeout_ms })
+            let batch = Arc::new(StoredBatch { batch, names });
+            context.compressed.extend(batch.record_span().zip(sent.compressed.clone()));
+            Ok(Body::Produce { batch, acks, timeout_ms })
         }))
     }
 }

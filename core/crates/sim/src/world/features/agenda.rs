@@ -1,4 +1,4 @@
-//! What the three features do next. Like all timers, this is derived from the state.
+//! What the optional features do next. Like all timers, this is derived from the state.
 
 use crate::features::{GroupName, MemberId, Note, SessionKey};
 use crate::ids::{BrokerId, ConsumerIndex, MessageId, PartitionId, Tick};
@@ -18,6 +18,7 @@ pub(super) enum Task {
     Renew(ConsumerIndex),
     ShareFetch(ConsumerIndex, BrokerId),
     AnswerFetch(MessageId),
+    ReleaseResponse(BrokerId, MessageId),
     Copy(PartitionId),
     ExpireRemote(PartitionId),
     LocalRetention(PartitionId, BrokerId),
@@ -62,6 +63,7 @@ impl World {
         self.plan_share_consumers(&mut agenda);
         self.plan_tiering(&mut agenda);
         self.plan_delayed_fetches(&mut agenda);
+        self.plan_disk_reads(&mut agenda);
         agenda.next.map(|((at, _), task)| (at, task))
     }
 }
@@ -95,6 +97,7 @@ impl Acting<'_> {
             Task::Renew(id) => self.renew_locks(id),
             Task::ShareFetch(id, broker) => self.serve_share_consumer(id, broker),
             Task::AnswerFetch(request) => self.answer_delayed_fetch(request),
+            Task::ReleaseResponse(broker, request) => self.release_response(broker, request),
             Task::Copy(partition) => self.on(partition, |acting| acting.copy_segments()),
             Task::ExpireRemote(partition) => self.on(partition, |acting| acting.expire_remote_segments()),
             Task::LocalRetention(partition, id) => _ = self.on(partition, |acting| acting.check_local_retention(id)),

@@ -1,10 +1,10 @@
-//! The three features' statements, and what they add to other commands.
+//! The optional features' statements, and what they add to other commands.
 
 use crate::command::{Command, LogChange, LogSettings, TopicChange};
 use crate::event::{EventKind, Refusal};
 use crate::features::{
-    AddedSettings, ClientOptions, ClientSettings, FeatureRefusal, FeatureStatement, GroupName, Note, RemoteStore,
-    ShareEvent, ShareProblem, TierConfig, TierEvent, TierProblem, TierSettings,
+    AddedSettings, ClientOptions, FeatureRefusal, FeatureStatement, GroupName, Note, RemoteStore, ShareEvent,
+    ShareProblem, TierConfig, TierEvent, TierProblem, TierSettings,
 };
 use crate::ids::{Endpoint, PartitionId, TopicName};
 use crate::world::{Acting, World};
@@ -36,7 +36,7 @@ impl Acting<'_> {
         match *statement {
             FeatureStatement::ShareConsumer { id, group, topic, ref settings } => {
                 self.add_share_consumer(id, group, topic, settings)?;
-                self.set_client_options(id.into(), &settings.client(), !settings.is_empty());
+                self.set_client_options(id.into(), ClientOptions::of(&settings.client(), None), !settings.is_empty());
             }
             FeatureStatement::ShareGroup { group, ref settings } => {
                 if settings.lock_duration_ms.is_some_and(|ms| !self.world.broker_features().allows_lock_duration(ms)) {
@@ -48,7 +48,7 @@ impl Acting<'_> {
                 self.emit_share(&group, ShareEvent::Configured(all));
             }
             FeatureStatement::Acknowledge(acknowledge) => self.acknowledge_by_hand(acknowledge)?,
-
+            FeatureStatement::PageCache { broker, settings } => self.configure_page_cache(broker, settings)?,
             FeatureStatement::RemoteStore { is_up, latency_ms } => {
                 let latency_ms = latency_ms.unwrap_or(self.world.feature_state().store.latency_ms);
                 self.emit_tier(TierEvent::StoreChanged(RemoteStore { is_up, latency_ms }));
@@ -88,11 +88,12 @@ impl Acting<'_> {
             }
             Command::Consumer { id, .. } => {
                 self.carry_out(command)?;
-                self.set_client_options(id.into(), &settings.client, !settings.is_empty());
+                self.set_client_options(id.into(), ClientOptions::of(&settings.client, None), !settings.is_empty());
             }
             Command::Producer { id, .. } => {
                 self.carry_out(command)?;
-                self.set_client_options(id.into(), &settings.client, !settings.is_empty());
+                let options = ClientOptions::of(&settings.client, settings.compression.codec);
+                self.set_client_options(id.into(), options, !settings.is_empty());
             }
             Command::Poll { consumer } if self.world.share_consumer(consumer).is_some() => {
                 self.poll_by_hand(consumer)?
@@ -112,9 +113,9 @@ impl Acting<'_> {
         Ok(())
     }
 
-    fn set_client_options(&mut self, client: Endpoint, settings: &ClientSettings, is_configured: bool) {
+    fn set_client_options(&mut self, client: Endpoint, options: ClientOptions, is_configured: bool) {
         if is_configured || self.world.client_options(client).is_some() {
-            self.emit_note(Note::ClientConfigured(client, ClientOptions::of(settings)));
+            self.emit_note(Note::ClientConfigured(client, options));
         }
     }
 

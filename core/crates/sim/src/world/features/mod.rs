@@ -1,9 +1,10 @@
-//! The handlers of share groups, tiered storage and fetching from followers.
+//! The handlers of the optional features.
 
 mod agenda;
 mod apply;
 mod commands;
 mod fetch;
+mod page_cache;
 mod read_replica;
 mod share_consumer;
 mod share_group;
@@ -14,12 +15,13 @@ pub(super) use share_leader::Acquired;
 
 use super::broker::read::PartitionData;
 use super::{Acting, World};
+use crate::bytes::Compression;
 use crate::event::{EventKind, RoutineEvent};
 use crate::features::{
-    BrokerFeatures, ClientOptions, FeatureEvent, FeatureState, GroupName, GroupSettings, Note, RemoteLog, ShareConfig,
-    ShareConsumer, ShareEvent, ShareProgress, TierConfig, TierEvent,
+    BrokerFeatures, ClientOptions, FeatureEvent, FeatureState, GroupName, GroupSettings, Note, PageCache, RemoteLog,
+    ShareConfig, ShareConsumer, ShareEvent, ShareProgress, TierConfig, TierEvent,
 };
-use crate::ids::{ConsumerIndex, Endpoint, PartitionId, Rack, TopicName};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, ProducerIndex, Rack, TopicName};
 use crate::state::{ErrorCode, Fetched};
 use std::sync::LazyLock;
 
@@ -69,6 +71,16 @@ impl World {
     #[must_use]
     pub fn remote_log(&self, partition: PartitionId) -> Option<&RemoteLog> {
         self.features()?.remote_logs.get(&partition)
+    }
+
+    #[must_use]
+    pub fn page_cache(&self, broker: BrokerId) -> Option<&PageCache> {
+        self.features()?.page_caches.0.get(&broker)
+    }
+
+    #[must_use]
+    pub fn compression_of(&self, producer: ProducerIndex) -> Compression {
+        self.client_options(producer.into()).and_then(|it| it.compression.0).unwrap_or(Compression::None)
     }
 
     #[must_use]

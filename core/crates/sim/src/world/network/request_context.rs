@@ -48,7 +48,16 @@ impl World {
             (Endpoint::Producer(id), Body::Produce { acks, .. }) => {
                 let id = self.producer_settings(id).and_then(|settings| settings.transactional_id);
                 let transaction = id.map(|id| self.in_transaction(id));
-                RequestContext { acks: Some(*acks), transaction, ..RequestContext::default() }
+                let compressed = message.parts().filter_map(|(_, body)| match body {
+                    Body::Produce { batch, .. } => batch.record_span().zip(batch.compress()),
+                    _ => None,
+                });
+                RequestContext {
+                    acks: Some(*acks),
+                    transaction,
+                    compressed: compressed.collect(),
+                    ..RequestContext::default()
+                }
             }
             (Endpoint::Consumer(id), Body::Fetch { .. }) => self.fetch_context(id),
             (Endpoint::Consumer(id), Body::OffsetCommit { .. }) => {

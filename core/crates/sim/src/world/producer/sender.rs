@@ -100,7 +100,8 @@ impl Acting<'_> {
     fn send_produce_request(&mut self, id: ProducerIndex, leader: BrokerId) {
         let Some(producer) = self.world.producers.get(&id) else { return };
         let ProducerSettings { acks, request_timeout_ms: timeout_ms, .. } = producer.settings;
-        let batches = producer.accumulator.next_request(leader, self.partition, self.world.tick);
+        let batches =
+            producer.accumulator.next_request(leader, self.partition, self.world.compression_of(id), self.world.tick);
         let part = |(partition, batch)| (Part { partition, body: Body::Produce { batch, acks, timeout_ms } }, false);
         self.send_parts(id.into(), leader.into(), batches.clone().into_iter().map(part).collect());
         if acks == Acks::None {

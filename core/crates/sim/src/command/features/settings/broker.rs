@@ -1,4 +1,4 @@
-//! The brokers' settings for the three features.
+//! The brokers' settings for share groups, tiered storage and fetching from followers.
 
 /// The brokers' static settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,4 +1,4 @@
-//! The three features' settings: as they were given, and with the defaults filled in.
+//! The optional features' settings: as they were given, and with the defaults filled in.
 
 mod broker;
 mod table;
@@ -7,8 +7,10 @@ pub(crate) use broker::BrokerFeatures;
 pub use table::{AcknowledgementMode, ShareOffsetReset};
 pub(crate) use table::{NamedSettings, Values};
 
+use crate::bytes::Compression;
 use crate::client::IsolationLevel;
 use crate::command::{CleanupPolicy, LogSettings, OffsetReset, Polls};
+use crate::fingerprint::HashedIfSet;
 use crate::ids::Rack;
 use crate::rules::share_partition::{AcquireMode, ShareLimits};
 use std::collections::BTreeMap;
@@ -51,6 +53,29 @@ settings! {
         slow_on: String = "slow.on" in Values::Text,
         slow_ms: u32 = "slow.ms" in WORK_TIME,
     }
+}
+
+settings! {
+    /// A producer's. `none` counts as not set.
+    CompressionSettings {
+        codec: Compression = "compression.type" in OneOf(CompressionSettings::CODECS),
+    }
+}
+
+impl CompressionSettings {
+    pub(crate) const CODECS: &[&str] = &["none", "gzip", "lz4"];
+}
+
+/// A broker's page cache, and the disk under it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct PageCacheSettings {
+    pub capacity_bytes: u64,
+    /// Never 0.
+    pub disk_bytes_per_second: u64,
+}
+
+impl PageCacheSettings {
+    pub(crate) const DISK_BYTES_PER_SECOND: u64 = 100_000_000;
 }
 
 settings! {
@@ -113,21 +138,23 @@ pub struct AddedSettings {
     pub tiering: TierSettings,
     /// Of `producer` and `consumer`.
     pub client: ClientSettings,
+    /// Of `producer`.
+    pub compression: CompressionSettings,
 }
 
 impl AddedSettings {
     pub(crate) fn entries(&self) -> Vec<(&'static str, String)> {
-        [self.tiering.entries(), self.client.entries()].concat()
+        [self.tiering.entries(), self.client.entries(), self.compression.entries()].concat()
     }
 
     pub(crate) fn is_empty(&self) -> bool {
-        self.tiering.is_empty() && self.client.is_empty()
+        self.tiering.is_empty() && self.client.is_empty() && self.compression.is_empty()
     }
 }
 
 impl std::fmt::Display for AddedSettings {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}{}", self.tiering, self.client)
+        write!(f, "{}{}{}", self.tiering, self.client, self.compression)
     }
 }
 
@@ -222,6 +249,7 @@ pub struct ClientOptions {
     pub metadata_max_age_ms: Option<u32>,
     /// A record whose key or value contains this text takes this long instead of `work.ms`.
     pub slow: Option<(String, u32)>,
+    pub(crate) compression: HashedIfSet<Option<Compression>>,
 }
 
 impl ClientOptions {
@@ -232,12 +260,13 @@ impl ClientOptions {
         texts.into_iter().flatten().any(|it| String::from_utf8_lossy(it).contains(text)).then_some(*ms)
     }
 
-    pub(crate) fn of(settings: &ClientSettings) -> Self {
+    pub(crate) fn of(settings: &ClientSettings, compression: Option<Compression>) -> Self {
         ClientOptions {
             rack: settings.rack,
             zone: settings.zone.or(settings.rack),
             metadata_max_age_ms: settings.metadata_max_age_ms,
             slow: settings.slow_on.clone().zip(settings.slow_ms),
+            compression: HashedIfSet(compression),
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Declares a struct of optional settings together with their Kafka names and bounds, for scripts and admin requests.
 
+use crate::bytes::Compression;
 use crate::client::IsolationLevel;
 use crate::command::{OffsetReset, Polls, read_reset};
 use crate::ids::Rack;
@@ -126,6 +127,16 @@ word_values! {
 pub enum AcknowledgementMode {
     Implicit,
     Explicit,
+}
+
+impl SettingValue for Compression {
+    fn parse(text: &str) -> Option<Self> {
+        Compression::ALL.into_iter().find(|it| it.name() == text && *it != Compression::None)
+    }
+
+    fn print(&self) -> String {
+        self.name().into()
+    }
 }
 
 impl SettingValue for Rack {

@@ -1,6 +1,7 @@
-//! Applies the three features' events to a world, and other events to the features' state.
+//! Applies the optional features' events to a world, and other events to the features' state.
 
 mod fetch;
+mod page_cache;
 mod share_consumer;
 mod share_group;
 mod tier;
@@ -41,6 +42,7 @@ impl World {
             FeatureEvent::Share(group, event) => self.apply_share(partition, group, event),
             FeatureEvent::Tier(event) => self.apply_tier(partition, event),
             FeatureEvent::Zone(event) => self.apply_zone(partition, *event),
+            FeatureEvent::Cache(broker, event) => self.apply_cache(partition, *broker, event),
             FeatureEvent::Noted(note) => match note {
                 Note::BrokersConfigured => _ = self.features_mut(),
                 Note::ClientConfigured(id, options) => self.features_mut().clients.insert_mut(*id, options.clone()),
