@@ -2,7 +2,7 @@
 //! what the broker made of it. For `partitions` it sends what a real producer sent, and compares where the records are.
 //! For `cleanings` it writes logs to be compacted, and holds its cleaner's files against those of the broker's.
 //! For `programs` it says what a scene's programs print and store.
-//! For `cluster`, `random` and `pipelines` it compares the lab with what a real cluster did.
+//! For `cluster`, `random`, `pipelines` and `speed` it compares the lab with what a real cluster did.
 //! The other part, with the broker and its clients, is in `java/`.
 
 mod check;
@@ -21,6 +21,7 @@ mod program;
 mod random;
 mod recorded;
 mod runs;
+mod speed;
 mod stored;
 mod stories;
 mod story;
@@ -60,6 +61,10 @@ interop pipelines check|write SEEN
     the same for joins and retry topics
 interop pipelines failing CASE
     the records that the lab's service fails for, in a retry case given as JSON
+interop speed logs FOLDER
+    writes the logs of producers that compress, and their script
+interop speed check|write SEEN
+    compares the sizes of their batches, and a page cache's disk reads, with a real broker's
 interop printed send|read|restarted
     what this program of scene 01a prints
 interop stored DATA TOPIC
@@ -108,6 +113,9 @@ fn run(words: &[&str]) -> Outcome<String> {
         ["pipelines", "check", seen] => pipelines::check(Path::new(seen)),
         ["pipelines", "write", seen] => pipelines::write(Path::new(seen)),
         ["pipelines", "failing", case] => pipelines::failing(case),
+        ["speed", "logs", folder] => speed::write_logs(Path::new(folder)),
+        ["speed", "check", seen] => speed::check(Path::new(seen)),
+        ["speed", "write", seen] => speed::write(Path::new(seen)),
         ["printed", program] => program::printed(program),
         ["stored", data, topic] => program::check(Path::new(data), topic),
         _ => Err(USAGE.into()),

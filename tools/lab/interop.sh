@@ -2,7 +2,7 @@
 # usage: ./lab interop segments|cleanings|partitions|programs
 #        ./lab interop cluster [--write] [STORY…]
 #        ./lab interop random [--write] [--seeds A..B]
-#        ./lab interop pipelines [--write]
+#        ./lab interop pipelines|speed [--write]
 #        ./lab interop designs
 #        ./lab interop tools [--write] [TRANSCRIPT…]
 #        ./lab interop clients|transcripts|franz-go|streams [--write]
@@ -22,6 +22,9 @@
 #                counts. A script that differs is printed with both results
 #   pipelines    runs joins and retry topics as Java programs, and compares the keys that match and the order in which
 #                records take effect (3 minutes). Needs kcat
+#   speed        checks the lab's gzip and lz4 batches with the dump tool and a consumer, and compares their sizes with
+#                the Java producer's. Then counts a broker's disk reads for a reader at the tail and a rewound one.
+#                Needs Linux, and a temporary folder on a disk
 #   tools        runs the commands in tests/fixtures/transcripts with Kafka's tools, and compares the output of
 #                `kafka-lab shell` (default: all transcripts). Here, --write updates the transcripts
 #
@@ -54,6 +57,8 @@ case "$*" in
   programs) verb=Programs ;;
   pipelines) verb=Pipelines patience_s=600 ;;
   'pipelines --write') verb=Pipelines patience_s=600 mode='write' ;;
+  speed) verb=Speed ;;
+  'speed --write') verb=Speed mode='write' ;;
   cluster | cluster\ *)
     verb=Stories patience_s=4200
     shift
