@@ -132,7 +132,7 @@ fn in_words(spans: &[Inline], sight: &Sight) -> String {
             quantity.format_value(value)
         }
         Inline::Number { subject, text, .. } => {
-            let quantity = Measure::parse(subject).expect("the content compiler read it");
+            let quantity = Measure::parse_with_names(subject, sight.world.names()).expect("the compiler read it");
             let value = quantity.read(sight).map(|value| quantity.format_value(value));
             assert_eq!(value.as_ref(), Some(text), "{subject}");
             text.clone()

@@ -139,6 +139,7 @@ fn logs_stay_in_place_from_stop_to_stop() {
         share-groups: [0, 0, 0] moves in 0 stops
         tiered-storage: [0, 0, 0] moves in 0 stops
         follower-reads: [0, 0, 0] moves in 0 stops
+        why-fast: [0, 0, 0] moves in 0 stops
     "#]]
     .assert_eq(&table);
 }

@@ -41,6 +41,6 @@ test("the package builder lists them apart from the scenes", async () => {
   await page.getByRole("group", { name: "Scenes", exact: true }).getByLabel("Select all").check();
   await page.locator(".package summary", { hasText: "Optional lessons" }).click();
   for (const slug of OPTIONAL_LESSONS) await page.locator(`[value="${slug}"]:not(:checked)`).click();
-  await page.getByText("15 items count").waitFor();
+  await page.getByText("16 items count").waitFor();
   await closeClean(page);
 });

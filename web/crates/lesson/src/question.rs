@@ -121,6 +121,7 @@ pub fn stage_question(measure: &Measure, asked_at: &Sight) -> Option<Question> {
         | Quantity::VisibleOf(..)
         | Quantity::ReadAborted(_)
         | Quantity::Stored
+        | Quantity::Requests(_)
         | Quantity::LastEpoch(_)
         | Quantity::Batches => (Place::Count, 0),
         Quantity::OfGroup(of) => {

@@ -24,7 +24,7 @@ pub struct Entry {
 }
 
 /// The tracer first, which is no record of the course tape; then the course; then the optional lessons.
-const ENTRIES: [Entry; 17] = [
+const ENTRIES: [Entry; 18] = [
     entry("tracer", "How a record is written and read"),
     entry("01", "Foundations: what Kafka is, the words you'll hear"),
     entry("01a", "Hello Kafka: topic, brokers, records"),
@@ -42,6 +42,7 @@ const ENTRIES: [Entry; 17] = [
     entry(OPTIONAL_LESSONS[0], "Share groups: a queue on a log"),
     entry(OPTIONAL_LESSONS[1], "Tiered storage: a log larger than its disk"),
     entry(OPTIONAL_LESSONS[2], "Reading from followers: stay in your zone"),
+    entry(OPTIONAL_LESSONS[3], "Why Kafka is fast"),
 ];
 
 const fn entry(slug: &'static str, title: &'static str) -> Entry {
@@ -162,7 +163,10 @@ mod tests {
     fn the_course_ends_at_the_canvas_and_the_optional_lessons_lead_to_each_other() {
         let after = |slug| words::PATHS[0].after(Stop::from_slug(slug)?).first()?.scene().map(SceneId::name);
         assert_eq!(["tracer", "02", "08", "09"].map(after), [Some("01"), Some("02a"), Some("09"), None]);
-        assert_eq!(OPTIONAL_LESSONS.map(after), [Some("tiered-storage"), Some("follower-reads"), None]);
+        assert_eq!(
+            OPTIONAL_LESSONS.map(after),
+            [Some("tiered-storage"), Some("follower-reads"), Some("why-fast"), None]
+        );
     }
 
     #[test]

@@ -11,7 +11,11 @@ pub fn moves(script: &Scenario) -> usize {
     let mut is_move = |statement: &Statement| {
         let before = ended.take();
         let Some(command) = statement.as_command() else {
-            return !matches!(statement.unscoped(), Some(Command::Consumer { id, .. }) if before == Some((*id).into()));
+            return match statement.unscoped() {
+                Some(Command::Consumer { id, .. }) => before != Some((*id).into()),
+                Some(Command::Producer { id, .. }) => before != Some((*id).into()),
+                _ => true,
+            };
         };
         match command {
             Command::Wait { .. }
