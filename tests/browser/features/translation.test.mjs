@@ -34,6 +34,7 @@ async function assertTranslatedAndCurrent(page) {
     ({ stale: window.__translate.stale(), texts: window.__translate.texts().map(({ text }) => text) }));
   assert.ok(texts.length > 20, `${texts.length} texts are translated`);
   assert.deepEqual(stale, []);
+  assert.equal(await page.locator("option:not([value])").count(), 0, "an option's value would be its translation");
   assert.deepEqual(texts.filter((text) => /kafka-[\w-]+\.sh|^acks\b|\b[a-z]{2,}\.[a-z]{2,}|[a-z]=\w/.test(text)), []);
 }
 

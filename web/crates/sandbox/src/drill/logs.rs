@@ -68,7 +68,7 @@ pub(super) fn view(sandbox: Sandbox, filter: Filter) -> AnyView {
         session.with_untracked(|session| (sources(session.live()), matching(session.live(), filter)))
     });
     let option = move |name: String| {
-        view! { <option selected=filter.source.get_untracked() == name>{name.clone()}</option> }
+        view! { <option value=name.clone() selected=filter.source.get_untracked() == name>{name.clone()}</option> }
     };
     let row = move |Row { source, level, text, .. }| {
         view! { <div data-level=level.name() on:mouseenter=move |_| pointed.set(Some(source.into()))>{text}</div> }

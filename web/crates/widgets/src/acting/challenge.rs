@@ -37,7 +37,7 @@ fn Controls(lab: Lab) -> impl IntoView {
     let world = move || resting_at.with(|(branch, moment)| lab.run_of(*branch).world_at(moment.0));
     let targets = Memo::new(move |_| targets(&world()));
     let option = move |(own, title): (Target, String)| {
-        view! { <option prop:selected=move || target.get() == Some(own)>{title}</option> }
+        view! { <option value=title.clone() prop:selected=move || target.get() == Some(own)>{title.clone()}</option> }
     };
     let choose = move |event| {
         let title = event_target_value(&event);
@@ -56,7 +56,7 @@ fn Controls(lab: Lab) -> impl IntoView {
         <fieldset class="acts-everyday"><legend>{words::CLOCK_IS_STOPPED}</legend>{waits.collect_view()}</fieldset>
         <div class="acts-more">
             <select class="button" aria-label=words::TARGET on:change=choose>
-                <option>{words::CHOOSE_TARGET}</option>
+                <option value="">{words::CHOOSE_TARGET}</option>
                 {move || targets.get().into_iter().map(option).collect_view()}
             </select>
             {move || rows()}

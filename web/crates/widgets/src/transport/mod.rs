@@ -44,7 +44,9 @@ pub fn play_button(cursor: impl Cursor) -> AnyView {
 }
 
 pub fn speed_select(speeds: [(f64, &'static str); 5], speed: Signal<f64>, set: Callback<f64>) -> AnyView {
-    let options = speeds.map(|(own, label)| view! { <option selected=move || speed.get() == own>{label}</option> });
+    let options = speeds.map(|(own, label)| {
+        view! { <option value=label selected=move || speed.get() == own>{label}</option> }
+    });
     let choose = move |event| {
         if let Some((speed, _)) = speeds.into_iter().find(|(_, label)| *label == event_target_value(&event)) {
             set.run(speed);

@@ -158,7 +158,8 @@ fn Jump(playback: Playback, kind: RwSignal<BeatKind>) -> impl IntoView {
     };
     let options = BeatKind::JUMPS.map(|own| {
         let is_unknown = move || term_of(own).is_some_and(|term| !playback.knows(term));
-        view! { <option selected=move || kind.get() == own hidden=move || is_unknown()>{words::kind(own)}</option> }
+        let name = words::kind(own);
+        view! { <option value=name selected=move || kind.get() == own hidden=move || is_unknown()>{name}</option> }
     });
     view! {
         <span class="transport-jump">
