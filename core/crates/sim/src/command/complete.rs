@@ -109,7 +109,7 @@ mod tests {
     #[test]
     fn then_come_settings_that_are_not_there_yet_and_their_values() {
         assert_eq!(completed("send p1 "), "key= value= partition= topic=");
-        assert_eq!(completed("send p1 key=ada v"), "value=");
+        assert_eq!(completed("send p1 key=ada v"), "value= values=");
         assert_eq!(completed("deploy c1 program=bal"), "program=balances-v1 program=balances-v2");
         assert_eq!(completed("consumer c3 poll=h"), "poll=hand");
     }

@@ -26,7 +26,7 @@ impl Sender {
     pub fn figures(&self) -> [(String, &'static str); 3] {
         let requests = (self.batches.len().to_string(), if self.batches.len() == 1 { "request" } else { "requests" });
         let last = match self.total.percent().filter(|_| self.is_compressed) {
-            Some(percent) => (format!("{percent}%"), "of the size"),
+            Some(percent) => (format!("{percent}%"), "of uncompressed"),
             None => (format!("{} ms", self.mean_wait_ms), "average wait"),
         };
         [requests, (size(self.total.bytes), "sent"), last]

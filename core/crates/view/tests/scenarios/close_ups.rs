@@ -123,13 +123,13 @@ wait 8s
 fn the_menus_compress_slow_the_disk_and_replay() {
     let script = choose(&choose(&choose(CACHED, "checkout", "gzip"), "checkout", "Random"), "broker 1", "1.0 kB");
     expect![[r#"
-        Producer checkout: linger.ms=500, gzip, 51 requests, 37.8 kB sent, 88% of the size.
+        Producer checkout: linger.ms=500, gzip, 51 requests, 37.8 kB sent, 88% of uncompressed.
         Each batch is compressed on its own."#]]
     .assert_eq(&close_up(Kind::Batches, &script));
     expect![[r#"
         Broker 1: leader, page cache, 8.0 kB, 5 of 63 batches cached since they were written, 4 read from disk.
         Consumer audit: waits for disk, 295 records behind, lately all from disk, before the rewind all from memory.
-        One consumer reads from the disk, which pushes other batches out of memory."#]]
+        One consumer's latest read came from the disk."#]]
     .assert_eq(&close_up(Kind::Cache, &choose(&script, "audit", "Read again from the start")));
 }
 
