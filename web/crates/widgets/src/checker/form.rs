@@ -65,8 +65,8 @@ fn Row(search: Search, knob: Knob) -> impl IntoView {
     };
     view! {
         <fieldset class=class>
-            <legend><span class="knob-name">{with_identifiers(&name)}</span></legend>
-            <p class="knob-about">{with_identifiers(&about)}</p>
+            <legend><span class="knob-name">{with_identifiers(name)}</span></legend>
+            <p class="knob-about">{with_identifiers(about)}</p>
             <div class="knob-values">{choices}</div>
         </fieldset>
     }

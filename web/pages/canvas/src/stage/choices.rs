@@ -61,7 +61,7 @@ pub(super) fn Choices(board: Board, node: NodeId, setting: Setting) -> impl Into
                 {move || lines("design-says", notes.get())}
                 {move || changes(&figures, &board.figures.get())}
             </div>
-            <p class="design-says">{with_identifiers(&setting.says())}</p>
+            <p class="design-says">{with_identifiers(setting.says())}</p>
             {lesson}
         </div>
     }
