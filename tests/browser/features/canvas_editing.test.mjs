@@ -9,7 +9,7 @@ import {
   SIX_TOPICS, act, assertLegible, attack, box, button, connect, dragWire, openCanvas, select, tab, typeDesign,
 } from "../support/canvas.mjs";
 import { openEmbed } from "../support/embed.mjs";
-import { animationFrames, until } from "../support/waiting.mjs";
+import { animationFrames, clickAsSoonAs, until } from "../support/waiting.mjs";
 
 const lab = await useLab();
 const says = (page, hasText) => page.locator(".canvas-message", { hasText }).waitFor();
@@ -61,10 +61,10 @@ test("records move and lag piles up, except while paused or off the screen, and 
   await button(page, "Export").click();
   await until(async () => !await moves(), "the model rests");
 
-  await attack(page);
-  await page.locator(".canvas-show", { hasText: "Attacking promise 1" }).waitFor();
-  await page.locator(".design-harm").waitFor();
-  await button(page, "Skip").click();
+  await clickAsSoonAs(page, { selector: ".design-harm", button: "Skip" }, async () => {
+    const hasBegun = () => /Attacking promise 1/.test(document.querySelector(".canvas-show")?.textContent);
+    await Promise.all([page.waitForFunction(hasBegun), attack(page)]);
+  });
   await page.locator(".design-pins button").first().waitFor();
   await act(page, "once", "Watch it happen");
   await page.locator(".design-bookmark").first().waitFor();
