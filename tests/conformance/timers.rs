@@ -26,7 +26,6 @@ const TIMES: &[(&str, i64, Origin)] = &[
     ("world/REQUEST_TIMEOUT_MS", 30_000, Setting("broker/replica.socket.timeout.ms", 1)),
     ("world/FETCH_WAIT_MS", 500, Setting("broker/replica.fetch.wait.max.ms", 1)),
     ("world/TIMESTAMP_AFTER_MAX_MS", 3_600_000, Setting("topic/message.timestamp.after.max.ms", 1)),
-    ("world/GROUP_HEARTBEAT_INTERVAL_MS", 5_000, Setting("broker/group.consumer.heartbeat.interval.ms", 1)),
     ("world/FETCH_BACKOFF_MS", 1_000, Setting("broker/replica.fetch.backoff.ms", 1)),
     ("world/METADATA_MAX_AGE_MS", 300_000, Setting("producer/metadata.max.age.ms", 1)),
     ("world/CONTROLLER_SOCKET_TIMEOUT_MS", 30_000, Setting("broker/controller.socket.timeout.ms", 1)),

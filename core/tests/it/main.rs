@@ -16,6 +16,7 @@ mod compression;
 mod design;
 mod differences;
 mod durability;
+mod fault_rules;
 mod features;
 mod folders;
 mod group_records;

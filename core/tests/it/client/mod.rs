@@ -2,6 +2,7 @@
 
 mod connections;
 mod failover;
+mod faults;
 mod groups;
 mod names;
 mod random;

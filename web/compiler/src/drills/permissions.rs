@@ -25,6 +25,7 @@ impl Case {
                 let members = world.consumers.values().filter(|it| it.group() == group);
                 members.filter_map(Consumer::handler).any(|it| it.settings.fail_on != settings.fail_on).then_some(CODE)
             }
+            (Statement::Deferred(_), _) => Some("Find out which broker that is, and use its number."),
             (_, Some(Command::Consumer { id, settings })) => {
                 let group = settings.member.map(|member| GroupId::Named(member.group));
                 let mut peers = world.consumers.values().filter(|it| it.id == *id || Some(it.group()) == group);

@@ -14,6 +14,9 @@ pub const QUEUED_MESSAGES_MAX: usize = 256;
 /// Records outlive their client's handle, so all external ones are numbered under this index.
 pub const EXTERNAL_PRODUCER: ProducerIndex = ProducerIndex(100);
 
+/// Shared by a served cluster's clients for which no handle is left.
+pub const OVERFLOW_CLIENT_ID: &str = "other-clients";
+
 /// The longest string in Kafka's protocol and in a coordinator's records.
 pub(crate) const STRING_BYTES_MAX: usize = 32_767;
 /// Leaves room for the suffix of a member id.

@@ -59,6 +59,16 @@ macro_rules! requests {
         }
 
         impl ApiKey {
+            pub(crate) const ALL: &[ApiKey] = &[$(ApiKey::$name,)+ $(ApiKey::$admin,)+];
+
+            #[must_use]
+            pub fn name(self) -> &'static str {
+                match self {
+                    $(ApiKey::$name => stringify!($name),)+
+                    $(ApiKey::$admin => stringify!($admin),)+
+                }
+            }
+
             #[must_use]
             pub fn versions(self) -> RangeInclusive<i16> {
                 match self {

@@ -6,6 +6,7 @@ mod application;
 mod cluster;
 mod complete;
 mod consumer;
+pub(crate) mod faults;
 pub(crate) mod features;
 pub(crate) mod parse;
 mod print;

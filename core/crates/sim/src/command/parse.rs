@@ -1,6 +1,7 @@
 //! Text to commands. Total: every line is either understood or a problem with its place; nothing is lost.
 
 mod aliases;
+mod deferred;
 mod duration;
 mod group_options;
 mod line;
@@ -19,6 +20,7 @@ use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
 use crate::rules::truncation_rule::TruncationRule;
 pub use aliases::aliases;
+pub(crate) use deferred::{BrokerRole, DeferredCommand, deferred_commands};
 pub use duration::format_ms;
 pub(super) use duration::parse_ms;
 pub(super) use line::{Arguments, Read};
@@ -65,6 +67,7 @@ fn statement(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> 
         "supervise" => {
             Statement::Supervise { consumer: consumer(rest)?, delay_ms: rest.needed_number("delay.ms", 1, 86_400_000)? }
         }
+        _ if let Some(statement) = super::faults::parse::statement(word, rest)? => Statement::Fault(statement),
         _ => match super::features::statement(word, rest)? {
             Some(statement) => Statement::Feature(statement),
             None => scoped_command(word, rest, version)?,

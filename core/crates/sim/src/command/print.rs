@@ -1,5 +1,6 @@
 //! Commands as text: the mirror of `parse.rs`, in the same order.
 
+use super::faults::FaultStatement;
 use super::parse::Parser;
 use super::{Command, ElectionType, Link, Schedule, version};
 use crate::command::statement::{Scenario, Statement};
@@ -53,6 +54,12 @@ impl fmt::Display for Statement {
             Statement::ResizeDisk { broker, bytes } => write!(f, "resize-disk {broker} bytes={bytes}"),
             Statement::Supervise { consumer, delay_ms } => write!(f, "supervise {consumer} delay.ms={delay_ms}"),
             Statement::Feature(statement) => write!(f, "{} {statement}", self.word()),
+            Statement::Fault(FaultStatement::Add(rule)) => write!(f, "fault {rule}"),
+            Statement::Fault(FaultStatement::Release(name) | FaultStatement::Clear(Some(name))) => {
+                write!(f, "{} {name}", self.word())
+            }
+            Statement::Fault(FaultStatement::Clear(None)) => f.write_str(self.word()),
+            Statement::Deferred(command) => command.fmt(f),
             // The parser rejects this line, so a script never loses a request unnoticed.
             Statement::External(_) => f.write_str(self.word()),
             Statement::WithOptions { command, index: None, settings } => write!(f, "{command}{settings}"),

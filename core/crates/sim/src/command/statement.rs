@@ -2,9 +2,10 @@
 //!
 //! [`Command`] and [`Script`](super::Script) are released and exhaustive, so new syntax is a [`Statement`].
 
+use super::faults::FaultStatement;
 use super::features::settings::{AddedSettings, BrokerFeatures};
 use super::features::statement::FeatureStatement;
-use super::parse::Parser;
+use super::parse::{DeferredCommand, Parser};
 use super::topic::partition::NewPartition;
 use super::{Command, ElectionType, Link, Problem, VERSION};
 use crate::application::{DatabaseName, DatabaseRole, HandlerSettings};
@@ -62,6 +63,9 @@ pub enum Statement {
         delay_ms: u32,
     },
     Feature(FeatureStatement),
+    Fault(FaultStatement),
+    /// `crash leader(orders-0)`: the broker is looked up when the line runs.
+    Deferred(DeferredCommand),
     /// An input from outside the simulation. It has no text form.
     External(ExternalInput),
 }
@@ -98,6 +102,8 @@ impl Statement {
             | Statement::ResizeDisk { .. }
             | Statement::Supervise { .. }
             | Statement::Feature(_)
+            | Statement::Fault(_)
+            | Statement::Deferred(_)
             | Statement::External(_) => None,
         }
     }

@@ -5,6 +5,7 @@
 use super::Command;
 use super::reference::{CommandDoc, Section, options};
 use crate::application::DatabaseRole;
+use crate::command::faults::FaultStatement;
 use crate::command::features::statement::FeatureStatement;
 use crate::command::statement::Statement;
 
@@ -68,6 +69,7 @@ macro_rules! commands {
             pub fn word(&self) -> &'static str {
                 match self {
                     Statement::Command(command) | Statement::WithOptions { command, .. } => command.word(),
+                    Statement::Deferred(command) => command.word(),
                     Statement::External(_) => "external-client",
                     $($($statement => $word,)?)+
                 }
@@ -77,7 +79,7 @@ macro_rules! commands {
 }
 
 commands! {
-    Cluster => "cluster" in Cluster with CLUSTER, TOPIC_SETTINGS, BROKER_FEATURES {
+    Cluster => "cluster" in Cluster with CLUSTER, TOPIC_SETTINGS, TIMINGS, BROKER_FEATURES {
         example: "cluster brokers=3 controllers=1",
         summary: "starts brokers 1 to n",
         details: "Must come first, and only once. Before version 4, it also creates the topic `t1`.",
@@ -469,5 +471,20 @@ commands! {
         example: "page-cache 1 bytes=100000 disk.bytes.per.second=50000",
         summary: "gives a broker a page cache, or resizes it",
         details: "A new cache is empty, so the broker's logs are flushed first. Without one, reads take no time.",
+    }
+    [Statement::Fault(FaultStatement::Add(_))] => "fault" in Network with FAULT {
+        example: "fault slow-commit hold api=OffsetCommit",
+        summary: "adds a rule that holds, delays, drops or fails clients' requests, or runs commands at one",
+        details: "Needs version 4. See [Faults at a request](faults.md).",
+    }
+    [Statement::Fault(FaultStatement::Release(_))] => "release-fault" in Network {
+        example: "release-fault slow-commit",
+        session: "fault slow-fetch hold api=Fetch\nwait 1s\nrelease-fault slow-fetch",
+        summary: "releases what a rule is holding or delaying, and keeps the rule",
+    }
+    [Statement::Fault(FaultStatement::Clear(_))] => "clear-fault" in Network {
+        example: "clear-fault slow-commit",
+        session: "fault slow-write hold api=Produce\nwait 1s\nclear-fault slow-write",
+        summary: "removes a rule and releases what it is holding; without a name, all rules",
     }
 }

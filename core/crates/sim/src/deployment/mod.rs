@@ -249,7 +249,8 @@ impl Deployment {
         let now = self.now;
         match travel {
             Travel::Request(id, said) => {
-                let group = self.coordinator.get_or_insert_with(|| Coordinated::for_first(&said, now));
+                let group =
+                    self.coordinator.get_or_insert_with(|| Coordinated::for_request(&said, Default::default(), now));
                 let answers = group.take(id, &said, &self.topics, now);
                 self.answer(answers);
             }

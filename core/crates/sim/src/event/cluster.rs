@@ -203,6 +203,8 @@ pub enum ClusterRefusal {
     Application(ApplicationRefusal),
     #[doc(hidden)]
     Feature(crate::features::FeatureRefusal),
+    #[doc(hidden)]
+    Fault(crate::features::FaultRefusal),
     /// A broker keeps its `node.id` while an external client is connected.
     #[doc(hidden)]
     NodeIdInUse(BrokerId),

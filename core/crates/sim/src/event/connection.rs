@@ -42,6 +42,8 @@ pub enum ConnectionEventKind {
         group: GroupId,
         partition: PartitionId,
     },
+    /// One of the lab's limits has kept a topic from being created on demand. The response has no field for the reason.
+    AutoCreationRefused(String),
     /// To a producer without a transactional id.
     ProducerIdIssued(ProducerId),
     /// There is no response with `acks=0`, or if the client has gone.

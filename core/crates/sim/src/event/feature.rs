@@ -1,7 +1,7 @@
 //! How the events and refusals of the optional features fit into the released types.
 
 use super::{ClusterRefusal, EventKind, Refusal, RoutineEvent, Subject};
-use crate::features::{FeatureEvent, FeatureRefusal, ShareEvent, TierEvent, TierProblem};
+use crate::features::{FaultRefusal, FeatureEvent, FeatureRefusal, ShareEvent, TierEvent, TierProblem};
 use crate::ids::Endpoint;
 
 impl EventKind {
@@ -16,6 +16,7 @@ impl FeatureEvent {
     pub(super) fn subjects(&self) -> Vec<Subject> {
         use ShareEvent::{Assigned, ConsumerStarted, Joined, Left};
         match (self, self.actor()) {
+            (Self::Fault(_), _) => Vec::new(),
             (Self::Tier(TierEvent::ReplicaRebuilt { broker, .. }), _) => {
                 vec![Subject::Log(*broker), Subject::Segments(*broker), Subject::HighWatermark(*broker)]
             }
@@ -34,6 +35,12 @@ impl FeatureEvent {
 impl From<FeatureRefusal> for Refusal {
     fn from(refusal: FeatureRefusal) -> Self {
         ClusterRefusal::Feature(refusal).into()
+    }
+}
+
+impl From<FaultRefusal> for Refusal {
+    fn from(refusal: FaultRefusal) -> Self {
+        ClusterRefusal::Fault(refusal).into()
     }
 }
 

@@ -1,9 +1,9 @@
 //! What the optional features do. An event with offsets is about its `Event::partition`.
 
 use super::{
-    AcknowledgeType, BatchRead, ClientOptions, DelayedFetch, Delivery, GroupName, GroupOverrides, HeldResponse,
-    InFlightRecord, MemberId, PageCacheSettings, ReadReplica, Remark, RemoteSegment, RemoteStore, SessionKey,
-    ShareConsumer, ShareMessage, SharePartition, ShareSession, TierSettings,
+    AcknowledgeType, BatchRead, ClientOptions, DelayedFetch, Delivery, FaultEvent, GroupName, GroupOverrides,
+    HeldResponse, InFlightRecord, MemberId, PageCacheSettings, ReadReplica, Remark, RemoteSegment, RemoteStore,
+    SessionKey, ShareConsumer, ShareMessage, SharePartition, ShareSession, TierSettings,
 };
 use crate::client::Errors;
 use crate::command::ConsumerSettings;
@@ -18,6 +18,7 @@ pub enum FeatureEvent {
     Tier(TierEvent),
     Zone(ZoneEvent),
     Cache(BrokerId, CacheEvent),
+    Fault(FaultEvent),
     /// Bookkeeping: a broker or client notes something that changes no outcome by itself.
     Noted(Note),
 }
@@ -229,7 +230,9 @@ impl FeatureEvent {
                 | T::OffsetMoved { leader: broker, .. }
                 | T::ReplicaRebuilt { broker, .. },
             ) => Some((*broker).into()),
-            Self::Share(_, S::Configured(_) | S::OffsetAltered { .. } | S::Deleted)
+            Self::Fault(FaultEvent::Fired { request, .. }) => Some(request.to),
+            Self::Fault(_)
+            | Self::Share(_, S::Configured(_) | S::OffsetAltered { .. } | S::Deleted)
             | Self::Tier(T::Configured { .. } | T::StoreChanged(_))
             | Self::Noted(_) => None,
         }
@@ -250,6 +253,7 @@ impl FeatureEvent {
                 records.is_empty() && *cause == ShareCause::Unloaded
             }
             Self::Cache(_, CacheEvent::Read { batches, .. }) => batches.iter().all(|batch| batch.is_hit),
+            Self::Fault(event) => matches!(event, FaultEvent::Matched { .. }),
             _ => matches!(self, Self::Noted(_) | Self::Cache(_, CacheEvent::ResponseReleased { .. })),
         }
     }

@@ -1,10 +1,11 @@
-//! The state and events of the optional features: share groups, tiered storage, fetching from followers, compression
-//! and the page cache.
+//! The state and events of the optional features: share groups, tiered storage, fetching from followers, compression,
+//! the page cache and fault rules.
 //!
 //! Their settings and statements are in `command/features/`, and the handlers in `world/features/`.
 //! `kafka-lab` doesn't re-export this module.
 
 mod event;
+mod fault;
 mod page_cache;
 mod refusal;
 mod share;
@@ -19,6 +20,7 @@ pub use crate::rules::share_partition::{
 };
 pub use crate::state::consumer::subscription::ReadReplica;
 pub use event::*;
+pub use fault::*;
 pub use page_cache::*;
 pub use refusal::*;
 pub use share::*;

@@ -12,6 +12,7 @@ use crate::client::{
 };
 use crate::command::{Command, Problem};
 use crate::event::{ClusterRefusal, ConnectionEventKind, Event, EventKind, ProducerEvent, Refusal};
+use crate::features::{FaultEvent, FeatureEvent};
 use crate::ids::{BrokerId, Offset, PartitionId, Tick, TopicName};
 use crate::scenario::{ParsedScenario, Scenario, Statement};
 use crate::timeline::LiveRun;
@@ -63,12 +64,17 @@ enum Mode {
 struct Inbox {
     outputs: Vec<Output>,
     refusal: Option<Refusal>,
+    /// A fault rule has fired since the last input, so a refusal is one of its commands'.
+    is_in_rule: bool,
+    rule_refusal: Option<Refusal>,
     events: Vec<Arc<Event>>,
 }
 
 impl Inbox {
     fn observe(&mut self, event: &Event) {
         match &event.kind {
+            kind if let Some(FeatureEvent::Fault(FaultEvent::Fired { .. })) = kind.feature() => self.is_in_rule = true,
+            EventKind::Refused(refusal) if self.is_in_rule => _ = self.rule_refusal.get_or_insert(*refusal),
             EventKind::Refused(refusal) => _ = self.refusal.get_or_insert(*refusal),
             EventKind::Producer { event, .. } if let ProducerEvent::External(event) = &**event => match &event.kind {
                 ConnectionEventKind::ResponseReceived(it) => {
@@ -150,9 +156,9 @@ impl Gateway {
         self.parsing_context().parse_insertion(self.world().names(), text)
     }
 
-    /// The first refusal of one of the script's own lines since the last input.
+    /// The first refusal of one of the script's own lines since the last input, or else of a fault rule's command.
     pub fn take_refusal(&mut self) -> Option<Refusal> {
-        self.inbox.refusal.take()
+        self.inbox.refusal.take().or_else(|| self.inbox.rule_refusal.take())
     }
 
     pub fn advance_to(&mut self, time: Tick) {
@@ -243,9 +249,9 @@ impl Gateway {
         if self.run.is_cut() {
             return Err(ExecuteError::RunStopped);
         }
-        self.inbox.refusal = None;
+        (self.inbox.refusal, self.inbox.is_in_rule) = (None, false);
         self.run.insert(&mut self.inputs, &[statement]);
         self.advance_to(self.now());
-        self.take_refusal().map_or(Ok(()), |refusal| Err(ExecuteError::Refused(refusal)))
+        self.inbox.refusal.take().map_or(Ok(()), |refusal| Err(ExecuteError::Refused(refusal)))
     }
 }

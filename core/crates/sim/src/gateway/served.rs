@@ -15,11 +15,13 @@ pub struct ServeOptions {
     pub rules: Option<SharedRules>,
     /// The limit on [`World::memory_bytes`].
     pub memory_bytes_max: u64,
+    /// Gives the cluster and its topics other ids than another cluster with the same script.
+    pub id_salt: u64,
 }
 
 impl Default for ServeOptions {
     fn default() -> Self {
-        ServeOptions { rules: None, memory_bytes_max: 1 << 30 }
+        ServeOptions { rules: None, memory_bytes_max: 1 << 30, id_salt: 0 }
     }
 }
 
@@ -28,7 +30,7 @@ impl Gateway {
     /// caller has to [take the events](Gateway::take_events) regularly.
     #[must_use]
     pub fn serve(script: &Scenario, now: Tick, options: ServeOptions) -> Self {
-        let run = LiveRun::of(World::served(script.seed, options.memory_bytes_max), options.rules);
+        let run = LiveRun::of(World::served(script.seed, options.id_salt, options.memory_bytes_max), options.rules);
         Gateway::new(run, Mode::Served, script, now)
     }
 

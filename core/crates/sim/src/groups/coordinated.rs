@@ -7,6 +7,8 @@ use super::consumer::{
 use super::{GroupAnswer, GroupRecord, GroupRequest, Who};
 use crate::assignors::{Assignment, Assignor, Group, assign};
 use crate::client::admin::{GroupDescription, GroupListing};
+use crate::command::Timings;
+use crate::fingerprint::HashedIfSet;
 use crate::ids::{Endpoint, MessageId, Names, PartitionId, Tick, TopicName};
 use crate::pairs::InOrder;
 use crate::records::{TopicIds, TopicSizes};
@@ -22,8 +24,17 @@ type PatternMatcher<'a> = &'a dyn Fn(&str) -> Option<BTreeSet<String>>;
 /// `group.consumer.assignors`.
 pub(crate) const ASSIGNORS: &[&str] = &["uniform", "range"];
 
-pub(crate) const CLASSIC: GroupSettings = GroupSettings { initial_delay_ms: 3_000, session_least_ms: 6_000 };
-const CONSUMER: ConsumerGroupSettings = ConsumerGroupSettings { session_ms: 45_000, assignment_interval_ms: 1_000 };
+impl Timings {
+    fn classic(self) -> GroupSettings {
+        let session_least_ms = self.classic_min_session_ms.into();
+        GroupSettings { initial_delay_ms: self.initial_rebalance_delay_ms.into(), session_least_ms }
+    }
+
+    fn consumer(self) -> ConsumerGroupSettings {
+        let assignment_interval_ms = self.assignment_interval_ms.into();
+        ConsumerGroupSettings { session_ms: self.consumer_session_ms.into(), assignment_interval_ms }
+    }
+}
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Coordinated {
@@ -37,6 +48,7 @@ pub struct Coordinated {
     unwritten: Vec<GroupRecord>,
     /// Answers that go out once that is committed.
     held: BTreeMap<MessageId, GroupAnswer>,
+    timings: HashedIfSet<Timings>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -47,25 +59,23 @@ enum EitherGroup {
 
 impl Coordinated {
     /// An empty group, of the protocol that the first request is in.
-    #[must_use]
-    pub fn for_first(request: &GroupRequest, now: Tick) -> Self {
-        match request {
-            GroupRequest::Consumer(_) => {
-                Coordinated::of(EitherGroup::Consumer(ConsumerGroup::new(CONSUMER, now)), Some(now))
-            }
-            _ => Coordinated::empty(now),
-        }
+    pub(crate) fn for_request(request: &GroupRequest, timings: Timings, now: Tick) -> Self {
+        let GroupRequest::Consumer(_) = request else { return Coordinated::classic(timings, now) };
+        Coordinated::of(EitherGroup::Consumer(ConsumerGroup::new(timings.consumer(), now)), timings, Some(now))
     }
 
-    /// An empty group of the classic protocol.
-    #[must_use]
-    pub fn empty(now: Tick) -> Self {
-        Coordinated::of(EitherGroup::Classic(ClassicGroup::new(CLASSIC, now)), Some(now))
+    pub(crate) fn classic(timings: Timings, now: Tick) -> Self {
+        Coordinated::of(EitherGroup::Classic(ClassicGroup::new(timings.classic(), now)), timings, Some(now))
     }
 
     /// A group as its last coordinators have written it; none if they have deleted it.
-    #[must_use]
-    pub fn of_records(records: Vec<GroupRecord>, topics: &GroupTopics, ids: &TopicIds, now: Tick) -> Option<Self> {
+    pub(crate) fn load(
+        records: Vec<GroupRecord>,
+        topics: &GroupTopics,
+        ids: &TopicIds,
+        timings: Timings,
+        now: Tick,
+    ) -> Option<Self> {
         let (mut classic, mut consumer) = (None, Vec::new());
         for record in records {
             match record {
@@ -75,17 +85,17 @@ impl Coordinated {
         }
         if let Some(record) = classic {
             let empty_since = record.members.is_empty().then_some(Tick(record.since_ms));
-            let group = ClassicGroup::of_record(&record, CLASSIC, now);
-            return Some(Coordinated::of(EitherGroup::Classic(group), empty_since));
+            let group = ClassicGroup::of_record(&record, timings.classic(), now);
+            return Some(Coordinated::of(EitherGroup::Classic(group), timings, empty_since));
         }
-        let group = ConsumerGroup::of_records(consumer, CONSUMER, now, &named(topics), ids)?;
+        let group = ConsumerGroup::of_records(consumer, timings.consumer(), now, &named(topics), ids)?;
         let empty_since = group.members().is_empty().then_some(now);
-        Some(Coordinated::of(EitherGroup::Consumer(group), empty_since))
+        Some(Coordinated::of(EitherGroup::Consumer(group), timings, empty_since))
     }
 
-    fn of(group: EitherGroup, empty_since: Option<Tick>) -> Self {
+    fn of(group: EitherGroup, timings: Timings, empty_since: Option<Tick>) -> Self {
         let (waiting, unwritten, held) = (BTreeMap::new(), Vec::new(), BTreeMap::new());
-        Coordinated { group, waiting, asked: 0, empty_since, unwritten, held }
+        Coordinated { group, waiting, asked: 0, empty_since, unwritten, held, timings: HashedIfSet(timings) }
     }
 
     /// What has changed with the last request, or by time, and must outlast this coordinator.
@@ -217,16 +227,21 @@ impl Coordinated {
                 let moved = group.move_out();
                 let answers = self.answers();
                 self.unwritten.extend(self.tombstones());
-                self.group = EitherGroup::Consumer(ConsumerGroup::move_in(moved, CONSUMER, now, &named(topics)));
+                self.group = EitherGroup::Consumer(ConsumerGroup::move_in(
+                    moved,
+                    self.timings.0.consumer(),
+                    now,
+                    &named(topics),
+                ));
                 return answers;
             }
             (EitherGroup::Classic(_), GroupRequest::Consumer(beat)) if is_empty && beat.epoch == 0 => {
                 self.unwritten.extend(self.tombstones());
-                self.group = EitherGroup::Consumer(ConsumerGroup::new(CONSUMER, now));
+                self.group = EitherGroup::Consumer(ConsumerGroup::new(self.timings.0.consumer(), now));
             }
             (EitherGroup::Consumer(_), GroupRequest::Join(join)) if is_empty && join.member.is_empty() => {
                 self.unwritten.extend(self.tombstones());
-                self.group = EitherGroup::Classic(ClassicGroup::new(CLASSIC, now));
+                self.group = EitherGroup::Classic(ClassicGroup::new(self.timings.0.classic(), now));
             }
             _ => {}
         }
@@ -237,7 +252,7 @@ impl Coordinated {
     fn fall_back(&mut self, now: Tick) {
         let EitherGroup::Consumer(group) = &mut self.group else { return };
         if let Some((moved, rebalances)) = group.move_out() {
-            self.group = EitherGroup::Classic(ClassicGroup::move_in(moved, rebalances, CLASSIC, now));
+            self.group = EitherGroup::Classic(ClassicGroup::move_in(moved, rebalances, self.timings.0.classic(), now));
             self.note_records();
         }
     }
@@ -315,6 +330,17 @@ impl Coordinated {
         self.fall_back(now);
         self.note_who_is_there(now);
         self.answers()
+    }
+
+    /// Makes a classic group's members join again.
+    pub(crate) fn rebalance(&mut self, topics: &GroupTopics, now: Tick) -> Vec<(MessageId, GroupAnswer)> {
+        let mut answers = self.advance(topics, now);
+        if let EitherGroup::Classic(group) = &mut self.group {
+            group.request_rebalance();
+        }
+        self.note_records();
+        answers.extend(self.answers());
+        answers
     }
 
     fn answers(&mut self) -> Vec<(MessageId, GroupAnswer)> {

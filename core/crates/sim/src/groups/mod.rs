@@ -2,6 +2,7 @@
 //! and time go in, and what is to be done comes out.
 
 pub mod classic;
+mod compat;
 pub mod consumer;
 mod coordinated;
 mod lane;
@@ -12,7 +13,7 @@ mod payload;
 mod record;
 mod said;
 
-pub(crate) use coordinated::{ASSIGNORS, CLASSIC};
+pub(crate) use coordinated::ASSIGNORS;
 pub use coordinated::{CommitError, Coordinated, GroupPhase, GroupTopics, GroupTurn};
 pub use lane::{Lane, Span};
 pub use migration::ClassicSide;

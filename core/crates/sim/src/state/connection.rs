@@ -39,7 +39,8 @@ pub(crate) struct Connection {
     pub broker: BrokerId,
     /// Both queues have arrival times, but only their first message can arrive.
     pub requests: VecDeque<(Tick, Envelope)>,
-    pub responses: VecDeque<(Tick, ResponseEnvelope)>,
+    /// Each with the request that it answers.
+    pub responses: VecDeque<(Tick, MessageId, ResponseEnvelope)>,
     /// The broker reads no further until it has completed this.
     pub in_progress: Option<(Envelope, Vec<ApiResult<PartitionId>>)>,
     /// What the request in progress waits for, if it is an admin request.

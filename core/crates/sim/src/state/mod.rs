@@ -10,6 +10,7 @@ mod compat;
 pub(crate) mod connection;
 pub(crate) mod consumer;
 mod controller;
+pub(crate) mod faults;
 mod fingerprints;
 mod ledger;
 mod log;

@@ -3,8 +3,10 @@
 use super::message::Message;
 use super::{RequestContext, TopicId};
 use crate::command::Link;
+use crate::fingerprint::HashedIfSet;
 use crate::ids::{Endpoint, MessageId, MessageKind, Tick, TopicName};
 use crate::state::connection::Connections;
+use crate::state::faults::Faults;
 use litemap::LiteMap;
 use std::sync::Arc;
 
@@ -27,6 +29,7 @@ pub struct Network {
     /// Client requests that a broker has yet to respond to.
     pub(crate) unanswered: LiteMap<MessageId, UnansweredRequest>,
     pub(crate) external: Connections,
+    pub(crate) faults: HashedIfSet<Faults>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

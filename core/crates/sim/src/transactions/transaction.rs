@@ -299,6 +299,11 @@ impl Transaction {
         if self.times_out().is_some_and(|due| due <= now) { self.fence(None, coordinator, now) } else { Vec::new() }
     }
 
+    /// Aborts an open transaction now, as if it had timed out.
+    pub(crate) fn abort_if_open(&mut self, coordinator: &mut TransactionCoordinator, now: Tick) -> Vec<Act> {
+        if self.times_out().is_some() { self.fence(None, coordinator, now) } else { Vec::new() }
+    }
+
     /// The record that was to be written is committed, or won't be.
     pub fn written(&mut self, written: Result<(), TransactionError>, now: Tick) -> Vec<Act> {
         let Some(pending) = self.pending.take() else { return Vec::new() };

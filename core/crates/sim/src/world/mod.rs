@@ -19,6 +19,7 @@ mod coordinator;
 mod due;
 mod equality;
 mod external;
+mod fault_rules;
 mod faults;
 pub(crate) mod features;
 #[doc(hidden)]
@@ -33,6 +34,7 @@ mod partitions;
 mod producer;
 mod producer_view;
 mod recording;
+mod roles;
 mod seam;
 mod served;
 mod statements;
@@ -64,7 +66,7 @@ pub use recording::{Recording, SNAPSHOT_EVERY};
 #[doc(hidden)]
 pub use seam::Decision;
 
-use crate::command::Schedule;
+use crate::command::{Schedule, Timings};
 use crate::event::{Event, EventKind, Subject};
 use crate::features::FeatureState;
 use crate::fingerprint::HashedIfSet;
@@ -139,6 +141,8 @@ struct History {
     is_live: bool,
     /// See [`World::served`].
     memory_bytes_max: Option<u64>,
+    /// See [`World::id_seed`].
+    id_salt: u64,
     /// See [`World::without_skipping`].
     plays_idle_time: bool,
     /// Shared between snapshots, as the logs are: it grows with the run.
@@ -180,6 +184,7 @@ impl World {
                 counts: LiteMap::new(),
                 unanswered: LiteMap::new(),
                 external: crate::state::connection::Connections::default(),
+                faults: HashedIfSet::default(),
             },
             ledger: Ledger::default(),
             next_producer_id: ProducerId(0),
@@ -200,6 +205,24 @@ impl World {
     #[must_use]
     pub fn names(&self) -> &Names {
         &self.names
+    }
+
+    fn timings(&self) -> Timings {
+        self.topic.config.broker.timings.0
+    }
+
+    /// `broker.session.timeout.ms`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn broker_session_ms(&self) -> i64 {
+        self.timings().broker_session_ms.into()
+    }
+
+    /// `broker.heartbeat.interval.ms`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn broker_heartbeat_ms(&self) -> i64 {
+        self.timings().broker_heartbeat_ms.into()
     }
 
     /// A world for soaks and searches, which never ask why and never seek. The same things happen in it, but it doesn't

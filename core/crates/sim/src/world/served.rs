@@ -29,11 +29,17 @@ impl Fetchers {
 
 impl World {
     /// Like [`World::live`], but it has no latency, forgets deleted records, and refuses writes instead of stopping.
-    pub(crate) fn served(seed: u64, memory_bytes_max: u64) -> Self {
+    pub(crate) fn served(seed: u64, id_salt: u64, memory_bytes_max: u64) -> Self {
         let mut world = World::live(seed);
         world.network.latency_ms = 0;
         world.history.memory_bytes_max = Some(memory_bytes_max);
+        world.history.id_salt = id_salt;
         world
+    }
+
+    /// What the cluster's id and the topics' ids are drawn from. Two served clusters can differ in these alone.
+    pub(super) fn id_seed(&self) -> u64 {
+        self.seed ^ self.history.id_salt
     }
 
     #[doc(hidden)]

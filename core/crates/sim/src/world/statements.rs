@@ -1,10 +1,11 @@
 //! Executes statements. Those that are commands continue in `acting.rs`.
 
 use super::{Acting, Recording, World};
+use crate::command::parse::DeferredCommand;
 use crate::command::statement::Statement;
 use crate::command::{Command, Link};
 use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
-use crate::features::AddedSettings;
+use crate::features::{AddedSettings, FaultRefusal};
 use crate::ids::{MessageId, MessageKind, PartitionId};
 
 impl World {
@@ -17,6 +18,10 @@ impl World {
             Statement::Feature(ref feature) => {
                 return self.handle(statement, recording, |acting| acting.execute_feature(feature));
             }
+            Statement::Fault(ref fault) => {
+                return self.handle(statement, recording, |acting| acting.execute_fault(fault));
+            }
+            Statement::Deferred(ref command) => return self.execute_deferred(command, recording),
             Statement::NodeIds(ids) => return self.handle(statement, recording, |acting| acting.set_node_ids(ids)),
             Statement::AddPartition(ref new) => {
                 return self.handle(statement, recording, |acting| acting.add_partition(new));
@@ -58,6 +63,14 @@ impl World {
                 self.act(self.entry_partition(), recording, |acting| acting.perform_with(&command, settings))
             }
             Err(refusal) => self.handle(statement, recording, |_| Err(refusal)),
+        }
+    }
+
+    pub(super) fn execute_deferred(&mut self, command: &DeferredCommand, recording: &mut Recording) {
+        let resolved = command.resolve(&self.names, |role| self.broker_in_role(role));
+        match resolved.and_then(|statements| statements.ok_or(FaultRefusal::StaleCommand.into())) {
+            Ok(statements) => statements.iter().for_each(|statement| self.execute(statement, recording)),
+            Err(refusal) => self.handle(&Statement::Deferred(command.clone()), recording, |_| Err(refusal)),
         }
     }
 

@@ -8,9 +8,7 @@ use super::{
 use crate::command::CleanupPolicy;
 use crate::ids::{BrokerId, PartitionId};
 use crate::state::Known;
-use crate::world::{
-    Broker, BrokerView, HEARTBEAT_INTERVAL_MS, PartitionView, Process, Role, SESSION_TIMEOUT_MS, World,
-};
+use crate::world::{Broker, BrokerView, PartitionView, Process, Role, World};
 
 /// A follower is always briefly behind. It is only pointed out once the first record that it lacks is this old.
 pub(crate) const LAGGING_MS: i64 = 500;
@@ -83,8 +81,8 @@ impl Source<'_> {
             if controller.image.brokers.get(&id).is_none_or(|registered| registered.fenced) {
                 node.notes.push(Note::Fenced);
             } else if let Some(session) = controller.sessions.get(&id) {
-                let session = (session.heard.plus_ms(SESSION_TIMEOUT_MS), SESSION_TIMEOUT_MS);
-                node.session = self.countdown(node.health, session, HEARTBEAT_INTERVAL_MS);
+                let session = (session.heard.plus_ms(self.world.broker_session_ms()), self.world.broker_session_ms());
+                node.session = self.countdown(node.health, session, self.world.broker_heartbeat_ms());
             }
         }
         let used = self.world.disk_usage(id).map(|usage| Note::DiskUsed(usage.percent()));

@@ -4,9 +4,7 @@ use super::reason::{Explanation, Obstacle, Reason, Remedy};
 use crate::command::{Command, Link, Polls, Schedule};
 use crate::ids::{BrokerId, ControllerId, Endpoint, MessageId, MessageKind, Tick};
 use crate::rules::broker_session::expiry_seen_at;
-use crate::world::{
-    Asked, Asking, ControllerView, Leading, MetadataWants, PartitionView, Process, Role, SESSION_TIMEOUT_MS, World,
-};
+use crate::world::{Asked, Asking, ControllerView, Leading, MetadataWants, PartitionView, Process, Role, World};
 
 /// An end that does not work.
 pub(super) fn stopped(world: &World, end: Endpoint) -> Option<Obstacle> {
@@ -163,7 +161,7 @@ fn taken_until(world: &World, id: BrokerId) -> Option<Tick> {
     let known = active.image.brokers.get(&id)?;
     let start = world.brokers.get(&id)?.duties.start;
     let session = active.sessions.get(&id)?;
-    (known.start != start).then(|| session.heard.plus_ms(SESSION_TIMEOUT_MS + 1))
+    (known.start != start).then(|| session.heard.plus_ms(world.broker_session_ms() + 1))
 }
 
 /// What keeps a broker from replaying what the controller has written.
@@ -215,7 +213,7 @@ pub(super) fn session_ends(world: &World, id: BrokerId) -> Option<Remedy> {
     let active = world.active_controller()?;
     let alive = active.image.brokers.get(&id).is_some_and(|known| !known.fenced);
     let session = active.sessions.get(&id).filter(|_| alive)?;
-    let seen_at = expiry_seen_at(session.heard, active.active_since, SESSION_TIMEOUT_MS);
+    let seen_at = expiry_seen_at(session.heard, active.active_since, world.broker_session_ms());
     Some(match world.schedule {
         Schedule::Automatic => until(world, seen_at),
         Schedule::ByHand => Remedy::Do(Command::Fence { broker: id }),

@@ -324,7 +324,9 @@ fn pending((id, record): &(RecordId, Record)) -> PendingRecord {
 
 pub(super) fn flying(view: PartitionView<'_>, travel: &OnTheWay) -> FlyingMessage {
     let message = &travel.message;
-    let moves = view.world.schedule == Schedule::Automatic && !view.world.network.held.contains_key(&message.link());
+    let moves = view.world.schedule == Schedule::Automatic
+        && !view.world.network.held.contains_key(&message.link())
+        && view.world.message_released_at(message).is_some();
     FlyingMessage {
         id: message.id,
         lane: None,

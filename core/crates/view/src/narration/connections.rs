@@ -17,6 +17,7 @@ pub(super) fn sentence(client: Sentence, event: &ConnectionEvent) -> Option<Sent
         Kind::FetchRescheduled { .. } => (" updates a replication quota through ".into(), "."),
         Kind::OffsetDeleted { .. } => (" deletes a committed offset at ".into(), "."),
         Kind::RequestValidated(..) | Kind::RequestDelayed(_) => ("'s request is being handled by ".into(), "."),
+        Kind::AutoCreationRefused(_) => (" asks ".into(), " for a topic that the lab has no room for."),
         Kind::ProducerIdIssued(id) => (format!(" is given producer id {id} by "), "."),
         Kind::RequestCompleted { .. } => ("'s request is completed by ".into(), "."),
         Kind::ResponseReceived(envelope) => {

@@ -60,6 +60,7 @@ pub(super) fn sentence(event: &FeatureEvent) -> Sentence {
         FeatureEvent::Tier(ref event) => tier(event),
         FeatureEvent::Zone(event) => zone(event),
         FeatureEvent::Cache(id, ref event) => cache(id, event),
+        FeatureEvent::Fault(ref event) => super::faults::sentence(event),
         FeatureEvent::Noted(Note::BrokersConfigured | Note::ClientConfigured(..) | Note::Rebalanced(_)) => {
             plain("the change takes effect.")
         }

@@ -9,7 +9,7 @@ use super::{Noun, Sentence};
 use crate::command::Command;
 use crate::event::{Event, EventKind};
 use crate::timeline::Run;
-use crate::world::{MetadataRecord, SESSION_TIMEOUT_MS};
+use crate::world::MetadataRecord;
 
 /// The event's [`story`](super::story()), with what only its run can tell.
 #[must_use]
@@ -24,7 +24,7 @@ fn shortcut(run: &Run, event: &Event) -> Sentence {
     let executed = usize::try_from(event.id.0).ok().and_then(|moment| run.executed_at(moment));
     match (&**record, executed.and_then(|executed| executed.line.statement.as_command())) {
         (MetadataRecord::BrokerRegistrationChange { fenced: true, .. }, Some(Command::Fence { .. })) => {
-            let wait = duration(SESSION_TIMEOUT_MS);
+            let wait = duration(run.end().broker_session_ms());
             Sentence::new().say(format!(" This is a shortcut. A real controller first waits {wait} for a heartbeat."))
         }
         _ => Sentence::new(),

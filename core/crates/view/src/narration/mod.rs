@@ -9,6 +9,7 @@ mod captions;
 mod cluster;
 mod connections;
 pub(crate) mod consumer;
+mod faults;
 mod features;
 mod folding;
 mod groups;

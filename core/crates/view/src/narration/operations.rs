@@ -132,6 +132,7 @@ pub(super) fn refused(refusal: ClusterRefusal) -> String {
             format!("consumer {id} isn't assigned {partition} (IllegalStateException); choose one of its partitions")
         }
         ClusterRefusal::Application(refusal) => super::applications::refusal(refusal),
+        ClusterRefusal::Fault(refusal) => super::faults::refusal(refusal),
         ClusterRefusal::Feature(refusal) => super::features::refusal(refusal),
         ClusterRefusal::NoTopics => String::from("there is no topic; `topic orders partitions=3` creates one"),
         ClusterRefusal::AmbiguousTopic { topics, count, partition } => which_topic(&topics, count, partition),

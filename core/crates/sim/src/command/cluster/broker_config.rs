@@ -1,5 +1,6 @@
 //! Settings that all brokers share: defaults for new topics, the internal topics, and expiry times.
 
+use super::Timings;
 use crate::command::features::settings::BrokerFeatures;
 use crate::command::parse::{Arguments, Read, yes_or_no};
 use crate::command::topic::parse::PARTITIONS_MOST;
@@ -55,6 +56,7 @@ pub struct BrokerConfig {
     /// Set when the cluster starts, if `node-ids` came first.
     pub(crate) has_named_brokers: HashedIfSet<bool>,
     pub(crate) features: HashedIfSet<BrokerFeatures>,
+    pub(crate) timings: HashedIfSet<Timings>,
 }
 
 impl Default for BrokerConfig {
@@ -80,6 +82,7 @@ impl Default for BrokerConfig {
             forbids_auto_creation: HashedIfSet(false),
             has_named_brokers: HashedIfSet(false),
             features: HashedIfSet::default(),
+            timings: HashedIfSet::default(),
         }
     }
 }
@@ -115,6 +118,7 @@ impl BrokerConfig {
                 .unwrap_or(default.transaction_min_isr),
             forbids_auto_creation: HashedIfSet(yes_or_no(rest, Self::AUTO_CREATE)? == Some(false)),
             features: HashedIfSet(BrokerFeatures::parse(rest)?),
+            timings: HashedIfSet(Timings::parse(rest)?),
             ..default
         };
         for (name, min, value) in config.sizes_and_times() {
@@ -154,6 +158,7 @@ impl BrokerConfig {
         numbers.extend(replicas.into_iter().filter_map(|(name, value)| Some((name, u32::from(value?)))));
         numbers.extend(self.sizes_and_times().map(|(name, _, value)| (name, *value)));
         numbers.extend(self.retention_check_ms.0.map(|ms| (RETENTION_CHECK, ms)));
+        numbers.extend(self.timings.0.numbers());
         numbers
     }
 }

@@ -4,8 +4,10 @@ mod broker_config;
 pub(super) mod options;
 pub(super) mod parse;
 mod print;
+pub(super) mod timings;
 
 pub use broker_config::BrokerConfig;
+pub(crate) use timings::Timings;
 
 pub use crate::client::MAX_BROKERS;
 

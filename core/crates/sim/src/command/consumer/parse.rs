@@ -86,13 +86,24 @@ fn membership(rest: &mut Arguments) -> Read<Option<Membership>> {
         instance_id,
         client_id: name_option(rest, "client.id", NameKind::ClientId)?,
         every_topic: yes_or_no(rest, "every.topic")?.unwrap_or(default.every_topic),
-        session_ms: rest.number("session.timeout.ms", 6_000, 1_800_000)?.unwrap_or(default.session_ms),
+        session_ms: session_ms(rest, protocol.unwrap_or_default(), default.session_ms)?,
         heartbeat_ms: rest.number("heartbeat.interval.ms", 1, 600_000)?.unwrap_or(default.heartbeat_ms),
         max_poll_interval_ms: rest
             .number("max.poll.interval.ms", 1, i64::from(i32::MAX))?
             .unwrap_or(default.max_poll_interval_ms),
         ..default
     }))
+}
+
+/// A coordinator would refuse a classic member whose session is out of the cluster's bounds.
+fn session_ms(rest: &mut Arguments, protocol: GroupProtocol, default_ms: u32) -> Read<u32> {
+    let (min_ms, max_ms) = (rest.timings.classic_min_session_ms.max(1), rest.timings.classic_max_session_ms);
+    match rest.number("session.timeout.ms", min_ms.into(), max_ms.into())? {
+        None if protocol == GroupProtocol::Classic && !rest.timings.allows_session(default_ms.into()) => {
+            Err(rest.lacks("session.timeout.ms"))
+        }
+        given => Ok(given.unwrap_or(default_ms)),
+    }
 }
 
 const RESETS: [&str; 4] = ["earliest", "latest", "none", "by_duration:P1D"];

@@ -10,7 +10,7 @@ use self::settings::{
 use self::statement::{Acknowledge, FeatureStatement};
 use super::parse::{Arguments, Read, broker, consumer, group, group_name, partition, topic_of, yes_or_no};
 use super::print::Value;
-use super::{Expected, OffsetReset, read_reset};
+use super::{Expected, OffsetReset, Timings, read_reset};
 use crate::ids::{Offset, Rack};
 use crate::rules::share_partition::AcknowledgeType;
 use std::fmt;
@@ -43,6 +43,7 @@ pub(super) fn requirement(name: &str) -> Option<&'static str> {
     match name {
         "client.rack" => Some("up to 25 characters on a `consumer` line, and a cluster with `replica.selector.class`"),
         "compression.type" => Some("`gzip` or `lz4`, on a `producer` line in version 4"),
+        _ if Timings::NAMES.contains(&name) => Some("`version 4` at the top of the script"),
         _ => TierSettings::has_name(name)
             .then_some("a `topic` or `config` line, and a cluster with `remote.log.storage.system.enable=true`"),
     }

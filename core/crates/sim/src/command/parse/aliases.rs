@@ -3,7 +3,8 @@
 use super::{Arguments, duration};
 
 /// A command, one of Kafka's names, and the option that it stands for.
-const SYNONYMS: [(&str, &str, &str); 5] = [
+const SYNONYMS: [(&str, &str, &str); 6] = [
+    ("fault", "group.id", "group"),
     ("consumer", "group.id", "group"),
     ("share-consumer", "group.id", "group"),
     ("cluster", "broker.rack", "racks"),

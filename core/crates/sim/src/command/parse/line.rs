@@ -2,6 +2,7 @@
 
 use super::names::NameScope;
 use super::{Expected, Problem, duration};
+use crate::command::Timings;
 use crate::command::reference::{Parameter, has_option, prerequisite};
 use crate::ids::Names;
 
@@ -17,7 +18,7 @@ pub(super) struct Token {
     pub(super) name: Option<String>,
     pub(super) text: String,
     /// A quoted text is never the bare word `null`.
-    quoted: bool,
+    pub(super) quoted: bool,
     /// What the script says, if the token has been rewritten.
     original: Option<String>,
 }
@@ -30,6 +31,11 @@ impl Token {
     pub(super) fn rewrite(&mut self, name: &str, text: String) {
         self.original = Some(self.as_written());
         (self.name, self.text) = (Some(name.to_owned()), text);
+    }
+
+    pub(super) fn replace(&mut self, range: std::ops::Range<usize>, text: &str) {
+        self.original = Some(self.as_written());
+        self.text.replace_range(range, text);
     }
 
     fn as_written(&self) -> String {
@@ -132,6 +138,8 @@ pub(crate) struct Arguments {
     verb: Option<Token>,
     pub(super) tokens: Vec<Token>,
     pub(super) names: NameScope,
+    /// Those of the `cluster` line, once there has been one.
+    pub(crate) timings: Timings,
     /// An option that could have been there.
     lacking: Option<&'static str>,
     line: u32,
@@ -145,7 +153,8 @@ impl Arguments {
         let mut tokens = tokens(text, line)?;
         let verb = if tokens.is_empty() { None } else { Some(tokens.remove(0)) };
         let end_column = u32::try_from(text.chars().count() + 1).unwrap_or(u32::MAX);
-        Ok(Arguments { verb, tokens, names: NameScope::default(), lacking: None, line, end_column, trace: None })
+        let (names, timings) = Default::default();
+        Ok(Arguments { verb, tokens, names, timings, lacking: None, line, end_column, trace: None })
     }
 
     pub(crate) fn declared_names(&self) -> Names {

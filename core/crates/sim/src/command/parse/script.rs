@@ -2,14 +2,14 @@
 
 use super::group_options::GroupOptions;
 use super::names::NameScope;
-use super::{Arguments, Expected, NEEDS_VERSION_4, Problem, Read, aliases, statement, unknown};
+use super::{Arguments, Expected, NEEDS_VERSION_4, Problem, Read, aliases, deferred, statement, unknown};
 use crate::client::NodeIds;
 use crate::command::features::settings::BrokerFeatures;
 use crate::command::reference::Parameter;
 use crate::command::statement::{Line, ParsedScenario, Scenario, Statement};
 use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
 use crate::command::words::WORDS;
-use crate::command::{Command, VERSION, VERSION_WITH_KAFKA_DEFAULTS, version};
+use crate::command::{Command, Timings, VERSION, VERSION_WITH_KAFKA_DEFAULTS, version};
 use crate::ids::{ConsumerIndex, NameKind, Names};
 use crate::text::{lines, without_mark};
 
@@ -34,6 +34,7 @@ pub(crate) struct Parser {
     has_statements: bool,
     /// Set by the `cluster` line.
     brokers: Option<BrokerFeatures>,
+    timings: Timings,
 }
 
 impl Scenario {
@@ -67,6 +68,12 @@ impl Parser {
         parser
     }
 
+    /// For a line of the latest version that is parsed while a world runs.
+    pub(super) fn with_names(names: &Names) -> Self {
+        let names = NameScope { declared: names.clone(), ..NameScope::default() };
+        Parser { names, ..Parser::new(VERSION_WITHOUT_DEFAULT_TOPIC) }
+    }
+
     pub(crate) fn names(&self) -> &Names {
         &self.names.declared
     }
@@ -79,7 +86,9 @@ impl Parser {
         }
         let Some(command) = statement.unscoped() else { return };
         match command {
-            Command::Cluster(cluster) => self.brokers = self.brokers.or(Some(cluster.broker.features.0)),
+            Command::Cluster(cluster) if self.brokers.is_none() => {
+                (self.brokers, self.timings) = (Some(cluster.broker.features.0), cluster.broker.timings.0);
+            }
             Command::Name { id, name } => self.names.declared.insert(*id, name),
             Command::Consumer { id, settings } if settings.member.is_none() && !self.standalone.contains(id) => {
                 self.standalone.push(*id);
@@ -117,7 +126,7 @@ impl Parser {
             problems.extend(self.directive(&verb, rest).err().map(|problem| *problem));
             return Vec::new();
         }
-        rest.names = self.names.clone();
+        (rest.names, rest.timings) = (self.names.clone(), self.timings);
         aliases::translate(&verb, rest);
         let mut found = unknown::remove(&verb, rest, self.version, self.brokers);
         let has_error = found.iter().any(|problem| !problem.is_warning());
@@ -163,12 +172,14 @@ impl Parser {
 
     fn statement(&self, verb: &str, rest: &mut Arguments) -> Read<Statement> {
         version::reject_removed_options(self.version, verb, rest)?;
+        let deferred = deferred::take_roles(verb, rest)?;
         version::add_defaults(self.version, verb, rest);
         if self.version >= VERSION_WITHOUT_DEFAULT_TOPIC {
             super::names::shorten_topics(verb, rest)?;
         }
         let group_options = GroupOptions::of(rest);
-        let mut statement = statement(verb, rest, self.version)?;
+        let statement = statement(verb, rest, self.version)?;
+        let mut statement = deferred.map_or(statement, Statement::Deferred);
         let needs_version_4 = statement.as_command().is_none() && !statement.uses_features();
         if needs_version_4 && self.version < VERSION_WITHOUT_DEFAULT_TOPIC && rest.trace.is_none() {
             return Err(rest.problem_at_verb(NEEDS_VERSION_4));

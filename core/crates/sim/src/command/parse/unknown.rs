@@ -1,12 +1,12 @@
 //! Explains an option that its command doesn't take: not simulated, misplaced, misspelled or repeated.
 
 use super::{Arguments, Expected, Problem, aliases};
-use crate::command::BrokerConfig;
 use crate::command::features::settings::BrokerFeatures;
 use crate::command::features::{is_dormant, is_unsupported};
 use crate::command::reference::{has_option, option_names};
 use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
 use crate::command::words::WORDS;
+use crate::command::{BrokerConfig, Timings};
 
 /// Every setting of Kafka 4.3.1, followed by its scopes: `b`roker, `c`onsumer, `p`roducer and `t`opic. The table in
 /// `settings` would be several times the size in the app, and isn't complete.
@@ -37,9 +37,12 @@ pub(super) fn commands_with(name: &str) -> impl Iterator<Item = &'static str> {
 
 /// Removes the options that the command doesn't take, with a problem for each.
 pub(super) fn remove(verb: &str, rest: &mut Arguments, version: u32, brokers: Option<BrokerFeatures>) -> Vec<Problem> {
+    let is_tracing = rest.trace.is_some();
     let is_too_new = |name: &str| {
         version < VERSION_WITHOUT_DEFAULT_TOPIC
-            && (name == BrokerConfig::AUTO_CREATE || brokers.is_some_and(|it| is_dormant(verb, name, it)))
+            && (name == BrokerConfig::AUTO_CREATE
+                || Timings::NAMES.contains(&name) && !is_tracing
+                || brokers.is_some_and(|it| is_dormant(verb, name, it)))
     };
     let mut problems = Vec::new();
     for token in std::mem::take(&mut rest.tokens) {

@@ -135,6 +135,12 @@ impl ClassicGroup {
         }
     }
 
+    pub(crate) fn request_rebalance(&mut self) {
+        if matches!(self.state, GroupState::Stable | GroupState::CompletingRebalance) {
+            self.begin_round();
+        }
+    }
+
     pub(super) fn begin_round(&mut self) {
         if self.state == GroupState::CompletingRebalance {
             self.take_assignments_back();

@@ -1,6 +1,6 @@
 //! A member by the consumer protocol (KIP-848). It only sends heartbeats. What it is to have comes in the answers.
 
-use super::{Act, CONSUMER_HEARTBEAT_MS, FatalGroupError, Member, Step};
+use super::{Act, FatalGroupError, Member, Step};
 use crate::groups::GroupRequest;
 use crate::groups::consumer::{ConsumerGroupError, Heartbeat, Reply, TopicPartition};
 use crate::ids::{PartitionId, Tick, TopicName};
@@ -25,7 +25,7 @@ impl Member {
         let revoked: BTreeSet<PartitionId> = self.owned.difference(&wanted).copied().in_order();
         let added: BTreeSet<PartitionId> = wanted.difference(&self.owned).copied().in_order();
         self.owned = wanted;
-        (self.next, self.beats) = (now.plus_ms(CONSUMER_HEARTBEAT_MS), true);
+        (self.next, self.beats) = (self.next_consumer_heartbeat(now), true);
         let revoke = (!revoked.is_empty()).then_some(Act::Revoke(revoked));
         let assign = (!added.is_empty()).then_some(Act::Assign(added));
         let says = Act::Ask(GroupRequest::Consumer(self.full_heartbeat(self.epoch)));
@@ -68,7 +68,7 @@ impl Member {
         match answer {
             Ok(reply) => {
                 if self.step == Step::Joining {
-                    (self.step, self.next) = (Step::Member, now.plus_ms(CONSUMER_HEARTBEAT_MS));
+                    (self.step, self.next) = (Step::Member, self.next_consumer_heartbeat(now));
                 }
                 self.epoch = reply.epoch;
                 self.group_metadata = self.who();

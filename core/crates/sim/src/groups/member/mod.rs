@@ -6,7 +6,7 @@ mod classic;
 mod consumer;
 
 use super::{GroupAnswer, GroupRequest, GroupTopics, Who};
-use crate::command::{GroupProtocol, Membership};
+use crate::command::{GroupProtocol, Membership, Timings};
 use crate::fingerprint::HashedIfSet;
 use crate::ids::{Names, PartitionId, Tick, TopicName};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
@@ -111,6 +111,8 @@ pub struct Member {
     /// What it subscribes to, unless that is every topic.
     pub topic: TopicName,
     other_topics: HashedIfSet<Vec<TopicName>>,
+    /// What its coordinator asks for under the consumer protocol, unless that is [`CONSUMER_HEARTBEAT_MS`].
+    heartbeat_interval_ms: HashedIfSet<Option<i64>>,
     /// The consumer's name, which is also the default for the next two.
     name: String,
     client_id: String,
@@ -159,6 +161,7 @@ impl Member {
             settings,
             topic,
             other_topics: HashedIfSet::default(),
+            heartbeat_interval_ms: HashedIfSet::default(),
             client_id: name.clone(),
             instance_id: name.clone(),
             name,
@@ -191,6 +194,15 @@ impl Member {
         let client_id = self.settings.client_id.map_or(self.client_id, |id| names.resolve(id));
         let instance_id = self.settings.instance_id.map_or(self.instance_id, |id| names.resolve(id));
         Member { client_id, instance_id, ..self }
+    }
+
+    pub(crate) fn with_timings(self, timings: Timings) -> Self {
+        let interval_ms = Some(timings.consumer_heartbeat_ms.into()).filter(|ms| *ms != CONSUMER_HEARTBEAT_MS);
+        Member { heartbeat_interval_ms: HashedIfSet(interval_ms), ..self }
+    }
+
+    fn next_consumer_heartbeat(&self, now: Tick) -> Tick {
+        now.plus_ms(self.heartbeat_interval_ms.0.unwrap_or(CONSUMER_HEARTBEAT_MS))
     }
 
     /// A new process, which remembers nothing.
@@ -410,7 +422,7 @@ impl Member {
             }
             GroupRequest::Heartbeat(self.who())
         } else {
-            self.next = now.plus_ms(CONSUMER_HEARTBEAT_MS);
+            self.next = self.next_consumer_heartbeat(now);
             let is_full = self.needs_full_heartbeat;
             GroupRequest::Consumer(if is_full { self.full_heartbeat(self.epoch) } else { self.short_heartbeat() })
         }

@@ -107,11 +107,12 @@ impl Consumer {
         settings: ConsumerSettings,
         topic: TopicName,
         names: &Names,
+        timings: crate::command::Timings,
         now: Tick,
     ) -> Self {
-        let member = settings
-            .subscription()
-            .map(|settings| Member::new(settings, topic, names.resolve(id), now).with_names(names));
+        let member = settings.subscription().map(|settings| {
+            Member::new(settings, topic, names.resolve(id), now).with_names(names).with_timings(timings)
+        });
         Consumer {
             id,
             settings,

@@ -112,9 +112,9 @@ impl Connection {
             ConnectionEventKind::RequestValidated(_, validated) => {
                 self.in_progress.iter_mut().for_each(|(_, partitions)| partitions.clone_from(&validated.partitions));
             }
-            ConnectionEventKind::RequestCompleted { response, .. } => {
+            ConnectionEventKind::RequestCompleted { id, response } => {
                 (self.in_progress, self.delayed) = (None, None);
-                self.responses.extend(response.clone());
+                self.responses.extend(response.clone().map(|(due, envelope)| (due, *id, envelope)));
             }
             ConnectionEventKind::RequestDelayed(delayed) => self.delayed = Some(delayed.clone()),
             ConnectionEventKind::ResponseReceived(_) => _ = self.responses.pop_front(),

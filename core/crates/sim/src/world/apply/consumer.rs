@@ -192,7 +192,7 @@ impl World {
         settings: ConsumerSettings,
     ) {
         if self.is_consumer_id_free(id) {
-            let mut consumer = Consumer::new(id, settings, partition.topic, &self.names, self.tick);
+            let mut consumer = Consumer::new(id, settings, partition.topic, &self.names, self.timings(), self.tick);
             if let Some(ended) = self.consumers.get(&id) {
                 (consumer.read, consumer.handler) = (ended.read, ended.handler.clone());
                 consumer.supervise(ended.restart_delay_ms(), self.tick);

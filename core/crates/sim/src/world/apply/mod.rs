@@ -7,6 +7,7 @@ mod cluster;
 mod connections;
 mod consumer;
 mod consumer_requests;
+mod faults;
 mod machines;
 mod partitions;
 mod parts;
@@ -60,6 +61,7 @@ impl World {
             self.history.recorded_bytes += super::recording::retained_bytes(&event.kind);
         }
         let log_bytes = self.affected_log_bytes(partition, &event.kind);
+        self.end_interceptions(&event.kind);
         self.apply_to_features(partition, &event.kind);
         self.apply_kind(partition, &event.kind);
         self.update_page_cache(partition, &event.kind);

@@ -86,7 +86,7 @@ impl Acting<'_> {
                     Some(duties) if duties.stopping && !duties.has_to_wait => ControllerContact::HasToWait,
                     _ => ControllerContact::Heard,
                 };
-                let until = Some(self.world.tick.plus_ms(next_contact_ms(contact)));
+                let until = Some(self.world.tick.plus_ms(self.world.next_contact_ms(contact)));
                 self.emit(EventKind::AskLater { request, until });
             }
             Err(error) => self.refused_by_controller(id, request, error),
@@ -173,7 +173,7 @@ impl Acting<'_> {
                 ControllerContact::Failed
             }
         };
-        let until = Some(self.world.tick.plus_ms(next_contact_ms(contact)));
+        let until = Some(self.world.tick.plus_ms(self.world.next_contact_ms(contact)));
         self.emit(EventKind::AskLater { request, until });
     }
 
@@ -215,6 +215,12 @@ impl Acting<'_> {
 }
 
 impl crate::world::World {
+    /// Like the rule, but with this cluster's heartbeat interval.
+    pub(in crate::world) fn next_contact_ms(&self, contact: ControllerContact) -> i64 {
+        let is_regular = matches!(contact, ControllerContact::Heard | ControllerContact::Failed);
+        if is_regular { self.broker_heartbeat_ms() } else { next_contact_ms(contact) }
+    }
+
     pub(in crate::world) fn isr_check_interval_ms(&self) -> i64 {
         i64::from(self.topic.lag_max_ms / 2).max(1)
     }

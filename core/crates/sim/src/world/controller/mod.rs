@@ -19,7 +19,7 @@ use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, MessageId, Offset,
 use crate::rules::alter_partition::Proposal;
 use crate::rules::alter_partition_check::{AlterCheck, check_alter_partition};
 use crate::rules::broker_registration::{BrokerRegistration, Registered, register_broker};
-use crate::rules::broker_session::{SESSION_TIMEOUT_MS, session};
+use crate::rules::broker_session::session;
 use crate::rules::broker_state::{BrokerFacts, BrokerState, Heartbeat, NextBrokerState, next_broker_state};
 use crate::rules::election::{Change, Elected, Election, Registration};
 use crate::rules::partition_change::{Outcome, change_partition_to, elected};
@@ -294,7 +294,7 @@ impl Acting<'_> {
         let Some(controller) = self.view().active(id) else { return };
         let known = controller.image.brokers.get(&broker).copied();
         let heard = controller.sessions.get(&broker).map(|session| session.heard);
-        let session = session(heard, self.world.tick, SESSION_TIMEOUT_MS);
+        let session = session(heard, self.world.tick, self.world.broker_session_ms());
         let registered = known.map(|known| Registered { start: known.start, session });
         match (register_broker(registered, start), known) {
             (BrokerRegistration::Duplicate, _) => {

@@ -5,7 +5,9 @@ use crate::command::Acks;
 use crate::event::EventKind;
 use crate::groups::classic::GroupError;
 use crate::groups::consumer::ConsumerGroupError;
-use crate::groups::{CommitError, Coordinated, GroupAnswer, GroupRecord, GroupRequest, GroupTurn, Who, topic_handle};
+use crate::groups::{
+    CommitError, Coordinated, GroupAnswer, GroupRecord, GroupRequest, GroupTopics, GroupTurn, Who, topic_handle,
+};
 use crate::ids::{BrokerId, Endpoint, GroupId, GroupIndex, MessageId, NameKind, Offset, PartitionId, Tick, TopicName};
 use crate::pairs::InOrder;
 use crate::records::TopicIds;
@@ -77,7 +79,7 @@ impl Acting<'_> {
         }
         for (group, records) in self.view().groups_in_log(id).into_iter().filter(|(group, _)| is_new(*group)) {
             let (topics, ids, now) = (self.world.topics_known_to(id), self.world.topic_ids(), self.world.tick);
-            if let Some(coordinated) = Coordinated::of_records(records, &topics, &ids, now) {
+            if let Some(coordinated) = Coordinated::load(records, &topics, &ids, self.world.timings(), now) {
                 self.group_is(id, group, coordinated);
             }
         }
@@ -107,7 +109,8 @@ impl Acting<'_> {
         }
         let (topics, now) = (self.world.topics_known_to(id), self.world.tick);
         let known = self.world.coordinated(id, group);
-        let mut coordinated = known.map_or_else(|| Coordinated::for_first(said, now), |known| (**known).clone());
+        let new = || Coordinated::for_request(said, self.world.timings(), now);
+        let mut coordinated = known.map_or_else(new, |known| (**known).clone());
         let matching = |pattern: &str| self.world.match_topics(&topics, pattern);
         let answers = coordinated.take_with_patterns(request, said, &topics, &matching, now);
         self.group_turned(id, group, coordinated, answers);
@@ -131,10 +134,20 @@ impl Acting<'_> {
 
     /// Somebody was not heard of for too long, or a round is over.
     pub(in crate::world) fn group_time(&mut self, id: BrokerId, group: GroupIndex) {
+        self.change_group(id, group, Coordinated::advance);
+    }
+
+    /// Changes a group without a request. `change` returns the answers to those that were waiting.
+    pub(in crate::world) fn change_group(
+        &mut self,
+        id: BrokerId,
+        group: GroupIndex,
+        change: impl FnOnce(&mut Coordinated, &GroupTopics, Tick) -> Vec<(MessageId, GroupAnswer)>,
+    ) {
         let (topics, now) = (self.world.topics_known_to(id), self.world.tick);
         let known = self.world.coordinated(id, group);
         let Some(mut coordinated) = known.map(|known| (**known).clone()) else { return };
-        let answers = coordinated.advance(&topics, now);
+        let answers = change(&mut coordinated, &topics, now);
         self.group_turned(id, group, coordinated, answers);
     }
 
@@ -269,7 +282,7 @@ impl Acting<'_> {
             }
             None if who.generation >= 0 => Err(ErrorCode::IllegalGeneration),
             None => {
-                self.group_is(id, group, Coordinated::empty(self.world.tick));
+                self.group_is(id, group, Coordinated::classic(self.world.timings(), self.world.tick));
                 Ok(())
             }
         }

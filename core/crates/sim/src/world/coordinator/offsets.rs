@@ -115,7 +115,7 @@ impl World {
         let entity =
             topic.as_str().bytes().fold(0, |sum: u64, byte| sum.wrapping_mul(multiplier).wrapping_add(byte.into()));
         let deletions = u64::from(id.0);
-        let half = |count: u64| draw(self.seed, entity, Purpose::TopicId, 2 * deletions + count, u64::MAX);
+        let half = |count: u64| draw(self.id_seed(), entity, Purpose::TopicId, 2 * deletions + count, u64::MAX);
         ((u128::from(half(0)) << 64) | u128::from(half(1))).to_be_bytes()
     }
 }

@@ -220,6 +220,16 @@ impl Acting<'_> {
         }
     }
 
+    /// Aborts this id's open transaction in a new epoch, which fences its producer.
+    pub(in crate::world) fn fence_transaction(&mut self, id: TransactionalId) {
+        let Some(at) = self.world.partition_of_transaction(id).and_then(|home| self.world.coordinator(home)) else {
+            return;
+        };
+        let Some(mut known) = self.world.coordinated_transaction(at, id).cloned() else { return };
+        let acts = known.transaction.abort_if_open(&mut self.world.desk(), self.world.tick);
+        self.transaction_turned(at, id, known.transaction, acts);
+    }
+
     /// A broker leads this partition, and takes over its transactional ids. What was decided, it carries
     /// out.
     pub(in crate::world) fn load_transactions(&mut self, at: BrokerId) {

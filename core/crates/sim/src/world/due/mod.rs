@@ -10,10 +10,7 @@ mod timers;
 
 pub(super) use queue::QueueCache;
 
-use super::{
-    Acting, Asked, Asking, Body, Broker, Controller, Message, MetadataWants, PartitionView, Process,
-    SESSION_TIMEOUT_MS, World,
-};
+use super::{Acting, Asked, Asking, Body, Broker, Controller, Message, MetadataWants, PartitionView, Process, World};
 use crate::client::ConnectionId;
 use crate::command::Schedule;
 use crate::event::{EventKind, Subject};
@@ -249,8 +246,9 @@ impl World {
             if !self.network.held.contains_key(&link)
                 && self.process(link.to) != Process::Frozen
                 && self.queued_behind(travel.message.id).is_none()
+                && let Some(released) = self.message_released_at(&travel.message)
             {
-                let due = travel.due.max(self.polls_for(&travel.message));
+                let due = travel.due.max(self.polls_for(&travel.message)).max(released);
                 soonest.offer(due, Due::Delivery { sent: travel.sent, message: travel.message.id });
             }
         }
@@ -306,7 +304,7 @@ impl World {
         }
         for (broker, known) in &controller.image.brokers {
             if let Some(session) = controller.sessions.get(broker).filter(|_| !known.fenced) {
-                let seen_at = expiry_seen_at(session.heard, controller.active_since, SESSION_TIMEOUT_MS);
+                let seen_at = expiry_seen_at(session.heard, controller.active_since, self.broker_session_ms());
                 soonest.offer(seen_at, Due::SessionOver { controller: id, broker: *broker });
             }
         }

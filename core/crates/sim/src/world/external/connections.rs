@@ -6,6 +6,7 @@ use crate::client::{
 };
 use crate::command::Link;
 use crate::event::{ConnectionEvent, ConnectionEventKind, EventKind, ProducerEvent};
+use crate::features::Stage;
 use crate::ids::{BrokerId, Endpoint, EventId, MessageId, MessageKind, ProducerIndex, Tick};
 use crate::state::Process;
 use crate::state::connection::Connection;
@@ -42,7 +43,10 @@ impl World {
     /// What happens next on a connection, and when.
     pub(in crate::world) fn next_step(&self, connection: &Connection) -> Option<(Tick, Step)> {
         let (link, is_closed) = (connection.link(), connection.is_closed_by_client);
-        if connection.has_lost_message || is_closed && connection.requests.is_empty() {
+        let arrival = |due: Tick, request, stage| Some(due.max(self.released_at(request, stage)?));
+        let request_due = connection.requests.front().and_then(|(due, it)| arrival(*due, it.id, Stage::Request));
+        // A request that a rule is holding goes with its client.
+        if connection.has_lost_message || is_closed && request_due.is_none() {
             // A reset doesn't cross a cut link either.
             let is_cut = [link, link.back()].iter().any(|link| self.network.cut.contains_key(link));
             return (is_closed || !is_cut).then_some((self.tick, Step::Close));
@@ -53,11 +57,12 @@ impl World {
         let is_open = |link| !self.network.held.contains_key(&link);
         let is_muted = connection.in_progress.is_some() && !is_closed || connection.delayed.is_some();
         let can_read = || !is_muted && is_open(link) && self.process(link.to) == Process::Up;
-        let request = connection.requests.front().filter(|_| can_read()).map(|(at, _)| (*at, Step::ReadRequest));
+        let request = request_due.filter(|_| can_read()).map(|at| (at, Step::ReadRequest));
         let response = connection.responses.front().filter(|_| !is_closed && is_open(link.back()));
+        let response_due = response.and_then(|(due, request, _)| arrival(*due, *request, Stage::Response));
         let resume = connection.delayed.as_ref().and_then(|it| self.resume_time(connection.broker, it));
         let request = request.or(resume.map(|at| (at, Step::Resume)));
-        request.into_iter().chain(response.map(|(at, _)| (*at, Step::DeliverResponse))).min()
+        request.into_iter().chain(response_due.map(|at| (at, Step::DeliverResponse))).min()
     }
 
     /// How many of a connection's requests its broker hasn't completed.
@@ -146,16 +151,17 @@ impl Acting<'_> {
         match self.world.next_step(connection) {
             Some((_, Step::ReadRequest)) => {
                 let envelope = connection.requests[0].1.clone();
-                let api_key = envelope.request.api_key();
-                if self.arrives(channel, api_key.message_kind(), link) {
-                    self.trigger = Some(self.emit_on(channel, ConnectionEventKind::RequestRead(api_key)));
-                    self.dispatch(channel, &envelope);
+                if self.arrives(channel, envelope.request.api_key().message_kind(), link) {
+                    self.read_request(channel, &envelope);
                 }
             }
             Some((_, Step::DeliverResponse)) => {
-                let response = connection.responses[0].1.clone();
+                let (_, request, response) = connection.responses[0].clone();
                 if self.arrives(channel, response.api_key.message_kind().map(response_kind), link.back()) {
-                    self.emit_on(channel, ConnectionEventKind::ResponseReceived(response));
+                    let disposition = self.intercept_response(request);
+                    if self.proceeds(channel, disposition) {
+                        self.emit_on(channel, ConnectionEventKind::ResponseReceived(response));
+                    }
                 }
             }
             Some((_, Step::Resume)) => {
@@ -185,6 +191,7 @@ impl Acting<'_> {
     /// Ends the broker's work on a request, even if its connection has closed since.
     pub(super) fn complete_request(&mut self, id: MessageId, response: Option<Response>) {
         let (Endpoint::Producer(client), Endpoint::Broker(broker)) = (id.from, id.to) else { return };
+        let response = response.map(|response| self.inject_error(id, response));
         let handling = self.world.connection_handling(id);
         let response = handling.zip(response).and_then(|((_, connection), response)| {
             let (Envelope { header, request, .. }, partitions) = connection.in_progress.as_ref()?;

@@ -9,17 +9,12 @@ use crate::client::{
 };
 use crate::groups::classic::{Answer, JoinRequest, Joined, MemberProtocol};
 use crate::groups::consumer::{Heartbeat, Reply};
-use crate::groups::{
-    ASSIGNORS, CLASSIC, Coordinated, GroupAnswer, GroupRequest, GroupTopics, Payload, Who, topic_handle,
-};
+use crate::groups::{ASSIGNORS, Coordinated, GroupAnswer, GroupRequest, GroupTopics, Payload, Who, topic_handle};
 use crate::ids::{GroupIndex, PartitionId, TopicName};
 use crate::state::Body;
 use crate::world::{Acting, World};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-
-/// `group.consumer.heartbeat.interval.ms`.
-const GROUP_HEARTBEAT_INTERVAL_MS: i32 = 5_000;
 
 impl MemberIdentity {
     pub(super) fn who(&self) -> Who {
@@ -52,7 +47,7 @@ impl Acting<'_> {
         version: i16,
     ) -> ApiResult<Forward> {
         let JoinGroupRequest { member, protocol_type, protocols, .. } = request;
-        if !CLASSIC.allow_session_ms(request.session_timeout_ms.into()) {
+        if !self.world.timings().allows_session(request.session_timeout_ms.into()) {
             return Err(Errors::InvalidSessionTimeout.into());
         }
         if self.world.is_share_group(&member.group_id) {
@@ -259,7 +254,7 @@ impl World {
         MemberUpdate {
             member_id: consumer_member_id(member, reply.envelope),
             member_epoch: update.epoch,
-            heartbeat_interval_ms: GROUP_HEARTBEAT_INTERVAL_MS,
+            heartbeat_interval_ms: self.timings().consumer_heartbeat_ms.cast_signed(),
             assignment: update.assignment.as_ref().map(|all| all.iter().filter_map(by_id).collect()),
         }
     }

@@ -4,7 +4,7 @@
 //! group or a transactional id from its log when the name is next used, as it would after a failover.
 
 use super::connections::Channel;
-use crate::client::{ApiResult, Errors, NodeId, NodeIds, STRING_BYTES_MAX};
+use crate::client::{ApiResult, Errors, NodeId, NodeIds, OVERFLOW_CLIENT_ID, STRING_BYTES_MAX};
 use crate::event::{ClusterEvent, ClusterRefusal, ConnectionEventKind, Refusal};
 use crate::groups::Coordinated;
 use crate::ids::names::{DYNAMIC, MARKER};
@@ -15,7 +15,6 @@ use crate::world::{Acting, World};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-const OVERFLOW_CLIENT_ID: &str = "other-clients";
 const TOO_MANY_GROUPS: &str = "the lab serves at most 50 active groups; stop the members of another one";
 const TOO_MANY_TRANSACTIONS: &str = "the lab serves at most 50 open transactions; commit or abort another one";
 const _: () = assert!(*DYNAMIC.end() - *DYNAMIC.start() + 1 == 50);

@@ -4,6 +4,7 @@ mod admin;
 mod connections;
 mod dispatch;
 mod errors;
+mod faults;
 mod fetch;
 mod groups;
 mod handles;

@@ -47,9 +47,9 @@ impl World {
         senders.filter_map(|producer| self.application_due(producer)).min()
     }
 
-    /// With jitter, no loop has a period.
+    /// With jitter, no loop has a period. A fault rule has to see every request.
     pub(super) fn may_skip(&self, wait_ms: u32) -> bool {
-        let is_periodic = self.runs_by_itself() && self.network.jitter_ms == 0;
+        let is_periodic = self.runs_by_itself() && self.network.jitter_ms == 0 && self.faults().is_idle();
         is_periodic && wait_ms >= SKIPPING_WAIT_MS_MIN && !self.history.plays_idle_time
     }
 }

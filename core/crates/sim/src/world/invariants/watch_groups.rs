@@ -161,7 +161,7 @@ impl World {
             if heard.is_some_and(|heard| partition.index < heard) { 0 } else { crate::world::METADATA_MAX_AGE_MS };
         match of.protocol {
             GroupProtocol::Classic => hears_ms + i64::from(of.session_ms) + 4 * poll_ms + 10_000,
-            GroupProtocol::Consumer => 45_000 + 2 * poll_ms + 20_000,
+            GroupProtocol::Consumer => i64::from(self.timings().consumer_session_ms) + 2 * poll_ms + 20_000,
         }
     }
 
@@ -176,6 +176,7 @@ impl World {
                 || self.coordinator(partition).is_some_and(|leader| self.writes(leader, partition) == (true, None))
         };
         is_whole
+            && self.faults().is_idle()
             && run
             && self.has_topic(TopicName::OFFSETS)
             && self.runs_by_itself()

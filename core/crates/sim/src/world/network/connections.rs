@@ -7,7 +7,7 @@ use crate::client::CloseReason;
 use crate::command::{Acks, Link};
 use crate::event::{EventKind, ProducerEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId};
-use crate::state::{Produced, RequestContext, UnansweredRequest};
+use crate::state::{Produced, RequestContext, StoredBatch, UnansweredRequest};
 use crate::world::{Acting, ErrorCode, Message, World};
 use std::sync::Arc;
 
@@ -27,6 +27,10 @@ fn channel(request: MessageId) -> Option<(Link, Channel)> {
         _ => Channel::Data,
     };
     Some((Link { from: request.from, to: request.to }, channel))
+}
+
+pub(in crate::world) fn shares_connection(request: MessageId, other: MessageId) -> bool {
+    channel(request).is_some() && channel(request) == channel(other)
 }
 
 impl World {
@@ -62,7 +66,7 @@ impl World {
 
 impl Acting<'_> {
     /// The other requests that a client awaits on this one's connection.
-    pub(super) fn sharing_connection(&self, request: MessageId) -> Vec<MessageId> {
+    pub(in crate::world) fn sharing_connection(&self, request: MessageId) -> Vec<MessageId> {
         let Some(own_channel) = channel(request) else { return Vec::new() };
         let mut requests = self.view().requests_on(own_channel.0);
         requests.retain(|other| *other != request && channel(*other) == Some(own_channel));
@@ -72,16 +76,23 @@ impl Acting<'_> {
     /// With `acks=0`, closing the connection is a broker's only way to report an error. The producer then refreshes
     /// its metadata (`KafkaApis.handleProduceRequest`, `DefaultMetadataUpdater.handleServerDisconnect`).
     pub(in crate::world) fn close_after_error(&mut self, broker: BrokerId, produced: &Produced, error: ErrorCode) {
-        let MessageId { kind, from, to, .. } = produced.request;
+        self.close_after_rejecting(broker, produced.request, &produced.batch, error);
+    }
+
+    pub(in crate::world) fn close_after_rejecting(
+        &mut self,
+        broker: BrokerId,
+        request: MessageId,
+        batch: &StoredBatch,
+        error: ErrorCode,
+    ) {
+        let MessageId { kind, from, to, .. } = request;
         if self.world.is_external_client(from) {
-            return self.close_connections(CloseReason::ProduceFailed, &|it| it.is_handling(produced.request));
+            return self.close_connections(CloseReason::ProduceFailed, &|it| it.is_handling(request));
         }
         let Endpoint::Producer(id) = from else { return };
         let trigger = self.trigger;
-        self.emit_producer(
-            id,
-            ProducerEvent::RejectedSilently { broker, records: produced.batch.names.clone(), error },
-        );
+        self.emit_producer(id, ProducerEvent::RejectedSilently { broker, records: batch.names.clone(), error });
         // Under a manual schedule, the script decides what becomes of each message.
         if self.world.runs_by_itself() {
             let unread =

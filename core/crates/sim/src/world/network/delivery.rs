@@ -29,6 +29,9 @@ impl Acting<'_> {
             self.connection_lost(id);
             return;
         }
+        if !self.passes_rules(&message) {
+            return;
+        }
         let request = message.body.request();
         let awaited = request.map_or_else(Vec::new, |request| self.view().awaiting(request));
         let in_vain = request.is_some() && awaited.is_empty();

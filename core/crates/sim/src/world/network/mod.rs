@@ -1,6 +1,6 @@
 //! Sending messages, waiting for responses, and finding the leader.
 
-mod connections;
+pub(super) mod connections;
 mod delivery;
 mod listeners;
 pub(super) mod request_context;

@@ -3,14 +3,14 @@
 use crate::command::Link;
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId, Tick};
-use crate::rules::controller_contact::{ControllerContact, next_contact_ms};
+use crate::rules::controller_contact::ControllerContact;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use crate::rules::quorum_timer;
 use crate::rules::reconnect::{RECONNECT_BACKOFF_MAX_MS, reconnect_backoff_ms};
 use crate::state::Asked;
 use crate::world::{
-    Acting, Asking, Body, Broker, CONTROLLER_SOCKET_TIMEOUT_MS, ErrorCode, FETCH_BACKOFF_MS, HEARTBEAT_INTERVAL_MS,
-    PartitionView, REQUEST_TIMEOUT_MS, World,
+    Acting, Asking, Body, Broker, CONTROLLER_SOCKET_TIMEOUT_MS, ErrorCode, FETCH_BACKOFF_MS, PartitionView,
+    REQUEST_TIMEOUT_MS, World,
 };
 
 impl Broker {
@@ -119,7 +119,7 @@ impl World {
                 let settings = self.producer_settings(id);
                 settings.map_or(REQUEST_TIMEOUT_MS, |settings| i64::from(settings.request_timeout_ms))
             }
-            (_, MessageKind::BrokerRegistration | MessageKind::BrokerHeartbeat) => HEARTBEAT_INTERVAL_MS,
+            (_, MessageKind::BrokerRegistration | MessageKind::BrokerHeartbeat) => self.broker_heartbeat_ms(),
             (_, MessageKind::FetchMetadata) => quorum_timer::REQUEST_TIMEOUT_MS,
             (_, MessageKind::AlterPartition) => CONTROLLER_SOCKET_TIMEOUT_MS,
             (Endpoint::Consumer(id), kind) => self.consumer_request_timeout_ms(id, kind),
@@ -134,9 +134,9 @@ impl World {
             MessageKind::WriteTxnMarkers | MessageKind::AddPartitionsToTxn => RETRY_BACKOFF_MS,
             _ if self.next_controller(id).is_none() => RECONNECT_BACKOFF_MAX_MS,
             MessageKind::BrokerRegistration | MessageKind::BrokerHeartbeat if error == ErrorCode::RequestTimedOut => {
-                next_contact_ms(ControllerContact::Failed)
+                self.next_contact_ms(ControllerContact::Failed)
             }
-            _ => next_contact_ms(ControllerContact::NoController),
+            _ => self.next_contact_ms(ControllerContact::NoController),
         }
     }
 }

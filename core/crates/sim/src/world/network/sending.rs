@@ -16,6 +16,7 @@ impl Acting<'_> {
         if self.world.is_external_client(to) {
             return self.respond_externally(body);
         }
+        let (body, routine) = self.with_injected_error(&body).map_or((body, routine), |failed| (failed, false));
         let kind = kind_of(&body);
         let count = self.world.network.counts.get(&(kind, from, to)).copied().unwrap_or(0).wrapping_add(1);
         let id = MessageId { kind, from, to, count };

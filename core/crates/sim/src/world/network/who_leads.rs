@@ -113,7 +113,7 @@ impl World {
     }
 
     /// The topics that a client's `Metadata` request names, for which the released [`Body`] has no room.
-    fn requested_topics(&self, client: Endpoint) -> Vec<TopicName> {
+    pub(in crate::world) fn requested_topics(&self, client: Endpoint) -> Vec<TopicName> {
         match client {
             Endpoint::Producer(id) => self.topics_in_use(id),
             Endpoint::Consumer(id) => {

@@ -7,14 +7,14 @@ use crate::frame::picture::{Chip, Host, Instrument, Tone};
 use crate::ids::{BrokerId, Endpoint, MessageKind, Offset};
 use crate::rules::quorum_election::majority;
 use crate::words::{duration, partition_name};
-use crate::world::{Body, HEARTBEAT_INTERVAL_MS, Message, MetadataRecord, Process, Role, SESSION_TIMEOUT_MS};
+use crate::world::{Body, Message, MetadataRecord, Process, Role};
 
 /// A heartbeat may be this late before its broker is shown as silent.
 const GRACE_MS: i64 = 500;
 
 /// How long the active controller has gone without each broker's heartbeat.
 pub(super) fn heartbeats(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    let world = context.world;
+    let (world, session_ms) = (context.world, context.world.broker_session_ms());
     let heartbeats = frame.messages.iter_mut().filter(|message| message.id.kind == MessageKind::BrokerHeartbeat);
     heartbeats.for_each(|message| message.routine = false);
     let Some(controller) = world.active_controller() else { return };
@@ -23,16 +23,16 @@ pub(super) fn heartbeats(context: &Context<'_>, args: &[&str], frame: &mut Frame
         // The controller drops a fenced broker's session.
         let heard = controller.sessions.get(&id).map_or_else(|| last_heartbeat(context, id), |session| session.heard.0);
         let silence = world.tick.0 - heard;
-        let (label, text, tone) = if silence >= SESSION_TIMEOUT_MS {
-            ("no heartbeat", format!("over {}", duration(SESSION_TIMEOUT_MS)), Tone::Danger)
-        } else if silence > HEARTBEAT_INTERVAL_MS + GRACE_MS || broker.process != Process::Up {
-            let left = duration(SESSION_TIMEOUT_MS - silence);
+        let (label, text, tone) = if silence >= session_ms {
+            ("no heartbeat", format!("over {}", duration(session_ms)), Tone::Danger)
+        } else if silence > world.broker_heartbeat_ms() + GRACE_MS || broker.process != Process::Up {
+            let left = duration(session_ms - silence);
             draw::caption(frame, format!("Without a heartbeat, broker {id}'s session ends in {left}."));
             ("no heartbeat", format!("{left} left"), Tone::Danger)
         } else {
             ("heartbeat", format!("{}.{} s ago", silence / 1_000, silence % 1_000 / 100), Tone::Good)
         };
-        draw::gauge(frame, id, label, text, (silence, SESSION_TIMEOUT_MS), tone);
+        draw::gauge(frame, id, label, text, (silence, session_ms), tone);
     }
 }
 

@@ -15,7 +15,7 @@ fn controller_node_id(id: ControllerId) -> NodeId {
 
 impl World {
     fn uuid_of(&self, entity: u64) -> Uuid {
-        let half = |count| u128::from(draw(self.seed, !entity, Purpose::TopicId, count, u64::MAX));
+        let half = |count| u128::from(draw(self.id_seed(), !entity, Purpose::TopicId, count, u64::MAX));
         (half(0) << 64 | half(1)).to_be_bytes()
     }
 

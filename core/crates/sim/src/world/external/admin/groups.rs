@@ -49,8 +49,8 @@ impl World {
             }
         }
         let groups = found.into_iter().filter_map(|(name, (records, offsets))| {
-            let loaded = || Coordinated::of_records(records, &self.topics_known_to(broker), &ids, self.tick);
-            let simple = || (!offsets.is_empty()).then(|| Coordinated::empty(self.tick));
+            let loaded = || Coordinated::load(records, &self.topics_known_to(broker), &ids, self.timings(), self.tick);
+            let simple = || (!offsets.is_empty()).then(|| Coordinated::classic(self.timings(), self.tick));
             let group = self.group_named(broker, &name).cloned().or_else(loaded).or_else(simple)?;
             Some((name, StoredGroup { home, group, offsets }))
         });

@@ -220,8 +220,12 @@ impl Acting<'_> {
             return;
         }
         for topic in request.topics.iter().flatten() {
-            if let TopicRef::Name(name) = topic {
-                _ = self.create_topic(channel, &NewTopic { name: name.clone(), ..NewTopic::default() }, false);
+            if let TopicRef::Name(name) = topic
+                && let Err(error) =
+                    self.create_topic(channel, &NewTopic { name: name.clone(), ..NewTopic::default() }, false)
+                && let Some(reason) = error.message.filter(|_| error.error == Errors::PolicyViolation)
+            {
+                self.emit_on(channel, ConnectionEventKind::AutoCreationRefused(reason));
             }
         }
     }

@@ -43,6 +43,7 @@ impl World {
             FeatureEvent::Tier(event) => self.apply_tier(partition, event),
             FeatureEvent::Zone(event) => self.apply_zone(partition, *event),
             FeatureEvent::Cache(broker, event) => self.apply_cache(partition, *broker, event),
+            FeatureEvent::Fault(event) => self.apply_fault(event),
             FeatureEvent::Noted(note) => match note {
                 Note::BrokersConfigured => _ = self.features_mut(),
                 Note::ClientConfigured(id, options) => self.features_mut().clients.insert_mut(*id, options.clone()),

@@ -1,0 +1,207 @@
+//! Applies fault rules where `drop-next` and `hold` act: just before a message arrives.
+//!
+//! Matching and firing are the same for all clients. `simulated.rs` and `external/faults.rs` describe their kind of
+//! request, and carry out what a rule decides.
+
+mod effects;
+mod simulated;
+
+use super::{Acting, World};
+use crate::client::{ApiKey, ConnectionId, Errors};
+use crate::command::Acks;
+use crate::command::faults::errors::{Precondition, precondition};
+use crate::event::Refusal;
+use crate::features::{
+    FaultAction, FaultEvent, FaultRefusal, FaultRule, FaultStatement, Faults, FeatureEvent, Interception,
+    InterceptionState, Stage,
+};
+use crate::groups::Who;
+use crate::ids::{MessageId, PartitionId, Tick, TopicName};
+use std::sync::Arc;
+
+/// What rules can know about a request.
+pub(super) struct RequestFacts {
+    pub id: MessageId,
+    pub api: ApiKey,
+    pub connection: Option<ConnectionId>,
+    /// Only for a simulated client.
+    pub partitions: Vec<PartitionId>,
+    pub client_id: String,
+    pub topics: Vec<TopicName>,
+    pub groups: Vec<String>,
+    pub transactional_ids: Vec<String>,
+    pub member: Option<Who>,
+    pub acks: Option<Acks>,
+    pub is_idempotent: bool,
+}
+
+/// What becomes of a message that is about to arrive.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Disposition {
+    Deliver,
+    /// It stays in flight, if it still exists, and comes up again.
+    Defer,
+    Disconnect,
+    /// The broker doesn't handle it, or at least not its partitions of the rule's topic.
+    Reject(Errors),
+}
+
+/// Whether an error of this API is about one partition, so that the request's others can succeed.
+pub(super) fn fails_by_partition(api: ApiKey) -> bool {
+    matches!(api, ApiKey::Produce | ApiKey::Fetch | ApiKey::ListOffsets | ApiKey::OffsetForLeaderEpoch)
+}
+
+impl World {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn faults(&self) -> &Faults {
+        &self.network.faults.0
+    }
+
+    /// When the rules let a request or its response arrive. `None` while one holds it.
+    pub(super) fn released_at(&self, request: MessageId, stage: Stage) -> Option<Tick> {
+        match self.faults().interceptions.get(&request).filter(|it| it.rule.stage == stage).map(|it| it.state) {
+            Some(InterceptionState::Held) => None,
+            Some(InterceptionState::DelayedUntil(at)) => Some(at),
+            _ => Some(Tick::ZERO),
+        }
+    }
+
+    /// The error that this request's response is to have, if any.
+    pub(super) fn injected_error(&self, request: MessageId) -> Option<(Errors, &Interception)> {
+        let interception = self.faults().interceptions.get(&request)?;
+        if let FaultAction::Fail(error) = interception.rule.action { Some((error, interception)) } else { None }
+    }
+
+    fn matches(&self, rule: &FaultRule, request: &RequestFacts) -> bool {
+        let filter = &rule.filter;
+        let names = |wanted: &Option<String>, all: &[String]| wanted.as_ref().is_none_or(|it| all.contains(it));
+        filter.api.is_none_or(|api| api == request.api)
+            && filter.client_id.as_ref().is_none_or(|id| *id == request.client_id)
+            && filter.topic.is_none_or(|topic| request.topics.contains(&topic))
+            && names(&filter.group, &request.groups)
+            && names(&filter.transactional_id, &request.transactional_ids)
+            && (rule.stage == Stage::Request || request.acks != Some(Acks::None))
+            && if let FaultAction::Fail(error) = rule.action { self.can_fail(request, error, rule.stage) } else { true }
+    }
+
+    fn can_fail(&self, request: &RequestFacts, error: Errors, stage: Stage) -> bool {
+        let is_possible = precondition(request.api, error, stage).is_some_and(|precondition| match precondition {
+            Precondition::None => true,
+            Precondition::AcksAll => request.acks == Some(Acks::All),
+            Precondition::Idempotent => request.is_idempotent,
+            Precondition::Transactional => !request.transactional_ids.is_empty(),
+            Precondition::Member => self.membership_of(request).is_some(),
+            Precondition::ClassicMember => self.membership_of(request).is_some_and(|it| it.is_in_classic_group),
+        });
+        is_possible && (request.connection.is_some() || simulated::knows_error(request.api, error))
+    }
+}
+
+impl Acting<'_> {
+    fn emit_fault(&mut self, event: FaultEvent) {
+        self.emit_feature(FeatureEvent::Fault(event));
+    }
+
+    pub(super) fn execute_fault(&mut self, statement: &FaultStatement) -> Result<(), Refusal> {
+        let faults = self.world.faults();
+        let event = match statement {
+            FaultStatement::Add(rule) if faults.rule(&rule.name).is_some() => Err(FaultRefusal::NameInUse),
+            FaultStatement::Add(_) if faults.rules.len() >= Faults::RULES_MAX => Err(FaultRefusal::TooManyRules),
+            FaultStatement::Add(rule) => self.world.check_reach(rule).map(|()| FaultEvent::Added(Arc::clone(rule))),
+            FaultStatement::Release(name) | FaultStatement::Clear(Some(name)) if faults.rule(name).is_none() => {
+                Err(FaultRefusal::NoSuchRule)
+            }
+            FaultStatement::Release(name) => Ok(FaultEvent::Released(name.clone())),
+            FaultStatement::Clear(name) => Ok(FaultEvent::Cleared(name.clone())),
+        };
+        self.emit_fault(event?);
+        Ok(())
+    }
+
+    /// Shows a request to the rules, unless one has taken it already.
+    pub(super) fn intercept_request(
+        &mut self,
+        id: MessageId,
+        describe: impl FnOnce(&World) -> Option<RequestFacts>,
+    ) -> Disposition {
+        let faults = self.world.faults();
+        if faults.is_idle() || faults.interceptions.contains_key(&id) {
+            return Disposition::Deliver;
+        }
+        let Some(request) = describe(self.world) else { return Disposition::Deliver };
+        self.match_request(&request);
+        let disposition = self.fire(id, Stage::Request);
+        if let Disposition::Reject(error) = disposition {
+            self.cause_error(&request, error);
+        }
+        disposition
+    }
+
+    /// An error has been put in, or left out, when the response was sent.
+    pub(super) fn intercept_response(&mut self, request: MessageId) -> Disposition {
+        if self.world.injected_error(request).is_some() {
+            Disposition::Deliver
+        } else {
+            self.fire(request, Stage::Response)
+        }
+    }
+
+    /// Whether a response that is being sent gets its rule's error. One that has failed by itself keeps its own.
+    pub(super) fn fails_response(&mut self, request: MessageId, has_succeeded: impl FnOnce() -> bool) -> bool {
+        match self.world.injected_error(request).map(|(_, interception)| interception.state) {
+            Some(InterceptionState::Pending) => {
+                has_succeeded() && self.fire(request, Stage::Response) != Disposition::Deliver
+            }
+            state => state.is_some(),
+        }
+    }
+
+    fn match_request(&mut self, request: &RequestFacts) {
+        let (faults, mut counted, mut taken) = (self.world.faults(), Vec::new(), None);
+        for armed in faults.rules.iter().filter(|it| !it.is_exhausted() && self.world.matches(&it.rule, request)) {
+            counted.push(armed.rule.name.clone());
+            if armed.rule.nth.is_none_or(|nth| nth == armed.matched + 1) {
+                let topic = armed.rule.filter.topic.filter(|_| fails_by_partition(request.api));
+                let failing = request.partitions.iter().filter(|it| topic.is_none_or(|topic| it.topic == topic));
+                taken = Some(Interception {
+                    rule: Arc::clone(&armed.rule),
+                    api: request.api,
+                    state: InterceptionState::Pending,
+                    connection: request.connection,
+                    expects_response: request.acks != Some(Acks::None),
+                    partitions: failing.copied().collect(),
+                });
+                break;
+            }
+        }
+        if taken.is_some() && faults.interceptions.len() >= Faults::INTERCEPTIONS_MAX {
+            self.emit_fault(FaultEvent::Overflowed { request: request.id });
+        } else if !counted.is_empty() {
+            self.emit_fault(FaultEvent::Matched { request: request.id, counted, taken });
+        }
+    }
+
+    fn fire(&mut self, request: MessageId, stage: Stage) -> Disposition {
+        let is_due = |it: &&Interception| it.state == InterceptionState::Pending && it.rule.stage == stage;
+        let Some(Interception { rule, api, .. }) = self.world.faults().interceptions.get(&request).filter(is_due)
+        else {
+            return Disposition::Deliver;
+        };
+        let rule = Arc::clone(rule);
+        self.emit_fault(FaultEvent::Fired { request, api: *api, rule: Arc::clone(&rule) });
+        match &rule.action {
+            FaultAction::Pass => Disposition::Deliver,
+            FaultAction::Hold | FaultAction::Delay { .. } => Disposition::Defer,
+            FaultAction::Disconnect => Disposition::Disconnect,
+            FaultAction::Fail(error) => Disposition::Reject(*error),
+            FaultAction::Run(commands) => {
+                // They are all one step, so that a fork can't start between two of them.
+                let steps = self.recording.steps.len();
+                commands.iter().for_each(|command| self.world.execute_deferred(command, self.recording));
+                self.recording.steps.truncate(steps);
+                Disposition::Defer
+            }
+        }
+    }
+}
