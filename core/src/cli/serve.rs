@@ -4,6 +4,7 @@ use super::{Exit, Streams, live, parts_file, site};
 use clap::Args;
 use kafka_lab_server::{Config, HttpConfig, Server, Shutdown, unix_time};
 use kafka_lab_sim::gateway::{Gateway, ServeOptions};
+use std::hash::{BuildHasher, RandomState};
 use std::io::{self, IsTerminal};
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::PathBuf;
@@ -77,7 +78,8 @@ pub(super) fn run(args: &ServeArgs, streams: &mut Streams<'_>) -> io::Result<Exi
         Ok(rules) => rules,
         Err(exit) => return Ok(exit),
     };
-    let options = ServeOptions { rules, memory_bytes_max: args.max_memory << 20 };
+    let id_salt = RandomState::new().hash_one(());
+    let options = ServeOptions { rules, memory_bytes_max: args.max_memory << 20, id_salt };
     let gateway = live::start(&script, || Gateway::serve(&script, unix_time(), options)).map_err(io::Error::other);
     let config = Config { listen, port, advertised_host, http: args.http() };
     let mut server = match gateway.and_then(|it| Server::bind(it, &config)) {

@@ -9,7 +9,7 @@ use kafka_lab_sim::client::{Request, Response, TopicPartition, TopicRef, Uuid};
 
 use crate::bytes::Record;
 use crate::cluster::{Backlog, Client, ClusterState, Entity, Group, HOP_MS, Health, KeyHash, Node, Note, Transfer};
-use crate::ids::{BrokerId, Endpoint, PartitionId, Tick, TopicName};
+use crate::ids::{BrokerId, Endpoint, Offset, PartitionId, Tick, TopicName};
 
 const LATEST_MAX: usize = 3;
 
@@ -151,9 +151,23 @@ pub struct Delivery {
     pub partition: PartitionId,
     pub broker: BrokerId,
     pub offsets: Range<i64>,
+    /// The offsets of its records, without the gaps that `offsets` spans.
+    pub ranges: Vec<Range<i64>>,
     pub records: usize,
     /// The last few.
     pub latest: Vec<Record>,
+}
+
+/// Joins ascending offsets into ranges.
+pub(crate) fn offset_ranges(offsets: impl Iterator<Item = Offset>) -> Vec<Range<i64>> {
+    let mut ranges: Vec<Range<i64>> = Vec::new();
+    for Offset(offset) in offsets {
+        match ranges.last_mut() {
+            Some(last) if last.end == offset => last.end += 1,
+            _ => ranges.push(offset..offset + 1),
+        }
+    }
+    ranges
 }
 
 impl Delivery {
@@ -165,7 +179,8 @@ impl Delivery {
         let records: Vec<_> = batches.flat_map(|it| &it.records).filter(is_acquired).collect();
         let latest = records[records.len().saturating_sub(LATEST_MAX)..].iter().copied().cloned().collect();
         let offsets = records.first()?.offset.0..records.last()?.offset.0 + 1;
-        Some(Delivery { partition, broker, offsets, records: records.len(), latest })
+        let ranges = offset_ranges(records.iter().map(|it| it.offset));
+        Some(Delivery { partition, broker, offsets, ranges, records: records.len(), latest })
     }
 
     fn fetched(broker: BrokerId, request: &Request, response: &Response, resolve: Resolver<'_>) -> Vec<Delivery> {
@@ -177,8 +192,9 @@ impl Delivery {
             let data = data.map(|it| &it.records[it.records.partition_point(|record| record.offset < from)..]);
             let last = data.clone().rfind(|records| !records.is_empty())?;
             let latest = last[last.len().saturating_sub(LATEST_MAX)..].to_vec();
+            let ranges = offset_ranges(data.clone().flatten().map(|it| it.offset));
             let (offsets, records) = (from.0..last.last()?.offset.0 + 1, data.map(<[_]>::len).sum());
-            Some(Delivery { partition, broker, offsets, records, latest })
+            Some(Delivery { partition, broker, offsets, ranges, records, latest })
         });
         deliveries.collect()
     }

@@ -48,7 +48,7 @@ fn a_freeze_stalls_a_socket_and_loses_nothing() -> io::Result<()> {
 #[test]
 fn a_later_refusal_is_reported_and_a_signal_ends_the_run() -> io::Result<()> {
     let mut server = Server::start(&format!("{ONE_BROKER}wait 100\nstart 1"), &[])?;
-    assert!(server.warning()?.contains("a command of the script was refused"));
+    assert!(server.warning()?.contains("a command of the script or of a fault rule was refused"));
     Command::new("sh").args(["-c", &format!("kill {}", server.process.id())]).status()?;
     assert_eq!(server.process.wait()?.code(), Some(0));
     Ok(())

@@ -49,12 +49,15 @@ fn a_command_takes_effect_and_the_summary_counts_what_was_acknowledged() -> io::
     assert!(summary["uptime_ms"].take().as_i64() < Some(3_600_000));
     let expected = json!({
         "version": 1, "uptime_ms": null, "acknowledged": 1, "fetched": 0, "lost": 0, "losses": [],
-        "partitions": [{ "topic": "orders", "partition": 0, "leader": null, "high_watermark": null }],
+        "partitions": [{
+            "topic": "orders", "partition": 0, "leader": null, "high_watermark": null, "replicas": [1], "isr": [1],
+        }],
         "clients": [{
             "client_id": "", "connections": 0, "sent": 1, "acknowledged": 1, "fetched": 0,
             "requests": { "Produce": { "count": 1, "errors": {} } },
         }],
-        "group_offsets": [],
+        "group_offsets": [], "groups": [], "transactions": [],
+        "brokers": [{ "id": 1, "state": "crashed", "fenced": false }],
     });
     assert_eq!(summary, expected);
     Ok(())

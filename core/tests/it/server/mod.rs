@@ -1,5 +1,6 @@
 //! `kafka-lab serve` on its Kafka ports. `./lab interop clients` tests it with real clients.
 
+mod controls;
 mod faults;
 mod http;
 mod limits;

@@ -8,7 +8,7 @@ use kafka_lab_sim::client::{ConnectionError, ConnectionId, QUEUED_MESSAGES_MAX};
 use std::io;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader};
+use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader, Interest};
 use tokio::net::TcpStream;
 use tokio::net::tcp::{ReadHalf, WriteHalf};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, watch};
@@ -16,6 +16,7 @@ use tokio::time::timeout;
 
 /// `connections.max.idle.ms`.
 const IDLE_MAX: Duration = Duration::from_secs(600);
+const CLOSE_CHECK_INTERVAL: Duration = Duration::from_millis(50);
 const FIRST_READ_BYTES: usize = 32 << 10;
 /// A socket isn't read while this much waits for its broker, or while this many responses are outstanding.
 const WINDOW_BYTES: usize = 8 << 20;
@@ -134,12 +135,32 @@ impl Connection {
         loop {
             let (DecodedRequest { header, request, encoder, memory_bytes, .. }, reservation) = next;
             let share = memory_bytes.clamp(WINDOW_SHARE_BYTES_MIN, WINDOW_BYTES) as u32;
-            let permit = Arc::clone(&window).acquire_many_owned(share).await.map_err(|_| Closed::Normally)?;
-            if let Some(encoder) = encoder {
-                encoders.send(encoder).await.map_err(|_| Closed::Normally)?;
-            }
+            let wait_for_room = async {
+                let permit = Arc::clone(&window).acquire_many_owned(share).await.ok()?;
+                if let Some(encoder) = encoder {
+                    encoders.send(encoder).await.ok()?;
+                }
+                Some(permit)
+            };
+            let permit = tokio::select! {
+                biased;
+                permit = wait_for_room => permit,
+                () = self.leaves_while_held(id, reader.get_ref()) => None,
+            };
+            let permit = permit.ok_or(Closed::Normally)?;
             self.engine.submit(move |engine| engine.send(id, header, request, (permit, reservation)));
             next = self.read_request(&mut reader).await?;
+        }
+    }
+
+    /// Returns if the client leaves while a fault rule holds one of its messages. Its socket isn't being read then.
+    async fn leaves_while_held(&self, id: ConnectionId, socket: &ReadHalf<'_>) {
+        loop {
+            tokio::time::sleep(CLOSE_CHECK_INTERVAL).await;
+            let has_left = socket.ready(Interest::READABLE).await.map_or(true, |it| it.is_read_closed());
+            if has_left && self.engine.call(move |engine| engine.gateway.world().is_holding(id)).await != Some(false) {
+                return;
+            }
         }
     }
 

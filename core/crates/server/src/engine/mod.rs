@@ -12,7 +12,7 @@ use kafka_lab_model::ids::BrokerId;
 use kafka_lab_sim::client::{ConnectionError, ConnectionId, Request, RequestHeader, Response};
 use kafka_lab_sim::gateway::{Gateway, Output};
 use kafka_lab_view::served::recording::Recorder;
-use kafka_lab_view::served::{Observer, Report};
+use kafka_lab_view::served::{Observer, Report, warnings};
 use kafka_lab_view::words::refused;
 use std::collections::{BTreeMap, VecDeque};
 use std::io::{self, Write};
@@ -102,7 +102,7 @@ impl Engine {
             self.gateway.advance_to(clock.now().min(self.gateway.now().plus_ms(CATCH_UP_MS_PER_TURN)));
             if let Some(refusal) = self.gateway.take_refusal() {
                 let reason = self.gateway.world().names().resolve(refused(refusal));
-                self.warn(format!("a command of the script was refused: {reason}"));
+                self.warn(format!("a command of the script or of a fault rule was refused: {reason}"));
             }
             jobs.drain(..).for_each(|job| job(self));
             self.flush();
@@ -147,6 +147,7 @@ impl Engine {
     fn observe(&mut self) {
         let events = self.gateway.take_events();
         events.iter().for_each(|event| self.observer.push(event));
+        events.iter().flat_map(|event| warnings(event)).for_each(|warning| self.warn(warning));
         if let Some(recorder) = &mut self.recorder {
             events.iter().for_each(|event| recorder.push(event));
             recorder.poll(&mut self.observer, self.gateway.world(), self.gateway.now());
@@ -166,6 +167,11 @@ impl Engine {
     pub(crate) fn report(&mut self) -> Report {
         self.observe();
         self.observer.report(self.gateway.world(), self.gateway.now())
+    }
+
+    pub(crate) fn unsettled(&mut self) -> Vec<String> {
+        self.observe();
+        self.observer.unsettled(self.gateway.world())
     }
 
     /// Each warning is printed once.

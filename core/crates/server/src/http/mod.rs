@@ -1,5 +1,6 @@
 //! The HTTP interface, for tests and for the attached page. `docs/watch.md` is its manual.
 
+mod controls;
 mod guard;
 mod routes;
 mod summary;

@@ -1,5 +1,6 @@
 //! What each path does.
 
+use super::controls::{self, Condition, Progress};
 use super::{REQUEST_BYTES_MAX, guard, summary};
 use crate::engine::{Engine, EngineHandle};
 use bytes::Bytes;
@@ -10,7 +11,8 @@ use hyper::body::Incoming;
 use hyper::header::{ALLOW, CONTENT_TYPE, HeaderValue};
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::text;
-use kafka_lab_sim::gateway::{ExecuteError, Gateway};
+use kafka_lab_sim::command::{Expected, Problem};
+use kafka_lab_sim::gateway::ExecuteError;
 use kafka_lab_sim::scenario::Statement;
 use kafka_lab_view::menu::possible_menu;
 use kafka_lab_view::words::refused;
@@ -19,6 +21,7 @@ use serde_json::json;
 use std::fmt::Display;
 use std::io;
 use std::path::PathBuf;
+use std::time::{Duration, Instant};
 use tokio::task::spawn_blocking;
 use tower_http::services::ServeDir;
 
@@ -30,6 +33,9 @@ enum Route {
     Commands,
     Summary,
     Recording,
+    Faults,
+    WaitForFault,
+    WaitUntilSettled,
     Menu,
     Bootstrap,
 }
@@ -38,10 +44,15 @@ const ROUTES: &[(&str, &str, Route)] = &[
     ("POST", "/v1/commands", Route::Commands),
     ("GET", "/v1/summary", Route::Summary),
     ("GET", "/v1/recording", Route::Recording),
+    ("GET", "/v1/faults", Route::Faults),
+    ("GET", "/v1/wait/fault", Route::WaitForFault),
+    ("GET", "/v1/wait/settled", Route::WaitUntilSettled),
     // Only the attached page uses these, so they can change with it.
     ("POST", "/page/menu", Route::Menu),
     ("GET", "/page/bootstrap", Route::Bootstrap),
 ];
+
+const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 struct Error(StatusCode, String);
 
@@ -67,11 +78,8 @@ impl Routes {
             Some(&(method, _, route)) if request.method() == method => self.handle(route, request).await,
             Some((method, ..)) => Err(Error(StatusCode::METHOD_NOT_ALLOWED, format!("use {method}"))),
         };
-        let mut response = result.unwrap_or_else(|Error(status, message)| {
-            let mut response = json_response(&json!({ "error": message }));
-            *response.status_mut() = status;
-            response
-        });
+        let mut response =
+            result.unwrap_or_else(|Error(status, message)| failure(status, &json!({ "error": message })));
         response.headers_mut().extend(route.map(|(method, ..)| (ALLOW, HeaderValue::from_static(method))));
         for (name, value) in guard::RESPONSE_HEADERS {
             response.headers_mut().insert(name, HeaderValue::from_static(value));
@@ -83,8 +91,19 @@ impl Routes {
         match route {
             Route::Commands => {
                 let lines = text::decode(&read_body(request).await?).map_err(bad_request)?.text.into_owned();
-                self.call(move |engine| execute(&mut engine.gateway, &lines)).await??;
-                Ok(json_response(&json!({ "ok": true })))
+                let warnings = self.call(move |engine| execute(engine, &lines)).await??;
+                let body = if warnings.is_empty() {
+                    json!({ "ok": true })
+                } else {
+                    json!({ "ok": true, "warnings": warnings })
+                };
+                Ok(json_response(&body))
+            }
+            Route::Faults => Ok(json_response(&self.call(|it| controls::list_rules(it.gateway.world())).await?)),
+            Route::WaitForFault | Route::WaitUntilSettled => {
+                let (is_for_rule, query) = (matches!(route, Route::WaitForFault), request.uri().query().unwrap_or(""));
+                let (condition, timeout) = Condition::parse(is_for_rule, query).map_err(bad_request)?;
+                self.wait(condition, timeout).await
             }
             Route::Summary => {
                 let report = self.call(Engine::report).await?;
@@ -111,6 +130,22 @@ impl Routes {
         }
     }
 
+    async fn wait(&self, condition: Condition, timeout: Duration) -> Result<Response, Error> {
+        let started = Instant::now();
+        loop {
+            let (condition, checked_at) = (condition.clone(), Instant::now());
+            match self.call(move |engine| condition.check(engine)).await? {
+                Progress::Done(body) => return Ok(json_response(&body)),
+                Progress::NoSuchRule => return Err(Error(StatusCode::NOT_FOUND, "no fault rule has that name".into())),
+                Progress::Pending(reasons) if checked_at - started >= timeout => {
+                    return Ok(failure(StatusCode::GATEWAY_TIMEOUT, &controls::timed_out(timeout, &reasons)));
+                }
+                // In a large cluster, the checks mustn't take the brokers' time.
+                Progress::Pending(_) => tokio::time::sleep(POLL_INTERVAL + checked_at.elapsed()).await,
+            }
+        }
+    }
+
     async fn file(&self, request: Request) -> Result<Response, Error> {
         let paths = if self.engine.is_some() { "GET /v1/summary or POST /v1/commands" } else { "GET /" };
         let not_found = || Error(StatusCode::NOT_FOUND, format!("no such path; try {paths}"));
@@ -127,15 +162,23 @@ fn stopped() -> Error {
     Error(StatusCode::SERVICE_UNAVAILABLE, "the cluster has stopped".into())
 }
 
-fn execute(gateway: &mut Gateway, lines: &str) -> Result<(), Error> {
-    let parsed = gateway.parse(lines);
+/// Returns the warnings about settings that are ignored.
+fn execute(engine: &mut Engine, lines: &str) -> Result<Vec<String>, Error> {
+    let parsed = engine.gateway.parse(lines);
+    let warnings = Vec::from_iter(parsed.problems.iter().filter(|it| it.is_warning()).filter_map(Problem::advice));
+    warnings.iter().for_each(|warning| engine.warn(warning.clone()));
+    let gateway = &mut engine.gateway;
     if parsed.scenario.statements().any(Statement::counts_steps) {
         return Err(bad_request("a running cluster can't be stepped; wait for a time instead"));
     }
     if parsed.scenario.lines.is_empty() && parsed.problems.is_empty() {
         return Err(bad_request("the body has no command; send script lines such as `crash 1`"));
     }
-    gateway.schedule(lines).map_err(|error| match error {
+    gateway.schedule(lines).map(|()| warnings).map_err(|error| match error {
+        ExecuteError::Parse(problem) if problem.expected == Expected::LinkName => bad_request(format!(
+            "{problem}. A link can only name a client that has connected. For one that hasn't yet, add a rule such as \
+             `fault NAME disconnect api=OffsetCommit client.id=CLIENT`"
+        )),
         ExecuteError::Parse(problem) => bad_request(problem),
         ExecuteError::Refused(refusal) => {
             Error(StatusCode::CONFLICT, gateway.world().names().resolve(refused(refusal)))
@@ -152,6 +195,12 @@ async fn read_body(request: Request) -> Result<Bytes, Error> {
         }
         Err(error) => Err(bad_request(error)),
     }
+}
+
+fn failure(status: StatusCode, body: &impl Serialize) -> Response {
+    let mut response = json_response(body);
+    *response.status_mut() = status;
+    response
 }
 
 fn json_response(value: &impl Serialize) -> Response {

@@ -1,9 +1,12 @@
 //! The summary as JSON. `docs/watch.md` describes its fields, which may only be added to.
 
 use data_encoding::BASE64;
-use kafka_lab_view::served::{ClientTotals, Loss, RecordExcerpt, Report};
+use kafka_lab_model::ids::Names;
+use kafka_lab_sim::world::Process;
+use kafka_lab_view::served::{BrokerStatus, ClientTotals, GroupStatus, Loss, RecordExcerpt, Report};
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value, json};
+use std::fmt::Display;
 
 /// A list whose items are converted as they are written, because a tree of all of them would be huge.
 struct List<I>(I);
@@ -29,13 +32,22 @@ struct LossJson<O, R> {
     records: R,
 }
 
+/// A broker as commands name it.
+pub(super) fn node_id(names: &Names, broker: impl Display) -> Option<i64> {
+    names.resolve(broker).parse().ok()
+}
+
 pub(super) fn to_json(report: &Report) -> impl Serialize {
     let names = &report.names;
     let partitions = report.partitions.iter().map(|(id, leader)| {
+        let registration = report.registrations.get(id);
+        let node_ids = |brokers: &Vec<_>| Value::from_iter(brokers.iter().map(|it| node_id(names, it)));
         json!({
             "topic": names.resolve(id.topic),
             "partition": id.index,
-            "leader": leader.map(|it| names.resolve(it.broker).parse::<i64>().ok()),
+            "leader": leader.map(|it| node_id(names, it.broker)),
+            "replicas": registration.map(|it| node_ids(&it.replicas)),
+            "isr": registration.map(|it| node_ids(&it.isr)),
             "high_watermark": leader.map(|it| it.high_watermark.0),
         })
     });
@@ -51,6 +63,10 @@ pub(super) fn to_json(report: &Report) -> impl Serialize {
             "repeated": "unknown",
         })
     });
+    let transactions = report.transactions.iter().map(|it| {
+        let coordinator = node_id(names, it.coordinator);
+        json!({ "transactional_id": it.transactional_id, "coordinator": coordinator, "state": it.state.name() })
+    });
     let fields = json!({
         "version": 1,
         "uptime_ms": report.now.0 - report.started.0,
@@ -60,8 +76,40 @@ pub(super) fn to_json(report: &Report) -> impl Serialize {
         "partitions": Value::from_iter(partitions),
         "clients": Value::from_iter(report.clients.iter().map(|(id, totals)| client(id, totals))),
         "group_offsets": Value::from_iter(offsets),
+        "brokers": Value::from_iter(report.brokers.iter().map(|it| broker(it, names))),
+        "groups": Value::from_iter(report.groups.iter().map(|it| group(it, names))),
+        "transactions": Value::from_iter(transactions),
     });
     SummaryJson { fields, losses: List(report.losses.iter().map(|it| loss(it, report))) }
+}
+
+fn broker(broker: &BrokerStatus, names: &Names) -> Value {
+    let state = match broker.process {
+        Process::Up => "running",
+        Process::Frozen => "frozen",
+        Process::Down { clean: true } => "stopped",
+        Process::Down { clean: false } => "crashed",
+    };
+    json!({ "id": node_id(names, broker.id), "state": state, "fenced": broker.is_fenced })
+}
+
+fn group(group: &GroupStatus, names: &Names) -> Value {
+    let members = group.members.iter().map(|it| {
+        let assignment = it.assignment.iter().map(|it| json!({ "topic": it.topic, "partition": it.partition }));
+        json!({ "member_id": it.member_id, "client_id": it.client_id, "assignment": Value::from_iter(assignment) })
+    });
+    let refetched = group.refetched.iter().flatten().map(|(id, it)| {
+        let offsets = Value::from_iter(it.offsets.ranges().map(|it| json!({ "first": it.start, "last": it.end - 1 })));
+        json!({ "topic": names.resolve(id.topic), "partition": id.index, "count": it.count, "offsets": offsets })
+    });
+    json!({
+        "group": group.name,
+        "protocol": group.protocol,
+        "coordinator": group.coordinator.map(|(broker, _)| node_id(names, broker)),
+        "state": group.coordinator.map(|(_, state)| format!("{state:?}")),
+        "members": Value::from_iter(members),
+        "refetched": if group.refetched.is_some() { Value::from_iter(refetched) } else { json!("unknown") },
+    })
 }
 
 fn loss(loss: &Loss, Report { names, started, .. }: &Report) -> impl Serialize {

@@ -1,14 +1,21 @@
 //! What can be said about a cluster that serves real clients, from its brokers' side alone.
 
 pub mod recording;
+mod refetches;
 mod report;
+mod status;
 #[cfg(test)]
 mod tests;
 mod traffic;
+mod unsettled;
+mod warnings;
 
+pub use self::refetches::{OffsetSet, Refetched};
 pub use self::report::{GroupOffset, Leader, Report};
+pub use self::status::{BrokerStatus, GroupStatus, MemberStatus, TransactionStatus};
 use self::traffic::Traffic;
 pub use self::traffic::{ClientTotals, LastResponse, Requests};
+pub use self::warnings::warnings;
 use crate::event::Event;
 use crate::ids::Tick;
 use crate::summary::ledger::Ledger;

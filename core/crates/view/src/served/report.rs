@@ -1,11 +1,13 @@
 //! A served run's summary, as data and in words.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use super::{ClientTotals, Loss, Observer, RecordExcerpt};
+use super::{BrokerStatus, ClientTotals, GroupStatus, Loss, Observer, RecordExcerpt, TransactionStatus, status};
 use crate::ids::{BrokerId, GroupId, Names, Offset, PartitionId, Tick};
+use crate::rules::election::Registration;
 use crate::summary::Cause;
 use crate::words::{FindingText, count, counted, duration};
 use crate::world::World;
@@ -29,6 +31,10 @@ pub struct Report {
     pub partitions: Vec<(PartitionId, Option<Leader>)>,
     pub clients: Vec<(Arc<str>, ClientTotals)>,
     pub offsets: Vec<GroupOffset>,
+    pub registrations: BTreeMap<PartitionId, Registration>,
+    pub brokers: Vec<BrokerStatus>,
+    pub groups: Vec<GroupStatus>,
+    pub transactions: Vec<TransactionStatus>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -61,6 +67,10 @@ impl Observer {
             fetched: self.traffic.fetched,
             lost: self.ledger.lost(),
             losses,
+            registrations: partitions.iter().filter_map(|id| Some((*id, world.registration(*id)?.clone()))).collect(),
+            brokers: status::brokers(world),
+            groups: self.groups(world),
+            transactions: status::transactions(world),
             partitions: partitions.into_iter().map(|id| (id, self.leader(world, id))).collect(),
             clients: self.traffic.clients.iter().map(|(name, it)| (Arc::clone(name), it.totals.clone())).collect(),
             offsets,
@@ -173,6 +183,12 @@ impl fmt::Display for Report {
                 printable(&offsets[0].group),
                 lag.map_or("unknown".into(), counted)
             )?;
+        }
+        for group in &self.groups {
+            let repeats: u64 = group.refetched.iter().flatten().map(|(_, it)| it.count).sum();
+            if repeats > 0 {
+                writeln!(f, "  Group {} fetched {} again.", printable(&group.name), count(repeats, "record"))?;
+            }
         }
         let leaderless = self.partitions.iter().filter(|(_, leader)| leader.is_none());
         let leaderless: Vec<_> = leaderless.map(|(id, _)| self.names.resolve(id)).collect();

@@ -3,20 +3,25 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use kafka_lab_sim::client::admin::AdminRequest;
 use kafka_lab_sim::client::{
     ApiKey, CloseReason, ConnectionId, EXTERNAL_PRODUCER, Envelope, Errors, Request, Response,
 };
 use kafka_lab_sim::event::{ConnectionEvent, ConnectionEventKind};
+use kafka_lab_sim::features::{FeatureEvent, ShareEvent};
 
+use super::refetches::Refetches;
 use crate::bytes::Record;
-use crate::command::Acks;
-use crate::event::{ClusterEvent, Event, EventKind, ProducerEvent};
-use crate::external::{ClientState, Delivery};
-use crate::ids::{BrokerId, NameKind, Offset, PartitionId, ProducerIndex, RecordId, Tick};
+use crate::command::{Acks, ConsumerSettings};
+use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent};
+use crate::external::{ClientState, Delivery, offset_ranges};
+use crate::ids::{BrokerId, ConsumerIndex, NameKind, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 use crate::summary::ledger::{Acknowledgement, Ledger, RecordExcerpt, Writer};
 
 /// Beyond this many, the client id that has been gone longest is forgotten.
 const CLIENTS_MAX: usize = 500;
+/// More than can be active at once.
+const GROUPS_PER_CLIENT_MAX: usize = 64;
 
 /// A client's requests of one API.
 #[derive(Clone, Debug)]
@@ -62,6 +67,8 @@ impl ClientTotals {
 pub(super) struct Roles {
     pub producer: Option<(ClientState, Acks)>,
     pub consumer: ClientState,
+    /// The groups that it has joined. Its fetches name none.
+    groups: Vec<String>,
     /// The offset after what it has fetched.
     pub positions: BTreeMap<PartitionId, Offset>,
     /// Only the latest of each partition, because nobody may be taking them.
@@ -143,6 +150,9 @@ pub(super) struct Traffic {
     pub clients: BTreeMap<Arc<str>, RealClient>,
     pub handles: BTreeMap<ProducerIndex, Arc<str>>,
     pub fetched: usize,
+    pub refetches: Refetches,
+    /// The group of each simulated consumer that has one.
+    members: BTreeMap<ConsumerIndex, String>,
     connections: BTreeMap<ConnectionId, Connection>,
     /// The produce requests that brokers are handling, with the numbers of their records.
     producing: Vec<(ConnectionId, std::ops::Range<u32>, Writer)>,
@@ -164,7 +174,8 @@ impl Traffic {
                 self.push_external(event, (*producer, detail), ledger);
             }
             EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
-                for Roles { producer, consumer, positions, deliveries } in
+                self.refetches.forget_topic(*topic);
+                for Roles { producer, consumer, positions, deliveries, .. } in
                     self.clients.values_mut().map(|it| &mut it.roles)
                 {
                     consumer.topic_ids.remove(topic);
@@ -177,8 +188,20 @@ impl Traffic {
             &EventKind::ProducerAdded { producer: handle, ref settings } => {
                 self.simulated.insert(handle, Writer { handle, name: handle.to_string().into(), acks: settings.acks });
             }
+            EventKind::ConsumerAdded { consumer, settings, .. } => self.add_member(event, *consumer, settings),
+            EventKind::Consumer(consumer, ConsumerEvent::Created(settings)) => {
+                self.add_member(event, *consumer, settings)
+            }
             _ if partition.topic.is_internal() => {}
-            EventKind::RecordsRead { records, .. } => self.fetched += records.len(),
+            EventKind::BatchAppended { batch, .. } => self.refetches.appended(partition, batch.base_offset()),
+            EventKind::RecordsRead { consumer, records, .. } => {
+                self.fetched += records.len();
+                let ranges = offset_ranges(records.iter().map(|(offset, _)| *offset));
+                self.refetches.add(self.members.get(consumer).map_or(&[], std::slice::from_ref), partition, &ranges);
+            }
+            kind if let Some(FeatureEvent::Share(group, ShareEvent::Polled { records, .. })) = kind.feature() => {
+                self.refetches.add(&[group.to_string()], partition, &offset_ranges(records.iter().map(|it| it.offset)));
+            }
             EventKind::Acknowledged { records, base, .. }
                 if let Some(&first_record) = records.first()
                     && let Some(writer) = self.writer_of(first_record) =>
@@ -188,6 +211,11 @@ impl Traffic {
             }
             _ => {}
         }
+    }
+
+    fn add_member(&mut self, event: &Event, consumer: ConsumerIndex, settings: &ConsumerSettings) {
+        self.members.remove(&consumer);
+        self.members.extend(settings.member.map(|member| (consumer, event.names.resolve(member.group))));
     }
 
     fn push_external(
@@ -217,6 +245,7 @@ impl Traffic {
             ConnectionEventKind::RequestRead(api) => {
                 let pending = connection.read.push_back_mut(connection.unread.pop_front()?);
                 client.totals.requests_of(*api).count += 1;
+                client.roles.note_group(&pending.envelope.request);
                 let ((first, acks), count) = (pending.envelope.produces()?, pending.envelope.record_count());
                 client.totals.sent += count as usize;
                 let producer = (ClientState { is_producer: true, ..ClientState::default() }, acks);
@@ -235,7 +264,7 @@ impl Traffic {
                     client.totals.acknowledged += ledger.acknowledge(event, &ack);
                     client.written.add(ack.partition, ack.offsets.start, ack.sent.map_or(&[], |it| &it.records));
                 }
-                self.fetched += client.receive(broker, &pending, &received.response, event.tick);
+                self.fetched += client.receive(broker, &pending, &received.response, event.tick, &mut self.refetches);
             }
             ConnectionEventKind::Closed(reason) => {
                 self.connections.remove(&id);
@@ -263,6 +292,19 @@ impl Traffic {
 }
 
 impl Roles {
+    fn note_group(&mut self, request: &Request) {
+        let group = match request {
+            Request::JoinGroup(it) => &it.member.group_id,
+            Request::Heartbeat(it) => &it.member.group_id,
+            Request::ConsumerGroupHeartbeat(it) => &it.member.group_id,
+            Request::Admin(_, admin) if let AdminRequest::ShareGroupHeartbeat(it) = &**admin => &it.group_id,
+            _ => return,
+        };
+        if !self.groups.contains(group) && self.groups.len() < GROUPS_PER_CLIENT_MAX {
+            self.groups.push(group.clone());
+        }
+    }
+
     fn observe(&mut self, broker: BrokerId, pending: &Pending) {
         let request = &*pending.envelope.request;
         let state = match (request, &mut self.producer) {
@@ -279,7 +321,14 @@ impl Roles {
 
 impl RealClient {
     /// Returns how many records the response has.
-    fn receive(&mut self, broker: BrokerId, pending: &Pending, response: &Response, now: Tick) -> usize {
+    fn receive(
+        &mut self,
+        broker: BrokerId,
+        pending: &Pending,
+        response: &Response,
+        now: Tick,
+        refetches: &mut Refetches,
+    ) -> usize {
         let (request, error) = (&pending.envelope.request, response.first_error().map(|it| it.error));
         let requests = self.totals.requests_of(request.api_key());
         requests.last_response = Some(LastResponse { broker, latency_ms: now.0 - pending.sent_at.0, error });
@@ -287,6 +336,7 @@ impl RealClient {
         let mut fetched = 0;
         for delivery in self.roles.consumer.receive(broker, request, response, &|index, _| pending.partition(index)) {
             fetched += delivery.records;
+            refetches.add(&self.roles.groups, delivery.partition, &delivery.ranges);
             self.read.add(delivery.partition, Offset::ZERO, &delivery.latest);
             self.roles.positions.insert(delivery.partition, Offset(delivery.offsets.end));
             self.roles.deliveries.insert(delivery.partition, delivery);
