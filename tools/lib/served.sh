@@ -2,6 +2,7 @@
 # shellcheck disable=SC2154 # interop.sh sets the variables.
 
 franz_go_version=1.22.4
+java_next_version=4.4.0
 
 # save_result CLIENT SENTENCE — prints it, and with --write saves it for the conformance page.
 save_result() {
@@ -15,11 +16,31 @@ served_clients() {
   (need_kcat) || lacks "The clients' tests need kcat."
   want_python_client
   has_python_client || lacks "The clients' tests need Python 3 and pip."
-  run_java ServedClients "$program"
+  run_java ServedClients "$program" 4.3.1
   KAFKA_LAB=$program timeout "$patience_s" python3 -B -m unittest discover -v -s tests/interop/clients
   save_result "The Java client 4.3.1, confluent-kafka $confluent_kafka_version and kcat" \
     "Each one produced and consumed in a group while the leader crashed, and read every record once, in order. \
 Java's share consumer got a released record again, and consumers with client.rack read from their own zone."
+}
+
+served_java-next() {
+  need_jars tests/interop/java-next/pom.xml "the Java client $java_next_version (22 MB, once)"
+  local kafka_jars=$jars
+  run_java ServedClients "$program" "$java_next_version"
+  save_result "The Java client $java_next_version" "Under both group protocols, it read every acknowledged record \
+once, in order, across the leader's crash. Transactions, share groups and reads from followers worked too."
+}
+
+served_connect() {
+  need_jars tests/interop/connect/pom.xml "MirrorMaker and the file connector (34 MB, once)"
+  local kafka_jars="$kafka_jars/*:$jars"
+  javac -Xlint:all,-path,-classfile -Werror -proc:none -d "$work/classes" -cp "$work/classes:$kafka_jars/*" \
+    tests/interop/connect/{ExactlyOnceSource,Mirroring}.java
+  run_java ExactlyOnceSource "$work" "$program"
+  run_java Mirroring "$program"
+  save_result "Kafka Connect and MirrorMaker 4.3.1" "In distributed mode, an exactly-once source delivered each of \
+200 lines once, across the leader's crash and a restart of its task. MirrorMaker 2 copied records and checkpoints to \
+a second cluster, where a group resumed from its translated offset."
 }
 
 served_franz-go() {

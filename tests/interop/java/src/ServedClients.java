@@ -1,9 +1,11 @@
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -21,15 +23,16 @@ import org.apache.kafka.common.serialization.IntegerSerializer;
 
 /** Kafka's Java clients against `kafka-lab serve`. Each check has its own cluster, in which broker 1 leads `orders`. */
 record ServedClients(LabServer lab) {
-    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
-    private interface Check {
+    interface Check {
         void run(ServedClients clients) throws Exception;
     }
 
-    /** The argument is the lab's program. */
+    /** Arguments: the lab's program, and the version that the clients must have. */
     public static void main(String[] words) {
         Verb.runAndExit(() -> {
+            expect(words[1], clientVersion());
             check(words[0], "both group protocols survive the leader's crash", ServedClients::failover);
             check(words[0], "transactions commit and abort, with every codec", ServedClients::transactions);
             check(words[0], "an unclean election truncates what was read", ServedClients::truncation);
@@ -40,7 +43,15 @@ record ServedClients(LabServer lab) {
         });
     }
 
-    private static void check(String program, String claim, Check check, String... script) throws Exception {
+    private static String clientVersion() throws IOException {
+        var properties = new Properties();
+        try (var file = KafkaProducer.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+            properties.load(file);
+        }
+        return properties.getProperty("version");
+    }
+
+    static void check(String program, String claim, Check check, String... script) throws Exception {
         try (var lab = new LabServer(program, script)) {
             try (var admin = Admin.create(Map.of("bootstrap.servers", lab.address))) {
                 var topic = new NewTopic(ORDERS.topic(), Map.of(0, List.of(1, 2)));
@@ -54,15 +65,17 @@ record ServedClients(LabServer lab) {
 
     private void failover() throws Exception {
         try (var producer = producer(Map.of());
-            var classic = consumer(Map.of("group.id", "classic"));
+            var classic = consumer(Map.of("group.id", "classic", "group.protocol", "classic"));
             var modern = consumer(Map.of("group.id", "modern", "group.protocol", "consumer"))) {
             var consumers = List.of(classic, modern);
             consumers.forEach(consumer -> consumer.subscribe(List.of(ORDERS.topic())));
             for (int start : List.of(0, 500)) {
+                send(producer, range(start, start + 250));
                 if (start > 0) {
+                    // Those records are acknowledged but unread, so the next leader must have them.
                     lab.command("crash 1");
                 }
-                send(producer, range(start, start + 500));
+                send(producer, range(start + 250, start + 500));
                 for (var consumer : consumers) {
                     expectRecords(consumer, range(start, start + 500));
                     consumer.commitSync();
@@ -170,30 +183,30 @@ record ServedClients(LabServer lab) {
         }
     }
 
-    private KafkaProducer<Integer, Integer> producer(Map<String, Object> settings) {
+    KafkaProducer<Integer, Integer> producer(Map<String, Object> settings) {
         var config = new HashMap<>(settings);
         config.put("bootstrap.servers", lab.address);
         return new KafkaProducer<>(config, new IntegerSerializer(), new IntegerSerializer());
     }
 
-    private KafkaConsumer<Integer, Integer> consumer(Map<String, Object> settings) {
+    KafkaConsumer<Integer, Integer> consumer(Map<String, Object> settings) {
         var config = new HashMap<String, Object>(
             Map.of("bootstrap.servers", lab.address, "auto.offset.reset", "earliest", "enable.auto.commit", false));
         config.putAll(settings);
         return new KafkaConsumer<>(config, new IntegerDeserializer(), new IntegerDeserializer());
     }
 
-    private static List<Integer> range(int start, int end) {
+    static List<Integer> range(int start, int end) {
         return IntStream.range(start, end).boxed().toList();
     }
 
-    private static void send(KafkaProducer<Integer, Integer> producer, List<Integer> values) throws Exception {
+    static void send(KafkaProducer<Integer, Integer> producer, List<Integer> values) throws Exception {
         for (var sent : values.stream().map(it -> producer.send(new ProducerRecord<>(ORDERS.topic(), it))).toList()) {
             sent.get();
         }
     }
 
-    private static void expectRecords(KafkaConsumer<Integer, Integer> consumer, List<Integer> values) throws Exception {
+    static void expectRecords(KafkaConsumer<Integer, Integer> consumer, List<Integer> values) throws Exception {
         var read = new ArrayList<Integer>();
         Await.until(() -> {
             consumer.poll(Duration.ofSeconds(5)).forEach(record -> read.add(record.value()));
@@ -202,7 +215,7 @@ record ServedClients(LabServer lab) {
         expect(values, read);
     }
 
-    private static void expect(Object expected, Object actual) {
+    static void expect(Object expected, Object actual) {
         if (!expected.equals(actual)) {
             throw new Verb.Wrong("expected " + expected + ", found " + actual);
         }
