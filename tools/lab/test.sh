@@ -124,6 +124,7 @@ test_trunk() { check "a stock Trunk" bash tools/lab/trunk.sh; }
 
 test_interop() {
   optional_test "real clients on the served lab" bash tools/lab/interop.sh clients
+  optional_test "the fault examples" bash tools/lab/interop.sh faults
   optional_test "a real Kafka's files" bash tools/lab/interop.sh segments
   optional_test "a real Kafka's log cleaner" bash tools/lab/interop.sh cleanings
   optional_test "a real Kafka's partitions" bash tools/lab/interop.sh partitions

@@ -25,9 +25,11 @@ served_faults() {
   # The recordings of failed tests go to the working folder.
   (
     cd "$work" || exit
-    timeout "$patience_s" python3 -B -m pytest -q -p no:cacheprovider "$tests"
+    # Both mostly wait, so they run side by side.
+    timeout "$patience_s" python3 -B -m pytest -q -p no:cacheprovider "$tests" &
     timeout "$patience_s" java -Xmx512m -Dinterop.log=client.log -Dlog4j2.configurationFile="$settings" \
       -cp "$classpath" org.junit.platform.console.ConsoleLauncher execute --disable-banner --fail-if-no-tests \
-      --select-class FaultExamplesTest
+      --details=summary --select-class FaultExamplesTest
+    wait $!
   )
 }

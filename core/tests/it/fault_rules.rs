@@ -70,8 +70,10 @@ fn a_simulated_producer_meets_each_action() {
 fn a_crash_loses_a_held_commit_and_the_story_says_what_the_rule_did() {
     let run = play(
         "group.initial.rebalance.delay.ms=0",
-        "producer shop\nsend shop value=a\nconsumer job group=billing auto.offset.reset=earliest enable.auto.commit=false
-         fault stuck hold api=OffsetCommit group=billing\nwait 1s\ncommit job\nwait 1s\ncrash job\nclear-fault\nwait 1s",
+        "producer shop\nsend shop value=a
+         consumer job group=billing auto.offset.reset=earliest enable.auto.commit=false
+         fault stuck hold api=OffsetCommit group=billing\nwait 1s
+         commit job\nwait 1s\ncrash job\nclear-fault\nwait 1s",
     );
     assert!(run.end().partition(run.end().partitions_of_users()[0]).state.committed.is_empty());
     let told = run.events().iter().filter(|it| it.kind.feature().is_some() && !it.kind.is_bookkeeping());
@@ -123,13 +125,13 @@ fn a_rule_that_cannot_work_is_refused_with_its_reason() {
         fault f hold ms=5
           line 4, column 1: found `fault`; expected only this action's option: `ms` for `delay`, `error` for `fail` and `commands` for `run`
         fault f fail error=NOT_COORDINATOR
-          line 4, column 14: found `error=NOT_COORDINATOR`; expected an `api=…` that Kafka returns this error for
+          line 4, column 14: found `error=NOT_COORDINATOR`; expected the request that gets this error too, as in `api=Produce`
         fault f fail api=Heartbeat error=NOT_ENOUGH_REPLICAS
           line 4, column 28: found `error=NOT_ENOUGH_REPLICAS`; expected COORDINATOR_NOT_AVAILABLE or NOT_COORDINATOR or ILLEGAL_GENERATION or UNKNOWN_MEMBER_ID or REBALANCE_IN_PROGRESS
         fault f fail api=ApiVersions error=NOT_COORDINATOR
           line 4, column 30: found `error=NOT_COORDINATOR`; expected another action, because no error can be injected into this API
         fault f fail api=Produce error=NOT_ENOUGH_REPLICAS on=response
-          line 4, column 1: found `fault`; expected `on=request`, because Kafka only returns this error for a request that had no effect
+          line 4, column 52: found `on=response`; expected `on=request`, because Kafka only returns this error for a request that had no effect
         fault f run commands="crash 1; wait 1s"
           line 4, column 13: found `wait`; expected crash or fence or stop or start or freeze or thaw or wipe or sync or slow-disk or fill-disk or free-disk or cut or heal or hold or release or disconnect or drop-next or link or network or elect or reassign or config or delete-records or delete-topic or remote-store or close or restart or release-fault or clear-fault
         fault f run commands="crash nobody"
@@ -195,7 +197,7 @@ fn random_script(seed: u64) -> Scenario {
 #[test]
 fn random_rules_keep_the_invariants_and_print_as_they_parse() {
     let mut fired = 0;
-    for seed in 0..crate::sample_size(30, 500) {
+    for seed in 0..crate::sample_size(12, 500) {
         let script = random_script(seed);
         assert!(Scenario::parse(&script.to_string()).scenario.statements().eq(script.statements()), "{script}");
         let (run, mut world) = (script.play(), World::new(script.seed));

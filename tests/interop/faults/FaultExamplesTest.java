@@ -102,7 +102,8 @@ class FaultExamplesTest {
         // Its replacement only fences it if they have the same transactional id.
         publish("new", newId);
         lab.run("release-fault stall");
-        var isFenced = zombie.handle((done, error) -> error != null && error.getCause() instanceof ProducerFencedException);
+        var isFenced = zombie
+            .handle((done, error) -> error != null && error.getCause() instanceof ProducerFencedException);
         assertEquals(newId.equals("shop"), isFenced.join());
         assertEquals(stored, committedValues());
     }

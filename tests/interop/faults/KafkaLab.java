@@ -80,7 +80,8 @@ public final class KafkaLab implements BeforeEachCallback, AfterEachCallback {
             if (http != null && context.getExecutionException().isPresent()) {
                 var name = context.getRequiredTestMethod().getName() + "-" + context.getUniqueId().hashCode();
                 var recording = Files.createDirectories(RECORDINGS).resolve(name + ".kafka-recording");
-                System.err.println("The cluster's recording is in " + Files.write(recording, send(request("recording"))));
+                Files.write(recording, send(request("recording")));
+                System.err.println("The cluster's recording is in " + recording);
             }
         } finally {
             if (server != null) {

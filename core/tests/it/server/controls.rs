@@ -69,6 +69,17 @@ fn a_bad_rule_or_wait_says_why_and_changes_nothing() -> io::Result<()> {
 }
 
 #[test]
+fn a_wait_fails_for_a_rule_that_had_no_effect() -> io::Result<()> {
+    let server = Server::settled(ONE_BROKER)?;
+    server.run("fault skips fail api=Produce error=INVALID_TXN_STATE\nfault broken run commands=\"crash 9\"")?;
+    server.connect(1)?.call(&produce(vec![batch(b"a", Compression::None)]), 9)?;
+    assert_eq!(server.get("wait/fault?name=broken")?.0, 409);
+    let pending = server.get("wait/fault?name=skips&timeout_ms=0")?.1["pending"].take();
+    assert_eq!(pending[1], "it skipped 1 request that Kafka wouldn't answer with this error");
+    Ok(())
+}
+
+#[test]
 fn a_wait_says_what_has_not_settled() -> io::Result<()> {
     let server = Server::settled(THREE_BROKERS)?;
     let leader = server.get("summary")?.1["partitions"][0]["leader"].clone();

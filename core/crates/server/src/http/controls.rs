@@ -2,6 +2,7 @@
 
 use super::summary::node_id;
 use crate::engine::Engine;
+use hyper::StatusCode;
 use kafka_lab_sim::features::{ArmedRule, InterceptionState};
 use kafka_lab_sim::world::World;
 use kafka_lab_view::words::count;
@@ -18,7 +19,7 @@ pub(super) fn list_rules(world: &World) -> Value {
     json!({ "faults": Value::from_iter(world.faults().rules.iter().map(|armed| rule(world, armed))) })
 }
 
-fn rule(world: &World, ArmedRule { rule, matched, fired }: &ArmedRule) -> Value {
+fn rule(world: &World, ArmedRule { rule, matched, fired, .. }: &ArmedRule) -> Value {
     let names = world.names();
     let own = world.faults().interceptions.iter().filter(|(_, it)| it.rule.name == rule.name);
     let held = own.filter(|(_, it)| it.state == InterceptionState::Held).map(|(request, it)| {
@@ -37,7 +38,8 @@ pub(super) enum Condition {
 pub(super) enum Progress {
     Done(Value),
     Pending(Vec<String>),
-    NoSuchRule,
+    /// Waiting is no use.
+    Failed(StatusCode, String),
 }
 
 impl Condition {
@@ -73,13 +75,30 @@ impl Condition {
         };
         let world = engine.gateway.world();
         match world.faults().rule(name) {
+            Some(armed) if armed.has_failed => {
+                let reason = format!("a command of the rule {name} was refused; the server's standard error says why");
+                Progress::Failed(StatusCode::CONFLICT, reason)
+            }
             Some(armed) if armed.fired >= *wanted => Progress::Done(rule(world, armed)),
-            Some(ArmedRule { matched, fired, .. }) => Progress::Pending(vec![format!(
-                "the rule {name} has matched {} and fired {}",
-                count(*matched, "request"),
-                count(*fired, "time")
-            )]),
-            None => Progress::NoSuchRule,
+            Some(&ArmedRule { matched, fired, skipped, .. }) => {
+                let (matched, fired) = (count(matched, "request"), count(fired, "time"));
+                let mut reasons = vec![format!("the rule {name} has matched {matched} and fired {fired}")];
+                if skipped > 0 {
+                    reasons.push(format!(
+                        "it skipped {} that Kafka wouldn't answer with this error",
+                        count(skipped, "request")
+                    ));
+                }
+                Progress::Pending(reasons)
+            }
+            None => {
+                let names = Vec::from_iter(world.faults().rules.iter().map(|it| it.rule.name.as_str()));
+                let names = if names.is_empty() { "none".into() } else { names.join(", ") };
+                Progress::Failed(
+                    StatusCode::NOT_FOUND,
+                    format!("no fault rule is named {name}; the rules are: {names}"),
+                )
+            }
         }
     }
 }

@@ -136,7 +136,7 @@ impl Routes {
             let (condition, checked_at) = (condition.clone(), Instant::now());
             match self.call(move |engine| condition.check(engine)).await? {
                 Progress::Done(body) => return Ok(json_response(&body)),
-                Progress::NoSuchRule => return Err(Error(StatusCode::NOT_FOUND, "no fault rule has that name".into())),
+                Progress::Failed(status, reason) => return Err(Error(status, reason)),
                 Progress::Pending(reasons) if checked_at - started >= timeout => {
                     return Ok(failure(StatusCode::GATEWAY_TIMEOUT, &controls::timed_out(timeout, &reasons)));
                 }
@@ -179,6 +179,11 @@ fn execute(engine: &mut Engine, lines: &str) -> Result<Vec<String>, Error> {
             "{problem}. A link can only name a client that has connected. For one that hasn't yet, add a rule such as \
              `fault NAME disconnect api=OffsetCommit client.id=CLIENT`"
         )),
+        ExecuteError::Parse(problem)
+            if matches!(problem.expected, Expected::BrokerNumber | Expected::MachineName | Expected::ProcessName) =>
+        {
+            bad_request(format!("{problem}. A broker can also be named as leader(orders-0) or coordinator(GROUP)"))
+        }
         ExecuteError::Parse(problem) => bad_request(problem),
         ExecuteError::Refused(refusal) => {
             Error(StatusCode::CONFLICT, gateway.world().names().resolve(refused(refusal)))

@@ -253,7 +253,7 @@ impl FeatureEvent {
                 records.is_empty() && *cause == ShareCause::Unloaded
             }
             Self::Cache(_, CacheEvent::Read { batches, .. }) => batches.iter().all(|batch| batch.is_hit),
-            Self::Fault(event) => matches!(event, FaultEvent::Matched { .. }),
+            Self::Fault(event) => matches!(event, FaultEvent::Matched { .. } | FaultEvent::CommandRefused(_)),
             _ => matches!(self, Self::Noted(_) | Self::Cache(_, CacheEvent::ResponseReleased { .. })),
         }
     }

@@ -12,10 +12,12 @@ pub enum FaultEvent {
     Released(String),
     /// Without a name, all rules. What they were holding goes on.
     Cleared(Option<String>),
-    /// A request has reached its broker. `counted` are the rules that it matches, up to the one that takes it.
+    /// A request has reached its broker. `counted` are the rules that it matches, up to the one that takes it,
+    /// and `skipped` those whose error it can't get.
     Matched {
         request: MessageId,
         counted: Vec<String>,
+        skipped: Vec<String>,
         taken: Option<Interception>,
     },
     Fired {
@@ -23,6 +25,7 @@ pub enum FaultEvent {
         api: ApiKey,
         rule: Arc<FaultRule>,
     },
+    CommandRefused(String),
     /// A request goes through, because [`Faults::INTERCEPTIONS_MAX`] are taken already.
     Overflowed {
         request: MessageId,

@@ -20,6 +20,10 @@ pub struct ArmedRule {
     /// It stops counting at the rule's `nth`.
     pub matched: u32,
     pub fired: u32,
+    /// Requests that passed its filter, but that Kafka wouldn't answer with its error.
+    pub skipped: u32,
+    /// One of its commands has been refused.
+    pub has_failed: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

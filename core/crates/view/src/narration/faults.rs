@@ -28,6 +28,7 @@ pub(super) fn sentence(event: &FaultEvent) -> Sentence {
     match event {
         FaultEvent::Added(added) => rule(&added.name).say(" starts watching requests."),
         FaultEvent::Released(name) => rule(name).say(" releases what it was holding."),
+        FaultEvent::CommandRefused(name) => rule(name).say(" couldn't run all of its commands."),
         FaultEvent::Cleared(Some(name)) => rule(name).say(" is removed."),
         FaultEvent::Cleared(None) => Sentence::new().say("all fault rules are removed."),
         FaultEvent::Matched { request, .. } => {

@@ -1,4 +1,4 @@
-//! The brokers' timing settings for groups and for their own sessions (Kafka: `GroupCoordinatorConfig`, `KRaftConfigs`).
+//! The timing of groups and of the brokers' own sessions (Kafka: `GroupCoordinatorConfig`, `KRaftConfigs`).
 
 use crate::command::Expected;
 use crate::command::parse::{Arguments, Read};

@@ -1,4 +1,4 @@
-//! The errors that a rule can inject: those that Kafka 4.3.1 returns for each API, with what each one implies.
+//! The errors that a rule can inject, and the requests that Kafka 4.3.1 answers with each of them.
 
 use super::Stage;
 use crate::client::ApiKey::{self, *};
@@ -14,10 +14,13 @@ pub(crate) enum Precondition {
     Transactional,
     /// From a member that its coordinator knows.
     Member,
+    /// From such a member of a classic group.
     ClassicMember,
+    /// From such a member that uses the consumer protocol.
+    ConsumerMember,
 }
 
-use Precondition::{AcksAll, ClassicMember, Idempotent, Member, Transactional};
+use Precondition::{AcksAll, ClassicMember, ConsumerMember, Idempotent, Member, Transactional};
 
 type Row = (&'static [ApiKey], &'static [Errors], Precondition);
 
@@ -51,6 +54,7 @@ const REJECTED: &[Row] = &[
     (&[OffsetCommit, TxnOffsetCommit], &[UnknownMemberId], Member),
     (&[SyncGroup, Heartbeat, OffsetCommit], &[RebalanceInProgress, IllegalGeneration], ClassicMember),
     (&[TxnOffsetCommit], &[IllegalGeneration], ClassicMember),
+    (&[OffsetCommit], &[StaleMemberEpoch], ConsumerMember),
     (&[ConsumerGroupHeartbeat], &[FencedMemberEpoch], Member),
     (&[InitProducerId], &[CoordinatorLoadInProgress], ANY),
     (&[InitProducerId], &[NotCoordinator, CoordinatorNotAvailable, ConcurrentTransactions], Transactional),
@@ -74,7 +78,7 @@ pub(crate) fn precondition(api: ApiKey, error: Errors, stage: Stage) -> Option<P
 
 /// The stages at which Kafka returns this error, the earlier one first.
 pub(super) fn stages(api: ApiKey, error: Errors) -> impl Iterator<Item = Stage> {
-    [Stage::Request, Stage::Response].into_iter().filter(move |stage| precondition(api, error, *stage).is_some())
+    Stage::ALL.into_iter().filter(move |stage| precondition(api, error, *stage).is_some())
 }
 
 pub(super) fn names(api: ApiKey) -> &'static [&'static str] {

@@ -61,6 +61,8 @@ pub enum FaultAction {
 }
 
 impl Stage {
+    const ALL: [Stage; 2] = [Stage::Request, Stage::Response];
+
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {

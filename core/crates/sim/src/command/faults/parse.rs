@@ -37,11 +37,9 @@ fn rule(rest: &mut Arguments) -> Read<FaultRule> {
     let filter = filter(rest)?;
     let read_nth = |text: &str| if text == "all" { Some(None) } else { text.parse().ok().filter(|n| *n > 0).map(Some) };
     let nth = rest.take("nth", NTH, read_nth)?.unwrap_or(Some(1));
-    let stage = rest.option("on", &["request", "response"], |word| {
-        [Stage::Request, Stage::Response].into_iter().find(|stage| stage.word() == word)
-    })?;
     let delay_ms = rest.number("ms", 1, 600_000)?;
     let error = error(rest, filter.api)?;
+    let stage = stage(rest, filter.api.zip(error))?;
     let action = match (action, delay_ms, error, deferred_commands(rest, "commands")?) {
         ("pass", None, None, None) => FaultAction::Pass,
         ("hold", None, None, None) => FaultAction::Hold,
@@ -51,19 +49,18 @@ fn rule(rest: &mut Arguments) -> Read<FaultRule> {
         ("run", None, None, commands) => FaultAction::Run(commands.ok_or_else(|| rest.lacks("commands"))?),
         _ => return Err(rest.problem_at_verb(Expected::Rule(ONE_ACTION))),
     };
-    let stage = match filter.api.zip(error) {
-        Some((api, error)) => {
-            errors::stages(api, error).find(|it| stage.is_none_or(|stage| stage == *it)).ok_or_else(|| {
-                rest.problem_at_verb(Expected::Rule(if stage == Some(Stage::Request) {
-                    ONLY_AFTER
-                } else {
-                    ONLY_BEFORE
-                }))
-            })?
-        }
-        None => stage.unwrap_or(Stage::Request),
-    };
     Ok(FaultRule { name, action, filter, nth, stage })
+}
+
+fn stage(rest: &mut Arguments, failure: Option<(ApiKey, Errors)>) -> Read<Stage> {
+    let possible = failure.map_or(Stage::ALL.to_vec(), |(api, error)| errors::stages(api, error).collect());
+    let expected = match possible[..] {
+        [Stage::Request] => Expected::Rule(ONLY_BEFORE),
+        [Stage::Response] => Expected::Rule(ONLY_AFTER),
+        _ => Expected::OneOf(&["request", "response"]),
+    };
+    let given = rest.take("on", expected, |word| possible.iter().copied().find(|stage| stage.word() == word))?;
+    Ok(given.or(possible.first().copied()).unwrap_or(Stage::Request))
 }
 
 fn filter(rest: &mut Arguments) -> Read<RequestFilter> {
@@ -85,7 +82,7 @@ fn filter(rest: &mut Arguments) -> Read<RequestFilter> {
 fn error(rest: &mut Arguments, api: Option<ApiKey>) -> Read<Option<Errors>> {
     let names = api.map_or(&[][..], errors::names);
     let expected = match names {
-        _ if api.is_none() => Expected::Rule("an `api=…` that Kafka returns this error for"),
+        _ if api.is_none() => Expected::Rule("the request that gets this error too, as in `api=Produce`"),
         [] => Expected::Rule(NO_ERRORS),
         names => Expected::OneOf(names),
     };

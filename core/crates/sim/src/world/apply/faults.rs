@@ -32,7 +32,10 @@ impl World {
     pub(in crate::world) fn apply_fault(&mut self, event: &FaultEvent) {
         let faults = &mut self.network.faults.0;
         match event {
-            FaultEvent::Added(rule) => faults.rules.push(ArmedRule { rule: Arc::clone(rule), matched: 0, fired: 0 }),
+            FaultEvent::Added(rule) => {
+                let rule = Arc::clone(rule);
+                faults.rules.push(ArmedRule { rule, matched: 0, fired: 0, skipped: 0, has_failed: false });
+            }
             FaultEvent::Released(name) => {
                 let own = faults.interceptions.iter_mut().map(|(_, it)| it).filter(|it| it.rule.name == *name);
                 let stopped = own.filter(|it| it.state != InterceptionState::Pending);
@@ -47,7 +50,10 @@ impl World {
                 };
                 faults.interceptions.retain(|_, it| !is_cleared(&it.rule.name) || is_failing(it));
             }
-            FaultEvent::Matched { request, counted, taken } => {
+            FaultEvent::Matched { request, counted, skipped, taken } => {
+                for name in skipped {
+                    faults.update_rule(name, |armed| armed.skipped = armed.skipped.saturating_add(1));
+                }
                 for name in counted {
                     faults.update_rule(name, |armed| armed.matched = armed.matched.saturating_add(1));
                 }
@@ -62,6 +68,7 @@ impl World {
                 };
                 faults.set_state(*request, state);
             }
+            FaultEvent::CommandRefused(name) => faults.update_rule(name, |armed| armed.has_failed = true),
             FaultEvent::Overflowed { .. } => {}
         }
     }

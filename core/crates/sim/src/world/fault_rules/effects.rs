@@ -12,7 +12,7 @@ pub(super) struct KnownMember {
     broker: BrokerId,
     group: GroupIndex,
     who: Who,
-    uses_classic_protocol: bool,
+    pub uses_classic_protocol: bool,
     pub is_in_classic_group: bool,
 }
 

@@ -10,7 +10,7 @@ use super::{Acting, World};
 use crate::client::{ApiKey, ConnectionId, Errors};
 use crate::command::Acks;
 use crate::command::faults::errors::{Precondition, precondition};
-use crate::event::Refusal;
+use crate::event::{EventKind, Refusal};
 use crate::features::{
     FaultAction, FaultEvent, FaultRefusal, FaultRule, FaultStatement, Faults, FeatureEvent, Interception,
     InterceptionState, Stage,
@@ -51,6 +51,18 @@ pub(super) fn fails_by_partition(api: ApiKey) -> bool {
     matches!(api, ApiKey::Produce | ApiKey::Fetch | ApiKey::ListOffsets | ApiKey::OffsetForLeaderEpoch)
 }
 
+impl RequestFacts {
+    fn matches(&self, FaultRule { filter, stage, .. }: &FaultRule) -> bool {
+        let names = |wanted: &Option<String>, all: &[String]| wanted.as_ref().is_none_or(|it| all.contains(it));
+        filter.api.is_none_or(|api| api == self.api)
+            && filter.client_id.as_ref().is_none_or(|id| *id == self.client_id)
+            && filter.topic.is_none_or(|topic| self.topics.contains(&topic))
+            && names(&filter.group, &self.groups)
+            && names(&filter.transactional_id, &self.transactional_ids)
+            && (*stage == Stage::Request || self.acks != Some(Acks::None))
+    }
+}
+
 impl World {
     #[doc(hidden)]
     #[must_use]
@@ -73,18 +85,6 @@ impl World {
         if let FaultAction::Fail(error) = interception.rule.action { Some((error, interception)) } else { None }
     }
 
-    fn matches(&self, rule: &FaultRule, request: &RequestFacts) -> bool {
-        let filter = &rule.filter;
-        let names = |wanted: &Option<String>, all: &[String]| wanted.as_ref().is_none_or(|it| all.contains(it));
-        filter.api.is_none_or(|api| api == request.api)
-            && filter.client_id.as_ref().is_none_or(|id| *id == request.client_id)
-            && filter.topic.is_none_or(|topic| request.topics.contains(&topic))
-            && names(&filter.group, &request.groups)
-            && names(&filter.transactional_id, &request.transactional_ids)
-            && (rule.stage == Stage::Request || request.acks != Some(Acks::None))
-            && if let FaultAction::Fail(error) = rule.action { self.can_fail(request, error, rule.stage) } else { true }
-    }
-
     fn can_fail(&self, request: &RequestFacts, error: Errors, stage: Stage) -> bool {
         let is_possible = precondition(request.api, error, stage).is_some_and(|precondition| match precondition {
             Precondition::None => true,
@@ -93,6 +93,7 @@ impl World {
             Precondition::Transactional => !request.transactional_ids.is_empty(),
             Precondition::Member => self.membership_of(request).is_some(),
             Precondition::ClassicMember => self.membership_of(request).is_some_and(|it| it.is_in_classic_group),
+            Precondition::ConsumerMember => self.membership_of(request).is_some_and(|it| !it.uses_classic_protocol),
         });
         is_possible && (request.connection.is_some() || simulated::knows_error(request.api, error))
     }
@@ -158,8 +159,14 @@ impl Acting<'_> {
     }
 
     fn match_request(&mut self, request: &RequestFacts) {
-        let (faults, mut counted, mut taken) = (self.world.faults(), Vec::new(), None);
-        for armed in faults.rules.iter().filter(|it| !it.is_exhausted() && self.world.matches(&it.rule, request)) {
+        let (faults, mut counted, mut skipped, mut taken) = (self.world.faults(), Vec::new(), Vec::new(), None);
+        for armed in faults.rules.iter().filter(|it| !it.is_exhausted() && request.matches(&it.rule)) {
+            if let FaultAction::Fail(error) = armed.rule.action
+                && !self.world.can_fail(request, error, armed.rule.stage)
+            {
+                skipped.push(armed.rule.name.clone());
+                continue;
+            }
             counted.push(armed.rule.name.clone());
             if armed.rule.nth.is_none_or(|nth| nth == armed.matched + 1) {
                 let topic = armed.rule.filter.topic.filter(|_| fails_by_partition(request.api));
@@ -177,8 +184,8 @@ impl Acting<'_> {
         }
         if taken.is_some() && faults.interceptions.len() >= Faults::INTERCEPTIONS_MAX {
             self.emit_fault(FaultEvent::Overflowed { request: request.id });
-        } else if !counted.is_empty() {
-            self.emit_fault(FaultEvent::Matched { request: request.id, counted, taken });
+        } else if !counted.is_empty() || !skipped.is_empty() {
+            self.emit_fault(FaultEvent::Matched { request: request.id, counted, skipped, taken });
         }
     }
 
@@ -197,9 +204,12 @@ impl Acting<'_> {
             FaultAction::Fail(error) => Disposition::Reject(*error),
             FaultAction::Run(commands) => {
                 // They are all one step, so that a fork can't start between two of them.
-                let steps = self.recording.steps.len();
+                let (steps, events) = (self.recording.steps.len(), self.recording.events.len());
                 commands.iter().for_each(|command| self.world.execute_deferred(command, self.recording));
                 self.recording.steps.truncate(steps);
+                if self.recording.events[events..].iter().any(|event| matches!(event.kind, EventKind::Refused(_))) {
+                    self.emit_fault(FaultEvent::CommandRefused(rule.name.clone()));
+                }
                 Disposition::Defer
             }
         }

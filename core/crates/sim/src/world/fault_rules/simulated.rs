@@ -34,6 +34,7 @@ fn error_code(error: Errors) -> Option<ErrorCode> {
         E::NotEnoughReplicasAfterAppend, E::FencedLeaderEpoch, E::UnknownLeaderEpoch, E::InvalidRecord,
         E::OutOfOrderSequenceNumber, E::InvalidProducerEpoch, E::InvalidTxnState, E::NotCoordinator,
         E::IllegalGeneration, E::UnknownMemberId, E::RebalanceInProgress, E::KafkaStorageError, E::MessageTooLarge,
+        E::StaleMemberEpoch,
     ];
     known.into_iter().find(|code| code.name() == error.name())
 }
