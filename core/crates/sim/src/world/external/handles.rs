@@ -115,6 +115,10 @@ impl Acting<'_> {
     /// Fails unless the channel's broker is the group's coordinator.
     pub(super) fn bind_group(&mut self, channel: Channel, name: &str) -> ApiResult<GroupIndex> {
         check_name(name, Errors::InvalidGroupId)?;
+        self.bind_checked_group(channel, name)
+    }
+
+    pub(super) fn bind_checked_group(&mut self, channel: Channel, name: &str) -> ApiResult<GroupIndex> {
         let home = self.world.coordinated_partition(channel.broker, TopicName::OFFSETS, name)?;
         if self.world.is_share_group(name) {
             return Err(Errors::GroupIdNotFound.with_message("this is a share group, not a consumer group"));
