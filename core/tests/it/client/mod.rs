@@ -1,5 +1,6 @@
 //! The API for external clients (`docs/client-api.md`), driven by a client that only sees responses.
 
+mod admin_state;
 mod connections;
 mod failover;
 mod faults;

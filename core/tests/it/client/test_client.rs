@@ -48,18 +48,23 @@ impl TestClient {
     pub(super) const NODES: [NodeId; 3] = [1001, 0, i32::MAX];
 
     pub(super) fn new(lines: &str) -> Self {
-        Self::with_gateway(lines, |script| Gateway::start(script, START))
+        Self::with_settings("", lines)
+    }
+
+    /// With more settings on the `cluster` line.
+    pub(super) fn with_settings(settings: &str, lines: &str) -> Self {
+        Self::with_gateway(settings, lines, |script| Gateway::start(script, START))
     }
 
     pub(super) fn served(lines: &str, options: ServeOptions) -> Self {
-        Self::with_gateway(lines, |script| Gateway::serve(script, START, options))
+        Self::with_gateway("", lines, |script| Gateway::serve(script, START, options))
     }
 
-    fn with_gateway(lines: &str, start: impl FnOnce(&Scenario) -> Gateway) -> Self {
+    fn with_gateway(settings: &str, lines: &str, start: impl FnOnce(&Scenario) -> Gateway) -> Self {
         let parsed = Scenario::parse(&format!(
             "version 4
              cluster brokers=3 default.replication.factor=3 min.insync.replicas=2 \
-                offsets.topic.num.partitions=5 transaction.state.log.num.partitions=5
+                offsets.topic.num.partitions=5 transaction.state.log.num.partitions=5 {settings}
              node-ids 1001,0,2147483647
              {lines}"
         ));
@@ -106,7 +111,12 @@ impl TestClient {
     ) -> Result<i32, ConnectionError> {
         let request = request.into();
         let pinned = self.versions.iter().find(|(key, _)| *key == request.api_key());
-        let api_version = pinned.map_or(*request.api_key().versions().end(), |(_, version)| *version);
+        let newest = match &request {
+            // Version 5 has to name the protocol.
+            Request::SyncGroup(it) if it.protocol_type.is_none() => 4,
+            _ => *request.api_key().versions().end(),
+        };
+        let api_version = pinned.map_or(newest, |(_, version)| *version);
         self.sent += 1;
         self.gateway.send(connection, RequestHeader { correlation_id: self.sent, api_version }, request)?;
         Ok(self.sent)

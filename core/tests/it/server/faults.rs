@@ -11,11 +11,11 @@ fn eventually<T>(mut attempt: impl FnMut() -> Option<T>) -> T {
 fn a_crash_closes_sockets_and_refuses_new_ones() -> io::Result<()> {
     let server = Server::start("version 4\ncluster brokers=2\nwait 4s\ncrash 1", &[])?;
     let (mut active, mut silent, mut other) = (server.connect(1)?, server.connect(1)?, server.connect(2)?);
-    active.call(&ApiVersionsRequest::default(), 3)?;
+    active.call(&api_versions(), 3)?;
     active.expect_close();
     silent.expect_close();
     eventually(|| server.connect(1).err().filter(|error| error.kind() == ErrorKind::ConnectionRefused));
-    assert_eq!(other.call(&ApiVersionsRequest::default(), 3)?.error_code, 0);
+    assert_eq!(other.call(&api_versions(), 3)?.error_code, 0);
     Ok(())
 }
 
@@ -25,7 +25,7 @@ fn a_restarted_broker_keeps_its_port_and_a_new_one_gets_one() -> io::Result<()> 
     let metadata = || server.connect(1).and_then(|mut client| client.call(&MetadataRequest::default(), 12)).ok();
     let added = eventually(|| metadata()?.brokers.into_iter().find(|it| it.node_id == 3));
     let mut client = Client::connect(&format!("{}:{}", added.host, added.port))?;
-    assert_eq!(client.call(&ApiVersionsRequest::default(), 3)?.error_code, 0);
+    assert_eq!(client.call(&api_versions(), 3)?.error_code, 0);
     Ok(())
 }
 

@@ -52,7 +52,7 @@ fn a_bad_request_closes_only_its_connection() -> io::Result<()> {
         bad.expect_close();
         let printed = server.warning()?;
         assert!(printed.contains(warning), "{printed}");
-        assert_eq!(good.call(&ApiVersionsRequest::default(), 3)?.error_code, 0);
+        assert_eq!(good.call(&api_versions(), 3)?.error_code, 0);
     }
     Ok(())
 }

@@ -126,6 +126,10 @@ fn one<T: Default>(change: impl FnOnce(T) -> T) -> Vec<T> {
     vec![change(T::default())]
 }
 
+fn api_versions() -> ApiVersionsRequest {
+    ApiVersionsRequest::default().with_client_software_name(text("tests")).with_client_software_version(text("1"))
+}
+
 fn batch(value: &[u8], compression: Compression) -> Vec<u8> {
     let record = Record::new(Offset(0), kafka_lab_server::unix_time().0, None, Some(value.to_vec().into()));
     let mut batch = RecordBatch::of_records(vec![record]);

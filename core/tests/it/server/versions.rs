@@ -72,7 +72,12 @@ impl Sweep {
         self.check("mine", |_, _| join.clone().with_member_id(id.clone()));
         let share = one(|it: SyncGroupRequestAssignment| it.with_member_id(id.clone()).with_assignment("yours".into()));
         self.check("yours", |it: SyncGroupRequest, _| {
-            it.with_group_id(group()).with_member_id(id.clone()).with_generation_id(1).with_assignments(share.clone())
+            it.with_group_id(group())
+                .with_member_id(id.clone())
+                .with_generation_id(1)
+                .with_assignments(share.clone())
+                .with_protocol_type(Some(text("custom")))
+                .with_protocol_name(Some(text("any")))
         });
         self.check("Ok", |it: HeartbeatRequest, _| {
             it.with_group_id(group()).with_member_id(id.clone()).with_generation_id(1)
@@ -223,11 +228,23 @@ impl Sweep {
                 it.with_resource_type(2).with_resource_name(text("orders"))
             }))
         });
-        self.check("orders", |it: ListConfigResourcesRequest, _| it);
-        self.check("api_key: 75", |it: ApiVersionsRequest, _| it);
+        self.check("config_resources", |it: ListConfigResourcesRequest, _| it);
+        self.check("api_key: 75", |_, _| api_versions());
         self.check("127.0.0.1", |it: DescribeClusterRequest, _| it);
-        self.check("3001", |it: DescribeQuorumRequest, _| it);
+        self.check("3001", |it: DescribeQuorumRequest, _| {
+            it.with_topics(one(|it: describe_quorum_request::TopicData| {
+                it.with_topic_name(text("__cluster_metadata")).with_partitions(one(|it| it))
+            }))
+        });
         self.check("error_code: 95", |it: UpdateFeaturesRequest, _| it.with_feature_updates(one(|it| it)));
+    }
+
+    fn security(&mut self) {
+        self.check("error_code: 54", |it: DescribeAclsRequest, _| it);
+        self.check("error_code: 54", |it: CreateAclsRequest, _| it.with_creations(one(|it| it)));
+        self.check("error_code: 54", |it: DeleteAclsRequest, _| it.with_filters(one(|it| it)));
+        self.check("entries: Some([])", |it: DescribeClientQuotasRequest, _| it);
+        self.check("results: []", |it: DescribeUserScramCredentialsRequest, _| it);
     }
 }
 
@@ -235,7 +252,7 @@ impl Sweep {
 fn everything_that_is_advertised_is_served() -> io::Result<()> {
     let server = Server::start(ONE_BROKER, &[])?;
     let mut client = server.connect(1)?;
-    let advertised = client.call(&ApiVersionsRequest::default(), 4)?.api_keys;
+    let advertised = client.call(&api_versions(), 4)?.api_keys;
     let untested = advertised.iter().map(|it| (it.api_key, it.min_version..=it.max_version)).collect();
     let mut sweep = Sweep { client, untested };
     sweep.records();
@@ -245,6 +262,7 @@ fn everything_that_is_advertised_is_served() -> io::Result<()> {
     sweep.transactions();
     sweep.topics();
     sweep.cluster();
+    sweep.security();
     assert_eq!(sweep.untested, BTreeMap::new());
     Ok(())
 }

@@ -11,6 +11,15 @@ use uuid::Uuid;
 /// A message can quote its request, and must still fit a string.
 const ERROR_MESSAGE_BYTES_MAX: usize = 2_048;
 
+/// Without an authorizer, a client may do all that a resource supports. Each bit is an `AclOperation`.
+pub(super) const TOPIC_OPERATIONS: i32 = 0b0_1101_1111_1000;
+pub(super) const GROUP_OPERATIONS: i32 = 0b0_1101_0100_1000;
+pub(super) const CLUSTER_OPERATIONS: i32 = 0b1_1111_1010_0000;
+
+pub(super) fn operations(all: i32, is_requested: bool) -> i32 {
+    if is_requested { all } else { i32::MIN }
+}
+
 pub(super) fn text<T: From<StrBytes>>(text: &str) -> T {
     StrBytes::from_string(text.to_owned()).into()
 }
@@ -29,7 +38,7 @@ pub(super) fn reason<T>(result: &Result<T, impl Clone + Into<AdminError>>) -> Op
 }
 
 pub(super) fn epoch(epoch: i32) -> Option<LeaderEpoch> {
-    (epoch >= 0).then_some(LeaderEpoch(epoch))
+    (epoch != -1).then_some(LeaderEpoch(epoch))
 }
 
 pub(super) fn producer(id: wire::ProducerId, epoch: i16) -> ProducerIdAndEpoch {

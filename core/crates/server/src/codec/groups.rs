@@ -94,19 +94,22 @@ pub(super) fn consumer_heartbeat(
     use wire::consumer_group_heartbeat_response::{Assignment, ConsumerGroupHeartbeatResponse, TopicPartitions};
     let owned =
         request.topic_partitions.map(|all| map(all, |it| (api::TopicRef::Id(it.topic_id.into_bytes()), it.partitions)));
+    // The engine has no use for a rack. It refuses a request without a group as Kafka refuses a blank rack.
+    let has_blank_rack = request.rack_id.is_some_and(|it| it.trim().is_empty());
+    let group_id = if has_blank_rack { text("") } else { request.group_id };
     let request = api::ConsumerGroupHeartbeatRequest {
-        member: member(request.group_id, request.member_id, request.instance_id, request.member_epoch),
+        member: member(group_id, request.member_id, request.instance_id, request.member_epoch),
         rebalance_timeout_ms: Some(request.rebalance_timeout_ms).filter(|ms| *ms != -1),
         subscribed_topic_names: request.subscribed_topic_names.map(|names| map(names, string)),
         subscribed_topic_regex: request.subscribed_topic_regex.map(string),
         server_assignor: request.server_assignor.map(string),
         owned_partitions: owned.map(flatten_indexes).transpose()?,
     };
-    call(request, variant!(ConsumerGroupHeartbeat), |result, _| {
+    call(request, variant!(ConsumerGroupHeartbeat), move |result, _| {
         let Ok(update) = result else {
             return message!(ConsumerGroupHeartbeatResponse {
                 error_code: code(result),
-                error_message: reason(result)
+                error_message: if has_blank_rack { Some(text("RackId can't be empty.")) } else { reason(result) }
             });
         };
         let assignment = update.assignment.as_deref().map(nest_indexes).map(|topics| {
@@ -116,7 +119,7 @@ pub(super) fn consumer_heartbeat(
         message!(ConsumerGroupHeartbeatResponse {
             member_id: Some(text(&update.member_id)),
             member_epoch: update.member_epoch,
-            heartbeat_interval_ms: update.heartbeat_interval_ms,
+            heartbeat_interval_ms: if update.member_epoch < 0 { 0 } else { update.heartbeat_interval_ms },
             assignment,
         })
     })

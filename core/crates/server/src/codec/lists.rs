@@ -53,6 +53,31 @@ pub(super) fn distinct_by<T, K: Eq + Hash>(mut items: Vec<T>, key: impl Fn(&T) -
     items
 }
 
+/// The keys that more than one item has.
+pub(super) fn repeated<K: Clone + Eq + Hash>(keys: impl IntoIterator<Item = K>) -> HashSet<K> {
+    let mut seen = HashSet::new();
+    keys.into_iter().filter(|key| !seen.insert(key.clone())).collect()
+}
+
+/// The first item with each key, and whether there were more. Kafka refuses those, with one result.
+pub(super) fn with_repeats<T, K: Clone + Eq + Hash>(items: Vec<T>, key: impl Fn(&T) -> K) -> Vec<(T, bool)> {
+    let repeated = repeated(items.iter().map(&key));
+    map(distinct_by(items, &key), |item| {
+        let is_repeated = repeated.contains(&key(&item));
+        (item, is_repeated)
+    })
+}
+
+/// Kafka reads these lists into a map, where a partition's last entry replaces the others.
+pub(super) fn keep_last<K: Clone + Eq + Hash, V>(mut items: Vec<(K, V)>) -> Vec<(K, V)> {
+    if items.len() > 1 {
+        items.reverse();
+        items = distinct_by(items, |(key, _)| key.clone());
+        items.reverse();
+    }
+    items
+}
+
 pub(super) fn keys<K: Clone, V>(items: &[(K, V)]) -> Vec<K> {
     map(items, |(key, _)| key.clone())
 }

@@ -1,7 +1,7 @@
 //! Committing and fetching a group's offsets.
 
 use super::fields::{code, epoch, member, named, producer, string, text};
-use super::lists::{distinct_by, flatten, flatten_indexes, keys, map, nest};
+use super::lists::{distinct_by, flatten, flatten_indexes, keep_last, keys, map, nest};
 use super::{Converted, call};
 use kafka_lab_model::ids::Offset;
 use kafka_lab_sim::client as api;
@@ -23,6 +23,7 @@ pub(super) fn commit(request: wire::OffsetCommitRequest, _: i16) -> Converted<wi
     let offsets = flatten(map(request.topics, |it| (named(it.name), it.partitions)), |it| {
         (it.partition_index, committed(it.committed_offset, it.committed_leader_epoch, it.committed_metadata))
     })?;
+    let offsets = keep_last(offsets);
     let (names, generation) = (keys(&offsets), request.generation_id_or_member_epoch);
     let member = member(request.group_id, request.member_id, request.group_instance_id, generation);
     call(api::OffsetCommitRequest { member, offsets }, variant!(OffsetCommit), |results, _| {
@@ -42,6 +43,7 @@ pub(super) fn commit_in_transaction(
     let offsets = flatten(map(request.topics, |it| (named(it.name), it.partitions)), |it| {
         (it.partition_index, committed(it.committed_offset, it.committed_leader_epoch, it.committed_metadata))
     })?;
+    let offsets = keep_last(offsets);
     let names = keys(&offsets);
     let member = member(request.group_id, request.member_id, request.group_instance_id, request.generation_id);
     let request = api::TxnOffsetCommitRequest {

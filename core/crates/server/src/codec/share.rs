@@ -62,7 +62,7 @@ pub(super) fn heartbeat(
         message!(ShareGroupHeartbeatResponse {
             member_id: Some(text(&update.member_id)),
             member_epoch: update.member_epoch,
-            heartbeat_interval_ms: update.heartbeat_interval_ms,
+            heartbeat_interval_ms: if update.member_epoch < 0 { 0 } else { update.heartbeat_interval_ms },
             assignment,
         })
     })

@@ -208,9 +208,13 @@ async fn describe(process: &Process, args: &Args, admin: &Admin<'_>, resource: &
     }
     entries.sort_by(|one, other| one.name.cmp(&other.name));
     for entry in entries {
-        let synonyms = entry.synonyms.iter().map(|it| format!("{}:{}={}", source_name(it.source), it.name, it.value));
+        let sensitive = entry.is_sensitive();
+        let synonyms = entry
+            .synonyms
+            .iter()
+            .map(|it| format!("{}:{}={}", source_name(it.source), it.name, if sensitive { "null" } else { &it.value }));
         let value = or_else(entry.value, "null");
-        outln!(process, "  {}={value} sensitive=false synonyms={{{}}}", entry.name, join(synonyms, ", "));
+        outln!(process, "  {}={value} sensitive={sensitive} synonyms={{{}}}", entry.name, join(synonyms, ", "));
     }
     Ok(())
 }

@@ -79,6 +79,7 @@ async fn run(process: &Process, args: &Args) -> Outcome {
     }
     properties.entry("default.api.timeout.ms".into()).or_insert("30000".into());
     let admin = Admin::new(process, properties, args.required("bootstrap-server")?)?;
+    let is_for_all = partitions.is_none();
     let request = ElectLeadersRequest { election_type, partitions, timeout_ms: admin.timeout_ms() };
     let response = admin.call(Route::Any, request).await;
     if response.as_ref().is_err_and(|it| it.error == Errors::RequestTimedOut) {
@@ -89,7 +90,7 @@ async fn run(process: &Process, args: &Args) -> Outcome {
     for (name, result) in response? {
         match result {
             Ok(()) => elected.push(name),
-            Err(it) if it.error == Errors::ElectionNotNeeded => unchanged.push(name),
+            Err(it) if it.error == Errors::ElectionNotNeeded => unchanged.extend((!is_for_all).then_some(name)),
             Err(error) => failed.push((name, Exception::of(error))),
         }
     }

@@ -39,7 +39,7 @@ async fn run(process: &Process, args: &Args) -> Outcome {
     outln!(process, "Querying brokers for log directories information");
     let (nodes, mut brokers) = (if listed.is_empty() { all } else { listed }, Vec::new());
     for node in &nodes {
-        let mut replicas = admin.call(Route::Node(*node), DescribeLogDirsRequest).await?;
+        let mut replicas = admin.call(Route::Node(*node), DescribeLogDirsRequest).await?.replicas;
         replicas.retain(|replica| topics.is_empty() || topics.contains(&*replica.partition.topic));
         let partitions = replicas.iter().map(|ReplicaSize { partition, size_bytes }| {
             json!({ "partition": partition.to_string(), "size": size_bytes, "offsetLag": 0, "isFuture": false })

@@ -118,7 +118,8 @@ async fn run(process: &Process, args: &Args) -> Outcome {
         }
         _ => {
             let topics = topics.into_iter().map(|topic| TopicRef::Name(topic.name)).collect();
-            admin.call(Route::Any, DeleteTopicsRequest { topics, timeout_ms }).await?
+            let deleted = admin.call(Route::Any, DeleteTopicsRequest { topics, timeout_ms }).await?;
+            deleted.into_iter().map(|result| result.map(drop)).collect()
         }
     };
     Ok(results.into_iter().collect::<AdminResult<()>>()?)

@@ -35,6 +35,13 @@ impl Batch {
         })
     }
 
+    /// A batch without records, which every leader refuses with `INVALID_RECORD`.
+    #[must_use]
+    pub fn empty() -> Batch {
+        let batch = RecordBatch::of_records(Vec::new());
+        Batch { stored: Arc::new(StoredBatch { batch, names: Vec::new() }), compressed: None }
+    }
+
     fn decode_within(bytes: &[u8], budget_bytes: &mut u64) -> Result<Batch, Problem> {
         // A copy, so that the log doesn't keep a whole receive buffer alive.
         let bytes = Bytes::copy_from_slice(bytes);

@@ -47,6 +47,7 @@ errors! {
     UnknownMemberId = 25, "UNKNOWN_MEMBER_ID";
     InvalidSessionTimeout = 26, "INVALID_SESSION_TIMEOUT";
     RebalanceInProgress = 27, "REBALANCE_IN_PROGRESS";
+    TopicAuthorizationFailed = 29, "TOPIC_AUTHORIZATION_FAILED";
     InvalidTimestamp = 32, "INVALID_TIMESTAMP";
     UnsupportedVersion = 35, "UNSUPPORTED_VERSION";
     TopicAlreadyExists = 36, "TOPIC_ALREADY_EXISTS";
@@ -65,12 +66,15 @@ errors! {
     ConcurrentTransactions = 51, "CONCURRENT_TRANSACTIONS";
     TransactionCoordinatorFenced = 52, "TRANSACTION_COORDINATOR_FENCED";
     TransactionalIdAuthorizationFailed = 53, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED";
+    SecurityDisabled = 54, "SECURITY_DISABLED";
     OperationNotAttempted = 55, "OPERATION_NOT_ATTEMPTED";
     KafkaStorageError = 56, "KAFKA_STORAGE_ERROR";
     NonEmptyGroup = 68, "NON_EMPTY_GROUP";
     GroupIdNotFound = 69, "GROUP_ID_NOT_FOUND";
+    FetchSessionIdNotFound = 70, "FETCH_SESSION_ID_NOT_FOUND";
     FencedLeaderEpoch = 74, "FENCED_LEADER_EPOCH";
     UnknownLeaderEpoch = 75, "UNKNOWN_LEADER_EPOCH";
+    UnsupportedCompressionType = 76, "UNSUPPORTED_COMPRESSION_TYPE";
     OffsetNotAvailable = 78, "OFFSET_NOT_AVAILABLE";
     MemberIdRequired = 79, "MEMBER_ID_REQUIRED";
     PreferredLeaderNotAvailable = 80, "PREFERRED_LEADER_NOT_AVAILABLE";
@@ -83,6 +87,8 @@ errors! {
     InvalidRecord = 87, "INVALID_RECORD";
     UnstableOffsetCommit = 88, "UNSTABLE_OFFSET_COMMIT";
     ProducerFenced = 90, "PRODUCER_FENCED";
+    ResourceNotFound = 91, "RESOURCE_NOT_FOUND";
+    DuplicateResource = 92, "DUPLICATE_RESOURCE";
     InvalidUpdateVersion = 95, "INVALID_UPDATE_VERSION";
     UnknownTopicId = 100, "UNKNOWN_TOPIC_ID";
     TransactionalIdNotFound = 105, "TRANSACTIONAL_ID_NOT_FOUND";
@@ -91,6 +97,7 @@ errors! {
     UnsupportedAssignor = 112, "UNSUPPORTED_ASSIGNOR";
     StaleMemberEpoch = 113, "STALE_MEMBER_EPOCH";
     MismatchedEndpointType = 114, "MISMATCHED_ENDPOINT_TYPE";
+    UnsupportedEndpointType = 115, "UNSUPPORTED_ENDPOINT_TYPE";
     TransactionAbortable = 120, "TRANSACTION_ABORTABLE";
     InvalidRecordState = 121, "INVALID_RECORD_STATE";
     ShareSessionNotFound = 122, "SHARE_SESSION_NOT_FOUND";

@@ -122,6 +122,9 @@ requests! {
     DeleteTopics = 20, 1..=6;
     DeleteRecords = 21, 0..=2;
     WriteTxnMarkers = 27, 1..=1;
+    DescribeAcls = 29, 1..=3;
+    CreateAcls = 30, 1..=3;
+    DeleteAcls = 31, 1..=3;
     DescribeConfigs = 32, 1..=4;
     AlterConfigs = 33, 0..=2;
     DescribeLogDirs = 35, 1..=5;
@@ -132,6 +135,8 @@ requests! {
     AlterPartitionReassignments = 45, 0..=1;
     ListPartitionReassignments = 46, 0..=0;
     OffsetDelete = 47, 0..=0;
+    DescribeClientQuotas = 48, 0..=1;
+    DescribeUserScramCredentials = 50, 0..=0;
     DescribeQuorum = 55, 0..=2;
     UpdateFeatures = 57, 0..=2;
     DescribeCluster = 60, 0..=2;
@@ -139,7 +144,7 @@ requests! {
     DescribeTransactions = 65, 0..=0;
     ListTransactions = 66, 0..=2;
     ConsumerGroupDescribe = 69, 0..=1;
-    ListConfigResources = 74, 1..=1;
+    ListConfigResources = 74, 0..=1;
     DescribeTopicPartitions = 75, 0..=0;
     ShareGroupHeartbeat = 76, 1..=1;
     ShareGroupDescribe = 77, 1..=1;
@@ -350,4 +355,11 @@ pub struct OffsetAndMetadata {
     pub offset: Offset,
     pub leader_epoch: Option<LeaderEpoch>,
     pub metadata: String,
+}
+
+impl OffsetAndMetadata {
+    /// Whether it exceeds `offset.metadata.max.bytes`, which Kafka compares with a length in UTF-16.
+    pub(crate) fn is_too_large(&self) -> bool {
+        self.metadata.encode_utf16().count() > 4_096
+    }
 }

@@ -138,12 +138,13 @@ pub struct AppendInfo {
     pub log_start_offset: Offset,
 }
 
-/// The records because of which a partition's batch was refused (KIP-467).
+/// What a leader adds to its error when its log has refused a partition's batch.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RecordErrors {
     pub partition: TopicPartition,
-    pub batch_indexes: Vec<i32>,
-    pub message: String,
+    pub log_start_offset: Offset,
+    /// The index of each record that is to blame, and why (KIP-467).
+    pub records: Vec<(i32, String)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -304,10 +304,19 @@ impl Coordinated {
     /// (`OffsetMetadataManager.cleanupExpiredOffsets`).
     pub(crate) fn owner_of(&self, topic: TopicName) -> OffsetOwner {
         let is_in_use = match &self.group {
-            EitherGroup::Classic(group) => group.may_subscribe_to(topic),
+            // It has never had a member.
+            EitherGroup::Classic(group) if group.protocol().0.is_empty() => false,
+            EitherGroup::Classic(group) => group.state() != GroupState::Stable || group.may_subscribe_to(topic),
             EitherGroup::Consumer(group) => group.subscribes_to(topic.as_str()),
         };
         if is_in_use { self.owner() } else { OffsetOwner::Assigned }
+    }
+
+    pub(crate) fn is_subscribed_to(&self, topic: TopicName) -> bool {
+        match &self.group {
+            EitherGroup::Classic(group) => self.empty_since.is_none() && group.may_subscribe_to(topic),
+            EitherGroup::Consumer(group) => group.subscribes_to(topic.as_str()),
+        }
     }
 
     /// What is written when it is deleted, empty.
@@ -410,6 +419,10 @@ impl Coordinated {
 
     pub(crate) fn as_classic(&self) -> Option<&ClassicGroup> {
         if let EitherGroup::Classic(group) = &self.group { Some(group) } else { None }
+    }
+
+    pub(crate) fn has_consumer_protocol_member(&self, id: &str) -> bool {
+        matches!(&self.group, EitherGroup::Consumer(group) if group.members().contains_key(id) && !group.is_classic(id))
     }
 
     /// Whether this member may fetch the group's offsets. A classic group doesn't check.

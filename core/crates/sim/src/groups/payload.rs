@@ -43,6 +43,19 @@ impl Payload {
     }
 }
 
+/// An assignment that a coordinator has made, in the version of the member's subscription.
+pub(super) fn in_version_of(metadata: &str, assignment: String) -> String {
+    match opaque_bytes(metadata).as_deref() {
+        // Bytes can't stand for a name that is yet to be resolved.
+        Some(&[0, version, ..]) if i16::from(version) < PROTOCOL_VERSION && assignment.is_ascii() => {
+            let mut bytes = Payload::Assignment.to_bytes(&assignment, &Names::default());
+            bytes[1] = version;
+            Payload::Assignment.to_text(&bytes)
+        }
+        _ => assignment,
+    }
+}
+
 pub(super) fn opaque_bytes(text: &str) -> Option<Vec<u8>> {
     let pairs = text.strip_prefix(OPAQUE_PREFIX)?.as_bytes().chunks(2);
     pairs.map(|pair| u8::from_str_radix(str::from_utf8(pair).ok()?, 16).ok()).collect()

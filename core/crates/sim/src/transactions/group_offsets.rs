@@ -47,9 +47,10 @@ impl GroupOffsets {
         }
     }
 
-    /// A tombstone has come.
+    /// A tombstone has come. It also takes the offset out of open transactions.
     pub fn forget(&mut self, group: GroupId, partition: PartitionId) {
         self.committed.remove(&(group, partition));
+        self.pending.iter_mut().for_each(|(_, pending)| _ = pending.remove(&(group, partition)));
     }
 
     /// The groups that have committed something in this partition.

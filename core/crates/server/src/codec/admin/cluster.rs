@@ -1,6 +1,6 @@
 //! The cluster's brokers, quorum and features.
 
-use crate::codec::fields::{cluster_id, code, reason, string, text};
+use crate::codec::fields::{CLUSTER_OPERATIONS, cluster_id, code, operations, reason, string, text};
 use crate::codec::lists::{keys, map};
 use crate::codec::{Converted, admin_call};
 use kafka_lab_sim::client::Errors;
@@ -14,9 +14,12 @@ pub(in crate::codec) fn describe(
 ) -> Converted<wire::DescribeClusterResponse> {
     use wire::describe_cluster_response::{DescribeClusterBroker, DescribeClusterResponse};
     const BROKER_ENDPOINT: i8 = 1;
+    const CONTROLLER_ENDPOINT: i8 = 2;
     admin_call(api::DescribeClusterRequest, move |mut result, context| {
         if request.endpoint_type != BROKER_ENDPOINT {
-            result = Err(Errors::MismatchedEndpointType.because("Only the lab's brokers have ports."));
+            let is_known = request.endpoint_type == CONTROLLER_ENDPOINT;
+            let error = if is_known { Errors::MismatchedEndpointType } else { Errors::UnsupportedEndpointType };
+            result = Err(error.because("Only the lab's brokers have ports."));
         }
         let Ok(cluster) = result else {
             return message!(DescribeClusterResponse { error_code: code(&result), error_message: reason(&result) });
@@ -27,16 +30,40 @@ pub(in crate::codec) fn describe(
             message!(DescribeClusterBroker { broker_id: (*node).into(), host, port, rack, is_fenced })
         });
         let controller_id = cluster.controller_id.unwrap_or(-1).into();
-        message!(DescribeClusterResponse { cluster_id: cluster_id(cluster.cluster_id), controller_id, brokers })
+        message!(DescribeClusterResponse {
+            cluster_id: cluster_id(cluster.cluster_id),
+            controller_id,
+            brokers,
+            cluster_authorized_operations: operations(
+                CLUSTER_OPERATIONS,
+                request.include_cluster_authorized_operations
+            )
+        })
     })
 }
 
 pub(in crate::codec) fn describe_quorum(
-    _: wire::DescribeQuorumRequest,
+    request: wire::DescribeQuorumRequest,
     version: i16,
 ) -> Converted<wire::DescribeQuorumResponse> {
     use wire::describe_quorum_response::{DescribeQuorumResponse, PartitionData, ReplicaState, TopicData};
+    const TOPIC: &str = "__cluster_metadata";
+    let requested = request
+        .topics
+        .iter()
+        .flat_map(|topic| topic.partitions.iter().map(|it| (topic.topic_name.as_str(), it.partition_index)));
+    let is_known = requested.eq([(TOPIC, 0)]);
     admin_call(api::DescribeQuorumRequest, move |result, _| {
+        if !is_known {
+            let error_code = Errors::UnknownTopicOrPartition.code();
+            let topics = map(request.topics, |topic| {
+                let partitions = map(topic.partitions, |it| {
+                    message!(PartitionData { partition_index: it.partition_index, error_code })
+                });
+                message!(TopicData { topic_name: topic.topic_name, partitions })
+            });
+            return message!(DescribeQuorumResponse { topics });
+        }
         let Ok(quorum) = result else {
             return message!(DescribeQuorumResponse { error_code: code(&result), error_message: reason(&result) });
         };
@@ -57,7 +84,7 @@ pub(in crate::codec) fn describe_quorum(
             current_voters: map(quorum.voters, state),
             observers: map(quorum.observers, state),
         });
-        let topic = message!(TopicData { topic_name: text("__cluster_metadata"), partitions: vec![partition] });
+        let topic = message!(TopicData { topic_name: text(TOPIC), partitions: vec![partition] });
         message!(DescribeQuorumResponse { topics: vec![topic] })
     })
 }
@@ -68,13 +95,19 @@ pub(in crate::codec) fn update_features(
 ) -> Converted<wire::UpdateFeaturesResponse> {
     use wire::update_features_response::UpdatableFeatureResult;
     const UPGRADE: i8 = 1;
+    const UNSAFE_DOWNGRADE: i8 = 3;
     let wire::UpdateFeaturesRequest { feature_updates, validate_only, timeout_ms, .. } = request;
     let allow_downgrade = feature_updates.iter().any(|it| it.allow_downgrade || it.upgrade_type != UPGRADE);
+    let is_valid = feature_updates.iter().all(|it| (UPGRADE..=UNSAFE_DOWNGRADE).contains(&it.upgrade_type));
     let levels = map(feature_updates, |it| (string(it.feature), it.max_version_level));
     let names = keys(&levels);
-    admin_call(api::UpdateFeaturesRequest { levels, allow_downgrade, validate_only, timeout_ms }, |result, _| {
+    admin_call(api::UpdateFeaturesRequest { levels, allow_downgrade, validate_only, timeout_ms }, move |result, _| {
+        let result =
+            if is_valid { result } else { Err(Errors::InvalidUpdateVersion.because("The upgrade type is unknown.")) };
         let error_code = code(&result);
-        let results = map(names, |name| message!(UpdatableFeatureResult { feature: name.into(), error_code }));
+        let results = map(names.into_iter().filter(|_| result.is_ok()), |name| {
+            message!(UpdatableFeatureResult { feature: name.into(), error_code })
+        });
         message!(wire::UpdateFeaturesResponse { error_code, error_message: reason(&result), results })
     })
 }

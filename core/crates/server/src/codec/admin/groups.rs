@@ -1,6 +1,6 @@
 //! Listing, describing and deleting groups.
 
-use crate::codec::fields::{code, named, reason, string, text};
+use crate::codec::fields::{GROUP_OPERATIONS, code, named, operations, reason, string, text};
 use crate::codec::lists::{distinct, flatten_indexes, map, nest, nest_with_ids, per_item};
 use crate::codec::{Converted, admin_call};
 use kafka_lab_sim::client::Errors;
@@ -30,6 +30,7 @@ pub(in crate::codec) fn describe_classic(
 ) -> Converted<wire::DescribeGroupsResponse> {
     use wire::describe_groups_response::{DescribedGroup, DescribedGroupMember};
     let names = distinct(map(request.groups, string));
+    let authorized_operations = operations(GROUP_OPERATIONS, request.include_authorized_operations);
     admin_call(api::DescribeGroupsRequest { groups: names.clone() }, move |result, context| {
         let describe_member = |it: api::MemberDescription| {
             message!(DescribedGroupMember {
@@ -48,13 +49,15 @@ pub(in crate::codec) fn describe_classic(
                 protocol_type: group.listing.protocol_type.into(),
                 protocol_data: group.assignor.into(),
                 members: map(group.members, describe_member),
+                authorized_operations,
             }),
             // This is how older versions say that there is no such group.
             Err(it) if it.error == Errors::GroupIdNotFound && version < 6 => {
-                message!(DescribedGroup { group_id: text(&name), group_state: text("Dead") })
+                message!(DescribedGroup { group_id: text(&name), group_state: text("Dead"), authorized_operations })
             }
             Err(_) => message!(DescribedGroup {
                 group_id: text(&name),
+                group_state: text(if code(&result) == Errors::GroupIdNotFound.code() { "Dead" } else { "" }),
                 error_code: code(&result),
                 error_message: reason(&result).filter(|_| version >= 6),
             }),
@@ -69,7 +72,8 @@ pub(in crate::codec) fn describe_consumer(
 ) -> Converted<wire::ConsumerGroupDescribeResponse> {
     use wire::consumer_group_describe_response::{Assignment, DescribedGroup, Member, TopicPartitions};
     let names = distinct(map(request.group_ids, string));
-    admin_call(api::ConsumerGroupDescribeRequest { groups: names.clone() }, |result, context| {
+    let authorized_operations = operations(GROUP_OPERATIONS, request.include_authorized_operations);
+    admin_call(api::ConsumerGroupDescribeRequest { groups: names.clone() }, move |result, context| {
         let groups = map(zip(names, per_item(result)), |(name, result)| {
             let (group_id, error_code) = (text(&name), code(&result));
             let Ok(group) = result else {
@@ -89,7 +93,7 @@ pub(in crate::codec) fn describe_consumer(
                     client_id: it.client_id.into(),
                     client_host: context.client_host(),
                     subscribed_topic_names: map(it.subscribed_topics, |name| text(&name)),
-                    subscribed_topic_regex: it.subscribed_pattern.as_deref().map(text),
+                    subscribed_topic_regex: Some(it.subscribed_pattern.unwrap_or_default().into()),
                     assignment: assignment(&it.assignment),
                     target_assignment: assignment(&it.target_assignment),
                     member_type: i8::from(!it.is_classic),
@@ -97,7 +101,15 @@ pub(in crate::codec) fn describe_consumer(
             });
             let (group_epoch, assignment_epoch) = group.epochs.unwrap_or_default();
             let (group_state, assignor_name) = (group.listing.state.into(), group.assignor.into());
-            message!(DescribedGroup { group_id, group_state, group_epoch, assignment_epoch, assignor_name, members })
+            message!(DescribedGroup {
+                group_id,
+                group_state,
+                group_epoch,
+                assignment_epoch,
+                assignor_name,
+                members,
+                authorized_operations
+            })
         });
         message!(wire::ConsumerGroupDescribeResponse { groups })
     })

@@ -1,11 +1,11 @@
 //! Partitions' logs, leaders and replicas.
 
 use crate::codec::fields::{broker_ids, code, named, node_ids, reason, text};
-use crate::codec::lists::{flatten, flatten_indexes, keys, map, nest, per_item};
+use crate::codec::lists::{flatten, flatten_indexes, keep_last, keys, map, nest, per_item};
 use crate::codec::{CodecError, Converted, admin_call};
 use kafka_lab_model::ids::Offset;
-use kafka_lab_sim::client::TopicRef;
 use kafka_lab_sim::client::admin as api;
+use kafka_lab_sim::client::{Errors, TopicRef};
 use kafka_lab_sim::command::ElectionType;
 use kafka_protocol::messages as wire;
 use std::collections::HashSet;
@@ -24,7 +24,7 @@ pub(in crate::codec) fn delete_records(
 ) -> Converted<wire::DeleteRecordsResponse> {
     use wire::delete_records_response::{DeleteRecordsPartitionResult, DeleteRecordsTopicResult};
     let topics = map(request.topics, |it| (named(it.name), it.partitions));
-    let partitions = flatten(topics, |it| (it.partition_index, Offset(it.offset)))?;
+    let partitions = keep_last(flatten(topics, |it| (it.partition_index, Offset(it.offset)))?);
     let names = keys(&partitions);
     admin_call(api::DeleteRecordsRequest { partitions, timeout_ms: request.timeout_ms }, |result, _| {
         let topics = nest(zip(names, per_item(result)), |partition_index, result| {
@@ -43,12 +43,15 @@ pub(in crate::codec) fn describe_log_dirs(
     use wire::describe_log_dirs_response::{DescribeLogDirsPartition, DescribeLogDirsResult, DescribeLogDirsTopic};
     let is_selected = selection(request.topics.map(|all| map(all, |it| (named(it.topic), it.partitions))))?;
     admin_call(api::DescribeLogDirsRequest, move |result, _| {
-        let replicas = result.iter().flatten().filter(|it| is_selected(&it.partition));
+        let replicas = result.iter().flat_map(|it| &it.replicas).filter(|it| is_selected(&it.partition));
         let topics = nest(replicas.map(|it| (it.partition.clone(), it.size_bytes)), |partition_index, size| {
             message!(DescribeLogDirsPartition { partition_index, partition_size: size.cast_signed() })
         });
         let topics = map(topics, |it| message!(DescribeLogDirsTopic { name: it.name, partitions: it.partitions }));
-        let folder = message!(DescribeLogDirsResult { error_code: code(&result), log_dir: text(api::LOG_DIR), topics });
+        let sizes = result.as_ref().map(|it| [it.total_bytes, it.usable_bytes].map(u64::cast_signed));
+        let ([total_bytes, usable_bytes], log_dir) = (sizes.unwrap_or([-1; 2]), text(api::LOG_DIR));
+        let folder =
+            message!(DescribeLogDirsResult { error_code: code(&result), log_dir, topics, total_bytes, usable_bytes });
         message!(wire::DescribeLogDirsResponse { results: vec![folder] })
     })
 }
@@ -59,21 +62,28 @@ pub(in crate::codec) fn elect_leaders(
 ) -> Converted<wire::ElectLeadersResponse> {
     use wire::elect_leaders_response::{PartitionResult, ReplicaElectionResult};
     let election_type = match request.election_type {
-        0 => ElectionType::Preferred,
-        1 => ElectionType::Unclean,
-        _ => return Err(CodecError::Malformed("its election type is unknown")),
+        0 => Ok(ElectionType::Preferred),
+        1 => Ok(ElectionType::Unclean),
+        _ => Err(Errors::InvalidRequest.because("The election type is unknown.")),
     };
     let topics = request.topic_partitions.map(|all| map(all, |it| (named(it.topic), it.partitions)));
-    let partitions = topics.map(flatten_indexes).transpose()?;
-    let (names, timeout_ms) = (partitions.clone().unwrap_or_default(), request.timeout_ms);
-    admin_call(api::ElectLeadersRequest { election_type, partitions, timeout_ms }, move |result, _| {
+    let names = topics.map(flatten_indexes).transpose()?;
+    let request = api::ElectLeadersRequest {
+        election_type: election_type.clone().unwrap_or(ElectionType::Preferred),
+        partitions: if election_type.is_ok() { names.clone() } else { Some(Vec::new()) },
+        timeout_ms: request.timeout_ms,
+    };
+    admin_call(request, move |result, _| {
+        let (result, is_for_all) = (election_type.and(result), names.is_none());
         let error_code = if version >= 1 { code(&result) } else { 0 };
-        let results = result.unwrap_or_else(|error| map(names, |name| (name, Err(error.clone()))));
+        let results = result.unwrap_or_else(|error| map(names.unwrap_or_default(), |name| (name, Err(error.clone()))));
         let topics = nest(results, |partition_id, result| {
             message!(PartitionResult { partition_id, error_code: code(&result), error_message: reason(&result) })
         });
-        let topics =
-            map(topics, |it| message!(ReplicaElectionResult { topic: it.name, partition_result: it.partitions }));
+        let topics = map(topics, |mut topic| {
+            topic.partitions.retain(|it| !is_for_all || it.error_code != Errors::ElectionNotNeeded.code());
+            message!(ReplicaElectionResult { topic: topic.name, partition_result: topic.partitions })
+        });
         message!(wire::ElectLeadersResponse { error_code, replica_election_results: topics })
     })
 }

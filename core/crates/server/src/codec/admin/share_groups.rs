@@ -1,6 +1,6 @@
 //! Describing share groups, and reading and changing their start offsets.
 
-use crate::codec::fields::{code, named, reason, string, text};
+use crate::codec::fields::{GROUP_OPERATIONS, code, named, operations, reason, string, text};
 use crate::codec::lists::{distinct, distinct_by, flatten, flatten_indexes, keys, map, nest, nest_with_ids, per_item};
 use crate::codec::{Converted, admin_call};
 use kafka_lab_model::ids::Offset;
@@ -15,7 +15,8 @@ pub(in crate::codec) fn describe(
 ) -> Converted<wire::ShareGroupDescribeResponse> {
     use wire::share_group_describe_response::{Assignment, DescribedGroup, Member, TopicPartitions};
     let names = distinct(map(request.group_ids, string));
-    admin_call(api::ShareGroupDescribeRequest { groups: names.clone() }, |result, context| {
+    let authorized_operations = operations(GROUP_OPERATIONS, request.include_authorized_operations);
+    admin_call(api::ShareGroupDescribeRequest { groups: names.clone() }, move |result, context| {
         let groups = map(zip(names, per_item(result)), |(name, result)| {
             let (group_id, error_code) = (text(&name), code(&result));
             let Ok(group) = result else {
@@ -36,7 +37,15 @@ pub(in crate::codec) fn describe(
             });
             let (group_epoch, assignment_epoch) = group.epochs.unwrap_or_default();
             let (group_state, assignor_name) = (group.listing.state.into(), group.assignor.into());
-            message!(DescribedGroup { group_id, group_state, group_epoch, assignment_epoch, assignor_name, members })
+            message!(DescribedGroup {
+                group_id,
+                group_state,
+                group_epoch,
+                assignment_epoch,
+                assignor_name,
+                members,
+                authorized_operations
+            })
         });
         message!(wire::ShareGroupDescribeResponse { groups })
     })

@@ -27,7 +27,13 @@ pub(in crate::codec) fn list(
                 transaction_state: text(it.state.name()),
             })
         });
-        message!(wire::ListTransactionsResponse { error_code: code(&result), transaction_states })
+        let unknown_state_filters =
+            map(distinct(filter.unknown_states().filter(|_| result.is_ok()).collect()), |it| text(it));
+        message!(wire::ListTransactionsResponse {
+            error_code: code(&result),
+            transaction_states,
+            unknown_state_filters
+        })
     })
 }
 

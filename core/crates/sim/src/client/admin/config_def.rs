@@ -74,24 +74,74 @@ pub fn group_config_names() -> impl Iterator<Item = &'static str> {
     GROUP_CONFIGS.iter().map(|(name, ..)| *name)
 }
 
-/// How the names of the other dynamic broker settings start (`DynamicBrokerConfig`).
-const OTHER_DYNAMIC: [&str; 16] = [
+/// The dynamic broker settings that can have a cluster-wide default, besides the topics' defaults and the throttles
+/// (`DynamicBrokerConfig`).
+const CLUSTER_WIDE: [&str; 34] = [
     "background.threads",
-    "listener",
-    "log.cleaner.backoff",
-    "log.cleaner.dedupe",
-    "log.cleaner.io",
+    "config.providers",
+    "follower.fetch.last.tiered.offset.enable",
+    "group.consumer.assignment.interval.ms",
+    "group.coordinator.cached.buffer.max.bytes",
+    "group.share.assignment.interval.ms",
+    "group.streams.assignment.interval.ms",
+    "log.cleaner.backoff.ms",
+    "log.cleaner.dedupe.buffer.size",
+    "log.cleaner.io.buffer.load.factor",
+    "log.cleaner.io.buffer.size",
+    "log.cleaner.io.max.bytes.per.second",
     "log.cleaner.threads",
-    "max.connection",
+    "max.connection.creation.rate",
+    "max.connections",
+    "max.connections.per.ip",
+    "max.connections.per.ip.overrides",
     "metric.reporters",
     "num.io.threads",
     "num.network.threads",
-    "num.recovery.threads",
+    "num.recovery.threads.per.data.dir",
     "num.replica.fetchers",
     "producer.id.expiration.ms",
-    "sasl.",
-    "ssl.",
+    "remote.fetch.max.wait.ms",
+    "remote.list.offsets.request.timeout.ms",
+    "remote.log.index.file.cache.total.size.bytes",
+    "remote.log.manager.copier.thread.pool.size",
+    "remote.log.manager.copy.max.bytes.per.second",
+    "remote.log.manager.expiration.thread.pool.size",
+    "remote.log.manager.fetch.max.bytes.per.second",
+    "remote.log.manager.follower.thread.pool.size",
+    "remote.log.reader.threads",
+    "share.coordinator.cached.buffer.max.bytes",
     "transaction.partition.verification.enable",
+];
+
+/// Those that can only be changed for one broker. The lab doesn't know most settings of TLS and SASL.
+const PER_BROKER: [&str; 7] = [
+    "cordoned.log.dirs",
+    "listener.security.protocol.map",
+    "listeners",
+    "principal.builder.class",
+    "sasl.enabled.mechanisms",
+    "sasl.mechanism.inter.broker.protocol",
+    "ssl.engine.factory.class",
+];
+
+/// Kafka's internal settings, which it only describes once they are set.
+const INTERNAL: [&str; 16] = [
+    "controller.performance.always.log.threshold.ms",
+    "controller.performance.sample.period.ms",
+    "group.consumer.regex.refresh.interval.ms",
+    "group.share.initialize.retry.interval.ms",
+    "group.share.persister.class.name",
+    "log.initial.task.delay.ms",
+    "producer.id.expiration.check.interval.ms",
+    "remote.log.index.file.cache.ttl.ms",
+    "remote.log.manager.task.retry.backoff.max.ms",
+    "remote.log.manager.task.retry.backoff.ms",
+    "server.max.startup.time.ms",
+    "share.coordinator.cold.partition.snapshot.interval.ms",
+    "share.coordinator.state.topic.prune.interval.ms",
+    "unclean.leader.election.interval.ms",
+    "unstable.api.versions.enable",
+    "unstable.feature.versions.enable",
 ];
 
 /// Whether a running broker accepts a new value for this setting.
@@ -99,13 +149,20 @@ const OTHER_DYNAMIC: [&str; 16] = [
 pub fn is_dynamic(name: &str) -> bool {
     RATES.contains(&name)
         || TOPIC_DEFAULTS.iter().any(|(_, of_broker, _)| *of_broker == name)
-        || OTHER_DYNAMIC.iter().any(|start| name.starts_with(start))
+        || CLUSTER_WIDE.contains(&name)
+        || PER_BROKER.contains(&name)
 }
 
-/// Every setting of a scope, with its default.
+pub(crate) fn is_per_broker(name: &str) -> bool {
+    let of_listener = name.strip_prefix("listener.name.").and_then(|rest| rest.split_once('.'));
+    PER_BROKER.contains(&name) || of_listener.is_some_and(|(_, base)| !CLUSTER_WIDE.contains(&base))
+}
+
+/// Every setting of a scope that is described without being set, with its default.
 pub(crate) fn config_defaults(scope: Scope) -> impl Iterator<Item = (&'static str, Option<&'static str>)> {
     let throttles = [LEADER_REPLICAS, FOLLOWER_REPLICAS].into_iter().filter(move |_| scope == Scope::Topic);
-    let settings = SETTINGS.iter().filter(move |it| it.scope == scope).map(|it| match it.default {
+    let settings = SETTINGS.iter().filter(move |it| it.scope == scope && !INTERNAL.contains(&it.name));
+    let settings = settings.map(|it| match it.default {
         "(null)" | "(required)" => (it.name, None),
         empty if empty.starts_with("(empty") => (it.name, Some("")),
         default => (it.name, Some(default)),
@@ -113,20 +170,26 @@ pub(crate) fn config_defaults(scope: Scope) -> impl Iterator<Item = (&'static st
     settings.chain(throttles.map(|name| (name, Some(""))))
 }
 
+/// `None` if there is no such setting.
+pub(crate) fn config_kind(scope: Scope, name: &str) -> Option<Kind> {
+    match scope {
+        Scope::Broker if RATES.contains(&name) => Some(Kind::Long(Limit::AtLeast(0))),
+        Scope::Topic if [LEADER_REPLICAS, FOLLOWER_REPLICAS].contains(&name) => Some(Kind::List(&[])),
+        _ => SETTINGS.iter().find(|it| it.scope == scope && it.name == name).map(|it| it.kind),
+    }
+}
+
 /// A value as Kafka prints it, or the message of its `ConfigException`. `None` if there is no such setting.
 #[must_use]
 pub fn parse_config(scope: Scope, name: &str, text: &str) -> Option<Result<String, String>> {
-    let kind = match scope {
-        Scope::Broker if RATES.contains(&name) => Kind::Long(Limit::AtLeast(0)),
-        Scope::Topic if [LEADER_REPLICAS, FOLLOWER_REPLICAS].contains(&name) => {
-            let is_replica = |item: &str| item.trim().split(':').map(|it| it.parse::<u32>().is_ok()).eq([true; 2]);
-            if !["", "*"].contains(&text.trim()) && !text.split(',').all(is_replica) {
-                return Some(invalid_value(name, text, "Expected * or a list of partition:broker"));
-            }
-            Kind::List(&[])
-        }
-        _ => SETTINGS.iter().find(|it| it.scope == scope && it.name == name)?.kind,
-    };
+    let kind = config_kind(scope, name)?;
+    let is_replica = |item: &str| item.trim().split(':').map(|it| it.parse::<u32>().is_ok()).eq([true; 2]);
+    if [LEADER_REPLICAS, FOLLOWER_REPLICAS].contains(&name)
+        && !["", "*"].contains(&text.trim())
+        && !text.split(',').all(is_replica)
+    {
+        return Some(invalid_value(name, text, "Expected * or a list of partition:broker"));
+    }
     Some(parse_value(kind, name, text))
 }
 

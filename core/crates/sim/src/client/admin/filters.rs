@@ -42,6 +42,21 @@ pub struct TransactionFilter {
 }
 
 impl TransactionFilter {
+    /// The states in the filter that Kafka has no name for.
+    pub fn unknown_states(&self) -> impl Iterator<Item = &String> {
+        const KNOWN: [&str; 8] = [
+            "Empty",
+            "Ongoing",
+            "PrepareCommit",
+            "PrepareAbort",
+            "CompleteCommit",
+            "CompleteAbort",
+            "Dead",
+            "PrepareEpochFence",
+        ];
+        self.states.iter().filter(|state| !KNOWN.contains(&state.as_str()))
+    }
+
     /// # Errors
     /// If the pattern is invalid.
     pub fn apply(&self, mut all: Vec<TransactionDescription>, now: Tick) -> AdminResult<Vec<TransactionDescription>> {

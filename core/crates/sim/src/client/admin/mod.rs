@@ -9,7 +9,7 @@ mod share;
 pub use config_def::{
     FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE, LEADER_REPLICAS, group_config_names, is_dynamic, parse_config,
 };
-pub(crate) use config_def::{GROUP_CONFIGS, TOPIC_DEFAULTS, config_defaults, parse_value};
+pub(crate) use config_def::{GROUP_CONFIGS, TOPIC_DEFAULTS, config_defaults, config_kind, is_per_broker, parse_value};
 pub use filters::{GroupFilter, TransactionFilter};
 pub use request::*;
 pub use response::*;
@@ -115,19 +115,24 @@ admin_apis! {
     AlterPartitionReassignments(AlterPartitionReassignmentsRequest) -> Vec<AdminResult<()>>;
     ApiVersions(ApiVersionsRequest) -> Features;
     ConsumerGroupDescribe(ConsumerGroupDescribeRequest) -> Vec<AdminResult<GroupDescription>>;
+    CreateAcls(CreateAclsRequest) -> ();
     CreatePartitions(CreatePartitionsRequest) -> Vec<AdminResult<()>>;
     CreateTopics(CreateTopicsRequest) -> Vec<AdminResult<CreatedTopic>>;
+    DeleteAcls(DeleteAclsRequest) -> ();
     DeleteGroups(DeleteGroupsRequest) -> Vec<AdminResult<()>>;
     DeleteRecords(DeleteRecordsRequest) -> Vec<AdminResult<Offset>>;
-    DeleteTopics(DeleteTopicsRequest) -> Vec<AdminResult<()>>;
+    DeleteTopics(DeleteTopicsRequest) -> Vec<AdminResult<(String, super::Uuid)>>;
+    DescribeAcls(DescribeAclsRequest) -> ();
+    DescribeClientQuotas(DescribeClientQuotasRequest) -> ();
     DescribeCluster(DescribeClusterRequest) -> ClusterDescription;
     DescribeConfigs(DescribeConfigsRequest) -> Vec<AdminResult<Vec<ConfigEntry>>>;
     DescribeGroups(DescribeGroupsRequest) -> Vec<AdminResult<GroupDescription>>;
-    DescribeLogDirs(DescribeLogDirsRequest) -> Vec<ReplicaSize>;
+    DescribeLogDirs(DescribeLogDirsRequest) -> LogDirDescription;
     DescribeProducers(DescribeProducersRequest) -> Vec<AdminResult<Vec<ActiveProducer>>>;
     DescribeQuorum(DescribeQuorumRequest) -> QuorumDescription;
     DescribeTopicPartitions(DescribeTopicPartitionsRequest) -> Vec<AdminResult<super::TopicMetadata>>;
     DescribeTransactions(DescribeTransactionsRequest) -> Vec<AdminResult<TransactionDescription>>;
+    DescribeUserScramCredentials(DescribeUserScramCredentialsRequest) -> ();
     ElectLeaders(ElectLeadersRequest) -> Vec<(PartitionName, AdminResult<()>)>;
     IncrementalAlterConfigs(IncrementalAlterConfigsRequest) -> Vec<AdminResult<()>>;
     ListConfigResources(ListConfigResourcesRequest) -> Vec<ConfigResource>;
@@ -156,7 +161,6 @@ impl AdminResponse {
             | Self::AlterPartitionReassignments(results)
             | Self::CreatePartitions(results)
             | Self::DeleteGroups(results)
-            | Self::DeleteTopics(results)
             | Self::IncrementalAlterConfigs(results)
             | Self::OffsetDelete(results) => first(results),
             Self::ConsumerGroupDescribe(results)
@@ -169,6 +173,7 @@ impl AdminResponse {
             }
             Self::CreateTopics(results) => first(results),
             Self::DeleteRecords(results) => first(results),
+            Self::DeleteTopics(results) => first(results),
             Self::DescribeConfigs(results) => first(results),
             Self::DescribeProducers(results) => first(results),
             Self::DescribeTopicPartitions(results) => first(results),

@@ -98,7 +98,7 @@ pub enum ConfigOp {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ElectLeadersRequest {
     pub election_type: ElectionType,
-    /// `None` means all. The response then omits those that need no election.
+    /// `None` means all. Kafka then omits those that need no election, which is left to the caller.
     pub partitions: Option<Vec<PartitionName>>,
     pub timeout_ms: i32,
 }
@@ -182,3 +182,21 @@ pub struct UpdateFeaturesRequest {
     pub validate_only: bool,
     pub timeout_ms: i32,
 }
+
+/// The three requests about ACLs fail as they do without an authorizer, whatever they ask for.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct DescribeAclsRequest;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct CreateAclsRequest;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct DeleteAclsRequest;
+
+/// There are never any.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct DescribeClientQuotasRequest;
+
+/// There are never any.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct DescribeUserScramCredentialsRequest;

@@ -36,6 +36,12 @@ pub struct ConfigEntry {
 }
 
 impl ConfigEntry {
+    /// A setting that a broker doesn't know could be a plug-in's password, so its value isn't shown.
+    #[must_use]
+    pub fn is_sensitive(&self) -> bool {
+        self.kind.is_none()
+    }
+
     #[must_use]
     pub fn source(&self) -> ConfigSource {
         self.synonyms.first().map_or(ConfigSource::Default, |synonym| synonym.source)
@@ -90,8 +96,9 @@ pub struct MemberDescription {
     pub subscribed_topics: Vec<String>,
     pub subscribed_pattern: Option<String>,
     pub target_assignment: Vec<PartitionName>,
-    /// These two are only set in a stable classic group.
+    /// Only set in a stable classic group.
     pub metadata_bytes: Vec<u8>,
+    /// Only set in a classic group.
     pub assignment_bytes: Vec<u8>,
 }
 
@@ -126,6 +133,13 @@ pub struct ClusterDescription {
 
 /// The one log folder that every broker reports.
 pub const LOG_DIR: &str = "/var/lib/kafka/data";
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct LogDirDescription {
+    pub total_bytes: u64,
+    pub usable_bytes: u64,
+    pub replicas: Vec<ReplicaSize>,
+}
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ReplicaSize {

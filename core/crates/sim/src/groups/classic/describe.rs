@@ -10,9 +10,10 @@ impl ClassicGroup {
         let members = self.members.iter().map(|(id, member)| {
             let chosen = member.protocols.iter().find(|it| Some(&it.name) == self.protocol.as_ref());
             let chosen = chosen.filter(|_| self.state == GroupState::Stable);
-            let assignment_bytes =
-                chosen.map(|_| Payload::Assignment.to_bytes(&member.assignment, names)).unwrap_or_default();
-            let (partitions, _) = read_assignment(&assignment_bytes).unwrap_or_default();
+            // While the group rebalances, Kafka still sends a member's last assignment.
+            let assignment = Some(&member.assignment).filter(|it| chosen.is_some() || !it.is_empty());
+            let assignment_bytes = assignment.map(|it| Payload::Assignment.to_bytes(it, names)).unwrap_or_default();
+            let (partitions, _) = chosen.and_then(|_| read_assignment(&assignment_bytes)).unwrap_or_default();
             MemberDescription {
                 member_id: names.resolve(id),
                 group_instance_id: member.instance.as_ref().map(|id| names.resolve(id)),

@@ -12,11 +12,11 @@ use crate::pairs::InOrder;
 use crate::rules::partition_for_group::java_hash;
 
 impl ClassicGroup {
-    /// Only a stable group of consumers knows that it doesn't (`ClassicGroup.offsetExpirationCondition`).
+    /// Only a group of consumers that has chosen a protocol knows that it doesn't (`ClassicGroup.isSubscribedToTopic`).
     pub(in crate::groups) fn may_subscribe_to(&self, topic: TopicName) -> bool {
-        let protocols = self.members.values().flat_map(|member| &member.protocols);
+        let protocols = self.members.values().filter(|it| !it.is_new).flat_map(|member| &member.protocols);
         let mut chosen = protocols.filter(|protocol| Some(&protocol.name) == self.protocol.as_ref());
-        self.state != GroupState::Stable
+        self.protocol.is_none()
             || self.protocol_type != "consumer"
             || chosen.any(|it| Subscription::read(&it.metadata).is_none_or(|it| it.topics.contains(&topic)))
     }

@@ -11,6 +11,7 @@ use super::{
 use crate::groups::Subscription;
 use crate::groups::classic::{Answer, GroupError, Identity, JoinRequest, Joined};
 use crate::groups::migration::{ClassicSide, Moved, MovedMember};
+use crate::groups::payload::in_version_of;
 use crate::groups::said::{listed, partitions};
 use crate::ids::{PartitionId, Tick, TopicName};
 use crate::records::TopicSizes;
@@ -25,6 +26,14 @@ impl ConsumerGroup {
         }
         if is_unknown && join.instance.is_none() && join.comes_again {
             return refused(GroupError::MemberIdRequired, id);
+        }
+        // A static member can only take another's place without an id.
+        if !is_unknown
+            && join.instance.is_some()
+            && let Err(error) =
+                self.known_member(Identity { member: &join.member, instance: join.instance.as_deref(), generation: -1 })
+        {
+            return refused(error, &join.member);
         }
         let said = join.protocols.first().and_then(|said| Subscription::read(&said.metadata)).unwrap_or_default();
         let beat = Heartbeat {
@@ -81,7 +90,7 @@ impl ConsumerGroup {
         });
         let side = member.classic.as_ref().and_then(|side| side.protocols.first());
         let protocol = side.map(|said| said.name.clone()).unwrap_or_default();
-        let answer = Answer::Synced { protocol, assignment: listed(assigned) };
+        let answer = Answer::Synced { protocol, assignment: for_member(member, listed(assigned)) };
         self.at_classic(who.member, |member| member.sync_until = None);
         self.hear_from_classic(who.member);
         answer
@@ -208,11 +217,16 @@ impl ConsumerGroup {
                 client: member.client.clone(),
                 rebalance_ms: member.rebalance_ms,
                 classic: member.classic.clone()?,
-                assignment: target(id),
+                assignment: for_member(member, target(id)),
             })
         };
         Some((Moved { epoch: self.epoch, members: self.members.iter().filter_map(member).collect() }, rebalances))
     }
+}
+
+fn for_member(member: &ConsumerMember, assignment: String) -> String {
+    let protocol = member.classic.as_ref().and_then(|side| side.protocols.first());
+    in_version_of(protocol.map_or("", |it| &it.metadata), assignment)
 }
 
 fn named(partition: &PartitionId) -> TopicPartition {

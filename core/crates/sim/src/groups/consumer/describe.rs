@@ -12,7 +12,7 @@ impl ConsumerGroup {
             group_instance_id: member.instance.as_ref().map(|id| names.resolve(id)),
             client_id: names.resolve(&member.client),
             is_classic: member.classic.is_some(),
-            assignment: member.assigned.keys().map(name).collect(),
+            assignment: member.partitions().iter().map(name).collect(),
             epoch: Some(member.epoch),
             subscribed_topics: member.topics.iter().map(|topic| names.resolve(topic)).collect(),
             subscribed_pattern: member.expression.clone(),

@@ -157,7 +157,8 @@ impl Acting<'_> {
             return Err(ErrorCode::MessageTooLarge);
         }
         let is_compacted = leader.known.log.is_some_and(|settings| settings.cleanup.compacts());
-        if is_compacted && sent.batch.records.iter().any(|record| record.key.is_none()) {
+        let lacks_key = is_compacted && sent.batch.records.iter().any(|record| record.key.is_none());
+        if lacks_key || self.view().has_invalid_external_records(leader, sent) {
             return Err(ErrorCode::InvalidRecord);
         }
         let judged = self.world.judge_producer(leader, sent, is_guarded);

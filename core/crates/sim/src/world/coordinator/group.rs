@@ -268,8 +268,9 @@ impl Acting<'_> {
         request: MessageId,
         said: &TxnOffsets,
     ) -> Result<(), ErrorCode> {
-        let group = self.world.request_context(request).group;
-        let (Some(who), Some(GroupId::Named(group))) = (said.who.as_deref(), group) else {
+        let context = self.world.request_context(request);
+        let is_too_large = context.offsets.iter().any(|(_, commit)| commit.is_too_large());
+        let (Some(who), Some(GroupId::Named(group))) = (said.who.as_deref(), context.group) else {
             return Ok(());
         };
         if !self.world.coordinates(id, group) {
@@ -282,10 +283,16 @@ impl Acting<'_> {
             }
             None if who.generation >= 0 => Err(ErrorCode::IllegalGeneration),
             None => {
-                self.group_is(id, group, Coordinated::classic(self.world.timings(), self.world.tick));
+                self.create_simple_group(id, group);
                 Ok(())
             }
-        }
+        }?;
+        if is_too_large { Err(ErrorCode::MessageTooLarge) } else { Ok(()) }
+    }
+
+    /// A group that only has offsets. It outlives them until its coordinator next looks for what has expired.
+    pub(in crate::world) fn create_simple_group(&mut self, id: BrokerId, group: GroupIndex) {
+        self.group_is(id, group, Coordinated::classic(self.world.timings(), self.world.tick));
     }
 }
 

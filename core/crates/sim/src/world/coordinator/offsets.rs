@@ -127,7 +127,7 @@ impl Acting<'_> {
         let mut expired: Vec<(PartitionId, GroupId, PartitionId, Offset)> = Vec::new();
         for PartitionView { world, id: partition, state } in self.world.partition_views() {
             for (group, committed) in &state.committed_at {
-                let is_due = world.offset_expires(*group, partition.topic, *committed) == Some((world.tick, id));
+                let is_due = world.offset_expires(*group, partition, *committed) == Some((world.tick, id));
                 let home = world.partition_of_group(*group).filter(|_| is_due);
                 let offset = state.committed.get(group).copied();
                 expired.extend(home.zip(offset).map(|(home, offset)| (home, *group, partition, offset)));
@@ -232,7 +232,7 @@ impl World {
     /// When the next committed offsets are forgotten, and by which coordinator.
     pub(in crate::world) fn offsets_expire(&self) -> Option<(Tick, BrokerId)> {
         let offsets = self.partitions.iter().flat_map(|(id, state)| {
-            state.committed_at.iter().filter_map(|(group, at)| self.offset_expires(*group, id.topic, *at))
+            state.committed_at.iter().filter_map(|(group, at)| self.offset_expires(*group, *id, *at))
         });
         offsets.chain(self.groups_expire()).min()
     }
@@ -261,17 +261,20 @@ impl World {
     }
 
     /// When a coordinator looks and finds that an offset has expired. Only one that runs looks.
-    fn offset_expires(&self, group: GroupId, topic: TopicName, committed: Tick) -> Option<(Tick, BrokerId)> {
+    fn offset_expires(&self, group: GroupId, partition: PartitionId, committed: Tick) -> Option<(Tick, BrokerId)> {
         let retention_ms = i64::from(self.topic.config.broker.offsets_retention_minutes) * 60_000;
         let owner = match group {
-            GroupId::Named(group) => self.owner_of_group(group, topic, committed),
+            GroupId::Named(group) => self.owner_of_group(group, partition.topic, committed),
             GroupId::Alone(consumer) => self.implied_membership(consumer, committed),
         };
         let expires = offset_expires_after(owner?, committed, retention_ms)?;
         let home = self.partition_of_group(group)?;
         let coordinator = self.coordinator(home)?;
         let broker = self.brokers.get(&coordinator).filter(|broker| broker.process == Process::Up)?;
-        Some((self.next_look(broker, home, expires.max(self.tick)), coordinator))
+        let at = self.next_look(broker, home, expires.max(self.tick));
+        // An offset stays while a transaction is about to replace it.
+        let stays = at == self.tick && self.partition(home).offsets_in_log(coordinator).is_unstable(group, partition);
+        Some((if stays { self.next_offsets_check(broker, at.plus_ms(1)) } else { at }, coordinator))
     }
 
     fn owner_of_group(&self, group: GroupIndex, topic: TopicName, committed: Tick) -> Option<OffsetOwner> {

@@ -153,10 +153,16 @@ impl Acting<'_> {
             Request::Produce(it) => self.validate_produce(channel, it, envelope)?,
             Request::Fetch(it) => self.world.validate_fetch(broker, it),
             Request::OffsetForLeaderEpoch(it) => self.world.validate_offset_for_leader_epoch(broker, it),
-            Request::OffsetCommit(it) => self.validate_offset_commit(channel, it, version)?,
-            Request::TxnOffsetCommit(it) => self.validate_txn_offset_commit(channel, it, version)?,
+            Request::OffsetCommit(it) => {
+                let validate = |acting: &mut Self| acting.validate_offset_commit(channel, it, version);
+                return Ok(self.with_known_partitions(channel, it, Response::OffsetCommit, validate));
+            }
+            Request::TxnOffsetCommit(it) => {
+                let validate = |acting: &mut Self| acting.validate_txn_offset_commit(channel, it, version);
+                return Ok(self.with_known_partitions(channel, &it.commit, Response::TxnOffsetCommit, validate));
+            }
             Request::JoinGroup(it) => self.validate_join(channel, it, version)?,
-            Request::SyncGroup(it) => self.validate_sync(channel, it)?,
+            Request::SyncGroup(it) => self.validate_sync(channel, it, version)?,
             Request::Heartbeat(it) => self.forward_from_member(channel, &it.member, GroupRequest::Heartbeat)?,
             Request::LeaveGroup(it) => return self.validate_leave(channel, it, envelope),
             Request::ConsumerGroupHeartbeat(it) => self.validate_consumer_heartbeat(channel, it, envelope)?,

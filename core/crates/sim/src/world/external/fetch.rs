@@ -65,17 +65,19 @@ impl World {
     pub(super) fn list_offsets(&self, broker: BrokerId, request: &ListOffsetsRequest, version: i16) -> Response {
         let unavailable = if version >= 5 { Errors::OffsetNotAvailable } else { Errors::LeaderNotAvailable };
         let results = request.partitions.iter().map(|(name, query)| {
+            if !matches!((query.timestamp_ms, version), (-2.., _) | (-3, 7..) | (-4, 8..) | (-5, 9..) | (-6, 11..)) {
+                return Err(Errors::UnsupportedVersion.into());
+            }
             let (partition, _) = self.metadata_cache(broker).partition(name)?;
             let (leader, leading) = self.partition(partition).leader_in_epoch(broker, query.current_leader_epoch)?;
-            let spec = match (query.timestamp_ms, version) {
-                (-2.., _) | (-3, 7..) => asked_by_timestamp(query.timestamp_ms),
-                (-4, 8..) | (-5, 9..) | (-6, 11..) if self.tier_config(partition.topic).is_some() => {
+            let spec = match query.timestamp_ms {
+                -3.. => asked_by_timestamp(query.timestamp_ms),
+                _ if self.tier_config(partition.topic).is_some() => {
                     return Ok(tier_offset(self.partition(partition), leader, query.timestamp_ms));
                 }
                 // Without tiered storage, the whole log is local.
-                (-4, 8..) => Asked::Earliest,
-                (-5, 9..) | (-6, 11..) => return Ok(None),
-                _ => return Err(Errors::UnsupportedVersion.into()),
+                -4 => Asked::Earliest,
+                _ => return Ok(None),
             };
             let found = leader.list_offset(leading, spec, request.isolation_level).map_err(|_| unavailable)?;
             Ok(found.map(|TimedRecord { timestamp_ms, offset, epoch }| TimestampAndOffset {

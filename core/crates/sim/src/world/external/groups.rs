@@ -7,7 +7,7 @@ use crate::client::{
     JoinedMember, LeaveGroupRequest, MemberAssignment, MemberIdentity, MemberUpdate, Request, Response,
     STRING_BYTES_MAX, SyncGroupRequest, TopicPartition, TopicRef, whole_name_pattern,
 };
-use crate::groups::classic::{Answer, JoinRequest, Joined, MemberProtocol};
+use crate::groups::classic::{Answer, GroupError, JoinRequest, Joined, MemberProtocol};
 use crate::groups::consumer::{Heartbeat, Reply};
 use crate::groups::{ASSIGNORS, Coordinated, GroupAnswer, GroupRequest, GroupTopics, Payload, Who, topic_handle};
 use crate::ids::{GroupIndex, PartitionId, TopicName};
@@ -47,6 +47,7 @@ impl Acting<'_> {
         version: i16,
     ) -> ApiResult<Forward> {
         let JoinGroupRequest { member, protocol_type, protocols, .. } = request;
+        super::handles::check_name(&member.group_id, Errors::InvalidGroupId)?;
         if !self.world.timings().allows_session(request.session_timeout_ms.into()) {
             return Err(Errors::InvalidSessionTimeout.into());
         }
@@ -75,11 +76,23 @@ impl Acting<'_> {
         if member.member_id.is_empty() {
             Ok(forward(self.bind_group(channel, &member.group_id)?, join))
         } else {
-            self.forward_from_member(channel, member, |_| join)
+            let forward = self.forward_from_member(channel, member, |_| join)?;
+            // Only a new member can turn an empty consumer group into a classic one.
+            let group = self.world.group_named(channel.broker, &member.group_id);
+            let is_deserted = group.is_some_and(|it| it.as_classic().is_none() && it.empty_since().is_some());
+            if is_deserted { Err(Errors::UnknownMemberId.into()) } else { Ok(forward) }
         }
     }
 
-    pub(super) fn validate_sync(&mut self, channel: Channel, request: &SyncGroupRequest) -> ApiResult<Forward> {
+    pub(super) fn validate_sync(
+        &mut self,
+        channel: Channel,
+        request: &SyncGroupRequest,
+        version: i16,
+    ) -> ApiResult<Forward> {
+        if version >= 5 && (request.protocol_type.is_none() || request.protocol_name.is_none()) {
+            return Err(Errors::InconsistentGroupProtocol.into());
+        }
         let member = &request.member;
         let group = self.world.group_named(channel.broker, &member.group_id).and_then(Coordinated::as_classic);
         // An unknown member or a stale generation is reported first.
@@ -148,7 +161,7 @@ impl Acting<'_> {
     ) -> ApiResult<Forward> {
         let (member, id) = (&request.member, consumer_member_id(&request.member, envelope));
         for name in [&member.group_id, &id].into_iter().chain(&member.group_instance_id) {
-            super::handles::check_name(name, Errors::InvalidRequest)?;
+            super::handles::check_name(if name.trim().is_empty() { "" } else { name }, Errors::InvalidRequest)?;
         }
         let cache = self.world.metadata_cache(channel.broker);
         let owned = |name| cache.partition(name).ok().map(|(id, _)| (id.topic.to_string(), id.index.into()));
@@ -171,6 +184,12 @@ impl Acting<'_> {
             Some(Some(classic)) if !classic.can_upgrade() => {
                 Err(Errors::GroupIdNotFound.with_message("this classic group has a custom protocol or assignor"))
             }
+            // A join that fails mustn't create the group, or change its protocol.
+            None | Some(Some(_))
+                if heartbeat.expression.as_deref().is_some_and(|it| whole_name_pattern(it).is_none()) =>
+            {
+                Err(Errors::InvalidRegularExpression.into())
+            }
             _ => Ok(forward(group, GroupRequest::Consumer(heartbeat))),
         }
     }
@@ -189,8 +208,15 @@ impl World {
                 member_id: joined.member.clone(),
                 result: Ok(self.generation(joined, reply.envelope.header.api_version)),
             },
-            (GroupAnswer::Classic(Answer::Refused { error, member }), Request::JoinGroup(_)) => {
-                Response::JoinGroup { member_id: member.clone().unwrap_or_default(), result: Err((*error).into()) }
+            (GroupAnswer::Classic(Answer::Refused { error, member }), Request::JoinGroup(sent)) => {
+                // A consumer group only names the member when it gives it an id.
+                let group = self.group_named(reply.broker, &sent.member.group_id);
+                let is_named =
+                    *error == GroupError::MemberIdRequired || group.is_none_or(|it| it.as_classic().is_some());
+                Response::JoinGroup {
+                    member_id: member.clone().filter(|_| is_named).unwrap_or_default(),
+                    result: Err((*error).into()),
+                }
             }
             (GroupAnswer::Classic(Answer::Synced { protocol, assignment }), _) => {
                 let assignment = Payload::Assignment.to_bytes(assignment, &self.names);

@@ -1,7 +1,7 @@
 //! `OffsetCommit`, `TxnOffsetCommit` and `OffsetFetch`.
 
 use super::connections::Channel;
-use super::dispatch::{Forward, HandlerReply};
+use super::dispatch::{Dispatch, Forward, HandlerReply};
 use crate::client::{
     ApiResult, Errors, MemberIdentity, OffsetCommitRequest, OffsetFetchRequest, Response, TopicPartition, TopicRef,
     TxnOffsetCommitRequest,
@@ -15,27 +15,56 @@ use crate::world::coordinator::offsets::replay_commits;
 use crate::world::{Acting, World};
 use std::sync::Arc;
 
-/// `offset.metadata.max.bytes`, which Kafka compares with a length in UTF-16.
-const METADATA_LENGTH_MAX: usize = 4_096;
-
 /// Stands for the one group that a replay looks for, so that reading offsets takes no handle.
 const REQUESTED: GroupId = GroupId::Named(GroupIndex(0));
 
 impl Acting<'_> {
+    /// A broker refuses unknown partitions itself, and only asks the coordinator if there are others.
+    pub(super) fn with_known_partitions(
+        &mut self,
+        channel: Channel,
+        request: &OffsetCommitRequest,
+        respond: fn(Vec<ApiResult<()>>) -> Response,
+        validate: impl FnOnce(&mut Self) -> ApiResult<Forward>,
+    ) -> Dispatch {
+        let cache = self.world.metadata_cache(channel.broker);
+        let known: Vec<_> = request.offsets.iter().map(|(name, _)| cache.partition(name).map(drop)).collect();
+        match known.iter().any(Result::is_ok).then(|| validate(self)) {
+            Some(Ok(forward)) => Dispatch::Forward(forward),
+            Some(Err(error)) => Dispatch::Respond(respond(known.iter().map(|it| it.and(Err(error))).collect())),
+            None => Dispatch::Respond(respond(known)),
+        }
+    }
+
     pub(super) fn validate_offset_commit(
         &mut self,
         channel: Channel,
         request: &OffsetCommitRequest,
         version: i16,
     ) -> ApiResult<Forward> {
-        let group = self.bind_group(channel, &request.member.group_id)?;
-        let who = match self.world.coordinated(channel.broker, group) {
-            Some(_) => Some(Arc::new(request.member.who())),
-            None if request.member.generation_or_epoch < 0 => None,
+        let (broker, member) = (channel.broker, &request.member);
+        // For the sake of old clients, this request can have an empty group id.
+        let group = match member.group_id.as_str() {
+            "" => self.bind_checked_group(channel, "")?,
+            name => self.bind_group(channel, name)?,
+        };
+        match self.world.coordinated(broker, group) {
+            Some(it) if version < 9 && it.has_consumer_protocol_member(&member.member_id) => {
+                return Err(Errors::UnsupportedVersion.into());
+            }
+            Some(_) => {}
+            None if member.generation_or_epoch < 0 => self.create_simple_group(broker, group),
             None if version >= 9 => return Err(Errors::GroupIdNotFound.into()),
             None => return Err(Errors::IllegalGeneration.into()),
-        };
-        Ok(self.world.forward_commit(channel.broker, group, request, who))
+        }
+        let who = Arc::new(member.who());
+        // The member is checked before its offsets are.
+        for (name, _) in request.offsets.iter().filter(|(_, commit)| commit.is_too_large()) {
+            if let Ok((partition, _)) = self.world.metadata_cache(broker).partition(name) {
+                self.check_commit(broker, group, &who, partition)?;
+            }
+        }
+        Ok(self.world.forward_commit(broker, group, request, Some(who)))
     }
 
     pub(super) fn validate_txn_offset_commit(
@@ -46,12 +75,19 @@ impl Acting<'_> {
     ) -> ApiResult<Forward> {
         let TxnOffsetCommitRequest { transactional_id, producer, commit } = request;
         let group = self.bind_group(channel, &commit.member.group_id)?;
-        let id = self.bind_transactional_id(channel, transactional_id)?;
+        let id = self.bind_verified_id(channel, transactional_id)?;
         if producer.id.0 < 0 {
             return Err(Errors::InvalidProducerIdMapping.into());
         }
         let mut forward = self.world.forward_commit(channel.broker, group, commit, None);
-        if let Some(context) = forward.context.as_mut().filter(|context| !context.offsets.is_empty()) {
+        if let Some(context) = &mut forward.context {
+            // Even if all are too large, the transaction and the member are checked first.
+            if context.offsets.is_empty() {
+                let cache = self.world.metadata_cache(channel.broker);
+                let known =
+                    commit.offsets.iter().find_map(|(name, it)| Some((cache.partition(name).ok()?.0, it.clone())));
+                context.offsets.extend(known);
+            }
             context.transaction =
                 Some(InTransaction { id, support: TransactionSupport::of_txn_offset_commit(version) });
             let said = Arc::new(TxnOffsets {
@@ -77,14 +113,17 @@ pub(super) fn commit_results(reply: &HandlerReply) -> Vec<ApiResult<()>> {
         Some(Body::TxnOffsetCommitResponse { .. }) => return reply.for_all(Ok(())),
         _ => return reply.by_partition(|_, _| Some(Ok(()))),
     };
-    reply.for_all(Err(match error {
+    let error = match error {
         ErrorCode::NotEnoughReplicas | ErrorCode::NotEnoughReplicasAfterAppend | ErrorCode::RequestTimedOut => {
             Errors::CoordinatorNotAvailable.into()
         }
         ErrorCode::NotLeaderOrFollower | ErrorCode::KafkaStorageError => Errors::NotCoordinator.into(),
+        ErrorCode::MessageTooLarge => Errors::OffsetMetadataTooLarge.into(),
         ErrorCode::UnknownTopicId => Errors::UnknownTopicOrPartition.into(),
-        error => error.into(),
-    }))
+        error => super::transactions::verification_error(reply, error),
+    };
+    let refused_by_broker = |id: &ApiResult<_>| id.err().filter(|it| it.error != Errors::OffsetMetadataTooLarge);
+    reply.partitions.iter().map(|id| Err(refused_by_broker(id).unwrap_or(error))).collect()
 }
 
 impl World {
@@ -97,7 +136,7 @@ impl World {
     ) -> Forward {
         let context = RequestContext { group: Some(GroupId::Named(group)), ..RequestContext::default() };
         self.forward_partitions(broker, &request.offsets, context, |partition, commit, context| {
-            if commit.metadata.encode_utf16().count() > METADATA_LENGTH_MAX {
+            if commit.is_too_large() {
                 return Err(Errors::OffsetMetadataTooLarge.into());
             }
             context.offsets.push((partition, commit.clone()));
@@ -185,7 +224,7 @@ impl StoredOffsets<'_> {
             let record =
                 self.log.batches_from(written_at).next()?.batch.records.iter().find(|it| it.offset == written_at)?;
             let commit = OffsetCommit::read(record.key.as_ref()?, record.value.as_ref()?)?;
-            let leader_epoch = (commit.leader_epoch >= 0).then_some(LeaderEpoch(commit.leader_epoch));
+            let leader_epoch = (commit.leader_epoch != -1).then_some(LeaderEpoch(commit.leader_epoch));
             Some(OffsetAndMetadata { offset, leader_epoch, metadata: commit.metadata })
         }))
     }

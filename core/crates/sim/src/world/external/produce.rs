@@ -3,19 +3,25 @@
 use super::connections::Channel;
 use super::dispatch::{Forward, HandlerReply};
 use super::memory::memory_full;
+use super::transactions::verification_error;
 use crate::bytes::{RecordBatch, TimestampType};
 use crate::client::{
-    ApiError, ApiResult, AppendInfo, Batch, Envelope, Errors, ProduceRequest, RecordErrors, Request, Response,
+    ApiError, ApiResult, AppendInfo, Batch, EXTERNAL_PRODUCER, Envelope, Errors, ProduceRequest, RecordErrors, Request,
+    Response,
 };
 use crate::ids::{BrokerId, Offset, PartitionId, RecordId};
 use crate::rules::append_check::{AppendCheck, ArrivingRecord, TopicLimits, check_append};
 use crate::state::{Body, ErrorCode, InTransaction, RequestContext, StoredBatch};
 use crate::transactions::TransactionSupport;
-use crate::world::{Acting, PartitionView, TIMESTAMP_AFTER_MAX_MS, World};
+use crate::world::{Acting, BrokerView, PartitionView, TIMESTAMP_AFTER_MAX_MS, World};
 use std::sync::Arc;
 
 /// `add.partitions.to.txn.retry.backoff.max.ms`.
 const ADD_PARTITIONS_RETRY_MS: i64 = 100;
+
+fn lacks_sequence(batch: &RecordBatch) -> bool {
+    batch.producer_id.0 >= 0 && batch.base_sequence < 0
+}
 
 fn validate_batch(batch: &RecordBatch) -> ApiResult<()> {
     let is_consecutive = batch.base_offset == Offset::ZERO
@@ -26,7 +32,10 @@ fn validate_batch(batch: &RecordBatch) -> ApiResult<()> {
         "a batch needs at least one record, and consecutive offsets from 0"
     } else if batch.attributes.is_control() {
         "clients can't write control batches"
-    } else if is_idempotent && (batch.producer_id.0 < 0 || batch.producer_epoch.0 < 0 || batch.base_sequence < 0) {
+    } else if is_idempotent && (batch.producer_id.0 < 0 || batch.producer_epoch.0 < 0)
+        // A transaction's batch is refused later, once its coordinator has been asked.
+        || lacks_sequence(batch) && !batch.attributes.is_transactional()
+    {
         "an idempotent or transactional batch needs a producer id, an epoch and a sequence"
     } else {
         return Ok(());
@@ -34,43 +43,66 @@ fn validate_batch(batch: &RecordBatch) -> ApiResult<()> {
     Err(Errors::InvalidRecord.with_message(problem))
 }
 
+fn is_from(envelope: &Envelope, stored: &StoredBatch) -> bool {
+    let ids = stored.names.first().zip(envelope.produces());
+    ids.is_some_and(|(id, (first, _))| id.count.wrapping_sub(first.count) < envelope.record_count())
+}
+
 impl PartitionView<'_> {
+    fn topic_limits(self, leader: BrokerView<'_>) -> TopicLimits {
+        let (settings, config) = (leader.known.log.unwrap_or_default(), |name| self.dynamic_config(leader.known, name));
+        let after_max_ms = config("message.timestamp.after.max.ms").and_then(|it| it.parse().ok());
+        TopicLimits {
+            max_message_bytes: self.max_message_bytes(leader.id).into(),
+            segment_bytes: settings.segment_bytes,
+            compacted: settings.cleanup.compacts(),
+            log_append_time: config("message.timestamp.type") == Some("LogAppendTime"),
+            timestamp_after_max_ms: after_max_ms.unwrap_or(TIMESTAMP_AFTER_MAX_MS),
+        }
+    }
+
     /// Returns the broker's time if the topic uses `LogAppendTime`.
     fn validate_append(self, broker: BrokerId, batch: &Batch) -> ApiResult<Option<i64>> {
         if self.id.topic.is_internal() {
             return Err(Errors::InvalidTopicException.with_message("clients can't write to an internal topic"));
         }
         let (leader, _) = self.leader_in_epoch(broker, None)?;
-        validate_batch(batch.decoded())?;
-        let settings = leader.known.log.unwrap_or_default();
-        let (config, now_ms) = (|name| self.dynamic_config(leader.known, name), self.world.now_at(leader.node));
-        let limit_ms = |name| config(name).and_then(|value| value.parse::<i64>().ok());
-        let limits = TopicLimits {
-            max_message_bytes: self.max_message_bytes(broker).into(),
-            segment_bytes: settings.segment_bytes,
-            compacted: settings.cleanup.compacts(),
-            log_append_time: config("message.timestamp.type") == Some("LogAppendTime"),
-            timestamp_after_max_ms: limit_ms("message.timestamp.after.max.ms").unwrap_or(TIMESTAMP_AFTER_MAX_MS),
-        };
-        let records = batch.decoded().records.iter();
-        let records: Vec<_> =
-            records.map(|it| ArrivingRecord { timestamp_ms: it.timestamp_ms, has_key: it.key.is_some() }).collect();
-        let size_bytes = batch.stored.size_bytes(batch.compressed.as_ref());
-        if let Some(max_ms) = limit_ms("message.timestamp.before.max.ms").filter(|_| !limits.log_append_time)
-            && records.iter().any(|it| it.timestamp_ms != -1 && now_ms.saturating_sub(it.timestamp_ms) > max_ms)
-        {
-            return Err(Errors::InvalidTimestamp.with_message("a timestamp exceeds message.timestamp.before.max.ms"));
+        let (limits, now_ms) = (self.topic_limits(leader), self.world.now_at(leader.node));
+        match check_append(batch.stored.size_bytes(batch.compressed.as_ref()), &[], limits, now_ms) {
+            AppendCheck::LargerThanASegment => return Err(Errors::RecordListTooLarge.into()),
+            // The handler refuses it, before anything else that is wrong with it.
+            AppendCheck::MessageTooLarge if !batch.decoded().records.is_empty() => {}
+            _ => validate_batch(batch.decoded())?,
         }
-        match check_append(size_bytes, &records, limits, now_ms) {
-            AppendCheck::TooFarInTheFuture => {
-                Err(Errors::InvalidTimestamp.with_message("a timestamp exceeds message.timestamp.after.max.ms"))
-            }
-            AppendCheck::LargerThanASegment => Err(Errors::RecordListTooLarge.into()),
-            // The handler checks these for every client.
-            AppendCheck::Fits | AppendCheck::MessageTooLarge | AppendCheck::NullKey => {
-                Ok(limits.log_append_time.then_some(now_ms))
-            }
-        }
+        Ok(limits.log_append_time.then_some(now_ms))
+    }
+
+    /// The index of each record that the topic doesn't take, with its error.
+    fn invalid_records(self, leader: BrokerView<'_>, batch: &RecordBatch) -> impl Iterator<Item = (i32, ApiError)> {
+        let (limits, now_ms) = (self.topic_limits(leader), self.world.now_at(leader.node));
+        let before_max_ms = self.dynamic_config(leader.known, "message.timestamp.before.max.ms");
+        let before_max_ms = before_max_ms.and_then(|it| it.parse::<i64>().ok()).filter(|_| !limits.log_append_time);
+        let records = if lacks_sequence(batch) { &[] } else { &batch.records[..] };
+        (0..).zip(records).filter_map(move |(index, record)| {
+            let (timestamp_ms, has_key) = (record.timestamp_ms, record.key.is_some());
+            let error = match check_append(0, &[ArrivingRecord { timestamp_ms, has_key }], limits, now_ms) {
+                _ if limits.compacted && !has_key => Errors::InvalidRecord.into(),
+                AppendCheck::TooFarInTheFuture => {
+                    Errors::InvalidTimestamp.with_message("a timestamp exceeds message.timestamp.after.max.ms")
+                }
+                _ if timestamp_ms != -1 && before_max_ms.is_some_and(|ms| now_ms.saturating_sub(timestamp_ms) > ms) => {
+                    Errors::InvalidTimestamp.with_message("a timestamp exceeds message.timestamp.before.max.ms")
+                }
+                _ => return None,
+            };
+            Some((index, error))
+        })
+    }
+
+    /// Checked at the append, and so after a transaction's coordinator has been asked.
+    pub(in crate::world) fn has_invalid_external_records(self, leader: BrokerView<'_>, sent: &StoredBatch) -> bool {
+        sent.names.first().is_some_and(|it| it.producer == EXTERNAL_PRODUCER)
+            && (lacks_sequence(&sent.batch) || self.invalid_records(leader, &sent.batch).next().is_some())
     }
 }
 
@@ -81,12 +113,20 @@ impl Acting<'_> {
         request: &ProduceRequest,
         envelope: &Envelope,
     ) -> ApiResult<Forward> {
-        let (first, acks) = envelope.produces().ok_or(Errors::InvalidRequiredAcks)?;
+        let Some((first, acks)) = envelope.produces() else {
+            let refuse = |_, _: &Batch, _: &mut RequestContext| Err(Errors::InvalidRequiredAcks.into());
+            return Ok(self.world.forward_partitions(
+                channel.broker,
+                &request.partitions,
+                RequestContext::default(),
+                refuse,
+            ));
+        };
         let mut context = RequestContext { acks: Some(acks), ..RequestContext::default() };
         if request.partitions.iter().any(|(_, batch)| batch.decoded().attributes.is_transactional()) {
             let name = request.transactional_id.as_deref().ok_or(Errors::TransactionalIdAuthorizationFailed)?;
             let support = TransactionSupport::of_produce(envelope.header.api_version);
-            context.transaction = Some(InTransaction { id: self.bind_transactional_id(channel, name)?, support });
+            context.transaction = Some(InTransaction { id: self.bind_verified_id(channel, name)?, support });
             context.add_partitions_until =
                 support.adds_partition().then(|| self.world.tick.plus_ms(ADD_PARTITIONS_RETRY_MS));
         }
@@ -109,7 +149,7 @@ impl Acting<'_> {
 }
 
 impl World {
-    /// A batch that has reached the handler can only be invalid for lack of keys.
+    /// The details for the batches that a leader's log has refused.
     pub(super) fn record_errors(
         &self,
         request: &Request,
@@ -118,19 +158,46 @@ impl World {
     ) -> Vec<RecordErrors> {
         let (Request::Produce(request), Response::Produce(results)) = (request, response) else { return Vec::new() };
         let errors =
-            request.partitions.iter().zip(forwarded).zip(results).filter_map(|(((name, batch), id), result)| {
-                let id = id.ok().filter(|_| *result == Err(Errors::InvalidRecord.into()))?;
-                let keyless = (0..).zip(&batch.decoded().records).filter(|(_, record)| record.key.is_none());
-                let partition = self.partition_name(id);
+            request.partitions.iter().zip(results).enumerate().filter_map(|(index, ((name, batch), result))| {
+                let blames_records = match result.err()?.error {
+                    Errors::InvalidRecord | Errors::InvalidTimestamp => forwarded.get(index).is_some_and(Result::is_ok),
+                    Errors::OutOfOrderSequenceNumber => false,
+                    // For a transaction's batch, these come from its coordinator.
+                    Errors::InvalidProducerEpoch | Errors::InvalidTxnState | Errors::NotEnoughReplicas
+                        if !batch.decoded().attributes.is_transactional() =>
+                    {
+                        false
+                    }
+                    _ => return None,
+                };
+                let (id, _) =
+                    self.brokers.keys().find_map(|broker| self.metadata_cache(*broker).partition(name).ok())?;
+                let (view, partition) = (self.partition(id), self.partition_name(id));
+                let (leader, _) = view.leader()?;
+                let records =
+                    view.invalid_records(leader, batch.decoded()).filter(|_| blames_records).map(|(index, error)| {
+                        let keyless = || {
+                            format!("Compacted topic cannot accept message without key in topic partition {partition}")
+                        };
+                        (index, error.message.map_or_else(keyless, str::to_owned))
+                    });
                 Some(RecordErrors {
                     partition: name.clone(),
-                    batch_indexes: keyless.map(|(index, _)| index).collect(),
-                    message: format!(
-                        "Compacted topic cannot accept message without key in topic partition {partition}"
-                    ),
+                    log_start_offset: leader.log.log_start,
+                    records: records.collect(),
                 })
             });
         errors.collect()
+    }
+
+    /// The handler has one error for all invalid records. Kafka has another if a timestamp is among the reasons.
+    fn invalid_timestamp(&self, reply: &HandlerReply, partition: PartitionId) -> Option<ApiError> {
+        let (Request::Produce(request), view) = (&*reply.envelope.request, self.partition(partition)) else {
+            return None;
+        };
+        let ((_, batch), _) = request.partitions.iter().zip(reply.partitions).find(|(_, id)| **id == Ok(partition))?;
+        let mut errors = view.invalid_records(view.broker(reply.broker)?, batch.decoded()).map(|(_, error)| error);
+        errors.find(|it| it.error == Errors::InvalidTimestamp)
     }
 
     pub(super) fn produce_response(&self, reply: &HandlerReply) -> Response {
@@ -139,13 +206,20 @@ impl World {
             if answer == Err(ErrorCode::KafkaStorageError) && self.is_memory_full() {
                 return Some(Err(memory_full()));
             }
+            if answer == Err(ErrorCode::InvalidRecord)
+                && let Some(error) = self.invalid_timestamp(reply, partition)
+            {
+                return Some(Err(error));
+            }
             let log = &self.replica(reply.broker, partition)?.log;
-            Some(answer.map_err(ApiError::from).map(|base_offset| {
-                let batch = log.batches_from(base_offset).next().map(|stored| &stored.batch);
-                let stamped = batch.filter(|it| it.attributes.timestamp_type() == TimestampType::LogAppendTime);
+            Some(answer.map_err(|error| verification_error(reply, error)).map(|base_offset| {
+                // For a duplicate, Kafka reports the first copy's timestamp, whatever its type.
+                let stamped = log.batches_from(base_offset).next().filter(|it| {
+                    it.batch.attributes.timestamp_type() == TimestampType::LogAppendTime || !is_from(reply.envelope, it)
+                });
                 AppendInfo {
                     base_offset,
-                    log_append_time_ms: stamped.map(|it| it.max_timestamp_ms),
+                    log_append_time_ms: stamped.map(|it| it.batch.max_timestamp_ms),
                     log_start_offset: log.log_start,
                 }
             }))

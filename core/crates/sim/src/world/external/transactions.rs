@@ -3,12 +3,12 @@
 use super::connections::Channel;
 use super::dispatch::{Dispatch, Forward, HandlerReply};
 use crate::client::{
-    AddOffsetsToTxnRequest, AddPartitionsToTxnRequest, ApiKey, ApiResult, EndTxnRequest, Errors, InitProducerIdRequest,
-    Request, Response,
+    AddOffsetsToTxnRequest, AddPartitionsToTxnRequest, ApiError, ApiKey, ApiResult, EndTxnRequest, Errors,
+    InitProducerIdRequest, Request, Response,
 };
 use crate::event::ConnectionEventKind;
-use crate::ids::{PartitionId, ProducerEpoch, ProducerId, ProducerIdAndEpoch, TopicName};
-use crate::state::Body;
+use crate::ids::{PartitionId, ProducerEpoch, ProducerId, ProducerIdAndEpoch, TopicName, TransactionalId};
+use crate::state::{Body, ErrorCode};
 use crate::transactions::{
     EndTxn, InitProducerId, TransactionAnswer, TransactionError, TransactionRequest, TransactionVersion,
 };
@@ -26,6 +26,11 @@ impl Acting<'_> {
         super::handles::check_name(name, Errors::InvalidRequest)?;
         self.world.coordinated_partition(channel.broker, TopicName::TRANSACTIONS, name)?;
         Ok(Forward::of(Body::Transaction { id: self.bind_transactional_id(channel, name)?, said: Arc::new(request) }))
+    }
+
+    /// The id in a write, which only a coordinator looks at. An empty one stands for an id that no client has.
+    pub(super) fn bind_verified_id(&mut self, channel: Channel, name: &str) -> ApiResult<TransactionalId> {
+        self.bind_transactional_id(channel, if name.is_empty() { "\0" } else { name })
     }
 
     pub(super) fn validate_init_producer_id(
@@ -58,7 +63,11 @@ impl Acting<'_> {
         request: &AddPartitionsToTxnRequest,
     ) -> ApiResult<Dispatch> {
         let cache = self.world.metadata_cache(channel.broker);
-        let partitions: Vec<_> = request.partitions.iter().map(|name| Ok(cache.partition(name)?.0)).collect();
+        let id = |name| match cache.partition(name)? {
+            (id, _) if id.topic.is_internal() => Err(Errors::TopicAuthorizationFailed.into()),
+            (id, _) => Ok(id),
+        };
+        let partitions: Vec<_> = request.partitions.iter().map(id).collect();
         let Ok(ids) = partitions.iter().copied().collect::<ApiResult<_>>() else {
             let results = partitions.iter().map(|id| id.and(Err(Errors::OperationNotAttempted.into())));
             return Ok(Dispatch::Respond(Response::AddPartitionsToTxn(results.collect())));
@@ -86,6 +95,21 @@ impl Acting<'_> {
         let version = TransactionVersion::of_end_txn(version);
         let end = EndTxn { producer: request.producer, aborts: !request.committed, version };
         self.forward_to_coordinator(channel, &request.transactional_id, TransactionRequest::EndTxn(end))
+    }
+}
+
+/// A coordinator calls an empty id invalid, not unknown.
+pub(super) fn verification_error(reply: &HandlerReply, error: ErrorCode) -> ApiError {
+    let id = match &*reply.envelope.request {
+        Request::Produce(it) => it.transactional_id.as_deref(),
+        Request::TxnOffsetCommit(it) => Some(it.transactional_id.as_str()),
+        _ => None,
+    };
+    let error = ApiError::from(error);
+    if id == Some("") && error.error == Errors::InvalidProducerIdMapping {
+        Errors::InvalidRequest.into()
+    } else {
+        error
     }
 }
 

@@ -76,6 +76,16 @@ impl<'a> PartitionView<'a> {
         let is_remote = self.is_remote(broker, window.next_fetch_offset());
         Some(since.plus_ms(if is_remote { self.world.feature_state().store.latency_ms.into() } else { 0 }))
     }
+
+    /// When such a fetch fails instead, because its records are in a remote store that is down (Kafka:
+    /// `DelayedShareFetch`).
+    pub(in crate::world) fn share_fetch_fails(self, group: &str, since: Tick) -> Option<Tick> {
+        let ((broker, window), store) = (self.loaded(group)?, self.world.feature_state().store);
+        let fails = !store.is_up
+            && self.is_remote(broker, window.next_fetch_offset())
+            && !window.is_full(self.world.share_config(group).limits);
+        fails.then(|| since.plus_ms(store.latency_ms.into()))
+    }
 }
 
 impl World {
@@ -110,7 +120,9 @@ impl World {
         for (key, session) in &self.feature_state().share_sessions {
             let Some(fetch) = session.waiting.as_ref().filter(|_| is_up(key.broker)) else { continue };
             let times = fetch.partitions.iter().filter_map(|(_, id)| match self.partition(*id) {
-                view if self.can_share(key, *id).is_ok() => view.share_fetch_due(&key.group, fetch.since),
+                view if self.can_share(key, *id).is_ok() => view
+                    .share_fetch_due(&key.group, fetch.since)
+                    .or_else(|| view.share_fetch_fails(&key.group, fetch.since)),
                 _ => Some(self.tick),
             });
             let at = times.fold(fetch.until, Tick::min);

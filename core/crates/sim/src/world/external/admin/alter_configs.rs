@@ -2,9 +2,10 @@
 
 use super::Channel;
 use super::topic_config::TopicConfig;
+use super::topics::validate_name;
 use crate::client::admin::{
-    AdminResult, ConfigOp, ConfigResource, ConfigSource, FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE,
-    LEADER_REPLICAS, TOPIC_DEFAULTS, config_defaults, is_dynamic, parse_config,
+    AdminError, AdminResult, ConfigOp, ConfigResource, ConfigSource, FOLLOWER_RATE, FOLLOWER_REPLICAS, LEADER_RATE,
+    LEADER_REPLICAS, TOPIC_DEFAULTS, config_defaults, config_kind, is_dynamic, parse_config,
 };
 use crate::client::{Errors, STRING_BYTES_MAX};
 use crate::command::TopicChange;
@@ -12,13 +13,29 @@ use crate::event::ConnectionEventKind;
 use crate::features::{GroupSettings, NamedSettings, TierSettings};
 use crate::ids::{PartitionId, TopicName};
 use crate::settings::Scope;
+use crate::settings::value::Kind;
 use crate::state::MetadataRecord;
 use crate::state::admin::{ConfigMap, ConfigUpdate, DynamicConfigs};
-use crate::world::Acting;
+use crate::world::{Acting, World};
 use std::sync::Arc;
+
+/// Kafka checks this before any name or value. A group has no scope, and no lists.
+pub(super) fn check_list_operations(scope: Option<Scope>, ops: &[(String, ConfigOp)]) -> AdminResult<()> {
+    let is_list = |name| {
+        matches!(
+            scope.and_then(|it| config_kind(it, name)),
+            Some(Kind::List(_) | Kind::FilledList(_) | Kind::Endpoints)
+        )
+    };
+    match ops.iter().find(|(name, op)| matches!(op, ConfigOp::Append(_) | ConfigOp::Subtract(_)) && !is_list(name)) {
+        Some((name, _)) => Err(Errors::InvalidConfig.because(format!("The type of {name} is not LIST."))),
+        None => Ok(()),
+    }
+}
 
 /// The values after these operations, validated.
 pub(super) fn altered(scope: Scope, mut values: ConfigMap, ops: &[(String, ConfigOp)]) -> AdminResult<ConfigMap> {
+    check_list_operations(Some(scope), ops)?;
     let invalid = if scope == Scope::Topic { Errors::InvalidConfig } else { Errors::InvalidRequest };
     for (name, op) in ops {
         let is_policy = name.ends_with("cleanup.policy");
@@ -28,9 +45,6 @@ pub(super) fn altered(scope: Scope, mut values: ConfigMap, ops: &[(String, Confi
         let text = match op {
             ConfigOp::Delete => continue,
             ConfigOp::Set(text) => text.clone(),
-            _ if !is_policy && name != LEADER_REPLICAS && name != FOLLOWER_REPLICAS => {
-                return Err(Errors::InvalidConfig.because(format!("The type of {name} is not LIST.")));
-            }
             ConfigOp::Append(added) => Vec::from_iter(items.chain([added.as_str()])).join(","),
             ConfigOp::Subtract(gone) => {
                 Vec::from_iter(items.filter(|item| !gone.split(',').any(|it| it == *item))).join(",")
@@ -40,6 +54,11 @@ pub(super) fn altered(scope: Scope, mut values: ConfigMap, ops: &[(String, Confi
             return Err(invalid.because("A value can have at most 32,767 bytes."));
         }
         let problem = match parse_config(scope, name, &text) {
+            // It could be a plug-in's.
+            None if scope == Scope::Broker => {
+                values.insert(name.clone(), text);
+                continue;
+            }
             None => format!("Unknown {} config name: {name}", scope.word()),
             Some(_) if scope == Scope::Broker && !is_dynamic(name) => {
                 format!("Cannot update these configs dynamically: [{name}]")
@@ -58,6 +77,21 @@ pub(super) fn altered(scope: Scope, mut values: ConfigMap, ops: &[(String, Confi
     Ok(values)
 }
 
+/// The controller checks a topic's name and its settings before it looks for the topic.
+fn missing_topic(world: &World, name: &str, ops: &[(String, ConfigOp)]) -> AdminError {
+    let check = || {
+        check_list_operations(Some(Scope::Topic), ops)?;
+        if name.is_empty() {
+            return Err(Errors::InvalidRequest.because("Default topic resources are not allowed."));
+        }
+        let (topic, overrides) = (validate_name(name)?, altered(Scope::Topic, ConfigMap::new(), ops)?);
+        world.tier_settings(topic, &overrides, world.dynamic_configs().inherited().with(&overrides).validated()?.log)
+    };
+    check()
+        .err()
+        .unwrap_or_else(|| Errors::UnknownTopicOrPartition.because(format!("The topic '{name}' does not exist.")))
+}
+
 impl Acting<'_> {
     pub(super) fn replace_configs(
         &mut self,
@@ -72,7 +106,8 @@ impl Acting<'_> {
             ConfigResource::Broker(_) => ConfigSource::DynamicBroker,
             ConfigResource::BrokerDefaults => ConfigSource::DynamicDefaultBroker,
         };
-        let current = self.world.describe_configs(channel.broker, resource)?.into_iter();
+        // If there is no such resource, the change reports it.
+        let current = self.world.describe_configs(channel.broker, resource).unwrap_or_default().into_iter();
         let omitted = current.filter(|it| it.source() == own && values.iter().all(|(name, _)| *name != it.name));
         let set = values.iter().map(|(name, value)| (name.clone(), ConfigOp::Set(value.clone())));
         let ops: Vec<_> = omitted.map(|it| (it.name, ConfigOp::Delete)).chain(set).collect();
@@ -93,8 +128,9 @@ impl Acting<'_> {
         match resource {
             ConfigResource::Group(name) => return self.alter_group_config(name, ops, validate_only),
             ConfigResource::Topic(name) => {
-                let missing = || Errors::UnknownTopicOrPartition.because(format!("The topic '{name}' does not exist."));
-                let (topic, known) = world.managed_topic(name).ok_or_else(missing)?;
+                let Some((topic, known)) = world.managed_topic(name) else {
+                    return Err(missing_topic(world, name, ops));
+                };
                 let overrides = altered(Scope::Topic, world.topic_overrides(&configs, topic, known), ops)?;
                 let config = configs.inherited().with(&overrides).validated()?;
                 tiering = Some((topic, world.tier_settings(topic, &overrides, config.log)?));
@@ -105,23 +141,25 @@ impl Acting<'_> {
                     Errors::InvalidRequest.because(format!("Send the settings of broker {node} to that broker."))
                 );
             }
-            ConfigResource::Broker(_) if minimum.is_some() => {
-                return Err(Errors::InvalidConfig
-                    .because("Broker-level min.insync.replicas cannot be altered while ELR is enabled."));
-            }
             ConfigResource::Broker(_) => {
                 let values = configs.brokers.entry(channel.broker).or_default();
                 *values = altered(Scope::Broker, values.clone(), ops)?;
-            }
-            ConfigResource::BrokerDefaults if minimum == Some(&ConfigOp::Delete) => {
-                return Err(Errors::InvalidConfig
-                    .because("Cluster-level min.insync.replicas cannot be removed while ELR is enabled."));
+                configs.validate_for(channel.broker, &world.dynamic_configs())?;
+                if minimum.is_some() {
+                    return Err(Errors::InvalidConfig
+                        .because("Broker-level min.insync.replicas cannot be altered while ELR is enabled."));
+                }
             }
             ConfigResource::BrokerDefaults => {
                 affected.extend(
                     world.managed_topics().map(|(topic, it)| (topic, it.topic_id, configs.overrides(topic, it))),
                 );
                 configs.broker_defaults = altered(Scope::Broker, configs.broker_defaults, ops)?;
+                configs.validate_for(channel.broker, &world.dynamic_configs())?;
+                if minimum == Some(&ConfigOp::Delete) {
+                    return Err(Errors::InvalidConfig
+                        .because("Cluster-level min.insync.replicas cannot be removed while ELR is enabled."));
+                }
                 configs.inherited().validated()?;
             }
         }

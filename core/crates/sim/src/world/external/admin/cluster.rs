@@ -9,7 +9,7 @@ use crate::random::{Purpose, draw};
 use crate::world::World;
 
 /// Scripts number controllers and brokers separately, but Kafka's node ids are shared.
-fn controller_node_id(id: ControllerId) -> NodeId {
+pub(super) fn controller_node_id(id: ControllerId) -> NodeId {
     3_000 + NodeId::from(id.0)
 }
 

@@ -1,15 +1,16 @@
 //! Where each setting's value comes from, and `DescribeConfigs` (Kafka: `ConfigHelper`).
 
 use super::topic_config::TopicConfig;
+use super::topics::validate_name;
+use crate::client::Errors;
 use crate::client::admin::{
     AdminResult, ConfigEntry, ConfigResource, ConfigSource, ConfigSynonym, PartitionName, TOPIC_DEFAULTS,
-    config_defaults, is_dynamic,
+    config_defaults, config_kind, is_dynamic,
 };
-use crate::client::{Errors, NodeId};
 use crate::command::BrokerConfig;
 use crate::features::NamedSettings;
 use crate::ids::{BrokerId, TopicName};
-use crate::settings::{SETTINGS, Scope};
+use crate::settings::Scope;
 use crate::state::admin::{ConfigMap, DynamicConfigs};
 use crate::state::{Known, TopicId};
 use crate::world::{PartitionView, World};
@@ -29,8 +30,10 @@ pub(super) fn synonym(source: ConfigSource, name: &str, value: Option<impl Into<
 }
 
 fn entry(scope: Scope, name: &str, synonyms: Vec<ConfigSynonym>, default: Option<&str>) -> ConfigEntry {
-    let value = synonyms.first().map(|it| it.value.as_str()).or(default).map(str::to_owned);
-    let kind = SETTINGS.iter().find(|it| it.scope == scope && it.name == name).map(|it| it.kind);
+    let kind = config_kind(scope, name);
+    // A broker's setting doesn't take the value of a synonym in another unit.
+    let first = synonyms.first().filter(|it| scope == Scope::Topic || it.name == name);
+    let value = first.map(|it| it.value.as_str()).or(default).filter(|_| kind.is_some()).map(str::to_owned);
     ConfigEntry {
         name: name.to_owned(),
         value,
@@ -39,6 +42,13 @@ fn entry(scope: Scope, name: &str, synonyms: Vec<ConfigSynonym>, default: Option
         synonyms,
     }
 }
+
+/// Broker settings that say the same thing, in order of precedence.
+const SYNONYMS: [&[&str]; 3] = [
+    &["log.retention.ms", "log.retention.minutes", "log.retention.hours"],
+    &["log.roll.ms", "log.roll.hours"],
+    &["log.roll.jitter.ms", "log.roll.jitter.hours"],
+];
 
 impl DynamicConfigs {
     /// The configuration of a topic that overrides nothing.
@@ -72,29 +82,32 @@ impl DynamicConfigs {
         overrides
     }
 
-    pub(super) fn describe_topic(&self, broker: BrokerId, node: NodeId, overrides: &ConfigMap) -> Vec<ConfigEntry> {
+    /// Without a broker, as the controller sees it.
+    pub(super) fn describe_topic(&self, broker: Option<BrokerId>, overrides: &ConfigMap) -> Vec<ConfigEntry> {
         let describe = |(name, default)| {
             let own = synonym(ConfigSource::DynamicTopic, name, overrides.get(name));
-            let applies = |name| ConfigResource::Broker(node).simulates(name).then_some(broker);
-            let inherited = broker_name(name).into_iter().flat_map(|name| self.synonyms(applies(name), name));
+            let inherited = broker_name(name).into_iter().flat_map(|name| self.synonyms(broker, name));
             entry(Scope::Topic, name, own.into_iter().chain(inherited).collect(), default)
         };
         config_defaults(Scope::Topic).map(describe).collect()
     }
 
     pub(super) fn synonyms(&self, broker: Option<BrokerId>, name: &str) -> Vec<ConfigSynonym> {
+        let names = match name {
+            "log.flush.interval.ms" => &["log.flush.interval.ms", "log.flush.scheduler.interval.ms"][..],
+            _ => SYNONYMS.into_iter().find(|all| all.contains(&name)).unwrap_or(std::slice::from_ref(&name)),
+        };
         let layers = [
-            synonym(ConfigSource::DynamicBroker, name, broker.and_then(|id| self.brokers.get(&id)?.get(name))),
-            synonym(ConfigSource::DynamicDefaultBroker, name, self.broker_defaults.get(name)),
-            synonym(ConfigSource::StaticBroker, name, self.static_broker.get(name)),
-            synonym(ConfigSource::Default, name, broker_default(name).map(|list| list.replace(';', ","))),
+            (ConfigSource::DynamicBroker, broker.and_then(|id| self.brokers.get(&id))),
+            (ConfigSource::DynamicDefaultBroker, Some(&self.broker_defaults)),
+            (ConfigSource::StaticBroker, Some(&self.static_broker)),
         ];
-        let mut synonyms: Vec<_> = layers.into_iter().flatten().collect();
-        if let Some(stem) = name.strip_suffix(".ms").filter(|_| !synonyms.is_empty()) {
-            let in_hours = format!("{stem}.hours");
-            synonyms.extend(synonym(ConfigSource::Default, &in_hours, broker_default(&in_hours)));
-        }
-        synonyms
+        let set = layers.into_iter().flat_map(|(source, values)| {
+            names.iter().filter_map(move |name| synonym(source, name, values?.get(*name)))
+        });
+        let default =
+            |name: &&str| synonym(ConfigSource::Default, name, broker_default(name).map(|it| it.replace(';', ",")));
+        set.chain(names.iter().filter_map(default)).skip_while(|it| it.name != name).collect()
     }
 }
 
@@ -156,9 +169,10 @@ impl World {
         let (configs, node) = (self.dynamic_configs(), self.node_id(broker));
         match resource {
             ConfigResource::Topic(name) => {
+                validate_name(name)?;
                 let (id, replayed) = self.metadata_cache(broker).partition(&(&PartitionName::new(name, 0)).into())?;
                 let overrides = self.topic_overrides(&configs, id.topic, self.managed(id).unwrap_or(replayed));
-                Ok(configs.describe_topic(broker, node, &overrides))
+                Ok(configs.describe_topic(Some(broker), &overrides))
             }
             ConfigResource::Group(name) => self.describe_group_config(&configs, name),
             ConfigResource::BrokerDefaults => {
@@ -174,13 +188,7 @@ impl World {
                 .because(format!("Unexpected broker id, expected {node} or empty string, but received {other}"))),
             ConfigResource::Broker(_) => {
                 let mut configs = configs.into_owned();
-                let rack = self.brokers.get(&broker).and_then(|it| Some(("broker.rack".into(), it.rack?.to_string())));
-                configs.static_broker.extend(["node.id", "broker.id"].map(|name| (name.into(), node.to_string())));
-                configs.static_broker.extend(rack);
-                let advertised = self.brokers.get(&broker).and_then(|it| it.host.0.advertised);
-                configs
-                    .static_broker
-                    .extend(advertised.map(|it| ("advertised.listeners".into(), format!("PLAINTEXT://{it}"))));
+                configs.static_broker.extend(self.node_settings(broker));
                 let mut all: BTreeMap<&str, _> = config_defaults(Scope::Broker).collect();
                 let dynamic = configs.brokers.get(&broker).into_iter().flatten().chain(&configs.broker_defaults);
                 all.extend(dynamic.map(|(name, _)| (name.as_str(), None)));

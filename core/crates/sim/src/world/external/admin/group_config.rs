@@ -1,5 +1,6 @@
 //! Describes and changes a group's settings (Kafka: `GroupConfig`).
 
+use super::alter_configs::check_list_operations;
 use super::configs::synonym;
 use super::each;
 use crate::client::Errors;
@@ -53,6 +54,7 @@ impl Acting<'_> {
         ops: &[(String, ConfigOp)],
         validate_only: bool,
     ) -> AdminResult<()> {
+        check_list_operations(None, ops)?;
         check_name(group, Errors::InvalidRequest)?;
         let (configs, invalid) = (self.world.dynamic_configs(), |why: String| Errors::InvalidConfig.because(why));
         let mut settings = self.world.feature_state().group_settings.get(group).cloned().unwrap_or_default();
@@ -60,11 +62,10 @@ impl Acting<'_> {
             match (GROUP_CONFIGS.iter().find(|(known, ..)| known == name), op) {
                 (None, ConfigOp::Delete) => {}
                 (None, _) => return Err(invalid(format!("Unknown group config name: {name}"))),
-                (Some(&(name, ..)), ConfigOp::Delete) => settings.set(name, None),
                 (Some(&(name, kind, _)), ConfigOp::Set(text)) => {
                     settings.set(name, Some(validate(&configs, name, kind, text).map_err(invalid)?));
                 }
-                _ => return Err(invalid(format!("The type of {name} is not LIST."))),
+                (Some(&(name, ..)), _) => settings.set(name, None),
             }
         }
         if !validate_only {

@@ -8,8 +8,8 @@ use crate::event::{ConnectionEventKind, EventKind};
 use crate::groups::{Coordinated, GroupRecord, GroupTurn, topic_handle};
 use crate::ids::{BrokerId, GroupId, PartitionId, TopicName};
 use crate::records::OffsetCommit;
-use crate::rules::offset_expiry::OffsetOwner;
 use crate::world::coordinator::offsets::group_called;
+use crate::world::external::handles::check_name;
 use crate::world::{Acting, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -76,6 +76,9 @@ impl World {
         name: &str,
         is_classic: bool,
     ) -> AdminResult<GroupDescription> {
+        if !is_classic {
+            check_name(name, Errors::InvalidGroupId)?;
+        }
         let problem = match self.stored_group(broker, name)?.map(|stored| stored.group.describe(name, &self.names)) {
             Some(group) if group.listing.is_classic == is_classic => {
                 let assigned = group.members.iter().flat_map(|it| it.assignment.iter().chain(&it.target_assignment));
@@ -119,11 +122,17 @@ impl Acting<'_> {
         request: &OffsetDeleteRequest,
         writes: &mut Writes,
     ) -> AdminResult<Vec<AdminResult<()>>> {
+        check_name(&request.group_id, Errors::InvalidGroupId)?;
         let mut stored = self.world.stored_group(channel.broker, &request.group_id)?.ok_or(Errors::GroupIdNotFound)?;
+        if stored.group.empty_since().is_none()
+            && stored.group.as_classic().is_some_and(|it| it.protocol().0 != "consumer")
+        {
+            return Err(Errors::NonEmptyGroup.into());
+        }
         let mut kept = std::mem::take(&mut stored.offsets);
         let results = each(&request.partitions, |name| {
             let (id, _) = self.world.metadata_cache(channel.broker).partition(&name.into())?;
-            if stored.group.owner_of(id.topic) == OffsetOwner::Group {
+            if stored.group.is_subscribed_to(id.topic) {
                 return Err(Errors::GroupSubscribedToTopic.into());
             }
             stored.offsets.extend(kept.remove_entry(&id));

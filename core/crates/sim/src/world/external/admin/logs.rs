@@ -2,11 +2,14 @@
 
 use super::Writes;
 use crate::client::Errors;
-use crate::client::admin::{AdminResult, PartitionName, ReplicaSize};
+use crate::client::admin::{AdminResult, LogDirDescription, PartitionName, ReplicaSize};
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Offset, PartitionId};
 use crate::rules::log_start::{DeleteRecords, delete_records};
 use crate::world::{Acting, World};
+
+/// What a disk reports until `resize-disk` gives it a capacity.
+const DEFAULT_DISK_BYTES: u64 = 1 << 40;
 
 impl World {
     /// The lowest log start offset of the replicas that a leader believes to be alive.
@@ -16,7 +19,18 @@ impl World {
         alive.filter_map(|broker| Some(self.replica(*broker, id)?.log.log_start)).min()
     }
 
-    pub(super) fn replica_sizes(&self, broker: BrokerId) -> Vec<ReplicaSize> {
+    pub(super) fn describe_log_dir(&self, broker: BrokerId) -> LogDirDescription {
+        let replicas = self.replica_sizes(broker);
+        let total_bytes = self.disk_usage(broker).map_or(DEFAULT_DISK_BYTES, |it| it.capacity_bytes);
+        let free_bytes = total_bytes.saturating_sub(replicas.iter().map(|it| it.size_bytes).sum());
+        LogDirDescription {
+            total_bytes,
+            usable_bytes: if self.is_disk_full(broker) { 0 } else { free_bytes },
+            replicas,
+        }
+    }
+
+    fn replica_sizes(&self, broker: BrokerId) -> Vec<ReplicaSize> {
         let cache = self.metadata_cache(broker);
         let size = |id| {
             let replica =

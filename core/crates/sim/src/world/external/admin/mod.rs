@@ -2,6 +2,7 @@
 //! `ControllerApis`).
 
 mod alter_configs;
+mod broker_config;
 mod cluster;
 mod configs;
 mod group_config;
@@ -116,6 +117,7 @@ impl World {
             In::ConsumerGroupDescribe(it) => {
                 Out::ConsumerGroupDescribe(each(&it.groups, |name| self.describe_group(broker, name, false)))
             }
+            In::DescribeClientQuotas(_) => Out::DescribeClientQuotas(()),
             In::DescribeCluster(_) => Out::DescribeCluster(self.describe_cluster(broker)),
             In::DescribeConfigs(it) => {
                 Out::DescribeConfigs(each(&it.resources, |it| self.describe_configs(broker, it)))
@@ -123,7 +125,7 @@ impl World {
             In::DescribeGroups(it) => {
                 Out::DescribeGroups(each(&it.groups, |name| self.describe_group(broker, name, true)))
             }
-            In::DescribeLogDirs(_) => Out::DescribeLogDirs(self.replica_sizes(broker)),
+            In::DescribeLogDirs(_) => Out::DescribeLogDirs(self.describe_log_dir(broker)),
             In::DescribeProducers(it) => {
                 Out::DescribeProducers(each(&it.partitions, |name| self.describe_producers(broker, name)))
             }
@@ -131,6 +133,7 @@ impl World {
             In::DescribeTransactions(it) => {
                 Out::DescribeTransactions(each(&it.transactional_ids, |id| self.describe_transaction(broker, id)))
             }
+            In::DescribeUserScramCredentials(_) => Out::DescribeUserScramCredentials(()),
             In::ListConfigResources(_) => Out::ListConfigResources(self.list_config_resources(broker)),
             In::ListGroups(_) => Out::ListGroups(self.list_groups(broker)),
             In::ListTransactions(_) => Out::ListTransactions(self.list_transactions(broker)),
@@ -152,6 +155,9 @@ impl Acting<'_> {
             return Ok(Some(response));
         }
         let response = match request {
+            In::CreateAcls(_) | In::DeleteAcls(_) | In::DescribeAcls(_) => {
+                return Err(Errors::SecurityDisabled.because("No Authorizer is configured on the broker"));
+            }
             In::DeleteGroups(it) => {
                 Some(Out::DeleteGroups(each(&it.groups, |name| self.delete_group(channel, name, &mut writes))))
             }

@@ -36,18 +36,13 @@ impl Acting<'_> {
         if let Some(names) = &request.partitions {
             return each(names, |name| (name.clone(), self.elect_leader(name, request.election_type)));
         }
-        let mut results = Vec::new();
-        for id in self.world.partitions() {
-            let name = self.world.partition_name(id);
-            let result = self.elect_leader(&name, request.election_type);
-            if result != Err(Errors::ElectionNotNeeded.into())
-                && self.world.managed(id).is_some()
-                && self.world.is_listed(id.topic)
-            {
-                results.push((name, result));
-            }
-        }
-        results
+        let all = self
+            .world
+            .partitions()
+            .into_iter()
+            .filter(|id| self.world.managed(*id).is_some() && self.world.is_listed(id.topic));
+        let names: Vec<_> = all.map(|id| self.world.partition_name(id)).collect();
+        each(&names, |name| (name.clone(), self.elect_leader(name, request.election_type)))
     }
 
     fn elect_leader(&mut self, name: &PartitionName, kind: ElectionType) -> AdminResult<()> {

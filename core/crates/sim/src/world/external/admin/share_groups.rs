@@ -132,9 +132,19 @@ impl Acting<'_> {
         channel: Channel,
         request: &ShareGroupHeartbeatRequest,
     ) -> AdminResult<MemberUpdate> {
-        check_name(&request.member_id, Errors::InvalidRequest)?;
-        let size = self.world.find_share_group(channel.broker, &request.group_id)?.map_or(0, |it| it.members.len());
         let (group, topics) = (GroupName::from(request.group_id.as_str()), request.subscribed_topic_names.as_ref());
+        for name in [&request.member_id, &request.group_id].into_iter().chain(&request.rack_id) {
+            check_name(name.trim(), Errors::InvalidRequest)?;
+        }
+        if request.member_epoch < -1 || request.member_epoch == 0 && topics.is_none_or(Vec::is_empty) {
+            return Err(
+                Errors::InvalidRequest.because("Join with epoch 0 and a subscription, and leave with epoch -1.")
+            );
+        }
+        let size = match request.member_epoch {
+            0 => self.world.find_share_group(channel.broker, &group)?.map_or(0, |it| it.members.len()),
+            _ => self.world.share_group(channel.broker, &group)?.members.len(),
+        };
         let id = MemberId { client: channel.client.into(), id: request.member_id.as_str().into() };
         let (config, before) =
             (self.world.share_config(&group), self.world.feature_state().member(&group, &id).cloned());
@@ -146,8 +156,6 @@ impl Acting<'_> {
             assignment: None,
         };
         match (request.member_epoch, &before) {
-            (..-1, _) => Err(Errors::InvalidRequest),
-            (0, _) if topics.is_none_or(Vec::is_empty) => Err(Errors::InvalidRequest),
             (0, None) if size >= MEMBERS_MAX => Err(Errors::GroupMaxSizeReached),
             (0, _) => Ok(()),
             (_, None) => Err(Errors::UnknownMemberId),

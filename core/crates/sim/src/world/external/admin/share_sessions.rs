@@ -208,6 +208,13 @@ impl Acting<'_> {
             }
         }
         let all = self.share_fetch(key, &led, fetch.size, fetch.since);
+        for (name, partition) in &fetch.partitions {
+            let fails_at = self.world.partition(*partition).share_fetch_fails(&key.group, fetch.since);
+            if led.contains(partition) && fails_at.is_some_and(|at| at <= self.world.tick) {
+                entry(&mut fetch.results, name).fetch_result = Err(Errors::UnknownServerError.into());
+                led.retain(|it| it != partition);
+            }
+        }
         if all.is_empty() && !fetch.released.is_empty() {
             session.waiting = Some(WaitingShareFetch { released: Vec::new(), ..fetch });
             return self.store_share_session(key, session);

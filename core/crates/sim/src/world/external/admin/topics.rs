@@ -5,7 +5,7 @@ use super::{Channel, each};
 use crate::client::admin::{
     AdminResult, ConfigOp, CreatedTopic, DescribeTopicPartitionsRequest, NewPartitions, NewTopic,
 };
-use crate::client::{Errors, MetadataRequest, NodeId, TopicMetadata, TopicRef};
+use crate::client::{Errors, MetadataRequest, NodeId, TopicMetadata, TopicRef, Uuid};
 use crate::event::{ConnectionEventKind, Refusal};
 use crate::ids::{BrokerId, NameId, NameKind, PartitionId, TopicName};
 use crate::rules::election::Registration;
@@ -19,12 +19,9 @@ pub(super) const PARTITIONS_MAX: usize = 5_000;
 
 type Records = Vec<(PartitionId, MetadataRecord)>;
 
-fn validate_name(name: &str) -> AdminResult<TopicName> {
+pub(super) fn validate_name(name: &str) -> AdminResult<TopicName> {
     let invalid = |why: &str| Errors::InvalidTopicException.because(format!("Topic name is invalid: {why}"));
     match TopicName::handle(name) {
-        Some(topic) if topic.is_internal() || name == "__cluster_metadata" => {
-            Err(Errors::InvalidRequest.because(format!("Creation of internal topic {name} is prohibited.")))
-        }
         Some(topic) => Ok(topic),
         None if name.is_empty() => Err(invalid("the empty string is not allowed")),
         None if name == "." || name == ".." => Err(invalid(&format!("'{name}' is not allowed"))),
@@ -63,7 +60,10 @@ impl World {
     ) -> Vec<AdminResult<TopicMetadata>> {
         let cache = self.metadata_cache(broker);
         match &request.topics {
-            Some(names) => each(names, |name| Ok(cache.describe(cache.topic(&TopicRef::Name(name.clone()))?)?)),
+            Some(names) => each(names, |name| {
+                validate_name(name)?;
+                Ok(cache.describe(cache.topic(&TopicRef::Name(name.clone()))?)?)
+            }),
             None => cache.topics().filter(|it| self.is_listed(*it)).map(|it| Ok(cache.describe(it)?)).collect(),
         }
     }
@@ -176,6 +176,9 @@ impl Acting<'_> {
             return Err(Errors::TopicAlreadyExists.because(format!("Topic '{name}' already exists.")));
         }
         let topic = validate_name(name)?;
+        if topic.is_internal() || name == "__cluster_metadata" {
+            return Err(Errors::InvalidRequest.because(format!("Creation of internal topic {name} is prohibited.")));
+        }
         let collides = |other: &String| other.replace('.', "_") == name.replace('.', "_");
         if let Some(other) = world.managed_topics().map(|(other, _)| world.names.resolve(other)).find(collides) {
             return Err(
@@ -194,7 +197,8 @@ impl Acting<'_> {
             id: world.topic_uuid(topic, topic_id),
             num_partitions: partitions.len() as i32,
             replication_factor: factor as i16,
-            configs: configs.describe_topic(channel.broker, world.node_id(channel.broker), &overrides),
+            // The controller repeats the values as they were spelled.
+            configs: configs.describe_topic(None, &new.configs.iter().cloned().collect()),
         };
         if validate_only {
             return Ok(created);
@@ -264,15 +268,17 @@ impl Acting<'_> {
         Ok(())
     }
 
-    pub(super) fn remove_topic(&mut self, topic: &TopicRef) -> AdminResult<()> {
+    pub(super) fn remove_topic(&mut self, topic: &TopicRef) -> AdminResult<(String, Uuid)> {
         let world = &*self.world;
-        let (topic, _) = match topic {
+        let (topic, known) = match topic {
             TopicRef::Name(name) => world.managed_topic(name).ok_or(Errors::UnknownTopicOrPartition)?,
             TopicRef::Id(id) => world
                 .managed_topics()
                 .find(|(topic, known)| world.topic_uuid(*topic, known.topic_id) == *id)
                 .ok_or(Errors::UnknownTopicId)?,
         };
-        self.delete_topic(topic).map_err(|_| Errors::PolicyViolation.because("The lab can't delete an internal topic."))
+        let deleted = (world.names.resolve(topic), world.topic_uuid(topic, known.topic_id));
+        let result = self.delete_topic(topic).map(|()| deleted);
+        result.map_err(|_| Errors::PolicyViolation.because("The lab can't delete an internal topic."))
     }
 }

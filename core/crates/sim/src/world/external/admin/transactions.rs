@@ -1,12 +1,14 @@
 //! Finding and aborting transactions (KIP-664).
 
 use super::Writes;
+use super::topics::validate_name;
 use crate::client::Errors;
 use crate::client::admin::{
     ActiveProducer, AdminResult, PartitionName, TransactionDescription, WriteTxnMarkersRequest,
 };
 use crate::ids::{BrokerId, PartitionId, ProducerIdAndEpoch, TopicName};
 use crate::transactions::{TransactionMetadata, TransactionVersion, TxnMarker};
+use crate::world::external::handles::check_name;
 use crate::world::{Acting, World};
 use std::collections::BTreeMap;
 
@@ -36,6 +38,7 @@ impl World {
     }
 
     pub(super) fn describe_transaction(&self, broker: BrokerId, id: &str) -> AdminResult<TransactionDescription> {
+        check_name(id, Errors::InvalidRequest)?;
         let all = self.stored_transactions(broker, self.coordinated_partition(broker, TopicName::TRANSACTIONS, id)?);
         Ok(all.into_iter().find(|it| it.transactional_id == id).ok_or(Errors::TransactionalIdNotFound)?)
     }
@@ -45,6 +48,7 @@ impl World {
         broker: BrokerId,
         name: &PartitionName,
     ) -> AdminResult<Vec<ActiveProducer>> {
+        validate_name(&name.topic)?;
         let (id, known) = self.metadata_cache(broker).partition(&name.into())?;
         let replica = self.replica(broker, id).filter(|_| known.partition.replicas.contains(&broker));
         let entries = &replica.ok_or(Errors::NotLeaderOrFollower)?.producers.producers;
