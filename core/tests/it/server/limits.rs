@@ -71,7 +71,7 @@ fn a_claimed_size_reserves_nothing() -> io::Result<()> {
 
 #[test]
 fn a_bad_batch_fails_only_its_partition() -> io::Result<()> {
-    let server = Server::start(&ONE_BROKER.replace("orders", "orders partitions=7"), &[])?;
+    let mut server = Server::start(&ONE_BROKER.replace("orders", "orders partitions=7"), &[])?;
     let (good, large) = (batch(b"5", Compression::None), batch(&vec![0; 50 << 20], Compression::Lz4));
     let mut corrupt = good.clone();
     corrupt[30] ^= 1;
@@ -80,6 +80,7 @@ fn a_bad_batch_fails_only_its_partition() -> io::Result<()> {
     let [corrupt, invalid, large] =
         [Errors::CorruptMessage, Errors::InvalidRecord, Errors::MessageTooLarge].map(Errors::code);
     assert_eq!(Vec::from_iter(results.iter().map(|it| it.error_code)), [corrupt, 0, invalid, 0, 0, large, large]);
+    assert!(server.warning()?.contains("too much memory once they are unpacked"));
     Ok(())
 }
 

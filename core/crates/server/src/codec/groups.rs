@@ -40,7 +40,7 @@ pub(super) fn join(request: wire::JoinGroupRequest, version: i16) -> Converted<w
             members,
         }))
     };
-    Ok(Call { request: request.into(), convert: Box::new(convert), unpacked_bytes: 0 })
+    Ok(Call { request: request.into(), convert: Box::new(convert), unpacked_bytes: 0, warning: None })
 }
 
 pub(super) fn sync(request: wire::SyncGroupRequest, _: i16) -> Converted<wire::SyncGroupResponse> {

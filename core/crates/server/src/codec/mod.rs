@@ -78,6 +78,8 @@ pub struct DecodedRequest {
     pub encoder: Option<ResponseEncoder>,
     /// An estimate.
     pub memory_bytes: usize,
+    /// For standard error: a limit that refuses part of the request.
+    pub warning: Option<String>,
 }
 
 type Convert<T> = Box<dyn FnOnce(&Response, &Context) -> Option<T> + Send>;
@@ -105,6 +107,7 @@ struct Call<W> {
     request: Request,
     convert: Convert<W>,
     unpacked_bytes: usize,
+    warning: Option<String>,
 }
 
 type Converted<W> = Result<Call<W>, CodecError>;
@@ -115,7 +118,7 @@ fn call<T: 'static, W>(
     convert: impl FnOnce(&T, &Context) -> W + Send + 'static,
 ) -> Converted<W> {
     let convert: Convert<W> = Box::new(move |response, context| Some(convert(contents(response)?, context)));
-    Ok(Call { request: request.into(), convert, unpacked_bytes: 0 })
+    Ok(Call { request: request.into(), convert, unpacked_bytes: 0, warning: None })
 }
 
 fn admin_call<R: AdminApi, W>(
@@ -233,7 +236,8 @@ fn decode_with<R: Decodable + HeaderVersion, W: Encodable + HeaderVersion + 'sta
     let frame_bytes = frame.len();
     let (header, _) = bounded::decode::<wire::RequestHeader>(&mut frame, R::header_version(version))?;
     let (body, fields) = bounded::decode(&mut frame, version)?;
-    let (Call { request, convert, unpacked_bytes }, correlation_id) = (convert(body, version)?, header.correlation_id);
+    let Call { request, convert, unpacked_bytes, warning } = convert(body, version)?;
+    let correlation_id = header.correlation_id;
     let encoder = ResponseEncoder(Box::new(move |response, context| {
         let frame = encode(correlation_id, &convert(response, context)?, version);
         Some(frame.map_err(|error| CodecError::Unencodable(error.to_string())))
@@ -244,6 +248,7 @@ fn decode_with<R: Decodable + HeaderVersion, W: Encodable + HeaderVersion + 'sta
         encoder: (!matches!(request, Request::Produce(ProduceRequest { acks: 0, .. }))).then_some(encoder),
         request,
         memory_bytes: frame_bytes + fields * FIELD_BYTES + unpacked_bytes,
+        warning,
     })
 }
 

@@ -49,6 +49,8 @@ pub(super) fn produce(request: wire::ProduceRequest, version: i16) -> Converted<
     if acks == 0 && !undecoded.is_empty() && undecoded.iter().all(Option::is_some) {
         return Err(CodecError::Malformed("a batch with acks=0 is corrupt or too large"));
     }
+    let too_large = undecoded.iter().flatten().find(|it| it.error == api::Errors::MessageTooLarge);
+    let warning = too_large.and_then(|it| it.message).map(|reason| format!("refused a client's Produce: {reason}"));
     let partitions = map(batches, |(name, batch)| (name, batch.unwrap_or_else(|_| api::Batch::empty())));
     let request = api::ProduceRequest { transactional_id: transactional_id.map(string), acks, timeout_ms, partitions };
     let call = call(request, variant!(Produce), |results, context| {
@@ -79,7 +81,7 @@ pub(super) fn produce(request: wire::ProduceRequest, version: i16) -> Converted<
         });
         message!(wire::ProduceResponse { responses })
     })?;
-    Ok(Call { unpacked_bytes: (UNPACKED_BYTES_MAX - budget_bytes) as usize, ..call })
+    Ok(Call { unpacked_bytes: (UNPACKED_BYTES_MAX - budget_bytes) as usize, warning, ..call })
 }
 
 /// The response's session id is always 0, which tells a client to keep sending full requests.

@@ -102,7 +102,10 @@ impl Connection {
         reader: &mut BufReader<ReadHalf<'_>>,
     ) -> Result<(DecodedRequest, Reservation), Closed> {
         let frame = timeout(IDLE_MAX, self.read_frame(reader)).await.map_err(io::Error::from)??;
-        let request = codec::decode(frame.into())?;
+        let mut request = codec::decode(frame.into())?;
+        if let Some(warning) = request.warning.take() {
+            self.engine.warn(warning);
+        }
         let reservation = self.memory.reserve(request.memory_bytes)?;
         Ok((request, reservation))
     }
