@@ -68,7 +68,8 @@ fn policy_violation(response: &Response) -> Option<&str> {
     };
     match &**result {
         Ok(AdminResponse::CreateTopics(results)) => first(results),
-        Ok(AdminResponse::CreatePartitions(results) | AdminResponse::DeleteTopics(results)) => first(results),
+        Ok(AdminResponse::CreatePartitions(results)) => first(results),
+        Ok(AdminResponse::DeleteTopics(results)) => first(results),
         other => first(std::slice::from_ref(other)),
     }
 }
