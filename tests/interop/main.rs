@@ -2,7 +2,7 @@
 //! what the broker made of it. For `partitions` it sends what a real producer sent, and compares where the records are.
 //! For `cleanings` it writes logs to be compacted, and holds its cleaner's files against those of the broker's.
 //! For `programs` it says what a scene's programs print and store.
-//! For `cluster`, `random`, `pipelines` and `speed` it compares the lab with what a real cluster did.
+//! For `cluster`, `random`, `requests`, `pipelines` and `speed` it compares the lab with what a real cluster did.
 //! The other part, with the broker and its clients, is in `java/`.
 
 mod check;
@@ -20,6 +20,7 @@ mod played;
 mod program;
 mod random;
 mod recorded;
+mod requests;
 mod runs;
 mod speed;
 mod stored;
@@ -57,8 +58,12 @@ interop generate A..B FOLDER
     writes the random script for each seed
 interop stories|random check|write SEEN
     compares the lab with what a real cluster did; 'write' also updates the repository's recordings and results
+interop requests record SEED PORT SEEN
+    sends a seed's requests to a fresh broker on 127.0.0.1, and saves its responses in the folder
+interop requests check|write SEEN
+    compares the lab's responses with those; 'write' also updates the repository's sample
 interop pipelines check|write SEEN
-    the same for joins and retry topics
+    as 'stories', for joins and retry topics
 interop pipelines failing CASE
     the records that the lab's service fails for, in a retry case given as JSON
 interop speed logs FOLDER
@@ -110,6 +115,9 @@ fn run(words: &[&str]) -> Outcome<String> {
         ["generate", seeds, folder] => random::generate(seeds, Path::new(folder)),
         ["random", "check", seen] => random::check(Path::new(seen)),
         ["random", "write", seen] => random::write(Path::new(seen)),
+        ["requests", "record", seed, port, seen] => requests::record(seed.parse()?, port.parse()?, Path::new(seen)),
+        ["requests", "check", seen] => requests::check(Path::new(seen)),
+        ["requests", "write", seen] => requests::write(Path::new(seen)),
         ["pipelines", "check", seen] => pipelines::check(Path::new(seen)),
         ["pipelines", "write", seen] => pipelines::write(Path::new(seen)),
         ["pipelines", "failing", case] => pipelines::failing(case),

@@ -1,11 +1,11 @@
 # compares the lab with a real Kafka 4.3.1
 # usage: ./lab interop segments|cleanings|partitions|programs
 #        ./lab interop cluster [--write] [STORY…]
-#        ./lab interop random [--write] [--seeds A..B]
+#        ./lab interop random|requests [--write] [--seeds A..B]
 #        ./lab interop pipelines|speed [--write]
 #        ./lab interop designs
 #        ./lab interop tools [--write] [TRANSCRIPT…]
-#        ./lab interop clients|transcripts|franz-go|streams [--write]
+#        ./lab interop clients|transcripts|franz-go|streams|connect|java-next [--write]
 #
 #   segments     starts a broker on the lab's log files, after a clean stop and after a crash. Real clients read and
 #                append, and the lab reads the result
@@ -20,6 +20,9 @@
 #                10000..10025, 20 minutes). Logs, reads, positions, committed offsets and errors must match the lab's
 #                after every step. Seeds from 10000 have a share consumer, and compare record states and delivery
 #                counts. A script that differs is printed with both results
+#   requests     sends each seed's admin, group and produce requests, mistakes included, to a fresh broker and to the
+#                lab, and compares every field of the responses (default: 0..20, 5 minutes). What may differ is listed
+#                in tests/interop/request-differences.csv
 #   pipelines    runs joins and retry topics as Java programs, and compares the keys that match and the order in which
 #                records take effect (3 minutes). Needs kcat
 #   speed        checks the lab's gzip and lz4 batches with the dump tool and a consumer, and compares their sizes with
@@ -33,6 +36,8 @@
 #   transcripts  Kafka's tools run the transcripts' commands
 #   franz-go     runs that client's own group and transaction tests. Needs Go; KGO_TEST_RECORDS sets their size
 #   streams      Kafka Streams counts words exactly once while the brokers crash
+#   connect      Connect copies a file exactly once, and MirrorMaker 2 mirrors a cluster, while brokers crash
+#   java-next    the Java client 4.4 produces and consumes under both group protocols while a leader crashes
 #
 # --write saves Kafka's outcomes in tests/interop/recorded, where the Rust tests compare the lab with them, and updates
 # the conformance page's results. Recordings of other stories and seeds are kept.
@@ -48,7 +53,7 @@ source tools/lib/transcripts.sh
 asked_for_help "$@" && { usage; exit; }
 # Most of the time is spent starting things, where Java's optimising compiler only costs.
 export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
-more=() patience_s=300 mode=check served="" program=$target/debug/kafka-lab
+more=() heap=512m patience_s=300 mode=check served="" program=$target/debug/kafka-lab
 case "$*" in
   segments) verb=Segments ;;
   cleanings) verb=Cleanings ;;
@@ -69,14 +74,15 @@ case "$*" in
     done
     ((${#more[@]})) || more=(tests/interop/scripts/*.lab)
     ;;
-  random | random\ *)
-    verb=RandomScripts seeds=0..100 share_seeds=,10000..10025
+  random | random\ * | requests | requests\ *)
+    name=$1 verb=RandomScripts seeds=0..100 share_seeds=,10000..10025
+    [[ $name == random ]] || verb=Requests heap=1536m seeds=0..20 share_seeds=""
     shift
     while (($#)); do
       case $1 in
         --write) mode='write' ;;
         --seeds) seeds=${2:-} share_seeds="" && shift ;;
-        *) wrong "'interop random' takes --write and --seeds A..B, found '$1'" ;;
+        *) wrong "'interop $name' takes --write and --seeds A..B, found '$1'" ;;
       esac
       shift || true
     done
@@ -120,7 +126,7 @@ finish() {
 trap finish EXIT
 # run_java CLASS ARGUMENT… — with a timeout, because a broker might never stop.
 run_java() {
-  timeout --foreground "$patience_s" java -Xmx512m -Dinterop.log="$work/broker.log" \
+  timeout --foreground "$patience_s" java -Xmx"$heap" -Dinterop.log="$work/broker.log" \
     -Dlog4j2.configurationFile=tests/interop/java/log4j2.properties -cp "$work/classes:$kafka_jars/*" "$@"
 }
 classes=$target/lab-java/$({ javac -version 2>&1; cat tests/interop/java/{pom.xml,src/*.java}; } | digest)

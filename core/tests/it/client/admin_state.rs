@@ -17,7 +17,7 @@ fn a_share_fetch_fails_while_its_records_are_in_a_store_that_is_down() {
         wait 1s
         producer p1
         send p1 topic=old count=3
-        wait 2m
+        wait 50s
         remote-store down",
     );
     let (group_id, member_id, name) = (String::from("workers"), String::from("one"), PartitionName::new("old", 0));
@@ -49,7 +49,7 @@ fn a_share_fetch_fails_while_its_records_are_in_a_store_that_is_down() {
 /// `GroupCoordinatorShard.cleanupGroupMetadata`.
 #[test]
 fn a_group_outlives_its_offsets_until_the_next_check() {
-    let mut client = TestClient::new("topic gone");
+    let mut client = TestClient::with_settings("offsets.retention.check.interval.ms=20s", "topic gone");
     let (group, partition) = (Target::Group("simple"), TopicPartition::from(&PartitionName::new("gone", 0)));
     let member = MemberIdentity {
         group_id: "simple".into(),
@@ -60,7 +60,7 @@ fn a_group_outlives_its_offsets_until_the_next_check() {
     client.succeed(group, OffsetCommitRequest { member, offsets: vec![(partition, OffsetAndMetadata::default())] });
     client.execute("delete-topic gone\nwait 5s");
     assert_eq!(call(&mut client, group, ListGroupsRequest).expect("groups").len(), 1);
-    client.execute("wait 10m");
+    client.execute("wait 20s");
     assert_eq!(call(&mut client, group, ListGroupsRequest), Ok(Vec::new()));
 }
 
