@@ -5,7 +5,7 @@
 #        ./lab interop pipelines|speed [--write]
 #        ./lab interop designs
 #        ./lab interop tools [--write] [TRANSCRIPT…]
-#        ./lab interop clients|transcripts|franz-go|streams|connect|java-next [--write]
+#        ./lab interop clients|faults|transcripts|franz-go|streams|connect|java-next [--write]
 #
 #   segments     starts a broker on the lab's log files, after a clean stop and after a crash. Real clients read and
 #                append, and the lab reads the result
@@ -33,6 +33,7 @@
 #
 # These connect real clients to `kafka-lab serve`:
 #   clients      the Java client, confluent-kafka and kcat produce, consume and survive a leader's crash
+#   faults       the examples of docs/faults.md, on the fixtures for pytest and JUnit 5. Needs Python 3 and pip
 #   transcripts  Kafka's tools run the transcripts' commands
 #   franz-go     runs that client's own group and transaction tests. Needs Go; KGO_TEST_RECORDS sets their size
 #   streams      Kafka Streams counts words exactly once while the brokers crash
@@ -48,6 +49,7 @@ source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh
 source tools/lib/served.sh
+source tools/lib/faults.sh
 source tools/lib/transcripts.sh
 
 asked_for_help "$@" && { usage; exit; }
