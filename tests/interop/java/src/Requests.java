@@ -49,6 +49,8 @@ final class Requests {
             "process.roles", "controller",
             "node.id", "3001",
             "listeners", "CONTROLLER://" + quorum,
+            // On a busy machine, the broker could miss its heartbeats and be fenced.
+            "broker.session.timeout.ms", "600000",
             // The lab's part follows the no-op records to learn when the broker has applied a change.
             "metadata.max.idle.interval.ms", "30",
             "controller.quorum.append.linger.ms", "0"));

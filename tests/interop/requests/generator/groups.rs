@@ -280,7 +280,7 @@ impl Generator<'_> {
             (member_id, instance_id) = (member.id.clone(), self.mostly(member.instance.clone(), &[Some(text(" "))]));
             group_id = text(self.mostly(member.group, &["", " "]));
         }
-        let topics = self.pick::<&[&str]>(&[&["a"], &["a"], &["a"], &["a"], &["a", "none"], &[]]);
+        let topics = self.pick::<&[&str]>(&[&["a"], &["a"], &["a"], &["a"], &["a", "none"], &["none"]]);
         let owned = if joins { Vec::new() } else { member.owned.clone() };
         let request = message!(ConsumerGroupHeartbeatRequest {
             group_id,

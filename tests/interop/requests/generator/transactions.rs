@@ -117,7 +117,8 @@ impl Generator<'_> {
         let (last, next) = self.producers[index].sequences.get(&key).copied().unwrap_or_default();
         (batch.producer_id.0, batch.producer_epoch.0) = (id.0, epoch);
         batch.base_sequence = self.pick(&[next, next, next, self.pick(&[next, last, last, next + 1, 0, -1])]);
-        if index < 2 && self.chance(95) {
+        // A plain batch with a future epoch would fence the markers, and its transaction would never end.
+        if index < 2 && (self.chance(95) || epoch > self.producers[index].epoch) {
             batch.attributes = batch.attributes.with_transactional();
         }
         let mut request = self.produce_request(topic, vec![(partition, batch.encode_packed().unwrap_or_default())]);

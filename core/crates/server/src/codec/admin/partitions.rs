@@ -98,6 +98,8 @@ pub(in crate::codec) fn alter_reassignments(
     let partitions = flatten(topics, |it| (it.partition_index, it.replicas.map(node_ids)))?;
     let names = keys(&partitions);
     let request = api::AlterPartitionReassignmentsRequest { partitions, allow_replication_factor_change, timeout_ms };
+    // Kafka only repeats it if it has had something to do.
+    let allow_replication_factor_change = allow_replication_factor_change || names.is_empty();
     admin_call(request, move |result, _| {
         let topics = nest(zip(names, result.iter().flatten()), |partition_index, it| {
             message!(ReassignablePartitionResponse { partition_index, error_code: code(it), error_message: reason(it) })
