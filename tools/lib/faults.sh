@@ -18,7 +18,7 @@ served_faults() {
   has_python_client || lacks "The fault examples need Python 3 and pip."
   need_pytest
   need_jars "$tests/pom.xml" "JUnit (3 MB, once)"
-  classpath=$work/faults:$kafka_jars/*:$jars/*
+  classpath="$work/faults:$kafka_jars/*:$jars/*"
   javac -Xlint:all,-path,-classfile -Werror -proc:none -d "$work/faults" -cp "$classpath" "$tests"/*.java
   KAFKA_LAB=$(realpath "$program")
   export KAFKA_LAB PYTEST_DISABLE_PLUGIN_AUTOLOAD=1
