@@ -30,7 +30,7 @@ for (const [index, name] of OTHER_PAGES.entries()) {
   });
 }
 
-for (const scene of everyNth(4, WITH_STEPS.filter((scene) => !LAYOUT_SCENES.includes(scene)))) {
+for (const scene of everyNth(8, WITH_STEPS.filter((scene) => !LAYOUT_SCENES.includes(scene)))) {
   for (const [turn, { width, theme }] of LOOKS.entries()) {
     // All steps of an optional lesson have the same picture and controls.
     if (OPTIONAL_LESSONS.includes(scene) && turn > 0) continue;

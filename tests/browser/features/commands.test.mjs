@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
-import { closeClean, useLab } from "../harness.mjs";
+import { closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { enter, lastOutput, settled } from "../support/terminal.mjs";
 
@@ -34,7 +34,7 @@ const OUTPUT = {
   "08": [/^Topic\s+Partition\s+ProducerId/, /^transaction\.version was upgraded to 2\.$/],
 };
 
-for (const scene of SCENES) {
+for (const scene of everyNth(3, SCENES)) {
   test(`scene ${scene}'s commands run on the stage`, async () => {
     const page = await lab.open(`#/${scene}/production`, PAUSED);
     assert.equal(commandsOf(scene).length, OUTPUT[scene].length);

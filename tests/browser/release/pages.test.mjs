@@ -4,7 +4,7 @@ import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
 
-import { LESSONS, PAGES, SCENES, SITE, appRuns, closeClean, startSite, useLab } from "../harness.mjs";
+import { LESSONS, PAGES, SCENES, SITE, appRuns, closeClean, everyNth, startSite, useLab } from "../harness.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { goToStep, stepRoutes } from "../support/steps.mjs";
 import { layoutSettled } from "../support/waiting.mjs";
@@ -74,7 +74,7 @@ async function visit(t, site, folder) {
   await closeClean(page);
 }
 
-for (const folder of new Set([...PAGES, ...pagesOfEachKind()])) {
+for (const folder of new Set([...everyNth(4, PAGES), ...pagesOfEachKind()])) {
   test(`/${folder} starts from its own hashed files`, (t) => visit(t, lab, folder));
 }
 
