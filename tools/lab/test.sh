@@ -62,6 +62,7 @@ test_lint() {
 test_rust() {
   need_rust
   check "Rust tests" cargo test --quiet --locked --workspace --no-fail-fast
+  export LAB_TESTS_BUILT=1
 }
 
 # browser_tests SITE FILE… — a test that fails before it closes its browser must not keep the run from ending.

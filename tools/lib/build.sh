@@ -111,7 +111,11 @@ gather_late() {
 }
 
 # cargo_native TARGET… — builds into $target/debug with the profile and the features of `cargo test --workspace`.
-cargo_native() { cargo build --quiet --locked --profile test --workspace "$@"; }
+# Leptos links syn, and Cargo then gives the macros' copy of syn the same `lto` setting. A build without Leptos gets
+# another copy, and so compiles the core again. To reuse the tests' build, it has to name the page renderer too.
+cargo_native() {
+  cargo build --quiet --locked --profile test --workspace ${LAB_TESTS_BUILT:+--bin=kafka-lab-site} "$@"
+}
 
 # cargo_wasm PROFILE WHAT… — compiles for the browser, to the same bytes wherever the clone and cargo's folders lie:
 # messages of panics name source files, and a place on this machine is nobody's business. RUSTFLAGS would take the
