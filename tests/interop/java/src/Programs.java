@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -16,7 +18,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  */
 final class Programs implements Verb {
     private static final Path SOURCES = Path.of("web/content/01a/code");
-    private static final String JARS = System.getProperty("java.class.path");
+    /** Without Kafka's test jar, whose Log4j configuration writes to build/ in the working directory. */
+    private static final String JARS = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(jar -> !jar.endsWith("-test.jar")).collect(Collectors.joining(File.pathSeparator));
     /** A JVM starts slowly on a busy machine, and a first reader waits for others to join its group. */
     private static final int PATIENCE_S = 60;
     /** A reader that has partitions has asked where they end by then. */
