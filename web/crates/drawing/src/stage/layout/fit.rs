@@ -13,9 +13,9 @@ const SIDE_BY_SIDE_PX: f64 = 700.0;
 const ZOOM_MIN: i8 = -2;
 /// Keeping logs in place may make them this much smaller than the fullest stop alone would.
 const SHARING_COST_MAX: i8 = 2;
-/// A stage this wide is often read from afar, so sharing keeps its labels at a sixtieth of a 1080p screen or more.
-const LARGE_STAGE_PX: f64 = 1050.0;
-const LARGE_STAGE_ZOOM_MIN: i8 = 5;
+/// A wide stage is often read from afar. Each width has the zoom at which labels are a sixtieth of its projector's
+/// height (1080 and 768 px), and sharing doesn't go below that.
+const READABLE_ZOOMS: [(f64, i8); 2] = [(1050.0, 5), (1000.0, 1)];
 /// The width of the column to the left of the logs.
 pub(super) const SIDE: &str = "side";
 
@@ -57,7 +57,7 @@ impl Fit {
         let mut fits: Vec<Fit> = Vec::new();
         // The stops that share the latest fit, and the lowest zoom that one of them has on its own.
         let (mut first, mut own_zoom) = (0, i8::MAX);
-        let readable_zoom = if view.width_px >= LARGE_STAGE_PX { LARGE_STAGE_ZOOM_MIN } else { 0 };
+        let readable_zoom = READABLE_ZOOMS.iter().find(|(width, _)| view.width_px >= *width).map_or(0, |it| it.1);
         for (index, (frame, answer)) in stops.iter().enumerate() {
             let alone = Layout::of(frame, &View { answer: answer.clone(), fit: None, ..view.clone() }).fit.for_logs();
             own_zoom = own_zoom.min(alone.zoom);
