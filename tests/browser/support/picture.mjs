@@ -22,11 +22,13 @@ function findProblems(needsSubject) {
   if (innerWidth === 1440 && share < least) problems.push(`the picture has ${Math.floor(share * 100)}% of the window`);
   if (document.documentElement.scrollWidth > innerWidth) problems.push("the page scrolls sideways");
 
-  // Beside the stage, only the header may be in front of the prose.
+  // Beside the stage, the prose scrolls between the header and the strip of shortcuts. Nothing else may be in front.
   const isWide = innerWidth > 1100;
   const header = box(document.querySelector(".header"));
   const floating = all(".scene *").filter((element) => isWide && getComputedStyle(element).position === "fixed");
-  for (const element of floating.filter((it) => it.checkVisibility() && box(it).bottom > header.bottom)) {
+  const isDocked = (it) => box(it).bottom <= header.bottom
+    || (it.matches(".shortcuts") && box(it).top >= innerHeight - 32);
+  for (const element of floating.filter((it) => it.checkVisibility() && !isDocked(it))) {
     if (area(intersect(box(element), box(document.querySelector(".prose")))) > 0) {
       problems.push(`${element.className} covers the prose`);
     }
