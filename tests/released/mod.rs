@@ -11,6 +11,7 @@ mod links;
 mod outline;
 mod program;
 mod scripts;
+mod steps;
 
 use kafka_lab::link::read_document;
 use serde_json::Value;

@@ -17,7 +17,7 @@ fn run(arguments: &str) -> (Exit, String, String) {
 
 #[test]
 fn every_flag_and_named_value_is_accepted() {
-    for [arguments] in rows("62dffd37/flags.txt") {
+    for [arguments] in ["62dffd37/flags.txt", "e5477b67/flags.txt"].into_iter().flat_map(rows) {
         // The arguments before `--help` are parsed, but nothing is run.
         let (exit, _, err) = run(&format!("{arguments} --help"));
         assert_eq!(exit, Exit::Fine, "kafka-lab {arguments}\n{err}");

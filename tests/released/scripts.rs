@@ -10,8 +10,12 @@ use super::{linked, rows, sample};
 
 #[test]
 fn scripts_of_version_4_end_as_they_did() {
-    for [name, conditions] in rows("62dffd37/scripts.txt") {
-        let script = if name.ends_with(".lab") { sample(&format!("62dffd37/{name}")) } else { linked(&name, "live") };
+    ["62dffd37", "e5477b67"].into_iter().for_each(check_scripts);
+}
+
+fn check_scripts(release: &str) {
+    for [name, conditions] in rows(&format!("{release}/scripts.txt")) {
+        let script = if name.ends_with(".lab") { sample(&format!("{release}/{name}")) } else { linked(&name, "live") };
         assert!(script.starts_with("version 4\n"), "{script}");
         let parsed = Scenario::parse(&script);
         assert_eq!(parsed.problems, [], "{name}");
