@@ -274,7 +274,7 @@ fn secrets_are_never_repeated() {
 fn damaged_input_still_gives_valid_designs() {
     let text = paste() + RACKS + "kafka-topics.sh --create --topic a --replica-assignment 1:2,2:3";
     let junk = ["", "\n", "é", "0", "4294967295", "255", ",", ":", "=", "\\", " Topic:", "-"];
-    for (at, junk) in (0..text.len() - 2).step_by(3).zip(junk.iter().cycle()) {
+    for (at, junk) in (0..text.len() - 2).step_by(crate::quick_or(31, 3)).zip(junk.iter().cycle()) {
         read(&[&text[at.saturating_sub(400)..at], junk, &text[at + 1..text.len().min(at + 400)]].concat());
     }
 }

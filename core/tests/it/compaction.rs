@@ -125,7 +125,7 @@ fn the_ratio_must_be_passed_and_not_met() {
     );
 }
 
-/// 05a-S1: a tombstone outlives its first cleaning, and a reader that pauses for too long keeps what was deleted.
+/// A tombstone outlives its first cleaning, and a reader that pauses for too long keeps what was deleted.
 #[test]
 fn a_slow_reader_keeps_a_ghost() {
     let begin = begin("delete.retention.ms=60000");

@@ -154,7 +154,7 @@ fn a_rule_that_cannot_work_is_refused_with_its_reason() {
 }
 
 /// Seeded rules of every kind, on a cluster that is busy with a transaction and both group protocols.
-fn random_script(seed: u64) -> Scenario {
+pub(crate) fn random_script(seed: u64) -> Scenario {
     const APIS: [&str; 13] = [
         "Produce",
         "Fetch",

@@ -1,4 +1,4 @@
-//! Consumer groups in a world: the stories of scene 07. Facts are those of `kafka-truth.md`, 07.
+//! Consumer groups in a world: the stories of scene 07.
 
 use crate::support::play;
 use expect_test::{Expect, expect};
@@ -81,7 +81,6 @@ fn eager_members_let_go_of_everything() {
     );
 }
 
-/// 07-S1.
 #[test]
 fn cooperative_members_read_on() {
     check(
@@ -174,7 +173,7 @@ fn by_the_consumer_protocol_each_member_gets_there_by_itself() {
     );
 }
 
-/// 07-S3: the work is done twice, the bookmark is safe.
+/// The work is done twice, the bookmark is safe.
 #[test]
 fn a_member_that_was_stuck_cannot_commit() {
     let script = "cluster brokers=1 partitions=1 offsets.topic.num.partitions=1\nnetwork latency.ms=1\n\

@@ -52,3 +52,8 @@ fn seeded() -> Config {
 fn sample_size<T>(usual: T, full: T) -> T {
     if std::env::var_os("LAB_FULL").is_some() { full } else { usual }
 }
+
+/// A plain `./lab test` sets `LAB_QUICK`, which makes the slowest tests try only a few cases.
+fn quick_or<T>(quick: T, otherwise: T) -> T {
+    if sample_size(std::env::var_os("LAB_QUICK").is_some(), false) { quick } else { otherwise }
+}

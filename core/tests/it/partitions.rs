@@ -91,7 +91,7 @@ fn told(world: &World) -> String {
     text
 }
 
-/// Scenario 03-S1, a tenth as fast: one key has half of all records. Each consumer can take 20 records a second.
+/// One key has half of all records. Each consumer can take 20 records a second.
 #[test]
 fn one_key_has_half_of_the_load() {
     let mut script = String::from("cluster brokers=3 partitions=6\nnetwork latency.ms=1\nproducer p1\n");
@@ -168,7 +168,7 @@ fn one_request_carries_what_there_is_for_each_partition_of_a_broker() {
     .assert_eq(&labels.collect::<Vec<_>>().join("\n"));
 }
 
-/// Scenario 03-S1: six partitions, 600 records a second, half of them with one key. A reader of each partition handles
+/// Six partitions, 600 records a second, half of them with one key. A reader of each partition handles
 /// 200 a second. One line for each second: how far each of them is behind.
 #[test]
 fn one_busy_key_keeps_one_reader_busy_whatever_is_added() {

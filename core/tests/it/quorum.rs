@@ -36,7 +36,6 @@ fn three_controllers_that_work_keep_their_leader() {
     assert_eq!(turned.count(), 0);
 }
 
-/// kafka-truth 04a-S2.
 #[test]
 fn a_dead_controller_is_replaced_and_the_data_plane_goes_on() {
     for seed in 0..30 {

@@ -1,4 +1,4 @@
-//! What a broker is to its controller: registered, fenced, unfenced, on its way out (kafka-truth 04a).
+//! What a broker is to its controller: registered, fenced, unfenced, on its way out (scene 04a).
 
 use crate::support::{self, at_mark, checked, controller};
 use kafka_lab::event::EventKind;

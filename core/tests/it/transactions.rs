@@ -1,4 +1,4 @@
-//! Transactions in a world: the stories of scene 08, told by the engine. Facts are those of `kafka-truth.md`, 08.
+//! Transactions in a world: the stories of scene 08, told by the engine.
 
 use crate::support::{play, play_accepted};
 use expect_test::{Expect, expect};
@@ -44,7 +44,6 @@ fn cluster(more: &str) -> String {
     )
 }
 
-/// 08-S3.
 #[test]
 fn an_open_transaction_holds_back_what_has_nothing_to_do_with_it() {
     let script =
@@ -73,7 +72,6 @@ fn an_open_transaction_holds_back_what_has_nothing_to_do_with_it() {
     );
 }
 
-/// 08-S2.
 #[test]
 fn a_zombie_is_refused() {
     let script = "transaction p2 begin\nsend p2 value=a\nwait 100\n\

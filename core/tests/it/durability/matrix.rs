@@ -104,7 +104,7 @@ fn next_by_itself(question: &Question, run: &[(Action, State)]) -> Option<(Actio
 
 fn check(is_asked: impl Fn(&Knobs) -> bool, expected: &ExpectFile) {
     let mut text = String::new();
-    let stride = crate::sample_size(3, 1);
+    let stride = crate::quick_or(12, crate::sample_size(3, 1));
     for knobs in rows().into_iter().filter(is_asked).step_by(stride) {
         let said =
             fill(knobs).map_or_else(|| format!("no loss among {MOST_STATES} states, and more"), |row| told(&row));

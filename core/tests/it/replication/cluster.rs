@@ -1,4 +1,4 @@
-//! The controller, who leads, and who has not heard of it (truth sheet 04a).
+//! The controller, who leads, and who has not heard of it (scene 04a).
 
 use super::told::tell;
 use crate::support::{acknowledged, broker, partition};
@@ -14,7 +14,7 @@ fn at(world: &World) -> (u8, Vec<u8>, i32, i32) {
     (known.leader.map_or(0, |id| id.0), isr, known.leader_epoch.0, known.partition_epoch)
 }
 
-/// 04a-S1: the ISR grows without a new leader epoch; each change is a partition epoch.
+/// The ISR grows without a new leader epoch; each change is a partition epoch.
 #[test]
 fn a_dead_leader_is_replaced_and_leads_again_when_it_is_preferred() {
     let told = tell("04a-s1");
@@ -62,7 +62,7 @@ fn a_partition_moves_to_another_broker_without_having_fewer_copies() {
     assert_eq!(at(&told.at("led-by-2")), (2, vec![2, 3, 4], 2, 4));
 }
 
-/// 04a-S2: 2 to 4 s without a controller. Writes and reads go on; the ISR and a dead leader have to wait.
+/// 2 to 4 s without a controller. Writes and reads go on; the ISR and a dead leader have to wait.
 #[test]
 fn while_no_controller_is_active_the_data_plane_goes_on_and_the_isr_stays() {
     let told = tell("04a-s2");

@@ -1,4 +1,4 @@
-//! What an answer promises, and when it is worth nothing (truth sheet 05).
+//! What an answer promises, and when it is worth nothing (scene 05).
 
 use super::told::{play_with, tell};
 use kafka_lab::command::{Command, ProducerSettings, Script};
@@ -25,7 +25,7 @@ fn at(world: &World) -> (u8, [Vec<u8>; 3]) {
     (known.leader.map_or(0, |id| id.0), [list(&known.isr), list(&known.elr), list(&known.last_known_elr)])
 }
 
-/// 05-S1: with min.insync.replicas=1, all is one. Five acknowledged records go, and their offsets hold others.
+/// With min.insync.replicas=1, all is one. Five acknowledged records go, and their offsets hold others.
 #[test]
 fn acks_all_with_an_isr_of_one_and_an_unclean_election_lose_what_was_answered() {
     let told = tell("05-s1");
@@ -68,7 +68,7 @@ fn either_setting_would_have_kept_them() {
     assert_eq!(clean.run.end().check(), None);
 }
 
-/// 05-S2: the lists are those that a real cluster showed, and nothing that was committed is lost.
+/// The lists are those that a real cluster showed, and nothing that was committed is lost.
 #[test]
 fn the_last_replica_loses_its_tail_and_a_leader_in_waiting_has_everything() {
     let told = tell("05-s2");
@@ -110,7 +110,7 @@ fn without_leaders_in_waiting_the_others_lose_it_too() {
     assert_eq!(because, [Premise::EligibleLeaderReplicas, Premise::NoPowerLoss]);
 }
 
-/// 05-S3: the leader alone had it.
+/// The leader alone had it.
 #[test]
 fn a_record_answered_under_acks_1_dies_with_its_leader() {
     let told = tell("05-s3");
@@ -121,7 +121,7 @@ fn a_record_answered_under_acks_1_dies_with_its_leader() {
     assert_eq!(told.run.end().broken_promise(), None, "nobody was promised that it would stay");
 }
 
-/// 05-S4: two copies, and the producer knows of the second alone.
+/// Two copies, and the producer knows of the second alone.
 #[test]
 fn a_retry_without_idempotence_writes_the_record_twice() {
     let told = tell("05-s4");
@@ -165,7 +165,7 @@ fn a_record_that_cannot_be_delivered_fails_when_its_time_is_over() {
     assert!(tries.count() >= 2);
 }
 
-/// 05-S5: REQUEST_TIMED_OUT after 30 s, and the record is in the log all the same.
+/// REQUEST_TIMED_OUT after 30 s, and the record is in the log all the same.
 #[test]
 fn a_write_whose_isr_shrinks_below_the_minimum_is_neither_committed_nor_gone() {
     let told = tell("05-s5");

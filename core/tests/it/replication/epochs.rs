@@ -1,5 +1,5 @@
 //! What leader epochs are for: the rules by which replicas cut their logs, and the schedules that undid each but the
-//! last (truth sheet 06).
+//! last (scene 06).
 
 use super::told::{go_by, play_by, play_with, tell, tell_by};
 use kafka_lab::command::Command;

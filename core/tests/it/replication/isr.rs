@@ -1,4 +1,4 @@
-//! Who is in sync, and what the high watermark waits for (truth sheet 04).
+//! Who is in sync, and what the high watermark waits for (scene 04).
 
 use super::told::{Told, play_with, tell};
 use kafka_lab::command::Command;
@@ -18,7 +18,7 @@ fn first_isr_after(told: &Told, mark: &str) -> Option<BrokerSet> {
     })
 }
 
-/// The table of 04-S1, log end and mark of the leader and both followers.
+/// The log end and mark of the leader and both followers.
 #[test]
 fn a_record_is_committed_by_the_second_fetch_and_told_by_the_third() {
     let told = tell("04-s1");
@@ -35,7 +35,7 @@ fn a_record_is_committed_by_the_second_fetch_and_told_by_the_third() {
     assert_eq!(told.acknowledged().len(), 1);
 }
 
-/// 04-S2. The producer gives up first: its patience is 30 s, and the ISR shrinks at a check after that.
+/// The producer gives up first: its patience is 30 s, and the ISR shrinks at a check after that.
 #[test]
 fn a_slow_follower_holds_the_mark_until_the_isr_goes_on_without_it() {
     let told = tell("04-s2-slow");

@@ -27,7 +27,7 @@ fn has(group: &Deployment, member: usize) -> Vec<u16> {
     group.members[member].member.owned.iter().map(|partition| partition.index).collect()
 }
 
-/// One member has all six partitions, and another one joins (`kafka-truth.md`, 07-S1).
+/// One member has all six partitions, and another one joins.
 fn second_joins(settings: Membership) -> Deployment {
     let mut group = Deployment::new(6);
     group.add(settings);

@@ -1,21 +1,25 @@
 //! The kernel: a run is the same every time, wherever it is entered, and can be forked anywhere.
 
-use crate::support::{at_mark, parse, play};
+mod event_kinds;
+mod properties;
+mod scenarios;
+
+use crate::support::{at_mark, play};
 use expect_test::{Expect, expect, expect_file};
 use kafka_lab::command::{COMMANDS, Command, Script};
 use kafka_lab::explain::{Held, Question, Reason, explain};
 use kafka_lab::frame::{Window, of_world};
-use kafka_lab::ids::{BrokerId, ConsumerIndex, LeaderEpoch, Offset, ProducerIndex, RecordId};
+use kafka_lab::ids::{BrokerId, ConsumerIndex, Offset, ProducerIndex, RecordId};
 use kafka_lab::random::{Purpose, draw};
 use kafka_lab::sample;
-use kafka_lab::timeline::{BranchId, Run, Timeline, Walk};
+use kafka_lab::timeline::{BranchId, Run, Timeline};
 use kafka_lab::words::{because, describe, story};
 use kafka_lab::world::World;
 use proptest::prelude::*;
 use std::sync::Arc;
 
-/// One record, by hand: kafka-truth scenario 04-S1 with one follower.
-const ONE_RECORD: &str = include_str!("../stories/one-record.lab");
+/// One record, by hand, with one follower.
+const ONE_RECORD: &str = include_str!("../../stories/one-record.lab");
 
 #[test]
 fn the_story_of_one_record() {
@@ -26,7 +30,7 @@ fn the_story_of_one_record() {
         .filter(|event| !event.kind.is_bookkeeping())
         .map(|event| story(event).to_string())
         .collect();
-    expect_file!["../stories/one-record.txt"].assert_eq(&(lines.join("\n") + "\n"));
+    expect_file!["../../stories/one-record.txt"].assert_eq(&(lines.join("\n") + "\n"));
 }
 
 #[test]
@@ -37,10 +41,10 @@ fn the_frame_of_each_mark_in_words() {
         let frame = of_world(&at_mark(&run, mark), Window::ALL);
         text.push_str(&format!("== {mark}\n{}", describe(&frame)));
     }
-    expect_file!["../stories/one-record-frames.txt"].assert_eq(&text);
+    expect_file!["../../stories/one-record-frames.txt"].assert_eq(&text);
 }
 
-/// The mark that a follower's own fetch moves is told to it in the answer to the next one (04-S1).
+/// The mark that a follower's own fetch moves is told to it in the answer to the next one.
 #[test]
 fn a_follower_learns_the_mark_one_fetch_late() {
     let run = play(ONE_RECORD);
@@ -49,55 +53,6 @@ fn a_follower_learns_the_mark_one_fetch_late() {
     assert_eq!(marks(&at_mark(&run, "promised")), [0, 0]);
     assert_eq!(marks(&at_mark(&run, "read")), [1, 0]);
     assert_eq!(marks(run.end()), [1, 1]);
-}
-
-#[test]
-fn every_promise_holds_in_every_world_of_random_runs() {
-    for seed in 0..400 {
-        let run = Run::play(&sample::script(seed, 60));
-        let mut world = World::new(seed);
-        let mut marks: std::collections::BTreeMap<(BrokerId, LeaderEpoch, u32), Offset> = Default::default();
-        for event in run.events() {
-            world.apply_event(event);
-            assert_eq!(world.broken_promise(), None, "seed {seed}, after {event:?}");
-            for (leader, leading) in world.brokers.keys().filter_map(|id| world.default_partition().leading(*id)) {
-                let mark = marks.entry((leader.id, leading.epoch, leader.node.duties.start)).or_default();
-                assert!(leader.high_watermark >= *mark, "seed {seed}: the mark went back at {event:?}");
-                *mark = leader.high_watermark;
-            }
-        }
-        assert_eq!(&world, run.end(), "seed {seed}: the events are the run");
-    }
-}
-
-/// A reader has to be ahead of a loss, or a leader behind its controller: once in some hundred runs.
-const BY_LUCK: [&str; 3] = ["TruncationDetected", "IsrRefused", "MetadataTruncated"];
-
-#[test]
-fn random_runs_reach_every_kind_of_event_and_each_event_has_a_sentence() {
-    let mut kinds = std::collections::BTreeMap::new();
-    for seed in 0..600 {
-        for event in Run::play(&sample::script(seed, 100)).events() {
-            let sentence = story(event).to_string();
-            assert!(sentence.ends_with('.') && sentence.len() > 12, "{event:?}: “{sentence}”");
-            let name = format!("{:?}", event.kind);
-            let name: String = name.chars().take_while(|c| c.is_alphanumeric()).collect();
-            *kinds.entry(name).or_insert(0u32) += 1;
-        }
-    }
-    kinds.retain(|kind, _| !BY_LUCK.contains(&kind.as_str()));
-    let rare: Vec<_> = kinds.iter().filter(|(_, count)| **count < 3).collect();
-    assert!(rare.is_empty(), "hardly ever seen: {rare:?}");
-    assert_eq!(kinds.len(), 104, "kinds of event seen: {kinds:?}");
-}
-
-/// Sample scripts with their seeds, followed by soak scripts that form a consumer group, which the samples never do.
-fn random_scripts(samples: u64, commands: usize) -> impl Iterator<Item = (u64, Script)> {
-    let soaks = (samples..samples + 500).map(|seed| (seed, kafka_lab::soak::soak(seed, 100).script));
-    let has_group = |script: &Script| Run::play(script).end().brokers.values().any(|broker| !broker.groups.is_empty());
-    let with_groups: Vec<_> = soaks.filter(|(_, script)| has_group(script)).take(5).collect();
-    assert_eq!(with_groups.len(), 5);
-    (0..samples).map(move |seed| (seed, sample::script(seed, commands))).chain(with_groups)
 }
 
 #[test]
@@ -125,46 +80,6 @@ fn history_counts_for_equality_but_not_for_the_state_or_its_hash() {
 }
 
 #[test]
-fn a_seek_shows_what_playing_shows() {
-    for (seed, script) in random_scripts(40, 80) {
-        let run = Run::play(&script);
-        let mut world = World::new(seed);
-        for (index, event) in run.events().iter().enumerate() {
-            assert_eq!(run.world_at(index), world, "seed {seed}, moment {index}");
-            world.apply_event(event);
-        }
-    }
-}
-
-#[test]
-fn a_walk_to_and_fro_shows_what_a_seek_shows() {
-    for (seed, script) in random_scripts(20, 80) {
-        let run = Arc::new(Run::play(&script));
-        let mut walk = Walk::along(Arc::clone(&run));
-        let end = run.len();
-        for moment in [0, 1, 2, 5, 5, 63, 64, 65, 200, 130, 128, 127, 3, end, end + 1, end / 2, end / 2 + 1] {
-            assert_eq!(*walk.to(moment), run.world_at(moment), "seed {seed}, moment {moment}");
-        }
-    }
-}
-
-#[test]
-fn a_fork_that_changes_nothing_ends_the_same() {
-    for (seed, script) in random_scripts(60, 40) {
-        let mut timeline = Timeline::new(&script);
-        let trunk = timeline.run(Timeline::TRUNK).clone();
-        for part in 0..=8 {
-            let moment = trunk.len() * part / 8;
-            let (branch, parted) = timeline.fork(Timeline::TRUNK, moment, &[]);
-            let run = timeline.run(branch);
-            // A fork can split a `wait` in two, so the histories may differ.
-            assert!(run.world_at(parted).has_same_state(&trunk.world_at(parted)), "seed {seed}, moment {moment}");
-            assert!(run.end().has_same_state(trunk.end()), "seed {seed}, moment {moment}");
-        }
-    }
-}
-
-#[test]
 fn a_fork_says_what_differs_first() {
     let parsed = Script::parse(ONE_RECORD);
     let mut timeline = Timeline::new(&parsed.script);
@@ -183,17 +98,6 @@ fn a_fork_says_what_differs_first() {
     assert_eq!(right.map(|event| story(event).to_string()).as_deref(), Some(lost));
     assert_eq!(timeline.first_difference(branch, branch), None);
     assert_eq!(timeline.branch(BranchId(99)).parent, None);
-}
-
-#[test]
-fn every_event_but_commands_has_a_cause_before_it() {
-    for seed in 0..60 {
-        for event in Run::play(&sample::script(seed, 60)).events() {
-            let is_command = matches!(event.kind, kafka_lab::event::EventKind::Commanded(_));
-            assert_eq!(event.trigger.is_none(), is_command, "{event:?}");
-            assert!(event.trigger.iter().chain(&event.rests_on).all(|cause| *cause < event.id), "{event:?}");
-        }
-    }
 }
 
 #[test]
@@ -262,18 +166,8 @@ fn problems_name_their_place() {
 }
 
 #[test]
-fn printing_and_parsing_are_inverse() {
-    for seed in 0..300 {
-        let script = sample::script(seed, 60);
-        let parsed = parse(&script.to_string());
-        assert!(parsed.commands().eq(script.commands()), "seed {seed}");
-        assert_eq!(parsed.seed, seed);
-    }
-}
-
-#[test]
 fn damaged_scripts_are_read_or_refused_with_a_place() {
-    let trials = crate::sample_size(1_000, 10_000);
+    let trials = crate::quick_or(200, crate::sample_size(1_000, 10_000));
     let letters: Vec<char> = "abcpdk019=-.+ \"\\\n#\u{e9}\u{1f600}".chars().collect();
     let mut problems_found = 0;
     let scripts: Vec<Vec<char>> = (0..50).map(|seed| sample::script(seed, 20).to_string().chars().collect()).collect();
