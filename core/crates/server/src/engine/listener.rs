@@ -122,8 +122,9 @@ impl Acceptor {
                 _ = is_open.wait_for(|is_open| !is_open) => {}
                 () = self.accept(listener) => {}
             }
-            // A socket that doesn't listen refuses connections, but stops the system from giving the port away.
-            let placeholder = bind(self.address);
+            // On Linux, a socket that doesn't listen refuses connections, and keeps the port reserved.
+            // On macOS, connections to it would hang.
+            let placeholder = cfg!(target_os = "linux").then(|| bind(self.address));
             if is_open.wait_for(|is_open| *is_open).await.is_err() {
                 return;
             }
