@@ -1,4 +1,4 @@
-# Runs both test tiers. On main it then publishes the site, and for a tag it attaches the files of ./lab release.
+# Runs all three test tiers. On main it then publishes the site, and for a tag it attaches a release's files.
 # It passes actionlint, but hasn't been run on GitHub. See docs/hosting.md.
 name: CI
 
@@ -19,7 +19,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 240
     container:
       # Debian 12 as root, so ./lab can install the browsers and ShellCheck with apt.
       image: rust:1.95-bookworm
@@ -39,14 +39,14 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends openjdk-17-jdk-headless maven python3 python3-pip procps
-          rustup component add clippy rustfmt
       - name: Test and build
         run: |
           # The runner's user owns the home folder and the checkout. Firefox rejects the former, and git the latter.
           export HOME=~root
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          export CARGO_TARGET_DIR=$PWD/target
-          .ci/run
+          export CARGO_INCREMENTAL=0
+          ./lab test
+          ./lab test full
           if [[ $GITHUB_REF_TYPE == tag ]]; then ./lab release; fi
         shell: bash
       # Link previews need the address at which the site is published.
@@ -55,11 +55,11 @@ jobs:
         env:
           SITE_URL: ${{ vars.SITE_URL }}
       - if: github.ref == 'refs/heads/main'
-        uses: actions/upload-pages-artifact@v4
+        uses: actions/upload-pages-artifact@v5
         with:
           path: dist
       - if: github.ref_type == 'tag'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: release
           path: release
@@ -77,7 +77,7 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 
   # A job of its own, so that nothing that builds or tests can write to the repository.
   release:
@@ -87,7 +87,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           name: release
           path: release

@@ -2,13 +2,13 @@
 // LAB_SITE names the site's folder (default: dist/). It may hold the hosted site or the development build.
 import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
-import { homedir } from "node:os";
-import { delimiter, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { after, afterEach } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { chromium } from "playwright-core";
 
+import { findChromium } from "../../tools/browsers.mjs";
 import { serve } from "../../tools/server.mjs";
 
 export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
@@ -39,6 +39,8 @@ export const LOOKS = [{ width: 390, theme: "light" }, { width: 1440, theme: "dar
 
 /** `./lab test full` sets LAB_FULL. */
 export const IS_FULL = "LAB_FULL" in process.env;
+/** A plain `./lab test` sets LAB_QUICK. */
+export const IS_QUICK = "LAB_QUICK" in process.env && !IS_FULL;
 
 /** For a slow check that is repeated over scenes, sizes or input devices: every nth case, or all in a full run. */
 export const everyNth = (n, cases) => cases.filter((_, index) => IS_FULL || index % n === 0);
@@ -48,16 +50,6 @@ export function startSite({ base = "/" } = {}) {
   if (!existsSync(join(SITE, "index.html"))) throw new Error(`no site in ${SITE}; run ./lab build or set LAB_SITE`);
   return serve(SITE, { base });
 }
-
-/** The first of these programs that is installed, or undefined. Each is a name on PATH or an absolute path. */
-export function findProgram(...names) {
-  const folders = (process.env.PATH ?? "").split(delimiter).filter(Boolean);
-  return names.flatMap((name) => folders.map((folder) => resolve(folder, name))).find((path) => existsSync(path));
-}
-
-/** Where macOS keeps an application's executable. */
-export const macPaths = (app, program = app) =>
-  ["/", homedir()].map((root) => join(root, "Applications", `${app}.app`, "Contents/MacOS", program));
 
 const DISABLED_FEATURES = [
   // These start two extra renderers for each context, which is a third of the cost of opening a page.
@@ -74,8 +66,7 @@ const DISABLED_FEATURES = [
  * the browser's own interface, which opens a page with a quarter less CPU time.
  */
 export function launch({ headlessShell = false, ...options } = {}) {
-  const executablePath = findProgram(...headlessShell ? ["chromium-headless-shell"] : [],
-    "chromium", "chromium-browser", "google-chrome", ...macPaths("Google Chrome"), ...macPaths("Chromium"));
+  const executablePath = findChromium(...headlessShell ? ["chromium-headless-shell"] : []);
   if (!executablePath) throw new Error("the browser tests need Chromium or Google Chrome");
   return chromium.launch({
     executablePath,

@@ -1,16 +1,15 @@
 // Takes pictures of routes at three sizes in both themes, into tests/screenshots/.
-// usage: node tests/browser/shots.mjs [--readme] [--full] [ROUTE…]
+// usage: node tests/browser/shots.mjs [--full] [ROUTE…]
 // a route is 02, or #/02?beat=1; none means every page
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 
 import { PAGES, ROOT, SIZES, THEMES, launch, openPage, startSite } from "./harness.mjs";
-import { clickAsSoonAs, layoutSettled } from "./support/waiting.mjs";
+import { layoutSettled } from "./support/waiting.mjs";
 
 const words = process.argv.slice(2);
 const fullPage = words.includes("--full");
 const asked = words.filter((word) => !word.startsWith("--"));
-const onlyReadme = words.includes("--readme");
 const routes = (asked.length > 0 ? asked : PAGES).map((word) => (word.startsWith("#") ? word : `#/${word}`));
 
 const folder = join(ROOT, "tests/screenshots");
@@ -18,7 +17,7 @@ mkdirSync(folder, { recursive: true });
 const site = await startSite();
 const browser = await launch();
 let complaints = 0;
-for (const route of onlyReadme ? [] : routes) {
+for (const route of routes) {
   // A link with a run in it is longer than a file's name may be.
   const name = (route.replace(/^#\//, "").replace(/[^a-z0-9]+/gi, "-") || "front").slice(0, 60);
   for (const width of Object.keys(SIZES)) {
@@ -36,16 +35,6 @@ for (const route of onlyReadme ? [] : routes) {
       await page.context().close();
     }
   }
-}
-if (asked.length === 0) {
-  // The README's picture: the front page's cluster, while a crashed broker's session runs out.
-  const page = await openPage(browser, site.address, { clock: "fast" });
-  await page.setViewportSize({ width: 1200, height: 860 });
-  await page.waitForFunction(() => Number(document.querySelector(".counters b").textContent) >= 30);
-  await clickAsSoonAs(page, { selector: ".cluster-canvas", text: /expires in [1-4]s/, button: "Pause" },
-    () => page.getByRole("button", { name: "Crash a broker" }).click());
-  await page.locator(".hero-picture").screenshot({ path: join(ROOT, "docs/images/cluster.png") });
-  console.log("docs/images/cluster.png");
 }
 await browser.close();
 await site.close();

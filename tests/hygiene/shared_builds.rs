@@ -30,6 +30,12 @@ fn the_program_and_the_page_renderer_reuse_the_tests_build() {
     assert_reuses("--workspace --edges=no-dev", "--workspace");
 }
 
+/// A feature that is missing here belongs in tools/workspace-hack.
+#[test]
+fn the_quick_tests_and_a_plain_cargo_test_share_the_workspaces_build() {
+    assert_reuses("--edges=normal,build,dev", "--workspace");
+}
+
 #[test]
 fn trunk_reuses_the_development_build() {
     assert_reuses(TRUNK, &format!("{TRUNK} -p kafka-lab-pack -p kafka-lab-worker"));

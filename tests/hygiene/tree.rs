@@ -6,6 +6,8 @@ use std::process::Command;
 
 /// The largest file that may be committed, in bytes. It keeps out what was built or downloaded.
 const FILE_BYTES_MAX: usize = 256 * 1024;
+/// The README's moving picture has its own limit.
+const ANIMATION: (&str, usize) = ("docs/images/lab.gif", 1_000_000);
 
 /// Every file, by its path from the root of the repository.
 #[derive(Debug)]
@@ -39,7 +41,8 @@ impl Tree {
     }
 
     pub(crate) fn big_files(&self) -> Vec<String> {
-        let big = self.sizes.iter().filter(|(_, size)| **size > FILE_BYTES_MAX);
-        big.map(|(path, size)| format!("{path}: {size} bytes, at most {FILE_BYTES_MAX}")).collect()
+        let limit = |path: &str| if path == ANIMATION.0 { ANIMATION.1 } else { FILE_BYTES_MAX };
+        let big = self.sizes.iter().filter(|(path, size)| **size > limit(path));
+        big.map(|(path, size)| format!("{path}: {size} bytes, at most {}", limit(path))).collect()
     }
 }

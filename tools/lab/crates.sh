@@ -10,6 +10,7 @@ source tools/lib/tools.sh
 asked_for_help "$@" && { usage; exit; }
 (($# == 0)) || wrong "'crates' takes no arguments"
 need_rust
+need_timeout
 
 # shellcheck disable=SC2031 # A subshell in tools.sh sets its own target folder.
 export CARGO_TARGET_DIR=$target/crates CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_OPT_LEVEL=0 CARGO_PROFILE_DEV_DEBUG=false

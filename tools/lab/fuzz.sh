@@ -9,9 +9,11 @@
 source tools/lib/common.sh
 source tools/lib/tools.sh
 
-seconds=60 runs="" targets=()
+seconds=60 runs="" targets=() known=()
 asked_for_help "$@" && { usage; exit; }
-mapfile -t known < <(sed -n '/^\[\[bin\]\]/,/^$/s/^name = "\(.*\)"/\1/p' fuzz/Cargo.toml)
+while read -r name; do
+  known+=("$name")
+done < <(sed -n '/^\[\[bin\]\]/,/^$/s/^name = "\(.*\)"/\1/p' fuzz/Cargo.toml)
 while (($#)); do
   case $1 in
     --list) printf '%s\n' "${known[@]}"; exit ;;

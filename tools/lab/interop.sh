@@ -72,7 +72,8 @@ case "$*" in
     [[ ${1:-} == --write ]] && mode='write' && shift
     for story in "$@"; do
       more+=("tests/interop/scripts/$story.lab")
-      [[ -f ${more[-1]} ]] || wrong "there is no story '$story'; there are: $(cd tests/interop/scripts && echo *)"
+      [[ -f tests/interop/scripts/$story.lab ]] ||
+        wrong "there is no story '$story'; there are: $(cd tests/interop/scripts && echo *)"
     done
     ((${#more[@]})) || more=(tests/interop/scripts/*.lab)
     ;;
@@ -99,7 +100,7 @@ case "$*" in
     [[ ${1:-} == --write ]] && mode='write' && shift
     for name in "$@"; do
       more+=("$transcripts/$name.txt")
-      [[ -f ${more[-1]} ]] || wrong "there is no transcript '$name' in $transcripts"
+      [[ -f $transcripts/$name.txt ]] || wrong "there is no transcript '$name' in $transcripts"
     done
     ;;
   *)
@@ -112,6 +113,7 @@ case "$*" in
 esac
 began=$SECONDS
 need_rust
+need_timeout
 need_jdk
 need_kafka_jars
 [[ $verb != Pipelines ]] || need_kcat
@@ -150,6 +152,6 @@ if [[ $verb == Transcript ]]; then
   say "a real Kafka and the lab agree, $((SECONDS - began)) s"
   exit
 fi
-run_java "$verb" "$work" "$target/debug/examples/interop" "$program" "$mode" "${more[@]}"
+run_java "$verb" "$work" "$target/debug/examples/interop" "$program" "$mode" ${more[@]+"${more[@]}"}
 [[ $verb != Programs ]] || has_python_client || lacks "The Python programs were skipped: they need Python 3 and pip."
 say "a real Kafka and the lab agree, $((SECONDS - began)) s"

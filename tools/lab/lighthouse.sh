@@ -17,4 +17,4 @@ site_is_fresh || build_site
 for page in "$@"; do
   [[ -f dist/$page/index.html ]] || wrong "there is no page '$page'"
 done
-CHROME_PATH=$(command -v chromium) exec node tools/lighthouse.mjs dist "$@"
+CHROME_PATH=$(browser_path Chromium) exec node tools/lighthouse.mjs dist "$@"

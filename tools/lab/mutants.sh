@@ -82,11 +82,11 @@ to_do() { awk -F '\t' 'FILENAME == ARGV[1] { judged[$2] = 1; next } !($1 in judg
 # try OUT FILES ARGS… — tries what is to do in the files of that pattern, with the tests that the arguments choose.
 # A mutant that takes a field out of a struct's expression is tried whether it is chosen or not, with its file.
 try() {
-  local out=$1 pattern=$2 exit=0 chosen
+  local out=$1 pattern=$2 exit=0 chosen=() flag
   shift 2
   to_do | cut -f2 | grep -E "^$pattern" >"$home/chosen" || return 0
   say "$pattern, $(wc -l <"$home/chosen") mutants, $out tests"
-  mapfile -t chosen < <(
+  while read -r flag; do chosen+=("$flag"); done < <(
     cut -d: -f1 "$home/chosen" | uniq | sed 's/^/--file=/'
     sed -e 's/[][\\.*^$+?(){}|]/\\&/g' -e 's/^/--re=^/' -e 's/$/$/' "$home/chosen"
   )

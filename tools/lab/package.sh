@@ -45,8 +45,8 @@ while (($#)); do
     -*) wrong "'package' does not know '$1'" ;;
     *)
       # Catches most typos before a build that takes minutes.
-      [[ $1 =~ ^(all|(0[1-9]a?|drills)(/[a-z0-9-]+)?)$ ]] ||
-        wrong "there is no item '$1'. Items have names such as 04, 05a/build and drills/late-invoices"
+      [[ $1 =~ ^(all|(09|drills)(/[a-z0-9-]+)?)$ || -f web/content/${1%%/*}/scene.toml ]] ||
+        wrong "there is no item '$1'. Items have names such as 04, 05a/build, share-groups and drills/late-invoices"
       choices+=("$1")
       ;;
   esac

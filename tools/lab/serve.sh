@@ -31,7 +31,7 @@ done
 
 if [[ $release == no ]]; then
   need_dev_tools
-  say "building the lab; the first build takes about eight minutes on two slow cores"
+  say "building the lab; the first build takes four to eight minutes on two cores"
   exec "${serve[@]}" --site "$dev_site" --target "$target"
 fi
 

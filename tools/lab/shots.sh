@@ -3,10 +3,10 @@
 #        ./lab shots --tour SCENE… [WIDTH…]
 #        ./lab shots --readme
 #
-#   ROUTE      a page such as 02 or '#/02?beat=1' (default: every page, and the README's picture)
+#   ROUTE      a page such as 02 or '#/02?beat=1' (default: every page)
 #   --full     captures the whole page instead of one screen
 #   --tour     captures every stop, question, solution and myth of a scene
-#   --readme   updates only the README's picture, docs/images/cluster.png
+#   --readme   records the README's moving picture, docs/images/lab.gif
 #
 # Screenshots are saved in tests/screenshots/.
 source tools/lib/common.sh
@@ -20,4 +20,5 @@ need_dev_tools
 step "updating the development build" build_dev_site
 export LAB_SITE=$dev_site
 [[ ${1:-} != --tour ]] || exec node tests/browser/tour.mjs "${@:2}"
+[[ ${1:-} != --readme ]] || exec node tests/browser/animation.mjs
 exec node tests/browser/shots.mjs "$@"

@@ -24,13 +24,13 @@ if [[ " $* " == *" --summary "* ]]; then
   [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "--summary only takes --seeds A..B"
   export ACCOUNT_SEEDS=${BASH_REMATCH[1]}
   need_rust
-  exec cargo test --quiet --locked --workspace --test scenarios -- --nocapture the_account_agrees
+  exec cargo test --quiet --locked --test scenarios -- --nocapture the_account_agrees
 fi
 if [[ " $* " == *" --designs "* ]]; then
   [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "--designs only takes --seeds A..B"
   export DESIGN_SEEDS=${BASH_REMATCH[1]}
   need_rust
-  exec cargo test --quiet --locked --workspace --lib -- --nocapture random_designs
+  exec cargo test --quiet --locked --lib -- --nocapture random_designs
 fi
 need_rust
 step "compiling an optimised program (minutes, once)" compile_optimised_program >&2

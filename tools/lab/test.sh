@@ -1,42 +1,53 @@
-# runs the everyday checks; 'release' adds the hosted site, other browsers and a real Kafka
+# checks that the lab works on this machine; other parts add the linters, the hosted site and a real Kafka
 # usage: ./lab test [PART…]
 #
-# Without a part, the everyday checks:
-#   rust       every Rust test
-#   scenes     every scene in Chromium, and live reload, on the development build
+# Without a part, the quick checks:
+#   core       the core's integration tests, with small samples
+#   smoke      in Chromium, on the development build: every scene opens, and two scenes and the guided brief are played
+# 'ci' stands for what .ci/run adds to those:
+#   rust       every Rust test, including the release gates and Kafka's recordings
 #   lint       rustfmt, Clippy, ESLint, tsc, ShellCheck and Ruff
-# 'release' stands for:
+#   site       lints the app as wasm, builds dist/ and prints the sizes of its parts
+#   chromium   the hosted site's scenes, features and packages in Chromium, and the tests of ./lab itself
+# 'release' stands for 'site' and:
 #   interop    files, compaction, partitioning, client code and three stories, against a real Kafka
 #   trunk      the lab as a stock Trunk builds it, in Chromium
-#   site       lints the app as wasm, builds dist/ and prints the sizes of its parts
 #   browser    the hosted site in Chromium, Firefox and WebKit
 # Also:
-#   all        the everyday checks, then 'release'
+#   all        rust, scenes and lint, then 'release'
 #   full       doesn't sample: slow tests try all of their seeds, scenes, sizes and input devices. It applies to the
-#              other parts that you name, or else to all
+#              other parts that you name, or else to all. Run it before a release
 #   native     lint and rust
-#   features   the Chromium tests of single features, on the development build ('browser' runs them on the hosted site)
+#   scenes     every scene in Chromium, and live reload, on the development build
+#   features   the Chromium tests of single features, on the development build
 #   FILE       one tests/browser/…/*.test.mjs, on the development build
 #   fuzz       60 seconds of new inputs
 #
-# A failure doesn't stop the later parts, and nothing is retried. Tests that need a missing JDK, Maven or WebKit are
-# counted as skipped. With CI=true, a skip fails the run.
+# Missing tools are reported before anything is built. After that, a failure doesn't stop the later parts, and nothing
+# is retried. Tests that need a missing JDK, Maven or WebKit are counted as skipped. With CI=true, a skip fails the run.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh
 source tools/lib/report.sh
 
 asked_for_help "$@" && { usage; exit; }
-everyday=(rust scenes lint) release=(interop trunk site browser) parts=()
-(($#)) || set -- "${everyday[@]}"
+release=(interop trunk site browser) parts=()
+if (($# == 0)); then
+  say "the core's tests, then the course in Chromium"
+  say "on two cores, this takes 6 to 12 minutes the first time after ./lab serve, and 2 to 4 from then on"
+  say "left to .ci/run: the linters, the other Rust tests, larger samples, the release gates and the hosted site"
+  say "left to './lab test full': a real Kafka, a stock Trunk, Firefox, WebKit and every repetition"
+  set -- core smoke
+fi
 [[ $* != full ]] || set -- full all
 for word in "$@"; do
   case $word in
-    all) parts+=("${everyday[@]}" "${release[@]}") ;;
+    ci) parts+=(rust lint site chromium) ;;
+    all) parts+=(rust scenes lint "${release[@]}") ;;
     full) export LAB_FULL=1 ;;
     release) parts+=("${release[@]}") ;;
     native) parts+=(rust lint) ;;
-    lint | rust | scenes | features | site | browser | trunk | interop | fuzz) parts+=("$word") ;;
+    core | smoke | lint | rust | scenes | features | site | chromium | browser | trunk | interop | fuzz) parts+=("$word") ;;
     *.test.mjs)
       [[ $word == /* ]] || word=$came_from/$word
       [[ -f $word ]] || wrong "there is no file '$word'"
@@ -46,10 +57,25 @@ for word in "$@"; do
   esac
 done
 
+# tools_of PART — the functions that set up what it needs besides Rust.
+tools_of() {
+  local browser="need_dev_tools need_chromium want_headless_shell need_browser_packages"
+  case $1 in
+    lint) echo need_dev_tools need_rust_linters need_shellcheck need_ruff ;;
+    rust) echo need_pip ;;
+    site) echo need_dev_tools need_rust_linters ;;
+    chromium) echo "$browser" need_rust_linters need_kcat need_mkdocs ;;
+    browser) echo "$(tools_of chromium)" need_firefox want_webkit ;;
+    features | */attached.test.mjs) echo "$browser" need_kcat ;;
+    */embed_hosts.test.mjs) echo "$browser" need_mkdocs ;;
+    smoke | scenes | trunk | /*) echo "$browser" ;;
+    interop) echo need_timeout want_java ;;
+  esac
+}
+
+want_java() { (need_jdk && need_kafka_jars) || say "the tests against a real Kafka are skipped"; }
+
 test_lint() {
-  need_dev_tools
-  need_shellcheck
-  need_ruff
   check "rustfmt" cargo fmt --all --check
   check "Clippy" clippy_native
   check "ESLint" tools/node_modules/.bin/eslint --config tools/eslint.config.mjs tools tests/browser web
@@ -59,11 +85,13 @@ test_lint() {
   check "Ruff" ruff check --quiet --no-cache tests tools web
 }
 
-test_rust() {
-  need_rust
-  check "Rust tests" cargo test --quiet --locked --workspace --no-fail-fast
-  export LAB_TESTS_BUILT=1
+# A crate's unit tests would compile it a second time. The skipped tests are exhaustive, so they can't take a sample.
+test_core() {
+  check "the core's tests" env LAB_QUICK=1 cargo test --quiet --locked --no-fail-fast --test '*' -- \
+    --skip without_leader_epochs_a_follower_cuts --skip each_guard_is_for_something --skip changing_a_blamed_setting
 }
+
+test_rust() { check "Rust tests" cargo test --quiet --locked --workspace --no-fail-fast; }
 
 # browser_tests SITE FILE… — a test that fails before it closes its browser must not keep the run from ending.
 browser_tests() {
@@ -71,54 +99,49 @@ browser_tests() {
     node --test --test-concurrency=2 --test-force-exit --test-reporter=spec "${@:2}"
 }
 
-# The attached page's test starts a cluster and real clients.
-need_served_cluster() {
-  need_kcat
-  check "the command-line program" cargo_native --bin kafka-lab
-}
+# Some browser tests start a cluster for real clients.
+build_program() { check "the command-line program" cargo_native --bin kafka-lab; }
 
 # on_dev_build WHAT FILE…
 on_dev_build() {
-  need_dev_tools
-  need_browser_packages
-  need_chromium
-  want_headless_shell
-  [[ $2 != */embed_hosts.test.mjs ]] || need_mkdocs
-  [[ $* != */attached.test.mjs* ]] || need_served_cluster
+  [[ $* != */attached.test.mjs* ]] || build_program
   [[ -z ${dev_site_job:-} ]] || wait "$dev_site_job" || true
   dev_site_job=""
   check "the development build" build_dev_site
   if last_check_passed; then check "$1" browser_tests "$dev_site" "${@:2}"; fi
 }
 
+test_smoke() { LAB_QUICK=1 on_dev_build "the course in Chromium" tests/browser/scenes/*.test.mjs; }
+
 test_scenes() { on_dev_build "scenes in Chromium" tests/browser/{scenes,dev}/*.test.mjs; }
 
 test_features() { on_dev_build "features in Chromium" tests/browser/features/*.test.mjs; }
 
 test_site() {
-  need_dev_tools
   check "Clippy, as the browser gets the app" clippy_wasm
   check "the hosted site" bash tools/lab/build.sh
 }
 
-test_browser() {
+# on_hosted_site WHAT FILE…
+on_hosted_site() {
   need_build_tools
-  need_browser_packages
-  need_chromium
-  want_headless_shell
-  need_firefox
-  need_mkdocs
   need_mdbook
-  want_webkit
   if ! site_is_fresh; then
     test_site
     last_check_passed || return 0
   fi
   check "the development build, to compare its content" build_dev_site
   check "the bare core, natively and as wasm" build_test_measures
-  need_served_cluster
-  need_npm_packages tools
-  check "the hosted site in browsers" browser_tests "$PWD/dist" tests/browser/{features,release}/*.test.mjs
+  build_program
+  check "$1" browser_tests "$PWD/dist" "${@:2}"
+}
+
+test_chromium() {
+  on_hosted_site "the hosted site in Chromium" tests/browser/{scenes,features,release,dev}/*.test.mjs
+}
+
+test_browser() {
+  on_hosted_site "the hosted site in browsers" tests/browser/{features,release,other_browsers}/*.test.mjs
 }
 
 test_trunk() { check "a stock Trunk" bash tools/lab/trunk.sh; }
@@ -138,19 +161,17 @@ test_fuzz() { check "fuzzing" bash tools/lab/fuzz.sh --seconds 60; }
 
 # in_background BUILD… — runs these functions in turn, at the lowest priority.
 in_background() {
-  need_dev_tools
   need_crates
   set -m
   # shellcheck disable=SC2016 # the inner shell expands it
-  nice -n 19 bash -c 'source tools/lib/common.sh; source tools/lib/build.sh; for build; do "$build" || true; done' \
-    precompile "$@" </dev/null >/dev/null 2>&1 &
+  nice -n 19 bash -c 'for library in common tools build; do source "tools/lib/$library.sh"; done
+    for build; do "$build" || true; done' precompile "$@" </dev/null >/dev/null 2>&1 &
   set +m
 }
 
 # Parts of this build use only one core, so it starts early, at normal priority. It waits for the first test to run,
 # because it would otherwise take Cargo's lock from the tests' build.
 build_dev_site_during_tests() {
-  need_dev_tools
   set -m
   {
     until grep -q '^running ' "$check_log"; do sleep 1; done
@@ -166,6 +187,7 @@ precompile() {
   local current=$1 later=" ${*:2} "
   if [[ $current == rust && $later == *" lint "* ]]; then in_background clippy_native; fi
   if [[ $current == rust && $later == *" scenes "* ]]; then build_dev_site_during_tests; fi
+  if [[ $current == core && $later == *" smoke "* ]]; then build_dev_site_during_tests; fi
   if [[ $current == lint && $later == *" trunk site "* ]]; then
     if site_is_cached; then
       in_background clippy_wasm
@@ -176,6 +198,10 @@ precompile() {
   fi
 }
 
+need_rust
+for part in "${parts[@]}"; do
+  for set_up in $(tools_of "$part"); do "$set_up"; done
+done
 for index in "${!parts[@]}"; do
   part=${parts[index]}
   precompile "${parts[@]:index}"

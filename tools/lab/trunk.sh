@@ -7,17 +7,16 @@ source tools/lib/common.sh
 source tools/lib/tools.sh
 
 asked_for_help "$@" && { usage; exit; }
-release=()
-[[ ${1:-} == --release ]] && { release=(--release); shift; }
+release=""
+[[ ${1:-} == --release ]] && { release=--release; shift; }
 (($#)) && wrong "'trunk' does not know '$1'"
 
 need_rust
 need_wasm_target
+need_chromium
 need_trunk
-need_node
 need_wasm_opt
 need_browser_packages
-need_chromium
 # Trunk takes colours from an environment variable that others set to a number.
-step "trunk build ${release[*]}" env -u NO_COLOR trunk build --offline "${release[@]}"
+step "trunk build $release" env -u NO_COLOR trunk build --offline ${release:+"$release"}
 exec env LAB_TRUNK="$PWD/target/trunk" node --test --test-reporter=spec tests/browser/trunk.check.mjs

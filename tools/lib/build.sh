@@ -98,7 +98,12 @@ compile_worker() { cargo_wasm worker --package kafka-lab-worker; }
 compile_optimised_program() { cargo build --quiet --locked --profile native --package kafka-lab --bin kafka-lab; }
 
 # Clippy has a folder of its own, so that Cargo's lock lets it run while the tests compile.
-clippy() { cargo clippy --quiet --locked --target-dir "$target/clippy" "$@" -- -D warnings; }
+# Every Rust adds lints, so they only fail on the version that CI uses.
+clippy() {
+  local level=--cap-lints=warn
+  [[ $(rustc --version) != "rustc $(rust_version_min)."* ]] || level=-Dwarnings
+  cargo clippy --quiet --locked --target-dir "$target/clippy" "$@" -- $level
+}
 clippy_native() { clippy --workspace --all-targets --keep-going; }
 clippy_wasm() {
   clippy --target wasm32-unknown-unknown -p kafka-lab-web -p kafka-lab-pack --features kafka-lab-web/split
@@ -110,12 +115,8 @@ gather_late() {
   "$target/debug/kafka-lab-site" worker "$(wasm_of kafka-lab-worker worker)" "$target/lab-late"
 }
 
-# cargo_native TARGET… — builds into $target/debug with the profile and the features of `cargo test --workspace`.
-# Leptos links syn, and Cargo then gives the macros' copy of syn the same `lto` setting. A build without Leptos gets
-# another copy, and so compiles the core again. To reuse the tests' build, it has to name the page renderer too.
-cargo_native() {
-  cargo build --quiet --locked --profile test --workspace ${LAB_TESTS_BUILT:+--bin=kafka-lab-site} "$@"
-}
+# cargo_native TARGET… — builds into $target/debug with the profile and the features of `cargo test`.
+cargo_native() { cargo build --quiet --locked --profile test --workspace "$@"; }
 
 # cargo_wasm PROFILE WHAT… — compiles for the browser, to the same bytes wherever the clone and cargo's folders lie:
 # messages of panics name source files, and a place on this machine is nobody's business. RUSTFLAGS would take the

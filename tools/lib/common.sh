@@ -7,7 +7,7 @@ came_from=${LAB_CAME_FROM:-$PWD}
 target=${CARGO_TARGET_DIR:-target}
 [[ $target == /* ]] || target=$PWD/$target
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/kafka-lab
-export PATH="$PATH:$HOME/.cargo/bin"
+export PATH="$PATH:${CARGO_HOME:-$HOME/.cargo}/bin"
 # Huge pages for rustc's allocator (docs/performance.md).
 if [[ -d /sys/kernel/mm/transparent_hugepage ]]; then
   export MALLOC_CONF=${MALLOC_CONF-thp:always,metadata_thp:always}

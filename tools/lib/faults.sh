@@ -20,8 +20,7 @@ served_faults() {
   need_jars "$tests/pom.xml" "JUnit (3 MB, once)"
   classpath="$work/faults:$kafka_jars/*:$jars/*"
   javac -Xlint:all,-path,-classfile -Werror -proc:none -d "$work/faults" -cp "$classpath" "$tests"/*.java
-  KAFKA_LAB=$(realpath "$program")
-  export KAFKA_LAB PYTEST_DISABLE_PLUGIN_AUTOLOAD=1
+  export KAFKA_LAB=$program PYTEST_DISABLE_PLUGIN_AUTOLOAD=1
   # The recordings of failed tests go to the working folder.
   (
     cd "$work" || exit

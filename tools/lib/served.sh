@@ -70,8 +70,8 @@ served_transcripts() {
   cp -R "$transcripts" "$work/supported"
   sed '/^\$ .*--time earliest-pending-upload/{N;d;}' "$transcripts/tiered-storage.txt" \
     >"$work/supported/tiered-storage.txt"
-  local transcripts=$work/supported
-  mapfile -t more < <(printf '%s\n' "$transcripts"/*.txt | grep -v share-options)
+  local transcripts=$work/supported file
+  for file in "$transcripts"/*.txt; do [[ $file == *share-options* ]] || more+=("$file"); done
   record_transcripts "$program"
   LAB_SERVED=1 compare_transcripts
   save_result "Kafka 4.3.1's command-line tools" "$(cat "${more[@]}" | grep -c '^\$ .*kafka-') commands printed the \

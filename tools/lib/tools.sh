@@ -2,6 +2,7 @@
 # else installed there (outside the clone, so that every clone shares it). What only an administrator can install is
 # installed when we are one, and named with its command when we are not.
 # shellcheck shell=bash disable=SC2154
+source tools/lib/system.sh
 
 # On both conda-forge and npm.
 binaryen_version=121
@@ -10,17 +11,27 @@ esbuild_version=0.28.2
 lighthouse_version=12.8.2
 node_major_min=20
 
+rust_version_min() { sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml; }
+
 need_rust() {
   if ! command -v cargo >/dev/null || ! command -v rustc >/dev/null; then
     fail "Rust is missing. Install it with:" \
       "  curl --proto '=https' --tlsv1.2 -sSf https://sh.rustup.rs | sh"
   fi
   local wanted have
-  wanted=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+  wanted=$(rust_version_min)
   have=$(rustc --version | cut -d' ' -f2)
   if [[ $(printf '%s\n%s\n' "$wanted" "$have" | sort -t. -k1,1n -k2,2n | head -1) != "$wanted" ]]; then
-    fail "rustc $wanted or newer is needed, found $have. Install it with: rustup update stable"
+    command -v rustup >/dev/null || fail "rustc $wanted or newer is needed, found $have. Get it from https://rustup.rs"
+    fail "rustc $wanted or newer is needed, found $have. Install it with: rustup update stable && rustup default stable"
   fi
+  cc --version >/dev/null 2>&1 || system_install "The C toolchain that Rust links with" linker
+}
+
+need_rust_linters() {
+  if cargo clippy --version >/dev/null 2>&1 && cargo fmt --version >/dev/null 2>&1; then return; fi
+  command -v rustup >/dev/null || fail "Clippy or rustfmt is missing. Install them in the same way as your Rust."
+  step "adding Clippy and rustfmt" rustup component add clippy rustfmt
 }
 
 need_wasm_target() {
@@ -38,27 +49,21 @@ need_crates() {
   cargo fetch --locked --quiet --target wasm32-unknown-unknown --target "$(rustc -vV | sed -n 's/^host: //p')"
 }
 
+# Distributions' own packages are often too old, so they are never suggested.
 need_node() {
-  local have
+  local have advice="Get the LTS version, with npm, from https://nodejs.org/en/download"
   if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
-    apt_install "Node.js" nodejs npm
+    fail "Node $node_major_min or newer is needed, with npm. $advice"
   fi
   have=$(node --version)
   [[ ${have#v} =~ ^[0-9]+ ]] || fail "node says its version is '$have'"
-  ((BASH_REMATCH[0] >= node_major_min)) ||
-    fail "Node $node_major_min or newer is needed, found $have. Install it from https://nodejs.org or with nvm."
+  ((BASH_REMATCH[0] >= node_major_min)) || fail "Node $node_major_min or newer is needed, found $have. $advice"
 }
 
-# apt_install WHAT PACKAGE… — as root on Debian and its kin; else the command is named.
-apt_install() {
-  local what=$1
-  shift
-  if [[ $(id -u) == 0 ]] && command -v apt-get >/dev/null; then
-    step "installing $what with apt (a minute)" \
-      bash -c 'apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@"' _ "$@"
-  else
-    fail "$what is missing. On Debian or Ubuntu install it with: sudo apt-get install $*"
-  fi
+# npm_in FOLDER ARGUMENT… — with a symbolic link in --prefix, npm 11 rejects the lock file.
+npm_in() {
+  mkdir -p "$1"
+  npm --no-audit --no-fund --prefix "$(cd "$1" && pwd -P)" "${@:2}"
 }
 
 # need_cargo_tool PROGRAM VERSION WHAT CARGO-INSTALL-ARGUMENTS… — puts its folder at the head of PATH.
@@ -90,7 +95,7 @@ need_npm_tool() {
   local program=$1 version=$2 package=$3 what=$4 home=$cache/$1-$2
   if [[ " $("$program" --version 2>/dev/null | head -1) " == *" $version "* ]]; then return; fi
   if [[ ! -e $home/done ]]; then
-    step "installing $program $version, which $what" npm install --no-audit --no-fund --prefix "$home" "$package"
+    step "installing $program $version, which $what" npm_in "$home" install "$package"
     touch "$home/done"
   fi
   export PATH="$home/node_modules/.bin:$PATH"
@@ -129,12 +134,13 @@ need_lighthouse() {
 # need_npm_packages FOLDER — what its package-lock.json names. Clones share the packages through the cache.
 need_npm_packages() {
   need_node
+  git --version >/dev/null 2>&1 || system_install Git git
   local folder=$1 home
   home=$cache/npm-$(digest <"$folder/package-lock.json")
   if [[ ! -e $home/done ]]; then
     mkdir -p "$home"
     cp "$folder/package.json" "$folder/package-lock.json" "$home"
-    step "installing the npm packages for $folder (seconds, once)" npm ci --no-audit --no-fund --prefix "$home"
+    step "installing the npm packages for $folder (seconds, once)" npm_in "$home" ci
     touch "$home/done"
   fi
   ln -sfn "$home/node_modules" "$folder/node_modules"
@@ -142,31 +148,39 @@ need_npm_packages() {
 
 need_browser_packages() { need_npm_packages tests/browser; }
 
-need_shellcheck() { command -v shellcheck >/dev/null || apt_install ShellCheck shellcheck; }
+need_shellcheck() { command -v shellcheck >/dev/null || system_install ShellCheck shellcheck; }
 
-need_kcat() { command -v kcat >/dev/null || apt_install kcat kcat; }
+need_kcat() { command -v kcat >/dev/null || system_install kcat kcat; }
 
-need_chromium() {
-  local name
-  for name in chromium chromium-browser google-chrome "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"; do
-    if command -v "$name" >/dev/null; then return; fi
-  done
-  apt_install Chromium chromium
+need_timeout() { command -v timeout >/dev/null || system_install "GNU timeout" timeout; }
+
+need_pip() { python3 -m pip --version >/dev/null 2>&1 || system_install "Python 3 with pip" pip; }
+
+# browser_path Chromium|Firefox — prints the one that the tests would use, or nothing.
+browser_path() { node -e "import('./tools/browsers.mjs').then((found) => console.log(found.find$1() ?? ''))"; }
+
+# need_browser NAME TOOL VARIABLE
+need_browser() {
+  need_node
+  [[ -z $(browser_path "$1") ]] || return 0
+  [[ -z ${!3:-} ]] || fail "$3 is '${!3}', but there is no such program. Correct it, or unset it."
+  system_install "$1" "$2"
 }
 
+need_chromium() { need_browser Chromium chromium LAB_CHROMIUM; }
+
+need_firefox() { need_browser Firefox firefox LAB_FIREFOX; }
+
+# It only makes the browser tests faster.
 want_headless_shell() {
   command -v chromium-headless-shell >/dev/null ||
-    (apt_install "Chromium's headless shell" chromium-headless-shell 2>/dev/null) ||
-    say "the browser tests run faster with chromium-headless-shell installed"
+    (system_install "Chromium's headless shell" headless-shell 2>/dev/null) || true
 }
-
-need_firefox() { command -v firefox-esr >/dev/null || apt_install "Firefox ESR" firefox-esr; }
 
 # Not every system has WebKit's driver to install; its tests skip themselves without it.
 want_webkit() {
   if command -v WebKitWebDriver >/dev/null && command -v Xvfb >/dev/null; then return; fi
-  (apt_install "WebKit's driver, and a screen that nobody sees" webkit2gtk-driver xvfb) ||
-    say "the tests in WebKit are skipped"
+  (system_install "WebKit's driver with Xvfb" webkit) || say "the tests in WebKit are skipped"
 }
 
 # The version that Trunk.toml names.
@@ -244,10 +258,10 @@ need_jdk() {
   local program have version='(javac|version) "?([0-9]+)'
   for program in javac java; do
     have=$($program -version 2>&1) ||
-      lacks "A JDK $jdk_major_min or newer is missing. On Debian or Ubuntu install it with:" \
-        "  sudo apt-get install openjdk-17-jdk-headless"
+      lacks "A JDK $jdk_major_min or newer is missing. $(install_advice jdk)"
     if [[ ! $have =~ $version ]] || ((BASH_REMATCH[2] < jdk_major_min)); then
-      lacks "A JDK $jdk_major_min or newer is needed; $program -version says: $have"
+      lacks "A JDK $jdk_major_min or newer is needed; $program -version says: $have" \
+        "Get one from https://adoptium.net"
     fi
   done
 }
@@ -255,7 +269,7 @@ need_jdk() {
 # need_jars POM WHAT — from Maven's own repository if they are there, else from the network. Sets jars.
 need_jars() {
   local pom=$1 home
-  command -v mvn >/dev/null || lacks "Maven is missing. On Debian or Ubuntu install it with: sudo apt-get install maven"
+  command -v mvn >/dev/null || lacks "Maven is missing. $(install_advice maven)"
   home=$cache/kafka-$(digest <"$pom")
   jars=$home/jars
   [[ ! -e $home/done ]] || return 0
@@ -289,7 +303,7 @@ want_python_client() {
     say "the Python programs are skipped"
 }
 
-need_python_venv() { python3 -c 'import ensurepip' 2>/dev/null || apt_install "Python's venv" python3-venv; }
+need_python_venv() { python3 -c 'import ensurepip' 2>/dev/null || system_install "Python's venv" venv; }
 
 ruff_version=0.17.8
 
@@ -297,7 +311,7 @@ need_ruff() {
   local home=$cache/ruff-$ruff_version
   export PATH="$home/bin:$PATH"
   [[ $(ruff --version 2>/dev/null) != "ruff $ruff_version" ]] || return 0
-  python3 -m pip --version >/dev/null 2>&1 || apt_install "Python's pip" python3-pip
+  need_pip
   step "installing Ruff (seconds, once)" \
     python3 -m pip install -U --only-binary :all: --target "$home" "ruff==$ruff_version"
 }
@@ -315,7 +329,7 @@ need_mdbook() {
 # MkDocs Material, for the test that embeds the lab in a real course site. Sets LAB_MKDOCS to its packages' folder.
 need_mkdocs() {
   local requirements=tests/browser/support/mkdocs-requirements.txt
-  python3 -m pip --version >/dev/null 2>&1 || apt_install "Python's pip" python3-pip
+  need_pip
   LAB_MKDOCS=$cache/mkdocs-$(python3 --version | cat - $requirements | digest)
   export LAB_MKDOCS
   [[ ! -e $LAB_MKDOCS/done ]] || return 0

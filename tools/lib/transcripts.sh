@@ -22,5 +22,5 @@ record_transcript() (
 
 # Compares the recordings with the output of 'kafka-lab shell', which the Rust tests compare with Kafka's.
 compare_transcripts() {
-  LAB_TRANSCRIPTS=$work cargo test --quiet --locked --workspace --test it -- shell::transcripts
+  LAB_TRANSCRIPTS=$work cargo test --quiet --locked --test it -- shell::transcripts
 }

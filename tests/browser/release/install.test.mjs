@@ -8,7 +8,8 @@ import { createInterface } from "node:readline";
 import { test } from "node:test";
 
 import { serve } from "../../../tools/server.mjs";
-import { ROOT, SITE, closeClean, findProgram, useLab } from "../harness.mjs";
+import { findProgram } from "../../../tools/browsers.mjs";
+import { ROOT, SITE, closeClean, useLab } from "../harness.mjs";
 import { attack, openCanvas } from "../support/canvas.mjs";
 import { labFrame, openHost } from "../support/embed.mjs";
 import { TARGET } from "../support/measures.mjs";
@@ -151,12 +152,12 @@ test("an installation from Git builds the site, and packs it although Git ignore
   writeFileSync(join(clone, "lab"), `set -e; [[ $1 == build ]]; mkdir -p dist tools/own
     echo {} >tools/own/package.json
     echo '{"lockfileVersion": 3, "packages": {"": {}}}' >tools/own/package-lock.json
-    npm ci --prefix tools/own
+    npm ci --prefix "$(pwd -P)/tools/own"
     echo '<meta name="kafka-lab-files">' >dist/index.html`);
   for (const words of [["init"], ["add", "."], ["commit", "--message=The package"]]) {
     user.run("git", "-C", clone, "-c", "user.name=Test", "-c", "user.email=test@example.org", ...words);
   }
-  user.run("npm", "install", "--global", "--install-links", `git+file://${clone}`);
+  user.run("npm", "install", "--global", "--install-links", "--allow-git=root", `git+file://${clone}`);
   user.run(COMMAND, "--copy", "lab");
   assert.deepEqual(listing(join(user.home, "lab")), ["index.html"]);
 });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { LESSONS, ROOT, closeClean, everyNth } from "../harness.mjs";
+import { IS_QUICK, LESSONS, ROOT, closeClean, everyNth } from "../harness.mjs";
 import { headline, search } from "../support/checker.mjs";
 import { click, tabAndEnter } from "../support/input.mjs";
 import { LAYOUT_SCENES, areInView, controlsAreInReach } from "../support/layout.mjs";
@@ -11,8 +11,10 @@ import { seekToEnd } from "../support/stage.mjs";
 import { readOn, walkSteps } from "../support/steps.mjs";
 import { attack } from "../support/workshop.mjs";
 
+const WALKED = IS_QUICK ? ["04", "05a"] : LESSONS;
+
 /** Half of the scenes that have steps, dealt alternately so that both test files take about as long. */
-export const halfOfLessons = (half) => LESSONS.filter((_, index) => index % 2 === half);
+export const halfOfLessons = (half) => WALKED.filter((_, index) => index % 2 === half);
 
 async function playOpening(page) {
   const before = await page.locator(".hook-outcome").allTextContents();

@@ -1,9 +1,10 @@
 // Firefox, driven over WebDriver BiDi.
 import puppeteer from "puppeteer-core";
 
-import { TIMEOUT_MS, findProgram, macPaths } from "../harness.mjs";
+import { findFirefox } from "../../../tools/browsers.mjs";
+import { TIMEOUT_MS } from "../harness.mjs";
 
-const executablePath = findProgram("firefox-esr", "firefox", ...macPaths("Firefox", "firefox"));
+const executablePath = findFirefox();
 
 /** A test's `skip` option. */
 export const skip = !executablePath && "not installed: Firefox";

@@ -131,7 +131,7 @@ impl History {
             Some(last) if self.readings.trailing_zeros() < self.merges => *last = last.merged(sample),
             _ => {
                 if samples.len() == SAMPLES_MAX {
-                    *samples = samples.chunks_exact(2).map(|pair| pair[0].merged(pair[1])).collect();
+                    *samples = samples.as_chunks().0.iter().map(|[first, second]| first.merged(*second)).collect();
                     self.merges += 1;
                 }
                 samples.push(sample);

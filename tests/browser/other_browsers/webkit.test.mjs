@@ -7,7 +7,8 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
-import { ROOT, TIMEOUT_MS, everyNth, findProgram, startSite } from "../harness.mjs";
+import { findProgram } from "../../../tools/browsers.mjs";
+import { ROOT, TIMEOUT_MS, everyNth, startSite } from "../harness.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { continueToQuestion } from "../support/steps.mjs";
 import { until } from "../support/waiting.mjs";

@@ -1,0 +1,19 @@
+// Every lesson opens, and draws its opener and its first step.
+import { test } from "node:test";
+
+import { LESSONS, closeClean, useLab } from "../harness.mjs";
+import { goToStep, stepRoutes } from "../support/steps.mjs";
+
+const lab = await useLab();
+
+test("every lesson opens", async () => {
+  const page = await lab.open("#/glossary", { reducedMotion: true, inside: false });
+  for (const scene of LESSONS) {
+    await page.evaluate((hash) => { location.hash = hash; }, `#/${scene}`);
+    await page.locator(`.beats a[href*="#/${scene}/"]`).first().waitFor();
+    await page.locator(".hook svg text").first().waitFor({ state: "attached" });
+    await goToStep(page, (await stepRoutes(page))[0]);
+    await page.locator(".stage-column svg text").first().waitFor({ state: "attached" });
+  }
+  await closeClean(page);
+});
