@@ -14,11 +14,11 @@ impl<T> Same<T> for T {}
 /// Unlike a type annotation, this allows no coercion.
 fn exact<Released>(_: impl Same<Released>) {}
 
-mod release_62dffd37 {
+mod release_e5477b67 {
     use super::{Auto, exact};
     use kafka_lab::*;
 
-    include!("62dffd37/all.rs.in");
+    include!("e5477b67/all.rs.in");
 
     /// This field's type has no path, so a program can only use its traits.
     fn unnameable(parting: Parting) -> impl Auto + Copy + Eq + std::fmt::Debug + std::fmt::Display {
