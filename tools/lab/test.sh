@@ -2,7 +2,7 @@
 # usage: ./lab test [PART…]
 #
 # Without a part, the quick checks:
-#   core       the core's integration tests, with small samples
+#   core       the core's integration tests, with small samples, and the unit tests of Kafka's rules
 #   smoke      in Chromium, on the development build: every scene opens, and two scenes and the guided brief are played
 # 'ci' stands for what .ci/run adds to those:
 #   rust       every Rust test, including the release gates and Kafka's recordings
@@ -47,7 +47,9 @@ for word in "$@"; do
     full) export LAB_FULL=1 ;;
     release) parts+=("${release[@]}") ;;
     native) parts+=(rust lint) ;;
-    core | smoke | lint | rust | scenes | features | site | chromium | browser | trunk | interop | fuzz) parts+=("$word") ;;
+    core | smoke | lint | rust | scenes | features | site | chromium | browser | trunk | interop | fuzz)
+      parts+=("$word")
+      ;;
     *.test.mjs)
       [[ $word == /* ]] || word=$came_from/$word
       [[ -f $word ]] || wrong "there is no file '$word'"
@@ -85,10 +87,12 @@ test_lint() {
   check "Ruff" ruff check --quiet --no-cache tests tools web
 }
 
-# A crate's unit tests would compile it a second time. The skipped tests are exhaustive, so they can't take a sample.
+# A crate's unit tests compile it a second time, so only the rules' own run here.
+# The skipped tests are exhaustive, so they can't take a sample.
 test_core() {
   check "the core's tests" env LAB_QUICK=1 cargo test --quiet --locked --no-fail-fast --test '*' -- \
     --skip without_leader_epochs_a_follower_cuts --skip each_guard_is_for_something --skip changing_a_blamed_setting
+  check "Kafka's rules" cargo test --quiet --locked --lib --all-features -p kafka-lab-model -p kafka-lab-workspace-hack
 }
 
 test_rust() { check "Rust tests" cargo test --quiet --locked --workspace --no-fail-fast; }
@@ -188,7 +192,7 @@ precompile() {
   if [[ $current == rust && $later == *" lint "* ]]; then in_background clippy_native; fi
   if [[ $current == rust && $later == *" scenes "* ]]; then build_dev_site_during_tests; fi
   if [[ $current == core && $later == *" smoke "* ]]; then build_dev_site_during_tests; fi
-  if [[ $current == lint && $later == *" trunk site "* ]]; then
+  if [[ $current == lint && $later == *" site "* ]]; then
     if site_is_cached; then
       in_background clippy_wasm
     else
