@@ -30,7 +30,7 @@ async function comeBack(saved) {
 
 /** Settings that were added since are ignored. */
 async function assertDesign(page) {
-  await page.getByRole("button", { name: /^topic mail-retry/ }).waitFor();
+  await page.getByRole("button", { name: /^retry topic mail-retry/ }).waitFor();
   await tab(page, "As text");
   const shown = (await page.locator("#design-text").inputValue()).split("\n");
   const saved = String(sample("fulfilment.design.txt")).split("\n").slice(1);
