@@ -40,7 +40,7 @@ async function watchAll(page, shoot) {
 
 async function tour(page, shoot) {
   await shoot();
-  const opening = page.locator(".hook-controls .primary");
+  const opening = page.locator(".hook-demo");
   await press(opening);
   await page.waitForFunction(() => [...document.querySelectorAll(".hook-outcome")].every((told) => told.textContent));
   await shoot();

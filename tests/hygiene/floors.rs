@@ -15,7 +15,7 @@ const LAYERS: [(&str, &str); 10] = [
     (
         "view",
         "queries batch_bytes metrics explain narration refusal summary frame cluster external menu close_up fold live \
-         drill goal words ideas link shared_run served manual",
+         drill goal words ideas actions link shared_run served manual",
     ),
     ("checker", "checker worst_case"),
     ("inspect", "inspect cleanup"),

@@ -99,8 +99,6 @@ pub mod scene {
     pub const WRONG: &str = "No, it\u{2019}s ";
     pub const WRONG_YES_OR_NO: &str = "The right answer is ";
     pub const SHOWN: &str = "It\u{2019}s ";
-    /// Before the sentence about an event that came before the question.
-    pub const EARLIER: &str = "It was settled earlier: ";
     pub const SEE_EVENT: &str = "See where that is decided";
     pub const ASK_AGAIN: &str = "Try again";
     pub const ANSWER_FIRST: &str = "Answer first, or press \u{201c}Show me\u{201d}.";
@@ -113,7 +111,6 @@ pub mod scene {
     pub const UNKNOWN: &str = "not known yet";
     pub const DONE: &str = "That was the last main step. Press \u{201c}Continue\u{201d} to try things yourself. ";
     pub const LESSON_ENDS: &str = "This is the lesson's last step. ";
-    pub const BY_PARAGRAPH: &str = "\u{201c}Continue\u{201d} plays the next paragraph.";
     pub const TO_QUESTION: &str = "Question";
     pub const DEEPER_FIRST: &str = "Or go deeper first.";
 }
@@ -155,11 +152,14 @@ pub mod wires {
 }
 
 pub mod hook {
-    /// The field for a key, and what a record with it is worth.
-    pub const KEY: &str = "Customer";
-    pub const TRY_KEY: &str = "Which partition an order goes to";
-    pub const VALUE: &str = "+10";
-    pub const LABEL: &str = "Two versions of the same run";
+    pub const LABEL: &str = "Opening experiment";
+    pub const RESET: &str = "Start over";
+    pub const DEMONSTRATE: &str = "Do it for me";
+    pub const DEMONSTRATED: &str = "That is one way. Now try your own.";
+    pub const WON: &str = "You did it.";
+    pub const NOT_YET: &str = "Not there yet.";
+    pub const LOST: &str = "Not this time. Your next move starts over.";
+    pub const REFUSED: &str = "That can't be done right now.";
 }
 
 pub mod practice {
@@ -328,88 +328,26 @@ pub mod metrics {
     pub const IN_WORDS: &str = "All changes so far";
 }
 
+pub mod handling {
+    pub const LABEL: &str = "Actions in the picture";
+    pub const BACK: &str = "Back to the story";
+    pub const RESUME: &str = "End the experiment";
+    pub const LEFT_STORY: &str =
+        "You're experimenting, so the text above may no longer match the picture. Each action plays for up to 20 s.";
+    pub const PREDICT_FIRST: &str = "Answer the question first. Then you can experiment.";
+}
+
 pub mod acting {
     pub const LABEL: &str = "Change something here";
     pub const BACK: &str = "Back to the lesson";
     pub const COMPARE: &str = "Compare the two runs";
     pub const FORKED: &str = "Your own run, from event ";
     pub const OWN_SCRIPT: &str = "This is a separate run. The lesson is unchanged.";
-    /// Alone, and beside who does it.
-    pub const SEND: (&str, &str) = ("Send", "send");
-    pub const DELETE_KEY: (&str, &str) = ("Delete", "delete");
-    pub const FLUSH: &str = "flush";
-    pub const END_PROGRAM: &str = "end the program";
-    pub const LET: &str = "Let";
-    pub const FETCH: &str = "fetch";
-    pub const POLL: &str = "poll";
-    pub const HAS_FETCHED: &str = "waiting for a reply";
     /// On its button, while it can't.
     pub const WAITS: &str = "It is already waiting for new records.";
-    pub const COMMIT: &str = "commit";
-    pub const BEGIN: &str = "begin a transaction";
-    pub const ONCE_MORE: &str = "again";
-    pub const ABORT: &str = "abort";
-    pub const LOSE_REPLY: &str = "lose its next reply";
-    pub const SEEK: &str = "seek";
-    pub const RUN: &str = "run";
-    pub const RULE: &str = "rule";
-    pub const KEEP: &str = "switch to a log";
-    pub const DELETE: &str = "switch to a queue";
-    pub const TIME: &str = "time";
-    pub const PASSES: &str = "wait 100 ms";
-    pub const LET_PASS: &str = "Wait 100 ms";
-    pub const PASSES_SECOND: &str = "wait 1 s";
-    pub const LET_PASS_SECOND: &str = "Wait 1 s";
-    pub const PASSES_DAY: &str = "wait a day";
-    pub const LET_PASS_DAY: &str = "Wait a day";
-    pub const RESTART: &str = "crash and restart";
-    pub const PASSES_LONG: &str = "wait 10 s";
-    pub const LET_PASS_LONG: &str = "Wait 10 s";
-    pub const GROUP: &str = "group";
-    pub const TOPIC: &str = "topic";
-    pub const ONE_MORE: &str = "add a partition";
     pub const UNDO: &str = "Undo";
-    pub const DELIVER: (&str, &str) = ("Deliver", "deliver");
-    pub const DROP: (&str, &str) = ("Drop", "drop");
     pub const UPON: &str = "more controls";
     pub const NOTHING: &str = "Nothing can be changed here right now.";
-    pub const LINK: &str = "link";
-    pub const MESSAGES: &str = "messages";
-    pub const MARK: &str = "high watermark";
-    pub const RULES: &str = "settings and rules";
-    pub const IN_SYNC: &str = "ISR";
-    pub const CRASH: &str = "crash";
-    pub const LOSE_POWER: &str = "cut the power (loses what isn't on disk)";
-    pub const START: &str = "start";
-    pub const STOP: &str = "stop cleanly";
-    pub const FREEZE: &str = "freeze";
-    pub const THAW: &str = "thaw";
-    pub const FENCE: &str = "fence (declare it dead)";
-    pub const SLOW_DISK: &str = "slow its disk";
-    pub const FAST_DISK: &str = "restore its disk speed";
-    pub const WIPE: &str = "wipe its disk";
-    pub const SYNC: &str = "write everything to disk";
-    pub const LEARN: &str = "fetch metadata";
-    pub const HEARTBEAT: &str = "send a heartbeat";
-    pub const REGISTER: &str = "register";
-    pub const CHECK_ISR: &str = "check the in-sync replicas";
-    pub const CUT_OFF: &str = "cut off from everyone";
-    pub const CONNECT: &str = "reconnect";
-    pub const CUT: (&str, &str) = ("cut", "drops messages");
-    pub const HEAL: &str = "restore";
-    pub const HOLD: (&str, &str) = ("hold", "delays messages");
-    pub const RELEASE: &str = "release";
-    pub const CUT_BOTH: &str = "cut both ways";
-    pub const HEAL_BOTH: &str = "restore both ways";
-    pub const LOSE_FETCH: &str = "drop the next fetch";
-    pub const LOSE_FETCH_REPLY: &str = "drop the next fetch reply";
-    pub const LOSE_NEXT_TOO: &str = "drop the next one of its kind";
-    pub const ADD_REPLICA: &str = "add a replica";
-    pub const REMOVE_REPLICA: &str = "remove its replica";
-    pub const ELECT_PREFERRED: &str = "elect the preferred leader";
-    pub const ELECT_UNCLEAN: &str = "elect any live replica";
-    pub const COMMIT_RULE: &str = "commit rule:";
-    pub const TRUNCATION_RULE: &str = "truncation rule:";
     pub const SAME: &str = "Nothing is different yet.";
     pub const DIFFERS: &str = "First difference in your run: ";
     /// Where the same happens at another time.

@@ -5,8 +5,8 @@
   const VERSION = 1;
   // What goes into the frame's address as it stands. `beat` and `theme` may change while the frame is there.
   const OPTIONS = ["beat", "panels", "controls", "autoplay", "lang", "text", "run", "at", "brief", "design", "surprise",
-    "params", "only", "storage", "attempt", "pass", "activity"];
-  const SWITCHES = ["controls", "autoplay", "only", "storage"];
+    "params", "only", "storage", "attempt", "pass", "activity", "experiments"];
+  const SWITCHES = ["controls", "autoplay", "only", "storage", "experiments"];
   const OWN_SCRIPT = document.currentScript?.src ?? document.querySelector('script[src$="/embed.js"]')?.src;
   const FIRST_HEIGHT_PX = 420;
   const HEIGHT_MOST_PX = 20_000;

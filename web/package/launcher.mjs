@@ -34,7 +34,7 @@ const nextItem = () => current && course.items.at(course.items.indexOf(current.i
  */
 function loadFrame(item) {
   const options = new URLSearchParams({
-    ...(item.kind === "lesson" ? { panels: "prose" } : { beat: item.id.split("/")[1], only: "1" }),
+    ...(item.kind === "lesson" ? { panels: "prose", experiments: "1" } : { beat: item.id.split("/")[1], only: "1" }),
     ...(item.kind === "drill" && { params: `seed=${course.seed}` }),
     fit: "1",
     attempt: record.attempt(item),

@@ -228,7 +228,9 @@ fn every_step_of_the_course_has_a_subject_and_every_scene_a_summary() {
 #[test]
 fn the_first_scene_grows_into_the_sandboxs_cluster() {
     let parts = |run: &Arc<Run>| {
-        let state = lesson_frame(&mut FoldedRun::new(Arc::clone(run)), (run.len(), None), &[], Terms::ALL).state;
+        // The scene goes on to crash a broker.
+        let moment = run.moment_of_mark("shop-open").unwrap_or(run.len());
+        let state = lesson_frame(&mut FoldedRun::new(Arc::clone(run)), (moment, None), &[], Terms::ALL).state;
         let replicas = state.brokers.iter().flat_map(|broker| {
             broker.replicas.iter().map(|row| format!("{} in {:?}: {:?}", row.partition, broker.zone, row.role))
         });

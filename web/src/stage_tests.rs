@@ -124,7 +124,7 @@ fn logs_stay_in_place_from_stop_to_stop() {
     // A log only moves where the stage has no room for what the steps before and after draw around it.
     expect![[r#"
         tracer: [0, 0, 0] moves in 12 stops
-        01: [0, 0, 0] moves in 19 stops
+        01: [0, 0, 1] moves in 19 stops
         01a: [1, 1, 1] moves in 16 stops
         02: [1, 0, 1] moves in 19 stops
         02a: [0, 0, 0] moves in 20 stops

@@ -10,7 +10,7 @@ const lab = await useLab();
 /** The line of the program that runs. */
 const running = (page) => page.locator(".program-line.runs");
 const goTo = (page, step) => page.evaluate((hash) => { location.hash = hash; }, `#/01a/${step}`);
-const nextStep = (page) => page.locator(".beat.open .beat-controls").getByText("Continue", { exact: true });
+const nextStep = (page) => page.locator(".beat.open .continue");
 
 test("the line that runs is marked in each language, and the language is remembered", async () => {
   const page = await lab.open("#/01a/connect");

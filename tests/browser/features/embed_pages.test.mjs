@@ -27,7 +27,7 @@ test("the tools, an incident and an opener work in a frame", async (t) => {
     await assertInView(frame, ...parts);
     assert.deepEqual(await messages(page, "error"), []);
   }
-  await frame.locator(".hook-controls .primary").click();
+  await frame.locator(".hook-demo").click();
   await frame.locator(".hook-outcome", { hasText: /\w/ }).first().waitFor();
   await closeClean(page);
 });

@@ -12,14 +12,15 @@ const open = (route, options) => lab.open(route, { inside: false, reducedMotion:
 
 test("the tools are behind one button, which remembers its state", async () => {
   const page = await open("#/01/append");
-  const buttons = () => page.locator(".stage-column :is(button, select, summary):visible").allInnerTexts();
+  const buttons = () => page.locator(".stage-column :is(button, select, summary):not(.handle):visible")
+    .allInnerTexts();
   assert.deepEqual(await buttons(), ["Play", "Look inside"]);
   await page.getByRole("button", { name: "Look inside", expanded: false }).click();
   await page.reload();
   await appRuns(page);
   await page.getByRole("tab", { name: "Story" }).waitFor();
   await page.locator(".acts summary").click();
-  await page.getByRole("button", { name: "Send cy +30" }).click();
+  await page.locator(".acts").getByRole("button", { name: "Send cy +30" }).click();
   await page.locator('.stage [data-key^="cell/"]', { hasText: "cy" }).waitFor();
   await page.getByRole("button", { name: "Look inside", expanded: true }).click();
   await page.getByRole("button", { name: "Back to the lesson" }).click();
@@ -48,8 +49,7 @@ for (const look of LOOKS) {
     await record.and(page.locator(":focus")).waitFor();
     await page.keyboard.press("Enter");
     await popover.waitFor();
-    await page.keyboard.press("Tab");
-    await page.keyboard.press("Enter");
+    for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
     await page.getByRole("tab", { name: "Why", selected: true }).waitFor();
     await closeClean(page);
   });

@@ -1,60 +1,99 @@
-// The experiments that open a scene.
+// The toys that open the lessons. The content compiler checks each one's ways to win and to lose in the engine.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 
-import { closeClean, useLab } from "../harness.mjs";
+import { LESSONS, ROOT, closeClean, everyNth, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
 import { animationFrames } from "../support/waiting.mjs";
+import { button } from "../support/workshop.mjs";
 
 const lab = await useLab();
 
 const inWords = (page) => page.locator(".stage-words").allTextContents();
+const verdict = (page, hasText) => page.locator(".hook-verdict", { hasText }).waitFor();
 
-test("a scene's opening waits for its button, then plays in two worlds", async () => {
+async function play(page, moves) {
+  for (const [label, key] of moves.map((move) => move.split(": "))) {
+    if (key) await page.getByRole("textbox").fill(key);
+    await button(page, label).click();
+  }
+}
+
+for (const scene of everyNth(4, LESSONS.filter((scene) => !["01", "why-fast"].includes(scene)))) {
+  test(`the opener of ${scene} can be lost, and then won`, async () => {
+    const source = readFileSync(join(ROOT, "web/content", scene, "scene.toml"), "utf8");
+    const moves = (name) => JSON.parse(source.match(new RegExp(`^${name} = (.*)`, "m"))[1]);
+    const page = await lab.open(`#/${scene}`, { reducedMotion: true });
+    await play(page, moves("lose"));
+    await verdict(page, /^Not /);
+    await button(page, "Start over").click();
+    await play(page, moves("win"));
+    await verdict(page, "You did it");
+    await closeClean(page);
+  });
+}
+
+test("an opener waits for a move, and makes it in both worlds", async () => {
   const page = await lab.open("#/02", { reducedMotion: true });
   const first = await inWords(page);
   await animationFrames(page, 15);
   assert.deepEqual(await inWords(page), first);
-
-  await page.getByRole("button", { name: "Start three readers, one of them late" }).click();
-  await page.waitForFunction(() => {
-    const outcomes = [...document.querySelectorAll(".hook-outcome")].map((outcome) => outcome.textContent);
-    return outcomes.length === 2 && outcomes[0].includes("got 0 of 6") && outcomes[1].includes("got 6 of 6");
-  });
-  const [queue, log] = await inWords(page);
-  assert.match(queue, /no records, next offset 6/, "the queue has nothing");
-  assert.match(log, /offsets 0 to 5/, "the log has everything");
+  await play(page, ["Let c1 and c2 read", "Send an order", "Start a third reader"]);
+  await verdict(page, "You did it");
+  assert.match(String(await page.locator(".hook-outcome").allTextContents()), /Queue.*got 1 of 7.*Log.*got 7 of 7/);
+  await axeFindsNothing(page, "an opener");
+  await button(page, "Start over").click();
+  assert.deepEqual(await inWords(page), first);
   await closeClean(page);
 });
 
-test("a key that is typed becomes a partition, and the record goes there", async () => {
+test("a key that is typed becomes a partition, and stays text", async () => {
   const page = await lab.open("#/03");
-  const send = async (key) => {
-    await page.getByLabel("Customer").fill(key);
-    await page.getByRole("button", { name: "Send an order" }).click();
-  };
-  await send("ada");
-  assert.match(await page.locator(".hook-outcome").innerText(), /313,287,821.*partition 2/s);
   const said = (words) => page.locator(".stage-words", { hasText: words }).waitFor({ state: "attached" });
-  await said(/Partition 2[^:]*: offset 0/);
-  await send("bo");
+  await play(page, ["Send an order: ada"]);
+  await page.locator(".hook-outcome", { hasText: "partition 2" }).waitFor();
+  await page.locator(".stage-canvas", { hasText: "313,287,821" }).waitFor();
+  await play(page, ["Send an order: bo"]);
   await said(/Partition 0[^:]*: no records[^]*Partition 1[^:]*: offset 0/);
+  await page.getByLabel("Customer").fill("Zoë #1 {}");
+  await page.keyboard.press("Enter");
+  await said("Zoë #1 {}");
   await closeClean(page);
 });
 
-test("05a opens with a log that shrinks to the same table, and only then compares it with delete", async () => {
+test("05a opens with a log that shrinks to the same table, and leaves its holes in place", async () => {
   const page = await lab.open("#/05a");
-  const [worlds, press] = [page.locator(".hook-world"), page.locator(".hook-controls .primary")];
-  const texts = async (selector) => (await worlds.first().locator(selector).allTextContents()).map((it) => it.trim());
-  await page.locator('[data-key^="cell/"]').nth(9).waitFor();
-  assert.equal(await worlds.count(), 1);
-  await press.click();
-  await page.getByRole("button", { name: /^Compare with the default/ }).waitFor();
+  const texts = async (selector) => (await page.locator(selector).allTextContents()).map((text) => text.trim());
+  await play(page, ["Let the cleaner run"]);
+  await verdict(page, "Not there yet");
   await page.locator('[data-key^="table-row/c2/"]').nth(3).waitFor();
   assert.deepEqual(await texts('[data-key^="cell/"] .cell-key'), ["cy", "bo", "ada", "dee"]);
-  assert.deepEqual((await texts('[data-key^="offset/"]')).slice(0, 6), ["0–2", "3", "4–6", "7", "8", "9"]);
+  assert.equal((await texts('[data-key^="offset/"]')).slice(0, 10).join(""), "0123456789");
   const table = async (consumer) => (await texts(`[data-key^="table-row/${consumer}/"]`)).sort();
   assert.deepEqual(await table("c2"), await table("c1"));
-  await press.click();
-  await worlds.nth(1).getByRole("status").getByText(/c2 gets 1 of 4/).waitFor();
+  await closeClean(page);
+});
+
+test("sliding linger.ms plays the orders again", async () => {
+  const page = await lab.open("#/why-fast", { reducedMotion: true });
+  await page.getByRole("slider").press("End");
+  await verdict(page, "Not this time");
+  await page.getByRole("slider").fill("4");
+  await verdict(page, "You did it");
+  await closeClean(page);
+});
+
+test("on a phone, each picture starts in the upper half of the screen, under its controls and outcome", async () => {
+  const page = await lab.open("#/glossary", { width: 390, reducedMotion: true });
+  for (const scene of LESSONS) {
+    await page.goto(`${lab.address}#/${scene}`);
+    await page.locator(`.beats a[href*="#/${scene}/"]`).first().waitFor();
+    const [controls, outcome, picture] = await Promise.all([".hook-controls", ".hook-outcome", ".hook svg"]
+      .map((selector) => page.locator(selector).first().boundingBox()));
+    assert.ok(controls.y > 0 && outcome.y > controls.y && picture.y > outcome.y && picture.y < 844 / 2,
+      `${scene} starts at ${picture.y}`);
+  }
   await closeClean(page);
 });

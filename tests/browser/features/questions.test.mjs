@@ -92,7 +92,7 @@ describe("a question about brokers", () => {
     const answer = await judged(page);
     assert.ok(answer.right, answer.said);
     assert.match(answer.said, /^Right, it’s brokers 1 and 2\./);
-    assert.match(answer.said, /\.\s+Controller k1 fences broker 3\./);
+    assert.doesNotMatch(answer.said, /Controller k1 fences/, "the deciding event isn't quoted");
     await closeClean(page);
   });
 
@@ -163,7 +163,8 @@ describe("a question about what comes of a record", () => {
     await verdict(page).waitFor();
     const { said, right } = await told(page);
     assert.ok(right, said);
-    assert.match(said, /NOT_ENOUGH_REPLICAS/);
+    assert.match(said, /^Right, it fails\./);
+    await page.locator(".beat.open").getByText("With one of three").waitFor();
     await closeClean(page);
   });
 });
@@ -186,7 +187,6 @@ describe("the question of the second beat's mark", () => {
     const said = await verdict(page).innerText();
     if (right) assert.match(said, new RegExp(`Right, it’s ${leader}`));
     else assert.match(said, new RegExp(`No, it’s ${leader}.\\s+You said ${answer}`));
-    assert.match(said, right ? /\.\s+Broker 1 moves the high watermark/ : /You said/);
   }
 
   test("End stops at the question, and \"Show me\" reveals the answer", async () => {

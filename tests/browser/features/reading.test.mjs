@@ -1,4 +1,4 @@
-// Moving through a lesson: by Continue, by scrolling and by address.
+// Moving through a lesson: by the column's button and by address.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 
@@ -6,7 +6,7 @@ import { appRuns, closeClean, useLab } from "../harness.mjs";
 import { areInView } from "../support/layout.mjs";
 import { isStill, moment } from "../support/stage.mjs";
 import { goToStep, readOn } from "../support/steps.mjs";
-import { layoutSettled, pauseClock } from "../support/waiting.mjs";
+import { pauseClock } from "../support/waiting.mjs";
 
 const lab = await useLab();
 
@@ -17,7 +17,7 @@ test("the steps are walked through with Continue, and every step is reached by i
     await readOn(page);
     await isStill(page);
     ends.push([new URL(page.url()).hash, await moment(page)]);
-    const on = page.getByRole("link", { name: "Continue" });
+    const on = page.locator(".beat-controls a.continue");
     if (await on.count() === 0) break;
     await on.click();
     await page.waitForFunction((hash) => location.hash !== hash, ends.at(-1)[0]);
@@ -51,32 +51,28 @@ test("a link may name an event, and stands there", async () => {
 });
 
 describe("a step is read", () => {
-  const isToCome = (page) => page.locator(".beat.open .piece.to-come").count();
   /** At the second of its sentences, with room to scroll. */
   const begin = async (options) => {
     const page = await lab.open("#/04/pull", options);
-    await page.locator(".beat.open .piece.to-come").first().waitFor();
+    await page.locator(".beat.open .piece.to-come").first().waitFor({ state: "attached" });
     return page;
   };
 
-  test("on by scrolling to its next sentence", async () => {
+  test("as it plays, although all of it is printed", async () => {
     const page = await begin({ width: 820 });
-    const left = await isToCome(page);
-    await isStill(page);
-    // Scrolling is ignored for the first 600 ms, as measured by the events' own timestamps.
-    await page.waitForFunction(() => new Event("wheel").timeStamp > 600);
-    await page.mouse.move(400, 900);
-    for (let turn = 0; turn < 12 && await isToCome(page) === left; turn += 1) {
-      await page.mouse.wheel(0, 60);
-      await layoutSettled(page);
-    }
-    assert.equal(await isToCome(page), left - 1);
+    const shown = page.locator(".beat.open .piece:visible");
+    assert.equal(await shown.count(), 1);
+    await page.getByRole("link", { name: "Send cy +70" }).click();
+    await shown.nth(1).waitFor();
+    assert.equal(await shown.count(), 2);
+    await page.emulateMedia({ media: "print" });
+    assert.equal(await shown.count(), 3);
     await closeClean(page);
   });
 
   test("and stays where the reader has scrolled to, while its parts still come", async () => {
     const page = await begin({ width: 390, clock: "manual" });
-    await page.locator(".beat-controls").getByRole("link", { name: "Continue" }).waitFor();
+    await page.locator(".beat-controls a.continue").waitFor();
     await pauseClock(page);
     await goToStep(page, "#/04/majority");
     await page.clock.runFor(50);
@@ -121,7 +117,7 @@ test("a link to an event of an older engine opens at its step", async () => {
 test("the story's latest line is in view, also when the latest event can't be told yet", async () => {
   const page = await lab.open("#/04/pull", { reducedMotion: true });
   await page.locator(".story-line[aria-current]").waitFor();
-  await page.locator(".beat-controls").getByRole("link", { name: "Continue" }).click();
+  await page.locator(".beat-controls a.continue").click();
   await page.locator(".story-line[aria-current]", { hasText: "Broker 1 writes 1 record" }).waitFor();
   await areInView(page, ".story-line[aria-current]");
   await closeClean(page);

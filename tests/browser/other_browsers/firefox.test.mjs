@@ -44,7 +44,7 @@ test("scene 02 plays in Firefox, from its hook into its first step", { skip }, a
   await page.setViewport({ width: 1440, height: 900 });
   await page.goto(`${site.address}02/`, { waitUntil: "load" });
   await page.waitForFunction(() => document.documentElement.dataset.app === "running");
-  await page.locator(".hook-controls .button.primary").click();
+  await page.locator(".hook-demo").click();
   const both = () => {
     const outcomes = [...document.querySelectorAll(".hook-outcome")].map((outcome) => outcome.textContent);
     return outcomes[0].includes("got 0 of 6") && outcomes[1].includes("got 6 of 6");

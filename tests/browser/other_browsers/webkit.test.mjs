@@ -92,7 +92,7 @@ describe("in WebKit", () => {
     // Only what is in view runs: both worlds are.
     await ask("POST", `${session}/window/rect`, { x: 0, y: 0, width: 1500, height: 1000 });
     await go("02/");
-    await click(".hook-controls .button.primary");
+    await click(".hook-demo");
     await until(() => run(() => {
       const outcomes = [...document.querySelectorAll(".hook-outcome")].map((outcome) => outcome.textContent);
       return outcomes[0].includes("got 0 of 6") && outcomes[1].includes("got 6 of 6");

@@ -19,9 +19,9 @@ export const halfOfLessons = (half) => WALKED.filter((_, index) => index % 2 ===
 async function playOpening(page) {
   const before = await page.locator(".hook-outcome").allTextContents();
   assert.ok(before.length > 0, "the scene has an opening");
-  await page.locator(".hook-controls .primary").click();
+  await page.locator(".hook-demo").click();
   await page.waitForFunction((before) => [...document.querySelectorAll(".hook-outcome")]
-    .every(({ textContent }, index) => textContent !== before[index]), before);
+    .every(({ textContent }, index) => textContent !== before[index] && !textContent.startsWith("Loading")), before);
 }
 
 /** Gives the first answer on offer, whether or not it is correct. */

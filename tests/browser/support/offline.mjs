@@ -30,7 +30,7 @@ export async function useTheCourse(page) {
     await button.click();
   };
   await page.goto(`${save(file)}#/02`);
-  await click(".hook-controls .primary");
+  await click(".hook-demo");
   await page.waitForFunction(() => /got 6 of 6/.test(document.querySelector("main").textContent));
   await click(".beat-controls a");
   await page.waitForSelector(".beat.open");

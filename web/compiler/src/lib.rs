@@ -23,6 +23,7 @@ pub mod search;
 mod sources;
 #[cfg(test)]
 mod tests;
+pub mod toy;
 
 pub use compile::{Scene, compile};
 pub use noun::noun_class;

@@ -35,14 +35,12 @@ pub struct SceneText {
 /// The same run in worlds that differ by one command, side by side, and a button.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HookText {
-    /// What the button says.
-    pub button: String,
-    /// A key that is typed beside the button, and this one to begin with: then there is one world, and each press sends
-    /// it a record.
-    pub key: Option<String>,
-    /// No run, but a picture of programs that are connected, which the button changes.
-    pub wires: bool,
-    /// The mark where every world stands when the page opens; the button plays it to its end.
+    /// The one thing to achieve.
+    pub goal: String,
+    pub controls: Vec<crate::toy::Control>,
+    /// No run, but a picture of programs that are connected, which the button with this label changes.
+    pub wires: Option<String>,
+    /// The mark where the learner takes over. The rest of each world's script is a way to win.
     pub press: String,
     pub worlds: Vec<WorldText>,
     /// Each world's picture is so low that they fit one above the other.
@@ -56,11 +54,13 @@ pub struct HookText {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WorldText {
     pub name: String,
-    /// With a button of its own, it only appears once the worlds before it have played.
-    pub button: Option<String>,
     pub script: String,
-    /// What it comes to.
+    /// The outcome, with quantities to fill in.
+    pub outcome: Vec<Inline>,
+    /// The outcome at the end of the script.
     pub told: Vec<Inline>,
+    /// This world's conditions of the goal.
+    pub wins: Vec<String>,
 }
 
 /// What a part of the practice is.

@@ -8,8 +8,9 @@ use crate::{Scene, compile};
 const FILES: [(&str, &str); 4] = [
     (
         "scene.toml",
-        "title = 'Café'\nlead = 'Two orders.'\n[hook]\nbutton = 'Send'\npress = 'vary'\n\
-         [[hook.world]]\nname = 'One'\ncommand = 'producer p1'\ntold = 'Done.'\n\
+        "title = 'Café'\nlead = 'Two orders.'\n[hook]\nwin = ['Go', 'Go']\nlose = ['Go']\n\
+         [[hook.control]]\nlabel = 'Go'\nscript = \"send p1\\nwait 100\"\n\
+         [[hook.world]]\nname = 'One'\ncommand = 'producer p1'\ntold = 'Done.'\nwins = ['stored = 2']\n\
          [picture.send]\nview = 'logs'\nsubject = ['p1']\nshows = ['quiet 1']\n\
          [summary]\nstep = 'send'\ncaption = 'It has [](=log-end.1) records.'\n",
     ),

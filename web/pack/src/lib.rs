@@ -51,7 +51,7 @@ pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
         (kafka_lab_content::clients::FILE.to_owned(), encode(&clients::read(&content)?)?),
         (kafka_lab_content::incidents::ERRORS_FILE.to_owned(), encode(&incidents::read_errors(&content)?)?),
         (GlossaryText::FILE.to_owned(), encode(&definitions)?),
-        (Index::FILE.to_owned(), encode(&search::index(&scenes, &definitions, &incidents, &canvas)?)?),
+        (Index::FILE.to_owned(), encode(&search::index(&content, &scenes, &definitions, &incidents, &canvas)?)?),
         (ReviewText::FILE.to_owned(), encode(&ReviewText::new(&scenes, canvas::titles(&canvas)?))?),
     ]);
     files.insert(kafka_lab_content::catalogue::FILE.to_owned(), catalogue::json(&scenes, &canvas, &incidents)?);

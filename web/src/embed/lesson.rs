@@ -8,6 +8,7 @@ use super::attempt::Bookmark;
 use super::report::Ready;
 use super::results::report_results;
 use super::session::{Session, Shown};
+use web_lesson::explanation::Explanation;
 use web_lesson::hook::hook_stage;
 use web_lesson::steps::{StepList, Steps};
 use web_platform::content::SceneText;
@@ -74,7 +75,8 @@ fn Lesson(session: Session, scene: SceneId, text: Arc<SceneText>) -> impl IntoVi
     report_results(session, scene, &text, lab, steps);
 
     let (title, lead) = (text.title.clone(), text.lead.clone());
-    let column = stage_column(session, lab, Route::scene(scene));
+    let handled = (options.experiments || options.panels.drawer).then_some(steps);
+    let column = stage_column(session, lab, Route::scene(scene), handled);
     if !options.panels.prose {
         return view! { <div class="embed-stage"><h1 class="unseen">{title}</h1>{column}</div> }.into_any();
     }
@@ -93,13 +95,17 @@ fn Lesson(session: Session, scene: SceneId, text: Arc<SceneText>) -> impl IntoVi
 }
 
 /// The stage, with the controls and panels that the host asked for. `base` is the page that shared links lead to.
-pub(super) fn stage_column(session: Session, lab: Lab, base: Route) -> AnyView {
+pub(super) fn stage_column(session: Session, lab: Lab, base: Route, handled: Option<Steps>) -> AnyView {
     let (has_drawer, controls) = session.options.with_untracked(|options| (options.panels.drawer, options.controls));
     let forking = has_drawer.then(|| forking(lab, matches!(base, Route::Sandbox { .. })));
+    let has_story = session.options.read_untracked().panels.prose;
+    let (over, under) =
+        handled.map(|steps| (steps.handles(has_story), steps.experiment_controls())).unwrap_or_default();
     let route = Signal::stored(base.clone());
     view! {
         <section class="stage-column" aria-label=words::STAGE>
-            <Picture lab forking controls/>
+            <Picture lab forking controls over under/>
+            {handled.filter(|_| !has_drawer).map(|steps| view! { <Explanation lab inside=None steps/> })}
             {match has_drawer {
                 true => view! { <Panels lab base route/> }.into_any(),
                 false => view! { <News lab/> }.into_any(),

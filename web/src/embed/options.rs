@@ -29,6 +29,8 @@ pub(super) struct Options {
     pub(super) at: Option<Place>,
     /// Shows `beat` without the other steps.
     pub(super) only: bool,
+    /// A step's picture can be handled, even without the drawer.
+    pub(super) experiments: bool,
     /// Fills the frame's height instead of asking for one.
     pub(super) fit: bool,
     /// Whether the reader's work may be kept in the browser's storage.
@@ -60,8 +62,27 @@ pub(super) struct Panels {
 }
 
 const NAMES: &[&str] = &[
-    "beat", "theme", "panels", "controls", "autoplay", "lang", "text", "origin", "run", "at", "brief", "design",
-    "surprise", "params", "only", "fit", "storage", "attempt", "pass", "activity",
+    "beat",
+    "theme",
+    "panels",
+    "controls",
+    "autoplay",
+    "lang",
+    "text",
+    "origin",
+    "run",
+    "at",
+    "brief",
+    "design",
+    "surprise",
+    "params",
+    "only",
+    "fit",
+    "storage",
+    "attempt",
+    "pass",
+    "activity",
+    "experiments",
 ];
 pub(super) const CHALLENGE_PREFIX: &str = "challenge-";
 const PANELS: &[&str] = &["prose", "drawer"];
@@ -100,6 +121,7 @@ impl Default for Options {
             run: None,
             at: None,
             only: false,
+            experiments: false,
             fit: false,
             storage: true,
             attempt: None,
@@ -145,6 +167,7 @@ impl Options {
             }
             "run" => self.run = Some(value.to_owned()),
             "at" => self.at = Some(value.parse().map_err(|_| not(Expected::Count { most: u32::MAX as usize }))?),
+            "experiments" => self.experiments = switch(value).ok_or_else(|| not(Expected::OneOf(SWITCH)))?,
             "only" => self.only = switch(value).ok_or_else(|| not(Expected::OneOf(SWITCH)))?,
             "fit" => self.fit = switch(value).ok_or_else(|| not(Expected::OneOf(SWITCH)))?,
             "storage" => self.storage = switch(value).ok_or_else(|| not(Expected::OneOf(SWITCH)))?,

@@ -65,6 +65,6 @@ pub(super) fn Scenario(session: Session, shared: SharedRun) -> impl IntoView {
     });
     let steps =
         has_steps.then(|| view! { <nav class="embed-bar" aria-label=words::STEPS>{buttons.collect_view()}</nav> });
-    let column = stage_column(session, lab, Route::Sandbox { query: Query::default() });
+    let column = stage_column(session, lab, Route::Sandbox { query: Query::default() }, None);
     view! { <div class="embed-stage"><h1 class="unseen">{words::SCENARIO}</h1>{steps}{column}</div> }
 }

@@ -30,6 +30,7 @@ fn an_address_says_what_is_shown_and_how() {
          &only=1&fit=1&storage=0&attempt=&pass=0.5&activity=urn:course:",
     );
     let all = Options {
+        experiments: false,
         beat: Some("pull".to_owned()),
         theme: Theme::Dark,
         panels: Panels { prose: true, drawer: true },
@@ -66,7 +67,7 @@ fn what_an_address_does_not_mean_is_a_problem_and_the_rest_holds() {
             "?at: found `x`; expected a whole number from 0 to 4294967295",
             "?colour: no such name; \
              expected one of beat, theme, panels, controls, autoplay, lang, text, origin, run, at, \
-             brief, design, surprise, params, only, fit, storage, attempt, pass, activity",
+             brief, design, surprise, params, only, fit, storage, attempt, pass, activity, experiments",
         ]
     );
 }

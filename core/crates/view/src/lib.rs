@@ -2,6 +2,7 @@
 //!
 //! This is an internal crate. Depend on `kafka-lab`, which re-exports its supported API.
 
+pub mod actions;
 pub mod batch_bytes;
 pub mod close_up;
 #[doc(hidden)]

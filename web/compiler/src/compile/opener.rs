@@ -4,30 +4,29 @@ use std::sync::Arc;
 
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::frame::Terms;
 use kafka_lab_view::goal::Sight;
 use kafka_lab_view::ideas::{Context, illustrate};
 use serde::Deserialize;
 
-use super::{marks, prose, script_of};
+use super::{prose, script_of};
 use crate::Sources;
-use crate::model::{HookText, WorldText};
+use crate::model::{HookText, Inline, WorldText};
 use crate::picture::{PictureText, View};
+use crate::toy::Control;
 
 /// The script is `hook.lab`.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
 pub(super) struct HookSettings {
-    button: String,
-    /// A record with a key that the learner types, this one to begin with.
-    key: Option<String>,
-    /// Programs and their connections instead of a run.
-    #[serde(default)]
-    wires: bool,
-    /// The mark where it stands until the button is pressed.
-    #[serde(default)]
-    press: String,
-    #[serde(default)]
+    goal: String,
+    wires: Option<String>,
+    control: Vec<Control>,
+    /// Moves that reach the goal. Each is a control's label, with `: value` after it for an input.
+    win: Vec<String>,
+    /// Plausible moves that don't.
+    lose: Vec<String>,
     world: Vec<WorldSettings>,
 }
 
@@ -35,32 +34,50 @@ pub(super) struct HookSettings {
 #[serde(deny_unknown_fields)]
 struct WorldSettings {
     name: String,
-    button: Option<String>,
     /// What makes this world differ from the other.
-    command: String,
+    command: Option<String>,
     told: String,
+    #[serde(default)]
+    wins: Vec<String>,
 }
 
+const START: &str = "start";
+
 pub(super) fn hook_text(sources: &Sources, settings: HookSettings, terms: Terms) -> Result<HookText, String> {
-    let HookSettings { button, key, wires, press, world: worlds } = settings;
-    let picture = PictureText::default();
-    if wires {
-        return Ok(HookText { button, key, wires, press, worlds: Vec::new(), is_flat: false, picture, terms });
+    let HookSettings { goal, wires, control: controls, win, lose, world } = settings;
+    let (mut worlds, mut can_lose) = (Vec::new(), wires.is_some());
+    for WorldSettings { name, command, told, wins } in world {
+        let mut script = format!("{}\nmark {START}\n", script_of(sources, "hook.lab")?);
+        if let Some(command) = command {
+            script = varied(&script, &command).map_err(|problem| format!("hook.lab: {problem}"))?;
+        }
+        let start = Arc::new(Scenario::parse(&script).scenario.play());
+        let (won, lost) = (play(&start, &controls, &win)?, play(&start, &controls, &lose)?);
+        let (outcome, end) = (prose::line(&told)?, Sight::new(&won, won.len()));
+        let mut world = WorldText { name, script: won.scenario().to_string(), told: outcome.clone(), outcome, wins };
+        prose::tell(&mut world.told, &end)?;
+        if !world.is_won(&end) {
+            let told: String = world.told.iter().map(Inline::text).collect();
+            return Err(format!("the hook's `win` doesn't reach {:?}. It ends with: {told}", world.wins));
+        }
+        can_lose |= !lose.is_empty() && !world.is_won(&Sight::new(&lost, lost.len()));
+        worlds.push(world);
     }
-    let script = script_of(sources, "hook.lab")?;
-    let is_there = |script: &str| marks(script).contains(&press.as_str());
-    if !is_there(&script) && !worlds.iter().any(|world| is_there(&world.command)) {
-        return Err(format!("the hook names `{press}`, which is no mark of hook.lab"));
+    if !can_lose {
+        return Err("the hook's `lose` needs moves that miss its goal".to_owned());
     }
-    let world = |world: WorldSettings| {
-        let script = varied(&script, &world.command).map_err(|problem| format!("hook.lab: {problem}"))?;
-        let run = Arc::new(Scenario::parse(&script).scenario.play());
-        let mut told = prose::line(&world.told)?;
-        prose::tell(&mut told, &Sight::new(&run, run.len()))?;
-        Ok(WorldText { name: world.name, button: world.button, script, told })
-    };
-    let worlds = worlds.into_iter().map(world).collect::<Result<_, String>>()?;
-    Ok(HookText { button, key, wires, press, worlds, is_flat: false, picture, terms })
+    let (press, picture) = (START.to_owned(), PictureText::default());
+    Ok(HookText { goal, controls, wires, press, worlds, is_flat: false, picture, terms })
+}
+
+fn play(start: &Arc<Run>, controls: &[Control], moves: &[String]) -> Result<Arc<Run>, String> {
+    moves.iter().enumerate().try_fold(Arc::clone(start), |run, (count, text)| {
+        let (label, value) = text.split_once(": ").map_or((text.as_str(), None), |(label, value)| (label, Some(value)));
+        let control = controls.iter().find(|control| control.label == label);
+        let control = control.ok_or_else(|| format!("the hook has no control `{label}`"))?;
+        let scenario = control.apply(&run, run.len(), value.unwrap_or(control.value(count)));
+        Ok(Arc::new(scenario.ok_or_else(|| format!("the hook's move `{text}` is refused"))?.play()))
+    })
 }
 
 /// A script with this command where it says `mark vary`.

@@ -1,13 +1,15 @@
-//! A popover that explains whatever was clicked in the picture.
+//! The card of whatever was clicked in the picture: what can be done to it, and why it is as it is.
 
 use kafka_lab_view::words::sentence_case;
 use leptos::prelude::*;
 
+use crate::steps::Steps;
 use web_drawing::sentence::{seconds, sentence};
 use web_drawing::stage::Subject;
 use web_platform::dom::find;
 use web_platform::late::{Late, chunk};
 use web_platform::signals::on_change;
+use web_platform::words::{acting::NOTHING, handling::PREDICT_FIRST};
 use web_playback::player::words::explanation as words;
 use web_playback::run::lab::Lab;
 use web_widgets::acting::has_menu;
@@ -15,9 +17,9 @@ use web_widgets::drawer::{first_reason, touched};
 use web_widgets::inside::Inside;
 use web_widgets::popover::{Anchor, Kind, close, popover};
 
-/// `inside` is given where there is a drawer to lead on to.
+/// `inside` is given where there is a drawer to lead on to, and `steps` where experiments are allowed.
 #[component]
-pub(crate) fn Explanation(lab: Lab, inside: Option<Inside>) -> impl IntoView {
+pub fn Explanation(lab: Lab, inside: Option<Inside>, #[prop(optional)] steps: Option<Steps>) -> impl IntoView {
     let anchor: Anchor = RwSignal::new_local(None);
     Effect::new(move |_| {
         // Controls elsewhere can select things too. Zones and groups have a button but no subject.
@@ -31,22 +33,24 @@ pub(crate) fn Explanation(lab: Lab, inside: Option<Inside>) -> impl IntoView {
         anchor.set(find(selector));
     });
     let shown = move || {
-        anchor.get().map(|_| view! { <Late class="explanation-late" part=move || explained(lab, inside, anchor)/> })
+        let part = move || explained(lab, inside, steps, anchor);
+        anchor.get().map(|_| view! { <Late class="explanation-late" part/> })
     };
     view! { {move || shown()} }
 }
 
 chunk! { panels:
-fn explained(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> AnyView {
-    view! { <Popover lab inside anchor/> }.into_any()
+fn explained(lab: Lab, inside: Option<Inside>, steps: Option<Steps>, anchor: Anchor) -> AnyView {
+    view! { <Popover lab inside steps anchor/> }.into_any()
 }
 }
 
 #[component]
-fn Popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> impl IntoView {
+fn Popover(lab: Lab, inside: Option<Inside>, steps: Option<Steps>, anchor: Anchor) -> impl IntoView {
     // While a click also chooses what the tools act on, the popover must not take the focus or catch clicks.
     let is_dialog = untrack(|| inside.is_none_or(|inside| !inside.is_open()) && !lab.has_acts_at_hand.get());
-    if is_dialog && inside.is_some() {
+    if is_dialog && steps.is_some() {
+        lab.finish_act();
         lab.playback.pause();
     }
     on_change(move || lab.playback.moment.get(), move |_| close(anchor));
@@ -69,5 +73,27 @@ fn Popover(lab: Lab, inside: Option<Inside>, anchor: Anchor) -> impl IntoView {
         view! { <p>{sentence(untrack(|| lab.story(&event)))} {format!(" ({})", seconds(event.tick))}</p> }
     });
     let kind = if is_dialog { Kind::Dialog } else { Kind::Tooltip };
-    popover(anchor, kind, sentence_case(label), view! { {last_change} {reason} }.into_any(), why)
+    let actions = steps
+        .zip(subject)
+        .filter(|_| is_dialog)
+        .and_then(|(steps, subject)| untrack(|| actions(steps, &subject, anchor)));
+    let is_empty = actions.is_none() && last_change.is_none() && reason.is_none();
+    let nothing = (is_empty && is_dialog).then(|| view! { <p class="note">{NOTHING}</p> });
+    popover(anchor, kind, sentence_case(label), view! { {actions} {last_change} {reason} {nothing} }.into_any(), why)
+}
+
+fn actions(steps: Steps, subject: &Subject, anchor: Anchor) -> Option<AnyView> {
+    if steps.is_predicting() {
+        return Some(view! { <p class="note">{PREDICT_FIRST}</p> }.into_any());
+    }
+    let actions = Some(steps.actions_on(subject)).filter(|actions| !actions.is_empty())?;
+    let buttons = actions.into_iter().map(|action| {
+        let (label, name) = (action.label.clone(), action.name.clone());
+        let take = move |_| {
+            close(anchor);
+            steps.take(&action);
+        };
+        view! { <button class="button" type="button" aria-label=name on:click=take>{label}</button> }
+    });
+    Some(view! { <div class="card-actions">{buttons.collect_view()}</div> }.into_any())
 }

@@ -38,8 +38,9 @@ pub fn PictureColumn(lab: Lab, steps: Steps, inside: Inside, base: Route, route:
         <section class="stage-column lesson-column" class:is-simple=move || !inside.is_open()
             class:is-practice=move || matches!(steps.current.get(), Step::Part(_)) aria-label=words::STAGE>
             <Provider value=inside>
-                <Picture lab forking=Some(Forking { fork, ..forking }) controls=true beside=program/>
-                <Explanation lab inside=Some(inside)/>
+                <Picture lab forking=Some(Forking { fork, ..forking }) controls=true beside=program
+                    over=steps.handles(true) under=steps.experiment_controls()/>
+                <Explanation lab inside=Some(inside) steps/>
                 <Panels lab base route/>
             </Provider>
         </section>

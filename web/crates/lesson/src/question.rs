@@ -11,7 +11,6 @@ use leptos::prelude::*;
 use std::sync::Arc;
 
 use super::prose::spans;
-use web_drawing::sentence::sentence;
 use web_drawing::stage::{Asks, Place, Question};
 use web_platform::content::{Ask, Inline, WrongText};
 use web_platform::lists::unique;
@@ -33,8 +32,6 @@ pub struct Verdict {
     said: Option<Vec<Inline>>,
     /// The event that the author names as what decides.
     because: Option<Arc<Event>>,
-    /// It had happened before the question was asked.
-    is_earlier: bool,
     /// Only a new verdict takes the focus. A restored one would take it from an embed's host page.
     pub is_new: bool,
 }
@@ -62,8 +59,7 @@ impl Verdict {
         let off_by_one = || is_off_by_one.then(|| vec![Inline::Text(say::OFF_BY_ONE.to_owned())]);
         let said = said.map(|wrong| wrong.text.clone()).or_else(off_by_one);
         let because = run.event(ask.because).cloned();
-        let is_earlier = run.moment_of_mark(&ask.at).is_some_and(|asked_at| ask.because < asked_at);
-        Some(Verdict { measure: measure.clone(), answer, actual, said, because, is_earlier, is_new: false })
+        Some(Verdict { measure: measure.clone(), answer, actual, said, because, is_new: false })
     }
 
     pub(crate) fn is_right(&self) -> bool {
@@ -357,19 +353,11 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
     // The wrong answer comes right before the author's reply to it.
     let wrong = verdict.answer.filter(|_| !right && fate.is_none());
     let wrong = wrong.map(|answer| view! { {say::YOU_SAID} {number(answer)} ". " }.into_any());
-    // The author's reply is the better reason, so then the event is only offered.
-    let has_reply = verdict.said.is_some();
+    // The reason is in the author's reply and in the next paragraph. The event is for those who look inside.
     let because = verdict.because.map(|event| {
-        let id = event.id;
-        let label = match has_reply {
-            true => say::SEE_EVENT.into_any(),
-            false => sentence(untrack(|| lab.story(&event)).first()).into_any(),
-        };
+        let ask = move |_| lab.ask_why(event.id);
         view! {
-            <p>
-                {(verdict.is_earlier && !has_reply).then_some(say::EARLIER)}
-                <button class="event-link" type="button" on:click=move |_| lab.ask_why(id)>{label}</button>
-            </p>
+            <p class="verdict-event"><button class="event-link" type="button" on:click=ask>{say::SEE_EVENT}</button></p>
         }
     });
     let class = match verdict.answer {

@@ -4,6 +4,7 @@
 mod along;
 mod asking;
 mod column;
+mod handling;
 mod knobs;
 mod missing;
 mod picture;
@@ -31,7 +32,7 @@ use web_platform::route::Route;
 use web_platform::signals::set_if_changed;
 use web_playback::player::Moment;
 use web_playback::run::lab::Lab;
-use web_widgets::scroll::focus_beat;
+use web_widgets::scroll::{focus_beat, look_at, look_at_stage};
 
 /// A place in the column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -248,6 +249,7 @@ impl Steps {
     fn read(self, beat: usize, piece: usize) {
         let Some((from, to)) = self.stretch(beat, |stretch| stretch.piece(piece)) else { return };
         self.lab.back_to_lesson();
+        self.hold_for_question();
         self.lab.playback.seek(from);
         self.lab.playback.play_until(to);
     }
@@ -265,6 +267,22 @@ impl Steps {
             }
         }
         is_there || asking && self.go_to_question(beat)
+    }
+
+    /// Goes on within the beat; false if only the next step is left.
+    fn go_on(self, beat: usize) -> bool {
+        look_at_stage();
+        // If the story played on at once, an experiment's records would seem to have been lost.
+        if self.is_experimenting() {
+            self.lab.back_to_lesson();
+            self.hold_for_question();
+            return true;
+        }
+        let has_read_on = self.read_on(beat);
+        if has_read_on {
+            look_at(".beat.open .piece.being-read", ".beat.open");
+        }
+        has_read_on || self.point_to_question(beat)
     }
 
     /// Whether the stage has come to where the beat asks.

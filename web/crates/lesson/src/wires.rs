@@ -34,7 +34,8 @@ pub(crate) fn Wires(button: String) -> impl IntoView {
             <div class="hook-controls">
                 <Count label=words::WRITERS count=writers/>
                 <Count label=words::READERS count=readers/>
-                <button class="button primary" type="button" on:click=move |_| has_log.update(|has| *has = !*has)>
+                <button class="button primary hook-demo" type="button"
+                    on:click=move |_| has_log.update(|has| *has = !*has)>
                     {move || if has_log.get() { words::TAKE_OUT.to_owned() } else { button.clone() }}
                 </button>
             </div>

@@ -47,6 +47,7 @@ fn LessonCloseUp(lab: Lab) -> impl IntoView {
         }
         Arc::new(frame)
     });
+    Effect::new(move |_| frame.with(|_| now.get().is_none().then(|| playback.painted.notify())));
     let clicked = RwSignal::new(None);
     let selected = Signal::derive(move || clicked.get().filter(|_| playback.selected.with(Option::is_some)));
     let on_select = Callback::new(move |(target, _)| {

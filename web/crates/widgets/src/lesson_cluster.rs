@@ -56,13 +56,17 @@ fn LessonCluster(lab: Lab) -> impl IntoView {
         }
         Arc::new(frame)
     });
+    Effect::new(move |_| frame.with(|_| now.get().is_none().then(|| playback.painted.notify())));
     let clicked = RwSignal::new(None);
     let selected = Signal::derive(move || clicked.get().filter(|_| playback.selected.with(Option::is_some)));
     let on_select = move |Selection { entity, .. }: Selection| {
         clicked.set(Some(entity));
         playback.selected.set(stage_subject(entity));
     };
-    view! { <ClusterView frame selected on_select playing=playback.playing/> }
+    view! {
+        <ClusterView frame selected on_select playing=playback.playing
+            on:scroll:capture=move |_| playback.painted.notify()/>
+    }
 }
 
 pub(super) fn stage_subject(entity: Entity) -> Option<Subject> {

@@ -32,8 +32,10 @@ pub fn News(lab: Lab) -> impl IntoView {
             return Told { has_played: false, ..last.clone() };
         }
         // A jump says only where it led.
-        let (from, most) = if last.has_played && last.at < now { (last.at, TOLD_MOST) } else { (Moment::START, 1) };
-        Told { at: now, has_played: false, said: happened(lab, from, now, most) }
+        let (from, most) =
+            if last.has_played && last.at < now { (last.at, TOLD_MOST) } else { (step_start(lab).min(now), 1) };
+        let outcome = untrack(|| lab.experiment_caption().filter(|_| lab.playback.is_at_end()));
+        Told { at: now, has_played: false, said: outcome.unwrap_or_else(|| happened(lab, from, now, most)) }
     });
     // Of two runs beside each other, what differs is said.
     let said = move || match (lab.is_comparing(), plays_long.get()) {
@@ -42,6 +44,11 @@ pub fn News(lab: Lab) -> impl IntoView {
         (false, false) => told.with(|told| told.said.clone()),
     };
     view! { <p class="unseen" role="status">{move || said()}</p> }
+}
+
+/// What happened before the step, such as a scene's set-up, is no news.
+fn step_start(lab: Lab) -> Moment {
+    Moment(untrack(|| lab.playback.picture()).map_or(0, |picture| picture.step_start))
 }
 
 /// What was said last, and where the run stood still then.

@@ -36,7 +36,7 @@ pub struct Picture {
     pub connections: Vec<Link>,
     /// Logs that the step leaves out. They still count as replicas.
     pub hidden_logs: Vec<Tape>,
-    /// No lesson chose these records, so each partition gets its own ruler, and cells widen to fit their keys.
+    /// Each partition gets its own ruler, and cells widen to fit their keys.
     pub fits_records: bool,
     /// Each record is stamped with its leader epoch.
     pub has_epoch_stamps: bool,
@@ -48,7 +48,9 @@ impl Picture {
     }
 
     pub fn annotate(&mut self, log: &TapeId, annotation: Annotation) {
-        self.annotations.push((log.clone(), annotation));
+        if self.annotations_of(log).all(|other| *other != annotation) {
+            self.annotations.push((log.clone(), annotation));
+        }
     }
 
     pub fn annotations_of<'a>(&'a self, log: &'a TapeId) -> impl Iterator<Item = &'a Annotation> {

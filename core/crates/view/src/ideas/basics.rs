@@ -12,6 +12,7 @@ use crate::words::{Sentence, count};
 /// Replaces the clients' notes with their records, and rings the record that this step wrote last.
 pub(super) fn records_only(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     frame.caption = Sentence::new();
+    frame.picture.fits_records = true;
     frame.actors.iter_mut().for_each(|actor| actor.lines.clear());
     for id in frame.actors.iter().map(|actor| actor.id).collect::<Vec<_>>() {
         if let Endpoint::Consumer(consumer) = id {

@@ -14,7 +14,7 @@ use web_sys::{HtmlElement, MouseEvent};
 use super::drawing::Button;
 use super::surface::Surface;
 use super::{fit, picture};
-use crate::cluster::place_button;
+use crate::cluster::{node_key, place_button};
 use crate::stage::shape::{Bounds, Plane, rect};
 use crate::stage::svg_text;
 use web_platform::animation::{use_animation_frames, wants_motion};
@@ -104,9 +104,10 @@ fn button(
         _ = element.focus();
         on_select.run((target, rect(at.x(), at.y(), at.width(), at.height())));
     };
+    let key = if let Target::Entity(entity) = target { Some(node_key(entity)) } else { None };
     view! {
         <button class="cluster-button" class:is-selected=move || selected.get() == Some(target) type="button"
-            aria-label=name on:click=press node_ref=node></button>
+            aria-label=name data-node=key on:click=press node_ref=node></button>
     }
     .into_any()
 }

@@ -15,7 +15,7 @@ mod view;
 pub use kafka_lab_view::cluster::Entity;
 pub(crate) use layout::tone_class;
 pub use surface::Selection;
-pub(crate) use surface::place_button;
+pub(crate) use surface::{node_key, place_button};
 pub use turns::{Turn, Turns};
 pub use view::ClusterView;
 

@@ -161,10 +161,22 @@ impl Surface {
 fn write(element: &HtmlElement, button: &Button) -> Result<(), JsValue> {
     let label = format!("{}{}{}", button.name, if button.status.is_empty() { "" } else { ": " }, button.status);
     element.set_attribute("data-entity", &button.name)?;
+    element.set_attribute("data-node", &node_key(button.entity))?;
     element.set_attribute("aria-label", &label)?;
     element.set_attribute("title", &label)?;
     element.set_attribute("tabindex", if button.is_tab_stop { "0" } else { "-1" })?;
     place_button(element, button.bounds)
+}
+
+/// Lets other elements find the button of a process. It is empty for anything else.
+pub(crate) fn node_key(entity: Entity) -> String {
+    match entity {
+        Entity::Broker(id) => id.to_string(),
+        Entity::Controller(id) => id.to_string(),
+        Entity::Producer(id) => id.to_string(),
+        Entity::Member(id) => id.to_string(),
+        Entity::Zone(_) | Entity::Partition(_) | Entity::Group(_) => String::new(),
+    }
 }
 
 pub(crate) fn place_button(element: &HtmlElement, Bounds { x, y, width, height }: Bounds) -> Result<(), JsValue> {

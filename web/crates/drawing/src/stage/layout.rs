@@ -178,11 +178,6 @@ impl Layout {
             heights: view.heights,
             tick: frame.tick,
         };
-        // An answer may be dragged to any offset, and other rulers have no room for another's folds.
-        let is_asked = view.answer.as_ref().is_some_and(|answer| answer.question.on_tape().is_some());
-        if !is_asked && !layout.is_beside && layout.own_rulers.is_none() {
-            layout.folds = columns::folds(frame);
-        }
         if view.height_px.is_some() && layout.fit.is_tight() {
             layout.metrics.channel = Metrics::of(SizeClass::Phone).channel;
         }
@@ -193,6 +188,11 @@ impl Layout {
         }
         if !layout.fit.is_stacked {
             layout.metrics.tape_x += layout.side_width(frame, &members);
+        }
+        // An answer may be dragged to any offset, and other rulers have no room for another's folds.
+        let is_asked = view.answer.as_ref().is_some_and(|answer| answer.question.on_tape().is_some());
+        if !is_asked && !layout.is_beside && layout.own_rulers.is_none() && layout.overhang_px(frame) > 0.0 {
+            layout.folds = columns::folds(frame);
         }
         layout.scroll(frame, view, first);
         if are_files {
@@ -207,14 +207,12 @@ impl Layout {
     }
 
     fn scroll(&mut self, frame: &Frame, view: &View, first: Offset) {
-        let overhang_px =
-            |layout: &Layout| layout.x_from_offset(layout.live_end) + layout.tail_px(frame) - layout.width_px;
         // Two frames beside each other have one ruler.
-        if self.is_beside || overhang_px(self) > 0.0 {
+        if self.is_beside || self.overhang_px(frame) > 0.0 {
             self.origin = Offset(first.0.saturating_sub(RUINS).max(0)).min(first);
         }
         // Whole columns: at the live end no cell is cut at the left.
-        let furthest_px = (overhang_px(self).max(0.0) / self.metrics.pitch).ceil() * self.metrics.pitch;
+        let furthest_px = (self.overhang_px(frame).max(0.0) / self.metrics.pitch).ceil() * self.metrics.pitch;
         let is_asked = self.answer.as_ref().is_some_and(|answer| answer.question.on_tape().is_some());
         let wanted = frame.picture.scroll_to.filter(|_| !is_asked);
         let wanted_px = wanted.map(|offset| self.x_from_offset(offset.plus(-1)) - self.metrics.tape_x);
@@ -223,6 +221,11 @@ impl Layout {
         let first = self.offset_from_x(self.scroll_px).0 - MARGIN_COLUMNS;
         let last = self.offset_from_x(self.scroll_px + self.width_px).0 + MARGIN_COLUMNS;
         self.visible = first.max(self.origin.0)..last;
+    }
+
+    /// How far the logs reach beyond the stage.
+    fn overhang_px(&self, frame: &Frame) -> f64 {
+        self.x_from_offset(self.live_end) + self.tail_px(frame) - self.width_px
     }
 
     /// The part of the picture in which the scrolled plane can be seen.

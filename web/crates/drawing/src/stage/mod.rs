@@ -18,6 +18,7 @@ pub mod layers;
 pub mod layout;
 pub mod motion;
 pub mod painter;
+pub mod placement;
 pub mod question;
 pub(crate) mod record;
 pub mod route;

@@ -17,9 +17,11 @@ use web_platform::focus::focus_soon;
 use web_platform::late::{Late, chunk, prerendered};
 use web_platform::links::{Frame, href};
 use web_platform::signals::on_change;
-use web_platform::words::scene as words;
+use web_platform::words::{
+    handling::{LEFT_STORY, RESUME},
+    scene as words,
+};
 use web_widgets::contents::next_button;
-use web_widgets::scroll::{look_at, look_at_stage};
 use web_widgets::shortcut::Shortcuts;
 
 /// The steps as lists: the beats, then what there is to do.
@@ -55,7 +57,7 @@ pub fn StepList(steps: Steps) -> impl IntoView {
 #[component]
 fn HookControls(steps: Steps) -> impl IntoView {
     let shown = move || {
-        let begin = || steps.link(steps.beside(Step::Hook).1, "button primary continue", words::BEGIN);
+        let begin = || steps.link(steps.beside(Step::Hook).1, "button continue", words::BEGIN);
         (steps.opened.get() == Step::Hook).then(|| view! { <p class="beat-controls">{begin()}</p> }.into_any())
     };
     view! { {move || shown()} }
@@ -143,18 +145,15 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
     let program = Memo::new(move |_| steps.program_of(index).filter(|_| !steps.is_program_beside.get()));
     let batch = opens_batch.then(|| view! { <Late class="open-batch-place" part=move || open_batch(steps.lab)/> });
     view! {
-        <div class="beat-body">
+        <div class="beat-body" class:is-set-aside=move || steps.is_experimenting()>
             {move || program.get().map(|program| view! { <Program steps program/> })}
             {batch}
             {pieces(0..before)}
             {asked(steps, index, asking)}
             {move || after()}
+            {move || steps.is_experimenting().then(|| view! { <p class="note">{LEFT_STORY}</p> })}
             <BeatControls steps index asking/>
             {steps.has_knobs(index).then(|| view! { <Late class="knobs-late" part=move || knobs(steps, index)/> })}
-            {(index == 0).then(|| {
-                let is_read = move || steps.reading(index) + 1 >= before || steps.is_behind_button(index, before);
-                view! { <p class="note" hidden=is_read>{words::BY_PARAGRAPH}</p> }
-            })}
             {(index + 1 == steps.main_count()).then(|| {
                 let is_to_come = move || asking.get() || steps.is_to_come(index);
                 let next = (index + 1 < steps.count()).then_some(Step::Beat(index + 1));
@@ -167,21 +166,16 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
     }
 }
 
-/// Sentences of a beat. Those that are still to come are gone on to by a click.
+/// Sentences of a beat. On a screen, they appear when they play.
 #[component]
 fn Piece(steps: Steps, beat: usize, piece: usize) -> impl IntoView {
     let text = steps.beat(beat, |text| text.text.iter().chain(&text.after).nth(piece).map(|text| still(&text.blocks)));
-    let go = move |_| {
-        if untrack(move || steps.reading(beat)) < piece {
-            steps.read(beat, piece);
-        }
-    };
     let class = move || match steps.reading(beat).cmp(&piece) {
         Ordering::Less => "piece to-come",
         Ordering::Equal => "piece being-read",
         Ordering::Greater => "piece",
     };
-    view! { <div class=class hidden=move || steps.is_behind_button(beat, piece) on:click=go>{text}</div> }
+    view! { <div class=class>{text}</div> }
 }
 
 /// The question, and under it the answer's controls or what came of the answer; nothing if the beat asks nothing.
@@ -238,13 +232,11 @@ fn next_scene(steps: Steps) -> Option<AnyView> {
     (!steps.scene.is_authored()).then(|| untrack(|| next_button(steps.progress, steps.scene.entry().slug)))?
 }
 
-const BEING_READ: &str = ".beat.open .piece.being-read";
-
 #[component]
 fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView {
     if index + 1 == steps.main_count() {
         Effect::new(move |_| {
-            let is_read = move || steps.asks(index) || steps.lab.playback.moment.get() >= steps.border(index + 1);
+            let is_read = move || steps.asks(index) || steps.lab.lesson_moment() >= steps.border(index + 1);
             if !asking.get() && is_read() {
                 steps.reach_end();
             }
@@ -253,24 +245,26 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
     let (before, after) = steps.beside(Step::Beat(index));
     // While a question is there, the first thing to press is its own button.
     let playing = steps.lab.playback.playing;
-    let leads_on = Memo::new(move |_| !asking.get() || !playing.get() && !steps.is_at_question(index));
+    let leads_on = Memo::new(move |_| {
+        !steps.is_experimenting() && (!asking.get() || !playing.get() && !steps.is_at_question(index))
+    });
     // The way to the next step leads through what is still to be read of this one.
     let go_on = move |event: MouseEvent| {
         let elsewhere = event.ctrl_key() || event.meta_key() || event.shift_key();
-        if elsewhere {
-            return;
-        }
-        look_at_stage();
-        if steps.read_on(index) {
-            event.prevent_default();
-            look_at(BEING_READ, ".beat.open");
-        } else if steps.point_to_question(index) {
+        if !elsewhere && steps.go_on(index) {
             event.prevent_default();
         }
     };
     let label = Memo::new(move |_| {
+        if steps.is_experimenting() {
+            return RESUME.to_owned();
+        }
+        // Only an answer gets past a question.
+        let is_readable =
+            !asking.get() || Some(steps.next_piece(index)) < steps.stretch(index, |stretch| stretch.before);
+        let cue = || steps.cue(index).filter(|_| is_readable).map(|cue| cue.label);
         let button = steps.picture_in(index).and_then(|picture| picture.button);
-        button.unwrap_or_else(|| words::CONTINUE.to_owned())
+        button.or_else(cue).unwrap_or_else(|| words::CONTINUE.to_owned())
     });
     let route = after.and_then(|after| steps.route_of(after));
     let on = match route {

@@ -25,7 +25,10 @@ impl Steps {
             Step::Hook | Step::Beat(_) => self.lesson_picture().filter(|_| root == Timeline::TRUNK)?,
         };
         if self.lab.branch() != root {
-            picture.caption = None;
+            picture.caption = self.lab.experiment_caption();
+        }
+        if self.is_experimenting() {
+            picture.moments.end = self.lab.run().len();
         }
         Some(picture)
     }
@@ -46,13 +49,6 @@ impl Steps {
     pub(super) fn picture_in(self, beat: usize) -> Option<PictureText> {
         let piece = self.reading(beat);
         self.beat(beat, |beat| beat.pictures.get(piece).cloned())?
-    }
-
-    /// Whether the piece describes the result of a button that the reader hasn't pressed yet.
-    pub(super) fn is_behind_button(self, beat: usize, piece: usize) -> bool {
-        let reading = self.reading(beat);
-        let has_button = |picture: &PictureText| picture.button.is_some();
-        self.beat(beat, |beat| beat.pictures.iter().take(piece).skip(reading).any(has_button)).unwrap_or_default()
     }
 
     fn summary(self) -> Option<PictureText> {

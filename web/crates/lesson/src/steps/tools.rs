@@ -15,7 +15,7 @@ use web_widgets::present::{self, Direction, PresentButton, presenter};
 use web_widgets::share::{Embedding, ShareTarget, share_dialog, words};
 use web_widgets::stage_column::sharing::moment_route;
 
-const OPENER_BUTTON: &str = ".hook-controls .primary";
+const OPENER_BUTTON: &str = ".hook-demo";
 
 #[component]
 pub fn LessonTools(steps: Steps, inside: Inside) -> impl IntoView {
@@ -105,7 +105,7 @@ impl Steps {
     fn advance(self, is_armed: StoredValue<bool>) -> Option<&'static str> {
         let step = self.opened.get();
         match step {
-            Step::Hook if !is_armed.get_value() || find(".hook-controls .is-next").is_some() => {
+            Step::Hook if !is_armed.get_value() => {
                 find(OPENER_BUTTON)?.unchecked_into::<web_sys::HtmlElement>().click();
             }
             Step::Beat(beat) if self.read_on(beat) => {}

@@ -6,9 +6,9 @@
 
 use std::sync::Arc;
 
-use kafka_lab_model::ids::{PartitionId, Tick};
+use kafka_lab_model::ids::{ConsumerIndex, Offset, PartitionId, Tick};
 use kafka_lab_sim::timeline::Side;
-use kafka_lab_view::frame::{Frame, Term, Terms};
+use kafka_lab_view::frame::{Frame, TapeId, Term, Terms};
 use kafka_lab_view::ideas::Illustrate;
 use kafka_lab_view::words::Sentence;
 use leptos::prelude::*;
@@ -68,6 +68,10 @@ pub struct Playback {
     held_at: RwSignal<Moment>,
     /// Counts how often somebody would go on where an answer has to be given first.
     pub held: RwSignal<u32>,
+    /// Notifies when a picture has come to rest, so that what lies over it can find its place.
+    pub painted: Trigger,
+    /// While this is set, a consumer's position can be dragged to another offset.
+    pub on_seek: StoredValue<Option<Callback<(ConsumerIndex, TapeId, Offset)>>>,
 }
 
 /// The question that is open, up to where the run plays for it, and who is given the answer.
@@ -99,6 +103,8 @@ impl Playback {
             storyboard: StoredValue::default(),
             held_at: RwSignal::new(NOWHERE),
             held: RwSignal::new(0),
+            painted: Trigger::new(),
+            on_seek: StoredValue::new(None),
         };
         Playback { frame: Memo::new(move |_| Arc::new(playback.current_frame())), ..playback }
     }
@@ -274,6 +280,12 @@ impl Playback {
     /// Like [`Playback::play_until`], but faster if it is a long way.
     pub fn play_briskly_until(self, moment: Moment) {
         self.player.update_value(|player| player.hasten(moment));
+        self.play_until(moment);
+    }
+
+    /// Like [`Playback::play_until`], but fast enough to be over in this time.
+    pub(crate) fn play_within(self, moment: Moment, duration_ms: f64) {
+        self.player.update_value(|player| player.limit_duration(moment, duration_ms));
         self.play_until(moment);
     }
 

@@ -82,6 +82,11 @@ impl Player {
         self.haste = (left_ms / 10_000.0).clamp(1.0, 2.0);
     }
 
+    /// The way to `goal` takes no longer than this, however fast that is.
+    pub(super) fn limit_duration(&mut self, goal: Moment, duration_ms: f64) {
+        self.haste = ((self.schedule.rest_ms(goal) - self.schedule.rest_ms(self.moment)) / duration_ms).max(1.0);
+    }
+
     /// True while [`Player::advance`] would change something.
     #[must_use]
     pub fn is_moving(&self) -> bool {

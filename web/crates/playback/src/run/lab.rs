@@ -1,5 +1,6 @@
 //! The run that a page shows, its forks, and what of it is looked at. The page's only way to the engine.
 
+mod experiments;
 mod links;
 mod recorded;
 
@@ -11,11 +12,11 @@ use kafka_lab_sim::event::{Event, Refusal};
 use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_sim::timeline::{BranchId, Run, Timeline};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::frame::{Term, Terms, term_of_event};
+use kafka_lab_view::actions::can_tell;
 use kafka_lab_view::goal::Sight;
 use kafka_lab_view::link::LinkProblem;
 use kafka_lab_view::refusal::try_statements;
-use kafka_lab_view::words::{self, Noun, Sentence};
+use kafka_lab_view::words::{self, Sentence};
 
 use super::moves::moves;
 use super::reel::reel_of;
@@ -23,13 +24,6 @@ use crate::player::{Moment, Playback};
 use kafka_lab_content::picture::Pacing;
 use leptos::prelude::*;
 use web_platform::content::{ChallengeText, PracticeText};
-
-/// Whether who knows these terms understands the story's sentence about an event.
-pub fn can_tell(event: &Event, terms: Terms) -> bool {
-    let speaks_of_mark = || words::story(event).speaks_of(Noun::HighWatermark);
-    term_of_event(&event.kind).is_none_or(|term| terms.contains(term))
-        && (terms.contains(Term::HighWatermark) || !speaks_of_mark())
-}
 
 pub fn event_at(run: &Run, id: EventId) -> Option<&Arc<Event>> {
     run.event(usize::try_from(id.0).ok()?)
@@ -80,6 +74,8 @@ pub struct Lab {
     pacing: StoredValue<Pacing>,
     /// The id of the myth that was played last.
     pub myth: RwSignal<String>,
+    /// The branches that are experiments, and what happened in each.
+    experiments: StoredValue<Vec<(BranchId, String)>>,
 }
 
 type Outcome = Callback<(), Option<AnyView>>;
@@ -113,6 +109,7 @@ impl Lab {
             finding: StoredValue::new(None),
             pacing: StoredValue::new(Pacing::default()),
             myth: RwSignal::new(String::new()),
+            experiments: StoredValue::default(),
         };
         Effect::new(move |_| {
             playback.in_sight.track();

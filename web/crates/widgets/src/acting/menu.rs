@@ -1,12 +1,12 @@
 //! A challenge's actions, in a popover at the thing that they are done to.
 
 use kafka_lab_sim::world::World;
+use kafka_lab_view::actions::{self, Action, Target};
 use kafka_lab_view::frame::Frame;
-use kafka_lab_view::words::endpoint_name;
 use leptos::prelude::*;
 
-use super::who::Who;
-use super::{Act, Acting, act_button, everyday, faults};
+use super::targets::target_of;
+use super::{Acting, act_button};
 use crate::popover::{Anchor, Kind, close, focused_shape, popover};
 use web_drawing::stage::Subject;
 use web_platform::lists::unique;
@@ -34,8 +34,8 @@ fn opened(acting: Acting, anchor: Anchor) -> Option<AnyView> {
     // What is possible depends on how the previous action ends.
     lab.finish_act();
     let frame = lab.playback.plain_frame();
-    let who = Who::of(&subject, &frame);
-    let name = if let Subject::Actor(end) = subject { endpoint_name(end) } else { who?.name(&frame) };
+    let who = target_of(&subject, &frame)?;
+    let name = who.name(&frame);
     let acts = acting.possible(None, |frame, world| acts_of(acting, &name, who, frame, world));
     let nothing = acts.is_empty().then(|| view! { <p class="note">{words::NOTHING}</p> });
     let buttons = acts.into_iter().map(|act| act_button(lab, act, move |_| close(anchor))).collect_view();
@@ -44,10 +44,9 @@ fn opened(acting: Acting, anchor: Anchor) -> Option<AnyView> {
     Some(popover(anchor, kind, frame.names.resolve(name), body, None))
 }
 
-fn acts_of(acting: Acting, name: &str, who: Option<Who>, frame: &Frame, world: &World) -> Vec<Act> {
-    let who = who.filter(|_| !acting.is_listed());
-    let mut faults = who.map(|who| faults::acts(who, frame, world)).unwrap_or_default();
-    everyday::with_what_comes(&mut faults, world);
-    let own = acting.everyday(frame, world).into_iter().filter(|act| act.who == name);
-    unique(own.chain(faults), |a: &Act, b: &Act| a.does == b.does)
+fn acts_of(acting: Acting, name: &str, who: Target, frame: &Frame, world: &World) -> Vec<Action> {
+    let has_faults = !acting.is_listed() && !matches!(who, Target::Consumer(_));
+    let faults = if has_faults { actions::faults(who, frame, world) } else { Vec::new() };
+    let own = acting.everyday(frame, world).into_iter().filter(|action| action.owner == name);
+    unique(own.chain(faults), |a: &Action, b: &Action| a.label == b.label)
 }

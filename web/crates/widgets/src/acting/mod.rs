@@ -4,21 +4,15 @@
 //! rules is shown for one of them at a time: the one that is chosen on the stage, or here.
 
 mod challenge;
-mod everyday;
-mod faults;
-mod knobs;
-mod members;
 mod menu;
-mod transactions;
-mod who;
+pub mod targets;
 
 use kafka_lab_content::model::ControlText;
-use kafka_lab_model::ids::Endpoint;
-use kafka_lab_sim::command::{Command, ElectionType, Schedule, TopicChange};
-use kafka_lab_sim::scenario::Statement;
+use kafka_lab_sim::command::{Command, Schedule};
 use kafka_lab_sim::timeline::first_difference;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::frame::{Frame, Term};
+use kafka_lab_view::actions::{self, Action, Target};
+use kafka_lab_view::frame::Frame;
 use kafka_lab_view::menu::parse_lines;
 use leptos::html::Details;
 use leptos::prelude::*;
@@ -26,7 +20,7 @@ use wasm_bindgen::JsCast;
 
 use menu::Menu;
 pub use menu::has_menu;
-use who::Who;
+use targets::{has_knobs, subject_of, target_of};
 
 use crate::acting::challenge::challenge_controls;
 use crate::popover::focused_shape;
@@ -41,51 +35,20 @@ use web_platform::signals::on_change;
 use web_platform::words::acting as words;
 use web_playback::run::lab::{Lab, event_at};
 
-/// Something that can be done now.
+/// An action's button.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Act {
-    /// Who does it, or what it is done to.
-    who: String,
-    /// What stands on the button, beside `who`.
-    does: String,
-    /// The whole of it, for who hears the button alone.
-    label: String,
-    /// None where the button only keeps a place.
-    commands: Vec<Statement>,
+    action: Action,
     /// The engine would do it now.
     is_possible: bool,
-    /// One of a challenge's own buttons, which is always shown.
-    is_listed: bool,
+    /// It is only impossible while a reader or a follower waits for records.
+    waits_for_reply: bool,
 }
 
-impl Act {
-    fn new(who: impl Into<String>, does: impl Into<String>, label: String, commands: Vec<Command>) -> Self {
-        let commands = commands.into_iter().map(Statement::from).collect();
-        Act { who: who.into(), does: does.into(), label, commands, is_possible: true, is_listed: false }
-    }
-
-    fn on(who: &str, does: &str, commands: Vec<Command>) -> Self {
-        Act::new(who, does, format!("{who}: {does}"), commands)
-    }
-
-    /// The content compiler has read the script.
-    fn listed(lab: Lab, ControlText { who, does, script }: ControlText) -> Self {
-        let commands = untrack(|| parse_lines(&lab.run().scenario(), &lab.world(), &script)).unwrap_or_default();
-        Act { commands, is_listed: true, ..Act::on(&who, &does, Vec::new()) }
-    }
-
-    fn first_command(&self) -> Option<&Command> {
-        self.commands.first()?.as_command()
-    }
-
-    /// If it isn't possible now, that is because a reader or a follower waits for records.
-    fn waits_for_reply(&self) -> bool {
-        !self.is_listed && matches!(self.first_command(), None | Some(Command::Poll { .. }))
-    }
-
-    fn by(client: Endpoint, does: &str, commands: Vec<Command>) -> Self {
-        Act::new(kafka_lab_view::words::endpoint_name(client), does, format!("{client}: {does}"), commands)
-    }
+/// A challenge's own button. The content compiler has read its script.
+fn listed(lab: Lab, ControlText { who, does, script }: ControlText) -> Action {
+    let statements = untrack(|| parse_lines(&lab.run().scenario(), &lab.world(), &script)).unwrap_or_default();
+    Action { statements, ..Action::on(&who, &does, Vec::new()) }
 }
 
 /// A command with what comes of it, where messages arrive by themselves.
@@ -96,15 +59,16 @@ pub(crate) fn with_what_comes(lab: Lab, command: Command) -> Vec<Command> {
 /// Time for what comes of a command, where messages arrive by themselves.
 pub(crate) fn what_comes(lab: Lab) -> Option<Command> {
     let by_itself = untrack(|| lab.world()).schedule == Schedule::Automatic;
-    by_itself.then_some(everyday::WHAT_COMES)
+    by_itself.then_some(actions::WHAT_COMES)
 }
 
 /// What one actor can do, in a row. As long as that stays the same its buttons do, and the focus in them.
 #[component]
 fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
     let name = who.clone();
-    let own =
-        Memo::new(move |_| acts.with(|acts| acts.iter().filter(|act| act.who == who).cloned().collect::<Vec<_>>()));
+    let own = Memo::new(move |_| {
+        acts.with(|acts| acts.iter().filter(|act| act.action.owner == who).cloned().collect::<Vec<_>>())
+    });
     // A button that was pressed by keyboard may go away. Then the first one of its row gets the focus.
     let (row, has_keyboard) = (NodeRef::<leptos::html::Div>::new(), StoredValue::new(false));
     Effect::new(move |_| {
@@ -114,7 +78,7 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
         }
     });
     // A message that waits to be delivered is what comes next.
-    let delivers = |act: &Act| matches!(act.first_command(), Some(Command::Deliver { .. }));
+    let delivers = |act: &Act| matches!(act.action.command(), Some(Command::Deliver { .. }));
     let is_message = own.with_untracked(|own| own.iter().any(delivers));
     if is_message && lab.has_acts_at_hand.get_untracked() {
         row.on_load(|row| request_animation_frame(move || reveal(&row)));
@@ -130,10 +94,10 @@ fn Row(lab: Lab, acts: Memo<Vec<Act>>, who: String) -> impl IntoView {
 }
 
 fn act_button(lab: Lab, act: Act, pressed: impl Fn(&web_sys::MouseEvent) + 'static) -> AnyView {
-    let waits = act.waits_for_reply();
-    let (Act { does, label, commands, is_possible, .. }, run) = (act, untrack(|| lab.run()));
+    let Act { action: Action { label, name, statements: commands, .. }, is_possible, waits_for_reply } = act;
+    let run = untrack(|| lab.run());
     // So that it can be typed, too.
-    let typed = match is_possible || !waits {
+    let typed = match is_possible || !waits_for_reply {
         true => commands.iter().map(|command| run.end().names().resolve(command)).collect::<Vec<_>>().join(", then "),
         false => words::WAITS.to_owned(),
     };
@@ -146,8 +110,8 @@ fn act_button(lab: Lab, act: Act, pressed: impl Fn(&web_sys::MouseEvent) + 'stat
         }
     };
     view! {
-        <button class="button" type="button" aria-label=label title=typed disabled=!is_possible on:click=act>
-            {does}
+        <button class="button" type="button" aria-label=name title=typed disabled=!is_possible on:click=act>
+            {label}
         </button>
     }
     .into_any()
@@ -201,7 +165,7 @@ fn Folded(lab: Lab) -> impl IntoView {
 /// What can be done, beside what is to be reached by it.
 #[component]
 pub fn ActsAtHand(lab: Lab, controls: Vec<ControlText>) -> impl IntoView {
-    let listed = controls.into_iter().map(|control| Act::listed(lab, control)).collect();
+    let listed = controls.into_iter().map(|control| listed(lab, control)).collect();
     let acting = Acting::new(lab, RwSignal::new(true), listed);
     // A challenge that was recorded in the sandbox is solved with the sandbox's menus.
     let has_menus = Memo::new(move |_| lab.playback.picture().is_some_and(|picture| picture.is_recorded));
@@ -229,20 +193,21 @@ struct Acting {
     /// What is folded away asks nothing of the engine, frame for frame.
     is_open: RwSignal<bool>,
     /// Who is acted upon, besides clients.
-    who: RwSignal<Option<Who>>,
+    who: RwSignal<Option<Target>>,
     /// A challenge's own buttons, which replace all others.
-    listed: StoredValue<Vec<Act>>,
+    listed: StoredValue<Vec<Action>>,
 }
 
 impl Acting {
-    fn new(lab: Lab, is_open: RwSignal<bool>, listed: Vec<Act>) -> Self {
+    fn new(lab: Lab, is_open: RwSignal<bool>, listed: Vec<Action>) -> Self {
         let who = RwSignal::new(None);
         Effect::new(move |_| {
             if let Some(subject) = lab.playback.selected.get() {
                 let is_in_menu = has_menu(lab, &subject) && focused_shape().is_some();
-                let chosen = Who::of(&subject, &lab.playback.frame.get_untracked()).filter(|_| !is_in_menu);
-                let is_told = |who: &Who| who.term().is_none_or(|term| lab.playback.knows(term));
-                if chosen.filter(is_told).is_some_and(Who::has_knobs) {
+                let chosen = target_of(&subject, &lab.playback.frame.get_untracked())
+                    .filter(|target| !is_in_menu && !matches!(target, Target::Consumer(_)));
+                let is_told = |who: &Target| who.term().is_none_or(|term| lab.playback.knows(term));
+                if chosen.filter(is_told).is_some_and(has_knobs) {
                     is_open.set(true);
                 }
                 who.set(chosen);
@@ -255,13 +220,13 @@ impl Acting {
         !self.listed.read_value().is_empty()
     }
 
-    fn everyday(self, frame: &Frame, world: &World) -> Vec<Act> {
-        if self.is_listed() { self.listed.get_value() } else { everyday::acts(frame, world) }
+    fn everyday(self, frame: &Frame, world: &World) -> Vec<Action> {
+        if self.is_listed() { self.listed.get_value() } else { actions::everyday(frame, world) }
     }
 
     /// Of these acts those that the engine would do. While an act is shown the list stays as it was: buttons that move
     /// can't be hit.
-    fn possible(self, before: Option<&Vec<Act>>, acts: impl Fn(&Frame, &World) -> Vec<Act>) -> Vec<Act> {
+    fn possible(self, before: Option<&Vec<Act>>, acts: impl Fn(&Frame, &World) -> Vec<Action>) -> Vec<Act> {
         if !self.is_open.get() {
             return Vec::new();
         }
@@ -269,50 +234,25 @@ impl Acting {
             return before.clone();
         }
         let world = self.lab.world();
-        let mut acts = acts(&self.lab.playback.plain_frame(), &world);
-        for text in acts.iter_mut().flat_map(|act| [&mut act.who, &mut act.does, &mut act.label]) {
-            world.names().resolve_in(text);
-        }
-        let knows = |term: Term| self.lab.playback.knows(term);
-        acts.iter_mut()
-            .for_each(|act| act.is_possible = !act.commands.is_empty() && self.lab.can(&act.commands).is_ok());
+        let (terms, is_listed) = (self.lab.playback.terms.get(), self.is_listed());
+        let button = |action: Action| Act {
+            is_possible: action.is_possible(&world),
+            waits_for_reply: !is_listed && matches!(action.command(), None | Some(Command::Poll { .. })),
+            action: action.with_names(&world),
+        };
+        let buttons = acts(&self.lab.playback.plain_frame(), &world).into_iter().map(button);
         // A reader or a follower that waits for records will ask again: its button keeps its place.
-        let stays = |act: &Act| act.is_possible || act.waits_for_reply();
-        acts.retain(|act| act.is_listed || stays(act) && terms_of(&act.commands).all(knows));
-        acts
+        let stays = |act: &Act| (act.is_possible || act.waits_for_reply) && act.action.is_explained(terms);
+        buttons.filter(|act| is_listed || stays(act)).collect()
     }
 
     /// The stage shows who is chosen; who is chosen already no longer is.
-    fn choose(self, who: Who) {
+    fn choose(self, who: Target) {
         let chosen = (self.who.get_untracked() != Some(who)).then_some(who);
         self.lab.playback.is_selected_to_act.set_value(true);
-        self.lab.playback.selected.set(chosen.and_then(Who::subject));
+        self.lab.playback.selected.set(chosen.and_then(subject_of));
         self.who.set(chosen);
         request_animation_frame(reveal_chosen);
-    }
-}
-
-/// What a reader must have been told to have a use for the commands.
-fn terms_of(commands: &[Statement]) -> impl Iterator<Item = Term> {
-    // A producer that is started again has other batches; another producer has another `acks`.
-    let mut commands = commands.iter().filter_map(Statement::as_command).peekable();
-    let starts_again = matches!(commands.peek(), Some(Command::Crash { at: Endpoint::Producer(_), .. }));
-    commands.filter_map(term_of).map(move |term| if starts_again { Term::Batch } else { term })
-}
-
-fn term_of(command: &Command) -> Option<Term> {
-    match command {
-        Command::Crash { at: Endpoint::Producer(_), .. } => Some(Term::Batch),
-        Command::Commit { .. } | Command::Seek { .. } => Some(Term::CommittedOffset),
-        Command::Topic { .. } => Some(Term::AddedPartitions),
-        Command::Config(TopicChange { min_in_sync: Some(_), .. }) => Some(Term::MinInSyncReplicas),
-        Command::Config(TopicChange { unclean_elections: Some(_), .. }) | Command::Elect(ElectionType::Unclean) => {
-            Some(Term::UncleanElections)
-        }
-        Command::Producer { .. } => Some(Term::Acks),
-        Command::TruncationRule(_) => Some(Term::LeaderEpoch),
-        Command::CommitRule(_) => Some(Term::HighWatermark),
-        _ => None,
     }
 }
 
@@ -330,9 +270,7 @@ fn Faults(acting: Acting) -> impl IntoView {
     let faults = Memo::new(move |_| {
         // Another one may be chosen at any time.
         acting.possible(None, |frame, world| {
-            let mut acts = acting.who.get().map(|who| faults::acts(who, frame, world)).unwrap_or_default();
-            everyday::with_what_comes(&mut acts, world);
-            acts
+            acting.who.get().map(|who| actions::faults(who, frame, world)).unwrap_or_default()
         })
     });
     view! {
@@ -347,15 +285,15 @@ fn Faults(acting: Acting) -> impl IntoView {
 }
 
 /// Whether something was chosen that has no buttons above, either.
-fn is_of_nobody(who: Option<Who>) -> bool {
-    who.is_some_and(|who| !matches!(who, Who::Producer(_)))
+fn is_of_nobody(who: Option<Target>) -> bool {
+    who.is_some_and(|who| !matches!(who, Target::Producer(_)))
 }
 
 /// A row for each actor.
 #[component]
 fn Rows(lab: Lab, acts: Memo<Vec<Act>>) -> impl IntoView {
     // Two messages that say the same share a row.
-    let actors = move || unique(acts.read().iter().map(|act| act.who.clone()), String::eq);
+    let actors = move || unique(acts.read().iter().map(|act| act.action.owner.clone()), String::eq);
     view! { <For each=actors key=String::clone let:who><Row lab acts who/></For> }
 }
 
@@ -363,8 +301,8 @@ fn Rows(lab: Lab, acts: Memo<Vec<Act>>) -> impl IntoView {
 #[component]
 fn Choice(acting: Acting) -> impl IntoView {
     let frame = acting.lab.playback.frame;
-    let knows = move |who: &Who| who.term().is_none_or(|term| acting.lab.playback.knows(term));
-    let all = Memo::new(move |_| Who::all(&acting.lab.world()).into_iter().filter(knows).collect::<Vec<_>>());
+    let knows = move |who: &Target| who.term().is_none_or(|term| acting.lab.playback.knows(term));
+    let all = Memo::new(move |_| Target::all(&acting.lab.world()).into_iter().filter(knows).collect::<Vec<_>>());
     view! {
         <div class="acts-row acts-choice" role="group" aria-label=words::UPON>
             <span class="acts-who">{words::UPON}</span>

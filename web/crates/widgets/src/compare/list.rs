@@ -5,6 +5,7 @@ use std::sync::Arc;
 use kafka_lab_model::ids::{EventId, Names, Tick};
 use kafka_lab_sim::event::{Event, EventKind};
 use kafka_lab_sim::timeline::{Difference, Pair, Side};
+use kafka_lab_view::actions::can_tell;
 use kafka_lab_view::frame::{FrameDifference, Terms, shows_groups};
 use kafka_lab_view::words::{self as core_words, Sentence};
 use leptos::prelude::*;
@@ -12,7 +13,7 @@ use leptos::prelude::*;
 use web_drawing::sentence::{seconds, sentence};
 use web_platform::words::compare as words;
 use web_playback::player::Moment;
-use web_playback::run::lab::{Lab, can_tell, event_at};
+use web_playback::run::lab::{Lab, event_at};
 use web_playback::run::pair::{pair_of, shown};
 
 /// So many differences are listed; what comes after them mostly follows from them.

@@ -24,7 +24,18 @@ use web_playback::run::pair::shown;
 
 /// The stage of a lab with its transport; both stages, while two runs are compared.
 #[component]
-pub fn Picture(lab: Lab, forking: Option<Forking>, controls: bool, #[prop(optional)] beside: ViewFn) -> impl IntoView {
+pub fn Picture(
+    lab: Lab,
+    forking: Option<Forking>,
+    controls: bool,
+    #[prop(optional)] beside: ViewFn,
+    /// Laid over the picture.
+    #[prop(optional)]
+    over: ViewFn,
+    /// Goes with the transport.
+    #[prop(optional)]
+    under: ViewFn,
+) -> impl IntoView {
     let shows_cluster = Memo::new(move |_| lab.playback.shows_cluster());
     let stage = move || match shows_cluster.get() {
         true => view! { <Late class="cluster-late" part=move || lesson_cluster(lab)/> }.into_any(),
@@ -35,11 +46,12 @@ pub fn Picture(lab: Lab, forking: Option<Forking>, controls: bool, #[prop(option
         if comparing.get() {
             return view! { <Late class="compare" part=move || of_lab(lab, forking, controls)/> }.into_any();
         }
-        let beside = beside.clone();
+        let (beside, over, under) = (beside.clone(), over.clone(), under.clone());
         view! {
             <div class="stage-top">
                 <OutcomeView lab/>
-                <div class="stage-area">{move || beside.run()} {move || stage()}</div>
+                <div class="stage-area">{move || beside.run()} {move || stage()} {move || over.run()}</div>
+                {move || under.run()}
                 {controls.then(|| view! { <Transport playback=lab.playback forking/> })}
             </div>
         }

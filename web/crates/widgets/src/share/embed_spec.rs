@@ -39,7 +39,9 @@ impl EmbedSpec {
         let spec = EmbedSpec { target, query: Query(options), height_px: None };
         let spec = spec.set("beat", beat).set(PARAMS, params.as_deref());
         Some(match target {
-            EmbedTarget::Scene(scene) if scene != SceneId::CANVAS => spec.set("panels", Some("prose")),
+            EmbedTarget::Scene(scene) if scene != SceneId::CANVAS => {
+                spec.set("panels", Some("prose")).set("experiments", Some("1"))
+            }
             EmbedTarget::Incidents | EmbedTarget::Drills if beat.is_some() => spec.only(),
             _ => spec,
         })

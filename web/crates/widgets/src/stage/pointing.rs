@@ -1,23 +1,51 @@
 //! What mouse, finger and keys do on a stage: choose a thing, go from thing to thing, give an answer.
 
+use kafka_lab_model::ids::Offset;
 use web_sys::{KeyboardEvent, MouseEvent, PointerEvent, SvgElement};
 
 use super::stagehand::Stagehand;
 use leptos::prelude::*;
 use web_drawing::stage::focus::{self, Direction};
 use web_drawing::stage::layers::answer;
-use web_drawing::stage::subject::Subject;
+use web_drawing::stage::shape::{point, rect};
+use web_drawing::stage::subject::{MarkName, Subject};
 use web_platform::events::{closest, consume, has_modifier};
-use web_platform::focus::blur;
+use web_platform::focus::{blur, focus_without_scrolling};
+
+/// A consumer's position, from the moment that it is pressed.
+pub(super) struct DraggedPosition {
+    key: String,
+    pressed_x: f64,
+    /// `None` until the pointer has moved far enough to rule out a click.
+    offset: Option<Offset>,
+}
+
+const DRAG_THRESHOLD_PX: f64 = 6.0;
 
 impl Stagehand {
     /// A click or a tap: answers the question that is open on this tape, or chooses what was hit.
     pub(super) fn click(&mut self, event: &MouseEvent) {
-        match key_of(event) {
+        if self.dragged.take().is_some_and(|dragged| dragged.offset.is_some()) {
+            return;
+        }
+        match key_of(event).or_else(|| self.focus_body(event)) {
             Some(key) if key == answer::KEY => {}
             Some(key) => self.choose(&key),
             None => self.playback.selected.set(None),
         }
+    }
+
+    /// A click anywhere in a machine's box stands for one on its name. Returns that name's key.
+    fn focus_body(&self, event: &MouseEvent) -> Option<String> {
+        let (x, y) = self.place(event).filter(|_| self.playback.on_seek.read_value().is_some())?;
+        let x = x - f64::from(self.painter.scroller.scroll_left()) / self.layout.fit.scale();
+        let body = self.layout.bodies.iter().find(|body| body.bounds.overlaps(rect(x, y, 1.0, 1.0)))?;
+        let name = self
+            .shapes
+            .iter()
+            .find(|shape| shape.target.is_some() && shape.at == point(body.bounds.x, body.bounds.y))?;
+        focus_without_scrolling(self.painter.group(&name.key)?);
+        Some(name.key.clone())
     }
 
     fn choose(&mut self, key: &str) {
@@ -40,6 +68,9 @@ impl Stagehand {
     /// stays where it is.
     pub(super) fn take_hold(&mut self, event: &PointerEvent) -> Option<()> {
         let (x, y) = self.place(event).filter(|_| event.button() == 0)?;
+        let position =
+            key_of(event).filter(|key| key.starts_with("position/") && self.playback.on_seek.read_value().is_some());
+        self.dragged = position.map(|key| DraggedPosition { key, pressed_x: x, offset: None });
         let answer = self.view.answer.as_ref()?;
         let (tape, asks) = answer.question.on_tape()?;
         let (number, held_px) = if key_of(event).as_deref() == Some(answer::KEY) {
@@ -53,15 +84,41 @@ impl Stagehand {
         closest(event, ".stage-canvas")?.set_pointer_capture(event.pointer_id()).ok()
     }
 
-    /// A held answer follows the pointer.
-    pub(super) fn drag(&self, event: &PointerEvent) -> Option<()> {
+    /// A held answer or position follows the pointer.
+    pub(super) fn drag(&mut self, event: &PointerEvent) -> Option<()> {
+        if self.dragged.is_some() && event.buttons() == 1 {
+            return self.drag_position(event);
+        }
         let (held_px, (x, _)) = (self.held_px?, self.place(event)?);
         self.playback.set_candidate(self.answer_at(x - held_px, self.view.answer.as_ref()?.question.on_tape()?.1));
         Some(())
     }
 
+    fn drag_position(&mut self, event: &PointerEvent) -> Option<()> {
+        let ((x, _), dragged) = (self.place(event)?, self.dragged.as_mut()?);
+        if dragged.offset.is_none() && (x - dragged.pressed_x).abs() < DRAG_THRESHOLD_PX {
+            return None;
+        }
+        dragged.offset = Some(self.layout.offset_from_x(x));
+        let y = self.painter.shape(&dragged.key)?.at.y;
+        self.painter.place(&dragged.key, point(x, y)).ok()?;
+        closest(event, ".stage-canvas")?.set_pointer_capture(event.pointer_id()).ok()
+    }
+
+    /// A dragged position returns to its place, because only the engine moves it.
+    pub(super) fn let_go(&mut self, is_dropped: bool) -> Option<()> {
+        self.held_px = None;
+        let DraggedPosition { key, offset, .. } = self.dragged.as_ref()?;
+        let shape = self.shapes.iter().find(|shape| shape.key == *key)?;
+        self.painter.place(key, shape.at).ok()?;
+        let Subject::Mark { tape, mark: MarkName::Position(consumer) } = &shape.target.as_ref()?.subject else {
+            return None;
+        };
+        self.playback.on_seek.get_value()?.try_run((*consumer, tape.clone(), offset.filter(|_| is_dropped)?))
+    }
+
     /// Where on the scrolled plane an event took place.
-    fn place(&self, event: &PointerEvent) -> Option<(f64, f64)> {
+    fn place(&self, event: &MouseEvent) -> Option<(f64, f64)> {
         let bounds = self.painter.scroller.get_bounding_client_rect();
         let x = f64::from(event.client_x()) - bounds.left() + f64::from(self.painter.scroller.scroll_left());
         let y = f64::from(event.client_y()) - bounds.top();

@@ -28,6 +28,7 @@ pub(super) struct Stagehand {
     pub(super) playback: Playback,
     /// While an answer is dragged: how far from it the pointer holds it.
     pub(super) held_px: Option<f64>,
+    pub(super) dragged: Option<super::pointing::DraggedPosition>,
     /// Over the standard layers.
     more: Option<More>,
     pub(super) painter: Painter,
@@ -66,6 +67,7 @@ impl Stagehand {
         Stagehand {
             playback,
             held_px: None,
+            dragged: None,
             more,
             painter,
             view,

@@ -38,6 +38,9 @@ pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl I
             Ok(passing) => set_if_changed(idle, passing),
             Err(problem) => web_sys::console::error_2(&"the stage could not be drawn".into(), &problem),
         });
+        if !is_stale.get_untracked() {
+            playback.painted.notify();
+        }
     });
     Effect::new(move |_| {
         playback.commands.track();
@@ -69,8 +72,8 @@ pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl I
                 on:keydown=move |event| with_hand(hand, |hand| hand.key(&event))
                 on:pointerdown=move |event| with_hand(hand, |hand| hand.take_hold(&event))
                 on:pointermove=move |event| with_hand(hand, |hand| hand.drag(&event))
-                on:pointerup=move |_| with_hand(hand, |hand| hand.held_px = None)
-                on:pointercancel=move |_| with_hand(hand, |hand| hand.held_px = None)
+                on:pointerup=move |_| with_hand(hand, |hand| hand.let_go(true))
+                on:pointercancel=move |_| with_hand(hand, |hand| hand.let_go(false))
             ></div>
             <p class="stage-idle" aria-hidden="true">{move || idle.get().map_or_else(String::new, said)}</p>
             <figcaption class="stage-caption">{move || sentence(playback.frame.get().caption.clone())}</figcaption>

@@ -5,6 +5,7 @@ use crate::event::EventKind;
 use crate::frame::picture::{EpochTick, Host, Instrument};
 use crate::frame::{Frame, TapeId};
 use crate::ids::{Endpoint, LeaderEpoch};
+use crate::rules::truncation_rule::TruncationRule;
 use crate::world::{MetadataRecord, Process, StoredBatch};
 
 /// Shows the counter in the controller, its value in each leader, and a stamp on each record.
@@ -25,6 +26,14 @@ pub(super) fn epochs(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     }
     if let Some((_, news)) = latest_news(context) {
         draw::caption(frame, news);
+    }
+}
+
+/// Only the stamps, and only in a world whose replicas go by them.
+pub(super) fn stamps_if_used(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
+    frame.picture.has_epoch_stamps = context.world.topic.truncation_rule != TruncationRule::ToHighWatermark;
+    if !frame.picture.has_epoch_stamps {
+        frame.tapes.iter_mut().for_each(|tape| tape.epochs.clear());
     }
 }
 

@@ -45,6 +45,7 @@ pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("cuts", truncation::cuts),
     ("divergence", truncation::divergence),
     ("epochs", epochs::epochs),
+    ("epoch-stamps", epochs::stamps_if_used),
     ("epoch-question", truncation::epoch_question),
     ("producer-counters", counters::producer_counters),
     ("stamps", counters::stamps),

@@ -1,4 +1,4 @@
-//! Maps offsets to columns and back. Each offset has one, except that a run of gaps shares one.
+//! Maps offsets to columns and back. Each offset has one, except that a run of gaps shares one if room is short.
 
 use std::ops::Range;
 
@@ -67,19 +67,19 @@ mod tests {
     use kafka_lab_sim::scenario::Scenario;
     use kafka_lab_view::frame::on_stage;
 
-    fn compacted(ending: &str) -> Layout {
+    fn compacted(ending: &str, width_px: f64) -> Layout {
         let sends = ["a", "a", "a", "b", "a", "c", "a", "a", "a"].map(|key| format!("send p1 key={key}\nwait 40\n"));
         let script = format!(
             "cluster brokers=1 cleanup.policy=compact segment.ms=1h\nproducer p1\n\
              {}wait 2h\nsend p1 key=d\nwait 1m\n{ending}",
             sends.concat()
         );
-        Layout::of(&on_stage(Scenario::parse(&script).scenario.play().end(), None), &View::of_width(1_200.0))
+        Layout::of(&on_stage(Scenario::parse(&script).scenario.play().end(), None), &View::of_width(width_px))
     }
 
     #[test]
     fn runs_of_gaps_take_one_column_and_a_single_gap_keeps_its_own() {
-        let layout = compacted("");
+        let layout = compacted("", 390.0);
         assert_eq!(layout.folds, [Offset(0)..Offset(3), Offset(6)..Offset(8)]);
         for (column, offset) in (0_u8..).zip([0, 3, 4, 5, 6, 8, 9, 10].map(Offset)) {
             let x = layout.metrics.tape_x + f64::from(column) * layout.metrics.pitch;
@@ -88,8 +88,13 @@ mod tests {
     }
 
     #[test]
+    fn gaps_stay_in_place_while_they_fit() {
+        assert_eq!(compacted("", 1_200.0).folds, []);
+    }
+
+    #[test]
     fn a_reader_in_a_gap_keeps_its_column() {
-        let layout = compacted("consumer c1 poll=hand\nseek c1 offset=2");
+        let layout = compacted("consumer c1 poll=hand\nseek c1 offset=2", 390.0);
         assert_eq!(layout.folds, [Offset(0)..Offset(2), Offset(6)..Offset(8)]);
     }
 }

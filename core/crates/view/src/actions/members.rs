@@ -1,16 +1,16 @@
 //! What can be done where consumers share partitions as a group: they start, stop, crash and freeze.
 
+use crate::frame::Frame;
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint};
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::world::{Process, World};
-use kafka_lab_view::frame::Frame;
 
-use super::Act;
+use super::Action;
 use super::everyday::write;
-use web_platform::words::acting as words;
+use super::words;
 
-pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
-    let mut acts: Vec<Act> =
+pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Action> {
+    let mut acts: Vec<Action> =
         world.producers.keys().copied().flat_map(|producer| write(frame, producer, world)).collect();
     for actor in &frame.actors {
         if let Endpoint::Consumer(consumer) = actor.id {
@@ -23,8 +23,8 @@ pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
 }
 
 /// What its process can do now. A button that is not there has nothing to say.
-fn member(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
-    let act = |does, command| Act::by(consumer.into(), does, vec![command]);
+pub(super) fn member(consumer: ConsumerIndex, world: &World) -> Vec<Action> {
+    let act = |does, command| Action::by(consumer.into(), does, vec![command]);
     let at = Endpoint::Consumer(consumer);
     match world.process(at) {
         Process::Up => vec![
@@ -39,7 +39,7 @@ fn member(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
 }
 
 /// One more like the last one.
-fn another(world: &World) -> Option<Act> {
+pub(super) fn another(world: &World) -> Option<Action> {
     let last = world.consumers.values().rfind(|consumer| consumer.membership.is_some())?;
     let id = ConsumerIndex(super::knobs::last_numbered(world.consumers.keys().map(|id| id.0)).checked_add(1)?);
     let mut settings = last.settings;
@@ -47,5 +47,5 @@ fn another(world: &World) -> Option<Act> {
     settings.member.iter_mut().for_each(|member| member.instance_id = None);
     let start = Command::Consumer { id, settings };
     let does = format!("{} {id}", words::START);
-    Some(Act::new(words::GROUP, does.clone(), does, vec![start]))
+    Some(Action::new(words::GROUP, does.clone(), does, vec![start]))
 }

@@ -4,18 +4,16 @@
 //! them once they have replayed that. `acks` is given to a producer when it starts, and stays: another value is
 //! another producer.
 
+use crate::frame::picture::Knob;
 use kafka_lab_model::ids::ProducerIndex;
 use kafka_lab_model::ids::names::NAMED;
 use kafka_lab_sim::command::{Acks, Command, ProducerSettings, TopicChange};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::frame::picture::Knob;
-
-use web_playback::run::rerun::PRODUCER;
 
 /// The other values of a setting's tile.
 pub(super) fn turns(knob: Knob, world: &World) -> Vec<(String, Command)> {
     match knob {
-        Knob::Acks => acks(PRODUCER, world).collect(),
+        Knob::Acks => acks(ProducerIndex(1), world).collect(),
         Knob::MinInSync => min_in_sync(world).collect(),
         Knob::Replicas => replication_factors(world),
         Knob::Unclean => unclean_elections(world).into_iter().collect(),
@@ -54,7 +52,9 @@ pub(super) fn acks(like: ProducerIndex, world: &World) -> impl Iterator<Item = (
     let settings = world.producers.get(&like).map(|producer| producer.settings);
     let id = ProducerIndex(last_numbered(world.producers.keys().map(|id| id.0)).saturating_add(1));
     [Acks::None, Acks::Leader, Acks::All].into_iter().filter_map(move |acks| {
-        let settings = ProducerSettings { acks, ..settings.filter(|settings| settings.acks != acks)? };
+        // Idempotence and transactions need acks=all.
+        let settings = settings.filter(|settings| settings.acks != acks && settings.transactional_id.is_none())?;
+        let settings = ProducerSettings { acks, idempotence: false, ..settings };
         Some((format!("start {id} with acks={acks}"), Command::Producer { id, settings }))
     })
 }

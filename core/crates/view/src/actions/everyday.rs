@@ -1,19 +1,19 @@
 //! What clients and followers do, and time: the acts that are always at hand.
 
+use crate::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
+use crate::words::endpoint_name;
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex, TopicName};
 use kafka_lab_model::rules::fold::Program;
 use kafka_lab_model::rules::storage::StorageRule;
 use kafka_lab_sim::command::{Command, Schedule, TopicChange};
 use kafka_lab_sim::state::Role;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
-use kafka_lab_view::words::endpoint_name;
 
-use super::{Act, members, transactions};
-use web_platform::words::acting as words;
+use super::words;
+use super::{Action, members, transactions};
 
 /// Long enough for a question and its answer on links of 10 ms, and for linger.ms before it.
-pub(super) const WHAT_COMES: Command = Command::Wait { ms: WHAT_COMES_MS };
+pub const WHAT_COMES: Command = Command::Wait { ms: WHAT_COMES_MS };
 const WHAT_COMES_MS: u32 = 60;
 
 /// Long enough for what is silent to be fenced: `broker.session.timeout.ms` is 9 s.
@@ -29,7 +29,7 @@ const ORDERS: [(&str, &str); 4] = [("dee", "+10"), ("ada", "+5"), ("bo", "+15"),
 const STATES: [(&str, Option<&str>); 3] = [("bo", Some("35")), ("ada", Some("60")), ("ada", None)];
 
 /// What one could do at this frame, before the engine is asked whether it can be done.
-pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
+pub fn acts(frame: &Frame, world: &World) -> Vec<Action> {
     let second = wait(words::PASSES_SECOND, words::LET_PASS_SECOND, 1_000);
     let long = wait(words::PASSES_LONG, words::LET_PASS_LONG, LONG_MS);
     if !frame.groups.is_empty() {
@@ -70,26 +70,26 @@ pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
     acts
 }
 
-fn wait(does: &str, label: &str, ms: u32) -> Act {
-    Act::new(words::TIME, does, label.to_owned(), vec![Command::Wait { ms }])
+pub(super) fn wait(does: &str, label: &str, ms: u32) -> Action {
+    Action::new(words::TIME, does, label.to_owned(), vec![Command::Wait { ms }])
 }
 
 /// By hand, a follower that has fetched keeps its row, so that the next one's button doesn't move under the pointer.
-fn fetch(broker: BrokerId, world: &World) -> Act {
+fn fetch(broker: BrokerId, world: &World) -> Action {
     let who = format!("broker {broker}");
     let role = world.default_partition().broker(broker).map(|at| &at.replica.role);
     let has_asked = matches!(role, Some(Role::Follower(following)) if following.fetch.asked().is_some());
     if has_asked && world.schedule == Schedule::ByHand {
-        return Act::on(&who, words::HAS_FETCHED, Vec::new());
+        return Action::on(&who, words::HAS_FETCHED, Vec::new());
     }
     let label = format!("{} {who} {}", words::LET, words::FETCH);
-    Act::new(who, words::FETCH, label, vec![Command::Fetch { broker }])
+    Action::new(who, words::FETCH, label, vec![Command::Fetch { broker }])
 }
 
-const DAY_MS: u32 = 86_400_000;
+pub(super) const DAY_MS: u32 = 86_400_000;
 
 /// Whether files come and go. Days can only pass where nobody sends heartbeats meanwhile.
-fn ages(world: &World) -> bool {
+pub(super) fn ages(world: &World) -> bool {
     !is_busy(world) && world.default_partition().brokers().any(|broker| broker.known.log.is_some())
 }
 
@@ -99,50 +99,65 @@ pub(super) fn is_busy(world: &World) -> bool {
 }
 
 /// Where messages arrive by themselves, an act is shown with what comes of it.
-pub(super) fn with_what_comes(acts: &mut [Act], world: &World) {
+pub(super) fn with_what_comes(acts: &mut [Action], world: &World) {
     acts.iter_mut()
         .filter(|_| world.schedule == Schedule::Automatic)
-        .for_each(|act| act.commands.push(WHAT_COMES.into()));
+        .for_each(|act| act.statements.push(WHAT_COMES.into()));
 }
 
-pub(super) fn message(message: &FlyingMessage) -> Vec<Act> {
+pub(super) fn message(message: &FlyingMessage) -> Vec<Action> {
     let named = format!("\u{201c}{}\u{201d}", message.label);
     let id = message.id;
     let way = format!("{} to {}", endpoint_name(id.from), endpoint_name(id.to));
     let act = |(label, does): (&str, &'static str), command| {
-        Act::new(format!("{way}: {}", message.label), does, format!("{label} {named}, {way}"), vec![command])
+        Action::new(format!("{way}: {}", message.label), does, format!("{label} {named}, {way}"), vec![command])
     };
     vec![act(words::DELIVER, Command::Deliver { message: id }), act(words::DROP, Command::Drop { message: id })]
 }
 
 /// What is sent goes at once, unless the producer waits so long for more that this can be watched.
-pub(super) fn write(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Act> {
+pub(super) fn write(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Action> {
     let lingers = world.producers.get(&producer).is_some_and(|producer| producer.settings.linger_ms > WHAT_COMES_MS);
-    if world.default_partition().brokers().any(|broker| broker.known.log.is_some_and(|log| log.cleanup.compacts())) {
-        return STATES.into_iter().map(|(key, value)| state(producer, key, value)).collect();
+    if compacts(world) {
+        return STATES.into_iter().map(|(key, value)| record(frame, world, producer, (key, value))).collect();
     }
-    let mut acts = send(frame, producer);
+    let mut acts = send(frame, producer, world);
     if lingers {
-        acts.iter_mut().for_each(|act| act.commands.truncate(1));
+        acts.iter_mut().for_each(|act| act.statements.truncate(1));
         let has_open = frame.actors.iter().any(|actor| actor.id == producer.into() && !actor.pending.is_empty());
-        let at = |does, command| Act::by(producer.into(), does, vec![command]);
+        let at = |does, command| Action::by(producer.into(), does, vec![command]);
         let end = at(words::END_PROGRAM, Command::Crash { at: producer.into(), keep: None });
         acts.extend(has_open.then(|| [at(words::FLUSH, Command::Flush { producer }), end]).into_iter().flatten());
     }
     acts
 }
 
-fn state(producer: ProducerIndex, key: &str, value: Option<&str>) -> Act {
+pub(super) fn compacts(world: &World) -> bool {
+    world.default_partition().brokers().any(|broker| broker.known.log.is_some_and(|log| log.cleanup.compacts()))
+}
+
+/// Sends a key and a value to the topic in the picture, without lingering. No value deletes the key.
+pub(super) fn record(frame: &Frame, world: &World, producer: ProducerIndex, entry: (&str, Option<&str>)) -> Action {
+    let (key, value) = entry;
     let send = Command::Send { producer, key: Some(key.to_owned()), value: value.map(str::to_owned) };
-    let (label, does) = match value {
+    let topics = world.user_topics();
+    let topic = match frame.tapes.first().map(|tape| &tape.id) {
+        Some(TapeId::Partition(first)) if !first.topic.is_internal() => Some(first.topic),
+        _ => topics.first().copied().filter(|_| !topics.contains(&TopicName::FIRST)),
+    };
+    let send = match topic.filter(|topic| *topic != TopicName::FIRST) {
+        Some(topic) => Command::OnTopic { topic, command: Box::new(send) },
+        None => send,
+    };
+    let (name, label) = match value {
         Some(value) => (format!("{} {key} {value}", words::SEND.0), format!("{} {key} {value}", words::SEND.1)),
         None => (format!("{} {key}", words::DELETE_KEY.0), format!("{} {key}", words::DELETE_KEY.1)),
     };
-    Act::new(format!("producer {producer}"), does, label, vec![send, Command::Flush { producer }])
+    Action::new(format!("producer {producer}"), label, name, vec![send, Command::Flush { producer }])
 }
 
 /// The next of the records; all of them where it matters which key it is.
-fn send(frame: &Frame, producer: ProducerIndex) -> Vec<Act> {
+fn send(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Action> {
     let sent: usize = frame.tapes.first().map_or(0, |tape| tape.cells.len());
     // Each producer offers another one, so that they can be told apart.
     let place = usize::from(producer.0).saturating_sub(1);
@@ -152,25 +167,13 @@ fn send(frame: &Frame, producer: ProducerIndex) -> Vec<Act> {
     let is_new = |next: &usize| cells().all(|cell| cell.key.as_deref() != Some(RECORDS[*next].0));
     let next = in_turn.filter(is_new).nth(place).unwrap_or((sent + place) % RECORDS.len());
     let offered = if frame.has_lanes() { &ORDERS[..] } else { &RECORDS[next..=next] };
-    let act = |(key, value): &(&str, &str)| {
-        let send = Command::Send { producer, key: Some((*key).to_owned()), value: Some((*value).to_owned()) };
-        let send = match frame.tapes.first().map(|tape| &tape.id) {
-            Some(TapeId::Partition(first)) if first.topic != TopicName::FIRST && !first.topic.is_internal() => {
-                Command::OnTopic { topic: first.topic, command: Box::new(send) }
-            }
-            _ => send,
-        };
-        let (label, does) = words::SEND;
-        let (label, does) = (format!("{label} {key} {value}"), format!("{does} {key} {value}"));
-        Act::new(format!("producer {producer}"), does, label, vec![send, Command::Flush { producer }])
-    };
-    offered.iter().map(act).collect()
+    offered.iter().map(|(key, value)| record(frame, world, producer, (key, Some(value)))).collect()
 }
 
-fn read(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
+pub(super) fn read(consumer: ConsumerIndex, world: &World) -> Vec<Action> {
     let act = |does: String, command| {
         let label = format!("{} {consumer} {does}", words::LET);
-        Act::new(format!("consumer {consumer}"), does, label, vec![command])
+        Action::new(format!("consumer {consumer}"), does, label, vec![command])
     };
     let mut acts = vec![
         act(words::POLL.to_owned(), Command::Poll { consumer }),
@@ -199,21 +202,21 @@ fn read(consumer: ConsumerIndex, world: &World) -> Vec<Act> {
 }
 
 /// Where there are several partitions, there may be another.
-fn one_more_partition(world: &World) -> Option<Act> {
+fn one_more_partition(world: &World) -> Option<Action> {
     let topic = world.default_partition().id.topic;
     let partitions = u16::try_from(world.partitions_of_users().iter().filter(|id| id.topic == topic).count())
         .ok()
         .filter(|partitions| *partitions > 1)?;
     let settings = TopicChange::default();
     let add = Command::Topic { topic, partitions: partitions + 1, replication_factor: None, settings };
-    Some(Act::on(words::TOPIC, words::ONE_MORE, vec![add]))
+    Some(Action::on(words::TOPIC, words::ONE_MORE, vec![add]))
 }
 
 /// The other of the two rules of what becomes of records that have been read.
-pub(super) fn rule(world: &World) -> Act {
+pub(super) fn rule(world: &World) -> Action {
     let (does, rule) = match world.topic.storage {
         StorageRule::DeleteOnAcknowledge => (words::KEEP, StorageRule::Keep),
         StorageRule::Keep => (words::DELETE, StorageRule::DeleteOnAcknowledge),
     };
-    Act::on(words::RULE, does, vec![Command::Storage(rule)])
+    Action::on(words::RULE, does, vec![Command::Storage(rule)])
 }

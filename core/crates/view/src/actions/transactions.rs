@@ -1,14 +1,14 @@
 //! What can be done where programs write in transactions: they begin and end them, crash, and are started again.
 
+use crate::frame::Frame;
 use kafka_lab_model::ids::{Endpoint, MessageKind, ProducerIndex};
 use kafka_lab_sim::command::{Command, Link, TransactionStep};
 use kafka_lab_sim::transactions::ProducerStep;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::frame::Frame;
 
-use super::Act;
+use super::Action;
 use super::everyday::write;
-use web_platform::words::acting as words;
+use super::words;
 
 /// Whether it is about producers and what brokers know of them.
 pub(super) fn has_numbered_batches(world: &World) -> bool {
@@ -18,15 +18,15 @@ pub(super) fn has_numbered_batches(world: &World) -> bool {
         .any(|producer| producer.settings.idempotence || producer.settings.transactional_id.is_some())
 }
 
-pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Act> {
+pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Action> {
     let producers = world.producers.keys().copied();
-    let mut acts: Vec<Act> = producers.flat_map(|producer| program(frame, producer, world)).collect();
+    let mut acts: Vec<Action> = producers.flat_map(|producer| program(frame, producer, world)).collect();
     super::everyday::with_what_comes(&mut acts, world);
     acts
 }
 
-fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Act> {
-    let act = |does: &str, commands| Act::by(producer.into(), does, commands);
+pub(super) fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Action> {
+    let act = |does: &str, commands| Action::by(producer.into(), does, commands);
     let Some(at) = world.producers.get(&producer) else { return Vec::new() };
     let again = Command::Producer { id: producer, settings: at.settings };
     if at.ended {
@@ -46,7 +46,7 @@ fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Act> {
         None => write(frame, producer, world),
     };
     // Who sends it is what matters here.
-    acts.iter_mut().for_each(|act| act.label = format!("{producer}: {}", act.does));
+    acts.iter_mut().for_each(|act| act.name = format!("{producer}: {}", act.label));
     if at.settings.transactional_id.is_none() {
         acts.extend(again_of(frame, producer).map(|(does, send)| act(&does, vec![send, Command::Flush { producer }])));
     }

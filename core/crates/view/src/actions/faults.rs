@@ -1,59 +1,56 @@
 //! What goes wrong, what an operator does, and how it is put right again. Each is offered only while the engine would
 //! do it, so of a fault and its opposite there is always one.
 
+use crate::explain::{Question, Remedy, explain};
+use crate::frame::Frame;
 use kafka_lab_model::ids::{BrokerId, Endpoint, MessageKind};
 use kafka_lab_model::rules::commit_rule::CommitRule;
 use kafka_lab_model::rules::truncation_rule::TruncationRule;
 use kafka_lab_sim::command::{Command, ElectionType, Link, Schedule};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::explain::{Question, Remedy, explain};
-use kafka_lab_view::frame::Frame;
 
+use super::Target;
 use super::everyday::{message, rule};
-use super::who::Who;
-use super::{Act, knobs};
-use web_platform::words::acting as words;
+use super::words;
+use super::{Action, knobs};
 
 /// How slow a slow disk is.
 const SLOW_DISK_MS: u32 = 400;
 
 /// What can be done to it, before the engine is asked.
-pub(super) fn acts(who: Who, frame: &Frame, world: &World) -> Vec<Act> {
+pub(super) fn acts(who: Target, frame: &Frame, world: &World) -> Vec<Action> {
     let name = who.name(frame);
-    let act = |does: String, commands| Act::on(&name, &does, commands);
+    let act = |does: String, commands| Action::on(&name, &does, commands);
     let one = |(does, command): (&str, Command)| act(does.to_owned(), vec![command]);
     match who {
-        Who::Machine(Endpoint::Broker(id)) => {
-            let mut acts: Vec<Act> = at_broker(id, world).into_iter().map(one).collect();
-            let links = links_of(id.into(), world);
-            let is_cut = |link: &Link| world.network.cut.contains_key(link);
-            let (cut, whole): (Vec<Link>, Vec<Link>) = links.into_iter().partition(is_cut);
-            acts.extend((!whole.is_empty()).then(|| act(words::CUT_OFF.to_owned(), cuts(whole))));
-            acts.extend((!cut.is_empty()).then(|| act(words::CONNECT.to_owned(), heals(cut))));
-            acts
+        Target::Machine(at @ Endpoint::Broker(id)) => {
+            at_broker(id, world).into_iter().map(one).chain(isolation(at, world)).collect()
         }
-        Who::Machine(at) => {
+        Target::Consumer(id) => at_machine(id.into()).into_iter().map(one).collect(),
+        Target::Machine(at) => {
             let unclean = knobs::unclean_elections(world).into_iter().map(|(does, command)| act(does, vec![command]));
             unclean.chain(at_machine(at).into_iter().chain(elections()).map(one)).collect()
         }
-        Who::Isr => knobs::min_in_sync(world).map(|(does, command)| act(does, vec![command])).collect(),
-        Who::Knob(knob) => {
+        Target::Isr => knobs::min_in_sync(world).map(|(does, command)| act(does, vec![command])).collect(),
+        Target::Knob(knob) => {
             knobs::turns(knob, world).into_iter().map(|(does, command)| act(does, vec![command])).collect()
         }
-        Who::Producer(id) => {
+        Target::Producer(id) => {
             let end = (words::END_PROGRAM.to_owned(), vec![Command::Crash { at: id.into(), keep: None }]);
             let acks = knobs::acks(id, world).map(|(does, command)| (does, vec![command]));
             let all = [end].into_iter().chain(knobs::batches(id, world)).chain(acks);
             all.map(|(does, commands)| act(does, commands)).collect()
         }
-        Who::Link(link) => on_link(link, world).into_iter().map(|(does, command)| act(does, vec![command])).collect(),
-        Who::Message(id) => {
+        Target::Link(link) => {
+            on_link(link, world).into_iter().map(|(does, command)| act(does, vec![command])).collect()
+        }
+        Target::Message(id) => {
             let chosen = frame.messages.iter().filter(|message| message.id == id);
             let lose_next = Command::DropNext { kind: id.kind, link: Link { from: id.from, to: id.to } };
             chosen.flat_map(message).chain([one((words::LOSE_NEXT_TOO, lose_next))]).collect()
         }
-        Who::Messages => frame.messages.iter().flat_map(message).collect(),
-        Who::Mark(_) => {
+        Target::Messages => frame.messages.iter().flat_map(message).collect(),
+        Target::Mark(_) => {
             let helps = explain(world, Question::MarkStands).remedies.into_iter();
             let helps = helps.filter_map(|remedy| match remedy {
                 Remedy::Do(command) => Some(act(command.to_string(), vec![command])),
@@ -61,7 +58,7 @@ pub(super) fn acts(who: Who, frame: &Frame, world: &World) -> Vec<Act> {
             });
             helps.chain(commit_rules(world).map(|(does, command)| act(does, vec![command]))).collect()
         }
-        Who::Rules => {
+        Target::Rules => {
             let settings = knobs::min_in_sync(world).chain(knobs::unclean_elections(world));
             let rules = settings.chain(commit_rules(world)).chain(truncation_rules(world));
             // A queue only differs from a log once something is read.
@@ -69,6 +66,14 @@ pub(super) fn acts(who: Who, frame: &Frame, world: &World) -> Vec<Act> {
             rules.map(|(does, command)| act(does, vec![command])).chain(storage).collect()
         }
     }
+}
+
+/// Cuts a process off from all others, or reconnects it.
+pub(super) fn isolation(node: Endpoint, world: &World) -> Vec<Action> {
+    let (cut, whole) = links_of(node, world).into_iter().partition(|link| world.network.cut.contains_key(link));
+    let actions = [(words::CUT_OFF, cuts(whole)), (words::CONNECT, heals(cut))].into_iter();
+    let actions = actions.filter(|(_, commands)| !commands.is_empty());
+    actions.map(|(label, commands)| Action::on(&crate::words::endpoint_name(node), label, commands)).collect()
 }
 
 fn at_machine(at: Endpoint) -> Vec<(&'static str, Command)> {
@@ -137,12 +142,14 @@ fn replicas_with_or_without(id: BrokerId, world: &World) -> Option<Vec<BrokerId>
 }
 
 /// Every direction between an end and all others.
-fn links_of(end: Endpoint, world: &World) -> Vec<Link> {
+pub(super) fn links_of(end: Endpoint, world: &World) -> Vec<Link> {
     let brokers = world.brokers.keys().copied().map(Endpoint::Broker);
     let controllers = world.controllers.keys().copied().map(Endpoint::Controller);
     let producers = world.producers.keys().copied().map(Endpoint::Producer);
     let consumers = world.consumers.keys().copied().map(Endpoint::Consumer);
     let others = brokers.chain(controllers).chain(producers).chain(consumers).filter(|other| *other != end);
+    let is_client = |node| matches!(node, Endpoint::Producer(_) | Endpoint::Consumer(_));
+    let others = others.filter(|other| !is_client(end) || matches!(other, Endpoint::Broker(_)));
     others.map(|to| Link { from: end, to }).flat_map(|link| [link, link.back()]).collect()
 }
 

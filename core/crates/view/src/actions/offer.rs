@@ -1,0 +1,196 @@
+//! The actions that a lesson offers on each thing: those that it has explained, and that the engine would accept.
+
+use super::experiment::SETTLE_LIMIT_MS;
+use super::{Action, Target, everyday, faults, members, transactions, words};
+use crate::command::{Command, Polls};
+use crate::frame::{CellKind, Frame, TapeId, Terms};
+use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex};
+use crate::words::sentence_case;
+use crate::world::{Process, World};
+
+/// A moment of a lesson.
+#[derive(Clone, Copy, Debug)]
+pub struct Offer<'a> {
+    pub frame: &'a Frame,
+    pub world: &'a World,
+    pub terms: Terms,
+}
+
+impl Offer<'_> {
+    /// Every process, and every wire that is cut or held on its own.
+    #[must_use]
+    pub fn targets(self) -> Vec<Target> {
+        let World { producers, brokers, controllers, consumers, .. } = self.world;
+        let nodes = (producers.keys().copied().map(Endpoint::from))
+            .chain(brokers.keys().copied().map(Endpoint::from))
+            .chain(controllers.keys().copied().map(Endpoint::from))
+            .chain(consumers.keys().copied().map(Endpoint::from));
+        let broken =
+            self.frame.wires.iter().filter(|wire| [&wire.there, &wire.back].iter().any(|way| way.cut || way.held));
+        let broken = broken.filter(|wire| !self.is_isolated(wire.link.from) && !self.is_isolated(wire.link.to));
+        nodes.map(Target::from).chain(broken.map(|wire| Target::Link(wire.link))).collect()
+    }
+
+    #[must_use]
+    pub fn on(self, target: Target) -> Vec<Action> {
+        let mut offered: Vec<Action> = Vec::new();
+        for action in self.candidates(target).into_iter().filter_map(|action| self.accept(action)) {
+            if offered.iter().all(|other| other.statements != action.statements) {
+                offered.push(action);
+            }
+        }
+        offered
+    }
+
+    /// The action that is always shown on a thing: its repair if it is broken, or else its job, or else a crash.
+    #[must_use]
+    pub fn primary(self, target: Target) -> Option<Action> {
+        let rank = |action: &Action| match (action.command()?, target) {
+            (Command::Start { .. } | Command::Thaw { .. }, _) => Some(0),
+            (Command::Heal { .. } | Command::Release { .. }, Target::Link(_)) => Some(0),
+            (Command::Heal { .. }, _) if target.node().is_some_and(|node| self.is_isolated(node)) => Some(0),
+            (Command::Producer { id, .. }, Target::Producer(own)) if *id == own => Some(0),
+            (Command::Send { value: Some(_), .. } | Command::Transaction { .. } | Command::Poll { .. }, _) => Some(1),
+            (Command::Crash { .. }, Target::Machine(_)) => Some(2),
+            // While a poll is open, "Crash" mustn't take its place under the pointer.
+            (Command::Crash { .. }, Target::Consumer(id)) => {
+                (self.world.consumers.get(&id)?.settings.polls == Polls::InALoop).then_some(2)
+            }
+            _ => None,
+        };
+        let mut candidates = self.candidates(target);
+        candidates.retain(|action| rank(action).is_some());
+        candidates.sort_by_key(rank);
+        // The records take turns.
+        let sends =
+            candidates.iter().take_while(|action| matches!(action.command(), Some(Command::Send { .. }))).count();
+        let written: i64 = self.frame.tapes.iter().map(|tape| tape.log_end.0).sum();
+        candidates[..sends].rotate_left(written as usize % sends.max(1));
+        let mut action = candidates.into_iter().find_map(|action| self.accept(action))?;
+        // A wire has no box of its own for the button.
+        if matches!(action.command(), Some(Command::Heal { both_ways: true, .. })) {
+            action.label = format!("Restore {}", action.owner);
+            action.name.clone_from(&action.label);
+        }
+        Some(action)
+    }
+
+    /// Writes a record's key again, or deletes it from a compacted topic.
+    #[must_use]
+    pub fn on_record(self, tape: &TapeId, offset: Offset) -> Vec<Action> {
+        let mut cells = self.frame.tapes.iter().filter(|other| other.id == *tape).flat_map(|tape| &tape.cells);
+        let is_marker = |kind| matches!(kind, CellKind::CommitMarker | CellKind::AbortMarker);
+        let Some(cell) = cells.find(|cell| cell.offset == offset && !is_marker(cell.kind)) else { return Vec::new() };
+        let Some((key, record)) = cell.key.as_deref().zip(cell.record) else { return Vec::new() };
+        let amount = cell.value.as_deref().and_then(|value| value.parse::<i64>().ok()).unwrap_or(0);
+        let values = match everyday::compacts(self.world) {
+            true => vec![Some(amount.saturating_add(5).to_string()), None],
+            false => vec![Some("+5".to_owned())],
+        };
+        let send =
+            |value: &Option<String>| everyday::record(self.frame, self.world, record.producer, (key, value.as_deref()));
+        values.iter().filter_map(|value| self.accept(send(value))).collect()
+    }
+
+    /// Moves a consumer's position to the start of a log, to its end, or by one record.
+    #[must_use]
+    pub fn on_position(self, consumer: ConsumerIndex, tape: &TapeId) -> Vec<Action> {
+        let Some(place) = self.world.partition(self.partition_of(tape)).place(consumer) else { return Vec::new() };
+        let offsets = [0, place.position.0 - 1, place.position.0 + 1, i64::MAX].map(Offset);
+        let mut actions = Vec::from_iter(offsets.into_iter().filter_map(|offset| self.seek(consumer, tape, offset)));
+        actions.dedup();
+        actions
+    }
+
+    /// Moves a consumer's position to the nearest offset that it could read, unless it is there already.
+    #[must_use]
+    pub fn seek(self, consumer: ConsumerIndex, tape: &TapeId, offset: Offset) -> Option<Action> {
+        let partition = self.world.partition(self.partition_of(tape));
+        let (leader, _) = partition.leader()?;
+        let offset = offset.min(leader.high_watermark).max(leader.log.log_start);
+        partition.place(consumer).filter(|place| place.position != offset)?;
+        let seek = Command::On { partition: partition.id, command: Box::new(Command::Seek { consumer, offset }) };
+        self.accept(Action::by(consumer.into(), &format!("move to offset {offset}"), vec![seek]))
+    }
+
+    /// Lets more time pass: a day where logs age, because nothing else takes that long.
+    #[must_use]
+    pub fn wait(self) -> Action {
+        let (label, ms) = match everyday::ages(self.world) && !super::experiment::has_traffic(self.world) {
+            true => (words::LET_PASS_DAY.to_owned(), everyday::DAY_MS),
+            false => (format!("Wait {} s", SETTLE_LIMIT_MS / 1_000), SETTLE_LIMIT_MS),
+        };
+        everyday::wait(&label, &label, ms)
+    }
+
+    /// A client whose only broker is cut off doesn't count, because that is the broker's fault.
+    fn is_isolated(self, node: Endpoint) -> bool {
+        let is_cut_off =
+            |node| faults::links_of(node, self.world).iter().all(|link| self.world.network.cut.contains_key(link));
+        let is_server = matches!(node.into(), Target::Machine(_));
+        is_cut_off(node) && (is_server || !self.world.brokers.keys().all(|id| is_cut_off((*id).into())))
+    }
+
+    fn partition_of(self, tape: &TapeId) -> PartitionId {
+        if let TapeId::Partition(id) = tape { *id } else { self.world.default_partition().id }
+    }
+
+    fn candidates(self, target: Target) -> Vec<Action> {
+        let mut actions = match target {
+            Target::Producer(id) => self.of_producer(id),
+            Target::Consumer(id) => self.of_consumer(id),
+            _ => Vec::new(),
+        };
+        actions.extend(faults::acts(target, self.frame, self.world));
+        actions.extend(target.node().into_iter().flat_map(|node| faults::isolation(node, self.world)));
+        actions
+    }
+
+    fn of_producer(self, id: ProducerIndex) -> Vec<Action> {
+        match self.world.producers.get(&id) {
+            Some(producer) if producer.ended || transactions::has_numbered_batches(self.world) => {
+                transactions::program(self.frame, id, self.world)
+            }
+            _ => everyday::write(self.frame, id, self.world),
+        }
+    }
+
+    fn of_consumer(self, id: ConsumerIndex) -> Vec<Action> {
+        let Some(consumer) = self.world.consumers.get(&id) else { return Vec::new() };
+        if consumer.membership.is_some() {
+            return members::member(id, self.world).into_iter().chain(members::another(self.world)).collect();
+        }
+        let mut actions = everyday::read(id, self.world);
+        actions.retain(|action| match action.command() {
+            _ if consumer.process() != Process::Up => false,
+            Some(Command::Poll { .. }) => consumer.settings.polls != Polls::InALoop,
+            Some(Command::Deploy { .. }) => consumer.settings.program.is_some(),
+            Some(Command::Seek { .. }) => false,
+            _ => true,
+        });
+        let rewind =
+            |(partition, _)| self.seek(id, &TapeId::Partition(partition), Offset::ZERO).map(|action| action.statements);
+        let statements = self.world.places(id).filter_map(rewind).flatten().collect();
+        actions.push(Action { statements, ..Action::by(id.into(), "go back to the start", Vec::new()) });
+        actions
+    }
+
+    /// Gives an action that can be offered its final wording.
+    fn accept(self, action: Action) -> Option<Action> {
+        let is_useful = match action.command()? {
+            // An experiment's background work happens by itself.
+            Command::Learn { .. } | Command::Heartbeat { .. } | Command::Register { .. } | Command::CheckIsr { .. } => {
+                false
+            }
+            Command::Fetch { .. } | Command::Deliver { .. } => false,
+            // Whatever has been ended can be started again.
+            Command::Producer { id, .. } if self.world.producers.contains_key(id) => true,
+            _ => action.is_explained(self.terms),
+        };
+        (is_useful && action.is_possible(self.world)).then(|| {
+            let is_setting = action.label.split(' ').next().is_some_and(|word| word.contains('='));
+            let label = if is_setting { action.label } else { sentence_case(action.label) };
+            Action { name: format!("{label} ({})", action.owner), label, ..action }.with_names(self.world)
+        })
+    }
+}

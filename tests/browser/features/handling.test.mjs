@@ -1,0 +1,140 @@
+// Handling a lesson's picture: the story's own actions, experiments, and the way back.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { LESSONS, LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
+import { lastMessage, openEmbed } from "../support/embed.mjs";
+import { click, tabAndEnter, tap } from "../support/input.mjs";
+import { pictureProblems } from "../support/picture.mjs";
+import { isStill } from "../support/stage.mjs";
+import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
+import { button } from "../support/workshop.mjs";
+
+const lab = await useLab();
+const open = (route, options) => lab.open(route, { inside: false, reducedMotion: true, ...options });
+const handle = (page, name) => page.locator(".handles").getByRole("button", { name });
+const caption = (page, hasText) => page.locator("figcaption", { hasText }).waitFor();
+const inWords = (page) => page.locator(".stage-words").textContent();
+
+for (const [name, press, width] of [["mouse", click, 1440], ["keyboard", tabAndEnter, 1440], ["touch", tap, 390]]) {
+  test(`by ${name}, the story goes on from the picture, is left and is returned to`, async () => {
+    const page = await open("#/01/append", { width });
+    const use = async (label) => {
+      await handle(page, label).waitFor();
+      await press(handle(page, label));
+    };
+    await use("Send bo's order");
+    await caption(page, "Your order is the first record");
+    await isStill(page);
+    const story = await inWords(page);
+    await use("Crash (broker 1)");
+    await use(/^Send .*checkout/);
+    await caption(page, "1 record is still waiting");
+    await page.locator(".is-set-aside").waitFor();
+    await use("Start (broker 1)");
+    await caption(page, "stored at offset 1");
+    if (name !== "keyboard") await axeFindsNothing(page, "an experiment");
+    await press(button(page, "Undo"));
+    await caption(page, "1 record is still waiting");
+    await press(button(page, "Back to the story"));
+    await caption(page, "Your order is the first record");
+    assert.equal(await inWords(page), story);
+    await use("Send cy +70");
+    await page.waitForURL(/01\/next$/);
+    await closeClean(page);
+  });
+}
+
+test("experiments wait for a prediction, which the story's action then checks", async () => {
+  const page = await open("#/01/pull");
+  await page.locator('[data-key="actor/c1"]').click();
+  await page.getByRole("dialog").getByText("Answer the question first").waitFor();
+  assert.equal(await page.locator(".handle, .card-actions").count(), 0);
+  await page.getByRole("spinbutton").fill("4");
+  await handle(page, "Let c1 poll").click();
+  await page.locator(".verdict.right").waitFor();
+  const saved = () => page.evaluate(() => localStorage.getItem("kafka-lab.attempt.01"));
+  const before = await saved();
+  await handle(page, "Crash (broker 1)").click();
+  await handle(page, "Start (broker 1)").waitFor();
+  await isStill(page);
+  await page.getByRole("link", { name: "End the experiment" }).click();
+  await handle(page, "Start c2").waitFor();
+  assert.equal(await saved(), before);
+  await handle(page, "Poll (consumer c1)").click();
+  await caption(page, "its poll stays open");
+  assert.equal(await handle(page, /consumer c1/).count(), 0, "nothing else takes the button's place");
+  await closeClean(page);
+});
+
+test("a position is dragged, or moved from its card", async () => {
+  const page = await open("#/02/fold");
+  const position = page.locator('[data-key="position/b1/c1"]');
+  await handle(page, "Let c1 poll").waitFor();
+  await position.dragTo(page.locator('[data-key="cell/b1/6"]'));
+  await caption(page, /c1.* 4 to 6/);
+  await position.press("Enter");
+  await button(page, "Move to offset 7 (consumer c1)").click();
+  await handle(page, "Poll (consumer c1)").click();
+  await caption(page, "reads offset 7");
+  await closeClean(page);
+});
+
+test("a record's key is deleted, a wire is cut and restored, and a box opens its card anywhere", async () => {
+  const page = await open("#/05a/worth");
+  await page.locator('[data-key="cell/b1/5"]').click();
+  await button(page, "Delete bo (producer p1)").click();
+  await caption(page, "offset 8");
+  await goToStep(page, "#/04/pull");
+  await isStill(page);
+  await page.locator('[data-key="wire/1-3"]').click();
+  await page.getByRole("button", { name: /^Cut both ways/ }).click();
+  await handle(page, /^Send/).click();
+  await caption(page, "still waiting");
+  await handle(page, "Restore link 1–3").click();
+  await isStill(page);
+  assert.equal(await page.locator(".wire.cut").count(), 0);
+  const box = await page.locator('[data-key="body/2"]').boundingBox();
+  await page.mouse.click(box.x + box.width * 0.75, box.y + 8);
+  await page.getByRole("dialog", { name: /^Broker 2/ }).getByRole("button", { name: /^Freeze/ }).waitFor();
+  await closeClean(page);
+});
+
+test("an embed only has experiments if it asks for them", async (t) => {
+  const plain = await openEmbed(t, lab, '<kafka-lab scene="01" panels="prose"></kafka-lab>');
+  assert.equal(await plain.frame.locator(".handles").count(), 0);
+  const { page, frame } = await openEmbed(t, lab, '<kafka-lab scene="01" panels="prose" experiments></kafka-lab>');
+  await handle(frame, "Crash (broker 1)").click();
+  await lastMessage(page, "state", { forked: true });
+  await button(frame, "Back to the story").click();
+  await lastMessage(page, "state", { forked: false });
+  await Promise.all([plain.page, page].map(closeClean));
+});
+
+/** Runs in the page: every button is inside the picture, and covers no text and no other button. */
+function handlesAreClear() {
+  const boxes = (selector) => [...document.querySelectorAll(selector)].map((found) => found.getBoundingClientRect());
+  const [handles, [area]] = [".handle[data-placed]", ".stage-area"].map(boxes);
+  const overlaps = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+  return handles.length > 0 && handles.every((own) => own.left >= area.left && own.right <= area.right
+    && ![...handles, ...boxes(".stage-area svg text")].some((other) => overlaps(own, other)));
+}
+
+for (const [scene, look] of everyNth(5, LESSONS.flatMap((scene) => LOOKS.map((look) => [scene, look])))) {
+  test(`experiments in ${scene} leave its picture legible at ${look.width}`, async () => {
+    const page = await open(`#/${scene}`, look);
+    await goToStep(page, (await stepRoutes(page))[2]);
+    await readOn(page);
+    await isStill(page);
+    const offered = page.locator(".handle[data-placed]:not(.is-cue)");
+    for (const turn of [1, 0]) {
+      await offered.first().waitFor();
+      await offered.nth(turn % await offered.count()).click();
+      await button(page, "Undo").waitFor();
+      assert.deepEqual(await pictureProblems(page, { needsSubject: false }), []);
+      await page.waitForFunction(handlesAreClear);
+    }
+    await closeClean(page);
+  });
+}

@@ -1,0 +1,114 @@
+//! An opener's worlds, and the round that is being played in them.
+
+use kafka_lab_content::picture::Pacing;
+use kafka_lab_content::toy::Control;
+use leptos::prelude::*;
+
+use crate::storyboard::of_opener;
+use web_platform::content::{HookText, PictureText, WorldText};
+use web_platform::signals::set_if_changed;
+use web_playback::player::Moment;
+use web_playback::player::clock::HOOK_SPEED;
+use web_playback::run::lab::Lab;
+
+/// Every move replays the round, so its length is limited.
+const MOVES_MAX: usize = 30;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Phase {
+    Ready,
+    Playing,
+    /// No world could do the last move.
+    Refused,
+    /// The next move starts another round.
+    Over,
+    Demonstrating,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Toy {
+    pub(super) text: StoredValue<HookText>,
+    /// One for each world.
+    pub(super) labs: StoredValue<Vec<Lab>>,
+    pub(super) phase: RwSignal<Phase>,
+    /// The code that judges a round is only loaded from then on.
+    pub(super) is_touched: RwSignal<bool>,
+    moves: StoredValue<usize>,
+}
+
+fn start_of(hook: &HookText, lab: Lab) -> Moment {
+    Moment(lab.lesson().moment_of_mark(&hook.press).unwrap_or(0))
+}
+
+fn lab_of(hook: &HookText, world: &WorldText) -> Lab {
+    let lab = Lab::new(&world.script);
+    let start = start_of(hook, lab);
+    lab.set_pacing(Pacing::of_opener(&hook.picture));
+    lab.playback.keep_to(hook.terms);
+    lab.playback.set_picture(Some(PictureText { step_start: start.0, ..hook.picture.clone() }));
+    lab.playback.seek(start);
+    lab.playback.set_speed(HOOK_SPEED);
+    // A stage that is off the screen doesn't play, and the verdict mustn't wait for it.
+    Effect::new(move |_| {
+        if lab.playback.playing.get() && !lab.playback.in_sight.get() {
+            lab.playback.seek_end();
+        }
+    });
+    lab
+}
+
+impl Toy {
+    pub(super) fn new(hook: &HookText) -> Self {
+        let labs: Vec<_> = hook.worlds.iter().map(|world| lab_of(hook, world)).collect();
+        // The worlds share their proportions, so that their logs line up.
+        let panels: Vec<_> = labs.iter().flat_map(|lab| of_opener(hook, &lab.lesson())).collect();
+        labs.iter().for_each(|lab| lab.playback.storyboard.set_value(panels.clone()));
+        Toy {
+            text: StoredValue::new(hook.clone()),
+            labs: StoredValue::new(labs),
+            phase: RwSignal::new(Phase::Ready),
+            is_touched: RwSignal::new(false),
+            moves: StoredValue::new(0),
+        }
+    }
+
+    /// Makes the same move in every world.
+    pub(super) fn press(self, control: &Control, value: Option<&str>) {
+        if matches!(self.phase.get_untracked(), Phase::Over | Phase::Demonstrating) {
+            self.reset();
+        }
+        let (moves, mut phase) = (self.moves.get_value(), Phase::Refused);
+        for lab in self.labs.get_value() {
+            let run = lab.run();
+            let moment = if lab.is_forked() { Moment(run.len()) } else { start_of(&self.text.read_value(), lab) };
+            if let Some(scenario) = control.apply(&run, moment.0, value.unwrap_or(control.value(moves))) {
+                lab.branch_off(&scenario, moment);
+                self.moves.set_value(moves + 1);
+                phase = if control.is_final || moves + 1 == MOVES_MAX { Phase::Over } else { Phase::Playing };
+            }
+        }
+        self.enter(phase);
+    }
+
+    pub(super) fn reset(self) {
+        for lab in self.labs.get_value() {
+            lab.back_to_lesson();
+            lab.playback.seek(start_of(&self.text.read_value(), lab));
+        }
+        self.moves.set_value(0);
+        self.phase.set(Phase::Ready);
+    }
+
+    /// Plays a way to win.
+    pub(super) fn demonstrate(self) {
+        self.reset();
+        self.labs.read_value().iter().for_each(|lab| lab.playback.play());
+        self.enter(Phase::Demonstrating);
+        web_widgets::scroll::look_at(".hook-controls", ".hook-controls");
+    }
+
+    fn enter(self, phase: Phase) {
+        self.phase.set(phase);
+        set_if_changed(self.is_touched, true);
+    }
+}
