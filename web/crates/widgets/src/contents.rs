@@ -5,12 +5,12 @@ use leptos::prelude::*;
 
 use web_platform::course::{SceneId, Stop, words};
 use web_platform::links::{href, is_reachable};
-use web_platform::parts::{self, BUILD_STEP, Standing, Store};
+use web_platform::parts::{self, BUILD_STEP, LEVEL_ONE, Standing, Store};
 use web_platform::progress::Progress;
 use web_platform::progress_file::words::OPEN;
 use web_platform::query::FROM;
 use web_platform::route::{REVIEW, Route};
-use web_platform::words::scene::NEXT_SCENE;
+use web_platform::words::scene::{LEVEL_ONE_PASSED, NEXT_SCENE};
 
 #[component]
 pub fn Contents() -> impl IntoView {
@@ -44,7 +44,9 @@ fn ten_parts(progress: Progress) -> AnyView {
     for (part, name) in Part::ALL.into_iter().zip(words::PARTS) {
         let standing = Standing::of(part, store, progress);
         built += usize::from(standing == Standing::Built);
+        let has_level_one = SceneId::from_slug(part.scene()).is_some_and(|scene| progress.is_solved(scene, LEVEL_ONE));
         let (class, state) = match standing {
+            Standing::ToBuild if has_level_one => ("is-begun", LEVEL_ONE_PASSED),
             Standing::ToBuild => ("", words::TO_BUILD),
             Standing::Built => ("is-built", words::BUILT),
             Standing::Revealed => ("is-revealed", parts::words::REVEALED),

@@ -6,6 +6,7 @@ use gloo_timers::callback::Timeout;
 use kafka_lab_model::seam::{CodeError, Part};
 use kafka_lab_parts::Code;
 use kafka_lab_parts::attack::{Attack, Level, Progress as AttackProgress, Refutation, Verdict};
+use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::{BranchId, Run};
 use kafka_lab_sim::world::{Decision, World};
@@ -44,6 +45,8 @@ pub(super) struct Workshop {
     pub code: RwSignal<Result<Code, CodeError>>,
     pub attacking: RwSignal<Option<AttackProgress>>,
     pub is_cancelled: RwSignal<bool>,
+    /// The script of the last attack that succeeded at level one, and where its replay starts.
+    counterexample: StoredValue<Option<(Scenario, usize)>>,
     pub verdict: RwSignal<Option<Arc<Verdict>>>,
     /// On a narrow screen, the stage then gives its room to the editor.
     pub is_editing: RwSignal<bool>,
@@ -85,6 +88,7 @@ impl Workshop {
             source: RwSignal::new(source),
             attacking: RwSignal::new(None),
             is_cancelled: RwSignal::new(false),
+            counterexample: StoredValue::new(None),
             verdict: RwSignal::new(None),
             is_editing: RwSignal::new(false),
             calls: Memo::new(move |_| calls().collect()),
@@ -286,7 +290,7 @@ impl Workshop {
             }
             Verdict::Passed(_) => {
                 untrack(|| self.record_pass());
-                self.show_demo(false);
+                self.survive_counterexample().unwrap_or_else(|| self.show_demo(false));
                 look_at(".workshop-actions", ".workshop .workshop-pass");
             }
             Verdict::CannotRun(failure) => {
@@ -315,9 +319,23 @@ impl Workshop {
 
     /// Plays a counterexample up to the decision that is to blame.
     fn replay(self, refutation: &Refutation) {
+        let is_level_one = !untrack(|| self.is_last_level());
+        self.counterexample.set_value(is_level_one.then(|| (refutation.run.scenario(), refutation.start)));
         self.show(Arc::clone(&refutation.run));
         self.selected_call.set(refutation.decision.clone());
         self.play(refutation.start, refutation.decision.as_ref().map_or(refutation.harm_moment, |call| call.moment));
+    }
+
+    /// After level one, plays the last successful attack on the code that has passed. `None` if there was none, or if
+    /// its script depends on the mistake, such as by delivering a message that is no longer sent.
+    fn survive_counterexample(self) -> Option<()> {
+        let (script, start) = self.counterexample.get_value().filter(|_| !untrack(|| self.is_last_level()))?;
+        let run = Arc::new(script.play_with(Some(self.code.get_untracked().ok()?.rules())));
+        let is_whole = !run.is_cut() && !run.events().iter().any(|event| matches!(event.kind, EventKind::Refused(_)));
+        is_whole.then(|| {
+            self.show(Arc::clone(&run));
+            self.play(start, run.len());
+        })
     }
 
     pub(super) fn go_to_call(self, call: Arc<Decision>) {
