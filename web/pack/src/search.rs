@@ -1,5 +1,7 @@
 //! Builds the index for the site's search.
 
+use std::path::Path;
+
 use kafka_lab_content::Scene;
 use kafka_lab_content::glossary::GlossaryText;
 use kafka_lab_content::incidents::Incident;
@@ -10,6 +12,7 @@ use toml::{Table, Value};
 use crate::scenes;
 
 pub(crate) fn index(
+    content: &Path,
     scenes: &[Scene],
     glossary: &GlossaryText,
     incidents: &[Incident],
@@ -17,6 +20,9 @@ pub(crate) fn index(
 ) -> Result<Index, String> {
     let mut index = Index::default();
     scenes.iter().filter(|scene| scenes::is_taught(&scene.text.slug)).for_each(|scene| index.add_scene(scene));
+    for (topics, step) in crate::canvas::lessons(&content.join("topics.toml"), scenes)? {
+        index.add_topics(&step, &topics);
+    }
     index.add_glossary(glossary);
     incidents.iter().for_each(|incident| index.add_incident(incident));
     canvas.lessons.iter().for_each(|(setting, step)| index.add_keywords(step, setting));

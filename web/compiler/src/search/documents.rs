@@ -9,8 +9,8 @@ use crate::model::{Block, Inline, PartKind, PieceText, PracticeText};
 impl Document {
     fn new(kind: Kind, title: &str, address: String, summary: &str) -> Self {
         let (title, summary) = (title.to_owned(), summary.replace('`', ""));
-        let (details, keywords, errors) = Default::default();
-        Document { kind, title, address, summary, details, keywords, errors }
+        let (details, keywords, topics, errors) = Default::default();
+        Document { kind, title, address, summary, details, keywords, topics, errors }
     }
 }
 
@@ -35,6 +35,13 @@ impl Index {
     pub fn add_keywords(&mut self, step: &StepLink, keywords: &str) {
         if let Some(step) = self.step(step) {
             step.keywords.extend([" ", keywords]);
+        }
+    }
+
+    /// Makes a step the best match for a query that only has these words.
+    pub fn add_topics(&mut self, step: &StepLink, topics: &str) {
+        if let Some(step) = self.step(step) {
+            step.topics.extend([" ", topics]);
         }
     }
 

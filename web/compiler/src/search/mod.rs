@@ -5,7 +5,7 @@ pub(crate) mod text;
 
 use serde::{Deserialize, Serialize};
 
-use self::text::{WORDS_MAX, is_quoted, letters, occurrences, terms};
+use self::text::{WORDS_MAX, is_quoted, letters, occurrences, terms, words};
 
 const TITLE_WEIGHT: usize = 8;
 const KEYWORD_WEIGHT: usize = 6;
@@ -13,6 +13,10 @@ const KEYWORD_WEIGHT: usize = 6;
 const BODY_WEIGHT_MAX: usize = 4;
 /// A quoted error outranks any words.
 const ERROR_SCORE: usize = 100;
+/// The step that teaches what was asked for outranks whatever only mentions it.
+const TOPIC_SCORE: usize = 60;
+/// A shorter word is one letter away from too many others.
+const TYPO_LETTERS_MIN: usize = 5;
 /// A shorter phrase turns up inside unrelated words.
 const PHRASE_LETTERS_MIN: usize = 7;
 
@@ -37,6 +41,8 @@ pub struct Document {
     /// Searched like the summary, but never shown.
     details: String,
     keywords: String,
+    /// A newcomer's words for what it teaches, in lower case.
+    topics: String,
     /// Names and fragments of messages, as they appear in logs.
     errors: Vec<String>,
 }
@@ -55,7 +61,7 @@ impl Index {
     /// The matches, best first. Each further result of a kind counts for less, so that the first few differ in kind.
     #[must_use]
     pub fn search(&self, query: &str) -> Vec<&Document> {
-        let query = query.to_ascii_lowercase();
+        let query = self.corrected(&query.to_ascii_lowercase());
         let query = Query { terms: terms(&query), letters: letters(&query) };
         let mut found: Vec<_> = self.0.iter().map(|it| (it.score(&query), it)).filter(|(it, _)| *it > 0).collect();
         let rank = |(score, document): &(usize, &Document)| (usize::MAX - score, document.kind as u8);
@@ -67,6 +73,23 @@ impl Index {
         }
         found.sort_by_key(rank);
         found.into_iter().map(|(_, document)| document).collect()
+    }
+
+    /// Replaces each word that no document has with a title's word or a keyword that is one typo away.
+    fn corrected(&self, query: &str) -> String {
+        let terms = terms(query);
+        let joined = |fields: fn(&Document) -> [&str; 3]| {
+            Vec::from_iter(self.0.iter().flat_map(fields)).join(" ").to_ascii_lowercase()
+        };
+        let headings = joined(|document| [&document.title, &document.keywords, &document.topics]);
+        let bodies = joined(|document| [&document.summary, &document.details, ""]);
+        let is_unknown =
+            |term: &str| term.len() >= TYPO_LETTERS_MIN && !headings.contains(term) && !bodies.contains(term);
+        let unknown = terms.iter().filter(|term| terms.len() <= WORDS_MAX && is_unknown(term));
+        unknown.fold(query.to_owned(), |query, term| {
+            let is_near = |word: &&str| word.len().abs_diff(term.len()) <= 1 && strsim::osa_distance(term, word) == 1;
+            query.replace(term, words(&headings).find(is_near).unwrap_or(term))
+        })
     }
 }
 
@@ -91,7 +114,8 @@ impl Document {
         let by_words = if has_most { weights.iter().sum::<usize>() / query.terms.len() } else { 0 };
         let is_phrase = query.letters.len() >= PHRASE_LETTERS_MIN;
         let by_phrase = if is_phrase { weight(&|text| letters(text).matches(&query.letters).count()) } else { 0 };
-        by_error + by_words + 2 * by_phrase
+        let is_taught = !query.terms.is_empty() && query.terms.iter().all(|term| occurrences(term, &self.topics) > 0);
+        by_error + by_words + 2 * by_phrase + usize::from(is_taught) * TOPIC_SCORE
     }
 
     /// The first sentence of its summary that has the most of the query's words.

@@ -33,6 +33,6 @@ fn stem(term: &str) -> &str {
     stems.find(|stem| stem.len() > 3).unwrap_or(term)
 }
 
-fn words(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|letter: char| letter.is_ascii() && !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
 }

@@ -93,3 +93,15 @@ fn a_search_has_the_right_step_or_drill_among_its_first_three_results() {
     }
     assert_eq!([index.search("").len(), index.search("xylophone").len()], [0, 0]);
 }
+
+#[test]
+fn a_newcomers_words_find_the_step_that_teaches_them_even_with_a_typo() {
+    let index: Index = file(Index::FILE);
+    let addresses = |query| Vec::from_iter(index.search(query).into_iter().map(|found| found.address.as_str()));
+    assert_eq!(addresses("ordering")[0], "#/03/order");
+    let duplicated = addresses("why are messages duplicated");
+    assert!(["#/02a/crash", "#/08/sequence"].iter().all(|step| duplicated[..3].contains(step)), "{duplicated:?}");
+    for (typo, word) in [("rebalnce", "rebalance"), ("tombstnoe", "tombstone"), ("high watermork", "high watermark")] {
+        assert_eq!(addresses(typo)[..3], addresses(word)[..3]);
+    }
+}
