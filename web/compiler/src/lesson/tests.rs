@@ -20,7 +20,7 @@ fn plain(blocks: &[Block]) -> String {
 
 #[test]
 fn the_guides_example_compiles_with_numbers_from_its_run() {
-    assert!(include_str!("../../../../docs/lessons.md").contains(EXAMPLE));
+    assert!(include_str!("../../../../docs/lesson-format.md").contains(EXAMPLE));
     let text = example().compile(&mut Runs::default()).unwrap().text;
     assert_eq!(plain(&text.beats[0].text[0].blocks), "Every order is stored on 3 brokers.");
     let views: Vec<_> = text.beats.iter().map(|beat| beat.pictures[0].view).collect();

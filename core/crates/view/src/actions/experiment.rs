@@ -204,7 +204,7 @@ mod tests {
     #[test]
     fn it_plays_until_the_failover_and_reports_the_loss() {
         let (run, caption) = try_out("cut 1-2; send p1; wait 100; mark here", "crash 1");
-        assert_eq!(caption, "Broker 2 is now the leader. 1 record is lost.");
+        assert_eq!(caption, "Broker 2 is now the leader. Its epoch, 1, begins at offset 0. 1 record is lost.");
         assert!((9_000..12_000).contains(&run.end().tick.0), "{}", run.end().tick);
     }
 
