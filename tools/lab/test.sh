@@ -8,7 +8,7 @@
 #   rust       every Rust test, including the release gates and Kafka's recordings
 #   lint       rustfmt, Clippy, ESLint, tsc, ShellCheck and Ruff
 #   site       lints the app as wasm, builds dist/ and prints the sizes of its parts
-#   chromium   the hosted site's scenes, features and packages in Chromium, and the tests of ./lab itself
+#   chromium   the hosted site's scenes, release gates and packages in Chromium, and the tests of ./lab itself
 # 'release' stands for 'site' and:
 #   interop    files, compaction, partitioning, client code and three stories, against a real Kafka
 #   trunk      the lab as a stock Trunk builds it, in Chromium
@@ -36,7 +36,7 @@ if (($# == 0)); then
   say "the core's tests, then the course in Chromium"
   say "on two cores, this takes 6 to 12 minutes the first time after ./lab serve, and 2 to 4 from then on"
   say "left to .ci/run: the linters, the other Rust tests, larger samples, the release gates and the hosted site"
-  say "left to './lab test full': a real Kafka, a stock Trunk, Firefox, WebKit and every repetition"
+  say "left to './lab test full': a real Kafka, a stock Trunk, Firefox, WebKit, the other pages and every repetition"
   set -- core smoke
 fi
 [[ $* != full ]] || set -- full all
@@ -140,8 +140,16 @@ on_hosted_site() {
   check "$1" browser_tests "$PWD/dist" "${@:2}"
 }
 
+# Compiling takes most of CI's time, so its sample is the course, the release gates and what only the hosted site has.
 test_chromium() {
-  on_hosted_site "the hosted site in Chromium" tests/browser/{scenes,features,release,dev}/*.test.mjs
+  local files=(
+    tests/browser/scenes/*.test.mjs
+    tests/browser/features/{released*,handling,openings,embed_element}.test.mjs
+    tests/browser/release/{content,determinism,files,hosting,loading,offline,pages,prerendered,scorm*,server}.test.mjs
+  )
+  [[ -z ${LAB_FULL:-} ]] || files=(tests/browser/{scenes,features,release}/*.test.mjs)
+  on_hosted_site "the hosted site in Chromium" "${files[@]}"
+  on_dev_build "./lab itself" tests/browser/dev/*.test.mjs
 }
 
 test_browser() {

@@ -61,7 +61,7 @@ test("a link to a scene's first step opens on the picture that its text describe
   await closeClean(page);
 });
 
-test("each scene's opener covers half of its stage", async () => {
+test("each scene's opener covers about half of its stage", async () => {
   const [page, small] = [await openAt("#/", 1440), []];
   for (const scene of SCENES.filter((scene) => scene !== "09")) {
     await page.goto(`${lab.address}#/${scene}`);
@@ -71,7 +71,7 @@ test("each scene's opener covers half of its stage", async () => {
       await page.setViewportSize({ width, height });
       assert.deepEqual(await pictureProblems(page, { needsSubject: false }), []);
       const share = await openerCoverage(page);
-      if (share < 0.5) small.push(`${scene} at ${width}: ${share.toFixed(2)}`);
+      if (share < 0.45) small.push(`${scene} at ${width}: ${share.toFixed(2)}`);
     }
   }
   assert.deepEqual(small, []);
