@@ -1,10 +1,12 @@
-// The page keeps drawing while the worker searches or reads a large log.
+// The page keeps drawing while the worker searches or reads a large log, and it responds to a press at once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { useLab } from "../harness.mjs";
+import { SCENES, closeClean, useLab } from "../harness.mjs";
 import { LONG_SEARCH, headline, search } from "../support/checker.mjs";
 import { bigFolder, chooseFolder, openSegments } from "../support/segments.mjs";
+import { isStill } from "../support/stage.mjs";
+import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
 import { animationFrames } from "../support/waiting.mjs";
 import { share } from "./trace.mjs";
 
@@ -49,4 +51,34 @@ test("while 200 MB are read", async (t) => {
   t.diagnostic(`200 MB in ${seconds.toFixed(1)} s; gaps between frames: p98 ${p98} ms, longest ${longest} ms`);
   assert.ok(longest < 2_000);
   assert.ok(p98 < 250);
+});
+
+const PRACTICE = /\/(build|challenge-.*|deployment|search|pipeline|production|myths|card)$/;
+
+/** The milliseconds from a press until the next frame is painted. The fast clock only scales `performance.now`. */
+const pressLatency = (control) => control.evaluate(async (element) => {
+  const start = Date.now();
+  element.click();
+  await new Promise((resolve) => void requestAnimationFrame(() => setTimeout(resolve)));
+  return Date.now() - start;
+});
+
+test("after a press in each opener, and an experiment in each step", async (t) => {
+  const presses = [];
+  for (const scene of SCENES.filter((scene) => scene !== "09")) {
+    const page = await lab.open(`#/${scene}`, { inside: false, reducedMotion: true });
+    presses.push([await pressLatency(page.locator(".hook button").first()), scene]);
+    for (const route of (await stepRoutes(page)).filter((route) => !PRACTICE.test(route))) {
+      await goToStep(page, route);
+      await readOn(page);
+      await isStill(page);
+      await animationFrames(page, 5);
+      const handle = page.locator(".handle[data-placed]:not(.is-cue)").first();
+      if (await handle.count()) presses.push([await pressLatency(handle), route]);
+    }
+    await closeClean(page);
+  }
+  const times = presses.sort(([a], [b]) => a - b).map(([ms]) => ms);
+  t.diagnostic(`${times.length} presses: median ${share(times, 0.5)} ms, p90 ${share(times, 0.9)} ms`);
+  assert.deepEqual(presses.filter(([ms]) => ms > 100), []);
 });
