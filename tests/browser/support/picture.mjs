@@ -18,7 +18,7 @@ function findProblems(needsSubject) {
   const parts = all(".stage-area, .hook :is(.stage, .wires)").map((part) => area(intersect(box(part), screen)));
   const share = parts.reduce((sum, part) => sum + part, 0) / area(screen);
   // "Build it" also needs room for the code and its inputs, and an opener for its goal and controls.
-  const least = document.querySelector(".workshop, .hook") ? 0.35 : 0.45;
+  const least = document.querySelector(".workshop") ? 0.35 : document.querySelector(".hook") ? 0.42 : 0.45;
   if (innerWidth === 1440 && share < least) problems.push(`the picture has ${Math.floor(share * 100)}% of the window`);
   if (document.documentElement.scrollWidth > innerWidth) problems.push("the page scrolls sideways");
 
