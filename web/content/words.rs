@@ -170,7 +170,6 @@ pub mod practice {
     pub const NO_LONGER: &str = "No longer true: ";
     pub const LET_IT_END: &str = "This will count once the run has finished.";
     pub const TO_CONTROLS: &str = "Controls";
-    pub const TO_MORE_CONTROLS: &str = "More controls";
     pub const TO_RESULT: &str = "Result";
     pub const TO_GOALS: &str = "Goals";
     pub const TO_SEARCH: &str = "Search";
@@ -202,7 +201,7 @@ pub mod sandbox {
     pub const TO_CLUSTER: &str = "Open a running cluster instead";
     pub const LEAD: &str = "A cluster of your own. Use buttons or commands to try anything from the scenes.";
     pub const TEXT: [&str; 3] = [
-        "Open \u{201c}Change something here\u{201d} below the picture. Every change starts a new run, and you can \
+        "Select anything in the picture to change it. Every change starts a new run, and you can \
             always undo it. To deliver messages yourself, type \u{201c}schedule hand\u{201d}.",
         "The full script is in the Script tab. Edit it, or paste another one, and play it.",
         "You can open any moment of any scene here. A link to a moment contains the whole run, so nothing is sent \
@@ -343,10 +342,10 @@ pub mod acting {
     pub const COMPARE: &str = "Compare the two runs";
     pub const FORKED: &str = "Your own run, from event ";
     pub const OWN_SCRIPT: &str = "This is a separate run. The lesson is unchanged.";
-    /// On its button, while it can't.
-    pub const WAITS: &str = "It is already waiting for new records.";
     pub const UNDO: &str = "Undo";
-    pub const UPON: &str = "more controls";
+    pub const HINT: &str = "Select anything in the picture to see what you can do to it.";
+    pub const MORE: &str = "More\u{2026}";
+    pub const CHOOSE: &str = "What do you want to change?";
     pub const NOTHING: &str = "Nothing can be changed here right now.";
     pub const SAME: &str = "Nothing is different yet.";
     pub const DIFFERS: &str = "First difference in your run: ";

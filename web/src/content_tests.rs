@@ -37,7 +37,7 @@ pub(crate) fn scenes() -> Vec<SceneText> {
 }
 
 /// The practice of every scene that has one, with the scene's name.
-fn practices() -> Vec<(String, PracticeText)> {
+pub(crate) fn practices() -> Vec<(String, PracticeText)> {
     let with_parts = scenes().into_iter().filter(|scene| !scene.parts.is_empty());
     let read = |slug: String| {
         let practice = file(&format!("{slug}-practice.bin"));

@@ -85,7 +85,7 @@ test("actions after ten minutes", async (t) => {
   const broker = '.cluster-button[data-entity="broker 2"]';
   const [crashed, running] = [`${broker}[aria-label*="crashed"]`, `${broker}:not([aria-label*="crashed"])`];
   const times = {};
-  for (const [action, result] of [["Crash", crashed], ["Start again", running]]) {
+  for (const [action, result] of [["Crash", crashed], ["Start", running]]) {
     times[`menu for ${action}`] = await timeClick(page.locator(broker), ".live-popup[open]");
     times[action] = await timeClick(button(action), result);
   }

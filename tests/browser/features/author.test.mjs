@@ -58,7 +58,7 @@ test("a lesson is made in the page, and completed in an embed on another origin"
   await page.getByText("The simulator's answer: 2").waitFor();
   await field(page, "After the answer").fill("The controller fenced it.");
   await markStep(page, 3, "Afterwards", "Orders flow.");
-  await actAndWait(page, "broker 1", "Start again");
+  await actAndWait(page, "broker 1", "Start");
   await press(page, "Make it a challenge");
   await press(page, "Preview");
   await field(page, "Task").fill("Get back to three copies.");
@@ -91,7 +91,7 @@ test("a lesson is made in the page, and completed in an embed on another origin"
   assert.match((await heard("statement")).statement.object.id, new RegExp(`:${name}/`));
   await proceed(frame);
   await menu(frame, "What to change").selectOption({ index: 1 });
-  await press(frame, "Start again");
+  await press(frame, "Start");
   await Promise.all([host.waitForEvent("framenavigated"), host.frames()[1].evaluate(() => location.reload())]);
   await press(frame, "Wait 10 s");
   assert.equal((await heard("challenge")).solved, true);

@@ -64,7 +64,7 @@ for (const [device, press, theme] of everyNth(2, [["mouse", click, "light"], ["k
     assert.notEqual(await leaderNow(), leader);
     const peakLag = await lag();
     assert.ok(peakLag > usualLag, await description(page));
-    await choose(entity(page, leader), "Start again");
+    await choose(entity(page, leader), "Start");
     await skip(10);
     assert.doesNotMatch(await description(page), /crashed|out of sync/);
     assert.ok(await lag() < peakLag);

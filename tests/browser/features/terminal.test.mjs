@@ -42,7 +42,7 @@ test("the quickstart runs in two tabs, and survives a crash, a rewind, Undo, a r
   assert.match(await description(), /Producer terminal 1.*Consumer terminal 2/s);
 
   // The quickstart's topic has one replica, so its leader has to come back.
-  for (const action of ["Crash", "Start again"]) {
+  for (const action of ["Crash", "Start"]) {
     await page.locator(`.cluster-button[data-entity="broker ${leader}"]`).press("Enter");
     await press(page, action);
     await press(page, "+10 s");

@@ -7,6 +7,7 @@ use kafka_lab_model::ids::{MessageKind, PartitionId};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
+use kafka_lab_view::actions::Target;
 use kafka_lab_view::close_up::Kind;
 use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::frame::picture::{Focus, Host};
@@ -41,6 +42,15 @@ pub enum View {
 }
 
 impl View {
+    /// The things with a button that only this view draws.
+    #[must_use]
+    pub fn own_targets(self, world: &World) -> Vec<Target> {
+        match self {
+            View::Time => world.brokers.keys().copied().map(Target::Uplink).collect(),
+            _ => Vec::new(),
+        }
+    }
+
     #[must_use]
     pub fn close_up(self) -> Option<Kind> {
         match self {

@@ -8,9 +8,9 @@ use kafka_lab_model::ids::Tick;
 use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_shell::{Input, Status};
 use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::actions::menu::parse_lines;
 use kafka_lab_view::drill::Verdict;
 use kafka_lab_view::live::LiveCluster;
-use kafka_lab_view::menu::parse_lines;
 use kafka_lab_view::summary::FindingKind;
 
 fn drills() -> Vec<Drill> {

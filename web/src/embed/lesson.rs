@@ -8,9 +8,8 @@ use super::attempt::Bookmark;
 use super::report::Ready;
 use super::results::report_results;
 use super::session::{Session, Shown};
-use web_lesson::explanation::Explanation;
 use web_lesson::hook::hook_stage;
-use web_lesson::steps::{StepList, Steps};
+use web_lesson::steps::{Allowed, StepList, Steps};
 use web_platform::content::SceneText;
 use web_platform::course::SceneId;
 use web_platform::late::{chunk, prerendered};
@@ -19,6 +18,7 @@ use web_platform::route::Route;
 use web_platform::storage::Keep;
 use web_platform::words::scene as words;
 use web_playback::run::lab::Lab;
+use web_widgets::acting::{Card, Handling};
 use web_widgets::compare::Picture;
 use web_widgets::news::News;
 use web_widgets::stage_column::{Panels, forking};
@@ -75,8 +75,7 @@ fn Lesson(session: Session, scene: SceneId, text: Arc<SceneText>) -> impl IntoVi
     report_results(session, scene, &text, lab, steps);
 
     let (title, lead) = (text.title.clone(), text.lead.clone());
-    let handled = (options.experiments || options.panels.drawer).then_some(steps);
-    let column = stage_column(session, lab, Route::scene(scene), handled);
+    let column = stage_column(session, lab, Route::scene(scene), Some(steps));
     if !options.panels.prose {
         return view! { <div class="embed-stage"><h1 class="unseen">{title}</h1>{column}</div> }.into_any();
     }
@@ -95,17 +94,21 @@ fn Lesson(session: Session, scene: SceneId, text: Arc<SceneText>) -> impl IntoVi
 }
 
 /// The stage, with the controls and panels that the host asked for. `base` is the page that shared links lead to.
-pub(super) fn stage_column(session: Session, lab: Lab, base: Route, handled: Option<Steps>) -> AnyView {
+pub(super) fn stage_column(session: Session, lab: Lab, base: Route, steps: Option<Steps>) -> AnyView {
     let (has_drawer, controls) = session.options.with_untracked(|options| (options.panels.drawer, options.controls));
     let forking = has_drawer.then(|| forking(lab, matches!(base, Route::Sandbox { .. })));
-    let has_story = session.options.read_untracked().panels.prose;
-    let (over, under) =
-        handled.map(|steps| (steps.handles(has_story), steps.experiment_controls())).unwrap_or_default();
+    let experiments = has_drawer || session.options.read_untracked().experiments && steps.is_some();
+    let cues = experiments && session.options.read_untracked().panels.prose;
+    let allowed = Allowed { experiments, cues, tools: Signal::stored(has_drawer) };
+    let handling = steps.map_or_else(|| Handling::by_moves(lab), |steps| steps.handling(allowed));
+    let is_handled = Memo::new(move |_| experiments || lab.is_in_challenge());
+    let over = ViewFn::from(move || is_handled.get().then(|| handling.handles().run()));
+    let under = steps.map(Steps::experiment_controls).unwrap_or_default();
     let route = Signal::stored(base.clone());
     view! {
         <section class="stage-column" aria-label=words::STAGE>
             <Picture lab forking controls over under/>
-            {handled.filter(|_| !has_drawer).map(|steps| view! { <Explanation lab inside=None steps/> })}
+            {move || is_handled.get().then(|| view! { <Card lab inside=None handling/> })}
             {match has_drawer {
                 true => view! { <Panels lab base route/> }.into_any(),
                 false => view! { <News lab/> }.into_any(),

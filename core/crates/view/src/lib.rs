@@ -21,7 +21,6 @@ pub mod link;
 pub mod live;
 #[cfg(test)]
 mod manual;
-pub mod menu;
 pub mod metrics;
 mod narration;
 mod queries;

@@ -7,7 +7,6 @@ mod toy;
 use leptos::prelude::*;
 
 use self::toy::Toy;
-use super::explanation::Explanation;
 use super::prose::spans;
 use super::wires::Wires;
 use web_platform::content::HookText;
@@ -16,6 +15,7 @@ use web_platform::late::Late;
 use web_platform::words::{compare as compare_words, hook as words};
 use web_playback::player::KeyAction;
 use web_playback::run::lab::Lab;
+use web_widgets::acting::Card;
 use web_widgets::compare::Compared;
 use web_widgets::lesson_close_up::stage_or_close_up;
 use web_widgets::transport::asked_by;
@@ -84,7 +84,7 @@ fn world(toy: Toy, index: usize, lab: Lab) -> AnyView {
                 <p class="hook-room" aria-hidden="true">{spans(&text.told)}</p>
             </div>
             {stage_or_close_up(lab)}
-            <Explanation lab inside=None/>
+            <Card lab inside=None/>
         </div>
     }
     .into_any()

@@ -2,7 +2,6 @@
 #![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
-pub mod explanation;
 pub mod hook;
 pub mod loading;
 pub(crate) mod open_batch;

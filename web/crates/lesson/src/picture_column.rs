@@ -3,12 +3,12 @@
 use leptos::context::Provider;
 use leptos::prelude::*;
 
-use super::explanation::Explanation;
-use super::steps::{Step, Steps};
+use super::steps::{Allowed, Step, Steps};
 use web_platform::route::Route;
 use web_platform::signals::on_change;
 use web_platform::words::scene as words;
 use web_playback::run::lab::Lab;
+use web_widgets::acting::Card;
 use web_widgets::compare::Picture;
 use web_widgets::inside::Inside;
 use web_widgets::scroll::{look_at, look_at_acts};
@@ -33,14 +33,16 @@ pub fn PictureColumn(lab: Lab, steps: Steps, inside: Inside, base: Route, route:
         false => look_at(".beat.open h2", ".beat.open"),
     };
     on_change(move || inside.is_open(), scroll);
+    let handling =
+        steps.handling(Allowed { experiments: true, cues: true, tools: Signal::derive(move || inside.is_open()) });
     let program = steps.program_beside_picture();
     view! {
         <section class="stage-column lesson-column" class:is-simple=move || !inside.is_open()
             class:is-practice=move || matches!(steps.current.get(), Step::Part(_)) aria-label=words::STAGE>
             <Provider value=inside>
                 <Picture lab forking=Some(Forking { fork, ..forking }) controls=true beside=program
-                    over=steps.handles(true) under=steps.experiment_controls()/>
-                <Explanation lab inside=Some(inside) steps/>
+                    over=handling.handles() under=steps.experiment_controls()/>
+                <Card lab inside=Some(inside) handling/>
                 <Panels lab base route/>
             </Provider>
         </section>

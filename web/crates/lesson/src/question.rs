@@ -119,6 +119,7 @@ pub fn stage_question(measure: &Measure, asked_at: &Sight) -> Option<Question> {
         | Quantity::Stored
         | Quantity::Requests(_)
         | Quantity::LastEpoch(_)
+        | Quantity::LeaderEpoch
         | Quantity::Batches => (Place::Count, 0),
         Quantity::OfGroup(of) => {
             let choices = of.choices(&asked_at.world);

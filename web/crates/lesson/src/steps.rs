@@ -22,6 +22,7 @@ use kafka_lab_view::link::Place;
 use leptos::prelude::*;
 
 pub use self::column::StepList;
+pub use self::handling::Allowed;
 use self::reading::Stretch;
 pub use self::tools::LessonTools;
 use web_platform::content::{BeatText, PartHead, SceneText};

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::{CloseUp, Focus};
 use kafka_lab_view::cluster::Entity;
-use kafka_lab_view::menu::Target;
 use leptos::prelude::*;
 
 use super::popup::Popup;

@@ -2,7 +2,7 @@
 
 use kafka_lab_model::ids::ProducerIndex;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::menu::unused_topic_name;
+use kafka_lab_view::actions::menu::unused_topic_name;
 use leptos::prelude::*;
 use web_sys::SubmitEvent;
 

@@ -1,8 +1,8 @@
 //! An operator's jobs, done through the menus.
 
 use kafka_lab_model::ids::{Offset, Tick};
+use kafka_lab_view::actions::menu::menu;
 use kafka_lab_view::cluster::{Series, Slot};
-use kafka_lab_view::menu::menu;
 use kafka_lab_view::summary::FindingKind;
 
 use super::session::Session;

@@ -6,8 +6,8 @@ use kafka_lab_model::seam::SharedRules;
 use kafka_lab_shell::player::tab_of;
 use kafka_lab_sim::scenario::Statement;
 use kafka_lab_sim::world::World;
+use kafka_lab_view::actions::menu::{Target, words as menu_words};
 use kafka_lab_view::cluster::{ClusterFrame, Entity};
-use kafka_lab_view::menu::{Target, words as menu_words};
 use leptos::prelude::*;
 
 use super::clock::use_clock;

@@ -2,8 +2,8 @@
 
 use kafka_lab_shell::kafka_equivalent;
 use kafka_lab_sim::world::World;
+use kafka_lab_view::actions::menu::{Item, Row, Target, words as menu_words};
 use kafka_lab_view::cluster::Series;
-use kafka_lab_view::menu::{Item, Row, Target, words as menu_words};
 use leptos::prelude::*;
 
 use super::counters::{Counter, explanation};

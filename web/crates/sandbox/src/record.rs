@@ -1,8 +1,8 @@
 //! One record of a partition, with controls to reach any other.
 
 use kafka_lab_model::ids::{BrokerId, Offset, PartitionId};
+use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::cluster::{Entity, RecordKind, Slot, readable_replica};
-use kafka_lab_view::menu::Target;
 use leptos::prelude::*;
 
 use super::popup::Popup;

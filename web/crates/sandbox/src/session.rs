@@ -7,9 +7,9 @@ use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::Refusal;
 use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_view::actions::menu::{Menu, Target, parse_lines, possible_menu};
 use kafka_lab_view::cluster::ClusterFrame;
 use kafka_lab_view::live::LiveCluster;
-use kafka_lab_view::menu::{Menu, Target, parse_lines, possible_menu};
 use kafka_lab_view::refusal::try_first_step;
 
 use super::simulation::{OpenJournal, Simulation, Terminals};

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::{Focus, Kind};
 use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::menu::Target;
 use leptos::prelude::*;
 
 use super::lesson_cluster::stage_subject;

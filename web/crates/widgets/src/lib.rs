@@ -16,7 +16,6 @@ pub mod definition;
 pub mod drawer;
 pub mod dropdown;
 pub mod glossary;
-pub mod handles;
 pub mod inside;
 pub mod language_tabs;
 pub mod lesson_close_up;

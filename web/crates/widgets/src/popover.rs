@@ -5,7 +5,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::{Element, HtmlElement};
 
-use web_platform::dom::{find, find_all, set_style_px};
+use web_platform::dom::{find, find_all, observe_size, set_style_px};
 use web_platform::events::{on_leaving, use_window_event};
 use web_platform::focus::focus_without_scrolling;
 use web_playback::player::words::explanation::CLOSE;
@@ -38,6 +38,7 @@ pub fn popover(anchor: Anchor, kind: Kind, title: String, body: AnyView, button:
         }
     };
     node.on_load(move |node| {
+        observe_size(&node, Box::new(place));
         request_animation_frame(move || {
             place();
             if is_dialog {

@@ -8,7 +8,7 @@ use web_sys::MouseEvent;
 
 use super::editor::Editor;
 use super::words;
-use web_lesson::steps::{StepList, Steps};
+use web_lesson::steps::{Allowed, StepList, Steps};
 use web_platform::content::Content;
 use web_platform::content::authored::AuthoredLesson;
 use web_platform::course::SceneId;
@@ -18,6 +18,7 @@ use web_platform::progress::Progress;
 use web_platform::route::Route;
 use web_playback::player::Moment;
 use web_playback::run::lab::Lab;
+use web_widgets::acting::Card;
 use web_widgets::compare::Picture;
 use web_widgets::news::News;
 
@@ -56,13 +57,15 @@ fn player(editor: Editor, lesson: Arc<AuthoredLesson>) -> Option<AnyView> {
         let step = steps.current.get();
         previous.inspect(|()| untrack(|| steps.open(step, true)));
     });
+    let handling = steps.handling(Allowed { experiments: true, cues: false, tools: Signal::stored(false) });
     let page = view! {
         <div class="scene">
             <article class="prose">
                 <h2 class="author-title">{title}</h2><p class="lead">{lead}</p><StepList steps/>
             </article>
             <section class="stage-column lesson-column is-simple" aria-label=web_platform::words::scene::STAGE>
-                <Picture lab forking=None controls=true/>
+                <Picture lab forking=None controls=true over=handling.handles() under=steps.experiment_controls()/>
+                <Card lab inside=None handling/>
                 <News lab/>
             </section>
         </div>

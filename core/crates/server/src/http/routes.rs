@@ -14,7 +14,7 @@ use kafka_lab_model::text;
 use kafka_lab_sim::command::{Expected, Problem};
 use kafka_lab_sim::gateway::ExecuteError;
 use kafka_lab_sim::scenario::Statement;
-use kafka_lab_view::menu::possible_menu;
+use kafka_lab_view::actions::menu::possible_menu;
 use kafka_lab_view::words::refused;
 use serde::Serialize;
 use serde_json::json;

@@ -6,7 +6,7 @@ use crate::process::Process;
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::gateway::ExecuteError;
 use kafka_lab_sim::world::{self, Consumer, World};
-use kafka_lab_view::menu::{add_member, is_removed, settings};
+use kafka_lab_view::actions::menu::{add_member, is_removed, settings};
 use kafka_lab_view::words::{count, duration, refused};
 use std::cell::Ref;
 

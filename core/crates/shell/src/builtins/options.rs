@@ -5,7 +5,7 @@ use kafka_lab_sim::command::reference::{CLUSTER_DEFAULTS, CommandDoc, DefaultVal
 use kafka_lab_sim::command::{Command, ProducerSettings, TopicChange};
 use kafka_lab_sim::gateway::Gateway;
 use kafka_lab_sim::scenario::example;
-use kafka_lab_view::menu::settings::client_options;
+use kafka_lab_view::actions::menu::settings::client_options;
 use kafka_lab_view::words::sentence_case;
 
 /// Which of a command's options can change on a running cluster, and how.

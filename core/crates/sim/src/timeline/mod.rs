@@ -74,6 +74,14 @@ impl Timeline {
         (id, parted)
     }
 
+    /// Adds a branch for a scenario that leaves the run of `from` at this moment.
+    #[doc(hidden)]
+    pub fn branch_off(&mut self, from: BranchId, moment: Moment, scenario: &Scenario) -> BranchId {
+        let id = BranchId(u32::try_from(self.branches.len()).unwrap_or(u32::MAX));
+        self.branches.push(Branch { run: Arc::new(self.run(from).resume(scenario)), parent: Some((from, moment)) });
+        id
+    }
+
     /// Like [`Timeline::add`], for a run that was already played.
     #[doc(hidden)]
     pub fn add_run(&mut self, run: Arc<Run>) -> BranchId {

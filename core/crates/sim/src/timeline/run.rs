@@ -95,6 +95,24 @@ impl Run {
         self
     }
 
+    /// Plays a scenario with this run's seed, without repeating the lines with which both begin.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn resume(&self, scenario: &Scenario) -> Self {
+        let shared = self.executed.iter().zip(&scenario.lines).take_while(|(own, line)| own.line == **line).count();
+        let executed = self.executed[..shared].to_vec();
+        let moment = executed.last().map_or(0, |last| last.to);
+        let Recording { events, steps, snapshots, events_most } = &self.recording;
+        let recording = Recording {
+            events: events[..moment].to_vec(),
+            steps: steps.iter().copied().take_while(|step| *step as usize <= moment).collect(),
+            snapshots: snapshots.iter().take_while(|world| world.event_count() <= moment).cloned().collect(),
+            events_most: *events_most,
+        };
+        Run { seed: self.seed, recording, executed, performed: OnceLock::new(), end: self.world_at(moment) }
+            .play_rest(scenario)
+    }
+
     /// Plays a [`Run::forked_scenario`] from where this run starts.
     pub(super) fn play_fork(&self, scenario: &Scenario) -> Self {
         let earlier = self.executed.partition_point(|executed| executed.to == 0);

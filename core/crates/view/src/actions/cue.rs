@@ -50,6 +50,10 @@ impl Cue {
         if !others.is_empty() {
             cue.label = cue.label.replace("broker ", "brokers ");
         }
+        let mut later = commands.iter().skip_while(|command| !is_alike(command));
+        if fault(&cue.command).is_some() && later.any(|command| matches!(command, Command::Send { .. })) {
+            cue.label += ", then send";
+        }
         run.end().names().resolve_in(&mut cue.label);
         Some(cue)
     }
@@ -70,6 +74,9 @@ fn short_name(node: Endpoint) -> String {
 fn fault(command: &Command) -> Description {
     let on = |verb, node: Endpoint| Some((Some(node.into()), format!("{verb} {}", short_name(node))));
     let on_wire = |verb, link: Link| {
+        if let (Endpoint::Broker(id), Endpoint::Controller(_)) = (link.from, link.to) {
+            return Some((Some(Target::Uplink(id)), format!("{verb} broker {id}'s link")));
+        }
         let link = link.min(link.back());
         Some((Some(Target::Link(link)), format!("{verb} link {}\u{2013}{}", link.from, link.to)))
     };
@@ -80,7 +87,7 @@ fn fault(command: &Command) -> Description {
         Command::Close { consumer } => on("Stop", consumer.into()),
         Command::Start { at } => on("Start", at),
         Command::Freeze { at } => on("Freeze", at),
-        Command::Thaw { at } => on("Thaw", at),
+        Command::Thaw { at } => on("Unfreeze", at),
         Command::Cut { link, .. } => on_wire("Cut", link),
         Command::Heal { link, .. } => on_wire("Restore", link),
         _ => None,
@@ -136,6 +143,7 @@ mod tests {
         assert_eq!(label("hold 2-1; send shop key=ada value=+5").unwrap(), "Send ada +5");
         assert_eq!(label("send shop; wait 5; send shop count=2").unwrap(), "Send 3 records");
         assert_eq!(label("send shop; freeze 2; freeze 3; wait 5; freeze 1").unwrap(), "Freeze brokers 2 and 3");
+        assert_eq!(label("crash 2; wait 5; send shop").unwrap(), "Crash broker 2, then send");
         assert_eq!(label("crash shop").unwrap(), "Crash shop");
         assert_eq!(label("wait 100; checkpoint 1"), None);
     }

@@ -1,16 +1,15 @@
-//! What clients and followers do, and time: the acts that are always at hand.
+//! The everyday work of clients, and time.
 
-use crate::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
+use crate::frame::{FlyingMessage, Frame, TapeId};
 use crate::words::endpoint_name;
-use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex, TopicName};
+use kafka_lab_model::ids::{ConsumerIndex, ProducerIndex, TopicName};
 use kafka_lab_model::rules::fold::Program;
 use kafka_lab_model::rules::storage::StorageRule;
-use kafka_lab_sim::command::{Command, Schedule, TopicChange};
-use kafka_lab_sim::state::Role;
+use kafka_lab_sim::command::{Command, TopicChange};
 use kafka_lab_sim::world::World;
 
 use super::words;
-use super::{Action, members, transactions};
+use super::{Action, transactions};
 
 /// Long enough for a question and its answer on links of 10 ms, and for linger.ms before it.
 pub const WHAT_COMES: Command = Command::Wait { ms: WHAT_COMES_MS };
@@ -28,62 +27,29 @@ const ORDERS: [(&str, &str); 4] = [("dee", "+10"), ("ada", "+5"), ("bo", "+15"),
 /// What a record of a compacted topic says: how things are from then on, or that a key is gone.
 const STATES: [(&str, Option<&str>); 3] = [("bo", Some("35")), ("ada", Some("60")), ("ada", None)];
 
-/// What one could do at this frame, before the engine is asked whether it can be done.
-pub fn acts(frame: &Frame, world: &World) -> Vec<Action> {
-    let second = wait(words::PASSES_SECOND, words::LET_PASS_SECOND, 1_000);
-    let long = wait(words::PASSES_LONG, words::LET_PASS_LONG, LONG_MS);
-    if !frame.groups.is_empty() {
-        return [members::acts(frame, world), vec![second, long]].concat();
-    }
-    if transactions::has_numbered_batches(world) {
-        return [transactions::acts(frame, world), vec![second, long]].concat();
-    }
-    // Where replicas are moved by hand, what is to be delivered stays near the top.
-    let reads_last = is_busy(world) && world.schedule == Schedule::ByHand;
-    let (mut acts, mut last) = (Vec::new(), Vec::new());
-    for actor in &frame.actors {
-        match actor.id {
-            Endpoint::Producer(producer) => acts.extend(write(frame, producer, world)),
-            Endpoint::Consumer(consumer) if reads_last => last.extend(read(consumer, world)),
-            Endpoint::Consumer(consumer) => acts.extend(read(consumer, world)),
-            Endpoint::Broker(_) | Endpoint::Controller(_) => {}
-        }
-    }
-    for tape in frame.tapes.iter().filter(|tape| tape.role == ReplicaRole::Follower) {
-        if let TapeId::Broker(broker) = tape.id {
-            acts.push(fetch(broker, world));
-        }
-    }
-    if !is_busy(world) || world.schedule == Schedule::ByHand {
-        acts.extend(frame.messages.iter().flat_map(message));
-    }
-    acts.append(&mut last);
-    with_what_comes(&mut acts, world);
-    if !is_busy(world) && !ages(world) {
-        acts.push(rule(world));
-    }
-    acts.extend(one_more_partition(world));
-    acts.push(wait(words::PASSES, words::LET_PASS, 100));
-    acts.extend(is_busy(world).then_some(long));
-    acts.extend(world.consumers.values().any(|reader| reader.settings.work_ms >= 1_000).then_some(second));
-    acts.extend(ages(world).then(|| wait(words::PASSES_DAY, words::LET_PASS_DAY, DAY_MS)));
-    acts
+/// The spans of time in which something can happen in this world.
+pub(super) fn waits(world: &World) -> Vec<Action> {
+    let has_timeouts = !world.groups().is_empty() || transactions::has_numbered_batches(world);
+    let has_slow_work = world.consumers.values().any(|reader| reader.settings.work_ms >= 1_000);
+    let spans = [
+        (100, !has_timeouts),
+        (1_000, has_timeouts || has_slow_work),
+        (LONG_MS, has_timeouts || is_busy(world)),
+        (DAY_MS, !has_timeouts && ages(world)),
+    ];
+    spans.into_iter().filter(|(_, is_useful)| *is_useful).map(|(ms, _)| Action::wait(ms)).collect()
 }
 
-pub(super) fn wait(does: &str, label: &str, ms: u32) -> Action {
-    Action::new(words::TIME, does, label.to_owned(), vec![Command::Wait { ms }])
-}
-
-/// By hand, a follower that has fetched keeps its row, so that the next one's button doesn't move under the pointer.
-fn fetch(broker: BrokerId, world: &World) -> Action {
-    let who = format!("broker {broker}");
-    let role = world.default_partition().broker(broker).map(|at| &at.replica.role);
-    let has_asked = matches!(role, Some(Role::Follower(following)) if following.fetch.asked().is_some());
-    if has_asked && world.schedule == Schedule::ByHand {
-        return Action::on(&who, words::HAS_FETCHED, Vec::new());
+impl Action {
+    #[must_use]
+    pub fn wait(ms: u32) -> Self {
+        let label = match ms {
+            DAY_MS => "Wait a day".to_owned(),
+            ..1_000 => format!("Wait {ms} ms"),
+            _ => format!("Wait {} s", ms / 1_000),
+        };
+        Action::on(words::TIME, &label, vec![Command::Wait { ms }])
     }
-    let label = format!("{} {who} {}", words::LET, words::FETCH);
-    Action::new(who, words::FETCH, label, vec![Command::Fetch { broker }])
 }
 
 pub(super) const DAY_MS: u32 = 86_400_000;
@@ -98,20 +64,10 @@ pub(super) fn is_busy(world: &World) -> bool {
     !world.controllers.is_empty()
 }
 
-/// Where messages arrive by themselves, an act is shown with what comes of it.
-pub(super) fn with_what_comes(acts: &mut [Action], world: &World) {
-    acts.iter_mut()
-        .filter(|_| world.schedule == Schedule::Automatic)
-        .for_each(|act| act.statements.push(WHAT_COMES.into()));
-}
-
 pub(super) fn message(message: &FlyingMessage) -> Vec<Action> {
-    let named = format!("\u{201c}{}\u{201d}", message.label);
     let id = message.id;
-    let way = format!("{} to {}", endpoint_name(id.from), endpoint_name(id.to));
-    let act = |(label, does): (&str, &'static str), command| {
-        Action::new(format!("{way}: {}", message.label), does, format!("{label} {named}, {way}"), vec![command])
-    };
+    let owner = format!("{} to {}: {}", endpoint_name(id.from), endpoint_name(id.to), message.label);
+    let act = |label, command| Action::on(&owner, label, vec![command]);
     vec![act(words::DELIVER, Command::Deliver { message: id }), act(words::DROP, Command::Drop { message: id })]
 }
 
@@ -149,11 +105,11 @@ pub(super) fn record(frame: &Frame, world: &World, producer: ProducerIndex, entr
         Some(topic) => Command::OnTopic { topic, command: Box::new(send) },
         None => send,
     };
-    let (name, label) = match value {
-        Some(value) => (format!("{} {key} {value}", words::SEND.0), format!("{} {key} {value}", words::SEND.1)),
-        None => (format!("{} {key}", words::DELETE_KEY.0), format!("{} {key}", words::DELETE_KEY.1)),
+    let label = match value {
+        Some(value) => format!("{} {key} {value}", words::SEND),
+        None => format!("{} {key}", words::DELETE_KEY),
     };
-    Action::new(format!("producer {producer}"), label, name, vec![send, Command::Flush { producer }])
+    Action::by(producer.into(), &label, vec![send, Command::Flush { producer }])
 }
 
 /// The next of the records; all of them where it matters which key it is.
@@ -166,25 +122,18 @@ fn send(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Action> {
     let cells = || frame.tapes.iter().flat_map(|tape| &tape.cells);
     let is_new = |next: &usize| cells().all(|cell| cell.key.as_deref() != Some(RECORDS[*next].0));
     let next = in_turn.filter(is_new).nth(place).unwrap_or((sent + place) % RECORDS.len());
-    let offered = if frame.has_lanes() { &ORDERS[..] } else { &RECORDS[next..=next] };
+    let offered = if frame.has_lanes() || !frame.groups.is_empty() { &ORDERS[..] } else { &RECORDS[next..=next] };
     offered.iter().map(|(key, value)| record(frame, world, producer, (key, Some(value)))).collect()
 }
 
 pub(super) fn read(consumer: ConsumerIndex, world: &World) -> Vec<Action> {
-    let act = |does: String, command| {
-        let label = format!("{} {consumer} {does}", words::LET);
-        Action::new(format!("consumer {consumer}"), does, label, vec![command])
-    };
+    let act = |label: String, command| Action::by(consumer.into(), &label, vec![command]);
     let mut acts = vec![
         act(words::POLL.to_owned(), Command::Poll { consumer }),
         act(words::COMMIT.to_owned(), Command::Commit { consumer }),
     ];
     if ages(world) {
         acts.push(act(words::RESTART.to_owned(), Command::Restart { consumer }));
-    }
-    if let Some((leader, _)) = world.default_partition().leader() {
-        let offset = leader.log.log_start;
-        acts.push(act(format!("{} {offset}", words::SEEK), Command::Seek { consumer, offset }));
     }
     // In a cluster that can fail, tables are what few are after.
     let folds =
@@ -202,7 +151,7 @@ pub(super) fn read(consumer: ConsumerIndex, world: &World) -> Vec<Action> {
 }
 
 /// Where there are several partitions, there may be another.
-fn one_more_partition(world: &World) -> Option<Action> {
+pub(super) fn one_more_partition(world: &World) -> Option<Action> {
     let topic = world.default_partition().id.topic;
     let partitions = u16::try_from(world.partitions_of_users().iter().filter(|id| id.topic == topic).count())
         .ok()
@@ -218,5 +167,5 @@ pub(super) fn rule(world: &World) -> Action {
         StorageRule::DeleteOnAcknowledge => (words::KEEP, StorageRule::Keep),
         StorageRule::Keep => (words::DELETE, StorageRule::DeleteOnAcknowledge),
     };
-    Action::on(words::RULE, does, vec![Command::Storage(rule)])
+    Action::on(words::TOPIC, does, vec![Command::Storage(rule)])
 }

@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use super::{Action, can_tell};
+use super::{Action, can_tell, words};
 use crate::command::{Command, Schedule};
 use crate::event::{Event, EventKind};
 use crate::frame::Terms;
@@ -12,7 +12,7 @@ use crate::scenario::{Line, Scenario};
 use crate::summary::Summarizer;
 use crate::timeline::{Moment, Run};
 use crate::words::{sentence_case, story_in};
-use crate::world::{Recording, World};
+use crate::world::World;
 
 /// Long enough for a broker's session to expire, and for the cleaner to wake up and finish.
 pub(super) const SETTLE_LIMIT_MS: u32 = 20_000;
@@ -36,15 +36,16 @@ impl Experiment {
     #[must_use]
     pub fn plan(run: &Run, moment: Moment, action: &Action) -> Self {
         let (mut scenario, forked_at) = run.scenario_to(moment);
-        let (mut world, mut recording) = (run.world_at(forked_at), Recording::at_most(usize::MAX));
-        let mut statements = action.statements.clone();
+        scenario.lines.extend(action.statements.iter().cloned().map(Line::unnumbered));
         // Nobody delivers the story's messages any more.
-        statements.extend((world.schedule == Schedule::ByHand).then(|| Command::Schedule(Schedule::Automatic).into()));
-        statements.iter().for_each(|statement| world.execute(statement, &mut recording));
-        if !matches!(action.command(), Some(Command::Wait { .. })) {
-            statements.push(Command::Wait { ms: time_to_settle(world) }.into());
+        if run.world_at(forked_at).schedule == Schedule::ByHand {
+            scenario.lines.push(Line::unnumbered(Command::Schedule(Schedule::Automatic)));
         }
-        scenario.lines.extend(statements.into_iter().map(Line::unnumbered));
+        if !matches!(action.command(), Some(Command::Wait { .. })) {
+            let mut trial = scenario.clone();
+            trial.lines.push(Line::unnumbered(Command::Wait { ms: SETTLE_LIMIT_MS }));
+            scenario.lines.push(Line::unnumbered(Command::Wait { ms: time_to_settle(&run.resume(&trial)) }));
+        }
         Experiment { scenario, forked_at, action: action.clone() }
     }
 
@@ -91,16 +92,19 @@ impl Experiment {
     /// The action in a sentence: its first event's, unless that only tells a part of it.
     fn cause(&self, run: &Run, terms: Terms) -> String {
         let owner = sentence_case(self.action.owner.clone());
+        let is = |label| self.action.label.eq_ignore_ascii_case(label);
         let verb = match self.action.command() {
             Some(Command::Wait { .. }) => "passes",
             Some(Command::Send { value: None, .. }) => "sends a null value",
             Some(Command::Send { .. }) => "sends a record",
             Some(Command::Poll { .. }) => "polls",
             Some(Command::Commit { .. }) => "asks to commit",
-            Some(Command::Cut { both_ways: true, .. }) => "is cut",
+            _ if is(words::CUT_OFF) => "is cut off from everyone",
+            _ if is(words::CUT_FROM_CLUSTER) => "can only reach clients",
+            _ if is(words::CONNECT) => "is reconnected",
+            _ if is(words::CUT_BOTH) || is(words::CUT.0) => "is cut",
+            _ if is(words::HEAL) => "is restored",
             Some(Command::Heal { both_ways: true, .. }) => "is restored",
-            Some(Command::Cut { .. }) if self.action.statements.len() > 1 => "is cut off from everyone",
-            Some(Command::Heal { .. }) if self.action.statements.len() > 1 => "is reconnected",
             Some(Command::Crash { .. }) if self.action.statements.len() > 1 => "restarts with its new setting",
             _ => {
                 let mut first = run.events().iter().skip(self.forked_at).take(2);
@@ -131,16 +135,16 @@ fn tell(run: &Run, event: &Event, terms: Terms) -> String {
     story_in(run, event).keep_to(terms).first().to_string()
 }
 
-/// The time until the last effect within the limit.
-fn time_to_settle(mut world: World) -> u32 {
-    let (start, is_busy, mut recording) = (world.tick, has_traffic(&world), Recording::at_most(usize::MAX));
-    world.execute(&Command::Wait { ms: SETTLE_LIMIT_MS }.into(), &mut recording);
+/// The time until the last effect of a run's final wait.
+fn time_to_settle(trial: &Run) -> u32 {
+    let from = trial.executed().last().map_or(0, |wait| wait.from);
+    let (world, events) = (trial.end(), &trial.events()[from..]);
+    let (start, is_busy) = (events.first().map_or(world.tick, |event| event.tick), has_traffic(world));
     let end_of = |event: &Arc<Event>| match event.kind {
         EventKind::RecordsRead { busy_until, .. } => busy_until.max(event.tick),
         _ => event.tick,
     };
-    let last: Option<Tick> =
-        recording.events.iter().filter(|event| importance(event, is_busy).is_some()).map(end_of).max();
+    let last: Option<Tick> = events.iter().filter(|event| importance(event, is_busy).is_some()).map(end_of).max();
     let round_trip_ms = 2 * i64::from(world.network.latency_ms) + 5;
     let ms = last.map_or(0, |last| last.0 - start.0) + if is_busy { TRAFFIC_MS } else { round_trip_ms };
     u32::try_from(ms).unwrap_or(0).min(SETTLE_LIMIT_MS)

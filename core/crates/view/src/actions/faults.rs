@@ -10,7 +10,8 @@ use kafka_lab_sim::command::{Command, ElectionType, Link, Schedule};
 use kafka_lab_sim::world::World;
 
 use super::Target;
-use super::everyday::{message, rule};
+use super::everyday::{message, one_more_partition, rule};
+use super::process::{cuts, lifecycle};
 use super::words;
 use super::{Action, knobs};
 
@@ -24,13 +25,14 @@ pub(super) fn acts(who: Target, frame: &Frame, world: &World) -> Vec<Action> {
     let one = |(does, command): (&str, Command)| act(does.to_owned(), vec![command]);
     match who {
         Target::Machine(at @ Endpoint::Broker(id)) => {
-            at_broker(id, world).into_iter().map(one).chain(isolation(at, world)).collect()
+            lifecycle(at).into_iter().chain(at_broker(id, world).into_iter().map(one)).collect()
         }
-        Target::Consumer(id) => at_machine(id.into()).into_iter().map(one).collect(),
+        Target::Consumer(id) => lifecycle(id.into()),
         Target::Machine(at) => {
             let unclean = knobs::unclean_elections(world).into_iter().map(|(does, command)| act(does, vec![command]));
-            unclean.chain(at_machine(at).into_iter().chain(elections()).map(one)).collect()
+            unclean.chain(lifecycle(at)).chain(elections().map(one)).collect()
         }
+        Target::Uplink(id) => uplink(id, world).map(|(label, commands)| act(label.into(), commands)).into(),
         Target::Isr => knobs::min_in_sync(world).map(|(does, command)| act(does, vec![command])).collect(),
         Target::Knob(knob) => {
             knobs::turns(knob, world).into_iter().map(|(does, command)| act(does, vec![command])).collect()
@@ -49,7 +51,7 @@ pub(super) fn acts(who: Target, frame: &Frame, world: &World) -> Vec<Action> {
             let lose_next = Command::DropNext { kind: id.kind, link: Link { from: id.from, to: id.to } };
             chosen.flat_map(message).chain([one((words::LOSE_NEXT_TOO, lose_next))]).collect()
         }
-        Target::Messages => frame.messages.iter().flat_map(message).collect(),
+        Target::Group => super::members::another(world).into_iter().collect(),
         Target::Mark(_) => {
             let helps = explain(world, Question::MarkStands).remedies.into_iter();
             let helps = helps.filter_map(|remedy| match remedy {
@@ -58,31 +60,26 @@ pub(super) fn acts(who: Target, frame: &Frame, world: &World) -> Vec<Action> {
             });
             helps.chain(commit_rules(world).map(|(does, command)| act(does, vec![command]))).collect()
         }
-        Target::Rules => {
+        Target::Topic => {
             let settings = knobs::min_in_sync(world).chain(knobs::unclean_elections(world));
             let rules = settings.chain(commit_rules(world)).chain(truncation_rules(world));
             // A queue only differs from a log once something is read.
             let storage = (!world.consumers.is_empty()).then(|| rule(world));
-            rules.map(|(does, command)| act(does, vec![command])).chain(storage).collect()
+            rules
+                .map(|(does, command)| act(does, vec![command]))
+                .chain(storage)
+                .chain(one_more_partition(world))
+                .collect()
         }
     }
 }
 
-/// Cuts a process off from all others, or reconnects it.
-pub(super) fn isolation(node: Endpoint, world: &World) -> Vec<Action> {
-    let (cut, whole) = links_of(node, world).into_iter().partition(|link| world.network.cut.contains_key(link));
-    let actions = [(words::CUT_OFF, cuts(whole)), (words::CONNECT, heals(cut))].into_iter();
-    let actions = actions.filter(|(_, commands)| !commands.is_empty());
-    actions.map(|(label, commands)| Action::on(&crate::words::endpoint_name(node), label, commands)).collect()
-}
-
-fn at_machine(at: Endpoint) -> Vec<(&'static str, Command)> {
-    vec![
-        (words::CRASH, Command::Crash { at, keep: None }),
-        (words::START, Command::Start { at }),
-        (words::FREEZE, Command::Freeze { at }),
-        (words::THAW, Command::Thaw { at }),
-    ]
+fn uplink(broker: BrokerId, world: &World) -> [(&'static str, Vec<Command>); 2] {
+    let controllers = || world.controllers.keys().copied().map(Endpoint::from);
+    let links = controllers().map(|to| Link { from: broker.into(), to }).flat_map(|link| [link, link.back()]);
+    let broken = links.filter(|link| world.network.cut.contains_key(link));
+    let heals = broken.map(|link| Command::Heal { link, both_ways: false });
+    [(words::HEAL, heals.collect()), (words::CUT.0, cuts(broker.into(), controllers(), world))]
 }
 
 fn elections() -> [(&'static str, Command); 2] {
@@ -93,7 +90,8 @@ fn elections() -> [(&'static str, Command); 2] {
 }
 
 fn at_broker(id: BrokerId, world: &World) -> Vec<(&'static str, Command)> {
-    let mut acts = at_machine(id.into());
+    let mut acts =
+        Vec::from_iter((world.schedule == Schedule::ByHand).then_some((words::FETCH, Command::Fetch { broker: id })));
     let disk = world.default_partition().broker(id).map(|broker| (broker.disk, broker.log.log_end()));
     acts.extend(disk.map(|(disk, _)| {
         let (partition, crash) =
@@ -106,12 +104,7 @@ fn at_broker(id: BrokerId, world: &World) -> Vec<(&'static str, Command)> {
     }));
     let is_slow = disk.is_some_and(|(disk, _)| disk.slow_ms > 0);
     let (does, ms) = if is_slow { (words::FAST_DISK, 0) } else { (words::SLOW_DISK, SLOW_DISK_MS) };
-    acts.extend([
-        (words::STOP, Command::Stop { broker: id }),
-        (words::FENCE, Command::Fence { broker: id }),
-        (does, Command::SlowDisk { broker: id, ms }),
-        (words::WIPE, Command::Wipe { broker: id }),
-    ]);
+    acts.extend([(words::FENCE, Command::Fence { broker: id }), (does, Command::SlowDisk { broker: id, ms })]);
     acts.extend(replicas_with_or_without(id, world).map(|replicas| {
         let does = if replicas.contains(&id) { words::ADD_REPLICA } else { words::REMOVE_REPLICA };
         (does, Command::Reassign { replicas })
@@ -139,26 +132,6 @@ fn replicas_with_or_without(id: BrokerId, world: &World) -> Option<Vec<BrokerId>
         replicas.push(id);
     }
     Some(replicas).filter(|replicas| !replicas.is_empty())
-}
-
-/// Every direction between an end and all others.
-pub(super) fn links_of(end: Endpoint, world: &World) -> Vec<Link> {
-    let brokers = world.brokers.keys().copied().map(Endpoint::Broker);
-    let controllers = world.controllers.keys().copied().map(Endpoint::Controller);
-    let producers = world.producers.keys().copied().map(Endpoint::Producer);
-    let consumers = world.consumers.keys().copied().map(Endpoint::Consumer);
-    let others = brokers.chain(controllers).chain(producers).chain(consumers).filter(|other| *other != end);
-    let is_client = |node| matches!(node, Endpoint::Producer(_) | Endpoint::Consumer(_));
-    let others = others.filter(|other| !is_client(end) || matches!(other, Endpoint::Broker(_)));
-    others.map(|to| Link { from: end, to }).flat_map(|link| [link, link.back()]).collect()
-}
-
-fn cuts(links: Vec<Link>) -> Vec<Command> {
-    links.into_iter().map(|link| Command::Cut { link, both_ways: false }).collect()
-}
-
-fn heals(links: Vec<Link>) -> Vec<Command> {
-    links.into_iter().map(|link| Command::Heal { link, both_ways: false }).collect()
 }
 
 /// Both directions of a link, and both at once.

@@ -1,41 +1,15 @@
-//! What can be done where consumers share partitions as a group: they start, stop, crash and freeze.
+//! What can be done where consumers share partitions as a group.
 
-use crate::frame::Frame;
-use kafka_lab_model::ids::{ConsumerIndex, Endpoint};
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::world::{Process, World};
+use super::{Action, words};
+use crate::command::Command;
+use crate::ids::ConsumerIndex;
+use crate::world::{Process, World};
 
-use super::Action;
-use super::everyday::write;
-use super::words;
-
-pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Action> {
-    let mut acts: Vec<Action> =
-        world.producers.keys().copied().flat_map(|producer| write(frame, producer, world)).collect();
-    for actor in &frame.actors {
-        if let Endpoint::Consumer(consumer) = actor.id {
-            acts.extend(member(consumer, world));
-        }
-    }
-    super::everyday::with_what_comes(&mut acts, world);
-    acts.extend(another(world));
-    acts
-}
-
-/// What its process can do now. A button that is not there has nothing to say.
+/// What only a group's member can do.
 pub(super) fn member(consumer: ConsumerIndex, world: &World) -> Vec<Action> {
-    let act = |does, command| Action::by(consumer.into(), does, vec![command]);
-    let at = Endpoint::Consumer(consumer);
-    match world.process(at) {
-        Process::Up => vec![
-            act(words::COMMIT, Command::Commit { consumer }),
-            act(words::STOP, Command::Close { consumer }),
-            act(words::CRASH, Command::Crash { at, keep: None }),
-            act(words::FREEZE, Command::Freeze { at }),
-        ],
-        Process::Frozen => vec![act(words::THAW, Command::Thaw { at })],
-        Process::Down { .. } => vec![act(words::START, Command::Start { at })],
-    }
+    let all = [(words::STOP, Command::Close { consumer }), (words::COMMIT, Command::Commit { consumer })];
+    let possible = all.into_iter().filter(|_| world.process(consumer.into()) == Process::Up);
+    possible.map(|(label, command)| Action::by(consumer.into(), label, vec![command])).collect()
 }
 
 /// One more like the last one.
@@ -47,5 +21,5 @@ pub(super) fn another(world: &World) -> Option<Action> {
     settings.member.iter_mut().for_each(|member| member.instance_id = None);
     let start = Command::Consumer { id, settings };
     let does = format!("{} {id}", words::START);
-    Some(Action::new(words::GROUP, does.clone(), does, vec![start]))
+    Some(Action::on(words::GROUP, &does, vec![start]))
 }

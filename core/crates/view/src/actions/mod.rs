@@ -6,20 +6,22 @@ mod experiment;
 mod faults;
 mod knobs;
 mod members;
+pub mod menu;
 mod offer;
+mod process;
 mod target;
 mod transactions;
 mod words;
 
 pub use cue::Cue;
-pub use everyday::{WHAT_COMES, acts as everyday};
+pub use everyday::WHAT_COMES;
 pub use experiment::Experiment;
-pub use offer::Offer;
+pub use offer::{Mode, Offer};
 pub use target::Target;
 
 use crate::command::{Command, ElectionType, TopicChange};
 use crate::event::Event;
-use crate::frame::{Frame, Term, Terms, term_of_event};
+use crate::frame::{Term, Terms, term_of_event};
 use crate::ids::{Endpoint, MessageKind};
 use crate::refusal::try_statements;
 use crate::scenario::Statement;
@@ -32,25 +34,24 @@ pub struct Action {
     pub owner: String,
     /// The text on its button, which is next to the owner.
     pub label: String,
-    /// The button's accessible name.
-    pub name: String,
-    /// Empty if the button only keeps a place.
     pub statements: Vec<Statement>,
 }
 
 impl Action {
-    fn new(owner: impl Into<String>, label: impl Into<String>, name: String, commands: Vec<Command>) -> Self {
-        let statements = commands.into_iter().map(Statement::from).collect();
-        Action { owner: owner.into(), label: label.into(), name, statements }
-    }
-
     #[must_use]
     pub fn on(owner: &str, label: &str, commands: Vec<Command>) -> Self {
-        Action::new(owner, label, format!("{owner}: {label}"), commands)
+        let statements = commands.into_iter().map(Statement::from).collect();
+        Action { owner: owner.into(), label: label.into(), statements }
     }
 
     fn by(client: Endpoint, label: &str, commands: Vec<Command>) -> Self {
-        Action::new(endpoint_name(client), label, format!("{client}: {label}"), commands)
+        Action::on(&endpoint_name(client), label, commands)
+    }
+
+    /// Its button's accessible name.
+    #[must_use]
+    pub fn name(&self) -> String {
+        if self.owner == words::TIME { self.label.clone() } else { format!("{} ({})", self.label, self.owner) }
     }
 
     /// Its first command, without the topic or partition that it names.
@@ -61,7 +62,7 @@ impl Action {
 
     #[must_use]
     pub fn with_names(mut self, world: &World) -> Self {
-        for text in [&mut self.owner, &mut self.label, &mut self.name] {
+        for text in [&mut self.owner, &mut self.label] {
             world.names().resolve_in(text);
         }
         self
@@ -104,14 +105,6 @@ fn required_term(command: &Command) -> Option<Term> {
         Command::CommitRule(_) => Term::HighWatermark,
         _ => return None,
     })
-}
-
-/// The faults and settings of one thing, each followed by time for its first effects.
-#[must_use]
-pub fn faults(target: Target, frame: &Frame, world: &World) -> Vec<Action> {
-    let mut actions = faults::acts(target, frame, world);
-    everyday::with_what_comes(&mut actions, world);
-    actions
 }
 
 /// Whether a learner who knows these terms understands the story's sentence about an event.

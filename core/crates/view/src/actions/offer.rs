@@ -1,34 +1,64 @@
-//! The actions that a lesson offers on each thing: those that it has explained, and that the engine would accept.
+//! The actions that are offered on each thing: those that have been explained, and that the engine would accept.
 
-use super::experiment::SETTLE_LIMIT_MS;
-use super::{Action, Target, everyday, faults, members, transactions, words};
-use crate::command::{Command, Polls};
-use crate::frame::{CellKind, Frame, TapeId, Terms};
+use super::experiment::{SETTLE_LIMIT_MS, has_traffic};
+use super::{Action, Target, everyday, faults, members, process, transactions, words};
+use crate::command::{Command, Link, Polls, Schedule};
+use crate::frame::{CellKind, Frame, TapeId, Term, Terms};
 use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex};
 use crate::words::sentence_case;
 use crate::world::{Process, World};
 
-/// A moment of a lesson.
+/// What follows an action.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    /// It leaves a story, and plays until things settle.
+    Experiment,
+    /// It is inserted into the run, and time only passes when the learner waits.
+    Move,
+}
+
+/// A moment of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct Offer<'a> {
     pub frame: &'a Frame,
     pub world: &'a World,
     pub terms: Terms,
+    pub mode: Mode,
+    /// A challenge's own actions. If there are any, they replace all others.
+    pub listed: &'a [Action],
 }
 
 impl Offer<'_> {
-    /// Every process, and every wire that is cut or held on its own.
+    /// What can carry a button: every process, every wire that is cut or held on its own, and messages that wait to
+    /// be delivered.
     #[must_use]
     pub fn targets(self) -> Vec<Target> {
-        let World { producers, brokers, controllers, consumers, .. } = self.world;
-        let nodes = (producers.keys().copied().map(Endpoint::from))
-            .chain(brokers.keys().copied().map(Endpoint::from))
-            .chain(controllers.keys().copied().map(Endpoint::from))
-            .chain(consumers.keys().copied().map(Endpoint::from));
         let broken =
             self.frame.wires.iter().filter(|wire| [&wire.there, &wire.back].iter().any(|way| way.cut || way.held));
         let broken = broken.filter(|wire| !self.is_isolated(wire.link.from) && !self.is_isolated(wire.link.to));
-        nodes.map(Target::from).chain(broken.map(|wire| Target::Link(wire.link))).collect()
+        let nodes = process::all(self.world).map(Target::from);
+        let messages = self.messages().filter(|_| self.is_manual());
+        unique(nodes.chain(broken.map(|wire| Target::Link(wire.link))).chain(messages))
+    }
+
+    /// Everything that has an action, whether or not it is in the picture.
+    #[must_use]
+    pub fn all_targets(self) -> Vec<Target> {
+        let wires = self.frame.wires.iter().map(|wire| Target::Link(wire.link));
+        let all = self.targets().into_iter().chain(wires).chain(self.messages()).chain([Target::Group, Target::Topic]);
+        let is_known = |target: &Target| {
+            !matches!(target, Target::Machine(Endpoint::Controller(_))) || self.terms.contains(Term::Controller)
+        };
+        unique(all.filter(|target| is_known(target) && !self.on(*target).is_empty()))
+    }
+
+    fn messages(self) -> impl Iterator<Item = Target> {
+        self.frame.messages.iter().map(|message| Target::Message(message.id))
+    }
+
+    /// Whether the learner does the brokers' background work, and delivers each message.
+    fn is_manual(self) -> bool {
+        self.mode == Mode::Move && self.world.schedule == Schedule::ByHand
     }
 
     #[must_use]
@@ -45,13 +75,17 @@ impl Offer<'_> {
     /// The action that is always shown on a thing: its repair if it is broken, or else its job, or else a crash.
     #[must_use]
     pub fn primary(self, target: Target) -> Option<Action> {
+        if !self.listed.is_empty() {
+            return self.on(target).into_iter().next();
+        }
         let rank = |action: &Action| match (action.command()?, target) {
+            (_, Target::Uplink(_) | Target::Group) | (Command::Fetch { .. } | Command::Deliver { .. }, _) => Some(1),
             (Command::Start { .. } | Command::Thaw { .. }, _) => Some(0),
             (Command::Heal { .. } | Command::Release { .. }, Target::Link(_)) => Some(0),
             (Command::Heal { .. }, _) if target.node().is_some_and(|node| self.is_isolated(node)) => Some(0),
             (Command::Producer { id, .. }, Target::Producer(own)) if *id == own => Some(0),
             (Command::Send { value: Some(_), .. } | Command::Transaction { .. } | Command::Poll { .. }, _) => Some(1),
-            (Command::Crash { .. }, Target::Machine(_)) => Some(2),
+            (Command::Crash { .. }, Target::Machine(_)) => (!self.is_manual()).then_some(2),
             // While a poll is open, "Crash" mustn't take its place under the pointer.
             (Command::Crash { .. }, Target::Consumer(id)) => {
                 (self.world.consumers.get(&id)?.settings.polls == Polls::InALoop).then_some(2)
@@ -70,7 +104,6 @@ impl Offer<'_> {
         // A wire has no box of its own for the button.
         if matches!(action.command(), Some(Command::Heal { both_ways: true, .. })) {
             action.label = format!("Restore {}", action.owner);
-            action.name.clone_from(&action.label);
         }
         Some(action)
     }
@@ -113,22 +146,31 @@ impl Offer<'_> {
         self.accept(Action::by(consumer.into(), &format!("move to offset {offset}"), vec![seek]))
     }
 
-    /// Lets more time pass: a day where logs age, because nothing else takes that long.
+    /// The actions that belong to nothing in the picture, such as letting time pass.
     #[must_use]
-    pub fn wait(self) -> Action {
-        let (label, ms) = match everyday::ages(self.world) && !super::experiment::has_traffic(self.world) {
-            true => (words::LET_PASS_DAY.to_owned(), everyday::DAY_MS),
-            false => (format!("Wait {} s", SETTLE_LIMIT_MS / 1_000), SETTLE_LIMIT_MS),
-        };
-        everyday::wait(&label, &label, ms)
+    pub fn general(self) -> Vec<Action> {
+        let owned: Vec<_> =
+            self.targets().into_iter().filter(|_| !self.listed.is_empty()).flat_map(|it| self.candidates(it)).collect();
+        match self.mode {
+            _ if !self.listed.is_empty() => self.listed.iter().filter(|it| !owned.contains(it)).cloned().collect(),
+            Mode::Move => everyday::waits(self.world),
+            // Nothing but the ageing of logs takes longer than an experiment.
+            Mode::Experiment if everyday::ages(self.world) && !has_traffic(self.world) => {
+                vec![Action::wait(everyday::DAY_MS)]
+            }
+            Mode::Experiment => vec![Action::wait(SETTLE_LIMIT_MS)],
+        }
     }
 
     /// A client whose only broker is cut off doesn't count, because that is the broker's fault.
     fn is_isolated(self, node: Endpoint) -> bool {
-        let is_cut_off =
-            |node| faults::links_of(node, self.world).iter().all(|link| self.world.network.cut.contains_key(link));
-        let is_server = matches!(node.into(), Target::Machine(_));
-        is_cut_off(node) && (is_server || !self.world.brokers.keys().all(|id| is_cut_off((*id).into())))
+        let is_cut_off = |from| {
+            process::peers(from, self.world)
+                .into_iter()
+                .all(|to| self.world.network.cut.contains_key(&Link { from, to }))
+        };
+        let has_broker = || !self.world.brokers.keys().all(|id| is_cut_off((*id).into()));
+        is_cut_off(node) && (process::is_server(node) || has_broker())
     }
 
     fn partition_of(self, tape: &TapeId) -> PartitionId {
@@ -136,13 +178,23 @@ impl Offer<'_> {
     }
 
     fn candidates(self, target: Target) -> Vec<Action> {
+        if !self.listed.is_empty() {
+            let name = target.node().map(|_| self.world.names().resolve(target.name(self.frame)));
+            return self.listed.iter().filter(|action| Some(&action.owner) == name.as_ref()).cloned().collect();
+        }
         let mut actions = match target {
             Target::Producer(id) => self.of_producer(id),
             Target::Consumer(id) => self.of_consumer(id),
             _ => Vec::new(),
         };
         actions.extend(faults::acts(target, self.frame, self.world));
-        actions.extend(target.node().into_iter().flat_map(|node| faults::isolation(node, self.world)));
+        let network = |node| process::network(node, &process::peers(node, self.world), self.world);
+        actions.extend(target.node().into_iter().flat_map(network));
+        // Before replication, a link is only ever whole or cut.
+        if !self.terms.contains(Term::Leader) {
+            actions.retain(|action| action.label != words::CUT_FROM_CLUSTER);
+            actions.truncate(if matches!(target, Target::Link(_)) { 1 } else { usize::MAX });
+        }
         actions
     }
 
@@ -158,14 +210,13 @@ impl Offer<'_> {
     fn of_consumer(self, id: ConsumerIndex) -> Vec<Action> {
         let Some(consumer) = self.world.consumers.get(&id) else { return Vec::new() };
         if consumer.membership.is_some() {
-            return members::member(id, self.world).into_iter().chain(members::another(self.world)).collect();
+            return members::member(id, self.world);
         }
         let mut actions = everyday::read(id, self.world);
         actions.retain(|action| match action.command() {
             _ if consumer.process() != Process::Up => false,
             Some(Command::Poll { .. }) => consumer.settings.polls != Polls::InALoop,
-            Some(Command::Deploy { .. }) => consumer.settings.program.is_some(),
-            Some(Command::Seek { .. }) => false,
+            Some(Command::Deploy { .. }) => self.mode == Mode::Move || consumer.settings.program.is_some(),
             _ => true,
         });
         let rewind =
@@ -177,20 +228,32 @@ impl Offer<'_> {
 
     /// Gives an action that can be offered its final wording.
     fn accept(self, action: Action) -> Option<Action> {
-        let is_useful = match action.command()? {
+        let is_useful = match action.command() {
+            _ if !self.listed.is_empty() => self.listed.contains(&action),
             // An experiment's background work happens by itself.
-            Command::Learn { .. } | Command::Heartbeat { .. } | Command::Register { .. } | Command::CheckIsr { .. } => {
-                false
-            }
-            Command::Fetch { .. } | Command::Deliver { .. } => false,
+            Some(
+                Command::Learn { .. }
+                | Command::Heartbeat { .. }
+                | Command::Register { .. }
+                | Command::CheckIsr { .. }
+                | Command::Fetch { .. }
+                | Command::Deliver { .. },
+            ) => self.mode == Mode::Move,
             // Whatever has been ended can be started again.
-            Command::Producer { id, .. } if self.world.producers.contains_key(id) => true,
+            Some(Command::Producer { id, .. }) if self.world.producers.contains_key(id) => true,
             _ => action.is_explained(self.terms),
         };
         (is_useful && action.is_possible(self.world)).then(|| {
             let is_setting = action.label.split(' ').next().is_some_and(|word| word.contains('='));
             let label = if is_setting { action.label } else { sentence_case(action.label) };
-            Action { name: format!("{label} ({})", action.owner), label, ..action }.with_names(self.world)
+            Action { label, ..action }.with_names(self.world)
         })
     }
+}
+
+fn unique(targets: impl Iterator<Item = Target>) -> Vec<Target> {
+    targets.fold(Vec::new(), |mut all, target| {
+        all.extend((!all.contains(&target)).then_some(target));
+        all
+    })
 }

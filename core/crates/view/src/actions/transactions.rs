@@ -18,11 +18,14 @@ pub(super) fn has_numbered_batches(world: &World) -> bool {
         .any(|producer| producer.settings.idempotence || producer.settings.transactional_id.is_some())
 }
 
-pub(super) fn acts(frame: &Frame, world: &World) -> Vec<Action> {
-    let producers = world.producers.keys().copied();
-    let mut acts: Vec<Action> = producers.flat_map(|producer| program(frame, producer, world)).collect();
-    super::everyday::with_what_comes(&mut acts, world);
-    acts
+/// Begin, commit and abort.
+pub(super) fn calls(producer: ProducerIndex) -> [Action; 3] {
+    [
+        (words::BEGIN, TransactionStep::Begin),
+        (words::COMMIT, TransactionStep::Commit),
+        (words::ABORT, TransactionStep::Abort),
+    ]
+    .map(|(label, step)| Action::by(producer.into(), label, vec![Command::Transaction { producer, step }]))
 }
 
 pub(super) fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Action> {
@@ -32,21 +35,14 @@ pub(super) fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> 
     if at.ended {
         return vec![act(words::START, vec![again])];
     }
-    let step = |step| Command::Transaction { producer, step };
+    let [begin, commit, abort] = calls(producer);
     let mut acts = match at.transacting.as_deref().map(|at| at.step()) {
-        Some(ProducerStep::Ready) => vec![act(words::BEGIN, vec![step(TransactionStep::Begin)])],
-        Some(ProducerStep::InTransaction) => {
-            let mut acts = write(frame, producer, world);
-            acts.push(act(words::COMMIT, vec![step(TransactionStep::Commit)]));
-            acts.push(act(words::ABORT, vec![step(TransactionStep::Abort)]));
-            acts
-        }
-        Some(ProducerStep::AbortableError(_)) => vec![act(words::ABORT, vec![step(TransactionStep::Abort)])],
+        Some(ProducerStep::Ready) => vec![begin],
+        Some(ProducerStep::InTransaction) => write(frame, producer, world).into_iter().chain([commit, abort]).collect(),
+        Some(ProducerStep::AbortableError(_)) => vec![abort],
         Some(_) => Vec::new(),
         None => write(frame, producer, world),
     };
-    // Who sends it is what matters here.
-    acts.iter_mut().for_each(|act| act.name = format!("{producer}: {}", act.label));
     if at.settings.transactional_id.is_none() {
         acts.extend(again_of(frame, producer).map(|(does, send)| act(&does, vec![send, Command::Flush { producer }])));
     }
@@ -70,5 +66,5 @@ fn again_of(frame: &Frame, producer: ProducerIndex) -> Option<(String, Command)>
         .find(|cell| cell.record.is_some_and(|record| record.producer == producer))?;
     let send = Command::Send { producer, key: last.key.clone(), value: last.value.clone() };
     let said = [last.key.as_deref(), last.value.as_deref()].into_iter().flatten().collect::<Vec<_>>().join(" ");
-    Some((format!("{} {said} {}", words::SEND.1, words::ONCE_MORE), send))
+    Some((format!("{} {said} {}", words::SEND, words::ONCE_MORE), send))
 }

@@ -19,9 +19,9 @@ pub use route::{Hop, Route, Stamp};
 pub use tiers::{Reader, Segment, Shelf, Tiers};
 pub use zones::{Flow, Resident, Tail, Zone, Zones};
 
+use crate::actions::menu::Target;
 use crate::cluster::{Entity, Fold, Health, Note, ReplicaRole, Source, Tone, metadata};
 use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId, Tick};
-use crate::menu::Target;
 use crate::narration::sentence_case;
 use crate::queries::{has_page_cache, has_zoned_clients};
 use crate::world::{Consumer, PartitionView, World};
@@ -187,7 +187,8 @@ impl<'a> Scene<'a> {
 fn consumers(view: PartitionView<'_>) -> impl Iterator<Item = &Consumer> {
     view.world.consumers.values().filter(move |it| {
         let topic = view.world.share_consumer(it.id).map_or(it.topic(), |share| share.topic);
-        !crate::menu::is_removed(it) && (topic == view.id.topic || view.place(it.id).is_some_and(|at| at.assigned))
+        !crate::actions::menu::is_removed(it)
+            && (topic == view.id.topic || view.place(it.id).is_some_and(|at| at.assigned))
     })
 }
 

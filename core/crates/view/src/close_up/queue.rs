@@ -5,12 +5,12 @@ use std::ops::Range;
 use kafka_lab_sim::features::{ArchiveReason, RecordState, ShareLimits, ShareProgress};
 
 use super::{Body, Scene, consumers};
+use crate::actions::menu::Target;
 use crate::bytes::Record;
 use crate::cluster::features::{ShareLag, read_source};
 use crate::cluster::{Entity, Tone, readable_replica, records_from};
 use crate::format::readable;
 use crate::ids::{GroupIndex, Offset, Tick};
-use crate::menu::Target;
 use crate::narration::count;
 use crate::world::{Consumer, PartitionView, Process, World};
 

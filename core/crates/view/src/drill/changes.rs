@@ -3,8 +3,8 @@
 use std::fmt;
 
 use super::reading::Reading;
+use crate::actions::menu::settings;
 use crate::ids::{Endpoint, PartitionId};
-use crate::menu::settings;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {

@@ -7,10 +7,10 @@ use kafka_lab_sim::gateway::{Gateway, Output, ServeOptions};
 use kafka_lab_sim::soak::soak;
 
 use super::{Loss, Observer, Report};
+use crate::actions::menu::{Target, possible_menu};
 use crate::bytes::{Record, RecordBatch};
 use crate::cluster::Entity;
 use crate::ids::{BrokerId, Offset, PartitionId, ProducerEpoch, ProducerId, ProducerIndex, Tick, TopicName};
-use crate::menu::{Target, possible_menu};
 use crate::scenario::Scenario;
 use crate::summary::{FindingKind, Summary};
 use crate::timeline::Run;

@@ -3,11 +3,11 @@
 use expect_test::expect;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_sim::event::EventKind;
+use kafka_lab_view::actions::menu::{Target, menu, parse_lines};
 use kafka_lab_view::close_up::{CloseUp, Kind};
 use kafka_lab_view::cluster::{ClusterFrame, Series};
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::live::LiveCluster;
-use kafka_lab_view::menu::{Target, menu, parse_lines};
 
 use super::play;
 

@@ -1,8 +1,8 @@
 //! A close-up as shapes and buttons, and the parts that all kinds are drawn with.
 
+use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::Body;
 use kafka_lab_view::cluster::{Entity, Health, Tone};
-use kafka_lab_view::menu::Target;
 
 use crate::cluster::tone_class;
 use crate::stage::body::{self, BASELINE, LINE, SPACE};

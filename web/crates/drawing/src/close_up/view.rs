@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::sentence::with_identifiers;
+use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::CloseUp;
-use kafka_lab_view::menu::Target;
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;

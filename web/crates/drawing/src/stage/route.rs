@@ -99,6 +99,32 @@ impl Route {
         at
     }
 
+    fn passes(&self, at: Point) -> bool {
+        let spans = |a: f64, b: f64, value: f64| (a.min(b) - 1.0..=a.max(b) + 1.0).contains(&value);
+        self.0.windows(2).any(|pair| spans(pair[0].x, pair[1].x, at.x) && spans(pair[0].y, pair[1].y, at.y))
+    }
+
+    /// Its longest stretch that none of the others runs along. Crossing them doesn't count.
+    pub(super) fn apart_from(&self, others: &[Route]) -> Option<Route> {
+        const STEP_PX: f64 = 4.0;
+        let mut stretches = vec![Vec::new()];
+        for pair in self.0.windows(2) {
+            let count = (distance(pair[0], pair[1]) / STEP_PX).ceil();
+            for step in (0..count as i32).map(f64::from) {
+                let ends = [step, step + 1.0].map(|step| pair[0].lerp(pair[1], step / count));
+                match others.iter().any(|other| ends.iter().all(|end| other.passes(*end))) {
+                    true => stretches.push(Vec::new()),
+                    false => stretches.last_mut()?.extend(ends),
+                }
+            }
+        }
+        let mut points = stretches.into_iter().max_by_key(Vec::len)?;
+        let ends = [*points.first()?, *points.last()?];
+        points.retain(|at| self.0.iter().chain(&ends).any(|corner| distance(*corner, *at) < 0.01));
+        points.dedup_by(|a, b| distance(*a, *b) < 0.01);
+        (points.len() > 1).then_some(Route(points))
+    }
+
     /// As SVG path data, with rounded corners.
     pub(super) fn path(&self) -> String {
         let mut path = format!("M{}", xy(self.0[0]));
@@ -163,5 +189,19 @@ mod tests {
                 }
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shared_stretch_belongs_to_neither_route() {
+        let route = |points: &[(f64, f64)]| Route(points.iter().map(|(x, y)| point(*x, *y)).collect());
+        let own = route(&[(0.0, 0.0), (0.0, 32.0), (128.0, 32.0)]);
+        let others = [route(&[(64.0, 0.0), (64.0, 32.0), (128.0, 32.0)]), route(&[(16.0, 0.0), (16.0, 90.0)])];
+        assert_eq!(own.apart_from(&others), Some(route(&[(0.0, 0.0), (0.0, 32.0), (64.0, 32.0)])));
+        assert_eq!(own.apart_from(std::slice::from_ref(&own)), None);
     }
 }

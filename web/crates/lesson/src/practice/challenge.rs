@@ -16,7 +16,7 @@ use web_platform::exercise::{self, ChallengeResult, ExerciseResult};
 use web_platform::progress::Progress;
 use web_platform::words::practice as words;
 use web_playback::run::lab::Lab;
-use web_widgets::acting::ActsAtHand;
+use web_widgets::acting::ChallengeControls;
 use web_widgets::scroll::look_at;
 use web_widgets::shortcut::Shortcuts;
 
@@ -25,8 +25,7 @@ const GOALS: &str = ".beat.open .conditions";
 /// On a phone there is room for any one of these under the stage.
 const PARTS: &[(&str, &str)] = &[
     (words::TO_GOALS, GOALS),
-    (words::TO_CONTROLS, ".acts-at-hand .acts-everyday"),
-    (words::TO_MORE_CONTROLS, ".acts-at-hand .acts-more"),
+    (words::TO_CONTROLS, ".acts-at-hand .acts-list"),
     (words::TO_RESULT, ".beat.open .verdict"),
 ];
 
@@ -70,7 +69,7 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
             <p class="goals-heading">{words::GOALS}</p>
             <Goals stage goals/>
             {found(ways, &challenge, &sight)}
-            <ActsAtHand lab controls=challenge.controls.clone()/>
+            <ChallengeControls lab controls=challenge.controls.clone()/>
             <Shortcuts to=PARTS/>
             // Below what is pressed: nothing moves away under the pointer.
             <div>{move || result()}</div>

@@ -27,7 +27,7 @@ impl Stage {
     /// Puts the script on the stage where the learner takes over, with what can be done at hand.
     pub(super) fn hand_over(self, script: &str) {
         self.branch.set(Some(self.lab.open(script, false)));
-        self.lab.has_acts_at_hand.set(true);
+        self.lab.challenge.set(Some(Vec::new()));
     }
 
     /// Plays the script to its end.

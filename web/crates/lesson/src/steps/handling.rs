@@ -1,24 +1,39 @@
 //! Handling a step's picture: the story's next action, and the experiments that any other action starts.
 
 use kafka_lab_sim::timeline::Timeline;
-use kafka_lab_view::actions::{Action, Cue, Offer};
+use kafka_lab_view::actions::{Cue, Mode};
 use leptos::prelude::*;
 
 use super::{Step, Steps, Stretch};
-use web_drawing::stage::{MarkName, Subject};
 use web_platform::focus::catch_focus;
-use web_platform::late::{Late, chunk};
 use web_platform::links::navigate;
 use web_platform::words::{acting::UNDO, handling as words};
-use web_widgets::acting::targets::target_of;
-use web_widgets::handles::{Handle, Handles};
+use web_widgets::acting::Handling;
 
 const NEXT_FOCUS: &str = ".beat.open .continue, .transport-play";
 
+/// What a page allows besides a challenge's moves.
+#[derive(Clone, Copy)]
+pub struct Allowed {
+    pub experiments: bool,
+    /// False in an embed without text, which its host plays.
+    pub cues: bool,
+    /// With the tools open, any run can be changed, such as a myth's.
+    pub tools: Signal<bool>,
+}
+
 impl Steps {
-    /// The buttons on the picture. `has_story` is false in an embed without text, which its host plays.
-    pub fn handles(self, has_story: bool) -> ViewFn {
-        (move || view! { <Late class="handles-late" part=move || handles(self, has_story)/> }).into()
+    pub fn handling(self, allowed: Allowed) -> Handling {
+        let mode = Memo::new(move |_| {
+            let is_own_fork = self.lab.can_undo() && !self.is_experimenting();
+            match self.handled_beat() {
+                _ if self.lab.is_in_challenge() => Some(Mode::Move),
+                Some(_) if !is_own_fork => (allowed.experiments && !self.is_predicting()).then_some(Mode::Experiment),
+                _ => allowed.tools.get().then_some(Mode::Move),
+            }
+        });
+        let story = (Signal::derive(move || self.waiting_cue()), Callback::new(move |()| self.follow_cue()));
+        Handling { lab: self.lab, mode: mode.into(), story: allowed.cues.then_some(story) }
     }
 
     /// Undo and the way back, during an experiment.
@@ -59,7 +74,7 @@ impl Steps {
         (self.lab.root() == Timeline::TRUNK).then_some(beat)
     }
 
-    pub(crate) fn is_predicting(self) -> bool {
+    fn is_predicting(self) -> bool {
         self.lab.playback.question().read().is_some()
     }
 
@@ -99,80 +114,4 @@ impl Steps {
         }
         catch_focus(NEXT_FOCUS);
     }
-
-    /// `None` while no experiment can start.
-    fn offer<T>(self, choose: impl FnOnce(Offer<'_>) -> T) -> Option<T> {
-        self.handled_beat().filter(|_| !self.is_predicting())?;
-        let (playback, moment) = (self.lab.playback, self.lab.action_moment());
-        let frame = playback.reel.read().frame_at(moment, playback.unfolded.get());
-        Some(choose(Offer { frame: &frame, world: &self.lab.run().world_at(moment.0), terms: playback.terms.get() }))
-    }
-
-    /// Everything that can be done to a selected thing.
-    pub(crate) fn actions_on(self, subject: &Subject) -> Vec<Action> {
-        let actions = self.offer(|offer| match subject {
-            Subject::Cell { tape, offset } => offer.on_record(tape, *offset),
-            Subject::Mark { tape, mark: MarkName::Position(consumer) } => offer.on_position(*consumer, tape),
-            _ => target_of(subject, offer.frame).map(|target| offer.on(target)).unwrap_or_default(),
-        });
-        actions.unwrap_or_default()
-    }
-
-    /// The story's own action continues the story, wherever it was pressed.
-    pub(crate) fn take(self, action: &Action) {
-        self.lab.playback.selected.set(None);
-        match self.reads_along.get_value() && self.waiting_cue().is_some_and(|cue| cue.is(action)) {
-            true => self.follow_cue(),
-            false => self.lab.experiment(action),
-        }
-    }
-
-    fn handle_list(self, has_story: bool) -> Vec<Handle> {
-        // The story is watched while it plays, but one experiment can follow another at once.
-        if self.lab.playback.playing.get() && !self.lab.is_showing_act() {
-            return Vec::new();
-        }
-        let handle = |target, Action { label, name, .. }| Handle { target, label, name, is_cue: false };
-        let offered = self.offer(|offer| {
-            let primary =
-                offer.targets().into_iter().filter_map(|target| Some(handle(Some(target), offer.primary(target)?)));
-            Vec::from_iter(primary.chain(self.is_experimenting().then(|| handle(None, offer.wait()))))
-        });
-        let mut handles = offered.unwrap_or_default();
-        if let Some(Cue { target, label, .. }) = self.waiting_cue().filter(|_| has_story) {
-            let cue = Handle { target, name: label.clone(), label, is_cue: true };
-            match handles.iter_mut().find(|other| other.target == target) {
-                Some(other) => *other = cue,
-                None => handles.push(cue),
-            }
-        }
-        handles
-    }
-}
-
-chunk! { panels:
-fn handles(steps: Steps, has_story: bool) -> AnyView {
-    view! { <StepHandles steps has_story/> }.into_any()
-}
-}
-
-#[component]
-fn StepHandles(steps: Steps, has_story: bool) -> impl IntoView {
-    let playback = steps.lab.playback;
-    let handles = Memo::new(move |_| steps.handle_list(has_story));
-    let on_press = Callback::new(move |Handle { target, is_cue, .. }| {
-        let action = |offer: Offer<'_>| target.map_or_else(|| Some(offer.wait()), |target| offer.primary(target));
-        if is_cue {
-            steps.follow_cue();
-        } else if let Some(action) = steps.offer(action).flatten() {
-            steps.take(&action);
-        }
-    });
-    let seek = Callback::new(move |(consumer, tape, offset)| {
-        steps.offer(|offer| offer.seek(consumer, &tape, offset)).flatten().inspect(|action| steps.take(action));
-    });
-    Effect::new(move |_| {
-        playback.on_seek.set_value(steps.handled_beat().filter(|_| !steps.is_predicting()).map(|_| seek))
-    });
-    view! { <Handles playback handles on_press/> }
 }

@@ -44,8 +44,6 @@ pub struct Playback {
     pub commands: Trigger,
     /// What was clicked last, or has the focus of the drawer.
     pub selected: RwSignal<Option<Subject>>,
-    /// It was selected in a list of controls, to be acted on rather than asked about.
-    pub is_selected_to_act: StoredValue<bool>,
     /// Of several partitions, the one whose replicas are shown.
     pub unfolded: RwSignal<Option<PartitionId>>,
     question: RwSignal<Asked>,
@@ -90,7 +88,6 @@ impl Playback {
             frame: Memo::new(|_| Arc::default()),
             commands: Trigger::new(),
             selected: RwSignal::new(None),
-            is_selected_to_act: StoredValue::new(false),
             unfolded: RwSignal::new(None),
             question: RwSignal::new(None),
             candidate: RwSignal::new(None),

@@ -12,7 +12,7 @@ use kafka_lab_sim::event::{Event, Refusal};
 use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_sim::timeline::{BranchId, Run, Timeline};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::can_tell;
+use kafka_lab_view::actions::{Action, can_tell};
 use kafka_lab_view::goal::Sight;
 use kafka_lab_view::link::LinkProblem;
 use kafka_lab_view::refusal::try_statements;
@@ -63,8 +63,8 @@ pub struct Lab {
     pub both_play: StoredValue<bool>,
     /// What is said above the picture of what a run has come to; nothing while it plays.
     pub outcome: RwSignal<Option<Outcome>>,
-    /// What can be done stands beside what is to be reached by it, not under the stage.
-    pub has_acts_at_hand: RwSignal<bool>,
+    /// Set while a challenge is on the stage. Its own actions, if it has any, replace the usual ones.
+    pub challenge: RwSignal<Option<Vec<Action>>>,
     /// How often somebody wanted to look closer.
     pub wanted: RwSignal<u32>,
     /// The group whose lanes replace the usual picture.
@@ -103,7 +103,7 @@ impl Lab {
             beside_begins: StoredValue::new(None),
             both_play: StoredValue::new(false),
             outcome: RwSignal::new(None),
-            has_acts_at_hand: RwSignal::new(false),
+            challenge: RwSignal::new(None),
             wanted: RwSignal::new(0),
             group: None,
             finding: StoredValue::new(None),
@@ -122,6 +122,11 @@ impl Lab {
     #[must_use]
     pub fn is_comparing(self) -> bool {
         self.comparing.get() && self.beside.get() != self.branch.get()
+    }
+
+    #[must_use]
+    pub fn is_in_challenge(self) -> bool {
+        self.challenge.read().is_some()
     }
 
     /// What is said above the picture. The outer one is whether there is a place for it.
@@ -316,7 +321,7 @@ impl Lab {
             self.comparing.set(false);
             self.playback.selected.set(None);
             self.outcome.set(None);
-            self.has_acts_at_hand.set(false);
+            self.challenge.set(None);
             self.show(Timeline::TRUNK, self.left_at.get_value());
         }
     }

@@ -11,8 +11,8 @@ mod words;
 
 use std::sync::Arc;
 
+use kafka_lab_view::actions::menu::{Target, words as menu_words};
 use kafka_lab_view::cluster::{ClusterFrame, HOP_MS};
-use kafka_lab_view::menu::{Target, words as menu_words};
 use kafka_lab_view::served::recording::Recording;
 use leptos::prelude::*;
 

@@ -1,7 +1,7 @@
 //! What the popups contain. Their facts are those of the time that is shown, and their menus come from the server.
 
+use kafka_lab_view::actions::menu::{Item, Menu, Target, words as menu_words};
 use kafka_lab_view::cluster::{Entity, Series};
-use kafka_lab_view::menu::{Item, Menu, Target, words as menu_words};
 use kafka_lab_view::served::recording::{Details, Sample, Table};
 use kafka_lab_view::words::sentence_case;
 use leptos::prelude::*;

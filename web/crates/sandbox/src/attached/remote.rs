@@ -2,7 +2,7 @@
 
 use js_sys::{Promise, Uint8Array};
 use kafka_lab_model::ids::Tick;
-use kafka_lab_view::menu::{Menu, Target};
+use kafka_lab_view::actions::menu::{Menu, Target};
 use kafka_lab_view::served::recording::Recording;
 use leptos::prelude::window;
 use serde::{Deserialize, Serialize};

@@ -1,13 +1,12 @@
-//! Maps what is selected in a picture to what actions are done to, and back.
+//! Maps what is selected in a picture to what actions are done to.
 
-use kafka_lab_model::ids::Endpoint;
 use kafka_lab_view::actions::Target;
 use kafka_lab_view::frame::{Frame, TapeId};
 
 use web_drawing::stage::{MarkName, Subject};
 
 /// What was chosen on the stage, if it can be acted upon. A record is its broker's, and a partition its leader's.
-pub fn target_of(subject: &Subject, frame: &Frame) -> Option<Target> {
+pub(super) fn target_of(subject: &Subject, frame: &Frame) -> Option<Target> {
     match subject {
         Subject::Tape(lane @ TapeId::Partition(_))
         | Subject::Cell { tape: lane @ TapeId::Partition(_), .. }
@@ -30,26 +29,5 @@ pub fn target_of(subject: &Subject, frame: &Frame) -> Option<Target> {
         Subject::Link(link) => Some(Target::Link(*link)),
         Subject::Tape(_) | Subject::Cell { .. } | Subject::Batch { .. } => None,
         Subject::Mark { .. } => None,
-    }
-}
-
-/// Whether it has settings that can be turned: who chooses it on the stage wants to see them.
-pub(super) fn has_knobs(target: Target) -> bool {
-    matches!(target, Target::Isr | Target::Producer(_) | Target::Machine(Endpoint::Controller(_)))
-}
-
-/// What stands on the stage for it.
-pub(super) fn subject_of(target: Target) -> Option<Subject> {
-    match target {
-        Target::Machine(Endpoint::Broker(id)) => Some(Subject::Tape(TapeId::Broker(id))),
-        Target::Machine(end) => Some(Subject::Actor(end)),
-        Target::Message(id) => Some(Subject::Message(id)),
-        Target::Mark(id) => Some(Subject::Mark { tape: TapeId::Broker(id), mark: MarkName::HighWatermark }),
-        Target::Link(link) => Some(Subject::Link(link)),
-        Target::Isr => Some(Subject::Isr),
-        Target::Knob(knob) => Some(Subject::Knob(knob)),
-        Target::Producer(id) => Some(Subject::Actor(id.into())),
-        Target::Consumer(id) => Some(Subject::Actor(id.into())),
-        Target::Messages | Target::Rules => None,
     }
 }

@@ -65,9 +65,8 @@ pub fn Drawer(lab: Lab, in_sandbox: bool) -> impl IntoView {
     // Who clicks a thing on the stage wants to know about it.
     Effect::new(move |before: Option<Option<Subject>>| {
         let chosen = lab.playback.selected.get();
-        let is_to_act = lab.playback.is_selected_to_act.try_update_value(std::mem::take).unwrap_or_default();
         let is_new = chosen.is_some() && before.is_some_and(|before| before != chosen);
-        if is_new && !is_to_act && tab.get_untracked() == Tab::Story {
+        if is_new && tab.get_untracked() == Tab::Story {
             tab.set(Tab::Why);
         }
         chosen

@@ -6,7 +6,7 @@ pub(crate) mod unfolding;
 use kafka_lab_sim::scenario::Statement;
 use leptos::prelude::*;
 
-use crate::acting::ActingPanel;
+use crate::acting::{ActingPanel, Card, Handling};
 use crate::compare::{Picture, listen};
 use crate::drawer::Drawer;
 use crate::inside::Inside;
@@ -23,10 +23,11 @@ use web_playback::run::lab::Lab;
 /// The stage, the transport under it, what can be done, and the drawer. `base`: the page that links lead to.
 #[component]
 pub fn StageColumn(lab: Lab, base: Route, route: Signal<Route>) -> impl IntoView {
-    let forking = forking(lab, is_sandbox(&base));
+    let (forking, handling) = (forking(lab, is_sandbox(&base)), Handling::by_moves(lab));
     view! {
         <section class="stage-column" aria-label=words::STAGE>
-            <Picture lab forking=Some(forking) controls=true/>
+            <Picture lab forking=Some(forking) controls=true over=handling.handles()/>
+            <Card lab inside=None handling/>
             <Panels lab base route/>
         </section>
     }

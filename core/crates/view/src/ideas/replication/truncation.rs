@@ -111,6 +111,11 @@ pub(super) fn epoch_question(context: &Context<'_>, args: &[&str], frame: &mut F
         Body::OffsetForLeaderEpochResponse { request, answer } if request == id => Some((moment, answer)),
         _ => None,
     });
+    // The headline stands for the message, which a story only holds up to ask about it.
+    frame.messages.retain(|message| message.id != id);
+    for wire in frame.wires.iter_mut().filter(|_| context.asking) {
+        (wire.there.held, wire.back.held) = (false, false);
+    }
     let (asker, leader) = (draw::name(frame, id.from), draw::name(frame, id.to));
     let question = draw::headline(id.to, format!("where did epoch {asked} end?"), String::new(), Tone::Normal);
     draw::uncaptioned_verdict(frame, Verdict { from: Some(id.from), ..question });

@@ -1,7 +1,8 @@
 //! Links: a faint line between two brokers; what is amiss on one is a mark in its middle, and bars where nothing
 //! arrives.
 
-use kafka_lab_view::frame::{Frame, Wire};
+use kafka_lab_sim::command::Link;
+use kafka_lab_view::frame::{Direction, Frame, Wire};
 use kafka_lab_view::words::wire_words;
 
 use super::{isr, n};
@@ -17,7 +18,7 @@ const EDGE: f64 = 2.0;
 
 /// The lines, which lie under all words.
 pub fn lines(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    drawn(frame, layout).filter_map(|wire| line(wire, layout)).collect()
+    drawn(frame, layout).filter_map(|wire| Some(line(wire, &route(wire, frame, layout)?))).collect()
 }
 
 /// Healthy links are only drawn in the lane, where they are out of the way.
@@ -26,35 +27,58 @@ fn drawn<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item = &'a W
     frame.wires.iter().filter(move |wire| in_lane(wire) || !wire.there.is_whole() || !wire.back.is_whole())
 }
 
-/// Who talks to whom. A line gives way to a message or verdict, and is broken if either end isn't running.
-pub fn connections(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    let shapes = frame.picture.connections.iter().filter_map(|link| {
+/// The connections that get a line. It gives way to a message or verdict.
+fn connected<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item = Link> {
+    frame.picture.connections.iter().filter_map(|link| {
         let (from, ends) = (layout.body(link.from)?, [link.from, link.to]);
         let is_busy = frame
             .messages
             .iter()
             .any(|sent| !sent.routine && ends.contains(&sent.id.from) && ends.contains(&sent.id.to));
         let channel = from.band + usize::from(layout.body(link.to)?.band > from.band);
-        if is_busy || from.has_logs || layout.verdicts.iter().any(|place| place.channel == channel) {
-            return None;
-        }
-        let is_broken = frame.picture.unhealthy.iter().any(|(node, _)| ends.contains(node));
-        let shape = Shape::new(format!("connection/{}-{}", link.from, link.to), Point::default(), from.class).behind();
-        Some(
-            shape.path(
-                Route::of_link(*link, layout)?.path(),
-                if is_broken { "connection stalled" } else { "connection" },
-            ),
-        )
+        (!is_busy && !from.has_logs && layout.verdicts.iter().all(|place| place.channel != channel)).then_some(*link)
+    })
+}
+
+/// Who talks to whom. A line is broken if either end isn't running.
+pub fn connections(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    let shapes = connected(frame, layout).filter_map(|link| {
+        let is_broken = frame.picture.unhealthy.iter().any(|(node, _)| [link.from, link.to].contains(node));
+        let (key, class) = (format!("connection/{}-{}", link.from, link.to), layout.body(link.from)?.class);
+        let line = if is_broken { "connection stalled" } else { "connection" };
+        Some(Shape::new(key, Point::default(), class).behind().path(Route::of_link(link, layout)?.path(), line))
     });
     shapes.collect()
+}
+
+/// The clients' connections on which nothing is amiss.
+fn client_wires<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item = Wire> {
+    let links = connected(frame, layout).map(|link| link.min(link.back()));
+    let whole = links.filter(|link| frame.wires.iter().all(|wire| wire.link != *link));
+    whole.map(|link| Wire { link, there: Direction::default(), back: Direction::default() })
+}
+
+/// A wire's route, without the stretches that it shares with a working one, so that a cut can only be its own.
+fn own_route(wire: &Wire, frame: &Frame, layout: &Layout) -> Option<Route> {
+    let all = drawn(frame, layout).copied().chain(client_wires(frame, layout));
+    let working = all.filter(|other| other.link != wire.link && !is_cut(other));
+    let others: Vec<_> = working.filter_map(|other| Route::of_link(other.link, layout)).collect();
+    Route::of_link(wire.link, layout)?.apart_from(&others)
+}
+
+fn route(wire: &Wire, frame: &Frame, layout: &Layout) -> Option<Route> {
+    if is_cut(wire) { own_route(wire, frame, layout) } else { Route::of_link(wire.link, layout) }
 }
 
 /// What is amiss on them.
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let mut taken: Vec<Bounds> =
         isr::layer(frame, layout).iter().flat_map(Shape::text_bounds).map(|(_, area)| area).collect();
-    drawn(frame, layout).filter_map(|wire| marks(wire, &mut taken, layout)).collect()
+    let links = drawn(frame, layout).filter_map(|wire| Some((*wire, route(wire, frame, layout)?)));
+    // A client's wire needs room for a finger.
+    let clients = client_wires(frame, layout).filter_map(|wire| Some((wire, own_route(&wire, frame, layout)?)));
+    let clients = clients.filter(|(_, route)| (route.at(0.0).y - route.at(1.0).y).abs() >= 24.0);
+    links.chain(clients).map(|(wire, route)| marks(&wire, &route, &mut taken, layout)).collect()
 }
 
 fn is_cut(wire: &Wire) -> bool {
@@ -69,15 +93,13 @@ fn class_of(wire: &Wire) -> &'static str {
     }
 }
 
-fn line(wire: &Wire, layout: &Layout) -> Option<Shape> {
-    let route = Route::of_link(wire.link, layout)?;
+fn line(wire: &Wire, route: &Route) -> Shape {
     let key = format!("wire-line/{}-{}", wire.link.from, wire.link.to);
-    Some(Shape::new(key, Point::default(), class_of(wire)).behind().path(route.path(), "wire-line"))
+    Shape::new(key, Point::default(), class_of(wire)).behind().path(route.path(), "wire-line")
 }
 
 /// Leaves out words that would overlap those in `taken`.
-fn marks(wire: &Wire, taken: &mut Vec<Bounds>, layout: &Layout) -> Option<Shape> {
-    let route = Route::of_link(wire.link, layout)?;
+fn marks(wire: &Wire, route: &Route, taken: &mut Vec<Bounds>, layout: &Layout) -> Shape {
     let middle = route.at(0.5);
     let shape = Shape::new(format!("wire/{}-{}", wire.link.from, wire.link.to), middle, class_of(wire)).fixed();
     let around = |radius| grow(rect(0.0, 0.0, 0.0, 0.0), radius);
@@ -107,5 +129,5 @@ fn marks(wire: &Wire, taken: &mut Vec<Bounds>, layout: &Layout) -> Option<Shape>
         taken.push(area);
         shape = shape.text(line);
     }
-    Some(shape.target(Subject::Link(wire.link), labels::wire(wire), around(12.0)))
+    shape.target(Subject::Link(wire.link), labels::wire(wire), around(12.0))
 }

@@ -35,8 +35,7 @@ impl Lab {
     /// Plays a scenario to its end, from the moment at which it leaves the run that is shown.
     pub fn branch_off(self, scenario: &Scenario, forked_at: Moment) -> BranchId {
         self.leave_lesson();
-        let parent = Some((self.branch.get_untracked(), forked_at.0));
-        let branch = self.timeline.write_value().add_scenario(scenario, parent);
+        let branch = self.timeline.write_value().branch_off(self.branch.get_untracked(), forked_at.0, scenario);
         let end = Moment(self.run_of(branch).len());
         self.show(branch, forked_at);
         self.playback.play_within(end, PLAYBACK_MS_MAX);

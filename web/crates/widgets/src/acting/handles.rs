@@ -81,6 +81,9 @@ fn bounds(element: &Element) -> Bounds {
 fn anchor(picture: &Element, target: Target) -> Option<Bounds> {
     let selector = match target {
         Target::Link(link) => format!("[data-key='wire/{}-{}'] .hit", link.from, link.to),
+        Target::Message(id) => format!("[data-key='message/{id}'], [data-key^='message/{id}/']"),
+        Target::Uplink(id) => format!("[data-key='uplink/{id}']"),
+        Target::Group => "[data-key='vacancy']".to_owned(),
         _ => format!("[data-key='body/{node}'], [data-node='{node}']", node = target.node()?),
     };
     picture.query_selector(&selector).ok()?.as_ref().map(bounds)
@@ -103,7 +106,7 @@ fn arrange(layer: &Element, handles: &[Handle]) -> Option<()> {
         let size = (bounds(button).width, bounds(button).height);
         let on_target = handle.target.and_then(|target| anchor(&picture, target)).and_then(|anchor| {
             // On another thing's box, it would seem to belong to that.
-            let is_wire = matches!(handle.target, Some(Target::Link(_)));
+            let is_wire = matches!(handle.target, Some(Target::Link(_) | Target::Message(_)));
             let others = bodies.iter().filter(|body| !is_wire && !body.overlaps(grow(anchor, -4.0)));
             place(size, anchor, visible, &Vec::from_iter(others.chain(&taken).copied()))
         });

@@ -24,18 +24,9 @@ pub const WRITES_TO: &str = "Writes to";
 pub const RESUME_GROUP: &str = "Or resume a stopped group";
 pub const READS: &str = "Reads from";
 
-pub const CRASH: &str = "Crash";
-pub const FREEZE: &str = "Freeze";
-pub const THAW: &str = "Unfreeze";
-pub const START: &str = "Start again";
-pub const STOP: &str = "Shut down";
-pub const WIPE: &str = "Wipe its disk";
 pub const DISK: &str = "Disk delay";
 pub const NETWORK: &str = "Network";
-pub const ISOLATE: &str = "Cut off";
-pub const CUT_FROM_CLUSTER: &str = "Cut off, except from clients";
 pub const DISCONNECT: &str = "Reset its connections";
-pub const RECONNECT: &str = "Reconnect";
 pub const LOSE_ZONE: &str = "Lose the zone";
 pub const RESTORE_ZONE: &str = "Restore the zone";
 pub const REPLICAS: &str = "Replicas";
@@ -70,9 +61,6 @@ pub const REMOVE_GROUP: &str = "Remove this group";
 pub const REMOVE_CONSUMER: &str = "Remove this consumer";
 pub const REMOVE_PRODUCER: &str = "Remove this producer";
 pub const TRANSACTION: &str = "Transaction";
-pub const BEGIN: &str = "Begin";
-pub const COMMIT: &str = "Commit";
-pub const ABORT: &str = "Abort";
 pub const ROLLING_RESTART: &str = "Rolling restart";
 pub const PROTOCOL: &str = "Rebalance protocol (a rolling restart)";
 pub const ISOLATION: &str = "isolation.level (a rolling restart)";
@@ -111,16 +99,6 @@ pub const ROLLING_NOTE: &str = "Every 10 s, one member closes cleanly and return
 pub const TRANSACTIONAL_NOTE: &str = "It only sends during a transaction. Begin one from its menu.";
 pub const AUTOMATIC_ELECTIONS: &str = "The controller also does this every five minutes.";
 pub const CLEANUP_NOTE: &str = "Brokers compact every 15 s, but only apply retention every five minutes.";
-
-pub const CLOCK_IS_STOPPED: &str = "Time only passes when you wait.";
-
-pub const TARGET: &str = "What to change";
-
-pub const CHOOSE_TARGET: &str = "Select something to change";
-
-pub fn wait(seconds: u32) -> String {
-    format!("Wait {seconds} s")
-}
 
 pub fn in_transactions(topic: impl std::fmt::Display) -> String {
     format!("{topic}, in transactions")

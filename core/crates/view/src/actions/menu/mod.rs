@@ -1,4 +1,4 @@
-//! What can be done to each part of a cluster: a pure function from a world to script lines.
+//! The actions as the sandbox's menus, together with the settings and the building that only it offers.
 
 mod clients;
 mod deploys;
@@ -17,9 +17,11 @@ use kafka_lab_sim::scenario::{Scenario, Statement};
 
 pub use self::clients::{add_member, is_removed};
 pub use self::topics::unused_topic_name;
+use super::Action;
 use crate::cluster::Entity;
 use crate::ids::{ConsumerIndex, ProducerIndex};
 use crate::refusal::try_first_step;
+use crate::words::sentence_case;
 use crate::world::World;
 
 /// What a menu belongs to.
@@ -65,6 +67,12 @@ pub struct Item {
     pub script: String,
     /// For a setting's value, whether it is in effect.
     pub is_current: Option<bool>,
+}
+
+impl From<Action> for Item {
+    fn from(Action { label, statements, .. }: Action) -> Self {
+        action(sentence_case(label), lines(statements.iter().map(ToString::to_string)))
+    }
 }
 
 /// The menu of a target. It can include items that the engine would refuse, such as starting a running broker.

@@ -3,15 +3,18 @@
 use std::fmt::Display;
 use std::sync::Arc;
 
+use crate::actions::transactions;
+use crate::actions::words::{CRASH, START};
 use crate::command::{Acks, ConsumerSettings, Keys, Membership, ProducerSettings, Rate, RecordTemplate, Values};
 use crate::ids::{ConsumerIndex, GroupId, GroupIndex, ProducerIndex, TopicName};
 use crate::queries::share_members;
+use crate::words::sentence_case;
 use crate::world::{Consumer, Process, Producer, World};
 use kafka_lab_sim::application::{CommitMode, HandlerSettings, WriteMode};
 
 use super::deploys::rolling_deploys;
 use super::servers::{network, process, restore};
-use super::{Row, action, choice, duration, lines, row, shares, speed, tiers, words, zones};
+use super::{Item, Row, action, choice, duration, lines, row, shares, speed, tiers, words, zones};
 
 const KEY_COUNT: u32 = 20;
 
@@ -69,7 +72,7 @@ pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
         return vec![network(world, id.into())];
     }
     if producer.ended {
-        return vec![row("", [action(words::START, start_producer(world, id, id, current)), remove])];
+        return vec![row("", [action(sentence_case(START.into()), start_producer(world, id, id, current)), remove])];
     }
     // As in Kafka, a producer's settings are fixed when it is created.
     let restart = |settings| format!("flush {id}\ncrash {id}\n{}", start_producer(world, id, id, settings));
@@ -80,14 +83,7 @@ pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
     let linger = |ms| choice(ms, ms == current.linger_ms, restart(ProducerSettings { linger_ms: ms, ..current }));
     let mut rows = traffic(world, producer);
     if current.transactional_id.is_some() {
-        let call = |(label, verb)| action(label, format!("transaction {id} {verb}"));
-        rows.insert(
-            0,
-            row(
-                words::TRANSACTION,
-                [(words::BEGIN, "begin"), (words::COMMIT, "commit"), (words::ABORT, "abort")].map(call),
-            ),
-        );
+        rows.insert(0, row(words::TRANSACTION, transactions::calls(id).map(Item::from)));
     }
     // A transaction needs acks=all.
     rows.extend(
@@ -98,7 +94,7 @@ pub(super) fn producer(world: &World, id: ProducerIndex) -> Vec<Row> {
     rows.extend([
         row(words::LINGER, [5, 500, 2_000].map(linger)),
         network(world, id.into()),
-        row("", [action(words::CRASH, format!("crash {id}")), remove]),
+        row("", [action(sentence_case(CRASH.into()), format!("crash {id}")), remove]),
     ]);
     rows
 }
@@ -217,7 +213,7 @@ fn writes(consumers: &[&Consumer]) -> Option<Row> {
 
 pub(super) fn consumer(world: &World, id: ConsumerIndex) -> Vec<Row> {
     let Some(consumer) = world.consumers.get(&id) else { return Vec::new() };
-    let actions = process(id.into()).into_iter().chain([action(words::REMOVE_CONSUMER, remove(world, id))]);
+    let actions = process(id.into()).chain([action(words::REMOVE_CONSUMER, remove(world, id))]);
     [row("", actions), tiers::replay(world, id), work(&[consumer])]
         .into_iter()
         .chain(shares::by_hand(world, consumer))

@@ -1,5 +1,6 @@
 //! Menus for brokers, controllers and the whole cluster, and the faults that clients share with them.
 
+use crate::actions::process;
 use crate::cluster::misplaced_leaders;
 use crate::ids::names::DYNAMIC;
 use crate::ids::{BrokerId, ControllerId, Endpoint, NameKind, ProducerIndex, Rack};
@@ -37,7 +38,6 @@ pub(super) fn new_broker(world: &World) -> Vec<Row> {
 
 pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
     let Some(broker) = world.default_partition().broker(id) else { return Vec::new() };
-    let own = [action(words::STOP, format!("stop {id}")), action(words::WIPE, format!("wipe {id}"))];
     let disk = |ms| choice(duration(ms), ms == broker.disk.slow_ms, format!("slow-disk {id} ms={ms}"));
     let others: Vec<_> = world
         .brokers
@@ -47,11 +47,8 @@ pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
         .collect();
     let drain = format!("spread-replicas brokers={}", others.join(","));
     let drain = (!others.is_empty()).then(|| action(words::DRAIN, drain));
-    let mut rows = vec![
-        row("", process(id.into()).into_iter().chain(own)),
-        row(words::DISK, [0, 400, 3_000].map(disk)),
-        network(world, id.into()),
-    ];
+    let mut rows =
+        vec![row("", process(id.into())), row(words::DISK, [0, 400, 3_000].map(disk)), network(world, id.into())];
     rows.extend(speed::broker(world, id));
     rows.extend(broker.node.rack.map(|rack| zone(world, rack)));
     rows.push(row(words::REPLICAS, [spread()].into_iter().chain(drain)));
@@ -65,29 +62,14 @@ pub(super) fn controller(world: &World, id: ControllerId) -> Vec<Row> {
     vec![row("", process(id.into())), network(world, id.into())]
 }
 
-pub(super) fn process(at: Endpoint) -> [Item; 4] {
-    [(words::START, "start"), (words::THAW, "thaw"), (words::CRASH, "crash"), (words::FREEZE, "freeze")]
-        .map(|(label, verb)| action(label, format!("{verb} {at}")))
+pub(super) fn process(at: Endpoint) -> impl Iterator<Item = Item> {
+    process::lifecycle(at).into_iter().map(Item::from)
 }
 
 pub(super) fn network(world: &World, at: Endpoint) -> Row {
-    let is_cut = |peer: &Endpoint| world.network.cut.keys().any(|link| link.from == at && link.to == *peer);
-    let cut = |label, peers: Vec<Endpoint>| {
-        let peers = peers.into_iter().filter(|peer| *peer != at && !is_cut(peer));
-        action(label, lines(peers.map(|peer| format!("cut {at}-{peer} both=true"))))
-    };
-    let clients = world.producers.keys().map(|id| (*id).into()).chain(world.consumers.keys().map(|id| (*id).into()));
-    let mut items = match at {
-        Endpoint::Broker(_) => vec![
-            cut(words::ISOLATE, servers(world).chain(clients).chain(real_clients(world)).collect()),
-            cut(words::CUT_FROM_CLUSTER, servers(world).collect()),
-        ],
-        Endpoint::Controller(_) => vec![cut(words::ISOLATE, servers(world).collect())],
-        _ => vec![cut(words::ISOLATE, world.brokers.keys().map(|id| (*id).into()).collect())],
-    };
-    let broken = world.network.cut.keys().filter(|link| link.from == at || link.to == at);
-    items.push(action(words::RECONNECT, lines(broken.map(|link| format!("heal {link}")))));
-    row(words::NETWORK, items)
+    let mut peers = process::peers(at, world);
+    peers.extend(real_clients(world).filter(|_| matches!(at, Endpoint::Broker(_))));
+    row(words::NETWORK, process::network(at, &peers, world).into_iter().map(Item::from))
 }
 
 pub(super) fn real_client(world: &World, at: Endpoint) -> Vec<Row> {
