@@ -56,19 +56,12 @@ const TAUGHT: [(Part, &str, &[&str]); 10] = [
     ),
     (
         Part::AssignPartitions,
-        "let n = members.len();
-         let lists = members.map(|m| m.owned);
-         let fewest = partitions / n;
-         let extra = partitions % n;
-         for i in 0..n {
-           if lists[i].len() > fewest && extra > 0 { extra -= 1; lists[i].truncate(fewest + 1); }
-           else { lists[i].truncate(fewest); }
-         }
+        "let share = partitions / members.len();
+         let lists = members.map(|m| m.owned.extract(0, share));
          for p in 0..partitions {
-           if lists.some(|list| p in list) { continue; }
-           let smallest = 0;
-           for i in 0..n { if lists[i].len() < lists[smallest].len() { smallest = i; } }
-           lists[smallest].push(p);
+           for i in 0..lists.len() {
+             if lists[i].len() < share && !lists.some(|list| p in list) { lists[i].push(p); }
+           }
          }
          lists",
         &["each partition is read by only one of them", "as equal as possible, and a member keeps the rest"],
@@ -77,11 +70,9 @@ const TAUGHT: [(Part, &str, &[&str]); 10] = [
         Part::CheckBatch,
         r#"if producer == () { return "append"; }
            if batch.epoch < producer.epoch { return "fence"; }
-           let first = batch.first_sequence;
-           let is_new_epoch = batch.epoch > producer.epoch;
-           if !is_new_epoch && producer.recent.some(|b| b.first_sequence == first) { return "duplicate"; }
-           if first == if is_new_epoch { 0 } else { producer.last_sequence + 1 } { "append" } else { "out of order" }"#,
-        &["recognises this batch", "skipped a number as out of order", "start again at 0", "epoch is too old"],
+           if batch.epoch == producer.epoch && batch.first_sequence == producer.last_sequence { return "duplicate"; }
+           "append""#,
+        &["recognises this batch", "start again at 0", "epoch is too old"],
     ),
 ];
 
@@ -195,4 +186,20 @@ fn a_hint_skips_what_is_already_right() {
     let (_, level) = levels(Part::TruncateTo).remove(1);
     let hint = level.hints.iter().find(|hint| !satisfies(&level.starts[0].code, &hint.unless)).unwrap();
     assert!(Inline::plain(&hint.text).starts_with("If the reply names an earlier epoch"));
+}
+
+#[test]
+fn a_failure_points_at_the_first_mistake_and_not_at_its_consequence() {
+    let source = r#"fn check_batch(batch, producer) {
+        if producer == () { return "append"; }
+        if batch.epoch < producer.epoch { return "fence"; }
+        if batch.epoch > producer.epoch { return "append"; }
+        if batch.first_sequence <= producer.last_sequence { return "duplicate"; }
+        if batch.first_sequence > producer.last_sequence + 1 { return "out of order"; }
+        "append"
+    }"#;
+    let Verdict::Refuted(refutation) = attack(Level::Whole, Part::CheckBatch, source) else { panic!("it passed") };
+    let call = refutation.decision.unwrap();
+    assert_eq!(call.answer.as_ref().unwrap().as_str(), Some("append"), "{call:?}");
+    assert_eq!(call.question.kafka_answer().as_str(), Some("out of order"));
 }

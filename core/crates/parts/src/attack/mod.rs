@@ -9,6 +9,7 @@ pub(crate) mod judges;
 mod metered;
 pub(crate) mod probe;
 mod random;
+mod root_cause;
 mod shrink;
 #[cfg(test)]
 pub(crate) mod testing;
@@ -27,6 +28,7 @@ use judges::{judge, taught_judge};
 use kafka_lab_model::seam::{CodeError, ErrorKind, Part, Rules, SharedRules};
 use kafka_lab_sim::timeline::Run;
 use metered::Metered;
+use root_cause::RootCauseSearch;
 use shrink::Shrinker;
 use std::fmt;
 use std::sync::Arc;
@@ -79,7 +81,8 @@ enum Phase {
     Playing(Case, Box<Trial>),
     Shrinking(Box<Shrinker>),
     /// Playing the counterexample again, with the causes and snapshots that a page needs.
-    Recording(Box<Trial>, Violation),
+    Recording(Box<Trial>, Case, Violation),
+    Tracing(Box<RootCauseSearch>),
     Done(Verdict),
 }
 
@@ -128,12 +131,16 @@ impl Attack {
                 }
             }
             Phase::Shrinking(shrinker) => match shrinker.step(self.judge, &self.rules).break_value()? {
-                Some((case, violation)) => Phase::Recording(Box::new(Trial::recorded(&case, &self.rules)), violation),
+                Some((case, violation)) => {
+                    Phase::Recording(Box::new(Trial::recorded(&case, &self.rules)), case, violation)
+                }
                 None => Phase::Choosing,
             },
-            Phase::Recording(trial, violation) => {
-                Phase::Done(Verdict::Refuted(Refutation::new(trial.step()?.clone(), violation.clone())))
+            Phase::Recording(trial, case, violation) => {
+                let refutation = Refutation::new(trial.step()?.clone(), violation.clone());
+                Phase::Tracing(Box::new(RootCauseSearch::new(case.clone(), refutation)))
             }
+            Phase::Tracing(search) => Phase::Done(Verdict::Refuted(search.step(self.judge, &self.rules)?)),
         };
         self.phase = next;
         None
@@ -157,7 +164,7 @@ impl Attack {
         let total = cases * (1 + self.searches.len());
         let activity = match self.phase {
             Phase::Done(_) => return Progress { done: total, total, activity: "Done".to_owned() },
-            Phase::Shrinking(_) | Phase::Recording(..) => "Shortening a failing run".to_owned(),
+            Phase::Shrinking(_) | Phase::Recording(..) | Phase::Tracing(_) => "Shortening a failing run".to_owned(),
             Phase::Choosing if self.cases_started == cases => "Searching for rarer failures".to_owned(),
             Phase::Choosing | Phase::Playing(..) => format!("Playing run {} of {cases}", self.cases_started.max(1)),
         };

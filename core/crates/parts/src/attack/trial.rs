@@ -2,6 +2,7 @@
 
 use super::Case;
 use super::metered::Metered;
+use kafka_lab_model::seam::SharedRules;
 use kafka_lab_sim::command::{Script, ScriptLine};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
@@ -21,8 +22,13 @@ pub(super) struct Trial {
 
 impl Trial {
     pub(super) fn with_code(case: &Case, rules: &Arc<Metered>) -> Self {
-        let trial = Trial::new(case, |seed| World::without_causes(seed).with_rules(rules.clone()));
-        Trial { meter: Some(Arc::clone(rules)), ..trial }
+        Trial::metered(case, rules.clone(), rules)
+    }
+
+    /// `rules` must get their answers from `meter`.
+    pub(super) fn metered(case: &Case, rules: SharedRules, meter: &Arc<Metered>) -> Self {
+        let trial = Trial::new(case, |seed| World::without_causes(seed).with_rules(rules));
+        Trial { meter: Some(Arc::clone(meter)), ..trial }
     }
 
     pub(super) fn with_kafka(case: &Case) -> Self {

@@ -3,10 +3,12 @@
 mod situation;
 
 use super::last_call;
+use super::taught::TaughtJudge;
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Random, Violation};
 use kafka_lab_model::assignors;
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint};
+use kafka_lab_model::seam::Part;
 use kafka_lab_model::seam::{Question, Value};
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind};
@@ -14,6 +16,7 @@ use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Decision, World};
 use kafka_lab_view::words::count;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
 const COVERS: usize = 0;
 const EXCLUSIVE: usize = 1;
@@ -41,16 +44,33 @@ const GROUPS: [(usize, usize); 16] = [
 ];
 const CHANGES: usize = 5;
 
+const PROMISES: &[&str] = &[
+    "Every partition gets a reader",
+    "No partition has two readers",
+    "The members' shares differ by at most one partition",
+    "A member only gives up as many partitions as its share shrinks by",
+];
+
+/// Six partitions always divide evenly.
+pub(super) static TAUGHT: TaughtJudge = TaughtJudge {
+    part: Part::AssignPartitions,
+    promises: PROMISES,
+    cases: LazyLock::new(|| {
+        let add = |id| member_line(id, false);
+        let case = |id| {
+            let changes = [add(1) + add(2).as_str(), add(3), format!("close c{id}\n"), format!("start c{id}\n")];
+            Case { steps: changes.map(|change| change + "wait 8s").into(), ..Assignor.case(0) }
+        };
+        (1..=3).map(case).collect()
+    }),
+    cases_cover: "six partitions and two or three members",
+};
+
 pub(super) struct Assignor;
 
 impl Judge for Assignor {
     fn promises(&self) -> &'static [&'static str] {
-        &[
-            "Every partition gets a reader",
-            "No partition has two readers",
-            "The members' shares differ by at most one partition",
-            "A member only gives up as many partitions as its share shrinks by",
-        ]
+        PROMISES
     }
 
     fn case_count(&self) -> usize {

@@ -2,15 +2,18 @@
 
 mod situation;
 
+use super::taught::TaughtJudge;
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Random, Violation};
 use kafka_lab_model::ids::{ProducerIndex, RecordId};
+use kafka_lab_model::seam::Part;
 use kafka_lab_model::seam::Question;
 use kafka_lab_sim::event::{Event, EventKind, PendingSend};
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::Decision;
 use kafka_lab_view::summary::Summarizer;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
 const ONCE: usize = 0;
 const DURABLE: usize = 1;
@@ -48,17 +51,30 @@ const SCENARIOS: [(Fault, &[usize]); 7] = [
 const TAKEOVER_CASES: usize = 9;
 const RANDOM_CASES: usize = 30;
 
+const PROMISES: &[&str] = &[
+    "No record is stored twice",
+    "Every acknowledged record is in the log",
+    "A producer's records are stored in the order it sent them",
+    "A producer that has been replaced can't write",
+    "Every record from the current producer is eventually acknowledged",
+];
+
+/// No request is lost, so no sequence number is ever skipped.
+pub(super) static TAUGHT: TaughtJudge = TaughtJudge {
+    part: Part::CheckBatch,
+    promises: PROMISES,
+    cases: LazyLock::new(|| {
+        let takeovers = SCENARIOS.len()..SCENARIOS.len() + TAKEOVER_CASES;
+        [0].into_iter().chain(takeovers).map(|index| Idempotence.case(index)).collect()
+    }),
+    cases_cover: "a retry or a zombie",
+};
+
 pub(super) struct Idempotence;
 
 impl Judge for Idempotence {
     fn promises(&self) -> &'static [&'static str] {
-        &[
-            "No record is stored twice",
-            "Every acknowledged record is in the log",
-            "A producer's records are stored in the order it sent them",
-            "A producer that has been replaced can't write",
-            "Every record from the current producer is eventually acknowledged",
-        ]
+        PROMISES
     }
 
     fn case_count(&self) -> usize {

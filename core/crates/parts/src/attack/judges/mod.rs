@@ -38,6 +38,8 @@ pub(crate) fn taught_judge(part: Part) -> Option<&'static dyn Judge> {
         Part::SegmentsToDelete => Some(&retention::TAUGHT),
         Part::ChooseLeader => Some(&replication::election::TAUGHT),
         Part::TruncateTo => Some(&replication::truncation::TAUGHT),
+        Part::AssignPartitions => Some(&assignor::TAUGHT),
+        Part::CheckBatch => Some(&idempotence::TAUGHT),
         _ => None,
     }
 }

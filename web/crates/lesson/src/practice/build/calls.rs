@@ -96,8 +96,14 @@ pub(super) fn inputs(question: &Question) -> AnyView {
     view! { <dl class="workshop-inputs">{inputs.collect_view()}</dl> }.into_any()
 }
 
-/// A list of maps is a table. Anything else is written as it would be in code.
+/// A map has a row for each field, and a list of maps is a table. Anything else is written as it would be in code.
 fn value(name: &str, value: &Value) -> AnyView {
+    if let Value::Map(fields) = value {
+        let rows = fields.iter().map(|(name, field)| {
+            view! { <tr><th scope="row">{name.clone()}</th><td>{self::value(name, field)}</td></tr> }
+        });
+        return view! { <table><tbody>{rows.collect_view()}</tbody></table> }.into_any();
+    }
     let rows =
         value.as_list().iter().filter_map(|item| if let Value::Map(fields) = item { Some(fields) } else { None });
     let Some(first) = rows.clone().next() else { return literal(name, value) };
