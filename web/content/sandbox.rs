@@ -168,6 +168,9 @@ pub(super) mod views {
             Some(Kind::Batches) => "Batches",
             Some(Kind::Route) => "Route",
             Some(Kind::Cache) => "Page cache",
+            Some(Kind::Quorum) => "Controllers",
+            Some(Kind::Rebalance) => "Group",
+            Some(Kind::Fences) => "Fences",
         }
     }
 

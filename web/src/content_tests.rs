@@ -6,7 +6,6 @@ use kafka_lab_parts::{Code, Part, Question};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::close_up::CloseUp;
 use kafka_lab_view::explain::decided;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{Term, Terms};
@@ -180,8 +179,7 @@ fn picture_in_words(run: &Arc<Run>, picture: &PictureText, terms: Terms, asking:
     let (description, computed) = if picture.view == View::Cluster {
         let frame = lesson_frame(&mut FoldedRun::new(Arc::clone(run)), (moment, None), &picture.subjects, terms);
         (frame.describe(), frame.caption)
-    } else if let Some(kind) = picture.view.close_up() {
-        let close_up = CloseUp::at(kind, run, moment, picture.partition_in(run.end()));
+    } else if let Some(close_up) = picture.close_up(&mut FoldedRun::new(Arc::clone(run)), moment, None) {
         (close_up.describe(), close_up.caption)
     } else {
         let unfolded = picture.partition_in(run.end());

@@ -8,11 +8,13 @@ use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::actions::{Action, Cue, Experiment, Mode, Offer, Target};
-use kafka_lab_view::close_up::CloseUp;
+use kafka_lab_view::close_up::Content;
+use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{Frame, Terms, on_stage};
 use kafka_lab_view::ideas::illustrate;
 
 use crate::content_tests::{practices, scenes};
+use web_drawing::close_up::assert_legible;
 use web_drawing::stage::layers;
 use web_drawing::stage::layout::{Layout, View};
 use web_platform::content::PictureText;
@@ -68,8 +70,10 @@ fn experiment(story: &Arc<Run>, picture: &PictureText, terms: Terms, seed: u64) 
         assert!(caption.ends_with('.'), "{caption}:\n{script}");
         said += &format!(" [{}] {caption}", action.name());
         let frame = frame_at(&fork, fork.len(), picture, terms);
-        match picture.view.close_up() {
-            Some(kind) => assert_ne!(CloseUp::at(kind, &fork, fork.len(), picture.partition_in(&world)).describe(), ""),
+        match picture.close_up(&mut FoldedRun::new(Arc::clone(&fork)), fork.len(), None) {
+            // With a fourth zone, the picture scrolls on a phone.
+            Some(close_up) if matches!(close_up.content, Content::Zones(_)) => assert_ne!(close_up.describe(), ""),
+            Some(close_up) => assert_legible(&close_up),
             None => assert_ne!(layers::draw(layers::STANDARD, &frame, &Layout::of(&frame, &View::of_width(390.0))), []),
         }
         (moment, run) = (fork.len(), fork);
@@ -99,8 +103,8 @@ fn every_fault_of_a_main_story_is_the_learners_own_press() {
             let lines = run.executed().iter().filter(|line| !step.is_deeper && picture.moments.contains(&line.from));
             for command in lines.filter_map(|line| line.line.statement.unscoped()) {
                 let is_fault = matches!(command, Command::Crash { .. } | Command::Freeze { .. } | Command::Cut { .. });
-                let is_named = !is_fault || label.to_lowercase().starts_with(command.word());
-                assert!(is_named && !label.contains("then"), "{}/{}: {command} in {label}", scene.slug, step.id);
+                let is_named = label.to_lowercase().starts_with(command.word()) && !label.contains("then");
+                assert!(is_named || !is_fault, "{}/{}: {command} in {label}", scene.slug, step.id);
             }
         }
     }

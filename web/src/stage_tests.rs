@@ -6,7 +6,7 @@ use std::sync::Arc;
 use expect_test::expect;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::close_up::CloseUp;
+use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{Frame, Terms};
 use kafka_lab_view::ideas::illustrate;
 
@@ -57,8 +57,8 @@ fn no_label_overlaps_another_or_is_clipped() {
     for scene in scenes() {
         let run = play(&scene.script);
         for picture in scene.beats.iter().flat_map(|step| &step.pictures) {
-            if let Some(kind) = picture.view.close_up() {
-                assert_legible(&CloseUp::at(kind, &run, picture.moments.end, picture.partition_in(run.end())));
+            if let Some(close_up) = picture.close_up(&mut FoldedRun::new(run.clone()), picture.moments.end, None) {
+                assert_legible(&close_up);
             }
         }
         let mut panels = storyboard::of_steps(&scene, &run);
@@ -124,18 +124,18 @@ fn logs_stay_in_place_from_stop_to_stop() {
     // A log only moves where the stage has no room for what the steps before and after draw around it.
     expect![[r#"
         tracer: [0, 0, 0] moves in 12 stops
-        01: [0, 0, 1] moves in 19 stops
+        01: [0, 0, 1] moves in 20 stops
         01a: [1, 1, 1] moves in 16 stops
         02: [1, 0, 1] moves in 19 stops
         02a: [0, 0, 0] moves in 20 stops
         03: [3, 2, 4] moves in 17 stops
-        04: [4, 0, 3] moves in 21 stops
-        04a: [0, 0, 0] moves in 19 stops
-        05: [3, 0, 4] moves in 23 stops
+        04: [4, 0, 3] moves in 22 stops
+        04a: [0, 0, 0] moves in 1 stops
+        05: [3, 0, 4] moves in 28 stops
         05a: [0, 0, 0] moves in 18 stops
-        06: [1, 0, 1] moves in 29 stops
-        07: [0, 0, 0] moves in 20 stops
-        08: [0, 0, 0] moves in 20 stops
+        06: [1, 0, 1] moves in 30 stops
+        07: [0, 0, 0] moves in 0 stops
+        08: [0, 0, 0] moves in 6 stops
         share-groups: [0, 0, 0] moves in 0 stops
         tiered-storage: [0, 0, 0] moves in 0 stops
         follower-reads: [0, 0, 0] moves in 0 stops

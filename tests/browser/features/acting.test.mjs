@@ -3,8 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
+import { actOn, handle, move, onCard } from "../support/actions.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { isStill, moment, seekToEnd } from "../support/stage.mjs";
+import { goToStep, readOn } from "../support/steps.mjs";
 
 const lab = await useLab();
 
@@ -13,8 +15,6 @@ producer p1 linger.ms=0
 send p1 key=ada value=+50
 wait 1000
 `;
-
-const act = (page, name) => page.locator(".acts-list").getByRole("button", { name, exact: true });
 
 /** The sandbox with a cluster of three and its controller, at its end. */
 async function cluster(options = {}) {
@@ -32,40 +32,24 @@ async function cluster(options = {}) {
 
 test("a broker is chosen by keyboard, dies, comes back, and all of it is undone", async () => {
   const page = await cluster();
-  await page.locator(".acts summary").first().click();
-  const choice = page.locator(".acts-choice").getByRole("button", { name: "broker 3" });
-  await choice.focus();
-  await page.keyboard.press("Enter");
-  assert.equal(await choice.getAttribute("aria-pressed"), "true");
-  assert.equal(await act(page, "broker 3: start").count(), 0, "what runs can't be started");
-  await act(page, "broker 3: crash").focus();
-  await page.keyboard.press("Enter");
+  await handle(page, "Crash (broker 3)").press("Enter");
+  await handle(page, "Start (broker 3)").press("Enter");
   await isStill(page);
-  await act(page, "broker 3: start").waitFor();
-  assert.equal(await act(page, "broker 3: crash").count(), 0, "what is down can't die");
-  await act(page, "broker 3: start").click();
-  await isStill(page);
-  await act(page, "broker 3: crash").waitFor();
-  const undo = page.getByRole("button", { name: "Undo" });
-  await undo.click();
-  await act(page, "broker 3: start").waitFor();
-  await undo.click();
-  await act(page, "broker 3: crash").waitFor();
-  assert.equal(await page.locator(".acts-choice").count(), 1, "one thing at a time");
-  await axeFindsNothing(page, "acting");
-  // A broker can also be selected on the stage.
+  for (const name of ["Start (broker 3)", "Crash (broker 3)"]) {
+    await page.getByRole("button", { name: "Undo" }).click();
+    await handle(page, name).waitFor();
+  }
   await page.locator('[data-key="name/b2"]').first().click();
-  await act(page, "broker 2: freeze").waitFor();
+  await onCard(page, "Freeze (broker 2)").waitFor();
+  assert.equal(await onCard(page, /^Start/).count(), 0, "what runs can't be started");
+  await axeFindsNothing(page, "acting");
   await closeClean(page);
 });
 
 test("why a record is not acknowledged, and what helps, is told and done", async () => {
   const page = await cluster();
-  await page.locator(".acts summary").first().click();
-  await page.locator(".acts-choice").getByRole("button", { name: "broker 3" }).click();
-  await act(page, "broker 3: freeze").click();
-  await isStill(page);
-  await page.locator(".acts-list").getByRole("button", { name: /^Send / }).first().click();
+  await move(page, "Broker 3", /^Freeze/);
+  await handle(page, /^Send /).click();
   await isStill(page);
   await page.getByRole("tab", { name: "Why" }).click();
   const reasons = page.locator(".reasons");
@@ -106,8 +90,9 @@ test("on a phone each act can be touched", async () => {
   const close = page.locator(".drawer-open");
   if ((await close.textContent()).includes("Close")) await close.click();
   await page.locator(".acts summary").first().click();
-  await page.locator(".acts-choice").getByRole("button", { name: "broker 2" }).click();
-  await act(page, "broker 2: crash").waitFor();
+  await page.getByRole("button", { name: "More…" }).click();
+  await onCard(page, "Broker 2").click();
+  await onCard(page, /^Crash/).waitFor();
   const small = await page.locator(".acts-list button").evaluateAll((buttons) =>
     buttons.map((button) => [button.textContent, button.getBoundingClientRect().height])
       .filter(([, height]) => height < 44));
@@ -121,23 +106,16 @@ test("a knob on the stage is turned where it stands, and turned back", async () 
   await isr.waitFor();
   const words = () => page.locator(".stage-words").textContent();
   assert.match(await words(), /ISR \{1\}, min 2/);
-  await isr.focus();
-  await page.keyboard.press("Enter");
-  const act = (name) => page.locator(".acts-list").getByRole("button", { name, exact: true }).click();
-  await act("ISR: min.insync.replicas=3");
+  await readOn(page);
+  await actOn(page, "isr", "min.insync.replicas=3");
   await page.waitForFunction(() => /min 3/.test(document.querySelector(".stage-words").textContent));
-  await act("Undo");
+  await page.getByRole("button", { name: "Undo" }).click();
   await page.waitForFunction(() => /min 2/.test(document.querySelector(".stage-words").textContent));
-  const unclean = page.locator(".acts-list").getByRole("button", { name: /unclean/ });
-  assert.equal(await unclean.count(), 0, "it has not been explained yet");
-  await page.evaluate(() => { location.hash = "#/05/cost"; });
-  await page.locator('.stage [data-key="actor/k1"]').focus();
-  await page.keyboard.press("Enter");
-  await act("controller k1: unclean.leader.election.enable=true");
+  await goToStep(page, "#/05/cost");
+  await readOn(page);
+  await actOn(page, "actor/k1", "unclean.leader.election.enable=true");
   await page.waitForFunction(() => /unclean elections on/.test(document.querySelector(".stage-words").textContent));
-  await page.locator('.stage [data-key="actor/p1"]').focus();
-  await page.keyboard.press("Enter");
-  await act("producer p1: start p4 with acks=1");
+  await actOn(page, "actor/p1", "Start p4 with acks=1");
   await page.waitForFunction(() => /producer p4: acks=1/.test(document.querySelector(".stage-words").textContent));
   await closeClean(page);
 });
@@ -146,8 +124,7 @@ test("acting forks the run, says the first difference, and leaves the lesson as 
   const page = await lab.open("#/tracer/pull");
   const at = await moment(page);
   const words = await page.locator(".stage-words").textContent();
-  await page.locator(".acts summary").click();
-  await page.locator(".acts-list").getByRole("button", { name: /^Send / }).click();
+  await move(page, "Producer", /^Send /);
   await isStill(page);
   const forked = page.locator(".forked");
   assert.match(await forked.innerText(), /Your own run, from event \d+/);

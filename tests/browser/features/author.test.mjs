@@ -6,6 +6,7 @@ import { test } from "node:test";
 
 import { serve } from "../../../tools/server.mjs";
 import { ROOT, closeClean, partsLoaded, useLab } from "../harness.mjs";
+import { move } from "../support/actions.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { validStatements } from "../support/embed.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
@@ -90,8 +91,7 @@ test("a lesson is made in the page, and completed in an embed on another origin"
   assert.equal((await heard("completed")).scene, name);
   assert.match((await heard("statement")).statement.object.id, new RegExp(`:${name}/`));
   await proceed(frame);
-  await menu(frame, "What to change").selectOption({ index: 1 });
-  await press(frame, "Start");
+  await move(frame, "Broker 1", /^Start$/);
   await Promise.all([host.waitForEvent("framenavigated"), host.frames()[1].evaluate(() => location.reload())]);
   await press(frame, "Wait 10 s");
   assert.equal((await heard("challenge")).solved, true);

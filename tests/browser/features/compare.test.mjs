@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
+import { move } from "../support/actions.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { isStill, openFork, startsPlaying } from "../support/stage.mjs";
 
@@ -116,7 +117,7 @@ test("another act makes another run, and it is compared too; back to the lesson 
   // Before the fork something else is done, which shows first.
   await page.keyboard.press("Home");
   for (let steps = 0; steps < 12; steps += 1) await page.keyboard.press("ArrowRight");
-  await page.locator(".acts-list").getByRole("button", { name: /^Let c1 poll/ }).click();
+  await move(page, "Consumer c1", /^Poll/);
   await page.waitForFunction((before) => document.querySelector(".compare-first").innerText !== before, before);
   await twice(page);
   await isStill(page);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
+import { move } from "../support/actions.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { ours, useCourse } from "../support/course.mjs";
 import { moment } from "../support/stage.mjs";
@@ -132,8 +133,7 @@ describe("messages", () => {
 
   test("to pause stop two runs that are compared", async () => {
     const { page, frame } = await bareHost("tracer?panels=drawer", { clock: "manual" });
-    await frame.locator(".acts summary").first().click();
-    await frame.locator(".acts-list").getByRole("button", { name: /^Send / }).first().click();
+    await move(frame, "Producer", /^Send /);
     await frame.getByRole("button", { name: "Compare the two runs" }).click();
     await frame.waitForFunction(() => document.querySelectorAll(".compare-side").length === 2);
     // With the clock paused, the run can't stop by reaching its end.

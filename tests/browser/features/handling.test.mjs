@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { LESSONS, LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
+import { actOn, handle } from "../support/actions.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { lastMessage, openEmbed } from "../support/embed.mjs";
 import { click, tabAndEnter, tap } from "../support/input.mjs";
@@ -13,7 +14,6 @@ import { button } from "../support/workshop.mjs";
 
 const lab = await useLab();
 const open = (route, options) => lab.open(route, { inside: false, reducedMotion: true, ...options });
-const handle = (page, name) => page.locator(".handles").getByRole("button", { name });
 const caption = (page, hasText) => page.locator("figcaption", { hasText }).waitFor();
 const inWords = (page) => page.locator(".stage-words").textContent();
 
@@ -100,6 +100,29 @@ test("a record's key is deleted, a wire is cut and restored, and a box opens its
   await page.getByRole("dialog", { name: /^Broker 2/ }).getByRole("button", { name: /^Freeze/ }).waitFor();
   await closeClean(page);
 });
+
+test("a client's wire is cut on the wire itself", async () => {
+  const page = await open("#/02/fold");
+  await handle(page, "Let c1 poll").waitFor();
+  await actOn(page, await page.locator('[data-key^="wire/"][data-key*="c1"]').getAttribute("data-key"), /^Cut/);
+  await caption(page, "is cut");
+  await closeClean(page);
+});
+
+for (const [step, name, outcome] of [["07/eager", "cooperative", "2 of 6"], ["08/fences", "epoch", "for dee."]]) {
+  test(`a switch replays ${step}, and Undo restores the story`, async () => {
+    const page = await open(`#/${step}`);
+    await readOn(page);
+    await isStill(page);
+    const story = await inWords(page);
+    await button(page.locator(".switches"), name).click();
+    await isStill(page);
+    await caption(page, outcome);
+    await button(page, "Undo").click();
+    assert.equal(await inWords(page), story);
+    await closeClean(page);
+  });
+}
 
 test("an embed only has experiments if it asks for them", async (t) => {
   const plain = await openEmbed(t, lab, '<kafka-lab scene="01" panels="prose"></kafka-lab>');

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { LOOKS, appRuns, closeClean, useLab } from "../harness.mjs";
+import { move } from "../support/actions.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { isStill } from "../support/stage.mjs";
 import { goToStep } from "../support/steps.mjs";
@@ -19,8 +20,7 @@ test("the tools are behind one button, which remembers its state", async () => {
   await page.reload();
   await appRuns(page);
   await page.getByRole("tab", { name: "Story" }).waitFor();
-  await page.locator(".acts summary").click();
-  await page.locator(".acts").getByRole("button", { name: "Send cy +30" }).click();
+  await move(page, "Producer", "Send cy +30");
   await page.locator('.stage [data-key^="cell/"]', { hasText: "cy" }).waitFor();
   await page.getByRole("button", { name: "Look inside", expanded: true }).click();
   await page.getByRole("button", { name: "Back to the lesson" }).click();

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { OPTIONAL_LESSONS, closeClean, useLab } from "../harness.mjs";
+import { onCard } from "../support/actions.mjs";
 import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
 
 const lab = await useLab();
@@ -28,9 +29,9 @@ test("a scene's claim leads to a lesson, and finishing that leaves the course wh
 
 test("an embedded challenge is solved with its own buttons", async () => {
   const page = await open("#/embed/v1/follower-reads?beat=challenge-two");
-  for (const name of ["replicas: move to brokers 2 and 3", "consumer c2: restart with client.rack=c"]) {
-    await page.getByRole("button", { name }).click();
-  }
+  await page.getByRole("button", { name: "Replicas: move to brokers 2 and 3" }).click();
+  await page.locator("[data-node=c2]").press("Enter");
+  await onCard(page, "Restart with client.rack=c").click();
   await page.locator(".verdict.right", { hasText: "2 moves" }).waitFor();
   await closeClean(page);
 });

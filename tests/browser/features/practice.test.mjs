@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
+import { actOn, handle, onCard } from "../support/actions.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { search } from "../support/checker.mjs";
 import { isOneTapAway } from "../support/layout.mjs";
@@ -14,11 +15,6 @@ const lab = await useLab();
 const conditions = (page) => page.locator(".conditions li");
 const holding = (page) => page.locator(".conditions .holds").count();
 const reached = (page) => page.locator(".verdict.right", { hasText: "Solved in" });
-const acts = async (page) => {
-  // A challenge opens with what can be done.
-  await page.locator(".acts-at-hand").waitFor();
-  return (name) => page.locator(".acts-list").getByRole("button", { name, exact: true });
-};
 const outcome = (page) => page.locator(".stage-outcome");
 
 /** Waits until a screen reader is given this text, all in one element. */
@@ -29,12 +25,11 @@ describe("a challenge", () => {
     const page = await lab.open("#/02/challenge-repair");
     await conditions(page).first().waitFor();
     assert.ok(await holding(page) < await conditions(page).count(), "it is not solved before it begins");
-    const act = await acts(page);
-    await act("Let c1 poll").click();
+    await handle(page, "Poll (consumer c1)").click();
     assert.equal(await reached(page).count(), 0, "to poll repairs nothing");
     await page.getByRole("button", { name: "Undo" }).first().click();
-    await act("Let c1 run balances-v2").click();
-    await act("Let c1 poll").click();
+    await actOn(page, "actor/c1", "Run balances-v2");
+    await handle(page, "Poll (consumer c1)").click();
     await reached(page).waitFor();
     assert.match(await reached(page).innerText(), /Solved in 2 moves /);
     await announces(page, /^Solved in 2 moves .+ The log still had every record/);
@@ -90,14 +85,14 @@ test("a goal is reached in three ways, by the knobs on the stage, and each is ke
     await page.keyboard.press("Enter");
     await page.locator(".explanation:focus").waitFor();
     await pauseClock(page);
-    await page.locator(".acts-list").getByRole("button", { name: act, exact: true }).click();
+    await onCard(page, act).click();
   };
   await conditions(page).first().waitFor();
   await found(0);
   const knobs = [
-    ["isr", "ISR: min.insync.replicas=2"],
-    ["actor/k1", "controller k1: unclean.leader.election.enable=false"],
-    ["name/b4", "broker 4: add a replica"],
+    ["isr", "min.insync.replicas=2"],
+    ["actor/k1", "unclean.leader.election.enable=false"],
+    ["name/b4", "Add a replica"],
   ];
   for (const [at, [key, act]] of knobs.entries()) {
     await page.getByRole("button", { name: "Start over" }).click();
@@ -115,25 +110,21 @@ test("a goal is reached in three ways, by the knobs on the stage, and each is ke
   await closeClean(page);
 });
 
-test("choosing whom to act on leaves the story in view", async () => {
-  const page = await lab.open("#/04/challenge-one-answers", { reducedMotion: true });
-  const story = page.getByRole("tab", { name: "Story" });
-  await story.waitFor();
-  await page.locator(".acts-choice").getByRole("button", { name: "broker 2", exact: true }).click();
-  await page.getByRole("button", { name: "broker 2: crash" }).waitFor();
-  assert.equal(await story.getAttribute("aria-selected"), "true");
+test("messages are delivered by hand, on the picture", async () => {
+  const page = await lab.open("#/04/challenge-everywhere", { reducedMotion: true, inside: false });
+  const copy = (broker) => [`Fetch (broker ${broker})`, `Deliver (broker ${broker} to`, "Deliver (broker 1 to"];
+  for (const name of [/^Send/, "Deliver (producer", ...copy(2), ...copy(3)]) await handle(page, name).click();
+  await reached(page).waitFor();
   await closeClean(page);
 });
 
-test("on a phone the strip covers neither the focus nor what was just chosen, and leads to the result", async () => {
+test("on a phone the strip doesn't cover the focus, and leads to the result", async () => {
   const page = await lab.open("#/05/challenge-save", { width: 390, reducedMotion: true });
   const isClear = (selector) => page.waitForFunction((wanted) => {
     const [part, strip] = [wanted, ".shortcuts"].map((one) => document.querySelector(one).getBoundingClientRect());
     return part.bottom <= strip.top;
   }, selector);
-  await page.locator(".acts-choice").getByRole("button", { name: "broker 4" }).tap();
-  await isClear(".acts-more");
-  await page.getByRole("button", { name: "broker 4: add a replica" }).tap();
+  await actOn(page, "name/b4", "Add a replica");
   await page.locator(".terminal-line").focus();
   await isClear(".terminal-line");
   await page.locator(".track").press("End");
@@ -166,9 +157,8 @@ test("the search of a pipeline counts its states, and a run that it found plays 
 
 test("an order is lost with its program, though no broker fails", async () => {
   const page = await lab.open("#/01a/challenge-lost");
-  const act = (name) => page.locator(".acts-at-hand").getByRole("button", { name }).first();
-  await act(/^Send dee/).click();
-  await act("p1: end the program").click();
+  await handle(page, /^Send/).click();
+  await actOn(page, "actor/p1", "End the program");
   await page.getByText(/^Solved/).first().waitFor();
   await closeClean(page);
 });

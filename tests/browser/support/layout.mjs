@@ -32,7 +32,7 @@ export async function isOneTapAway(page, selector, label) {
 
 /** A challenge's goals and controls are in view together, or on a phone, one tap apart in both directions. */
 async function challengeIsAtHand(page) {
-  const parts = { Controls: ".acts-everyday", "More controls": ".acts-more", Goals: ".beat.open .conditions" };
+  const parts = { Controls: ".acts-at-hand .acts-list", Goals: ".beat.open .conditions" };
   await page.locator(`${parts.Goals} li`).first().waitFor();
   if (page.viewportSize().width === 1440) return areInView(page, ...Object.values(parts));
   for (const [label, selector] of Object.entries(parts)) await isOneTapAway(page, selector, label);

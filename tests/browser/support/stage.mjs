@@ -1,4 +1,5 @@
 // Drives the stage and its transport.
+import { move } from "./actions.mjs";
 
 /** How many events of the run have been shown. */
 export const moment = async (page) => Number(await page.locator(".track").getAttribute("aria-valuenow"));
@@ -33,8 +34,7 @@ export async function runCommand(page, line) {
 /** Opens a lesson and forks its run by sending one more record. */
 export async function openFork(lab, options = {}) {
   const page = await lab.open("#/tracer/pull", { reducedMotion: true, ...options });
-  await page.locator(".acts summary").click();
-  await page.locator(".acts-list").getByRole("button", { name: /^Send / }).first().click();
+  await move(page, "Producer", /^Send /);
   await page.locator(".forked").waitFor();
   await isStill(page);
   return page;

@@ -3,13 +3,14 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use kafka_lab_model::ids::{MessageKind, PartitionId};
+use kafka_lab_model::ids::{MessageKind, PartitionId, Tick};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::actions::Target;
-use kafka_lab_view::close_up::Kind;
+use kafka_lab_view::close_up::{self, CloseUp, Kind};
 use kafka_lab_view::cluster::Entity;
+use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::picture::{Focus, Host};
 use kafka_lab_view::frame::{Frame, TapeId, of_group, on_stage};
 use kafka_lab_view::ideas::{carries_metadata, is_election, parse_subject};
@@ -39,6 +40,12 @@ pub enum View {
     Route,
     /// A partition's batches in its leader's page cache and on its disk.
     Cache,
+    /// The controllers' copies of the metadata log, and the brokers that read it.
+    Quorum,
+    /// A group's members, wired to their partitions.
+    Rebalance,
+    /// Programs that write to a partition, and the counters that stop duplicates.
+    Fences,
 }
 
 impl View {
@@ -46,7 +53,8 @@ impl View {
     #[must_use]
     pub fn own_targets(self, world: &World) -> Vec<Target> {
         match self {
-            View::Time => world.brokers.keys().copied().map(Target::Uplink).collect(),
+            View::Quorum => world.brokers.keys().copied().map(Target::Uplink).collect(),
+            View::Rebalance => vec![Target::Group],
             _ => Vec::new(),
         }
     }
@@ -60,6 +68,9 @@ impl View {
             View::Batches => Some(Kind::Batches),
             View::Route => Some(Kind::Route),
             View::Cache => Some(Kind::Cache),
+            View::Quorum => Some(Kind::Quorum),
+            View::Rebalance => Some(Kind::Rebalance),
+            View::Fences => Some(Kind::Fences),
             View::Cluster | View::Logs | View::Time => None,
         }
     }
@@ -85,6 +96,10 @@ pub struct PictureText {
     pub is_recorded: bool,
     /// These messages get time to fly, although they are routine.
     pub follows: Vec<Traffic>,
+    /// The mark from which a close-up keeps score, in a run of any length.
+    pub since: Option<String>,
+    /// The close-up's switches replay the run from `since`.
+    pub has_switches: bool,
     /// The moment at which its step begins.
     pub step_start: usize,
     pub moments: Range<usize>,
@@ -105,6 +120,21 @@ impl PictureText {
     #[must_use]
     pub fn partition_in(&self, world: &World) -> Option<PartitionId> {
         partition_named(self.partition.as_deref()?, world)
+    }
+
+    #[must_use]
+    pub fn start_in(&self, run: &Run) -> usize {
+        self.since.as_ref().map_or(self.step_start, |mark| run.moment_of_mark(mark).unwrap_or(self.step_start))
+    }
+
+    /// `None` if its view is no close-up. `now` is the simulated time during playback.
+    pub fn close_up(&self, folded: &mut FoldedRun, moment: usize, now: Option<Tick>) -> Option<CloseUp> {
+        let focus = close_up::Focus {
+            kind: self.view.close_up()?,
+            partition: self.partition_in(folded.run().end()),
+            group: None,
+        };
+        Some(folded.close_up(focus, self.start_in(folded.run())..moment, now))
     }
 
     /// The stage's frame, before terms and ideas are applied.

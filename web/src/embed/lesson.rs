@@ -103,11 +103,12 @@ pub(super) fn stage_column(session: Session, lab: Lab, base: Route, steps: Optio
     let handling = steps.map_or_else(|| Handling::by_moves(lab), |steps| steps.handling(allowed));
     let is_handled = Memo::new(move |_| experiments || lab.is_in_challenge());
     let over = ViewFn::from(move || is_handled.get().then(|| handling.handles().run()));
+    let above = if experiments { handling.switches() } else { ViewFn::default() };
     let under = steps.map(Steps::experiment_controls).unwrap_or_default();
     let route = Signal::stored(base.clone());
     view! {
         <section class="stage-column" aria-label=words::STAGE>
-            <Picture lab forking controls over under/>
+            <Picture lab forking controls above over under/>
             {move || is_handled.get().then(|| view! { <Card lab inside=None handling/> })}
             {match has_drawer {
                 true => view! { <Panels lab base route/> }.into_any(),

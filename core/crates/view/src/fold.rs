@@ -1,5 +1,6 @@
 //! The cluster view and the close-ups of a finished run.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use crate::close_up::{CloseUp, Content, Focus, Kind};
@@ -65,10 +66,13 @@ impl FoldedRun {
         ClusterFrame { now: playback_time.unwrap_or(frame.now), ..frame }
     }
 
-    /// `now` is the simulated time during playback. At rest, no record is shown halfway.
-    pub fn close_up(&mut self, focus: Focus, moment: Moment, now: Option<Tick>) -> CloseUp {
-        self.seek(moment, |_| None);
-        let mut close_up = CloseUp::new(focus, self.walk.to(self.moment), &self.fold, now.unwrap_or(Tick::ZERO));
+    /// The picture at the end of `step`. `now` is the simulated time during playback. At rest, no record is
+    /// shown halfway.
+    pub fn close_up(&mut self, focus: Focus, step: Range<Moment>, now: Option<Tick>) -> CloseUp {
+        self.seek(step.end, |_| None);
+        let history = (&self.run.events()[..self.moment], step.start);
+        let mut close_up =
+            CloseUp::new(focus, self.walk.to(self.moment), &self.fold, now.unwrap_or(Tick::ZERO), history);
         if let (Content::Zones(zones), None) = (&mut close_up.content, now) {
             zones.transfers.clear();
         }
@@ -84,6 +88,6 @@ impl CloseUp {
     /// A still picture of one moment.
     #[must_use]
     pub fn at(kind: Kind, run: &Arc<Run>, moment: Moment, partition: Option<PartitionId>) -> Self {
-        FoldedRun::new(Arc::clone(run)).close_up(Focus { kind, partition, group: None }, moment, None)
+        FoldedRun::new(Arc::clone(run)).close_up(Focus { kind, partition, group: None }, 0..moment, None)
     }
 }

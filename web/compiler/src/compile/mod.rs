@@ -45,6 +45,9 @@ struct Settings {
     /// The order of the steps when the scene was released, if it has changed since.
     #[serde(default)]
     saved_order: Vec<String>,
+    /// By new main step: the released one, now deeper, whose place in attempts it takes.
+    #[serde(default)]
+    replaces: BTreeMap<String, String>,
     /// By beat: what its question asks for.
     #[serde(default)]
     ask: BTreeMap<String, AskSettings>,
@@ -92,7 +95,7 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     let (mut beats, warnings) = beats(sources, &run, &mut settings.ask)?;
     warnings.into_iter().next().map_or(Ok(()), Err)?;
     beats.iter().try_for_each(check_text)?;
-    keep_saved_order(&mut beats, &settings.saved_order)?;
+    keep_saved_order(&mut beats, &settings.saved_order, &settings.replaces)?;
     let terms = explain(LEAD, &mut settings.introduces, terms)?;
     introduce(&mut beats, settings.introduces, terms)?;
     let explained = beats.iter().rfind(|beat| !beat.is_deeper).map_or(terms, |last| last.terms);
@@ -180,11 +183,22 @@ fn check_text(beat: &BeatText) -> Result<(), String> {
     Ok(())
 }
 
-/// Gives the listed steps their released places, which they must have among themselves.
-fn keep_saved_order(beats: &mut [BeatText], order: &[String]) -> Result<(), String> {
-    for beat in beats.iter_mut().take(order.len()) {
-        let index = order.iter().position(|id| *id == beat.id);
-        beat.saved_index = index.ok_or_else(|| format!("scene.toml, saved_order: `{}` is missing", beat.id))?;
+/// Gives the listed steps their released places. Every main step needs one, or a complete attempt wouldn't stay so.
+fn keep_saved_order(
+    beats: &mut [BeatText],
+    order: &[String],
+    replaces: &BTreeMap<String, String>,
+) -> Result<(), String> {
+    for beat in beats.iter_mut().filter(|_| !order.is_empty()) {
+        beat.replaces = replaces.get(&beat.id).cloned();
+        if beat.ask.is_some() && replaces.values().any(|id| *id == beat.id) {
+            return Err(format!("scene.toml, replaces: an answer to `{}` would count for another step", beat.id));
+        }
+        match order.iter().position(|id| id == beat.replaces.as_ref().unwrap_or(&beat.id)) {
+            Some(index) => beat.saved_index = index,
+            None if beat.is_deeper => {}
+            None => return Err(format!("scene.toml, saved_order: `{}` is missing", beat.id)),
+        }
     }
     Ok(())
 }
@@ -341,6 +355,7 @@ fn beat(section: prose::Section, ask: Option<&AskSettings>) -> Result<BeatText, 
     Ok(BeatText {
         id,
         saved_index: 0,
+        replaces: None,
         title,
         is_deeper,
         program: None,

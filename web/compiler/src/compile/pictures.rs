@@ -25,6 +25,8 @@ pub(super) struct Table {
     real_time: Option<bool>,
     #[serde(default)]
     follows: Vec<Traffic>,
+    since: Option<String>,
+    switches: Option<bool>,
     caption: Option<String>,
     button: Option<String>,
     /// Only in `[summary]`: the step or stop at whose end it is taken.
@@ -120,7 +122,12 @@ fn of_step(
         return Err(located(&beat.id, "a step needs a `view` and a `subject`"));
     }
     let (own, step_start) = (own.unwrap_or_default(), run.moment_of_mark(&beat.id).unwrap_or_default());
-    let base = own.over(&PictureText { step_start, moments: step_start..end, ..PictureText::default() });
+    let base = own.over(&PictureText {
+        since: Some(beat.id.clone()),
+        step_start,
+        moments: step_start..end,
+        ..PictureText::default()
+    });
     let last = own.at_stop(&base, run).map_err(|problem| located(&beat.id, &problem))?;
     let question = beat.ask.as_ref().map(|ask| &ask.at);
     let before = beat.text.iter().filter_map(|piece| piece.stop.as_ref());
@@ -192,6 +199,8 @@ impl Table {
             real_time: self.real_time.or(self.view.map(is_real_time)).unwrap_or(base.real_time),
             is_recorded: base.is_recorded,
             follows: self.follows.clone(),
+            since: self.since.clone().or_else(|| base.since.clone()),
+            has_switches: self.switches.unwrap_or(base.has_switches),
             caption: None,
             button: self.button.clone(),
             step_start: base.step_start,
@@ -209,6 +218,9 @@ impl Table {
             }
         }
         check(&picture, Some(run.end()))?;
+        if let Some(mark) = self.since.as_ref().filter(|mark| run.moment_of_mark(mark).is_none()) {
+            return Err(format!("there is no mark `{mark}`"));
+        }
         if let Some(markdown) = &self.caption {
             picture.caption = Some(caption(markdown, &Sight::new(run, picture.moments.end))?);
         }

@@ -13,7 +13,17 @@ use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::close_up::CloseUp;
 use web_drawing::close_up::picture;
 
-const VIEWS: [View; 6] = [View::Queue, View::Tiers, View::Zones, View::Batches, View::Route, View::Cache];
+const VIEWS: [View; 9] = [
+    View::Queue,
+    View::Tiers,
+    View::Zones,
+    View::Batches,
+    View::Route,
+    View::Cache,
+    View::Quorum,
+    View::Rebalance,
+    View::Fences,
+];
 
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = env::args().skip(1).collect();

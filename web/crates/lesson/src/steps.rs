@@ -180,7 +180,13 @@ impl Steps {
     }
 
     fn answer(self, beat: usize) -> Option<Answer> {
-        let answer = self.beat(beat, |beat| self.attempt.with(|attempt| attempt.answers.get(&beat.id).copied()))?;
+        let saved = |id: &String| self.attempt.with(|attempt| attempt.answers.get(id).copied());
+        // A wrong answer to another question keeps its score, but its value means nothing here.
+        let inherited = |id: &String| {
+            saved(id).map(|answer| if matches!(answer, Answer::Wrong(_)) { Answer::Shown } else { answer })
+        };
+        let (id, replaces) = self.beat(beat, |beat| (beat.id.clone(), beat.replaces.clone()))?;
+        let answer = saved(&id).or_else(|| replaces.as_ref().and_then(inherited));
         answer.filter(|answer| self.asks(beat) && *answer != Answer::Retry)
     }
 
@@ -314,7 +320,9 @@ impl Steps {
     }
 
     fn ask_again(self, beat: usize) {
-        self.beat(beat, |beat| self.progress.reopen(self.scene, &beat.id));
+        self.beat(beat, |beat| {
+            beat.replaces.iter().chain([&beat.id]).for_each(|id| self.progress.reopen(self.scene, id))
+        });
         self.open(Step::Beat(beat), false);
         request_animation_frame(focus_beat);
     }

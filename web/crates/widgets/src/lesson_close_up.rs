@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::close_up::{Focus, Kind};
+use kafka_lab_view::close_up::{CloseUp, Kind};
 use kafka_lab_view::fold::FoldedRun;
 use leptos::prelude::*;
 
@@ -37,11 +37,13 @@ fn LessonCloseUp(lab: Lab) -> impl IntoView {
     let folded = StoredValue::new(FoldedRun::new(untrack(|| lab.run())));
     let frame = Memo::new(move |_| {
         let (run, picture, mut folded) = (lab.run(), playback.picture().unwrap_or_default(), folded.write_value());
-        let (kind, partition) = (picture.view.close_up().unwrap_or(Kind::Queue), picture.partition_in(run.end()));
         if !Arc::ptr_eq(&run, folded.run()) {
             *folded = FoldedRun::new(run);
         }
-        let mut frame = folded.close_up(Focus { kind, partition, group: None }, playback.moment.get().0, now.get());
+        // The picture can change to another view just before this one is removed.
+        let Some(mut frame) = picture.close_up(&mut folded, playback.moment.get().0, now.get()) else {
+            return Arc::new(CloseUp::at(Kind::Queue, folded.run(), 0, None));
+        };
         if let Some(caption) = playback.caption_override() {
             frame.caption = caption;
         }

@@ -211,6 +211,13 @@ impl World {
         self.topic.config.broker.timings.0
     }
 
+    /// `group.consumer.session.timeout.ms`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn consumer_session_ms(&self) -> u32 {
+        self.timings().consumer_session_ms
+    }
+
     /// `broker.session.timeout.ms`.
     #[doc(hidden)]
     #[must_use]

@@ -22,7 +22,7 @@ impl Cue {
     pub fn between(run: &Run, moments: Range<usize>) -> Option<Self> {
         let lines = run.executed().iter().filter(|line| moments.contains(&line.from));
         let commands: Vec<_> = lines.filter_map(|line| line.line.statement.unscoped()).collect();
-        let mut cue = [fault, work].into_iter().find_map(|describe| {
+        let mut cue = [fault, delay, work].into_iter().find_map(|describe| {
             commands.iter().find_map(|command| {
                 describe(command).map(|(target, label)| Cue { target, label, command: (*command).clone() })
             })
@@ -90,8 +90,16 @@ fn fault(command: &Command) -> Description {
         Command::Thaw { at } => on("Unfreeze", at),
         Command::Cut { link, .. } => on_wire("Cut", link),
         Command::Heal { link, .. } => on_wire("Restore", link),
+        Command::Release { link: Link { from: from @ Endpoint::Producer(_), .. } } => {
+            on("Deliver the request of", from)
+        }
         _ => None,
     }
+}
+
+fn delay(command: &Command) -> Description {
+    let Command::Hold { link: Link { from: from @ Endpoint::Producer(_), .. } } = *command else { return None };
+    Some((Some(from.into()), format!("Delay {from}'s request")))
 }
 
 fn work(command: &Command) -> Description {
@@ -108,6 +116,7 @@ fn work(command: &Command) -> Description {
             by(producer.into(), "Send a record".into())
         }
         Command::Traffic { producer, rate, .. } if rate.thousandths > 0 => lets(producer.into(), "send"),
+        Command::Work { consumer, ms: 1_000.. } => by(consumer.into(), format!("Give {consumer} a slow order")),
         Command::Flush { producer } => lets(producer.into(), "flush"),
         Command::Transaction { producer, step: TransactionStep::Commit } => lets(producer.into(), "commit"),
         Command::Transaction { producer, step: TransactionStep::Abort } => lets(producer.into(), "abort"),

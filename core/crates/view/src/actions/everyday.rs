@@ -2,7 +2,7 @@
 
 use crate::frame::{FlyingMessage, Frame, TapeId};
 use crate::words::endpoint_name;
-use kafka_lab_model::ids::{ConsumerIndex, ProducerIndex, TopicName};
+use kafka_lab_model::ids::{ConsumerIndex, PartitionId, ProducerIndex, TopicName};
 use kafka_lab_model::rules::fold::Program;
 use kafka_lab_model::rules::storage::StorageRule;
 use kafka_lab_sim::command::{Command, TopicChange};
@@ -97,7 +97,14 @@ pub(super) fn record(frame: &Frame, world: &World, producer: ProducerIndex, entr
     let (key, value) = entry;
     let send = Command::Send { producer, key: Some(key.to_owned()), value: value.map(str::to_owned) };
     let topics = world.user_topics();
+    // A producer keeps to a topic that it has written to.
+    let has_written = |id: &PartitionId| {
+        let mut batches = world.leader_of(*id).into_iter().flat_map(|(_, replica)| replica.log.batches());
+        batches.any(|batch| batch.names.iter().any(|name| name.producer == producer))
+    };
+    let own = (topics.len() > 1).then(|| world.partitions_of_users().into_iter().find(has_written)).flatten();
     let topic = match frame.tapes.first().map(|tape| &tape.id) {
+        _ if own.is_some() => own.map(|id| id.topic),
         Some(TapeId::Partition(first)) if !first.topic.is_internal() => Some(first.topic),
         _ => topics.first().copied().filter(|_| !topics.contains(&TopicName::FIRST)),
     };

@@ -3,7 +3,7 @@
 use super::{Action, words};
 use crate::command::Command;
 use crate::ids::ConsumerIndex;
-use crate::world::{Process, World};
+use crate::world::{Consumer, Process, World};
 
 /// What only a group's member can do.
 pub(super) fn member(consumer: ConsumerIndex, world: &World) -> Vec<Action> {
@@ -12,10 +12,18 @@ pub(super) fn member(consumer: ConsumerIndex, world: &World) -> Vec<Action> {
     possible.map(|(label, command)| Action::by(consumer.into(), label, vec![command])).collect()
 }
 
-/// One more like the last one.
+/// Whether it has closed, and its group doesn't keep its place.
+pub(crate) fn has_left(consumer: &Consumer) -> bool {
+    let is_static = consumer.settings.member.is_some_and(|it| it.is_static || it.instance_id.is_some());
+    super::menu::is_removed(consumer) && !is_static
+}
+
+/// One more like the last one. It takes the name of one that has left.
 pub(super) fn another(world: &World) -> Option<Action> {
-    let last = world.consumers.values().rfind(|consumer| consumer.membership.is_some())?;
-    let id = ConsumerIndex(super::knobs::last_numbered(world.consumers.keys().map(|id| id.0)).checked_add(1)?);
+    let members = || world.consumers.values().filter(|consumer| consumer.membership.is_some());
+    let last = members().rfind(|it| !has_left(it)).or_else(|| members().next())?;
+    let next = ConsumerIndex(super::knobs::last_numbered(world.consumers.keys().map(|id| id.0)).checked_add(1)?);
+    let id = members().find(|it| has_left(it)).map_or(next, |it| it.id);
     let mut settings = last.settings;
     // With the same `group.instance.id`, it would replace the last member instead of joining it.
     settings.member.iter_mut().for_each(|member| member.instance_id = None);

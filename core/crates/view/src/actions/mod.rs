@@ -9,6 +9,7 @@ mod members;
 pub mod menu;
 mod offer;
 mod process;
+mod switch;
 mod target;
 mod transactions;
 mod words;
@@ -16,7 +17,9 @@ mod words;
 pub use cue::Cue;
 pub use everyday::WHAT_COMES;
 pub use experiment::Experiment;
+pub(crate) use members::has_left;
 pub use offer::{Mode, Offer};
+pub use switch::Switch;
 pub use target::Target;
 
 use crate::command::{Command, ElectionType, TopicChange};

@@ -1,11 +1,15 @@
 //! One partition from up close, as plain data for drawing: as a queue of jobs, across storage tiers or zones, by its
-//! producers' batches, along one batch's route, or in the page cache.
+//! producers' batches, along one batch's route, or in the page cache. Lessons also look at the controllers' quorum, a
+//! group's rebalances, and the fences of exactly-once.
 //!
 //! Each also shows a world without its feature, so that the two can stand side by side.
 
 mod batches;
 mod cache;
+mod fences;
 mod queue;
+mod quorum;
+mod rebalance;
 mod route;
 mod tiers;
 mod zones;
@@ -14,17 +18,23 @@ pub use crate::narration::size;
 pub use crate::queries::BatchSize;
 pub use batches::{Batches, Sender};
 pub use cache::{Cache, CacheReader, CacheState, Column};
+pub use fences::{Check, Entry, EntryState, Fence, Fences, Gate, Ledger, Program};
 pub use queue::{Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
+pub use quorum::{Observer, Quorum, Voter};
+pub use rebalance::{GroupLane, GroupMember, READ_SLOTS, Rebalance};
 pub use route::{Hop, Route, Stamp};
 pub use tiers::{Reader, Segment, Shelf, Tiers};
 pub use zones::{Flow, Resident, Tail, Zone, Zones};
 
 use crate::actions::menu::Target;
 use crate::cluster::{Entity, Fold, Health, Note, ReplicaRole, Source, Tone, metadata};
-use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId, Tick};
+use crate::command::Link;
+use crate::event::Event;
+use crate::ids::{BrokerId, Endpoint, GroupIndex, Offset, PartitionId, Tick};
 use crate::narration::sentence_case;
 use crate::queries::{has_page_cache, has_zoned_clients};
-use crate::world::{Consumer, PartitionView, World};
+use crate::world::{Consumer, PartitionView, Replica, World};
+use std::sync::Arc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -34,6 +44,9 @@ pub enum Kind {
     Batches,
     Route,
     Cache,
+    Quorum,
+    Rebalance,
+    Fences,
 }
 
 /// What a close-up shows. `None` means the first there is.
@@ -85,6 +98,9 @@ pub enum Content {
     Batches(Batches),
     Route(Route),
     Cache(Cache),
+    Quorum(Quorum),
+    Rebalance(Rebalance),
+    Fences(Box<Fences>),
 }
 
 /// A box that can be selected.
@@ -133,9 +149,26 @@ struct Scene<'a> {
     view: PartitionView<'a>,
     fold: &'a Fold,
     now: Tick,
+    /// Everything that has happened. A live cluster keeps none.
+    events: &'a [Arc<Event>],
+    step_start: usize,
+}
+
+fn text(bytes: Option<&[u8]>) -> String {
+    bytes.map(kafka_lab_model::format::readable).unwrap_or_default()
+}
+
+/// The offsets and keys of a replica's records, starting at this offset.
+fn keys(replica: &Replica, from: i64) -> impl Iterator<Item = (i64, String)> {
+    let records = replica.log.batches_from(Offset(from.max(0))).flat_map(|it| &it.batch.records);
+    records.filter(move |it| it.offset.0 >= from).map(|it| (it.offset.0, text(it.key.as_deref())))
 }
 
 impl<'a> Scene<'a> {
+    fn step_events(self) -> &'a [Arc<Event>] {
+        self.events.get(self.step_start..).unwrap_or_default()
+    }
+
     fn source(self) -> Source<'a> {
         let Scene { world, fold, now, .. } = self;
         Source { world, activity: &fold.activity, records: &fold.summarizer, now, partitions: &[] }
@@ -148,6 +181,11 @@ impl<'a> Scene<'a> {
             Some(note @ Note::Health(_)) => body.saying(note.to_string(), note.tone()),
             _ => body,
         }
+    }
+
+    fn is_cut(self, from: Endpoint, to: Endpoint) -> bool {
+        let link = Link { from, to };
+        [link, link.back()].iter().any(|link| self.world.network.cut.contains_key(link))
     }
 
     fn log(self) -> Body {
@@ -195,10 +233,16 @@ fn consumers(view: PartitionView<'_>) -> impl Iterator<Item = &Consumer> {
 impl CloseUp {
     pub const LABEL: &'static str = "The partition from up close";
 
-    pub(crate) fn new(focus: Focus, world: &World, fold: &Fold, now: Tick) -> Self {
+    pub(crate) fn new(
+        focus: Focus,
+        world: &World,
+        fold: &Fold,
+        now: Tick,
+        (events, step_start): (&[Arc<Event>], usize),
+    ) -> Self {
         let partition = focus.partition.or_else(|| world.partitions_of_users().first().copied());
         let (view, now) = (world.partition(partition.unwrap_or(PartitionId::FIRST)), now.max(world.tick));
-        let scene = Scene { world, view, fold, now };
+        let scene = Scene { world, view, fold, now, events, step_start };
         let content = match focus.kind {
             Kind::Queue => Content::Queue(scene.queue(focus.group)),
             Kind::Tiers => Content::Tiers(scene.tiers()),
@@ -206,8 +250,12 @@ impl CloseUp {
             Kind::Batches => Content::Batches(scene.batches()),
             Kind::Route => Content::Route(scene.route()),
             Kind::Cache => Content::Cache(scene.cache()),
+            Kind::Quorum => Content::Quorum(scene.quorum()),
+            Kind::Rebalance => Content::Rebalance(scene.rebalance()),
+            Kind::Fences => Content::Fences(Box::new(scene.fences())),
         };
         let caption = match &content {
+            Content::Quorum(quorum) => quorum.caption(),
             _ if scene.leader().is_none() => "The partition has no running leader.".into(),
             Content::Queue(queue) => queue.caption(),
             Content::Tiers(_) => scene.tiers_caption(),
@@ -215,6 +263,8 @@ impl CloseUp {
             Content::Batches(batches) => batches.caption(),
             Content::Route(route) => route.caption(),
             Content::Cache(cache) => cache.caption(),
+            Content::Rebalance(group) => group.caption(),
+            Content::Fences(fences) => fences.caption(),
         };
         CloseUp { now, content, caption }
     }
@@ -229,6 +279,9 @@ impl CloseUp {
             Content::Batches(batches) => batches.describe(),
             Content::Route(route) => route.describe(),
             Content::Cache(cache) => cache.describe(),
+            Content::Quorum(quorum) => quorum.describe(),
+            Content::Rebalance(group) => group.describe(),
+            Content::Fences(fences) => fences.describe(),
         };
         lines.join("\n")
     }

@@ -1,4 +1,4 @@
-//! Numbers of the optional features.
+//! Numbers of the optional features, and of the metadata log.
 
 use std::fmt;
 
@@ -12,6 +12,7 @@ use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, Offset, Producer
 use crate::narration::Sentence;
 use crate::queries::BatchSize;
 use crate::summary::TierCounts;
+use crate::world::Role;
 
 /// The table in `reference.rs` defines each of these.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,6 +43,9 @@ pub enum OfFeature {
     MemoryBytes(ConsumerIndex),
     DiskBytes(ConsumerIndex),
     DiskReaders,
+    MetadataRecords,
+    MetadataLost,
+    BelievedLeaders,
 }
 
 impl OfFeature {
@@ -88,6 +92,16 @@ impl OfFeature {
             OfFeature::BatchWaitMs(id) => batch_wait_ms(sight, id),
             OfFeature::MemoryBytes(id) => read_for(sight, id).memory as i64,
             OfFeature::DiskBytes(id) => read_for(sight, id).disk as i64,
+            OfFeature::MetadataRecords => world.controllers.values().map(|it| it.committed.0).max()?,
+            OfFeature::MetadataLost => {
+                let active = world.active_controller()?;
+                let fullest = world.controllers.values().max_by_key(|it| it.committed)?;
+                let committed = fullest.log.range(..fullest.committed);
+                committed.filter(|(offset, written)| active.log.get(offset) != Some(written)).count() as i64
+            }
+            OfFeature::BelievedLeaders => {
+                view.brokers().filter(|it| matches!(it.replica.role, Role::Leader(_))).count() as i64
+            }
             OfFeature::DiskReaders => world.consumers.keys().filter(|id| read_for(sight, **id).disk > 0).count() as i64,
         })
     }
@@ -119,6 +133,9 @@ impl OfFeature {
             OfFeature::BatchWaitMs(id) => format!("average wait of a record in {id}, in ms"),
             OfFeature::MemoryBytes(id) => format!("bytes sent to {id} from memory"),
             OfFeature::DiskBytes(id) => format!("bytes sent to {id} from disk"),
+            OfFeature::MetadataRecords => "committed records in the metadata log".into(),
+            OfFeature::MetadataLost => "committed metadata records that are lost".into(),
+            OfFeature::BelievedLeaders => "brokers that think they lead".into(),
             OfFeature::DiskReaders => "consumers that have needed a disk".into(),
         })
     }

@@ -166,6 +166,9 @@ quantities! {
     "The cluster" {
         "controller", None(|| Quantity::Controller), "The active controller's number, or 0.";
         "quorum", None(|| Quantity::Quorum), "1 if a majority of the controllers is running, otherwise 0.";
+        "metadata-records", None(|| OfFeature::MetadataRecords), "Committed records in the metadata log.";
+        "metadata-lost", None(|| OfFeature::MetadataLost), "Those that the active controller lacks.";
+        "believed-leaders", None(|| OfFeature::BelievedLeaders), "Brokers that think they lead the partition.";
         "down", None(|| Quantity::Down), "Brokers that are down or frozen.";
         "crashes", None(|| Quantity::Crashes), "Broker crashes and clean stops so far.";
         "killed", None(|| Quantity::Killed), "Broker crashes so far.";

@@ -124,7 +124,7 @@ impl LiveCluster {
 
     #[must_use]
     pub fn close_up(&self, focus: Focus) -> CloseUp {
-        CloseUp::new(focus, self.world(), &self.state.fold, self.now())
+        CloseUp::new(focus, self.world(), &self.state.fold, self.now(), (&[], 0))
     }
 
     /// An `earlier` frame with only its time and moving records updated, which is much cheaper than a new frame.

@@ -37,6 +37,7 @@ pub(super) struct Button {
 pub(super) enum Status {
     Beside,
     Below,
+    Bottom,
 }
 
 impl Drawing {
@@ -56,7 +57,9 @@ impl Drawing {
     /// Adds a box with its name, status and button. `reserved` stays free at its right.
     pub(super) fn add_body(&mut self, it: &Body, bounds: Bounds, status: Status, reserved: f64) {
         let class = match (it.target, it.health) {
-            (Target::Entity(Entity::Broker(_)), Health::Up) if it.tone == Tone::Notice => "cv-leading",
+            (Target::Entity(Entity::Broker(_) | Entity::Controller(_)), Health::Up) if it.tone == Tone::Notice => {
+                "cv-leading"
+            }
             (Target::Entity(entity), health) => body::class(entity, health),
             (_, Health::Up) => "tone-transaction",
             _ => "cv-crashed",
@@ -66,6 +69,7 @@ impl Drawing {
         let (indent, baseline) = match status {
             Status::Beside => (width_px(&name, TextStyle::Bold) + SPACE, BASELINE),
             Status::Below => (0.0, BASELINE + LINE - 1.0),
+            Status::Bottom => (0.0, bounds.height - PADDING),
         };
         let status =
             if room - indent > 45.0 { elide(&it.status, TextStyle::Small, room - indent) } else { String::new() };
@@ -81,6 +85,11 @@ impl Drawing {
 
     pub(super) fn add_button(&mut self, it: &Body, bounds: Bounds) {
         self.buttons.push(Button { target: it.target, name: it.full_name(), bounds });
+    }
+
+    /// Keeps an area for a button that is laid over the picture.
+    pub(super) fn add_anchor(&mut self, key: String, area: Bounds) {
+        self.add(Shape::new(key, Point::default(), "").rect(area, 0.0, "hit"));
     }
 
     /// Moves it to the middle of a box, in each direction in which that is larger.
@@ -102,6 +111,15 @@ pub(super) fn shorten(name: &str, style: TextStyle, width: f64) -> String {
 /// A square around the origin, which a corner radius makes a circle.
 pub(super) fn around(radius: f64) -> Bounds {
     rect(-radius, -radius, 2.0 * radius, 2.0 * radius)
+}
+
+pub(super) fn line(from: Point, to: Point) -> String {
+    format!("M{} {}L{} {}", number(from.x), number(from.y), number(to.x), number(to.y))
+}
+
+/// Adds the badge of a cut at the origin.
+pub(super) fn cross(shape: Shape) -> Shape {
+    shape.rect(around(8.0), 8.0, "danger-words").path("M-3 -3l6 6m0 -6l-6 6", "badge-sign")
 }
 
 /// A cubic Bézier curve.

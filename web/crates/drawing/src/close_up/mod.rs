@@ -1,14 +1,18 @@
 //! Close-ups of one partition, for lessons and the sandbox: as a `queue`, across storage `tiers` or `zones`, by its
-//! producers' `batches`, along one batch's `route`, or in the page `cache`.
+//! producers' `batches`, along one batch's `route`, or in the page `cache`. Lessons also have the controllers'
+//! `quorum`, a group's `rebalance` and the `fences` of exactly-once.
 //!
 //! Each turns its frame into a `drawing` for the stage's painter, using only the stage's classes.
 
 mod batches;
 mod cache;
 mod drawing;
+mod fences;
 #[cfg(not(target_family = "wasm"))]
 mod legibility;
 mod queue;
+mod quorum;
+mod rebalance;
 mod route;
 mod surface;
 #[cfg(test)]
@@ -40,6 +44,9 @@ fn draw(close_up: &CloseUp, width: f64, spare: f64) -> Drawing {
         Content::Batches(batches) => batches::draw(batches, width, spare),
         Content::Route(route) => route::draw(route, width, spare),
         Content::Cache(cache) => cache::draw(cache, width, spare),
+        Content::Quorum(quorum) => quorum::draw(quorum, width, spare),
+        Content::Rebalance(group) => rebalance::draw(group, width, spare),
+        Content::Fences(fences) => fences::draw(fences, width, spare),
     }
 }
 

@@ -190,11 +190,6 @@ mod tests {
             }
         }
     }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
 
     #[test]
     fn a_shared_stretch_belongs_to_neither_route() {

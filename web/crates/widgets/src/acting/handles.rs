@@ -93,10 +93,13 @@ fn anchor(picture: &Element, target: Target) -> Option<Bounds> {
 fn arrange(layer: &Element, handles: &[Handle]) -> Option<()> {
     let picture = layer.closest(".stage-area").ok()??.query_selector(".stage-canvas, .cluster-canvas").ok()??;
     let (origin, visible) = (bounds(layer), grow(bounds(&picture), -2.0));
-    let mut taken: Vec<_> = find_all(&picture, "g > :is(rect, path):not(.hit, .cv-body, .subject-glow, .wire-line)")
-        .iter()
-        .map(bounds)
-        .collect();
+    let mut taken: Vec<_> = find_all(
+        &picture,
+        "g > :is(rect, path):not(.hit, .cv-body, .subject-glow, .wire-line, .connection, .verdict-path)",
+    )
+    .iter()
+    .map(bounds)
+    .collect();
     taken.retain(|area| SMALL_SHAPE_PX.contains(&area.width) && SMALL_SHAPE_PX.contains(&area.height));
     taken.extend(find_all(&picture, "text, [data-key^='wire/'] .hit, [data-key^='position/']").iter().map(bounds));
     let bodies: Vec<_> = find_all(&picture, ".cv-body").iter().map(bounds).collect();

@@ -6,6 +6,7 @@ mod controls;
 mod forked;
 mod handles;
 mod recorded;
+mod switches;
 mod targets;
 
 pub use card::Card;
@@ -105,7 +106,9 @@ impl Handling {
         let mut handles = offered.unwrap_or_default();
         if let Some(Cue { target, label, .. }) = self.cue() {
             let cue = Handle { target, name: label.clone(), label, is_cue: true };
-            match handles.iter_mut().find(|other| other.target == target || other.label == cue.label) {
+            // A member that has yet to join has no box, so the group's button starts it.
+            let is_new = handles.iter().any(|it| it.target == Some(Target::Group) && it.label == cue.label);
+            match handles.iter_mut().find(|other| other.target == if is_new { Some(Target::Group) } else { target }) {
                 Some(other) => *other = Handle { target: other.target, ..cue },
                 None => handles.push(cue),
             }

@@ -29,6 +29,7 @@ pub fn Picture(
     forking: Option<Forking>,
     controls: bool,
     #[prop(optional)] beside: ViewFn,
+    #[prop(optional)] above: ViewFn,
     /// Laid over the picture.
     #[prop(optional)]
     over: ViewFn,
@@ -46,10 +47,11 @@ pub fn Picture(
         if comparing.get() {
             return view! { <Late class="compare" part=move || of_lab(lab, forking, controls)/> }.into_any();
         }
-        let (beside, over, under) = (beside.clone(), over.clone(), under.clone());
+        let (above, beside, over, under) = (above.clone(), beside.clone(), over.clone(), under.clone());
         view! {
             <div class="stage-top">
                 <OutcomeView lab/>
+                {move || above.run()}
                 <div class="stage-area">{move || beside.run()} {move || stage()} {move || over.run()}</div>
                 {move || under.run()}
                 {controls.then(|| view! { <Transport playback=lab.playback forking/> })}

@@ -1,15 +1,14 @@
-//! A consumer group: who owns which partition, who holds the others up, and what piles up meanwhile.
+//! A consumer group: who owns which partition, who holds the others up.
 
-use super::{Context, announce, consumers, draw, parcels};
-use crate::command::OffsetReset;
+use super::{Context, announce, consumers, draw};
 use crate::event::EventKind;
-use crate::frame::picture::{Chip, Host, Instrument, Tone, Verdict};
-use crate::frame::{Frame, GroupLane, TapeId};
+use crate::frame::picture::{Chip, Instrument, Tone, Verdict};
+use crate::frame::{Frame, GroupLane};
 use crate::groups::GroupPhase;
 use crate::groups::member::Step;
 use crate::ids::{GroupId, GroupIndex, TopicName};
 use crate::seam::Part;
-use crate::words::{count, duration};
+use crate::words::duration;
 use crate::world::{Consumer, Process};
 
 /// A member that doesn't poll for this long is drawn as busy.
@@ -83,34 +82,6 @@ pub(super) fn members(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 
 fn members_of<'a>(context: &Context<'a>, group: GroupIndex) -> impl Iterator<Item = &'a Consumer> + use<'a> {
     context.world.consumers.values().filter(move |consumer| consumer.group() == GroupId::Named(group))
-}
-
-/// The records that wait in each partition: from its reader's position, or from where its next reader will start.
-pub(super) fn backlog(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    /// More squares than this never fit.
-    const DRAWN_MAX: usize = 30;
-    let [group] = &frame.groups.clone()[..] else { return };
-    let rewinds = members_of(context, group.group).any(|it| it.settings.auto_offset_reset == OffsetReset::Earliest);
-    for (index, lane) in group.lanes.iter().enumerate() {
-        let Some((_, replica)) = context.world.leader_of(lane.partition) else { continue };
-        let reader = lane.reader().and_then(|id| context.world.consumers.get(&id));
-        let position = reader.and_then(|it| context.world.partition(lane.partition).place(it.id));
-        let reset = if rewinds { replica.log.log_start } else { lane.log_end };
-        let from = position.map(|place| place.position).or(lane.committed).unwrap_or(reset);
-        let records = replica.log.batches_from(from).flat_map(|batch| parcels(batch)).filter(|(at, _)| *at >= from);
-        let keys = records.take(DRAWN_MAX).map(|(_, record)| record.key).collect();
-        let (host, waiting) = (Host::Log(TapeId::Partition(lane.partition)), (lane.log_end.0 - from.0).max(0));
-        let tone = match reader {
-            None if waiting > 0 => Tone::Danger,
-            Some(reader) if waiting > 0 && reader.busy_until > frame.tick => Tone::Warning,
-            _ => Tone::Quiet,
-        };
-        if waiting > 0 {
-            draw::speak(frame, &host, &format!("{} waiting", count(waiting, "order")));
-        }
-        let label = if index == 0 { "backlog" } else { "" };
-        frame.picture.add(host, Instrument::Pile { label: label.into(), keys, count: waiting, tone });
-    }
 }
 
 /// How many partitions have no reader and why, or afterwards how many had none. It must come after `members`.

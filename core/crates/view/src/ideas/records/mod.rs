@@ -47,7 +47,6 @@ pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("tombstones", compaction::tombstones),
     ("seconds", groups::seconds),
     ("members", groups::members),
-    ("group-backlog", groups::backlog),
     ("pauses", groups::pauses),
     ("poll-timer", groups::poll_timer),
     ("refused-commit", groups::refused_commit),

@@ -86,24 +86,6 @@ pub fn carries_metadata(message: &Message) -> bool {
     }
 }
 
-/// Highlights the step's latest election or setting in the metadata log, and says which brokers have read it.
-pub(super) fn metadata_record(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    brief_controllers(frame);
-    let is_decision = |record: &MetadataRecord| {
-        matches!(record, MetadataRecord::PartitionChange { elected: Some(_), .. } | MetadataRecord::Config(_))
-    };
-    let Some(offset) = highlight(context, frame, is_decision) else { return };
-    for travel in context.world.network.on_the_way.values().filter(|travel| carries_metadata(&travel.message)) {
-        for message in frame.messages.iter_mut().filter(|message| message.id == travel.message.id) {
-            (message.routine, message.label) = (false, "metadata".into());
-        }
-    }
-    for broker in context.world.brokers.values().filter(|broker| !matches!(broker.process, Process::Down { .. })) {
-        let (verb, tone) = if broker.image.end > offset { ("has", Tone::Accent) } else { ("lacks", Tone::Danger) };
-        draw::note(frame, broker.id, format!("{verb} record {offset}"), tone);
-    }
-}
-
 /// Highlights the step's latest matching record, unless a change of controller has removed it again.
 fn highlight(context: &Context<'_>, frame: &mut Frame, is_wanted: fn(&MetadataRecord) -> bool) -> Option<Offset> {
     let log = &context.world.controllers.get(&frame.metadata.as_ref()?.of)?.log;

@@ -35,7 +35,6 @@ pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("isr-change", isr::isr_change),
     ("heartbeats", controller::heartbeats),
     ("roles", controller::roles),
-    ("metadata-record", controller::metadata_record),
     ("election", controller::election),
     ("quorum", controller::quorum),
     ("partition-epochs", controller::partition_epochs),
@@ -55,7 +54,6 @@ pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("transactions", transactions::transactions),
     ("transaction-log", transactions::transaction_log),
     ("isolation", transactions::isolation),
-    ("pending-offset", transactions::pending_offset),
 ];
 
 /// The step's events, newest first, each with the moment before it. Those about other partitions are left out.

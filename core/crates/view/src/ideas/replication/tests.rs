@@ -67,10 +67,10 @@ fn a_silent_leader_is_replaced_by_one_metadata_record() {
     let after = |step| play("cluster brokers=3 controllers=3 partitions=2; wait 1000", step);
     check(&after("wait 1"), &["roles"], &["broker 1: leads partition 0", "broker 1: follows partition 1"]);
     check(&after("crash 1; wait 4000"), &["heartbeats"], &["broker 1: no heartbeat 4", "broker 2: heartbeat"]);
-    let facts = ["broker 2: leads partition 0", "broker 3: has record 10", "Broker 2 takes over", "leader epoch 1"];
-    check(&after("crash 1; wait 11000"), &["roles", "metadata-record", "election", "partition-epochs"], &facts);
-    let facts = ["broker 1: thinks it leads partition 0", "broker 1: lacks record 10"];
-    check(&after("cut 1-k1 both=true; wait 11000"), &["roles", "metadata-record"], &facts);
+    let facts = ["broker 2: leads partition 0", "Broker 2 takes over", "leader epoch 1"];
+    check(&after("crash 1; wait 11000"), &["roles", "election", "partition-epochs"], &facts);
+    let facts = ["broker 1: thinks it leads partition 0"];
+    check(&after("cut 1-k1 both=true; wait 11000"), &["roles"], &facts);
     check(&after("crash k1; wait 8000"), &["quorum"], &["takes over (2 of 3 is a majority)"]);
     check(&after("crash k1; crash k2; wait 8000"), &["quorum"], &["No active controller (1 of 3 isn't a majority)"]);
 }
@@ -156,14 +156,6 @@ fn a_zombie_is_refused_by_comparing_epochs() {
     check(&run, &["producer-counters", "epoch-check"], &facts);
     check(&run, &["transactions", "isolation c1"], &["offsets 0 to 1, aborted", "has read nothing"]);
     check(&run, &["isolation c2"], &["has read ada +50"]);
-}
-
-#[test]
-fn an_offset_is_pending_until_its_transaction_commits() {
-    let added = |rest| play(TRANSACTION, &format!("add-offsets p1 consumer=c2; wait 300; {rest}"));
-    check(&added("wait 1"), &["pending-offset c2", "transactions"], &["c2: in transaction 1", "open transaction"]);
-    let committed = frame(&added("transaction p1 commit; wait 600"), &["pending-offset c2"], false);
-    assert_eq!(committed.picture.spoken, ["c2: committed offset 1."]);
 }
 
 #[test]

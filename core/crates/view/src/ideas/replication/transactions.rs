@@ -7,7 +7,6 @@ use crate::frame::picture::{Instrument, Parcel, ParcelState, Tone};
 use crate::frame::{Frame, TapeId, Window, lane};
 use crate::ids::{Offset, ProducerId, TopicName};
 use crate::queries::is_abort_marker;
-use crate::world::Body;
 
 /// A bracket from each transaction's first record to its marker. The arguments may limit this to some topics.
 pub(super) fn transactions(context: &Context<'_>, topics: &[&str], frame: &mut Frame) {
@@ -82,28 +81,5 @@ pub(super) fn isolation(context: &Context<'_>, args: &[&str], frame: &mut Frame)
         draw::note(frame, consumer.id, level.into(), Tone::Normal);
         draw::speak(frame, &consumer.id.into(), &format!("from transactions, it has read {names}"));
         frame.picture.add(consumer.id, Instrument::Tray { label: label.into(), records, slots: 2, tone });
-    }
-}
-
-/// A consumer's committed offset, and the one that will replace it if an open transaction commits.
-pub(super) fn pending_offset(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    let world = context.world;
-    for id in world.consumers.keys().copied().filter(|id| is_selected(args, *id)) {
-        let request = context.events().iter().rev().find_map(|event| {
-            let EventKind::MessageDelivered { message } = &event.kind else { return None };
-            let Body::TxnOffsetCommit { said, .. } = &message.body else { return None };
-            (said.consumer == id).then_some(said)
-        });
-        let pending = request.and_then(|request| {
-            let offsets_topic =
-                world.partitions().into_iter().filter(|partition| partition.topic == TopicName::OFFSETS);
-            let logs = offsets_topic.filter_map(|partition| world.leader_of(partition));
-            let mut entries = logs.filter_map(|(_, log)| log.producers.producers.get(&request.producer.id));
-            let (_, offset) = request.offsets.iter().find(|(partition, _)| *partition == context.partition().id)?;
-            entries.any(|entry| entry.txn_first_offset.is_some()).then_some(*offset)
-        });
-        draw::clear_notes(frame, id);
-        draw::counter(frame, id, "committed offset", context.partition().committed(id), Tone::Good);
-        draw::counter(frame, id, "in transaction", pending, Tone::Warning);
     }
 }

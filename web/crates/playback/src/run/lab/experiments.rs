@@ -2,7 +2,8 @@
 
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::BranchId;
-use kafka_lab_view::actions::{Action, Experiment};
+use kafka_lab_view::actions::{Action, Experiment, Switch};
+use kafka_lab_view::fold::FoldedRun;
 use leptos::prelude::*;
 
 use super::Lab;
@@ -10,6 +11,7 @@ use crate::player::Moment;
 
 /// However much an action causes, it is shown within this time.
 const PLAYBACK_MS_MAX: f64 = 6_000.0;
+const REPLAY_MS_MAX: f64 = 10_000.0;
 
 impl Lab {
     /// Where the next action is taken: after the last one, even while that is still playing.
@@ -24,6 +26,19 @@ impl Lab {
         let branch = self.branch_off(&experiment.scenario, Moment(experiment.forked_at));
         let caption = experiment.caption(&self.run_of(branch), self.playback.terms.get_untracked());
         self.experiments.write_value().push((branch, caption));
+    }
+
+    /// Plays what the picture covers again, as an experiment.
+    pub fn replay(self, switch: Switch) {
+        let Some(picture) = self.playback.picture() else { return };
+        let end = Moment(picture.moments.end);
+        self.playback.seek(end);
+        let branch = self.branch_off(&switch.replay(&self.run(), end.0), end);
+        let run = self.run_of(branch);
+        self.playback.seek(Moment(picture.start_in(&run)));
+        self.playback.play_within(Moment(run.len()), REPLAY_MS_MAX);
+        let outcome = picture.close_up(&mut FoldedRun::new(run), usize::MAX, None);
+        self.experiments.write_value().push((branch, outcome.map(|it| it.caption).unwrap_or_default()));
     }
 
     /// What happened, if the run that is shown is an experiment.

@@ -1,0 +1,99 @@
+//! Plays the same actions again, with another rebalance protocol or without a fence.
+
+use crate::close_up::{Fence, Kind};
+use crate::command::{Command, GroupProtocol, Membership, Strategies};
+use crate::scenario::{Line, Scenario, Statement};
+use crate::timeline::{Moment, Run};
+use crate::world::World;
+use kafka_lab_model::assignors::Assignor;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Switch {
+    Eager,
+    Cooperative,
+    ConsumerProtocol,
+    Fence(Fence),
+}
+
+impl Switch {
+    /// A close-up's switches, and what they have in common.
+    #[must_use]
+    pub fn of(kind: Kind) -> Option<(&'static str, [Switch; 3])> {
+        match kind {
+            Kind::Rebalance => Some(("Replay as", [Switch::Eager, Switch::Cooperative, Switch::ConsumerProtocol])),
+            Kind::Fences => Some(("Check the", Fence::ALL.map(Switch::Fence))),
+            _ => None,
+        }
+    }
+
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Switch::Eager => "eager",
+            Switch::Cooperative => "cooperative",
+            Switch::ConsumerProtocol => "new protocol",
+            Switch::Fence(fence) => fence.name(),
+        }
+    }
+
+    #[must_use]
+    pub fn is_on(self, world: &World) -> bool {
+        match (self, world.consumers.values().find_map(|it| it.settings.member)) {
+            (Switch::Fence(fence), _) => *fence.switch(&mut { world.topic.fences }),
+            (_, None) => false,
+            (_, Some(member)) if member.protocol == GroupProtocol::Consumer => self == Switch::ConsumerProtocol,
+            (_, Some(member)) if member.strategies.first == Assignor::CooperativeSticky => self == Switch::Cooperative,
+            (_, Some(_)) => self == Switch::Eager,
+        }
+    }
+
+    /// The run up to a moment, with this protocol throughout, or with this fence toggled from its first mark on.
+    #[must_use]
+    pub fn replay(self, run: &Run, moment: Moment) -> Scenario {
+        let (mut scenario, moment) = run.scenario_to(moment);
+        let tick_at = |moment: Moment| run.event(moment.saturating_sub(1)).map_or(0, |event| event.tick.0);
+        for (line, executed) in scenario.lines.iter_mut().zip(run.executed()) {
+            let (Statement::Command(command) | Statement::WithOptions { command, .. }) = &mut line.statement else {
+                continue;
+            };
+            match command {
+                // Another run takes other steps in the same time.
+                Command::Step { .. } | Command::WaitSteps { .. } => {
+                    let ms = tick_at(executed.to.min(moment)) - tick_at(executed.from + 1);
+                    *command = Command::Wait { ms: u32::try_from(ms).unwrap_or(0) };
+                }
+                _ => self.configure(command, run.end()),
+            }
+        }
+        if let Switch::Fence(fence) = self {
+            let mut fences = run.world_at(moment).topic.fences;
+            *fence.switch(&mut fences) ^= true;
+            scenario.lines.retain(|line| !matches!(line.statement.as_command(), Some(Command::Fencing(_))));
+            let first = scenario.statements().position(|it| matches!(it.as_command(), Some(Command::Mark { .. })));
+            scenario.lines.insert(first.unwrap_or(scenario.lines.len()), Line::unnumbered(Command::Fencing(fences)));
+        }
+        scenario
+    }
+
+    fn configure(self, command: &mut Command, world: &World) {
+        let member = match command {
+            Command::OnTopic { command, .. } => return self.configure(command, world),
+            Command::Consumer { settings, .. } => &mut settings.member,
+            _ => return,
+        };
+        let Some(own) = member else { return };
+        let (is_classic, defaults) = (own.protocol == GroupProtocol::Classic, Membership::of(own.group));
+        // Under the consumer protocol, the session timeout is the broker's setting.
+        let session_ms = if is_classic { own.session_ms } else { world.consumer_session_ms() };
+        let classic =
+            |first| (GroupProtocol::Classic, Strategies { first, second: None }, session_ms, own.heartbeat_ms);
+        (own.protocol, own.strategies, own.session_ms, own.heartbeat_ms) = match self {
+            Switch::Eager => classic(Assignor::Range),
+            Switch::Cooperative => classic(Assignor::CooperativeSticky),
+            Switch::ConsumerProtocol => {
+                (GroupProtocol::Consumer, defaults.strategies, defaults.session_ms, defaults.heartbeat_ms)
+            }
+            Switch::Fence(_) => return,
+        };
+    }
+}

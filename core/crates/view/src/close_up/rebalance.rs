@@ -1,0 +1,218 @@
+//! A consumer group: who reads which partition, what piles up, and who was reading when.
+
+use std::ops::Range;
+
+use super::{Body, Scene};
+use crate::cluster::{Health, Tone};
+use crate::command::{GroupProtocol, OffsetReset};
+use crate::event::EventKind;
+use crate::groups::GroupPhase;
+use crate::groups::member::Step;
+use crate::ids::{ConsumerIndex, GroupId, GroupIndex, PartitionId, Tick};
+use crate::narration::count;
+use crate::world::{Consumer, Process, Turn};
+
+/// How many records a lane has before its position, and after it.
+pub const READ_SLOTS: i64 = 4;
+const WAITING_MAX: usize = 30;
+/// A member that doesn't poll for this long counts as busy.
+const BUSY_MS: i64 = 1_000;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Rebalance {
+    pub producer: Option<Body>,
+    /// Such as "generation 2".
+    pub state: String,
+    pub is_rebalancing: bool,
+    pub lanes: Vec<GroupLane>,
+    pub members: Vec<GroupMember>,
+    /// What the chart and its figures cover, in milliseconds.
+    pub period: Range<i64>,
+    /// What was done to members, such as "c3 starts".
+    pub changes: Vec<(i64, String)>,
+    /// When each round of the classic protocol ended.
+    pub rounds: Vec<i64>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GroupLane {
+    pub partition: PartitionId,
+    pub reader: Option<ConsumerIndex>,
+    /// Those that take it for their own, but aren't its reader.
+    pub claimants: Vec<ConsumerIndex>,
+    /// From its reader's position, or from where its next reader will start.
+    pub waiting: Range<i64>,
+    pub records: Vec<(i64, String)>,
+    pub spans: Vec<(ConsumerIndex, Range<i64>)>,
+    pub gaps: Vec<Range<i64>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GroupMember {
+    pub id: ConsumerIndex,
+    pub body: Body,
+    /// The record that it got last.
+    pub latest: Option<(PartitionId, i64)>,
+    pub busy: Vec<Range<i64>>,
+}
+
+impl Scene<'_> {
+    pub(super) fn rebalance(self) -> Rebalance {
+        let Some(&group) = self.world.groups().first() else { return Rebalance::default() };
+        let start = self.step_events().first().map_or(self.now, |event| event.tick);
+        let all = || self.world.consumers.values().filter(|it| it.group() == GroupId::Named(group));
+        // The group keeps a static member's place.
+        let members: Vec<_> = all().filter(|it| !crate::actions::has_left(it)).collect();
+        let is_classic =
+            members.iter().filter_map(|it| it.settings.member).all(|it| it.protocol == GroupProtocol::Classic);
+        let (phase, generation) = self.world.group_state(group).unwrap_or((GroupPhase::Empty, 0));
+        let mut generations = Vec::from_iter(self.events.iter().filter_map(|event| match &event.kind {
+            EventKind::GroupTurned { group: of, coordinated, .. } if *of == group => {
+                Some((event.tick, coordinated.epoch()))
+            }
+            _ => None,
+        }));
+        generations.dedup_by_key(|(_, generation)| *generation);
+        let changes = self.world.turns_of(group).filter(|(at, ..)| *at >= start).map(|(at, id, turn)| {
+            let verb = match turn {
+                Turn::Starts => "starts",
+                Turn::Stops => "stops",
+                Turn::Crashes => "crashes",
+                Turn::Freezes => "freezes",
+                Turn::Resumes => "resumes",
+            };
+            (at.0, self.world.names().resolve(format!("{id} {verb}")))
+        });
+        Rebalance {
+            producer: self.world.producers.keys().next().map(|id| self.body(*id).saying("producer", Tone::Quiet)),
+            state: format!("{} {generation}", if is_classic { "generation" } else { "group epoch" }),
+            is_rebalancing: !matches!(phase, GroupPhase::Stable | GroupPhase::Empty),
+            lanes: self
+                .world
+                .partitions_of_users()
+                .into_iter()
+                .map(|id| self.lane(group, id, &members, start))
+                .collect(),
+            members: members.iter().map(|it| self.member(it, start)).collect(),
+            period: start.0..self.now.0,
+            changes: changes.collect(),
+            rounds: generations.iter().filter(|(at, _)| is_classic && *at > start).map(|(at, _)| at.0).collect(),
+        }
+    }
+
+    fn lane(self, group: GroupIndex, partition: PartitionId, members: &[&Consumer], start: Tick) -> GroupLane {
+        let (lane, view) = (self.world.lane(group, partition), self.world.partition(partition));
+        let replica = view.leader().map(|(leader, _)| leader).or_else(|| view.brokers().next()).map(|it| it.replica);
+        let (reader, end) = (lane.readers().next_back(), replica.map_or(0, |it| it.log.log_end().0));
+        let committed = view.state.committed.get(&GroupId::Named(group)).copied();
+        let rewinds = members.iter().any(|it| it.settings.auto_offset_reset == OffsetReset::Earliest);
+        let position = reader.and_then(|id| view.place(id)).map(|place| place.position).or(committed);
+        let position = position.map_or(if rewinds { 0 } else { end }, |offset| offset.0.min(end));
+        let claims = |it: &&&Consumer| {
+            !matches!(it.process(), Process::Down { .. }) && view.place(it.id).is_some_and(|place| place.assigned)
+        };
+        let spans = lane.spans.iter().map(|it| (it.member, it.from.max(start).0..it.until.unwrap_or(self.now).0));
+        GroupLane {
+            partition,
+            reader,
+            claimants: members.iter().filter(claims).map(|it| it.id).filter(|id| Some(*id) != reader).collect(),
+            waiting: position..end,
+            records: replica
+                .into_iter()
+                .flat_map(|it| super::keys(it, position - READ_SLOTS))
+                .take(WAITING_MAX)
+                .collect(),
+            spans: spans.filter(|(_, period)| !period.is_empty()).collect(),
+            gaps: lane.gaps(start, self.now).into_iter().map(|(from, until)| from.0..until.0).collect(),
+        }
+    }
+
+    fn member(self, consumer: &Consumer, start: Tick) -> GroupMember {
+        let (id, mut latest, mut busy, mut is_refused) = (consumer.id, None, Vec::new(), false);
+        for event in self.step_events() {
+            match &event.kind {
+                EventKind::RecordsRead { consumer, records, busy_until, .. } if *consumer == id => {
+                    latest = event.partition.zip(records.last().map(|(offset, _)| offset.0)).or(latest);
+                    busy.extend(
+                        (busy_until.0 - event.tick.0 >= BUSY_MS)
+                            .then(|| event.tick.max(start).0..busy_until.0.min(self.now.0)),
+                    );
+                }
+                EventKind::CommitRefused { consumer, .. } if *consumer == id => is_refused = true,
+                EventKind::CommitConfirmed { consumer, .. } | EventKind::PartitionAssigned { consumer, .. } => {
+                    is_refused &= *consumer != id;
+                }
+                _ => {}
+            }
+        }
+        let (owned, left_ms) = (self.world.places(id).count(), consumer.busy_until.0 - self.now.0);
+        let step = consumer.membership.as_ref().map(|it| it.member.step);
+        let (status, tone) = match step {
+            _ if self.world.brokers.keys().all(|it| self.is_cut(id.into(), (*it).into())) => {
+                ("cut off".into(), Tone::Danger)
+            }
+            _ if is_refused => ("commit refused".into(), Tone::Danger),
+            Some(Step::Outside) if left_ms > 0 => ("busy, and out".into(), Tone::Danger),
+            _ if left_ms > 0 => (format!("busy for {} s", (left_ms + 999) / 1_000), Tone::Warning),
+            Some(Step::Member) if owned == 0 => ("has nothing".into(), Tone::Warning),
+            _ if owned == 0 => ("waits for group".into(), Tone::Danger),
+            _ => (count(owned, "partition"), Tone::Quiet),
+        };
+        let body = self.body(id).saying(status, tone);
+        GroupMember { id, latest: latest.filter(|_| body.health == Health::Up), body, busy }
+    }
+}
+
+impl GroupLane {
+    /// Its time without a reader, rounded up to tenths of a second.
+    fn unread_tenths(&self) -> i64 {
+        (self.gaps.iter().map(|gap| gap.end - gap.start).sum::<i64>() + 99) / 100
+    }
+
+    #[must_use]
+    pub fn unread(&self) -> Option<String> {
+        (!self.gaps.is_empty()).then(|| seconds(self.unread_tenths()))
+    }
+}
+
+fn seconds(tenths: i64) -> String {
+    format!("{}.{} s", tenths / 10, tenths % 10)
+}
+
+impl Rebalance {
+    /// Each figure and its label. They add up what the lanes and the chart show.
+    #[must_use]
+    pub fn figures(&self) -> [(String, &'static str); 3] {
+        let lanes = || self.lanes.iter();
+        [
+            (lanes().map(|it| it.waiting.end - it.waiting.start).sum::<i64>().to_string(), "waiting now"),
+            (format!("{} of {}", lanes().filter(|it| !it.gaps.is_empty()).count(), self.lanes.len()), "lost a reader"),
+            (seconds(lanes().map(GroupLane::unread_tenths).sum()), "unread in all"),
+        ]
+    }
+
+    pub(super) fn caption(&self) -> String {
+        let [_, (paused, _), (time, _)] = self.figures();
+        match self.lanes.iter().filter(|it| it.reader.is_none()).count() {
+            0 if self.lanes.iter().all(|it| it.gaps.is_empty()) => "Each partition has one reader.".into(),
+            0 => format!("{paused} partitions went without a reader, for {time} in all."),
+            unread => format!("Nobody is reading {unread} of the {} partitions.", self.lanes.len()),
+        }
+    }
+
+    pub(super) fn describe(&self) -> Vec<String> {
+        let lane = |it: &GroupLane| {
+            let reader = it.reader.map_or("no reader".into(), |id| format!("read by {id}"));
+            let claims: String = it.claimants.iter().map(|id| format!(", claimed by {id}")).collect();
+            let unread = it.unread().map(|time| format!(", unread for {time}")).unwrap_or_default();
+            format!(
+                "Partition {}: {reader}{claims}, {} waiting{unread}.",
+                it.partition.index,
+                it.waiting.clone().count()
+            )
+        };
+        let figures = self.figures().map(|(value, label)| format!("{value} {label}")).join(", ");
+        let group = format!("Group: {}, {}, {figures}.", self.state, count(self.rounds.len(), "round"));
+        self.lanes.iter().map(lane).chain(self.members.iter().map(|it| it.body.describe([]))).chain([group]).collect()
+    }
+}

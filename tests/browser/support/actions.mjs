@@ -1,0 +1,23 @@
+// Acts on the things in a picture.
+
+/** A button on the picture. */
+export const handle = (page, name) => page.locator(".handles").getByRole("button", { name });
+
+/** A button on the open card. */
+export const onCard = (page, name) => page.locator(".explanation").getByRole("button", { name }).first();
+
+/** Selects a shape by keyboard, and presses a button on its card. */
+export async function actOn(page, key, name) {
+  await page.locator(`.stage [data-key="${key}"]`).press("Enter");
+  await onCard(page, name).click();
+}
+
+/** Makes a move from the list under "More", which keeps the rest of the run. */
+export async function move(page, thing, name) {
+  const folded = page.locator("details.acts:not([open]) > summary");
+  await page.locator(".acts").waitFor();
+  if (await folded.count() > 0) await folded.click();
+  await page.getByRole("button", { name: "More…" }).click();
+  await onCard(page, thing).click();
+  await onCard(page, name).click();
+}

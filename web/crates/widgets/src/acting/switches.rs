@@ -1,0 +1,45 @@
+//! The switches above a close-up, which play the same actions again in another way.
+
+use kafka_lab_view::actions::{Mode, Switch};
+use leptos::prelude::*;
+
+use super::Handling;
+use web_platform::late::{Late, chunk};
+
+impl Handling {
+    pub fn switches(self) -> ViewFn {
+        let picture = move || self.lab.playback.picture().filter(|picture| picture.has_switches);
+        let all = Memo::new(move |_| Switch::of(picture()?.view.close_up()?));
+        let row = move |(label, all)| view! { <Late class="switches-late" part=move || switches(self, label, all)/> };
+        (move || all.get().map(row)).into()
+    }
+}
+
+chunk! { panels:
+fn switches(handling: Handling, label: &'static str, all: [Switch; 3]) -> AnyView {
+    view! { <Switches handling label all/> }.into_any()
+}
+}
+
+#[component]
+fn Switches(handling: Handling, label: &'static str, all: [Switch; 3]) -> impl IntoView {
+    let (lab, playback) = (handling.lab, handling.lab.playback);
+    // A replay goes to the end of the paragraph or the experiment, even if that is still playing.
+    let states = Memo::new(move |_| {
+        let world = lab.run().world_at(playback.picture()?.moments.end);
+        Some(all.map(|switch| switch.is_on(&world)))
+    });
+    let is_ready = Memo::new(move |_| {
+        let has_begun = playback.picture().is_some_and(|it| it.start_in(&lab.run()) < it.moments.end);
+        has_begun && handling.mode.get() == Some(Mode::Experiment)
+    });
+    let buttons = all.into_iter().enumerate().map(|(index, switch)| {
+        view! {
+            <button class="switch" type="button" disabled=move || !is_ready.get() on:click=move |_| lab.replay(switch)
+                aria-pressed=move || states.get().is_some_and(|states| states[index]).to_string()>
+                {switch.label()}
+            </button>
+        }
+    });
+    view! { <div class="switches" role="group" aria-label=label><span>{label}</span>{buttons.collect_view()}</div> }
+}

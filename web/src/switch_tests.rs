@@ -1,0 +1,72 @@
+//! Scenes 07 and 08 under each of their switches.
+
+use std::sync::Arc;
+
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::actions::Switch;
+use kafka_lab_view::close_up::{CloseUp, Content, EntryState, Fence};
+use kafka_lab_view::fold::FoldedRun;
+
+use crate::content_tests::file;
+use web_drawing::close_up::assert_legible;
+use web_platform::content::SceneText;
+
+/// The picture at the end of a step, after these switches have been pressed.
+fn replay(scene: &SceneText, story: &Run, step: &str, switches: &[Switch]) -> CloseUp {
+    let picture = scene.beats.iter().find(|it| it.id == step).unwrap().pictures.last().unwrap();
+    let mut run = story.resume(&story.scenario_to(picture.moments.end).0);
+    for switch in switches {
+        let shared = Scenario::parse_saved(&switch.replay(&run, run.len()).to_string());
+        assert_eq!(shared.problems, []);
+        run = shared.scenario.play();
+    }
+    let close_up = picture.close_up(&mut FoldedRun::new(Arc::new(run)), usize::MAX, None).unwrap();
+    assert_legible(&close_up);
+    close_up
+}
+
+#[test]
+fn each_trouble_gets_through_without_its_own_fence_and_only_then() {
+    let scene: SceneText = file("08.bin");
+    let story = Scenario::parse(&scene.script).scenario.play();
+    for (own, (step, key)) in
+        Fence::ALL.into_iter().zip([("sequence", "ada"), ("zombie", "dee"), ("generation", "eve")])
+    {
+        for removed in [None].into_iter().chain(Fence::ALL.map(Some)) {
+            let close_up = replay(&scene, &story, step, removed.map(Switch::Fence).as_slice());
+            let Content::Fences(fences) = &close_up.content else { panic!("{step} has another view") };
+            let counted = fences.output.entries.iter().filter(|it| it.key == key && it.state != EntryState::Aborted);
+            let expected = &[EntryState::Counts, EntryState::Twice][..=usize::from(removed == Some(own))];
+            assert_eq!(Vec::from_iter(counted.map(|it| it.state)), expected, "{}", close_up.describe());
+            let checks = fences.gates.iter().filter_map(|it| Some((it.fence, it.check.as_ref()?.has_passed)));
+            assert_eq!(Vec::from_iter(checks), [(own, removed == Some(own))], "{}", close_up.describe());
+        }
+        let claim = format!("Without the {}, {key} gets two receipts.", own.name());
+        assert!(include_str!("../content/08/prose.md").contains(&claim));
+    }
+    let off_and_on = [Switch::Fence(Fence::Epoch); 2];
+    assert_eq!(replay(&scene, &story, "fences", &off_and_on), replay(&scene, &story, "fences", &[]));
+}
+
+#[test]
+fn a_third_member_revokes_six_partitions_eagerly_and_two_otherwise() {
+    let scene: SceneText = file("07.bin");
+    let story = Scenario::parse(&scene.script).scenario.play();
+    for step in ["eager", "cooperative", "protocol"] {
+        for (switch, revoked, rounds) in
+            [(Switch::Eager, 6, 1), (Switch::Cooperative, 2, 2), (Switch::ConsumerProtocol, 2, 0)]
+        {
+            let close_up = replay(&scene, &story, step, &[switch]);
+            let Content::Rebalance(group) = &close_up.content else { panic!("{step} has another view") };
+            let paused = group.lanes.iter().filter(|lane| !lane.gaps.is_empty()).count();
+            let is_settled = group.lanes.iter().all(|lane| lane.reader.is_some());
+            assert_eq!(
+                (paused, group.rounds.len(), is_settled),
+                (revoked, rounds, true),
+                "{step}\n{}",
+                close_up.describe()
+            );
+        }
+    }
+}
