@@ -14,12 +14,12 @@ const LAYERS: [(&str, &str); 10] = [
     ),
     (
         "view",
-        "queries batch_bytes metrics explain narration refusal summary frame cluster external menu close_up fold live \
-         drill goal words ideas actions link shared_run served manual",
+        "queries batch_bytes metrics explain narration refusal summary frame cluster external goal words actions \
+         close_up fold live drill ideas link shared_run served manual",
     ),
     ("checker", "checker worst_case"),
     ("inspect", "inspect cleanup"),
-    ("design", "design topology brief"),
+    ("design", "design topology brief course"),
     (
         "audit",
         "options report note platform site facts subject input assemble rules coverage fix hazards proof restage \

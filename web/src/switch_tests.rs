@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::actions::Switch;
+use kafka_lab_view::close_up::Switch;
 use kafka_lab_view::close_up::{CloseUp, Content, EntryState, Fence};
 use kafka_lab_view::fold::FoldedRun;
 

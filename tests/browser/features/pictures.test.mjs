@@ -35,7 +35,6 @@ async function walkPictures(scene, width) {
   for (const [index, route] of (await stepRoutes(page)).entries()) {
     await goToStep(page, route);
     if (index === 0) await page.getByLabel("Speed").selectOption({ label: "4×" }, { force: true });
-    // The optional lessons' close-ups show nothing but their subject.
     const needsSubject = SCENES.includes(scene) && !/\/(build|challenge-.*|deployment)$/.test(route);
     do problems.push(...await pictureProblems(page, { needsSubject }));
     while (await page.evaluate(playToNextStop));
@@ -54,6 +53,8 @@ test("a link to a scene's first step opens on the picture that its text describe
     const [first] = readFileSync(join(ROOT, "web/content", scene, "frames.txt"), "utf8").split("\n== ");
     const [, step] = first.match(/^== (.+)/);
     const [beforeQuestion, question] = first.split("\n? ");
+    // A close-up has no clock.
+    if (!/^At /m.test(beforeQuestion)) continue;
     const time = beforeQuestion.match(/^At .+?s\./gm).at(question ? -1 : 0);
     await goToStep(page, `#/${scene}/${step}`);
     assert.equal((await page.locator(".stage-words").textContent()).slice(0, time.length), time, scene);
@@ -66,7 +67,7 @@ test("each scene's opener covers about half of its stage", async () => {
   for (const scene of SCENES.filter((scene) => scene !== "09")) {
     await page.goto(`${lab.address}#/${scene}`);
     await page.locator(`.course-cell[aria-current]:text-is("${scene}")`).waitFor();
-    await page.locator('.hook :is([data-key^="body/"], .wires)').first().waitFor();
+    await page.locator('.hook :is([data-key^="body/"], .close-up .shape, .wires)').first().waitFor();
     for (const [width, height] of [...WINDOWS].slice(1)) {
       await page.setViewportSize({ width, height });
       assert.deepEqual(await pictureProblems(page, { needsSubject: false }), []);

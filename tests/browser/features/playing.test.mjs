@@ -166,7 +166,8 @@ describe("by keys alone", () => {
     await page.keyboard.press("Enter");
     await page.locator(".shape.is-selected").waitFor();
     assert.equal((await state(page)).moment, start.moment, "arrows on the stage do not play");
-    await page.keyboard.press("Escape");
+    await page.locator(".explanation:focus").press("Escape");
+    await page.locator(".shape:focus").press("Escape");
     await page.keyboard.press("ArrowLeft");
     assert.ok((await state(page)).moment < start.moment, "after Escape they do");
     await closeClean(page);

@@ -49,7 +49,8 @@ describe("a question about brokers", () => {
     const words = await page.locator(".stage-words").textContent();
     return { leader: words.match(/Broker (\d), leader/)?.[1], inSync: words.match(/ISR \{([^}]*)\}/)?.[1] };
   };
-  const name = (page, id) => page.locator(`[data-key="name/b${id}"], [data-key="actor/${id}"]`);
+  const name = (page, id) => page.locator(`[data-key="name/b${id}"], [data-key="actor/${id}"]`)
+    .or(page.locator(".close-up .cluster-button").and(page.getByLabel(`broker ${id}`)));
   const choice = (page, id) => page.locator(".ask-controls").getByRole("button", { name: `broker ${id}` });
   const chosen = async (page) => {
     const pressed = page.locator('.ask-controls [aria-pressed="true"]');
@@ -98,7 +99,7 @@ describe("a question about brokers", () => {
 
   test("when brokers are drawn without their logs", async () => {
     const page = await ask("#/04a/silent", { width: 390, reducedMotion: true });
-    assert.match(await page.locator(".stage-words").textContent(), /broker 1: no heartbeat [\d.]+ s left/);
+    assert.match(await page.locator(".cluster-description").textContent(), /Broker 1: crashed, fenced in \d s/);
     await name(page, 3).tap();
     assert.equal(await chosen(page), "3");
     await choice(page, 2).tap();

@@ -77,8 +77,10 @@ test("a browser with every lesson half done has its answers, and each link to a 
     await visit(page, address);
     await page.locator(`.beat.open > h2 a[href$="${address.split("?")[0]}"]`).waitFor();
     for (const [, step] of saved[`kafka-lab.attempt.${scene}`]?.matchAll(/right:([\w-]+)/g) ?? []) {
-      await visit(page, `#/${scene}/${step}`);
-      await page.locator(`.beat.open:has(#beat-${step}) .verdict.right`).waitFor();
+      const manifest = readFileSync(new URL(`../../../web/content/${scene}/scene.toml`, import.meta.url), "utf8");
+      const asking = manifest.match(new RegExp(`^replaces.* (\\w+) = "${step}"`, "m"))?.[1] ?? step;
+      await visit(page, `#/${scene}/${asking}`);
+      await page.locator(`.beat.open:has(#beat-${asking}) .verdict.right`).waitFor();
     }
   }
   await closeClean(page);

@@ -39,7 +39,8 @@ function findProblems(needsSubject) {
   }
 
   for (const canvas of all(".stage-canvas, .cluster-canvas")) {
-    const subject = canvas.querySelector(".is-subject");
+    // A close-up shows nothing but its subject.
+    const subject = canvas.closest(".close-up") ? canvas : canvas.querySelector(".is-subject");
     if (needsSubject && !subject) {
       problems.push("the subject isn't drawn");
     } else if (needsSubject) {
@@ -79,7 +80,8 @@ export async function pictureProblems(page, { needsSubject }) {
 /** The share of the opener's column, below its button, that the pictures' bounding box covers. */
 export const openerCoverage = (page) => page.evaluate(() => {
   const box = (element) => element.getBoundingClientRect();
-  const drawn = [...document.querySelectorAll('.hook :is([data-key^="body/"], .lane, .wires rect)')].map(box);
+  const parts = '.hook :is([data-key^="body/"], .lane, .close-up .shape, .wires rect)';
+  const drawn = [...document.querySelectorAll(parts)].map(box).filter((it) => it.width > 0);
   const span = (low, high) => Math.max(...drawn.map((it) => it[high])) - Math.min(...drawn.map((it) => it[low]));
   const [column, controls] = [".hook", ".hook-controls"].map((selector) => box(document.querySelector(selector)));
   return span("left", "right") * span("top", "bottom") / (column.width * (column.bottom - controls.bottom));

@@ -11,6 +11,7 @@ use web_platform::focus::focus_without_scrolling;
 use web_playback::player::words::explanation::CLOSE;
 
 const GAP_PX: f64 = 10.0;
+const HEIGHT_PX_MIN: f64 = 240.0;
 
 /// The element that a popover belongs to, while it is open.
 pub type Anchor = RwSignal<Option<Element>, LocalStorage>;
@@ -75,17 +76,22 @@ fn place_at(popover: &HtmlElement, anchor: &Element, kind: Kind) {
     let Some(root) = document().document_element() else { return };
     let (own, at) = (popover.get_bounding_client_rect(), anchor.get_bounding_client_rect());
     let left_max = f64::from(root.client_width()) - own.width() - GAP_PX;
-    let top_max = f64::from(root.client_height()) - own.height() - GAP_PX;
     let (to_left, mut below) = (at.left() - own.width() - 2.0 * GAP_PX, at.bottom() + GAP_PX);
     if kind == Kind::Beside {
         let bodies = find_all(&root, ".stage .cv-body");
         let bodies = bodies.iter().map(Element::get_bounding_client_rect);
         below = bodies.filter(|it| it.top() < at.bottom()).fold(below, |below, it| below.max(it.bottom() + GAP_PX));
     }
-    let (left, top) = match kind {
-        Kind::Beside if to_left >= GAP_PX => (to_left, at.top()),
-        _ if below <= top_max => (at.left(), below),
-        _ => (at.left(), at.top() - GAP_PX - own.height()),
+    // It scrolls rather than cover what it is about.
+    let (bottom, is_beside) = (f64::from(root.client_height()) - GAP_PX, kind == Kind::Beside && to_left >= GAP_PX);
+    let room = if is_beside { bottom } else { (bottom - below).max(at.top() - 2.0 * GAP_PX).max(HEIGHT_PX_MIN) };
+    set_style_px(popover, "max-height", room.min(bottom - GAP_PX).floor());
+    let own = popover.get_bounding_client_rect();
+    let top_max = bottom - own.height();
+    let (left, top) = match () {
+        () if is_beside => (to_left, at.top()),
+        () if below <= top_max => (at.left(), below),
+        () => (at.left(), at.top() - GAP_PX - own.height()),
     };
     set_style_px(popover, "left", left.min(left_max).max(GAP_PX));
     set_style_px(popover, "top", top.min(top_max).max(GAP_PX));

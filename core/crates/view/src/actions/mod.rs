@@ -9,7 +9,6 @@ mod members;
 pub mod menu;
 mod offer;
 mod process;
-mod switch;
 mod target;
 mod transactions;
 mod words;
@@ -19,7 +18,6 @@ pub use everyday::WHAT_COMES;
 pub use experiment::Experiment;
 pub(crate) use members::has_left;
 pub use offer::{Mode, Offer};
-pub use switch::Switch;
 pub use target::Target;
 
 use crate::command::{Command, ElectionType, TopicChange};

@@ -11,6 +11,7 @@ mod queue;
 mod quorum;
 mod rebalance;
 mod route;
+mod switch;
 mod tiers;
 mod zones;
 
@@ -23,6 +24,7 @@ pub use queue::{Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
 pub use quorum::{Observer, Quorum, Voter};
 pub use rebalance::{GroupLane, GroupMember, READ_SLOTS, Rebalance};
 pub use route::{Hop, Route, Stamp};
+pub use switch::Switch;
 pub use tiers::{Reader, Segment, Shelf, Tiers};
 pub use zones::{Flow, Resident, Tail, Zone, Zones};
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::{Body, Scene};
-use crate::cluster::{Health, Tone};
+use crate::cluster::{Health, Tone, metadata};
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Offset};
 use crate::narration::{count, metadata_label};
@@ -110,7 +110,9 @@ impl Scene<'_> {
     fn observer(self, id: BrokerId) -> Option<Observer> {
         let (node, replica) = (self.world.brokers.get(&id)?, self.view.broker(id)?.replica);
         let (status, tone) = match replica.role {
-            Role::Leader(_) if self.leader() == Some(id) => ("leads", Tone::Notice),
+            Role::Leader(_) if metadata(self.view).is_some_and(|it| it.partition.leader == Some(id)) => {
+                ("leads", Tone::Notice)
+            }
             Role::Leader(_) => ("thinks it leads", Tone::Danger),
             Role::Follower(_) => ("follows", Tone::Quiet),
             Role::None => ("no role", Tone::Quiet),
@@ -153,6 +155,8 @@ impl Quorum {
             "The controllers have yet to elect an active one.".into()
         } else if let Some(id) = broker(|it| it.fenced_in_s.is_some()) {
             format!("The active controller gets no heartbeats from broker {id}.")
+        } else if self.observers.iter().all(|it| it.is_cut_off) {
+            "No broker hears from the controllers, so each goes by the last record that it has read.".into()
         } else if let Some(id) = broker(|it| it.body.health == Health::Up && it.body.tone == Tone::Danger) {
             format!("Broker {id} hasn't read the record that replaced it.")
         } else {

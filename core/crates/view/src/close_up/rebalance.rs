@@ -17,6 +17,7 @@ pub const READ_SLOTS: i64 = 4;
 const WAITING_MAX: usize = 30;
 /// A member that doesn't poll for this long counts as busy.
 const BUSY_MS: i64 = 1_000;
+const REFUSED: &str = "commit refused";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rebalance {
@@ -96,7 +97,11 @@ impl Scene<'_> {
             members: members.iter().map(|it| self.member(it, start)).collect(),
             period: start.0..self.now.0,
             changes: changes.collect(),
-            rounds: generations.iter().filter(|(at, _)| is_classic && *at > start).map(|(at, _)| at.0).collect(),
+            rounds: generations
+                .iter()
+                .filter(|(at, it)| is_classic && *at > start && *it > 0)
+                .map(|(at, _)| at.0)
+                .collect(),
         }
     }
 
@@ -112,6 +117,8 @@ impl Scene<'_> {
             !matches!(it.process(), Process::Down { .. }) && view.place(it.id).is_some_and(|place| place.assigned)
         };
         let spans = lane.spans.iter().map(|it| (it.member, it.from.max(start).0..it.until.unwrap_or(self.now).0));
+        // Before that, it had no reader to lose.
+        let first_read = lane.spans.iter().map(|it| it.from).min().unwrap_or(self.now);
         GroupLane {
             partition,
             reader,
@@ -123,7 +130,7 @@ impl Scene<'_> {
                 .take(WAITING_MAX)
                 .collect(),
             spans: spans.filter(|(_, period)| !period.is_empty()).collect(),
-            gaps: lane.gaps(start, self.now).into_iter().map(|(from, until)| from.0..until.0).collect(),
+            gaps: lane.gaps(start.max(first_read), self.now).into_iter().map(|(from, until)| from.0..until.0).collect(),
         }
     }
 
@@ -151,7 +158,7 @@ impl Scene<'_> {
             _ if self.world.brokers.keys().all(|it| self.is_cut(id.into(), (*it).into())) => {
                 ("cut off".into(), Tone::Danger)
             }
-            _ if is_refused => ("commit refused".into(), Tone::Danger),
+            _ if is_refused => (REFUSED.into(), Tone::Danger),
             Some(Step::Outside) if left_ms > 0 => ("busy, and out".into(), Tone::Danger),
             _ if left_ms > 0 => (format!("busy for {} s", (left_ms + 999) / 1_000), Tone::Warning),
             Some(Step::Member) if owned == 0 => ("has nothing".into(), Tone::Warning),
@@ -194,6 +201,9 @@ impl Rebalance {
     pub(super) fn caption(&self) -> String {
         let [_, (paused, _), (time, _)] = self.figures();
         match self.lanes.iter().filter(|it| it.reader.is_none()).count() {
+            0 if self.members.iter().any(|it| it.body.status == REFUSED) => {
+                "The coordinator has refused a commit.".into()
+            }
             0 if self.lanes.iter().all(|it| it.gaps.is_empty()) => "Each partition has one reader.".into(),
             0 => format!("{paused} partitions went without a reader, for {time} in all."),
             unread => format!("Nobody is reading {unread} of the {} partitions.", self.lanes.len()),

@@ -67,7 +67,7 @@ fn add_ledger<F: Fn(&Entry) -> Option<Point>>(
     let name = &ledger.name;
     let title = label(0.0, 12.0, elide(name, TextStyle::Bold, 70.0), "").styled(TextStyle::Bold);
     drawing.add(Shape::new(format!("topic/{name}"), point(area.x, area.y), "").text(title));
-    let pitch = (area.width / ledger.entries.len().max(1) as f64).min(62.0).max(35.0);
+    let pitch = (area.width / ledger.entries.len().max(1) as f64).clamp(35.0, 62.0);
     let hidden = ledger.entries.len().saturating_sub((area.width / pitch + 0.01) as usize);
     let x = move |index: usize| area.x + index.saturating_sub(hidden) as f64 * pitch;
     let cell = rect(0.0, 0.0, pitch - 3.0, CELL_HEIGHT);

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 
 use super::card::action_buttons;
 use super::forked::Forked;
-use super::{Handling, recorded, what_comes};
+use super::{Handling, recorded};
 use crate::popover::{Anchor, Kind, popover};
 use crate::terminal::TerminalView;
 use web_platform::focus::{catch_focus, focus_without_scrolling};
@@ -49,7 +49,7 @@ fn Folded(lab: Lab) -> impl IntoView {
                     <button class="button-plain" type="button" on:click=move |_| lab.undo()>{words::UNDO}</button>
                 </Show>
             </div>
-            <TerminalView lab what_comes/>
+            <TerminalView lab what_comes=Lab::what_comes/>
         </details>
     }
 }
@@ -70,7 +70,7 @@ pub fn ChallengeControls(lab: Lab, controls: Vec<ControlText>) -> impl IntoView 
     view! {
         <div class="acts acts-at-hand" role="group" aria-label=words::LABEL>
             <div class="acts-list"><General lab/></div>
-            <TerminalView lab what_comes/>
+            <TerminalView lab what_comes=Lab::what_comes/>
         </div>
     }
 }
@@ -87,7 +87,8 @@ fn General(lab: Lab) -> impl IntoView {
         let label =
             if action.name() == action.label { action.name() } else { format!("{}: {}", action.owner, action.label) };
         view! {
-            <button class="button" type="button" on:click=move |_| handling.take(&action)>{sentence_case(label)}</button>
+            <button class="button" type="button"
+                on:click=move |_| handling.take(&action)>{sentence_case(label)}</button>
         }
     };
     let open = move |event: web_sys::MouseEvent| {

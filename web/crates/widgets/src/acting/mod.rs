@@ -13,8 +13,7 @@ pub use card::Card;
 pub(crate) use controls::ActingPanel;
 pub use controls::ChallengeControls;
 
-use kafka_lab_sim::command::{Command, Schedule};
-use kafka_lab_view::actions::{Action, Cue, Mode, Offer, Target, WHAT_COMES};
+use kafka_lab_view::actions::{Action, Cue, Mode, Offer, Target};
 use leptos::prelude::*;
 
 use self::handles::{Handle, Handles};
@@ -74,7 +73,7 @@ impl Handling {
                 lab.finish_act();
                 let mut statements = action.statements.clone();
                 let has_wait = statements.iter().any(|statement| statement.wait_ms().is_some());
-                statements.extend(what_comes(lab).filter(|_| !has_wait).map(Into::into));
+                statements.extend(lab.what_comes().filter(|_| !has_wait).map(Into::into));
                 if action.is_possible(&lab.world()) {
                     lab.act(&statements);
                 }
@@ -140,14 +139,4 @@ fn PictureHandles(handling: Handling) -> impl IntoView {
         Callback::new(move |(consumer, tape, offset)| take(handling.offer(|it| it.seek(consumer, &tape, offset))));
     Effect::new(move |_| playback.on_seek.set_value(handling.mode.get().map(|_| seek)));
     view! { <Handles playback handles on_press/> }
-}
-
-/// A command with what comes of it, where messages arrive by themselves.
-pub(crate) fn with_what_comes(lab: Lab, command: Command) -> Vec<Command> {
-    [command].into_iter().chain(what_comes(lab)).collect()
-}
-
-/// Time for what comes of a command, where messages arrive by themselves.
-fn what_comes(lab: Lab) -> Option<Command> {
-    (untrack(|| lab.world()).schedule == Schedule::Automatic).then_some(WHAT_COMES)
 }

@@ -10,7 +10,6 @@ use kafka_lab_view::words::{self, Noun};
 use leptos::prelude::*;
 use std::sync::Arc;
 
-use crate::acting::with_what_comes;
 use web_drawing::sentence::{seconds, sentence};
 use web_drawing::stage::{MarkName, Subject};
 use web_platform::words::drawer as say;
@@ -91,7 +90,7 @@ fn helps(lab: Lab, world: &World, remedy: Remedy) -> AnyView {
         Remedy::Do(command) => {
             let label = world.names().resolve(&command);
             let act = move |_| {
-                lab.act(&with_what_comes(lab, command.clone()));
+                lab.act(&Vec::from_iter([command.clone()].into_iter().chain(lab.what_comes())));
             };
             view! { <button class="button" type="button" on:click=act>{label}</button> }.into_any()
         }

@@ -1,8 +1,10 @@
 //! Forks that drop whatever was still to come.
 
+use kafka_lab_sim::command::{Command, Schedule};
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::BranchId;
-use kafka_lab_view::actions::{Action, Experiment, Switch};
+use kafka_lab_view::actions::{Action, Experiment, WHAT_COMES};
+use kafka_lab_view::close_up::Switch;
 use kafka_lab_view::fold::FoldedRun;
 use leptos::prelude::*;
 
@@ -14,6 +16,11 @@ const PLAYBACK_MS_MAX: f64 = 6_000.0;
 const REPLAY_MS_MAX: f64 = 10_000.0;
 
 impl Lab {
+    /// Time for what comes of a command, where messages arrive by themselves.
+    pub fn what_comes(self) -> Option<Command> {
+        (untrack(|| self.world()).schedule == Schedule::Automatic).then_some(WHAT_COMES)
+    }
+
     /// Where the next action is taken: after the last one, even while that is still playing.
     pub fn action_moment(self) -> Moment {
         let pending = self.act_ends.get_value().filter(|_| self.playback.playing.get());

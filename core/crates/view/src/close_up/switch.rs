@@ -1,6 +1,6 @@
 //! Plays the same actions again, with another rebalance protocol or without a fence.
 
-use crate::close_up::{Fence, Kind};
+use super::{Fence, Kind};
 use crate::command::{Command, GroupProtocol, Membership, Strategies};
 use crate::scenario::{Line, Scenario, Statement};
 use crate::timeline::{Moment, Run};
