@@ -6,7 +6,10 @@ mod launch;
 mod load;
 mod own;
 mod runs;
+mod second_opinion;
 mod structure;
+mod systems;
+mod verdicts;
 
 use std::fmt::Write;
 use std::fs;
@@ -15,6 +18,7 @@ use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use expect_test::expect_file;
 use kafka_lab_design::brief::Brief;
+use kafka_lab_design::course;
 use kafka_lab_design::design::{Check, Outcome, Promise, Verdict};
 use kafka_lab_design::topology::{Attack, AttackCache, Edit, Finding, NodeId, System, Topology};
 
@@ -44,17 +48,38 @@ fn changed(brief: &Brief, topology: &Topology, changes: &str, is_surprised: bool
     System::new(topology.with(&changes.replace(';', "\n"), &context).expect("a design"), context)
 }
 
+fn own_brief() -> Brief {
+    Brief::parse(Brief::OWN).expect("a brief")
+}
+
+/// A design of one's own, with `;` for the ends of its lines.
+fn own_system(text: &str) -> System {
+    let context = own_brief().context(false);
+    let topology = Topology::parse(&text.replace(';', "\n"), &context);
+    System::new(topology.unwrap_or_else(|problems| panic!("{problems:?}\n{text}")), context)
+}
+
+fn own_verdicts(system: &System) -> Vec<(Promise, Verdict)> {
+    attacked(system, system.promises(&own_brief().promises(false)))
+}
+
+/// How busy a box's busiest consumer is, in millionths.
+fn busiest(system: &System, node: NodeId) -> u64 {
+    system.nodes().into_iter().find(|it| it.id == node).and_then(|it| it.load).expect("a load").members[0].0
+}
+
 fn briefs() -> Vec<Brief> {
     static BRIEFS: LazyLock<Vec<Brief>> = LazyLock::new(read_briefs);
     BRIEFS.clone()
 }
 
 fn read_briefs() -> Vec<Brief> {
-    let folder = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/content/briefs")).expect("a folder");
-    let mut files: Vec<_> = folder.map(|file| file.expect("a file").path()).collect();
-    files.sort();
-    let read = |file: &Path| Brief::parse(&fs::read_to_string(file).expect("text"));
-    files.iter().map(|file| read(file).unwrap_or_else(|problem| panic!("{}: {problem}", file.display()))).collect()
+    let folder =
+        fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/crates/design/briefs")).expect("a folder");
+    assert_eq!(folder.count(), course::BRIEFS.len(), "every file is listed");
+    let read =
+        |(slug, source): &(&str, &str)| Brief::parse(source).unwrap_or_else(|problem| panic!("{slug}: {problem}"));
+    course::BRIEFS.iter().map(read).collect()
 }
 
 fn version_1_briefs() -> Vec<Brief> {

@@ -303,7 +303,7 @@ fn a_rate_is_read_as_people_type_it() {
         assert_eq!(canvas.with(CHECKOUT, &format!("peak={typed}")).system.get(CHECKOUT, peak), "300000");
     }
     let refusal = canvas.try_edit(Edit::Set(CHECKOUT, peak, "lots".into()));
-    assert_eq!(refusal, Err("Expected a number from 1 to 100,000,000.".to_owned()));
+    assert_eq!(refusal, Err("Expected a rate from 1/h to 100,000,000/s.".to_owned()));
 }
 
 #[test]

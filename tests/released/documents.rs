@@ -45,7 +45,7 @@ fn a_brief_has_its_workload_promises_and_surprise() {
 #[test]
 fn designs_keep_every_setting() {
     // A link to one of the course's briefs opens with today's version of it.
-    let clicks = include_str!("../../web/content/briefs/06-clicks.toml");
+    let clicks = include_str!("../../core/crates/design/briefs/06-clicks.toml");
     for (name, brief) in [("clicks", clicks), ("parcels", &linked("parcels", "brief"))] {
         let file = sample(&format!("43066f8/{name}.design.txt"));
         assert_eq!(linked(name, "design"), file);
@@ -77,7 +77,7 @@ fn a_brief_of_version_2_has_its_structure_and_its_start() {
 #[test]
 fn systems_keep_every_box_connection_and_setting() {
     assert_eq!(linked("returns", "design"), sample("62dffd37/returns.design.txt"));
-    let outbox = include_str!("../../web/content/briefs/12-outbox.toml");
+    let outbox = include_str!("../../core/crates/design/briefs/12-outbox.toml");
     for (name, brief) in [("outbox", outbox), ("returns", &linked("returns", "brief"))] {
         let file = sample(&format!("62dffd37/{name}.design.txt"));
         let system = Topology::parse(&file, &Brief::parse(brief).unwrap().context(false)).unwrap();

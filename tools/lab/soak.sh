@@ -2,6 +2,7 @@
 # usage: ./lab soak --seeds A..B [--steps N] [--progress RUNS] [--parts]
 #        ./lab soak --summary --seeds A..B
 #        ./lab soak --designs --seeds A..B
+#        ./lab soak --second-opinion --seeds A..B
 #        ./lab soak --features --seeds A..B
 #
 #   --seeds A..B      plays one run for each seed from A to B-1
@@ -10,6 +11,7 @@
 #   --parts           compares the built-in rules with the ten parts' reference versions instead
 #   --summary         compares each run's summary with a second count instead, and adds a run with busier clients
 #   --designs         attacks a random design on the canvas instead, and tests its verdicts with random faults
+#   --second-opinion  plays a random design's exported settings at full size instead, and compares its verdicts
 #   --features        plays runs with share groups, tiered storage and reads from followers instead
 #
 # If interrupted, it prints the seed to continue from. If a guarantee is broken although its assumptions held, it prints
@@ -26,10 +28,12 @@ if [[ " $* " == *" --summary "* ]]; then
   need_rust
   exec cargo test --quiet --locked --test scenarios -- --nocapture the_account_agrees
 fi
-if [[ " $* " == *" --designs "* ]]; then
-  [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "--designs only takes --seeds A..B"
+if [[ " $* " =~ \ (--designs|--second-opinion)\  ]]; then
+  mode=${BASH_REMATCH[1]}
+  [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "$mode only takes --seeds A..B"
   export DESIGN_SEEDS=${BASH_REMATCH[1]}
   need_rust
+  [[ $mode == --designs ]] || exec cargo test --quiet --locked --workspace --test repository -- --nocapture opinion::
   exec cargo test --quiet --locked --lib -- --nocapture random_designs
 fi
 need_rust

@@ -6,6 +6,7 @@ mod attack;
 mod audit;
 mod check;
 mod clean;
+mod design;
 mod dump;
 mod inspect;
 mod java_text;
@@ -99,6 +100,8 @@ enum Command {
     Check(CheckArgs),
     /// Clean a compacted partition's folder once, as a broker's log cleaner would, and list what was removed and why.
     Clean(CleanArgs),
+    /// Judge a design from the canvas, given as its text or its link.
+    Design(design::DesignArgs),
     /// Print log segments the way Kafka's own dump tool does.
     Dump(DumpArgs),
     /// Show the contents and problems of a partition's folder or a broker's data folder, or compare two partitions.
@@ -131,6 +134,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, out: &mut dyn Write, err: &
         Command::Audit(args) => audit::run(args, &mut streams),
         Command::Check(args) => check::run(args, &mut streams),
         Command::Clean(args) => clean::run(args, &mut streams),
+        Command::Design(args) => design::run(args, &mut streams),
         Command::Dump(args) => dump::run(args, &mut streams),
         Command::Inspect(args) => inspect::run(args, &mut streams),
         Command::Open(args) => open::run(args, &mut streams),

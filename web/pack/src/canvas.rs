@@ -10,18 +10,8 @@ use serde::Deserialize;
 
 use crate::disk;
 
-/// In `content`. Its files are called `01-payments.toml`: a place in the course, and a name in links.
-pub(crate) const FOLDER: &str = "briefs";
-
 pub(crate) fn read(content: &Path, scenes: &[Scene]) -> Result<CanvasText, String> {
-    let mut files = disk::list(&content.join(FOLDER), 1)?;
-    files.retain(|file| file.extension().is_some_and(|ending| ending == "toml"));
-    let mut briefs = Vec::new();
-    for file in files {
-        let name = file.file_stem().and_then(|stem| stem.to_str()?.split_once('-'));
-        let (_, slug) = name.ok_or_else(|| format!("{}: expected a name such as 01-payments.toml", file.display()))?;
-        briefs.push((slug.to_owned(), disk::read_text(&file)?));
-    }
+    let briefs = kafka_lab_design::course::BRIEFS.iter().map(|&(slug, source)| (slug.into(), source.into())).collect();
     let cards =
         scenes.iter().filter_map(|scene| Some((scene.text.slug.clone(), scene.practice.as_ref()?.card.clone())));
     Ok(CanvasText { briefs, cards: cards.collect(), lessons: lessons(&content.join("settings.toml"), scenes)? })
@@ -40,7 +30,7 @@ pub(crate) fn titles(canvas: &CanvasText) -> Result<Vec<(String, String)>, Strin
         title: String,
     }
     let title = |(slug, source): &(String, String)| {
-        let Heading { title } = toml::from_str(source).map_err(|error| format!("{FOLDER}/{slug}: {error}"))?;
+        let Heading { title } = toml::from_str(source).map_err(|error| format!("brief {slug}: {error}"))?;
         Ok((slug.clone(), title))
     };
     canvas.briefs.iter().map(title).collect()

@@ -4,6 +4,7 @@
 
 pub mod brief;
 pub mod compat;
+pub mod course;
 pub mod design;
 pub mod topology;
 

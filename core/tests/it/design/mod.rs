@@ -1,6 +1,7 @@
 //! The design canvas: its numbers against formulas and runs, its attacks, and its texts.
 
 mod attacks;
+mod command;
 mod configuration;
 mod sizing;
 mod text;

@@ -71,7 +71,7 @@ fn a_lead_starts_no_list_and_uses_only_portable_escapes() {
 #[test]
 fn what_is_wrong_with_a_brief_is_named_with_its_place() {
     let said = |from: &str, to: &str| Brief::parse(&Brief::OWN.replacen(from, to, 1)).unwrap_err().to_string();
-    assert!(said("peak =", "peek =").starts_with("line 19: unknown field `peek`"));
+    assert!(said("peak =", "peek =").starts_with("line 20: unknown field `peek`"));
     assert_eq!(said("rate = 1_000", "rate = 0"), "workload: rate must be from 1 to 100000000, not 0");
     assert_eq!(
         said("by = \"entity\"", "by = \"x\""),

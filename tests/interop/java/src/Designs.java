@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /** A real Kafka runs with the files that the design canvas puts out. Only the brokers' address is changed in them. */
 final class Designs implements Verb {
-    private static final String BRIEFS = "web/content/briefs";
+    private static final String BRIEFS = "core/crates/design/briefs";
     private static final TopicPartition CLIENTS = new TopicPartition("clients", 0);
 
     private final Path clusters;

@@ -128,8 +128,11 @@ fn broker(design: &Design, zone: Option<&str>) -> ConfigFile {
         file.explained("broker.rack", zone, "Kafka spreads a new partition's copies across racks.");
     }
     for name in ["offsets.topic.replication.factor", "transaction.state.log.replication.factor"] {
-        let why = "Kafka can't create this internal topic with more copies than there are brokers.";
-        file.set(Scope::Broker, name, &brokers.len().min(3).to_string(), why);
+        let why = match internal_replicas(&design.cluster) {
+            4 => "Two copies in each zone, so that either zone has enough on its own.",
+            _ => "Kafka can't create this internal topic with more copies than there are brokers.",
+        };
+        file.set(Scope::Broker, name, &internal_replicas(&design.cluster).to_string(), why);
     }
     let in_sync = internal_min_isr(design).to_string();
     file.set(Scope::Broker, "transaction.state.log.min.isr", &in_sync, "Lets transactions run on a single broker.");
@@ -137,6 +140,11 @@ fn broker(design: &Design, zone: Option<&str>) -> ConfigFile {
         file.comment("Eligible leader replicas have a feature flag. It is on for clusters created with 4.1 or later.");
     }
     file
+}
+
+/// The copies of each internal topic. Of three in two zones, one zone would have two, and leave too few if it failed.
+pub(crate) fn internal_replicas(cluster: &super::Cluster) -> u8 {
+    cluster.brokers.len().min(if cluster.zones().len() == 2 { 4 } else { 3 }) as u8
 }
 
 /// Two copies, as long as that leaves a broker to spare.

@@ -5,7 +5,7 @@ use super::knob::{Knob, Part};
 use super::model::{Commit, Group, Rebalance};
 use super::model_answer;
 use super::promise::Promise;
-use super::sizing::{ClusterLoad, Sizing};
+use super::sizing::{ClusterLoad, Hop};
 use super::units::{MILLION, percent, scaled, time};
 use crate::command::Acks;
 use crate::words::count;
@@ -41,7 +41,7 @@ pub(crate) type Pain = (u64, Knob, String);
 
 /// The three choices that hurt most, each from another scene: broken promises by weight, and then the rest.
 #[must_use]
-pub fn trade_offs(sizing: &Sizing, verdicts: &[(Promise, Verdict)]) -> Vec<TradeOff> {
+pub(crate) fn trade_offs(sizing: &Hop, verdicts: &[(Promise, Verdict)]) -> Vec<TradeOff> {
     answered_trade_offs(sizing.load(), |_| true, verdicts, Vec::new())
         .into_iter()
         .map(|(trade_off, _)| trade_off)
@@ -51,7 +51,7 @@ pub fn trade_offs(sizing: &Sizing, verdicts: &[(Promise, Verdict)]) -> Vec<Trade
 /// The same over several topics, each with a model answer. `more` are further candidates, with theirs.
 pub(crate) fn answered_trade_offs(
     load: ClusterLoad<'_>,
-    matters: impl Fn(&Sizing) -> bool,
+    matters: impl Fn(&Hop) -> bool,
     verdicts: &[(Promise, Verdict)],
     more: Vec<(String, Pain)>,
 ) -> Vec<(TradeOff, String)> {
@@ -86,7 +86,7 @@ pub(crate) fn answered_trade_offs(
     worst.take(3).collect()
 }
 
-fn durability(sizing: &Sizing) -> Pain {
+fn durability(sizing: &Hop) -> Pain {
     let (acks, topic) = (sizing.design.producer.acks, &sizing.design.topic);
     if acks != Acks::All {
         return (
@@ -127,7 +127,7 @@ fn durability(sizing: &Sizing) -> Pain {
     )
 }
 
-fn zones(sizing: &Sizing, load: ClusterLoad<'_>) -> Pain {
+fn zones(sizing: &Hop, load: ClusterLoad<'_>) -> Pain {
     if !sizing.can_spare_a_zone() {
         return (
             65,
@@ -148,7 +148,7 @@ fn zones(sizing: &Sizing, load: ClusterLoad<'_>) -> Pain {
     )
 }
 
-fn storage(sizing: &Sizing) -> Pain {
+fn storage(sizing: &Hop) -> Pain {
     let design = &sizing.design;
     if design.topic.cleanup.compacts() {
         return (
@@ -165,8 +165,7 @@ fn storage(sizing: &Sizing) -> Pain {
             "You keep every record forever. What will you do when the disks are full?".to_owned(),
         );
     };
-    let (full, kept) =
-        (scaled(used, MILLION, design.cluster.size.disk_bytes()), design.label(Part::Topic, Knob::Retention));
+    let (full, kept) = (scaled(used, MILLION, sizing.disk_size), design.label(Part::Topic, Knob::Retention));
     (
         (full / 10_000).min(100),
         Knob::Retention,
@@ -178,7 +177,7 @@ fn storage(sizing: &Sizing) -> Pain {
     )
 }
 
-fn batching(sizing: &Sizing) -> Pain {
+fn batching(sizing: &Hop) -> Pain {
     let linger_ms = u64::from(sizing.design.producer.linger_ms);
     (
         linger_ms.min(72),
@@ -190,9 +189,9 @@ fn batching(sizing: &Sizing) -> Pain {
     )
 }
 
-fn consumers(sizing: &Sizing, group: &Group) -> Vec<Pain> {
+fn consumers(sizing: &Hop, group: &Group) -> Vec<Pain> {
     let mut pains = Vec::new();
-    let (name, busy) = (&group.name, scaled(sizing.consumer_load(group), MILLION, sizing.consumer_speed(group)));
+    let (name, busy) = (&group.name, sizing.utilisation(group));
     let partitions = count(sizing.design.topic.partitions, "partition");
     pains.push((
         (busy / 10_000).min(100),

@@ -15,17 +15,19 @@ mod model_answer;
 mod placement;
 mod promise;
 pub(crate) mod quantity;
+pub(crate) mod rate;
 pub(crate) mod sizing;
 pub(crate) mod text;
 pub mod units;
 mod workload;
 
+pub use crate::compat::{Sizing, trade_offs};
 #[doc(hidden)]
 pub use attack::Effect;
 pub use attack::{Attack, Outcome, SearchCache, Verdict};
 pub use configuration::{ConfigFile, configuration};
 pub use conflict::Conflict;
-pub use decision::{TradeOff, trade_offs};
+pub use decision::TradeOff;
 #[doc(hidden)]
 pub use isr::{IsrSnapshot, PartitionIsr, stop_warning};
 pub use knob::{Difference, Knob, Part};
@@ -37,6 +39,7 @@ pub use placement::{Outage, Placement};
 pub use promise::{Check, Promise};
 #[doc(hidden)]
 pub use sizing::Gauge;
-pub use sizing::{Basis, Figure, Reading, Sizing};
+pub(crate) use sizing::Hop;
+pub use sizing::{Basis, Figure, Reading};
 pub use text::Problem;
 pub use workload::{Key, Reader, SinkKind, Workload};

@@ -2,13 +2,13 @@
 
 use super::knob::Knob;
 use super::model::{Commit, Group};
-use super::sizing::Sizing;
+use super::sizing::Hop;
 use crate::words::count;
 
 pub(super) const BROKEN_PROMISE: &str = "Name what you save, such as money or latency, and compare it with the cost of \
     one such failure. The people who rely on the promise have to agree. If you save nothing, fix the design.";
 
-pub(super) fn for_design(sizing: &Sizing, knob: Knob) -> &'static str {
+pub(super) fn for_design(sizing: &Hop, knob: Knob) -> &'static str {
     match knob {
         Knob::Acks => {
             "That is only acceptable if the source can send the records again, or if a small gap doesn't change the \
@@ -54,7 +54,7 @@ pub(super) fn for_design(sizing: &Sizing, knob: Knob) -> &'static str {
     }
 }
 
-pub(super) fn for_group(sizing: &Sizing, group: &Group, knob: Knob) -> String {
+pub(super) fn for_group(sizing: &Hop, group: &Group, knob: Knob) -> String {
     let answer = match knob {
         Knob::Partitions => return doubled_traffic(sizing, group),
         Knob::Commit if group.commit == Commit::BeforeWork => {
@@ -85,9 +85,9 @@ pub(super) fn for_group(sizing: &Sizing, group: &Group, knob: Knob) -> String {
     answer.to_owned()
 }
 
-fn doubled_traffic(sizing: &Sizing, group: &Group) -> String {
-    let is_too_much = |share| 2 * sizing.at_peak(share) > sizing.consumer_speed(group);
-    let advice = if 2 * sizing.consumer_load(group) <= sizing.consumer_speed(group) {
+fn doubled_traffic(sizing: &Hop, group: &Group) -> String {
+    let is_too_much = |share| sizing.at_peak(share).scaled(2, 1) > sizing.consumer_speed(group);
+    let advice = if sizing.consumer_load(group).scaled(2, 1) <= sizing.consumer_speed(group) {
         "It can handle twice the load as it is, so just watch its lag."
     } else if sizing.key().is_some_and(|key| is_too_much(key.hottest())) {
         "Adding more of either won't help, because the busiest key alone would overload a consumer. Use a finer key, \

@@ -54,6 +54,14 @@ pub enum Check {
 }
 
 impl Check {
+    /// The key that it is about, if it is about one.
+    pub(crate) fn key_mut(&mut self) -> Option<&mut String> {
+        match self {
+            Check::Ordered { by } | Check::Rebuild { by, .. } | Check::Deletes { by, .. } => Some(by),
+            _ => None,
+        }
+    }
+
     /// The group that it is about, if it is about one.
     pub(crate) fn group(&self) -> Option<&str> {
         match self {

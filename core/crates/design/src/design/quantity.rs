@@ -1,10 +1,13 @@
 //! Reads amounts as people type them: `300,000`, `300k`, `2 KB`, `30 s`.
 
+use super::rate::Rate;
 use super::units::{HOUR_MS, MILLION};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Unit {
     Count,
+    /// A [`Rate`]. A number without a unit is for a second.
+    Rate,
     Bytes,
     Milliseconds,
     /// A number without a unit is still in milliseconds.
@@ -15,6 +18,7 @@ impl Unit {
     pub(crate) fn noun(self) -> &'static str {
         match self {
             Unit::Count => "a number",
+            Unit::Rate => "a rate",
             Unit::Bytes => "a size",
             Unit::Milliseconds | Unit::Microseconds => "a time",
         }
@@ -28,20 +32,31 @@ impl Unit {
         let suffix = if self == Unit::Count { suffix.trim_end_matches("/s").trim_end_matches('%') } else { suffix };
         let (whole, fraction) = number.trim().split_once('.').unwrap_or((number.trim(), ""));
         // In much of the world, 300.000 is 300,000.
-        let is_ambiguous = suffix.is_empty() && self != Unit::Microseconds && number.contains('.');
+        let is_ambiguous = match self {
+            Unit::Microseconds => false,
+            Unit::Rate => matches!(suffix, "" | "/s") && fraction.len() == 3 && !matches!(whole, "" | "0"),
+            _ => suffix.is_empty() && number.contains('.'),
+        };
         let mut groups = whole.split([',', '_', ' ', '\u{a0}', '\u{202f}']);
         let is_grouped = groups.clone().skip(1).all(|group| group.len() == 3) && groups.clone().next() != Some("");
         let digits = groups.by_ref().chain([fraction]).collect::<String>();
         if is_ambiguous || !is_grouped && !whole.is_empty() || !digits.bytes().all(|it| it.is_ascii_digit()) {
             return None;
         }
-        let amount = digits.parse::<u64>().ok()?.checked_mul(self.factor(suffix.trim())?)?;
-        let divisor = 10_u64.checked_pow(fraction.len().try_into().ok()?)?;
-        amount.is_multiple_of(divisor).then_some(amount / divisor)
+        let amount = digits.parse::<u128>().ok()?.checked_mul(self.factor(suffix.trim())?.into())?;
+        let divisor = 10_u128.checked_pow(fraction.len().try_into().ok()?)?;
+        (amount / divisor).try_into().ok().filter(|_| self == Unit::Rate || amount.is_multiple_of(divisor))
     }
 
     fn factor(self, suffix: &str) -> Option<u64> {
         Some(match (self, suffix) {
+            (Unit::Rate, _) => {
+                let (count, period) = suffix.split_once('/').unwrap_or((suffix, "s"));
+                let period_ms = Unit::Milliseconds.factor(period.trim()).filter(|ms| *ms >= 1_000)?;
+                (Rate::EACH_SECOND.0 * Unit::Count.factor(count.trim())?).div_ceil(period_ms / 1_000)
+            }
+            (Unit::Bytes, "gb") => 1_000 * MILLION,
+            (Unit::Bytes, "tb") => MILLION * MILLION,
             (Unit::Microseconds, "us" | "\u{b5}s" | "\u{3bc}s") => 1,
             (Unit::Microseconds, _) => Unit::Milliseconds.factor(suffix)? * 1_000,
             (_, "") | (Unit::Bytes, "b" | "bytes") | (Unit::Milliseconds, "ms") => 1,

@@ -4,6 +4,7 @@ use crate::words::counted;
 
 pub(crate) const MILLION: u64 = 1_000_000;
 pub(crate) const HOUR_MS: u64 = 3_600_000;
+pub(crate) const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
 
 /// `amount × times ÷ per`, rounded down; the largest number there is if that is more, or `per` is 0.
 pub(crate) fn scaled(amount: u64, times: u64, per: u64) -> u64 {
@@ -41,6 +42,11 @@ pub fn time(ms: u64) -> String {
 #[must_use]
 pub fn dollars(amount: u64) -> String {
     format!("${}", counted(amount))
+}
+
+/// Like [`time`], but "12 years" from two years on.
+pub(crate) fn years(ms: u64) -> String {
+    if ms < 2 * YEAR_MS { time(ms) } else { format!("{} years", decimal(ms, YEAR_MS)) }
 }
 
 /// Rounded, with one decimal below 100.

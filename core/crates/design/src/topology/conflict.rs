@@ -13,7 +13,9 @@ pub(super) struct Conflict {
 
 impl Topology {
     pub(super) fn conflict(&self, context: &Context) -> Option<Conflict> {
-        let workload = Workload { keys: self.keys(context), ..Workload::default() };
+        let mut workload = Workload { keys: self.keys(context), ..Workload::default() };
+        // The first key is the one to suggest.
+        workload.keys.sort_by_key(|key| context.structure.example_key.as_ref() == Some(&key.name));
         let of_sources = self.source_ids().filter_map(|node| {
             let conflict = self.project(node).conflict(&workload)?;
             let ways_out = conflict.ways_out.map(|(_, knob, value)| (node, Setting::Knob(knob), value));
@@ -34,8 +36,11 @@ impl Topology {
         of_sources.chain(of_topics).chain(of_workers).chain(of_features).next()
     }
 
-    /// How a worker writes its rows. Only a database has a choice.
+    /// How a worker writes its rows. A service with an idempotency key treats repeats as an upsert does.
     pub(super) fn write_mode(&self, worker: usize, context: &Context) -> WriteMode {
+        if self.output(NodeId::Worker(worker)).is_some_and(|it| self.takes_idempotency_key(it, context)) {
+            return WriteMode::Upsert;
+        }
         let is_database =
             self.output(NodeId::Worker(worker)).is_some_and(|it| self.kind(it, context) == NodeKind::Database);
         self.destination_of(worker).filter(|_| is_database).map_or(WriteMode::Insert, |it| it.write)

@@ -32,6 +32,8 @@ pub(crate) struct Structure {
     pub bills_reads: bool,
     /// The design also chooses the traffic, the keys and the promises.
     pub open: bool,
+    /// A key that only stands in for the design's own.
+    pub example_key: Option<String>,
     /// Beside the workload's.
     pub sources: Vec<GivenSource>,
     /// The destination that needs the workload's source joined with the first of `sources`.
@@ -70,6 +72,7 @@ impl Default for Structure {
             processor_rate: 20_000,
             bills_reads: false,
             open: false,
+            example_key: None,
             sources: Vec::new(),
             joined: None,
             flaky: None,
@@ -86,7 +89,7 @@ impl Context {
     /// The kinds of box that can be added.
     #[must_use]
     pub fn palette(&self) -> Vec<NodeKind> {
-        let relay = self.source_database().map(|_| NodeKind::Relay);
+        let relay = (self.is_open() || self.source_database().is_some()).then_some(NodeKind::Relay);
         use NodeKind::{Consumer, Database, Join, Processor, Source, Topic};
         [Source, Topic, Processor, Join, Consumer, Database].into_iter().chain(relay).collect()
     }

@@ -90,16 +90,26 @@ impl System {
         1 + self.topology.worker(worker).map_or(0, |it| u64::from(it.retries)) + deferred
     }
 
+    /// The worker whose retry topic this is.
+    fn retrier(&self, topic: NodeId) -> Option<usize> {
+        self.topology.edges_to(topic).find(|it| it.kind == EdgeKind::Retries)?.from.worker()
+    }
+
     fn members(&self, node: NodeId) -> Option<Load> {
         // A consumer's speed depends on its destination.
-        let load = self.topology.output(node).and(self.group_load(node.worker()?))?;
+        let load = match self.retrier(node) {
+            Some(worker) => self.retry_load(worker)?,
+            None => self.topology.output(node).and(self.group_load(node.worker()?))?,
+        };
         let (all, shown) = (load.members.len(), load.members.len().min(MEMBERS_SHOWN));
-        let busy = (0..shown).map(|it| scaled(load.members[it * (all - 1) / (shown - 1).max(1)], MILLION, load.speed));
-        let whole_percent = |millionths: u64| percent(millionths.div_ceil(10_000).saturating_mul(10_000));
+        let busy = (0..shown).map(|it| load.members[it * (all - 1) / (shown - 1).max(1)].share_of(load.speed));
+        // An overload never rounds down to 100%.
+        let whole_percent =
+            |it: u64| percent(it.saturating_add(if it > 1_000_000 { 9_999 } else { 5_000 }) / 10_000 * 10_000);
         Some(Load {
             members: busy.map(|millionths| (millionths, whole_percent(millionths))).collect(),
             says: format!("{} busy", percent(load.busiest().utilisation())),
-            lag: (load.lag_growth() > 0).then(|| format!("lag +{}/s", counted(load.lag_growth()))),
+            lag: load.falls_behind().then(|| format!("lag +{}", load.lag_growth().label())),
         })
     }
 
@@ -114,7 +124,8 @@ impl System {
         match (node, self.kind(node)) {
             (NodeId::Source(_), _) => {
                 let client = topology.is_librdkafka(node, context).then(|| format!("librdkafka: {hash}"));
-                [self.label(node, Parameter::Peak), key].into_iter().chain(client).collect()
+                let origin = topology.captures_changes(node, context).then(|| "database changes".to_owned());
+                [self.label(node, Parameter::Peak), key].into_iter().chain(client.or(origin)).collect()
             }
             (NodeId::Gateway, _) => vec![format!("hash: {hash}"), key],
             (NodeId::Relay, _) => vec![format!("every {} ms", Relay::INTERVAL_MS)],
@@ -126,7 +137,8 @@ impl System {
                     _ => count(topic.replication_factor, "copy"),
                 };
                 let tiered = topology.local_retention_ms(node).map(|ms| format!("tiered: {} local", time(ms)));
-                [count(topic.partitions, "partition"), second].into_iter().chain(tiered).collect()
+                let readers = self.retrier(node).and_then(|it| self.retry_readers(it)).map(|it| count(it, "reader"));
+                [count(topic.partitions, "partition"), second].into_iter().chain(readers.or(tiered)).collect()
             }
             (NodeId::Worker(index), NodeKind::ShareGroup) => {
                 let spread =
@@ -144,6 +156,7 @@ impl System {
                 let [share, duration] = [Parameter::FailOneIn, Parameter::FailDuration].map(|it| self.label(node, it));
                 vec![format!("{share} fails"), format!("for {duration}")]
             }
+            _ if topology.takes_idempotency_key(node, context) => vec!["ignores repeats".to_owned()],
             (_, kind) => vec![kind.word().to_owned()],
         }
     }
@@ -182,6 +195,9 @@ impl System {
             NodeKind::Source if node == NodeId::SOURCE && self.context.structure.source_key.is_some() => {
                 "The source of the records. You can't change its key."
             }
+            NodeKind::Source if self.topology.captures_changes(node, &self.context) => {
+                "A connector that sends each change from a database's own log."
+            }
             NodeKind::Source => "A source of records.",
             NodeKind::Relay => {
                 "The source saves each record to an outbox table, in the same transaction as its row. The relay sends \
@@ -190,7 +206,7 @@ impl System {
             NodeKind::Topic => "Stores records in partitions, for any number of groups to read.",
             NodeKind::Table => "A compacted topic keeps at least the last value of each key, like a table.",
             NodeKind::DeadLetters => "Keeps the records that failed, until somebody repairs them.",
-            NodeKind::RetryTopic => "Its group reads each record back after a delay, with a second consumer.",
+            NodeKind::RetryTopic => "A second group reads each record back after a delay, with the same code.",
             NodeKind::Processor => "Reads topics and writes to another, with acks=all and idempotence.",
             NodeKind::Join => {
                 "Keeps the latest record of each key from two topics, and sends a result when both have one. It only \
@@ -221,12 +237,11 @@ impl System {
         };
         let (demand, unhindered) =
             (self.topology.output(node).and(self.demand(index))?, self.demand_without_failures(index)?);
-        let [speed, load, most] = [demand.speed, demand.load, unhindered.speed].map(counted);
+        let [speed, load, most] = [demand.speed, demand.load, unhindered.speed];
         let retries =
             if speed == most { String::new() } else { format!(", instead of {most}, because retries hold it up") };
         Some(format!(
-            " Each consumer can handle {} a second{retries}. At the peak, the busiest gets {load}.",
-            count(demand.speed, "record")
+            " Each consumer can handle {speed} records a second{retries}. At the peak, the busiest gets {load}."
         ))
     }
 
@@ -237,7 +252,7 @@ impl System {
         let loads = amounts.map(|((broker, disk), network)| BrokerLoad {
             id: broker.id,
             zone: broker.zone.clone(),
-            disk_millionths: scaled(disk, MILLION, cluster.size.disk_bytes()),
+            disk_millionths: scaled(disk, MILLION, load.disk_size()),
             network_millionths: scaled(network, MILLION, cluster.size.network()),
         });
         loads.collect()

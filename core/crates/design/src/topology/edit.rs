@@ -1,5 +1,6 @@
 //! The changes that can be made to a topology. `wiring` has the rules for connections.
 
+use crate::design::configuration::internal_replicas;
 use std::collections::BTreeMap;
 
 use super::feature::Tiering;
@@ -18,6 +19,9 @@ pub(super) const NEW_GROUP: &str = "consumers";
 pub enum Edit {
     Add(NodeKind),
     Remove(NodeId),
+    RemoveAll(Vec<NodeId>),
+    /// Copies these boxes of that design, with the connections between them.
+    Paste(Box<Topology>, Vec<NodeId>),
     /// From the first box to the second. It never replaces another connection.
     Connect(NodeId, NodeId),
     Disconnect(NodeId, NodeId),
@@ -45,6 +49,13 @@ impl Topology {
         match edit {
             Edit::Add(kind) => applied.added = Some(next.add_unnamed(*kind, context)?),
             Edit::Remove(node) => next.remove(existing(node)?)?,
+            Edit::RemoveAll(nodes) => {
+                // Ids shift, and a group may take its database with it.
+                for heading in nodes.iter().map(|node| self.heading(*node)) {
+                    next.find(&heading).map_or(Ok(()), |node| next.remove(node))?;
+                }
+            }
+            Edit::Paste(from, nodes) => next.paste(from, nodes, context)?,
             Edit::Connect(from, to) => applied.notes.extend(next.connect(existing(from)?, existing(to)?, context)?),
             Edit::Disconnect(from, to) => {
                 let index = self.edges.iter().position(|it| (it.from, it.to) == (*from, *to));
@@ -111,9 +122,16 @@ impl Topology {
         };
         let node = self.add(kind, &name, context)?;
         if let NodeId::Topic(index) = node {
-            // How many copies to keep is usually decided once.
-            let Topic { replication_factor, min_in_sync, .. } = self.topics[0];
+            // In a brief, how many copies to keep is the learner's decision, and usually made once.
+            let Topic { mut replication_factor, mut min_in_sync, .. } = self.topics[0];
+            if context.is_open() {
+                replication_factor = internal_replicas(&self.cluster);
+                min_in_sync = replication_factor.div_ceil(2);
+            }
             (self.topics[index].replication_factor, self.topics[index].min_in_sync) = (replication_factor, min_in_sync);
+        }
+        if let NodeId::Worker(index) = node {
+            self.workers[index].reads_committed = context.is_open();
         }
         // A group brings its own database, unless a destination is waiting for one.
         let is_loose =
@@ -158,7 +176,7 @@ impl Topology {
                 NodeId::Destination(self.add_destination(name))
             }
             NodeKind::Relay if self.has_relay => return Err("An outbox has only one relay.".into()),
-            NodeKind::Relay if context.source_database().is_some() => {
+            NodeKind::Relay if context.palette().contains(&kind) => {
                 self.has_relay = true;
                 return Ok(NodeId::Relay);
             }

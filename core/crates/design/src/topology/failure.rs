@@ -3,7 +3,7 @@
 use super::{Context, NodeId, NodeKind, Parameter, Topology};
 use crate::application::HandlerSettings;
 use crate::design::Commit;
-use crate::design::units::scaled;
+use crate::design::rate::Rate;
 
 /// One kind of failure in one worker.
 #[derive(Clone, Copy, Debug)]
@@ -38,8 +38,9 @@ impl FailureMode {
 }
 
 /// A consumer's speed, if it stands still this long for one record in `one_in`.
-pub(super) fn slowed(speed: u64, paused_ms: u64, one_in: u64) -> u64 {
-    scaled(speed, one_in, one_in.saturating_add(scaled(speed, paused_ms, 1_000)))
+pub(super) fn slowed(speed: Rate, paused_ms: u64, one_in: u64) -> Rate {
+    let working_us = speed.duration_us(one_in).max(1);
+    speed.scaled(working_us, working_us.saturating_add(paused_ms.saturating_mul(1_000)))
 }
 
 impl Topology {

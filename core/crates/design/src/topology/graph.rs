@@ -132,7 +132,8 @@ impl Topology {
     /// For a system of one's own: no source and no promise.
     #[must_use]
     pub fn blank(context: &Context) -> Topology {
-        Topology { sources: Vec::new(), promises: Some(Vec::new()), ..Topology::empty(context) }
+        let cluster = Cluster { brokers: Cluster::spread(3, 3), rack_aware: true, ..Cluster::default() };
+        Topology { cluster, sources: Vec::new(), promises: Some(Vec::new()), ..Topology::empty(context) }
     }
 
     /// Whether the two differ at most in where their boxes are drawn.
@@ -270,6 +271,11 @@ impl Topology {
     /// Whether the first source also has librdkafka producers, which are drawn as a box of their own.
     pub(super) fn has_gateway(&self, context: &Context) -> bool {
         context.workload.librdkafka && self.is_unnamed_source(NodeId::SOURCE) && self.output(NodeId::Relay).is_none()
+    }
+
+    /// The database that the first source may write to, and a relay may read.
+    pub(super) fn source_database(&self, context: &Context) -> Option<NodeId> {
+        context.source_database().or(self.saves_in())
     }
 
     /// The database that the first source saves each record in.

@@ -2,7 +2,7 @@
 
 use super::{NodeId, System};
 use crate::design::attack::order::VALUES_TRIED;
-use crate::design::{Knob, Part, Sizing};
+use crate::design::{Hop, Knob, Part};
 use crate::rules::partition_for_key::partition_for_key;
 
 impl System {
@@ -50,7 +50,7 @@ impl System {
         new.next().map(|(_, worker)| worker)
     }
 
-    pub(super) fn same_hop(&self, hop: &Sizing) -> Option<&Sizing> {
+    pub(super) fn same_hop(&self, hop: &Hop) -> Option<&Hop> {
         self.sizings.iter().find(|it| it.design.topic.name == hop.design.topic.name)
     }
 }
@@ -65,7 +65,7 @@ pub(super) struct KeyMove {
 
 impl KeyMove {
     /// `launched` has the workload from before the surprise, so clients that came later have moved nothing.
-    pub(super) fn between(launched: &Sizing, now: &Sizing) -> Vec<KeyMove> {
+    pub(super) fn between(launched: &Hop, now: &Hop) -> Vec<KeyMove> {
         let (old, new) = (&launched.design, &now.design);
         let (before, after) = (old.topic.partitions, new.topic.partitions);
         let changed = |knob: Knob| {

@@ -21,8 +21,10 @@ mod migration;
 mod miniature;
 mod node;
 mod parameter;
+mod paste;
 mod promise;
 mod remedy;
+mod rival;
 mod route;
 mod setting;
 mod system;
@@ -30,6 +32,7 @@ mod text;
 mod traffic;
 mod wiring;
 
+pub use crate::design::sizing::Hop;
 pub use attack::{Attack, AttackCache, Case, Diagnosis, Finding, Fix, MaskedCause, Replay};
 pub use compare::Difference;
 pub use context::Context;
@@ -42,6 +45,7 @@ pub use graph::{DESTINATIONS_MAX, Position, SOURCES_MAX, TOPICS_MAX, Topology, W
 pub use miniature::{BrokerFlow, Chip, Flow, Lane, LiveModel, Mark, NodeFlow, Transfer};
 pub use node::{Edge, EdgeKind, NodeId, NodeKind};
 pub use parameter::Parameter;
+pub use rival::{Aspect, Comparison, Rival};
 pub use setting::Setting;
 pub use system::{Gap, System};
 pub(crate) use text::version_of;

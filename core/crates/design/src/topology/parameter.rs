@@ -7,7 +7,9 @@ use super::graph::Program;
 use super::{Context, EdgeKind, NodeId, NodeKind, Topology};
 use crate::application::{RetryTopic, Service};
 use crate::design::quantity::{Unit, thousandths};
+use crate::design::rate::Rate;
 use crate::design::text::{NAME, is_name};
+use crate::design::units::HOUR_MS;
 use crate::design::units::{MILLION, bytes, scaled, time};
 use crate::design::{Check, Key, Partitioner, SinkKind};
 use crate::words::counted;
@@ -16,6 +18,9 @@ pub(super) const KEYS_MAX: usize = 8;
 const SINKS: [SinkKind; 3] = [SinkKind::Database, SinkKind::Topic, SinkKind::Service];
 const RATE_MAX: u64 = 100_000_000;
 const WAIT_MS_MAX: u64 = 600_000;
+const RATES: &[&str] = &["100", "1000", "10000", "100000"];
+const SHARES: &[&str] = &["0", "100", "1000", "100000"];
+const SIZES: &[&str] = &["100", "1000", "10000", "100000"];
 const RETRY_DELAY_MS: u64 = 30_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,21 +39,21 @@ pub enum Parameter {
     FailDuration,
     RetryDelay,
     RetryAttempts,
+    Origin,
+    IdempotencyKey,
+    Disk,
+    Controllers,
 }
 
 impl Parameter {
     /// Its name, what it is, and the values that the canvas offers.
     pub(super) fn row(self) -> (&'static str, &'static str, &'static [&'static str]) {
-        const RATES: &[&str] = &["100", "1000", "10000", "100000"];
-        const SHARES: &[&str] = &["0", "100", "1000", "100000"];
         match self {
             Parameter::Peak => {
                 ("peak", "Records a second at the busiest time. Consumers and networks must cope.", RATES)
             }
             Parameter::Rate => ("rate", "Records a second on average, which is what fills the disks.", RATES),
-            Parameter::RecordBytes => {
-                ("record-bytes", "A record's size before compression.", &["100", "1000", "10000", "100000"])
-            }
+            Parameter::RecordBytes => ("record-bytes", "A record's size before compression.", SIZES),
             Parameter::Client => (
                 "client",
                 "Python, .NET and many other clients are built on librdkafka. By default, it hashes keys differently \
@@ -86,6 +91,28 @@ impl Parameter {
                 "How long a record waits here before each attempt. Later records go on without it.",
                 &["5000", "30000", "120000"],
             ),
+            Parameter::Origin => (
+                "origin",
+                "A connector can capture every change to a database's table, with a tombstone for a delete. It misses \
+                 none, but repeats some after a crash.",
+                &["application", "database-changes"],
+            ),
+            Parameter::IdempotencyKey => (
+                "idempotency-key",
+                "Each call carries its record's id, and the service ignores an id that it has seen.",
+                &["false", "true"],
+            ),
+            Parameter::Disk => (
+                "disk",
+                "Each broker's disk. More or less than its size comes with changes its price.",
+                &["1000000000000", "4000000000000", "8000000000000", "16000000000000"],
+            ),
+            Parameter::Controllers => (
+                "controllers",
+                "Three controllers run on machines of their own, spread over the zones. With only two zones, one of \
+                 them needs a third site, or one zone has their majority.",
+                &["in-zones", "third-site"],
+            ),
             Parameter::RetryAttempts => {
                 ("retry-attempts", "How often a record is tried from here before it is given up.", &["1", "3", "10"])
             }
@@ -95,8 +122,13 @@ impl Parameter {
     /// `None` if its values are words.
     pub(super) fn unit(self) -> Option<Unit> {
         Some(match self {
-            Parameter::Client | Parameter::Sink => return None,
-            Parameter::RecordBytes => Unit::Bytes,
+            Parameter::Client
+            | Parameter::Sink
+            | Parameter::Origin
+            | Parameter::IdempotencyKey
+            | Parameter::Controllers => return None,
+            Parameter::Peak | Parameter::Rate => Unit::Rate,
+            Parameter::RecordBytes | Parameter::Disk => Unit::Bytes,
             Parameter::Work => Unit::Microseconds,
             Parameter::FailDuration | Parameter::RetryDelay => Unit::Milliseconds,
             _ => Unit::Count,
@@ -105,7 +137,18 @@ impl Parameter {
 
     /// Whether it describes the problem instead of a solution, so that no hint may change it.
     pub(super) fn is_fact(self) -> bool {
-        !matches!(self, Parameter::RetryDelay | Parameter::RetryAttempts)
+        use Parameter::{Controllers, Disk, IdempotencyKey, RetryAttempts, RetryDelay};
+        !matches!(self, RetryDelay | RetryAttempts | IdempotencyKey | Disk | Controllers)
+    }
+
+    /// Whether version 3 of the text can have this value.
+    pub(super) fn fits_version_3(self, value: u64) -> bool {
+        match self {
+            Parameter::Peak | Parameter::Rate => Rate(value).is_whole(),
+            Parameter::Work => value <= MILLION,
+            Parameter::Origin | Parameter::IdempotencyKey | Parameter::Disk | Parameter::Controllers => false,
+            _ => true,
+        }
     }
 
     /// The error is what was expected instead.
@@ -116,13 +159,15 @@ impl Parameter {
             return index.map(|it| it as u64).ok_or_else(|| format!("one of {}", words.join(", ")));
         };
         let (min, max, allows_zero) = match self {
-            Parameter::Peak | Parameter::Rate => (1, RATE_MAX, false),
-            Parameter::RecordBytes | Parameter::Work => (1, MILLION, false),
+            Parameter::Peak | Parameter::Rate => (Rate::HOURLY.0, Rate::per_second(RATE_MAX).0, false),
+            Parameter::RecordBytes => (1, MILLION, false),
+            Parameter::Work => (1, HOUR_MS * 1_000, false),
+            Parameter::Disk => (10_000 * MILLION, 1_000 * MILLION * MILLION, false),
             Parameter::BadOneIn | Parameter::FailOneIn => (10, 1_000 * MILLION, true),
             Parameter::KeyValues => (2, 1_000 * MILLION, true),
             Parameter::HotPercent => (0, 100, false),
             Parameter::FailDuration | Parameter::RetryDelay => (1_000, WAIT_MS_MAX, false),
-            Parameter::RetryAttempts | Parameter::Client | Parameter::Sink => (1, 10, false),
+            _ => (1, 10, false),
         };
         let number = unit.parse(text).filter(|it| (min..=max).contains(it) || allows_zero && *it == 0);
         let zero = if allows_zero { "0, or " } else { "" };
@@ -134,6 +179,7 @@ impl Parameter {
         match self.unit() {
             None => self.row().2.get(value as usize).copied().unwrap_or_default().to_owned(),
             Some(Unit::Microseconds) => thousandths(value),
+            Some(Unit::Rate) => Rate(value).print(),
             Some(_) => value.to_string(),
         }
     }
@@ -144,6 +190,8 @@ impl Parameter {
             Some(Unit::Count) => counted(value),
             Some(Unit::Bytes) => bytes(value),
             Some(Unit::Milliseconds) => time(value),
+            Some(Unit::Rate) => Rate(value).label(),
+            Some(Unit::Microseconds) if value >= MILLION && value.is_multiple_of(MILLION) => time(value / 1_000),
             Some(Unit::Microseconds) => format!("{} ms", thousandths(value)),
         }
     }
@@ -151,7 +199,6 @@ impl Parameter {
     pub(super) fn label(self, text: &str) -> String {
         let Some(value) = self.unit().and_then(|unit| unit.parse(text)) else { return text.to_owned() };
         match (self, value) {
-            (Parameter::Peak | Parameter::Rate, _) => format!("{}/s", counted(value)),
             (Parameter::BadOneIn | Parameter::FailOneIn, 0) => "none".to_owned(),
             (Parameter::BadOneIn | Parameter::FailOneIn, _) => format!("1 in {}", counted(value)),
             (Parameter::KeyValues, 0) => "one per record".to_owned(),
@@ -165,7 +212,7 @@ impl Topology {
     /// Whether the brief decides this, whatever the design says.
     pub(super) fn is_locked(&self, node: NodeId, parameter: Parameter, context: &Context) -> bool {
         let is_the_briefs = match parameter {
-            Parameter::KeyValues | Parameter::HotPercent => true,
+            Parameter::KeyValues | Parameter::HotPercent | Parameter::Origin => true,
             Parameter::Work => !matches!(self.output(node), Some(to @ NodeId::Destination(_)) if !self.is_given(to)),
             _ => self.is_given(node),
         };
@@ -185,8 +232,10 @@ impl Topology {
         let default_peak = u64::from(peak.unwrap_or(rate));
         let flaky = structure.flaky.as_ref().filter(|it| it.service == name);
         let value = self.chosen(node, parameter, context).unwrap_or_else(|| match parameter {
-            Parameter::Peak => default_peak,
-            Parameter::Rate => scaled(self.parameter(node, Parameter::Peak, context), rate.into(), default_peak).max(1),
+            Parameter::Peak => Rate::per_second(default_peak).0,
+            Parameter::Rate => {
+                scaled(self.parameter(node, Parameter::Peak, context), rate.into(), default_peak).max(Rate::HOURLY.0)
+            }
             Parameter::RecordBytes => given.map_or(workload.record_bytes, |it| it.record_bytes).into(),
             Parameter::Client => given.is_some_and(|it| it.librdkafka).into(),
             Parameter::BadOneIn => structure.bad_one_in.filter(|_| is_first).unwrap_or(0).into(),
@@ -194,7 +243,9 @@ impl Topology {
             Parameter::HotPercent => {
                 self.key_of(node, context).and_then(|it| it.hot.into_iter().max()).unwrap_or(0).into()
             }
-            Parameter::Work => (MILLION / u64::from(self.speed(node, context))).max(1),
+            Parameter::Work => self.speed(node, context).duration_us(1).max(1),
+            Parameter::Origin | Parameter::IdempotencyKey | Parameter::Controllers => 0,
+            Parameter::Disk => self.cluster.size.disk_bytes(),
             Parameter::Sink => SINKS.iter().take_while(|it| **it != workload.reader(name).sink).count() as u64,
             Parameter::FailOneIn => flaky.map_or(0, |it| it.one_in).into(),
             Parameter::FailDuration => flaky.map_or(Service::FAIL_MS, |it| it.ms).into(),
@@ -215,16 +266,33 @@ impl Topology {
     }
 
     /// Records a second for one of a worker's consumers, while nothing fails.
-    pub(super) fn speed(&self, worker: NodeId, context: &Context) -> u32 {
-        let chosen = self.chosen(worker, Parameter::Work, context).and_then(|us| u32::try_from(MILLION / us).ok());
+    pub(super) fn speed(&self, worker: NodeId, context: &Context) -> Rate {
+        let chosen = self.chosen(worker, Parameter::Work, context).map(Rate::every_us);
         chosen.unwrap_or_else(|| match self.worker(worker).map(|it| it.program) {
-            Some(Program::Processor | Program::Join) => context.structure.processor_rate,
-            _ => context.workload.reader(self.output(worker).map_or("", |it| self.identifier(it))).rate,
+            Some(Program::Processor | Program::Join) => Rate::per_second(context.structure.processor_rate),
+            _ => {
+                Rate::per_second(context.workload.reader(self.output(worker).map_or("", |it| self.identifier(it))).rate)
+            }
         })
     }
 
     pub(super) fn sink(&self, destination: NodeId, context: &Context) -> SinkKind {
         SINKS[self.parameter(destination, Parameter::Sink, context) as usize]
+    }
+
+    pub(super) fn takes_idempotency_key(&self, node: NodeId, context: &Context) -> bool {
+        self.kind(node, context) == NodeKind::Service && self.parameter(node, Parameter::IdempotencyKey, context) == 1
+    }
+
+    pub(super) fn captures_changes(&self, source: NodeId, context: &Context) -> bool {
+        self.parameter(source, Parameter::Origin, context) == 1
+    }
+
+    /// The zone of each of the three controllers. `None` is a site without brokers.
+    pub(super) fn controller_zones(&self, context: &Context) -> [Option<&str>; 3] {
+        let zones = self.cluster.zones();
+        let has_third_site = zones.len() == 2 && self.parameter(NodeId::Cluster, Parameter::Controllers, context) == 1;
+        [0, 1, 2].map(|index| Some(zones[index % zones.len()]).filter(|_| !has_third_site || index < 2))
     }
 
     /// Whether all of a source's producers use librdkafka.
@@ -244,7 +312,9 @@ impl Topology {
         !self.is_locked(node, parameter, context)
             && match parameter {
                 Parameter::KeyValues | Parameter::HotPercent => self.key_of(node, context).is_some(),
-                Parameter::FailOneIn => is_service(),
+                Parameter::FailOneIn | Parameter::IdempotencyKey => is_service(),
+                Parameter::Controllers => self.cluster.zones().len() == 2,
+                Parameter::Sink => self.saves_in() != Some(node),
                 Parameter::FailDuration => is_service() && self.parameter(node, Parameter::FailOneIn, context) > 0,
                 Parameter::RetryDelay | Parameter::RetryAttempts => self.holds(node) == EdgeKind::Retries,
                 _ => true,
@@ -288,7 +358,7 @@ impl Topology {
 
     /// Forgets the design's own keys that no box and no promise names.
     pub(super) fn drop_unused_keys(&mut self) {
-        let ordered = |check: &Check| if let Check::Ordered { by } = check { Some(by.clone()) } else { None };
+        let ordered = |check: &Check| check.clone().key_mut().cloned();
         let sent = self.node_ids().filter_map(|node| self.producer_of(node).key);
         let used: Vec<_> = sent.chain(self.promises.iter().flatten().filter_map(ordered)).collect();
         self.keys.retain(|key| used.contains(&key.name));

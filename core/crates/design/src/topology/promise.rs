@@ -8,9 +8,10 @@ use crate::words::count;
 
 pub(super) const PROMISES_MAX: usize = 20;
 /// Each check's name in the text.
-const NAMES: &str = "durable, available, stored-once, ordered, at-least-once, exactly-once, replay, latency or budget";
+const NAMES: &str = "durable, available, stored-once, ordered, at-least-once, exactly-once, replay, rebuild, \
+                     deletes, deploys, slow-records, recovers, latency or budget";
 
-/// A check as a line of the text; `None` if a design can't choose it.
+/// A check as a line of the text; `None` if every design has to pass it.
 pub(super) fn print(check: &Check) -> Option<(&'static str, String)> {
     Some(match check {
         Check::Durable { failures } => ("durable", failures.to_string()),
@@ -22,8 +23,24 @@ pub(super) fn print(check: &Check) -> Option<(&'static str, String)> {
         Check::Replay { hours } => ("replay", format!("{hours}h")),
         Check::Latency { ms } => ("latency", format!("{ms}ms")),
         Check::Budget { dollars } => ("budget", dollars.to_string()),
-        _ => return None,
+        Check::Rebuild { by, hours } => ("rebuild", format!("{by} {hours}h")),
+        Check::Deletes { by, hours } => ("deletes", format!("{by} {hours}h")),
+        Check::Deploys { group, seconds } => ("deploys", format!("{group} {seconds}s")),
+        Check::SlowRecords { group, seconds } => ("slow-records", format!("{group} {seconds}s")),
+        Check::Recovers { hours } => ("recovers", format!("{hours}h")),
+        Check::Fits | Check::KeepsUp => return None,
     })
+}
+
+pub(super) fn fits_version_3(check: &Check) -> bool {
+    use Check::{Deletes, Deploys, Rebuild, Recovers, SlowRecords};
+    !matches!(check, Rebuild { .. } | Deletes { .. } | Deploys { .. } | SlowRecords { .. } | Recovers { .. })
+}
+
+/// A whole number of this many milliseconds, from 1 to `max`.
+fn whole(text: &str, unit_ms: u64, max: u16) -> Option<u16> {
+    let ms = Unit::Milliseconds.parse(text).filter(|ms| ms.is_multiple_of(unit_ms))?;
+    (ms / unit_ms).try_into().ok().filter(|count| (1..=max).contains(count))
 }
 
 impl Topology {
@@ -33,6 +50,13 @@ impl Topology {
         let end =
             || self.find(value).filter(is_end).map(|it| self.heading(it)).ok_or("a destination's or a join's heading");
         let amount = |unit: Unit| unit.parse(value).and_then(|it| u32::try_from(it).ok()).filter(|it| *it > 0);
+        let (subject, limit) = value.rsplit_once(' ').map_or((value, ""), |(subject, limit)| (subject.trim(), limit));
+        let hours = || whole(value, HOUR_MS, u16::MAX).ok_or("whole hours, such as 72h");
+        let key = self.keys(context).into_iter().map(|it| it.name).find(|name| name == subject);
+        let of_key = key.zip(whole(limit, HOUR_MS, u16::MAX)).ok_or("a key and whole hours, such as entity 72h");
+        let destination =
+            self.find(subject).filter(|it| matches!(it, NodeId::Destination(_))).map(|it| self.heading(it));
+        let of_group = destination.zip(whole(limit, 1_000, 3_600)).ok_or("a destination's heading and 1s to 3600s");
         Ok(match (name, value.to_ascii_lowercase().as_str()) {
             ("durable", text) => {
                 Check::Durable { failures: text.parse().ok().filter(|it| (1..=3).contains(it)).ok_or("1, 2 or 3")? }
@@ -47,12 +71,12 @@ impl Topology {
             ("ordered", _) => return Err("one of the keys".into()),
             ("at-least-once", _) => Check::AtLeastOnce { group: end()? },
             ("exactly-once", _) => Check::ExactlyOnce { group: end()? },
-            ("replay", _) => {
-                let hours = Unit::Milliseconds.parse(value).filter(|ms| *ms > 0 && ms.is_multiple_of(HOUR_MS));
-                Check::Replay {
-                    hours: hours.and_then(|ms| (ms / HOUR_MS).try_into().ok()).ok_or("whole hours, such as 72h")?,
-                }
-            }
+            ("replay", _) => Check::Replay { hours: hours()? },
+            ("recovers", _) => Check::Recovers { hours: hours()? },
+            ("rebuild", _) => of_key.map(|(by, hours)| Check::Rebuild { by, hours })?,
+            ("deletes", _) => of_key.map(|(by, hours)| Check::Deletes { by, hours })?,
+            ("deploys", _) => of_group.map(|(group, seconds)| Check::Deploys { group, seconds })?,
+            ("slow-records", _) => of_group.map(|(group, seconds)| Check::SlowRecords { group, seconds })?,
             ("latency", _) => Check::Latency { ms: amount(Unit::Milliseconds).ok_or("a time, such as 50ms")? },
             ("budget", _) => Check::Budget { dollars: amount(Unit::Count).ok_or("dollars a month")? },
             _ => return Err(format!("one of {NAMES}")),
@@ -81,7 +105,10 @@ impl Topology {
         let Some(checks) = &mut self.promises else { return };
         checks.retain(|check| to.is_some() || check.group() != Some(from));
         for check in checks {
-            if let Check::AtLeastOnce { group } | Check::ExactlyOnce { group } = check
+            if let Check::AtLeastOnce { group }
+            | Check::ExactlyOnce { group }
+            | Check::Deploys { group, .. }
+            | Check::SlowRecords { group, .. } = check
                 && let Some(to) = to.filter(|_| group == from)
             {
                 to.clone_into(group);
@@ -98,6 +125,7 @@ impl System {
             Some(checks) => checks.iter().filter_map(|check| self.promise(check, given)).collect(),
             None => given.to_vec(),
         };
+        self.follow_key(&mut promises);
         for (id, says, check) in [
             ("basic-fits", "Disks and network suffice.", Check::Fits),
             ("basic-keeps-up", "Every group keeps up.", Check::KeepsUp),
@@ -109,17 +137,49 @@ impl System {
         promises
     }
 
+    /// The key that has taken the place of the example's, and the example's.
+    fn replaced_key(&self) -> Option<(String, &String)> {
+        let (topology, example) = (&self.topology, self.context.structure.example_key.as_ref()?);
+        let keys: Vec<_> = topology.node_ids().filter_map(|node| topology.producer_of(node).key).collect();
+        Some((keys.first().filter(|_| !keys.contains(example))?.clone(), example))
+    }
+
+    /// A promise about the example's key is about whichever key replaces that. Any other key is meant by its name.
+    fn follow_key(&self, promises: &mut Vec<Promise>) {
+        let Some((own, example)) = self.replaced_key() else { return };
+        let before = promises.clone();
+        promises.retain_mut(|promise| {
+            let Some(key) = promise.check.key_mut().filter(|key| *key == example) else { return true };
+            key.clone_from(&own);
+            promise.says = self.promise(&promise.check, &[]).map(|it| it.says).unwrap_or_default();
+            before.iter().all(|other| other.check != promise.check)
+        });
+    }
+
     /// What a design in an open brief can promise.
     #[must_use]
     pub fn possible_promises(&self, given: &[Promise]) -> Vec<Promise> {
         let topology = &self.topology;
         let of_box = |node| {
             let group = topology.heading(node);
-            let exact = (!topology.is_join(node)).then(|| Check::ExactlyOnce { group: group.clone() });
-            [Check::AtLeastOnce { group }].into_iter().chain(exact)
+            let exact = (!topology.is_join(node)).then(|| {
+                [
+                    Check::ExactlyOnce { group: group.clone() },
+                    Check::Deploys { group: group.clone(), seconds: 20 },
+                    Check::SlowRecords { group: group.clone(), seconds: 60 },
+                ]
+            });
+            [Check::AtLeastOnce { group }].into_iter().chain(exact.into_iter().flatten())
         };
         let ends = topology.node_ids().filter(|it| matches!(it, NodeId::Destination(_)) || topology.is_join(*it));
-        let orders = topology.keys(&self.context).into_iter().map(|key| Check::Ordered { by: key.name });
+        let keys = topology.keys(&self.context).into_iter().map(|key| key.name);
+        let orders = keys.filter(|key| self.replaced_key().is_none_or(|(_, example)| key != example)).flat_map(|by| {
+            [
+                Check::Ordered { by: by.clone() },
+                Check::Rebuild { by: by.clone(), hours: 365 * 24 },
+                Check::Deletes { by, hours: 72 },
+            ]
+        });
         let general = [
             Check::Durable { failures: 1 },
             Check::Durable { failures: 2 },
@@ -127,6 +187,7 @@ impl System {
             Check::Available { down: Outage::Zone },
             Check::StoredOnce,
             Check::Replay { hours: 72 },
+            Check::Recovers { hours: 4 },
             Check::Latency { ms: 20 },
             Check::Latency { ms: 100 },
         ];
@@ -142,6 +203,7 @@ impl System {
         }
         let end = check.group().and_then(|heading| self.topology.find(heading));
         let name = end.map(|it| self.name(it)).unwrap_or_default();
+        let span = |hours: &u16| time(u64::from(*hours) * HOUR_MS);
         let says = match check {
             Check::AtLeastOnce { .. } if self.kind(end?) == NodeKind::Join => {
                 format!("In {name}, records with the same key meet.")
@@ -156,11 +218,26 @@ impl System {
                 format!("Records can be written and read while one {} is down.", print(check)?.1)
             }
             Check::Replay { hours } => {
-                format!("A consumer can be away for {} without missing a record.", time(u64::from(*hours) * HOUR_MS))
+                format!("A consumer can be away for {} without missing a record.", span(hours))
             }
             Check::Latency { ms } => format!("The writes along a route take no more than {}.", time((*ms).into())),
             Check::Budget { dollars: limit } => {
                 format!("The system costs no more than {} a month.", dollars((*limit).into()))
+            }
+            Check::Rebuild { by, hours } => {
+                format!("A new consumer finds each {by}'s last value, even after {}.", span(hours))
+            }
+            Check::Deletes { by, hours } => {
+                format!("A consumer that is away for {} still learns of each deleted {by}.", span(hours))
+            }
+            Check::Deploys { seconds, .. } => {
+                format!("A deployment pauses a partition for {name} by at most {seconds} s on average.")
+            }
+            Check::SlowRecords { seconds, .. } => {
+                format!("A record can take {seconds} s in {name} without its work starting over.")
+            }
+            Check::Recovers { hours } => {
+                format!("A lost broker is replaced within {}, and the peak fits meanwhile.", span(hours))
             }
             _ => "A retry doesn't store a record twice.".to_owned(),
         };

@@ -181,7 +181,9 @@ impl System {
         let lacks_input = topology.inputs(at).count() < 1 + usize::from(topology.is_join(at));
         match at {
             NodeId::Cluster => vec![(vec![Edit::Add(NodeKind::Source)], "Add a source".to_owned())],
-            NodeId::Relay if lacks_input => Vec::from_iter(self.context.source_database().map(|it| connect(it, at))),
+            NodeId::Relay if lacks_input => {
+                Vec::from_iter(self.topology.source_database(&self.context).map(|it| connect(it, at)))
+            }
             NodeId::Relay if let Some(entry) = topology.entry(NodeId::SOURCE) => {
                 let (edits, says) = connect(at, entry.to);
                 let says = format!("{says}, instead of {}", self.name(entry.from));

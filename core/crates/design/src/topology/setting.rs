@@ -109,7 +109,8 @@ impl Setting {
     pub fn example(self, context: &Context) -> Option<&'static str> {
         Some(match (self, self.unit()) {
             (Setting::Knob(Knob::Key) | Setting::Rekey, _) if context.is_open() => "order",
-            (Setting::Parameter(Parameter::Peak | Parameter::Rate), _) => "300k",
+            (_, Some(Unit::Rate)) => "300k or 20/h",
+            (Setting::Parameter(Parameter::Disk), _) => "2 TB",
             (Setting::Knob(Knob::Retention | Knob::DeleteRetention) | Setting::Feature(Feature::LocalRetention), _) => {
                 "2 days"
             }
@@ -154,7 +155,7 @@ impl Topology {
             NodeId::Source(_) => {
                 let mut own = knobs(Part::Producer.knobs());
                 own.splice(1..1, [of_key, parameters(&[Client])].concat());
-                [parameters(&[Peak, Rate, RecordBytes]), own, parameters(&[BadOneIn])].concat()
+                [parameters(&[Peak, Rate, RecordBytes]), own, parameters(&[BadOneIn, Parameter::Origin])].concat()
             }
             NodeId::Gateway => knobs(&[Knob::Partitioner]),
             NodeId::Relay => batching,
@@ -177,10 +178,18 @@ impl Topology {
                     }
                 }
             }
-            NodeId::Destination(_) => {
-                [parameters(&[Sink]), vec![Setting::Write], parameters(&[FailOneIn, FailDuration])].concat()
-            }
-            NodeId::Cluster => [knobs(Part::Cluster.knobs()), features(&[Feature::FollowerReads])].concat(),
+            NodeId::Destination(_) => [
+                parameters(&[Sink]),
+                vec![Setting::Write],
+                parameters(&[Parameter::IdempotencyKey, FailOneIn, FailDuration]),
+            ]
+            .concat(),
+            NodeId::Cluster => [
+                knobs(Part::Cluster.knobs()),
+                parameters(&[Parameter::Disk, Parameter::Controllers]),
+                features(&[Feature::FollowerReads]),
+            ]
+            .concat(),
         }
     }
 
@@ -260,14 +269,19 @@ impl Topology {
             _ => {}
         }
         self.set(node, setting, value, context).map_err(expected)?;
-        // An average can't be above its peak.
+        if setting == Setting::Parameter(Parameter::Rate) {
+            self.raise_peak(node, context);
+        }
+        Ok(())
+    }
+
+    /// An average can't be above its peak.
+    pub(super) fn raise_peak(&mut self, node: NodeId, context: &Context) {
         if let Some(&rate) = self.parameters.get(&(node, Parameter::Rate))
-            && setting == Setting::Parameter(Parameter::Rate)
             && rate > self.parameter(node, Parameter::Peak, context)
         {
             self.set_parameter(node, Parameter::Peak, rate, context);
         }
-        Ok(())
     }
 
     /// Doesn't look for conflicts. The error is what was expected instead.

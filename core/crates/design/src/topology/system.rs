@@ -1,4 +1,4 @@
-//! A topology under its workload, with a [`Sizing`] for each topic that records reach.
+//! A topology under its workload, with a [`Hop`] for each topic that records reach.
 
 use std::collections::BTreeMap;
 
@@ -6,13 +6,13 @@ use super::traffic::Stream;
 use super::{Context, NodeId, NodeKind, Setting, Topology};
 use crate::application::Relay;
 use crate::design::sizing::{ClusterLoad, Demand, Features};
-use crate::design::{Check, Figure, Gauge, Group, Sizing};
+use crate::design::{Check, Figure, Gauge, Group, Hop};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct System {
     pub topology: Topology,
     pub context: Context,
-    pub(super) sizings: Vec<Sizing>,
+    pub(super) sizings: Vec<Hop>,
     /// For each of the sizings.
     pub(super) features: Vec<Features>,
     /// What flows into each of those topics.
@@ -38,7 +38,7 @@ impl System {
         System::sized(topology, self.context.clone(), &self.sizings)
     }
 
-    fn sized(topology: Topology, context: Context, earlier: &[Sizing]) -> System {
+    fn sized(topology: Topology, context: Context, earlier: &[Hop]) -> System {
         let mut order: Vec<_> =
             (0..topology.topics.len()).filter(|it| topology.is_reached(NodeId::Topic(*it))).collect();
         let features = order.iter().map(|topic| topology.features(*topic)).collect();
@@ -53,25 +53,31 @@ impl System {
         system
     }
 
-    pub(super) fn hop(&self, topic: usize) -> Option<&Sizing> {
+    pub(super) fn hop(&self, topic: usize) -> Option<&Hop> {
         self.sizings.get(self.streams.keys().position(|it| *it == topic)?)
     }
 
     /// With their topics' indexes.
-    pub fn hops(&self) -> impl Iterator<Item = (usize, &Sizing)> {
+    pub fn hops(&self) -> impl Iterator<Item = (usize, &Hop)> {
         self.streams.keys().copied().zip(&self.sizings)
     }
 
     /// The first topic of the first source that has one.
     #[must_use]
-    pub fn first_hop(&self) -> Option<&Sizing> {
+    pub fn first_hop(&self) -> Option<&Hop> {
         self.topology.source_ids().find_map(|source| self.hop(self.topology.first_topic(source)?))
     }
 
     /// The first hop that a worker reads, and its group there.
-    pub(super) fn reading(&self, worker: usize) -> Option<(&Sizing, &Group)> {
+    pub(super) fn reading(&self, worker: usize) -> Option<(&Hop, &Group)> {
         let hop = self.topology.inputs(NodeId::Worker(worker)).find_map(|it| self.hop(it.topic()?))?;
         Some((hop, &hop.design.groups[hop.design.group_named(&self.topology.workers[worker].group.name)?]))
+    }
+
+    /// The group that reads a worker's retry topic.
+    pub(super) fn retry_group(&self, worker: usize) -> Option<Group> {
+        let (_, own) = self.reading(worker)?;
+        Some(Group { name: format!("{}-retry", own.name), consumers: self.retry_readers(worker)?, ..own.clone() })
     }
 
     pub(super) fn demand(&self, worker: usize) -> Option<Demand> {
@@ -79,11 +85,14 @@ impl System {
     }
 
     pub(super) fn load(&self) -> ClusterLoad<'_> {
+        // A brief's budget was set with them running inside their group's consumers.
+        let billed = (0..self.topology.workers.len()).filter(|_| self.context.is_open());
         ClusterLoad {
             cluster: &self.topology.cluster,
             topics: &self.sizings,
             features: &self.features,
             bills_reads: self.context.structure.bills_reads,
+            retry_readers: billed.filter_map(|it| self.retry_readers(it)).map(u64::from).sum(),
         }
     }
 
@@ -191,7 +200,7 @@ impl System {
     }
 
     /// A hop with the settings of one of its writers.
-    pub(super) fn written_by(&self, topic: usize, writer: NodeId) -> Option<Sizing> {
+    pub(super) fn written_by(&self, topic: usize, writer: NodeId) -> Option<Hop> {
         let mut sizing = self.hop(topic)?.clone();
         let key = sizing.design.producer.key.take();
         sizing.design.producer = crate::design::Producer { key, ..self.topology.writer(writer) };
@@ -211,7 +220,12 @@ impl System {
                 let topic = self.topology.input(NodeId::Worker(worker))?.topic()?;
                 Some(hop.lag_figure(group, &self.topology.features(topic), self.demand(worker)?))
             };
-            return self.load().figures((0..self.topology.workers.len()).filter_map(of_group).collect());
+            let of_retries = |worker| {
+                let hop = self.hop(self.topology.retry_topic(NodeId::Worker(worker))?.topic()?)?;
+                Some(hop.lag_figure(&self.retry_group(worker)?, Features::NONE, self.retry_load(worker)?.busiest()))
+            };
+            let groups = (0..self.topology.workers.len()).flat_map(|worker| [of_group(worker), of_retries(worker)]);
+            return self.load().figures(groups.flatten().collect());
         };
         let mut figures = only.figures_with(&self.features[0], self.load());
         // One hop's rules don't know about failures, an outbox or stored offsets.

@@ -2,13 +2,14 @@
 //!
 //! It is printed in the earliest version that can say everything. Version 1 is a [`Design`]'s text. Version 2 has a
 //! section for each box, whose `from=` names its input. Version 3 adds sources, joins, retry topics, further inputs,
-//! parameters, keys, promises and positions.
+//! parameters, keys, promises and positions. Version 4 adds fractional rates, slow work, disks, controllers, captured
+//! changes, idempotency keys, the remaining kinds of promise, and an outbox of one's own.
 
 use std::fmt;
 
 use super::graph::{Program, Source};
 use super::promise::{self, PROMISES_MAX};
-use super::{Context, Edge, EdgeKind, Feature, NodeId, NodeKind, Parameter, Position, Setting, Topology};
+use super::{Context, Edge, EdgeKind, NodeId, NodeKind, Parameter, Position, Setting, Topology};
 use crate::design::text::{ASSIGNMENT, Line, found, split, statements};
 use crate::design::{Design, GROUPS_MOST, Knob, Part, Problem};
 
@@ -25,7 +26,17 @@ impl fmt::Display for Topology {
         if let Some(design) = self.as_design() {
             return design.fmt(f);
         }
-        writeln!(f, "version {}", if self.fits_version_2() { 2 } else { 3 })?;
+        writeln!(
+            f,
+            "version {}",
+            if self.fits_version_2() {
+                2
+            } else if self.fits_version_3() {
+                3
+            } else {
+                4
+            }
+        )?;
         for key in &self.keys {
             let [values, hot] = [Parameter::KeyValues, Parameter::HotPercent].map(|it| it.row().0);
             let percent = key.hot.first().unwrap_or(&0);
@@ -38,25 +49,34 @@ impl fmt::Display for Topology {
     }
 }
 
-/// From 1 to 3.
+/// From 1 to 4.
 pub(crate) fn version_of(text: &str) -> Result<u8, Vec<Problem>> {
     match statements(text).next().map(|(number, line)| (number, split(line))).filter(|(_, (word, _))| word == "version")
     {
         Some((_, (_, "2"))) => Ok(2),
         Some((_, (_, "3"))) => Ok(3),
+        Some((_, (_, "4"))) => Ok(4),
         Some((number, (_, other))) => {
-            Err(vec![Problem { line: Some(number), says: found(other, "version 2 or 3, or no version") }])
+            Err(vec![Problem { line: Some(number), says: found(other, "version 2, 3 or 4, or no version") }])
         }
         None => Ok(1),
     }
 }
 
 impl Topology {
+    fn fits_version_3(&self) -> bool {
+        let has_own_outbox = !self.is_given(NodeId::SOURCE) && (self.has_relay || self.saves_in().is_some());
+        !has_own_outbox
+            && self.parameters.iter().all(|((_, parameter), value)| parameter.fits_version_3(*value))
+            && self.promises.iter().flatten().all(promise::fits_version_3)
+    }
+
     fn fits_version_2(&self) -> bool {
         let is_plain = |edge: &Edge| {
             edge.kind != EdgeKind::Retries && self.inputs(edge.to).count() == 1 && !self.holds_failures(edge.from)
         };
-        self.has_only_the_briefs_source()
+        self.fits_version_3()
+            && self.has_only_the_briefs_source()
             && self.edges.iter().all(is_plain)
             && self.workers.iter().all(|it| it.program != Program::Join)
             && (self.topics.len() <= VERSION_2_TOPICS_MAX && self.workers.len() <= GROUPS_MOST)
@@ -136,6 +156,7 @@ impl Topology {
             let key = self.get(source, Setting::Knob(Knob::Key));
             self.set(source, Setting::Knob(Knob::Key), &key, context).map_err(|it| problem(found(&key, &it)))?;
         }
+        (0..self.sources.len()).for_each(|source| self.raise_peak(NodeId::Source(source), context));
         let Some(conflict) = self.conflict(context) else { return Ok(self) };
         let [one, other] =
             conflict.ways_out.map(|(node, it, value)| format!("{}={value} in [{}]", it.name(), self.heading(node)));
@@ -196,7 +217,13 @@ impl<'a> Parser<'a> {
         };
         let is_input = INPUTS.iter().any(|(word, _)| *word == name);
         match self.section.ok_or_else(|| found(line, SECTIONS))? {
-            Section::Box(NodeId::Cluster) if name != Setting::Feature(Feature::FollowerReads).name() => {
+            Section::Box(NodeId::Cluster)
+                if self
+                    .topology
+                    .all_settings(NodeId::Cluster)
+                    .iter()
+                    .all(|it| matches!(it, Setting::Knob(_)) || it.name() != name) =>
+            {
                 let earlier = self.cluster.lines().filter(|it| it.split('=').next() != Some(&name));
                 let lines = earlier.flat_map(|it| [it, "\n"]).collect::<String>() + &format!("{name}={value}");
                 let design = self.read_version_1(NodeId::Cluster, &format!("[cluster]\n{lines}"))?;

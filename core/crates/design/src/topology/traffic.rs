@@ -2,17 +2,22 @@
 
 use super::failure::slowed;
 use super::{Edge, EdgeKind, NodeId, Parameter, System};
+use crate::design::rate::Rate;
 use crate::design::sizing::{Demand, Features};
+use crate::design::units::YEAR_MS;
 use crate::design::units::{MILLION, scaled};
-use crate::design::{Reader, SinkKind, Sizing, Workload};
+use crate::design::{Hop, Reader, SinkKind, Workload};
+
+/// How far ahead one's own design has to fit its disks.
+const HORIZON_MS: u64 = 3 * YEAR_MS;
 
 /// Records with one key and one size.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Stream {
     pub key: Option<String>,
     /// Records a second, on average and at the busiest time.
-    pub rate: u64,
-    pub peak: u64,
+    pub rate: Rate,
+    pub peak: Rate,
     pub record_bytes: u64,
 }
 
@@ -20,8 +25,8 @@ pub(super) struct Stream {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct GroupLoad {
     /// The busiest first. There is at least one.
-    pub members: Vec<u64>,
-    pub speed: u64,
+    pub members: Vec<Rate>,
+    pub speed: Rate,
 }
 
 impl GroupLoad {
@@ -29,29 +34,34 @@ impl GroupLoad {
         Demand { load: self.members[0], speed: self.speed }
     }
 
+    pub(super) fn falls_behind(&self) -> bool {
+        self.busiest().falls_behind()
+    }
+
     /// Of the whole group.
-    pub(super) fn lag_growth(&self) -> u64 {
-        self.members.iter().map(|load| load.saturating_sub(self.speed)).sum()
+    pub(super) fn lag_growth(&self) -> Rate {
+        self.members.iter().map(|load| load.excess_over(self.speed)).sum()
     }
 
     /// The part of its input that it handles, in millionths, at this share of the peak.
-    fn handled(&self, (times, per): (u64, u64)) -> u64 {
-        let loads = || self.members.iter().map(|load| scaled(*load, times, per));
-        scaled(loads().map(|load| load.min(self.speed)).sum(), MILLION, loads().sum()).min(MILLION)
+    fn handled(&self, (times, per): (Rate, Rate)) -> u64 {
+        let loads = || self.members.iter().map(|load| load.scaled(times.0, per.0));
+        loads().map(|load| load.min(self.speed)).sum::<Rate>().share_of(loads().sum()).min(MILLION)
     }
 }
 
 impl Stream {
     fn share(self, times: u64, per: u64) -> Stream {
-        let [rate, peak] = [self.rate, self.peak].map(|it| it.saturating_mul(times).div_ceil(per));
+        let [rate, peak] = [self.rate, self.peak].map(|it| it.scaled(times, per));
         Stream { rate, peak, ..self }
     }
 
     /// The sum, without a key.
     fn total(streams: &[Stream]) -> Stream {
-        let sum = |part: fn(&Stream) -> u64| streams.iter().map(part).fold(0, u64::saturating_add);
+        let sum = |part: fn(&Stream) -> Rate| streams.iter().map(part).sum::<Rate>();
         let (rate, peak) = (sum(|it| it.rate), sum(|it| it.peak));
-        let record_bytes = sum(|it| it.peak.saturating_mul(it.record_bytes)).div_ceil(peak.max(1));
+        let bytes = streams.iter().map(|it| scaled(it.record_bytes.saturating_mul(MILLION), it.peak.0, peak.0.max(1)));
+        let record_bytes = bytes.fold(0, u64::saturating_add).div_ceil(MILLION);
         Stream { key: None, rate, peak, record_bytes }
     }
 }
@@ -72,7 +82,12 @@ impl System {
             let source = NodeId::Source(edge.from.source().unwrap_or(0));
             let [rate, peak, record_bytes] = [Parameter::Rate, Parameter::Peak, Parameter::RecordBytes]
                 .map(|it| topology.parameter(source, it, context));
-            return vec![Stream { key: topology.producer_of(source).key, rate, peak, record_bytes }];
+            return vec![Stream {
+                key: topology.producer_of(source).key,
+                rate: Rate(rate),
+                peak: Rate(peak),
+                record_bytes,
+            }];
         };
         let inputs: Vec<_> = topology.inputs(edge.from).filter_map(|it| self.streams.get(&it.topic()?)).collect();
         let read: Vec<_> = inputs.iter().copied().flatten().cloned().collect();
@@ -88,8 +103,8 @@ impl System {
         let results = if topology.is_join(edge.from) { Vec::from_iter(self.joined(&inputs)) } else { read };
         let pass_on = |stream: Stream| Stream {
             key: topology.workers[index].producer.key.clone().or(stream.key),
-            rate: scaled(stream.rate, handled(total.rate), MILLION),
-            peak: scaled(stream.peak, handled(total.peak), MILLION),
+            rate: stream.rate.scaled(handled(total.rate), MILLION),
+            peak: stream.peak.scaled(handled(total.peak), MILLION),
             ..stream
         };
         results.into_iter().map(pass_on).collect()
@@ -101,40 +116,48 @@ impl System {
         let key = inputs[0].first()?.key.clone();
         let repeats =
             self.topology.keys(&self.context).iter().any(|it| Some(&it.name) == key.as_ref() && it.values.is_some());
-        let combine = if repeats { u64::saturating_add } else { u64::min };
+        let combine = if repeats { std::ops::Add::add } else { Rate::min };
         let (rate, peak) = (combine(left.rate, right.rate), combine(left.peak, right.peak));
         Some(Stream { key, rate, peak, record_bytes: left.record_bytes + right.record_bytes })
     }
 
     /// `known` are earlier results, whose slow parts may be reused.
-    pub(super) fn size(&self, topic: usize, streams: &[Stream], known: &[&Sizing]) -> Sizing {
+    pub(super) fn size(&self, topic: usize, streams: &[Stream], known: &[&Hop]) -> Hop {
         let (System { topology, context, .. }, node) = (self, NodeId::Topic(topic));
         let (total, given) = (Stream::total(streams), &context.workload);
         let producers = topology.inputs(node).map(|writer| match topology.worker(writer) {
             Some(worker) => worker.group.consumers.into(),
-            None if writer == NodeId::Relay => 1,
+            None if writer == NodeId::Relay || topology.captures_changes(writer, context) => 1,
             None => given.producers,
         });
         let clamp = |amount: u64| u32::try_from(amount.max(1)).unwrap_or(u32::MAX);
         let workload = Workload {
             producers: producers.sum(),
-            rate: clamp(total.rate),
-            peak: (total.peak != total.rate || given.peak.is_some()).then(|| clamp(total.peak)),
+            rate: clamp(total.rate.rounded()),
+            peak: (total.peak != total.rate || given.peak.is_some()).then(|| clamp(total.peak.rounded())),
             record_bytes: clamp(total.record_bytes),
             librdkafka: given.librdkafka && topology.inputs(node).any(|it| it == NodeId::SOURCE),
             other_groups: if topology.first_topic(NodeId::SOURCE) == Some(topic) { given.other_groups } else { 0 },
             keys: topology.keys(context),
-            groups: topology.readers(topic).map(|it| self.reader(it, topology.holds(node))).collect(),
+            groups: topology.readers(topic).map(|it| self.reader(it)).collect(),
             source: given.source.clone(),
         };
-        let mut sizing = Sizing::reusing(topology.hop(topic), workload, known);
+        let speed = |it: usize| (topology.workers[it].group.name.clone(), self.speed(it, topology.holds(node)));
+        let mut sizing = Hop {
+            average: total.rate,
+            peak: total.peak,
+            speeds: topology.readers(topic).map(speed).collect(),
+            disk_size: topology.parameter(NodeId::Cluster, Parameter::Disk, context),
+            horizon_ms: context.is_open().then_some(HORIZON_MS),
+            ..Hop::reusing(topology.hop(topic), workload, known)
+        };
         if streams.len() > 1 {
             let mut shares = vec![0; sizing.shares.len()];
             for stream in streams {
                 let mut design = sizing.design.clone();
                 design.producer.key.clone_from(&stream.key);
-                let own = Sizing::reusing(design, sizing.workload.clone(), known).shares;
-                shares.iter_mut().zip(own).for_each(|(sum, it)| *sum += scaled(it, stream.peak, total.peak.max(1)));
+                let own = Hop::reusing(design, sizing.workload.clone(), known).shares;
+                shares.iter_mut().zip(own).for_each(|(sum, it)| *sum += scaled(it, stream.peak.0, total.peak.0.max(1)));
             }
             sizing.shares = shares;
         }
@@ -142,17 +165,22 @@ impl System {
     }
 
     /// A worker's speed on this kind of input, less the time for which failures hold it up.
-    fn reader(&self, index: usize, input: EdgeKind) -> Reader {
+    fn speed(&self, index: usize, input: EdgeKind) -> Rate {
         let (System { topology, context, .. }, node) = (self, NodeId::Worker(index));
         let modes = topology.failure_modes(node, context).into_iter();
-        let speed = modes.fold(topology.speed(node, context).into(), |speed, mode| {
+        modes.fold(topology.speed(node, context), |speed, mode| {
             // A crash loop that never ends is a failure of its own.
             let blocked_ms = if mode.duration_ms.is_some() { mode.blocked_ms() } else { 0 };
             match input {
                 EdgeKind::Retries => slowed(speed, blocked_ms, mode.deferrals.max(1)),
                 _ => slowed(speed, mode.waiting_ms(), mode.one_in),
             }
-        });
+        })
+    }
+
+    fn reader(&self, index: usize) -> Reader {
+        let (System { topology, context, .. }, node) = (self, NodeId::Worker(index));
+        let speed = self.speed(index, EdgeKind::Records).rounded().max(1);
         let sink = match topology.output(node) {
             _ if topology.workers[index].is_processor() => SinkKind::Topic,
             Some(destination) => topology.sink(destination, context),
@@ -166,15 +194,24 @@ impl System {
         let inputs = self.topology.inputs(NodeId::Worker(worker)).filter_map(NodeId::topic);
         inputs.filter_map(|topic| self.load_from(topic, worker, &self.topology.features(topic))).reduce(
             |mut sum, it| {
-                sum.members.iter_mut().zip(it.members).for_each(|(sum, load)| *sum += load);
+                sum.members.iter_mut().zip(it.members).for_each(|(sum, load)| *sum = *sum + load);
                 sum
             },
         )
     }
 
-    /// Of the second consumer that each of the worker's instances has for its retry topic.
+    /// The group that reads a retry topic has a consumer for each partition, but no more than its worker has.
+    pub(super) fn retry_readers(&self, worker: usize) -> Option<u16> {
+        let topic = self.topology.retry_topic(NodeId::Worker(worker))?.topic()?;
+        Some(self.topology.topics[topic].partitions.min(self.topology.workers[worker].group.consumers))
+    }
+
+    /// Of that group.
     pub(super) fn retry_load(&self, worker: usize) -> Option<GroupLoad> {
-        self.load_from(self.topology.retry_topic(NodeId::Worker(worker))?.topic()?, worker, Features::NONE)
+        let mut load =
+            self.load_from(self.topology.retry_topic(NodeId::Worker(worker))?.topic()?, worker, Features::NONE)?;
+        load.members.truncate(self.retry_readers(worker)?.into());
+        Some(load)
     }
 
     fn load_from(&self, topic: usize, worker: usize, features: &Features) -> Option<GroupLoad> {

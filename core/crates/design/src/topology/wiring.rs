@@ -86,7 +86,7 @@ impl Topology {
     fn objection(&self, edge @ Edge { from, to, kind }: Edge, context: &Context) -> Option<&'static str> {
         use NodeId::{Cluster, Destination, Gateway, Relay, Source, Topic, Worker};
         let (is_processor, own_database) =
-            (self.worker(from).is_some_and(|it| it.is_processor()), context.source_database());
+            (self.worker(from).is_some_and(|it| it.is_processor()), self.source_database(context));
         Some(match (from, to) {
             _ if from == to => "A box can't feed itself.",
             _ if self.inputs(to).any(|it| it == from) => "These two are already connected.",
@@ -101,6 +101,17 @@ impl Topology {
             (Source(_) | Relay | Worker(_), Topic(_)) => return self.objection_to_writer(edge),
             _ if kind != EdgeKind::Records => "Records that fail go from a processor or a consumer group to a topic.",
             (NodeId::SOURCE, _) if own_database == Some(to) => return None,
+            (Source(_), Destination(_)) if context.is_open() && self.kind(to, context) == NodeKind::Database => {
+                if from == NodeId::SOURCE && own_database.is_none() {
+                    return None;
+                }
+                "Only the first source can have a database, and only one. For another, \
+                 set its origin to database-changes."
+            }
+            // A text may list the relay first, and a source can be disconnected.
+            (Destination(_), Relay) if context.is_open() && self.input(from).or(self.input(to)).is_none() => {
+                return None;
+            }
             (_, Relay) if own_database == Some(from) && self.inputs(from).all(|it| it == NodeId::SOURCE) => {
                 return None;
             }

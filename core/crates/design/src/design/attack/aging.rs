@@ -3,7 +3,7 @@
 use super::trial::{Played, Trial, judge, script, wait, writer};
 use super::{Failure, Finding, consumers};
 use crate::design::knob::{Knob, Part};
-use crate::design::sizing::{Features, Sizing};
+use crate::design::sizing::{Features, Hop};
 use crate::design::units::{HOUR_MS, time};
 use crate::design::workload::Key;
 
@@ -14,7 +14,7 @@ const CONSUMER: &str = "consumer c1 poll=hand auto.offset.reset=earliest program
 const MARGIN_MS: u64 = 240_000;
 
 /// One broker with the design's topic. It closes and cleans its segments early, as a busy one does.
-fn set_up(sizing: &Sizing, features: &Features) -> String {
+fn set_up(sizing: &Hop, features: &Features) -> String {
     let topic = &sizing.design.topic;
     let writer = writer(&sizing.design);
     let (policy, retention, tombstones) = (topic.cleanup.word(), topic.retention_ms, topic.delete_retention_ms);
@@ -38,28 +38,28 @@ fn in_words(hours: u16) -> String {
 }
 
 /// Whether retention removes a record in so many hours.
-pub(crate) fn expires(sizing: &Sizing, hours: u16) -> bool {
+pub(crate) fn expires(sizing: &Hop, hours: u16) -> bool {
     let topic = &sizing.design.topic;
     topic.cleanup.deletes() && u64::try_from(topic.retention_ms).is_ok_and(|ms| ms < u64::from(hours) * HOUR_MS)
 }
 
-fn retention(sizing: &Sizing) -> String {
+fn retention(sizing: &Hop) -> String {
     sizing.design.label(Part::Topic, Knob::Retention)
 }
 
 /// A warning, if this knob is set to exactly so many hours.
-fn margin(sizing: &Sizing, knob: Knob, hours: u16) -> &'static str {
+fn margin(sizing: &Hop, knob: Knob, hours: u16) -> &'static str {
     let is_in_use = sizing.design.knobs_in_use(Part::Topic, &sizing.workload).contains(&knob);
     let is_exact = sizing.design.get(Part::Topic, knob).parse() == Ok(u64::from(hours) * HOUR_MS);
     if is_in_use && is_exact { " But there is no time to spare." } else { "" }
 }
 
 /// The design's key, if two different `by` can have the same one.
-fn shared<'a>(sizing: &'a Sizing, by: &str) -> Option<&'a Key> {
+fn shared<'a>(sizing: &'a Hop, by: &str) -> Option<&'a Key> {
     sizing.key().filter(|key| key.name != by && key.values.is_some())
 }
 
-pub(super) fn replay(sizing: &Sizing, features: &Features, hours: u16) -> Finding {
+pub(super) fn replay(sizing: &Hop, features: &Features, hours: u16) -> Finding {
     let (long, margin) = (in_words(hours), margin(sizing, Knob::Retention, hours));
     judge(
         vec![absence(sizing, features, hours)],
@@ -67,7 +67,7 @@ pub(super) fn replay(sizing: &Sizing, features: &Features, hours: u16) -> Findin
     )
 }
 
-pub(super) fn absence(sizing: &Sizing, features: &Features, hours: u16) -> Trial {
+pub(super) fn absence(sizing: &Hop, features: &Features, hours: u16) -> Trial {
     let (set_up, away, long) = (set_up(sizing, features), away(hours), in_words(hours));
     let second = if sizing.key().is_some_and(|key| key.values.is_some()) { "ada" } else { "bo" };
     let script = script![
@@ -97,7 +97,7 @@ pub(super) fn absence(sizing: &Sizing, features: &Features, hours: u16) -> Trial
     Trial { finding: finding.shown_by(script, &steps), breaks: Played::misses_one }
 }
 
-pub(super) fn rebuild(sizing: &Sizing, features: &Features, by: &str, hours: u16) -> Finding {
+pub(super) fn rebuild(sizing: &Hop, features: &Features, by: &str, hours: u16) -> Finding {
     let (set_up, away, long, shared) = (set_up(sizing, features), away(hours), in_words(hours), shared(sizing, by));
     let second = if shared.is_some() { "ada" } else { "bo" };
     let script = script![
@@ -133,7 +133,7 @@ pub(super) fn rebuild(sizing: &Sizing, features: &Features, by: &str, hours: u16
     judge(vec![trial], &format!("After {long}, a new consumer still found the last value of each {by}.{margin}"))
 }
 
-pub(super) fn deletes(sizing: &Sizing, features: &Features, by: &str, hours: u16) -> Finding {
+pub(super) fn deletes(sizing: &Hop, features: &Features, by: &str, hours: u16) -> Finding {
     let (set_up, away, long) = (set_up(sizing, features), away(hours), in_words(hours));
     let compacts = sizing.design.topic.cleanup.compacts() && !expires(sizing, hours);
     let shared = shared(sizing, by).filter(|_| compacts);

@@ -1,14 +1,13 @@
-//! Promises about amounts. The formulas of [`Sizing`] judge them, and a world shows those that it can.
+//! Promises about amounts. The formulas of [`Hop`] judge them, and a world shows those that it can.
 
 use super::trial::{READER, producer, script, writer};
 use super::{Failure, Finding};
 use crate::command::BROKERS_MOST;
 use crate::design::knob::{Knob, Part};
 use crate::design::model::BrokerSize;
-use crate::design::sizing::{ClusterLoad, Features, Sizing, Spread};
+use crate::design::sizing::{ClusterLoad, Features, Hop, Spread};
 use crate::design::units::{HOUR_MS, MILLION, bytes, dollars, percent, scaled, time};
 use crate::words::count;
-use crate::words::counted;
 
 pub(crate) const BUSIEST_LOAD: &str = "the busiest consumer's load";
 
@@ -16,15 +15,15 @@ pub(crate) fn calculated(says: &str) -> Finding {
     Finding::kept(format!("{says} This is a calculation, not a run."))
 }
 
-fn busiest_group(sizing: &Sizing) -> Option<usize> {
+fn busiest_group(sizing: &Hop) -> Option<usize> {
     (0..sizing.design.groups.len()).max_by_key(|group| sizing.utilisation(&sizing.design.groups[*group]))
 }
 
 /// Why a group falls behind, starting with the cause that is hardest to remove.
-fn overloads(sizing: &Sizing, place: usize) -> impl Iterator<Item = Failure> {
+fn overloads(sizing: &Hop, place: usize) -> impl Iterator<Item = Failure> {
     let group = &sizing.design.groups[place];
     let loads = [
-        (Failure::HotKey(place), sizing.key().map_or(0, |key| sizing.at_peak(key.hottest()))),
+        (Failure::HotKey(place), sizing.key().map(|key| sizing.at_peak(key.hottest())).unwrap_or_default()),
         (Failure::HotPartition(place), sizing.at_peak(sizing.fullest())),
         (Failure::Lagging(place), sizing.consumer_load(group)),
     ];
@@ -32,11 +31,11 @@ fn overloads(sizing: &Sizing, place: usize) -> impl Iterator<Item = Failure> {
     loads.into_iter().filter(move |(_, load)| *load > speed).map(|(failure, _)| failure)
 }
 
-pub(crate) fn keeps_up(sizing: &Sizing) -> Finding {
+pub(crate) fn keeps_up(sizing: &Hop) -> Finding {
     let groups = &sizing.design.groups;
     let Some(place) = busiest_group(sizing) else { return calculated("No group reads this topic.") };
     let (group, name) = (&groups[place], &groups[place].name);
-    if sizing.lag_growth(group) == 0 {
+    if !sizing.demand(group, Features::NONE).falls_behind() {
         return calculated(&format!(
             "At the peak, the busiest consumer (in the {name} group) is {} busy.",
             percent(sizing.utilisation(group))
@@ -60,14 +59,12 @@ pub(crate) fn keeps_up(sizing: &Sizing) -> Finding {
         ),
     };
     let says = format!(
-        "At the peak, a consumer in the {name} group gets {} records a second but can only process {}. {why}",
-        counted(load),
-        counted(speed)
+        "At the peak, a consumer in the {name} group gets {load} records a second but can only process {speed}. {why}"
     );
     // Enough records for the consumer to end up three behind, as far as anybody would watch.
-    let records = scaled(load, 3, load - speed).clamp(6, 40);
+    let records = scaled(load.0, 3, load.excess_over(speed).0).clamp(6, 40);
     let sends: String = (1..=records).map(|number| format!("send p1 value={number}\nwait 100\n")).collect();
-    let (writer, work_ms) = (writer(&sizing.design), scaled(load, 100, speed).min(HOUR_MS));
+    let (writer, work_ms) = (writer(&sizing.design), scaled(load.0, 100, speed.0).min(HOUR_MS));
     let script = script![
         "cluster brokers=1",
         "network latency.ms=1",
@@ -94,21 +91,21 @@ pub(crate) fn keeps_up(sizing: &Sizing) -> Finding {
 }
 
 /// For a topic whose only reader is a share group.
-pub(crate) fn share_group_keeps_up(sizing: &Sizing, features: &Features) -> Finding {
+pub(crate) fn share_group_keeps_up(sizing: &Hop, features: &Features) -> Finding {
     let group = &sizing.design.groups[0];
     let (demand, name, spread) = (sizing.demand(group, features), &group.name, sizing.spread_in_words(group));
-    let [load, speed] = [demand.load, demand.speed].map(counted);
+    let [load, speed] = [demand.load, demand.speed];
     let says = format!(
         "At the peak, a consumer in the {name} group gets {load} records a second and can process {speed}. {spread}"
     );
-    if demand.lag_growth() == 0 {
+    if !demand.falls_behind() {
         return calculated(&says);
     }
     let Spread { members, assigned, working } = sizing.spread(group);
-    let is_too_much = |share| sizing.at_peak(share) > working * demand.speed;
+    let is_too_much = |share| sizing.at_peak(share) > demand.speed.scaled(working, 1);
     let (part, knob) = if working < assigned {
         (Part::Group(0), Knob::MaxPollRecords)
-    } else if members * demand.speed < sizing.workload.peak_rate() {
+    } else if demand.speed.scaled(members, 1) < sizing.peak {
         (Part::Group(0), Knob::Consumers)
     } else {
         (Part::Topic, Knob::Partitions)
@@ -147,13 +144,15 @@ fn keeps_growing(load: ClusterLoad<'_>) -> Finding {
 pub(crate) fn fits(load: ClusterLoad<'_>) -> Finding {
     let size = load.cluster.size;
     let Some(used) = load.disk_bytes() else { return keeps_growing(load) };
-    let [needs, disk, moves, network] = [used, size.disk_bytes(), load.network(), size.network()].map(bytes);
+    let [needs, disk, moves, network] = [used, load.disk_size(), load.network(), size.network()].map(bytes);
+    let growth = load.growth_in_words();
     let is_network_full = load.network() > size.network();
-    if used > size.disk_bytes() {
-        let says = format!("The fullest broker needs {needs} of disk but has {disk}. Add capacity, or store less.");
+    if used > load.disk_size() {
+        let says =
+            format!("The fullest broker needs {needs} of disk but has {disk}.{growth} Add capacity, or store less.");
         return too_small(load, Failure::DiskFull, says)
             .hiding(is_network_full.then_some(Failure::NetworkFull))
-            .measured("disk use", scaled(used, MILLION, size.disk_bytes()), percent);
+            .measured("disk use", scaled(used, MILLION, load.disk_size()), percent);
     }
     if is_network_full {
         let says = format!(
@@ -163,7 +162,8 @@ pub(crate) fn fits(load: ClusterLoad<'_>) -> Finding {
         return network_full(load, load.network(), says);
     }
     calculated(&format!(
-        "With all brokers up, each uses at most {needs} of its {disk} disk, and {moves}/s of its {network}/s network."
+        "With all brokers up, each uses at most {needs} of its {disk} disk, and {moves}/s of its \
+         {network}/s network.{growth}"
     ))
 }
 
@@ -194,7 +194,7 @@ pub(crate) fn recovers(load: ClusterLoad<'_>, hours: u16) -> Finding {
     }
 }
 
-pub(crate) fn latency(sizing: &Sizing, limit_ms: u32) -> Finding {
+pub(crate) fn latency(sizing: &Hop, limit_ms: u32) -> Finding {
     let design = &sizing.design;
     let (replicas, limit_ms) = (design.topic.replication_factor, u64::from(limit_ms));
     let (ms, whom) = (sizing.latency_ms(replicas), sizing.waits_for(replicas));

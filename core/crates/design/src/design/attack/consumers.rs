@@ -6,7 +6,7 @@ use crate::command::{Acks, Command, ConsumerSettings, OffsetReset};
 use crate::deployment::{Restarts, Rollout};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::{Commit, Rebalance};
-use crate::design::sizing::{Features, Sizing};
+use crate::design::sizing::{Features, Hop};
 use crate::design::units::{HOUR_MS, MILLION, percent, scaled, time};
 use crate::design::workload::SinkKind;
 use crate::event::EventKind;
@@ -15,7 +15,7 @@ use crate::groups::member::MemberTurn;
 use crate::ids::ConsumerIndex;
 use crate::words::count;
 
-pub(super) fn at_least_once(sizing: &Sizing, place: usize) -> Finding {
+pub(super) fn at_least_once(sizing: &Hop, place: usize) -> Finding {
     let caveat = match sizing.design.producer.acks {
         Acks::None => " With acks=0, that only covers records that reach the log.",
         Acks::Leader | Acks::All => "",
@@ -25,7 +25,7 @@ pub(super) fn at_least_once(sizing: &Sizing, place: usize) -> Finding {
 }
 
 /// A sink is not part of a world. It gets each record as often as the consumer processes it, unless it ignores repeats.
-pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
+pub(super) fn exactly_once(sizing: &Hop, place: usize) -> Work {
     let group = &sizing.design.groups[place];
     if sizing.ignores_repeats(group) || sizing.is_atomic(group) {
         let held = "The lab crashed a consumer after each step of its work. No record was skipped, and the upsert \
@@ -68,11 +68,11 @@ pub(super) fn exactly_once(sizing: &Sizing, place: usize) -> Work {
     Work::Done(judge(trials.collect(), "Crashes and lost replies neither skipped nor repeated a record."))
 }
 
-fn skips(sizing: &Sizing, place: usize) -> Vec<Trial> {
+fn skips(sizing: &Hop, place: usize) -> Vec<Trial> {
     skips_on_crash(sizing, place).into_iter().chain([aging::absence(sizing, Features::NONE, 1)]).collect()
 }
 
-pub(super) fn skips_on_crash(sizing: &Sizing, place: usize) -> Vec<Trial> {
+pub(super) fn skips_on_crash(sizing: &Hop, place: usize) -> Vec<Trial> {
     let says = "A consumer that commits first and then crashes skips the records it just polled.".to_owned();
     let steps = [
         "The consumer polls a record and commits its offset.",
@@ -84,13 +84,7 @@ pub(super) fn skips_on_crash(sizing: &Sizing, place: usize) -> Vec<Trial> {
 }
 
 /// A run for each step of the consumer's loop, with a crash after that step.
-fn crashes(
-    sizing: &Sizing,
-    place: usize,
-    finding: &Finding,
-    steps: &[&str],
-    breaks: fn(&Played) -> bool,
-) -> Vec<Trial> {
+fn crashes(sizing: &Hop, place: usize, finding: &Finding, steps: &[&str], breaks: fn(&Played) -> bool) -> Vec<Trial> {
     let (commit, writer) = (sizing.design.groups[place].commit, writer(&sizing.design));
     let (polls, works, commits) = ("poll c1\nwait 60\n", "wait 1000\n", "commit c1\nwait 60\n");
     let program = if commit == Commit::BeforeWork { [polls, commits, works] } else { [polls, works, commits] };
@@ -116,7 +110,7 @@ fn crashes(
 const MEMBERS_MOST: u8 = 48;
 const PARTITIONS_MOST: u16 = 200;
 
-pub(super) fn deploys(sizing: &Sizing, place: usize, seconds: u16) -> Finding {
+pub(super) fn deploys(sizing: &Hop, place: usize, seconds: u16) -> Finding {
     let (group, partitions) = (&sizing.design.groups[place], sizing.design.topic.partitions);
     let members =
         u8::try_from(group.consumers).ok().filter(|members| *members <= MEMBERS_MOST && partitions <= PARTITIONS_MOST);
@@ -160,7 +154,7 @@ pub(super) fn deploys(sizing: &Sizing, place: usize, seconds: u16) -> Finding {
 }
 
 /// One record stands for a full poll.
-pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Finding {
+pub(super) fn slow_records(sizing: &Hop, place: usize, seconds: u16) -> Finding {
     let group = &sizing.design.groups[place];
     let (poll_ms, allowed_ms) =
         (u64::from(group.max_poll_records) * u64::from(seconds) * 1_000, u64::from(group.max_poll_interval_ms));
@@ -208,7 +202,7 @@ pub(super) fn slow_records(sizing: &Sizing, place: usize, seconds: u16) -> Findi
 }
 
 /// The same for a share group whose consumers don't renew their locks.
-pub(super) fn slow_locked_records(sizing: &Sizing, place: usize, seconds: u16, lock_ms: u32) -> Finding {
+pub(super) fn slow_locked_records(sizing: &Hop, place: usize, seconds: u16, lock_ms: u32) -> Finding {
     let (records, writer) = (sizing.design.groups[place].max_poll_records, writer(&sizing.design));
     let poll_ms = u64::from(records) * u64::from(seconds) * 1_000;
     let (takes, work_ms) =

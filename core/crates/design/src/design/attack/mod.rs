@@ -14,7 +14,7 @@ mod trial;
 
 use super::knob::{Knob, Part};
 use super::promise::Check;
-use super::sizing::{Features, Sizing};
+use super::sizing::{Features, Hop};
 pub use finding::Effect;
 pub(crate) use finding::{Failure, Finding};
 use searches::{Search, SearchKey};
@@ -72,12 +72,12 @@ enum Work {
 
 impl Attack {
     #[must_use]
-    pub fn new(sizing: &Sizing, check: &Check) -> Attack {
-        Attack::with_features(sizing, Features::NONE, check)
+    pub fn new(sizing: &super::Sizing, check: &Check) -> Attack {
+        Attack::with_features(&sizing.hop(), Features::NONE, check)
     }
 
     /// A share group's order and delivery, and the cluster's totals, are left to `topology::Attack`.
-    pub(crate) fn with_features(sizing: &Sizing, features: &Features, check: &Check) -> Attack {
+    pub(crate) fn with_features(sizing: &Hop, features: &Features, check: &Check) -> Attack {
         let Some(place) = check.group().map_or(Some(0), |name| sizing.design.group_named(name)) else {
             return Attack(Work::Done(Finding::unknown("This design doesn't have that group.")));
         };

@@ -3,7 +3,7 @@
 use super::trial::{Played, READER, Trial, judge, producer, script};
 use super::{Failure, Finding};
 use crate::design::knob::{Knob, Part};
-use crate::design::sizing::Sizing;
+use crate::design::sizing::Hop;
 use crate::goal::Quantity;
 use crate::rules::librdkafka_partition::librdkafka_partition;
 use crate::rules::partition_for_key::partition_for_key;
@@ -11,7 +11,7 @@ use crate::rules::partition_for_key::partition_for_key;
 /// This many values of a key are tried to find one that changes its partition.
 pub(crate) const VALUES_TRIED: u64 = 1_000;
 
-pub(super) fn ordered(sizing: &Sizing, by: &str) -> Finding {
+pub(super) fn ordered(sizing: &Hop, by: &str) -> Finding {
     let says = "When replies are lost, the producer sends its records again, so an older one lands after a newer one.";
     let retry = Trial { finding: lost_replies(sizing, Failure::Reordered, says), breaks: is_out_of_order };
     let held = format!("Each {by} has one partition, and the order held when replies were lost.");
@@ -19,11 +19,11 @@ pub(super) fn ordered(sizing: &Sizing, by: &str) -> Finding {
     judge(scattered.into_iter().chain([retry]).collect(), &held)
 }
 
-pub(super) fn stored_once(sizing: &Sizing) -> Finding {
+pub(super) fn stored_once(sizing: &Hop) -> Finding {
     judge(vec![duplicate(sizing)], "When replies were lost, no record was stored twice.")
 }
 
-pub(super) fn duplicate(sizing: &Sizing) -> Trial {
+pub(super) fn duplicate(sizing: &Hop) -> Trial {
     let says = "When a reply is lost, the producer sends the record again, and the log stores it twice.";
     Trial {
         finding: lost_replies(sizing, Failure::Duplicated, says),
@@ -36,7 +36,7 @@ fn is_out_of_order(played: &Played) -> bool {
     !played.read().is_sorted_by_key(|record| (record.producer, record.count))
 }
 
-fn lost_replies(sizing: &Sizing, failure: Failure, says: &str) -> Finding {
+fn lost_replies(sizing: &Hop, failure: Failure, says: &str) -> Finding {
     let producer = producer(&sizing.design, 1);
     let script = script![
         "cluster brokers=1",
@@ -61,14 +61,14 @@ fn lost_replies(sizing: &Sizing, failure: Failure, says: &str) -> Finding {
 }
 
 /// None if records of one `by` can't get into different partitions.
-pub(crate) fn scattered(sizing: &Sizing, by: &str) -> Option<Finding> {
+pub(crate) fn scattered(sizing: &Hop, by: &str) -> Option<Finding> {
     let (knob, apart) = goes_apart(sizing, by)?;
     let failure = if knob == Knob::Key { Failure::WrongKey } else { Failure::Scattered };
     let says = format!("{apart}, so a later record can be read first.");
     Some(Finding::broken(failure, Part::Producer, knob, says).hiding([Failure::Scattered]))
 }
 
-fn slow_partition(sizing: &Sizing, finding: Finding, by: &str) -> Trial {
+fn slow_partition(sizing: &Hop, finding: Finding, by: &str) -> Trial {
     let (first, second) = (producer(&sizing.design, 1), producer(&sizing.design, 2));
     let script = script![
         "cluster brokers=2 partitions=2 replication.factor=1",
@@ -94,7 +94,7 @@ fn slow_partition(sizing: &Sizing, finding: Finding, by: &str) -> Trial {
 }
 
 /// How two records of one `by` get into different partitions, by the clients' own hashes.
-fn goes_apart(sizing: &Sizing, by: &str) -> Option<(Knob, String)> {
+fn goes_apart(sizing: &Hop, by: &str) -> Option<(Knob, String)> {
     let partitions = u32::from(sizing.design.topic.partitions);
     let Some(key) = sizing.key() else {
         return (partitions > 1)

@@ -6,10 +6,10 @@ use crate::command::{Acks, BROKERS_MOST};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::Design;
 use crate::design::placement::{Hit, Outage};
-use crate::design::sizing::{Features, Sizing};
+use crate::design::sizing::{Features, Hop};
 use crate::words::count;
 
-pub(super) fn available(sizing: &Sizing, features: &Features, outage: Outage) -> Finding {
+pub(super) fn available(sizing: &Hop, features: &Features, outage: Outage) -> Finding {
     let design = &sizing.design;
     let Some(hit) = sizing.placement.worst(design, outage).filter(|hit| hit.replicas.len() <= BROKERS_MOST) else {
         return Finding::unknown(&format!("The lab can only play partitions with up to {BROKERS_MOST} replicas."));

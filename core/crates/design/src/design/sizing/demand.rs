@@ -1,8 +1,9 @@
 //! How busy a group's busiest consumer is, in a consumer group or in a share group.
 
-use super::{Features, Sizing};
+use super::{Features, Hop};
 use crate::design::Group;
-use crate::design::units::{MILLION, scaled};
+use crate::design::rate::Rate;
+use crate::design::units::MILLION;
 use crate::words::{count, counted};
 
 /// The default of `group.share.partition.max.record.locks`.
@@ -13,18 +14,22 @@ const SHARE_MEMBERS_MAX: u64 = 200;
 /// The busiest consumer at the peak, in records a second.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Demand {
-    pub load: u64,
-    pub speed: u64,
+    pub load: Rate,
+    pub speed: Rate,
 }
 
 impl Demand {
     /// In millionths.
     pub(crate) fn utilisation(self) -> u64 {
-        scaled(self.load, MILLION, self.speed)
+        self.load.share_of(self.speed)
     }
 
-    pub(crate) fn lag_growth(self) -> u64 {
-        self.load.saturating_sub(self.speed)
+    pub(crate) fn lag_growth(self) -> Rate {
+        self.load.excess_over(self.speed)
+    }
+
+    pub(crate) fn falls_behind(self) -> bool {
+        self.utilisation() > MILLION
     }
 }
 
@@ -39,24 +44,24 @@ pub(crate) struct Spread {
     pub working: u64,
 }
 
-impl Sizing {
+impl Hop {
     pub(crate) fn demand(&self, group: &Group, features: &Features) -> Demand {
         let load = if features.is_share_group(group) { self.shared_load(group) } else { self.consumer_load(group) };
         Demand { load, speed: self.consumer_speed(group) }
     }
 
     /// Records a second for each of the group's consumers in the worst assignment, the busiest first.
-    pub(crate) fn member_loads(&self, group: &Group, features: &Features) -> Vec<u64> {
+    pub(crate) fn member_loads(&self, group: &Group, features: &Features) -> Vec<Rate> {
         let (mut shares, spread) = (self.shares.clone(), self.spread(group));
         shares.sort_unstable_by(|one, other| other.cmp(one));
         let is_shared = features.is_share_group(group);
         let members = if is_shared { spread.members as usize } else { group.consumers.max(1).into() };
         let mut loads: Vec<_> = if is_shared && spread.assigned > 1 {
-            let each = |share: &u64| vec![self.at_peak(*share) / spread.working; spread.working as usize];
+            let each = |share: &u64| vec![self.at_peak(*share).scaled(1, spread.working); spread.working as usize];
             let mut loads: Vec<_> = shares.iter().flat_map(each).collect();
             // Some consumers have two partitions, and whoever is free takes the next record.
-            let left_over: u64 = loads.split_off(members.min(loads.len())).iter().sum();
-            loads.into_iter().map(|load| load + left_over / spread.members).collect()
+            let left_over: Rate = loads.split_off(members.min(loads.len())).into_iter().sum();
+            loads.into_iter().map(|load| load + left_over.scaled(1, spread.members)).collect()
         } else {
             let (counts, mut shares) =
                 ((0..members).map(|it| (shares.len() + members - 1 - it) / members), shares.iter());
@@ -65,7 +70,7 @@ impl Sizing {
         let busiest = self.demand(group, features).load;
         loads.iter_mut().for_each(|load| *load = busiest.min(*load));
         loads[0] = busiest;
-        loads.resize(group.consumers.max(1).into(), 0);
+        loads.resize(group.consumers.max(1).into(), Rate::ZERO);
         loads
     }
 
@@ -77,7 +82,7 @@ impl Sizing {
 
     /// Whoever is free takes the next record, so a set of partitions loads its consumers evenly. In the worst
     /// assignment, the consumers that have two partitions have both among the fullest.
-    fn shared_load(&self, group: &Group) -> u64 {
+    fn shared_load(&self, group: &Group) -> Rate {
         let Spread { members, assigned, working } = self.spread(group);
         if assigned == 1 {
             return self.consumer_load(&Group { consumers: members as u16, ..group.clone() });
@@ -86,9 +91,9 @@ impl Sizing {
         shares.sort_unstable_by(|one, other| other.cmp(one));
         let loads = (2..=shares.len()).map(|partitions| {
             let assignments = partitions as u64 * assigned;
-            self.at_peak(shares[..partitions].iter().sum()).div_ceil(assignments - with_two.min(assignments / 2))
+            self.at_peak(shares[..partitions].iter().sum()).scaled(1, assignments - with_two.min(assignments / 2))
         });
-        loads.fold(self.at_peak(self.fullest()).div_ceil(working), u64::max)
+        loads.fold(self.at_peak(self.fullest()).scaled(1, working), Rate::max)
     }
 
     /// What limits a share group, in a sentence or two.

@@ -1,6 +1,6 @@
 //! Tiered storage and fetching from followers: what they do to a topic's disks, traffic and bill.
 
-use super::{Basis, ClusterLoad, Figure, Reading, STORE_CENTS, Sizing, transfer_cost};
+use super::{Basis, ClusterLoad, Figure, Hop, Reading, STORE_CENTS, transfer_cost};
 use crate::design::Group;
 use crate::design::units::{HOUR_MS, MILLION, bytes, dollars, scaled, time};
 
@@ -31,10 +31,14 @@ impl Features {
     }
 }
 
-impl Sizing {
+impl Hop {
     /// The size of one copy on the brokers; `None` if it grows without end.
     pub(super) fn local_bytes(&self, features: &Features) -> Option<u64> {
-        features.local_retention_ms.map(|ms| scaled(self.average_bytes(), ms, 1_000)).or_else(|| self.topic_bytes())
+        self.final_bytes(features).into_iter().chain(self.horizon_ms.map(|ms| self.bytes_in(ms))).min()
+    }
+
+    pub(super) fn final_bytes(&self, features: &Features) -> Option<u64> {
+        features.local_retention_ms.map(|ms| self.bytes_in(ms)).or_else(|| self.topic_bytes())
     }
 
     /// How many groups fetch in their own zone. A share group can't, because the leader holds its locks.
@@ -43,7 +47,7 @@ impl Sizing {
     }
 
     /// The first of these replicas in each zone that has one.
-    pub(super) fn one_per_zone(&self, replicas: impl Iterator<Item = usize>) -> Vec<usize> {
+    pub(crate) fn one_per_zone(&self, replicas: impl Iterator<Item = usize>) -> Vec<usize> {
         let (brokers, mut chosen) = (&self.design.cluster.brokers, Vec::<usize>::new());
         for replica in replicas {
             if chosen.iter().all(|other| brokers[*other].zone != brokers[replica].zone) {
@@ -67,7 +71,7 @@ impl Sizing {
 impl ClusterLoad<'_> {
     /// One copy of each tiered topic; `None` if there is no such topic.
     pub(crate) fn remote_bytes(self) -> Option<u64> {
-        let forever = |topic: &Sizing| scaled(topic.average_bytes(), FOREVER_YEARS * 365 * 24 * HOUR_MS, 1_000);
+        let forever = |topic: &Hop| scaled(topic.average_bytes(), FOREVER_YEARS * 365 * 24 * HOUR_MS, 1_000);
         let tiered = self.each().filter(|(_, features)| features.local_retention_ms.is_some());
         tiered.map(|(topic, _)| topic.topic_bytes().unwrap_or_else(|| forever(topic))).reduce(u64::saturating_add)
     }
@@ -91,7 +95,7 @@ impl ClusterLoad<'_> {
         let growth = self.per_broker(None, |topic, features, burden| {
             features.local_retention_ms.map_or(0, |_| scaled(topic.average_bytes(), burden.holds, MILLION))
         });
-        let free = self.disks().into_iter().map(|used| self.cluster.size.disk_bytes().saturating_sub(used));
+        let free = self.disks().into_iter().map(|used| self.disk_size().saturating_sub(used));
         free.zip(growth).map(|(free, growth)| scaled(free, 1_000, growth)).min().unwrap_or(0)
     }
 

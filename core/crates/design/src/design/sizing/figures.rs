@@ -1,6 +1,6 @@
 //! The numbers under the canvas, each with its calculation in words.
 
-use super::{CONSUMER_PRICE, ClusterLoad, Demand, Features, Sizing, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
+use super::{CONSUMER_PRICE, ClusterLoad, Demand, Features, Hop, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
 use crate::command::Acks;
 use crate::design::model::Group;
 use crate::design::units::{MILLION, bytes, decimal, dollars, percent, scaled, time};
@@ -47,7 +47,7 @@ impl Reading {
     }
 }
 
-impl Sizing {
+impl Hop {
     /// Always the same ones in the same order, for one set of groups.
     #[must_use]
     pub fn figures(&self) -> Vec<Figure> {
@@ -111,10 +111,11 @@ impl Sizing {
     }
 
     fn disk_figure(&self, features: &Features) -> Figure {
-        let (topic, disk) = (&self.design.topic, self.design.cluster.size.disk_bytes());
+        let (topic, load) = (&self.design.topic, self.load_with(features));
         let holds = percent(self.burdens(None, features).iter().map(|burden| burden.holds).max().unwrap_or(0));
         let retained = u64::try_from(topic.retention_ms).ok().filter(|_| topic.cleanup.deletes());
-        let retained = features.local_retention_ms.or(retained);
+        let is_growing = self.local_bytes(features) != self.final_bytes(features);
+        let retained = self.horizon_ms.filter(|_| is_growing).or(features.local_retention_ms).or(retained);
         let part = if features.local_retention_ms.is_some() { "the topic's local part" } else { "the topic" };
         let retained = retained.map(|ms| format!("{}/s on average \u{d7} {}", bytes(self.average_bytes()), time(ms)));
         let compacted = self.key().and_then(|key| key.values).filter(|_| topic.cleanup.compacts()).map(|values| {
@@ -122,9 +123,9 @@ impl Sizing {
             format!("{keys} \u{d7} {each} \u{d7} 2, since the cleaner waits until half the log is new")
         });
         let sum = retained.into_iter().chain(compacted).collect::<Vec<_>>().join(", or at most ");
-        let (normal, how) = match self.load_with(features).disk_bytes().zip(self.local_bytes(features).map(bytes)) {
+        let (normal, how) = match load.disk_bytes().zip(self.local_bytes(features).map(bytes)) {
             Some((used, copy)) => (
-                disk_reading(used, disk),
+                disk_reading(used, load),
                 format!(
                     "One copy of {part} is {copy}: {sum}. The fullest broker has {holds} of that, plus a 1 GiB \
                      segment for each replica. Kafka doesn't make new copies when a broker is down."
@@ -166,22 +167,21 @@ impl Sizing {
     pub(crate) fn lag_figure(&self, group: &Group, features: &Features, demand: Demand) -> Figure {
         let is_shared = features.is_share_group(group);
         let (load, speed, growth) = (demand.load, demand.speed, demand.lag_growth());
-        let normal = match growth {
-            0 => Reading::fine(format!("{} busy", percent(scaled(load, MILLION, speed)))),
-            _ => Reading::bad(format!("lag grows by {}/s", counted(growth))),
+        let normal = match demand.falls_behind() {
+            false => Reading::fine(format!("{} busy", percent(demand.utilisation()))),
+            true => Reading::bad(format!("lag grows by {}", growth.label())),
         };
         let degraded = match self.failover_ms().filter(|_| self.brokers_to_spare() > 0) {
-            Some(ms) if growth > 0 => {
-                Some(Reading::bad(format!("plus a backlog of {}", counted(scaled(load, ms, 1_000)))))
+            Some(ms) if demand.falls_behind() => {
+                Some(Reading::bad(format!("plus a backlog of {}", counted(load.scaled(ms, 1_000).rounded()))))
             }
-            Some(ms) => Some(Reading::fine(format!("a backlog of {}", counted(scaled(load, ms, 1_000))))),
+            Some(ms) => Some(Reading::fine(format!("a backlog of {}", counted(load.scaled(ms, 1_000).rounded())))),
             None => Some(Reading::bad("stalls")),
         };
         let reads = match is_shared {
             true => self.spread_in_words(group),
             false => format!("It reads {}.", count(self.partitions_each(group), "partition")),
         };
-        let (load, speed) = (counted(load), counted(speed));
         let (upsert, transaction) = (100 - UPSERT_SPEED, 100 - TRANSACTION_SPEED);
         Figure {
             name: format!("Busiest consumer: {}", group.name),
@@ -211,10 +211,10 @@ impl Sizing {
             Some(_) => "Every record has a different key, so they spread evenly.".to_owned(),
             None => "Without a key, producers fill the partitions evenly over time.".to_owned(),
         };
-        let (share, peak) = (percent(self.fullest()), counted(self.workload.peak_rate()));
+        let (share, peak) = (percent(self.fullest()), self.peak);
         Figure {
             name: "Busiest partition".to_owned(),
-            normal: Reading::fine(format!("{}/s, {share}", counted(self.at_peak(self.fullest())))),
+            normal: Reading::fine(format!("{}, {share}", self.at_peak(self.fullest()).label())),
             degraded: None,
             how: format!("{spread} The busiest partition gets {share} of {peak} records a second at the peak."),
             basis: Basis::Run { within: "1% of the records sent" },
@@ -268,8 +268,9 @@ impl Sizing {
     }
 }
 
-fn disk_reading(used: u64, limit: u64) -> Reading {
-    Reading { says: format!("{} of {}", bytes(used), bytes(limit)), is_bad: used > limit }
+fn disk_reading(used: u64, load: ClusterLoad<'_>) -> Reading {
+    let (limit, full) = (load.disk_size(), load.time_to_fill().map(|it| format!(", {it}")).unwrap_or_default());
+    Reading { says: format!("{} of {}{full}", bytes(used), bytes(limit)), is_bad: used > limit }
 }
 
 fn network_reading(used: u64, limit: u64) -> Reading {
@@ -282,17 +283,17 @@ impl ClusterLoad<'_> {
     pub(crate) fn figures(self, groups: Vec<Figure>) -> Vec<Figure> {
         let mut figures = vec![self.cost_figure()];
         let size = self.cluster.size;
-        let total = |figure: fn(&Sizing, &Features) -> Figure, normal, degraded| {
+        let total = |figure: fn(&Hop, &Features) -> Figure, normal, degraded| {
             let parts =
                 self.each().map(|(it, uses)| format!(" Topic {}: {}", it.design.topic.name, figure(it, uses).how));
             let how = format!("The topics are added up on each broker.{}", parts.collect::<String>());
             Some(Figure { normal, degraded, how, ..figure(self.topics.first()?, Features::NONE) })
         };
-        let disk = self.disk_bytes().map_or(Reading::bad("keeps growing"), |it| disk_reading(it, size.disk_bytes()));
+        let disk = self.disk_bytes().map_or(Reading::bad("keeps growing"), |it| disk_reading(it, self));
         let [normal, degraded] =
             [self.network(), self.network_degraded()].map(|it| network_reading(it, size.network()));
-        figures.extend(total(Sizing::disk_figure, disk, None));
-        figures.extend(total(Sizing::network_figure, normal, Some(degraded)));
+        figures.extend(total(Hop::disk_figure, disk, None));
+        figures.extend(total(Hop::network_figure, normal, Some(degraded)));
         figures.extend(groups);
         for (topic, features) in self.each() {
             let [available, copies, ..] = topic.guarantees(features);
@@ -316,7 +317,7 @@ impl ClusterLoad<'_> {
         let more: String =
             more.iter().filter_map(|(adds, cost)| Some(format!(" {adds} {}.", dollars((*cost)?)))).collect();
         let clients = if self.bills_reads { "producers" } else { "clients" };
-        let (machines, each) = (count(cluster.brokers.len(), "broker"), dollars(cluster.size.price()));
+        let (machines, each) = (count(cluster.brokers.len(), "broker"), dollars(self.broker_price()));
         Figure {
             name: "Monthly cost".to_owned(),
             normal: Reading::fine(dollars(self.cost())),

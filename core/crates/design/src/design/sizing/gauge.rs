@@ -1,6 +1,6 @@
 //! A calculated figure in parts, against the limit that a promise sets.
 
-use super::{ClusterLoad, Sizing};
+use super::{ClusterLoad, Hop};
 use crate::design::units::{dollars, time};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,15 +21,15 @@ impl Gauge {
     }
 
     /// One write to each of these topics, after `queued_ms` in an outbox.
-    pub(crate) fn latency(topics: &[&Sizing], queued_ms: u64, limit_ms: u32) -> Gauge {
-        let sum = |part: fn(&Sizing, u8) -> u64| -> u64 {
+    pub(crate) fn latency(topics: &[&Hop], queued_ms: u64, limit_ms: u32) -> Gauge {
+        let sum = |part: fn(&Hop, u8) -> u64| -> u64 {
             topics.iter().map(|it| part(it, it.design.topic.replication_factor)).sum()
         };
         let replicates = topics.iter().any(|it| it.hops(it.design.topic.replication_factor) > 2);
         let parts = vec![
             ("batch", sum(|topic, _| topic.batch_wait_ms())),
-            ("queue", queued_ms + sum(Sizing::queue_ms)),
-            (if replicates { "replication" } else { "round trip" }, sum(Sizing::round_trip_ms)),
+            ("queue", queued_ms + sum(Hop::queue_ms)),
+            (if replicates { "replication" } else { "round trip" }, sum(Hop::round_trip_ms)),
         ];
         Gauge { name: "Write latency", parts, limit: limit_ms.into(), is_money: false }
     }

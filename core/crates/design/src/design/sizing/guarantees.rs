@@ -1,13 +1,13 @@
 //! What a design survives, where it stops, order and duplicates: at once, by Kafka's rules. Attacks find out the same
 //! by trying, and a test compares the two.
 
-use super::{Basis, Features, Figure, Reading, Sizing};
+use super::{Basis, Features, Figure, Hop, Reading};
 use crate::command::Acks;
 use crate::design::model::{Commit, Group, Partitioner};
 use crate::design::placement::Outage;
 use crate::words::count;
 
-impl Sizing {
+impl Hop {
     /// The fewest copies that a record has when its producer takes it as sent.
     #[must_use]
     pub fn copies_at_least(&self) -> u8 {
@@ -65,7 +65,7 @@ impl Sizing {
         }
     }
 
-    fn order(&self, features: &Features) -> String {
+    pub(crate) fn order(&self, features: &Features) -> String {
         let topic = &self.design.topic;
         match self.key().filter(|key| key.values.is_some()) {
             _ if !features.share_groups.is_empty() => "none in a share group".to_owned(),
@@ -125,7 +125,7 @@ impl Sizing {
                 format!(
                     "Each partition has {copies} and needs {needed} in sync. With fewer, acks=all is refused and \
                      consumers get nothing new. The controllers are assumed to keep their majority. Commits and \
-                     transactions use internal topics, which can't spare more than one broker."
+                     transactions use internal topics, whose copies this figure leaves out."
                 ),
             ),
             figure(

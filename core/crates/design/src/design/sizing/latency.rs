@@ -1,10 +1,10 @@
 //! How long a write takes: in its batch, behind earlier requests, and on the network.
 
-use super::Sizing;
+use super::Hop;
 use crate::command::Acks;
 use crate::design::units::{MILLION, scaled};
 
-impl Sizing {
+impl Hop {
     /// A rule of thumb for one message, one way.
     #[must_use]
     pub fn hop_ms(&self) -> u64 {

@@ -8,6 +8,8 @@ mod gauge;
 mod guarantees;
 mod latency;
 
+use crate::design::rate::Rate;
+use std::collections::BTreeMap;
 use std::collections::BinaryHeap;
 
 pub(crate) use cluster::ClusterLoad;
@@ -31,6 +33,8 @@ const CONSUMER_PRICE: u64 = 20;
 const TRANSFER_CENTS: u64 = 2;
 /// Cents a month for a gigabyte in the remote store.
 const STORE_CENTS: u64 = 2;
+/// Dollars a month for a terabyte of disk, more or less than a broker comes with.
+const TERABYTE_PRICE: u64 = 50;
 const MONTH_SECONDS: u64 = 30 * 86_400;
 /// Rules of thumb: how much of its speed a consumer keeps, in percent.
 const UPSERT_SPEED: u64 = 80;
@@ -38,14 +42,23 @@ const TRANSACTION_SPEED: u64 = 90;
 /// A producer pads its estimate of a batch's compressed size to this percentage.
 const COMPRESSION_ESTIMATE_PERCENT: u64 = 105;
 
-/// A design under a workload.
+/// One topic with its writers and readers, under their load.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sizing {
+pub struct Hop {
     pub design: Design,
+    /// Its rates are rounded, which only does for the size of a batch.
     pub workload: Workload,
     pub placement: Placement,
     /// Each partition's share of the records.
     pub shares: Vec<u64>,
+    pub(crate) average: Rate,
+    pub(crate) peak: Rate,
+    /// Of one consumer, by group. The workload has those that are missing.
+    pub(crate) speeds: BTreeMap<String, Rate>,
+    /// Bytes on each broker.
+    pub(crate) disk_size: u64,
+    /// A log that is still growing by then is sized as of then. Without this, it never fits.
+    pub(crate) horizon_ms: Option<u64>,
 }
 
 /// What one broker has of the topic.
@@ -63,14 +76,14 @@ fn transfer_cost(bytes: u64) -> u64 {
     scaled(bytes, MONTH_SECONDS * TRANSFER_CENTS, 100 * 1_000 * MILLION)
 }
 
-impl Sizing {
+impl Hop {
     #[must_use]
-    pub fn new(design: Design, workload: Workload) -> Sizing {
-        Sizing::reusing(design, workload, &[])
+    pub fn new(design: Design, workload: Workload) -> Hop {
+        Hop::reusing(design, workload, &[])
     }
 
     /// Hashing the keys and placing the replicas are slow, so their results are taken from `known` where they fit.
-    pub(crate) fn reusing(design: Design, workload: Workload, known: &[&Sizing]) -> Sizing {
+    pub(crate) fn reusing(design: Design, workload: Workload, known: &[&Hop]) -> Hop {
         let key = design.producer.key.as_deref().and_then(|name| workload.key(name));
         let same_size = || known.iter().filter(|it| it.design.topic.partitions == design.topic.partitions);
         let shares = same_size().find(|it| key.is_some() && it.key() == key).map(|it| it.shares.clone());
@@ -81,7 +94,13 @@ impl Sizing {
         let shape = |it: &Design| (it.topic.replication_factor, it.topic.assignment.clone(), it.cluster.clone());
         let placed = same_size().find(|it| shape(&it.design) == shape(&design));
         let placement = placed.map_or_else(|| Placement::of(&design), |it| it.placement.clone());
-        Sizing { design, workload, placement, shares }
+        Hop::placed(design, workload, placement, shares)
+    }
+
+    pub(crate) fn placed(design: Design, workload: Workload, placement: Placement, shares: Vec<u64>) -> Hop {
+        let (average, peak) = (Rate::per_second(workload.rate), Rate::per_second(workload.peak_rate()));
+        let disk_size = design.cluster.size.disk_bytes();
+        Hop { design, workload, placement, shares, average, peak, speeds: BTreeMap::new(), disk_size, horizon_ms: None }
     }
 
     /// A cluster with only this topic.
@@ -91,6 +110,7 @@ impl Sizing {
             topics: std::slice::from_ref(self),
             features: &[],
             bills_reads: false,
+            retry_readers: 0,
         }
     }
 
@@ -154,11 +174,16 @@ impl Sizing {
 
     /// Bytes a second that the producers write, on average.
     pub(super) fn average_bytes(&self) -> u64 {
-        u64::from(self.workload.rate) * self.stored_bytes()
+        self.average.times(self.stored_bytes())
+    }
+
+    /// What they write in this time.
+    fn bytes_in(&self, ms: u64) -> u64 {
+        scaled(self.average.times(self.stored_bytes() * 1_000), ms, MILLION)
     }
 
     fn peak_bytes(&self) -> u64 {
-        self.workload.peak_rate() * self.stored_bytes()
+        self.peak.times(self.stored_bytes())
     }
 
     /// The size of one copy of the topic; none if it grows without end.
@@ -166,7 +191,7 @@ impl Sizing {
     pub fn topic_bytes(&self) -> Option<u64> {
         let topic = &self.design.topic;
         let retention_ms = u64::try_from(topic.retention_ms).ok().filter(|_| topic.cleanup.deletes());
-        let retained = retention_ms.map(|ms| scaled(self.average_bytes(), ms, 1_000)).filter(|bytes| *bytes < u64::MAX);
+        let retained = retention_ms.map(|ms| self.bytes_in(ms)).filter(|bytes| *bytes < u64::MAX);
         // By default the cleaner waits until half of the log is new.
         let values = self.key().and_then(|key| key.values).filter(|_| topic.cleanup.compacts());
         let compacted = values.map(|values| values.saturating_mul(2 * self.stored_bytes()));
@@ -243,15 +268,16 @@ impl Sizing {
 
     /// Records a second that one consumer of this group can process.
     #[must_use]
-    pub fn consumer_speed(&self, group: &Group) -> u64 {
-        self.speed_from(group, self.workload.reader(&group.name).rate)
+    pub(crate) fn consumer_speed(&self, group: &Group) -> Rate {
+        let given = || Rate::per_second(self.workload.reader(&group.name).rate);
+        self.speed_from(group, self.speeds.get(&group.name).copied().unwrap_or_else(given))
     }
 
     /// What upserts and transactions leave of this many records a second.
-    pub(crate) fn speed_from(&self, group: &Group, rate: u32) -> u64 {
+    pub(crate) fn speed_from(&self, group: &Group, rate: Rate) -> Rate {
         let upsert = if self.ignores_repeats(group) { UPSERT_SPEED } else { 100 };
         let transaction = if group.commit == Commit::InTransaction { TRANSACTION_SPEED } else { 100 };
-        scaled(rate.into(), upsert * transaction, 10_000).max(1)
+        rate.scaled(upsert * transaction, 10_000).max(Rate(1))
     }
 
     /// How many partitions the consumer with the most of them has.
@@ -262,7 +288,7 @@ impl Sizing {
     /// Records a second for its busiest consumer at the peak. Assignors count partitions and don't know their load, so
     /// one consumer may get all the fullest ones.
     #[must_use]
-    pub fn consumer_load(&self, group: &Group) -> u64 {
+    pub(crate) fn consumer_load(&self, group: &Group) -> Rate {
         let mut shares = BinaryHeap::from(self.shares.clone());
         let fullest = std::iter::from_fn(|| shares.pop()).take(self.partitions_each(group));
         self.at_peak(fullest.sum())
@@ -274,14 +300,8 @@ impl Sizing {
     }
 
     /// A share in records a second.
-    pub(crate) fn at_peak(&self, share: u64) -> u64 {
-        (self.workload.peak_rate() * share + MILLION / 2) / MILLION
-    }
-
-    /// By how many records a second that consumer falls behind.
-    #[must_use]
-    pub fn lag_growth(&self, group: &Group) -> u64 {
-        self.demand(group, Features::NONE).lag_growth()
+    pub(crate) fn at_peak(&self, share: u64) -> Rate {
+        self.peak.scaled(share, MILLION)
     }
 
     /// Dollars a month: for brokers, for consumers, and for replication between zones.

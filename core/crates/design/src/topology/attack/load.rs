@@ -7,9 +7,9 @@ use super::plan::{Plan, Task};
 use crate::design::attack::{self as hop, Failure, capacity};
 use crate::design::sizing::Demand;
 use crate::design::units::{MILLION, percent, scaled, time};
-use crate::design::{Knob, Part, Sizing};
+use crate::design::{Hop, Knob, Part};
 use crate::topology::{NodeId, Setting};
-use crate::words::{count, counted};
+use crate::words::count;
 
 impl Plan<'_> {
     /// Every group that doesn't keep up, the busiest first, or else only the busiest.
@@ -37,8 +37,8 @@ impl Plan<'_> {
         let retried = system.topology.retry_topic(node).filter(|_| mode.deferrals > 0);
         let (behind, growth) = match retried.and_then(|it| system.hop(it.topic()?)) {
             Some(hop) => {
-                let records = count(hop.workload.peak_rate(), "record");
-                ("in its retry topic", format!(" At the peak, that backlog grows by up to {records} a second."))
+                let records = hop.peak;
+                ("in its retry topic", format!(" At the peak, that backlog grows by up to {records} records a second."))
             }
             None => ("behind it", String::new()),
         };
@@ -57,8 +57,8 @@ impl Plan<'_> {
         let (system, topology, node) = (self.system, &self.system.topology, NodeId::Worker(worker));
         let (demand, unhindered, name) =
             (system.demand(worker)?, system.demand_without_failures(worker)?, system.name(node));
-        let [load, speed, most] = [demand.load, demand.speed, unhindered.speed].map(counted);
-        let is_held_up = demand.lag_growth() > 0 && unhindered.lag_growth() == 0;
+        let [load, speed, most] = [demand.load, demand.speed, unhindered.speed];
+        let is_held_up = demand.falls_behind() && !unhindered.falls_behind();
         let (topic, inputs) = (topology.input(node)?.topic()?, topology.inputs(node).count());
         let lagging = |knob, says| {
             hop::Finding::broken(Failure::Lagging(0), Part::Group(0), knob, says).measured(
@@ -107,16 +107,16 @@ impl Plan<'_> {
         let says = format!(
             "At the peak, a consumer in {} gets {} records a second from {}, and can process {}.",
             system.name(node),
-            counted(demand.load),
+            demand.load,
             count(inputs.len(), "topic"),
-            counted(demand.speed)
+            demand.speed
         );
-        let fullest = |hop: &Sizing| hop.at_peak(hop.fullest());
+        let fullest = |hop: &Hop| hop.at_peak(hop.fullest());
         let least = Demand { load: inputs.iter().map(|(_, hop)| fullest(hop)).sum(), ..demand };
         let &(topic, hop) = inputs.iter().rev().max_by_key(|(_, hop)| fullest(hop))?;
         let found = match hop.key().filter(|key| hop.at_peak(key.hottest()) > demand.speed) {
-            _ if demand.lag_growth() == 0 => capacity::calculated(&says),
-            _ if least.lag_growth() == 0 => {
+            _ if !demand.falls_behind() => capacity::calculated(&says),
+            _ if !least.falls_behind() => {
                 let found = hop::Finding::broken(Failure::Lagging(0), Part::Group(0), Knob::Consumers, says);
                 found.measured(capacity::BUSIEST_LOAD, demand.utilisation(), percent)
             }
@@ -138,10 +138,10 @@ impl Plan<'_> {
 
     fn retry_traffic(&self, worker: usize) -> Option<Finding> {
         let (system, node) = (self.system, NodeId::Worker(worker));
-        let demand = system.retry_load(worker).map(|it| it.busiest()).filter(|it| it.lag_growth() > 0)?;
+        let demand = system.retry_load(worker).map(|it| it.busiest()).filter(|it| it.falls_behind())?;
         let topic = system.topology.retry_topic(node)?;
         let is_blocked = system.topology.failure_modes(node, &system.context).iter().any(|it| it.blocks);
-        let [load, speed] = [demand.load, demand.speed].map(counted);
+        let [load, speed] = [demand.load, demand.speed];
         let why = if is_blocked { " It crashes on each record that has used up its attempts." } else { "" };
         let says = format!(
             "A consumer of {} gets {load} records a second, but can only process {speed}.{why}",
@@ -168,13 +168,17 @@ impl Plan<'_> {
             false => (worker.group.max_poll_interval_ms, "it loses its partitions"),
         };
         let waiting_ms = if worker.sharing.is_enabled { retrying_ms } else { retrying_ms.max(delay_ms) };
-        let poll_ms = scaled(records, 1_000, system.demand_without_failures(index)?.speed) + waiting_ms;
+        let poll_ms = system.demand_without_failures(index)?.speed.duration_us(records) / 1_000 + waiting_ms;
         let waiting =
             if waiting_ms > 0 { format!(", with {} of waiting to retry", time(waiting_ms)) } else { String::new() };
+        let retriers = system.retry_group(index).filter(|_| waiting_ms > retrying_ms);
+        let pause =
+            if retriers.is_some() { " The lab's consumers wait without pause(), so they can't poll." } else { "" };
         let says = format!(
-            "A full poll of {} takes a consumer in {} {}{waiting}. After {}, {consequence} and the work starts over.",
+            "A full poll of {} takes a consumer in {} {}{waiting}. After {}, {consequence} and the work starts \
+             over.{pause}",
             count(records, "record"),
-            system.name(node),
+            retriers.map_or_else(|| system.name(node), |group| group.name),
             time(poll_ms),
             time(limit_ms.into())
         );

@@ -10,6 +10,7 @@ mod finding;
 mod join;
 mod load;
 mod order;
+mod outage;
 mod overload;
 mod plan;
 mod replay;
@@ -158,16 +159,24 @@ impl Attack {
         let is_shared = self.system.features.iter().any(|it| !it.share_groups.is_empty());
         let limit = if is_shared { " A share group gives up on a record that reaches its delivery limit." } else { "" };
         let bad = bad + limit;
+        // In one's own design, the topics are attacked too.
+        let caveat = |says| if self.system.context.is_open() { "" } else { says };
         let held = match &self.check {
             Check::Ordered { by } => format!(
                 "Each {by}'s records first arrived in order, even when a request failed or a partition was read late. \
                  A crash can still repeat some, and idempotence can't protect a producer's very first batch."
             ),
             Check::ExactlyOnce { .. } => {
-                format!("{crashes} Each record took effect once.{bad} This assumes that the topics lose nothing.")
+                format!(
+                    "{crashes} Each record took effect once.{bad}{}",
+                    caveat(" This assumes that the topics lose nothing.")
+                )
             }
             _ => {
-                format!("{crashes} No record was skipped.{bad} This only covers records that the topics get and keep.")
+                format!(
+                    "{crashes} No record was skipped.{bad}{}",
+                    caveat(" This only covers records that the topics get and keep.")
+                )
             }
         };
         let (runs, states) = (count(trials().count(), "run"), count(self.events, "state"));

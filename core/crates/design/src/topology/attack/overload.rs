@@ -71,7 +71,7 @@ impl Overload {
         let weight = |route: &Vec<NodeId>| {
             let has_bad =
                 self.cause == Cause::BadRecords && topology.along(&[route]).meets_bad_records(node, &system.context);
-            (has_bad, route[route.len() - 2].topic().and_then(|it| system.hop(it)).map(|it| it.workload.peak_rate()))
+            (has_bad, route[route.len() - 2].topic().and_then(|it| system.hop(it)).map(|it| it.peak))
         };
         Some([routes.max_by_key(weight)?, vec![topology.output(node)?]].concat())
     }
@@ -82,7 +82,7 @@ impl Overload {
         let (input, mut topology) = (route[route.len() - 3], system.topology.along(&[&route]).scaled_down(1, 1, 1));
         topology.sources.iter_mut().for_each(|it| it.producer.partitioner = Partitioner::Murmur2);
         topology.match_keys_before(node, &system.context);
-        let active: Vec<_> = load.members.iter().filter(|it| **it > 0).collect();
+        let active: Vec<_> = load.members.iter().filter(|it| it.0 > 0).collect();
         let members = if self.is_held_up() { 1 } else { load.members.len().min(MEMBERS_MAX) };
         let has_idle = active.len() < load.members.len() && members > 1;
         let partitions = active.len().min(members - usize::from(has_idle)).max(1) as u16;
@@ -93,13 +93,13 @@ impl Overload {
         topology.workers[self.worker].group.consumers = members as u16;
         let name = topology.hop(input.topic()?).producer.key;
         let key = topology.keys(&system.context).iter().position(|it| Some(&it.name) == name.as_ref());
-        let is_skewed = key.is_some() && load.lag_growth() > 0 && active.last().is_some_and(|it| **it <= load.speed);
+        let is_skewed = key.is_some() && load.falls_behind() && active.last().is_some_and(|it| **it <= load.speed);
         let pattern = match partitions {
             2 if is_skewed => vec![0, 0, 0, 1],
             3 if is_skewed => vec![0, 0, 1, 0, 0, 2],
             _ => (0..partitions.into()).collect(),
         };
-        let busy = if load.lag_growth() > 0 && !self.is_held_up() { OVERLOADED } else { COPING };
+        let busy = if load.falls_behind() && !self.is_held_up() { OVERLOADED } else { COPING };
         let interval_ms = if self.is_held_up() { INTERVAL_MS / 2 } else { INTERVAL_MS };
         let arrivals = pattern.iter().filter(|it| **it == 0).count() * topology.inputs(node).count();
         let work_ms = scaled(u64::from(interval_ms) * pattern.len() as u64, busy, MILLION * arrivals as u64);

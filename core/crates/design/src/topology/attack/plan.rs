@@ -5,10 +5,13 @@ use super::fault::Fault;
 use super::finding::{HopRun, Run};
 use super::join::JoinFault;
 use super::trial::{Harm, Trial, TrialResult};
+use crate::application::WriteMode;
 use crate::command::Acks;
+use crate::design::Outage;
 use crate::design::attack::{self as hop, Failure, aging, capacity};
 use crate::design::units::{dollars, time};
-use crate::design::{Check, Commit, Knob, Outcome, Part, Sizing, Verdict};
+use crate::design::{Check, Commit, Hop, Knob, Outcome, Part, Verdict};
+use crate::topology::Parameter;
 use crate::topology::route::ROUTES_MAX;
 use crate::topology::{NodeId, NodeKind, Setting, System};
 
@@ -27,7 +30,7 @@ pub(super) struct HopTask {
     writer: NodeId,
     /// The one group that `sizing` has.
     reader: Option<usize>,
-    sizing: Sizing,
+    sizing: Hop,
     check: Check,
 }
 
@@ -87,8 +90,9 @@ impl Plan<'_> {
             };
             topology.inputs(end).filter_map(task).collect()
         };
-        Some(match *check {
-            Check::Durable { .. } | Check::Available { .. } | Check::StoredOnce => on_each(&|_| true),
+        let mut tasks = match *check {
+            Check::Durable { .. } | Check::StoredOnce => on_each(&|_| true),
+            Check::Available { down } => on_each(&|_| true).into_iter().chain(self.cluster_outage(down)).collect(),
             Check::Replay { .. } => on_each(&|topic| topology.readers(topic).next().is_some() || is_main(topic)),
             // A topic that only feeds processors may expire, as long as it passes everything on.
             Check::Rebuild { .. } => on_each(&|topic| {
@@ -121,7 +125,14 @@ impl Plan<'_> {
                 let excess = dollars(system.load().cost().saturating_sub(limit.into()));
                 vec![self.of_cluster(capacity::budget(system.load(), limit), &format!("{excess} over budget"))]
             }
-        })
+        };
+        if system.context.is_open()
+            && matches!(check, Check::Replay { .. } | Check::Rebuild { .. } | Check::Deletes { .. })
+        {
+            let writes = system.hops().filter(|(topic, _)| is_main(*topic)).flat_map(|(topic, _)| self.writers(topic));
+            tasks.extend(writes.filter_map(|it| self.hop(it, None, Check::Durable { failures: 1 })));
+        }
+        Some(tasks)
     }
 
     pub(super) fn destinations(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -163,7 +174,7 @@ impl Plan<'_> {
     }
 
     /// A hop with one of its writers, and no group but this one.
-    pub(super) fn narrowed(&self, (topic, writer): (usize, NodeId), reader: Option<usize>) -> Option<Sizing> {
+    pub(super) fn narrowed(&self, (topic, writer): (usize, NodeId), reader: Option<usize>) -> Option<Hop> {
         let mut sizing = self.system.written_by(topic, writer)?;
         sizing
             .design
@@ -219,6 +230,10 @@ impl Plan<'_> {
             let first = good().find(|it| it[0] == route[0]).filter(|first| *first != route);
             tasks.extend(first.map(|first| trial(first, Fault::SecondRoute(route.clone()), breaks)));
         }
+        tasks.extend(good().filter_map(|route| self.repeated_changes(route)));
+        // A join only promises that partners meet.
+        let includes_broker_loss =
+            self.system.context.is_open() && routes.iter().flatten().any(|it| matches!(it, NodeId::Destination(_)));
         let is_passed = |node| routes.iter().flatten().any(|it| *it == node);
         for (topic, hop) in self.system.hops() {
             let node = NodeId::Topic(topic);
@@ -229,7 +244,14 @@ impl Plan<'_> {
             if hop.design.topic.cleanup.compacts() || aging::expires(hop, 1) {
                 tasks.extend(self.hop((topic, writer), None, Check::Replay { hours: 1 }));
             }
-            let careless = writers.filter(|it| is_exact && topology.writer(*it).acks == Acks::None);
+            let writers: Vec<_> = writers.collect();
+            if includes_broker_loss {
+                tasks.extend(
+                    writers.iter().filter_map(|it| self.hop((topic, *it), None, Check::Durable { failures: 1 })),
+                );
+                tasks.extend(self.hop((topic, writer), None, Check::Available { down: Outage::Broker }));
+            }
+            let careless = writers.into_iter().filter(|it| is_exact && topology.writer(*it).acks == Acks::None);
             tasks.extend(careless.filter_map(|it| self.hop((topic, it), None, Check::Durable { failures: 1 })));
         }
         let is_atomic = |node: &NodeId| {
@@ -239,6 +261,24 @@ impl Plan<'_> {
         };
         tasks.extend((is_exact && routes.iter().flatten().any(is_atomic)).then_some(Task::Transactions));
         tasks
+    }
+
+    /// A connector's repeats are new records to Kafka, so only the destination can tell.
+    fn repeated_changes(&self, route: &[NodeId]) -> Option<Task> {
+        let (system, &[source, .., worker, end]) = (self.system, route) else { return None };
+        let repeats = system.topology.write_mode(worker.worker()?, &system.context) != WriteMode::Upsert;
+        let says = format!(
+            "After a crash, {} resumes from the position that it last saved, and sends the later changes again.",
+            system.name(source)
+        );
+        let setting = if system.kind(end) == NodeKind::Service {
+            Setting::Parameter(Parameter::IdempotencyKey)
+        } else {
+            Setting::Write
+        };
+        let found =
+            system.broken(Failure::Duplicated, (end, Some(setting)), says).pinned(end, "a change arrives twice");
+        (repeats && system.topology.captures_changes(source, &system.context)).then(|| found.into())
     }
 
     fn rekeyed_tombstones(&self) -> Option<Task> {

@@ -1,6 +1,6 @@
 //! How a topic's writer picks a partition.
 
-use crate::design::{Key, Sizing};
+use crate::design::{Hop, Key};
 use crate::rules::librdkafka_partition::librdkafka_partition;
 use crate::rules::partition_for_key::partition_for_key;
 use crate::topology::miniature::Record;
@@ -16,7 +16,7 @@ pub(super) struct Routing {
 }
 
 impl Routing {
-    pub(super) fn of(hop: &Sizing) -> Routing {
+    pub(super) fn of(hop: &Hop) -> Routing {
         Routing {
             key: hop.design.producer.key.clone(),
             partitions: hop.design.topic.partitions.min(PARTITIONS_MAX),

@@ -23,12 +23,41 @@ impl System {
                 _ => ConfigFile { name: format!("create-topic-{}.sh", hop.design.topic.name), ..file },
             }
         });
-        let workers = (0..self.topology.workers.len())
-            .flat_map(|it| [self.share_group_script(it), self.consumer_file(it), self.producer_file(it)]);
+        let workers = (0..self.topology.workers.len()).flat_map(|it| {
+            [self.share_group_script(it), self.consumer_file(it), self.retry_file(it), self.producer_file(it)]
+        });
         let mut cluster = cluster_files(&self.topology.project(NodeId::Cluster));
-        cluster.iter_mut().filter(|file| file.name.starts_with("broker")).for_each(|file| self.enable_features(file));
+        cluster.iter_mut().filter(|file| file.name.starts_with("broker")).for_each(|file| {
+            self.enable_features(file);
+            self.place_controllers(file);
+        });
         let sources = self.topology.source_ids().filter_map(|it| self.source_files(it));
         topics.chain(cluster).chain(sources.flatten()).chain(workers.flatten()).collect()
+    }
+
+    fn place_controllers(&self, file: &mut ConfigFile) {
+        let sites = self
+            .topology
+            .controller_zones(&self.context)
+            .map(|it| it.map_or("a third site".into(), |zone| format!("zone {zone}")));
+        if self.context.is_open() {
+            file.comment(&format!("Run three controllers on machines of their own: {}.", sites.join(", ")));
+        }
+    }
+
+    fn retry_file(&self, index: usize) -> Option<ConfigFile> {
+        let (node, group, (hop, own)) = (NodeId::Worker(index), self.retry_group(index)?, self.reading(index)?);
+        let (topic, (delay_ms, _)) =
+            self.topology.retry_topic(node).zip(self.topology.retry_policy(node, &self.context))?;
+        let part = Part::Group(hop.design.group_named(&own.name)?);
+        let mut file = consumer(&hop.design, part, &group, hop.workload.reader(&own.name).sink);
+        file.in_code(&format!(
+            "subscribe to {}, and wait until each record is {} old",
+            self.topology.identifier(topic),
+            time(delay_ms)
+        ));
+        file.in_code(&format!("then try it once, and handle a failure as {} does", own.name));
+        Some(file)
     }
 
     fn source_files(&self, source: NodeId) -> Option<Vec<ConfigFile>> {
@@ -56,6 +85,9 @@ impl System {
         if source == NodeId::SOURCE && topology.saves_in().is_some() {
             file.in_code("save the row before the send. A crash in between loses the record");
         }
+        if topology.captures_changes(source, &self.context) {
+            file.comment("For a connector in Kafka Connect, put producer.override. before each producer setting.");
+        }
         let has_gateway = source == NodeId::SOURCE && topology.has_gateway(&self.context);
         Some([file].into_iter().chain(has_gateway.then(librdkafka)).collect())
     }
@@ -76,6 +108,12 @@ impl System {
             let topics: Vec<_> = topology.inputs(node).map(|it| topology.identifier(it)).collect();
             file.in_code(&format!("subscribe to {}", topics.join(" and ")));
         }
+        if topology.output(node).is_some_and(|it| topology.takes_idempotency_key(it, &self.context)) {
+            file.in_code("send the record's id as the idempotency key of every call, including its retries");
+        }
+        if self.context.is_open() && hop.design.topic.cleanup.compacts() {
+            file.in_code("a record replaces its key's earlier value, and a null value (a tombstone) deletes that key");
+        }
         if topology.is_join(node) {
             file.in_code("keep each key's latest record from both topics, and send a result when both have one");
             file.in_code("in onPartitionsAssigned(), rebuild those tables by reading up to the committed offsets");
@@ -86,17 +124,12 @@ impl System {
             );
             file.in_code("in onPartitionsAssigned(), seek() to the offsets in the database");
         }
-        if let Some((topic, (delay_ms, attempts))) =
-            topology.retry_topic(node).zip(topology.retry_policy(node, &self.context))
+        if let Some((topic, (_, attempts))) = topology.retry_topic(node).zip(topology.retry_policy(node, &self.context))
         {
             let (topic, failures) = (topology.identifier(topic), count(worker.retries + 1, "failure"));
             file.in_code(&format!(
                 "after {failures} of the same record, send it to {topic}, up to {}",
                 count(attempts, "time")
-            ));
-            file.in_code(&format!(
-                "read {topic} with another group.id, and wait until each record is {} old",
-                time(delay_ms)
             ));
         }
         if topology.meets_failures(node, &self.context) {

@@ -33,6 +33,10 @@ impl DecisionRecord<'_> {
             let _ =
                 writeln!(page, "- **{}:** {} {}", verdict.outcome.word(), plain(&promise.says), plain(&verdict.says));
         }
+        page += "\n## Figures\n\nThe prices are made up, and only good for comparing designs.\n\n";
+        for figure in self.system.figures() {
+            let _ = writeln!(page, "- {}: {}", plain(&figure.name), plain(&figure.normal.says));
+        }
         page += "\n## Trade-offs\n";
         for (question, answer) in self.answers {
             let answer = Some(answer.trim()).filter(|answer| !answer.is_empty()).unwrap_or("Not answered.");

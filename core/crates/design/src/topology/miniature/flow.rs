@@ -145,7 +145,8 @@ impl Trace {
         let node = |node| {
             let is_offline = self.partitions(world, node).any(|partition| partition.leader().is_none());
             let note = is_offline.then(|| "no leader".to_owned());
-            let (lanes, unmatched) = (self.lanes(world, node), self.unmatched(world, node));
+            let (mut lanes, unmatched) = (self.lanes(world, node), self.unmatched(world, node));
+            lanes.iter_mut().flat_map(|lane| &mut lane.records).for_each(|chip| self.mark_at(node, chip));
             NodeFlow { node, lanes, unmatched, is_down: is_offline || self.is_down(world, node), note }
         };
         let brokers = (1..).zip(&self.cast.brokers).map(|(id, index)| self.broker(world, BrokerId(id), *index));

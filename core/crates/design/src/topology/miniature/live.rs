@@ -42,7 +42,7 @@ impl System {
             // Commits and retries take time too.
             let retries = self.topology.meets_failures(NodeId::Worker(worker), &self.context);
             let most = if retries { MILLION * 7 / 10 } else { MILLION * 9 / 10 };
-            let busy = match demand.lag_growth() {
+            let busy = match demand.lag_growth().0 {
                 0 => demand.utilisation().min(most),
                 _ => demand.utilisation().clamp(OVERLOAD_MIN, 4 * MILLION),
             };
@@ -95,7 +95,7 @@ impl System {
         topology.workers.iter_mut().for_each(|it| it.group.max_poll_records = it.group.max_poll_records.min(10));
         // Few keys spread unevenly, so only a group that is meant to fall behind counts on all its consumers.
         let sharing = |worker| {
-            let lagging = self.demand(worker).filter(|demand| demand.lag_growth() > 0);
+            let lagging = self.demand(worker).filter(|demand| demand.falls_behind());
             lagging.map_or(1, |_| topology.workers[worker].group.consumers)
         };
         let pace = self.pace(|worker| u64::from(sharing(worker)) * u64::from(1_000 / PER_SECOND));

@@ -79,7 +79,7 @@ impl Miniature {
     }
 
     fn internal_replicas(&self) -> u8 {
-        self.topology.cluster.brokers.len().min(3) as u8
+        crate::design::configuration::internal_replicas(&self.topology.cluster)
     }
 
     fn start_cluster(&mut self) {
@@ -257,8 +257,11 @@ impl Miniature {
         let (topology, context, node) = (&self.topology, &self.context, NodeId::Worker(index));
         let (worker, output) = (&topology.workers[index], topology.output(node));
         let field = (2..=u8::MAX).zip(&self.keys).find(|(_, key)| Some(&key.name) == worker.producer.key.as_ref());
-        let database =
-            output.filter(|it| topology.kind(*it, context) == NodeKind::Database).and_then(|it| self.database(it));
+        let database = output
+            .filter(|it| {
+                topology.kind(*it, context) == NodeKind::Database || topology.takes_idempotency_key(*it, context)
+            })
+            .and_then(|it| self.database(it));
         let is_retrier = self.trace.cast.retriers.contains(&consumer);
         let other_topics: Vec<_> =
             topology.inputs(node).filter_map(|it| self.topic(it)).skip(1).filter(|_| !is_retrier).collect();

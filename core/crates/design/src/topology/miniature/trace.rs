@@ -26,6 +26,8 @@ pub(in crate::topology) struct Trace {
     pub owned: BTreeSet<(PartitionId, ConsumerIndex)>,
     /// How many calls to services have failed.
     pub failed_calls: usize,
+    /// The workers that made them, each with the record's number.
+    failed_at: BTreeSet<(NodeId, u32)>,
     /// The values seen so far of each key, such as `shop`.
     values: BTreeMap<String, Vec<String>>,
 }
@@ -81,7 +83,8 @@ impl Trace {
             Some(FeatureEvent::Tier(event)) => return self.tiering(partition, event),
             _ => {}
         }
-        let beat = self.writing(partition, &event.kind).or_else(|| self.reading(partition, &event.kind));
+        let mut beat = self.writing(partition, &event.kind).or_else(|| self.reading(partition, &event.kind));
+        beat.iter_mut().flat_map(|it| &mut it.moves).for_each(|(_, to, chip)| self.mark_at(*to, chip));
         beat.or_else(|| {
             Subject::Faults.says(self.fault(&event.kind).or_else(|| self.in_cluster(partition, &event.kind))?)
         })
@@ -247,19 +250,29 @@ impl Trace {
     }
 
     /// A record looks failed from its first failed call until its first successful one.
-    fn mark_call(&mut self, partition: PartitionId, event: &HandlerEvent) -> Option<()> {
+    fn mark_call(&mut self, partition: PartitionId, node: NodeId, event: &HandlerEvent) -> Option<()> {
         let (offset, from, to) = match *event {
             HandlerEvent::CallFailed { offset, .. } => (offset, Mark::Plain, Mark::Failed),
             HandlerEvent::Processed { offset, .. } => (offset, Mark::Failed, Mark::Plain),
             _ => return None,
         };
         self.failed_calls += usize::from(to == Mark::Failed);
-        self.chips.get_mut(&self.lineage.record_at(partition, offset)?).filter(|it| it.mark == from)?.mark = to;
-        Some(())
+        let chip = self.chips.get_mut(&self.lineage.record_at(partition, offset)?)?;
+        self.failed_at.extend((to == Mark::Failed).then_some((node, chip.number)));
+        (chip.mark == from && self.failed_at.contains(&(node, chip.number))).then(|| chip.mark = to)
+    }
+
+    /// A failed call only shows on the routes through the worker that made it.
+    pub(super) fn mark_at(&self, node: NodeId, chip: &mut Chip) {
+        let leads_to = |from, to| self.cast.topology.ancestors(to).contains(&from);
+        let mut workers = self.failed_at.iter().filter(|(_, number)| *number == chip.number);
+        if chip.mark == Mark::Failed && !workers.any(|&(worker, _)| leads_to(worker, node) || leads_to(node, worker)) {
+            chip.mark = Mark::Plain;
+        }
     }
 
     fn handling(&mut self, partition: PartitionId, node: NodeId, event: &HandlerEvent) -> Option<Beat> {
-        self.mark_call(partition, event);
+        self.mark_call(partition, node, event);
         let chip = |offset| self.chips.get(&self.lineage.record_at(partition, offset)?).cloned();
         let name = self.cast.actor(node);
         let fails = |offset, then: &str| {

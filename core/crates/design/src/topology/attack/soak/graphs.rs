@@ -304,7 +304,8 @@ fn is_overloaded(system: &System) -> bool {
         let sources = topology.inputs(worker).flat_map(|it| topology.inputs(it)).filter(|it| it.source().is_some());
         let peak: u64 = sources.map(|it| topology.parameter(it, Parameter::Peak, context)).sum();
         let consumers = topology.worker(worker).map_or(0, |it| u64::from(it.group.consumers));
-        peak * topology.parameter(worker, Parameter::Work, context) > consumers * MILLION
+        crate::design::rate::Rate(peak).times(topology.parameter(worker, Parameter::Work, context))
+            > consumers * MILLION
     };
     let members = system.nodes().into_iter().filter_map(|it| it.load).flat_map(|it| it.members).map(|it| it.0);
     let brokers = system.brokers().into_iter().flat_map(|it| [it.disk_millionths, it.network_millionths]);

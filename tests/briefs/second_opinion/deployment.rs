@@ -1,0 +1,76 @@
+//! Follows the exported files as an operator would, and writes the script that sets everything up.
+
+use std::collections::BTreeMap;
+
+use super::designs::Drawn;
+
+type Files = BTreeMap<String, String>;
+
+pub(super) struct Deployment {
+    pub setup: String,
+    pub topics: usize,
+    /// Each broker and controller, and its site.
+    pub machines: Vec<(String, String)>,
+}
+
+fn between<'a>(text: &'a str, before: &str, after: &str) -> &'a str {
+    text.split_once(before).and_then(|(_, rest)| rest.split(after).next()).expect(before)
+}
+
+/// A properties file as a script's options, without addresses and formats.
+fn options(file: &str) -> String {
+    let is_option =
+        |line: &&str| !["#", "bootstrap.", "key.", "value.", "broker.rack"].iter().any(|it| line.starts_with(it));
+    let options = Vec::from_iter(file.lines().filter(is_option)).join(" ");
+    options.replace("org.apache.kafka.clients.consumer.CooperativeStickyAssignor", "cooperative-sticky")
+}
+
+fn topic(file: &str) -> String {
+    let words = between(file, "--create --topic ", "\n\n").replace("\\\n", "").replace("--config ", "");
+    format!(
+        "topic {}",
+        words.replace("--partitions ", "partitions=").replace("--replication-factor ", "replication.factor=")
+    )
+}
+
+fn worker(files: &Files, number: usize, work_ms: u32) -> String {
+    let file = &files[&format!("consumer-w{number}.properties")];
+    let (write, work_ms) =
+        if file.contains("upsert each row") { ("upsert", work_ms * 5 / 4) } else { ("insert", work_ms) };
+    let member = |member: u32| {
+        let name = format!("member-{number}-{member}");
+        let handler = match files.get(&format!("producer-in-w{number}.properties")) {
+            Some(file) => {
+                let output = between(file, "send records to ", ",");
+                format!(
+                    "producer {name}-out {}\nprocess {name} producer={name}-out output.topic={output}",
+                    options(file)
+                )
+            }
+            None => format!("process {name} database=d write={write}"),
+        };
+        format!("consumer {name} topic=t{number} work.ms={work_ms} {}\n{handler}\n", options(file))
+    };
+    (0..between(file, ": for ", " Java").parse().expect("a number of consumers")).map(member).collect()
+}
+
+impl Deployment {
+    /// `zones` has each broker's, which the files only name if Kafka is to know them.
+    pub(super) fn new(files: &Files, drawn: &Drawn, zones: Vec<String>) -> Deployment {
+        let named =
+            |prefix: &'static str| files.iter().filter(move |(name, _)| name.starts_with(prefix)).map(|it| it.1);
+        let broker = named("broker").next().expect("a broker's file");
+        let sites = Vec::from_iter(between(broker, "machines of their own: ", ".\n").split(", ").map(str::to_owned));
+        let mut setup =
+            format!("version 4\ncluster brokers={} controllers={} {}", zones.len(), sites.len(), options(broker));
+        setup.extend(broker.contains("broker.rack=").then(|| format!(" racks={}", zones.join(",").to_lowercase())));
+        setup.extend(named("set-min-isr").map(|file| between(file, "--add-config", "\n")));
+        setup += "\nnetwork latency.ms=1\n";
+        setup.extend(named("create-topic").map(|file| topic(file)));
+        setup += &format!("wait 500\nproducer p1 {}\n", options(&files["producer-s.properties"]));
+        setup.extend((1..).zip(&drawn.work_ms).map(|(number, work_ms)| worker(files, number, *work_ms)));
+        let brokers = (1..).zip(zones).map(|(id, zone)| (id.to_string(), format!("zone {zone}")));
+        let machines = brokers.chain((1..).zip(sites).map(|(id, site)| (format!("k{id}"), site))).collect();
+        Deployment { setup: setup + "wait 12s\n", topics: drawn.work_ms.len(), machines }
+    }
+}
