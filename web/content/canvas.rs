@@ -53,7 +53,7 @@ pub(super) const OVERLOADED: &str = "The promises are only kept on paper, becaus
 pub(super) const SHIP: &str = "Put it into production";
 pub(super) const IN_PRODUCTION: &str = "The system now holds records, so every change is a migration.";
 pub(super) const UNLAUNCH: &str = "Go back to before launch";
-pub(super) const TO_RECORD: &str = "Write the decision record";
+pub(super) const TO_RECORD: &str = "State your trade-off";
 pub(super) const NEXT_BRIEF: &str = "Next brief";
 pub(super) const REALLY: &str = "Something like this really happened";
 pub(super) const SOURCE: &str = "Source";
@@ -298,6 +298,10 @@ fn parameter(parameter: Parameter, label: &str) -> String {
         Parameter::FailDuration => "a failure lasts",
         Parameter::RetryDelay => "delay",
         Parameter::RetryAttempts => "attempts",
+        Parameter::Origin => "origin",
+        Parameter::IdempotencyKey => "idempotency key",
+        Parameter::Disk => "disk",
+        Parameter::Controllers => "controllers",
     };
     format!("{name}: {label}")
 }
@@ -343,7 +347,7 @@ pub(super) const NO_DIFFERENCE: &str = "The designs are the same.";
 pub(super) const TAKE: &str = "Put that design on the canvas";
 
 pub(super) const QUESTIONS: &str =
-    "Every design gives something up. Here are three trade-offs in yours. Explain each in a sentence or two.";
+    "Now in your own words. Here are three trade-offs in your design. Explain each in a sentence or two.";
 pub(super) const TRADE_OFFS: &str = "Trade-offs";
 pub(super) const NOT_ANSWERED: &str = "Not answered.";
 pub(super) const PRINT: &str = "Print";
@@ -361,7 +365,6 @@ pub(super) fn card(scene: &str) -> String {
     format!("The card from scene {scene}: ")
 }
 
-pub(super) const SAVE_DIAGRAM: &str = "Save the diagram\u{2026}";
 pub(super) const SAVE_RECORD: &str = "Save the decision record";
 pub(super) const FOR_KAFKA: &str = "Every box's configuration, for Kafka 4.3. Fill in your own addresses.";
 pub(super) const COPY: &str = "Copy";

@@ -17,6 +17,18 @@ pub(super) fn progress(step: usize, steps: usize) -> String {
     format!("Step {step} of {steps}")
 }
 
+pub(super) fn uneven_split(partitions: u64, consumers: u64) -> String {
+    if partitions <= consumers || partitions.is_multiple_of(consumers) {
+        return "That is enough on average, but the busiest consumer still falls behind. Add partitions and consumers."
+            .into();
+    }
+    format!(
+        "{partitions} partitions don't divide evenly among {consumers} consumers. One of them gets {}, and falls \
+         behind. Give each the same number, for example with {partitions} consumers.",
+        partitions.div_ceil(consumers)
+    )
+}
+
 /// Its heading and its instructions.
 pub(super) fn step(step: Step, (peak, speed): (u64, u64)) -> (&'static str, String) {
     let (needed, peak, speed) = (peak.div_ceil(speed), counted(peak), counted(speed));
@@ -65,7 +77,7 @@ pub(super) fn step(step: Step, (peak, speed): (u64, u64)) -> (&'static str, Stri
             "Make a change and attack again, until nothing breaks. One fix may uncover another problem. If you get \
              stuck, select a broken promise and ask for a hint.",
         ),
-        Step::Defend => ("Defend your design", "Every promise is kept, but at a price. Answer in your own words."),
+        Step::Defend => ("Defend your design", "Every promise is kept, but at a price. Say what you gained and lost."),
         Step::Adapt => (
             "Meet the surprise",
             "Production is never quite what the brief said. Find out what breaks now, repair it, and attack again. \

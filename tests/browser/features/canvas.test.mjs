@@ -45,7 +45,7 @@ test("the payments brief is solved, surprise and all, and ends in a one-page dec
   assert.deepEqual(await attack(page), []);
   assert.equal(await page.locator(".course-cell.finished").innerText(), "09");
 
-  await button(page, "Write the decision record").click();
+  await button(page, "State your trade-off").click();
   assert.equal(await page.locator(".trade-off").count(), 3);
   assert.equal(await page.locator(".model-answer:visible").count(), 0);
   await page.locator(".trade-off textarea").first().fill("We add <b>partitions</b> early.");
@@ -270,7 +270,7 @@ test("a teacher's brief is embedded, and tells its host of promises and the deci
   await attack(frame, "Put it into production");
   await configure(frame, "gateway", { partitioner: "murmur2_random" });
   await attack(frame);
-  await button(frame, "Write the decision record").click();
+  await button(frame, "State your trade-off").click();
   await frame.locator(".trade-off textarea").first().fill("Scans are sent again anyway.");
   await button(frame, "Submit to the course page").click();
   await page.waitForFunction(() => window.heard.decision.length > 0);

@@ -89,7 +89,7 @@ test("six topics are legible at every width, and each is in the exported picture
     await animationFrames(page, 3);
     await assertLegible(page);
   }
-  await button(page, "Save the diagram…").click();
+  await button(page, "Share").click();
   const [saved] = await Promise.all([page.waitForEvent("download"), button(page, "Save as SVG").click()]);
   for (const text of [readFileSync(await saved.path(), "utf8"), await page.locator("#canvas-panel").textContent()]) {
     for (const name of ["stage-1", "stage-6", "step-5", "ledger"]) assert.ok(text.includes(name), name);

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { IS_QUICK, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import {
-  act, add, assertLegible, attack, button, configure, connect, dragWire, openCanvas, row, select, setting,
+  act, add, assertLegible, attack, button, configure, connect, dragWire, enter, openCanvas, row, select, setting,
 } from "../support/canvas.mjs";
 import { click, tabAndEnter, tap } from "../support/input.mjs";
 
@@ -48,9 +48,10 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
       await press(button(guide, "Check"));
       await reaches(reply);
     }
-    await configure(page, "worker-0", { consumers: "6" }, press);
-    await reaches("Make it keep up");
     await configure(page, "topic-0", { partitions: "6" }, press);
+    await enter(page, "worker-0", { consumers: "5" }, press);
+    await reaches("don't divide evenly among 5 consumers");
+    await configure(page, "worker-0", { consumers: "6" }, press);
     await reaches("Try to break it");
     assert.deepEqual(await broken(page), ["ordered", "durable", "once"]);
     await areInView(page, "#box-topic-0", name === "touch" ? ".canvas-strip" : "[data-promise=once]");
@@ -74,10 +75,17 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     assert.deepEqual(await broken(page), []);
 
     await reaches("Defend your design");
+    const claim = (name, aspect) => press(button(guide.getByRole("group", { name }), aspect));
+    await claim("is better", "durability");
+    await claim("is worse", "order");
+    await reaches("It makes no difference to order");
+    assert.equal(await guide.getByRole("textbox").count(), 0);
+    await claim("is worse", "availability");
     await guide.getByRole("textbox").fill("A refused order can be sent again.");
     await reaches("Your answer is in its decision record");
-    await press(button(page, "Write the decision record"));
+    await press(button(page, "State your trade-off"));
     await page.locator(".canvas-sheet").getByText("A refused order can be sent again.").waitFor();
+    await page.locator(".canvas-sheet").getByText("It costs availability. This design: 1 broker").waitFor();
     assert.equal(await page.locator(".course-cell.finished").textContent(), "09");
     await page.reload();
     await reaches("Defend your design");

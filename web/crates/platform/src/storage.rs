@@ -81,7 +81,7 @@ impl Keep {
         self.set_saved_ms(name, saved_ms);
     }
 
-    pub(super) fn delete(self, name: &str) {
+    pub fn delete(self, name: &str) {
         self.memory.write_value().remove(name);
         [Area::Tab, Area::Shared].into_iter().for_each(|area| self.remove(area, name));
     }
@@ -102,7 +102,7 @@ impl Keep {
         self.storage(area).is_some_and(|storage| storage.set_item(&key(name), value).is_ok())
     }
 
-    pub(super) fn remove(self, area: Area, name: &str) {
+    pub fn remove(self, area: Area, name: &str) {
         for name in [name, &[SAVED_AT, name].concat()] {
             self.storage(area).map(|storage| storage.remove_item(&key(name)));
         }
@@ -146,6 +146,9 @@ impl Keep {
         }
     }
 }
+
+/// Between a brief's name and the id of one of its designs. The first design has neither.
+pub const DESIGN_ID: char = '~';
 
 /// The name of something that the canvas stores for a brief.
 pub fn canvas_key(brief: &str, what: &str) -> String {

@@ -11,21 +11,19 @@ use super::address::{OWN, Opened};
 use super::attacking::{Attacking, Target};
 use super::blame::Blaming;
 use super::editing::Editing;
+use super::library::{DESIGN, Library, SURPRISED};
 use super::panels::Tab;
 use super::placement::raise_design;
 use super::player::Player;
 use super::replays::Show;
-use super::{Notice, words};
+use super::{Notice, tool_words, words};
 use web_platform::content::CanvasText;
 use web_platform::dom::find;
 use web_platform::focus::{focus, focus_without_scrolling};
-use web_platform::links::whole_address;
-use web_platform::storage::{Area, Keep, canvas_key};
+use web_platform::history::mark_edited;
+use web_platform::storage::Area;
 use web_platform::work::in_memory;
-use web_widgets::share::{self, ShareTarget};
 
-const DESIGN: &str = "design";
-const SURPRISED: &str = "surprised";
 /// The design that went into production, in the same format as [`DESIGN`].
 const LAUNCHED: &str = "launched";
 
@@ -54,11 +52,9 @@ pub(super) struct Board {
     pub editing: Editing,
     pub player: Player,
     pub show: RwSignal<Option<Show>>,
-    /// Notified when a written answer changes.
-    pub answered: Trigger,
     /// The id of what opened the settings, the question or the replay, which gets the focus back.
     pub opener: StoredValue<String>,
-    keep: Keep,
+    pub library: Library,
     pasted: PastedDesign,
 }
 
@@ -97,28 +93,26 @@ pub(super) fn falls_behind(system: &System) -> bool {
     system.nodes().into_iter().any(|node| node.load.is_some_and(|load| load.lag.is_some()))
 }
 
-fn stored_as(opened: &Opened, what: &str) -> String {
-    canvas_key(&opened.name(), what)
-}
-
 /// Earlier releases only stored that the surprise had come. There, the saved design counts as the launched one.
-fn stored_launch(keep: Keep, opened: &Opened, saved: Option<&Topology>) -> Option<Topology> {
-    keep.read_own(&stored_as(opened, SURPRISED)).filter(|flag| !flag.is_empty())?;
-    let text = keep.read_own(&stored_as(opened, LAUNCHED));
+fn stored_launch(library: Library, opened: &Opened, saved: Option<&Topology>) -> Option<Topology> {
+    library.keep.read_own(&library.key(SURPRISED)).filter(|flag| !flag.is_empty())?;
+    let text = library.keep.read_own(&library.key(LAUNCHED));
     text.and_then(|text| Topology::parse(&text, &opened.brief.context(false)).ok()).or_else(|| saved.cloned())
 }
 
 impl Board {
     /// It begins with the link's design, or else with the one that the browser has kept, or else with the brief's.
     pub(super) fn new(opened: Opened, text: Arc<CanvasText>, host: Option<Callback<Notice>>) -> Board {
-        let keep = Keep::use_context();
+        let library = Library::new(&opened, host.is_some());
         let pasted = if opened.slug == OWN { in_memory() } else { PastedDesign::default() };
-        let name = stored_as(&opened, DESIGN);
+        let (keep, name) = (library.keep, library.key(DESIGN));
         // If another tab has saved a different design, Undo leads to it.
         let kept = [keep.read_from(Area::Shared, &name), keep.read_own(&name), pasted.text.get_untracked()];
+        let is_resumed = host.is_none() && kept[1].is_some() && kept[2].is_none();
         let kept =
             kept.into_iter().flatten().filter_map(|text| Topology::parse(&text, &opened.brief.context(false)).ok());
-        let (linked, is_surprised) = opened.linked.clone().unzip();
+        let (linked, is_surprised) = opened.linked.clone().filter(|_| !is_resumed).unzip();
+        let is_linked = linked.is_some();
         let mut versions: Vec<Topology> = kept.chain(linked).collect();
         versions.dedup();
         if versions.is_empty() {
@@ -126,15 +120,15 @@ impl Board {
         }
         let launched = match is_surprised {
             Some(is_surprised) => versions.last().cloned().filter(|_| is_surprised),
-            None => stored_launch(keep, &opened, versions.last()),
+            None => stored_launch(library, &opened, versions.last()),
         };
         let launched = RwSignal::new(launched.map(|it| Arc::new(System::new(it, opened.brief.context(false)))));
         let is_surprised = Memo::new(move |_| launched.read().is_some());
         let (editing, player) = (Editing::default(), Player::default());
-        editing.message.set((opened.linked.is_some() && versions.len() > 1).then(|| Ok(words::FROM_LINK.to_owned())));
+        editing.message.set((is_linked && versions.len() > 1).then(|| Ok(words::FROM_LINK.to_owned())));
         let history = RwSignal::new(History { now: versions.len() - 1, versions });
         // A host would hear of restored verdicts as if they were a new attack.
-        let attacking = if host.is_some() { Attacking::default() } else { Attacking::of_brief(opened.name()) };
+        let attacking = if host.is_some() { Attacking::default() } else { Attacking::of_brief(name) };
         let (tab, opened) = (RwSignal::new(Tab::first(&opened, host.is_some())), StoredValue::new(opened));
         let system = Memo::new(move |last: Option<&Arc<System>>| {
             let topology = history.with(|history| history.versions[history.now].clone());
@@ -169,20 +163,19 @@ impl Board {
             editing,
             player,
             show: RwSignal::new(None),
-            answered: Trigger::new(),
             opener: StoredValue::new(String::new()),
-            keep,
+            library,
             pasted,
         }
     }
 
     /// What the browser has kept of this brief.
     pub(super) fn stored(self, what: &str) -> Option<String> {
-        self.keep.read(&stored_as(&self.opened.read_value(), what))
+        self.library.keep.read(&self.library.key(what))
     }
 
     pub(super) fn store(self, what: &str, value: &str) {
-        self.keep.write_own(&stored_as(&self.opened.read_value(), what), value);
+        self.library.keep.write_own(&self.library.key(what), value);
     }
 
     /// The only way to change the design, apart from undo and redo.
@@ -211,6 +204,10 @@ impl Board {
         self.change(design);
     }
 
+    pub(super) fn forget_pasted(self) {
+        self.pasted.text.set(None);
+    }
+
     pub(super) fn is_pasted(self) -> bool {
         self.pasted.text.read().is_some()
     }
@@ -234,19 +231,33 @@ impl Board {
         self.player.close();
         self.editing.connecting.set(None);
         self.editing.message.set(None);
+        self.deselect();
         let promised = self.promises.get_untracked();
         self.history.update(|history| history.now = history.now.saturating_add_signed(steps));
         // Findings go by their promise's place in the list.
         if promised != self.promises.get_untracked() {
             self.attacking.clear();
         }
-        let design = self.system.get_untracked().topology.to_string();
-        if untrack(|| self.is_pasted()) { self.pasted.text.set(Some(design)) } else { self.save(&design) }
+        self.save();
     }
 
     /// A design is saved with its launch, because its verdicts depend on both.
-    fn save(self, design: &str) {
-        self.store(DESIGN, design);
+    pub(super) fn save(self) {
+        let design = self.system.get_untracked().topology.to_string();
+        if untrack(|| self.is_pasted()) {
+            return self.pasted.text.set(Some(design));
+        }
+        if self.host.is_none() {
+            if self.is_own() && self.library.avoid_conflict() {
+                // After the edit's own message.
+                request_animation_frame(move || {
+                    _ = self.editing.message.try_set(Some(Ok(tool_words::IN_A_COPY.into())))
+                });
+            }
+            self.library.remember();
+            mark_edited();
+        }
+        self.store(DESIGN, &design);
         match self.launched.get_untracked() {
             Some(launched) => {
                 self.store(LAUNCHED, &launched.topology.to_string());
@@ -298,9 +309,7 @@ impl Board {
         let system = self.system.get_untracked();
         self.dismiss();
         self.launched.set(is_launched.then(|| Arc::clone(&system)));
-        if !untrack(|| self.is_pasted()) {
-            self.save(&system.topology.to_string());
-        }
+        self.save();
         self.attack();
         if is_launched {
             self.start_show();
@@ -320,18 +329,6 @@ impl Board {
         let findings = self.attacking.findings.get().into_iter().map(|(_, finding)| finding).enumerate();
         let broken = findings.filter(|(_, finding)| matches!(finding.verdict.outcome, Outcome::Broken(..)));
         broken.take(if self.system.get().gap().is_some() { 1 } else { usize::MAX }).collect()
-    }
-
-    pub(super) fn share_targets(self) -> Vec<ShareTarget> {
-        let opened = self.opened.read_value();
-        let design = opened.route(Some(&self.system.get().topology), self.is_surprised.get());
-        let routes = [(share::words::DESIGN, design), (share::words::BRIEF, opened.route(None, false))];
-        routes.map(|(label, route)| ShareTarget::new(label, &opened.brief.title, route)).to_vec()
-    }
-
-    /// The address that opens this design.
-    pub(super) fn link(self) -> String {
-        whole_address(&self.opened.read_value().route(Some(&self.system.get().topology), self.is_surprised.get()))
     }
 
     pub(super) fn tell(self, notice: Notice) {

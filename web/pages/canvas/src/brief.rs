@@ -1,6 +1,6 @@
 //! The brief: the problem, its surprise, how the design is doing, and what to do next.
 
-use kafka_lab_design::brief::{Brief, Surprise};
+use kafka_lab_design::brief::Surprise;
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
@@ -9,6 +9,7 @@ use super::address::{OWN, slugs};
 use super::board::Board;
 use super::gallery::Gallery;
 use super::gauges::Gauges;
+use super::library::Designs;
 use super::panels::Tab;
 use super::promises::{Promises, Strip, Summary};
 use super::{attack_words, words};
@@ -20,7 +21,7 @@ use web_platform::route::Route;
 
 #[component]
 pub(super) fn BriefColumn(board: Board) -> impl IntoView {
-    let Brief { title, lead, surprise, .. } = board.opened.get_value().brief;
+    let (surprise, heading) = (board.opened.get_value().brief.surprise, Memo::new(move |_| board.heading()));
     let surprise = move || surprise.clone().filter(|_| board.is_surprised.get()).map(|told| surprised(board, told));
     let audit = (board.host.is_none() && board.opened.read_value().slug == OWN)
         .then(|| view! { <p><a class="button" href=href(&Route::Audit)>{words::TO_AUDIT}</a></p> });
@@ -28,19 +29,19 @@ pub(super) fn BriefColumn(board: Board) -> impl IntoView {
     // The surprise needs its room.
     let lead = move || match board.is_surprised.get() {
         true => view! {
-            <details><summary>{words::THE_BRIEF}</summary><p class="lead">{lead.clone()}</p></details>
+            <details><summary>{words::THE_BRIEF}</summary><p class="lead">{heading.read()[1].clone()}</p></details>
         }
         .into_any(),
-        false => view! { <p class="lead">{lead.clone()}</p> }.into_any(),
+        false => view! { <p class="lead">{heading.read()[1].clone()}</p> }.into_any(),
     };
     view! {
         <div class="canvas-brief">
             <div class="canvas-intro">
                 <Phases board/>
-                <h2 class="canvas-title" tabindex="-1">{title}</h2>
+                <h2 class="canvas-title" tabindex="-1">{move || heading.read()[0].clone()}</h2>
                 {move || lead()}
                 {(!is_guided).then(|| view! { <Summary board/> })}
-                {board.host.is_none().then(|| view! { <Gallery board/> })}
+                {board.host.is_none().then(|| view! { <Designs board/><Gallery board/> })}
                 {audit}
                 {move || surprise()}
             </div>
@@ -160,7 +161,7 @@ fn NextStep(board: Board) -> impl IntoView {
         Step::Ship => launch(),
         Step::Record => {
             board.tab.set(Tab::Record);
-            focus_soon(".canvas-record textarea");
+            focus_soon(".canvas-record :is(.canvas-rival, textarea)");
         }
     };
     let here = board.opened.read_value().name();

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 
 use super::board::Board;
 use super::diagram::Layout;
+use super::selection::Selection;
 use super::words;
 use web_platform::focus::focus_soon;
 
@@ -13,6 +14,8 @@ use web_platform::focus::focus_soon;
 pub(super) struct Editing {
     /// The box whose settings are open.
     pub selected: RwSignal<Option<NodeId>>,
+    pub selection: RwSignal<Selection>,
+    pub is_renaming: RwSignal<bool>,
     /// The setting whose choices are shown, if not the box's first.
     pub setting: RwSignal<Option<Setting>>,
     /// The box that a new connection starts from.
@@ -53,6 +56,10 @@ impl Board {
         self.opener.set_value(opener);
         self.blaming.cleared.set(None);
         self.editing.setting.set(setting);
+        self.editing.is_renaming.set(false);
+        self.editing
+            .selection
+            .set(Selection { boxes: Vec::from_iter((node != NodeId::Cluster).then_some(node)), arrow: None });
         self.editing.selected.set(Some(node));
     }
 
@@ -127,6 +134,7 @@ impl Board {
     /// Ends the selection, the new connection, the question and the replay. Returns whether there was any.
     pub(super) fn dismiss(self) -> bool {
         let was_busy = untrack(|| self.is_busy());
+        self.deselect();
         self.editing.selected.set(None);
         self.editing.connecting.set(None);
         self.blaming.stop();

@@ -10,6 +10,7 @@ use leptos::prelude::*;
 use super::board::{Board, falls_behind};
 use super::panels::{answer_to, question};
 use super::placement::reveal_soon;
+use super::trade_off::Statement;
 use web_platform::focus::catch_focus;
 use web_platform::signals::{on_change, set_if_changed};
 use web_playback::cursor::Cursor;
@@ -90,6 +91,7 @@ pub(super) fn Guide(board: Board) -> impl IntoView {
     let text = Memo::new(move |_| words::step(step.get(), rates));
     let task = move || match step.get() {
         Step::Estimate => Some(estimate(step, rates)),
+        Step::Size => uneven_split(&board.system.get(), rates).map(|says| view! { <p>{says}</p> }.into_any()),
         Step::Defend => board.score().and_then(|_| untrack(|| trade_off(board))),
         Step::Adapt => board.score().filter(|it| it.solved).map(|_| view! { <p>{words::ADAPTED}</p> }.into_any()),
         _ => None,
@@ -106,6 +108,13 @@ pub(super) fn Guide(board: Board) -> impl IntoView {
             {move || task()}
         </div>
     }
+}
+
+/// Why enough consumers and partitions still fall behind.
+fn uneven_split(system: &System, (peak, speed): (u64, u64)) -> Option<String> {
+    let design = &system.first_hop()?.design;
+    let [partitions, consumers] = [design.topic.partitions, design.groups.first()?.consumers].map(u64::from);
+    (partitions.min(consumers) >= peak.div_ceil(speed)).then(|| words::uneven_split(partitions, consumers))
 }
 
 fn estimate(step: RwSignal<Step>, (peak, speed): (u64, u64)) -> AnyView {
@@ -152,5 +161,7 @@ fn trade_off(board: Board) -> Option<AnyView> {
     reveal_soon(".canvas-guide".to_owned(), ".canvas-guide");
     let field = question(board, "guide", asked.clone(), model);
     let ending = move || (!answer_to(board, &asked).trim().is_empty()).then_some(words::FINISHED);
-    Some(view! { {field} <p role="status">{move || ending()}</p> }.into_any())
+    let statement = Statement::new(board);
+    let own_words = view! { {field} <p role="status">{move || ending()}</p> };
+    Some(view! { {statement.view()} <div hidden=move || !statement.is_settled()>{own_words}</div> }.into_any())
 }

@@ -16,6 +16,7 @@ mod editing;
 mod gallery;
 mod gauges;
 mod guide;
+mod library;
 mod page;
 mod panels;
 mod placement;
@@ -23,9 +24,13 @@ mod player;
 mod promises;
 mod replays;
 mod score;
+mod selection;
 mod stage;
 #[cfg(test)]
 mod tests;
+#[path = "../../../content/canvas_tools.rs"]
+mod tool_words;
+mod trade_off;
 #[path = "../../../content/canvas.rs"]
 pub mod words;
 

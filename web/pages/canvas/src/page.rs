@@ -7,6 +7,7 @@ use leptos::prelude::*;
 use super::address::{OWN, Opened, default_slug, slugs};
 use super::board::Board;
 use super::brief::BriefColumn;
+use super::library::Visit;
 use super::panels::{Editor, Panels, Tab};
 use super::stage::Stage;
 use super::{Notice, words};
@@ -19,34 +20,38 @@ use web_platform::progress::Progress;
 use web_platform::query::FILES;
 use web_platform::route::{Query, Route};
 use web_platform::words::notices;
+use web_platform::work::in_memory;
 use web_widgets::audit::take_chosen_topic;
 
 #[component]
 pub(super) fn Page(route: Signal<Route>, host: Option<Callback<Notice>>) -> impl IntoView {
-    let content = Content::use_context();
+    let (content, switches) = (Content::use_context(), in_memory::<Visit>().switches);
     // On the way to another page, it stays as it is.
     let place = Memo::new(move |before: Option<&(Option<String>, Query)>| match route.get() {
         Route::Scene { scene: SceneId::CANVAS, beat, query } => (beat, query),
         _ => before.cloned().unwrap_or_default(),
     });
     Effect::new(move |before: Option<()>| {
-        let _ = place.get();
+        let _ = (place.get(), switches.get());
         if before.is_some() && host.is_none() {
             window().scroll_to_with_x_and_y(0.0, 0.0);
             focus_soon(".canvas-title");
         }
     });
-    let shown = move || match content.get::<CanvasText>(CanvasText::FILE) {
-        None => view! { <p class="page" role="status">{notices::LOADING}</p> }.into_any(),
-        Some(Err(problem)) => {
-            view! { <div class="page">{fetch_error(content, CanvasText::FILE.into(), problem)}</div> }.into_any()
+    let shown = move || {
+        match content.get::<CanvasText>(CanvasText::FILE) {
+            None => view! { <p class="page" role="status">{notices::LOADING}</p> }.into_any(),
+            Some(Err(problem)) => {
+                view! { <div class="page">{fetch_error(content, CanvasText::FILE.into(), problem)}</div> }.into_any()
+            }
+            // Keyed, so that nothing of one brief's elements is reused for the next.
+            Some(Ok(text)) => view! {
+                <For each=move || [(place.get(), switches.get())]
+                    key=|((slug, query), switches)| (slug.clone(), query.to_string(), *switches)
+                    children=move |((slug, query), _)| untrack(|| opened(slug.as_deref(), &query, text.clone(), host))/>
+            }
+            .into_any(),
         }
-        // Keyed, so that nothing of one brief's elements is reused for the next.
-        Some(Ok(text)) => view! {
-            <For each=move || [place.get()] key=|(slug, query)| (slug.clone(), query.to_string())
-                children=move |(slug, query)| untrack(|| opened(slug.as_deref(), &query, Arc::clone(&text), host))/>
-        }
-        .into_any(),
     };
     view! { {move || shown()} }
 }
@@ -56,6 +61,7 @@ fn opened(slug: Option<&str>, query: &Query, text: Arc<CanvasText>, host: Option
     match Opened::at(slug.unwrap_or_else(|| default_slug(query, host.is_some())), query, &text) {
         Ok(opened) => {
             let board = Board::new(opened, text, host);
+            board.adopt_link();
             if query.get(FILES).is_some() {
                 Effect::new(move |_| Tab::Export.open(board));
             }

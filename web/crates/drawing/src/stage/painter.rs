@@ -106,7 +106,7 @@ impl Painter {
         Ok(())
     }
 
-    pub(crate) fn set_scaled_size(&self, width: f64, height: f64, scale: f64) -> Written {
+    pub fn set_scaled_size(&self, width: f64, height: f64, scale: f64) -> Written {
         let view_box = format!("0 0 {} {}", element::number(width), element::number(height));
         [&self.scrolled, &self.fixed].into_iter().try_for_each(|plane| plane.set_attribute("viewBox", &view_box))?;
         self.set_size(width * scale, height * scale)

@@ -6,6 +6,8 @@ use super::{Entry, ProgressFile};
 use crate::drafts;
 use crate::parts::Saved;
 use crate::progress::{Attempt, DRILLS, LAST_OPEN, PATH, PLACE};
+use crate::query::{DESIGN, OWN_BRIEF};
+use crate::storage::DESIGN_ID;
 use crate::work::{self, Snapshot};
 
 /// What a name in the browser's storage holds.
@@ -57,6 +59,12 @@ fn part_named(name: &str) -> Option<Part> {
     Part::ALL.into_iter().find(|part| name.strip_prefix("part.") == Some(part.scene()))
 }
 
+/// The prefix of everything that belongs to one of the reader's own systems, if this does.
+fn own_system(name: &str) -> Option<&str> {
+    let (design, what) = name.strip_prefix("canvas.")?.split_once('.')?;
+    (design.split(DESIGN_ID).next() == Some(OWN_BRIEF)).then(|| &name[..name.len() - what.len()])
+}
+
 /// A design only makes sense with its own launch, so they come from the same side.
 fn unit_of(name: &str) -> &str {
     let is_design = name.starts_with("canvas.") && !name.contains(".answer.");
@@ -74,6 +82,7 @@ pub struct Merged {
 
 impl ProgressFile {
     pub fn merge(&self, file: &ProgressFile) -> Merged {
+        let file = &self.set_apart(file);
         let mut merged = Merged { work: self.clone(), ..Merged::default() };
         let is_newer = |name: &str| file.saved_ms(unit_of(name)) > self.saved_ms(unit_of(name));
         merged.work.0.retain(|name, _| Kind::of(name) != Some(Kind::Canvas) || !is_newer(name));
@@ -107,6 +116,25 @@ impl ProgressFile {
             merged.work.0.insert(name.clone(), Entry { value, saved_ms: own.saved_ms.max(theirs.saved_ms) });
         }
         merged
+    }
+
+    /// Gives another id to each of the file's own systems that would replace a different one.
+    fn set_apart(&self, file: &ProgressFile) -> ProgressFile {
+        let renamed = |name: &str| {
+            let prefix = own_system(name)?;
+            let theirs = file.0.get(&format!("{prefix}{DESIGN}"))?;
+            let ids = (1..=self.0.len() + file.0.len())
+                .map(|it| format!("{}{DESIGN_ID}f{it}.", prefix.trim_end_matches('.')));
+            let is_free = |id: &String| {
+                let design = format!("{id}{DESIGN}");
+                self.0.get(&design).is_none_or(|own| own.value == theirs.value)
+                    && (id == prefix || !file.0.contains_key(&design))
+            };
+            Some([prefix.to_owned()].into_iter().chain(ids).find(is_free)? + &name[prefix.len()..])
+        };
+        ProgressFile(
+            file.0.iter().map(|(name, entry)| (renamed(name).unwrap_or_else(|| name.clone()), entry.clone())).collect(),
+        )
     }
 
     /// `None` if there is no such work.

@@ -77,3 +77,12 @@ fn drafts_are_added_under_new_numbers() {
     let theirs = [("lesson-drafts", "2", 9), ("lesson-draft.1", "theirs", 9), ("lesson-draft.2", "mine", 9)];
     assert_eq!(merged(&own, &theirs), ["lesson-draft.1=mine", "lesson-draft.3=theirs", "lesson-drafts=3"]);
 }
+
+#[test]
+fn two_different_systems_of_ones_own_are_both_kept_with_their_answers() {
+    let theirs = [("canvas.own.design", "b", 2), ("canvas.own.answer.acks", "why", 2)];
+    assert_eq!(
+        merged(&[("canvas.own.design", "a", 1)], &theirs),
+        ["canvas.own.design=a", "canvas.own~f1.answer.acks=why", "canvas.own~f1.design=b"]
+    );
+}

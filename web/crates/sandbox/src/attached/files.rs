@@ -1,40 +1,24 @@
 //! Saves and opens recordings.
 
-use gloo_timers::callback::Timeout;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_view::served::recording::{Recording, RecordingError};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::JsFuture;
-use web_sys::Response;
 
 use super::state::Viewer;
 use super::words;
-use web_platform::dropped::{call, file_size, read_file, take_chosen};
-use web_platform::worker::part;
-use web_widgets::share::download_url;
-
-/// How long the browser has to start a download.
-const URL_LIFETIME_MS: u32 = 60_000;
+use web_platform::dropped::{file_size, read_file, take_chosen};
+use web_widgets::share::download_bytes;
 
 /// It saves the page's own copy, so it works after the server has gone.
 pub(super) fn save(viewer: Viewer) {
     let bytes = viewer.recording.read_untracked().encode(Tick::ZERO);
     spawn_local(async move {
-        if let Err(error) = download(bytes).await {
+        if let Err(error) = download_bytes(words::FILE_NAME, bytes).await {
             web_sys::console::error_1(&error);
         }
     });
-}
-
-async fn download(mut bytes: Vec<u8>) -> Result<(), JsValue> {
-    let blob = JsFuture::from(Response::new_with_opt_u8_array(Some(&mut bytes))?.blob()?).await?;
-    let urls = part(&window(), "URL");
-    let url = call(&urls, "createObjectURL", &[&blob]);
-    download_url(words::FILE_NAME, &url.as_string().unwrap_or_default());
-    Timeout::new(URL_LIFETIME_MS, move || _ = call(&urls, "revokeObjectURL", &[&url])).forget();
-    Ok(())
 }
 
 pub(super) fn open_field(viewer: Viewer) -> AnyView {

@@ -13,7 +13,7 @@ use leptos::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
 pub use self::dialog::share_dialog;
-pub use self::save::download_url;
+pub use self::save::{download_bytes, download_url, file_stem, picture_files};
 use crate::overlay::OverlayButton;
 use web_platform::late::chunk;
 use web_platform::route::Route;

@@ -47,8 +47,12 @@ struct Panel {
 impl Picture {
     /// Every picture that is displayed, side by side. `None` if there are none.
     pub(super) fn capture() -> Option<Picture> {
+        Picture::of(PICTURES)
+    }
+
+    pub(super) fn of(selector: &str) -> Option<Picture> {
         let root = document().document_element()?;
-        let panels: Vec<_> = find_all(&root, PICTURES).iter().filter_map(Panel::capture).collect();
+        let panels: Vec<_> = find_all(&root, selector).iter().filter_map(Panel::capture).collect();
         let top = MARGIN_PX + panels.iter().map(|panel| panel.heading.len()).max()? as f64 * LINE_PX;
         let [background, ink, serif] = ["--stage", "--ink", "--serif"].map(|name| escape(&style(&root, name)));
         let mut markup = format!(r#"<rect width="100%" height="100%" fill="{background}"/>"#);

@@ -1,18 +1,23 @@
 //! Saves a picture as an SVG or PNG file.
 
+use gloo_timers::callback::Timeout;
 use js_sys::encode_uri_component;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{CanvasRenderingContext2d, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement};
+use web_sys::{CanvasRenderingContext2d, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Response};
 
 use super::picture::Picture;
 use super::{download, fonts, words};
+use web_platform::dropped::call;
+use web_platform::worker::part;
 
 const SVG_TYPE: &str = "image/svg+xml";
 /// Keeps a PNG sharp on a slide.
 const PNG_SCALE: u32 = 2;
+/// How long the browser has to start a download.
+const URL_LIFETIME_MS: u32 = 60_000;
 
 #[derive(Clone, Copy)]
 enum Format {
@@ -47,7 +52,7 @@ pub(super) fn SaveButtons(picture: Picture, title: String) -> impl IntoView {
 /// Returns the file's name.
 async fn save(picture: &Picture, title: &str, format: Format) -> Result<String, JsValue> {
     let svg = picture.to_svg(title, &fonts::inlined().await?);
-    let name = file_name(title, format);
+    let name = file_stem(title) + if matches!(format, Format::Svg) { ".svg" } else { ".png" };
     match format {
         Format::Svg => download(&name, SVG_TYPE, &svg),
         Format::Png => download_url(&name, &png_url(&svg).await?),
@@ -55,13 +60,16 @@ async fn save(picture: &Picture, title: &str, format: Format) -> Result<String, 
     Ok(name)
 }
 
-fn file_name(title: &str, format: Format) -> String {
+pub fn file_stem(title: &str) -> String {
     let words = title.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    let stem = ["kafka-lab"].into_iter().chain(words.take(8)).collect::<Vec<_>>().join("-").to_ascii_lowercase();
-    match format {
-        Format::Svg => stem + ".svg",
-        Format::Png => stem + ".png",
-    }
+    ["kafka-lab"].into_iter().chain(words.take(8)).collect::<Vec<_>>().join("-").to_ascii_lowercase()
+}
+
+/// A displayed picture as the contents of an SVG file and a PNG file.
+pub async fn picture_files(selector: &str, title: &str) -> Result<[Vec<u8>; 2], JsValue> {
+    let svg = Picture::of(selector).ok_or(JsValue::NULL)?.to_svg(title, &fonts::inlined().await?);
+    let png = window().atob(png_url(&svg).await?.rsplit(',').next().unwrap_or_default())?;
+    Ok([svg.into_bytes(), png.chars().map(|byte| byte as u8).collect()])
 }
 
 async fn png_url(svg: &str) -> Result<String, JsValue> {
@@ -87,4 +95,13 @@ pub fn download_url(file_name: &str, url: &str) {
         link.set_download(file_name);
         link.click();
     }
+}
+
+pub async fn download_bytes(file_name: &str, mut bytes: Vec<u8>) -> Result<(), JsValue> {
+    let blob = JsFuture::from(Response::new_with_opt_u8_array(Some(&mut bytes))?.blob()?).await?;
+    let urls = part(&window(), "URL");
+    let url = call(&urls, "createObjectURL", &[&blob]);
+    download_url(file_name, &url.as_string().unwrap_or_default());
+    Timeout::new(URL_LIFETIME_MS, move || _ = call(&urls, "revokeObjectURL", &[&url])).forget();
+    Ok(())
 }

@@ -7,13 +7,15 @@ pub(super) mod records;
 mod routing;
 mod wires;
 
-use kafka_lab_design::topology::{NodeFlow, NodeId, Replay, System};
+use kafka_lab_design::design::Knob;
+use kafka_lab_design::topology::{NodeFlow, NodeId, Replay, Setting, System};
 
 pub(super) use self::layout::{Layout, PlacedNode};
-pub(super) use self::wires::{dragged_box, dragged_wire, transfers};
-use super::words;
-use web_drawing::stage::shape::{Shape, rect};
+pub(super) use self::wires::{dragged_box, dragged_wire, marquee, selected_wire, transfers};
+use super::{tool_words, words};
+use web_drawing::stage::shape::{Shape, TextStyle, label, point, rect};
 use web_drawing::stage::svg_text;
+use web_drawing::stage::text::elide;
 use web_platform::lists::unique;
 
 /// What is drawn on the boxes, apart from their facts.
@@ -83,4 +85,19 @@ pub(super) fn shapes(layout: &Layout, contents: &Contents) -> Vec<Shape> {
 pub(super) fn svg(system: &System, width: f64) -> String {
     let layout = Layout::new(system, width);
     svg_text::of_shapes(&shapes(&layout, &Contents::default()), rect(0.0, 0.0, width, layout.height), words::PICTURE)
+}
+
+/// The same under a title and a line about the cluster.
+pub(super) fn titled_svg(system: &System, width: f64, title: &str) -> String {
+    const TOP: f64 = 56.0;
+    let (layout, brokers) = (Layout::new(system, width), system.brokers());
+    let zones = unique(brokers.iter().map(|it| &it.zone), |one, other| one == other).len();
+    let cluster =
+        tool_words::cluster(brokers.len(), &system.get(NodeId::Cluster, Setting::Knob(Knob::BrokerSize)), zones);
+    let heading = Shape::new("heading".to_owned(), point(24.0, 0.0), "")
+        .text(label(0.0, 28.0, elide(title, TextStyle::Medium, width - 48.0), "").styled(TextStyle::Medium))
+        .text(label(0.0, 50.0, cluster, "quiet"));
+    let lowered = |shape: Shape| Shape { at: point(shape.at.x, shape.at.y + TOP), ..shape };
+    let shapes = Vec::from_iter(shapes(&layout, &Contents::default()).into_iter().map(lowered).chain([heading]));
+    svg_text::of_shapes(&shapes, rect(0.0, 0.0, width, layout.height + TOP), title)
 }

@@ -5,7 +5,7 @@ use kafka_lab_design::topology::{NodeKind, Transfer};
 use super::layout::{Layout, Wire};
 use super::{boxes, records};
 use web_drawing::stage::element::number;
-use web_drawing::stage::shape::{Point, Shape, TextStyle, label, point, rect};
+use web_drawing::stage::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use web_drawing::stage::text::elide;
 
 fn path(points: &[Point]) -> String {
@@ -56,4 +56,12 @@ pub(crate) fn dragged_box(kind: NodeKind, at: Point) -> Shape {
         .fixed()
         .rect(rect(-70.0, -30.0, 140.0, 60.0), 6.0, "cv-body design-body")
         .text(label(0.0, -8.0, kind.word().to_owned(), "cv-name").styled(TextStyle::Bold).centred())
+}
+
+pub(crate) fn selected_wire(wire: &Wire) -> Shape {
+    Shape::new("selected-wire".to_owned(), point(0.0, 0.0), "").fixed().path(path(&wire.points), "design-selected")
+}
+
+pub(crate) fn marquee(area: Bounds) -> Shape {
+    Shape::new("marquee".to_owned(), point(0.0, 0.0), "").fixed().rect(area, 0.0, "design-marquee")
 }

@@ -8,6 +8,7 @@ mod record;
 mod taking;
 mod text;
 
+use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
 
 use super::address::{OWN, Opened};
@@ -32,6 +33,9 @@ pub(super) enum Tab {
     Audit,
 }
 
+/// How long a host needs to give its frame a new height. Until then, only the frame itself scrolls.
+const RESIZE_MS: u32 = 300;
+
 const TABS: [(Tab, &str); 6] = [
     (Tab::Figures, words::FIGURES),
     (Tab::Text, words::TEXT),
@@ -49,10 +53,14 @@ impl Tab {
     /// Selects it, and goes there.
     pub(super) fn open(self, board: Board) {
         board.tab.set(self);
+        let scroll = || _ = find(".canvas-panels").inspect(web_sys::Element::scroll_into_view);
         request_animation_frame(move || {
-            find(".canvas-panels").inspect(web_sys::Element::scroll_into_view);
+            scroll();
             focus(&format!("#{}", self.id()));
         });
+        if board.host.is_some() {
+            Timeout::new(RESIZE_MS, scroll).forget();
+        }
     }
 
     fn id(self) -> String {

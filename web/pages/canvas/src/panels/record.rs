@@ -1,7 +1,6 @@
 //! The decision record: three questions, the page that their answers go on, and a reference design after it.
 
 use gloo_timers::callback::Timeout;
-use kafka_lab_design::brief::Brief;
 use kafka_lab_design::design::TradeOff;
 use kafka_lab_design::topology::{DecisionRecord, NodeId, System};
 use leptos::prelude::*;
@@ -10,31 +9,34 @@ use super::compare::{Rival, SideBySide};
 use super::taking::{copy_button, save_link};
 use crate::board::Board;
 use crate::promises::mark;
+use crate::trade_off::Statement;
 use crate::{Notice, attack_words, diagram, words};
 
 /// How long the host has to acknowledge a record before the reader is warned.
 const ACK_TIMEOUT_MS: u32 = 2_000;
 pub(super) const FILE: &str = "decision-record.md";
-const PRINTED_WIDTH_PX: f64 = 960.0;
+pub(super) const PRINTED_WIDTH_PX: f64 = 960.0;
 
 /// Each question with the learner's answer.
 type Answers = Memo<Vec<(String, String)>>;
 
 /// The trade-offs with their model answers, and the learner's answers. There are none until the attack has ended.
-pub(super) fn use_record(board: Board) -> (Memo<Vec<(TradeOff, String)>>, Answers) {
+pub(super) fn use_record(board: Board, statement: Statement) -> (Memo<Vec<(TradeOff, String)>>, Answers) {
     board.keep_attacking();
     let questions = Memo::new(move |_| {
         board.score().map(|_| board.system.get().trade_offs(&board.attacking.verdicts())).unwrap_or_default()
     });
     let answers = Memo::new(move |_| {
-        questions.get().iter().map(|(asked, _)| (asked.question.clone(), answer_to(board, asked))).collect()
+        let written = questions.get().into_iter().map(|(asked, _)| (asked.question.clone(), answer_to(board, &asked)));
+        statement.for_record().into_iter().chain(written).collect()
     });
     (questions, answers)
 }
 
 #[component]
 pub(super) fn Record(board: Board) -> impl IntoView {
-    let (questions, answers) = use_record(board);
+    let statement = Statement::new(board);
+    let (questions, answers) = use_record(board, statement);
     let (brief, mine) = (board.opened.get_value().brief, board.system.get_untracked());
     let references = brief.references.iter().map(|example| Rival::of(&brief, example));
     let other = references.max_by_key(|rival| mine.with_topology(rival.design.clone()).differences(&mine).len());
@@ -43,8 +45,10 @@ pub(super) fn Record(board: Board) -> impl IntoView {
     let other = move || other.clone().filter(|_| is_solved.get());
     let is_waiting = move || questions.with(Vec::is_empty);
     view! {
-        <p class="note">{move || if is_waiting() { words::NEEDS_ATTACK } else { words::QUESTIONS }}</p>
+        {move || is_waiting().then(|| view! { <p class="note">{words::NEEDS_ATTACK}</p> })}
         <div class="canvas-record" hidden=move || is_waiting()>
+            {statement.view()}
+            <p class="note">{words::QUESTIONS}</p>
             <For each=move || questions.get() key=|(asked, model)| format!("{}{model}", asked.question)
                 children=move |(asked, model)| question(board, "record", asked, model)/>
             <Taking board answers/>
@@ -60,8 +64,7 @@ fn stored_as(asked: &TradeOff) -> String {
 }
 
 pub(crate) fn answer_to(board: Board, asked: &TradeOff) -> String {
-    board.answered.track();
-    board.stored(&stored_as(asked)).unwrap_or_default()
+    board.written(&stored_as(asked))
 }
 
 /// `place` keeps its id unique when the guide asks the same question.
@@ -71,10 +74,7 @@ pub(crate) fn question(board: Board, place: &str, asked: TradeOff, model: String
     let (id, question) = (format!("{place}-{name}"), asked.question.clone());
     let addition = board.opened.read_value().brief.model_answer(asked.knob).map(str::to_owned);
     let answer = Memo::new(move |_| answer_to(board, &asked));
-    let on_input = move |event| {
-        board.store(&name, &event_target_value(&event));
-        board.answered.notify();
-    };
+    let on_input = move |event| board.write(&name, &event_target_value(&event));
     view! {
         <div class="trade-off">
             <label for=id.clone()>{question}</label>
@@ -91,7 +91,7 @@ pub(crate) fn question(board: Board, place: &str, asked: TradeOff, model: String
 
 pub(super) fn markdown(board: Board, answers: Answers) -> Signal<String> {
     Signal::derive(move || {
-        let Brief { title, lead, .. } = &board.opened.get_value().brief;
+        let [title, lead] = &board.exported_heading();
         let (system, verdicts) = (&board.system.get(), &board.attacking.verdicts());
         DecisionRecord { title, lead, system, verdicts, answers: &answers.get(), link: &board.link() }.markdown()
     })
@@ -127,7 +127,7 @@ fn Taking(board: Board, answers: Answers) -> impl IntoView {
     view! {
         <div class="canvas-row">
             <button class="button primary" type="button" on:click=press>{label}</button>
-            {save_link(board, words::SAVE_MARKDOWN.to_owned(), FILE.to_owned(), markdown)}
+            {save_link(words::SAVE_MARKDOWN.to_owned(), FILE.to_owned(), markdown)}
             {copy_button(words::COPY_MARKDOWN.to_owned(), markdown)}
             <span class="note" role="status">{move || is_sent().then(|| status.get())}</span>
         </div>
@@ -148,7 +148,6 @@ fn settings(system: &System) -> AnyView {
 /// All that is printed.
 #[component]
 fn Sheet(board: Board, answers: Answers) -> impl IntoView {
-    let Brief { title, lead, .. } = board.opened.get_value().brief;
     let promises = move || {
         let rows = board.attacking.verdicts().into_iter().map(|(promise, verdict)| {
             let reason = (!verdict.is_kept()).then_some(verdict.says);
@@ -162,8 +161,8 @@ fn Sheet(board: Board, answers: Answers) -> impl IntoView {
     };
     view! {
         <article class="canvas-sheet">
-            <h2>{format!("{}: {title}", words::RECORD)}</h2>
-            <p>{lead}</p>
+            <h2>{move || format!("{}: {}", words::RECORD, board.exported_heading()[0])}</h2>
+            <p>{move || board.exported_heading()[1].clone()}</p>
             <div inner_html=move || diagram::svg(&board.system.get(), PRINTED_WIDTH_PX)></div>
             <ul class="canvas-settings">{move || settings(&board.system.get())}</ul>
             <h3>{words::PROMISES}</h3>

@@ -4,7 +4,6 @@ use js_sys::encode_uri_component;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use crate::board::Board;
 use crate::words;
 use web_widgets::share::copy;
 
@@ -33,11 +32,7 @@ pub(super) fn copy_button(label: String, text: Signal<String>) -> AnyView {
     .into_any()
 }
 
-/// None in a frame, whose sandbox allows no downloads.
-pub(super) fn save_link(board: Board, label: String, file: String, text: Signal<String>) -> Option<AnyView> {
+pub(super) fn save_link(label: String, file: String, text: Signal<String>) -> AnyView {
     let address = move || format!("data:application/octet-stream,{}", encode_uri_component(&text.get()));
-    board
-        .host
-        .is_none()
-        .then(|| view! { <a class="button" href=move || address() download=file>{label}</a> }.into_any())
+    view! { <a class="button" href=move || address() download=file>{label}</a> }.into_any()
 }

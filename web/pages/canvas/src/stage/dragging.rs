@@ -5,10 +5,12 @@ use leptos::ev::{self, PointerEvent};
 use leptos::prelude::*;
 
 use crate::board::Board;
-use crate::diagram::{Layout, dragged_box, dragged_wire};
-use web_drawing::stage::shape::{Point, Shape, point};
-use web_platform::dom::bounds_of;
-use web_platform::events::use_window_event;
+use crate::diagram::{Layout, dragged_box, dragged_wire, marquee};
+use crate::selection::Selection;
+use web_drawing::stage::shape::{Bounds, Point, Shape, grow, point, rect};
+use web_platform::dom::{bounds_of, find};
+use web_platform::events::{closest, use_window_event};
+use web_platform::focus::focus_without_scrolling;
 
 /// A shorter movement is a press.
 const THRESHOLD_PX: f64 = 10.0;
@@ -18,11 +20,15 @@ pub(super) enum Dragged {
     Wire(NodeId),
     Box(NodeKind),
     Moved(NodeId),
+    /// From this corner.
+    Marquee(Point),
 }
 
 /// A handle that is copied freely. Points are in the window's coordinates.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 pub(super) struct Dragging {
+    /// From the drawing's pixels to the window's.
+    pub scale: Memo<f64>,
     pressed: StoredValue<Option<(Dragged, Point)>>,
     moving: RwSignal<Option<(Dragged, Point)>>,
 }
@@ -37,9 +43,17 @@ fn on_drawing(at: Point, layout: &Layout) -> Option<Point> {
     Some(point((at.x - drawing.x()) * scale, (at.y - drawing.y()) * scale))
 }
 
+fn spanning(one: Point, other: Point) -> Bounds {
+    rect(one.x.min(other.x), one.y.min(other.y), (one.x - other.x).abs(), (one.y - other.y).abs())
+}
+
+fn overlap(one: Bounds, other: Bounds) -> bool {
+    one.x <= other.right() && other.x <= one.right() && one.y <= other.bottom() && other.y <= one.bottom()
+}
+
 impl Dragging {
-    pub(super) fn new(board: Board, layout: Memo<Option<Layout>>) -> Dragging {
-        let dragging = Dragging::default();
+    pub(super) fn new(board: Board, layout: Memo<Option<Layout>>, scale: Memo<f64>) -> Dragging {
+        let dragging = Dragging { scale, pressed: StoredValue::default(), moving: RwSignal::default() };
         use_window_event(ev::pointermove, move |event| dragging.follow(board, position(&event)));
         use_window_event(ev::pointerup, move |event| dragging.release(board, layout, Some(position(&event))));
         use_window_event(ev::pointercancel, move |_| dragging.release(board, layout, None));
@@ -48,6 +62,20 @@ impl Dragging {
 
     pub(super) fn press(self, dragged: Dragged, event: &PointerEvent) {
         self.pressed.set_value((event.button() == 0).then(|| (dragged, position(event))));
+    }
+
+    /// Selects the arrow under the pointer, or starts a marquee.
+    pub(super) fn press_background(self, board: Board, layout: &Layout, event: &PointerEvent) {
+        let is_free =
+            closest(event, "button").is_none() && !board.player.is_watching() && board.blaming.asked.get().is_none();
+        let Some(at) = on_drawing(position(event), layout).filter(|_| is_free) else { return };
+        let is_near = |ends: &[Point]| overlap(spanning(ends[0], ends[1]), grow(spanning(at, at), THRESHOLD_PX));
+        let arrow = layout.wires.iter().find(|wire| wire.points.windows(2).any(is_near)).map(|wire| wire.edge);
+        board.editing.selection.set(Selection { boxes: Vec::new(), arrow });
+        request_animation_frame(|| _ = find(".design").inspect(focus_without_scrolling));
+        if event.pointer_type() == "mouse" {
+            self.press(Dragged::Marquee(position(event)), event);
+        }
     }
 
     fn follow(self, board: Board, at: Point) {
@@ -59,7 +87,7 @@ impl Dragging {
             match dragged {
                 Dragged::Wire(from) => board.start_connection(from),
                 Dragged::Moved(_) => _ = board.dismiss(),
-                Dragged::Box(_) => {}
+                Dragged::Box(_) | Dragged::Marquee(_) => {}
             }
         }
         self.moving.set(Some((dragged, at)));
@@ -75,6 +103,12 @@ impl Dragging {
         // Escape may have cancelled the connection.
         match (dragged, board.editing.connecting.get_untracked().zip(target)) {
             (Dragged::Box(kind), _) => _ = under(".design-area").map(|_| board.add(kind)),
+            (Dragged::Marquee(from), _) => {
+                let Some((layout, at)) = layout.get_untracked().zip(at) else { return };
+                let area = on_drawing(from, &layout).zip(on_drawing(at, &layout)).map(|(from, to)| spanning(from, to));
+                let boxes = layout.nodes.iter().filter(|it| area.is_some_and(|area| overlap(area, it.bounds)));
+                board.select_boxes(boxes.map(|it| it.node.id).collect());
+            }
             (Dragged::Moved(node), _) => {
                 let Some(layout) = under(".canvas-stage").and(layout.get_untracked()) else { return };
                 let cell = at.and_then(|at| on_drawing(at, &layout)).map(|at| layout.cell_at(at));
@@ -93,6 +127,7 @@ impl Dragging {
         Some(match dragged {
             Dragged::Wire(_) => dragged_wire(layout.port(layout.node(board.editing.connecting.get()?)?), at),
             Dragged::Box(kind) => dragged_box(kind, at),
+            Dragged::Marquee(from) => marquee(spanning(on_drawing(from, layout)?, at)),
             Dragged::Moved(node) => dragged_box(layout.node(node)?.node.kind, at),
         })
     }

@@ -15,7 +15,7 @@ use web_platform::build::{IS_BROWSER, IS_PRERENDER};
 use web_platform::dom::observe_size;
 use web_platform::signals::set_if_changed;
 
-const WIDTH_PX_MIN: i32 = 300;
+pub(super) const WIDTH_PX_MIN: i32 = 300;
 /// Stages count up from 0, and cluster views down from the maximum.
 const PAINTER_ID: u32 = u32::MAX / 2;
 
@@ -59,18 +59,24 @@ pub(super) fn Drawing(
     });
     Effect::new(move |_| {
         let Some(layout) = &*layout.read() else { return };
-        _ = painter.read_value().as_ref().map(|painter| painter.set_size(layout.width, layout.height));
+        _ = painter
+            .read_value()
+            .as_ref()
+            .map(|painter| painter.set_scaled_size(layout.width, layout.height, dragging.scale.get()));
         paint(Plane::Scrolled, &diagram::shapes(layout, &contents.read()));
     });
     Effect::new(move |_| {
         let Some(layout) = &*layout.read() else { return };
         let mut shapes = diagram::transfers(layout, &player.flow.read().transfers, player.is_watching());
+        let arrow = board.editing.selection.read().arrow;
+        shapes.extend(layout.wires.iter().find(|wire| Some(wire.edge) == arrow).map(diagram::selected_wire));
         shapes.extend(dragging.shape(board, layout));
         paint(Plane::Fixed, &shapes);
     });
     let harm = Memo::new(move |_| contents.read().harm.as_ref().map(|(_, harm)| harm.clone()));
+    let on_down = move |event| _ = layout.get().map(|layout| dragging.press_background(board, &layout, &event));
     view! {
-        <div class="design-area">
+        <div class="design-area" on:pointerdown=on_down>
             <div class="design" role="group" aria-label=words::BOXES tabindex="-1">
                 <div node_ref=ruler></div>
                 <div class="design-canvas" aria-hidden=IS_BROWSER.then_some("true") node_ref=canvas>

@@ -1,7 +1,7 @@
 //! The buttons that lie over the drawing: each box, its handle for connections, and its pins.
 
 use kafka_lab_design::topology::{NodeId, NodeKind};
-use leptos::ev::{KeyboardEvent, PointerEvent};
+use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
 
@@ -28,7 +28,7 @@ fn handle(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>, id: No
         let (at, port) = (placed.bounds, layout.as_ref()?.port(placed));
         let lengths = [at.x, at.y, at.width, at.height, port.x - at.x, port.y - at.y];
         for (property, px) in ["left", "top", "width", "height", "--port-x", "--port-y"].into_iter().zip(lengths) {
-            set_style_px(&element, property, px);
+            set_style_px(&element, property, px * dragging.scale.get());
         }
         Some(())
     });
@@ -62,7 +62,8 @@ fn handle(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>, id: No
         <div class="design-node" node_ref=element data-node=id.to_string() data-accepts=move || accepts()>
             <button class="design-box" type="button" id=box_id(id) aria-label=move || text(describe)
                 aria-expanded=move || (editing.selected.get() == Some(id)).to_string()
-                on:click=move |_| board.press(id) on:pointerdown=on_box_down on:keydown=on_key></button>
+                class:is-selected=move || editing.selection.read().boxes.contains(&id)
+                on:click=move |event| on_click(board, id, &event) on:pointerdown=on_box_down on:keydown=on_key></button>
             <button class="design-port" class:is-loose=move || is_loose() type="button" hidden=move || !has_port()
                 aria-label=move || port_label() title=move || port_label()
                 aria-pressed=move || is_connecting().to_string() on:click=on_port
@@ -73,14 +74,25 @@ fn handle(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>, id: No
     .into_any()
 }
 
+fn on_click(board: Board, id: NodeId, event: &MouseEvent) {
+    if event.shift_key() || event.ctrl_key() || event.meta_key() {
+        return board.toggle(id);
+    }
+    board.press(id);
+    if event.detail() == 2 && board.system.get_untracked().topology.is_renamable(id) {
+        board.editing.is_renaming.set(true);
+    }
+}
+
 fn on_key(board: Board, layout: Memo<Option<Layout>>, id: NodeId, event: &KeyboardEvent) {
     let step = MOVES.into_iter().find(|(key, ..)| event.shift_key() && *key == event.key());
     if let Some(((.., step), layout)) = step.zip(layout.get_untracked()) {
         event.prevent_default();
         board.move_by(&layout, id, step);
         focus_soon(format!("#{}", box_id(id)));
-    } else if matches!(event.key().as_str(), "Delete" | "Backspace") {
-        board.remove(id);
+    } else if event.shift_key() && event.key() == "Enter" {
+        event.prevent_default();
+        board.toggle(id);
     }
 }
 

@@ -9,7 +9,7 @@ use crate::board::Board;
 use crate::diagram::Layout;
 use crate::editing::{MOVES, box_id};
 use crate::placement::{is_below, place, reveal};
-use crate::{attack_words, words};
+use crate::{attack_words, tool_words, words};
 use web_drawing::sentence::with_identifiers;
 use web_platform::dom::find;
 use web_platform::events::on_leaving;
@@ -39,6 +39,7 @@ pub(super) fn Inspector(board: Board, node: NodeId, layout: Memo<Option<Layout>>
     use_placement(panel, node, layout, is_guessing);
     on_leaving(INSPECTOR, move || editing.selected.set(None));
     let done = move |_| {
+        board.deselect();
         editing.selected.set(None);
         focus_soon(format!("#{}", board.opener.get_value()));
     };
@@ -69,7 +70,7 @@ fn use_placement(panel: NodeRef<Div>, node: NodeId, layout: Memo<Option<Layout>>
         request_animation_frame(move || {
             place(&panel, &anchor);
             reveal(&anchor, INSPECTOR);
-            find(INSPECTOR).inspect(focus_without_scrolling);
+            find("#box-name").or_else(|| find(INSPECTOR)).inspect(focus_without_scrolling);
         });
         Some(())
     });
@@ -114,7 +115,7 @@ fn blame_box(board: Board, node: NodeId) -> AnyView {
 }
 
 fn actions(board: Board, node: NodeId, layout: Memo<Option<Layout>>) -> AnyView {
-    let (system, is_renaming) = (board.system.get(), RwSignal::new(false));
+    let (system, is_renaming) = (board.system.get(), board.editing.is_renaming);
     let topology = &system.topology;
     let action = |label: String, act: Box<dyn Fn()>| {
         view! { <button class="canvas-link" type="button" on:click=move |_| act()>{label}</button> }
@@ -129,6 +130,11 @@ fn actions(board: Board, node: NodeId, layout: Memo<Option<Layout>>) -> AnyView 
     );
     offered.extend(
         topology.is_renamable(node).then(|| action(words::RENAME.into(), Box::new(move || is_renaming.set(true)))),
+    );
+    offered.extend(
+        topology
+            .is_renamable(node)
+            .then(|| action(tool_words::DUPLICATE.into(), Box::new(move || board.duplicate(node)))),
     );
     offered.extend(topology.inputs(node).filter(is_detachable).map(disconnect));
     offered.extend(

@@ -9,6 +9,7 @@ mod inspector;
 mod prompt;
 mod tools;
 mod transport;
+mod zoom;
 
 use kafka_lab_design::topology::NodeId;
 use leptos::prelude::*;
@@ -20,20 +21,23 @@ use self::inspector::Inspector;
 use self::prompt::Prompt;
 use self::tools::Tools;
 use self::transport::Transport;
+use self::zoom::Zoom;
 use super::board::Board;
 use super::diagram::Layout;
 use super::editing::box_id;
 use super::guide::Guide;
 use super::placement::{reveal, reveal_soon};
 use super::player::Player;
+use super::selection::SelectionBar;
 use super::words;
 use web_platform::signals::on_change;
 
 #[component]
 pub(super) fn Stage(board: Board) -> impl IntoView {
     let (player, width) = (board.player, RwSignal::new(None));
-    let layout = Memo::new(move |_| width.get().map(|width| Layout::new(&board.shown.get(), width)));
-    let dragging = Dragging::new(board, layout);
+    let zoom = Zoom::new(board, width);
+    let layout = Memo::new(move |_| width.get().map(|width| Layout::new(&board.shown.get(), width / zoom.scale.get())));
+    let dragging = Dragging::new(board, layout, zoom.scale);
     let isr_warning = move || {
         let (isr, design) = board.isr_of(&board.system.get())?;
         Some(view! { <p class="canvas-isr canvas-bad">{isr.warning(&design)}</p> })
@@ -52,6 +56,7 @@ pub(super) fn Stage(board: Board) -> impl IntoView {
             <Tools board dragging/>
             <Prompt board/>
             {move || isr_warning()}
+            <div class="canvas-view"><SelectionBar board/>{zoom.buttons(board)}</div>
             <Drawing board dragging layout width/>
             <For each=move || board.editing.selected.get() key=|node| *node
                 children=move |node| view! { <Inspector board node layout/> }/>

@@ -31,6 +31,9 @@ pub(super) fn Tools(board: Board, dragging: Dragging) -> impl IntoView {
     let clear = context.is_open().then(|| {
         let clear = move |_| {
             board.dismiss();
+            if board.host.is_none() {
+                board.library.leave_words_behind();
+            }
             board.change(Topology::blank(&context));
         };
         view! { <button class="button-plain" type="button" on:click=clear>{words::CLEAR}</button> }

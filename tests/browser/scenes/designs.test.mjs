@@ -1,0 +1,127 @@
+// Designs of one's own: none is lost, they handle like a drawing, and they export as one zip.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { closeClean, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
+import { box, button, configure, openCanvas, readSetting, tab } from "../support/canvas.mjs";
+import { openEmbed } from "../support/embed.mjs";
+import { scratchFolder } from "../support/scratch.mjs";
+
+const lab = await useLab();
+
+const partitions = async (page) => parseInt(await readSetting(page, "topic-0", "partitions"));
+const hasTitle = (page, title) => page.locator(`.canvas-title:text-is("${title}")`).waitFor();
+
+async function designs(page, count) {
+  await page.getByText(`Your designs (${count})`).waitFor();
+  if (await page.locator(".canvas-designs[open]").count() === 0) await page.locator(".canvas-designs summary").click();
+  return page.locator(".canvas-designs");
+}
+
+async function draw(title, count) {
+  const page = await openCanvas(lab, "#/09/own");
+  await configure(page, "topic-0", { partitions: count });
+  await (await designs(page, 1)).getByLabel("Title").fill(title);
+  return page;
+}
+
+test("a link opens as a new design, with its own answers, and a delete can be undone", async () => {
+  const [colleague, page] = [await draw("Theirs", "24"), await draw("Mine", "12")];
+  const answer = async () => tab(page, "Decision record").then(() => page.locator(".trade-off textarea").first());
+  await (await answer()).fill("My reason");
+  await button(colleague, "Share").click();
+  const link = await colleague.getByRole("dialog").getByRole("textbox").first().inputValue();
+  await page.goto(link);
+  await hasTitle(page, "Theirs");
+  assert.equal(await (await answer()).inputValue(), "");
+  await configure(page, "topic-0", { partitions: "3" });
+  await page.reload();
+  assert.equal(await partitions(page), 3);
+
+  await button(await designs(page, 2), "Mine").click();
+  await hasTitle(page, "Mine");
+  await button(await designs(page, 2), "Duplicate").click();
+  await hasTitle(page, "Mine (copy)");
+  await button(await designs(page, 3), "Delete").click();
+  await designs(page, 2);
+  await axeFindsNothing(page, "the list of designs");
+  await button(page, "Undo the delete").click();
+  await hasTitle(page, "Mine (copy)");
+  assert.deepEqual([await partitions(page), await (await answer()).inputValue()], [12, "My reason"]);
+  await button(page, "Clear").click();
+  await designs(page, 4);
+  await Promise.all([colleague, page].map(closeClean));
+});
+
+test("two tabs that change one design both keep their version", async () => {
+  const page = await draw("Mine", "12");
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await configure(other, "topic-0", { partitions: "24" });
+  await other.close();
+  await configure(page, "topic-0", { partitions: "3" });
+  await page.getByText("this tab continues in a copy").waitFor();
+  await page.reload();
+  assert.equal(await partitions(page), 3);
+  await button(await designs(page, 2), "Mine").click();
+  await hasTitle(page, "Mine");
+  assert.equal(await partitions(page), 24);
+  await closeClean(page);
+});
+
+test("boxes are selected, pasted, renamed and zoomed, and an arrow is removed", async () => {
+  const page = await openCanvas(lab, "#/09/own");
+  const [topic, group] = [await box(page, "topic-0").boundingBox(), await box(page, "worker-0").boundingBox()];
+  await page.mouse.move(topic.x + 10, topic.y - 15);
+  await page.mouse.down();
+  await page.mouse.move(group.x + 30, group.y + 30, { steps: 3 });
+  await page.mouse.up();
+  await page.getByText("2 boxes selected").waitFor();
+  await box(page, "destination-0").click({ modifiers: ["Shift"] });
+  for (const keys of ["Control+c", "Control+v", "Control+d"]) await page.keyboard.press(keys);
+  await page.locator('[data-key="topic-2-to-worker-2"]').waitFor();
+  await page.keyboard.press("Delete");
+  await box(page, "topic-2").waitFor({ state: "detached" });
+
+  await box(page, "topic-1").dblclick();
+  await page.locator("#box-name:focus").fill("refunds");
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Escape");
+  const arrow = page.locator('[data-key="topic-1-to-worker-1"]');
+  const head = await arrow.locator(".tone-fill").boundingBox();
+  await page.mouse.click(head.x + head.width / 2, head.y + head.height / 2);
+  await page.getByText("The arrow from refunds").waitFor();
+  await button(page, "Remove").click();
+  await arrow.waitFor({ state: "detached" });
+
+  const heightAfter = async (name) => {
+    await button(page, name).click();
+    return (await box(page, "destination-0").boundingBox()).height;
+  };
+  const [fitted, smaller] = [await heightAfter("Fit"), await heightAfter("Zoom out")];
+  assert.deepEqual([smaller < fitted, await heightAfter("Zoom in")], [true, fitted]);
+  await closeClean(page);
+});
+
+test("an embed scrolls to its export, which is one zip with a titled diagram", async (t) => {
+  const { page, frame } = await openEmbed(t, lab, '<kafka-lab scene="09" beat="payments"></kafka-lab>');
+  await button(frame, "Export").click();
+  await frame.getByLabel("Title").evaluate((field) => new Promise((resolve) => {
+    new IntersectionObserver((all) => all.at(-1).isIntersecting && resolve()).observe(field);
+  }));
+  await frame.getByLabel("Title").fill("Ledger & <co>");
+  await frame.getByLabel("Description").fill("For the review");
+  const [saved] = await Promise.all([page.waitForEvent("download"), button(frame, "Save everything as a zip").click()]);
+  const folder = scratchFolder();
+  execFileSync("python3", ["-m", "zipfile", "--extract", await saved.path(), folder]);
+  const read = (name) => readFileSync(join(folder, name), "latin1");
+  assert.match(read("decision-record.md"), /^# Decision record: Ledger &amp; &lt;co&gt;\n\nFor the review.*a month/s);
+  assert.match(read("diagram.svg"), /Ledger &amp; &lt;co&gt;<\/text>.*On \d brokers/s);
+  assert.equal(read("diagram.png").slice(0, 4), "\x89PNG");
+  assert.equal(readdirSync(join(folder, "configuration")).length, await frame.locator(".canvas-file").count());
+  await closeClean(page);
+});

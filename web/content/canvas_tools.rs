@@ -1,0 +1,62 @@
+//! The words of the canvas's saved designs, selection, zoom, checked trade-off and export.
+
+use kafka_lab_view::words::count;
+
+pub(super) const NEW: &str = "New design";
+pub(super) const DUPLICATE: &str = "Duplicate";
+pub(super) const DELETE: &str = "Delete";
+pub(super) const RESTORE: &str = "Undo the delete";
+pub(super) const TITLE: &str = "Title";
+pub(super) const DESCRIPTION: &str = "Description";
+pub(super) const UNTITLED: &str = "Untitled design";
+pub(super) const AS_NEW: &str =
+    "This link opened as a new design. The ones you had are under \u{201c}Your designs\u{201d}.";
+pub(super) const IN_A_COPY: &str = "Another tab has changed this design, so this tab continues in a copy.";
+
+pub(super) fn your_designs(saved: usize) -> String {
+    format!("Your designs ({saved})")
+}
+
+pub(super) fn copy_of(title: &str) -> String {
+    format!("{title} (copy)")
+}
+
+pub(super) fn deleted(title: &str) -> String {
+    format!("Deleted \u{201c}{title}\u{201d}. ")
+}
+
+pub(super) const COPY: &str = "Copy";
+pub(super) const PASTE: &str = "Paste";
+pub(super) const COPIED: &str = "Copied. You can paste it here, or into another of your designs.";
+pub(super) const PASTED: &str = "Added a copy.";
+pub(super) const REMOVED: &str = "Removed.";
+pub(super) const ZOOM_IN: &str = "Zoom in";
+pub(super) const ZOOM_OUT: &str = "Zoom out";
+pub(super) const FIT: &str = "Fit";
+
+pub(super) fn boxes_selected(boxes: usize) -> String {
+    format!("{boxes} {} selected.", if boxes == 1 { "box" } else { "boxes" })
+}
+
+pub(super) fn arrow_selected(from: &str, to: &str) -> String {
+    format!("The arrow from {from} to {to} is selected.")
+}
+
+pub(super) const ONE_CHOICE: &str = "These two designs differ in one choice.";
+pub(super) const SIDES: [&str; 2] = ["Your design", "The other"];
+pub(super) const CLAIMS: [&str; 2] = ["Yours is better in", "Yours is worse in"];
+pub(super) const RIGHT: &str = "Right. ";
+pub(super) const WRONG: &str = "No. ";
+pub(super) const ANOTHER_CHOICE: &str = "Compare another choice";
+
+pub(super) const SAVE_ALL: &str = "Save everything as a zip";
+pub(super) const IN_THE_ZIP: &str = "The diagram, the decision record and every configuration file.";
+pub(super) const NOT_SAVED: &str = "The zip couldn't be made. Check your connection, and try again.";
+
+pub(super) fn saved(name: &str) -> String {
+    format!("Saved {name}.")
+}
+
+pub(super) fn cluster(brokers: usize, size: &str, zones: usize) -> String {
+    format!("On {} ({size}) in {}", count(brokers, "broker"), count(zones, "zone"))
+}
