@@ -3,6 +3,7 @@
 use kafka_lab_sim::timeline::first_difference;
 use leptos::prelude::*;
 
+use crate::inside::Inside;
 use crate::scroll::back_to_lesson;
 use web_drawing::sentence::{seconds, sentence};
 use web_platform::words::acting as words;
@@ -15,7 +16,12 @@ pub(super) fn Forked(lab: Lab, back_label: &'static str) -> impl IntoView {
         Some(moment) => format!("{}{}.", words::FORKED, moment.0),
         None => words::OWN_SCRIPT.to_owned(),
     };
+    let inside = use_context::<Inside>();
     let differs = move || {
+        // The notice is hidden then, and comparing two runs is slow.
+        if lab.experiment_caption().is_some() && inside.is_some_and(|inside| !inside.is_open()) {
+            return None;
+        }
         let (before, at) = (lab.compared_with()?, lab.forked_at()?);
         // A run that ended there says nothing of what would have come. In a challenge, the goals say what matters.
         if before.len() <= at.0 || lab.is_in_challenge() {

@@ -27,7 +27,11 @@ pub(crate) fn Sharing(lab: Lab, base: Route, route: Signal<Route>) -> impl IntoV
         });
     });
     Effect::new(move |_| {
-        let own = lab.is_forked().then(|| lab.link());
+        // Pairing an experiment with its lesson would take as long as playing it.
+        let own = lab.is_forked().then(|| match lab.experiment_caption() {
+            Some(_) => untrack(|| link::write(&lab.run(), lab.playback.moment.get().0)),
+            None => lab.link(),
+        });
         web_platform::panic::remember_run(own);
     });
     let in_sandbox = matches!(base, Route::Sandbox { .. });
