@@ -35,6 +35,7 @@ test("a link opens as a new design, with its own answers, and a delete can be un
   await (await answer()).fill("My reason");
   await button(colleague, "Share").click();
   const link = await colleague.getByRole("dialog").getByRole("textbox").first().inputValue();
+  await colleague.keyboard.press("Escape");
   await page.goto(link);
   await hasTitle(page, "Theirs");
   assert.equal(await (await answer()).inputValue(), "");
@@ -54,6 +55,14 @@ test("a link opens as a new design, with its own answers, and a delete can be un
   assert.deepEqual([await partitions(page), await (await answer()).inputValue()], [12, "My reason"]);
   await button(page, "Clear").click();
   await designs(page, 4);
+
+  await configure(colleague, "topic-0", { partitions: "12" });
+  await colleague.goto(link.replace("#/09/own?", "#/embed/v1/09?beat=own&"));
+  await configure(colleague, "topic-0", { partitions: "3" });
+  await colleague.goto(`${lab.address}#/09/own`);
+  await button(await designs(colleague, 2), "Theirs (copy)").click();
+  await hasTitle(colleague, "Theirs (copy)");
+  assert.equal(await partitions(colleague), 12);
   await Promise.all([colleague, page].map(closeClean));
 });
 

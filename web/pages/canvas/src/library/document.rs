@@ -17,6 +17,9 @@ impl Board {
     /// Saves a link's design, if it is new here.
     pub(crate) fn adopt_link(self) {
         let Opened { linked, heading, .. } = self.opened.get_value();
+        if self.host.is_some() && self.is_own() && linked.is_some() {
+            self.library.back_up();
+        }
         if linked.is_some() && self.host.is_none() && self.stored(DESIGN).is_none() && !self.is_pasted() {
             self.editing.message.set(self.library.saved().first().map(|_| Ok(words::AS_NEW.to_owned())));
             self.save();

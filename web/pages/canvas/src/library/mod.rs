@@ -118,6 +118,14 @@ impl Library {
         name
     }
 
+    /// For an embed that starts from a link, and will save over the open design.
+    fn back_up(self) {
+        let design = self.keep.read(&self.key(DESIGN));
+        if self.saved().iter().filter(|name| self.read(name, DESIGN) == design).count() == 1 {
+            self.add(&self.copied());
+        }
+    }
+
     pub(super) fn remember(self) {
         self.keep.write_own(&self.pointer.get_value(), &self.open.get_untracked());
     }
