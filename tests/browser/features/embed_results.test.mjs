@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
-import { actOn } from "../support/actions.mjs";
+import { actInChallenge } from "../support/actions.mjs";
 import { attack, button, configure, readSetting, tab } from "../support/canvas.mjs";
 import { call, labFrame, lastMessage, messages, openEmbed, validStatements } from "../support/embed.mjs";
 import { readOn } from "../support/steps.mjs";
@@ -66,7 +66,7 @@ test("a single step and a single challenge each complete by themselves", async (
   await button(frame, "Show a solution").click();
   await lastMessage(page, "challenge", { shown: true, solved: false });
   await button(frame, "Start over").click();
-  for (const name of ["Run balances-v2", "Poll"]) await actOn(frame, "actor/c1", name);
+  for (const name of ["Run balances-v2", "Poll"]) await actInChallenge(frame, "actor/c1", name);
   await lastMessage(page, "challenge", { beat: "challenge-repair", solved: true, moves: 2 });
   await lastMessage(page, "completed");
   assert.deepEqual(await validStatements(page),

@@ -10,7 +10,7 @@ import { LearnerRecord } from "../../../web/package/record.mjs";
 import { Session } from "../../../web/package/scorm.mjs";
 import { readWork } from "../../../web/package/work_file.mjs";
 import { closeClean, useLab } from "../harness.mjs";
-import { actOn } from "../support/actions.mjs";
+import { actInChallenge } from "../support/actions.mjs";
 import { attack, button, tab } from "../support/canvas.mjs";
 import { check } from "../support/drills.mjs";
 import { lastMessage, openEmbed } from "../support/embed.mjs";
@@ -68,7 +68,7 @@ test("a saved sandbox has its cluster, terminals and undo history, and so does i
 
 test("a half-done challenge has its move, and a draft its unmarked action", async () => {
   const page = await comeBack("#/02/challenge-repair");
-  await actOn(page, "actor/c1", "Poll");
+  await actInChallenge(page, "actor/c1", "Poll");
   await shows(page, ".verdict", "Solved in 2 moves");
   await visit(page, "#/author");
   await shows(page, ".cluster-description", /Broker 1: crashed.*Broker 2: crashed/s);

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 
 import { appRuns, closeClean, useLab } from "../harness.mjs";
-import { actOn } from "../support/actions.mjs";
+import { actInChallenge } from "../support/actions.mjs";
 import { button, configure, readSetting, showOnCanvas } from "../support/canvas.mjs";
 import { openEmbed } from "../support/embed.mjs";
 import { openFork } from "../support/stage.mjs";
@@ -114,7 +114,7 @@ test("unreadable work is ignored, and the oldest work is evicted", async () => {
     await page.getByText("Your saved cluster is damaged or needs a newer version").waitFor();
   }
   await page.goto(`${lab.address}#/02/challenge-repair`);
-  await actOn(page, "actor/c1", "Poll");
+  await actInChallenge(page, "actor/c1", "Poll");
   const text = await stored(page);
   assert.deepEqual(["work 2 {}", "link.61", "link.62"].map((part) => text.includes(part)), [true, true, false]);
   await closeClean(page);
@@ -148,12 +148,12 @@ for (const [name, spoil] of Object.entries(BAD_STORAGE)) {
 
 test("a half-done challenge keeps its moves, which are undone one at a time", async () => {
   const page = await open("#/02/challenge-repair");
-  for (const move of ["Poll", "Run balances-v2"]) await actOn(page, "actor/c1", move);
+  for (const move of ["Poll", "Run balances-v2"]) await actInChallenge(page, "actor/c1", move);
   await page.reload();
   await press(page, "Undo");
-  await actOn(page, "actor/c1", "Run balances-v2");
+  await actInChallenge(page, "actor/c1", "Run balances-v2");
   await glossaryAndBack(page);
-  await actOn(page, "actor/c1", "Poll");
+  await actInChallenge(page, "actor/c1", "Poll");
   await page.locator(".verdict", { hasText: "Solved in 3 moves" }).waitFor();
   await page.reload();
   await page.getByText("You have solved this before.").waitFor();

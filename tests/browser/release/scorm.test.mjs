@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { OPTIONAL_LESSONS, ROOT, SITE, closeClean, partsLoaded, useLab } from "../harness.mjs";
-import { actOn } from "../support/actions.mjs";
+import { actInChallenge } from "../support/actions.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { attack, button, configure, readSetting } from "../support/canvas.mjs";
 import { solveDrill } from "../support/drills.mjs";
@@ -114,7 +114,7 @@ test("a package made in the page from a scene, an exercise, a drill and a lesson
   await first.launcher.getByText("only your first answer").waitFor();
   assert.equal(await first.launcher.locator("h1").innerText(), title);
   const challenge = await first.open(/^Challenge/);
-  for (const name of ["Run balances-v2", "Poll"]) await actOn(challenge, "actor/c1", name);
+  for (const name of ["Run balances-v2", "Poll"]) await actInChallenge(challenge, "actor/c1", name);
   await first.launcher.getByText("25 of 100").waitFor();
   const drill = await first.open(/^Drill/);
   await drill.locator(".drill-task").waitFor();

@@ -21,3 +21,9 @@ export async function move(page, thing, name) {
   await onCard(page, thing).click();
   await onCard(page, name).click();
 }
+
+/** The picture is there before its challenge, whose saved moves would close a card. */
+export async function actInChallenge(page, key, name) {
+  await page.locator(".acts-at-hand").waitFor();
+  await actOn(page, key, name);
+}

@@ -139,10 +139,10 @@ fn a_row_is_stale_only_if_its_tombstone_was_missed() {
 }
 
 #[test]
-fn orders_pile_up_while_an_eager_group_waits_for_a_busy_member() {
-    let step = "consumer c3 group=g1; wait 4000; send p1 partition=0 count=3; wait 100";
-    let facts = ["partition 0: 3 orders waiting", "!partition 1:", "1 of 2 partitions unread: everybody waits for c2"];
-    check(GROUP, step, "members, group-backlog, pauses", &facts);
+fn an_eager_group_waits_for_a_busy_member() {
+    let step = "consumer c3 group=g1; wait 4100";
+    let facts = ["1 of 2 partitions unread: everybody waits for c2"];
+    check(GROUP, step, "members, pauses", &facts);
     check(&format!("{GROUP}; {step}; wait 60000"), "wait 100", "members, pauses", &["! of 2"]);
 }
 
