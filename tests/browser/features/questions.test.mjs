@@ -99,7 +99,7 @@ describe("a question about brokers", () => {
 
   test("when brokers are drawn without their logs", async () => {
     const page = await ask("#/04a/silent", { width: 390, reducedMotion: true });
-    assert.match(await page.locator(".cluster-description").textContent(), /Broker 1: crashed, fenced in \d s/);
+    assert.match(await page.locator(".stage-words").textContent(), /Broker 1: crashed, fenced in \d s/);
     await name(page, 3).tap();
     assert.equal(await chosen(page), "3");
     await choice(page, 2).tap();
