@@ -1,4 +1,4 @@
-//! Followers' fetch sessions (Kafka: `FetchSession`, KIP-227), which leave idle partitions out of requests.
+//! Fetch sessions (Kafka: `FetchSession`, KIP-227), which leave idle partitions out of requests.
 //!
 //! All idle partitions of a fetcher go through the same states. So two of them, the anchors, stay in its requests, and
 //! the state of an omitted one is restored from theirs. Sessions change no event's time or order.
@@ -6,7 +6,7 @@
 use litemap::LiteMap;
 use rpds::RedBlackTreeSetSync;
 
-use crate::ids::{BrokerId, BrokerSet, Endpoint, PartitionId, Tick};
+use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, Endpoint, PartitionId, Tick};
 
 /// A sender of fetches that has one in flight at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,7 +24,7 @@ pub(crate) struct FetchSessions {
     pub parked_count: u64,
     /// Whose request a leader is in the middle of, and whether its session has to close afterwards.
     pub handling: Option<(FetcherId, bool)>,
-    /// The event that is being applied only moves a fetch along.
+    /// The event that is being applied only moves a fetch or a commit along.
     pub is_routine: bool,
 }
 
@@ -35,11 +35,40 @@ pub(crate) struct FetchSession {
     pub omitted: RedBlackTreeSetSync<PartitionId>,
 }
 
-/// A partition's part in its followers' sessions.
-#[derive(Clone, Copy, Debug, Default)]
+/// The sessions that omit a partition, or have it as an anchor.
+#[derive(Clone, Debug, Default)]
 pub(crate) struct SessionMembership {
+    pub followers: BrokerSet,
+    pub consumers: Vec<ConsumerIndex>,
+    /// Those of `followers` that omit it.
     pub omitted_by: BrokerSet,
-    pub anchor_of: BrokerSet,
-    /// When anything but a routine fetch last changed the partition.
+    /// When anything but a routine fetch or commit last changed the partition.
     pub changed_at: Tick,
+}
+
+impl SessionMembership {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.followers.is_empty() && self.consumers.is_empty()
+    }
+
+    pub(crate) fn join(&mut self, client: Endpoint, is_omitted: bool) {
+        match client {
+            Endpoint::Broker(id) => {
+                self.followers.insert(id);
+                if is_omitted {
+                    self.omitted_by.insert(id);
+                }
+            }
+            Endpoint::Consumer(id) => self.consumers.push(id),
+            Endpoint::Producer(_) | Endpoint::Controller(_) => {}
+        }
+    }
+
+    pub(crate) fn leave(&mut self, client: Endpoint) {
+        if let Endpoint::Broker(id) = client {
+            self.followers.remove(id);
+            self.omitted_by.remove(id);
+        }
+        self.consumers.retain(|id| client != Endpoint::Consumer(*id));
+    }
 }

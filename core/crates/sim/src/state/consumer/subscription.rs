@@ -40,6 +40,7 @@ pub(crate) struct SubscriptionState {
     /// Partitions with a position to commit.
     pub positioned: Partitions,
     /// Partitions that are past initializing and have a known leader, by their fetch target. No set is empty.
+    /// Those that a fetch session omits are left out.
     by_leader: LiteMap<BrokerId, Partitions>,
 }
 
@@ -66,6 +67,15 @@ impl SubscriptionState {
             set(self.by_leader.entry(broker).or_insert_with(Partitions::new_sync), leader == Some(broker));
         }
         self.by_leader.retain(|_, partitions| !partitions.is_empty());
+    }
+
+    /// For a fetch session, whose anchors keep the set from becoming empty.
+    pub(crate) fn set_listed(&mut self, partition: PartitionId, leader: BrokerId, is_listed: bool) {
+        match (self.by_leader.get_mut(&leader), is_listed) {
+            (Some(partitions), true) => partitions.insert_mut(partition),
+            (Some(partitions), false) => _ = partitions.remove_mut(&partition),
+            (None, _) => {}
+        }
     }
 
     /// Each known leader, after the first partition that it leads.

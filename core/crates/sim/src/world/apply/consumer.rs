@@ -237,6 +237,7 @@ impl World {
 
     /// Forgets the requests in flight, the commits that were to be retried and the handler's records.
     fn reset_requests(&mut self, id: ConsumerIndex) {
+        self.close_sessions(&|_, fetcher| fetcher.client == id.into());
         self.at_handler(id, |handler| handler.enter(Phase::Idle));
         self.at_consumer(id, |consumer| {
             consumer.fetcher = Fetcher { buffer: std::mem::take(&mut consumer.fetcher.buffer), ..Fetcher::default() };

@@ -17,7 +17,7 @@ impl World {
         if !self.fetch_sessions.is_routine {
             let sessions = &mut self.partitions.at_mut(index).sessions;
             sessions.changed_at = self.tick;
-            if !sessions.omitted_by.union(sessions.anchor_of).is_empty() {
+            if !sessions.is_empty() {
                 self.leave_sessions(id);
             }
         }

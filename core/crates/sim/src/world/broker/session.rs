@@ -193,11 +193,12 @@ impl Acting<'_> {
         let next_checkpoint =
             if checkpoint_due { now.plus_ms(MARK_CHECKPOINT_INTERVAL_MS) } else { broker.duties.next_checkpoint };
         self.emit(EventKind::DutiesPlanned { broker: id, next_isr_check, next_checkpoint });
+        let unsettled = |acting: &Self| acting.world.maybe_unsettled(id).map(|view| view.id).collect();
         if isr_due {
-            self.on_each(|acting| acting.check_isr(id));
+            self.on_each_of(unsettled(self), |acting| acting.check_isr(id));
         }
         if checkpoint_due {
-            self.on_each(|acting| acting.checkpoint(id));
+            self.on_each_of(unsettled(self), |acting| acting.checkpoint(id));
         }
     }
 

@@ -38,6 +38,7 @@ impl World {
         if !world.partitions.contains_key(&partition) {
             world.partition_mut(partition);
         }
+        world.leave_sessions(partition);
         world.resume_copies();
         world
     }

@@ -1,7 +1,7 @@
 //! Sends a consumer's requests to partition leaders, and buffers their responses (Kafka: `Fetcher`).
 
 use crate::event::EventKind;
-use crate::ids::{BrokerId, ConsumerIndex, MessageId, PartitionId};
+use crate::ids::{BrokerId, ConsumerIndex, LeaderEpoch, MessageId, PartitionId};
 use crate::state::{FetchState, Place};
 use crate::world::{Acting, Body, ErrorCode, Fetched, Message, Part, World};
 
@@ -14,20 +14,27 @@ impl World {
         partitions.filter_map(move |partition| Some((partition, self.place(id, partition)?)))
     }
 
+    fn current_leader_epoch(&self, place: &Place) -> Option<LeaderEpoch> {
+        self.topic.truncation_rule.fetch_names_epochs().then_some(place.leader.epoch)
+    }
+
+    pub(in crate::world) fn consumer_fetch_body(&self, place: &Place) -> Body {
+        let (offset, leader_epoch) = (place.position, self.current_leader_epoch(place));
+        Body::Fetch { offset, leader_epoch, last_fetched: None, broker_epoch: -1, most_records: MAX_FETCH_RECORDS }
+    }
+
     /// The parts of the next request to a leader, and whether each is routine. Validation comes before fetching.
     fn next_request(&self, id: ConsumerIndex, leader: BrokerId) -> Vec<(Part, bool)> {
         let (mut validations, mut fetches) = (Vec::new(), Vec::new());
         for (partition, place) in self.places_led_by(id, leader) {
-            let leader_epoch = self.topic.truncation_rule.fetch_names_epochs().then_some(place.leader.epoch);
             match (place.state(), place.position_epoch) {
                 (FetchState::AwaitValidation, Some(asked)) => {
-                    let body = Body::OffsetForLeaderEpoch { leader_epoch, asked };
+                    let body = Body::OffsetForLeaderEpoch { leader_epoch: self.current_leader_epoch(place), asked };
                     validations.push((Part { partition, body }, false));
                 }
                 (FetchState::Fetching, _) => {
-                    let (offset, most_records) = (place.position, MAX_FETCH_RECORDS);
-                    let body = Body::Fetch { offset, leader_epoch, last_fetched: None, broker_epoch: -1, most_records };
-                    fetches.push((Part { partition, body }, place.last_asked == Some(offset)));
+                    let body = self.consumer_fetch_body(place);
+                    fetches.push((Part { partition, body }, place.last_asked == Some(place.position)));
                 }
                 _ => {}
             }

@@ -176,6 +176,11 @@ impl World {
         self.holders(&gates, Due::TimeOut(request), None)
     }
 
+    /// Those in which a broker's ISR check or checkpoint has something to do.
+    pub(in crate::world) fn maybe_unsettled(&self, broker: BrokerId) -> impl Iterator<Item = PartitionView<'_>> {
+        self.holders(&[Gate::Unsettled(broker)], Due::RegularWork(broker), None)
+    }
+
     /// Those that a follower can fetch together with `partition`, and that one.
     pub(in crate::world) fn maybe_fetchable(
         &self,

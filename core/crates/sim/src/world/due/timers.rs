@@ -43,6 +43,8 @@ pub(super) enum Gate {
         fetcher: u8,
     },
     Check(Check),
+    /// Never opens. It lists the partitions in which a broker's next ISR check or checkpoint may find work.
+    Unsettled(BrokerId),
 }
 
 /// A recurring check. Its timers are only candidates: [`PartitionView::check_due`] says when it finds work.
@@ -67,6 +69,7 @@ impl Gate {
             Gate::FetcherIdle { follower, leader, fetcher } => (working(follower).is_some()
                 && !queue.has_timers(Gate::FetchInFlight { follower, leader, fetcher }))
             .then_some(now),
+            Gate::Unsettled(_) => None,
             Gate::Check(Check::Retention(id)) => Some(world.next_retention_check(working(id)?, now)),
             Gate::Check(Check::Cleaner(id)) => Some(next_cleaner_look(working(id)?.cleaner_since(), now)),
             Gate::Check(Check::ProducerExpiry(id)) => Some(world.next_producer_id_check(working(id)?, now)),
@@ -100,6 +103,9 @@ pub(super) fn timers_of(state: &PartitionState, fetcher: u8, mut buffer: Vec<Tim
     let mut timers = Timers(buffer);
     for (id, replica) in &state.replicas {
         timers.add_replication(*id, replica, fetcher, state.sessions.omitted_by.contains(*id));
+        if is_unsettled(replica) {
+            timers.add(Gate::Unsettled(*id), AT_ONCE, Due::RegularWork(*id));
+        }
         let has_log = replica.compaction.running.is_some() || !replica.log.segments.are_empty();
         timers.add_cleanup(
             *id,
@@ -115,6 +121,13 @@ pub(super) fn timers_of(state: &PartitionState, fetcher: u8, mut buffer: Vec<Tim
         }
     }
     timers.0
+}
+
+/// Whether its high watermark isn't checkpointed, or it leads a follower that is behind.
+fn is_unsettled(replica: &Replica) -> bool {
+    replica.disk.checkpointed != replica.high_watermark
+        || matches!(&replica.role, Role::Leader(leading)
+            if leading.followers.values().any(|follower| follower.log_end != Some(replica.log.log_end())))
 }
 
 struct Timers(Vec<Timer>);
