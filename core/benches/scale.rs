@@ -75,6 +75,14 @@ fn idle_partitions(bencher: Bencher, idle: u16) {
     play(bencher, &script, |world| world.partition_views().any(|view| view.state.ledger.acknowledged.size() > 1_990));
 }
 
+/// An automatic commit writes a record for each partition, so they wouldn't be idle.
+#[divan::bench(args = [9, 900], sample_count = 3)]
+fn idle_partitions_with_a_consumer(bencher: Bencher, idle: u16) {
+    let consumer = "consumer c1 auto.offset.reset=earliest enable.auto.commit=false";
+    let script = format!("{}{consumer}\ntraffic p1 partition=t1-0 rate=20\nwait 100s", cluster(3, idle + 1, 0));
+    play(bencher, &script, |world| records_read(world) > 1_990);
+}
+
 /// One record every 100 seconds.
 fn sparse(bencher: Bencher, consumer: &str, hours: u64) {
     let clients = format!("producer p1\n{consumer}\ntraffic p1 rate=0.01");

@@ -1,5 +1,7 @@
 //! Brokers and the replicas that they hold.
 
+use std::collections::BTreeMap;
+
 use super::activity::Change;
 use super::records::{log_size_bytes, records_from};
 use super::{
@@ -68,14 +70,54 @@ impl ReplicaCounts {
     }
 }
 
+/// What one broker holds.
+#[derive(Default)]
+struct Holdings {
+    /// Only for the first partitions.
+    rows: Vec<ReplicaRow>,
+    counts: ReplicaCounts,
+    hidden: usize,
+    leads: usize,
+    leads_internal: usize,
+    slow_ms: u32,
+}
+
 impl Source<'_> {
     pub(super) fn brokers(self) -> Vec<BrokerBox> {
-        let mut boxes: Vec<_> = self.world.brokers.values().map(|broker| self.broker(broker)).collect();
+        let mut holdings = self.holdings();
+        let brokers = self.world.brokers.values();
+        let mut boxes = Vec::from_iter(brokers.map(|it| self.broker(it, holdings.remove(&it.id).unwrap_or_default())));
         boxes.sort_by_key(|it| it.zone);
         boxes
     }
 
-    fn broker(self, broker: &Broker) -> BrokerBox {
+    /// One pass over the partitions serves all brokers. A partition that isn't drawn is only counted.
+    fn holdings(self) -> BTreeMap<BrokerId, Holdings> {
+        let mut all = BTreeMap::<BrokerId, Holdings>::new();
+        for view in self.world.partition_views() {
+            for (id, replica) in &view.state.replicas {
+                let (own, leads) = (all.entry(*id).or_default(), matches!(replica.role, Role::Leader(_)));
+                own.slow_ms = replica.disk.slow_ms.max(own.slow_ms);
+                *if view.id.topic.is_internal() { &mut own.leads_internal } else { &mut own.leads } +=
+                    usize::from(leads);
+            }
+        }
+        for (index, view) in self.partitions.iter().map(|id| self.world.partition(*id)).enumerate() {
+            let Some(known) = metadata(view) else { continue };
+            for &id in &known.partition.replicas {
+                let own = all.entry(id).or_default();
+                own.counts.add(id, known);
+                if index >= PARTITIONS_MAX {
+                    own.hidden += 1;
+                } else {
+                    own.rows.extend(view.broker(id).map(|replica| self.replica(view, known, replica)));
+                }
+            }
+        }
+        all
+    }
+
+    fn broker(self, broker: &Broker, holdings: Holdings) -> BrokerBox {
         let (id, mut node) = (broker.id, self.node(broker.id.into()));
         if let Some(controller) = self.world.active_controller() {
             if controller.image.brokers.get(&id).is_none_or(|registered| registered.fenced) {
@@ -88,37 +130,11 @@ impl Source<'_> {
         let used = self.world.disk_usage(id).map(|usage| Note::DiskUsed(usage.percent()));
         node.notes.extend(self.world.is_disk_full(id).then_some(Note::DiskFull).or(used));
         if node.health == Health::Up {
-            node.notes.extend(self.workload(id));
+            node.notes.extend((holdings.slow_ms > 0).then_some(Note::SlowDisk(holdings.slow_ms)));
+            node.notes.push(Note::Leads { partitions: holdings.leads, internal: holdings.leads_internal });
         }
-        let (mut replicas, mut counts, mut hidden) = (Vec::new(), ReplicaCounts::default(), 0);
-        for (index, partition) in self.partitions.iter().enumerate() {
-            let view = self.world.partition(*partition);
-            let Some(known) = metadata(view).filter(|known| known.partition.replicas.contains(&id)) else {
-                continue;
-            };
-            counts.add(id, known);
-            if index >= PARTITIONS_MAX {
-                hidden += 1;
-            } else if let Some(replica) = view.broker(id) {
-                replicas.push(self.replica(view, known, replica));
-            }
-        }
-        node.notes.extend((hidden > 0).then_some(Note::NotDrawn(hidden)));
-        BrokerBox { node, zone: broker.rack, replicas, counts }
-    }
-
-    fn workload(self, id: BrokerId) -> impl Iterator<Item = Note> {
-        let (mut partitions, mut internal, mut slow_ms) = (0, 0, 0);
-        for view in self.world.partition_views() {
-            let Some(replica) = view.state.replicas.get(&id) else { continue };
-            slow_ms = replica.disk.slow_ms.max(slow_ms);
-            match replica.role {
-                Role::Leader(_) if view.id.topic.is_internal() => internal += 1,
-                Role::Leader(_) => partitions += 1,
-                _ => {}
-            }
-        }
-        (slow_ms > 0).then_some(Note::SlowDisk(slow_ms)).into_iter().chain([Note::Leads { partitions, internal }])
+        node.notes.extend((holdings.hidden > 0).then_some(Note::NotDrawn(holdings.hidden)));
+        BrokerBox { node, zone: broker.rack, replicas: holdings.rows, counts: holdings.counts }
     }
 
     /// What a leader says about its log, as long as its replicas give no cause for concern.

@@ -24,11 +24,11 @@ fn scripts_keep_their_events() {
 }
 
 #[test]
-fn idle_partitions_add_nothing_to_a_followers_fetches() {
+fn idle_partitions_add_nothing_to_fetches() {
     let listed = |idle: usize| {
         let run = play(&format!(
             "version 4\ncluster brokers=3 default.replication.factor=3\ntopic busy\ntopic idle partitions={idle}\n\
-             wait 1s\nproducer p\ntraffic p topic=busy rate=20\nwait 5s"
+             wait 1s\nconsumer c topic=idle enable.auto.commit=false\nproducer p\ntraffic p topic=busy rate=20\nwait 5s"
         ));
         let late = run.events().iter().filter(|event| event.tick.0 > 4_000);
         late.map(
@@ -36,5 +36,5 @@ fn idle_partitions_add_nothing_to_a_followers_fetches() {
         )
         .sum::<usize>()
     };
-    assert_eq!(listed(300), listed(9));
+    assert_eq!(listed(300), listed(15));
 }
