@@ -15,6 +15,7 @@ mod features;
 mod keys;
 mod lines;
 mod members;
+mod operators;
 mod pipelines;
 mod played;
 mod program;
@@ -64,6 +65,8 @@ interop requests check|write SEEN
     compares the lab's responses with those; 'write' also updates the repository's sample
 interop pipelines check|write SEEN
     as 'stories', for joins and retry topics
+interop operators check|write SEEN
+    compares the lab's operators with those of Kafka Streams; 'write' also updates the repository's sample
 interop pipelines failing CASE
     the records that the lab's service fails for, in a retry case given as JSON
 interop speed logs FOLDER
@@ -118,6 +121,8 @@ fn run(words: &[&str]) -> Outcome<String> {
         ["requests", "record", seed, port, seen] => requests::record(seed.parse()?, port.parse()?, Path::new(seen)),
         ["requests", "check", seen] => requests::check(Path::new(seen)),
         ["requests", "write", seen] => requests::write(Path::new(seen)),
+        ["operators", "check", seen] => operators::check(Path::new(seen)),
+        ["operators", "write", seen] => operators::write(Path::new(seen)),
         ["pipelines", "check", seen] => pipelines::check(Path::new(seen)),
         ["pipelines", "write", seen] => pipelines::write(Path::new(seen)),
         ["pipelines", "failing", case] => pipelines::failing(case),

@@ -2,7 +2,7 @@
 # usage: ./lab interop segments|cleanings|partitions|programs
 #        ./lab interop cluster [--write] [STORY…]
 #        ./lab interop random|requests [--write] [--seeds A..B]
-#        ./lab interop pipelines|speed [--write]
+#        ./lab interop pipelines|operators|speed [--write]
 #        ./lab interop designs
 #        ./lab interop tools [--write] [TRANSCRIPT…]
 #        ./lab interop clients|faults|transcripts|franz-go|streams|connect|java-next [--write]
@@ -25,6 +25,8 @@
 #                in tests/interop/request-differences.csv
 #   pipelines    runs joins and retry topics as Java programs, and compares the keys that match and the order in which
 #                records take effect (3 minutes). Needs kcat
+#   operators    runs filters, branches, lookups, counts and windows in Kafka Streams' test driver, on 1,000 seeded
+#                inputs, and compares every output with the lab's (5 minutes)
 #   speed        checks the lab's gzip and lz4 batches with the dump tool and a consumer, and compares their sizes with
 #                the Java producer's. Then counts a broker's disk reads for a reader at the tail and a rewound one.
 #                Needs Linux, and a temporary folder on a disk
@@ -64,6 +66,8 @@ case "$*" in
   programs) verb=Programs ;;
   pipelines) verb=Pipelines patience_s=600 ;;
   'pipelines --write') verb=Pipelines patience_s=600 mode='write' ;;
+  operators) verb=Operators patience_s=900 ;;
+  'operators --write') verb=Operators patience_s=900 mode='write' ;;
   speed) verb=Speed ;;
   'speed --write') verb=Speed mode='write' ;;
   cluster | cluster\ *)
@@ -143,6 +147,12 @@ cp -R "$classes" "$work/classes"
 if [[ $verb == Served ]]; then
   "served_$served"
   say "passed in $((SECONDS - began)) s"
+  exit
+fi
+if [[ $verb == Operators ]]; then
+  compile_streams_program Operators
+  run_java Operators "$work" 0 1000
+  "$target/debug/examples/interop" operators "$mode" "$work/operators.jsonl"
   exit
 fi
 if [[ $verb == Transcript ]]; then

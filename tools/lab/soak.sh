@@ -2,6 +2,7 @@
 # usage: ./lab soak --seeds A..B [--steps N] [--progress RUNS] [--parts]
 #        ./lab soak --summary --seeds A..B
 #        ./lab soak --causes --seeds A..B
+#        ./lab soak --counts --seeds A..B
 #        ./lab soak --designs --seeds A..B
 #        ./lab soak --second-opinion --seeds A..B
 #        ./lab soak --features --seeds A..B
@@ -13,6 +14,7 @@
 #   --parts           compares the built-in rules with the ten parts' reference versions instead
 #   --summary         compares each run's summary with a second count instead, and adds a run with busier clients
 #   --causes          plants a harmful setting among decoys instead, and tests the summary's cause and first remedy
+#   --counts          crashes and rebalances a counting group instead, and compares its totals with its input
 #   --designs         attacks a random design on the canvas instead, and tests its verdicts with random faults
 #   --second-opinion  plays a random design's exported settings at full size instead, and compares its verdicts
 #   --features        plays runs with share groups, tiered storage and reads from followers instead
@@ -26,17 +28,16 @@ source tools/lib/build.sh
 
 asked_for_help "$@" && { usage; exit; }
 (($#)) || wrong "which seeds? --seeds 0..10000"
-if [[ " $* " == *" --summary "* ]]; then
-  [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "--summary only takes --seeds A..B"
-  export ACCOUNT_SEEDS=${BASH_REMATCH[1]}
+if [[ " $* " =~ \ (--summary|--causes|--counts)\  ]]; then
+  mode=${BASH_REMATCH[1]}
+  [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "$mode only takes --seeds A..B"
+  case $mode in
+    --summary) name=the_account_agrees && export ACCOUNT_SEEDS=${BASH_REMATCH[1]} ;;
+    --causes) name=a_planted_cause && export PLANTED_SEEDS=${BASH_REMATCH[1]} ;;
+    --counts) name=a_transaction_counts && export COUNT_SEEDS=${BASH_REMATCH[1]} ;;
+  esac
   need_rust
-  exec cargo test --quiet --locked --test scenarios -- --nocapture the_account_agrees
-fi
-if [[ " $* " == *" --causes "* ]]; then
-  [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "--causes only takes --seeds A..B"
-  export PLANTED_SEEDS=${BASH_REMATCH[1]}
-  need_rust
-  exec cargo test --quiet --locked --test scenarios -- --nocapture a_planted_cause
+  exec cargo test --quiet --locked --test scenarios -- --nocapture "$name"
 fi
 if [[ " $* " =~ \ (--designs|--second-opinion)\  ]]; then
   mode=${BASH_REMATCH[1]}

@@ -56,11 +56,16 @@ served_franz-go() {
 $(grep -c -e '--- PASS: .*/' "$work/output") subtests with $KGO_TEST_RECORDS records each."
 }
 
-served_streams() {
+# compile_streams_program CLASS — also adds the jars of Kafka Streams to kafka_jars.
+compile_streams_program() {
   need_jars tests/interop/streams/pom.xml "Kafka Streams (90 MB, once)"
-  local kafka_jars="$kafka_jars/*:$jars"
+  kafka_jars="$kafka_jars/*:$jars"
   javac -Xlint:all,-path,-classfile -Werror -proc:none -d "$work/classes" -cp "$work/classes:$kafka_jars/*" \
-    tests/interop/streams/WordCount.java
+    "tests/interop/streams/$1.java"
+}
+
+served_streams() {
+  compile_streams_program WordCount
   run_java WordCount "$work" "$program" | tee "$work/output"
   save_result "Kafka Streams 4.3.1" "$(tail -1 "$work/output")"
 }

@@ -12,5 +12,10 @@
       <artifactId>kafka-streams</artifactId>
       <version>4.3.1</version>
     </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams-test-utils</artifactId>
+      <version>4.3.1</version>
+    </dependency>
   </dependencies>
 </project>

@@ -6,7 +6,7 @@ use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::soak;
 
 /// The generators of what [`sample::script`] leaves out.
-pub(super) const GENERATORS: [fn(u64) -> Scenario; 8] = [
+pub(super) const GENERATORS: [fn(u64) -> Scenario; 9] = [
     with_group,
     |seed| parse(&soak::features::script(seed)),
     crate::fault_rules::random_script,
@@ -14,6 +14,7 @@ pub(super) const GENERATORS: [fn(u64) -> Scenario; 8] = [
     |seed| from_template("operations", seed),
     |seed| from_template("clients", seed),
     |seed| from_template("features", seed),
+    |seed| from_template("operators", seed),
     |seed| from_template("rare", seed),
 ];
 

@@ -1,6 +1,6 @@
 //! The loop of a consumer's application: it handles each polled record, and then commits.
 
-use super::{DatabaseName, JoinTables, Row, RowWrite, Service, WriteMode};
+use super::{DatabaseName, Entry, Operator, Outcome, Output, Row, RowWrite, Service, Store, StoreChange, WriteMode};
 use crate::ids::{Offset, PartitionId, ProducerIndex, RecordId, Tick, TopicName};
 use litemap::LiteMap;
 use rpds::QueueSync;
@@ -20,10 +20,9 @@ pub struct HandlerSettings {
     pub retries: u32,
     pub retry_backoff_ms: u32,
     pub on_error: OnError,
-    /// What the consumer subscribes to, beside its own topic.
+    /// Topics whose records it handles like those of its own.
     pub other_topics: Vec<TopicName>,
-    /// It joins its own topic with the one in `other_topics`.
-    pub joins: bool,
+    pub operator: Operator,
     pub service: Option<Service>,
     /// Where a record goes after its retries, before `on_error` applies.
     pub retry_topic: Option<RetryTopic>,
@@ -55,7 +54,7 @@ impl Default for HandlerSettings {
             retry_backoff_ms: 1_000,
             on_error: OnError::Crash,
             other_topics: Vec::new(),
-            joins: false,
+            operator: Operator::Forward,
             service: None,
             retry_topic: None,
             delay_ms: 0,
@@ -72,7 +71,12 @@ impl HandlerSettings {
     /// The topic that it joins its own with.
     #[must_use]
     pub fn join_topic(&self) -> Option<TopicName> {
-        self.other_topics.first().copied().filter(|_| self.joins)
+        if let Operator::Join(topic) = self.operator { Some(topic) } else { None }
+    }
+
+    /// What the consumer subscribes to, beside its own topic.
+    pub(crate) fn subscriptions(&self) -> impl Iterator<Item = TopicName> {
+        self.other_topics.iter().copied().chain(self.operator.second_input())
     }
 
     pub(crate) fn fails_on(&self, row: &Row) -> bool {
@@ -164,10 +168,15 @@ pub struct Handler {
     pub(crate) offsets: LiteMap<PartitionId, (Offset, Offset)>,
     /// [`Producer::given_up`](crate::state::Producer::given_up) when the processing began.
     pub(crate) failures_before: usize,
-    /// Newly assigned partitions whose stored offsets or tables it hasn't restored.
+    /// Newly assigned partitions whose stored offsets or stores it hasn't begun to restore.
     pub(crate) unrestored: Vec<PartitionId>,
+    /// Partitions whose changelogs it is fetching.
+    pub(crate) restoring: Vec<PartitionId>,
     pub(crate) close_requested: bool,
-    pub tables: JoinTables,
+    /// Only for the partitions that it owns.
+    pub stores: LiteMap<PartitionId, Store>,
+    /// The last record's outputs after its first, which are sent one by one.
+    pub(crate) results: QueueSync<Output>,
 }
 
 impl Handler {
@@ -181,18 +190,37 @@ impl Handler {
             failures_before: 0,
             unrestored: Vec::new(),
             close_requested: false,
-            tables: JoinTables::default(),
+            restoring: Vec::new(),
+            stores: LiteMap::new(),
+            results: QueueSync::default(),
         }
     }
 
     pub(crate) fn is_busy(&self) -> bool {
-        self.phase != Phase::Idle || !self.unrestored.is_empty()
+        self.phase != Phase::Idle || !self.unrestored.is_empty() && !self.settings.operator.has_changelog()
+    }
+
+    #[must_use]
+    pub fn is_restored(&self, partition: PartitionId) -> bool {
+        self.stores.contains_key(&partition)
+            && !self.unrestored.contains(&partition)
+            && !self.restoring.contains(&partition)
+    }
+
+    /// A join's records that have no partner, each with its partition and key.
+    pub fn unmatched(&self, source: TopicName) -> impl Iterator<Item = (PartitionId, &str, RecordId)> {
+        self.stores.iter().filter(|_| self.settings.join_topic().is_some()).flat_map(move |(partition, store)| {
+            let other = self.settings.operator.copartition(*partition, source).and_then(|id| self.stores.get(&id));
+            let entries = store.entries.iter();
+            let unmatched = entries.filter(move |(_, entry)| other.and_then(|it| it.partner_of(&entry.row)).is_none());
+            unmatched.map(|(key, entry)| (*partition, key.key.as_str(), entry.record))
+        })
     }
 
     pub(crate) fn enter(&mut self, phase: Phase) {
         self.phase = phase;
         if !phase.has_tasks() {
-            (self.tasks, self.failed_attempts) = (QueueSync::default(), 0);
+            (self.tasks, self.results, self.failed_attempts) = (QueueSync::default(), QueueSync::default(), 0);
         }
         if phase == Phase::Idle {
             self.offsets.clear();
@@ -214,8 +242,13 @@ impl Handler {
         Some(task)
     }
 
+    pub(crate) fn has_store_for(&self, partition: PartitionId) -> bool {
+        self.settings.join_topic().is_some() || self.settings.operator.changelog_of(partition).is_some()
+    }
+
     pub(crate) fn assigned(&mut self, partition: PartitionId) {
-        if (self.settings.joins || self.settings.offset_store().is_some()) && !self.unrestored.contains(&partition) {
+        let has_state = self.has_store_for(partition) || self.settings.offset_store().is_some();
+        if has_state && !self.unrestored.contains(&partition) {
             self.unrestored.push(partition);
         }
     }
@@ -226,10 +259,14 @@ impl Handler {
 pub enum HandlerEvent {
     Configured(Arc<HandlerSettings>),
     PhaseEntered(Phase),
-    /// `output` is the record that is about to be sent, with its topic.
+    /// `output` is the record that is about to be sent, with its topic. For a count, that is its changelog record.
     Processed {
         offset: Offset,
+        outcome: Outcome,
         output: Option<(RecordId, TopicName)>,
+        /// Further outputs.
+        results: Vec<Output>,
+        changes: Vec<StoreChange>,
         row: Option<(DatabaseName, RowWrite)>,
         size_bytes: usize,
     },
@@ -244,19 +281,27 @@ pub enum HandlerEvent {
         offset: Offset,
         output: (RecordId, TopicName),
     },
-    /// A join has stored the record, and found no partner.
-    Unmatched {
-        offset: Offset,
-    },
-    /// A join has stored the record, and found its partner. `left` is whichever is from the consumer's own topic.
-    Joined {
-        offset: Offset,
-        left: RecordId,
-        output: (RecordId, TopicName),
+    /// The next of a record's `results` is about to be sent as `record`.
+    ResultSent {
+        record: RecordId,
+        result: Output,
     },
     /// A join has rebuilt a partition's table from the records before its position.
     TableRestored {
-        rows: Vec<(RecordId, Row)>,
+        entries: Vec<Arc<Entry>>,
+    },
+    /// It empties a partition's store, and will fetch these offsets of its changelog.
+    RestoreStarted {
+        from: Offset,
+        to: Offset,
+    },
+    /// It has fetched the changelog up to `to`.
+    RestoreFetched {
+        entries: Vec<Arc<Entry>>,
+        to: Offset,
+    },
+    RestoreFinished {
+        entries: usize,
     },
     /// What it does about that is the next event.
     CallFailed {
@@ -290,4 +335,8 @@ pub enum Exception {
     SendFailed,
     /// Its producer has crashed, closed or had a fatal error.
     ProducerGone,
+    /// This record would take a store past [`Store::ENTRIES_MAX`].
+    StoreFull(Offset),
+    /// A partition of its changelog doesn't exist.
+    NoChangelog(PartitionId),
 }

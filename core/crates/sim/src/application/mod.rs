@@ -4,7 +4,7 @@
 
 mod database;
 mod handler;
-mod join;
+mod operator;
 mod service;
 
 pub(crate) use database::RelayBatch;
@@ -15,10 +15,13 @@ pub use database::{
 pub use handler::{
     CommitMode, Exception, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Rekey, RetryTopic, Task,
 };
-pub use join::JoinTables;
+pub use operator::{
+    Aggregate, Emit, Entry, Function, Operator, Outcome, Output, Predicate, Store, StoreChange, StoreKey, Windows,
+};
+pub(crate) use operator::{Context, Effects, StoreFull};
 pub use service::Service;
 
-use crate::ids::{ConsumerIndex, ProducerIndex};
+use crate::ids::{ConsumerIndex, ProducerIndex, TopicName};
 
 /// Why `process`, `save` or `relay` can't be carried out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,8 +36,22 @@ pub enum ApplicationRefusal {
     CommitsOutsideTransaction(ProducerIndex),
     /// Only a member of a consumer group can read several topics.
     NeedsGroup(ConsumerIndex),
-    /// A join needs a topic other than the consumer's own.
+    /// An operator's table, changelog or repartition topic can't be the consumer's own.
     JoinsItself(ConsumerIndex),
+    /// A store belongs to the partitions of one topic, which rules out share consumers and `topic=*`.
+    NeedsOwnPartitions(ConsumerIndex),
+    /// It would restore counts that were aborted.
+    NeedsReadCommitted(ConsumerIndex),
+    /// This consumer of another group writes the changelog.
+    ChangelogInUse(TopicName, ConsumerIndex),
+    /// A changelog needs as many partitions as its input.
+    ChangelogSize {
+        topic: TopicName,
+        found: u16,
+        partitions: u16,
+    },
+    /// The size of the changelog is unknown, because this topic doesn't exist.
+    NoInput(TopicName),
     NoOutbox(DatabaseName),
     AlreadyRelayed(DatabaseName, ProducerIndex),
 }

@@ -28,6 +28,7 @@ pub(crate) use features::write_settings;
 #[doc(hidden)]
 pub use parse::read_partition;
 pub use parse::{Expected, Parsed, Problem};
+pub(crate) use producer::Timestamp;
 pub use producer::*;
 pub use topic::*;
 pub use version::{VERSION, VERSION_WITH_IDEMPOTENCE, VERSION_WITH_KAFKA_DEFAULTS};

@@ -123,12 +123,13 @@ mod tests {
     #[test]
     fn the_parser_reads_exactly_the_documented_options() {
         for command in REFERENCE {
-            let requires: BTreeSet<_> = command.option_sets.iter().flat_map(|set| set.requires.split(' ')).collect();
-            let line = format!("{} {}", command.help.usage, Vec::from_iter(requires).join(" "));
-            let read: BTreeSet<_> = parameters(&line).iter().filter_map(|parameter| parameter.name).collect();
+            // One set's options may rule out another's, so each gets its own line.
+            let requires = command.option_sets.iter().map(|set| set.requires).chain([""]);
+            let lines = requires.map(|requires| format!("{} {requires}", command.help.usage));
+            let read: BTreeSet<_> = lines.flat_map(|line| parameters(&line)).filter_map(|it| it.name).collect();
             let mut documented: Vec<_> = command.options().map(|option| option.name).collect();
             documented.sort_unstable();
-            assert_eq!(documented, Vec::from_iter(read), "{line}");
+            assert_eq!(documented, Vec::from_iter(read), "{}", command.help.usage);
         }
     }
 

@@ -407,12 +407,13 @@ commands! {
         summary: "creates a topic's next partition, with the given replicas, leader and ISR",
         details: "Needs version 4. Partition 0 creates the topic, and only its line's topic settings apply.",
     }
-    [Statement::Process { .. }] => "process" in Applications with PROCESS, PROCESS_OUTPUT, PROCESS_DATABASE,
-        PROCESS_SERVICE, PROCESS_RETRY {
+    [Statement::Process { .. }] => "process" in Applications with PROCESS, PROCESS_OUTPUT, PROCESS_AGGREGATE,
+        PROCESS_SUM, PROCESS_WINDOW, PROCESS_DATABASE, PROCESS_SERVICE, PROCESS_RETRY {
         example: "process c1 fail.on=bad",
         session: "process c1 database=ledger write=upsert",
         summary: "gives a consumer a handler that writes each record to a topic or a database",
-        details: "Needs version 4. A second `process` replaces the settings. See [Pipelines](pipelines.md).",
+        details: "Needs version 4. A second `process` replaces the settings. See [Pipelines](pipelines.md) and \
+                  [Streams and tables](streams.md).",
     }
     [Statement::UseDatabase { role: DatabaseRole::Saves(_), .. }] => "save" in Applications with SAVE {
         example: "save p1 database=shop",

@@ -60,7 +60,9 @@ impl ConsumerEvent {
             Self::Handler(event) => match **event {
                 HandlerEvent::PhaseEntered(phase) => phase != Phase::Aborting,
                 HandlerEvent::Restored { to } => to.is_none(),
-                HandlerEvent::TableRestored { ref rows } => rows.is_empty(),
+                HandlerEvent::TableRestored { ref entries } => entries.is_empty(),
+                HandlerEvent::RestoreStarted { from, to } => from >= to,
+                HandlerEvent::RestoreFinished { entries } => entries == 0,
                 _ => false,
             },
             _ => matches!(self, Self::CommitQueued(_) | Self::CommitAbandoned(_)),

@@ -1,7 +1,7 @@
 //! What is kept of a run, and how much of it may be.
 
 use super::{Acting, Body, World};
-use crate::application::{DatabaseEvent, HandlerEvent};
+use crate::application::{DatabaseEvent, HandlerEvent, Outcome};
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent, RoutineEvent};
 use crate::ids::PartitionId;
 use crate::state::PartitionState;
@@ -191,9 +191,17 @@ pub(super) fn stored_bytes(event: &EventKind) -> usize {
     match event {
         EventKind::Consumer(_, ConsumerEvent::Handler(event)) => match **event {
             HandlerEvent::Processed { row: Some(_), size_bytes, .. } => ENTRY + size_bytes,
-            HandlerEvent::Processed { output: Some(_), .. } | HandlerEvent::DeadLettered { .. } => ENTRY,
-            HandlerEvent::Unmatched { .. } | HandlerEvent::Joined { .. } | HandlerEvent::Deferred { .. } => 2 * ENTRY,
-            HandlerEvent::TableRestored { ref rows } => rows.iter().map(|(_, row)| ENTRY + row.size_bytes()).sum(),
+            HandlerEvent::Processed { ref changes, ref results, size_bytes, .. } if !changes.is_empty() => {
+                (2 + results.len()) * ENTRY + size_bytes
+            }
+            HandlerEvent::Processed { outcome: Outcome::Forwarded, output: None, .. } => 0,
+            HandlerEvent::Processed { .. } | HandlerEvent::DeadLettered { .. } | HandlerEvent::ResultSent { .. } => {
+                ENTRY
+            }
+            HandlerEvent::Deferred { .. } => 2 * ENTRY,
+            HandlerEvent::TableRestored { ref entries } | HandlerEvent::RestoreFetched { ref entries, .. } => {
+                entries.iter().map(|entry| ENTRY + entry.row.size_bytes()).sum()
+            }
             _ => 0,
         },
         EventKind::Producer { event, .. } => match &**event {

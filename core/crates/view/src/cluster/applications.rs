@@ -3,6 +3,7 @@
 use kafka_lab_sim::application::{DatabaseName, DatabaseRole, Handler, SaveMode};
 
 use super::{Note, Source};
+use crate::narration::count;
 use crate::world::Producer;
 
 impl Source<'_> {
@@ -10,6 +11,11 @@ impl Source<'_> {
         let mut notes =
             Vec::from_iter(handler.settings.output.map(|it| Note::WritesTo(self.world.names().resolve(it))));
         notes.extend(handler.settings.database.into_iter().flat_map(|(name, _)| self.row_notes(name)));
+        if handler.settings.operator.has_changelog() {
+            let keys = handler.stores.values().map(|store| store.entries.size()).sum();
+            let is_restoring = handler.stores.keys().any(|id| !handler.is_restored(*id));
+            notes.push(if is_restoring { Note::Restoring(keys) } else { Note::Detail(count(keys, "key")) });
+        }
         notes.extend((handler.failed_attempts > 0).then_some(Note::Retrying(handler.failed_attempts)));
         notes
     }

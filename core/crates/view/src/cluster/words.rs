@@ -96,6 +96,8 @@ pub enum Note {
     /// In percent.
     DiskUsed(u64),
     Detail(String),
+    /// With the keys that it has so far.
+    Restoring(usize),
 }
 
 /// How much attention a note deserves.
@@ -124,7 +126,7 @@ impl Note {
             Note::Retained { .. } | Note::Follows(_) | Note::Produced(_) | Note::Fetched(_) => Tone::Quiet,
             Note::DiskUsed(..70) | Note::Detail(_) => Tone::Quiet,
             Note::DiskUsed(_) => Tone::Warning,
-            Note::Disconnected => Tone::Notice,
+            Note::Disconnected | Note::Restoring(_) => Tone::Notice,
             Note::InTransaction(true) | Note::Compacted(_) | Note::DeletedBelow(_) | Note::Sent(_) => Tone::Notice,
             Note::AwaitsOldProcess(_) | Note::WithoutCommit(_) | Note::OpenTransaction(_) => Tone::Warning,
             Note::UnderReplicated(_) | Note::OutOfSync(_) => Tone::Warning,
@@ -184,6 +186,7 @@ impl fmt::Display for Note {
             Note::Finding(text) | Note::Detail(text) => f.write_str(text),
             Note::Busy => f.write_str("busy"),
             Note::Retrying(failures) => write!(f, "record failed {failures}×"),
+            Note::Restoring(keys) => write!(f, "restoring: {}", count(*keys, "key")),
             Note::WritesTo(topic) => write!(f, "writes {topic}"),
             Note::Rows(database, rows) => write!(f, "{database}: {}", count(*rows, "row")),
             Note::DuplicateRows(rows) => write!(f, "{}", count(*rows, "duplicate")),

@@ -1,14 +1,18 @@
 //! Sentences about handlers, databases and relays. `who` names the client.
 
 use kafka_lab_sim::application::{
-    ApplicationRefusal, DatabaseEvent, DatabaseName, DatabaseRole, Exception, HandlerEvent, Phase, RowWrite, SaveMode,
+    ApplicationRefusal, DatabaseEvent, DatabaseName, DatabaseRole, Exception, HandlerEvent, Outcome, Phase, RowWrite,
+    SaveMode,
 };
 
-use super::{Noun, Sentence, count};
-use crate::ids::Offset;
+use super::{Noun, Sentence, count, duration};
+use crate::ids::{Offset, TopicName};
+
+fn on(who: Sentence, verb: &str, offset: Offset) -> Sentence {
+    who.say(format!(" {verb} offset ")).noun(Noun::Data, offset)
+}
 
 pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
-    let on = |who: Sentence, verb: &str, offset: Offset| who.say(format!(" {verb} offset ")).noun(Noun::Data, offset);
     match *event {
         HandlerEvent::Configured(_) => who.say(" gets a new handler for its records."),
         HandlerEvent::PhaseEntered(phase) => who.say(match phase {
@@ -19,13 +23,14 @@ pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
             Phase::Committing => " commits its work.",
             Phase::Aborting => "'s transaction can't commit, so it aborts.",
         }),
-        HandlerEvent::Processed { offset, output, row, .. } => {
-            let sent = output.map(|(_, topic)| format!("sends it to {topic}"));
-            let effects: Vec<_> = sent.into_iter().chain(row.map(row_write)).collect();
-            on(who, "processes", offset).say(match effects.as_slice() {
-                [] => ".".into(),
-                _ => format!(": it {}.", effects.join(", and ")),
-            })
+        HandlerEvent::Processed { offset, outcome, output, row, .. } => {
+            processed(who, offset, outcome, output.map(|(_, topic)| topic), row)
+        }
+        HandlerEvent::ResultSent { ref result, .. } => {
+            let [key, total] = [&result.row.key, &result.row.value].map(|text| text.as_deref().unwrap_or_default());
+            who.say(format!(" sends the total for {key:.40}, which is {total}, to "))
+                .noun(Noun::Data, result.topic)
+                .say(".")
         }
         HandlerEvent::WillRetry { offset, failed_attempts } => {
             on(who, "fails on", offset).say(format!(" (attempt {failed_attempts}), and will try again."))
@@ -35,12 +40,18 @@ pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
             .say(", and sends it to the dead-letter topic ")
             .noun(Noun::Data, topic)
             .say("."),
-        HandlerEvent::Unmatched { offset } => on(who, "finds no partner for", offset).say(" in this partition."),
-        HandlerEvent::Joined { offset, output: (_, topic), .. } => {
-            on(who, "joins", offset).say(" with its partner, and sends the result to ").noun(Noun::Data, topic).say(".")
+        HandlerEvent::TableRestored { ref entries } => {
+            who.say(format!(" rebuilds its table from {}.", count(entries.len(), "earlier record")))
         }
-        HandlerEvent::TableRestored { ref rows } => {
-            who.say(format!(" rebuilds its table from {}.", count(rows.len(), "earlier record")))
+        HandlerEvent::RestoreStarted { from, to } if from >= to => who.say(" has no state to restore here."),
+        HandlerEvent::RestoreStarted { from, to } => {
+            who.say(format!(" has to restore its state from offsets {from} to {}. This partition waits.", to.plus(-1)))
+        }
+        HandlerEvent::RestoreFetched { ref entries, .. } => {
+            who.say(format!(" replays {} into its store.", count(entries.len(), "record")))
+        }
+        HandlerEvent::RestoreFinished { entries } => {
+            who.say(format!(" has restored {}, and goes on with this partition.", count(entries, "key")))
         }
         HandlerEvent::CallFailed { offset, service } => {
             on(who, &format!("calls {service} for"), offset).say(", but the call ").noun(Noun::Danger, "fails").say(".")
@@ -58,6 +69,51 @@ pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
         }
         HandlerEvent::Threw(Exception::SendFailed) => who.say(" exits without committing, because a send failed."),
         HandlerEvent::Threw(Exception::ProducerGone) => who.say(" exits, because its producer can't be used any more."),
+        HandlerEvent::Threw(Exception::StoreFull(offset)) => {
+            on(who, "exits at", offset).say(", because its store is at the lab's limit.")
+        }
+        HandlerEvent::Threw(Exception::NoChangelog(partition)) => {
+            who.say(" exits, because its changelog ").noun(Noun::Data, partition).say(" doesn't exist.")
+        }
+    }
+}
+
+fn processed(
+    who: Sentence,
+    offset: Offset,
+    outcome: Outcome,
+    output: Option<TopicName>,
+    row: Option<(DatabaseName, RowWrite)>,
+) -> Sentence {
+    let to = |sentence: Sentence| output.into_iter().fold(sentence, |it, topic| it.noun(Noun::Data, topic)).say(".");
+    match outcome {
+        Outcome::Forwarded => {
+            let sent = output.map(|topic| format!("sends it to {topic}"));
+            let effects: Vec<_> = sent.into_iter().chain(row.map(row_write)).collect();
+            on(who, "processes", offset).say(match effects.as_slice() {
+                [] => ".".into(),
+                _ => format!(": it {}.", effects.join(", and ")),
+            })
+        }
+        Outcome::Filtered => on(who, "filters out", offset).say("."),
+        Outcome::Ignored => on(who, "ignores", offset).say(", which lacks a key or a value."),
+        Outcome::Stored { is_tombstone: false } => on(who, "puts", offset).say(" into its table."),
+        Outcome::Stored { is_tombstone: true } => on(who, "deletes a row of its table for", offset).say("."),
+        Outcome::Unmatched => on(who, "finds no partner for", offset).say(" in this partition."),
+        Outcome::Joined { .. } => to(on(who, "joins", offset).say(" with its partner, and sends the result to ")),
+        Outcome::NoRow { .. } => on(who, "finds no row for", offset).say(", and drops it."),
+        Outcome::Repartitioned => to(on(who, "gives a new key to", offset).say(", and sends it to ")),
+        Outcome::Counted { total, window, .. } => {
+            let window = window.map(|start| format!(" in the window from {}", duration(start.0))).unwrap_or_default();
+            to(on(who, "counts", offset).say(format!("{window}, and writes the new total of {total} to ")))
+        }
+        Outcome::Late { closed_at, stream_time, .. } => {
+            on(who, "drops", offset).say(" as ").noun(Noun::Danger, "late").say(format!(
+                ": its window closed at {}, and stream time is {}.",
+                duration(closed_at.0),
+                duration(stream_time.0)
+            ))
+        }
     }
 }
 
@@ -113,7 +169,21 @@ pub(super) fn refusal(refusal: ApplicationRefusal) -> String {
         ApplicationRefusal::NeedsGroup(id) => {
             format!("only a member of a consumer group can read several topics; give consumer {id} a `group.id`")
         }
-        ApplicationRefusal::JoinsItself(id) => format!("consumer {id} already reads that topic; join it with another"),
+        ApplicationRefusal::JoinsItself(id) => format!("consumer {id} already reads that topic; name another"),
+        ApplicationRefusal::NeedsOwnPartitions(id) => format!(
+            "a count or a lookup keeps state for each partition of one topic; consumer {id} can't be a share consumer \
+             or read every topic"
+        ),
+        ApplicationRefusal::NeedsReadCommitted(id) => {
+            format!("consumer {id} would restore aborted totals; give it `isolation.level=read_committed`")
+        }
+        ApplicationRefusal::ChangelogInUse(topic, id) => {
+            format!("{topic} is the changelog of consumer {id}, in another group; set `changelog.topic`")
+        }
+        ApplicationRefusal::ChangelogSize { topic, found, partitions } => {
+            format!("the changelog {topic} needs {}, but has {found}", count(partitions, "partition"))
+        }
+        ApplicationRefusal::NoInput(topic) => format!("create {topic} first, because its size sets the changelog's"),
         ApplicationRefusal::NoOutbox(database) => {
             format!("there is no database {database}; `save PRODUCER database={database} mode=outbox` creates it")
         }

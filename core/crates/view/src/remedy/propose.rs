@@ -55,13 +55,19 @@ impl<'a> Case<'a> {
                     &self.name(format!("group= group.id={group}-{topic}")),
                 )
             }
-            OutputRepeated { .. } => {
+            OutputRepeated { .. } | CountedAgain { is_transactional: false, .. } => {
                 let names = self.producers().into_iter().map(|id| self.name(id));
                 let edits = names.map(|name| Edit::Set {
                     line: format!("producer {name}"),
                     options: format!("transactional.id={name} acks=all enable.idempotence= retries="),
                 });
-                Remedy::new("Give each handler's producer a transactional.id", edits.collect())
+                // A count has to skip its own aborted changes when it restores them.
+                let restores = self.handler().is_some_and(|handler| handler.operator.aggregate().is_some());
+                let readers = self.member_names().into_iter().filter(|_| restores).map(|name| Edit::Set {
+                    line: format!("consumer {name}"),
+                    options: "isolation.level=read_committed".into(),
+                });
+                Remedy::new("Give each handler's producer a transactional.id", edits.chain(readers).collect())
                     .costing("Readers of the output need isolation.level=read_committed.")
             }
             BadRecordCrash { .. } | BadRecordRetried { .. } => {
@@ -187,6 +193,13 @@ impl<'a> Case<'a> {
             ("share.record.lock.duration.ms", _) => return share_group(change.to(60_000)),
             ("share.partition.max.record.locks", _) => return share_group(change.to(4_000)),
             ("commit", _) => return Some(self.on_handlers("commit=after")),
+            ("grace.ms", Cause::DroppedAsLate { needed_ms, .. }) => {
+                let remedy = self.on_handlers(&change.to((needed_ms + 999) / 1_000 * 1_000));
+                return Some(remedy.costing("Windows stay open for longer, so their final results come later."));
+            }
+            ("emit", _) => {
+                return Some(self.on_handlers("emit=updates").costing("Readers then get a result for every record."));
+            }
             ("write", _) => return Some(self.on_handlers("write=upsert")),
             ("on.error", _) if self.handler()?.producer.is_some() => {
                 return Some(self.on_handlers("on.error= dead.letter.topic=dead-letters"));

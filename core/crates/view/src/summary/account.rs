@@ -106,6 +106,25 @@ pub struct RowCounts {
     pub outbox: usize,
 }
 
+/// Each record that a filter, a branch, a lookup or a count has taken is in one of these, apart from `overcounts`.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OperatorCounts {
+    pub passed: usize,
+    pub filtered: usize,
+    pub counted: usize,
+    /// Its window had closed.
+    pub late: usize,
+    /// A lookup found nothing for it.
+    pub without_row: usize,
+    /// It lacks a key or a value.
+    pub ignored: usize,
+    pub table_updates: usize,
+    /// How often a record was added to a total that already had it.
+    pub overcounts: usize,
+}
+
 /// Each record in a share group's partitions is in one of these counts, apart from `redelivered`.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -155,6 +174,8 @@ pub struct TierCounts {
 pub struct Account {
     pub producers: Vec<(ProducerIndex, WriteCounts)>,
     pub groups: Vec<(GroupId, ReadCounts)>,
+    #[doc(hidden)]
+    pub operators: Vec<(GroupId, OperatorCounts)>,
     #[doc(hidden)]
     pub databases: Vec<(DatabaseName, RowCounts)>,
     #[doc(hidden)]

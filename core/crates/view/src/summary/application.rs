@@ -225,7 +225,10 @@ impl Application {
     /// Its process ends or is replaced. Returns the work that it leaves unfinished.
     pub(super) fn stop(&mut self, at: Stamp) -> VecDeque<Task> {
         let cause = Cause::StoppedBeforeCommit { consumer: self.id, auto_commit_ms: self.settings.auto_commit_ms };
-        let is_thrown = |it: &Reason| matches!(it.cause, Cause::BadRecordCrash { .. } | Cause::OutputFailed { .. });
+        let is_thrown = |it: &Reason| {
+            use Cause::{BadRecordCrash, NoChangelog, OutputFailed, StoreFull};
+            matches!(it.cause, BadRecordCrash { .. } | OutputFailed { .. } | StoreFull { .. } | NoChangelog { .. })
+        };
         self.interrupt(None, self.fatal_error.filter(is_thrown).map_or(cause, |it| it.cause).at(at));
         (self.started, self.stopped, self.dropped_row, self.bad_record) = (at, at, None, None);
         std::mem::take(&mut self.tasks)

@@ -182,6 +182,8 @@ impl Cause {
             AwaitedRetries { backoff_ms, .. } => settings!["retry.backoff.ms" = backoff_ms],
             WasOffline { replicas: 1, .. } => settings!["replication.factor" = 1],
             WasBelowMinInSync { min_in_sync, .. } => settings!["min.insync.replicas" = min_in_sync],
+            DroppedAsLate { grace_ms, .. } => settings!["grace.ms" = grace_ms],
+            WindowStillOpen { .. } => settings!["emit" = "final"],
             InsertedAgain { .. } => settings!["write" = "insert"],
             DualWrite => settings!["mode" = "dual-write"],
             BadRecordSkipped { .. } => settings!["on.error" = "skip"],
@@ -199,6 +201,14 @@ impl Cause {
         use Cause::{CommittedShort, OutOfSequence, OutlivesRetention, StaleValue};
         match (self, other) {
             (OutOfSequence { .. }, OutOfSequence { .. }) | (CommittedShort { .. }, CommittedShort { .. }) => true,
+            (
+                Cause::WindowStillOpen { .. }
+                | Cause::LookupBeforeRow { .. }
+                | Cause::RowInOtherPartition { .. }
+                | Cause::RowAtOtherMember { .. }
+                | Cause::AwaitingState { .. },
+                _,
+            ) => discriminant(&self) == discriminant(&other),
             (StaleValue { hold, .. }, StaleValue { hold: other, .. })
             | (OutlivesRetention(hold), OutlivesRetention(other)) => {
                 discriminant(&hold) == discriminant(&other) && hold_settings(hold) == hold_settings(other)

@@ -4,7 +4,7 @@ use super::faults::Fault;
 use crate::cleanup::Hold;
 use crate::command::{Acks, GroupProtocol, Link, OffsetReset, Strategies};
 use crate::groups::member::FatalGroupError;
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, NameId, Offset, PartitionId, ProducerIndex, TopicName};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, NameId, Offset, PartitionId, ProducerIndex, Tick, TopicName};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::seam::Part;
@@ -339,6 +339,28 @@ pub enum Cause {
     TransactionalIdShared { other: ProducerIndex },
     /// A partition was added to the topic of a running group, which took this long to notice.
     PartitionAdded { unnoticed_ms: i64 },
+    /// A record was added to a total that already had it.
+    CountedAgain { consumer: ConsumerIndex, is_transactional: bool },
+    /// A restored total lacks a record that had been counted.
+    CountFellBack { consumer: ConsumerIndex },
+    /// A key is in two partitions, each with a total of its own.
+    CountedInTwoPlaces { keys: usize, first: PartitionId, second: PartitionId },
+    /// Records arrived after their windows had closed. A grace period of `needed_ms` would have counted them all.
+    DroppedAsLate { records: usize, grace_ms: u32, needed_ms: i64 },
+    /// No record has advanced a partition's stream time far enough to close a window.
+    WindowStillOpen { partition: PartitionId, stream_time: Tick, closes_at: Tick },
+    /// A lookup's table only got the row afterwards.
+    LookupBeforeRow { stream: PartitionId, offset: Offset },
+    /// A lookup's row is in a partition with another number.
+    RowInOtherPartition { stream: PartitionId, table: PartitionId },
+    /// A lookup's consumer doesn't own the table's partition.
+    RowAtOtherMember { consumer: ConsumerIndex, stream: PartitionId, table: PartitionId },
+    /// A handler has yet to fetch this changelog, or this other input of its lookup.
+    AwaitingState { consumer: ConsumerIndex, partition: PartitionId },
+    /// A handler exited at the lab's limit for a store.
+    StoreFull { consumer: ConsumerIndex },
+    /// A handler exited, because this partition of its changelog doesn't exist.
+    NoChangelog { consumer: ConsumerIndex, partition: PartitionId },
     #[doc(hidden)]
     Fault(Fault),
 }

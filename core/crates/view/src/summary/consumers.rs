@@ -23,6 +23,7 @@ pub(super) struct Consumers {
     pub groups: LiteMap<GroupId, Group>,
     pub commits: PendingCommits,
     pub warnings: Findings,
+    pub tallies: super::operators::Tallies,
     /// Until then, a commit of processed records can skip none.
     pub has_discarded_output: bool,
     pub read: usize,

@@ -2,17 +2,31 @@
 
 use std::sync::Arc;
 
-use kafka_lab_sim::application::{Exception, HandlerEvent, RowWrite};
+use kafka_lab_sim::application::{Exception, HandlerEvent, Operator, Outcome, RowWrite};
 
 use super::application::Task;
 use super::cluster::Cluster;
 use super::consumers::Consumers;
 use super::finding::Stamp;
+use super::operators::Handled;
 use super::producers::Producers;
 use super::progress::{Repeats, Table};
 use super::{Cause, Client, FindingKind, partition_of};
 use crate::event::Event;
 use crate::ids::{ConsumerIndex, RecordId};
+
+/// What handling a record has left behind.
+#[derive(Clone, Copy)]
+enum Effect {
+    /// An output, a row, both or neither. With neither, the work itself is the effect.
+    Written(Option<RecordId>, Option<RowWrite>),
+    /// It was dropped on purpose, so doing that again is harmless.
+    Dropped,
+    Counted {
+        changelog: Option<RecordId>,
+        is_repeat: bool,
+    },
+}
 
 impl Consumers {
     pub(super) fn track_handler(
@@ -41,6 +55,8 @@ impl Consumers {
                 let cause = match exception {
                     Exception::BadRecord(_) => Cause::BadRecordCrash { consumer: id },
                     Exception::SendFailed | Exception::ProducerGone => Cause::OutputFailed { consumer: id },
+                    Exception::StoreFull(_) => Cause::StoreFull { consumer: id },
+                    Exception::NoChangelog(partition) => Cause::NoChangelog { consumer: id, partition },
                 };
                 (application.bad_record, application.fatal_error) = (None, Some(cause.at(at)));
                 self.warnings.warn(Some(Client::Group(group.id)), cause.at(at), None);
@@ -53,22 +69,39 @@ impl Consumers {
             HandlerEvent::Processed { row: Some((_, RowWrite::Rejected)), .. } => {
                 self.drop_task(id, Cause::StoredOffsetAhead, at);
             }
-            HandlerEvent::Processed { output, row, .. } => {
-                let effects = (output.map(|(record, _)| record), row.map(|(_, write)| write));
-                self.finish_handled_task(id, effects, producers, at);
-            }
-            HandlerEvent::Unmatched { .. } => {
-                self.finish_handled_task(id, (None, Some(RowWrite::Unchanged)), producers, at);
+            HandlerEvent::Processed { offset, outcome, output, row, .. } => {
+                let handled = Handled { consumer: id, outcome, output: output.map(|(record, _)| record), at };
+                let operator = application.handler.as_ref().map(|(settings, _)| &settings.operator);
+                let is_repeat = !matches!(operator, None | Some(Operator::Forward | Operator::Join(_)))
+                    && self.tallies.entry(group.id).or_default().push(
+                        (partition, offset),
+                        handled,
+                        cluster.log(partition),
+                    );
+                let effect = match outcome {
+                    Outcome::Forwarded | Outcome::Joined { .. } | Outcome::Repartitioned => {
+                        Effect::Written(handled.output, row.map(|(_, write)| write))
+                    }
+                    Outcome::Stored { .. } | Outcome::Unmatched => Effect::Written(None, Some(RowWrite::Unchanged)),
+                    Outcome::Filtered | Outcome::Ignored | Outcome::NoRow { .. } | Outcome::Late { .. } => {
+                        Effect::Dropped
+                    }
+                    Outcome::Counted { .. } => Effect::Counted { changelog: handled.output, is_repeat },
+                };
+                self.finish_handled_task(id, effect, producers, at);
             }
             HandlerEvent::DeadLettered { output: (record, _), .. }
-            | HandlerEvent::Deferred { output: (record, _), .. }
-            | HandlerEvent::Joined { output: (record, _), .. } => {
-                self.finish_handled_task(id, (Some(record), None), producers, at);
+            | HandlerEvent::Deferred { output: (record, _), .. } => {
+                self.finish_handled_task(id, Effect::Written(Some(record), None), producers, at);
             }
             HandlerEvent::PhaseEntered(_)
             | HandlerEvent::Restored { to: None }
             | HandlerEvent::CloseRequested
+            | HandlerEvent::ResultSent { .. }
             | HandlerEvent::TableRestored { .. }
+            | HandlerEvent::RestoreStarted { .. }
+            | HandlerEvent::RestoreFetched { .. }
+            | HandlerEvent::RestoreFinished { .. }
             | HandlerEvent::CallFailed { .. } => {}
         }
     }
@@ -96,13 +129,7 @@ impl Consumers {
     }
 
     /// Handling a record again is only a duplicate if that repeats one of its effects.
-    fn finish_handled_task(
-        &mut self,
-        id: ConsumerIndex,
-        (output, row): (Option<RecordId>, Option<RowWrite>),
-        producers: &Producers,
-        at: Stamp,
-    ) {
+    fn finish_handled_task(&mut self, id: ConsumerIndex, effect: Effect, producers: &Producers, at: Stamp) {
         let Some(task) = self.take_task(id, at) else { return };
         self.history.iter_mut().for_each(|history| history.push((id, task.partition, task.entry.0)));
         let application = &self.applications[&id];
@@ -111,11 +138,20 @@ impl Consumers {
         else {
             return;
         };
+        let (output, row) = match effect {
+            Effect::Written(output, row) => (output, row),
+            Effect::Counted { changelog, .. } => (changelog, None),
+            Effect::Dropped => (None, None),
+        };
         let is_repeat = delivery.processed != Repeats::Never;
         let had_output = delivery.outputs.iter().any(|it| !producers.is_discarded(*it));
         // The commit of a transaction decides whether its output is a duplicate.
         let transactional_id = output.and_then(|it| producers.settings_of(it).transactional_id);
         let cause = match (row, output) {
+            _ if let Effect::Counted { is_repeat, .. } = effect => {
+                is_repeat.then_some(Cause::CountedAgain { consumer: id, is_transactional: transactional_id.is_some() })
+            }
+            _ if matches!(effect, Effect::Dropped) => None,
             (Some(RowWrite::Duplicated { first }), _)
                 if !application.settings.reads_committed && producers.is_discarded(first) =>
             {

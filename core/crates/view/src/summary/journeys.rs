@@ -163,7 +163,6 @@ impl Journeys {
                 route.laps = 0;
                 Some(output)
             }
-            HandlerEvent::Joined { output, .. } => Some(output),
             HandlerEvent::Processed { output, row, .. } => {
                 if let Some((database, RowWrite::Inserted)) = row
                     && entry.key == route.key
@@ -216,8 +215,6 @@ impl Journeys {
             HandlerEvent::Processed { offset, .. }
             | HandlerEvent::WillRetry { offset, .. }
             | HandlerEvent::Skipped { offset }
-            | HandlerEvent::Unmatched { offset }
-            | HandlerEvent::Joined { offset, .. }
             | HandlerEvent::Deferred { offset, .. }
             | HandlerEvent::DeadLettered { offset, .. }
             | HandlerEvent::Threw(Exception::BadRecord(offset)) => return Some(offset),

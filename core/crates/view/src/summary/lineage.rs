@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kafka_lab_sim::application::{DatabaseEvent, HandlerEvent, RowWrite};
+use kafka_lab_sim::application::{DatabaseEvent, HandlerEvent, Outcome, RowWrite};
 
 use super::partition_of;
 use crate::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
@@ -54,14 +54,17 @@ impl Lineage {
             }
             EventKind::Consumer(id, ConsumerEvent::Handler(event)) => match **event {
                 HandlerEvent::Configured(_) => _ = self.handlers.insert(*id),
+                HandlerEvent::Processed { outcome: Outcome::Joined { left }, output: Some((output, _)), .. } => {
+                    self.derive(output, Some(left));
+                }
                 HandlerEvent::Processed { offset, output: Some((output, _)), .. }
                 | HandlerEvent::Deferred { offset, output: (output, _), .. }
                 | HandlerEvent::DeadLettered { offset, output: (output, _) } => {
                     self.derive(output, self.record_at(partition, offset));
                 }
-                HandlerEvent::Joined { left, output: (output, _), .. } => self.derive(output, Some(left)),
+                HandlerEvent::ResultSent { record, ref result } => self.derive(record, Some(result.row.origin)),
                 HandlerEvent::Processed { row: Some((_, RowWrite::Unchanged | RowWrite::Rejected)), .. } => {}
-                HandlerEvent::Processed { offset, .. } => {
+                HandlerEvent::Processed { offset, outcome: Outcome::Forwarded, .. } => {
                     self.effects.extend(self.record_at(partition, offset).map(|record| (Sink::Handler(*id), record)));
                 }
                 _ => {}

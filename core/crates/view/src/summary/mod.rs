@@ -26,6 +26,7 @@ pub(crate) mod ledger;
 pub mod lineage;
 mod log;
 mod obstacles;
+mod operators;
 mod origins;
 mod outboxes;
 mod outputs;
@@ -42,7 +43,7 @@ mod warnings;
 
 pub use account::{Account, ReadCounts, WriteCounts};
 #[doc(hidden)]
-pub use account::{RowCounts, ShareCounts, TierCounts};
+pub use account::{OperatorCounts, RowCounts, ShareCounts, TierCounts};
 pub use blame::Setting;
 pub use cause::Cause;
 #[doc(hidden)]
@@ -335,6 +336,7 @@ impl Summarizer {
         self.transactions.report(&mut findings);
         self.report_features(world, &mut account, &mut findings);
         self.report_warnings(world, &mut findings);
+        self.report_operators(world, &mut account, &mut findings);
         self.report_ineffective_settings(world, &mut findings);
         self.journeys.report(world, &self.producers, &mut account, &mut findings);
         for id in self.producers.counts.keys() {

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use kafka_lab_sim::application::{Exception, HandlerEvent, RowWrite};
+use kafka_lab_sim::application::{Exception, HandlerEvent, Outcome, RowWrite};
 use kafka_lab_sim::features::{
     ArchiveReason, GroupName, RecordChange, RecordState, ShareCause, ShareEvent, ShareProgress,
 };
@@ -119,6 +119,9 @@ impl Tally {
     /// Returns whether this makes the record a duplicate. An upsert has no second effect.
     pub(super) fn handle(&mut self, consumer: ConsumerIndex, event: &HandlerEvent, at: Stamp) -> bool {
         let (offset, has_output, row) = match *event {
+            HandlerEvent::Processed { offset, outcome: Outcome::Filtered, .. } => {
+                (offset, false, Some(RowWrite::Unchanged))
+            }
             HandlerEvent::Processed { offset, output, row, .. } => (offset, output.is_some(), row.map(|it| it.1)),
             HandlerEvent::DeadLettered { offset, .. } | HandlerEvent::Deferred { offset, .. } => (offset, true, None),
             HandlerEvent::Threw(Exception::BadRecord(_)) => {

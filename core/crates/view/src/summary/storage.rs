@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use kafka_lab_sim::application::Operator;
+
 use super::finding::{Culprit, Findings, Reason, Stamp};
 use super::{Account, Cause, Client, FindingKind, Summarizer};
 use crate::bytes::Compression;
@@ -77,11 +79,17 @@ impl Summarizer {
         consumer: &Consumer,
         findings: &mut Findings,
     ) -> Option<()> {
-        let has_table = consumer.settings.program.is_some() || consumer.handler()?.settings.join_topic().is_some();
+        let has_table = consumer.settings.program.is_some()
+            || matches!(consumer.handler()?.settings.operator, Operator::Join(_) | Operator::Lookup(_));
         let reads_all = has_table && consumer.settings.auto_offset_reset == OffsetReset::Earliest;
         let started = self.consumers.applications.get(&consumer.id).filter(|_| reads_all)?.started;
         let mut expired: Vec<(PartitionId, Reason)> = Vec::new();
-        for (partition, _) in world.places(consumer.id) {
+        let is_table = |id| {
+            consumer
+                .handler()
+                .is_none_or(|handler| handler.stores.contains_key(&id) || !handler.settings.operator.has_changelog())
+        };
+        for (partition, _) in world.places(consumer.id).filter(|(id, _)| is_table(*id)) {
             let log = self.cluster.log(partition);
             let entries = log.entries.iter().take_while(|_| !log.expired_keys.is_empty());
             let kept =

@@ -184,6 +184,7 @@ impl Summarizer {
         );
         let known = self
             .process_fault(owner.id.into())
+            .or_else(|| self.awaited_state(world, owner, partition.id, since))
             .or(aborted)
             .or_else(|| self.remote_blocker(partition, backlog.first))
             .or_else(|| self.follower_blocker(partition, owner, backlog, since))

@@ -136,8 +136,7 @@ impl Summarizer {
         let (first, mut sides) = (members.first()?, [BTreeMap::new(), BTreeMap::new()]);
         let topics = [first.topic(), first.handler()?.settings.join_topic()?];
         for member in members {
-            for (partition, key, _) in member.handler().into_iter().flat_map(|handler| handler.tables.unmatched(topics))
-            {
+            for (partition, key, _) in member.handler().into_iter().flat_map(|handler| handler.unmatched(topics[0])) {
                 sides[usize::from(partition.topic != topics[0])].insert(key, (partition, member.id));
             }
         }

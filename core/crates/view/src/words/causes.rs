@@ -1,5 +1,7 @@
 //! The explanation of each cause in a summary.
 
+use kafka_lab_sim::application::Store;
+
 use super::{count, counted, duration, endpoint_name, sentence_case, size};
 use crate::command::Link;
 use crate::summary::{Cause, Fault};
@@ -264,6 +266,56 @@ pub(super) fn explain(cause: Cause) -> String {
         AbortedRecordInserted { consumer } => {
             format!("Consumer {consumer} inserted a row from an aborted transaction, and another from its retry.")
         }
+        CountedAgain { consumer, is_transactional: false } => format!(
+            "The changelog had the new total, but the offset wasn't committed. Consumer {consumer} uses no \
+             transaction, so it counted the same record again."
+        ),
+        CountedAgain { consumer, .. } => {
+            format!("Consumer {consumer} went back in its input but kept its totals, so it counted a record again.")
+        }
+        CountFellBack { consumer } => format!(
+            "Consumer {consumer} restored a total that lacks records counted earlier. The changelog had lost its \
+             latest value, or a former member had written an older one over it."
+        ),
+        CountedInTwoPlaces { keys, first, second } => format!(
+            "Each partition keeps its own totals, so those of {} are incomplete. One was written to both {first} and \
+             {second}. Give the producers the same partitioner, or count through a repartition topic.",
+            count(keys, "key")
+        ),
+        DroppedAsLate { records, needed_ms, .. } => format!(
+            "It dropped {} as late, because newer records had already closed the window. A grace period of {} would \
+             have been enough.",
+            count(records, "record"),
+            duration(needed_ms)
+        ),
+        WindowStillOpen { partition, stream_time, closes_at } => format!(
+            "A window has sent no result. It closes when stream time reaches {}, but in {partition} that stands at {}. \
+             Only a newer record in that partition moves it, not the clock.",
+            duration(closes_at.0),
+            duration(stream_time.0)
+        ),
+        LookupBeforeRow { stream, offset } => format!(
+            "Offset {offset} of {stream} was looked up before its row was in the table, so it was dropped. A row that \
+             comes later doesn't repeat the lookup."
+        ),
+        RowInOtherPartition { stream, table } => format!(
+            "A record in {stream} found no row, because its row is in {table}. A lookup only sees the partition with \
+             its own number, so both topics need the same partition count and partitioner."
+        ),
+        RowAtOtherMember { consumer, stream, table } => format!(
+            "Consumer {consumer} has {stream} but not {table}, so its lookups find no rows. The range assignor keeps \
+             them together if the counts match."
+        ),
+        AwaitingState { consumer, partition } => format!("Consumer {consumer} has to fetch more of {partition} first."),
+        StoreFull { consumer } => format!(
+            "Consumer {consumer} exited, because the lab keeps at most {} keys for a partition, counting each open \
+             window's separately. Use more partitions, fewer keys or a shorter grace period.",
+            counted(Store::ENTRIES_MAX as u64)
+        ),
+        NoChangelog { consumer, partition } => format!(
+            "Consumer {consumer} exited, because {partition} doesn't exist. A changelog needs as many partitions as \
+             its input."
+        ),
         StoredOffsetAhead => "The offset in its database was already past them.".into(),
         DualWrite => "Its row is in the database, but the service crashed before the record reached Kafka. An outbox \
                       would have kept it."

@@ -3,7 +3,7 @@
 use super::{count, counted, duration, endpoint_name, sentence_case, story, with_partitions};
 use crate::ids::{GroupId, Names};
 use crate::narration::partitions::partition_list;
-use crate::summary::{Account, Cause, Client, Counts, Culprit, Finding, FindingKind, Summary};
+use crate::summary::{Account, Cause, Client, Counts, Culprit, Finding, FindingKind, OperatorCounts, Summary};
 use crate::timeline::Run;
 use kafka_lab_sim::client::EXTERNAL_PRODUCER;
 use std::fmt::Write;
@@ -107,6 +107,9 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
         ];
         line(client_name(Client::Group(*id)), &states)
     });
+    let operators = account.operators.iter().map(|(id, counts)| {
+        line(format!("the records of {}", client_name(Client::Group(*id))), &operator_states(counts))
+    });
     let databases = account.databases.iter().map(|(name, it)| {
         let rows = if it.rows == 1 { "row" } else { "rows" };
         line(
@@ -142,8 +145,21 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
         let [before, after] = sizes.map(counted);
         Some(names.resolve(format!("Producer {id}'s batches: {after} bytes with {}, {before} without.", codec.name())))
     });
-    let clients = producers.chain(compression).chain(groups).chain(shares);
+    let clients = producers.chain(compression).chain(groups).chain(operators).chain(shares);
     clients.chain(letters).chain(databases).chain(tiers).flatten().chain(zones).collect()
+}
+
+fn operator_states(counts: &OperatorCounts) -> [(usize, &'static str); 8] {
+    [
+        (counts.passed, "passed on"),
+        (counts.counted, "counted"),
+        (counts.filtered, "filtered out"),
+        (counts.late, "dropped as late"),
+        (counts.without_row, "without a row"),
+        (counts.ignored, "without a key or a value"),
+        (counts.table_updates, if counts.table_updates == 1 { "table update" } else { "table updates" }),
+        (counts.overcounts, "counted again"),
+    ]
 }
 
 fn client_name(client: Client) -> String {

@@ -14,6 +14,7 @@ mod blame;
 mod cleanup;
 mod close_ups;
 mod cluster;
+mod counts;
 mod digests;
 mod idle;
 mod journeys;

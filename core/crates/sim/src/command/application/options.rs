@@ -1,6 +1,6 @@
 //! Reference rows for `process`, `save` and `relay`.
 
-use crate::application::{HandlerSettings, Relay, RetryTopic, SaveMode, Service, WriteMode};
+use crate::application::{Emit, HandlerSettings, Relay, RetryTopic, SaveMode, Service, WriteMode};
 use crate::command::reference::DefaultValue::{Described, Required, Value};
 use crate::command::reference::OptionSet;
 use crate::command::reference::options::{option, untitled};
@@ -33,6 +33,11 @@ pub(crate) const PROCESS: OptionSet = untitled(&[
     ),
     option("dead.letter.topic", Described("none"), "Sends the record here after its last attempt instead."),
     option("output.topic", Described("none"), "Sends each record on to this topic, with the same value."),
+    option(
+        "filter",
+        Described("none"),
+        "Keeps only the records whose value contains this text. A share such as `30%` keeps that many.",
+    ),
     option("other.topics", Described("none"), "A group member also subscribes to these, separated by commas."),
     option("service", Described("none"), "Calls the service with this name for each record."),
     option("retry.topic", Described("none"), "Sends a record here once its retries have failed, and moves on."),
@@ -77,6 +82,52 @@ pub(crate) const PROCESS_OUTPUT: OptionSet = OptionSet {
             "join.topic",
             Described("none"),
             "A group member also reads this topic, and only sends a result when both have a record with the same key.",
+        ),
+        option(
+            "branch",
+            Described("none"),
+            "Conditions like those of `filter`, each with a topic, as in `refund:refunds,10%:audit`. The first that \
+             matches takes the record, or else `output.topic`.",
+        ),
+        option(
+            "lookup.topic",
+            Described("none"),
+            "A group member keeps this topic as a table, and adds the row with its key to each record.",
+        ),
+        option("aggregate", Described("none"), "Keeps a total for each key, and sends that instead of the record."),
+    ])
+};
+
+pub(crate) const PROCESS_AGGREGATE: OptionSet = OptionSet {
+    requires: "aggregate=sum output.topic=out producer=p1",
+    ..untitled(&[
+        option(
+            "changelog.topic",
+            Described("the output topic's name and `-changelog`"),
+            "Gets every change to a total, and is read to restore them. It is created if it doesn't exist.",
+        ),
+        option(
+            "repartition.topic",
+            Described("the output topic's name and `-repartition`"),
+            "With `key.field` or `keys`, records pass through this topic first, and are counted by their new key.",
+        ),
+        option("window.ms", Described("no windows"), "Keeps separate totals for each such period of event time."),
+    ])
+};
+
+pub(crate) const PROCESS_SUM: OptionSet = OptionSet {
+    requires: "aggregate=sum output.topic=out producer=p1",
+    ..untitled(&[option("sum.field", Value(|| "1".into()), "The comma-separated field of the value that a sum adds.")])
+};
+
+pub(crate) const PROCESS_WINDOW: OptionSet = OptionSet {
+    requires: "window.ms=1m aggregate=sum output.topic=out producer=p1",
+    ..untitled(&[
+        option("grace.ms", Value(|| "0".into()), "How far stream time may pass a window's end before that closes."),
+        option(
+            "emit",
+            Value(|| Emit::default().to_string()),
+            "Sends a result for each record, or only the `final` one when a window closes.",
         ),
     ])
 };

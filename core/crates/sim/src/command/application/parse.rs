@@ -1,5 +1,6 @@
 //! Parses `process`, `save` and `relay`.
 
+use super::operator;
 use crate::application::{
     CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, RetryTopic, SaveMode, Service,
     WriteMode,
@@ -11,30 +12,30 @@ use crate::ids::TopicName;
 use std::sync::Arc;
 
 const DATABASE: Expected = Expected::Rule("a name of up to 32 letters, digits, `.`, `_` and `-`");
-const DAY_MS: i64 = 86_400_000;
+pub(super) const DAY_MS: i64 = 86_400_000;
 
 pub(in crate::command) fn process(rest: &mut Arguments) -> Read<Statement> {
     let (consumer, default) = (consumer(rest)?, HandlerSettings::default());
     let output = topic(rest, "output.topic")?;
-    let join_topic = if output.is_some() { topic(rest, "join.topic")? } else { None };
+    let rekey = if output.is_some() { rekey(rest)? } else { None };
     let settings = HandlerSettings {
         producer: named_producer(rest)?,
         output,
-        rekey: if output.is_some() { rekey(rest)? } else { None },
+        rekey,
         database: database(rest)?.map(|name| write_mode(rest).map(|mode| (name, mode))).transpose()?,
         commit: choice(rest, "commit", CommitMode::WORDS, CommitMode::ALL)?.unwrap_or(default.commit),
         fail_on: rest.text("fail.on")?,
         retries: rest.number("retries", 0, i32::MAX.into())?.unwrap_or(default.retries),
         retry_backoff_ms: rest.number("retry.backoff.ms", 1, DAY_MS)?.unwrap_or(default.retry_backoff_ms),
         on_error: on_error(rest)?.unwrap_or(default.on_error),
-        other_topics: join_topic.map_or_else(|| other_topics(rest), |topic| Ok(vec![topic]))?,
-        joins: join_topic.is_some(),
+        other_topics: other_topics(rest)?,
         service: service(rest)?,
         retry_topic: retry_topic(rest)?,
         delay_ms: rest.number("delay.ms", 0, DAY_MS)?.unwrap_or(default.delay_ms),
+        operator: operator::parse(rest, output, rekey.is_some())?,
     };
-    if settings.joins && (settings.database.is_some() || settings.retry_topic.is_some()) {
-        return Err(rest.problem_at_verb(Expected::Rule("no `database` or `retry.topic` with `join.topic`")));
+    if let Some(rule) = operator::broken_rule(&settings) {
+        return Err(rest.problem_at_verb(Expected::Rule(rule)));
     }
     let writes = settings.output.is_some()
         || settings.retry_topic.is_some()
@@ -60,7 +61,7 @@ pub(in crate::command) fn relay(rest: &mut Arguments) -> Read<Statement> {
     Ok(Statement::UseDatabase { producer, database, role: DatabaseRole::Relays(relay) })
 }
 
-fn choice<T: Copy>(
+pub(super) fn choice<T: Copy>(
     rest: &mut Arguments,
     name: &'static str,
     words: &'static [&'static str],
@@ -69,7 +70,7 @@ fn choice<T: Copy>(
     rest.option(name, words, |word| values.get(words.iter().position(|known| *known == word)?).copied())
 }
 
-fn topic(rest: &mut Arguments, name: &'static str) -> Read<Option<TopicName>> {
+pub(super) fn topic(rest: &mut Arguments, name: &'static str) -> Read<Option<TopicName>> {
     rest.take(name, Expected::TopicName, |text| TopicName::read(text).filter(|topic| !topic.is_internal()))
 }
 

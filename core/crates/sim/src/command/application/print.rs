@@ -1,7 +1,7 @@
 //! Prints the options of `process`, `save` and `relay`, leaving out the defaults.
 
 use crate::application::{
-    CommitMode, DatabaseRole, HandlerSettings, OnError, Rekey, RetryTopic, SaveMode, Service, WriteMode,
+    CommitMode, DatabaseRole, Emit, HandlerSettings, OnError, Rekey, RetryTopic, SaveMode, Service, WriteMode,
 };
 use crate::command::print::Value;
 use std::fmt;
@@ -23,6 +23,7 @@ macro_rules! spelled {
 }
 
 spelled!(CommitMode: After = "after", Before = "before", Auto = "auto");
+spelled!(Emit: Updates = "updates", Final = "final");
 spelled!(SaveMode: DualWrite = "dual-write", Outbox = "outbox");
 spelled!(WriteMode: Insert = "insert", Upsert = "upsert", WithOffset = "with-offset");
 
@@ -58,8 +59,9 @@ impl fmt::Display for HandlerSettings {
         }
         if !self.other_topics.is_empty() {
             let topics: Vec<_> = self.other_topics.iter().map(ToString::to_string).collect();
-            write!(f, " {}={}", if self.joins { "join.topic" } else { "other.topics" }, topics.join(","))?;
+            write!(f, " other.topics={}", topics.join(","))?;
         }
+        self.operator.fmt(f)?;
         if let Some(Service { name, fail_one_in, fail_ms }) = self.service {
             write!(f, " service={name} fail.ms={fail_ms}")?;
             fail_one_in.map_or(Ok(()), |records| write!(f, " fail.one.in={records}"))?;

@@ -161,7 +161,7 @@ pub(super) fn shorten_topics(verb: &str, rest: &mut Arguments) -> Read<()> {
         let token = &rest.tokens[index];
         let name = match token.name.as_deref() {
             None if matches!(verb, "topic" | "delete-topic") => &token.text,
-            Some("topic" | "output.topic" | "dead.letter.topic") => &token.text,
+            Some(option) if option == "topic" || option.ends_with(".topic") => &token.text,
             name if name.unwrap_or(verb) == "partition" => token.text.rsplit_once('-').map_or("", |(topic, _)| topic),
             _ => continue,
         };

@@ -6,6 +6,7 @@ mod print;
 mod records;
 mod values;
 
+pub(crate) use records::Timestamp;
 pub use records::{Keys, Rate, RecordTemplate, Values};
 
 use super::{Acks, Command};

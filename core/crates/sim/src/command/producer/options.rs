@@ -110,6 +110,12 @@ pub(crate) const RECORDS: OptionSet = OptionSet {
              than an hour ahead.",
         ),
         option(
+            "late",
+            Described("none, or 10 with `late.ms`"),
+            "From version 4, the percentage of records whose timestamp is older than their send, chosen by the seed.",
+        ),
+        option("late.ms", Described("30 s with `late`"), "How much older it can be."),
+        option(
             "partition",
             Described("chosen by the producer"),
             "Bypasses the partitioner, which hashes the key or, without one, sticks to a partition for a batch.",

@@ -21,7 +21,7 @@ pub(in crate::command) fn command(word: &str, rest: &mut Arguments, version: u32
         "traffic" => Command::Traffic {
             producer: producer(rest)?,
             rate: rest.take("rate", RATE, Rate::parse)?.ok_or_else(|| rest.lacks("rate"))?,
-            records: with_timestamp(records(rest)?, timestamp(rest, version)?),
+            records: records(rest)?.with_timestamp(timestamp(rest, version)?),
         },
         "transaction" => Command::Transaction {
             producer: producer(rest)?,
@@ -40,7 +40,7 @@ fn send(rest: &mut Arguments, version: u32) -> Read<Command> {
     if let (None, Keys::Fixed(_), Values::Numbered { size_bytes: None }) = (count, &records.keys, &records.values) {
         records.values = Values::Fixed(None);
     }
-    Ok(match (count, with_timestamp(records, timestamp)) {
+    Ok(match (count, records.with_timestamp(timestamp)) {
         (None, RecordTemplate { keys: Keys::Fixed(key), values: Values::Fixed(value) }) => {
             Command::Send { producer, key, value }
         }
@@ -50,7 +50,12 @@ fn send(rest: &mut Arguments, version: u32) -> Read<Command> {
 
 fn timestamp(rest: &mut Arguments, version: u32) -> Read<Option<Timestamp>> {
     if version < VERSION_WITHOUT_DEFAULT_TOPIC && rest.trace.is_none() {
-        return rest.take("timestamp", NEEDS_VERSION_4, |_| None);
+        let mut options = ["timestamp", "late", "late.ms"].into_iter();
+        return options.try_fold(None, |_, name| rest.take(name, NEEDS_VERSION_4, |_| None));
+    }
+    if let Some(late) = lateness(rest)? {
+        rest.take("timestamp", Expected::Rule("`timestamp` or `late`, not both"), |_| None::<()>)?;
+        return Ok(Some(late));
     }
     let ms = |text: &str| parse_ms(text).filter(|_| !text.starts_with(['+', '-']));
     rest.take("timestamp", TIMESTAMP, |text| {
@@ -62,9 +67,11 @@ fn timestamp(rest: &mut Arguments, version: u32) -> Read<Option<Timestamp>> {
     })
 }
 
-fn with_timestamp(records: RecordTemplate, timestamp: Option<Timestamp>) -> RecordTemplate {
-    let Some(timestamp) = timestamp else { return records };
-    RecordTemplate { values: Values::Timestamped(Box::new(records.values), timestamp), ..records }
+fn lateness(rest: &mut Arguments) -> Read<Option<Timestamp>> {
+    Ok(match (rest.number("late", 1, 100)?, rest.number("late.ms", 1, 86_400_000)?) {
+        (None, None) => None,
+        (percent, max_ms) => Some(Timestamp::Late { percent: percent.unwrap_or(10), max_ms: max_ms.unwrap_or(30_000) }),
+    })
 }
 
 fn records(rest: &mut Arguments) -> Read<RecordTemplate> {

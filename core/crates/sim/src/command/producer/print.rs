@@ -55,6 +55,9 @@ impl fmt::Display for RecordTemplate {
         match self.values {
             Values::Timestamped(_, Timestamp::At(time)) => write!(f, " timestamp={}", time.0),
             Values::Timestamped(_, Timestamp::Relative(ms)) => write!(f, " timestamp={ms:+}"),
+            Values::Timestamped(_, Timestamp::Late { percent, max_ms }) => {
+                write!(f, " late={percent} late.ms={max_ms}")
+            }
             _ => Ok(()),
         }
     }

@@ -50,6 +50,11 @@ pub enum Timestamp {
     At(Tick),
     /// Milliseconds after the `send()`, or before it if negative.
     Relative(i64),
+    /// This share of the records, chosen by the seed, happened up to `max_ms` before their `send()`.
+    Late {
+        percent: u8,
+        max_ms: u32,
+    },
 }
 
 impl RecordTemplate {
@@ -64,6 +69,30 @@ impl RecordTemplate {
         values
     }
 
+    /// Each of its records has this timestamp.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn at(self, timestamp: Tick) -> Self {
+        self.with_timestamp(Some(Timestamp::At(timestamp)))
+    }
+
+    pub(crate) fn with_timestamp(self, timestamp: Option<Timestamp>) -> Self {
+        let Some(timestamp) = timestamp else { return self };
+        RecordTemplate { values: Values::Timestamped(Box::new(self.values), timestamp), ..self }
+    }
+
+    pub(crate) fn timestamp_of(&self, seed: u64, record: RecordId, now: Tick) -> Tick {
+        let Values::Timestamped(_, Timestamp::Late { percent, max_ms }) = self.values else {
+            return self.timestamp(now);
+        };
+        // Another entity than for the key, so that lateness doesn't depend on it.
+        let entity = u64::from(record.producer.0) | 1 << 32;
+        let random = draw(seed, entity, Purpose::RecordKey, record.count.into(), 100 * u64::from(max_ms));
+        let late_ms = if random % 100 < percent.into() { 1 + random / 100 } else { 0 };
+        Tick(now.0.saturating_sub_unsigned(late_ms).max(0))
+    }
+
+    /// That of a record that isn't late.
     pub(crate) fn timestamp(&self, now: Tick) -> Tick {
         match self.values {
             Values::Timestamped(_, Timestamp::At(time)) => time,

@@ -7,7 +7,7 @@ pub(crate) mod subscription;
 pub use commits::PendingCommit;
 pub(crate) use commits::{CommitKind, CommitManager, CommitOffset, CommitState};
 pub(crate) use fetcher::{Fetcher, InFlightFetch};
-pub(crate) use subscription::{FetchState, SubscriptionState};
+pub(crate) use subscription::{FetchState, Restore, SubscriptionState};
 pub use subscription::{Place, ResetCause};
 
 use super::{Asked, Asking, LeaderKnown, Process};
@@ -225,7 +225,15 @@ impl Consumer {
 
     /// The leader to send the next request to, and its first partition. It has no request in flight.
     pub(crate) fn next_idle_leader(&self) -> Option<(PartitionId, BrokerId)> {
-        self.subscription.leaders().filter(|(_, leader)| !self.fetcher.in_flight.contains_key(leader)).min()
+        let buffer = &self.fetcher.buffer;
+        let has_room = |leader| buffer.is_empty() || self.subscription.led_by(leader).any(|id| !buffer.contains(&id));
+        let leaders = self.subscription.leaders();
+        leaders.filter(|(_, leader)| !self.fetcher.in_flight.contains_key(leader) && has_room(*leader)).min()
+    }
+
+    /// Whether its handler can leave fetched records in the buffer, as if it had paused their partitions.
+    pub(crate) fn holds_records(&self) -> bool {
+        self.handler().is_some_and(|handler| handler.settings.operator.has_changelog())
     }
 
     /// Its requests in flight, apart from metadata requests.

@@ -116,6 +116,17 @@ pub struct Place {
     /// Where the buffered response ends, including markers and aborted records.
     pub(crate) buffer_end: Offset,
     pub(crate) preferred: HashedIfSet<Option<ReadReplica>>,
+    /// While a handler's store is fetched from this partition, which needn't be assigned.
+    pub(crate) restore: HashedIfSet<Option<Restore>>,
+}
+
+/// What is left to fetch of a changelog.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Restore {
+    /// The input partition whose store it is.
+    pub store: PartitionId,
+    pub next: Offset,
+    pub end: Offset,
 }
 
 impl Place {
@@ -137,6 +148,7 @@ impl Place {
             state: FetchState::Unassigned,
             buffer_end: Offset::ZERO,
             preferred: HashedIfSet(None),
+            restore: HashedIfSet(None),
         }
     }
 
@@ -214,7 +226,27 @@ impl Place {
     /// Whether this broker's fetch response is still wanted: no seek, rebalance or new leader has overtaken it.
     pub(crate) fn accepts_fetch_from(&self, broker: BrokerId) -> bool {
         let is_current = self.last_asked == Some(self.position) && self.fetch_target() == Some(broker);
-        self.state == FetchState::Fetching && is_current
+        self.state == FetchState::Fetching && is_current && self.restore.0.is_none()
+    }
+
+    /// The same for a response with a changelog's records.
+    pub(crate) fn restore_from(&self, broker: BrokerId) -> Option<Restore> {
+        self.restore.0.filter(|restore| self.last_asked == Some(restore.next) && self.fetch_target() == Some(broker))
+    }
+
+    /// Whatever it has buffered is fetched again afterwards. Only the leader knows where a changelog ends.
+    pub(crate) fn begin_restore(&mut self, restore: Restore) {
+        (self.buffer, self.buffer_end) = (Vec::new(), Offset::ZERO);
+        (self.restore.0, self.preferred.0, self.last_asked) = (Some(restore), None, None);
+    }
+
+    pub(crate) fn has_position(&self) -> bool {
+        matches!(self.state, FetchState::Fetching | FetchState::AwaitValidation)
+    }
+
+    /// Where its next fetch starts.
+    pub(crate) fn fetch_offset(&self) -> Offset {
+        self.restore.0.map_or(self.position, |restore| restore.next)
     }
 
     pub(crate) fn is_buffered(&self) -> bool {
@@ -229,7 +261,8 @@ impl Place {
     }
 
     pub(crate) fn index_key(&self) -> IndexKey {
-        (self.state, self.fetch_target().filter(|_| self.assigned && !self.unstable && !self.leader.stale))
+        let is_read = self.assigned && !self.unstable || self.restore.0.is_some();
+        (self.state, self.fetch_target().filter(|_| is_read && !self.leader.stale))
     }
 }
 

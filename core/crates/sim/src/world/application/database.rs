@@ -91,7 +91,7 @@ impl Acting<'_> {
         self.on(next.to.nominal_partition(), |acting| {
             acting.emit_database(id, database, DatabaseEvent::RowRelayed { number, origin, record, earlier })
         });
-        self.send_row(id, next.to, next.row.clone());
+        self.send_row(id, next.to, next.row.clone(), None);
         if number + 1 == batch.end {
             _ = self.call_producer(id, Call::Flush);
         }

@@ -2,13 +2,14 @@
 //! send, send the offsets, commit, and seek back after an abort.
 
 use crate::application::{
-    ApplicationRefusal, CommitMode, Exception, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Row, Task,
+    ApplicationRefusal, CommitMode, Context, Effects, Exception, Handler, HandlerEvent, HandlerSettings, OnError,
+    Outcome, Output, Phase, Row, StoreFull, Task,
 };
 use crate::command::TransactionStep;
 use crate::event::{ConsumerEvent, EventKind, Refusal};
 use crate::features::{FeatureRefusal, ShareProblem};
 use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId, Tick, TopicName};
-use crate::state::{Call, Consumer, Destination, Producer, TxnOffsets};
+use crate::state::{Call, Consumer, Destination, Producer, Restore, TxnOffsets};
 use crate::transactions::ProducerStep;
 use crate::world::{Acting, World};
 use std::sync::Arc;
@@ -16,8 +17,10 @@ use std::sync::Arc;
 #[derive(Clone, Copy)]
 enum Step {
     Restore(PartitionId),
+    FetchChangelog(Restore),
     CommitFirst,
     Begin,
+    SendResult,
     Attempt,
     /// Stops retrying, because the consumer is closing.
     Interrupt,
@@ -30,10 +33,6 @@ enum Step {
 }
 
 impl World {
-    fn handler(&self, id: ConsumerIndex) -> Option<&Handler> {
-        self.consumers.get(&id)?.handler()
-    }
-
     /// The producer that runs in a consumer's process.
     fn handler_producer(&self, id: ConsumerIndex) -> Option<&Producer> {
         self.producers.get(&self.handler(id)?.settings.producer?)
@@ -55,19 +54,22 @@ impl World {
         let (commit, is_committing) =
             (handler.settings.commit, is_acknowledging || !consumer.commits.pending.is_empty());
         let waits_for_output = transaction.is_some() || commit == CommitMode::After;
+        let (is_join, has_changelog) =
+            (handler.settings.join_topic().is_some(), handler.settings.operator.has_changelog());
         Some(match (handler.phase, transaction) {
             _ if producer.is_some_and(|it| it.ended || it.is_closing()) => Step::Throw(Exception::ProducerGone),
             (_, Some(FatalError(_))) => Step::Throw(Exception::ProducerGone),
+            (Phase::Idle, _) if has_changelog => return self.next_restore_step(consumer.id, handler),
             (phase @ (Phase::Idle | Phase::Polled), _)
                 if let Some(&partition) = handler.unrestored.first()
-                    && (phase == Phase::Idle || handler.settings.joins) =>
+                    && (phase == Phase::Idle || is_join) =>
             {
                 // A table can only be rebuilt from a partition that has a leader.
-                let is_ready = !handler.settings.joins || self.leader_of(partition).is_some();
+                let is_ready = !is_join || self.leader_of(partition).is_some();
                 return is_ready.then_some(Step::Restore(partition));
             }
             (Phase::Idle, _) => return None,
-            (Phase::Polled, _) if handler.settings.joins && self.awaits_position(consumer.id) => return None,
+            (Phase::Polled, _) if is_join && self.awaits_position(consumer.id) => return None,
             _ if producer.is_some_and(|it| !it.is_free()) => return None,
             (_, Some(AbortableError(_))) => Step::Abort,
             (_, Some(step)) if step != Ready && step != InTransaction => return None,
@@ -77,6 +79,7 @@ impl World {
             (Phase::Polled | Phase::CommittingFirst, _) => Step::Begin,
             (Phase::Committing, _) => Step::Finish,
             (Phase::Aborting, _) | (_, Some(Ready)) => Step::Rewind,
+            (Phase::Processing, _) if !handler.results.is_empty() => Step::SendResult,
             (Phase::Processing, _) if handler.close_requested && handler.failed_attempts > 0 => Step::Interrupt,
             (Phase::Processing, _) if !handler.tasks.is_empty() => Step::Attempt,
             _ if !waits_for_output => Step::Finish,
@@ -86,6 +89,17 @@ impl World {
                 Some(producer) if producer.given_up > handler.failures_before => Step::Throw(Exception::SendFailed),
                 _ => Step::Commit,
             },
+        })
+    }
+
+    fn next_restore_step(&self, id: ConsumerIndex, handler: &Handler) -> Option<Step> {
+        handler.unrestored.iter().find_map(|store| {
+            let changelog = handler.settings.operator.changelog_of(*store)?;
+            let is_missing = !self.partitions.contains_key(&changelog) || self.partition(changelog).is_deleted();
+            match is_missing && changelog != *store {
+                true => Some(Step::Throw(Exception::NoChangelog(changelog))),
+                false => self.restore_range(id, handler, *store).map(Step::FetchChangelog),
+            }
         })
     }
 }
@@ -122,14 +136,18 @@ impl Acting<'_> {
         } else if share.is_some() && (is_transactional || settings.offset_store().is_some()) {
             return Err(FeatureRefusal::Consumer(id, ShareProblem::NoOffsets).into());
         }
-        let consumer = self.world.consumer(id)?;
-        if !settings.other_topics.is_empty() && (share.is_some() || consumer.member().is_none()) {
-            return Err(ApplicationRefusal::NeedsGroup(id).into());
-        } else if settings.join_topic() == Some(consumer.topic()) {
-            return Err(ApplicationRefusal::JoinsItself(id).into());
-        }
-        if running.is_some_and(|it| it.settings.producer.is_some_and(|old| Some(old) != settings.producer)) {
+        let consumer = self.world.consumer(id)?.clone();
+        self.world.check_operator(&consumer, settings)?;
+        let is_disrupted = |old: &HandlerSettings| {
+            let swaps_store = old.operator != settings.operator
+                && (old.operator.has_changelog() || settings.operator.has_changelog());
+            swaps_store || old.producer.is_some_and(|old| Some(old) != settings.producer)
+        };
+        if running.is_some_and(|it| is_disrupted(&it.settings)) {
             return Err(ApplicationRefusal::Busy(id).into());
+        }
+        if let Some(aggregate) = settings.operator.aggregate() {
+            self.create_topics_of(&consumer, aggregate)?;
         }
         self.emit_handler(id, HandlerEvent::Configured(Arc::clone(settings)));
         Ok(())
@@ -143,6 +161,8 @@ impl Acting<'_> {
         };
         match step {
             Step::Restore(partition) => self.restore(id, &handler, partition),
+            Step::FetchChangelog(range) => self.start_restore(id, range),
+            Step::SendResult => self.send_result(id, &handler),
             Step::CommitFirst => {
                 self.enter(id, Phase::CommittingFirst);
                 _ = self.commit_now(id);
@@ -181,9 +201,9 @@ impl Acting<'_> {
     }
 
     fn restore(&mut self, id: ConsumerIndex, handler: &Handler, partition: PartitionId) {
-        if handler.settings.joins {
-            let rows = self.world.rows_behind(id, partition).unwrap_or_default();
-            return self.on(partition, |acting| acting.emit_handler(id, HandlerEvent::TableRestored { rows }));
+        if handler.settings.join_topic().is_some() {
+            let entries = self.world.entries_behind(id, partition).unwrap_or_default();
+            return self.on(partition, |acting| acting.emit_handler(id, HandlerEvent::TableRestored { entries }));
         }
         let to = self.stored_offset(id, handler, partition).filter(|_| self.position(id, partition).is_some());
         self.on(partition, |acting| acting.emit_handler(id, HandlerEvent::Restored { to }));
@@ -212,20 +232,45 @@ impl Acting<'_> {
                 return self.fail_task(id, handler, task, next_record);
             }
         }
-        let output = next_record.zip(settings.output);
-        let result = if let Some((consumer, other)) = self.world.consumers.get(&id).zip(settings.join_topic()) {
-            self.join(id, (handler, task), [consumer.topic(), other], output)
-        } else {
-            let is_stale = self.stored_offset(id, handler, task.partition).is_some_and(|stored| offset < stored);
-            let row = settings.database.and_then(|(name, mode)| {
-                Some((name, self.world.databases().get(&name)?.write_outcome(mode, origin, is_stale)))
-            });
-            self.emit_handler(id, HandlerEvent::Processed { offset, output, row, size_bytes: task.row.size_bytes() });
-            Some(task.row.clone())
+        let Ok(source) = self.world.consumer(id).map(Consumer::topic) else { return };
+        let context = Context {
+            source,
+            output: settings.output.filter(|_| next_record.is_some()),
+            rekey: settings.rekey,
+            next_record,
+            store: handler.stores.get(&task.partition),
+            other_store: settings.operator.copartition(task.partition, source).and_then(|id| handler.stores.get(&id)),
         };
-        let Some(row) = result else { return };
-        let key = settings.rekey.map_or(row.key.clone(), |rekey| rekey.key(row.value.as_deref()?));
-        self.send_output(output, Row { key, ..row });
+        match settings.operator.apply(task, context) {
+            Ok(effects) => self.complete_task(id, (handler, task), effects, next_record),
+            Err(StoreFull) => self.throw(id, Exception::StoreFull(offset)),
+        }
+    }
+
+    fn complete_task(
+        &mut self,
+        id: ConsumerIndex,
+        (handler, task): (&Handler, &Task),
+        Effects { outcome, mut outputs, changes }: Effects,
+        next_record: Option<RecordId>,
+    ) {
+        let (offset, size_bytes) = (task.offset, task.row.size_bytes());
+        let is_stale = self.stored_offset(id, handler, task.partition).is_some_and(|stored| offset < stored);
+        let row = handler.settings.database.filter(|_| outcome == Outcome::Forwarded).and_then(|(name, mode)| {
+            Some((name, self.world.databases().get(&name)?.write_outcome(mode, task.row.origin, is_stale)))
+        });
+        let results = outputs.split_off(outputs.len().min(1));
+        let first = next_record.zip(outputs.pop());
+        let output = first.as_ref().map(|(record, output)| (*record, output.topic));
+        self.emit_handler(id, HandlerEvent::Processed { offset, outcome, output, results, changes, row, size_bytes });
+        first.into_iter().for_each(|(record, output)| self.send_output(record, output));
+    }
+
+    fn send_result(&mut self, id: ConsumerIndex, handler: &Handler) {
+        let record = self.world.handler_producer(id).map(Producer::current_record);
+        let Some((record, result)) = record.zip(handler.results.peek()) else { return };
+        self.emit_handler(id, HandlerEvent::ResultSent { record, result: result.clone() });
+        self.send_output(record, result.clone());
     }
 
     fn fail_task(&mut self, id: ConsumerIndex, handler: &Handler, task: &Task, next_record: Option<RecordId>) {
@@ -238,22 +283,24 @@ impl Acting<'_> {
             }
             _ if let Some(output) = next_record.zip(retry_topic) => {
                 self.emit_handler(id, HandlerEvent::Deferred { offset, output, attempt });
-                self.send_output(Some(output), task.row.clone());
+                self.set_aside(output, task.row.clone());
             }
             (OnError::Release, _) => self.release_task(id),
             (OnError::Skip, _) => self.emit_handler(id, HandlerEvent::Skipped { offset }),
             (OnError::DeadLetter(topic), Some(record)) => {
                 self.emit_handler(id, HandlerEvent::DeadLettered { offset, output: (record, topic) });
-                self.send_output(Some((record, topic)), task.row.clone());
+                self.set_aside((record, topic), task.row.clone());
             }
             (OnError::Crash | OnError::DeadLetter(_), _) => self.throw(id, Exception::BadRecord(offset)),
         }
     }
 
-    fn send_output(&mut self, output: Option<(RecordId, TopicName)>, row: Row) {
-        if let Some((record, topic)) = output {
-            self.send_row(record.producer, Destination { topic, partition: None }, row);
-        }
+    fn set_aside(&mut self, (record, topic): (RecordId, TopicName), row: Row) {
+        self.send_output(record, Output { topic, partition: None, row, timestamp: None });
+    }
+
+    fn send_output(&mut self, record: RecordId, Output { topic, partition, row, timestamp }: Output) {
+        self.send_row(record.producer, Destination { topic, partition }, row, timestamp);
     }
 
     fn flush_output(&mut self, id: ConsumerIndex, handler: &Handler) {

@@ -2,13 +2,15 @@
 
 mod database;
 mod handler;
-mod join;
+mod inputs;
+mod restore;
+mod topics;
 
-use crate::application::{ApplicationRefusal, Database, DatabaseName, Row};
+use crate::application::{ApplicationRefusal, Database, DatabaseName, Handler, Row};
 use crate::bytes::Record;
-use crate::command::{Keys, RecordTemplate, Values};
+use crate::command::{Keys, RecordTemplate, Timestamp, Values};
 use crate::event::{ClusterRefusal, Refusal};
-use crate::ids::{ConsumerIndex, ProducerIndex, RecordId, Tick};
+use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 use crate::state::{Call, Destination, SendCall};
 use crate::world::{Acting, World};
 use litemap::LiteMap;
@@ -25,9 +27,15 @@ pub(super) struct Stores {
     pub deferrals: RedBlackTreeMapSync<RecordId, u32>,
     /// When a service first failed for the record with this origin.
     pub first_failures: RedBlackTreeMapSync<(DatabaseName, RecordId), Tick>,
+    /// The records that have advanced a group's stream time. It stands for the metadata of committed offsets.
+    pub stream_times: RedBlackTreeMapSync<(GroupId, PartitionId, Offset), Tick>,
 }
 
 impl World {
+    pub(super) fn handler(&self, id: ConsumerIndex) -> Option<&Handler> {
+        self.consumers.get(&id)?.handler()
+    }
+
     #[doc(hidden)]
     #[must_use]
     pub fn databases(&self) -> &LiteMap<DatabaseName, Database> {
@@ -58,8 +66,9 @@ impl World {
 
 impl Acting<'_> {
     /// The callers have checked that the producer can send.
-    fn send_row(&mut self, producer: ProducerIndex, to: Destination, Row { key, value, .. }: Row) {
-        let records = Arc::new(RecordTemplate { keys: Keys::Fixed(key), values: Values::Fixed(value) });
+    fn send_row(&mut self, producer: ProducerIndex, to: Destination, row: Row, timestamp: Option<Tick>) {
+        let records = RecordTemplate { keys: Keys::Fixed(row.key), values: Values::Fixed(row.value) };
+        let records = Arc::new(records.with_timestamp(timestamp.map(Timestamp::At)));
         let result = self.call_producer(producer, Call::Send(SendCall { to, records, count: 1 }));
         debug_assert_eq!(result, Ok(()));
     }

@@ -1,11 +1,11 @@
 //! Applies the events of handlers, databases and relays.
 
 use crate::application::{
-    Database, DatabaseEvent, DatabaseName, DatabaseRole, Handler, HandlerEvent, HandlerSettings, OutboxRow, Phase,
-    Relay, RelayBatch, RowWrite, Task,
+    Database, DatabaseEvent, DatabaseName, DatabaseRole, Handler, HandlerEvent, HandlerSettings, OutboxRow, Outcome,
+    Phase, Relay, RelayBatch, RowWrite, Task,
 };
 use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
-use crate::state::Producer;
+use crate::state::{Producer, Restore};
 use crate::world::World;
 use std::sync::Arc;
 
@@ -49,20 +49,38 @@ impl World {
         match *event {
             HandlerEvent::Configured(ref settings) => self.configure_handler(id, settings),
             HandlerEvent::PhaseEntered(phase) => self.enter_phase(id, phase),
-            HandlerEvent::Processed { output, row, .. } => self.finish_task(id, output.map(|(record, _)| record), row),
+            HandlerEvent::Processed { offset, outcome, output, ref results, ref changes, row, .. } => {
+                changes.iter().for_each(|change| self.change_store(partition, id, offset, change));
+                self.at_handler(id, |handler| results.iter().for_each(|it| handler.results.enqueue_mut(it.clone())));
+                self.finish_task(id, output.map(|(record, _)| record), row);
+                if let (Outcome::Joined { left }, Some((record, _))) = (outcome, output) {
+                    let origin = self.origin_of(left);
+                    self.stores.0.origins.insert_mut(record, origin);
+                }
+            }
+            HandlerEvent::ResultSent { record, ref result } => {
+                self.at_handler(id, |handler| _ = handler.results.dequeue_mut());
+                self.stores.0.origins.insert_mut(record, result.row.origin);
+            }
             HandlerEvent::DeadLettered { output: (record, _), .. } => self.finish_task(id, Some(record), None),
             HandlerEvent::Skipped { .. } => self.finish_task(id, None, None),
             HandlerEvent::WillRetry { failed_attempts, .. } => {
                 self.at_handler(id, |handler| handler.failed_attempts = failed_attempts);
                 self.schedule_attempt(id);
             }
-            HandlerEvent::Unmatched { .. } => self.finish_join(id, None),
-            HandlerEvent::Joined { left, output: (record, _), .. } => self.finish_join(id, Some((record, left))),
-            HandlerEvent::TableRestored { ref rows } => self.at_handler(id, |handler| {
-                handler.unrestored.retain(|it| *it != partition);
-                handler.tables.clear(partition);
-                rows.iter().for_each(|(record, row)| handler.tables.insert(partition, *record, row));
-            }),
+            HandlerEvent::TableRestored { ref entries } => {
+                self.at_handler(id, |handler| handler.unrestored.retain(|it| *it != partition));
+                self.drop_store(partition, id);
+                self.replay_into_store(partition, id, entries);
+            }
+            HandlerEvent::RestoreStarted { from, to } => {
+                self.begin_restore(id, Restore { store: partition, next: from, end: to });
+            }
+            HandlerEvent::RestoreFetched { ref entries, to } => {
+                self.replay_into_store(partition, id, entries);
+                self.advance_restore(partition, id, to);
+            }
+            HandlerEvent::RestoreFinished { .. } => self.end_restore(partition, id),
             HandlerEvent::CallFailed { service, .. } => {
                 let task = self.consumers.get(&id).and_then(|it| it.handler()?.tasks.peek());
                 let failures = &mut self.stores.0.first_failures;
@@ -76,8 +94,10 @@ impl World {
             }
             HandlerEvent::Rewound { to } => {
                 self.at_place(partition, id, |place| place.seek(to));
-                // Its table has the records that it is about to read again.
-                self.at_handler(id, |handler| handler.unrestored.extend(handler.settings.joins.then_some(partition)));
+                // Its store has the records that it is about to read again.
+                self.at_handler(id, |handler| {
+                    handler.unrestored.extend(handler.has_store_for(partition).then_some(partition))
+                });
             }
             HandlerEvent::Restored { to } => {
                 self.at_handler(id, |handler| handler.unrestored.retain(|it| *it != partition));
@@ -90,7 +110,12 @@ impl World {
 
     pub(in crate::world) fn configure_handler(&mut self, id: ConsumerIndex, settings: &Arc<HandlerSettings>) {
         settings.database.into_iter().for_each(|(name, _)| _ = self.database_mut(name));
-        let (assignment, failures) = (self.assignment(id), self.failures_of(settings.producer));
+        // A partition that waits for its committed offset is restored once it has one.
+        let places = self.places(id).filter(|(_, place)| !place.unstable || !settings.operator.has_changelog());
+        let (assignment, failures) = (Vec::from_iter(places.map(|(id, _)| id)), self.failures_of(settings.producer));
+        if self.handler(id).is_some_and(|handler| handler.settings.operator != settings.operator) {
+            self.drop_stores(id);
+        }
         self.at_consumer(id, |consumer| {
             let handler = consumer.handler.0.get_or_insert_with(|| Arc::new(Handler::new(Arc::default())));
             let handler = Arc::make_mut(handler);
@@ -98,7 +123,7 @@ impl World {
             if old.producer != settings.producer {
                 handler.failures_before = failures;
             }
-            if (old.offset_store(), old.join_topic()) != (settings.offset_store(), settings.join_topic()) {
+            if (old.offset_store(), &old.operator) != (settings.offset_store(), &settings.operator) {
                 assignment.into_iter().for_each(|partition| handler.assigned(partition));
             }
         });
@@ -107,22 +132,13 @@ impl World {
 
     pub(super) fn subscribe_for_handler(&mut self, id: ConsumerIndex) {
         let Some(handler) = self.consumers.get(&id).and_then(|it| it.handler()) else { return };
-        let topics = handler.settings.other_topics.clone();
-        self.at_membership(id, |membership| membership.member.also_subscribe(topics));
-    }
-
-    /// `output` is the result, and the record whose origin it takes.
-    fn finish_join(&mut self, id: ConsumerIndex, output: Option<(RecordId, RecordId)>) {
-        self.at_handler(id, |handler| {
-            if let Some(task) = handler.tasks.peek() {
-                handler.tables.insert(task.partition, task.record, &task.row);
-            }
+        let topics = handler.settings.subscriptions().collect();
+        // It has just created its repartition topic, so it knows of it.
+        let sizes = handler.settings.operator.aggregate().and_then(|it| it.repartition).map(|_| self.topic_sizes());
+        self.at_membership(id, |membership| {
+            membership.member.also_subscribe(topics);
+            sizes.into_iter().for_each(|sizes| membership.member.update_topics(sizes));
         });
-        self.finish_task(id, None, None);
-        if let Some((output, left)) = output {
-            let origin = self.origin_of(left);
-            self.stores.0.origins.insert_mut(output, origin);
-        }
     }
 
     fn failures_of(&self, producer: Option<ProducerIndex>) -> usize {

@@ -1,6 +1,6 @@
 //! Applies a consumer's events.
 
-use crate::application::{JoinTables, Phase};
+use crate::application::Phase;
 use crate::command::ConsumerSettings;
 use crate::event::{ConsumerEvent, EventKind};
 use crate::groups::member::{Member, MemberTurn};
@@ -57,8 +57,8 @@ impl World {
                 self.assign(partition, id, position, state);
             }
             EventKind::PartitionRevoked { .. } => {
+                self.drop_store(partition, id);
                 self.at_place(partition, id, |at| *at = Place::new(at.leader));
-                self.at_handler(id, |handler| handler.tables.clear(partition));
             }
             EventKind::ConsumerRestarted { to, .. } => {
                 self.reset_application(id);
@@ -259,7 +259,7 @@ impl World {
     pub(super) fn end_consumer(&mut self, id: ConsumerIndex, process: Process) {
         self.set_process(id.into(), process);
         self.reset_requests(id);
-        self.at_handler(id, |handler| handler.tables = JoinTables::default());
+        self.drop_stores(id);
         self.at_membership(id, |membership| membership.asked = None);
         if self.share_consumer(id).is_none() {
             self.at_client(PartitionId::FIRST, id.into(), |metadata| metadata.asks = Asking::Idle);

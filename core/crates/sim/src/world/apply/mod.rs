@@ -16,6 +16,7 @@ mod postpone;
 mod producer;
 mod producer_metadata;
 mod routine;
+mod stores;
 mod transit;
 
 use super::broker::follower::back_off;

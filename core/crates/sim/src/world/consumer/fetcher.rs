@@ -2,7 +2,7 @@
 
 use crate::event::EventKind;
 use crate::ids::{BrokerId, ConsumerIndex, LeaderEpoch, MessageId, PartitionId};
-use crate::state::{FetchState, Place};
+use crate::state::{Consumer, FetchState, Place};
 use crate::world::{Acting, Body, ErrorCode, Fetched, Message, Part, World};
 
 /// Stands in for `max.partition.fetch.bytes`.
@@ -19,22 +19,25 @@ impl World {
     }
 
     pub(in crate::world) fn consumer_fetch_body(&self, place: &Place) -> Body {
-        let (offset, leader_epoch) = (place.position, self.current_leader_epoch(place));
+        let (offset, leader_epoch) = (place.fetch_offset(), self.current_leader_epoch(place));
         Body::Fetch { offset, leader_epoch, last_fetched: None, broker_epoch: -1, most_records: MAX_FETCH_RECORDS }
     }
 
     /// The parts of the next request to a leader, and whether each is routine. Validation comes before fetching.
     fn next_request(&self, id: ConsumerIndex, leader: BrokerId) -> Vec<(Part, bool)> {
         let (mut validations, mut fetches) = (Vec::new(), Vec::new());
+        let holds_records = self.consumers.get(&id).is_some_and(Consumer::holds_records);
         for (partition, place) in self.places_led_by(id, leader) {
-            match (place.state(), place.position_epoch) {
+            let state = if place.restore.0.is_some() { FetchState::Fetching } else { place.state() };
+            match (state, place.position_epoch) {
+                _ if holds_records && place.is_buffered() => {}
                 (FetchState::AwaitValidation, Some(asked)) => {
                     let body = Body::OffsetForLeaderEpoch { leader_epoch: self.current_leader_epoch(place), asked };
                     validations.push((Part { partition, body }, false));
                 }
                 (FetchState::Fetching, _) => {
                     let body = self.consumer_fetch_body(place);
-                    fetches.push((Part { partition, body }, place.last_asked == Some(place.position)));
+                    fetches.push((Part { partition, body }, place.last_asked == Some(place.fetch_offset())));
                 }
                 _ => {}
             }
@@ -73,6 +76,12 @@ impl Acting<'_> {
         let capacity = if is_between_polls { 0 } else { self.world.poll_capacity(consumer) };
         for (partition, body) in message.parts() {
             let Body::FetchResponse { request, answer } = body else { continue };
+            if let Some(restore) = self.world.place(id, partition).and_then(|place| place.restore_from(broker)) {
+                if let Err(error) = self.on_changelog_fetched(id, restore, answer) {
+                    self.on(partition, |acting| acting.on_fetch_error(id, *request, error));
+                }
+                continue;
+            }
             let is_empty = answer.as_ref().is_ok_and(|fetched| fetched.batches.is_empty());
             if is_empty || !self.world.place(id, partition).is_some_and(|place| place.accepts_fetch_from(broker)) {
                 continue;

@@ -31,7 +31,7 @@ impl Acting<'_> {
     pub(in crate::world) fn poll(&mut self, id: ConsumerIndex) {
         self.maybe_auto_commit(id);
         let Some(consumer) = self.world.consumers.get(&id) else { return };
-        if !consumer.fetcher.buffer.is_empty() {
+        if self.world.next_input(consumer).is_some() {
             self.collect_fetch(id, consumer.settings.max_poll_records);
         } else if let Some((partition, _)) = consumer.next_idle_leader()
             && consumer.fetcher.backoff_until.is_none_or(|until| until <= self.world.tick)
@@ -83,7 +83,11 @@ impl Acting<'_> {
     fn poll_for_fetches(&mut self, id: ConsumerIndex) {
         let Some(consumer) = self.world.consumers.get(&id) else { return };
         if self.collect_fetch(id, consumer.settings.max_poll_records) == 0 {
-            self.for_partitions(self.world.assignment(id), |acting| acting.send_to_leader(id));
+            let changelogs = self.world.handler(id).into_iter().flat_map(|handler| {
+                handler.restoring.iter().filter_map(|store| handler.settings.operator.changelog_of(*store))
+            });
+            let partitions = Vec::from_iter(self.world.assignment(id).into_iter().chain(changelogs));
+            self.for_partitions(partitions, |acting| acting.send_to_leader(id));
         }
     }
 
@@ -91,13 +95,13 @@ impl Acting<'_> {
     pub(super) fn collect_fetch(&mut self, id: ConsumerIndex, max_records: u32) -> u32 {
         let (trigger, mut collected) = (self.trigger, 0);
         while collected < max_records
-            && let Some(&partition) = self.world.consumers.get(&id).and_then(|at| at.fetcher.buffer.front())
+            && let Some(input) = self.world.consumers.get(&id).and_then(|at| self.world.next_input(at))
         {
             self.trigger = trigger;
-            collected += self.on(partition, |acting| {
-                let count = acting.return_records(id, max_records - collected);
+            collected += self.on(input.partition, |acting| {
+                let count = acting.return_records(id, (max_records - collected).min(input.limit.unwrap_or(u32::MAX)));
                 // A full poll stops right after its last record.
-                if collected + count < max_records {
+                if collected + count < max_records && input.limit.is_none() {
                     acting.skip_hidden_records(id);
                 }
                 count

@@ -8,7 +8,7 @@ use crate::ids::{BrokerId, ConsumerIndex, GroupId, LeaderEpoch, Offset, Partitio
 use crate::rules::list_offsets::Asked;
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
 use crate::state::{Consumer, FetchState, IsolationLevel, ResetCause};
-use crate::world::{Acting, ErrorCode, NoOffset, PartitionView, Process, World};
+use crate::world::{Acting, BrokerView, ErrorCode, Leading, NoOffset, PartitionView, Process, World};
 use std::collections::BTreeSet;
 
 /// The result of looking for a position.
@@ -54,14 +54,23 @@ impl PartitionView<'_> {
         offset.map_or(Lookup::Unavailable, Lookup::Found)
     }
 
-    /// The leader's answer to `ListOffsets` (Kafka: `Partition.fetchOffsetForTimestamp`).
-    fn list_offset(&self, id: ConsumerIndex, settings: ConsumerSettings) -> Option<Offset> {
+    fn reachable_leader(&self, id: ConsumerIndex) -> Option<(BrokerView<'_>, &Leading)> {
         let (leader, leading) = self.leader()?;
         let link = Link { from: id.into(), to: leader.id.into() };
         let is_cut = [link, link.back()].iter().any(|link| self.world.network.cut.contains_key(link));
-        if is_cut || leader.node.process != Process::Up {
-            return None;
-        }
+        (!is_cut && leader.node.process == Process::Up).then_some((leader, leading))
+    }
+
+    /// The log start offset and the high watermark, as `ListOffsets` would give them now.
+    pub(in crate::world) fn offset_range(&self, id: ConsumerIndex) -> Option<(Offset, Offset)> {
+        let (leader, leading) = self.reachable_leader(id)?;
+        let list = |spec| Some(leader.list_offset(leading, spec, IsolationLevel::ReadUncommitted).ok()??.offset);
+        list(Asked::Earliest).zip(list(Asked::Latest))
+    }
+
+    /// The leader's answer to `ListOffsets` (Kafka: `Partition.fetchOffsetForTimestamp`).
+    fn list_offset(&self, id: ConsumerIndex, settings: ConsumerSettings) -> Option<Offset> {
+        let (leader, leading) = self.reachable_leader(id)?;
         let isolation_level = IsolationLevel::of(settings.reads_committed);
         let list = |spec| Some(leader.list_offset(leading, spec, isolation_level).ok()??.offset);
         match settings.auto_offset_reset {

@@ -42,8 +42,8 @@ impl World {
             return;
         };
         let due = Due::Poll(consumer.id);
-        if let Some(partition) = consumer.fetcher.buffer.front() {
-            return soonest.offer_in(*partition, free_at, due);
+        if let Some(input) = self.next_input(consumer) {
+            return soonest.offer_in(input.partition, free_at, due);
         }
         if let Some((partition, _)) = consumer.next_idle_leader() {
             soonest.offer_in(partition, consumer.fetcher.backoff_until.map_or(free_at, |at| at.max(free_at)), due);

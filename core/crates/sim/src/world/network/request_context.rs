@@ -87,7 +87,9 @@ impl World {
 
     pub(in crate::world) fn fetch_context(&self, id: ConsumerIndex) -> RequestContext {
         let isolation_level = IsolationLevel::of(self.reads_committed(id));
-        let rack = HashedIfSet(self.client_options(id.into()).and_then(|it| it.rack));
+        // A changelog is read from its leader.
+        let is_restoring = self.handler(id).is_some_and(|handler| !handler.restoring.is_empty());
+        let rack = HashedIfSet(self.client_options(id.into()).and_then(|it| it.rack).filter(|_| !is_restoring));
         let fetch = FetchParams { isolation_level, rack, ..self.default_fetch_params(CONSUMER_FETCH_MAX_BYTES) };
         RequestContext { fetch, ..RequestContext::default() }
     }

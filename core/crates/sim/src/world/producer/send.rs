@@ -79,7 +79,7 @@ impl Acting<'_> {
             name,
             key,
             value: call.records.value(name),
-            timestamp: call.records.timestamp(self.world.tick),
+            timestamp: call.records.timestamp_of(self.world.seed, name, self.world.tick),
         };
         let serialized = record(Offset::ZERO, &send);
         let (partition, sticky) = self.world.choose_partition(producer, call.to, partitions, &serialized);
