@@ -4,6 +4,7 @@ mod features;
 mod hints;
 mod launch;
 mod load;
+mod operators;
 mod own;
 mod runs;
 mod second_opinion;

@@ -32,7 +32,7 @@ pub(super) struct Canvas {
 }
 
 impl Canvas {
-    fn blank() -> Canvas {
+    pub(super) fn blank() -> Canvas {
         let context = Brief::parse(Brief::OWN).expect("a brief").context(false);
         Canvas::of(System::new(Topology::blank(&context), context))
     }
@@ -68,7 +68,7 @@ impl Canvas {
         changed
     }
 
-    fn add(&mut self, kind: NodeKind, name: &str, inputs: &[NodeId], values: &str) -> NodeId {
+    pub(super) fn add(&mut self, kind: NodeKind, name: &str, inputs: &[NodeId], values: &str) -> NodeId {
         let node = self.edit(Edit::Add(kind)).expect("a new box");
         self.edit(Edit::Rename(node, name.into()));
         inputs.iter().for_each(|input| _ = self.edit(Edit::Connect(*input, node)));
@@ -76,7 +76,7 @@ impl Canvas {
         node
     }
 
-    fn promise(&mut self, says: &str) {
+    pub(super) fn promise(&mut self, says: &str) {
         let promised = self.system.promises(&[]).into_iter().map(|it| it.check).collect();
         let promise = self.system.possible_promises(&[]).into_iter().find(|it| it.says == says);
         self.edit(Edit::TogglePromise(promised, promise.unwrap_or_else(|| panic!("{says} isn't offered")).check));

@@ -131,7 +131,9 @@ pub(super) fn live(system: &System, ms: u32) -> Flow {
 fn a_solution_delivers_its_records_in_the_live_model_and_in_the_sandbox() {
     for brief in briefs() {
         let system = changed(&brief, &brief.solutions()[0], "", true);
-        let flow = live(&system, 10_000);
+        // Final results wait for their windows.
+        let wait_s = if system.topology.to_string().contains("emit=final") { 18 } else { 0 };
+        let flow = live(&system, 10_000 + 1_000 * wait_s);
         for node in system.nodes() {
             match node.id {
                 NodeId::Destination(_) => assert!(total(&flow, node.id) >= 7, "{}: {flow:?}", brief.title),
@@ -141,7 +143,7 @@ fn a_solution_delivers_its_records_in_the_live_model_and_in_the_sandbox() {
         }
         let scenario = system.sandbox().unwrap();
         assert_survives_a_link(&scenario);
-        let run = Scenario::parse(&format!("{scenario}wait 8s")).scenario.play();
+        let run = Scenario::parse(&format!("{scenario}wait {}s", 8 + wait_s)).scenario.play();
         assert!(run.end().consumers.values().any(|it| it.read > 0), "{scenario}");
         assert!(run.end().databases().values().all(|it| it.rows.len() > 3), "{scenario}");
     }

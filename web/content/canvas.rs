@@ -302,6 +302,14 @@ fn parameter(parameter: Parameter, label: &str) -> String {
         Parameter::IdempotencyKey => "idempotency key",
         Parameter::Disk => "disk",
         Parameter::Controllers => "controllers",
+        Parameter::Operator => "operator",
+        Parameter::JoinType => "type",
+        Parameter::PassPercent => "passes",
+        Parameter::BranchPercent => "share",
+        Parameter::Window => "window",
+        Parameter::Grace => "grace",
+        Parameter::Emit => "emit",
+        Parameter::ResultBytes => "result size",
     };
     format!("{name}: {label}")
 }

@@ -3,6 +3,7 @@
 use kafka_lab_view::words::count;
 
 pub(super) const NEW: &str = "New design";
+pub(super) const WORKED: &str = "Start from a real system";
 pub(super) const DUPLICATE: &str = "Duplicate";
 pub(super) const DELETE: &str = "Delete";
 pub(super) const RESTORE: &str = "Undo the delete";

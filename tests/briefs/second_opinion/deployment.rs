@@ -33,19 +33,31 @@ fn topic(file: &str) -> String {
     )
 }
 
+/// The options of `process` that a consumer's file asks its code for.
+fn operator(file: &str) -> String {
+    let after = |before: &str, end: &str| file.contains(before).then(|| between(file, before, end));
+    let options = [
+        after("latest row from ", ",").map(|topic| format!("lookup.topic={topic}")),
+        after("to the same partition of ", ".\n").map(|topic| format!("aggregate=count changelog.topic={topic}")),
+        after("send each record to ", " with its").map(|topic| format!("repartition.topic={topic} keys=12")),
+        after("use tumbling windows, with ", ".\n").map(str::to_owned),
+    ];
+    Vec::from_iter(options.into_iter().flatten()).join(" ")
+}
+
 fn worker(files: &Files, number: usize, work_ms: u32) -> String {
     let file = &files[&format!("consumer-w{number}.properties")];
     let (write, work_ms) =
         if file.contains("upsert each row") { ("upsert", work_ms * 5 / 4) } else { ("insert", work_ms) };
     let member = |member: u32| {
         let name = format!("member-{number}-{member}");
-        let handler = match files.get(&format!("producer-in-w{number}.properties")) {
-            Some(file) => {
-                let output = between(file, "send records to ", ",");
-                format!(
-                    "producer {name}-out {}\nprocess {name} producer={name}-out output.topic={output}",
-                    options(file)
-                )
+        let producer = ["producer-in", "transactional-producer"].map(|kind| format!("{kind}-w{number}.properties"));
+        let handler = match producer.iter().find_map(|name| files.get(name)) {
+            Some(producer) => {
+                let output = between(producer, "send records to ", ",");
+                let settings = options(producer).replace(&format!("=w{number}-1"), &format!("={name}"));
+                let process = format!("process {name} producer={name}-out output.topic={output} {}", operator(file));
+                format!("producer {name}-out {settings}\n{process}")
             }
             None => format!("process {name} database=d write={write}"),
         };

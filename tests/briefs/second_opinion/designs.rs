@@ -20,13 +20,13 @@ pub(super) struct Drawn {
     pub work_ms: Vec<u32>,
 }
 
-struct Choices {
-    seed: u64,
-    made: u64,
+pub(super) struct Choices {
+    pub seed: u64,
+    pub made: u64,
 }
 
 impl Choices {
-    fn pick<T: Copy>(&mut self, sound: &[T], risky: &[T]) -> T {
+    pub(super) fn pick<T: Copy>(&mut self, sound: &[T], risky: &[T]) -> T {
         let all = [sound, if self.seed.is_multiple_of(2) { &[] } else { risky }].concat();
         self.made += 1;
         all[draw(self.seed, 0, Purpose::Script, self.made, all.len() as u64) as usize]

@@ -11,7 +11,7 @@ use super::deployment::Deployment;
 use super::designs::{AT_LEAST_ONCE, BROKER, DURABLE, EXACTLY_ONCE, ORDERED, STORED_ONCE, ZONE};
 
 /// Every design's number of partitions divides this.
-const KEYS: usize = 12;
+pub(super) const KEYS: usize = 12;
 
 /// One for each partition of twelve.
 static EVEN_KEYS: LazyLock<Vec<usize>> = LazyLock::new(|| {
@@ -23,20 +23,20 @@ static EVEN_KEYS: LazyLock<Vec<usize>> = LazyLock::new(|| {
 
 /// A record's value is its number.
 #[derive(Clone)]
-struct Run {
-    world: World,
+pub(super) struct Run {
+    pub world: World,
     setup: String,
-    sent: usize,
+    pub sent: usize,
 }
 
 impl Run {
-    fn new(setup: &str) -> Run {
+    pub(super) fn new(setup: &str) -> Run {
         let mut run = Run { world: World::without_causes(0), setup: String::new(), sent: 0 };
         run.play(setup);
         Run { setup: setup.to_owned(), ..run }
     }
 
-    fn play(&mut self, lines: &str) {
+    pub(super) fn play(&mut self, lines: &str) {
         let parsed = Scenario::parse(&format!("{}{lines}", self.setup));
         assert_eq!(parsed.problems, [], "{}{lines}", self.setup);
         for statement in parsed.scenario.statements().skip(Scenario::parse(&self.setup).scenario.statements().count()) {
@@ -47,7 +47,7 @@ impl Run {
         }
     }
 
-    fn send(&mut self, rounds: usize, interval_ms: u32) {
+    pub(super) fn send(&mut self, rounds: usize, interval_ms: u32) {
         let line =
             |it: usize| format!("send p1 topic=t1 key=k{} value={it}\nwait {interval_ms}\n", EVEN_KEYS[it % KEYS]);
         self.play(&String::from_iter((self.sent..self.sent + rounds * KEYS).map(line)));

@@ -4,8 +4,10 @@
 mod deployment;
 mod designs;
 mod experiments;
+mod operators;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use kafka_lab_design::topology::NodeId;
 
@@ -41,13 +43,16 @@ fn compare(seed: u64, contradictions: &mut Vec<String>) -> (bool, bool) {
     (verdicts.iter().all(|(_, verdict)| verdict.is_kept()), fails)
 }
 
-#[test]
-fn the_engine_contradicts_no_kept_promise() {
+fn seeds() -> Range<u64> {
     let seeds = std::env::var("DESIGN_SEEDS").unwrap_or_else(|_| "0..6".into());
     let (from, to) = seeds.split_once("..").expect("seeds such as 0..300");
+    from.parse().expect("a seed")..to.parse().expect("a seed")
+}
+
+#[test]
+fn the_engine_contradicts_no_kept_promise() {
     let mut contradictions = Vec::new();
-    let results =
-        Vec::from_iter((from.parse().unwrap()..to.parse().unwrap()).map(|it| compare(it, &mut contradictions)));
+    let results = Vec::from_iter(seeds().map(|seed| compare(seed, &mut contradictions)));
     let passed = results.iter().filter(|(passes, _)| *passes).count();
     let failed = results.iter().filter(|(passes, fails)| !passes && *fails).count();
     println!("Of {} designs, {passed} pass, and {failed} fail in the engine too.", results.len());

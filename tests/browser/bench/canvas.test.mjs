@@ -58,3 +58,21 @@ test("with a join and a retry topic, an edit takes 100 ms, the first verdict 1 s
   t.diagnostic(`edits: ${edits.join(", ")} ms; first verdict: ${first} ms; last: ${last} ms`);
   assert.ok(Math.max(...edits) < 100 && first < 1_000 && last < 5_000);
 });
+
+for (const title of ["Click counts", "Alerts with a lookup"]) {
+  test(`in “${title}”, an edit takes 100 ms and an attack 5 s`, async (t) => {
+    const page = await openCanvas(lab, "#/09/own", { clock: "real", reducedMotion: false });
+    await page.getByText("Start from a real system").click();
+    await button(page, title).click();
+    await page.locator(".canvas-title", { hasText: title }).waitFor();
+    await select(page, "topic-0");
+    await page.locator(".design-transfer").first().waitFor();
+    const edits = [];
+    for (const count of ["18", "24", "6"]) {
+      edits.push(await timeUntil(button(page, count), "[data-setting=partitions]", `${count} partitions`));
+    }
+    const ms = await timeUntil(page.getByRole("button", { name: /^Attack/ }), ".canvas-status", "promises kept");
+    t.diagnostic(`edits: ${edits.join(", ")} ms; attack: ${ms} ms`);
+    assert.ok(Math.max(...edits) < 100 && ms < 5_000);
+  });
+}

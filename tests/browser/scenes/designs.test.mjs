@@ -7,7 +7,7 @@ import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { box, button, configure, openCanvas, readSetting, tab } from "../support/canvas.mjs";
+import { assertLegible, attack, box, button, configure, openCanvas, readSetting, tab } from "../support/canvas.mjs";
 import { openEmbed } from "../support/embed.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 
@@ -132,5 +132,18 @@ test("an embed scrolls to its export, which is one zip with a titled diagram", a
   assert.match(read("diagram.svg"), /Ledger &amp; &lt;co&gt;<\/text>.*On \d brokers/s);
   assert.equal(read("diagram.png").slice(0, 4), "\x89PNG");
   assert.equal(readdirSync(join(folder, "configuration")).length, await frame.locator(".canvas-file").count());
+  await closeClean(page);
+});
+
+test("a worked design opens beside one's own, keeps its promises, and can be broken", async () => {
+  const page = await draw("Mine", "12");
+  await page.getByText("Start from a real system").click();
+  await button(page, "Click counts").click();
+  await hasTitle(page, "Click counts");
+  await designs(page, 2);
+  await assertLegible(page);
+  assert.deepEqual(await attack(page), []);
+  await configure(page, "worker-0", { "grace.ms": "10 s" });
+  await page.locator("[data-promise^=counts-late][data-outcome=broken]").waitFor();
   await closeClean(page);
 });

@@ -28,6 +28,7 @@ pub const BRIEFS: &[(&str, &str)] = briefs! {
     "18" "zoned-clicks"
     "19" "flaky-mail"
     "20" "paid-orders"
+    "21" "clicks-per-minute"
 };
 
 /// What a released embed or link means if it names no brief.

@@ -61,6 +61,8 @@ pub struct Surprise {
     librdkafka_source: Option<String>,
     /// How long the flaky service now fails.
     flaky_ms: Option<u32>,
+    /// How late the counted records can now be.
+    late_ms: Option<u32>,
     /// The brief is complete without it, and its score doesn't change.
     #[serde(default)]
     unscored: bool,
@@ -138,6 +140,7 @@ impl Brief {
         let bad_one_in = surprise.and_then(|it| it.bad_one_in).or(self.structure.bad_one_in);
         let mut structure = Structure { bad_one_in, ..self.structure.clone() };
         if let Some(surprise) = surprise {
+            structure.counted.iter_mut().for_each(|it| it.late_ms = surprise.late_ms.unwrap_or(it.late_ms));
             structure.flaky.iter_mut().for_each(|it| it.ms = surprise.flaky_ms.unwrap_or(it.ms));
             structure
                 .sources
@@ -240,6 +243,8 @@ impl Brief {
                 return Err(format!("surprise: {}", found(name, "one of the structure's sources")));
             } else if surprise.flaky_ms.is_some() && self.structure.flaky.is_none() {
                 return Err("surprise: flaky-ms needs a flaky service in the structure".to_owned());
+            } else if surprise.late_ms.is_some() && self.structure.counted.is_none() {
+                return Err("surprise: late-ms needs a counted destination in the structure".to_owned());
             }
             if let Some(source) = surprise.source.as_ref().filter(|source| !source.starts_with("https://")) {
                 return Err(format!("surprise: {}", found(source, "an address that begins with https://")));

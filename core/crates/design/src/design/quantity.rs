@@ -3,6 +3,9 @@
 use super::rate::Rate;
 use super::units::{HOUR_MS, MILLION};
 
+/// 100%, in [`Unit::Percent`].
+pub(crate) const WHOLE_PERCENT: u64 = 100_000;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Unit {
     Count,
@@ -12,6 +15,8 @@ pub(crate) enum Unit {
     Milliseconds,
     /// A number without a unit is still in milliseconds.
     Microseconds,
+    /// In thousandths of a percent.
+    Percent,
 }
 
 impl Unit {
@@ -20,6 +25,7 @@ impl Unit {
             Unit::Count => "a number",
             Unit::Rate => "a rate",
             Unit::Bytes => "a size",
+            Unit::Percent => "a share",
             Unit::Milliseconds | Unit::Microseconds => "a time",
         }
     }
@@ -33,7 +39,7 @@ impl Unit {
         let (whole, fraction) = number.trim().split_once('.').unwrap_or((number.trim(), ""));
         // In much of the world, 300.000 is 300,000.
         let is_ambiguous = match self {
-            Unit::Microseconds => false,
+            Unit::Microseconds | Unit::Percent => false,
             Unit::Rate => matches!(suffix, "" | "/s") && fraction.len() == 3 && !matches!(whole, "" | "0"),
             _ => suffix.is_empty() && number.contains('.'),
         };
@@ -55,6 +61,8 @@ impl Unit {
                 let period_ms = Unit::Milliseconds.factor(period.trim()).filter(|ms| *ms >= 1_000)?;
                 (Rate::EACH_SECOND.0 * Unit::Count.factor(count.trim())?).div_ceil(period_ms / 1_000)
             }
+            (Unit::Percent, "" | "%") => WHOLE_PERCENT / 100,
+            (Unit::Percent, _) => return None,
             (Unit::Bytes, "gb") => 1_000 * MILLION,
             (Unit::Bytes, "tb") => MILLION * MILLION,
             (Unit::Microseconds, "us" | "\u{b5}s" | "\u{3bc}s") => 1,

@@ -1,7 +1,7 @@
 //! Settings that can't be combined. On the canvas one of them gives way; in a text it is an error.
 
 use super::setting::key_setting;
-use super::{Context, NodeId, NodeKind, Setting, Topology};
+use super::{Context, NodeId, NodeKind, Parameter, Setting, Topology};
 use crate::application::WriteMode;
 use crate::design::{Commit, Knob, Workload};
 
@@ -32,8 +32,15 @@ impl Topology {
             let why = "an offset that is saved with its row is committed after the work";
             (stores_offsets && worker.group.commit != Commit::AfterWork).then_some(Conflict { why, ways_out })
         });
+        let of_counts = self.node_ids().filter(|node| self.counts_after_commit(*node)).map(|node| Conflict {
+            why: "a count has to be in its changelog before its offset is committed",
+            ways_out: [
+                (node, Setting::Knob(Knob::Commit), "after".into()),
+                (node, Setting::Parameter(Parameter::Operator), "forward".into()),
+            ],
+        });
         let of_features = self.node_ids().chain([NodeId::Cluster]).filter_map(|it| self.feature_conflict(it, context));
-        of_sources.chain(of_topics).chain(of_workers).chain(of_features).next()
+        of_sources.chain(of_topics).chain(of_workers).chain(of_counts).chain(of_features).next()
     }
 
     /// How a worker writes its rows. A service with an idempotency key treats repeats as an upsert does.
@@ -77,6 +84,7 @@ impl Topology {
             let place = if is_elsewhere { format!("In {}, ", self.name(node, context)) } else { String::new() };
             notes.push(format!("{place}{} is now {value}, because {why}.", setting.name()));
         }
-        Ok(notes)
+        self.put_tables_second();
+        self.operator_problem(context).map_or(Ok(notes), Err)
     }
 }

@@ -4,6 +4,7 @@ use serde::Deserialize;
 
 use super::{NodeKind, Parameter, SOURCES_MAX};
 use crate::design::text::{NAME, found, is_name};
+use crate::design::units::HOUR_MS;
 use crate::design::{SinkKind, Workload};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +40,19 @@ pub(crate) struct Structure {
     /// The destination that needs the workload's source joined with the first of `sources`.
     pub joined: Option<String>,
     pub flaky: Option<FlakyService>,
+    pub counted: Option<Counted>,
+}
+
+/// A destination that needs a count for each value of a key, in windows.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub(crate) struct Counted {
+    pub destination: String,
+    pub by: String,
+    pub window_ms: u32,
+    /// How late a record can be.
+    #[serde(default)]
+    pub late_ms: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -76,6 +90,7 @@ impl Default for Structure {
             sources: Vec::new(),
             joined: None,
             flaky: None,
+            counted: None,
         }
     }
 }
@@ -122,6 +137,16 @@ impl Context {
         flaky
             .iter()
             .try_for_each(|it| within(Parameter::FailOneIn, it.one_in).and(within(Parameter::FailDuration, it.ms)))?;
+        if let Some(Counted { destination, by, window_ms, late_ms }) = &self.structure.counted {
+            within(Parameter::Window, (*window_ms).max(1))?;
+            if self.workload.groups.iter().all(|group| group.name != *destination) {
+                return Err(found(destination, "one of the workload's groups"));
+            } else if self.workload.key(by).is_none() {
+                return Err(found(by, "one of the workload's keys"));
+            } else if u64::from(*late_ms) > HOUR_MS {
+                return Err("late-ms can be at most an hour".to_owned());
+            }
+        }
         match joined {
             _ if sources.len() >= SOURCES_MAX => Err(format!("a brief can have up to {SOURCES_MAX} sources")),
             Some(_) if sources.is_empty() => Err("joined needs a second source in sources".to_owned()),

@@ -1,8 +1,10 @@
 //! What the drawing says about each box, connection and broker.
 
+use super::operation::Operation;
 use super::{Edge, EdgeKind, NodeId, NodeKind, Parameter, Setting, System};
 use crate::application::Relay;
 use crate::design::Commit;
+use crate::design::quantity::thousandths;
 use crate::design::units::{MILLION, bytes, dollars, percent, scaled, time};
 use crate::words::{count, counted};
 
@@ -80,6 +82,10 @@ impl System {
             (EdgeKind::DeadLetters, _) => Some(format!("after {}", count(self.tries(edge.from), "attempt"))),
             (EdgeKind::Retries, NodeId::Topic(_)) => Some("on failure".to_owned()),
             (_, NodeId::Relay) => Some("outbox".to_owned()),
+            (EdgeKind::Records, _) if self.topology.is_branch(edge.from) => {
+                Some(format!("{}%", thousandths(self.topology.share_along(edge, &self.context))))
+            }
+            (_, to) if self.topology.table_of(to) == Some(edge.from) => Some("table".to_owned()),
             _ => None,
         }
     }
@@ -176,9 +182,10 @@ impl System {
             .settings(node, &self.context)
             .contains(&Setting::Isolation)
             .then(|| topology.get(node, Setting::Isolation));
-        let new_key = worker.producer.key.as_ref().map(|key| format!("new key: {key}"));
-        new_key
+        let new_key = worker.producer.key.as_ref().filter(|_| !topology.is_aggregate(node));
+        self.operator_facts(index)
             .into_iter()
+            .chain(new_key.map(|key| format!("new key: {key}")))
             .chain((idle > 0).then(|| format!("{idle} idle")))
             .chain(isolation)
             .chain([commit.to_owned()])
@@ -187,8 +194,38 @@ impl System {
             .collect()
     }
 
+    fn operator_facts(&self, index: usize) -> Vec<String> {
+        let (topology, node) = (&self.topology, NodeId::Worker(index));
+        match topology.operation(node) {
+            Some(Operation::Filter) => vec![format!("passes {}", self.label(node, Parameter::PassPercent))],
+            Some(Operation::Branch) => vec!["branches".to_owned()],
+            Some(Operation::Lookup) => vec!["looks up".to_owned()],
+            Some(operation @ (Operation::Count | Operation::Sum)) => {
+                let verb = if operation == Operation::Count { "counts" } else { "sums" };
+                let key = self.counted_key(index).map_or(", but no key".to_owned(), |key| format!(" by {key}"));
+                let windows = topology.windows(node, &self.context);
+                [format!("{verb}{key}")]
+                    .into_iter()
+                    .chain(windows.map(|it| format!("{} windows", time(it.size_ms.into()))))
+                    .collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
     fn purpose(&self, node: NodeId) -> &'static str {
         match self.kind(node) {
+            _ if self.topology.is_aggregate(node) => {
+                "Keeps a total for each key, and writes every change to a changelog topic, from which it is restored \
+                 after a crash. With a new key, each record first goes through a repartition topic, and is read twice."
+            }
+            _ if self.topology.is_lookup(node) => {
+                "Keeps one topic as a table, and adds the row with the same key to each record of the other. A record \
+                 that comes before its row is dropped. It only compares partitions with the same number."
+            }
+            _ if self.topology.is_branch(node) => {
+                "Sends each record to one of its topics. Select one to set its share."
+            }
             NodeKind::Source if node == NodeId::Gateway => {
                 "These producers use librdkafka, with the same settings as the Java ones."
             }

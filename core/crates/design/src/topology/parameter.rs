@@ -4,9 +4,10 @@
 //! those.
 
 use super::graph::Program;
+use super::operation::Operation;
 use super::{Context, EdgeKind, NodeId, NodeKind, Topology};
 use crate::application::{RetryTopic, Service};
-use crate::design::quantity::{Unit, thousandths};
+use crate::design::quantity::{Unit, WHOLE_PERCENT, thousandths};
 use crate::design::rate::Rate;
 use crate::design::text::{NAME, is_name};
 use crate::design::units::HOUR_MS;
@@ -22,6 +23,7 @@ const RATES: &[&str] = &["100", "1000", "10000", "100000"];
 const SHARES: &[&str] = &["0", "100", "1000", "100000"];
 const SIZES: &[&str] = &["100", "1000", "10000", "100000"];
 const RETRY_DELAY_MS: u64 = 30_000;
+const RESULT_BYTES: u64 = 50;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Parameter {
@@ -43,6 +45,15 @@ pub enum Parameter {
     IdempotencyKey,
     Disk,
     Controllers,
+    Operator,
+    JoinType,
+    PassPercent,
+    /// Of a topic that a branch writes to.
+    BranchPercent,
+    Window,
+    Grace,
+    Emit,
+    ResultBytes,
 }
 
 impl Parameter {
@@ -116,6 +127,47 @@ impl Parameter {
             Parameter::RetryAttempts => {
                 ("retry-attempts", "How often a record is tried from here before it is given up.", &["1", "3", "10"])
             }
+            _ => self.operator_row(),
+        }
+    }
+
+    fn operator_row(self) -> (&'static str, &'static str, &'static [&'static str]) {
+        match self {
+            Parameter::Operator => (
+                "operator",
+                "A filter drops records. A branch sends each to one of several topics. A count or a sum keeps a total \
+                 for each key, and backs it up in a changelog topic.",
+                &["forward", "filter", "branch", "count", "sum"],
+            ),
+            Parameter::JoinType => (
+                "join-type",
+                "A lookup keeps one topic as a table, and adds its row to each record of the other. Both ways, a \
+                 record from either topic gives a result.",
+                &["both-ways", "lookup"],
+            ),
+            Parameter::PassPercent => {
+                ("pass-percent", "The share of the records that pass the filter.", &["0.1", "1", "10", "50", "90"])
+            }
+            Parameter::BranchPercent => {
+                ("branch-percent", "The share of its branch's records that come here.", &["1", "10", "50", "90"])
+            }
+            Parameter::Window => (
+                "window.ms",
+                "Each window has its own totals, and a record's timestamp picks its window. With none, a total never \
+                 starts over.",
+                &["0", "10000", "60000", "3600000"],
+            ),
+            Parameter::Grace => (
+                "grace.ms",
+                "How long a window still takes late records after its end. Final results wait that long too.",
+                &["0", "10000", "60000", "600000"],
+            ),
+            Parameter::Emit => (
+                "emit",
+                "Send a result for every record, or only one for each key when its window closes.",
+                &["updates", "final"],
+            ),
+            _ => ("result-bytes", "A total's size, with its key and window.", &["50", "100", "1000"]),
         }
     }
 
@@ -126,19 +178,25 @@ impl Parameter {
             | Parameter::Sink
             | Parameter::Origin
             | Parameter::IdempotencyKey
-            | Parameter::Controllers => return None,
+            | Parameter::Controllers
+            | Parameter::Operator
+            | Parameter::JoinType
+            | Parameter::Emit => return None,
+            Parameter::PassPercent | Parameter::BranchPercent => Unit::Percent,
             Parameter::Peak | Parameter::Rate => Unit::Rate,
-            Parameter::RecordBytes | Parameter::Disk => Unit::Bytes,
+            Parameter::RecordBytes | Parameter::ResultBytes | Parameter::Disk => Unit::Bytes,
             Parameter::Work => Unit::Microseconds,
-            Parameter::FailDuration | Parameter::RetryDelay => Unit::Milliseconds,
+            Parameter::FailDuration | Parameter::RetryDelay | Parameter::Window | Parameter::Grace => {
+                Unit::Milliseconds
+            }
             _ => Unit::Count,
         })
     }
 
     /// Whether it describes the problem instead of a solution, so that no hint may change it.
     pub(super) fn is_fact(self) -> bool {
-        use Parameter::{Controllers, Disk, IdempotencyKey, RetryAttempts, RetryDelay};
-        !matches!(self, RetryDelay | RetryAttempts | IdempotencyKey | Disk | Controllers)
+        use Parameter::{Controllers, Disk, Emit, Grace, IdempotencyKey, RetryAttempts, RetryDelay};
+        !matches!(self, RetryDelay | RetryAttempts | IdempotencyKey | Disk | Controllers | Grace | Emit)
     }
 
     /// Whether version 3 of the text can have this value.
@@ -147,7 +205,7 @@ impl Parameter {
             Parameter::Peak | Parameter::Rate => Rate(value).is_whole(),
             Parameter::Work => value <= MILLION,
             Parameter::Origin | Parameter::IdempotencyKey | Parameter::Disk | Parameter::Controllers => false,
-            _ => true,
+            _ => self < Parameter::Operator,
         }
     }
 
@@ -160,7 +218,10 @@ impl Parameter {
         };
         let (min, max, allows_zero) = match self {
             Parameter::Peak | Parameter::Rate => (Rate::HOURLY.0, Rate::per_second(RATE_MAX).0, false),
-            Parameter::RecordBytes => (1, MILLION, false),
+            Parameter::RecordBytes | Parameter::ResultBytes => (1, MILLION, false),
+            Parameter::PassPercent | Parameter::BranchPercent => (1, WHOLE_PERCENT, false),
+            Parameter::Window => (1_000, 24 * HOUR_MS, true),
+            Parameter::Grace => (1, 7 * 24 * HOUR_MS, true),
             Parameter::Work => (1, HOUR_MS * 1_000, false),
             Parameter::Disk => (10_000 * MILLION, 1_000 * MILLION * MILLION, false),
             Parameter::BadOneIn | Parameter::FailOneIn => (10, 1_000 * MILLION, true),
@@ -178,7 +239,7 @@ impl Parameter {
     pub(super) fn print(self, value: u64) -> String {
         match self.unit() {
             None => self.row().2.get(value as usize).copied().unwrap_or_default().to_owned(),
-            Some(Unit::Microseconds) => thousandths(value),
+            Some(Unit::Microseconds | Unit::Percent) => thousandths(value),
             Some(Unit::Rate) => Rate(value).print(),
             Some(_) => value.to_string(),
         }
@@ -189,6 +250,7 @@ impl Parameter {
             None => self.print(value),
             Some(Unit::Count) => counted(value),
             Some(Unit::Bytes) => bytes(value),
+            Some(Unit::Percent) => format!("{}%", thousandths(value)),
             Some(Unit::Milliseconds) => time(value),
             Some(Unit::Rate) => Rate(value).label(),
             Some(Unit::Microseconds) if value >= MILLION && value.is_multiple_of(MILLION) => time(value / 1_000),
@@ -199,7 +261,7 @@ impl Parameter {
     pub(super) fn label(self, text: &str) -> String {
         let Some(value) = self.unit().and_then(|unit| unit.parse(text)) else { return text.to_owned() };
         match (self, value) {
-            (Parameter::BadOneIn | Parameter::FailOneIn, 0) => "none".to_owned(),
+            (Parameter::BadOneIn | Parameter::FailOneIn | Parameter::Window | Parameter::Grace, 0) => "none".to_owned(),
             (Parameter::BadOneIn | Parameter::FailOneIn, _) => format!("1 in {}", counted(value)),
             (Parameter::KeyValues, 0) => "one per record".to_owned(),
             (Parameter::HotPercent, _) => format!("{value}%"),
@@ -245,6 +307,10 @@ impl Topology {
             }
             Parameter::Work => self.speed(node, context).duration_us(1).max(1),
             Parameter::Origin | Parameter::IdempotencyKey | Parameter::Controllers => 0,
+            Parameter::Operator | Parameter::JoinType | Parameter::Window | Parameter::Grace | Parameter::Emit => 0,
+            Parameter::PassPercent => WHOLE_PERCENT / 10,
+            Parameter::BranchPercent => self.default_branch_share(node),
+            Parameter::ResultBytes => RESULT_BYTES,
             Parameter::Disk => self.cluster.size.disk_bytes(),
             Parameter::Sink => SINKS.iter().take_while(|it| **it != workload.reader(name).sink).count() as u64,
             Parameter::FailOneIn => flaky.map_or(0, |it| it.one_in).into(),
@@ -317,6 +383,18 @@ impl Topology {
                 Parameter::Sink => self.saves_in() != Some(node),
                 Parameter::FailDuration => is_service() && self.parameter(node, Parameter::FailOneIn, context) > 0,
                 Parameter::RetryDelay | Parameter::RetryAttempts => self.holds(node) == EdgeKind::Retries,
+                // Any other brief needs every record, so an operator that came with a pasted box can only be undone.
+                Parameter::Operator | Parameter::JoinType => {
+                    context.is_open()
+                        || context.structure.counted.is_some()
+                        || self.parameter(node, parameter, context) > 0
+                }
+                Parameter::PassPercent => self.operation(node) == Some(Operation::Filter),
+                Parameter::BranchPercent => {
+                    !self.holds_failures(node) && self.inputs(node).any(|it| self.is_branch(it))
+                }
+                Parameter::Window | Parameter::ResultBytes => self.is_aggregate(node),
+                Parameter::Grace | Parameter::Emit => self.windows(node, context).is_some(),
                 _ => true,
             }
     }

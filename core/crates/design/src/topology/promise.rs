@@ -9,7 +9,13 @@ use crate::words::count;
 pub(super) const PROMISES_MAX: usize = 20;
 /// Each check's name in the text.
 const NAMES: &str = "durable, available, stored-once, ordered, at-least-once, exactly-once, replay, rebuild, \
-                     deletes, deploys, slow-records, recovers, latency or budget";
+                     deletes, deploys, slow-records, counted-once, counts-late, recovers, latency or budget";
+
+/// [`Check`] is released and exhaustive, so a promise about a count is one about a destination, with a processor's
+/// heading in its place.
+fn is_of_count(heading: &str) -> bool {
+    heading.starts_with("processor ")
+}
 
 /// A check as a line of the text; `None` if every design has to pass it.
 pub(super) fn print(check: &Check) -> Option<(&'static str, String)> {
@@ -19,6 +25,8 @@ pub(super) fn print(check: &Check) -> Option<(&'static str, String)> {
         Check::StoredOnce => ("stored-once", true.to_string()),
         Check::Ordered { by } => ("ordered", by.clone()),
         Check::AtLeastOnce { group } => ("at-least-once", group.clone()),
+        Check::ExactlyOnce { group } if is_of_count(group) => ("counted-once", group.clone()),
+        Check::SlowRecords { group, seconds } if is_of_count(group) => ("counts-late", format!("{group} {seconds}s")),
         Check::ExactlyOnce { group } => ("exactly-once", group.clone()),
         Check::Replay { hours } => ("replay", format!("{hours}h")),
         Check::Latency { ms } => ("latency", format!("{ms}ms")),
@@ -35,6 +43,7 @@ pub(super) fn print(check: &Check) -> Option<(&'static str, String)> {
 pub(super) fn fits_version_3(check: &Check) -> bool {
     use Check::{Deletes, Deploys, Rebuild, Recovers, SlowRecords};
     !matches!(check, Rebuild { .. } | Deletes { .. } | Deploys { .. } | SlowRecords { .. } | Recovers { .. })
+        && !check.group().is_some_and(is_of_count)
 }
 
 /// A whole number of this many milliseconds, from 1 to `max`.
@@ -57,6 +66,9 @@ impl Topology {
         let destination =
             self.find(subject).filter(|it| matches!(it, NodeId::Destination(_))).map(|it| self.heading(it));
         let of_group = destination.zip(whole(limit, 1_000, 3_600)).ok_or("a destination's heading and 1s to 3600s");
+        let processor = |heading| self.find(heading).map(|it| self.heading(it)).filter(|it| is_of_count(it));
+        let of_count =
+            processor(subject).zip(whole(limit, 1_000, 3_600)).ok_or("a processor's heading and 1s to 3600s");
         Ok(match (name, value.to_ascii_lowercase().as_str()) {
             ("durable", text) => {
                 Check::Durable { failures: text.parse().ok().filter(|it| (1..=3).contains(it)).ok_or("1, 2 or 3")? }
@@ -71,6 +83,8 @@ impl Topology {
             ("ordered", _) => return Err("one of the keys".into()),
             ("at-least-once", _) => Check::AtLeastOnce { group: end()? },
             ("exactly-once", _) => Check::ExactlyOnce { group: end()? },
+            ("counted-once", _) => Check::ExactlyOnce { group: processor(value).ok_or("a processor's heading")? },
+            ("counts-late", _) => of_count.map(|(group, seconds)| Check::SlowRecords { group, seconds })?,
             ("replay", _) => Check::Replay { hours: hours()? },
             ("recovers", _) => Check::Recovers { hours: hours()? },
             ("rebuild", _) => of_key.map(|(by, hours)| Check::Rebuild { by, hours })?,
@@ -172,6 +186,12 @@ impl System {
             [Check::AtLeastOnce { group }].into_iter().chain(exact.into_iter().flatten())
         };
         let ends = topology.node_ids().filter(|it| matches!(it, NodeId::Destination(_)) || topology.is_join(*it));
+        let counts = topology.node_ids().filter(|node| topology.is_aggregate(*node)).flat_map(|node| {
+            let group = topology.heading(node);
+            let late = [10, 60, 600].map(|seconds| Check::SlowRecords { group: group.clone(), seconds });
+            let has_windows = topology.windows(node, &self.context).is_some();
+            [Check::ExactlyOnce { group }].into_iter().chain(late.into_iter().filter(move |_| has_windows))
+        });
         let keys = topology.keys(&self.context).into_iter().map(|key| key.name);
         let orders = keys.filter(|key| self.replaced_key().is_none_or(|(_, example)| key != example)).flat_map(|by| {
             [
@@ -192,7 +212,7 @@ impl System {
             Check::Latency { ms: 100 },
         ];
         let budgets = [2_500, 10_000].map(|dollars| Check::Budget { dollars });
-        let checks = ends.flat_map(of_box).chain(orders).chain(general).chain(budgets);
+        let checks = counts.chain(ends.flat_map(of_box)).chain(orders).chain(general).chain(budgets);
         checks.filter_map(|check| self.promise(&check, given)).collect()
     }
 
@@ -204,10 +224,28 @@ impl System {
         let end = check.group().and_then(|heading| self.topology.find(heading));
         let name = end.map(|it| self.name(it)).unwrap_or_default();
         let span = |hours: &u16| time(u64::from(*hours) * HOUR_MS);
+        let is_count = check.group().is_some_and(is_of_count);
+        let is_selected =
+            end.is_some_and(|end| self.topology.ancestors(end).iter().any(|it| self.topology.is_selective(*it)));
+        let is_counted =
+            end.is_some_and(|end| self.topology.ancestors(end).iter().any(|it| self.topology.is_aggregate(*it)));
         let says = match check {
+            _ if is_count && !self.topology.is_aggregate(end?) => return None,
+            Check::ExactlyOnce { .. } if is_count && self.topology.windows(end?, &self.context).is_some() => {
+                format!("In {name}, every record is counted once, unless its window has closed.")
+            }
+            Check::ExactlyOnce { .. } if is_count => format!("In {name}, every record is counted once."),
+            Check::SlowRecords { seconds, .. } if is_count => {
+                format!("In {name}, records up to {} late are counted.", time(u64::from(*seconds) * 1_000))
+            }
+            Check::AtLeastOnce { .. } if self.topology.is_lookup(end?) => {
+                format!("In {name}, each record finds its row, if that was there first.")
+            }
             Check::AtLeastOnce { .. } if self.kind(end?) == NodeKind::Join => {
                 format!("In {name}, records with the same key meet.")
             }
+            Check::AtLeastOnce { .. } if is_counted => format!("Every record is in the totals that reach {name}."),
+            Check::AtLeastOnce { .. } if is_selected => format!("Every record that is meant for {name} reaches it."),
             Check::AtLeastOnce { .. } => format!("Every record reaches {name}."),
             Check::ExactlyOnce { .. } => format!("Each record takes effect in {name} exactly once."),
             Check::Ordered { by } => format!("Records with the same {by} stay in order."),

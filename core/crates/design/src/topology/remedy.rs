@@ -1,6 +1,9 @@
 //! The changes that the lab tries when a box or a setting is blamed: other values, and other structures.
 
-use super::{Edit, NodeId, NodeKind, Setting, System, Topology};
+use super::context::Counted;
+use super::operation::Operation;
+use super::{Edit, NodeId, NodeKind, Parameter, Setting, System, Topology};
+use crate::design::units::time;
 
 #[derive(Clone, Debug)]
 pub(super) struct Remedy {
@@ -123,7 +126,8 @@ impl System {
     /// Only for a processor that is the one link between two topics.
     fn bypass(&self, processor: NodeId) -> Option<Remedy> {
         let topology = &self.topology;
-        let (input, output) = (topology.input(processor)?, topology.output(processor)?);
+        let is_plain = matches!(topology.operation(processor)?, Operation::Forward | Operation::Join);
+        let (input, output) = (topology.input(processor).filter(|_| is_plain)?, topology.output(processor)?);
         let is_alone = |node| topology.inputs(node).count() == 1;
         let readers = topology.readers(output.topic().filter(|_| is_alone(processor) && is_alone(output))?);
         let rewire = |reader| [Edit::Disconnect(output, reader), Edit::Connect(input, reader)];
@@ -203,7 +207,7 @@ impl System {
                 waiting.map(|it| connect(at, it)).collect()
             }
             NodeId::Topic(_) => topology.node_ids().filter(needs_topic).map(|it| connect(it, at)).collect(),
-            _ if !lacks_input => Vec::new(),
+            _ if !lacks_input => Vec::from_iter(self.counting(at)),
             _ if self.context.source_database() == Some(at) => vec![connect(NodeId::SOURCE, at)],
             _ => Vec::from_iter(match topics.iter().find(|topic| self.can_feed(**topic, at)) {
                 Some(&topic) => {
@@ -215,6 +219,38 @@ impl System {
                 None => self.joining().filter(|_| self.is_joined(at)),
             }),
         }
+    }
+
+    /// Has a processor count as this destination of the brief's needs, or else adds one before its group.
+    fn counting(&self, destination: NodeId) -> Option<(Vec<Edit>, String)> {
+        let topology = &self.topology;
+        let counted = self.context.structure.counted.as_ref();
+        let Counted { by, window_ms, .. } = counted.filter(|it| it.destination == topology.identifier(destination))?;
+        let route = topology.route(destination);
+        let processors = route.iter().copied().filter(|node| self.kind(*node) == NodeKind::Processor);
+        let (mut edits, processor) = match (processors.max_by_key(|node| topology.is_aggregate(*node)), &route[..]) {
+            (Some(processor), _) => (Vec::new(), processor),
+            (None, &[.., input, group, _]) => {
+                let (processor, topic) = (self.next_worker(), self.next_topic());
+                let mut edits =
+                    vec![Edit::Add(NodeKind::Processor), Edit::Add(NodeKind::Topic), Edit::Disconnect(input, group)];
+                edits.extend(
+                    [(input, processor), (processor, topic), (topic, group)].map(|(from, to)| Edit::Connect(from, to)),
+                );
+                (edits, processor)
+            }
+            (None, _) => return None,
+        };
+        let input_key = route.iter().take_while(|node| **node != processor).filter_map(|node| node.topic()).last();
+        let set = |parameter, value: String| Edit::Set(processor, Setting::Parameter(parameter), value);
+        edits.extend([set(Parameter::Operator, "count".into()), set(Parameter::Window, window_ms.to_string())]);
+        if topology.hop(input_key?).producer.key.as_ref() != Some(by) || topology.repartitions(processor) {
+            edits.push(Edit::Set(processor, Setting::Rekey, by.clone()));
+        }
+        let says = format!("Have a processor count by {by}, in windows of {}", time((*window_ms).into()));
+        Some((edits, says)).filter(|(edits, _)| {
+            Remedy::structural(&[], edits.clone(), String::new()).applied_to(self).as_ref() != Some(topology)
+        })
     }
 
     /// Adds a join of the brief's two sources, with a topic for its results.

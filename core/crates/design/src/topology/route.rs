@@ -54,7 +54,7 @@ impl Topology {
     /// Every way from a source to this box. `None` if there are more than [`ROUTES_MAX`].
     pub(super) fn routes(&self, node: NodeId) -> Option<Vec<Vec<NodeId>>> {
         let mut routes = Vec::from_iter(node.source().map(|_| Vec::new()));
-        for input in self.inputs(node).filter(|it| self.is_reached(*it)) {
+        for input in self.inputs(node).filter(|it| self.is_reached(*it) && self.table_of(node) != Some(*it)) {
             routes.extend(self.routes(input)?);
         }
         routes.iter_mut().for_each(|route| route.push(node));
@@ -66,8 +66,8 @@ impl Topology {
         route.windows(2).find(|pair| self.holds(pair[1]) == EdgeKind::DeadLetters).map(|pair| pair[0])
     }
 
-    /// Only these routes are connected, with whatever their boxes need: a join's other input, each worker's outputs,
-    /// and a source's own database.
+    /// Only these routes are connected, with whatever their boxes need: a join's other input, each worker's outputs
+    /// (of a branch, those on the routes), and a source's own database.
     pub(super) fn along(&self, routes: &[&[NodeId]]) -> Topology {
         let steps = |route: &[NodeId]| Vec::from_iter(route.windows(2).map(|pair| (pair[0], pair[1])));
         let mut kept: Vec<_> = routes.iter().flat_map(|route| steps(route)).collect();
@@ -79,9 +79,13 @@ impl Topology {
             kept.extend(steps(&self.route(edge.from)));
         }
         let is_used = |node| kept.iter().any(|(from, _)| *from == node);
+        let is_continued = |node| self.branches(node).any(|to| kept.contains(&(node, to)));
         let mut pruned = self.clone();
         pruned.edges.retain(|edge| match edge.from {
             NodeId::Topic(_) => kept.contains(&(edge.from, edge.to)),
+            from if self.is_branch(from) && !edge.carries_failures() && is_continued(from) => {
+                kept.contains(&(from, edge.to))
+            }
             NodeId::Relay | NodeId::Destination(_) => is_used(NodeId::SOURCE),
             from => is_used(from),
         });

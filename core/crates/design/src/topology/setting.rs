@@ -117,6 +117,7 @@ impl Setting {
             (Setting::Knob(Knob::Linger), _) => "50 ms",
             (Setting::Parameter(Parameter::BadOneIn | Parameter::FailOneIn | Parameter::KeyValues), _) => "500",
             (_, Some(Unit::Count)) => "5",
+            (_, Some(Unit::Percent)) => "2.5%",
             (_, Some(Unit::Bytes)) => "2 KB",
             (_, Some(Unit::Milliseconds)) => "45 s",
             (_, Some(Unit::Microseconds)) => "2.5 ms",
@@ -161,8 +162,13 @@ impl Topology {
             NodeId::Relay => batching,
             NodeId::Topic(_) => {
                 let tiering = features(&[Feature::RemoteStorage, Feature::LocalRetention]);
-                [parameters(&[RetryDelay, RetryAttempts]), knobs(Part::Topic.knobs()), tiering, vec![Setting::Role]]
-                    .concat()
+                [
+                    parameters(&[RetryDelay, RetryAttempts, BranchPercent]),
+                    knobs(Part::Topic.knobs()),
+                    tiering,
+                    vec![Setting::Role],
+                ]
+                .concat()
             }
             NodeId::Worker(index) => {
                 let mut settings = knobs(Part::Group(0).knobs());
@@ -170,11 +176,15 @@ impl Topology {
                 settings.insert(1, Setting::Parameter(Work));
                 match self.workers[index].program {
                     Program::Consumer => [settings, features(&[Feature::GroupType, Feature::LockDuration])].concat(),
-                    Program::Processor => [vec![Setting::Rekey], of_key, settings, batching].concat(),
+                    Program::Processor => {
+                        let operator = parameters(&[Operator, PassPercent, Window, Grace, Emit]);
+                        [operator, vec![Setting::Rekey], of_key, settings, parameters(&[ResultBytes]), batching]
+                            .concat()
+                    }
                     // Only the range assignor gives one member the same partitions of both topics.
                     Program::Join => {
                         settings.retain(|it| *it != Setting::Knob(Knob::Rebalance));
-                        [settings, vec![Setting::Rekey], of_key, batching].concat()
+                        [parameters(&[JoinType]), settings, vec![Setting::Rekey], of_key, batching].concat()
                     }
                 }
             }
@@ -199,7 +209,7 @@ impl Topology {
         let is_transactional = |node| self.worker(node).is_some_and(|it| it.is_transactional());
         let is_in_use = |setting: &Setting| match (node, *setting) {
             (_, Setting::Parameter(parameter)) => self.is_in_use(node, parameter, context),
-            (_, Setting::Role) => self.holds_failures(node),
+            (_, Setting::Role) => self.can_hold_failures(node),
             (_, Setting::Knob(Knob::Key)) => node != NodeId::SOURCE || context.structure.source_key.is_none(),
             (NodeId::Source(_), Setting::Knob(Knob::Partitioner)) => self.is_librdkafka(node, context),
             (NodeId::SOURCE, Setting::Knob(_)) => self.output(NodeId::Relay).is_none(),
@@ -253,7 +263,7 @@ impl Topology {
         let expected = |what| format!("Expected {what}.");
         let is_offered = setting.choices(self, context).iter().any(|it| it.eq_ignore_ascii_case(value));
         match setting {
-            Setting::Role if is_offered && self.holds_failures(node) => {
+            Setting::Role if is_offered && self.can_hold_failures(node) => {
                 let is_for_retries = value.eq_ignore_ascii_case(setting.row().2[1]);
                 return self.set_role(
                     node,

@@ -2,18 +2,25 @@
 
 use std::collections::BTreeMap;
 
+use super::context::Counted;
+use super::operation::Operation;
+use super::state::InternalTopic;
 use super::traffic::Stream;
 use super::{Context, NodeId, NodeKind, Setting, Topology};
 use crate::application::Relay;
 use crate::design::sizing::{ClusterLoad, Demand, Features};
+use crate::design::units::time;
 use crate::design::{Check, Figure, Gauge, Group, Hop};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct System {
     pub topology: Topology,
     pub context: Context,
+    /// Those of the topics in `streams`, and then those of the `internal_topics`.
     pub(super) sizings: Vec<Hop>,
-    /// For each of the sizings.
+    /// Each with the worker that it belongs to.
+    pub(super) internal_topics: Vec<(usize, InternalTopic)>,
+    /// For each of the topics in `streams`.
     pub(super) features: Vec<Features>,
     /// What flows into each of those topics.
     pub(super) streams: BTreeMap<usize, Vec<Stream>>,
@@ -43,12 +50,20 @@ impl System {
             (0..topology.topics.len()).filter(|it| topology.is_reached(NodeId::Topic(*it))).collect();
         let features = order.iter().map(|topic| topology.features(*topic)).collect();
         order.sort_by_cached_key(|topic| topology.ancestors(NodeId::Topic(*topic)).len());
-        let mut system = System { topology, context, sizings: Vec::new(), features, streams: BTreeMap::new() };
+        let (sizings, internal_topics, streams) = Default::default();
+        let mut system = System { topology, context, sizings, internal_topics, features, streams };
         for topic in order {
             let streams = system.streams_into(topic);
             let sizing = system.size(topic, &streams, &Vec::from_iter(earlier.iter().chain(&system.sizings)));
             system.sizings.insert(system.streams.range(..topic).count(), sizing);
             system.streams.insert(topic, streams);
+            for worker in Vec::from_iter(system.topology.readers(topic)) {
+                let state = system.size_state(worker, &Vec::from_iter(earlier.iter().chain(&system.sizings)));
+                for (kind, sizing) in state.into_iter().flatten() {
+                    system.internal_topics.push((worker, kind));
+                    system.sizings.push(sizing);
+                }
+            }
         }
         system
     }
@@ -134,6 +149,7 @@ impl System {
                 NodeId::Relay | NodeId::Worker(_) if topology.output(at).is_none() => {
                     format!("The records stop at {name}, which has nowhere to write them.")
                 }
+                NodeId::Destination(_) if let Some(says) = self.wrong_results(at) => says,
                 NodeId::Destination(_) if !topology.inputs(at).any(|it| self.can_feed(it, at)) => {
                     match self.is_joined(at) {
                         true => format!("{name} needs the brief's two sources joined. Put a join before it."),
@@ -143,6 +159,34 @@ impl System {
                 _ => return None,
             };
             Some(Gap { at, says })
+        })
+    }
+
+    /// How the operators before one of the brief's destinations differ from what it needs.
+    fn wrong_results(&self, destination: NodeId) -> Option<String> {
+        let (System { topology, context, .. }, name) = (self, self.name(destination));
+        let counted =
+            context.structure.counted.as_ref().filter(|it| it.destination == topology.identifier(destination));
+        let routes = topology.routes(destination).filter(|_| topology.is_given(destination) && !context.is_open())?;
+        let is_plain =
+            |node: &NodeId| matches!(topology.operation(*node), None | Some(Operation::Forward | Operation::Join));
+        routes.iter().find_map(|route| {
+            let operators = Vec::from_iter(route.iter().copied().filter(|node| !is_plain(node)));
+            let Some(Counted { by, window_ms, .. }) = counted else {
+                return Some(format!(
+                    "{name} needs each record as it is, so {} has to forward it.",
+                    self.name(*operators.first()?)
+                ));
+            };
+            let is_right = |node: NodeId| {
+                topology.operation(node) == Some(Operation::Count)
+                    && topology.windows(node, context).is_some_and(|windows| windows.size_ms == *window_ms)
+                    && node.worker().and_then(|worker| self.counted_key(worker)).as_ref() == Some(by)
+            };
+            let window = time((*window_ms).into());
+            (!matches!(operators[..], [only] if is_right(only))).then(|| {
+                format!("{name} needs one count by {by}, in windows of {window}. Set that in a processor before it.")
+            })
         })
     }
 
@@ -210,7 +254,7 @@ impl System {
 
     #[must_use]
     pub fn figures(&self) -> Vec<Figure> {
-        self.common_figures().into_iter().chain(self.load().feature_figures()).collect()
+        self.common_figures().into_iter().chain(self.state_figures()).chain(self.load().feature_figures()).collect()
     }
 
     fn common_figures(&self) -> Vec<Figure> {

@@ -3,7 +3,7 @@
 //! It is printed in the earliest version that can say everything. Version 1 is a [`Design`]'s text. Version 2 has a
 //! section for each box, whose `from=` names its input. Version 3 adds sources, joins, retry topics, further inputs,
 //! parameters, keys, promises and positions. Version 4 adds fractional rates, slow work, disks, controllers, captured
-//! changes, idempotency keys, the remaining kinds of promise, and an outbox of one's own.
+//! changes, idempotency keys, operators, the remaining kinds of promise, and an outbox of one's own.
 
 use std::fmt;
 
@@ -157,6 +157,8 @@ impl Topology {
             self.set(source, Setting::Knob(Knob::Key), &key, context).map_err(|it| problem(found(&key, &it)))?;
         }
         (0..self.sources.len()).for_each(|source| self.raise_peak(NodeId::Source(source), context));
+        self.put_tables_second();
+        self.operator_problem(context).map_or(Ok(()), |says| Err(problem(says)))?;
         let Some(conflict) = self.conflict(context) else { return Ok(self) };
         let [one, other] =
             conflict.ways_out.map(|(node, it, value)| format!("{}={value} in [{}]", it.name(), self.heading(node)));

@@ -1,7 +1,10 @@
 //! How many records flow along each connection. A box passes on no more than it can handle.
 
 use super::failure::slowed;
+use super::operation::Operation;
+use super::state::InternalTopic;
 use super::{Edge, EdgeKind, NodeId, Parameter, System};
+use crate::design::quantity::WHOLE_PERCENT;
 use crate::design::rate::Rate;
 use crate::design::sizing::{Demand, Features};
 use crate::design::units::YEAR_MS;
@@ -66,6 +69,13 @@ impl Stream {
     }
 }
 
+/// Each record of the first input, with a row of the second added to it.
+fn looked_up(inputs: &[&Vec<Stream>]) -> Vec<Stream> {
+    let [records, table] = inputs else { return Vec::new() };
+    let row_bytes = Stream::total(table).record_bytes;
+    records.iter().map(|it| Stream { record_bytes: it.record_bytes + row_bytes, ..it.clone() }).collect()
+}
+
 impl System {
     /// One for each key. Every topic before this one must have been sized.
     pub(super) fn streams_into(&self, topic: usize) -> Vec<Stream> {
@@ -100,14 +110,19 @@ impl System {
         }
         let (total, load) = (Stream::total(&read), self.group_load(index));
         let handled = |part| load.as_ref().map_or(MILLION, |load| load.handled((part, total.peak)));
-        let results = if topology.is_join(edge.from) { Vec::from_iter(self.joined(&inputs)) } else { read };
         let pass_on = |stream: Stream| Stream {
             key: topology.workers[index].producer.key.clone().or(stream.key),
             rate: stream.rate.scaled(handled(total.rate), MILLION),
             peak: stream.peak.scaled(handled(total.peak), MILLION),
             ..stream
         };
-        results.into_iter().map(pass_on).collect()
+        let results = match topology.operation(edge.from) {
+            Some(Operation::Count | Operation::Sum) => return vec![self.aggregated(index, &pass_on(total.clone()))],
+            Some(Operation::Join) => Vec::from_iter(self.joined(&inputs)),
+            Some(Operation::Lookup) => looked_up(&inputs),
+            _ => read,
+        };
+        results.into_iter().map(|it| pass_on(it).share(topology.share_along(edge, context), WHOLE_PERCENT)).collect()
     }
 
     /// A key that never repeats gives one result for each pair. Any other gives one for each record on either side.
@@ -191,13 +206,20 @@ impl System {
 
     /// `None` until records reach the worker. In the worst assignment, one consumer is the busiest in every input.
     pub(super) fn group_load(&self, worker: usize) -> Option<GroupLoad> {
+        let loads = self
+            .hops_read_by(worker)
+            .filter_map(|(topic, hop)| self.load_from(hop, worker, &self.topology.features(topic)));
+        loads.reduce(|mut sum, it| {
+            sum.members.iter_mut().zip(it.members).for_each(|(sum, load)| *sum = *sum + load);
+            sum
+        })
+    }
+
+    /// Each with its topic's index. A repartition topic has that of its input.
+    pub(super) fn hops_read_by(&self, worker: usize) -> impl Iterator<Item = (usize, &Hop)> {
+        let repartition = self.internal_topic(worker, InternalTopic::Repartition);
         let inputs = self.topology.inputs(NodeId::Worker(worker)).filter_map(NodeId::topic);
-        inputs.filter_map(|topic| self.load_from(topic, worker, &self.topology.features(topic))).reduce(
-            |mut sum, it| {
-                sum.members.iter_mut().zip(it.members).for_each(|(sum, load)| *sum = *sum + load);
-                sum
-            },
-        )
+        inputs.flat_map(move |topic| self.hop(topic).into_iter().chain(repartition).map(move |hop| (topic, hop)))
     }
 
     /// The group that reads a retry topic has a consumer for each partition, but no more than its worker has.
@@ -208,14 +230,13 @@ impl System {
 
     /// Of that group.
     pub(super) fn retry_load(&self, worker: usize) -> Option<GroupLoad> {
-        let mut load =
-            self.load_from(self.topology.retry_topic(NodeId::Worker(worker))?.topic()?, worker, Features::NONE)?;
+        let hop = self.hop(self.topology.retry_topic(NodeId::Worker(worker))?.topic()?)?;
+        let mut load = self.load_from(hop, worker, Features::NONE)?;
         load.members.truncate(self.retry_readers(worker)?.into());
         Some(load)
     }
 
-    fn load_from(&self, topic: usize, worker: usize, features: &Features) -> Option<GroupLoad> {
-        let hop = self.hop(topic)?;
+    fn load_from(&self, hop: &Hop, worker: usize, features: &Features) -> Option<GroupLoad> {
         let group = &hop.design.groups[hop.design.group_named(&self.topology.workers[worker].group.name)?];
         Some(GroupLoad { members: hop.member_loads(group, features), speed: hop.consumer_speed(group) })
     }

@@ -1,6 +1,7 @@
 //! Which boxes can be connected, and why the others can't.
 
 use super::edit::NEW_GROUP;
+use super::operation::Operation;
 use super::{Context, Edge, EdgeKind, NodeId, NodeKind, Topology};
 
 /// The name of a new topic for a worker's failures.
@@ -36,10 +37,12 @@ impl Topology {
         let output = self.output(from);
         let calls_service = output.is_some_and(|it| self.kind(it, context) == NodeKind::Service);
         let may_recover = self.flaky_service(from, context).is_some() || calls_service && context.is_open();
-        let can_retry = self.retry_topic(from).is_none() && self.output(to).is_none() && !self.is_join(from);
+        let has_state = self.is_join(from) || self.is_aggregate(from);
+        let can_retry = self.retry_topic(from).is_none() && self.output(to).is_none() && !has_state;
         match self.edges_to(to).next() {
             Some(other) if other.carries_failures() || worker.is_processor() => other.kind,
             _ if worker.is_processor() && (output.is_none() || self.output(to).is_some()) => EdgeKind::Records,
+            _ if self.is_branch(from) => EdgeKind::Records,
             _ if can_retry && (may_recover || self.dead_letters(from).is_some()) => EdgeKind::Retries,
             _ => EdgeKind::DeadLetters,
         }
@@ -56,10 +59,10 @@ impl Topology {
                 EdgeKind::DeadLetters => "dead letters",
                 EdgeKind::Retries => "retries",
             };
-            let instead = if old.from.worker().is_some() && old.kind == EdgeKind::Records {
-                ", or add another reader"
-            } else {
-                ""
+            let instead = match self.operation(old.from) {
+                _ if old.from.worker().is_none() || old.carries_failures() => "",
+                Some(Operation::Forward) if context.is_open() => ", or set its operator to branch",
+                _ => ", or add another reader",
             };
             return Err(format!(
                 "{from} already sends its {what} to {to}. Select {to} and disconnect it first{instead}."
@@ -75,6 +78,7 @@ impl Topology {
             (NodeId::Relay, _) => self.entry(NodeId::SOURCE),
             (NodeId::Source(_), NodeId::Topic(_)) => self.entry(edge.from),
             (NodeId::Source(_), _) => self.edges_to(edge.to).next(),
+            (from, _) if self.is_branch(from) && edge.kind == EdgeKind::Records => None,
             (NodeId::Worker(_), to) => {
                 let saves = self.edges_to(to).find(|it| it.from.source().is_some() && to.topic().is_none());
                 self.outputs(edge.from).find(|it| it.kind == edge.kind).or(saves)
@@ -167,6 +171,11 @@ impl Topology {
             }
             _ => return None,
         })
+    }
+
+    /// A new topic behind a branch is for good records, until it is given a role.
+    pub(super) fn can_hold_failures(&self, topic: NodeId) -> bool {
+        self.holds_failures(topic) || self.inputs(topic).any(|it| self.is_branch(it) && self.branches(it).count() > 1)
     }
 
     /// Turns a dead-letter topic into a retry topic, or back.

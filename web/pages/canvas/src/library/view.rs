@@ -1,6 +1,6 @@
 //! The list of saved designs, and the open one's title and description.
 
-use kafka_lab_design::topology::Topology;
+use kafka_lab_design::topology::{Topology, WorkedDesign};
 use leptos::prelude::*;
 
 use super::{DESCRIPTION, DESIGN, TITLE, Visit, pointer, words};
@@ -66,7 +66,33 @@ pub(crate) fn Designs(board: Board) -> impl IntoView {
         }
     };
     let is_listed = Memo::new(move |_| board.is_own() || saved.read().len() > 1);
-    view! { {move || is_listed.get().then(list)} {move || undo(board, visit)} }
+    view! {
+        {board.is_own().then(|| worked_designs(board, visit))}
+        {move || is_listed.get().then(list)}
+        {move || undo(board, visit)}
+    }
+}
+
+/// Each opens as a new saved design.
+fn worked_designs(board: Board, visit: Visit) -> impl IntoView {
+    let item = move |WorkedDesign { title, description, text }| {
+        let summary = description.split_inclusive(". ").next().map(str::to_owned);
+        let entries = [(DESIGN, text), (TITLE, title), (DESCRIPTION, &description)];
+        let entries = entries.map(|(what, value)| (what.to_owned(), value.to_owned())).to_vec();
+        let open = move |_| switch_to(board, visit, &board.library.add(&entries));
+        view! {
+            <li>
+                <button class="canvas-link" type="button" on:click=open>{title}</button>
+                <p class="note">{summary}</p>
+            </li>
+        }
+    };
+    view! {
+        <details class="canvas-worked">
+            <summary>{words::WORKED}</summary>
+            <ul>{WorkedDesign::all().map(item).collect_view()}</ul>
+        </details>
+    }
 }
 
 fn undo(board: Board, visit: Visit) -> Option<AnyView> {

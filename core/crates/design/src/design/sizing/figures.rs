@@ -38,11 +38,11 @@ pub enum Basis {
 }
 
 impl Reading {
-    pub(super) fn fine(says: impl Into<String>) -> Reading {
+    pub(crate) fn fine(says: impl Into<String>) -> Reading {
         Reading { says: says.into(), is_bad: false }
     }
 
-    pub(super) fn bad(says: impl Into<String>) -> Reading {
+    pub(crate) fn bad(says: impl Into<String>) -> Reading {
         Reading { says: says.into(), is_bad: true }
     }
 }

@@ -285,13 +285,17 @@ impl Hop {
         self.shares.len().div_ceil(group.consumers.max(1).into())
     }
 
-    /// Records a second for its busiest consumer at the peak. Assignors count partitions and don't know their load, so
-    /// one consumer may get all the fullest ones.
+    /// The share of the records that its busiest consumer gets. Assignors count partitions and don't know their load,
+    /// so one consumer may get all the fullest ones.
+    pub(crate) fn busiest_share(&self, group: &Group) -> u64 {
+        let mut shares = BinaryHeap::from(self.shares.clone());
+        std::iter::from_fn(|| shares.pop()).take(self.partitions_each(group)).sum()
+    }
+
+    /// Records a second for that consumer at the peak.
     #[must_use]
     pub(crate) fn consumer_load(&self, group: &Group) -> Rate {
-        let mut shares = BinaryHeap::from(self.shares.clone());
-        let fullest = std::iter::from_fn(|| shares.pop()).take(self.partitions_each(group));
-        self.at_peak(fullest.sum())
+        self.at_peak(self.busiest_share(group))
     }
 
     /// How busy that consumer is, in millionths.

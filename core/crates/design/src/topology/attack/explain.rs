@@ -61,7 +61,7 @@ impl Trial {
             Fault::ServiceFailure { worker, by } => {
                 return explain_service(system, NodeId::Worker(worker), by.is_some());
             }
-            Fault::SecondRoute(_) | Fault::Join(..) => return self.explain_structure(system),
+            Fault::SecondRoute(_) | Fault::Join(..) | Fault::Count(..) => return self.explain_structure(system),
             Fault::NewGroup(worker) => (
                 Failure::Reread,
                 write.unwrap_or((NodeId::Worker(worker), None)),
@@ -112,6 +112,14 @@ impl Trial {
 
     fn explain_repeat(&self, system: &System, index: usize) -> Finding {
         let (node, worker) = (NodeId::Worker(index), &system.topology.workers[index]);
+        if system.topology.is_aggregate(node) && !worker.is_transactional() {
+            let says = format!(
+                "A consumer in {} that crashes before its commit restores a total that already has the record, and \
+                 then counts it again.",
+                system.name(node)
+            );
+            return system.broken(Failure::Repeated(0), (node, Some(Setting::Knob(Knob::Commit))), says);
+        }
         let next = self.route.iter().copied().skip_while(|it| *it != node).nth(2);
         let (suspect, more) = match next {
             Some(next) if worker.is_transactional() => (

@@ -1,5 +1,6 @@
 //! The faults that a trial can have, and the commands that cause each at its worst moment.
 
+use super::count::CountFault;
 use super::join::JoinFault;
 use super::order::Scatter;
 use super::trial::{QUIET_MS, Trial};
@@ -40,6 +41,7 @@ pub(super) enum Fault {
     SecondRoute(Vec<NodeId>),
     Scatter(Scatter),
     Join(NodeId, JoinFault),
+    Count(NodeId, CountFault),
 }
 
 impl Fault {
@@ -107,7 +109,7 @@ impl Trial {
                 run.wait(Miniature::JOIN_MS);
             }
             Fault::SecondRoute(_) => self.send(run),
-            Fault::Scatter(_) | Fault::Join(..) => {}
+            Fault::Scatter(_) | Fault::Join(..) | Fault::Count(..) => {}
         }
         Some(())
     }

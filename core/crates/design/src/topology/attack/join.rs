@@ -30,20 +30,20 @@ pub(super) enum JoinFault {
     },
 }
 
-/// One input of a join, on one route.
-struct Side {
-    topic: usize,
+/// One input of a join or a count, on one route.
+pub(super) struct Side {
+    pub topic: usize,
     /// The boxes that choose its key and its partition.
-    owner: NodeId,
-    writer: NodeId,
-    routing: Routing,
+    pub owner: NodeId,
+    pub writer: NodeId,
+    pub routing: Routing,
 }
 
-fn record_with(keys: &[Key], value: u64, from_gateway: bool) -> Record {
+pub(super) fn record_with(keys: &[Key], value: u64, from_gateway: bool) -> Record {
     Record {
         values: keys.iter().map(|key| value % key.values.unwrap_or(u64::MAX)).collect(),
-        is_bad: false,
         from_gateway,
+        ..Record::default()
     }
 }
 
@@ -88,13 +88,15 @@ impl Plan<'_> {
                 let (owner, setting) = key_setting(left.owner);
                 system.broken(Failure::Removed, (owner, Some(setting)), says)
             };
-            task(JoinFault::Overwritten, repeated.map(explain));
+            if !pruned.is_lookup(join) {
+                task(JoinFault::Overwritten, repeated.map(explain));
+            }
             task(JoinFault::CrashBeforePartner, None);
         }
         tasks
     }
 
-    fn side(&self, pruned: &Topology, input: NodeId) -> Option<Side> {
+    pub(super) fn side(&self, pruned: &Topology, input: NodeId) -> Option<Side> {
         let (topic, context, writer) = (input.topic()?, &self.system.context, pruned.input(input)?);
         let is_mixed =
             writer == NodeId::SOURCE && pruned.has_gateway(context) && pruned.uses_crc(NodeId::Gateway, context);
@@ -180,7 +182,9 @@ impl JoinFault {
         }
         let mut run = Miniature::new(&topology, context, Options::default());
         let behind_left = topology.ancestors(topology.input(join)?);
-        let (left, others): (Vec<_>, Vec<_>) = run.sources().into_iter().partition(|it| behind_left.contains(it));
+        // A lookup doesn't wait, so its table's row comes first.
+        let is_first = |source: &NodeId| behind_left.contains(source) != topology.is_lookup(join);
+        let (first, others): (Vec<_>, Vec<_>) = run.sources().into_iter().partition(is_first);
         let send = |run: &mut Miniature, sources: &[NodeId], record: &Record| {
             for source in sources {
                 run.send_from(*source, record);
@@ -207,7 +211,7 @@ impl JoinFault {
                 records.push(Record { values: run.keys.iter().map(value).collect(), ..Record::default() });
             }
         }
-        records.iter().for_each(|record| send(&mut run, &left, record));
+        records.iter().for_each(|record| send(&mut run, &first, record));
         if *self == JoinFault::CrashBeforePartner {
             run.execute(Command::Crash { at: run.consumer(join)?.into(), keep: None });
             run.wait(300);

@@ -59,7 +59,7 @@ impl Plan<'_> {
             (system.demand(worker)?, system.demand_without_failures(worker)?, system.name(node));
         let [load, speed, most] = [demand.load, demand.speed, unhindered.speed];
         let is_held_up = demand.falls_behind() && !unhindered.falls_behind();
-        let (topic, inputs) = (topology.input(node)?.topic()?, topology.inputs(node).count());
+        let (topic, inputs) = (topology.input(node)?.topic()?, system.hops_read_by(worker).count());
         let lagging = |knob, says| {
             hop::Finding::broken(Failure::Lagging(0), Part::Group(0), knob, says).measured(
                 capacity::BUSIEST_LOAD,
@@ -102,8 +102,7 @@ impl Plan<'_> {
     /// In a join, and in the worst assignment of any other group, one consumer has the fullest partition of each input.
     fn traffic_from_several(&self, worker: usize) -> Option<Finding> {
         let (system, topology, node) = (self.system, &self.system.topology, NodeId::Worker(worker));
-        let inputs = topology.inputs(node).filter_map(|it| Some((it.topic()?, system.hop(it.topic()?)?)));
-        let (inputs, demand) = (Vec::from_iter(inputs), system.demand(worker)?);
+        let (inputs, demand) = (Vec::from_iter(system.hops_read_by(worker)), system.demand(worker)?);
         let says = format!(
             "At the peak, a consumer in {} gets {} records a second from {}, and can process {}.",
             system.name(node),

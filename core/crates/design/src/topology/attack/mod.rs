@@ -3,6 +3,7 @@
 //! What depends on one topic's brokers and settings is left to that hop's attack. What depends on the programs along a
 //! route is found by trials, in which the whole route runs in miniature.
 
+mod count;
 mod diagnosis;
 mod explain;
 mod fault;
@@ -30,6 +31,7 @@ use super::{NodeId, System};
 use crate::design::attack::{self as hop, Failure};
 use crate::design::{Check, Outcome, SearchCache};
 use crate::words::count;
+use count::CountFault;
 use fault::Fault;
 use finding::Run;
 use plan::{Plan, Task};
@@ -127,7 +129,10 @@ impl Attack {
         let mut evidence: Vec<_> = self.trials_in_words().into_iter().collect();
         for Finding { verdict, .. } in &self.findings {
             let sources = self.findings.iter().filter(|it| it.verdict.says == verdict.says && it.at.topic().is_some());
-            let topics: Vec<_> = sources.map(|it| self.system.name(it.at)).collect();
+            let mut topics = Vec::new();
+            for name in sources.map(|it| self.system.name(it.at)) {
+                topics.extend((!topics.contains(&name)).then_some(name));
+            }
             let says = match self.system.sizings.len() > 1 && !topics.is_empty() {
                 true => format!("{}: {}", topics.join(", "), verdict.says),
                 false => verdict.says.clone(),
@@ -154,6 +159,15 @@ impl Attack {
                 trials().any(|it| matches!(it.fault, Fault::Join(..))),
                 " Partners met, even across a crash of their join.",
             ),
+            (
+                trials().any(|it| matches!(it.fault, Fault::Count(_, CountFault::Pair { .. }))),
+                " Each key had one total. A window drops what comes after its grace period, and stays open until a \
+                 newer record arrives.",
+            ),
+            (
+                trials().any(|it| it.route.iter().any(|node| self.system.topology.is_selective(*node))),
+                " This covers the records that a filter or a branch sends this way.",
+            ),
         ];
         let bad: String = others.into_iter().filter(|(was_tried, _)| *was_tried).map(|(_, says)| says).collect();
         let is_shared = self.system.features.iter().any(|it| !it.share_groups.is_empty());
@@ -166,6 +180,7 @@ impl Attack {
                 "Each {by}'s records first arrived in order, even when a request failed or a partition was read late. \
                  A crash can still repeat some, and idempotence can't protect a producer's very first batch."
             ),
+            Check::SlowRecords { .. } => "The late record was counted.".to_owned(),
             Check::ExactlyOnce { .. } => {
                 format!(
                     "{crashes} Each record took effect once.{bad}{}",

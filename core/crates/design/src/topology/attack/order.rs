@@ -12,6 +12,7 @@ use crate::design::attack::{self as hop, Failure};
 use crate::design::{Check, Commit, Key, Knob, Partitioner};
 use crate::topology::migration::KeyMove;
 use crate::topology::miniature::{Miniature, Options, Record, SHOW};
+use crate::topology::operation::Operation;
 use crate::topology::{Context, NodeId, Topology};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,8 +42,8 @@ impl Plan<'_> {
             let check = || Check::Ordered { by: by.to_owned() };
             return Some(entries.filter_map(|it| self.hop((it.to.topic()?, it.from), None, check())).collect());
         };
-        let (joined, routes): (Vec<_>, Vec<_>) =
-            routes.iter().partition(|it| it.iter().any(|it| topology.is_join(*it)));
+        let joins_both_ways = |node: &NodeId| topology.operation(*node) == Some(Operation::Join);
+        let (joined, routes): (Vec<_>, Vec<_>) = routes.iter().partition(|it| it.iter().any(joins_both_ways));
         let mut trials = Vec::new();
         let on_workers = |fault: &dyn Fn(usize) -> Option<Fault>| -> Vec<_> {
             let first =
@@ -73,14 +74,14 @@ impl Plan<'_> {
                 .map(|_| Fault::ServiceFailure { worker, by: Some(key) })
         }));
         let late = |route: &&Vec<NodeId>| {
-            let join = *route.iter().find(|it| topology.is_join(**it))?;
+            let join = *route.iter().find(|it| joins_both_ways(it))?;
             Some(task(route, Fault::Join(join, JoinFault::LatePartner { by: key }), None))
         };
         trials.extend(joined.iter().filter_map(late).chain(migrations));
         let doubts = [
             (!joined.is_empty()).then_some("The lab can't show that this order holds through a join."),
             self.can_fill_a_gap(&routes).then_some(
-                "The lab can't show that this order holds. A record that is given up on one route can still arrive by \
+                "The lab can't show that this order holds. A record that is left out of one route can still arrive by \
                  another, after later ones.",
             ),
         ];
@@ -92,7 +93,8 @@ impl Plan<'_> {
     fn can_fill_a_gap(&self, routes: &[&Vec<NodeId>]) -> bool {
         let drops = |node: &NodeId| {
             let modes = self.system.topology.failure_modes(*node, &self.system.context);
-            modes.iter().any(|it| it.duration_ms.is_some() && it.is_given_up && !it.blocks)
+            self.system.topology.is_selective(*node)
+                || modes.iter().any(|it| it.duration_ms.is_some() && it.is_given_up && !it.blocks)
         };
         let has_twin =
             |one: &Vec<NodeId>| routes.iter().any(|it| *it != one && (it[0], it.last()) == (one[0], one.last()));
@@ -145,7 +147,7 @@ impl Scatter {
                     let value = if key.keeps_together(&keys[self.by].name) { number } else { other };
                     value % key.values.unwrap_or(u64::MAX)
                 });
-                Record { values: values.collect(), is_bad: false, from_gateway: routing.uses_crc }
+                Record { values: values.collect(), from_gateway: routing.uses_crc, ..Record::default() }
             })
         };
         let is_apart =

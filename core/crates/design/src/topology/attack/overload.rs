@@ -79,7 +79,8 @@ impl Overload {
     pub(super) fn start(self, system: &System) -> Option<SlowMotion> {
         let (node, load) = (NodeId::Worker(self.worker), system.group_load(self.worker)?);
         let route = self.route(system)?;
-        let (input, mut topology) = (route[route.len() - 3], system.topology.along(&[&route]).scaled_down(1, 1, 1));
+        let (input, mut topology) =
+            (route[route.len() - 3], system.topology.without_state().along(&[&route]).scaled_down(1, 1, 1));
         topology.sources.iter_mut().for_each(|it| it.producer.partitioner = Partitioner::Murmur2);
         topology.match_keys_before(node, &system.context);
         let active: Vec<_> = load.members.iter().filter(|it| it.0 > 0).collect();

@@ -105,8 +105,11 @@ impl Plan<'_> {
                 let skips = routes.iter().flat_map(|route| self.trials(route, &[Harm::Missing]));
                 self.rekeyed_tombstones().into_iter().chain(on_each(&is_main)).chain(skips).collect()
             }
-            Check::AtLeastOnce { .. } => self.delivery(&self.routes(end)?, &[Harm::Missing]),
-            Check::ExactlyOnce { .. } => self.delivery(&self.routes(end)?, &[Harm::Missing, Harm::Duplicated]),
+            Check::AtLeastOnce { .. } => self.end_to_end(end, &[Harm::Missing])?,
+            Check::ExactlyOnce { .. } => self.end_to_end(end, &[Harm::Missing, Harm::Duplicated])?,
+            Check::SlowRecords { seconds, .. } if topology.is_aggregate(end) => {
+                self.lateness(end, &self.routes(end)?, u32::from(seconds) * 1_000)
+            }
             Check::Ordered { ref by } => self.order(by)?,
             Check::Deploys { seconds, .. } => on_groups(&|group| Check::Deploys { group, seconds }),
             Check::SlowRecords { seconds, .. } => on_groups(&|group| Check::SlowRecords { group, seconds }),
@@ -139,11 +142,11 @@ impl Plan<'_> {
         (0..self.system.topology.destinations.len()).map(NodeId::Destination)
     }
 
-    /// The routes that a trial can send records along, to a destination or to a join's results.
+    /// The routes that a trial can send records along, to a destination or to a worker's results.
     fn routes(&self, end: NodeId) -> Option<Vec<Vec<NodeId>>> {
         let (topology, context) = (&self.system.topology, &self.system.context);
         let mut routes = topology.routes(end)?;
-        routes.iter_mut().for_each(|route| route.extend(topology.output(end).filter(|_| topology.is_join(end))));
+        routes.iter_mut().for_each(|route| route.extend(topology.output(end).filter(|_| end.worker().is_some())));
         // Only a bad record is sure to become a dead letter, and only in the first worker that it meets.
         routes.retain(|route| {
             let pruned = topology.along(&[route]);
@@ -215,6 +218,24 @@ impl Plan<'_> {
         self.joins(route, breaks).into_iter().chain(faults.into_iter().map(|it| trial(route, it, breaks))).collect()
     }
 
+    /// An upsert can hide a wrong total from the trials of a whole route, so each count on the way is tried first.
+    fn end_to_end(&self, end: NodeId, breaks: &'static [Harm]) -> Option<Vec<Task>> {
+        let (System { topology, context, .. }, routes) = (self.system, self.routes(end)?);
+        let (mut passed, mut tasks) = (Vec::from_iter(topology.ancestors(end)), Vec::new());
+        passed.retain(|node| routes.iter().any(|route| route.contains(node)));
+        passed.sort_by_cached_key(|node| topology.ancestors(*node).len());
+        let counted = context.structure.counted.as_ref().filter(|it| it.destination == topology.identifier(end));
+        for &count in passed.iter().filter(|node| topology.is_aggregate(**node)) {
+            let routes = self.routes(count)?;
+            tasks.extend(self.one_total_per_key(count, &routes));
+            tasks.extend(counted.into_iter().flat_map(|counted| self.lateness(count, &routes, counted.late_ms)));
+            tasks.extend((count != end).then(|| self.delivery(&routes, breaks)).into_iter().flatten());
+        }
+        tasks.extend(self.delivery(&routes, breaks));
+        tasks.extend(passed.iter().filter_map(|node| self.table(*node)).flatten());
+        Some(tasks)
+    }
+
     fn delivery(&self, routes: &[Vec<NodeId>], breaks: &'static [Harm]) -> Vec<Task> {
         let (topology, is_exact) = (&self.system.topology, breaks.contains(&Harm::Duplicated));
         let mut tasks: Vec<_> = routes.iter().flat_map(|route| self.trials(route, breaks)).collect();
@@ -232,8 +253,8 @@ impl Plan<'_> {
         }
         tasks.extend(good().filter_map(|route| self.repeated_changes(route)));
         // A join only promises that partners meet.
-        let includes_broker_loss =
-            self.system.context.is_open() && routes.iter().flatten().any(|it| matches!(it, NodeId::Destination(_)));
+        let includes_broker_loss = self.system.context.is_open()
+            && routes.iter().flatten().any(|it| matches!(it, NodeId::Destination(_)) || topology.is_aggregate(*it));
         let is_passed = |node| routes.iter().flatten().any(|it| *it == node);
         for (topic, hop) in self.system.hops() {
             let node = NodeId::Topic(topic);
@@ -241,7 +262,9 @@ impl Plan<'_> {
             let Some(&writer) = writers.peek().filter(|_| is_passed(node) || topology.holds_failures(node)) else {
                 continue;
             };
-            if hop.design.topic.cleanup.compacts() || aging::expires(hop, 1) {
+            // Compaction takes nothing from a topic of totals, where each replaces the one before it.
+            let is_replaced = topology.inputs(node).all(|writer| topology.is_aggregate(writer));
+            if hop.design.topic.cleanup.compacts() && !is_replaced || aging::expires(hop, 1) {
                 tasks.extend(self.hop((topic, writer), None, Check::Replay { hours: 1 }));
             }
             let writers: Vec<_> = writers.collect();
@@ -276,8 +299,9 @@ impl Plan<'_> {
         } else {
             Setting::Write
         };
-        let found =
-            system.broken(Failure::Duplicated, (end, Some(setting)), says).pinned(end, "a change arrives twice");
+        let found = system
+            .broken(Failure::Duplicated, (end, end.topic().is_none().then_some(setting)), says)
+            .pinned(end, "a change arrives twice");
         (repeats && system.topology.captures_changes(source, &system.context)).then(|| found.into())
     }
 
@@ -389,7 +413,7 @@ impl TrialTask {
     pub(super) fn finding(&self, system: &System, result: &TrialResult) -> Option<Finding> {
         let &(harm, number) = result.harms.iter().find(|(harm, _)| self.breaks.contains(harm))?;
         let finding = self.explanation.clone().unwrap_or_else(|| self.trial.explain(system));
-        let (at, says) = self.trial.describe(harm, "a record");
+        let (at, says) = self.trial.describe(&system.topology, harm, "a record");
         Some(Finding { run: Some(Run::Trial(self.trial.clone(), Some((harm, number)))), ..finding }.pinned(at, says))
     }
 }

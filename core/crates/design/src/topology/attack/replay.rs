@@ -4,6 +4,7 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use super::Finding;
+use super::count::CountFault;
 use super::fault::Fault;
 use super::finding::{HopRun, Run};
 use super::overload::Overload;
@@ -49,7 +50,7 @@ impl Replay {
         let (replay, caption) = match finding.run.as_ref()? {
             Run::Trial(trial, harm) => {
                 let (harm, number) = (*harm)?;
-                callout = trial.describe(harm, &format!("#{number}")).1;
+                callout = trial.describe(&system.topology, harm, &format!("#{number}")).1;
                 Replay::of_trial(system, trial, true)?
             }
             Run::Overload(overload) => (
@@ -144,8 +145,10 @@ impl Replay {
     /// With a sentence on what has arrived.
     fn of_trial(system: &System, trial: &Trial, is_harmful: bool) -> Option<(Replay, String)> {
         let (run, end) = (trial.play(system)?, trial.end());
+        let aggregate = trial.route.iter().nth_back(1).filter(|node| system.topology.is_aggregate(**node));
+        let totals = aggregate.map(|node| (system.name(*node), run.totals(*node)));
         let (scenario, topology, mut cast) = (run.scenario(), run.topology, run.trace.cast);
-        cast.shows_commits = cast.ordered_by.is_none() && !matches!(trial.fault, Fault::Join(..));
+        cast.shows_commits = cast.ordered_by.is_none() && !matches!(trial.fault, Fault::Join(..) | Fault::Count(..));
         let extra = if cast.shows_commits { Subject::Commits } else { Subject::Records };
         let scale = "Scaled down: one route, on one broker, with a few records.";
         let (mut replay, trace) = Replay::record(scenario, cast, &[Subject::Records, extra], scale)?;
@@ -156,8 +159,17 @@ impl Replay {
         let rows = listed(rows.collect()).unwrap_or("nothing".to_owned());
         let link = if is_harmful { "but" } else { "and" };
         let source = trace.cast.actor(topology.route(end)[0]);
-        let caption =
-            format!("{source} had {}, {link} {} ends up with {rows}.", listed(sent.clone())?, system.name(end));
+        let caption = match totals.filter(|(_, totals)| !totals.is_empty()) {
+            Some((name, totals)) if matches!(trial.fault, Fault::Count(_, CountFault::Pair { .. })) => {
+                let totals = Vec::from_iter(totals.iter().map(i64::to_string)).join(" and ");
+                format!("Two records had the same key, {link} {name} has counted {totals}.")
+            }
+            Some((name, totals)) => {
+                let total: i64 = totals.iter().sum();
+                format!("{source} had {}, {link} {name} has counted {total}.", count(sent.len(), "record"))
+            }
+            None => format!("{source} had {}, {link} {} ends up with {rows}.", listed(sent.clone())?, system.name(end)),
+        };
         if is_harmful {
             replay.show_missing(&sent, end);
         }

@@ -1,5 +1,6 @@
 //! One route in miniature, one fault, and what its destination ends up with.
 
+use super::count::CountFault;
 use super::fault::Fault;
 use crate::design::{Cluster, Group, Partitioner, Producer, Topic};
 use crate::summary::lineage::Arrivals;
@@ -58,8 +59,18 @@ impl Trial {
     }
 
     /// Where a harm to this record shows, and the harm in a few words.
-    pub(super) fn describe(&self, harm: Harm, record: &str) -> (NodeId, String) {
+    pub(super) fn describe(&self, topology: &Topology, harm: Harm, record: &str) -> (NodeId, String) {
+        let aggregate = self.route.iter().nth_back(1).filter(|node| topology.is_aggregate(**node));
+        let counter = aggregate.map_or("", |node| topology.identifier(*node));
         match (harm, &self.fault) {
+            (_, Fault::Count(_, CountFault::Pair { .. })) => (self.end(), format!("{record} misses its key's total")),
+            (_, Fault::Count(_, CountFault::Late { .. })) => {
+                (self.end(), format!("{counter} dropped {record} as late"))
+            }
+            (Harm::Missing, Fault::Join(join, _)) if topology.is_lookup(*join) => {
+                (*join, format!("{record} finds no row"))
+            }
+            (Harm::Duplicated, _) if aggregate.is_some() => (self.end(), format!("{counter} counted {record} twice")),
             (Harm::Missing, Fault::Join(join, _)) => (*join, format!("{record} never meets its partner")),
             (Harm::Missing, _) => (self.end(), format!("{record} never arrives")),
             (Harm::Duplicated, _) => (self.end(), format!("{record} arrives twice")),
@@ -76,6 +87,12 @@ impl Trial {
 
     /// A record is safe if it has arrived. A bad one may also be in a dead-letter topic. Good records come first.
     fn harms(&self, run: &Miniature) -> Vec<(Harm, u32)> {
+        if let Fault::Count(count, ref fault) = self.fault {
+            let is_whole = fault.is_survived(&run.totals(count));
+            return Vec::from_iter(
+                run.trace.sent.last().filter(|_| !is_whole).map(|(_, it)| (Harm::Missing, it.number)),
+            );
+        }
         let records = |node| run.lanes(node).into_iter().flat_map(|lane| lane.records);
         let arrivals = |nodes: Vec<NodeId>| {
             let mut kept = Arrivals::default();
@@ -103,8 +120,15 @@ impl Trial {
     /// Only the route, with one of everything, and defaults for the settings that can't change what arrives. Static
     /// members save waiting for a session to expire.
     fn topology(&self, system: &System) -> Topology {
-        let second = if let Fault::SecondRoute(route) = &self.fault { &route[..] } else { &[] };
-        let mut small = system.topology.along(&[&self.route, second]);
+        let second = match &self.fault {
+            Fault::SecondRoute(second) | Fault::Count(_, CountFault::Pair { second, .. }) => &second[..],
+            _ => &[],
+        };
+        let mut small = match self.fault.ordered_by().is_some() || matches!(self.fault, Fault::Scatter(_)) {
+            true => system.topology.without_state().along(&[&self.route, second]),
+            false => system.topology.along(&[&self.route, second]),
+        };
+        small.pass_every_record();
         let is_timed = matches!(self.fault, Fault::ServiceFailure { .. });
         let retries_max = match self.fault {
             _ if is_timed => u32::MAX,
@@ -114,9 +138,9 @@ impl Trial {
         small.edges.retain(|edge| edge.kind != EdgeKind::Retries || retries_max > 0);
         let Producer { linger_ms, compression, .. } = Producer::default();
         for node in system.topology.source_ids() {
-            // Only a join can tell one hash from another.
-            let is_java =
-                system.topology.is_librdkafka(node, &system.context) && !matches!(self.fault, Fault::Join(..));
+            // Only a join and a count can tell one hash from another.
+            let is_java = system.topology.is_librdkafka(node, &system.context)
+                && !matches!(self.fault, Fault::Join(..) | Fault::Count(..));
             let Some(producer) = small.producer_mut(node) else { continue };
             let partitioner = if is_java { Partitioner::Murmur2 } else { producer.partitioner };
             *producer = Producer { linger_ms, compression, partitioner, ..producer.clone() };
@@ -148,6 +172,7 @@ impl Trial {
         let run = match &self.fault {
             Fault::Scatter(scatter) => scatter.play(&topology, context)?,
             Fault::Join(join, fault) => fault.play(*join, topology, context)?,
+            Fault::Count(count, fault) => fault.play(self, *count, topology, context)?,
             _ => {
                 let mut run = Miniature::new(&topology, context, self.options(&topology, context).unwrap_or_default());
                 run.wait(Miniature::JOIN_MS);
@@ -174,14 +199,21 @@ impl Trial {
         Some(Options { failure_ms: [(worker, (fail_ms, delay_ms))].into(), ..Options::default() })
     }
 
-    /// The route's source sends a record, once any joins on the way have its partners.
     pub(super) fn send(&self, run: &mut Miniature) {
         let record = if self.fault.ordered_by().is_some() { Record::default() } else { run.next_record() };
         let is_bad = run.topology.gives_up_at(&self.route).is_some();
-        for partner in run.sources().into_iter().filter(|it| *it != self.route[0]) {
-            run.send_from(partner, &Record { from_gateway: false, ..record.clone() });
-            run.wait(QUIET_MS);
+        run.send_along(&self.route, &Record { is_bad, from_gateway: false, ..record });
+    }
+}
+
+impl Miniature {
+    /// The route's source sends a record, once any joins on the way have its partners.
+    pub(super) fn send_along(&mut self, route: &[NodeId], record: &Record) {
+        let pruned = self.topology.along(&[route]);
+        for partner in self.sources().into_iter().filter(|it| *it != route[0] && pruned.entry(*it).is_some()) {
+            self.send_from(partner, &Record { values: record.values.clone(), ..Record::default() });
+            self.wait(QUIET_MS);
         }
-        run.send_from(self.route[0], &Record { is_bad, from_gateway: false, ..record });
+        self.send_from(route[0], record);
     }
 }

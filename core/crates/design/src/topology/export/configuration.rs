@@ -1,7 +1,7 @@
 //! Every box's configuration, as files that a real Kafka takes.
 
 use super::features::share_consumer;
-use crate::application::WriteMode;
+use crate::application::{Windows, WriteMode};
 use crate::design::configuration::{
     JAVA_PRODUCERS, cluster_files, consumer, create_topic, java_producer, librdkafka_producer, sending,
     transactional_producer,
@@ -9,6 +9,8 @@ use crate::design::configuration::{
 use crate::design::units::time;
 use crate::design::{ConfigFile, Knob, Part};
 use crate::settings::Scope;
+use crate::topology::operation::Operation;
+use crate::topology::state::InternalTopic;
 use crate::topology::{NodeId, Setting, System};
 use crate::words::count;
 
@@ -32,7 +34,14 @@ impl System {
             self.place_controllers(file);
         });
         let sources = self.topology.source_ids().filter_map(|it| self.source_files(it));
-        topics.chain(cluster).chain(sources.flatten()).chain(workers.flatten()).collect()
+        let internal = self.sizings[self.streams.len()..].iter().zip(&self.internal_topics).map(|(hop, (_, kind))| {
+            let mut design = hop.design.clone();
+            if *kind == InternalTopic::Repartition {
+                design.topic.retention_ms = -1;
+            }
+            ConfigFile { name: format!("create-topic-{}.sh", design.topic.name), ..create_topic(&design, &[]) }
+        });
+        topics.chain(internal).chain(cluster).chain(sources.flatten()).chain(workers.flatten()).collect()
     }
 
     fn place_controllers(&self, file: &mut ConfigFile) {
@@ -114,10 +123,7 @@ impl System {
         if self.context.is_open() && hop.design.topic.cleanup.compacts() {
             file.in_code("a record replaces its key's earlier value, and a null value (a tombstone) deletes that key");
         }
-        if topology.is_join(node) {
-            file.in_code("keep each key's latest record from both topics, and send a result when both have one");
-            file.in_code("in onPartitionsAssigned(), rebuild those tables by reading up to the committed offsets");
-        }
+        self.operator_steps(index).iter().for_each(|step| file.in_code(step));
         if topology.write_mode(index, &self.context) == WriteMode::WithOffset {
             file.in_code(
                 "save each row and its next offset in one database transaction, unless a later offset is there",
@@ -140,6 +146,51 @@ impl System {
             file.in_code(&format!("after {} of the same record, {action}", count(self.tries(node), "failure")));
         }
         Some(file)
+    }
+
+    /// What a worker's code has to do for its operator.
+    fn operator_steps(&self, index: usize) -> Vec<String> {
+        let (topology, node) = (&self.topology, NodeId::Worker(index));
+        let topic = |kind| self.internal_topic(index, kind).map(|hop| &hop.design.topic.name);
+        match topology.operation(node) {
+            Some(Operation::Join) => vec![
+                "keep each key's latest record from both topics, and send a result when both have one".into(),
+                "in onPartitionsAssigned(), rebuild those tables by reading up to the committed offsets".into(),
+            ],
+            Some(Operation::Lookup) => {
+                let table = topology.table_of(node).map_or("", |table| topology.identifier(table));
+                vec![
+                    format!("keep each key's latest row from {table}, and add it to each record with that key"),
+                    format!(
+                        "in onPartitionsAssigned(), rebuild the table by reading {table} up to its committed offset"
+                    ),
+                ]
+            }
+            Some(Operation::Filter) => vec!["send on only the records that pass the filter".into()],
+            Some(Operation::Branch) => {
+                let topics = Vec::from_iter(topology.branches(node).map(|topic| topology.identifier(topic)));
+                vec![format!("send each record to one of {}", topics.join(", "))]
+            }
+            Some(operation @ (Operation::Count | Operation::Sum)) => {
+                let (key, total) =
+                    (self.counted_key(index), if operation == Operation::Count { "count" } else { "sum" });
+                let regroup = topic(InternalTopic::Repartition).zip(key.as_ref()).map(|(topic, key)| {
+                    format!("send each record to {topic} with its {key} as the key, read it back, and delete it there")
+                });
+                let keep = topic(InternalTopic::Changelog).map(|topic| {
+                    [
+                        format!("keep a {total} for each key, and write each change to the same partition of {topic}"),
+                        format!("in onPartitionsAssigned(), restore the totals from {topic} before you count on"),
+                    ]
+                });
+                let windows = topology.windows(node, &self.context).map(|Windows { size_ms, grace_ms, emit }| {
+                    format!("use tumbling windows, with window.ms={size_ms} grace.ms={grace_ms} emit={emit}")
+                });
+                let streams = "or let Kafka Streams do all this. It creates and names these topics itself".to_owned();
+                regroup.into_iter().chain(keep.into_iter().flatten()).chain(windows).chain([streams]).collect()
+            }
+            Some(Operation::Forward) | None => Vec::new(),
+        }
     }
 
     /// One producer writes both a worker's output and its dead letters.

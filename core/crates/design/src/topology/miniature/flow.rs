@@ -209,7 +209,14 @@ impl Trace {
             return Vec::new();
         };
         let handlers = self.cast.members(node).filter_map(|id| world.consumers.get(&id)?.handler());
-        let mut waiting: Vec<_> = handlers.flat_map(|it| it.tables.unmatched(topics)).collect();
+        let mut waiting = Vec::new();
+        for handler in handlers {
+            waiting.extend(handler.unmatched(topics[0]));
+            // Nothing waits in a lookup, but its table is worth seeing.
+            for (partition, store) in handler.stores.iter().filter(|_| self.cast.topology.is_lookup(node)) {
+                waiting.extend(store.entries.iter().map(|(key, entry)| (*partition, key.key.as_str(), entry.record)));
+            }
+        }
         waiting.sort_by_key(|(.., record)| self.lineage.number(*record));
         let lane = |topic| {
             let own = waiting.iter().filter(|(partition, ..)| partition.topic == topic);

@@ -13,7 +13,7 @@ use crate::design::Key;
 use crate::design::units::{MILLION, scaled};
 use crate::rules::partition_for_key::partition_for_key;
 use crate::scenario::Scenario;
-use crate::topology::{NodeId, Parameter, System, Topology};
+use crate::topology::{Edge, NodeId, Parameter, System, Topology};
 use crate::words::count;
 
 /// Between two records.
@@ -47,20 +47,23 @@ impl System {
                 _ => demand.utilisation().clamp(OVERLOAD_MIN, 4 * MILLION),
             };
             // Every source sends at once.
-            let sources =
-                self.topology.inputs(NodeId::Worker(worker)).map(|it| self.sources_per_record(it)).sum::<u64>();
-            Some((worker, u32::try_from(scaled(interval_ms(worker), busy, MILLION * sources.max(1))).ok()?))
+            let percent: u64 = self.hops_read_by(worker).map(|(it, _)| self.percent_arriving(NodeId::Topic(it))).sum();
+            let percent = if percent == 0 { 100 } else { percent };
+            Some((worker, u32::try_from(scaled(interval_ms(worker), busy, MILLION / 100 * percent)).ok()?))
         });
         Options { work_ms: work_ms.collect(), ..Options::default() }
     }
 
-    /// How many records reach a topic when every source sends one.
-    fn sources_per_record(&self, topic: NodeId) -> u64 {
+    /// How many records reach a topic when every source sends a hundred.
+    fn percent_arriving(&self, topic: NodeId) -> u64 {
         let routes = self.topology.routes(topic).unwrap_or_default().into_iter();
         let is_partner =
             |pair: &[NodeId]| self.topology.is_join(pair[1]) && self.topology.input(pair[1]) != Some(pair[0]);
-        routes.filter(|route| self.topology.gives_up_at(route).is_none() && !route.windows(2).any(is_partner)).count()
-            as u64
+        let passed = |percent: u64, pair: &[NodeId]| {
+            percent * self.topology.percent_along(Edge::records(pair[0], pair[1]), &self.context) / 100
+        };
+        let good = routes.filter(|it| self.topology.gives_up_at(it).is_none() && !it.windows(2).any(is_partner));
+        good.map(|route| route.windows(2).fold(100, passed)).sum()
     }
 
     /// One broker, and one consumer for each group.
@@ -71,6 +74,7 @@ impl System {
     /// Its consumers poll a record at a time. A failure lasts seconds, but ends the way that it does in the design.
     pub(in crate::topology) fn slow_motion(&self, mut topology: Topology, options: Options) -> Miniature {
         let mut failure_ms = BTreeMap::new();
+        topology.shorten_windows();
         for (index, worker) in topology.workers.iter_mut().enumerate() {
             (worker.group.max_poll_records, worker.group.is_static, worker.retries) = (1, true, worker.retries.min(2));
             worker.group.rebalance = crate::design::Rebalance::Eager;
@@ -92,6 +96,7 @@ impl System {
     pub fn sandbox(&self) -> Option<Scenario> {
         const PER_SECOND: u32 = 3;
         let mut topology = self.first_hop().map(|_| self.topology.scaled_down(MAX_BROKERS, 3, 3))?;
+        topology.shorten_windows();
         topology.workers.iter_mut().for_each(|it| it.group.max_poll_records = it.group.max_poll_records.min(10));
         // Few keys spread unevenly, so only a group that is meant to fall behind counts on all its consumers.
         let sharing = |worker| {
@@ -147,8 +152,8 @@ impl Miniature {
         let values = self.keys.iter().map(value).collect();
         Record {
             values,
-            is_bad: false,
             from_gateway: self.producer(NodeId::Gateway).is_some() && number.is_multiple_of(4),
+            ..Record::default()
         }
     }
 }
@@ -230,6 +235,7 @@ impl LiveModel {
         let workers = self.flow.nodes.iter().filter(|it| it.node.worker().is_some());
         let worst =
             workers.map(|it| (it.is_down, it.lanes.iter().map(|lane| lane.total).sum::<usize>(), it.node)).max();
+        let mut joins = self.flow.nodes.iter().filter(|it| !self.system.topology.is_lookup(it.node));
         match (self.system.gap(), worst) {
             (Some(gap), _) => gap.says,
             (_, Some((true, _, node))) => {
@@ -238,7 +244,7 @@ impl LiveModel {
             (_, Some((_, behind @ 3.., node))) => {
                 format!("The {} group is {} behind.", self.system.name(node), count(behind, "record"))
             }
-            _ if let Some(join) = self.flow.nodes.iter().find(|it| it.unmatched.iter().any(|lane| lane.total > 2)) => {
+            _ if let Some(join) = joins.find(|it| it.unmatched.iter().any(|lane| lane.total > 2)) => {
                 format!("Records are waiting for their partners in {}.", self.system.name(join.node))
             }
             _ => "The records are flowing.".to_owned(),

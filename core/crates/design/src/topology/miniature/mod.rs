@@ -4,6 +4,7 @@ mod cast;
 mod features;
 mod flow;
 mod live;
+mod operators;
 mod setup;
 mod trace;
 
@@ -16,10 +17,10 @@ pub(super) use trace::{Beat, Subject, Trace};
 use std::collections::BTreeMap;
 
 use super::{Context, NodeId, Parameter, Topology};
-use crate::command::{Command, Membership};
+use crate::command::{Command, Keys, Membership, RecordTemplate, Values};
 use crate::design::{Cluster, Key, Topic};
 use crate::event::EventKind;
-use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex, TopicName};
+use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex, Tick, TopicName};
 use crate::rules::librdkafka_partition::librdkafka_partition;
 use crate::scenario::{Scenario, Statement};
 use crate::world::{Process, Recording, World};
@@ -78,6 +79,8 @@ pub(super) struct Record {
     pub is_bad: bool,
     /// It comes from the first source's librdkafka producers.
     pub from_gateway: bool,
+    /// `None` for the time of its send.
+    pub timestamp: Option<Tick>,
 }
 
 impl Topology {
@@ -189,10 +192,14 @@ impl Miniature {
         let hash = |key: &String| {
             librdkafka_partition(key.as_bytes(), topology.topics[first].partitions.into())?.try_into().ok()
         };
-        let (index, command) = (
-            key.as_ref().filter(|_| topology.uses_crc(sender, context)).and_then(hash),
-            Box::new(Command::Send { producer, key, value: Some(value) }),
-        );
+        let index = key.as_ref().filter(|_| topology.uses_crc(sender, context)).and_then(hash);
+        let command = Box::new(match record.timestamp {
+            None => Command::Send { producer, key, value: Some(value) },
+            Some(timestamp) => {
+                let records = RecordTemplate { keys: Keys::Fixed(key), values: Values::Fixed(Some(value)) };
+                Command::SendMany { producer, count: 1, records: records.at(timestamp) }
+            }
+        });
         self.records += 1;
         self.execute(match index {
             Some(index) => Command::On { partition: PartitionId { topic, index }, command },

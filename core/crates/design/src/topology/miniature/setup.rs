@@ -263,7 +263,7 @@ impl Miniature {
             })
             .and_then(|it| self.database(it));
         let is_retrier = self.trace.cast.retriers.contains(&consumer);
-        let other_topics: Vec<_> =
+        let mut other_topics: Vec<_> =
             topology.inputs(node).filter_map(|it| self.topic(it)).skip(1).filter(|_| !is_retrier).collect();
         // A join that lacks an input has no results.
         let is_incomplete = topology.is_join(node) && other_topics.is_empty();
@@ -275,7 +275,7 @@ impl Miniature {
             }),
             database: database.map(|name| (name, topology.write_mode(index, context))),
             commit: if worker.group.commit == Commit::BeforeWork { CommitMode::Before } else { CommitMode::After },
-            joins: topology.is_join(node) && !is_incomplete,
+            operator: self.operator(index, other_topics.pop_if(|_| topology.is_join(node))).unwrap_or_default(),
             other_topics,
             ..self.failure_handling(index, is_retrier)
         };

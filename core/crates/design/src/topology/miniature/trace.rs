@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::cast::playing;
 use super::{BAD, Cast, Chip, Mark};
-use crate::application::{DatabaseEvent, Exception, HandlerEvent, RowWrite};
+use crate::application::{DatabaseEvent, Exception, HandlerEvent, Outcome, RowWrite};
 use crate::command::Command;
 use crate::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
 use crate::features::{FeatureEvent, ShareCause, ShareEvent, TierEvent};
@@ -12,6 +12,7 @@ use crate::groups::member::MemberTurn;
 use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId};
 use crate::summary::lineage::Lineage;
 use crate::topology::NodeId;
+use crate::words::count;
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::topology) struct Trace {
@@ -70,6 +71,22 @@ fn listed(chips: &[Chip]) -> String {
     }
 }
 
+/// What an operator did with a record, where that isn't a move to another box.
+fn outcome_in_words(outcome: Outcome, chip: &Chip, partition: PartitionId) -> Option<(Subject, String)> {
+    let (number, index) = (chip.number, partition.index);
+    Some(match outcome {
+        Outcome::Filtered => (Subject::Records, format!("filters out #{number}")),
+        Outcome::Ignored => (Subject::Faults, format!("ignores #{number}, which has no key")),
+        Outcome::Stored { .. } => (Subject::Records, format!("puts #{number} in its table")),
+        Outcome::NoRow { .. } => (Subject::Faults, format!("finds no row for #{number} in partition {index}")),
+        Outcome::Counted { total, .. } => {
+            (Subject::Records, format!("counts #{number}, so its key's total in partition {index} is {total}"))
+        }
+        Outcome::Late { .. } => (Subject::Faults, format!("drops #{number}, because its window has closed")),
+        _ => return None,
+    })
+}
+
 impl Trace {
     pub(in crate::topology) fn new(cast: Cast) -> Trace {
         Trace { cast, ..Trace::default() }
@@ -104,6 +121,8 @@ impl Trace {
         let words = subject.into_iter().chain(value.filter(|_| !has_fields && key.is_some()));
         let label = words.fold(format!("#{number}"), |label, word| label + " " + word);
         let colour = key.as_ref().map(|key| {
+            // A result has its window after its key.
+            let key = &key.split('@').next().unwrap_or_default().to_owned();
             let seen = self.values.entry(key.rsplit_once('-').map_or("", |(name, _)| name).to_owned()).or_default();
             seen.extend((!seen.contains(key)).then(|| key.clone()));
             seen.iter().take_while(|it| *it != key).count()
@@ -152,10 +171,12 @@ impl Trace {
                     (self.chips_of(batch.names.clone()), *self.cast.producers.get(&batch.names.first()?.producer)?);
                 let (records, name, index) = (listed(&chips), self.cast.name(topic), partition.index);
                 let hash = if self.cast.uses_crc.contains(&from) { "CRC-32" } else { "murmur2" };
-                // Only a join's inputs have the design's numbers of partitions.
-                let is_joined = self.cast.topology.outputs(topic).any(|it| self.cast.topology.is_join(it.to));
+                // Only the inputs of a join or a count have the design's numbers of partitions.
+                let topology = &self.cast.topology;
+                let has_state =
+                    topology.outputs(topic).any(|it| topology.is_join(it.to) || topology.is_aggregate(it.to));
                 let caption = match (
-                    self.cast.shows_hashes && is_joined || self.cast.ordered_by.is_some(),
+                    self.cast.shows_hashes && has_state || self.cast.ordered_by.is_some(),
                     &chips.first()?.key,
                 ) {
                     (true, Some(key)) => {
@@ -188,7 +209,8 @@ impl Trace {
                 // Another team's topic is drawn as one box with its reader.
                 let topic = self.cast.topics.get(&partition.topic).filter(|it| **it != node);
                 let from = topic.or_else(|| self.cast.producers.get(&records.first()?.1.producer))?;
-                moving(*from, node, chips, caption)
+                // A repartition topic has no box.
+                moving(*from, node, chips, caption).filter(|_| *from != node)
             }
             EventKind::PartitionAssigned { consumer, position, .. } => {
                 self.positions.insert((*self.cast.consumers.get(consumer)?, partition), *position);
@@ -279,7 +301,7 @@ impl Trace {
             Subject::Faults.says(format!("{name} fails on #{}, and {then}.", chip(offset)?.number))
         };
         match *event {
-            HandlerEvent::Processed { offset, output: None, row, .. } => {
+            HandlerEvent::Processed { offset, outcome: Outcome::Forwarded, output: None, row, .. } => {
                 let (chip, to) = (chip(offset)?, self.cast.topology.output(node)?);
                 let caption = format!("{name} writes #{} to {}", chip.number, self.cast.name(to));
                 if matches!(row, Some((_, RowWrite::Unchanged | RowWrite::Rejected))) {
@@ -289,15 +311,22 @@ impl Trace {
             }
             HandlerEvent::WillRetry { offset, .. } => fails(offset, "tries again"),
             HandlerEvent::Deferred { offset, .. } => fails(offset, "puts it off until later"),
-            HandlerEvent::Unmatched { offset } => Subject::Faults.says(format!(
+            HandlerEvent::Processed { offset, outcome: Outcome::Unmatched, .. } => Subject::Faults.says(format!(
                 "{name} finds no partner for #{} in partition {}.",
                 chip(offset)?.number,
                 partition.index
             )),
-            HandlerEvent::Joined { offset, .. } => {
+            HandlerEvent::Processed { offset, outcome: Outcome::Joined { .. }, .. } => {
                 Subject::Records.says(format!("{name} finds the partner of #{}.", chip(offset)?.number))
             }
-            HandlerEvent::TableRestored { ref rows } if !rows.is_empty() => {
+            HandlerEvent::Processed { offset, outcome, .. } => {
+                let (subject, what) = outcome_in_words(outcome, &chip(offset)?, partition)?;
+                subject.says(format!("{name} {what}."))
+            }
+            HandlerEvent::RestoreFinished { entries: entries @ 1.. } => {
+                Subject::Faults.says(format!("{name} restores {} from the log.", count(entries, "key")))
+            }
+            HandlerEvent::TableRestored { ref entries } if !entries.is_empty() => {
                 let topic = self.cast.name(*self.cast.topics.get(&partition.topic)?);
                 Subject::Faults.says(format!("{name} rebuilds its table from {topic}."))
             }

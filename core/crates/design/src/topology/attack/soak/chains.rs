@@ -85,7 +85,7 @@ fn play_faults(system: &System, rng: &mut Rng, cuts_power: bool) -> (Miniature, 
     for number in 0..24 {
         let (user, from_gateway) = (rng.below(4) as u64, rng.below(2) == 0 && run.producer(NodeId::Gateway).is_some());
         let is_bad = system.context.structure.bad_one_in.is_some() && rng.below(10) == 0;
-        run.send(&Record { values: vec![user / 2, user, number as u64], is_bad, from_gateway });
+        run.send(&Record { values: vec![user / 2, user, number as u64], is_bad, from_gateway, timestamp: None });
         users.push(((from_gateway, starts(&run, if from_gateway { NodeId::Gateway } else { NodeId::SOURCE })), user));
         run.wait(rng.pick(&[1, 6, 8, 30, 102, 250]));
         if power_cut == Some(number) {

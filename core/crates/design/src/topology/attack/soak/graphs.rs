@@ -185,7 +185,7 @@ impl Run {
             for source in senders(topology, rng) {
                 let is_bad = topology.parameter(source, Parameter::BadOneIn, context) > 0 && rng.below(8) == 0;
                 let values = vec![user / 2, user, round as u64];
-                run.send_from(source, &Record { values, is_bad, from_gateway: false });
+                run.send_from(source, &Record { values, is_bad, ..Record::default() });
                 sent.push(Sent { source, round, user, is_bad });
                 run.wait(rng.pick(&[1, 6, 8, 30, 102, 250]));
                 if rng.below(4) == 0 {
