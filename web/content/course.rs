@@ -136,10 +136,11 @@ pub const SUGGESTIONS: [(&str, &str, &str); 6] = [
     ("#/clients", CLIENTS, "Run complete programs in Python or Java against the lab's brokers."),
 ];
 /// A sentence about each optional lesson, in their order.
-pub const ABOUT_OPTIONAL: [&str; 4] = [
+pub const ABOUT_OPTIONAL: [&str; 5] = [
     "Let many workers share one partition, and give up its order.",
     "Keep more history than fits on your brokers.",
     "Cut the cost of traffic between zones.",
     "Measure what batches, compression and the page cache save.",
+    "Count a stream into a table, crash it, and send it a late record.",
 ];
-pub const NOT_COVERED: &str = "The course doesn't cover security, quotas, schemas, Kafka Connect or Kafka Streams.";
+pub const NOT_COVERED: &str = "The course doesn't cover security, quotas, schemas, Kafka Connect or the Streams API.";

@@ -174,6 +174,7 @@ pub(super) mod views {
             Some(Kind::Quorum) => "Controllers",
             Some(Kind::Rebalance) => "Group",
             Some(Kind::Fences) => "Fences",
+            Some(Kind::Counts) => "Totals",
         }
     }
 

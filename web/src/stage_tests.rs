@@ -140,6 +140,7 @@ fn logs_stay_in_place_from_stop_to_stop() {
         tiered-storage: [0, 0, 0] moves in 0 stops
         follower-reads: [0, 0, 0] moves in 0 stops
         why-fast: [0, 0, 0] moves in 0 stops
+        streams-and-tables: [0, 0, 0] moves in 0 stops
     "#]]
     .assert_eq(&table);
 }

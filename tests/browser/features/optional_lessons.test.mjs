@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { OPTIONAL_LESSONS, closeClean, useLab } from "../harness.mjs";
-import { onCard } from "../support/actions.mjs";
+import { handle, onCard } from "../support/actions.mjs";
 import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
 
 const lab = await useLab();
@@ -42,6 +42,23 @@ test("the package builder lists them apart from the scenes", async () => {
   await page.getByRole("group", { name: "Scenes", exact: true }).getByLabel("Select all").check();
   await page.locator(".package summary", { hasText: "Optional lessons" }).click();
   for (const slug of OPTIONAL_LESSONS) await page.locator(`[value="${slug}"]:not(:checked)`).click();
-  await page.getByText("16 items count").waitFor();
+  await page.getByText("17 items count").waitFor();
+  await closeClean(page);
+});
+
+test("a count is crashed and restored by hand, and a longer grace period catches the late click", async () => {
+  const page = await open("#/streams-and-tables/table");
+  const shows = (text) => page.locator(".close-up .stage-words", { hasText: text }).waitFor({ state: "attached" });
+  await readOn(page);
+  await handle(page, /^Crash.*counter/).click();
+  await shows("crashed, home has nothing");
+  await handle(page, /^Start.*counter/).click();
+  await shows("home has 3, shop has 2, help has 1");
+
+  await goToStep(page, "#/streams-and-tables/late");
+  await readOn(page);
+  await shows("0:20 (dropped)");
+  await page.getByRole("group", { name: "Grace period" }).getByRole("button", { name: "120 s" }).click();
+  await shows("minute 0 has 4 (closes at 3:00)");
   await closeClean(page);
 });

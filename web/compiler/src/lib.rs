@@ -30,4 +30,5 @@ pub use noun::noun_class;
 pub use sources::Sources;
 
 /// The slugs of the lessons that follow the course without being part of it, in their order.
-pub const OPTIONAL_LESSONS: [&str; 4] = ["share-groups", "tiered-storage", "follower-reads", "why-fast"];
+pub const OPTIONAL_LESSONS: [&str; 5] =
+    ["share-groups", "tiered-storage", "follower-reads", "why-fast", "streams-and-tables"];

@@ -46,6 +46,8 @@ pub enum View {
     Rebalance,
     /// Programs that write to a partition, and the counters that stop duplicates.
     Fences,
+    /// A partition's records, their totals and the changelog of those.
+    Counts,
 }
 
 impl View {
@@ -71,6 +73,7 @@ impl View {
             View::Quorum => Some(Kind::Quorum),
             View::Rebalance => Some(Kind::Rebalance),
             View::Fences => Some(Kind::Fences),
+            View::Counts => Some(Kind::Counts),
             View::Cluster | View::Logs | View::Time => None,
         }
     }

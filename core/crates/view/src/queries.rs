@@ -1,9 +1,10 @@
 //! Small questions about a world, which the account, frames and pictures all ask.
 
 use crate::rules::producer_state::Content;
+use kafka_lab_sim::application::{Aggregate, Store};
 use kafka_lab_sim::features::ShareConsumer;
 
-use crate::ids::{BrokerId, Endpoint, ProducerIndex};
+use crate::ids::{BrokerId, Endpoint, PartitionId, ProducerIndex, Tick};
 use crate::state::Replica;
 use crate::world::{Consumer, PartitionView, Process, Producer, StoredBatch, World};
 
@@ -86,4 +87,23 @@ impl BatchSize {
     pub(crate) fn percent(self) -> Option<u64> {
         (self.bytes * 100 + self.uncompressed_bytes / 2).checked_div(self.uncompressed_bytes)
     }
+}
+
+/// Such as `2:15`.
+#[must_use]
+pub fn minutes(time: Tick) -> String {
+    format!("{}:{:02}", time.0 / 60_000, time.0 / 1_000 % 60)
+}
+
+/// The consumer that counts this partition, or else one that could.
+pub(crate) fn counter_of(view: PartitionView<'_>) -> Option<(&Consumer, Aggregate)> {
+    let counters = view.world.consumers.values().filter_map(|consumer| {
+        let aggregate = *consumer.handler()?.settings.operator.aggregate()?;
+        (aggregate.repartition.unwrap_or(consumer.topic()) == view.id.topic).then_some((consumer, aggregate))
+    });
+    counters.min_by_key(|(consumer, _)| store_of(consumer, view.id).is_none())
+}
+
+pub(crate) fn store_of(consumer: &Consumer, partition: PartitionId) -> Option<&Store> {
+    consumer.handler()?.stores.get(&partition)
 }

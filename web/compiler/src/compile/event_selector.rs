@@ -2,7 +2,8 @@
 
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, ProducerIndex};
 use kafka_lab_model::rules::offset_for_leader_epoch::LeaderAnswer;
-use kafka_lab_sim::event::{Event, EventKind};
+use kafka_lab_sim::application::{HandlerEvent, Outcome};
+use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind};
 use kafka_lab_sim::features::{CacheEvent, FeatureEvent, RecordState, ShareCause, ShareEvent, TierEvent, ZoneEvent};
 use kafka_lab_sim::groups::member::MemberTurn;
 use kafka_lab_sim::state::{Body, Message, MetadataRecord};
@@ -73,6 +74,10 @@ pub(super) enum EventSelector {
     ReplicaRebuilt { broker: BrokerId },
 
     BatchesEvicted { broker: BrokerId },
+
+    Counted { offset: Offset },
+    DroppedAsLate,
+    StoreRestored,
 }
 
 impl EventSelector {
@@ -128,6 +133,16 @@ impl EventSelector {
             EventKind::PartitionAssigned { consumer, .. } => Self::PartitionAssigned { consumer },
             EventKind::PartitionRevoked { consumer, .. } => Self::PartitionRevoked { consumer },
             EventKind::MemberTurned { consumer, turn: MemberTurn::Ended, .. } => Self::MemberEnded { consumer },
+            EventKind::Consumer(_, ConsumerEvent::Handler(ref event)) => return Self::of_handler(event),
+            _ => return None,
+        })
+    }
+
+    fn of_handler(event: &HandlerEvent) -> Option<Self> {
+        Some(match *event {
+            HandlerEvent::Processed { offset, outcome: Outcome::Counted { .. }, .. } => Self::Counted { offset },
+            HandlerEvent::Processed { outcome: Outcome::Late { .. }, .. } => Self::DroppedAsLate,
+            HandlerEvent::RestoreFinished { .. } => Self::StoreRestored,
             _ => return None,
         })
     }

@@ -13,7 +13,7 @@ use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::close_up::CloseUp;
 use web_drawing::close_up::picture;
 
-const VIEWS: [View; 9] = [
+const VIEWS: [View; 10] = [
     View::Queue,
     View::Tiers,
     View::Zones,
@@ -23,6 +23,7 @@ const VIEWS: [View; 9] = [
     View::Quorum,
     View::Rebalance,
     View::Fences,
+    View::Counts,
 ];
 
 fn main() -> Result<(), Box<dyn Error>> {

@@ -24,7 +24,7 @@ pub struct Entry {
 }
 
 /// The tracer first, which is no record of the course tape; then the course; then the optional lessons.
-const ENTRIES: [Entry; 18] = [
+const ENTRIES: [Entry; 19] = [
     entry("tracer", "How a record is written and read"),
     entry("01", "Foundations: what Kafka is, the words you'll hear"),
     entry("01a", "Hello Kafka: topic, brokers, records"),
@@ -43,6 +43,7 @@ const ENTRIES: [Entry; 18] = [
     entry(OPTIONAL_LESSONS[1], "Tiered storage: a log larger than its disk"),
     entry(OPTIONAL_LESSONS[2], "Reading from followers: stay in your zone"),
     entry(OPTIONAL_LESSONS[3], "Why Kafka is fast"),
+    entry(OPTIONAL_LESSONS[4], "Streams and tables"),
 ];
 
 const fn entry(slug: &'static str, title: &'static str) -> Entry {
@@ -165,7 +166,7 @@ mod tests {
         assert_eq!(["tracer", "02", "08", "09"].map(after), [Some("01"), Some("02a"), Some("09"), None]);
         assert_eq!(
             OPTIONAL_LESSONS.map(after),
-            [Some("tiered-storage"), Some("follower-reads"), Some("why-fast"), None]
+            [Some("tiered-storage"), Some("follower-reads"), Some("why-fast"), Some("streams-and-tables"), None]
         );
     }
 

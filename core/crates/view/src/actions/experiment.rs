@@ -3,9 +3,11 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
+use kafka_lab_sim::application::{HandlerEvent, Outcome};
+
 use super::{Action, can_tell, words};
 use crate::command::{Command, Schedule};
-use crate::event::{Event, EventKind};
+use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::frame::Terms;
 use crate::ids::Tick;
 use crate::scenario::{Line, Scenario};
@@ -96,7 +98,7 @@ impl Experiment {
         let verb = match self.action.command() {
             Some(Command::Wait { .. }) => "passes",
             Some(Command::Send { value: None, .. }) => "sends a null value",
-            Some(Command::Send { .. }) => "sends a record",
+            Some(Command::Send { .. } | Command::SendMany { count: 1, .. }) => "sends a record",
             Some(Command::Poll { .. }) => "polls",
             Some(Command::Commit { .. }) => "asks to commit",
             _ if is(words::CUT_OFF) => "is cut off from everyone",
@@ -166,6 +168,12 @@ fn importance(event: &Event, has_traffic: bool) -> Option<u8> {
         EventKind::IsrCommitted { .. } => 12,
         EventKind::CommitRefused { .. } | EventKind::ConsumerStopped { .. } | EventKind::DuplicateFound { .. } => 11,
         EventKind::PositionReset { .. } => 10,
+        EventKind::Consumer(_, ConsumerEvent::Handler(event)) if !has_traffic => match **event {
+            HandlerEvent::Processed { outcome: Outcome::Counted { .. } | Outcome::Late { .. }, .. }
+            | HandlerEvent::RestoreFinished { .. } => 11,
+            HandlerEvent::ResultSent { .. } => 1,
+            _ => return None,
+        },
         EventKind::PartitionAssigned { .. } => 9,
         EventKind::MetadataAppended { .. } => 2,
         EventKind::MetadataReplayed { .. } | EventKind::Stopped { .. } | EventKind::PartitionRevoked { .. } => 0,

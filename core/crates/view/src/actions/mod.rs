@@ -1,5 +1,6 @@
 //! What a learner can do to the things in a picture, and what comes of it.
 
+mod counted;
 mod cue;
 mod everyday;
 mod experiment;

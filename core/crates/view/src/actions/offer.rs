@@ -1,7 +1,7 @@
 //! The actions that are offered on each thing: those that have been explained, and that the engine would accept.
 
 use super::experiment::{SETTLE_LIMIT_MS, has_traffic};
-use super::{Action, Target, everyday, faults, members, process, transactions, words};
+use super::{Action, Target, counted, everyday, faults, members, process, transactions, words};
 use crate::command::{Command, Link, Polls, Schedule};
 use crate::frame::{CellKind, Frame, TapeId, Term, Terms};
 use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex};
@@ -200,6 +200,7 @@ impl Offer<'_> {
 
     fn of_producer(self, id: ProducerIndex) -> Vec<Action> {
         match self.world.producers.get(&id) {
+            _ if let Some(sends) = counted::sends(id, self.world) => sends,
             Some(producer) if producer.ended || transactions::has_numbered_batches(self.world) => {
                 transactions::program(self.frame, id, self.world)
             }
@@ -211,6 +212,9 @@ impl Offer<'_> {
         let Some(consumer) = self.world.consumers.get(&id) else { return Vec::new() };
         if consumer.membership.is_some() {
             return members::member(id, self.world);
+        } else if consumer.handler().is_some_and(|handler| handler.settings.operator.has_changelog()) {
+            // It polls and commits by itself, and a seek would leave its store behind.
+            return Vec::new();
         }
         let mut actions = everyday::read(id, self.world);
         actions.retain(|action| match action.command() {

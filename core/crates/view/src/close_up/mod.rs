@@ -1,11 +1,12 @@
 //! One partition from up close, as plain data for drawing: as a queue of jobs, across storage tiers or zones, by its
-//! producers' batches, along one batch's route, or in the page cache. Lessons also look at the controllers' quorum, a
-//! group's rebalances, and the fences of exactly-once.
+//! producers' batches, along one batch's route, in the page cache, or as it is counted. Lessons also look at the
+//! controllers' quorum, a group's rebalances, and the fences of exactly-once.
 //!
 //! Each also shows a world without its feature, so that the two can stand side by side.
 
 mod batches;
 mod cache;
+mod counts;
 mod fences;
 mod queue;
 mod quorum;
@@ -16,9 +17,10 @@ mod tiers;
 mod zones;
 
 pub use crate::narration::size;
-pub use crate::queries::BatchSize;
+pub use crate::queries::{BatchSize, minutes};
 pub use batches::{Batches, Sender};
 pub use cache::{Cache, CacheReader, CacheState, Column};
+pub use counts::{Change, CountInput, Counts, Fate, StreamClock, Total};
 pub use fences::{Check, Entry, EntryState, Fence, Fences, Gate, Ledger, Program};
 pub use queue::{Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
 pub use quorum::{Observer, Quorum, Voter};
@@ -34,7 +36,7 @@ use crate::command::Link;
 use crate::event::Event;
 use crate::ids::{BrokerId, Endpoint, GroupIndex, Offset, PartitionId, Tick};
 use crate::narration::sentence_case;
-use crate::queries::{has_page_cache, has_zoned_clients};
+use crate::queries::{counter_of, has_page_cache, has_zoned_clients};
 use crate::world::{Consumer, PartitionView, Replica, World};
 use std::sync::Arc;
 
@@ -49,6 +51,7 @@ pub enum Kind {
     Quorum,
     Rebalance,
     Fences,
+    Counts,
 }
 
 /// What a close-up shows. `None` means the first there is.
@@ -70,6 +73,7 @@ impl Focus {
             (Kind::Tiers, world.has_remote_storage()),
             (Kind::Zones, has_zones),
             (Kind::Cache, has_page_cache(world)),
+            (Kind::Counts, world.consumers.values().any(|it| it.handler().is_some())),
         ];
         let mut all = Vec::new();
         for (kind, _) in kinds.into_iter().filter(|(_, is_used)| *is_used) {
@@ -77,6 +81,7 @@ impl Focus {
                 let focus = |group| Focus { kind, partition: Some(id), group };
                 match kind {
                     Kind::Queue => all.extend(queue::groups(world.partition(id)).into_iter().map(Some).map(focus)),
+                    Kind::Counts => all.extend(counter_of(world.partition(id)).map(|_| focus(None))),
                     _ => all.push(focus(None)),
                 }
             }
@@ -103,6 +108,7 @@ pub enum Content {
     Quorum(Quorum),
     Rebalance(Rebalance),
     Fences(Box<Fences>),
+    Counts(Box<Counts>),
 }
 
 /// A box that can be selected.
@@ -255,6 +261,7 @@ impl CloseUp {
             Kind::Quorum => Content::Quorum(scene.quorum()),
             Kind::Rebalance => Content::Rebalance(scene.rebalance()),
             Kind::Fences => Content::Fences(Box::new(scene.fences())),
+            Kind::Counts => Content::Counts(Box::new(scene.counts())),
         };
         let caption = match &content {
             Content::Quorum(quorum) => quorum.caption(),
@@ -267,6 +274,7 @@ impl CloseUp {
             Content::Cache(cache) => cache.caption(),
             Content::Rebalance(group) => group.caption(),
             Content::Fences(fences) => fences.caption(),
+            Content::Counts(counts) => counts.caption(),
         };
         CloseUp { now, content, caption }
     }
@@ -284,6 +292,7 @@ impl CloseUp {
             Content::Quorum(quorum) => quorum.describe(),
             Content::Rebalance(group) => group.describe(),
             Content::Fences(fences) => fences.describe(),
+            Content::Counts(counts) => counts.describe(),
         };
         lines.join("\n")
     }

@@ -1,4 +1,8 @@
-//! Plays the same actions again, with another rebalance protocol or without a fence.
+//! Plays the same actions again, with another rebalance protocol or grace period, or without a fence.
+
+use std::sync::Arc;
+
+use kafka_lab_sim::application::Operator;
 
 use super::{Fence, Kind};
 use crate::command::{Command, GroupProtocol, Membership, Strategies};
@@ -13,6 +17,7 @@ pub enum Switch {
     Cooperative,
     ConsumerProtocol,
     Fence(Fence),
+    Grace { ms: u32 },
 }
 
 impl Switch {
@@ -22,24 +27,31 @@ impl Switch {
         match kind {
             Kind::Rebalance => Some(("Replay as", [Switch::Eager, Switch::Cooperative, Switch::ConsumerProtocol])),
             Kind::Fences => Some(("Check the", Fence::ALL.map(Switch::Fence))),
+            Kind::Counts => Some(("Grace period", [0, 30_000, 120_000].map(|ms| Switch::Grace { ms }))),
             _ => None,
         }
     }
 
     #[must_use]
-    pub fn label(self) -> &'static str {
+    pub fn label(self) -> String {
         match self {
             Switch::Eager => "eager",
             Switch::Cooperative => "cooperative",
             Switch::ConsumerProtocol => "new protocol",
             Switch::Fence(fence) => fence.name(),
+            Switch::Grace { ms } => return format!("{} s", ms / 1_000),
         }
+        .to_owned()
     }
 
     #[must_use]
     pub fn is_on(self, world: &World) -> bool {
         match (self, world.consumers.values().find_map(|it| it.settings.member)) {
             (Switch::Fence(fence), _) => *fence.switch(&mut { world.topic.fences }),
+            (Switch::Grace { ms }, _) => {
+                let handlers = world.consumers.values().filter_map(|consumer| consumer.handler());
+                handlers.filter_map(|it| it.settings.operator.aggregate()?.windows).any(|it| it.grace_ms == ms)
+            }
             (_, None) => false,
             (_, Some(member)) if member.protocol == GroupProtocol::Consumer => self == Switch::ConsumerProtocol,
             (_, Some(member)) if member.strategies.first == Assignor::CooperativeSticky => self == Switch::Cooperative,
@@ -47,12 +59,18 @@ impl Switch {
         }
     }
 
-    /// The run up to a moment, with this protocol throughout, or with this fence toggled from its first mark on.
+    /// The run up to a moment, with this protocol or grace period throughout, or with this fence toggled from its first
+    /// mark on.
     #[must_use]
     pub fn replay(self, run: &Run, moment: Moment) -> Scenario {
         let (mut scenario, moment) = run.scenario_to(moment);
         let tick_at = |moment: Moment| run.event(moment.saturating_sub(1)).map_or(0, |event| event.tick.0);
         for (line, executed) in scenario.lines.iter_mut().zip(run.executed()) {
+            if let (Switch::Grace { ms }, Statement::Process { settings, .. }) = (self, &mut line.statement)
+                && let Operator::Aggregate(aggregate) = &mut Arc::make_mut(settings).operator
+            {
+                aggregate.windows.iter_mut().for_each(|windows| windows.grace_ms = ms);
+            }
             let (Statement::Command(command) | Statement::WithOptions { command, .. }) = &mut line.statement else {
                 continue;
             };
@@ -93,7 +111,7 @@ impl Switch {
             Switch::ConsumerProtocol => {
                 (GroupProtocol::Consumer, defaults.strategies, defaults.session_ms, defaults.heartbeat_ms)
             }
-            Switch::Fence(_) => return,
+            Switch::Fence(_) | Switch::Grace { .. } => return,
         };
     }
 }

@@ -46,6 +46,10 @@ pub enum OfFeature {
     MetadataRecords,
     MetadataLost,
     BelievedLeaders,
+    Totals(ConsumerIndex),
+    Counted(ConsumerIndex),
+    OldestTotal(ConsumerIndex),
+    DroppedLate,
 }
 
 impl OfFeature {
@@ -55,7 +59,15 @@ impl OfFeature {
         let outcomes = |group| sight.summarizer().share_outcomes(&name(group), None);
         let progress = |group| world.share_progress(&name(group), view.id);
         let cross_zone = world.features().map(|it| it.cross_zone);
+        let totals = |id| {
+            let stores = world.consumers.get(&id)?.handler()?.stores.values();
+            Some(stores.flat_map(|store| store.entries.values()).map(|entry| entry.total()))
+        };
         Some(match self {
+            OfFeature::Totals(id) => totals(id)?.count() as i64,
+            OfFeature::Counted(id) => totals(id)?.sum(),
+            OfFeature::OldestTotal(id) => totals(id)?.next()?,
+            OfFeature::DroppedLate => sight.summarizer().late_records() as i64,
             OfFeature::Done(group) => (outcomes(group).accepted + sight.summarizer().processed_by(group, None)) as i64,
             OfFeature::Locked(group) => ShareLag::of_group(world, &name(group)).iter().map(|row| row.locked).sum(),
             OfFeature::Archived(group) => (outcomes(group).rejected + outcomes(group).at_limit) as i64,
@@ -136,6 +148,10 @@ impl OfFeature {
             OfFeature::MetadataRecords => "committed records in the metadata log".into(),
             OfFeature::MetadataLost => "committed metadata records that are lost".into(),
             OfFeature::BelievedLeaders => "brokers that think they lead".into(),
+            OfFeature::Totals(id) => format!("rows in {id}'s table"),
+            OfFeature::Counted(id) => format!("sum of {id}'s totals"),
+            OfFeature::OldestTotal(id) => format!("total of {id}'s oldest open window"),
+            OfFeature::DroppedLate => "records dropped as late".into(),
             OfFeature::DiskReaders => "consumers that have needed a disk".into(),
         })
     }
@@ -211,6 +227,9 @@ impl fmt::Display for OfFeature {
             OfFeature::BatchWaitMs(id) => ("batch-wait-ms", id),
             OfFeature::MemoryBytes(id) => ("memory-bytes", id),
             OfFeature::DiskBytes(id) => ("disk-bytes", id),
+            OfFeature::Totals(id) => ("totals", id),
+            OfFeature::Counted(id) => ("counted", id),
+            OfFeature::OldestTotal(id) => ("oldest-total", id),
             alone => return f.write_str(reference::name_of(&(*alone).into())),
         };
         write!(f, "{word} {argument}")

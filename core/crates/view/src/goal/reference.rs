@@ -257,6 +257,13 @@ quantities! {
         "parted", TwoConsumers(|(a, b)| Quantity::Parted(a, b)),
             "The first position in `t1-0` at which the two programs' tables differ.";
     }
+    "Counts and sums" {
+        "totals", Consumer(OfFeature::Totals), "Totals in its stores: one for each key, in each open window.";
+        "counted", Consumer(OfFeature::Counted), "Their sum.";
+        "oldest-total", Consumer(OfFeature::OldestTotal),
+            "The first of them, by partition, then window, then key. No value if it has none.";
+        "dropped-late", None(|| OfFeature::DroppedLate), "Records that came after their window had closed.";
+    }
     "Groups" {
         "reader", Partition(|id| Quantity::OfGroup(OfGroup::Reader(id))),
             "The number of the member that reads the partition, or 0.";

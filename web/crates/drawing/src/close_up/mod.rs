@@ -1,11 +1,12 @@
 //! Close-ups of one partition, for lessons and the sandbox: as a `queue`, across storage `tiers` or `zones`, by its
-//! producers' `batches`, along one batch's `route`, or in the page `cache`. Lessons also have the controllers'
-//! `quorum`, a group's `rebalance` and the `fences` of exactly-once.
+//! producers' `batches`, along one batch's `route`, in the page `cache`, or as `counts`. Lessons also have the
+//! controllers' `quorum`, a group's `rebalance` and the `fences` of exactly-once.
 //!
 //! Each turns its frame into a `drawing` for the stage's painter, using only the stage's classes.
 
 mod batches;
 mod cache;
+mod counts;
 mod drawing;
 mod fences;
 #[cfg(not(target_family = "wasm"))]
@@ -47,6 +48,7 @@ fn draw(close_up: &CloseUp, width: f64, spare: f64) -> Drawing {
         Content::Quorum(quorum) => quorum::draw(quorum, width, spare),
         Content::Rebalance(group) => rebalance::draw(group, width, spare),
         Content::Fences(fences) => fences::draw(fences, width, spare),
+        Content::Counts(counts) => counts::draw(counts, width, spare),
     }
 }
 
