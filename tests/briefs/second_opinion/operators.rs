@@ -44,7 +44,9 @@ fn results(run: &Run) -> Vec<(Vec<u8>, String)> {
     let output = run.world.partition_views().find(|view| view.id.topic.as_str() == "t2").expect("a topic");
     let records = output.leader().expect("a leader").0.replica.committed_records();
     let bytes = |bytes: Option<&[u8]>| bytes.unwrap_or_default().to_vec();
-    records.map(|(it, _)| (bytes(it.key.as_deref()), String::from_utf8(bytes(it.value.as_deref())).unwrap())).collect()
+    records
+        .map(|(it, _)| (bytes(it.key.as_deref()), String::from_utf8(bytes(it.value.as_deref())).expect("text")))
+        .collect()
 }
 
 /// The sum of each key's last total.
