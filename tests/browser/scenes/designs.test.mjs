@@ -144,6 +144,7 @@ test("a worked design opens beside one's own, keeps its promises, and can be bro
   await assertLegible(page);
   assert.deepEqual(await attack(page), []);
   await configure(page, "worker-0", { "grace.ms": "10 s" });
+  await page.getByRole("button", { name: /^Attack/ }).first().click();
   await page.locator("[data-promise^=counts-late][data-outcome=broken]").waitFor();
   await closeClean(page);
 });
