@@ -71,7 +71,7 @@ for (const title of ["Click counts", "Alerts with a lookup"]) {
     for (const count of ["18", "24", "6"]) {
       edits.push(await timeUntil(button(page, count), "[data-setting=partitions]", `${count} partitions`));
     }
-    const ms = await timeUntil(button(page, "Attack now"), ".canvas-status", "promises kept");
+    const ms = await timeUntil(button(page, "Attack now"), ".canvas-status", "kept");
     t.diagnostic(`edits: ${edits.join(", ")} ms; attack: ${ms} ms`);
     assert.ok(Math.max(...edits) < 100 && ms < 5_000);
   });
