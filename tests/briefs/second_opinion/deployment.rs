@@ -4,6 +4,9 @@ use std::collections::BTreeMap;
 
 use super::designs::Drawn;
 
+/// The files leave a condition to the programmer. A record meets this one if its value contains the text.
+pub(super) const WANTED: &str = "1";
+
 type Files = BTreeMap<String, String>;
 
 pub(super) struct Deployment {
@@ -39,8 +42,15 @@ fn operator(file: &str) -> String {
     let options = [
         after("latest row from ", ",").map(|topic| format!("lookup.topic={topic}")),
         after("to the same partition of ", ".\n").map(|topic| format!("aggregate=count changelog.topic={topic}")),
-        after("send each record to ", " with its").map(|topic| format!("repartition.topic={topic} keys=12")),
+        after("send each record to ", " with its")
+            .filter(|_| file.contains("read it back"))
+            .map(|topic| format!("repartition.topic={topic} keys=12")),
         after("use tumbling windows, with ", ".\n").map(str::to_owned),
+        file.contains("that pass the filter").then(|| format!("filter={WANTED}")),
+        after("send each record to one of ", ".\n").map(|topics| {
+            let (_, other) = topics.split_once(", ").expect("two topics");
+            format!("branch={WANTED}:{other}")
+        }),
     ];
     Vec::from_iter(options.into_iter().flatten()).join(" ")
 }

@@ -64,7 +64,7 @@ impl Run {
         logs.collect()
     }
 
-    fn rows(&self) -> Vec<usize> {
+    pub(super) fn rows(&self) -> Vec<usize> {
         let rows = self.world.databases().values().flat_map(|database| database.rows.iter());
         rows.filter_map(|row| row.value.as_ref()?.parse().ok()).collect()
     }

@@ -1,10 +1,10 @@
-//! The same for counts and lookups: their exported files are run through crashes and with late records, and their
+//! The same for operators: their exported files are run through crashes and with late records, and their
 //! results are compared with what was sent.
 
 use std::collections::BTreeMap;
 
-use super::deployment::Deployment;
-use super::designs::{Choices, Drawn};
+use super::deployment::{Deployment, WANTED};
+use super::designs::{AT_LEAST_ONCE, Choices, Drawn, EXACTLY_ONCE};
 use super::experiments::{KEYS, Run};
 use super::{own_system, own_verdicts, seeds};
 
@@ -12,8 +12,8 @@ const COUNTED_ONCE: &str = "counted-once=processor w1";
 const COUNTS_LATE: &str = "counts-late=processor w1 10s";
 const FINDS_ROW: &str = "at-least-once=join w1";
 
-/// Even seeds choose with care.
-fn draw(seed: u64) -> Drawn {
+/// A count or a lookup.
+fn draw_stateful(seed: u64) -> Drawn {
     let mut choices = Choices { seed, made: 0 };
     let (partitions, consumers) = (choices.pick(&[2, 3, 4], &[]), choices.pick(&[1, 2], &[]));
     let topic = |name, from, partitions| {
@@ -37,6 +37,26 @@ fn draw(seed: u64) -> Drawn {
         promises.join(";")
     );
     Drawn { text, promises, interval_ms: 100, work_ms: vec![20] }
+}
+
+/// A filter or a branch in front of a database. The branch sends what it selects elsewhere.
+fn draw_selection(seed: u64) -> Drawn {
+    let mut choices = Choices { seed, made: 0 };
+    let copies = format!("partitions={};replication.factor=3;min.insync.replicas=2", choices.pick(&[2, 3], &[]));
+    let (commit, write) = (choices.pick(&["transaction"], &["after"; 3]), choices.pick(&["upsert"], &["insert"; 3]));
+    let (operator, other) = match seed / 2 % 2 {
+        0 => ("filter", String::new()),
+        _ => ("branch", format!("[topic other];from=processor w1;{copies};")),
+    };
+    let promises = vec![AT_LEAST_ONCE, EXACTLY_ONCE];
+    let text = format!(
+        "version 4;[cluster];brokers=3;zones=3;[source s];key=entity;peak=10;rate=10;[topic t1];from=source s;{copies};\
+         [processor w1];from=topic t1;operator={operator};commit={commit};consumers=1;work.ms=20;\
+         [topic t2];from=processor w1;{copies};{other}[group w2];from=topic t2;consumers=1;work.ms=20;\
+         [destination d];from=group w2;write={write};[promises];{}",
+        promises.join(";")
+    );
+    Drawn { text, promises, interval_ms: 100, work_ms: vec![20, 20] }
 }
 
 /// The key and the value of each result that a `read_committed` consumer gets.
@@ -79,6 +99,14 @@ fn is_broken(promise: &str, deployment: &Deployment) -> bool {
             run.play(&[69_999, 59_999].map(send).concat());
             counted(&run) != KEYS + 2
         }
+        AT_LEAST_ONCE | EXACTLY_ONCE => restarted(&run).any(|run| {
+            let (rows, is_filter) = (run.rows(), deployment.setup.contains(" filter="));
+            (0..run.sent).any(|number| {
+                let copies = rows.iter().filter(|row| **row == number).count();
+                let expected = usize::from(number.to_string().contains(WANTED) == is_filter);
+                if promise == EXACTLY_ONCE { copies != expected } else { copies.min(1) != expected }
+            })
+        }),
         _ => restarted(&run).any(|run| {
             let joined = results(&run);
             (0..run.sent).any(|number| joined.iter().all(|(_, value)| *value != format!("{number},row")))
@@ -88,6 +116,15 @@ fn is_broken(promise: &str, deployment: &Deployment) -> bool {
 
 #[test]
 fn the_engine_contradicts_no_kept_promise_about_a_count_or_a_lookup() {
+    compare(draw_stateful);
+}
+
+#[test]
+fn the_engine_contradicts_no_kept_promise_behind_a_filter_or_a_branch() {
+    compare(draw_selection);
+}
+
+fn compare(draw: fn(u64) -> Drawn) {
     let mut verdicts = Vec::new();
     for seed in seeds() {
         let drawn = draw(seed);
