@@ -4,9 +4,11 @@
 
 use divan::{AllocProfiler, Bencher};
 use kafka_lab::command::Script;
-use kafka_lab::ids::BrokerId;
+use kafka_lab::ids::{BrokerId, Tick};
 use kafka_lab::timeline::Run;
 use kafka_lab::world::World;
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::live::LiveCluster;
 
 #[global_allocator]
 static ALLOCATOR: AllocProfiler = AllocProfiler::system();
@@ -81,6 +83,16 @@ fn idle_partitions_with_a_consumer(bencher: Bencher, idle: u16) {
     let consumer = "consumer c1 auto.offset.reset=earliest enable.auto.commit=false";
     let script = format!("{}{consumer}\ntraffic p1 partition=t1-0 rate=20\nwait 100s", cluster(3, idle + 1, 0));
     play(bencher, &script, |world| records_read(world) > 1_990);
+}
+
+/// What the sandbox reads for one picture. Up to 120 partitions are drawn.
+#[divan::bench(args = [9, 120, 900])]
+fn frame_with_idle_partitions(bencher: Bencher, idle: u16) {
+    let consumer = "consumer c1 auto.offset.reset=earliest enable.auto.commit=false";
+    let script = format!("{}{consumer}\ntraffic p1 partition=t1-0 rate=20", cluster(3, idle + 1, 0));
+    let mut live = LiveCluster::start(&Scenario::parse(&script).scenario, None);
+    live.seek(Tick(20_250));
+    bencher.bench_local(|| (live.frame(), live.samples()));
 }
 
 /// One record every 100 seconds.

@@ -2,15 +2,32 @@
 
 use crate::ids::{PartitionId, TopicName};
 use crate::state::PartitionState;
+use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 /// A handler looks partitions up dozens of times, so this indexes an array instead of searching a tree.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct PartitionMap {
-    entries: Arc<Vec<(PartitionId, Arc<PartitionState>)>>,
+    /// Each has the revision at which it last changed.
+    entries: Arc<Vec<(PartitionId, Arc<PartitionState>, Revision)>>,
     /// Where each topic's entries begin.
     topics: Arc<Vec<(TopicName, usize)>>,
+    revision: Revision,
+}
+
+/// Counts changes. It isn't part of the state, so comparisons and hashes ignore it.
+#[derive(Clone, Copy, Debug, Default, Eq)]
+struct Revision(u64);
+
+impl PartialEq for Revision {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Hash for Revision {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 impl PartitionMap {
@@ -32,8 +49,8 @@ impl PartitionMap {
         let start = self.topics[skipped..].iter().find(|(topic, _)| *topic == id.topic).map_or(0, |(_, start)| *start);
         let index = start + usize::from(id.index);
         match self.entries.get(index) {
-            Some((found, _)) if found == id => Ok(index),
-            _ => self.entries.binary_search_by(|(other, _)| other.cmp(id)),
+            Some((found, ..)) if found == id => Ok(index),
+            _ => self.entries.binary_search_by(|(other, ..)| other.cmp(id)),
         }
     }
 
@@ -54,16 +71,28 @@ impl PartitionMap {
     }
 
     pub(super) fn at(&self, index: usize) -> (PartitionId, &PartitionState) {
-        let (id, state) = &self.entries[index];
+        let (id, state, _) = &self.entries[index];
         (*id, state)
     }
 
     pub(super) fn at_mut(&mut self, index: usize) -> &mut PartitionState {
-        Arc::make_mut(&mut Arc::make_mut(&mut self.entries)[index].1)
+        let (_, state, changed_at) = &mut Arc::make_mut(&mut self.entries)[index];
+        self.revision.0 += 1;
+        *changed_at = self.revision;
+        Arc::make_mut(state)
+    }
+
+    pub(super) fn revision(&self) -> u64 {
+        self.revision.0
+    }
+
+    pub(super) fn changed_since(&self, revision: u64) -> impl Iterator<Item = (PartitionId, &PartitionState)> {
+        self.entries.iter().filter(move |(.., at)| at.0 > revision).map(|(id, state, _)| (*id, &**state))
     }
 
     pub(super) fn insert(&mut self, index: usize, id: PartitionId, state: PartitionState) {
-        Arc::make_mut(&mut self.entries).insert(index, (id, Arc::new(state)));
+        self.revision.0 += 1;
+        Arc::make_mut(&mut self.entries).insert(index, (id, Arc::new(state), self.revision));
         let topics = Arc::make_mut(&mut self.topics);
         let own = topics.binary_search_by(|(topic, _)| topic.cmp(&id.topic)).unwrap_or_else(|at| {
             topics.insert(at, (id.topic, index));
@@ -73,7 +102,7 @@ impl PartitionMap {
     }
 
     pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = (&PartitionId, &PartitionState)> + Clone {
-        self.entries.iter().map(|(id, state)| (id, &**state))
+        self.entries.iter().map(|(id, state, _)| (id, &**state))
     }
 
     pub(super) fn keys(&self) -> impl DoubleEndedIterator<Item = &PartitionId> + Clone {
@@ -89,7 +118,7 @@ impl PartitionMap {
         ids: RangeInclusive<PartitionId>,
     ) -> impl DoubleEndedIterator<Item = (&PartitionId, &PartitionState)> {
         let start = self.search(ids.start()).unwrap_or_else(|index| index);
-        let end = self.entries.partition_point(|(id, _)| id <= ids.end());
-        self.entries[start..end].iter().map(|(id, state)| (id, &**state))
+        let end = self.entries.partition_point(|(id, ..)| id <= ids.end());
+        self.entries[start..end].iter().map(|(id, state, _)| (id, &**state))
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Leading, PartitionView, Replica, Role, World};
 use crate::command::ProducerSettings;
-use crate::ids::{BrokerId, ConsumerIndex, MessageId, PartitionId, ProducerIndex, TopicName};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, PartitionId, ProducerIndex, TopicName};
 use crate::rules::partition_for_group::partition_for_group;
 use crate::state::{PartitionState, Place};
 use std::fmt::Display;
@@ -19,6 +19,26 @@ impl World {
     /// Borrows every partition, in ascending order.
     pub fn partition_views(&self) -> impl Iterator<Item = PartitionView<'_>> {
         self.partitions.iter().map(|(id, state)| PartitionView { world: self, id: *id, state })
+    }
+
+    /// Grows with every change to a partition. It is never 0.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn revision(&self) -> u64 {
+        self.partitions.revision()
+    }
+
+    /// The partitions that may have changed since this world had that [`World::revision`], in ascending order.
+    #[doc(hidden)]
+    pub fn partitions_changed_since(&self, revision: u64) -> impl Iterator<Item = PartitionView<'_>> {
+        self.partitions.changed_since(revision).map(|(id, state)| PartitionView { world: self, id, state })
+    }
+
+    /// The leader of a partition, according to a client's metadata.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn leader_known_to(&self, client: Endpoint, partition: PartitionId) -> Option<BrokerId> {
+        self.client_metadata.get(&client)?.leader(partition).leader
     }
 
     pub(super) fn has_topic(&self, topic: TopicName) -> bool {

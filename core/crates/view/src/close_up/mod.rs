@@ -179,7 +179,7 @@ impl<'a> Scene<'a> {
 
     fn source(self) -> Source<'a> {
         let Scene { world, fold, now, .. } = self;
-        Source { world, activity: &fold.activity, records: &fold.summarizer, now, partitions: &[] }
+        Source { world, activity: &fold.activity, records: &fold.summarizer, now, census: &fold.activity.census }
     }
 
     fn body(self, process: impl Into<Endpoint>) -> Body {

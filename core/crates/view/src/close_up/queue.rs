@@ -191,7 +191,7 @@ impl<'a> Scene<'a> {
 
     fn add_ordered_jobs(self, queue: &mut Queue, group: Option<GroupIndex>, members: &[&Consumer]) {
         let (log, partition, account) = (self.readable_offsets(), self.view.id, &self.fold.summarizer);
-        let position = group.and_then(|id| self.source().group_position(id, members, partition).1);
+        let position = group.and_then(|id| self.source().group_position(id, members, partition));
         let next = position.map_or(log.start, |at| at.0.max(log.start));
         let busy = queue.workers.iter().find(|it| it.job.as_ref().is_some_and(|job| job.offset == next));
         for offset in shown_offsets(log.clone(), next, &[]) {

@@ -2,7 +2,7 @@
 
 use super::log_changes::LogChanges;
 use super::transfers::Transfers;
-use super::{Client, Entity, History, Source, TREND_SAMPLES};
+use super::{Census, Client, Entity, History, Sample, Source, TREND_SAMPLES};
 use crate::command::Link;
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent};
 use crate::groups::{GroupPhase, GroupTurn};
@@ -22,6 +22,8 @@ pub struct Activity {
     pub(crate) transfers: Transfers,
     /// Only a live cluster samples it.
     pub history: History,
+    /// As of the last sample.
+    pub(crate) census: Census,
     pub(super) log_changes: LogChanges,
     changes: Vec<(Tick, Change)>,
     pub(crate) leaders: BTreeMap<PartitionId, BrokerId>,
@@ -81,10 +83,25 @@ impl Activity {
         }
     }
 
+    pub(crate) fn update_census(&mut self, world: &World) {
+        self.census = self.census.updated(world);
+    }
+
+    /// See [`History::sample`].
+    pub(crate) fn sample_metrics(&mut self, world: &World, now: Tick) {
+        self.update_census(world);
+        self.history.sample_with(&self.census, world, now);
+    }
+
+    /// See [`History::samples`].
+    pub(crate) fn samples(&self, world: &World, now: Tick) -> Vec<Sample> {
+        self.history.samples_with(&self.census.updated(world), world, now)
+    }
+
     /// Adds each client's backlog to its trend.
     pub(crate) fn sample_backlogs(&mut self, world: &World, summarizer: &Summarizer, now: Tick) {
-        let source =
-            Source { world, activity: self, records: summarizer, now, partitions: &world.partitions_of_users() };
+        self.update_census(world);
+        let source = Source { world, activity: self, records: summarizer, now, census: &self.census };
         let mut clients = source.producers();
         let mut groups = if world.features().is_some() { source.state().groups } else { source.groups() };
         groups.iter_mut().for_each(|group| clients.append(&mut group.members));
@@ -124,6 +141,15 @@ impl Activity {
 
     pub(super) fn has_changed_since(&self, time: Tick) -> bool {
         self.changes.last().is_some_and(|(at, _)| *at >= time)
+    }
+
+    /// Whether a partition's rows may have a note about something that has just happened.
+    pub(super) fn has_news_of(&self, id: PartitionId, now: Tick) -> bool {
+        let is_about = |change| match change {
+            Change::Elected { partition, .. } | Change::Truncated { partition, .. } => partition == id,
+            _ => false,
+        };
+        self.recent(now).any(is_about) || self.log_changes.note(id, now).is_some()
     }
 
     /// Newest first.

@@ -48,18 +48,18 @@ pub fn metadata(view: PartitionView<'_>) -> Option<&Known> {
 
 /// The partitions that a preferred election would give another leader.
 pub fn misplaced_leaders(world: &World) -> impl Iterator<Item = PartitionId> {
-    world.partitions_of_users().into_iter().filter(|id| {
-        metadata(world.partition(*id)).is_some_and(|Known { partition, .. }| {
-            partition
-                .replicas
-                .first()
-                .is_some_and(|first| partition.leader != Some(*first) && partition.isr.contains(first))
-        })
-    })
+    world
+        .partitions_of_users()
+        .into_iter()
+        .filter(|id| metadata(world.partition(*id)).is_some_and(has_misplaced_leader))
+}
+
+pub(super) fn has_misplaced_leader(Known { partition, .. }: &Known) -> bool {
+    partition.replicas.first().is_some_and(|first| partition.leader != Some(*first) && partition.isr.contains(first))
 }
 
 impl ReplicaCounts {
-    fn add(&mut self, broker: BrokerId, known: &Known) {
+    pub(super) fn add(&mut self, broker: BrokerId, known: &Known) {
         *match (PartitionHealth::of(known), known.partition.leader == Some(broker)) {
             (PartitionHealth::Offline, _) => &mut self.offline,
             (PartitionHealth::Healthy, true) => &mut self.healthy_leaders,
@@ -70,54 +70,36 @@ impl ReplicaCounts {
     }
 }
 
-/// What one broker holds.
-#[derive(Default)]
-struct Holdings {
-    /// Only for the first partitions.
-    rows: Vec<ReplicaRow>,
-    counts: ReplicaCounts,
-    hidden: usize,
-    leads: usize,
-    leads_internal: usize,
-    slow_ms: u32,
-}
-
 impl Source<'_> {
     pub(super) fn brokers(self) -> Vec<BrokerBox> {
-        let mut holdings = self.holdings();
+        let mut rows = BTreeMap::<BrokerId, Vec<ReplicaRow>>::new();
+        for (broker, row) in self.census.totals.partitions.iter().take(PARTITIONS_MAX).flat_map(|id| self.rows(*id)) {
+            rows.entry(broker).or_default().push(row);
+        }
         let brokers = self.world.brokers.values();
-        let mut boxes = Vec::from_iter(brokers.map(|it| self.broker(it, holdings.remove(&it.id).unwrap_or_default())));
+        let mut boxes = Vec::from_iter(brokers.map(|it| self.broker(it, rows.remove(&it.id).unwrap_or_default())));
         boxes.sort_by_key(|it| it.zone);
         boxes
     }
 
-    /// One pass over the partitions serves all brokers. A partition that isn't drawn is only counted.
-    fn holdings(self) -> BTreeMap<BrokerId, Holdings> {
-        let mut all = BTreeMap::<BrokerId, Holdings>::new();
-        for view in self.world.partition_views() {
-            for (id, replica) in &view.state.replicas {
-                let (own, leads) = (all.entry(*id).or_default(), matches!(replica.role, Role::Leader(_)));
-                own.slow_ms = replica.disk.slow_ms.max(own.slow_ms);
-                *if view.id.topic.is_internal() { &mut own.leads_internal } else { &mut own.leads } +=
-                    usize::from(leads);
+    /// One for each replica. Those of an idle partition are only built once.
+    fn rows(self, id: PartitionId) -> Vec<(BrokerId, ReplicaRow)> {
+        let build = || {
+            let view = self.world.partition(id);
+            let Some(known) = metadata(view) else { return Vec::new() };
+            let replicas = known.partition.replicas.iter().filter_map(|id| view.broker(*id));
+            replicas.map(|replica| (replica.id, self.replica(view, known, replica))).collect()
+        };
+        match self.census.entry(id).and_then(|entry| entry.rows.as_ref()) {
+            Some(cache) if self.records.lost_in(id) == 0 && !self.activity.has_news_of(id, self.now) => {
+                cache.get_or_init(build).clone()
             }
+            _ => build(),
         }
-        for (index, view) in self.partitions.iter().map(|id| self.world.partition(*id)).enumerate() {
-            let Some(known) = metadata(view) else { continue };
-            for &id in &known.partition.replicas {
-                let own = all.entry(id).or_default();
-                own.counts.add(id, known);
-                if index >= PARTITIONS_MAX {
-                    own.hidden += 1;
-                } else {
-                    own.rows.extend(view.broker(id).map(|replica| self.replica(view, known, replica)));
-                }
-            }
-        }
-        all
     }
 
-    fn broker(self, broker: &Broker, holdings: Holdings) -> BrokerBox {
+    fn broker(self, broker: &Broker, replicas: Vec<ReplicaRow>) -> BrokerBox {
+        let holdings = self.census.totals.holdings.get(&broker.id).copied().unwrap_or_default();
         let (id, mut node) = (broker.id, self.node(broker.id.into()));
         if let Some(controller) = self.world.active_controller() {
             if controller.image.brokers.get(&id).is_none_or(|registered| registered.fenced) {
@@ -134,7 +116,7 @@ impl Source<'_> {
             node.notes.push(Note::Leads { partitions: holdings.leads, internal: holdings.leads_internal });
         }
         node.notes.extend((holdings.hidden > 0).then_some(Note::NotDrawn(holdings.hidden)));
-        BrokerBox { node, zone: broker.rack, replicas: holdings.rows, counts: holdings.counts }
+        BrokerBox { node, zone: broker.rack, replicas, counts: holdings.counts }
     }
 
     /// What a leader says about its log, as long as its replicas give no cause for concern.

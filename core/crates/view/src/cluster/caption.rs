@@ -1,7 +1,6 @@
 //! The caption: the latest change, or else the worst thing that is still wrong.
 
 use super::activity::{Change, Transition};
-use super::brokers::{metadata, misplaced_leaders};
 use super::words::{full_name, partition_list};
 use super::{Client, ClusterState, Entity, Health, Node, Note, ReplicaRole, Source};
 use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId};
@@ -94,10 +93,9 @@ impl Source<'_> {
         if !state.controllers.is_empty() && self.world.active_controller().is_none() {
             return Some("there is no active controller, so no partition can get a new leader.".into());
         }
-        let leaderless = self.partitions.iter().copied().filter(|id| self.world.leader_of(*id).is_none());
-        let leaderless: Vec<_> = leaderless.collect();
+        let leaderless = &self.census.totals.leaderless;
         if !leaderless.is_empty() {
-            return Some(format!("there is no leader for {}, so reads and writes wait.", partition_list(&leaderless)));
+            return Some(format!("there is no leader for {}, so reads and writes wait.", partition_list(leaderless)));
         }
         let replicas = || state.brokers.iter().flat_map(|broker| &broker.replicas);
         if let Some(row) = replicas().find(|row| row.notes.contains(&Note::BelowMinIsr)) {
@@ -134,17 +132,17 @@ impl Source<'_> {
     }
 
     fn overview(self, state: &ClusterState) -> String {
-        let mut metadata = self.partitions.iter().filter_map(|id| metadata(self.world.partition(*id)));
+        let totals = &self.census.totals;
         let text = if state.brokers.is_empty() {
             "there is no cluster yet."
-        } else if self.partitions.is_empty() {
+        } else if totals.partitions.is_empty() {
             "the cluster has no topics."
-        } else if metadata.all(|known| known.partition.isr.len() == known.partition.replicas.len()) {
-            "every partition has a leader, and every replica is in sync."
-        } else {
+        } else if totals.has_replica_out_of_sync {
             "every partition has a leader, but not every replica is in sync."
+        } else {
+            "every partition has a leader, and every replica is in sync."
         };
-        text.to_owned() + misplaced_leaders(self.world).next().map_or("", |_| IMBALANCE)
+        text.to_owned() + if totals.has_misplaced_leader { IMBALANCE } else { "" }
     }
 }
 

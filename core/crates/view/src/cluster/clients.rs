@@ -1,20 +1,20 @@
 //! Producers, consumers and groups.
 
-use super::offsets::committed_lag;
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::records::records_from;
 use super::{
-    Activity, Backlog, Client, Countdown, Entity, Group, Health, KeyHash, LagCounter, Node, Note, RECORDS_MAX, Source,
-    readable_replica,
+    Activity, Backlog, Census, Client, Countdown, Entity, Group, Health, KeyHash, LagCounter, Node, Note, RECORDS_MAX,
+    Source, readable_replica,
 };
 use crate::bytes::Record;
 use crate::command::{GroupProtocol, Membership};
 use crate::groups::GroupPhase;
 use crate::groups::member::{Member, Step};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId};
-use crate::state::Place;
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId, TopicName};
 use crate::summary::Summarizer;
 use crate::transactions::ProducerStep;
-use crate::world::{Consumer, Process, Producer, World};
+use crate::world::{Consumer, PartitionView, Process, Producer, World};
 use kafka_lab_sim::application::{DatabaseRole, SaveMode};
 
 const DELAYED_MS: i64 = 1_000;
@@ -61,18 +61,40 @@ impl Backlog {
 
 /// The lag on a group's card in a lesson. `None` without a card, or a position in each partition with records.
 pub(crate) fn group_lag(world: &World, summarizer: &Summarizer, id: GroupIndex) -> Option<i64> {
-    let (activity, partitions) = (&Activity::default(), &world.partitions_of_users());
-    let source = Source { world, activity, records: summarizer, now: world.tick, partitions };
-    let members: Vec<_> = open_consumers(world).filter(|it| world.group_of(it.id) == GroupId::Named(id)).collect();
-    let (positions, mut lag) = (source.group_positions(id, &members), Backlog::default());
-    for &(partition, _, position) in &positions {
+    let (activity, census) = (&Activity::default(), &Census::new(world));
+    let source = Source { world, activity, records: summarizer, now: world.tick, census };
+    let members = open_consumers(world).filter(|it| world.group_of(it.id) == GroupId::Named(id));
+    let (members, mut lag) = (Vec::from_iter(members), Backlog::default());
+    let readers = source.readers(&members);
+    let partitions = Vec::from_iter(census.totals.partitions.iter().filter(|it| subscribes(&members, it.topic)));
+    for &&partition in &partitions {
+        let position = source.position(id, &readers, partition);
         let is_empty = world.partition(partition).state.replicas.values().all(|it| it.high_watermark == Offset::ZERO);
         if position.is_none() && !is_empty {
             return None;
         }
         source.add_lag(&mut lag, partition, position);
     }
-    (!positions.is_empty()).then_some(lag.records)
+    (!partitions.is_empty()).then_some(lag.records)
+}
+
+fn subscribes(consumers: &[&Consumer], topic: TopicName) -> bool {
+    let mut members = consumers.iter().filter_map(|consumer| Some(&consumer.membership.as_ref()?.member));
+    members.any(|member| member.settings.every_topic || member.topic == topic)
+}
+
+/// A consumer, with the first record in each partition that it has polled but not finished.
+struct Reader {
+    id: ConsumerIndex,
+    unprocessed: BTreeMap<PartitionId, Offset>,
+}
+
+impl Reader {
+    /// The first offset that it hasn't finished. Its position is already past everything that it has polled.
+    fn progress(&self, view: PartitionView<'_>) -> Option<Offset> {
+        let place = view.place(self.id).filter(|place| place.assigned && !place.unstable && !place.awaits_reset())?;
+        Some(self.unprocessed.get(&view.id).map_or(place.position, |first| place.position.min(*first)))
+    }
 }
 
 pub(super) fn open_consumers(world: &World) -> impl Iterator<Item = &Consumer> {
@@ -113,13 +135,14 @@ impl Source<'_> {
             _ => None,
         }));
         let saves_only = matches!(producer.database_role(), Some((_, DatabaseRole::Saves(SaveMode::Outbox))));
+        let sending = BTreeSet::from_iter(self.activity.transfers.sending(producer.id.into(), self.now));
         let is_used = |partition: &PartitionId| {
             let to = producer.traffic().map(|it| it.to).filter(|to| to.topic == partition.topic && !saves_only);
             to.is_some_and(|to| to.partition.is_none_or(|index| index == partition.index))
                 || backlog.delayed.contains(partition)
-                || self.activity.transfers.is_sending(producer.id.into(), *partition, self.now)
+                || sending.contains(partition)
         };
-        let used = self.partitions.iter().copied().filter(is_used);
+        let used = self.census.totals.partitions.iter().copied().filter(is_used);
         let mut queues: Vec<_> = used.map(|partition| (partition, Vec::new())).collect();
         let connections = self.connections(producer.id.into(), queues.iter().map(|(partition, _)| *partition));
         queues.retain(|_| producer.traffic().is_some());
@@ -132,7 +155,7 @@ impl Source<'_> {
     }
 
     fn connections(self, client: Endpoint, used: impl Iterator<Item = PartitionId>) -> Vec<(PartitionId, BrokerId)> {
-        used.filter_map(|id| Some((id, self.world.partition(id).leader_known(client)?.leader?))).collect()
+        used.filter_map(|id| Some((id, self.world.leader_known_to(client, id)?))).collect()
     }
 
     /// Consumers that were closed are left out.
@@ -149,13 +172,19 @@ impl Source<'_> {
     }
 
     pub(crate) fn group(self, id: Option<GroupIndex>, consumers: &[&Consumer]) -> Group {
-        let members = consumers.iter().map(|consumer| self.consumer(consumer)).collect();
-        let (mut lag, mut unread) = (Backlog::default(), 0);
+        let (readers, mut lag) = (self.readers(consumers), Backlog::default());
+        let members = consumers.iter().zip(&readers).map(|(consumer, it)| self.consumer(consumer, it)).collect();
         let Some(id) = id else { return Group { node: None, members, lag } };
-        for (partition, has_owner, position) in self.group_positions(id, consumers) {
-            unread += usize::from(!has_owner);
-            self.add_lag(&mut lag, partition, position);
+        for partition in self.unfinished(&readers) {
+            if self.census.lists(partition) && subscribes(consumers, partition.topic) {
+                self.add_lag(&mut lag, partition, self.position(id, &readers, partition));
+            }
         }
+        let is_unread = |(topic, owners): &(TopicName, Vec<ConsumerIndex>)| {
+            subscribes(consumers, *topic) && !consumers.iter().any(|it| owners.contains(&it.id))
+        };
+        let unread =
+            self.census.totals.ownership.iter().filter(|(key, _)| is_unread(key)).map(|(_, count)| count).sum();
         let mut notes = vec![match self.world.group_state(id) {
             Some((GroupPhase::Stable, _)) => Note::Stable,
             None if self.world.coordinator_of(id).is_none() => Note::NoCoordinator,
@@ -174,7 +203,7 @@ impl Source<'_> {
         let departed = self.awaited_member(id).and_then(|(name, session)| Some((name, session?)));
         let session = departed.as_ref().map(|(_, session)| *session);
         notes.extend(departed.map(|(name, _)| Note::AwaitsOldProcess(name)));
-        let committed = committed_lag(self.world, id);
+        let committed = self.census.committed_lag(self.world, id);
         lag.counter = LagCounter::Committed(committed);
         let lacks_commit =
             |at: &&PartitionId| !self.world.partition(**at).state.committed.contains_key(&GroupId::Named(id));
@@ -198,39 +227,31 @@ impl Source<'_> {
         Some((name, session.and_then(|session| self.countdown(Health::Crashed, session, 0))))
     }
 
-    /// Each subscribed partition, whether a member owns it, and how far the group has got in it.
-    fn group_positions(self, id: GroupIndex, consumers: &[&Consumer]) -> Vec<(PartitionId, bool, Option<Offset>)> {
-        let mut positions = Vec::new();
-        for partition in self.partitions {
-            let mut members = consumers.iter().filter_map(|consumer| Some(&consumer.membership.as_ref()?.member));
-            if !members.any(|member| member.settings.every_topic || member.topic == partition.topic) {
-                continue;
-            }
-            let (has_owner, position) = self.group_position(id, consumers, *partition);
-            positions.push((*partition, has_owner, position));
-        }
-        positions
+    fn readers(self, consumers: &[&Consumer]) -> Vec<Reader> {
+        consumers.iter().map(|it| Reader { id: it.id, unprocessed: self.records.first_unprocessed(it.id) }).collect()
     }
 
-    pub(crate) fn group_position(
-        self,
-        id: GroupIndex,
-        members: &[&Consumer],
-        at: PartitionId,
-    ) -> (bool, Option<Offset>) {
+    /// Includes every partition in which these consumers or their group have something left to do.
+    fn unfinished(self, readers: &[Reader]) -> BTreeSet<PartitionId> {
+        readers.iter().flat_map(|it| it.unprocessed.keys()).chain(&self.census.backlogged).copied().collect()
+    }
+
+    /// How far a group has got in a partition.
+    pub(crate) fn group_position(self, id: GroupIndex, members: &[&Consumer], at: PartitionId) -> Option<Offset> {
+        self.position(id, &self.readers(members), at)
+    }
+
+    fn position(self, id: GroupIndex, members: &[Reader], at: PartitionId) -> Option<Offset> {
         let view = self.world.partition(at);
-        let owners =
-            || members.iter().filter_map(|it| Some((it.id, view.place(it.id).filter(|place| place.assigned)?)));
-        let committed = view.state.committed.get(&GroupId::Named(id)).copied();
-        let progress = owners().filter_map(|(owner, place)| self.progress(owner, at, place)).max();
-        (owners().next().is_some(), progress.or(committed))
+        let progress = members.iter().filter_map(|member| member.progress(view)).max();
+        progress.or(view.state.committed.get(&GroupId::Named(id)).copied())
     }
 
-    fn consumer(self, consumer: &Consumer) -> Client {
-        let (mut node, mut backlog, mut assigned) = (self.node(consumer.id.into()), Backlog::default(), Vec::new());
-        for (partition, place) in self.world.places(consumer.id) {
-            self.add_lag(&mut backlog, partition, self.progress(consumer.id, partition, place));
-            assigned.push(partition);
+    fn consumer(self, consumer: &Consumer, reader: &Reader) -> Client {
+        let (mut node, mut backlog) = (self.node(consumer.id.into()), Backlog::default());
+        let assigned = Vec::from_iter(self.world.assigned_partitions(consumer.id));
+        for partition in self.unfinished(std::slice::from_ref(reader)) {
+            self.add_lag(&mut backlog, partition, reader.progress(self.world.partition(partition)));
         }
         backlog.trend = self.activity.trend(node.entity);
         let connections = self.connections(consumer.id.into(), assigned.iter().copied());
@@ -266,9 +287,8 @@ impl Source<'_> {
     }
 
     pub(crate) fn add_lag(self, lag: &mut Backlog, partition: PartitionId, position: Option<Offset>) {
-        let (Some((_, replica)), Some(position)) = (readable_replica(self.world.partition(partition)), position) else {
-            return;
-        };
+        let Some(position) = position else { return };
+        let Some((_, replica)) = readable_replica(self.world.partition(partition)) else { return };
         let end = replica.high_watermark;
         let records = records_from(&replica.log, position).map(|(_, record)| record);
         lag.add(
@@ -277,11 +297,5 @@ impl Source<'_> {
             records.take_while(|record| record.offset < end),
             self.age_ms(partition, position),
         );
-    }
-
-    /// The first offset that a consumer hasn't finished. Its position is already past everything that it has polled.
-    fn progress(self, id: ConsumerIndex, partition: PartitionId, place: &Place) -> Option<Offset> {
-        let unprocessed = self.records.first_unprocessed(id, partition).unwrap_or(place.position);
-        (!place.unstable && !place.awaits_reset()).then_some(unprocessed.min(place.position))
     }
 }

@@ -1,11 +1,13 @@
 //! What share groups, tiered storage and follower reads change in a cluster's picture.
 
+use std::collections::BTreeSet;
+
 use kafka_lab_sim::features::{ShareConsumer, ShareProgress};
 
 use super::records::records_from;
 use super::{
-    Backlog, Client, ClusterState, Entity, Group, Health, KeyHash, LagCounter, Node, Note, RECORDS_MAX, ReplicaRole,
-    ReplicaRow, Source, abbreviate, readable_replica, zone_label,
+    Backlog, Census, Client, ClusterState, Entity, Group, Health, KeyHash, LagCounter, Node, Note, RECORDS_MAX,
+    ReplicaRole, ReplicaRow, Source, abbreviate, readable_replica, zone_label,
 };
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, PartitionId};
 use crate::world::{PartitionView, World};
@@ -49,9 +51,19 @@ impl ShareLag {
     }
 }
 
-pub(crate) fn share_lag(world: &World) -> i64 {
+/// Leaves out the partitions that the group has finished.
+fn open_share_lags(census: &Census, world: &World, group: &str) -> Vec<ShareLag> {
+    let all = world.features().into_iter().flat_map(|it| &it.share_partitions);
+    let open = all.filter(|((name, id), ShareProgress { window, .. })| {
+        let has_more = census.entry(*id).is_some_and(|entry| window.start_offset() < entry.high_watermark);
+        **name == *group && census.lists(*id) && (has_more || window.records().next().is_some())
+    });
+    open.map(|((_, id), progress)| ShareLag::new(world, *id, progress)).collect()
+}
+
+pub(super) fn share_lag(census: &Census, world: &World) -> i64 {
     let groups = world.features().into_iter().flat_map(|it| it.share_groups.keys());
-    groups.flat_map(|group| ShareLag::of_group(world, group)).map(|row| row.lag).sum()
+    groups.flat_map(|group| open_share_lags(census, world, group)).map(|row| row.lag).sum()
 }
 
 pub(crate) fn annotate(source: Source<'_>, state: &mut ClusterState) {
@@ -69,8 +81,11 @@ pub(crate) fn annotate(source: Source<'_>, state: &mut ClusterState) {
     for group in &mut state.groups {
         for mut member in std::mem::take(&mut group.members) {
             let Entity::Member(id) = member.node.entity else { continue };
-            let connection = |at: &PartitionId| Some((*at, read_source(world.partition(*at), id)?));
-            member.connections = source.partitions.iter().filter_map(connection).collect();
+            let shared_partitions = world.share_consumer(id).map_or(&[][..], |it| share_assignment(world, it));
+            let assigned = BTreeSet::from_iter(world.assigned_partitions(id).chain(shared_partitions.iter().copied()));
+            let connection = |at: PartitionId| Some((at, read_source(world.partition(at), id)?));
+            member.connections =
+                assigned.into_iter().filter(|at| source.census.lists(*at)).filter_map(connection).collect();
             member.node.notes.extend(zone(id.into()));
             let Some((share, of)) = world.share_consumer(id).and_then(|it| Some((it, world.names().group(&it.group)?)))
             else {
@@ -85,7 +100,7 @@ pub(crate) fn annotate(source: Source<'_>, state: &mut ClusterState) {
         }
     }
     state.groups.retain(|group| !group.members.is_empty());
-    state.groups.extend(shared.into_iter().map(|(id, members)| share_group(world, id, members)));
+    state.groups.extend(shared.into_iter().map(|(id, members)| share_group(source, id, members)));
 }
 
 fn annotate_replica(world: &World, broker: BrokerId, row: &mut ReplicaRow) -> Option<()> {
@@ -112,9 +127,9 @@ fn annotate_share_member(world: &World, share: &ShareConsumer, member: &mut Clie
     member.backlog.records = held().count() as i64;
 }
 
-fn share_group(world: &World, id: GroupIndex, members: Vec<Client>) -> Group {
+fn share_group(Source { world, census, .. }: Source<'_>, id: GroupIndex, members: Vec<Client>) -> Group {
     let (name, mut lag) = (world.names().resolve(id), Backlog { counter: LagCounter::Lag, ..Backlog::default() });
-    let rows = ShareLag::of_group(world, &name);
+    let rows = open_share_lags(census, world, &name);
     for row in &rows {
         let (progress, view) = (world.share_progress(&name, row.partition), world.partition(row.partition));
         let Some((ShareProgress { window, .. }, (_, replica))) = progress.zip(readable_replica(view)) else { continue };

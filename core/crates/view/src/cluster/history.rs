@@ -1,8 +1,7 @@
 //! A few metrics over a whole run, in bounded space. Internal topics are left out.
 
-use super::brokers::{PartitionHealth, metadata};
 use super::byte_flow::ReadBytes;
-use super::offsets::{committed_lag, groups_with_offsets};
+use super::census::Census;
 use crate::event::{Event, EventKind};
 use crate::ids::Tick;
 use crate::queries::has_page_cache;
@@ -46,20 +45,14 @@ pub struct Sample {
 }
 
 impl Sample {
-    fn read(world: &World, at: Tick, Throughput { records_in, read }: Throughput) -> Sample {
-        let lags = groups_with_offsets(world).into_iter().filter_map(|group| committed_lag(world, group));
-        let lag = lags.sum::<i64>() + super::features::share_lag(world);
-        let (mut under_replicated, mut offline) = (0, 0);
-        for known in world.partitions_of_users().into_iter().filter_map(|id| metadata(world.partition(id))) {
-            match PartitionHealth::of(known) {
-                PartitionHealth::Healthy => {}
-                PartitionHealth::UnderReplicated => under_replicated += 1,
-                PartitionHealth::Offline => offline += 1,
-            }
-        }
+    fn read(census: &Census, world: &World, at: Tick, Throughput { records_in, read }: Throughput) -> Sample {
+        let totals = &census.totals;
+        let lags = totals.groups_with_offsets.iter().filter_map(|group| census.committed_lag(world, *group));
+        let lag = lags.sum::<i64>() + super::features::share_lag(census, world);
+        let values = [lag, totals.under_replicated, totals.offline, records_in];
         let disks = world.brokers.keys().filter_map(|id| world.disk_usage(*id)?.percent().try_into().ok());
         let read_bytes = has_page_cache(world).then_some([read.memory, read.disk]);
-        Sample { at, values: [lag, under_replicated, offline, records_in], disk_percent: disks.max(), read_bytes }
+        Sample { at, values, disk_percent: disks.max(), read_bytes }
     }
 
     #[must_use]
@@ -124,8 +117,12 @@ impl History {
 
     /// Call it every [`SAMPLE_INTERVAL_MS`].
     pub fn sample(&mut self, world: &World, now: Tick) {
+        self.sample_with(&Census::new(world), world, now);
+    }
+
+    pub(super) fn sample_with(&mut self, census: &Census, world: &World, now: Tick) {
         self.last_second = std::mem::take(&mut self.current);
-        let sample = Sample::read(world, now, self.last_second);
+        let sample = Sample::read(census, world, now, self.last_second);
         let samples = Arc::make_mut(&mut self.samples);
         match samples.last_mut() {
             Some(last) if self.readings.trailing_zeros() < self.merges => *last = last.merged(sample),
@@ -143,9 +140,13 @@ impl History {
     /// Oldest first. The last one is read from `world`.
     #[must_use]
     pub fn samples(&self, world: &World, now: Tick) -> Vec<Sample> {
+        self.samples_with(&Census::new(world), world, now)
+    }
+
+    pub(super) fn samples_with(&self, census: &Census, world: &World, now: Tick) -> Vec<Sample> {
         let is_due = self.samples.last().is_some_and(|last| now == last.at.plus_ms(SAMPLE_INTERVAL_MS));
         let rate = if is_due { self.current } else { self.last_second };
-        self.samples.iter().copied().chain([Sample::read(world, now, rate)]).collect()
+        self.samples.iter().copied().chain([Sample::read(census, world, now, rate)]).collect()
     }
 
     pub(super) fn is_empty(&self) -> bool {

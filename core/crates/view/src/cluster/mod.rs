@@ -1,13 +1,14 @@
 //! A whole cluster at one moment, as plain data for drawing.
 //!
-//! A frame only reads the end of each log, so its cost doesn't grow with the logs. Saved recordings hold
-//! these types as JSON, so see `served/recording/sample.rs` before changing one.
+//! A frame only reads the end of each log, so its cost doesn't grow with the logs. It takes idle partitions from a
+//! [`Census`]. Saved recordings hold these types as JSON, so see `served/recording/sample.rs` before changing one.
 
 mod activity;
 mod applications;
 mod brokers;
 pub(crate) mod byte_flow;
 mod caption;
+mod census;
 mod clients;
 pub(crate) mod features;
 mod findings;
@@ -27,6 +28,7 @@ pub use activity::Activity;
 pub(crate) use brokers::LAGGING_MS;
 pub use brokers::{metadata, misplaced_leaders};
 pub use byte_flow::{READ_WINDOW_MS, ReadBytes};
+pub(crate) use census::Census;
 pub use clients::RebalanceProtocol;
 pub(crate) use clients::group_lag;
 pub use features::ShareLag;
@@ -50,6 +52,7 @@ use crate::ids::{
 };
 use crate::summary::Summarizer;
 use crate::world::World;
+use std::collections::BTreeMap;
 
 /// Partitions beyond this many are counted but not drawn.
 const PARTITIONS_MAX: usize = 120;
@@ -278,13 +281,14 @@ pub struct Group {
     pub lag: Backlog,
 }
 
-/// What a frame needs to know about the past of its records.
+/// What a frame needs to know about the past of its records. Nobody knows what a real client does with them.
 pub(crate) trait RecordFacts {
     fn lost_in(&self, partition: PartitionId) -> usize;
     fn written_at(&self, partition: PartitionId, offset: Offset) -> Option<Tick>;
-    /// The first record that a consumer has polled but is still working on.
-    fn first_unprocessed(&self, consumer: ConsumerIndex, partition: PartitionId) -> Option<Offset>;
-    /// Nobody knows what a real client does with its records.
+    /// In each partition, the first record that a consumer has polled but is still working on.
+    fn first_unprocessed(&self, _: ConsumerIndex) -> BTreeMap<PartitionId, Offset> {
+        BTreeMap::new()
+    }
     fn skipped_by(&self, _: GroupId) -> usize {
         0
     }
@@ -303,8 +307,10 @@ impl RecordFacts for Summarizer {
         self.written_at(partition, offset)
     }
 
-    fn first_unprocessed(&self, consumer: ConsumerIndex, partition: PartitionId) -> Option<Offset> {
-        self.unprocessed(consumer).find(|(of, _)| *of == partition).map(|(_, offset)| offset)
+    fn first_unprocessed(&self, consumer: ConsumerIndex) -> BTreeMap<PartitionId, Offset> {
+        let mut first = BTreeMap::new();
+        self.unprocessed(consumer).for_each(|(partition, offset)| _ = first.entry(partition).or_insert(offset));
+        first
     }
 }
 
@@ -315,8 +321,7 @@ pub(crate) struct Source<'a> {
     pub activity: &'a Activity,
     pub records: &'a dyn RecordFacts,
     pub now: Tick,
-    /// Without those of internal and deleted topics.
-    pub partitions: &'a [PartitionId],
+    pub census: &'a Census,
 }
 
 impl Source<'_> {
@@ -346,7 +351,7 @@ impl ClusterFrame {
     #[must_use]
     pub fn new(world: &World, activity: &Activity, summarizer: &Summarizer, now: Tick) -> Self {
         let now = now.max(world.tick);
-        let source = Source { world, activity, records: summarizer, now, partitions: &world.partitions_of_users() };
+        let source = Source { world, activity, records: summarizer, now, census: &activity.census.updated(world) };
         source.frame(source.state(), summarizer.counts().lost)
     }
 }

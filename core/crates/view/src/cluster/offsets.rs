@@ -19,9 +19,17 @@ impl PartitionLag {
     /// Each partition that the group has committed or is reading.
     #[must_use]
     pub fn of_group(world: &World, group: GroupIndex) -> Vec<PartitionLag> {
+        PartitionLag::in_partitions(world, group, world.partitions_of_users().into_iter())
+    }
+
+    pub(super) fn in_partitions(
+        world: &World,
+        group: GroupIndex,
+        partitions: impl Iterator<Item = PartitionId>,
+    ) -> Vec<PartitionLag> {
         let group = GroupId::Named(group);
         let members: Vec<_> = open_consumers(world).filter(|it| it.group() == group).map(|it| it.id).collect();
-        let rows = world.partitions_of_users().into_iter().filter_map(|partition| {
+        let rows = partitions.filter_map(|partition| {
             let view = world.partition(partition);
             let committed = view.state.committed.get(&group).map(|offset| offset.0);
             let owner = members.iter().copied().find(|id| view.place(*id).is_some_and(|place| place.assigned));
@@ -42,7 +50,11 @@ impl PartitionLag {
 /// `None` if the group has committed nothing.
 #[must_use]
 pub fn committed_lag(world: &World, group: GroupIndex) -> Option<i64> {
-    PartitionLag::of_group(world, group).into_iter().filter_map(|row| Some(row.lag()?.max(0))).reduce(|a, b| a + b)
+    total_lag(&PartitionLag::of_group(world, group))
+}
+
+pub(super) fn total_lag(rows: &[PartitionLag]) -> Option<i64> {
+    rows.iter().filter_map(|row| Some(row.lag()?.max(0))).reduce(|a, b| a + b)
 }
 
 /// Includes groups that have no members left.

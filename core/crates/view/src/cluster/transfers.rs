@@ -94,11 +94,9 @@ impl Transfers {
         self.recent.iter().filter(|transfer| now < transfer.end()).cloned().collect()
     }
 
-    pub(super) fn is_sending(&self, from: Endpoint, partition: PartitionId, now: Tick) -> bool {
+    pub(super) fn sending(&self, from: Endpoint, now: Tick) -> impl Iterator<Item = PartitionId> {
         let now = self.playback_time.unwrap_or(now);
-        self.recent
-            .iter()
-            .any(|transfer| transfer.from == from && now < transfer.end() && transfer.partition == partition)
+        self.recent.iter().filter(move |it| it.from == from && now < it.end()).map(|it| it.partition)
     }
 
     fn cancel(&mut self, endpoint: Endpoint) {

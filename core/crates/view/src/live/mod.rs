@@ -143,7 +143,7 @@ impl LiveCluster {
     /// The metrics from time 0 until now.
     #[must_use]
     pub fn samples(&self) -> Vec<Sample> {
-        self.state.fold.activity.history.samples(self.world(), self.now())
+        self.state.fold.activity.samples(self.world(), self.now())
     }
 
     /// Whether the clock can't advance, for lack of memory or because a custom rule failed.
@@ -178,7 +178,7 @@ impl LiveCluster {
                 self.state.fold.activity.sample_backlogs(self.state.run.world(), &self.state.fold.summarizer, now);
             }
             if now.0 % SAMPLE_INTERVAL_MS == 0 {
-                self.state.fold.activity.history.sample(self.state.run.world(), now);
+                self.state.fold.activity.sample_metrics(self.state.run.world(), now);
             }
             let next = to.min(now.plus_ms(TREND_INTERVAL_MS - now.0 % TREND_INTERVAL_MS));
             play(&mut self.state.playhead(&mut self.scenario), next);

@@ -13,8 +13,13 @@ impl World {
     /// A consumer's state in each of its assigned partitions, in ascending order.
     #[doc(hidden)]
     pub fn places(&self, id: ConsumerIndex) -> impl Iterator<Item = (PartitionId, &Place)> {
-        let assigned = self.consumers.get(&id).into_iter().flat_map(|consumer| &consumer.subscription.assigned);
-        assigned.filter_map(move |partition| Some((*partition, self.place(id, *partition)?)))
+        self.assigned_partitions(id).filter_map(move |partition| Some((partition, self.place(id, partition)?)))
+    }
+
+    /// In ascending order.
+    #[doc(hidden)]
+    pub fn assigned_partitions(&self, id: ConsumerIndex) -> impl Iterator<Item = PartitionId> {
+        self.consumers.get(&id).into_iter().flat_map(|consumer| &consumer.subscription.assigned).copied()
     }
 
     pub(in crate::world) fn is_consumer_id_free(&self, id: ConsumerIndex) -> bool {

@@ -38,10 +38,6 @@ impl RecordFacts for Ledger {
     fn written_at(&self, partition: PartitionId, offset: Offset) -> Option<Tick> {
         Some(self.origin(partition, offset)?.0)
     }
-
-    fn first_unprocessed(&self, _: ConsumerIndex, _: PartitionId) -> Option<Offset> {
-        None
-    }
 }
 
 #[derive(Debug)]
@@ -98,8 +94,9 @@ impl Recorder {
         let (previous, interval_ms) = (self.recording.end(), i64::from(Recording::INTERVAL_MS));
         let is_due = |every_ms: i64| now.0 / every_ms > previous.0 / every_ms;
         self.next_sample = now.plus_ms(interval_ms - now.0 % interval_ms);
+        self.activity.update_census(world);
         if is_due(SAMPLE_INTERVAL_MS) {
-            self.activity.history.sample(world, now);
+            self.activity.sample_metrics(world, now);
         }
         if observer.ledger.lost() != self.losses.1 {
             let losses = observer.ledger.losses(world);
@@ -129,8 +126,8 @@ impl Recorder {
     }
 
     fn sample(&self, observer: &Observer, world: &World, now: Tick) -> Sample {
-        let (Observer { ledger, traffic, .. }, partitions) = (observer, &world.partitions_of_users());
-        let source = Source { world, activity: &self.activity, records: ledger, now, partitions };
+        let Observer { ledger, traffic, .. } = observer;
+        let source = Source { world, activity: &self.activity, records: ledger, now, census: &self.activity.census };
         let (mut state, clients) = (source.state(), recent_clients(observer));
         add_groups(source, &mut state);
         for &(handle, _, client) in clients.iter().filter(|(.., client)| is_drawn(client, now)) {
@@ -149,7 +146,7 @@ impl Recorder {
             groups: groups.map(|id| details::group(world, id)).collect(),
             clients: clients.iter().map(|(handle, name, it)| details::client(world, *handle, name, it)).collect(),
             frame,
-            metrics: self.activity.history.samples(world, now),
+            metrics: self.activity.samples(world, now),
             has_fault: self.has_fault,
             acknowledged: ledger.acknowledged,
             fetched: traffic.fetched,
