@@ -9,6 +9,7 @@ import { runCommand } from "../support/stage.mjs";
 import { lastOutput } from "../support/terminal.mjs";
 import { animationFrames } from "../support/waiting.mjs";
 import { share, watchFrames } from "./trace.mjs";
+import { wasmBytes } from "./wasm_memory.mjs";
 
 const MINUTE_MS = Number(process.env.LAB_BENCH_MINUTE_MS || 60_000);
 const TRACE_SECONDS = Math.max(2, MINUTE_MS / 6000);
@@ -57,15 +58,10 @@ const timeClick = (locator, result) => locator.evaluate(async (element, selector
   return performance.now() - start;
 }, result);
 
-/** Wasm memory never shrinks, so its size is also its peak. */
 async function memoryMb() {
   const session = await page.context().newCDPSession(page);
-  const wasmBytes = await page.evaluate(async () => {
-    const glue = await import(document.querySelector('link[rel=modulepreload][href*="kafka-lab-web"]').href);
-    return glue.initSync().memory.buffer.byteLength;
-  });
   const { totalSize, embedderHeapUsedSize = 0 } = await session.send("Runtime.getHeapUsage");
-  return { wasm: wasmBytes / 1e6, page: (totalSize + embedderHeapUsedSize) / 1e6 };
+  return { wasm: await wasmBytes(page) / 1e6, page: (totalSize + embedderHeapUsedSize) / 1e6 };
 }
 
 before(async () => {
