@@ -42,13 +42,15 @@ for (const scene of BUILD_SCENES) {
     const page = await lab.open(`#/${scene}/build`, { clock: "real", inside: false });
     const tooSlow = [];
     const [definition] = (await editor(page).inputValue()).match(/fn \w+\(/);
-    // The wrong solutions are wrong about the whole rule.
-    for (const level of await page.locator(".workshop-levels button:last-child").all()) await level.click();
+    const [firstLevel, lastLevel] = await page.locator(".workshop-levels button").all();
     const starts = startsOf(scene).map((name) => ({ name, passes: false, code: "" }));
     starts.push({ name: "the solution", passes: true, code: solutionOf(scene) });
     for (const { name, passes, code } of [...starts, ...solutions.filter((it) => it.code.includes(definition))]) {
+      await firstLevel?.click();
       // Choosing a starting point also clears the last verdict.
       await button(page, code ? starts[0].name : name).click();
+      // The wrong solutions are wrong about the whole rule.
+      if (code && !passes) await lastLevel?.click();
       if (code) await editor(page).fill(code);
       await animationFrames(page);
       const { ms, taskMs, passed, refuted } = await page.evaluate(timeAttack);
