@@ -77,6 +77,16 @@ fn idle_partitions(bencher: Bencher, idle: u16) {
     play(bencher, &script, |world| world.partition_views().any(|view| view.state.ledger.acknowledged.size() > 1_990));
 }
 
+/// Each append checks that its disk has room.
+#[divan::bench(args = [9, 900], sample_count = 3)]
+fn idle_partitions_on_limited_disks(bencher: Bencher, idle: u16) {
+    let disks = [1, 2, 3].map(|broker| format!("resize-disk {broker} bytes=1000000000\n")).concat();
+    let cluster = format!("cluster brokers=3 controllers=3\ntopic t1 partitions={} replication.factor=3", idle + 1);
+    let traffic = "producer p1\ntraffic p1 partition=t1-0 rate=20";
+    let script = format!("version 4\n{cluster}\nwait 1s\n{disks}{traffic}\nwait 100s");
+    play(bencher, &script, |world| world.partition_views().any(|view| view.state.ledger.acknowledged.size() > 1_990));
+}
+
 /// An automatic commit writes a record for each partition, so they wouldn't be idle.
 #[divan::bench(args = [9, 900], sample_count = 3)]
 fn idle_partitions_with_a_consumer(bencher: Bencher, idle: u16) {

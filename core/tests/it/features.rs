@@ -132,6 +132,24 @@ fn a_disk_fills_while_the_store_is_down() {
 }
 
 #[test]
+fn disk_usage_follows_appends_retention_and_deletion() {
+    let lines = "send p1 count=3; wait 1s; resize-disk 1 bytes=1000000; send p1 count=3; wait 1s
+        topic b partitions=3 replication.factor=3 retention.ms=1000; wait 1s; send p1 topic=b count=6 keys=6; wait 1s
+        resize-disk 2 bytes=1000000; crash 1; send p1 topic=t1 count=3
+        wait 15s; start 1; wait 11m; delete-topic t1; wait 5s";
+    let (lines, mut sizes) = (Vec::from_iter(lines.split([';', '\n']).map(str::trim)), Vec::new());
+    for count in 1..=lines.len() {
+        let run = play(&lines[..count].join("\n"));
+        let Some(usage) = run.end().disk_usage(BrokerId(1)) else { continue };
+        let replicas = run.end().partition_views().filter_map(|view| view.state.replicas.get(&BrokerId(1)));
+        let bytes: u64 = replicas.flat_map(|it| it.log.segments.iter()).map(|it| it.size_bytes).sum();
+        assert_eq!(usage.used_bytes, bytes, "after {count} lines");
+        sizes.push(bytes);
+    }
+    assert!(sizes.iter().max() > sizes.first() && sizes.last() < sizes.first(), "{sizes:?}");
+}
+
+#[test]
 fn a_follower_saves_bytes_across_zones_and_serves_records_later() {
     let outcome = |option| {
         let run = play(&format!("consumer c1 {option}; wait 1s; send p1; wait 1s"));

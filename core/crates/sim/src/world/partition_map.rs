@@ -1,7 +1,8 @@
 //! A world's partitions, sorted by id. Copies share every partition that neither has changed.
 
-use crate::ids::{PartitionId, TopicName};
-use crate::state::PartitionState;
+use crate::ids::{BrokerId, PartitionId, TopicName};
+use crate::state::{PartitionState, Replica};
+use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -9,25 +10,54 @@ use std::sync::Arc;
 /// A handler looks partitions up dozens of times, so this indexes an array instead of searching a tree.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct PartitionMap {
-    /// Each has the revision at which it last changed.
-    entries: Arc<Vec<(PartitionId, Arc<PartitionState>, Revision)>>,
+    entries: Arc<Vec<Entry>>,
     /// Where each topic's entries begin.
     topics: Arc<Vec<(TopicName, usize)>>,
-    revision: Revision,
+    /// Counts changes.
+    revision: Bookkeeping<u64>,
+    /// Only kept once a disk has a capacity.
+    log_sizes: Bookkeeping<Option<LogSizes>>,
 }
 
-/// Counts changes. It isn't part of the state, so comparisons and hashes ignore it.
-#[derive(Clone, Copy, Debug, Default, Eq)]
-struct Revision(u64);
+/// A partition, with the revision at which it last changed.
+type Entry = (PartitionId, Arc<PartitionState>, Bookkeeping<u64>);
 
-impl PartialEq for Revision {
+/// Not part of the state, so comparisons and hashes ignore it.
+#[derive(Clone, Copy, Debug, Default)]
+struct Bookkeeping<T>(T);
+
+impl<T> PartialEq for Bookkeeping<T> {
     fn eq(&self, _: &Self) -> bool {
         true
     }
 }
 
-impl Hash for Revision {
+impl<T> Eq for Bookkeeping<T> {}
+
+impl<T> Hash for Bookkeeping<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+/// The running total of each broker's logs.
+#[derive(Clone, Debug, Default)]
+struct LogSizes {
+    bytes: BTreeMap<BrokerId, u64>,
+    /// The partition that was last borrowed mutably. It may have changed since, so `bytes` leaves it out.
+    excluded: Option<PartitionId>,
+}
+
+impl LogSizes {
+    fn add(&mut self, state: &PartitionState) {
+        state.replicas.iter().for_each(|(id, replica)| *self.bytes.entry(*id).or_default() += size_bytes(replica));
+    }
+
+    fn subtract(&mut self, state: &PartitionState) {
+        state.replicas.iter().for_each(|(id, replica)| *self.bytes.entry(*id).or_default() -= size_bytes(replica));
+    }
+}
+
+fn size_bytes(replica: &Replica) -> u64 {
+    replica.log.segments.iter().map(|segment| segment.size_bytes).sum()
 }
 
 impl PartitionMap {
@@ -76,10 +106,39 @@ impl PartitionMap {
     }
 
     pub(super) fn at_mut(&mut self, index: usize) -> &mut PartitionState {
+        if self.log_sizes.0.as_ref().is_some_and(|sizes| sizes.excluded != Some(self.entries[index].0)) {
+            self.exclude_from_log_sizes(index);
+        }
         let (_, state, changed_at) = &mut Arc::make_mut(&mut self.entries)[index];
         self.revision.0 += 1;
         *changed_at = self.revision;
         Arc::make_mut(state)
+    }
+
+    fn exclude_from_log_sizes(&mut self, index: usize) {
+        let Some(mut sizes) = self.log_sizes.0.take() else { return };
+        let (id, state) = self.at(index);
+        if let Some(previous) = sizes.excluded.replace(id).and_then(|id| self.get(&id)) {
+            sizes.add(previous);
+        }
+        sizes.subtract(state);
+        self.log_sizes.0 = Some(sizes);
+    }
+
+    /// From now on, [`Self::log_bytes`] reads one partition instead of all.
+    pub(super) fn track_log_sizes(&mut self) {
+        let mut sizes = LogSizes::default();
+        self.values().for_each(|state| sizes.add(state));
+        self.log_sizes.0 = Some(sizes);
+    }
+
+    /// The size of all of a broker's logs.
+    pub(super) fn log_bytes(&self, broker: BrokerId) -> u64 {
+        let size = |state: &PartitionState| state.replicas.get(&broker).map_or(0, size_bytes);
+        let Some(LogSizes { bytes, excluded }) = &self.log_sizes.0 else { return self.values().map(size).sum() };
+        let total = bytes.get(&broker).unwrap_or(&0) + excluded.and_then(|id| self.get(&id)).map_or(0, size);
+        debug_assert_eq!(total, self.values().map(size).sum::<u64>());
+        total
     }
 
     pub(super) fn revision(&self) -> u64 {
@@ -92,6 +151,9 @@ impl PartitionMap {
 
     pub(super) fn insert(&mut self, index: usize, id: PartitionId, state: PartitionState) {
         self.revision.0 += 1;
+        if let Some(sizes) = &mut self.log_sizes.0 {
+            sizes.add(&state);
+        }
         Arc::make_mut(&mut self.entries).insert(index, (id, Arc::new(state), self.revision));
         let topics = Arc::make_mut(&mut self.topics);
         let own = topics.binary_search_by(|(topic, _)| topic.cmp(&id.topic)).unwrap_or_else(|at| {

@@ -25,9 +25,12 @@ impl World {
             ClusterEvent::DiskFilled { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Full),
             ClusterEvent::DiskFreed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Available),
             ClusterEvent::LogDirFailed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Failed),
-            ClusterEvent::DiskResized { broker, bytes } => self.at_broker(broker, |at| {
-                (at.host.0.capacity_bytes, at.disk_space) = (Some(bytes), DiskSpace::Available)
-            }),
+            ClusterEvent::DiskResized { broker, bytes } => {
+                self.partitions.track_log_sizes();
+                self.at_broker(broker, |at| {
+                    (at.host.0.capacity_bytes, at.disk_space) = (Some(bytes), DiskSpace::Available)
+                });
+            }
             ClusterEvent::AddressConfigured { broker, address } => self.configure_address(broker, address),
             ClusterEvent::StartFailed { .. } | ClusterEvent::AddressUnreachable { .. } => {}
             ClusterEvent::TopicDeleted { controller, topic, next_id } => {

@@ -18,9 +18,7 @@ impl World {
     #[must_use]
     pub fn disk_usage(&self, id: BrokerId) -> Option<DiskUsage> {
         let capacity_bytes = self.brokers.get(&id)?.host.0.capacity_bytes?;
-        let replicas = self.partition_views().filter_map(|view| view.state.replicas.get(&id));
-        let used_bytes = replicas.flat_map(|it| it.log.segments.iter()).map(|segment| segment.size_bytes).sum();
-        Some(DiskUsage { used_bytes, capacity_bytes })
+        Some(DiskUsage { used_bytes: self.partitions.log_bytes(id), capacity_bytes })
     }
 }
 
