@@ -81,11 +81,7 @@ pub(crate) fn annotate(source: Source<'_>, state: &mut ClusterState) {
     for group in &mut state.groups {
         for mut member in std::mem::take(&mut group.members) {
             let Entity::Member(id) = member.node.entity else { continue };
-            let shared_partitions = world.share_consumer(id).map_or(&[][..], |it| share_assignment(world, it));
-            let assigned = BTreeSet::from_iter(world.assigned_partitions(id).chain(shared_partitions.iter().copied()));
-            let connection = |at: PartitionId| Some((at, read_source(world.partition(at), id)?));
-            member.connections =
-                assigned.into_iter().filter(|at| source.census.lists(*at)).filter_map(connection).collect();
+            member.connections = read_sources(source, id);
             member.node.notes.extend(zone(id.into()));
             let Some((share, of)) = world.share_consumer(id).and_then(|it| Some((it, world.names().group(&it.group)?)))
             else {
@@ -101,6 +97,20 @@ pub(crate) fn annotate(source: Source<'_>, state: &mut ClusterState) {
     }
     state.groups.retain(|group| !group.members.is_empty());
     state.groups.extend(shared.into_iter().map(|(id, members)| share_group(source, id, members)));
+}
+
+/// [`read_source`] for each of a consumer's partitions.
+fn read_sources(Source { world, census, .. }: Source<'_>, id: ConsumerIndex) -> Vec<(PartitionId, BrokerId)> {
+    let share = world.share_consumer(id);
+    let assigned = match share {
+        Some(share) => BTreeSet::from_iter(share_assignment(world, share).iter().copied()),
+        None => world.assigned_partitions(id).collect(),
+    };
+    let source = |at: PartitionId| {
+        let entry = census.entry(at).filter(|_| census.lists(at))?;
+        Some((at, if share.is_some() { entry.leader() } else { entry.fetch_target(id) }?))
+    };
+    assigned.into_iter().filter_map(source).collect()
 }
 
 fn annotate_replica(world: &World, broker: BrokerId, row: &mut ReplicaRow) -> Option<()> {

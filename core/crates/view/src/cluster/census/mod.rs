@@ -35,6 +35,8 @@ struct Servers {
 pub(super) struct Entry {
     placement: Placement,
     pub high_watermark: Offset,
+    /// The broker that each assigned consumer fetches from.
+    fetch_targets: Vec<(ConsumerIndex, BrokerId)>,
     /// Only present if every replica has all records and they are stable, so that time doesn't change the rows.
     pub rows: Option<OnceLock<Vec<(BrokerId, ReplicaRow)>>>,
 }
@@ -43,7 +45,7 @@ pub(super) struct Entry {
 #[derive(Debug, PartialEq, Eq)]
 struct Placement {
     is_deleted: bool,
-    has_leader: bool,
+    leader: Option<BrokerId>,
     metadata: Option<Known>,
     /// For each broker: whether it acts as the leader, and its disk's delay in milliseconds.
     replicas: Vec<(BrokerId, bool, u32)>,
@@ -137,13 +139,23 @@ impl Entry {
         let named = |group: &GroupId| if let GroupId::Named(id) = *group { readable.map(|_| id) } else { None };
         let placement = Placement {
             is_deleted: view.is_deleted(),
-            has_leader: view.leader().is_some(),
+            leader: view.leader().map(|(leader, _)| leader.id),
             metadata: metadata.cloned(),
             replicas: replicas.collect(),
             owners: state.places.iter().filter(|(_, place)| place.assigned).map(|(id, _)| *id).collect(),
             committed_by: state.committed.keys().filter_map(named).collect(),
         };
-        Entry { placement, high_watermark, rows: is_settled.then(OnceLock::new) }
+        let assigned = state.places.iter().filter(|(_, place)| place.assigned);
+        let fetch_targets = assigned.filter_map(|(id, place)| Some((*id, place.fetch_target()?))).collect();
+        Entry { placement, high_watermark, fetch_targets, rows: is_settled.then(OnceLock::new) }
+    }
+
+    pub(super) fn leader(&self) -> Option<BrokerId> {
+        self.placement.leader
+    }
+
+    pub(super) fn fetch_target(&self, consumer: ConsumerIndex) -> Option<BrokerId> {
+        self.fetch_targets.iter().find(|(id, _)| *id == consumer).map(|(_, broker)| *broker)
     }
 }
 
@@ -165,7 +177,7 @@ impl Totals {
 
     fn add(&mut self, id: PartitionId, placement: &Placement) {
         self.partitions.push(id);
-        self.leaderless.extend((!placement.has_leader).then_some(id));
+        self.leaderless.extend(placement.leader.is_none().then_some(id));
         *self.ownership.entry((id.topic, placement.owners.clone())).or_default() += 1;
         self.groups_with_offsets.extend(&placement.committed_by);
         let Some(known) = &placement.metadata else { return };

@@ -3,7 +3,8 @@ use std::sync::Arc;
 use kafka_lab_sim::soak;
 
 use super::{Census, Entry};
-use crate::cluster::{Fold, committed_lag, groups_with_offsets};
+use crate::cluster::features::read_source;
+use crate::cluster::{Entity, Fold, committed_lag, groups_with_offsets};
 use crate::ids::{Offset, Tick};
 use crate::scenario::Scenario;
 use crate::timeline::LiveRun;
@@ -47,7 +48,14 @@ fn a_frame_is_the_same_as_one_that_reads_every_partition() {
             let (world, mut reference) = (run.world(), fold.clone());
             reference.activity.census = exhaustive(world);
             fold.activity.update_census(world);
-            assert_eq!(fold.frame(world, now), reference.frame(world, now), "at {now:?} of\n{text}");
+            let frame = fold.frame(world, now);
+            assert_eq!(frame, reference.frame(world, now), "at {now:?} of\n{text}");
+            for client in frame.state.clients().filter(|_| world.features().is_some()) {
+                let Entity::Member(id) = client.node.entity else { continue };
+                let source = |at| Some((at, read_source(world.partition(at), id)?));
+                let sources = Vec::from_iter(world.partitions_of_users().into_iter().filter_map(source));
+                assert_eq!(client.connections, sources, "at {now:?} of\n{text}");
+            }
             assert_eq!(fold.activity.samples(world, now), reference.activity.samples(world, now), "{text}");
             for group in groups_with_offsets(world) {
                 assert_eq!(fold.activity.census.committed_lag(world, group), committed_lag(world, group), "{text}");
