@@ -14,22 +14,28 @@ const lab = await useLab();
 const inWords = (page) => page.locator(".stage-words").allTextContents();
 const verdict = (page, hasText) => page.locator(".hook-verdict", { hasText }).waitFor();
 
-async function play(page, moves) {
-  for (const [label, key] of moves.map((move) => move.split(": "))) {
-    if (key) await page.getByRole("textbox").fill(key);
+/** `stops` are the values of the opener's slider, if it has one. */
+async function play(page, moves, stops = []) {
+  for (const [label, value] of moves.map((move) => move.split(": "))) {
+    if (stops.includes(value)) {
+      await page.getByRole("slider").fill(String(stops.indexOf(value)));
+      continue;
+    }
+    if (value) await page.getByRole("textbox").fill(value);
     await button(page, label).click();
   }
 }
 
-for (const scene of everyNth(4, LESSONS.filter((scene) => !["01", "why-fast"].includes(scene)))) {
+for (const scene of everyNth(4, LESSONS.filter((scene) => scene !== "01"))) {
   test(`the opener of ${scene} can be lost, and then won`, async () => {
     const source = readFileSync(join(ROOT, "web/content", scene, "scene.toml"), "utf8");
-    const moves = (name) => JSON.parse(source.match(new RegExp(`^${name} = (.*)`, "m"))[1]);
+    const list = (name) => JSON.parse(source.match(new RegExp(`^${name} = (.*)`, "m"))[1]);
+    const stops = source.includes("input = { slider") ? list("values") : [];
     const page = await lab.open(`#/${scene}`, { reducedMotion: true });
-    await play(page, moves("lose"));
+    await play(page, list("lose"), stops);
     await verdict(page, /^Not /);
     await button(page, "Start over").click();
-    await play(page, moves("win"));
+    await play(page, list("win"), stops);
     await verdict(page, "You did it");
     await closeClean(page);
   });
