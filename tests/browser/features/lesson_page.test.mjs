@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { LOOKS, appRuns, closeClean, useLab } from "../harness.mjs";
 import { move } from "../support/actions.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
+import { tabAndEnter } from "../support/input.mjs";
 import { isStill } from "../support/stage.mjs";
 import { goToStep } from "../support/steps.mjs";
 
@@ -49,7 +50,7 @@ for (const look of LOOKS) {
     await record.and(page.locator(":focus")).waitFor();
     await page.keyboard.press("Enter");
     await popover.waitFor();
-    for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+    await tabAndEnter(page.getByRole("button", { name: "What led to this?" }));
     await page.getByRole("tab", { name: "Why", selected: true }).waitFor();
     await closeClean(page);
   });
