@@ -141,9 +141,10 @@ on_hosted_site() {
 }
 
 # Compiling takes most of CI's time, so its sample is the course, the release gates and what only the hosted site has.
+# It doesn't repeat the files that `smoke` runs in full.
 test_chromium() {
   local files=(
-    tests/browser/scenes/*.test.mjs
+    tests/browser/scenes/{canvas,lessons_*}.test.mjs
     tests/browser/features/{released*,handling,openings,embed_element}.test.mjs
     tests/browser/release/{content,determinism,files,hosting,loading,offline,pages,prerendered,scorm*,server}.test.mjs
   )
