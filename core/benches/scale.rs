@@ -3,9 +3,7 @@
 //! Memory is "max alloc". `docs/performance.md` has the targets.
 
 use divan::{AllocProfiler, Bencher};
-use kafka_lab::command::Script;
 use kafka_lab::ids::{BrokerId, Tick};
-use kafka_lab::timeline::Run;
 use kafka_lab::world::World;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::live::LiveCluster;
@@ -19,10 +17,10 @@ fn main() {
 
 /// Times a script, which must run to its end and leave the world as expected.
 fn play(bencher: Bencher, script: &str, is_expected: impl Fn(&World) -> bool) {
-    let parsed = Script::parse(script);
+    let parsed = Scenario::parse(script);
     assert_eq!(parsed.problems, []);
     bencher.bench_local(|| {
-        let run = Run::play(&parsed.script);
+        let run = parsed.scenario.play();
         assert!(!run.is_cut() && is_expected(run.end()));
         run
     });
