@@ -93,6 +93,26 @@ fn idle_partitions_with_a_consumer(bencher: Bencher, idle: u16) {
     play(bencher, &script, |world| records_read(world) > 1_990);
 }
 
+#[divan::bench(args = [9, 900], sample_count = 1)]
+fn idle_partitions_with_follower_reads(bencher: Bencher, idle: u16) {
+    let cluster = "cluster brokers=3 racks=a,b,c replica.selector.class=RackAwareReplicaSelector";
+    let topic = format!("topic t1 partitions={} replication.factor=3\nwait 1s", idle + 1);
+    let consumer = "consumer c1 client.rack=c auto.offset.reset=earliest enable.auto.commit=false";
+    let traffic = "producer p1\ntraffic p1 partition=t1-0 rate=20";
+    let script = format!("version 4\n{cluster}\n{topic}\n{consumer}\n{traffic}\nwait 100s");
+    play(bencher, &script, |world| records_read(world) > 1_950);
+}
+
+#[divan::bench(args = [20, 200], sample_count = 5)]
+fn topic_creation(bencher: Bencher, topics: usize) {
+    let lines: String = (0..topics).map(|index| format!("topic a{index} partitions=3\n")).collect();
+    let script = format!("version 4\ncluster brokers=3 default.replication.factor=3\n{lines}wait 1s");
+    play(bencher, &script, |world| {
+        world.partitions_of_users().into_iter().filter(|id| world.partition(*id).leader().is_some()).count()
+            == 3 * topics
+    });
+}
+
 /// What the sandbox reads for one picture. Up to 120 partitions are drawn.
 #[divan::bench(args = [9, 120, 900])]
 fn frame_with_idle_partitions(bencher: Bencher, idle: u16) {
