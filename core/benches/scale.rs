@@ -86,21 +86,41 @@ fn idle_partitions_on_limited_disks(bencher: Bencher, idle: u16) {
 }
 
 /// An automatic commit writes a record for each partition, so they wouldn't be idle.
-#[divan::bench(args = [9, 900], sample_count = 3)]
-fn idle_partitions_with_a_consumer(bencher: Bencher, idle: u16) {
-    let consumer = "consumer c1 auto.offset.reset=earliest enable.auto.commit=false";
-    let script = format!("{}{consumer}\ntraffic p1 partition=t1-0 rate=20\nwait 100s", cluster(3, idle + 1, 0));
-    play(bencher, &script, |world| records_read(world) > 1_990);
+const CONSUMER: &str = "consumer c1 auto.offset.reset=earliest enable.auto.commit=false";
+
+/// One busy partition beside idle ones, with more options for the cluster and the topic. `readers` read them all.
+fn read_beside_idle(bencher: Bencher, idle: u16, [cluster, topic]: [&str; 2], readers: &str) {
+    let topic = format!("topic t1 partitions={} replication.factor=3 {topic}\nwait 1s", idle + 1);
+    let traffic = "producer p1\ntraffic p1 partition=t1-0 rate=20";
+    let script = format!("version 4\ncluster brokers=3 {cluster}\n{topic}\n{readers}\n{traffic}\nwait 100s");
+    play(bencher, &script, |world| records_read(world) > 1_950);
 }
 
-#[divan::bench(args = [9, 900], sample_count = 1)]
+#[divan::bench(args = [9, 900], sample_count = 3)]
+fn idle_partitions_with_a_consumer(bencher: Bencher, idle: u16) {
+    read_beside_idle(bencher, idle, ["", ""], CONSUMER);
+}
+
+#[divan::bench(args = [9, 900], sample_count = 3)]
 fn idle_partitions_with_follower_reads(bencher: Bencher, idle: u16) {
-    let cluster = "cluster brokers=3 racks=a,b,c replica.selector.class=RackAwareReplicaSelector";
-    let topic = format!("topic t1 partitions={} replication.factor=3\nwait 1s", idle + 1);
-    let consumer = "consumer c1 client.rack=c auto.offset.reset=earliest enable.auto.commit=false";
-    let traffic = "producer p1\ntraffic p1 partition=t1-0 rate=20";
-    let script = format!("version 4\n{cluster}\n{topic}\n{consumer}\n{traffic}\nwait 100s");
-    play(bencher, &script, |world| records_read(world) > 1_950);
+    let cluster = "racks=a,b,c replica.selector.class=RackAwareReplicaSelector";
+    read_beside_idle(bencher, idle, [cluster, ""], &format!("{CONSUMER} client.rack=c"));
+}
+
+#[divan::bench(args = [9, 900], sample_count = 3)]
+fn idle_partitions_with_tiered_storage(bencher: Bencher, idle: u16) {
+    read_beside_idle(bencher, idle, ["remote.log.storage.system.enable=true", "remote.storage.enable=true"], CONSUMER);
+}
+
+#[divan::bench(args = [9, 900], sample_count = 3)]
+fn idle_partitions_with_page_caches(bencher: Bencher, idle: u16) {
+    let caches = [1, 2, 3].map(|broker| format!("page-cache {broker} bytes=8000\n")).concat();
+    read_beside_idle(bencher, idle, ["", ""], &(caches + CONSUMER));
+}
+
+#[divan::bench(args = [9, 900], sample_count = 3)]
+fn idle_partitions_with_a_share_group(bencher: Bencher, idle: u16) {
+    read_beside_idle(bencher, idle, ["", ""], "share-consumer c1 group=g1");
 }
 
 #[divan::bench(args = [20, 200], sample_count = 5)]
@@ -116,8 +136,7 @@ fn topic_creation(bencher: Bencher, topics: usize) {
 /// What the sandbox reads for one picture. Up to 120 partitions are drawn.
 #[divan::bench(args = [9, 120, 900])]
 fn frame_with_idle_partitions(bencher: Bencher, idle: u16) {
-    let consumer = "consumer c1 auto.offset.reset=earliest enable.auto.commit=false";
-    let script = format!("{}{consumer}\ntraffic p1 partition=t1-0 rate=20", cluster(3, idle + 1, 0));
+    let script = format!("{}{CONSUMER}\ntraffic p1 partition=t1-0 rate=20", cluster(3, idle + 1, 0));
     let mut live = LiveCluster::start(&Scenario::parse(&script).scenario, None);
     live.seek(Tick(20_250));
     bencher.bench_local(|| (live.frame(), live.samples()));

@@ -12,6 +12,7 @@ use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, Endpoint, PartitionId, Tick
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct FetcherId {
     pub client: Endpoint,
+    /// Or the follower that a consumer reads from.
     pub leader: BrokerId,
     pub thread: u8,
 }
@@ -33,6 +34,8 @@ pub(crate) struct FetchSession {
     /// They precede every omitted partition, so their timers would fire first. With two, a request still has parts.
     pub anchors: [PartitionId; 2],
     pub omitted: RedBlackTreeSetSync<PartitionId>,
+    /// How many of those the broker serves as a follower.
+    pub followed_count: usize,
 }
 
 /// The sessions that omit a partition, or have it as an anchor.

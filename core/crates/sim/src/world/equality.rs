@@ -45,6 +45,7 @@ impl World {
             copies: _,
             fetch_sessions: _,
             due_queue: _,
+            active_partitions: _,
             history: _,
         } = self;
         let nodes = (brokers, controllers, producers, consumers, names, stores, features);

@@ -127,6 +127,7 @@ pub struct World {
     infers_topics: bool,
     fetch_sessions: FetchSessions,
     due_queue: due::QueueCache,
+    active_partitions: features::ActivePartitions,
     history: History,
 }
 
@@ -193,6 +194,7 @@ impl World {
             infers_topics: false,
             fetch_sessions: FetchSessions::default(),
             due_queue: due::QueueCache::default(),
+            active_partitions: features::ActivePartitions::default(),
             history: History::default(),
         }
     }

@@ -25,16 +25,28 @@ fn scripts_keep_their_events() {
 
 #[test]
 fn idle_partitions_add_nothing_to_fetches() {
-    let listed = |idle: usize| {
-        let run = play(&format!(
-            "version 4\ncluster brokers=3 default.replication.factor=3\ntopic busy\ntopic idle partitions={idle}\n\
-             wait 1s\nconsumer c topic=idle enable.auto.commit=false\nproducer p\ntraffic p topic=busy rate=20\nwait 5s"
-        ));
-        let late = run.events().iter().filter(|event| event.tick.0 > 4_000);
-        late.map(
-            |event| if let EventKind::MessageSent { message, .. } = &event.kind { message.parts().count() } else { 0 },
-        )
-        .sum::<usize>()
-    };
-    assert_eq!(listed(300), listed(15));
+    let cases = [
+        ("", "", ""),
+        ("racks=a,b,c replica.selector.class=RackAwareReplicaSelector", "", ""),
+        ("remote.log.storage.system.enable=true", "remote.storage.enable=true", ""),
+        ("", "", "page-cache 1 bytes=2000"),
+        ("", "", "fault watch pass api=Produce nth=all"),
+    ];
+    for (cluster, topic, command) in cases {
+        let listed = |idle: usize| {
+            let run = play(&format!(
+                "version 4\ncluster brokers=3 default.replication.factor=3 {cluster}\ntopic busy\n\
+                 topic idle partitions={idle} {topic}\nwait 1s\n{command}\n\
+                 consumer c topic=idle enable.auto.commit=false client.rack=c\n\
+                 producer p\ntraffic p topic=busy rate=20\nwait 5s"
+            ));
+            let late = run.events().iter().filter(|event| event.tick.0 > 4_000);
+            let parts = late.map(|event| match &event.kind {
+                EventKind::MessageSent { message, .. } => message.parts().count(),
+                _ => 0,
+            });
+            parts.sum::<usize>()
+        };
+        assert_eq!(listed(300), listed(15), "{cluster}{command}");
+    }
 }

@@ -5,6 +5,7 @@ use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset, PartitionId, RecordId
 use crate::state::{Asked, LeaderKnown, StoredBatch};
 use litemap::LiteMap;
 use rpds::RedBlackTreeSetSync;
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 type Partitions = RedBlackTreeSetSync<PartitionId>;
@@ -42,6 +43,18 @@ pub(crate) struct SubscriptionState {
     /// Partitions that are past initializing and have a known leader, by their fetch target. No set is empty.
     /// Those that a fetch session omits are left out.
     by_leader: LiteMap<BrokerId, Partitions>,
+    leases: Leases,
+}
+
+/// A preferred read replica, or `None` if the leader has changed since, and when it expires.
+pub(crate) type Lease = (Option<BrokerId>, Tick);
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct Leases(LiteMap<Option<BrokerId>, RedBlackTreeSetSync<(Tick, PartitionId)>>);
+
+/// A world's hash has them already, from the places.
+impl Hash for Leases {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 /// What the index knows about a partition: its state, and the leader that its requests go to.
@@ -50,8 +63,8 @@ pub(crate) type IndexKey = (FetchState, Option<BrokerId>);
 impl SubscriptionState {
     pub(super) fn new(topic: TopicName) -> Self {
         let none = Partitions::new_sync;
-        let by_leader = LiteMap::new();
-        SubscriptionState { topic, assigned: none(), initializing: none(), positioned: none(), by_leader }
+        let (by_leader, leases) = Default::default();
+        SubscriptionState { topic, assigned: none(), initializing: none(), positioned: none(), by_leader, leases }
     }
 
     pub(crate) fn reindex(&mut self, partition: PartitionId, (_, old_leader): IndexKey, (state, leader): IndexKey) {
@@ -67,6 +80,22 @@ impl SubscriptionState {
             set(self.by_leader.entry(broker).or_insert_with(Partitions::new_sync), leader == Some(broker));
         }
         self.by_leader.retain(|_, partitions| !partitions.is_empty());
+    }
+
+    pub(crate) fn replace_lease(&mut self, partition: PartitionId, old: Option<Lease>, new: Option<Lease>) {
+        let leases = &mut self.leases.0;
+        if let Some((broker, until)) = old {
+            leases.entry(broker).or_default().remove_mut(&(until, partition));
+        }
+        if let Some((broker, until)) = new {
+            leases.entry(broker).or_default().insert_mut((until, partition));
+        }
+        leases.retain(|_, partitions| !partitions.is_empty());
+    }
+
+    /// The first to expire at each replica.
+    pub(crate) fn oldest_leases(&self) -> impl Iterator<Item = Lease> {
+        self.leases.0.iter().filter_map(|(broker, partitions)| Some((*broker, partitions.first()?.0)))
     }
 
     /// For a fetch session, whose anchors keep the set from becoming empty.
@@ -188,6 +217,11 @@ impl Place {
     #[must_use]
     pub fn fetch_target(&self) -> Option<BrokerId> {
         self.read_replica().filter(|_| self.state == FetchState::Fetching).map(|it| it.broker).or(self.leader.leader)
+    }
+
+    pub(crate) fn lease(&self) -> Option<Lease> {
+        let replica = self.preferred.0.filter(|_| self.assigned)?;
+        Some((self.read_replica().map(|it| it.broker), replica.until))
     }
 
     pub(crate) fn state(&self) -> FetchState {

@@ -25,11 +25,14 @@ impl World {
             return;
         }
         let Some(place) = self.partition_mut(partition).places.get_mut(&id) else { return };
-        let (old_key, was_buffered) = (place.index_key(), place.is_buffered());
+        let (old_key, old_lease, was_buffered) = (place.index_key(), place.lease(), place.is_buffered());
         change(place);
-        let (key, is_buffered) = (place.index_key(), place.is_buffered());
+        let (key, lease, is_buffered) = (place.index_key(), place.lease(), place.is_buffered());
         if key != old_key {
             self.at_consumer(id, |consumer| consumer.subscription.reindex(partition, old_key, key));
+        }
+        if lease != old_lease {
+            self.at_consumer(id, |consumer| consumer.subscription.replace_lease(partition, old_lease, lease));
         }
         if is_buffered != was_buffered {
             self.at_consumer(id, |consumer| consumer.fetcher.set_buffered(partition, is_buffered));

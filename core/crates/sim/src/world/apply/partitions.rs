@@ -22,6 +22,7 @@ impl World {
             }
         }
         self.shown.invalidate(id);
+        self.active_partitions.insert(id);
         self.due_queue.invalidate(index);
         self.partitions.at_mut(index)
     }

@@ -202,7 +202,9 @@ impl World {
         }
         #[cfg(test)]
         assert_eq!(soonest.next, self.scan_next_due(default), "the queue disagrees with a scan");
-        soonest.offer_if(self.next_task_at(soonest.next.map_or(Tick(i64::MAX), |(at, ..)| at)), Due::Feature);
+        // Within a tick, the features come last.
+        let horizon = soonest.next.map_or(Tick(i64::MAX), |(at, ..)| at.plus_ms(-1));
+        soonest.offer_if(self.next_task_at(horizon), Due::Feature);
         soonest.next
     }
 
@@ -325,6 +327,7 @@ impl World {
 impl Acting<'_> {
     pub(super) fn next_due(&mut self) -> Option<(Tick, Due, PartitionId)> {
         self.world.due_queue.update(&self.world.partitions, self.world.fetchers());
+        self.world.prune_active_partitions();
         self.world.next_due(self.partition)
     }
 

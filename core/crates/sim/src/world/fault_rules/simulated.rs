@@ -148,6 +148,16 @@ impl World {
         }
     }
 
+    /// Whether a rule has taken one of this client's fetches, or could match one.
+    pub(in crate::world) fn intercepts_fetches_of(&self, client: Endpoint) -> bool {
+        let mut filters = self.faults().rules.iter().filter(|it| !it.is_exhausted()).map(|it| &it.rule.filter);
+        self.faults().interceptions.iter().any(|(id, _)| (id.kind, id.from) == (MessageKind::Fetch, client))
+            || filters.any(|filter| {
+                filter.api.is_none_or(|api| api == ApiKey::Fetch)
+                    && filter.client_id.as_ref().is_none_or(|id| *id == self.client_id(client))
+            })
+    }
+
     fn client_id(&self, client: Endpoint) -> String {
         let Endpoint::Consumer(id) = client else { return self.names.resolve(client) };
         let own = self.consumers.get(&id).and_then(|consumer| consumer.settings.member?.client_id);

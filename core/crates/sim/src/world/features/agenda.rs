@@ -49,7 +49,7 @@ impl Agenda {
 impl World {
     /// It may overlook what is due after `horizon`.
     pub(in crate::world) fn next_task_at(&self, horizon: Tick) -> Option<Tick> {
-        self.features()?;
+        self.features().filter(|_| horizon >= self.tick)?;
         self.next_task(horizon).map(|(at, _)| at)
     }
 

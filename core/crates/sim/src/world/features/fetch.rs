@@ -25,7 +25,7 @@ impl PartitionView<'_> {
     }
 
     /// Whether this broker would have to read the offset from the remote store.
-    pub(super) fn is_remote(self, id: BrokerId, offset: Offset) -> bool {
+    pub(in crate::world) fn is_remote(self, id: BrokerId, offset: Offset) -> bool {
         self.world.tier_config(self.id.topic).is_some()
             && self.broker(id).is_some_and(|it| (it.log.log_start..it.log.local_start()).contains(&offset))
     }
@@ -75,7 +75,8 @@ impl Acting<'_> {
         if world.features().is_none() || matches!(client, Endpoint::Broker(_)) {
             return false;
         }
-        let (mut redirects, mut remote_reads, mut is_at_follower) = (Vec::new(), Vec::new(), false);
+        let (mut redirects, mut remote_reads) = (Vec::new(), Vec::new());
+        let mut is_at_follower = world.omits_follower_reads(request);
         for &(partition, PartitionData { offset, .. }) in fetches {
             let view = world.partition(partition);
             is_at_follower |= world.has_rack_aware_selector() && view.following(broker).is_some();

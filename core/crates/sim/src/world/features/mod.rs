@@ -1,5 +1,6 @@
 //! The handlers of the optional features.
 
+mod active;
 mod agenda;
 mod apply;
 mod commands;
@@ -11,6 +12,7 @@ mod share_group;
 mod share_leader;
 mod tier;
 
+pub(super) use active::ActivePartitions;
 pub(super) use share_leader::Acquired;
 
 use super::broker::read::PartitionData;

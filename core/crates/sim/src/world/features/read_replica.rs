@@ -14,6 +14,21 @@ impl World {
         self.places(id).filter_map(|(partition, place)| Some((partition, place.preferred.0?))).collect()
     }
 
+    fn ended_leases(&self, id: ConsumerIndex) -> Vec<(PartitionId, BrokerId, ReturnCause)> {
+        let Some(consumer) = self.consumers.get(&id) else { return Vec::new() };
+        let cause = |(replica, until)| match replica {
+            None => Some(ReturnCause::NewLeader),
+            Some(broker) if consumer.fetcher.in_flight.contains_key(&broker) => None,
+            Some(_) if self.tick > until => Some(ReturnCause::Expired),
+            Some(broker) => (!self.can_connect(broker)).then_some(ReturnCause::Unreachable),
+        };
+        if consumer.subscription.oldest_leases().all(|lease| cause(lease).is_none()) {
+            return Vec::new();
+        }
+        let places = self.places(id);
+        places.filter_map(|(partition, it)| Some((partition, it.preferred.0?.broker, cause(it.lease()?)?))).collect()
+    }
+
     /// A lease is only checked before a fetch, so no timer would stop idle time from being skipped past its end.
     pub(in crate::world) fn next_lease_end(&self) -> Option<Tick> {
         let leases = self.consumers.keys().flat_map(|id| self.read_replicas(*id));
@@ -37,17 +52,9 @@ impl Acting<'_> {
             return self.connected_leader(id.into());
         }
         let mut backs_off = false;
-        for (partition, replica) in self.world.read_replicas(id) {
-            let consumer = self.world.partition(partition).consumer(id)?;
-            let why = match consumer.read_replica() {
-                None => ReturnCause::NewLeader,
-                Some(_) if consumer.node.fetcher.in_flight.contains_key(&replica.broker) => continue,
-                Some(_) if self.world.tick > replica.until => ReturnCause::Expired,
-                Some(_) if !self.world.can_connect(replica.broker) => ReturnCause::Unreachable,
-                Some(_) => continue,
-            };
-            backs_off |= why == ReturnCause::Unreachable && consumer.node.settings.polls == Polls::InALoop;
-            self.return_to_leader(id, partition, replica.broker, why);
+        for (partition, replica, why) in self.world.ended_leases(id) {
+            backs_off |= why == ReturnCause::Unreachable && self.world.consumers[&id].settings.polls == Polls::InALoop;
+            self.return_to_leader(id, partition, replica, why);
         }
         match self.view().place(id).filter(|place| !place.leader.stale && place.fetch_target() != place.leader.leader) {
             _ if backs_off => None,

@@ -39,12 +39,15 @@ impl World {
         Arc::new(ShareMessage { broker, sent: self.tick, due, body })
     }
 
-    /// Each assigned partition whose leader has the consumer's fetch, with that leader and the fetch's arrival.
+    /// Each active partition whose leader has the consumer's fetch, with that leader and the fetch's arrival.
     fn waiting_fetches(&self, consumer: &ShareConsumer) -> impl Iterator<Item = (PartitionId, BrokerId, Tick)> {
         let client = consumer.member.client;
         let since = consumer.fetching_since.filter(|_| consumer.buffer.is_empty());
         let member = since.and_then(|_| self.feature_state().member(&consumer.group, &consumer.member));
-        member.into_iter().flat_map(|member| &member.assignment).filter_map(move |&partition| {
+        let assigned = member.into_iter().flat_map(|member| {
+            self.active_partitions().into_owned().into_iter().filter(|id| member.assignment.binary_search(id).is_ok())
+        });
+        assigned.filter_map(move |partition| {
             let (broker, _) = self.partition(partition).share_leader()?;
             let is_busy = consumer.in_flight.iter().any(|message| match message.body {
                 ShareBody::Records(_) => true,

@@ -10,11 +10,19 @@ use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, Tick, TopicName
 use crate::rules::regular_check::next_check;
 use crate::rules::share_assignment::share_assignment;
 use crate::state::Process;
-use crate::world::{Acting, World};
+use crate::world::{Acting, PartitionView, World};
 
 impl FeatureState {
     pub(in crate::world) fn member(&self, group: &str, id: &MemberId) -> Option<&ShareMember> {
         self.share_groups.get(group)?.members.iter().find(|member| member.id.id == id.id)
+    }
+}
+
+impl PartitionView<'_> {
+    /// Whether it was created or deleted after the group's targets were computed.
+    pub(super) fn has_resized_topic_of(self, group: &ShareGroup) -> bool {
+        let mut sizes = group.topic_sizes.iter().filter(|(topic, _)| *topic == self.id.topic);
+        sizes.any(|(_, size)| self.is_deleted() == (usize::from(self.id.index) < *size))
     }
 }
 
@@ -61,9 +69,10 @@ impl World {
         let (state, now) = (self.feature_state(), Some(self.tick));
         for (name, group) in &state.share_groups {
             let Some(coordinator) = self.share_coordinator(name) else { continue };
+            let is_resized = self.active_partitions().iter().any(|id| self.partition(*id).has_resized_topic_of(group));
             let is_outdated = |&(topic, size): &(TopicName, usize)| {
-                self.live_partitions(topic).count() != size
-                    || size > 0 && !group.partitions.contains(&PartitionId { topic, index: 0 })
+                is_resized && self.live_partitions(topic).count() != size
+                    || size > 0 && group.partitions.binary_search(&PartitionId { topic, index: 0 }).is_err()
             };
             agenda.offer(now.filter(|_| group.topic_sizes.iter().any(is_outdated)), || Task::Rebalance(name.clone()));
             let is_heard = |it: &ShareConsumer| {

@@ -5,7 +5,7 @@ use crate::client::{ApiResult, Errors};
 use crate::command::OffsetReset;
 use crate::features::{
     AcknowledgeType, Delivery, FetchSize, GroupName, Note, RecordChange, SessionKey, SessionNote, ShareCause,
-    ShareEvent, SharePartition, ShareSession, TierEvent,
+    ShareEvent, ShareGroup, SharePartition, ShareProgress, ShareSession, TierEvent,
 };
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, Offset, PartitionId, Tick};
 use crate::rules::list_offsets::Asked;
@@ -36,6 +36,27 @@ impl<'a> PartitionView<'a> {
     fn loaded(self, group: &str) -> Option<(BrokerId, &'a SharePartition)> {
         let progress = self.world.share_progress(group, self.id)?;
         Some((progress.leader?.0, &progress.window))
+    }
+
+    /// Whether its leader has changed, or has no session of the group left.
+    fn must_unload(self, group: &str, progress: &ShareProgress) -> bool {
+        let mut sessions = self.world.feature_state().share_sessions.keys();
+        progress.leader.is_some_and(|(broker, _)| {
+            progress.leader != self.share_leader() || !sessions.any(|key| key.broker == broker && *key.group == *group)
+        })
+    }
+
+    /// Whether the group has nothing to load, deliver, expire or unload here, and no session to open.
+    pub(super) fn is_drained_by(self, name: &GroupName, group: &ShareGroup) -> bool {
+        let mut readers = group.members.iter().filter(|member| member.assignment.binary_search(&self.id).is_ok());
+        let Some((broker, window)) = self.loaded(name) else { return readers.next().is_none() };
+        let mut sessions = readers.map(|it| SessionKey { broker, group: name.clone(), member: it.id.clone() });
+        window.next_expiry().is_none()
+            && self
+                .broker(broker)
+                .is_some_and(|it| window.next_fetch_offset() >= it.high_watermark.max(it.log.log_start))
+            && self.world.share_progress(name, self.id).is_some_and(|progress| !self.must_unload(name, progress))
+            && sessions.all(|key| self.world.feature_state().share_sessions.contains_key(&key))
     }
 
     /// The persisted state, or else a new one. `None` while the leader can't tell where that starts.
@@ -97,15 +118,18 @@ impl World {
         self.is_down(key.broker.into()) || !is_connected && self.can_reach(key.member.client, key.broker.into())
     }
 
+    /// By group, and then by partition.
+    fn active_shares(&self) -> impl Iterator<Item = (&GroupName, PartitionId, &ShareProgress)> {
+        self.feature_state().share_groups.keys().flat_map(move |group| {
+            let partitions = self.active_partitions().into_owned().into_iter();
+            partitions.filter_map(move |id| Some((group, id, self.share_progress(group, id)?)))
+        })
+    }
+
     pub(super) fn share_cleanup(&self) -> Option<Task> {
         let state = self.feature_state();
-        let unloaded = state.share_partitions.iter().find(|((group, partition), progress)| {
-            progress.leader.is_some_and(|(broker, _)| {
-                progress.leader != self.partition(*partition).share_leader()
-                    || !state.share_sessions.keys().any(|key| key.broker == broker && key.group == *group)
-            })
-        });
-        unloaded.map(|((group, partition), _)| Task::Unload(group.clone(), *partition)).or_else(|| {
+        let unloaded = self.active_shares().find(|(group, id, it)| self.partition(*id).must_unload(group, it));
+        unloaded.map(|(group, partition, _)| Task::Unload(group.clone(), partition)).or_else(|| {
             let ended = state.share_sessions.iter().find(|(key, session)| self.has_session_ended(key, session));
             ended.map(|(key, _)| Task::CloseSession(key.clone()))
         })
@@ -113,9 +137,9 @@ impl World {
 
     pub(super) fn plan_share_leaders(&self, agenda: &mut Agenda) {
         let is_up = |broker: BrokerId| self.process(broker.into()) == Process::Up;
-        for ((group, partition), progress) in &self.feature_state().share_partitions {
+        for (group, partition, progress) in self.active_shares() {
             let at = progress.window.next_expiry().filter(|_| progress.leader.is_some_and(|(id, _)| is_up(id)));
-            agenda.offer(at, || Task::ExpireLocks(group.clone(), *partition));
+            agenda.offer(at, || Task::ExpireLocks(group.clone(), partition));
         }
         for (key, session) in &self.feature_state().share_sessions {
             let Some(fetch) = session.waiting.as_ref().filter(|_| is_up(key.broker)) else { continue };

@@ -9,7 +9,7 @@ use crate::ids::{BrokerId, Endpoint, MessageId, Offset, Tick};
 use crate::rules::regular_check::next_check;
 use crate::rules::retention::{Retention, SegmentFacts, Verdict, judge_segment, segments_to_delete};
 use crate::rules::tiering::{LocalCleanup, local_cleanup, segment_to_copy};
-use crate::state::Process;
+use crate::state::{Broker, Process};
 use crate::world::{Acting, BrokerView, FETCH_BACKOFF_MS, PartitionView, World};
 
 /// Segments, oldest first, and the limits that apply to them.
@@ -101,14 +101,20 @@ impl<'a> PartitionView<'a> {
         self.remote_segments().filter(move |segment| is_up && segment.end <= leader.log.log_start)
     }
 
+    /// Whether it has a task that doesn't wait for one of its brokers' periodic checks.
+    pub(super) fn has_unscheduled_tier_task(self) -> bool {
+        self.world.tier_config(self.id.topic).is_some()
+            && (self.world.remote_log(self.id).is_some_and(|log| log.copying.is_some())
+                || self.leader().is_some_and(|(leader, _)| self.missed_log_start(leader).is_some()))
+    }
+
     fn plan_leader_tasks(self, agenda: &mut Agenda) {
         let (world, now, remote) = (self.world, agenda.now, self.world.remote_log(self.id));
         let copying = remote.and_then(|log| log.copying);
         agenda.offer(copying.map(|copy| copy.until), || Task::Copy(self.id));
         let Some(leader) = self.working_leader() else { return };
         agenda.offer(self.missed_log_start(leader).map(|_| now), || Task::ExpireRemote(self.id));
-        let interval_ms = world.broker_features().task_interval_ms.into();
-        let next_run = |from: Tick| next_check(leader.node.duties.up_since, interval_ms, from);
+        let next_run = |from: Tick| world.next_tier_check(leader.node, from);
         if next_run(now) > agenda.horizon {
             return;
         }
@@ -122,9 +128,20 @@ impl<'a> PartitionView<'a> {
 }
 
 impl World {
+    fn next_tier_check(&self, broker: &Broker, from: Tick) -> Tick {
+        next_check(broker.duties.up_since, self.broker_features().task_interval_ms.into(), from)
+    }
+
     pub(super) fn plan_tiering(&self, agenda: &mut Agenda) {
-        let topics = self.feature_state().tiered_topics.keys().filter(|_| self.runs_by_itself());
-        for view in topics.flat_map(|topic| self.partitions_of(*topic)).map(|id| self.partition(id)) {
+        let topics = &self.feature_state().tiered_topics;
+        if topics.is_empty() || !self.runs_by_itself() {
+            return;
+        }
+        let is_check_due = self.brokers.values().any(|broker| {
+            self.next_tier_check(broker, self.tick).min(self.next_retention_check(broker, self.tick)) <= agenda.horizon
+        });
+        let candidates = if is_check_due { self.partitions().into() } else { self.active_partitions() };
+        for view in candidates.iter().filter(|id| topics.contains_key(&id.topic)).map(|id| self.partition(*id)) {
             view.plan_leader_tasks(agenda);
             for node in self.brokers.values().filter(|it| it.process == Process::Up) {
                 if self.next_retention_check(node, self.tick) <= agenda.horizon

@@ -61,12 +61,18 @@ impl PartitionView<'_> {
         leader: BrokerId,
         wants: Wants,
     ) -> Option<bool> {
-        let consumer = self.consumer(id)?;
+        let (consumer, fetch) = (self.consumer(id)?, PartitionData::of_delayed(wants)?);
+        // A fetch that waits for the remote store may have records, errors or redirects in its other partitions.
+        let read = self.read(leader, request.from, &self.world.fetch_params(request), fetch);
         Some(
             consumer.node.fetcher.find(request).is_some()
                 && consumer.accepts_fetch_from(leader)
                 && consumer.index_key().1 == Some(leader)
                 && !consumer.is_buffered()
+                && read.result.is_ok_and(|fetched| fetched.batches.is_empty())
+                && self.check_topic_id(request).is_ok()
+                && self.world.remark(request, self.id).is_none()
+                && !self.is_remote(leader, fetch.offset)
                 && PartitionData::of(&self.world.consumer_fetch_body(consumer.place))?.delayed() == wants,
         )
     }

@@ -1,6 +1,7 @@
 //! Omits idle partitions from fetches, and restores each one before anything changes it.
 
 mod consumer;
+mod delayed;
 mod follower;
 
 use std::borrow::Cow;
@@ -8,6 +9,7 @@ use std::sync::Arc;
 
 use crate::command::Command;
 use crate::event::{ClusterEvent, EventKind, RoutineEvent};
+use crate::features::{CacheEvent, FeatureEvent, Note};
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId};
 use crate::state::fetch_session::{FetchSession, FetcherId};
 use crate::state::{Body, Fetched, MetadataRecord, Part, Waiting, Wants};
@@ -44,9 +46,7 @@ impl World {
             EventKind::Routine(RoutineEvent::FetchParked { request, partitions, .. }) => {
                 _ = self.on_fetch_parked(*request, partitions)
             }
-            EventKind::Routine(RoutineEvent::Feature(_)) => {
-                self.close_sessions(&|world, fetcher| !world.allows_session(fetcher))
-            }
+            EventKind::Routine(RoutineEvent::Feature(event)) => self.on_feature_event(event),
             _ => {}
         }
         self.fetch_sessions.is_routine = false;
@@ -80,7 +80,7 @@ impl World {
     pub(super) fn close_sessions(&mut self, is_affected: &dyn Fn(&World, FetcherId) -> bool) {
         let was_routine = std::mem::replace(&mut self.fetch_sessions.is_routine, true);
         for fetcher in Vec::from_iter(self.fetch_sessions.open.keys().copied().filter(|id| is_affected(self, *id))) {
-            let FetchSession { anchors, omitted } = self.fetch_sessions.open[&fetcher].clone();
+            let FetchSession { anchors, omitted, .. } = self.fetch_sessions.open[&fetcher].clone();
             for id in &omitted {
                 self.restore(*id, fetcher);
             }
@@ -98,16 +98,13 @@ impl World {
         Some(FetcherId { client: request.from, leader, thread })
     }
 
-    /// A restored partition can't join a response that waits for the disk, the remote store or a follower. Fault rules
-    /// have to see every partition of a request.
+    /// A fault rule acts on every partition of a request that it matches.
     fn allows_session(&self, fetcher: FetcherId) -> bool {
-        let has_tiers = || self.features().is_some_and(|features| !features.tiered_topics.is_empty());
-        self.page_cache(fetcher.leader).is_none()
-            && match fetcher.client {
-                Endpoint::Broker(_) => true,
-                Endpoint::Consumer(_) => self.faults().is_idle() && !self.has_rack_aware_selector() && !has_tiers(),
-                Endpoint::Producer(_) | Endpoint::Controller(_) => false,
-            }
+        match fetcher.client {
+            Endpoint::Broker(_) => true,
+            Endpoint::Consumer(_) => !self.intercepts_fetches_of(fetcher.client),
+            Endpoint::Producer(_) | Endpoint::Controller(_) => false,
+        }
     }
 
     fn end_handling(&mut self, client: Endpoint) {
@@ -128,7 +125,8 @@ impl World {
             (Some(session), _) => session.anchors,
             (None, &[first, second, _, _, ..]) => {
                 let anchors = [first, second];
-                self.fetch_sessions.open.insert(fetcher, FetchSession { anchors, omitted: Default::default() });
+                let session = FetchSession { anchors, omitted: Default::default(), followed_count: 0 };
+                self.fetch_sessions.open.insert(fetcher, session);
                 anchors.into_iter().for_each(|id| self.partition_mut(id).sessions.join(fetcher.client, false));
                 anchors
             }
@@ -137,9 +135,11 @@ impl World {
         idle.retain(|id| *id > anchors[1]);
         for &id in &idle {
             self.partition_mut(id).sessions.join(fetcher.client, true);
-            self.fetch_sessions.open.get_mut(&fetcher)?.omitted.insert_mut(id);
+            self.fetch_sessions.open[&fetcher].omitted.insert_mut(id);
+            self.fetch_sessions.open[&fetcher].followed_count += usize::from(self.leads(fetcher.leader, id).is_none());
             self.at_leader(id, fetcher.leader, |leading| leading.waiting.retain(|waiting| waiting.request != request));
         }
+        self.omit_from_delayed_fetch(&idle, request);
         match fetcher.client {
             Endpoint::Broker(follower) => self.omit_at_follower(&idle, follower),
             Endpoint::Consumer(consumer) if !idle.is_empty() => self.omit_at_consumer(&idle, consumer, fetcher.leader),
@@ -157,9 +157,12 @@ impl World {
             Endpoint::Producer(_) | Endpoint::Controller(_) => None,
         };
         self.fetch_sessions.open[&fetcher].omitted.remove_mut(&id);
+        self.fetch_sessions.open[&fetcher].followed_count -= usize::from(self.leads(fetcher.leader, id).is_none());
         self.partition_mut(id).sessions.leave(fetcher.client);
         if let Some((request, body)) = in_flight {
             self.restore_at_leader(id, anchor, request, &body);
+            self.restore_in_delayed_fetch(id, request, &body);
+            self.restore_in_held_response(id, request, fetcher.leader);
             self.restore_in_transit(id, request, body);
         }
     }
@@ -182,16 +185,19 @@ impl World {
         Some(())
     }
 
+    fn empty_result(&self, broker: BrokerId, id: PartitionId) -> Option<Fetched> {
+        let replica = self.replica(broker, id)?;
+        let (high_watermark, log_start) = (replica.high_watermark, replica.log.log_start);
+        Some(Fetched { batches: Vec::new(), high_watermark, log_start, diverging: None, aborted: Vec::new() })
+    }
+
     /// Adds a partition to the request or to its response, if either is on its way.
     fn restore_in_transit(&mut self, id: PartitionId, request: MessageId, request_body: Body) -> Option<()> {
         let Endpoint::Broker(leader) = request.to else { return None };
-        let replica = self.replica(leader, id)?;
-        let (high_watermark, log_start) = (replica.high_watermark, replica.log.log_start);
+        let answer = Ok(self.empty_result(leader, id)?);
         let mut in_transit = self.network.on_the_way.iter_mut();
         let (sent, travel) =
             in_transit.find(|(sent, travel)| travel.message.body.request().unwrap_or(**sent) == request)?;
-        let answer =
-            Ok(Fetched { batches: Vec::new(), high_watermark, log_start, diverging: None, aborted: Vec::new() });
         let body = if *sent == request { request_body } else { Body::FetchResponse { request, answer } };
         let Body::Parts(parts) = &mut Arc::make_mut(&mut travel.message).body else { return None };
         parts.insert(parts.partition_point(|part| part.partition < id), Part { partition: id, body });
@@ -230,7 +236,7 @@ impl PartitionView<'_> {
         // The released fields of a broker show the first partition, and events about no partition happen in it.
         self.id != PartitionId::FIRST
             && self.state.sessions.changed_at.plus_ms(IDLE_MS) <= self.world.tick
-            && self.leading(fetcher.leader).is_some_and(|(_, leading)| !leading.waiting.iter().any(is_other_fetch))
+            && self.leading(fetcher.leader).is_none_or(|(_, leading)| !leading.waiting.iter().any(is_other_fetch))
             && match fetcher.client {
                 Endpoint::Broker(follower) => self.is_idle_at_follower(request, follower) == Some(true),
                 Endpoint::Consumer(id) => self.is_idle_at_consumer(request, id, fetcher.leader, wants) == Some(true),
@@ -239,15 +245,20 @@ impl PartitionView<'_> {
     }
 }
 
-/// Whether it only moves a fetch or a commit along, which leaves every fetch's result as it was.
+/// Whether it only moves a fetch, a flush or a commit along, which leaves every fetch's result as it was.
 fn is_routine(event: &EventKind) -> bool {
     use MessageKind::{Fetch, FetchResponse, OffsetCommit, OffsetCommitResponse};
     match event {
         EventKind::MessageSent { message, .. } | EventKind::MessageDelivered { message } => {
             matches!(message.id.kind, Fetch | FetchResponse | OffsetCommit | OffsetCommitResponse)
         }
-        EventKind::Routine(event) => !matches!(event, RoutineEvent::Feature(_)),
-        EventKind::OffsetCommitted { .. }
+        EventKind::Routine(RoutineEvent::Feature(event)) => matches!(
+            **event,
+            FeatureEvent::Noted(Note::Fetch(..)) | FeatureEvent::Cache(_, CacheEvent::ResponseHeld { .. })
+        ),
+        EventKind::Routine(_)
+        | EventKind::Flushed { .. }
+        | EventKind::OffsetCommitted { .. }
         | EventKind::CommitConfirmed { .. }
         | EventKind::Cluster(ClusterEvent::GroupOffsetCommitted { .. }) => true,
         _ => false,

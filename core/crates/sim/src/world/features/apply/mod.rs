@@ -33,7 +33,7 @@ impl FeatureState {
 }
 
 impl World {
-    fn features_mut(&mut self) -> &mut FeatureState {
+    pub(in crate::world) fn features_mut(&mut self) -> &mut FeatureState {
         Arc::make_mut(self.features.0.get_or_insert_default())
     }
 
@@ -62,6 +62,7 @@ impl World {
         if self.features().is_none() {
             return;
         }
+        self.active_partitions.observe(partition, kind);
         match *kind {
             EventKind::Routine(RoutineEvent::Postponed(ref skip)) => {
                 let state = self.features_mut();
