@@ -91,6 +91,32 @@ fn alerts_are_drawn_from_an_empty_canvas_and_pass() {
     assert!(by_text > 0 && by_text < by_push && passed < total(&flow, checked) / 2, "{passed} {by_text} {by_push}");
 }
 
+#[test]
+fn records_without_a_key_give_no_results() {
+    let changed = |title, changes: &str| {
+        let system = worked(title);
+        system.with_topology(system.topology.with(&changes.replace(';', "\n"), &system.context).expect(changes))
+    };
+    let load = |system: &System| busiest(system, NodeId::Worker(1));
+    let keyless = changed("Click counts", "[source pages];key=none");
+    assert_eq!(load(&keyless), 0);
+    assert_eq!(live(&keyless, 5_000).caption, "The records have no key, so counter skips them all.");
+    assert!(keyless.figures().iter().any(|it| it.normal.says == "empty: no record has a key"));
+    let (_, late) = own_verdicts(&keyless).into_iter().find(|(it, _)| it.id.starts_with("counts-late")).unwrap();
+    assert!(!late.is_kept() && late.says.starts_with("Records without a key"), "{late:?}");
+
+    let updates = "[processor counter];emit=updates";
+    let mixed = format!("{updates};[source app];key=none;[topic clicks];from=source pages;from=source app");
+    assert_eq!(peak(&changed("Click counts", &mixed), NodeId::Topic(1)), 50_000);
+    assert!(load(&changed("Click counts", "[source pages];key=none;[processor counter];new-key=ad")) > 0);
+    assert_eq!(load(&changed("Alerts with a lookup", "[source bank];key=none")), 0);
+}
+
+#[test]
+fn the_small_model_says_that_it_shortens_windows() {
+    assert!(live(&worked("Click counts"), 5_000).caption.ends_with("a window lasts 9 s."));
+}
+
 /// `operators.txt` is for proof-reading.
 #[test]
 fn each_worked_design_passes_and_breaks_as_it_says() {

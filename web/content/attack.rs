@@ -16,7 +16,7 @@ pub(super) const CANCEL: &str = "Cancel";
 pub(super) const CHECKING: &str = "Trying changes\u{2026}";
 pub(super) const NO_HINT: &str = "The lab found no single change that helps.";
 pub(super) const RELAUNCH: &str = "If you need the change, go back to before launch and make it there.";
-pub(super) const NEWLY_BROKEN: &str = "This held in the last attack.";
+pub(super) const NEWLY_BROKEN: &str = "This held before your changes.";
 pub(super) const SHOW_MODEL_ANSWER: &str = "Compare with a model answer";
 pub(super) const FINISH_COURSE: &str = "Finish the course";
 

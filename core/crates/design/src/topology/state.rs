@@ -27,6 +27,7 @@ impl System {
         let (System { topology, context, .. }, node) = (self, NodeId::Worker(worker));
         let input = topology.input(node).filter(|_| topology.is_aggregate(node))?.topic()?;
         let (read, group) = (self.hop(input)?, &topology.workers[worker].group);
+        let Stream { rate: average, peak, .. } = self.keyed_input(node)?;
         let size = |suffix: &str, cleanup, retention_ms, record_bytes: u64| {
             let name = format!("{:.230}-{suffix}", group.name);
             let topic = Topic { name, cleanup, retention_ms, assignment: Vec::new(), ..read.design.topic.clone() };
@@ -37,7 +38,7 @@ impl System {
             (workload.producers, workload.other_groups, workload.librdkafka) = (group.consumers.into(), 0, false);
             workload.record_bytes = record_bytes.try_into().unwrap_or(u32::MAX);
             let Hop { design, workload, placement, shares, .. } = Hop::reusing(design, workload, known);
-            Hop { design, workload, placement, shares, ..read.clone() }
+            Hop { design, workload, placement, shares, average, peak, ..read.clone() }
         };
         let repartition = topology.repartitions(node).then(|| {
             let mut hop =
@@ -103,6 +104,10 @@ impl System {
         let (topic, entry_bytes) = (&log.design.topic.name, u64::from(log.workload.record_bytes));
         let name = format!("State of {}", self.name(node));
         let figure = |normal, how| Some(Figure { name, normal, degraded: None, how, basis: Basis::RuleOfThumb });
+        if topology.is_aggregate(node) && self.skips_every_record(node) {
+            let how = "Records without a key aren't counted. Give them one at their source, or set a new key here.";
+            return figure(Reading::bad("empty: no record has a key"), how.to_owned());
+        }
         let values =
             if topology.is_lookup(node) { log.key().and_then(|it| it.values) } else { self.counted_values(worker) };
         let entries = topology.windows(node, context).map_or(values, |it| Some(open_entries(it, values, log.peak)));
@@ -115,7 +120,7 @@ impl System {
             (bytes(entries.saturating_mul(entry_bytes)), time(scaled(restored, 1_000, RESTORE_BYTES_PER_SECOND)));
         let how = format!(
             "{} entries of {} are on its consumers' disks. A consumer that starts without them reads up to {} of \
-             {topic}, at {}/s, while its partitions wait.",
+             {topic}, at {}/s, while its partitions wait. That includes old entries that haven't been cleaned up yet.",
             counted(entries),
             bytes(entry_bytes),
             bytes(restored),

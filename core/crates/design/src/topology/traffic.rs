@@ -48,7 +48,7 @@ impl GroupLoad {
 
     /// The part of its input that it handles, in millionths, at this share of the peak.
     fn handled(&self, (times, per): (Rate, Rate)) -> u64 {
-        let loads = || self.members.iter().map(|load| load.scaled(times.0, per.0));
+        let loads = || self.members.iter().map(|load| load.scaled(times.0, per.0.max(1)));
         loads().map(|load| load.min(self.speed)).sum::<Rate>().share_of(loads().sum()).min(MILLION)
     }
 }
@@ -57,6 +57,11 @@ impl Stream {
     fn share(self, times: u64, per: u64) -> Stream {
         let [rate, peak] = [self.rate, self.peak].map(|it| it.scaled(times, per));
         Stream { rate, peak, ..self }
+    }
+
+    /// A count and a lookup both skip records that have no key.
+    fn keyed(self) -> Stream {
+        if self.key.is_some() { self } else { self.share(0, 1) }
     }
 
     /// The sum, without a key.
@@ -73,10 +78,24 @@ impl Stream {
 fn looked_up(inputs: &[&Vec<Stream>]) -> Vec<Stream> {
     let [records, table] = inputs else { return Vec::new() };
     let row_bytes = Stream::total(table).record_bytes;
-    records.iter().map(|it| Stream { record_bytes: it.record_bytes + row_bytes, ..it.clone() }).collect()
+    records.iter().map(|it| Stream { record_bytes: it.record_bytes + row_bytes, ..it.clone().keyed() }).collect()
 }
 
 impl System {
+    /// The part of its input that an aggregate or a lookup has a key for.
+    pub(super) fn keyed_input(&self, node: NodeId) -> Option<Stream> {
+        let streams = self.streams.get(&self.topology.input(node)?.topic()?)?.iter().cloned();
+        let has_new_key = self.topology.is_aggregate(node) && self.topology.producer_of(node).key.is_some();
+        Some(Stream::total(&Vec::from_iter(streams.map(|it| if has_new_key { it } else { it.keyed() }))))
+    }
+
+    /// Whether it is an aggregate or a lookup that gets records, but none with a key.
+    pub(super) fn skips_every_record(&self, node: NodeId) -> bool {
+        let input = self.topology.input(node).and_then(|topic| self.hop(topic.topic()?));
+        (self.topology.is_aggregate(node) || self.topology.is_lookup(node))
+            && input.zip(self.keyed_input(node)).is_some_and(|(all, keyed)| all.peak.0 > 0 && keyed.peak.0 == 0)
+    }
+
     /// One for each key. Every topic before this one must have been sized.
     pub(super) fn streams_into(&self, topic: usize) -> Vec<Stream> {
         let mut all: Vec<_> =
@@ -117,7 +136,9 @@ impl System {
             ..stream
         };
         let results = match topology.operation(edge.from) {
-            Some(Operation::Count | Operation::Sum) => return vec![self.aggregated(index, &pass_on(total.clone()))],
+            Some(Operation::Count | Operation::Sum) => {
+                return Vec::from_iter(self.keyed_input(edge.from).map(|it| self.aggregated(index, &pass_on(it))));
+            }
             Some(Operation::Join) => Vec::from_iter(self.joined(&inputs)),
             Some(Operation::Lookup) => looked_up(&inputs),
             _ => read,

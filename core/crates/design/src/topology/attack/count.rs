@@ -86,6 +86,13 @@ impl Plan<'_> {
     /// Whether this aggregate counts a record that is this late. The routes end at its output.
     pub(super) fn lateness(&self, count: NodeId, routes: &[Vec<NodeId>], late_ms: u32) -> Vec<Task> {
         let (system, topology, name) = (self.system, &self.system.topology, self.system.name(count));
+        let input = topology.input(count).and_then(|topic| system.hop(topic.topic()?));
+        if input.zip(system.keyed_input(count)).is_some_and(|(all, keyed)| keyed.peak < all.peak) {
+            let (node, setting) = key_setting(count);
+            let says = format!("Records without a key reach {name}, which skips them whether or not they are late.");
+            let skipped = system.broken(Failure::WrongKey, (node, Some(setting)), says);
+            return vec![skipped.pinned(count, "records without a key aren't counted").into()];
+        }
         let Some(windows) = topology.windows(count, &system.context) else {
             let says = format!("Without windows, {name} counts a record however late it is.");
             return vec![Finding::new(capacity::calculated(&says)).into()];

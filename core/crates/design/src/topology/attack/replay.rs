@@ -150,7 +150,10 @@ impl Replay {
         let (scenario, topology, mut cast) = (run.scenario(), run.topology, run.trace.cast);
         cast.shows_commits = cast.ordered_by.is_none() && !matches!(trial.fault, Fault::Join(..) | Fault::Count(..));
         let extra = if cast.shows_commits { Subject::Commits } else { Subject::Records };
-        let scale = "Scaled down: one route, on one broker, with a few records.";
+        let scale = match trial.route.iter().any(|node| system.topology.windows(*node, &system.context).is_some()) {
+            true => "Scaled down: a few records on one broker. Results are sent at once, not when a window closes.",
+            false => "Scaled down: one route, on one broker, with a few records.",
+        };
         let (mut replay, trace) = Replay::record(scenario, cast, &[Subject::Records, extra], scale)?;
         let sent = trial.expected(&topology, &trace.sent);
         let rows = replay.keyframes.last_mut()?.flow.node_mut(end)?.lanes.iter().flat_map(|it| &it.records);

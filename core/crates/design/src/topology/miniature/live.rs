@@ -5,12 +5,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::operators::WINDOW_MS;
 use super::setup::GENERATED_KEYS;
 use super::{BAD, Chip, Flow, Miniature, Options, Record, Transfer};
 use crate::application::HandlerSettings;
 use crate::command::{Command, Keys, MAX_BROKERS, Rate, RecordTemplate, Values};
 use crate::design::Key;
-use crate::design::units::{MILLION, scaled};
+use crate::design::units::{MILLION, scaled, time};
 use crate::rules::partition_for_key::partition_for_key;
 use crate::scenario::Scenario;
 use crate::topology::{Edge, NodeId, Parameter, System, Topology};
@@ -232,10 +233,11 @@ impl LiveModel {
     }
 
     fn caption(&self) -> String {
+        let topology = &self.system.topology;
         let workers = self.flow.nodes.iter().filter(|it| it.node.worker().is_some());
         let worst =
             workers.map(|it| (it.is_down, it.lanes.iter().map(|lane| lane.total).sum::<usize>(), it.node)).max();
-        let mut joins = self.flow.nodes.iter().filter(|it| !self.system.topology.is_lookup(it.node));
+        let mut joins = self.flow.nodes.iter().filter(|it| !topology.is_lookup(it.node));
         match (self.system.gap(), worst) {
             (Some(gap), _) => gap.says,
             (_, Some((true, _, node))) => {
@@ -246,6 +248,12 @@ impl LiveModel {
             }
             _ if let Some(join) = joins.find(|it| it.unmatched.iter().any(|lane| lane.total > 2)) => {
                 format!("Records are waiting for their partners in {}.", self.system.name(join.node))
+            }
+            _ if let Some(node) = topology.node_ids().find(|it| self.system.skips_every_record(*it)) => {
+                format!("The records have no key, so {} skips them all.", self.system.name(node))
+            }
+            _ if topology.node_ids().any(|it| topology.windows(it, &self.system.context).is_some()) => {
+                format!("The records are flowing. In this small model, a window lasts {}.", time(WINDOW_MS))
             }
             _ => "The records are flowing.".to_owned(),
         }

@@ -10,7 +10,7 @@ use crate::topology::{Context, Edge, NodeId, Parameter, Topology};
 /// A filter passes at least this share of a run's few records, so that some can be seen.
 const PASS_PERCENT_MIN: u64 = 25;
 /// The length of a window in slow motion.
-const WINDOW_MS: u64 = 9_000;
+pub(super) const WINDOW_MS: u64 = 9_000;
 
 impl Topology {
     /// The share of a worker's records that take this connection in a run.

@@ -117,12 +117,13 @@ impl Trace {
         let field = |index| value?.split(',').nth(index);
         let has_fields = value.is_some_and(|it| it.starts_with('#'));
         let mark = value.map_or(Mark::Tombstone, |it| if it.ends_with(BAD) { Mark::Bad } else { Mark::Plain });
-        let subject = self.cast.ordered_by.and_then(field).or(key.as_deref());
+        // A result has its window after its key.
+        let plain_key = key.as_deref().and_then(|key| key.split('@').next());
+        let subject = self.cast.ordered_by.and_then(field).or(plain_key);
         let words = subject.into_iter().chain(value.filter(|_| !has_fields && key.is_some()));
         let label = words.fold(format!("#{number}"), |label, word| label + " " + word);
-        let colour = key.as_ref().map(|key| {
-            // A result has its window after its key.
-            let key = &key.split('@').next().unwrap_or_default().to_owned();
+        let colour = plain_key.map(|key| {
+            let key = &key.to_owned();
             let seen = self.values.entry(key.rsplit_once('-').map_or("", |(name, _)| name).to_owned()).or_default();
             seen.extend((!seen.contains(key)).then(|| key.clone()));
             seen.iter().take_while(|it| *it != key).count()
