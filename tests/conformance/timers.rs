@@ -38,6 +38,7 @@ const TIMES: &[(&str, i64, Origin)] = &[
     ("world/API_TIMEOUT_MS", 60_000, Setting("consumer/default.api.timeout.ms", 1)),
     ("world/CLOSE_TIMEOUT_MS", 30_000, Class("ConsumerUtils")),
     ("world/IDLE_MS", 1_000, Lab),
+    ("world/PRUNE_INTERVAL_MS", 100, Lab),
     ("world/SETTLE_MS", 3_000, Lab),
     ("world/TRAFFIC_SETTLE_MS", 100, Lab),
     ("world/METADATA_MAX_IDLE_MS", 300_000, Setting("producer/metadata.max.idle.ms", 1)),
