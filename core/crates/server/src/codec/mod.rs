@@ -22,6 +22,7 @@ macro_rules! variant {
 }
 
 mod admin;
+mod arena;
 mod bounded;
 mod discovery;
 mod error;
@@ -259,6 +260,7 @@ fn encode<W: Encodable + HeaderVersion>(
 ) -> Result<Vec<u8>, Box<dyn std::error::Error>> {
     let mut frame = vec![0; 4];
     message!(wire::ResponseHeader { correlation_id }).encode(&mut frame, W::header_version(version))?;
+    frame.reserve_exact(body.compute_size(version)?);
     body.encode(&mut frame, version)?;
     let size = i32::try_from(frame.len() - 4)?;
     frame[..4].copy_from_slice(&size.to_be_bytes());

@@ -2,7 +2,7 @@
 
 use super::fields::{code, epoch, name_or_id, named, reason, string, text};
 use super::lists::{Rejected, flatten, keep_last, keys, map, nest, with_repeats};
-use super::{Call, CodecError, Converted, call};
+use super::{Call, CodecError, Converted, arena, call};
 use kafka_lab_model::bytes::Compression;
 use kafka_lab_model::ids::{LeaderEpoch, Offset};
 use kafka_lab_sim::client as api;
@@ -135,7 +135,7 @@ pub(super) fn fetch(request: wire::FetchRequest, _: i16) -> Converted<wire::Fetc
                 aborted_transactions: (has_read && isolation_level == api::IsolationLevel::ReadCommitted)
                     .then_some(aborted),
                 preferred_read_replica: fetched.preferred_read_replica.unwrap_or(-1).into(),
-                records: Some(map(&fetched.batches, api::Batch::encode).concat().into()),
+                records: Some(arena::concat(fetched.batches.iter().map(api::Batch::encode))),
             })
         });
         let responses = map(topics, |it| {

@@ -4,7 +4,7 @@
 
 use super::fields::{code, id_of, reason, string, text};
 use super::lists::{flatten, flatten_indexes, map, nest, nest_indexes};
-use super::{Converted, admin_call};
+use super::{Converted, admin_call, arena};
 use kafka_lab_model::ids::Offset;
 use kafka_lab_sim::client::admin as api;
 use kafka_lab_sim::client::{Batch, TopicPartition, TopicRef};
@@ -92,7 +92,7 @@ pub(super) fn fetch(request: wire::ShareFetchRequest, _: i16) -> Converted<wire:
                 acknowledge_error_code: code(&data.acknowledge_result),
                 acknowledge_error_message: reason(&data.acknowledge_result),
                 current_leader: message!(LeaderIdAndEpoch { leader_id: -1, leader_epoch: -1 }),
-                records: Some(map(&data.batches, Batch::encode).concat().into()),
+                records: Some(arena::concat(data.batches.iter().map(Batch::encode))),
                 acquired_records,
             })
         });
