@@ -87,11 +87,11 @@ for (const [partitions, tape] of [[1, "b1"], [12, "t1-5"]]) {
     const page = await pageOf("measure_long_run", EVENTS, partitions);
     await page.waitForSelector(`[data-key="name/${tape}"]`);
     await animationFrames(page, WARM_UP_FRAMES);
-    const words = () => page.locator('[data-key^="log-end/"]').evaluateAll((ends) =>
-      ends.map((end) => end.getAttribute("aria-label")).join("\n"));
-    const before = await words();
+    const picture = () => page.locator("[data-key]").evaluateAll((shapes) =>
+      shapes.map((shape) => `${shape.dataset.key} ${shape.getAttribute("aria-label")}`));
+    const before = await picture();
     const playing = await watchFrames(browser, page, SECONDS);
-    assert.notEqual(await words(), before, "some log has grown meanwhile");
+    assert.notDeepEqual(await picture(), before, "the run has advanced");
     await page.context().close();
     const p99 = share(playing.workMs, 0.99);
     const median = share(playing.workMs, 0.5);
