@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 
-import { ROOT, appRuns, launch, openPage } from "../harness.mjs";
+import { ROOT, launch, openPage } from "../harness.mjs";
 import { attack, openCanvas } from "../support/canvas.mjs";
 
 const clone = mkdtempSync(join(tmpdir(), "kafka-lab-"));
@@ -77,7 +77,8 @@ async function timeEdits(page) {
     const rule = "core/crates/model/src/rules/replication/high_watermark.rs";
     edit(rule, "leader.in_sync < leader.min_in_sync", "leader.in_sync.max(1) < leader.min_in_sync");
     await page.waitForEvent("load");
-    await appRuns(page);
+    // Each rebuilt part reloads the page, and a locator survives that.
+    await page.locator("html[data-app=running]").waitFor();
   });
   await time("content refresh after the rule", () => serverPrints(/· content:/));
 }
