@@ -10,9 +10,13 @@ import { chromium } from "playwright-core";
 
 import { findChromium } from "../../tools/browsers.mjs";
 import { serve } from "../../tools/server.mjs";
+import { diagnoseStall, sampleStacks } from "./support/liveness.mjs";
 
 export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 export const SITE = resolve(process.env.LAB_SITE || join(ROOT, "dist"));
+
+/** `./lab test chromium` builds its site without the slow optimisations, so the sizes of its files mean nothing. */
+export const IS_TEST_SITE = process.env.LAB_TEST_SITE === "1";
 
 /** Only ends a wait that would never finish. It is generous so that a busy machine can't fail a test. */
 export const TIMEOUT_MS = Number(process.env.LAB_TIMEOUT_MS || 180_000);
@@ -79,17 +83,25 @@ export function launch({ headlessShell = false, ...options } = {}) {
 
 /**
  * Starts a browser and a server for one test file. `open` is `openPage` with an address relative to the site and the
- * fast clock by default. Pages are closed after each test, so a failed test leaves nothing running.
+ * fast clock by default. Pages are closed after each test, so a failed test leaves nothing running. If one has
+ * stalled, the failure comes with its stack.
  */
-export async function useLab() {
+export async function useLab({ stacks = true } = {}) {
   const site = await startSite();
   const browser = await launch({ headlessShell: true }).catch(async (error) => {
     await site.close();
     throw error;
   });
-  afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
+  afterEach(async (t) => {
+    for (const page of t.passed === false ? browser.contexts().flatMap((context) => context.pages()) : []) {
+      const stall = await diagnoseStall(page);
+      if (stall) console.error(stall);
+    }
+    await Promise.all(browser.contexts().map((context) => context.close()));
+  });
   after(() => Promise.all([browser.close(), site.close()]));
-  const open = (route, options) => openPage(browser, new URL(route, site.address).href, { clock: "fast", ...options });
+  const open = (route, options) =>
+    openPage(browser, new URL(route, site.address).href, { clock: "fast", stacks, ...options });
   return { address: site.address, open };
 }
 
@@ -110,6 +122,7 @@ function openInside() {
  * - script: false switches JavaScript off; reducedMotion: true asks for it
  * - waitForApp: wait until the app runs (default: as `script`)
  * - inside: true opens "Look inside" in lessons (default); false leaves it as a newcomer finds it
+ * - stacks: true samples the stack, for `diagnoseStall`
  * - clock: "real" (default); "fast" plays 100 ms of a run per frame; "manual" installs Playwright's clock
  *
  * `page.diary` holds { errors, requests, blocked }: what the console and the page complained about, the address of
@@ -153,6 +166,7 @@ export async function openPage(browser, address, options = {}) {
       });
     });
   }
+  if (script && options.stacks) await sampleStacks(page);
   await page.goto(address, { waitUntil: "load" });
   if (waitForApp) await appRuns(page);
   return page;

@@ -7,12 +7,13 @@
 # 'ci' stands for what .ci/run adds to those:
 #   rust       every Rust test, including the release gates and Kafka's recordings
 #   lint       rustfmt, Clippy, ESLint, tsc, ShellCheck and Ruff
-#   site       lints the app as wasm, builds dist/ and prints the sizes of its parts
-#   chromium   the hosted site's scenes, release gates and packages in Chromium, and the tests of ./lab itself
-# 'release' stands for 'site' and:
+#   chromium   every page, the release gates and the packages in Chromium, on a quick build of the hosted site, and
+#              the tests of ./lab itself
+# 'release' stands for:
+#   site       builds the optimised site in dist/ and prints the sizes of its parts
 #   interop    files, compaction, partitioning, client code and three stories, against a real Kafka
 #   trunk      the lab as a stock Trunk builds it, in Chromium
-#   browser    the hosted site in Chromium, Firefox and WebKit
+#   browser    the optimised site in Chromium, Firefox and WebKit, with its size limits
 # Also:
 #   all        rust, scenes and lint, then 'release'
 #   full       doesn't sample: slow tests try all of their seeds, scenes, sizes and input devices. It applies to the
@@ -36,13 +37,13 @@ if (($# == 0)); then
   say "the core's tests, then the course in Chromium"
   say "on two cores, this takes 6 to 12 minutes the first time after ./lab serve, and 2 to 4 from then on"
   say "left to .ci/run: the linters, the other Rust tests, larger samples, the release gates and the hosted site"
-  say "left to './lab test full': a real Kafka, a stock Trunk, Firefox, WebKit, the other pages and every repetition"
+  say "left to './lab test full': a real Kafka, a stock Trunk, Firefox, WebKit, the optimised site and every repetition"
   set -- core smoke
 fi
 [[ $* != full ]] || set -- full all
 for word in "$@"; do
   case $word in
-    ci) parts+=(rust lint site chromium) ;;
+    ci) parts+=(rust lint chromium) ;;
     all) parts+=(rust scenes lint "${release[@]}") ;;
     full) export LAB_FULL=1 ;;
     release) parts+=("${release[@]}") ;;
@@ -65,8 +66,8 @@ tools_of() {
   case $1 in
     lint) echo need_dev_tools need_rust_linters need_shellcheck need_ruff ;;
     rust) echo need_pip ;;
-    site) echo need_dev_tools need_rust_linters ;;
-    chromium) echo "$browser" need_rust_linters need_kcat need_mkdocs ;;
+    site) echo need_dev_tools ;;
+    chromium) echo "$browser" need_kcat need_mkdocs ;;
     browser) echo "$(tools_of chromium)" need_firefox want_webkit ;;
     features | */attached.test.mjs) echo "$browser" need_kcat ;;
     */embed_hosts.test.mjs) echo "$browser" need_mkdocs ;;
@@ -80,6 +81,7 @@ want_java() { (need_jdk && need_kafka_jars) || say "the tests against a real Kaf
 test_lint() {
   check "rustfmt" cargo fmt --all --check
   check "Clippy" clippy_native
+  check "Clippy, as the browser gets the app" clippy_wasm
   check "ESLint" tools/node_modules/.bin/eslint --config tools/eslint.config.mjs tools tests/{browser,limits} web
   check "tsc" tools/node_modules/.bin/tsc --project tools
   check "ShellCheck" shellcheck --shell=bash --external-sources lab .ci/run tools/lab/*.sh tools/lib/*.sh \
@@ -90,15 +92,19 @@ test_lint() {
 # A crate's unit tests compile it a second time, so only the rules' own run here.
 # The skipped tests are exhaustive, so they can't take a sample.
 test_core() {
-  check "the core's tests" env LAB_QUICK=1 cargo test --quiet --locked --no-fail-fast --test '*' -- \
+  run_tests "the core's tests" env LAB_QUICK=1 cargo test --quiet --locked --no-fail-fast --test '*' -- \
     --skip without_leader_epochs_a_follower_cuts --skip each_guard_is_for_something --skip changing_a_blamed_setting
-  check "Kafka's rules" cargo test --quiet --locked --lib --all-features -p kafka-lab-model -p kafka-lab-workspace-hack
+  run_tests "Kafka's rules" cargo test --quiet --locked --lib --all-features \
+    -p kafka-lab-model -p kafka-lab-workspace-hack
 }
 
-test_rust() { check "Rust tests" cargo test --quiet --locked --workspace --no-fail-fast; }
+test_rust() { run_tests "Rust tests" cargo test --quiet --locked --workspace --no-fail-fast; }
 
 # browser_tests SITE FILE… — a test that fails before it closes its browser must not keep the run from ending.
 browser_tests() {
+  local file
+  # Newer versions of Node ignore a name that matches nothing.
+  for file in "${@:2}"; do [[ -f $file ]] || fail "there is no test file '$file'"; done
   LAB_TARGET=$target LAB_SITE=$1 \
     node --test --test-concurrency=2 --test-force-exit --test-reporter=spec "${@:2}"
 }
@@ -112,7 +118,7 @@ on_dev_build() {
   [[ -z ${dev_site_job:-} ]] || wait "$dev_site_job" || true
   dev_site_job=""
   check "the development build" build_dev_site
-  if last_check_passed; then check "$1" browser_tests "$dev_site" "${@:2}"; fi
+  if last_check_passed; then run_tests "$1" browser_tests "$dev_site" "${@:2}"; fi
 }
 
 test_smoke() { LAB_QUICK=1 on_dev_build "the course in Chromium" tests/browser/scenes/*.test.mjs; }
@@ -121,40 +127,31 @@ test_scenes() { on_dev_build "scenes in Chromium" tests/browser/{scenes,dev}/*.t
 
 test_features() { on_dev_build "features in Chromium" tests/browser/features/*.test.mjs; }
 
-test_site() {
-  check "Clippy, as the browser gets the app" clippy_wasm
-  check "the hosted site" bash tools/lab/build.sh
-}
+test_site() { check "the hosted site" bash tools/lab/build.sh; }
 
-# on_hosted_site WHAT FILE…
+# on_hosted_site WHAT SITE FILE… — follows the check that built the site.
 on_hosted_site() {
-  need_build_tools
+  last_check_passed || return 0
   need_mdbook
-  if ! site_is_fresh; then
-    test_site
-    last_check_passed || return 0
-  fi
   check "the development build, to compare its content" build_dev_site
   check "the bare core, natively and as wasm" build_test_measures
   build_program
-  check "$1" browser_tests "$PWD/dist" "${@:2}"
+  run_tests "$1" browser_tests "${@:2}"
 }
 
-# Compiling takes most of CI's time, so its sample is the course, the release gates and what only the hosted site has.
 # It doesn't repeat the files that `smoke` runs in full.
 test_chromium() {
-  local files=(
-    tests/browser/scenes/{canvas,lessons_*}.test.mjs
-    tests/browser/features/{released*,handling,openings,embed_element}.test.mjs
-    tests/browser/release/{content,determinism,files,hosting,loading,offline,pages,prerendered,scorm*,server}.test.mjs
-  )
-  [[ -z ${LAB_FULL:-} ]] || files=(tests/browser/{scenes,features,release}/*.test.mjs)
-  on_hosted_site "the hosted site in Chromium" "${files[@]}"
+  need_build_tools
+  check "the test site" build_test_site
+  LAB_TEST_SITE=1 on_hosted_site "the test site in Chromium" "$test_site" \
+    tests/browser/scenes/{canvas,lessons_*}.test.mjs tests/browser/{features,release}/*.test.mjs
   on_dev_build "./lab itself" tests/browser/dev/*.test.mjs
 }
 
 test_browser() {
-  on_hosted_site "the hosted site in browsers" tests/browser/{features,release,other_browsers}/*.test.mjs
+  need_build_tools
+  test_site
+  on_hosted_site "the hosted site in browsers" "$PWD/dist" tests/browser/{features,release,other_browsers}/*.test.mjs
 }
 
 test_trunk() { check "a stock Trunk" bash tools/lab/trunk.sh; }
@@ -198,16 +195,15 @@ build_dev_site_during_tests() {
 # Each part still runs its own build, which finds the work done or reports its errors.
 precompile() {
   local current=$1 later=" ${*:2} "
-  if [[ $current == rust && $later == *" lint "* ]]; then in_background clippy_native; fi
+  if [[ $current == rust && $later == *" lint "* ]]; then in_background clippy_native clippy_wasm; fi
   if [[ $current == rust && $later == *" scenes "* ]]; then build_dev_site_during_tests; fi
   if [[ $current == core && $later == *" smoke "* ]]; then build_dev_site_during_tests; fi
-  if [[ $current == lint && $later == *" site "* ]]; then
-    if site_is_cached; then
-      in_background clippy_wasm
-    else
-      in_background compile_app
-      in_background clippy_wasm compile_worker
-    fi
+  if [[ $current == lint && $later == *" chromium "* ]] && ! test_site_is_fresh; then
+    in_background compile_test_site
+  fi
+  if [[ $current == lint && $later == *" site "* ]] && ! site_is_cached; then
+    in_background compile_app
+    in_background compile_worker
   fi
 }
 

@@ -5,10 +5,12 @@
 #   the development wasm       serve, watch, test, Trunk     tools/dev/steps.mjs
 #   native                     test, cli, watch, build       cargo_native
 #   the hosted app and worker  build                         compile_app, compile_worker
+#   the test site              test chromium                 compile_test_site
 #   the optimised program      release, soak, bench          compile_optimised_program
 # shellcheck shell=bash disable=SC2154
 
 dev_site=$target/lab-dev
+test_site=$target/lab-test-site
 
 build_dev_site() { CARGO_TERM_QUIET=true node tools/dev/build.mjs "$dev_site"; }
 
@@ -47,6 +49,7 @@ build_site() {
 # Two lanes: the app's last crate is compiled and linked on one core, and so is the worker's.
 make_site() {
   local log compiling
+  unset LAB_TEST_SITE
   need_rust
   need_wasm_target
   need_npm_packages tools
@@ -63,7 +66,7 @@ make_site() {
   need_wasm_bindgen
   step "compiling the page renderer" cargo_native --bin kafka-lab-site
   step "compiling the worker, too" compile_worker
-  step "bundling the worker" gather_late
+  step "bundling the worker" gather_late worker "$target/lab-site"
   trap - EXIT
   if ! wait $compiling; then
     cat "$log" >&2
@@ -71,13 +74,42 @@ make_site() {
     fail "the app does not compile"
   fi
   rm -f "$log"
+  assemble_site release "$target/lab-site"
+}
+
+# assemble_site PROFILE SITE — from the compiled app and the late files.
+assemble_site() {
   say "bundling the wasm, rendering the pages"
-  "$target/debug/kafka-lab-site" make "$(wasm_of kafka-lab-web)" "$target/lab-late" "$target/lab-site"
-  node tools/licences.mjs >"$target/lab-site/licences.txt"
-  node tools/package/teachers.mjs "$target/lab-site"
-  node tools/package/previews.mjs "$target/lab-site"
-  node tools/sizes.mjs --compress "$target/lab-site"
-  step "packaging the downloads" write_downloads "$target/lab-site"
+  "$target/debug/kafka-lab-site" make "$(wasm_of kafka-lab-web "$1")" "$2.late" "$2"
+  node tools/licences.mjs >"$2/licences.txt"
+  node tools/package/teachers.mjs "$2"
+  node tools/package/previews.mjs "$2"
+  node tools/sizes.mjs --compress "$2"
+  step "packaging the downloads" write_downloads "$2"
+}
+
+test_site_is_fresh() { [[ -d $test_site && $(cat "$test_site.stamp" 2>/dev/null) == "$(sources_stamp)" ]]; }
+
+# The hosted site without link-time optimisation, wasm-opt's passes or the best compression. It never goes to dist/.
+build_test_site() (
+  if test_site_is_fresh; then return; fi
+  stamp=$(sources_stamp)
+  export LAB_TEST_SITE=1
+  rm -f "$test_site.stamp"
+  need_npm_packages tools
+  need_crates
+  need_wasm_bindgen
+  step "compiling the app and the worker (several minutes)" compile_test_site
+  step "compiling the page renderer" cargo_native --bin kafka-lab-site
+  step "bundling the worker" gather_late test-site "$test_site"
+  assemble_site test-site "$test_site"
+  printf '%s\n' "$stamp" >"$test_site.stamp"
+)
+
+# Together, so that the core is compiled once.
+compile_test_site() {
+  cargo_wasm test-site --features kafka-lab-web/split \
+    --package kafka-lab-web --bin kafka-lab-web --package kafka-lab-worker --bin kafka-lab-worker
 }
 
 # write_package KIND SITE OUT [ITEM…] [OPTION…]
@@ -109,10 +141,10 @@ clippy_wasm() {
   clippy --target wasm32-unknown-unknown -p kafka-lab-web -p kafka-lab-pack --features kafka-lab-web/split
 }
 
-# What is loaded late besides the app's own files: the worker that reads log files and searches.
+# gather_late PROFILE SITE — what is loaded late besides the app's own files: the worker.
 gather_late() {
-  rm -rf "$target/lab-late"
-  "$target/debug/kafka-lab-site" worker "$(wasm_of kafka-lab-worker worker)" "$target/lab-late"
+  rm -rf "$2.late"
+  "$target/debug/kafka-lab-site" worker "$(wasm_of kafka-lab-worker "$1")" "$2.late"
 }
 
 # cargo_native TARGET… — builds into $target/debug with the profile and the features of `cargo test`.

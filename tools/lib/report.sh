@@ -12,14 +12,24 @@ clean_up() {
 }
 trap clean_up EXIT
 
-# check WHAT COMMAND… — runs a linter, a build or a test runner, and counts the tests that it reports.
+# check WHAT COMMAND… — runs a linter or a build.
 check() {
-  local what=$1 counts
+  run_logged "$@"
+  record "$1" 0 $((last_status != 0)) 0
+}
+
+# run_tests WHAT COMMAND… — runs a test runner, and counts the tests that it reports. It must report at least one.
+run_tests() {
+  local counts
   run_logged "$@"
   read -r -a counts <<<"$(reported_counts)"
+  if ((last_status == 0 && counts[0] + counts[1] + counts[2] == 0)); then
+    say "no test ran"
+    last_status=1
+  fi
   # A command that fails without a failed test, such as a compiler, counts as one failure.
   ((last_status == 0 || counts[1] > 0)) || counts[1]=1
-  record "$what" "${counts[@]}"
+  record "$1" "${counts[@]}"
 }
 
 # optional_test WHAT COMMAND… — the command is one test. Exit status 3 means that a tool is missing (see `lacks`).

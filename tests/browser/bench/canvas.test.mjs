@@ -7,7 +7,7 @@ import { SIX_TOPICS, button, dragWire, openCanvas, select, typeDesign } from "..
 import { buildFulfilment } from "../support/fulfilment.mjs";
 import { click } from "../support/input.mjs";
 
-const lab = await useLab();
+const lab = await useLab({ stacks: false });
 
 async function openSixTopics() {
   const page = await openCanvas(lab, "#/09/payments", { clock: "real", reducedMotion: false });

@@ -13,14 +13,20 @@ function report(checks, CI = "") {
 }
 
 test("the totals add up what Cargo and Node report", () => {
-  const cargo = "check cargo echo 'test result: ok. 7 passed; 0 failed; 2 ignored; 0 measured'";
-  const node = "check node printf 'ℹ pass 3\nℹ fail 1\nℹ cancelled 1\nℹ skipped 4\n'";
+  const cargo = "run_tests cargo echo 'test result: ok. 7 passed; 0 failed; 2 ignored; 0 measured'";
+  const node = "run_tests node printf 'ℹ pass 3\nℹ fail 1\nℹ cancelled 1\nℹ skipped 4\n'";
   assert.deepEqual(report(`${cargo}; ${node}`), [1, "10 passed, 2 failed, 6 skipped"]);
 });
 
 test("a failure in the middle of a build counts, and later checks still run", () => {
   const checks = "build() { false; true; }; check build build; optional_test later true";
   assert.deepEqual(report(checks), [1, "1 passed, 1 failed, 0 skipped"]);
+});
+
+test("a test runner that ran no test fails, but a quiet linter passes", () => {
+  for (const runner of ["true", "echo 'ℹ pass 0'", "echo 'test result: ok. 0 passed; 0 failed; 0 ignored'"]) {
+    assert.deepEqual(report(`check linter true; run_tests empty ${runner}`), [1, "0 passed, 1 failed, 0 skipped"]);
+  }
 });
 
 test("a missing tool is a skip, which fails only in CI", () => {

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 
 import { partsLoaded } from "../harness.mjs";
 import { click } from "./input.mjs";
-import { diagnoseStall } from "./liveness.mjs";
 import { animationFrames } from "./waiting.mjs";
 
 /** The routes of the scene's steps, in the order in which the page lists them. */
@@ -77,8 +76,7 @@ export async function walkSteps(page, press, visit) {
       await animationFrames(page, 1);
       await visit(route.split("/").at(-1));
     } catch (cause) {
-      const lines = [`${route} failed`, await diagnoseStall(page), ...page.diary.errors];
-      throw new Error(lines.filter(Boolean).join("\n"), { cause });
+      throw new Error([`${route} failed`, ...page.diary.errors].join("\n"), { cause });
     }
   }
 }
