@@ -4,8 +4,11 @@ use kafka_lab_view::words::count;
 
 pub const OPEN: &str = "Save or load my progress";
 pub const HEADING: &str = "Your progress";
-pub const ABOUT: &str = "Your answers, parts, designs, drills and sandbox are only stored in this browser. Save them \
-    as one file to keep a copy, or to continue somewhere else. Loading adds to what is here, and keeps newer work.";
+pub const ABOUT: &str = "Your answers, parts, designs, drills and sandbox are only stored in this browser, which can \
+    clear them: Safari does after seven days of browsing without a visit. Save them as one file to keep a copy, or to \
+    continue somewhere else. Loading adds to what is here, and keeps newer work.";
+pub const CAN_BE_CLEARED: &str = "Your work is only in this browser, which can clear it.";
+pub const SAVE_NOW: &str = "Save my progress to a file";
 pub const SAVE: &str = "Save to a file";
 pub const LOAD: &str = "Load a file";
 pub const UNDO: &str = "Undo";
@@ -35,7 +38,7 @@ pub(super) fn damaged(reason: &str) -> String {
 }
 
 pub(super) fn other_version(version: u32) -> String {
-    format!("That file has version {version}, and this copy of the lab only reads version 1. Use a newer copy.")
+    format!("That file has version {version}, and this copy of the lab only reads 1 and 2. Use a newer copy.")
 }
 
 pub fn kept(pieces: usize) -> String {

@@ -47,8 +47,9 @@ pub mod help {
 }
 
 pub mod notices {
-    pub const NOT_SAVED: &str = "This browser's storage is full or blocked, so your work may be lost when you \
-        reload or close this tab. Share, copy or download what you want to keep.";
+    pub const NOT_SAVED: &str = "This browser's storage is full or blocked, so some of your work isn't saved. It \
+        may be lost when you reload or close this tab.";
+    pub const USE_SHARE: &str = "Use Share to keep it.";
     pub const LOADING: &str = "Loading the scene\u{2026}";
     pub(crate) const PART_LOADING: &str = "Loading\u{2026}";
     pub const BAD_LESSON: &str = "This lesson can't be opened.";

@@ -99,7 +99,7 @@ test("loading keeps a newer design, updates the open page, and can be undone", a
   const page = await open("#/09/payments");
   const loadAndClose = async (outcome, beforeClosing) => {
     await page.getByLabel("Display settings").click();
-    await button(page, "Save or load my progress").click();
+    await button(page.locator(".settings-panel"), "Save or load my progress").click();
     await load(page, file, outcome);
     await beforeClosing?.();
     await button(page, "Close").click();

@@ -184,15 +184,18 @@ test("two tabs keep their own code and designs", async () => {
   const tab = await newTab(page, "#/03/build");
   await editor(tab).fill(`${await editor(tab).inputValue()} and theirs`);
   const tabs = [[page, "// mine", "0"], [tab, "// mine and theirs", "all"]];
-  for (const [each, code, acks] of tabs) {
+  for (const [each, code] of tabs) {
     await each.bringToFront();
     await each.reload();
     assert.equal(await editor(each).inputValue(), code);
     await each.goto(`${lab.address}#/09/payments`);
-    await configure(each, "source", { acks });
+    await readSetting(each, "source", "acks");
   }
-  await page.reload();
-  assert.match(await readSetting(page, "source", "acks"), /0/);
+  for (const [each, , acks] of tabs) await configure(each, "source", { acks });
+  for (const [each, , acks] of tabs) {
+    await each.reload();
+    assert.equal(await readSetting(each, "source", "acks"), `acks=${acks}`);
+  }
   await closeClean(page);
 });
 

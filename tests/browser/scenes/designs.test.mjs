@@ -7,30 +7,15 @@ import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { assertLegible, attack, box, button, configure, openCanvas, readSetting, tab } from "../support/canvas.mjs";
+import { assertLegible, attack, box, button, configure, openCanvas, tab } from "../support/canvas.mjs";
+import { designs, draw, hasTitle, partitions } from "../support/designs.mjs";
 import { openEmbed } from "../support/embed.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 
 const lab = await useLab();
 
-const partitions = async (page) => parseInt(await readSetting(page, "topic-0", "partitions"));
-const hasTitle = (page, title) => page.locator(`.canvas-title:text-is("${title}")`).waitFor();
-
-async function designs(page, count) {
-  await page.getByText(`Your designs (${count})`).waitFor();
-  if (await page.locator(".canvas-designs[open]").count() === 0) await page.locator(".canvas-designs summary").click();
-  return page.locator(".canvas-designs");
-}
-
-async function draw(title, count) {
-  const page = await openCanvas(lab, "#/09/own");
-  await configure(page, "topic-0", { partitions: count });
-  await (await designs(page, 1)).getByLabel("Title").fill(title);
-  return page;
-}
-
 test("a link opens as a new design, with its own answers, and a delete can be undone", async () => {
-  const [colleague, page] = [await draw("Theirs", "24"), await draw("Mine", "12")];
+  const [colleague, page] = [await draw(lab, "Theirs", "24"), await draw(lab, "Mine", "12")];
   const answer = async () => tab(page, "Decision record").then(() => page.locator(".trade-off textarea").first());
   await (await answer()).fill("My reason");
   await button(colleague, "Share").click();
@@ -55,19 +40,11 @@ test("a link opens as a new design, with its own answers, and a delete can be un
   assert.deepEqual([await partitions(page), await (await answer()).inputValue()], [12, "My reason"]);
   await button(page, "Clear").click();
   await designs(page, 4);
-
-  await configure(colleague, "topic-0", { partitions: "12" });
-  await colleague.goto(link.replace("#/09/own?", "#/embed/v1/09?beat=own&"));
-  await configure(colleague, "topic-0", { partitions: "3" });
-  await colleague.goto(`${lab.address}#/09/own`);
-  await button(await designs(colleague, 2), "Theirs (copy)").click();
-  await hasTitle(colleague, "Theirs (copy)");
-  assert.equal(await partitions(colleague), 12);
   await Promise.all([colleague, page].map(closeClean));
 });
 
 test("two tabs that change one design both keep their version", async () => {
-  const page = await draw("Mine", "12");
+  const page = await draw(lab, "Mine", "12");
   const other = await page.context().newPage();
   await other.goto(page.url());
   await configure(other, "topic-0", { partitions: "24" });
@@ -136,7 +113,7 @@ test("an embed scrolls to its export, which is one zip with a titled diagram", a
 });
 
 test("a worked design opens beside one's own, keeps its promises, and can be broken", async () => {
-  const page = await draw("Mine", "12");
+  const page = await draw(lab, "Mine", "12");
   await page.getByText("Start from a real system").click();
   await button(page, "Click counts").click();
   await hasTitle(page, "Click counts");

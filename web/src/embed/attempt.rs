@@ -54,9 +54,11 @@ pub(super) struct SavedAttempt {
     pub(super) scene: SceneId,
     pub(super) bookmark: Bookmark,
     pub(super) answers: Attempt,
-    /// Storage keys and their values.
-    pub(super) work: Vec<(String, String)>,
+    pub(super) work: Entries,
 }
+
+/// Storage keys and their values.
+pub(super) type Entries = Vec<(String, String)>;
 
 /// The storage key of the reader's work in a scene, and the parent of any further keys.
 pub(super) fn work_key(scene: SceneId) -> String {

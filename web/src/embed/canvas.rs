@@ -2,7 +2,6 @@
 
 use leptos::prelude::*;
 
-use super::attempt::work_key;
 use super::gradebook::Gradebook;
 use super::problem::{Problem, Wrong};
 use super::received::Value;
@@ -11,6 +10,7 @@ use super::session::Session;
 use super::statement::{Grade, Kind};
 use page_canvas::{CanvasPage, Notice, Score};
 use web_platform::course::SceneId;
+use web_platform::designs::{SavedDesign, flat};
 use web_platform::storage::Keep;
 
 const SCENE: SceneId = SceneId::CANVAS;
@@ -24,7 +24,9 @@ pub(super) fn Canvas(session: Session) -> impl IntoView {
         Notice::Opened { briefs } => {
             host.tell(&Report::Ready(Ready { beats: briefs, ..Ready::new(SCENE.name(), SCENE.entry().title) }));
         }
-        Notice::Started { brief, title, max } => on_attack.set_value(Some(grade_brief(session, &brief, &title, max))),
+        Notice::Started { brief, title, max, design } => {
+            on_attack.set_value(Some(grade_brief(session, &brief, &title, max, design)))
+        }
         Notice::Attacked(score) => _ = on_attack.get_value().map(|on_attack| on_attack.try_run(score)),
         Notice::Decided { brief, markdown, on_received } => {
             host.request(&Report::Decision { brief, markdown }, on_received);
@@ -37,15 +39,15 @@ pub(super) fn Canvas(session: Session) -> impl IntoView {
 }
 
 /// Returns the handler for the brief's attacks. The best one counts, so experimenting never lowers a grade.
-fn grade_brief(session: Session, brief: &str, title: &str, max: usize) -> Callback<Score> {
+fn grade_brief(session: Session, brief: &str, title: &str, max: usize, design: Signal<SavedDesign>) -> Callback<Score> {
     let (keep, book) = (Keep::use_context(), Gradebook::new(session, SCENE.name(), SCENE.entry().title));
     let activity = book.activity.child(Kind::Brief, brief, title);
-    let brief_key = format!("{}.{brief}", work_key(SCENE));
-    let best_key = format!("{brief_key}.best");
+    let (best_key, brief) = (flat::best_score_key(brief), brief.to_owned());
+    let work = Signal::derive(move || flat::entries(&brief, &design.read()));
     let stored = move |key: &str| keep.read(key).and_then(|best| best.parse().ok()).unwrap_or(0_usize).min(max);
     let best = RwSignal::new(stored(&best_key));
     let grade = move |score| Grade { score, max, complete: score == max };
-    book.report_attempts(SCENE, brief_key, Signal::derive(move || grade(best.get())));
+    book.report_attempts(SCENE, best_key.clone(), work, Signal::derive(move || grade(best.get())));
     let is_completed = StoredValue::new(false);
     Callback::new(move |attack: Score| {
         let (score, is_solved) = (attack.score, attack.solved);

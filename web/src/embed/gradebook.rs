@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::attempt::SavedAttempt;
+use super::attempt::{Entries, SavedAttempt};
 use super::host::Host;
 use super::report::Report;
 use super::session::Session;
@@ -52,13 +52,21 @@ impl Gradebook {
         self.host.tell(&Report::Completed { scene: self.name.clone(), statement, restored });
     }
 
-    /// Sends the attempt now, and again whenever it changes.
-    pub(super) fn report_attempts(&self, scene: SceneId, work_key: String, grade: Signal<Grade>) {
+    /// Sends the attempt now, and again whenever it changes. It has what is stored within `work_key`, and `more_work`.
+    pub(super) fn report_attempts(
+        &self,
+        scene: SceneId,
+        work_key: String,
+        more_work: Signal<Entries>,
+        grade: Signal<Grade>,
+    ) {
         let (keep, progress) = (Keep::use_context(), Progress::use_context());
         let (host, pass_percent) = (self.host, self.pass_percent);
         let current = Memo::new(move |_| {
             keep.track();
-            (SavedAttempt::load(keep, progress, scene, &work_key), grade.get())
+            let mut saved = SavedAttempt::load(keep, progress, scene, &work_key);
+            saved.work.extend(more_work.get());
+            (saved, grade.get())
         });
         Effect::new(move |_| {
             let (saved, grade) = current.get();

@@ -53,7 +53,7 @@ pub(super) fn report_results(session: Session, scene: SceneId, text: &Arc<SceneT
     });
     let grade = Signal::derive(move || progress.get().grade());
     if has_prose {
-        book.report_attempts(scene, work_key(scene), grade);
+        book.report_attempts(scene, work_key(scene), Signal::default(), grade);
     }
     report_progress(&book, activity, progress, grade);
 }
@@ -100,7 +100,7 @@ fn grade_exercise(book: &Gradebook, scene: SceneId, part: &PartHead) {
     let is_solved = Memo::new(move |_| stored.is_solved(scene, &id));
     let progress = Memo::new(move |_| Progress { beats: 1, seen: is_solved.get().into(), ..Progress::default() });
     let grade = Signal::derive(move || Grade { complete: is_solved.get(), ..Grade::binary(is_solved.get()) });
-    book.report_attempts(scene, work_key(scene), grade);
+    book.report_attempts(scene, work_key(scene), Signal::default(), grade);
     report_progress(book, activity, progress, grade);
 }
 

@@ -33,6 +33,24 @@ fn late_panel(is_page_closed: RwSignal<bool>) -> AnyView {
 }
 }
 
+/// Saves the file without the dialog, which an embed doesn't have.
+#[component]
+pub(super) fn SaveButton() -> impl IntoView {
+    let keep = Keep::use_context();
+    view! { <Late class="save-late" part=move || late_save_button(keep)/> }
+}
+
+chunk! { progress_file:
+fn late_save_button(keep: Keep) -> AnyView {
+    let save = move |_| download_file(&ProgressFile::of(keep));
+    view! { <button class="button-plain" type="button" on:click=save>{words::SAVE_NOW}</button> }.into_any()
+}
+}
+
+fn download_file(file: &ProgressFile) {
+    download(words::FILE_NAME, "application/json", &file.encode());
+}
+
 #[derive(Clone, Copy)]
 struct Transfer {
     keep: Keep,
@@ -53,7 +71,7 @@ impl Transfer {
     fn save(self) {
         let file = ProgressFile::of(self.keep);
         if !file.is_empty() {
-            download(words::FILE_NAME, "application/json", &file.encode());
+            download_file(&file);
         }
         self.say(if file.is_empty() { words::NOTHING_TO_SAVE } else { words::SAVED });
     }

@@ -6,6 +6,7 @@ pub mod animation;
 pub mod build;
 pub mod content;
 pub mod course;
+pub mod designs;
 pub mod dom;
 pub mod drafts;
 pub mod dropped;

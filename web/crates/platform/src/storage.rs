@@ -1,4 +1,4 @@
-//! The only access to the browser's storage. What can't be stored stays in memory until the page is closed.
+//! The only access to the browser's storage. A write that it refuses stays pending, and is retried.
 
 use leptos::prelude::*;
 use litemap::LiteMap;
@@ -8,6 +8,16 @@ use crate::build::IS_PRERENDER;
 const PREFIX: &str = "kafka-lab.";
 /// Before a name, for the time at which its shared value last changed.
 const SAVED_AT: &str = "saved-at.";
+/// Before a name in the tab's area, for a pending write's base revision and value. It survives a reload.
+const PENDING: &str = "pending.";
+
+/// A value that the storage refused.
+#[derive(Clone, Debug)]
+struct Pending {
+    value: String,
+    /// The revision of the shared value that it replaces. `None` if it isn't waiting for the shared area.
+    base: Option<String>,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Area {
@@ -21,12 +31,28 @@ pub enum Area {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Keep {
     /// Only a fallback, so that it doesn't hide what another tab stores later.
-    memory: StoredValue<LiteMap<String, String>>,
+    memory: StoredValue<LiteMap<String, Pending>>,
     is_detached: StoredValue<bool>,
     changed: Trigger,
 }
 
 impl Keep {
+    /// Starts with the writes that were pending before a reload.
+    #[must_use]
+    pub fn open() -> Self {
+        let keep = Keep::default();
+        for stored in keep.names_in(Area::Tab) {
+            if let Some(name) = stored.strip_prefix(PENDING)
+                && let Some((base, value)) = keep.read_from(Area::Tab, &stored).unwrap_or_default().split_once(' ')
+            {
+                let pending = Pending { value: value.to_owned(), base: Some(base.to_owned()) };
+                keep.memory.write_value().insert(name.to_owned(), pending);
+            }
+        }
+        keep.retry();
+        keep
+    }
+
     /// The one of the surrounding page.
     #[must_use]
     pub fn use_context() -> Self {
@@ -35,7 +61,7 @@ impl Keep {
 
     #[must_use]
     pub fn read(self, name: &str) -> Option<String> {
-        let in_memory = self.memory.with_value(|memory| memory.get(name).cloned());
+        let in_memory = self.memory.with_value(|memory| memory.get(name).map(|it| it.value.clone()));
         in_memory.or_else(|| self.read_from(Area::Tab, name)).or_else(|| self.read_from(Area::Shared, name))
     }
 
@@ -59,20 +85,68 @@ impl Keep {
     }
 
     pub(super) fn write_to(self, areas: &[Area], name: &str, value: &str) {
-        if areas.contains(&Area::Shared)
-            && self.storage(Area::Shared).is_some()
-            && self.read_from(Area::Shared, name).as_deref() != Some(value)
-        {
-            self.set_saved_ms(name, js_sys::Date::now() as u64);
-        }
-        self.remove(Area::Tab, name);
-        let stored = areas.iter().filter(|area| self.try_write(**area, name, value)).count();
-        if stored > 0 && stored == areas.len() {
-            self.memory.write_value().remove(name);
+        self.discard_own(name);
+        let store = |area| match area {
+            Area::Tab => self.try_write(area, name, value),
+            Area::Shared => self.try_share(name, value),
+        };
+        let refused = Vec::from_iter(areas.iter().copied().filter(|area| !store(*area)));
+        if areas.is_empty() || !refused.is_empty() {
+            let base = refused.contains(&Area::Shared).then(|| self.revision(name));
+            if let Some(base) = &base {
+                self.try_write(Area::Tab, &[PENDING, name].concat(), &format!("{base} {value}"));
+            }
+            self.memory.write_value().insert(name.to_owned(), Pending { value: value.to_owned(), base });
         } else {
-            self.memory.write_value().insert(name.to_owned(), value.to_owned());
+            self.retry();
         }
         self.changed.notify();
+    }
+
+    fn try_share(self, name: &str, value: &str) -> bool {
+        let is_changed = self.read_from(Area::Shared, name).as_deref() != Some(value);
+        let is_stored = self.try_write(Area::Shared, name, value);
+        if is_stored && is_changed {
+            self.set_saved_ms(name, js_sys::Date::now() as u64);
+        }
+        is_stored
+    }
+
+    /// Stores the pending values that now fit, unless another tab has changed them since.
+    pub fn retry(self) {
+        for (name, Pending { value, base }) in self.memory.get_value() {
+            if base == Some(self.revision(&name)) && self.try_share(&name, &value) {
+                self.clear_pending(&name);
+                self.changed.notify();
+            }
+        }
+    }
+
+    /// Changes whenever the shared value does. Empty if there is none.
+    pub fn revision(self, name: &str) -> String {
+        self.read_from(Area::Shared, name).map(|value| checksum(&value)).unwrap_or_default()
+    }
+
+    /// The revision that a pending value was made from, or else the current one.
+    pub fn base_revision(self, name: &str) -> String {
+        let pending = self.memory.with_value(|memory| memory.get(name)?.base.clone());
+        pending.unwrap_or_else(|| self.revision(name))
+    }
+
+    /// From now on, this tab reads the shared value.
+    pub fn discard_own(self, name: &str) {
+        self.clear_pending(name);
+        self.remove(Area::Tab, name);
+    }
+
+    pub fn is_pending(self, name: &str) -> bool {
+        self.memory.read_value().contains_key(name)
+    }
+
+    fn clear_pending(self, name: &str) {
+        if self.memory.write_value().remove(name).is_some() {
+            self.remove(Area::Tab, &[PENDING, name].concat());
+        }
     }
 
     /// Sets a value from elsewhere, which keeps its own time.
@@ -82,13 +156,15 @@ impl Keep {
     }
 
     pub fn delete(self, name: &str) {
-        self.memory.write_value().remove(name);
-        [Area::Tab, Area::Shared].into_iter().for_each(|area| self.remove(area, name));
+        self.discard_own(name);
+        self.remove(Area::Shared, name);
+        self.retry();
+        self.changed.notify();
     }
 
     /// When the value last changed, or 0 if that isn't known. One that couldn't be stored is from this visit.
     pub(super) fn saved_ms(self, name: &str) -> u64 {
-        if self.memory.read_value().contains_key(name) {
+        if self.is_pending(name) {
             return js_sys::Date::now() as u64;
         }
         self.read_from(Area::Shared, &[SAVED_AT, name].concat()).and_then(|ms| ms.parse().ok()).unwrap_or(0)
@@ -120,6 +196,10 @@ impl Keep {
         self.memory.set_value(LiteMap::new());
     }
 
+    pub fn is_detached(self) -> bool {
+        self.is_detached.get_value()
+    }
+
     /// Subscribes to every write on this page.
     pub fn track(self) {
         self.changed.track();
@@ -127,15 +207,20 @@ impl Keep {
 
     /// Every name that has a value, sorted.
     pub fn names(self) -> Vec<String> {
-        let mut entries = self.memory.get_value();
-        for storage in [Area::Tab, Area::Shared].into_iter().filter_map(|area| self.storage(area)) {
-            for key in (0..).map_while(|index| storage.key(index).ok()?) {
-                if let Some(name) = key.strip_prefix(PREFIX).filter(|name| !name.starts_with(SAVED_AT)) {
-                    entries.insert(name.to_owned(), String::new());
-                }
+        let stored = [Area::Tab, Area::Shared].into_iter().flat_map(|area| self.names_in(area));
+        let mut names = LiteMap::<String, ()>::new();
+        for name in stored.chain(self.memory.read_value().keys().cloned()) {
+            if !name.starts_with(SAVED_AT) && !name.starts_with(PENDING) {
+                names.insert(name, ());
             }
         }
-        entries.keys().cloned().collect()
+        names.keys().cloned().collect()
+    }
+
+    fn names_in(self, area: Area) -> Vec<String> {
+        let storage = self.storage(area);
+        let keys = (0..).map_while(|index| storage.as_ref()?.key(index).ok()?);
+        keys.filter_map(|key| key.strip_prefix(PREFIX).map(str::to_owned)).collect()
     }
 
     fn storage(self, area: Area) -> Option<web_sys::Storage> {
@@ -147,12 +232,8 @@ impl Keep {
     }
 }
 
-/// Between a brief's name and the id of one of its designs. The first design has neither.
-pub const DESIGN_ID: char = '~';
-
-/// The name of something that the canvas stores for a brief.
-pub fn canvas_key(brief: &str, what: &str) -> String {
-    format!("canvas.{brief}.{what}")
+pub fn checksum(text: &str) -> String {
+    format!("{:08x}", crc32c::crc32c(text.as_bytes()))
 }
 
 fn key(name: &str) -> String {

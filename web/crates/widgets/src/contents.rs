@@ -7,7 +7,7 @@ use web_platform::course::{SceneId, Stop, words};
 use web_platform::links::{href, is_reachable};
 use web_platform::parts::{self, BUILD_STEP, LEVEL_ONE, Standing, Store};
 use web_platform::progress::Progress;
-use web_platform::progress_file::words::OPEN;
+use web_platform::progress_file::words::{CAN_BE_CLEARED, OPEN};
 use web_platform::query::FROM;
 use web_platform::route::{REVIEW, Route};
 use web_platform::words::scene::{LEVEL_ONE_PASSED, NEXT_SCENE};
@@ -31,7 +31,8 @@ pub fn Contents() -> impl IntoView {
             <h2 id="contents" tabindex="-1">{words::CONTENTS}</h2>
             <div class="contents-paths" role="group" aria-label=words::CHOOSE_PATH>{paths.collect_view()}</div>
             <p aria-live="polite">{move || about()}</p>
-            <p class="contents-actions"><ContinueButton/> <ProgressFileButton/></p>
+            <p class="contents-actions"><ContinueButton/></p>
+            <BackupNote/>
             {move || chapters(progress)}
         </section>
     }
@@ -149,6 +150,13 @@ pub fn ProgressFileButton() -> impl IntoView {
     use_context().map(|ProgressDialogOpen(is_open)| {
         view! { <button class="button-plain" type="button" on:click=move |_| is_open.set(true)>{OPEN}</button> }
     })
+}
+
+/// Warns that a browser can clear saved work, and leads to the progress file.
+#[component]
+pub fn BackupNote() -> impl IntoView {
+    let note = |_| view! { <p class="note backup-note">{CAN_BE_CLEARED}" "<ProgressFileButton/></p> };
+    use_context::<ProgressDialogOpen>().map(note)
 }
 
 fn row(progress: Progress, stop: Stop) -> AnyView {

@@ -16,12 +16,11 @@ use super::panels::Tab;
 use super::placement::raise_design;
 use super::player::Player;
 use super::replays::Show;
-use super::{Notice, tool_words, words};
+use super::{Notice, words};
 use web_platform::content::CanvasText;
+use web_platform::designs::SavedDesign;
 use web_platform::dom::find;
 use web_platform::focus::{focus, focus_without_scrolling};
-use web_platform::history::mark_edited;
-use web_platform::storage::Area;
 use web_platform::work::in_memory;
 
 /// The design that went into production, in the same format as [`DESIGN`].
@@ -55,13 +54,14 @@ pub(super) struct Board {
     /// The id of what opened the settings, the question or the replay, which gets the focus back.
     pub opener: StoredValue<String>,
     pub library: Library,
-    pasted: PastedDesign,
+    pub pasted: PastedDesign,
 }
 
 /// Once a pasted topic has been on the canvas, any later design may contain its settings, so it is only kept here.
 #[derive(Clone, Copy, Default)]
-struct PastedDesign {
+pub(super) struct PastedDesign {
     text: RwSignal<Option<String>>,
+    pub answers: RwSignal<SavedDesign>,
     /// By topic, because Undo can lead to an earlier one.
     isrs: RwSignal<BTreeMap<String, Option<IsrSnapshot>>>,
 }
@@ -94,21 +94,22 @@ pub(super) fn falls_behind(system: &System) -> bool {
 }
 
 /// Earlier releases only stored that the surprise had come. There, the saved design counts as the launched one.
-fn stored_launch(library: Library, opened: &Opened, saved: Option<&Topology>) -> Option<Topology> {
-    library.keep.read_own(&library.key(SURPRISED)).filter(|flag| !flag.is_empty())?;
-    let text = library.keep.read_own(&library.key(LAUNCHED));
-    text.and_then(|text| Topology::parse(&text, &opened.brief.context(false)).ok()).or_else(|| saved.cloned())
+fn stored_launch(design: &SavedDesign, opened: &Opened, saved: Option<&Topology>) -> Option<Topology> {
+    design.get(SURPRISED)?;
+    design
+        .get(LAUNCHED)
+        .and_then(|text| Topology::parse(text, &opened.brief.context(false)).ok())
+        .or_else(|| saved.cloned())
 }
 
 impl Board {
-    /// It begins with the link's design, or else with the one that the browser has kept, or else with the brief's.
+    /// It begins with the design that was saved for this address, or else with the link's or the brief's.
     pub(super) fn new(opened: Opened, text: Arc<CanvasText>, host: Option<Callback<Notice>>) -> Board {
         let library = Library::new(&opened, host.is_some());
         let pasted = if opened.slug == OWN { in_memory() } else { PastedDesign::default() };
-        let (keep, name) = (library.keep, library.key(DESIGN));
-        // If another tab has saved a different design, Undo leads to it.
-        let kept = [keep.read_from(Area::Shared, &name), keep.read_own(&name), pasted.text.get_untracked()];
-        let is_resumed = host.is_none() && kept[1].is_some() && kept[2].is_none();
+        let (saved, name) = (library.design.get_untracked(), library.key());
+        let kept = [saved.get(DESIGN).map(str::to_owned), pasted.text.get_untracked()];
+        let is_resumed = kept[0].is_some() && kept[1].is_none();
         let kept =
             kept.into_iter().flatten().filter_map(|text| Topology::parse(&text, &opened.brief.context(false)).ok());
         let (linked, is_surprised) = opened.linked.clone().filter(|_| !is_resumed).unzip();
@@ -120,7 +121,7 @@ impl Board {
         }
         let launched = match is_surprised {
             Some(is_surprised) => versions.last().cloned().filter(|_| is_surprised),
-            None => stored_launch(library, &opened, versions.last()),
+            None => stored_launch(&saved, &opened, versions.last()),
         };
         let launched = RwSignal::new(launched.map(|it| Arc::new(System::new(it, opened.brief.context(false)))));
         let is_surprised = Memo::new(move |_| launched.read().is_some());
@@ -169,15 +170,6 @@ impl Board {
         }
     }
 
-    /// What the browser has kept of this brief.
-    pub(super) fn stored(self, what: &str) -> Option<String> {
-        self.library.keep.read(&self.library.key(what))
-    }
-
-    pub(super) fn store(self, what: &str, value: &str) {
-        self.library.keep.write_own(&self.library.key(what), value);
-    }
-
     /// The only way to change the design, apart from undo and redo.
     pub(super) fn change(self, design: Topology) {
         if design != self.system.get_untracked().topology {
@@ -206,6 +198,7 @@ impl Board {
 
     pub(super) fn forget_pasted(self) {
         self.pasted.text.set(None);
+        self.pasted.answers.set(SavedDesign::default());
     }
 
     pub(super) fn is_pasted(self) -> bool {
@@ -241,31 +234,19 @@ impl Board {
         self.save();
     }
 
-    /// A design is saved with its launch, because its verdicts depend on both.
     pub(super) fn save(self) {
+        self.save_with(&[]);
+    }
+
+    /// A design is saved with its launch, because its verdicts depend on both.
+    pub(super) fn save_with(self, fields: &[(&str, &str)]) {
         let design = self.system.get_untracked().topology.to_string();
         if untrack(|| self.is_pasted()) {
             return self.pasted.text.set(Some(design));
         }
-        if self.host.is_none() {
-            if self.is_own() && self.library.avoid_conflict() {
-                // After the edit's own message.
-                request_animation_frame(move || {
-                    _ = self.editing.message.try_set(Some(Ok(tool_words::IN_A_COPY.into())))
-                });
-            }
-            self.library.remember();
-            mark_edited();
-        }
-        self.store(DESIGN, &design);
-        match self.launched.get_untracked() {
-            Some(launched) => {
-                self.store(LAUNCHED, &launched.topology.to_string());
-                self.store(SURPRISED, "1");
-            }
-            None if self.stored(SURPRISED).is_some() => self.store(SURPRISED, ""),
-            None => {}
-        }
+        let launched = self.launched.get_untracked().map(|it| it.topology.to_string()).unwrap_or_default();
+        let surprised = if launched.is_empty() { "" } else { "1" };
+        self.store(&[&[(DESIGN, &*design), (LAUNCHED, &launched), (SURPRISED, surprised)], fields].concat());
     }
 
     pub(super) fn attack(self) {

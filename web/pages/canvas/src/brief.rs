@@ -18,6 +18,7 @@ use web_platform::dom::{observe_size, set_style_px};
 use web_platform::focus::focus_soon;
 use web_platform::links::href;
 use web_platform::route::Route;
+use web_widgets::contents::BackupNote;
 
 #[component]
 pub(super) fn BriefColumn(board: Board) -> impl IntoView {
@@ -49,6 +50,7 @@ pub(super) fn BriefColumn(board: Board) -> impl IntoView {
                 <Gauges board/>
                 <p class="canvas-status" id="canvas-status" role="status" tabindex="-1">{move || status(board)}</p>
                 <Promises board/>
+                <BackupNote/>
             </div>
             <NextStep board/>
         </div>

@@ -81,7 +81,7 @@ fn use_step(board: Board) -> RwSignal<Step> {
         let is_done = |it: Step| it < from || it.is_done(board) || it == Step::Watch && has_watched.get();
         set_if_changed(step, STEPS.into_iter().find(|it| !is_done(*it)).unwrap_or(from));
     });
-    on_change(move || step.get(), move |it| board.store(STEPS_DONE, &(it as u8).to_string()));
+    on_change(move || step.get(), move |it| board.write(STEPS_DONE, &(it as u8).to_string()));
     step
 }
 

@@ -39,6 +39,7 @@ use serde::Serialize;
 
 use web_platform::build::{IS_BROWSER, IS_PRERENDER};
 use web_platform::course::SceneId;
+use web_platform::designs::SavedDesign;
 use web_platform::fetch::late_address;
 use web_platform::late::{Late, chunk};
 use web_platform::route::Route;
@@ -58,6 +59,7 @@ pub enum Notice {
         brief: String,
         title: String,
         max: usize,
+        design: Signal<SavedDesign>,
     },
     Attacked(Score),
     Decided {

@@ -61,7 +61,7 @@ fn opened(slug: Option<&str>, query: &Query, text: Arc<CanvasText>, host: Option
     match Opened::at(slug.unwrap_or_else(|| default_slug(query, host.is_some())), query, &text) {
         Ok(opened) => {
             let board = Board::new(opened, text, host);
-            board.adopt_link();
+            board.save_on_opening();
             if query.get(FILES).is_some() {
                 Effect::new(move |_| Tab::Export.open(board));
             }
@@ -125,7 +125,7 @@ fn report(board: Board) {
         progress.stand_at(&route);
     }
     let (brief, title) = board.opened.with_value(|opened| (opened.name(), opened.brief.title.clone()));
-    board.tell(Notice::Started { brief, title, max: board.score_max() });
+    board.tell(Notice::Started { brief, title, max: board.score_max(), design: board.library.design.into() });
     // A solved brief opens with its verdicts.
     Effect::new(move |_| {
         untrack(|| {

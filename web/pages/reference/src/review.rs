@@ -9,12 +9,13 @@ use leptos::prelude::*;
 use crate::my_kafka::MyKafka;
 use web_platform::content::with_file;
 use web_platform::course::{SceneId, Stop, words};
+use web_platform::designs::{flat, of_brief};
 use web_platform::focus::focus;
 use web_platform::links::href;
 use web_platform::progress::Progress;
 use web_platform::query::{DESIGN, FILES, FROM, OWN_BRIEF, flag};
 use web_platform::route::{Query, REVIEW, Route};
-use web_platform::storage::{Keep, canvas_key};
+use web_platform::storage::Keep;
 use web_widgets::command::{command, words as command_words};
 use web_widgets::contents::{ContinueButton, summary};
 
@@ -135,7 +136,9 @@ fn designs(text: &ReviewText, progress: Progress) -> AnyView {
 fn design(slug: &str, title: &str) -> AnyView {
     let route = Route::beat(SceneId::CANVAS, slug);
     let (address, files) = (href(&route), href(&route.with_query(flag(FILES))));
-    let settings = Keep::use_context().read(&canvas_key(slug, DESIGN));
+    let keep = Keep::use_context();
+    flat::migrate(keep);
+    let settings = of_brief(keep, slug).iter().find_map(|(_, design)| design.get(DESIGN).map(str::to_owned));
     view! {
         <li>
             <h3><a href=address>{title.to_owned()}</a></h3>

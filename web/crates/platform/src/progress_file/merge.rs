@@ -3,11 +3,11 @@
 use kafka_lab_model::seam::Part;
 
 use super::{Entry, ProgressFile};
+use crate::designs::{self, SavedDesign, first_available, flat, without_id};
 use crate::drafts;
 use crate::parts::Saved;
 use crate::progress::{Attempt, DRILLS, LAST_OPEN, PATH, PLACE};
-use crate::query::{DESIGN, OWN_BRIEF};
-use crate::storage::DESIGN_ID;
+use crate::query::OWN_BRIEF;
 use crate::work::{self, Snapshot};
 
 /// What a name in the browser's storage holds.
@@ -20,8 +20,9 @@ pub(super) enum Kind {
     DraftCount,
     /// A sandbox, or a drill or a challenge in progress.
     Snapshot,
-    /// A design, its launch or a written answer.
-    Canvas,
+    Design,
+    /// Of an embedded brief.
+    BestScore,
     /// Where the learner is.
     Position,
 }
@@ -37,7 +38,8 @@ impl Kind {
             drafts::COUNT => Some(Kind::DraftCount),
             drafts::CURRENT if name != drafts::CURRENT => Some(Kind::Draft),
             _ if name.starts_with(work::PREFIX) => Some(Kind::Snapshot),
-            "canvas" => Some(Kind::Canvas),
+            _ if name.starts_with(designs::PREFIX) => Some(Kind::Design),
+            "canvas" if flat::parse_key(name).is_none() => Some(Kind::BestScore),
             PLACE | LAST_OPEN | PATH | "bookmark" => Some(Kind::Position),
             _ => None,
         }
@@ -49,6 +51,7 @@ impl Kind {
             Kind::Attempt => Attempt::parse(value).is_some_and(|attempt| !attempt.is_empty()),
             Kind::Part => Saved::parse(value).is_some(),
             Kind::Snapshot => Snapshot::decode(value).is_some_and(|snapshot| !snapshot.versions.is_empty()),
+            Kind::Design => SavedDesign::parse(value).is_some(),
             Kind::DraftCount => value.parse::<u16>().is_ok(),
             _ => !value.is_empty(),
         }
@@ -59,33 +62,34 @@ fn part_named(name: &str) -> Option<Part> {
     Part::ALL.into_iter().find(|part| name.strip_prefix("part.") == Some(part.scene()))
 }
 
-/// The prefix of everything that belongs to one of the reader's own systems, if this does.
-fn own_system(name: &str) -> Option<&str> {
-    let (design, what) = name.strip_prefix("canvas.")?.split_once('.')?;
-    (design.split(DESIGN_ID).next() == Some(OWN_BRIEF)).then(|| &name[..name.len() - what.len()])
-}
-
-/// A design only makes sense with its own launch, so they come from the same side.
-fn unit_of(name: &str) -> &str {
-    let is_design = name.starts_with("canvas.") && !name.contains(".answer.");
-    name.rsplit_once('.').filter(|_| is_design).map_or(name, |(brief, _)| brief)
-}
-
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Merged {
     pub work: ProgressFile,
     /// Code that the file says has passed. It only counts once it has passed here.
     pub unproven: Vec<(Part, String)>,
-    /// How many of the file's designs, written answers and runs were left out because these are newer.
+    /// How many of the file's designs and runs didn't replace these, which are newer.
     pub kept: usize,
+}
+
+impl Merged {
+    /// Two designs with one name are both kept. A brief opens with the newer one, and one's own system stays as it is.
+    fn add_design(&mut self, file: &ProgressFile, name: &str, is_newer: bool) {
+        let (work, mut other) = (&mut self.work.0, file.0[name].clone());
+        let is_of_brief = without_id(name) != designs::key(OWN_BRIEF);
+        match work.get_mut(name).filter(|_| is_of_brief) {
+            Some(own) if is_newer => std::mem::swap(own, &mut other),
+            Some(_) => self.kept += 1,
+            None => {}
+        }
+        let free = first_available(name, |key| !work.contains_key(key) && (key == name || !file.0.contains_key(key)));
+        work.insert(free, other);
+    }
 }
 
 impl ProgressFile {
     pub fn merge(&self, file: &ProgressFile) -> Merged {
-        let file = &self.set_apart(file);
         let mut merged = Merged { work: self.clone(), ..Merged::default() };
-        let is_newer = |name: &str| file.saved_ms(unit_of(name)) > self.saved_ms(unit_of(name));
-        merged.work.0.retain(|name, _| Kind::of(name) != Some(Kind::Canvas) || !is_newer(name));
+        let is_newer = |name: &str| file.saved_ms(name) > self.saved_ms(name);
         for (name, theirs) in &file.0 {
             let own = self.0.get(name).cloned().unwrap_or_default();
             let value = match Kind::of(name) {
@@ -106,6 +110,16 @@ impl ProgressFile {
                     merged.work.add_draft(theirs);
                     continue;
                 }
+                Some(Kind::Design) => {
+                    if !self.has_design(name, theirs) {
+                        merged.add_design(file, name, is_newer(name));
+                    }
+                    continue;
+                }
+                Some(Kind::BestScore) => {
+                    let [own, theirs] = [&own, theirs].map(|it| it.value.parse().unwrap_or(0_usize));
+                    own.max(theirs).to_string()
+                }
                 Some(Kind::DraftCount) | None => continue,
                 Some(_) if is_newer(name) => theirs.value.clone(),
                 Some(kind) => {
@@ -118,28 +132,14 @@ impl ProgressFile {
         merged
     }
 
-    /// Gives another id to each of the file's own systems that would replace a different one.
-    fn set_apart(&self, file: &ProgressFile) -> ProgressFile {
-        let renamed = |name: &str| {
-            let prefix = own_system(name)?;
-            let theirs = file.0.get(&format!("{prefix}{DESIGN}"))?;
-            let ids = (1..=self.0.len() + file.0.len())
-                .map(|it| format!("{}{DESIGN_ID}f{it}.", prefix.trim_end_matches('.')));
-            let is_free = |id: &String| {
-                let design = format!("{id}{DESIGN}");
-                self.0.get(&design).is_none_or(|own| own.value == theirs.value)
-                    && (id == prefix || !file.0.contains_key(&design))
-            };
-            Some([prefix.to_owned()].into_iter().chain(ids).find(is_free)? + &name[prefix.len()..])
-        };
-        ProgressFile(
-            file.0.iter().map(|(name, entry)| (renamed(name).unwrap_or_else(|| name.clone()), entry.clone())).collect(),
-        )
+    /// Whether the design's brief has it here, under any id.
+    fn has_design(&self, name: &str, design: &Entry) -> bool {
+        self.0.iter().any(|(key, own)| without_id(key) == without_id(name) && own.value == design.value)
     }
 
     /// `None` if there is no such work.
-    fn saved_ms(&self, unit: &str) -> Option<u64> {
-        self.0.iter().filter(|(name, _)| unit_of(name) == unit).map(|(_, entry)| entry.saved_ms).max()
+    fn saved_ms(&self, name: &str) -> Option<u64> {
+        self.0.get(name).map(|entry| entry.saved_ms)
     }
 
     /// Numbers mean nothing in another browser, so a draft that isn't here yet gets a new one.

@@ -14,12 +14,13 @@ use serde::{Deserialize, Serialize};
 
 use self::merge::Kind;
 use crate::course::SceneId;
+use crate::designs::{self, flat};
 use crate::progress::{Progress, attempt_key};
 use crate::storage::Keep;
 use crate::work::checksum;
 
 const FORMAT: &str = "kafka-lab progress";
-const VERSION: u32 = 1;
+const VERSION: u32 = 2;
 /// A browser stores about 5 MB, and UTF-16 doubles that.
 pub const FILE_BYTES_MAX: u64 = 10 << 20;
 
@@ -47,6 +48,7 @@ struct Json<Entries> {
 impl ProgressFile {
     /// What this browser has.
     pub fn of(keep: Keep) -> Self {
+        flat::migrate(keep);
         let stored = keep.names().into_iter().filter_map(|name| Some((keep.read(&name)?, name)));
         // Earlier releases had no attempts, and those are only migrated when they are read.
         let attempts = SceneId::all().map(|scene| (untrack(|| Progress::new(keep).attempt(scene)), attempt_key(scene)));
@@ -91,17 +93,29 @@ impl ProgressFile {
         let unreadable = |error: serde_json::Error| words::damaged(&words::unreadable_line(error.line()));
         // A later version may have other entries.
         let header: Json<serde::de::IgnoredAny> = serde_json::from_str(&text).map_err(unreadable)?;
-        if header.version != VERSION {
+        if !(1..=VERSION).contains(&header.version) {
             return Err(words::other_version(header.version));
         }
         let file = ProgressFile(serde_json::from_str::<Json<_>>(&text).map_err(unreadable)?.entries);
         if file.checksum() != header.checksum {
             return Err(words::damaged(words::EDITED));
         }
+        let file = if header.version == 1 { file.with_whole_designs() } else { file };
         match file.0.iter().find(|(name, entry)| !Kind::of(name).is_some_and(|kind| kind.has_work(&entry.value))) {
             Some((name, _)) => Err(words::damaged(&words::unreadable_entry(name))),
             None => Ok(file),
         }
+    }
+
+    /// Version 1 has an entry for each field of a design.
+    fn with_whole_designs(mut self) -> Self {
+        let keys = Vec::from_iter(self.0.keys().cloned());
+        let whole = flat::assemble(&keys, &|key| self.0.get(key).map(|it| (it.value.clone(), it.saved_ms)));
+        self.0.retain(|key, _| flat::parse_key(key).is_none());
+        for (name, (design, saved_ms)) in whole {
+            self.0.insert(designs::key(&name), Entry { value: design.to_string(), saved_ms });
+        }
+        self
     }
 
     fn checksum(&self) -> String {

@@ -21,7 +21,9 @@ fn merged(own: &[(&str, &str, u64)], theirs: &[(&str, &str, u64)]) -> Vec<String
 #[test]
 fn version_1_is_read_however_it_was_saved() {
     let file = ProgressFile::decode(VERSION_1.as_bytes()).unwrap();
-    assert_eq!(file.encode(), VERSION_1);
+    assert!(file.0["design.payments"].value.starts_with("design 1\ndesign\n|[producer]\n|key=payment\n"));
+    assert_eq!(file.0.len(), VERSION_1.matches("saved_ms").count());
+    assert_eq!(ProgressFile::decode(file.encode().as_bytes()).as_ref(), Ok(&file));
     let windows = format!("\u{feff}{}", VERSION_1.replace('\n', "\r\n"));
     for bytes in [windows.as_bytes().to_vec(), windows.encode_utf16().flat_map(u16::to_le_bytes).collect()] {
         assert_eq!(ProgressFile::decode(&bytes).as_ref(), Ok(&file));
@@ -34,7 +36,7 @@ fn a_file_that_cannot_be_loaded_is_refused_with_the_reason() {
         ("fn on_record() {}".to_owned(), "isn't a progress file"),
         (VERSION_1[..200].to_owned(), "can't be read from line"),
         (VERSION_1.replace("finished", "fimished"), "has been changed"),
-        (VERSION_1.replace("\"version\": 1", "\"version\": 2"), "version 2"),
+        (VERSION_1.replace("\"version\": 1", "\"version\": 3"), "version 3"),
         (work(&[("settings", "theme=dark", 0)]).encode(), "“settings”"),
         (work(&[("work.sandbox", "work 1 0 00000000\n", 0)]).encode(), "“work.sandbox”"),
     ];
@@ -53,12 +55,25 @@ fn achievements_add_up_whichever_side_is_newer() {
 }
 
 #[test]
-fn the_newer_design_stays_with_its_own_launch() {
-    let launched = [("canvas.jobs.design", "old", 1), ("canvas.jobs.surprised", "1", 2)];
-    let restarted = [("canvas.jobs.design", "new", 3)];
-    assert_eq!(merged(&launched, &restarted), ["canvas.jobs.design=new"]);
-    assert_eq!(merged(&restarted, &launched), ["canvas.jobs.design=new"]);
-    assert_eq!(merged(&[], &[("canvas.jobs.design", "undated", 0)]), ["canvas.jobs.design=undated"]);
+fn a_brief_opens_with_the_newer_design_and_keeps_the_other() {
+    let (old, new) = ([("design.jobs", "old", 1)], [("design.jobs", "new", 3)]);
+    assert_eq!(merged(&old, &new), ["design.jobs=new", "design.jobs~f1=old"]);
+    assert_eq!(merged(&new, &old), merged(&old, &new));
+    assert_eq!(merged(&[], &[("design.jobs", "undated", 0)]), ["design.jobs=undated"]);
+    assert_eq!(merged(&[("canvas.jobs.best", "10", 1)], &[("canvas.jobs.best", "9", 2)]), ["canvas.jobs.best=10"]);
+}
+
+#[test]
+fn the_fields_of_version_1_become_whole_designs() {
+    let best = ("canvas.own.best", "3", 9);
+    let flat = [
+        ("canvas.own.design", "a", 1),
+        ("canvas.own.answer.linger.ms", "why", 2),
+        ("canvas.own~7.title", "b", 3),
+        best,
+    ];
+    let first = ("design.own", "design 1\nanswer.linger.ms\n|why\ndesign\n|a", 2);
+    assert_eq!(work(&flat).with_whole_designs(), work(&[first, ("design.own~7", "design 1\ntitle\n|b", 3), best]));
 }
 
 #[test]
@@ -79,10 +94,7 @@ fn drafts_are_added_under_new_numbers() {
 }
 
 #[test]
-fn two_different_systems_of_ones_own_are_both_kept_with_their_answers() {
-    let theirs = [("canvas.own.design", "b", 2), ("canvas.own.answer.acks", "why", 2)];
-    assert_eq!(
-        merged(&[("canvas.own.design", "a", 1)], &theirs),
-        ["canvas.own.design=a", "canvas.own~f1.answer.acks=why", "canvas.own~f1.design=b"]
-    );
+fn different_systems_of_ones_own_are_all_kept() {
+    let theirs = [("design.own", "b", 2), ("design.own~f1", "c", 2)];
+    assert_eq!(merged(&[("design.own", "a", 1)], &theirs), ["design.own=a", "design.own~f1=c", "design.own~f2=b"]);
 }

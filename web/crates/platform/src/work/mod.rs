@@ -10,8 +10,9 @@ use std::cell::RefCell;
 
 use leptos::prelude::*;
 
-pub use self::snapshot::{Snapshot, checksum};
+pub use self::snapshot::Snapshot;
 use super::history::is_framed;
+pub use super::storage::checksum;
 use super::storage::{Area, Keep};
 use crate::build::IS_PRERENDER;
 

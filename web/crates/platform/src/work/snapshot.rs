@@ -4,6 +4,8 @@
 //! then has a line with its position, the bytes that it shares with the start and the end of the previous version, and
 //! the length of the text in between, which follows. So a long undo history takes little more room than its script.
 
+use crate::storage::checksum;
+
 const HEADER: &str = "work 1 ";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -12,10 +14,6 @@ pub struct Snapshot {
     pub numbers: Vec<usize>,
     /// The versions of a text, oldest first, each with a time or a moment.
     pub versions: Vec<(usize, String)>,
-}
-
-pub fn checksum(text: &str) -> String {
-    format!("{:08x}", crc32c::crc32c(text.as_bytes()))
 }
 
 impl Snapshot {

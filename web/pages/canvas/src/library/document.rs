@@ -2,9 +2,10 @@
 
 use leptos::prelude::*;
 
-use super::{DESCRIPTION, DESIGN, HEADING, TITLE, words};
+use super::{DESCRIPTION, DESIGN, HEADING, TITLE, title_of, words};
 use crate::address::{OWN, Opened};
 use crate::board::Board;
+use web_platform::history::mark_edited;
 use web_platform::links::whole_address;
 use web_platform::route::Route;
 use web_widgets::share::{self, ShareTarget};
@@ -14,36 +15,44 @@ impl Board {
         self.opened.read_value().name() == OWN
     }
 
-    /// Saves a link's design, if it is new here.
-    pub(crate) fn adopt_link(self) {
-        let Opened { linked, heading, .. } = self.opened.get_value();
-        if self.host.is_some() && self.is_own() && linked.is_some() {
-            self.library.back_up();
-        }
-        if linked.is_some() && self.host.is_none() && self.stored(DESIGN).is_none() && !self.is_pasted() {
+    /// Saves a link's design if it is new here, or an unsaved design whose place another tab has taken.
+    pub(crate) fn save_on_opening(self) {
+        let is_new = self.stored(DESIGN).is_none();
+        if is_new && self.opened.read_value().linked.is_some() && self.host.is_none() && !self.is_pasted() {
             self.editing.message.set(self.library.saved().first().map(|_| Ok(words::AS_NEW.to_owned())));
             self.save();
-            heading.iter().for_each(|(what, text)| self.store(what, text));
+        } else if !is_new && self.library.has_conflict() {
+            self.save();
         }
+    }
+
+    pub(crate) fn stored(self, field: &str) -> Option<String> {
+        self.library.design.read_untracked().get(field).map(str::to_owned)
+    }
+
+    /// Saves the design with these fields changed.
+    pub(crate) fn store(self, fields: &[(&str, &str)]) {
+        let design = fields.iter().fold(self.library.design.get_untracked(), |it, (field, text)| it.with(field, text));
+        if self.library.save(design) {
+            // After the edit's own message.
+            request_animation_frame(move || _ = self.editing.message.try_set(Some(Ok(words::IN_A_COPY.into()))));
+        }
+        mark_edited();
     }
 
     /// An answer or a part of the heading. Reactive.
-    pub(crate) fn written(self, what: &str) -> String {
-        self.library.keep.track();
-        let linked = || {
-            self.opened
-                .read_value()
-                .heading
-                .iter()
-                .find(|it| it.0 == what && self.host.is_some())
-                .map(|it| it.1.clone())
-        };
-        self.stored(what).or_else(linked).filter(|_| !(HEADING.contains(&what) && self.is_pasted())).unwrap_or_default()
+    pub(crate) fn written(self, field: &str) -> String {
+        match self.is_pasted() {
+            true => self.pasted.answers.read().get(field).unwrap_or_default().to_owned(),
+            false => self.library.design.read().get(field).unwrap_or_default().to_owned(),
+        }
     }
 
-    pub(crate) fn write(self, what: &str, text: &str) {
-        self.save();
-        self.store(what, text);
+    pub(crate) fn write(self, field: &str, text: &str) {
+        match untrack(|| self.is_pasted()) {
+            true => self.pasted.answers.write().set(field, text),
+            false => self.save_with(&[(field, text)]),
+        }
     }
 
     /// The title and the description, or else the brief's.
@@ -60,7 +69,7 @@ impl Board {
         match self.is_own() {
             true if self.is_pasted() => [words::UNTITLED.to_owned(), String::new()],
             true if self.written(TITLE).trim().is_empty() => {
-                [self.library.title_of(&self.library.open.get()), self.written(DESCRIPTION)]
+                [title_of(&self.library.design.read()), self.written(DESCRIPTION)]
             }
             true => HEADING.map(|what| self.written(what)),
             false => self.heading(),

@@ -8,8 +8,9 @@ use leptos::prelude::*;
 pub(super) use self::view::{Designs, HeadingFields};
 use super::address::Opened;
 use super::tool_words as words;
+use web_platform::designs::{self, ID_SEPARATOR, SavedDesign, first_available, flat};
 use web_platform::history::is_edited;
-use web_platform::storage::{Area, DESIGN_ID, Keep, canvas_key};
+use web_platform::storage::{Keep, checksum};
 
 pub(super) const DESIGN: &str = "design";
 pub(super) const SURPRISED: &str = "surprised";
@@ -17,16 +18,16 @@ pub(super) const TITLE: &str = "title";
 pub(super) const DESCRIPTION: &str = "description";
 pub(super) const HEADING: [&str; 2] = [TITLE, DESCRIPTION];
 
-/// What is stored of one design, by kind.
-type Entries = Vec<(String, String)>;
+/// The id of an embed's design. If the embed has a link, `-` and that link's checksum follow.
+const EMBED_ID: &str = "embed";
 
 /// What outlives a change from one design to another.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Visit {
     /// Counts those changes.
     pub switches: RwSignal<u32>,
-    /// Each deleted design's name, title and entries, the latest last.
-    deleted: RwSignal<Vec<(String, String, Entries)>>,
+    /// Each deleted design's name and content, the latest last.
+    deleted: RwSignal<Vec<(String, SavedDesign)>>,
 }
 
 /// A handle that is copied freely.
@@ -38,119 +39,125 @@ pub(super) struct Library {
     pointer: StoredValue<String>,
     /// What the open design is stored under.
     pub open: RwSignal<String>,
+    /// The open design, as this page last loaded or saved it.
+    pub design: RwSignal<SavedDesign>,
+    /// The stored revision that it is based on.
+    revision: StoredValue<String>,
 }
 
 fn pointer(brief: &str, link: &str) -> String {
     format!("open-design.{brief}.{link}")
 }
 
+/// Without a title of its own, a design goes by its first two boxes.
+fn title_of(design: &SavedDesign) -> String {
+    if let Some(title) = design.get(TITLE).filter(|title| !title.trim().is_empty()) {
+        return title.to_owned();
+    }
+    let lines = design.get(DESIGN).unwrap_or_default().lines();
+    let boxes = lines.filter_map(|line| line.strip_prefix('[')?.strip_suffix(']')?.split_once(' '));
+    let names = Vec::from_iter(boxes.filter(|(kind, _)| *kind != "key").map(|(_, name)| name).take(2));
+    if names.is_empty() { words::UNTITLED.to_owned() } else { names.join(" and ") }
+}
+
+fn copy_of(design: &SavedDesign) -> SavedDesign {
+    design.clone().with(TITLE, &words::copy_of(&title_of(design)))
+}
+
+fn matches_link(design: &SavedDesign, opened: &Opened) -> bool {
+    opened.linked.as_ref().is_some_and(|(linked, is_surprised)| {
+        (design.get(DESIGN), design.get(SURPRISED).is_some()) == (Some(&linked.to_string()), *is_surprised)
+            && opened.heading.iter().all(|(field, text)| design.get(field) == Some(text))
+    })
+}
+
 impl Library {
-    /// An embed always has the first design, which is the one in its attempts.
     pub(super) fn new(opened: &Opened, is_embedded: bool) -> Library {
-        let (keep, brief) = (Keep::use_context(), opened.name());
-        let pointer = StoredValue::new(pointer(&brief, &opened.link_checksum));
-        let library = Library { keep, pointer, open: RwSignal::new(brief.clone()), brief: StoredValue::new(brief) };
-        if is_embedded {
-            return library;
-        }
-        let saved = library.saved();
-        let remembered = keep.read_own(&pointer.get_value()).filter(|name| saved.contains(name));
-        let known = match &opened.linked {
-            None => remembered.or_else(|| saved.first().cloned()),
-            Some((design, is_surprised)) => remembered.filter(|_| is_edited()).or_else(|| {
-                let linked = (Some(design.to_string()), *is_surprised);
-                let has_heading =
-                    |name: &str| opened.heading.iter().all(|(what, it)| library.read(name, what).as_ref() == Some(it));
-                saved.into_iter().find(|it| {
-                    (library.read(it, DESIGN), library.read(it, SURPRISED).is_some()) == linked && has_heading(it)
-                })
-            }),
+        let (keep, brief, link) = (Keep::use_context(), opened.name(), &opened.link_checksum);
+        flat::migrate(keep);
+        let embed_id = if link.is_empty() { EMBED_ID.to_owned() } else { format!("{EMBED_ID}-{link}") };
+        let pointer = StoredValue::new(pointer(&brief, if is_embedded { &embed_id } else { link }));
+        let (open, design, revision) = Default::default();
+        let library = Library { keep, pointer, open, design, revision, brief: StoredValue::new(brief.clone()) };
+        let remembered = keep.read_own(&pointer.get_value()).filter(|name| library.load(name).is_some());
+        let name = match is_embedded {
+            true => remembered.unwrap_or_else(|| format!("{brief}{ID_SEPARATOR}{embed_id}")),
+            false => library.find(opened, remembered).unwrap_or_else(|| library.free_name()),
         };
-        library.open.set(known.unwrap_or_else(|| library.free_name()));
+        let saved = library.load(&name).inspect(|_| revision.set_value(keep.base_revision(&designs::key(&name))));
+        // A restored attempt is in the brief's first design, and so is what embeds saved in earlier releases.
+        let inherited = || library.load(&brief).filter(|_| is_embedded && (link.is_empty() || keep.is_detached()));
+        let linked = || opened.heading.iter().fold(SavedDesign::default(), |it, (field, text)| it.with(field, text));
+        design.set(saved.or_else(inherited).unwrap_or_else(linked));
+        open.set(name);
         library
     }
 
-    pub(super) fn key(self, what: &str) -> String {
-        canvas_key(&self.open.get_untracked(), what)
-    }
-
-    fn read(self, name: &str, what: &str) -> Option<String> {
-        self.keep.read(&canvas_key(name, what)).filter(|value| !value.trim().is_empty())
-    }
-
-    fn has(self, name: &str) -> bool {
-        name.split(DESIGN_ID).next() == Some(&self.brief.read_value())
-    }
-
-    /// The oldest first.
-    pub(super) fn saved(self) -> Vec<String> {
-        let name = |key: &String| Some(key.strip_prefix("canvas.")?.strip_suffix(".design")?.to_owned());
-        self.keep.names().iter().filter_map(name).filter(|name| self.has(name)).collect()
-    }
-
-    fn free_name(self) -> String {
-        let brief = self.brief.get_value();
-        if self.saved().is_empty() { brief } else { format!("{brief}{DESIGN_ID}{}", js_sys::Date::now() as u64) }
-    }
-
-    /// Without one of its own, a design goes by its first two boxes.
-    pub(super) fn title_of(self, name: &str) -> String {
-        self.read(name, TITLE).unwrap_or_else(|| {
-            let text = self.read(name, DESIGN).unwrap_or_default();
-            let boxes = text.lines().filter_map(|line| line.strip_prefix('[')?.strip_suffix(']')?.split_once(' '));
-            let names = Vec::from_iter(boxes.filter(|(kind, _)| *kind != "key").map(|(_, name)| name).take(2));
-            if names.is_empty() { words::UNTITLED.to_owned() } else { names.join(" and ") }
+    /// The saved design that an address of the lab itself opens. One that a course embedded has to be chosen.
+    fn find(self, opened: &Opened, remembered: Option<String>) -> Option<String> {
+        let is_linked = opened.linked.is_some();
+        remembered.filter(|_| !is_linked || is_edited()).or_else(|| {
+            let embedded = format!("{ID_SEPARATOR}{EMBED_ID}-");
+            let mut own = self.saved().into_iter().filter(|(name, _)| !name.contains(&embedded));
+            own.find(|(_, design)| !is_linked || matches_link(design, opened)).map(|(name, _)| name)
         })
     }
 
-    fn entries(self) -> Entries {
-        let entry = |key: &String| Some((key.strip_prefix(&self.key(""))?.to_owned(), self.keep.read(key)?));
-        self.keep.names().iter().filter_map(entry).collect()
+    pub(super) fn key(self) -> String {
+        designs::key(&self.open.get_untracked())
     }
 
-    fn copied(self) -> Entries {
-        [self.entries(), vec![(TITLE.to_owned(), words::copy_of(&self.title_of(&self.open.get_untracked())))]].concat()
+    fn load(self, name: &str) -> Option<SavedDesign> {
+        SavedDesign::load(self.keep, name)
     }
 
-    fn add(self, entries: &Entries) -> String {
+    fn saved(self) -> Vec<(String, SavedDesign)> {
+        designs::of_brief(self.keep, &self.brief.read_value())
+    }
+
+    /// Ids are times, so the designs sort by age.
+    fn free_name(self) -> String {
+        let mut name = self.brief.get_value();
+        if !self.saved().is_empty() {
+            name = format!("{name}{ID_SEPARATOR}{}", js_sys::Date::now() as u64);
+        }
+        first_available(&name, |name| self.keep.read(&designs::key(name)).is_none())
+    }
+
+    fn add(self, design: &SavedDesign) -> String {
         let name = self.free_name();
-        entries.iter().for_each(|(what, value)| self.keep.write_own(&canvas_key(&name, what), value));
+        self.keep.write(&designs::key(&name), &design.to_string());
         name
     }
 
-    /// For an embed that starts from a link, and will save over the open design.
-    fn back_up(self) {
-        let design = self.keep.read(&self.key(DESIGN));
-        if self.saved().iter().filter(|name| self.read(name, DESIGN) == design).count() == 1 {
-            self.add(&self.copied());
-        }
+    /// Whether another tab has saved the open design since this page loaded or saved it.
+    fn has_conflict(self) -> bool {
+        let stored = self.keep.revision(&self.key());
+        // A write of this page that was pending may have been stored since.
+        let own = checksum(&self.design.read_untracked().to_string());
+        ![String::new(), self.revision.get_value(), own].contains(&stored)
     }
 
-    pub(super) fn remember(self) {
+    /// Saves the open design. After a conflict it continues in a copy, and returns true.
+    fn save(self, mut design: SavedDesign) -> bool {
+        let is_copied = self.has_conflict();
+        if is_copied {
+            self.keep.discard_own(&self.key());
+            self.open.set(self.free_name());
+            design = copy_of(&design);
+        }
+        self.keep.write(&self.key(), &design.to_string());
+        self.revision.set_value(self.keep.revision(&self.key()));
         self.keep.write_own(&self.pointer.get_value(), &self.open.get_untracked());
-    }
-
-    /// Goes on in a copy if another tab has saved the open design since this one did. Returns whether it has.
-    pub(super) fn avoid_conflict(self) -> bool {
-        let [own, shared] = [Area::Tab, Area::Shared].map(|area| self.keep.read_from(area, &self.key(DESIGN)));
-        let is_conflict = shared.is_some() && shared != own && !untrack(|| self.keep.has_unsaved(&self.key("")));
-        if is_conflict {
-            let entries = if own.is_some() { self.copied() } else { Vec::new() };
-            self.release();
-            self.open.set(self.add(&entries));
-        }
-        is_conflict
-    }
-
-    /// From now on, this tab sees what others save of the open design.
-    fn release(self) {
-        self.entries().iter().for_each(|(what, _)| self.keep.remove(Area::Tab, &self.key(what)));
+        self.design.set(design);
+        is_copied
     }
 
     /// Goes on in a new design, if the open one has a heading or answers that wouldn't fit another drawing.
     pub(super) fn leave_words_behind(self) {
-        if self.entries().iter().any(|(what, _)| what != DESIGN) {
+        if self.design.with_untracked(|design| design.fields().any(|(field, _)| field != DESIGN)) {
             self.open.set(self.free_name());
+            self.design.set(SavedDesign::default());
         }
     }
 }

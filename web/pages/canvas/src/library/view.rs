@@ -3,8 +3,9 @@
 use kafka_lab_design::topology::{Topology, WorkedDesign};
 use leptos::prelude::*;
 
-use super::{DESCRIPTION, DESIGN, TITLE, Visit, pointer, words};
+use super::{DESCRIPTION, DESIGN, TITLE, Visit, copy_of, pointer, title_of, words};
 use crate::board::Board;
+use web_platform::designs::{self, SavedDesign, without_id};
 use web_platform::events::use_window_event;
 use web_platform::links::navigate;
 use web_platform::work::in_memory;
@@ -13,7 +14,6 @@ use web_widgets::controls::guarded_button;
 fn switch_to(board: Board, visit: Visit, name: &str) {
     let (library, opened) = (board.library, board.opened.get_value());
     board.forget_pasted();
-    library.release();
     library.keep.write_own(&pointer(&opened.name(), ""), name);
     match opened.linked {
         Some(_) => navigate(&opened.route(None, false)),
@@ -28,7 +28,7 @@ pub(crate) fn Designs(board: Board) -> impl IntoView {
     let saved = Memo::new(move |_| {
         other_tab.track();
         library.keep.track();
-        Vec::from_iter(library.saved().into_iter().map(|name| (library.title_of(&name), name)))
+        Vec::from_iter(library.saved().into_iter().map(|(name, design)| (title_of(&design), name)))
     });
     let item = move |(title, name): (String, String)| {
         let current = (name == library.open.get() && !board.is_pasted()).then_some("true");
@@ -37,17 +37,17 @@ pub(crate) fn Designs(board: Board) -> impl IntoView {
     };
     let create = move || {
         let blank = Topology::blank(&board.system.get_untracked().context).to_string();
-        switch_to(board, visit, &library.add(&vec![(DESIGN.to_owned(), blank)]));
+        switch_to(board, visit, &library.add(&SavedDesign::default().with(DESIGN, &blank)));
     };
     let duplicate = move || {
         board.save();
-        switch_to(board, visit, &library.add(&library.copied()));
+        switch_to(board, visit, &library.add(&copy_of(&library.design.get_untracked())));
     };
     let delete = move || {
-        let (name, entries) = (library.open.get_untracked(), library.entries());
-        let title = library.title_of(&name);
-        entries.iter().for_each(|(what, _)| library.keep.delete(&library.key(what)));
-        visit.deleted.write().push((name, title, entries));
+        let name = library.open.get_untracked();
+        // Undo restores what is deleted, which may be another tab's later version.
+        visit.deleted.write().extend(library.load(&name).map(|design| (name.clone(), design)));
+        designs::delete(library.keep, &name);
         switch_to(board, visit, "");
     };
     let is_saved = move || !board.is_pasted() && saved.read().iter().any(|(_, name)| *name == library.open.get());
@@ -65,7 +65,8 @@ pub(crate) fn Designs(board: Board) -> impl IntoView {
             </details>
         }
     };
-    let is_listed = Memo::new(move |_| board.is_own() || saved.read().len() > 1);
+    let is_listed =
+        Memo::new(move |_| board.is_own() || saved.read().iter().any(|(_, name)| *name != library.open.get()));
     view! {
         {board.is_own().then(|| worked_designs(board, visit))}
         {move || is_listed.get().then(list)}
@@ -77,9 +78,8 @@ pub(crate) fn Designs(board: Board) -> impl IntoView {
 fn worked_designs(board: Board, visit: Visit) -> impl IntoView {
     let item = move |WorkedDesign { title, description, text }| {
         let summary = description.split_inclusive(". ").next().map(str::to_owned);
-        let entries = [(DESIGN, text), (TITLE, title), (DESCRIPTION, &description)];
-        let entries = entries.map(|(what, value)| (what.to_owned(), value.to_owned())).to_vec();
-        let open = move |_| switch_to(board, visit, &board.library.add(&entries));
+        let design = SavedDesign::default().with(DESIGN, text).with(TITLE, title).with(DESCRIPTION, &description);
+        let open = move |_| switch_to(board, visit, &board.library.add(&design));
         view! {
             <li>
                 <button class="canvas-link" type="button" on:click=open>{title}</button>
@@ -96,12 +96,13 @@ fn worked_designs(board: Board, visit: Visit) -> impl IntoView {
 }
 
 fn undo(board: Board, visit: Visit) -> Option<AnyView> {
-    let index = visit.deleted.read().iter().rposition(|(name, ..)| board.library.has(name))?;
+    let index =
+        visit.deleted.read().iter().rposition(|(name, _)| without_id(name) == *board.library.brief.read_value())?;
     let restore = move |_| {
-        let (.., entries) = visit.deleted.write().remove(index);
-        switch_to(board, visit, &board.library.add(&entries));
+        let (_, design) = visit.deleted.write().remove(index);
+        switch_to(board, visit, &board.library.add(&design));
     };
-    let says = words::deleted(&visit.deleted.read()[index].1);
+    let says = words::deleted(&title_of(&visit.deleted.read()[index].1));
     let button = view! { <button class="canvas-link" type="button" on:click=restore>{words::RESTORE}</button> };
     Some(view! { <p class="note" role="status">{says}{button}</p> }.into_any())
 }
