@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 #[test]
 fn every_released_step_still_exists() {
-    let released: BTreeMap<String, String> = serde_json::from_str(&super::sample("e5477b67/steps.json")).unwrap();
-    for (scene, ids) in released {
+    let steps = |file| serde_json::from_str::<BTreeMap<String, String>>(&super::sample(file)).unwrap();
+    for (scene, ids) in ["e5477b67/steps.json", "81ff04e5/steps.json"].into_iter().flat_map(steps) {
         let read = |file| std::fs::read_to_string(format!("../web/content/{scene}/{file}")).unwrap();
         // All of a scene's myths make up one step.
         let text = ["prose.md", "practice.md"].map(read).concat().replace("{#myth-", "{#myths ");

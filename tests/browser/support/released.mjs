@@ -1,0 +1,68 @@
+// The checks that are the same for each release's samples of every lesson.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+
+import { Scorm12API } from "scorm-again/scorm12";
+
+import { LearnerRecord } from "../../../web/package/record.mjs";
+import { Session } from "../../../web/package/scorm.mjs";
+import { closeClean } from "../harness.mjs";
+import { lastMessage, openEmbed } from "./embed.mjs";
+
+const share = ({ score, max }) => (max > 0 ? score / max : 0);
+
+export function samplesOf(release) {
+  const sample = (name) => readFileSync(new URL(`../../released/samples/${release}/${name}`, import.meta.url));
+  const [addresses, storage, scenes] = ["addresses", "storage", "scenes"].map((it) => JSON.parse(sample(`${it}.json`)));
+  return { sample, addresses, storage, ...scenes };
+}
+
+/** Opens the lab in a browser that has these entries in its storage. */
+export async function comeBack(lab, saved) {
+  const page = await lab.open("#/glossary", { reducedMotion: true, inside: false });
+  await page.evaluate((entries) => void Object.assign(localStorage, entries), saved);
+  await page.reload();
+  return page;
+}
+
+export function testEveryLesson(lab, { addresses, storage, course, learners }) {
+  for (const [name, { attempts, cmi, total }] of Object.entries(learners)) {
+    test(`every lesson, ${name} and handed in, keeps its step, its score and its status`, async (t) => {
+      const platform = new Scorm12API({ logLevel: 5, mastery_override: false });
+      platform.loadFromJSON({ cmi });
+      const session = Session.start(platform);
+      const record = LearnerRecord.restore(course, session);
+      assert.deepEqual(record.total(), total);
+      for (const item of course.items) {
+        const saved = attempts[item.id];
+        const html = `<kafka-lab scene="${item.id}" panels="prose" attempt="${record.attempt(item)}">`;
+        const { page } = await openEmbed(t, lab, html);
+        await lastMessage(page, "state", { beat: saved.attempt.split(";")[2] });
+        const report = await lastMessage(page, "attempt");
+        assert.ok(share(report) >= share(saved) && report.complete >= saved.complete && report.passed >= saved.passed,
+          JSON.stringify({ saved, report }));
+        record.update(item, report);
+        await closeClean(page);
+      }
+      session.update({ ...record.suspend(), ...record.total() });
+      assert.deepEqual([session.status, session.score >= total.score], [cmi.core.lesson_status, true]);
+    });
+  }
+
+  test("a browser with every lesson half done has its answers, and each link to a moment opens its step", async () => {
+    const saved = storage["half done"];
+    const page = await comeBack(lab, saved);
+    for (const [scene, address] of Object.entries(addresses.moments)) {
+      await page.goto(lab.address + address);
+      await page.locator(`.beat.open > h2 a[href$="${address.split("?")[0]}"]`).waitFor();
+      for (const [, step] of saved[`kafka-lab.attempt.${scene}`]?.matchAll(/right:([\w-]+)/g) ?? []) {
+        const manifest = readFileSync(new URL(`../../../web/content/${scene}/scene.toml`, import.meta.url), "utf8");
+        const asking = manifest.match(new RegExp(`^replaces.* (\\w+) = "${step}"`, "m"))?.[1] ?? step;
+        await page.goto(`${lab.address}#/${scene}/${asking}`);
+        await page.locator(`.beat.open:has(#beat-${asking}) .verdict.right`).waitFor();
+      }
+    }
+    await closeClean(page);
+  });
+}
