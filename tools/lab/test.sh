@@ -139,12 +139,24 @@ on_hosted_site() {
   run_tests "$1" browser_tests "${@:2}"
 }
 
-# It doesn't repeat the files that `smoke` runs in full.
+# These go into the details of a page whose main job another file tests, so they wait for a release.
+is_left_to_release() {
+  case $(basename "$1" .test.mjs) in
+    canvas_editing | canvas_own | commands | embed_hosts | large_* | playing | questions | reading) return 0 ;;
+    rehearsal | saved_work | segment_folders | sharing | space_time) return 0 ;;
+  esac
+  return 1
+}
+
+# It doesn't repeat the files that `smoke` runs in full. Bash 3.2 garbles braces in a `local` array's initialiser.
 test_chromium() {
+  local file files=()
+  for file in tests/browser/scenes/{canvas,lessons_*}.test.mjs tests/browser/{features,release}/*.test.mjs; do
+    if [[ -n ${LAB_FULL:-} ]] || ! is_left_to_release "$file"; then files+=("$file"); fi
+  done
   need_build_tools
   check "the test site" build_test_site
-  LAB_TEST_SITE=1 on_hosted_site "the test site in Chromium" "$test_site" \
-    tests/browser/scenes/{canvas,lessons_*}.test.mjs tests/browser/{features,release}/*.test.mjs
+  LAB_TEST_SITE=1 on_hosted_site "the test site in Chromium" "$test_site" "${files[@]}"
   on_dev_build "./lab itself" tests/browser/dev/*.test.mjs
 }
 
