@@ -82,6 +82,7 @@ function crateSections(crates) {
 
 const siteSections = () => [
   ...licenceFiles(FONTS).map((file) => section(`Font: ${file.replace(/^LICENCE-|\.txt$/g, "")}`, read(FONTS, file))),
+  section("Icons: Lucide", read("web/crates/drawing/icons/LICENCE-lucide.txt")),
   section("fflate, in SCORM packages and their builder", read("tools/node_modules/fflate/LICENSE")),
 ];
 

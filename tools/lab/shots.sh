@@ -1,11 +1,13 @@
 # takes screenshots at three widths, in light and dark
 # usage: ./lab shots [--full] [ROUTE…]
 #        ./lab shots --tour SCENE… [WIDTH…]
+#        ./lab shots --sheet SCENE… [WIDTH…]
 #        ./lab shots --readme
 #
 #   ROUTE      a page such as 02 or '#/02?beat=1' (default: every page)
 #   --full     captures the whole page instead of one screen
 #   --tour     captures every stop, question, solution and myth of a scene
+#   --sheet    puts a scene's opener and the end of each main step on one contact sheet, at 1440 and 390
 #   --readme   records the README's moving picture, docs/images/lab.gif
 #
 # Screenshots are saved in tests/screenshots/.
@@ -20,5 +22,6 @@ need_dev_tools
 step "updating the development build" build_dev_site
 export LAB_SITE=$dev_site
 [[ ${1:-} != --tour ]] || exec node tests/browser/tour.mjs "${@:2}"
+[[ ${1:-} != --sheet ]] || exec node tests/browser/sheet.mjs "${@:2}"
 [[ ${1:-} != --readme ]] || exec node tests/browser/animation.mjs
 exec node tests/browser/shots.mjs "$@"

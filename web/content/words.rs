@@ -61,6 +61,13 @@ pub mod notices {
 }
 
 pub mod scene {
+    pub fn step_of(step: usize, steps: usize) -> String {
+        format!("step {step} of {steps}")
+    }
+
+    pub const SCENE: &str = "Scene";
+    pub const ALL_STEPS: &str = "Show or hide the list of steps";
+    pub const TO_PICTURE: &str = "Skip to the picture";
     pub const MINUTES: &str = "min";
     pub const BEATS: &str = "Steps";
     pub const STAGE: &str = "Picture";

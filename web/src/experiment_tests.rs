@@ -14,9 +14,9 @@ use kafka_lab_view::frame::{Frame, Terms, on_stage};
 use kafka_lab_view::ideas::illustrate;
 
 use crate::content_tests::{practices, scenes};
-use web_drawing::close_up::assert_legible;
-use web_drawing::stage::layers;
-use web_drawing::stage::layout::{Layout, View};
+use web_drawing::pictures::close_up::assert_legible;
+use web_drawing::pictures::stage::layers;
+use web_drawing::pictures::stage::layout::{Layout, View};
 use web_platform::content::PictureText;
 use web_playback::player::Moment;
 use web_playback::player::reel::{Direction, Source};

@@ -1,5 +1,8 @@
 //! Checks the picture at every stop of every scene, and those on the way there, at the sizes they are read at.
 
+mod buttons;
+mod motion;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -11,10 +14,11 @@ use kafka_lab_view::frame::{Frame, Terms};
 use kafka_lab_view::ideas::illustrate;
 
 use crate::content_tests::{file, scenes};
-use web_drawing::close_up::assert_legible;
-use web_drawing::stage::layout::{Fit, Layout, Stop, View, seen_texts};
-use web_drawing::stage::shape::{Bounds, Plane, point};
-use web_drawing::stage::{layers, svg_text};
+use web_drawing::paint::shape::{Bounds, Plane, point};
+use web_drawing::pictures::close_up::assert_legible;
+use web_drawing::pictures::stage::layers;
+use web_drawing::pictures::stage::layout::{Fit, Flanks, Layout, Stop, View, seen_texts};
+use web_drawing::pictures::stage::still;
 use web_lesson::storyboard;
 use web_platform::content::{self, SceneText};
 use web_playback::player::reel::{Direction, Source};
@@ -22,9 +26,11 @@ use web_playback::player::storyboard::Panel;
 use web_playback::player::{Beat, Moment};
 
 /// The stage in windows of 1366 × 768, 1440 × 900 and 1920 × 1080.
-const DESKTOPS: [(f64, f64); 3] = [(855.0, 576.0), (929.0, 704.0), (1_409.0, 867.0)];
-/// A phone and a tablet. Their pictures may be higher than the stage, which then scrolls to the subject.
-const NARROW_WIDTHS: [f64; 2] = [390.0, 820.0];
+const DESKTOPS: [(f64, f64); 3] = [(893.0, 596.0), (967.0, 722.0), (1_447.0, 885.0)];
+/// The stage in a window of 1280 × 640, where the fullest pictures scroll.
+const SMALL_LAPTOP: (f64, f64) = (863.0, 472.0);
+/// A phone, an embed and a tablet. Their pictures may be higher than the stage, which then scrolls to the subject.
+const NARROW_WIDTHS: [f64; 3] = [390.0, 720.0, 820.0];
 
 /// Each problem, with the first place where it was seen.
 type Problems = BTreeMap<String, String>;
@@ -37,12 +43,17 @@ fn desktop((width_px, height_px): (f64, f64)) -> View {
     View { height_px: Some(height_px), ..View::of_width(width_px) }
 }
 
+fn views() -> impl Iterator<Item = View> {
+    NARROW_WIDTHS.map(View::of_width).into_iter().chain(DESKTOPS.map(desktop)).chain([desktop(SMALL_LAPTOP)])
+}
+
 fn stops_of(panels: &[Panel]) -> Vec<Stop> {
     panels.iter().map(|panel| panel.stop(Some(illustrate))).collect()
 }
 
 /// Each stop, as the stage lays it out.
 fn layouts(stops: &[Stop], view: &View) -> Vec<Layout> {
+    let view = &View { flanks: Flanks::of_stops(stops, view), ..view.clone() };
     let fits = Fit::of_stops(stops, view);
     let layout = |((frame, answer), fit): (&Stop, Fit)| {
         let fit = view.height_px.map(|_| fit);
@@ -53,7 +64,7 @@ fn layouts(stops: &[Stop], view: &View) -> Vec<Layout> {
 
 #[test]
 fn no_label_overlaps_another_or_is_clipped() {
-    let mut problems = Problems::new();
+    let (mut problems, mut checked) = (Problems::new(), 0);
     for scene in scenes() {
         let run = play(&scene.script);
         for picture in scene.beats.iter().flat_map(|step| &step.pictures) {
@@ -68,9 +79,13 @@ fn no_label_overlaps_another_or_is_clipped() {
         }
         panels.extend(summary_panel(&scene, &run));
         let stops = stops_of(&panels);
-        for view in NARROW_WIDTHS.map(View::of_width).into_iter().chain(DESKTOPS.map(desktop)) {
+        checked += stops.len();
+        for view in views() {
             for (((frame, _), layout), panel) in stops.iter().zip(layouts(&stops, &view)).zip(&panels) {
-                let is_too_high = view.height_px.is_some_and(|it| layout.height_px * layout.fit.scale() > it + 0.5);
+                let is_too_high = view
+                    .height_px
+                    .filter(|it| *it > SMALL_LAPTOP.1)
+                    .is_some_and(|it| layout.height_px * layout.fit.scale() > it + 0.5);
                 let too_high = is_too_high.then(|| format!("{} {:?} is too high", scene.slug, panel.moment));
                 for problem in problems_in(frame, &layout).into_iter().chain(too_high) {
                     let place = || format!("{}, {:?}, {} px", scene.slug, panel.moment, view.width_px);
@@ -79,6 +94,7 @@ fn no_label_overlaps_another_or_is_clipped() {
             }
         }
     }
+    assert!(checked > 200, "only {checked} stops were found");
     assert!(problems.is_empty(), "{problems:#?}");
 }
 
@@ -124,16 +140,16 @@ fn logs_stay_in_place_from_stop_to_stop() {
     // A log only moves where the stage has no room for what the steps before and after draw around it.
     expect![[r#"
         tracer: [0, 0, 0] moves in 12 stops
-        01: [0, 0, 1] moves in 20 stops
-        01a: [1, 1, 1] moves in 16 stops
-        02: [1, 0, 1] moves in 19 stops
+        01: [0, 0, 0] moves in 20 stops
+        01a: [0, 0, 0] moves in 16 stops
+        02: [0, 0, 0] moves in 19 stops
         02a: [0, 0, 0] moves in 20 stops
-        03: [3, 2, 4] moves in 17 stops
-        04: [4, 0, 3] moves in 22 stops
+        03: [0, 0, 0] moves in 17 stops
+        04: [0, 0, 5] moves in 22 stops
         04a: [0, 0, 0] moves in 1 stops
-        05: [3, 0, 4] moves in 28 stops
+        05: [2, 1, 2] moves in 28 stops
         05a: [0, 0, 0] moves in 18 stops
-        06: [1, 0, 1] moves in 30 stops
+        06: [1, 1, 1] moves in 30 stops
         07: [0, 0, 0] moves in 0 stops
         08: [0, 0, 0] moves in 6 stops
         share-groups: [0, 0, 0] moves in 0 stops
@@ -162,7 +178,7 @@ fn a_hidden_broker_still_counts_as_in_sync() {
     let direction =
         Direction { picture, unfolded: None, terms: Terms::ALL, asking: false, illustrate: Some(illustrate) };
     let frame = Source::new(&run).lesson_frame(Moment(run.len()), direction);
-    let svg = svg_text::picture(layers::STANDARD, &frame, &View::of_width(928.0), "");
+    let svg = still::picture(layers::STANDARD, &frame, &View::of_width(928.0), "");
     assert!(svg.contains(">ISR {1, 2, 3}<") && !svg.contains(">broker 2<"));
 }
 
@@ -216,6 +232,7 @@ fn problems_in(frame: &Frame, layout: &Layout) -> Vec<String> {
             }
         }
     }
+    problems.extend(buttons::problems(&shapes, &texts, frame, layout));
     if frame.picture.subject.is_some() && shapes.iter().all(|shape| shape.key != "subject") {
         problems.push(format!("{:?} isn't drawn", frame.picture.subject));
     }

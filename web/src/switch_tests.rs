@@ -9,7 +9,7 @@ use kafka_lab_view::close_up::{CloseUp, Content, EntryState, Fence};
 use kafka_lab_view::fold::FoldedRun;
 
 use crate::content_tests::file;
-use web_drawing::close_up::assert_legible;
+use web_drawing::pictures::close_up::assert_legible;
 use web_platform::content::SceneText;
 
 /// The picture at the end of a step, after these switches have been pressed.

@@ -7,7 +7,7 @@ const TOKENS: &str = include_str!("../style/tokens.css");
 
 const TEXT: [&str; 10] =
     ["ink", "quiet", "faint", "leader", "follower", "producer", "consumer", "high-watermark", "transaction", "danger"];
-const GROUNDS: [&str; 2] = ["paper", "stage"];
+const GROUNDS: [&str; 4] = ["paper", "stage", "body", "track"];
 
 type Colours = BTreeMap<String, [u8; 3]>;
 
@@ -50,12 +50,25 @@ fn too_weak(colours: &Colours, inks: &[&str], grounds: &[&str], least: f64) -> V
 #[test]
 fn text_and_marks_can_be_read_in_both_themes() {
     for selector in [":root", ":root[data-theme=\"dark\"]"] {
-        let colours = colours(selector);
-        let keys: Vec<String> = (0..5).map(|n| format!("key-{n}")).collect();
+        let colours = Colours::from_iter(colours(":root").into_iter().chain(colours(selector)));
+        let keys: Vec<String> = (0..5).map(|n| format!("tint-{n}")).collect();
         let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
         let mut problems = too_weak(&colours, &TEXT, &GROUNDS, 4.5);
         problems.extend(too_weak(&colours, &["ink", "quiet"], &keys, 4.5));
-        problems.extend(too_weak(&colours, &["ink"], &["marked"], 4.5));
+        problems.extend(too_weak(&colours, &["ink"], &["marked", "band-follower", "band-stopped"], 4.5));
+        problems.extend(too_weak(&colours, &["danger"], &["band-stopped"], 4.5));
+        problems.extend(too_weak(
+            &colours,
+            &["band-ink"],
+            &["band-leader", "band-machine", "band-producer", "band-consumer"],
+            4.5,
+        ));
+        problems.extend(too_weak(
+            &colours,
+            &["key-ink"],
+            &["key-0", "key-1", "key-2", "key-3", "key-4", "key-none"],
+            4.5,
+        ));
         problems.extend(too_weak(&colours, &["edge"], &GROUNDS, 3.0));
         // A flag's name is paper on the mark's colour.
         problems.extend(too_weak(&colours, &["paper"], &["high-watermark", "danger", "ink"], 4.5));

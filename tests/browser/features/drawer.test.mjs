@@ -103,6 +103,8 @@ test("bytes: every byte of a batch belongs to a field, and pointing at one shows
   assert.match(await page.locator(".bytes-title").innerText(), new RegExp(`${bytes} bytes`));
   assert.equal(await page.locator('.byte[class*="field-"]').count(), bytes);
   const crc = page.locator(".fields tr", { has: page.getByRole("rowheader", { name: "CRC" }) });
+  // The focus scrolls the table, and a row that came to lie under the mouse would be pointed at instead.
+  await page.mouse.move(0, 0);
   await crc.focus();
   assert.equal(await page.locator(".byte.pointed").count(), 4);
   const dumped = await page.locator(".byte.pointed").allInnerTexts();

@@ -10,6 +10,7 @@ import { click, tabAndEnter, tap } from "../support/input.mjs";
 import { pictureProblems } from "../support/picture.mjs";
 import { isStill } from "../support/stage.mjs";
 import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
+import { clickAsSoonAs, until } from "../support/waiting.mjs";
 import { button } from "../support/workshop.mjs";
 
 const lab = await useLab();
@@ -60,7 +61,7 @@ test("experiments wait for a prediction, which the story's action then checks", 
   await handle(page, "Start (broker 1)").waitFor();
   await isStill(page);
   await page.getByRole("link", { name: "End the experiment" }).click();
-  await handle(page, "Start c2").waitFor();
+  await page.getByRole("link", { name: "Start c2" }).waitFor();
   assert.equal(await saved(), before);
   await handle(page, "Poll (consumer c1)").click();
   await caption(page, "its poll stays open");
@@ -98,6 +99,42 @@ test("a record's key is deleted, a wire is cut and restored, and a box opens its
   const box = await page.locator('[data-key="body/2"]').boundingBox();
   await page.mouse.click(box.x + box.width * 0.75, box.y + 8);
   await page.getByRole("dialog", { name: /^Broker 2/ }).getByRole("button", { name: /^Freeze/ }).waitFor();
+  await closeClean(page);
+});
+
+test("a button keeps its slot while the story plays, and when Crash becomes Start", async () => {
+  const page = await open("#/01/append", { reducedMotion: false });
+  const offset = (name) => handle(page, name).evaluate((button) => {
+    const [own, body] = [button, document.querySelector('[data-key="body/1"]')].map((it) => it.getBoundingClientRect());
+    return [body.right - own.right, own.top - body.top].map((length) => Math.round(10 * length / own.height));
+  });
+  const slot = await offset("Crash (broker 1)");
+  // A press during the story is ignored, so the broker is still there to be crashed afterwards.
+  const selector = '.handle[data-placed][aria-disabled][aria-label="Crash (broker 1)"]';
+  await clickAsSoonAs(page, { selector }, () => handle(page, "Send bo's order").click());
+  await handle(page, "Crash (broker 1)").click();
+  assert.deepEqual(await offset("Start (broker 1)"), slot);
+  await closeClean(page);
+});
+
+test("the list of steps is one press away, a skip link leads to the picture, and a picture at rest idles", async () => {
+  const page = await open("#/04/pull", { reducedMotion: false });
+  const other = page.getByRole("link", { name: "Back in sync" });
+  assert.equal(await other.count(), 0);
+  await button(page, "Scene 04 · step 1 of 9").click();
+  await other.click();
+  await button(page, "Scene 04 · step 7 of 9").and(page.locator('[aria-expanded="false"]')).waitFor();
+  await isStill(page);
+  await button(page, "Skip to the picture").press("Enter");
+  await page.locator(".stage-canvas :focus").waitFor();
+  await until(() => page.evaluate(async () => {
+    const request = window.requestAnimationFrame;
+    let requests = 0;
+    window.requestAnimationFrame = (callback) => { requests += 1; return request(callback); };
+    for (let frame = 0; frame < 10; frame += 1) await new Promise(request);
+    window.requestAnimationFrame = request;
+    return requests === 0;
+  }), "the app requests no frames");
   await closeClean(page);
 });
 

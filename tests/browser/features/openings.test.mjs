@@ -95,7 +95,7 @@ test("on a phone, each picture starts in the upper half of the screen, under its
   const page = await lab.open("#/glossary", { width: 390, reducedMotion: true });
   for (const scene of LESSONS) {
     await page.goto(`${lab.address}#/${scene}`);
-    await page.locator(`.beats a[href*="#/${scene}/"]`).first().waitFor();
+    await page.locator(`.beats a[href*="#/${scene}/"]`).first().waitFor({ state: "attached" });
     const [controls, outcome, picture] = await Promise.all([".hook-controls", ".hook-outcome", ".hook svg"]
       .map((selector) => page.locator(selector).first().boundingBox()));
     assert.ok(controls.y > 0 && outcome.y > controls.y && picture.y > outcome.y && picture.y < 844 / 2,

@@ -87,7 +87,8 @@ test("steps forward and back come to the same pictures", async () => {
   assert.equal(new Set(seen.map(({ moment }) => moment)).size, 8);
   for (const before of seen.toReversed()) {
     await page.locator(".transport-back").click();
-    await page.clock.runFor(100);
+    // What goes fades out first.
+    await page.clock.runFor(400);
     const now = await state(page);
     assert.equal(now.moment, before.moment);
     assert.equal(now.words, before.words);
@@ -215,7 +216,7 @@ describe("on a phone", () => {
     await closeClean(page);
   });
 
-  test("no stage text is under 12 px, no follower over 90 px, and the page does not scroll sideways", async () => {
+  test("no stage text is under 12 px, no follower over 120 px, and the page does not scroll sideways", async () => {
     const page = await open({ width: 390, clock: "fast" });
     await page.keyboard.press("End");
     await page.waitForSelector('[data-key="name/b2"]', { state: "attached" });
@@ -226,8 +227,8 @@ describe("on a phone", () => {
     }));
     assert.ok(smallest >= 12, `${smallest} px`);
     assert.ok(wide <= 0, `${wide} px too wide`);
-    const height = Number(await page.locator('[data-key="body/2"] .cv-body').getAttribute("height"));
-    assert.ok(height <= 90, `${height} px`);
+    const height = Number(await page.locator('[data-key="body/2"] .machine-body').getAttribute("height"));
+    assert.ok(height <= 120, `${height} px`);
     await closeClean(page);
   });
 });

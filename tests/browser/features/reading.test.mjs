@@ -79,7 +79,7 @@ describe("a step is read", () => {
     await page.waitForFunction(() => document.activeElement.id === "beat-majority");
     await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight));
     // The page may grow above it; what is read stays where it is.
-    const read = () => page.locator(".beat-controls").evaluate((controls) => controls.getBoundingClientRect().top);
+    const read = () => page.locator(".beat.open h2").evaluate((heading) => heading.getBoundingClientRect().top);
     const at = await read();
     await page.clock.runFor(1_100);
     assert.ok(Math.abs(await read() - at) < 120, `${at} has become ${await read()}`);

@@ -40,7 +40,7 @@ async function visit(t, site, folder) {
   await page.goto(site.address + (folder && `${folder}/`));
   await appRuns(page);
   const isLesson = LESSONS.includes(folder);
-  if (isLesson) await page.locator(".beats").first().waitFor();
+  if (isLesson) await page.locator(".beats").first().waitFor({ state: "attached" });
   if (folder === "segments") await page.locator(".segments-tape svg").waitFor();
   await layoutSettled(page);
   const { requests } = page.diary;

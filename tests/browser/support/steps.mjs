@@ -8,7 +8,7 @@ import { animationFrames } from "./waiting.mjs";
 /** The routes of the scene's steps, in the order in which the page lists them. */
 export async function stepRoutes(page, lists = ".beats") {
   const links = page.locator(`${lists} > .beat > h2 a`);
-  await links.first().waitFor();
+  await links.first().waitFor({ state: "attached" });
   return links.evaluateAll((all) => all.map((link) => link.hash));
 }
 

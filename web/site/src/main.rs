@@ -42,7 +42,7 @@ use files::Site;
 use minify::{Language, minified};
 
 /// Fonts that the first picture needs; the others come when the style sheet asks for them, or for a letter of theirs.
-const FONTS_PRELOADED: [&str; 3] = ["serif-400.woff2", "serif-600.woff2", "mono-400.woff2"];
+const FONTS_PRELOADED: [&str; 3] = ["serif-400.woff2", "serif-600.woff2", "sans-400.woff2"];
 
 /// What the app asks for by this name (`web/crates/platform/src/late.rs`).
 const LATE_STYLE: &str = "late.css";

@@ -7,7 +7,7 @@ use super::host::Host;
 use super::report::Report;
 use super::session::Session;
 use super::statement::{Activity, Grade, Outcome, Statement};
-use web_drawing::stage::element::number;
+use web_drawing::paint::element::number;
 use web_platform::animation::wall_ms;
 use web_platform::course::SceneId;
 use web_platform::progress::Progress;

@@ -104,7 +104,7 @@ pub(super) fn stage_column(session: Session, lab: Lab, base: Route, steps: Optio
     let is_handled = Memo::new(move |_| experiments || lab.is_in_challenge());
     let over = ViewFn::from(move || is_handled.get().then(|| handling.handles().run()));
     let above = if experiments { handling.switches() } else { ViewFn::default() };
-    let under = steps.map(Steps::experiment_controls).unwrap_or_default();
+    let under = steps.map(|steps| steps.experiment_controls(handling)).unwrap_or_default();
     let route = Signal::stored(base.clone());
     view! {
         <section class="stage-column" aria-label=words::STAGE>

@@ -4,7 +4,7 @@ use super::options::Theme;
 use super::problem::{Expected, Problem, Wrong};
 use super::received::{Received, Value};
 use super::report::{NAMESPACE, VERSION};
-use web_drawing::stage::element::number;
+use web_drawing::paint::element::number;
 use web_platform::route::EmbedTarget;
 
 /// What the page around the frame can ask for.

@@ -11,7 +11,7 @@ use kafka_lab_content::picture::View;
 use kafka_lab_sim::command::read_partition;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::close_up::CloseUp;
-use web_drawing::close_up::picture;
+use web_drawing::pictures::close_up::picture;
 
 const VIEWS: [View; 10] = [
     View::Queue,

@@ -5,7 +5,8 @@
 use std::path::PathBuf;
 use std::{env, fs, io};
 
-use web_drawing::stage::{View, layers, sample, svg_text};
+use web_drawing::pictures::stage::still;
+use web_drawing::pictures::stage::{View, layers, sample};
 
 fn main() -> io::Result<()> {
     let folder = PathBuf::from(env::args().nth(1).unwrap_or_else(|| "stage-pictures".to_owned()));
@@ -18,7 +19,7 @@ fn main() -> io::Result<()> {
         for width_px in [390.0, 820.0, 928.0] {
             let pictures: String = sample::all()
                 .iter()
-                .map(|(name, frame)| svg_text::picture(layers::STANDARD, frame, &View::of_width(width_px), name))
+                .map(|(name, frame)| still::picture(layers::STANDARD, frame, &View::of_width(width_px), name))
                 .map(|svg| format!("<div class=\"stage\">{svg}</div>"))
                 .collect();
             let page = format!(

@@ -1,8 +1,9 @@
-//! Frames as pictures: layouts, layers, shapes and the painter.
+//! Frames as pictures, in four layers: `paint`, the `animator`, the `kit` and the `pictures` that arrange it.
 #![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
-pub mod close_up;
-pub mod cluster;
+pub mod animator;
+pub mod kit;
+pub mod paint;
+pub mod pictures;
 pub mod sentence;
-pub mod stage;

@@ -41,7 +41,7 @@ pub fn PictureColumn(lab: Lab, steps: Steps, inside: Inside, base: Route, route:
             class:is-practice=move || matches!(steps.current.get(), Step::Part(_)) aria-label=words::STAGE>
             <Provider value=inside>
                 <Picture lab forking=Some(Forking { fork, ..forking }) controls=true beside=program
-                    above=handling.switches() over=handling.handles() under=steps.experiment_controls()/>
+                    above=handling.switches() over=handling.handles() under=steps.experiment_controls(handling)/>
                 <Card lab inside=Some(inside) handling/>
                 <Panels lab base route/>
             </Provider>

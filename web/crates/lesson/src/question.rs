@@ -11,7 +11,7 @@ use leptos::prelude::*;
 use std::sync::Arc;
 
 use super::prose::spans;
-use web_drawing::stage::{Asks, Place, Question};
+use web_drawing::pictures::stage::{Asks, Place, Question};
 use web_platform::content::{Ask, Inline, WrongText};
 use web_platform::lists::unique;
 use web_platform::signals::on_change;

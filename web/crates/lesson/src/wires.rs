@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use web_drawing::stage::element::number;
+use web_drawing::paint::element::number;
 use web_platform::words::wires as words;
 use web_playback::player::words::programs;
 

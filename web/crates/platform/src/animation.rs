@@ -67,3 +67,8 @@ pub fn wants_motion() -> bool {
     let chosen = document().document_element().and_then(|root| root.get_attribute("data-motion"));
     !(matches_media("(prefers-reduced-motion: reduce)") || chosen.as_deref() == Some("reduced"))
 }
+
+/// Whether a picture should move to its next state. While the timeline is dragged, it follows the pointer at once.
+pub fn wants_transitions() -> bool {
+    wants_motion() && crate::dom::find(".track:active").is_none()
+}

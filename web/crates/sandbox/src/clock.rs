@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use super::replay::{Replay, SLICE_MS};
 use super::shell::Awaited;
 use super::state::Sandbox;
-use web_drawing::cluster::Turns;
+use web_drawing::pictures::cluster::Turns;
 use web_platform::animation::{use_animation_frames, wall_ms};
 
 /// How long one frame may spend simulating. A machine that can't keep up gets a slower clock.

@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use super::popup::Popup;
 use super::state::Sandbox;
 use super::words::views as words;
-use web_drawing::close_up::CloseUpView;
+use web_drawing::pictures::close_up::CloseUpView;
 use web_platform::late::{Late, chunk};
 use web_widgets::controls::toggle_button;
 

@@ -10,8 +10,8 @@ use super::popup::Popup;
 use super::replay::Inspection;
 use super::state::Sandbox;
 use super::words::counters as words;
-use web_drawing::cluster::{Turn, Turns};
-use web_drawing::stage::shape::Bounds;
+use web_drawing::paint::shape::Bounds;
+use web_drawing::pictures::cluster::{Turn, Turns};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Counter {

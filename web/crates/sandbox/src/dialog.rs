@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, MouseEvent};
 
 use super::words;
-use web_drawing::stage::shape::Bounds;
+use web_drawing::paint::shape::Bounds;
 use web_platform::dom::set_style_px;
 use web_platform::events::closest;
 

@@ -9,8 +9,8 @@ use super::dialog::with_anchor;
 use super::popup::Popup;
 use super::state::Sandbox;
 use super::words::graphs as words;
-use web_drawing::cluster::{Turn, Turns};
-use web_drawing::stage::shape::Bounds;
+use web_drawing::paint::shape::Bounds;
+use web_drawing::pictures::cluster::{Turn, Turns};
 
 /// The width and height of a plot's view box.
 const UNITS: i64 = 1_000;

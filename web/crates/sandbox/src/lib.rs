@@ -50,8 +50,11 @@ pub const RECORDING_VIEW: (&str, &str) = ("view", "recording");
 pub fn still_picture() -> AnyView {
     const SIZE_PX: (f64, f64) = (1_100.0, 560.0);
     let [words::Start { script, .. }, ..] = words::STARTS;
-    let svg =
-        web_drawing::cluster::picture(&session::Session::start(script, None).live().frame(), SIZE_PX.0, SIZE_PX.1);
+    let svg = web_drawing::pictures::cluster::picture(
+        &session::Session::start(script, None).live().frame(),
+        SIZE_PX.0,
+        SIZE_PX.1,
+    );
     view! {
         <div class="cluster live-still" inner_html=svg></div>
         <div class="page"><p class="note">{words::NEEDS_SCRIPT}</p></div>

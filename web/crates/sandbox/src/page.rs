@@ -23,7 +23,7 @@ use super::shell::shell_panel;
 use super::state::Sandbox;
 use super::transport::{SKIP_MS, Transport};
 use super::words;
-use web_drawing::cluster::{ClusterView, Selection, Turn, Turns};
+use web_drawing::pictures::cluster::{ClusterView, Selection, Turn, Turns};
 use web_drawing::sentence::with_identifiers;
 use web_platform::late::Late;
 use web_platform::route::{Query, Route};

@@ -12,7 +12,7 @@ use super::record::record_viewer;
 use super::replay::Inspection;
 use super::state::Sandbox;
 use super::{RECORDING_VIEW, SCRIPT_VIEW, details, forms, words};
-use web_drawing::cluster::Entity;
+use web_drawing::pictures::cluster::Entity;
 use web_platform::links::href;
 use web_platform::route::{Query, Route};
 use web_widgets::menu::menu_row;

@@ -9,8 +9,8 @@ use leptos::prelude::*;
 use super::popup::Popup;
 use super::state::Sandbox;
 use super::words::record as words;
+use web_drawing::paint::shape::Bounds;
 use web_drawing::sentence::with_identifiers;
-use web_drawing::stage::shape::Bounds;
 
 const TEXT_BYTES_MAX: usize = 2_000;
 const HEADERS_MAX: usize = 50;

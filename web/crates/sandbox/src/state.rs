@@ -20,7 +20,7 @@ use super::saving::Saving;
 use super::session::Session;
 use super::shell::ShellState;
 use super::words;
-use web_drawing::stage::shape::Bounds;
+use web_drawing::paint::shape::Bounds;
 use web_platform::animation::wants_motion;
 use web_platform::build::IS_BROWSER;
 use web_platform::dom::matches_media;

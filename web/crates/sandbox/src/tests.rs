@@ -17,7 +17,7 @@ use kafka_lab_view::summary::Summary;
 use super::replay::{Excerpt, Inspection, Replay};
 use super::session::Session;
 use super::words::{NO_STEPS, STARTS, Start};
-use web_drawing::cluster::Entity;
+use web_drawing::pictures::cluster::Entity;
 use web_widgets::terminal::help;
 
 pub(super) fn act(session: &mut Session, lines: &str) {

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::state::Sandbox;
 use super::words;
-use web_drawing::cluster::{Turn, Turns};
+use web_drawing::pictures::cluster::{Turn, Turns};
 use web_platform::events::use_window_event;
 use web_playback::cursor::Cursor;
 use web_widgets::transport::{mark_at, on_key, play_button, scrubber, speed_select};

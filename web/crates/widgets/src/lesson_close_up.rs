@@ -11,8 +11,8 @@ use leptos::prelude::*;
 
 use super::lesson_cluster::stage_subject;
 use super::stage::Stage;
-use web_drawing::close_up::CloseUpView;
-use web_drawing::stage::Subject;
+use web_drawing::pictures::close_up::CloseUpView;
+use web_drawing::pictures::stage::Subject;
 use web_platform::late::{chunk, prerendered};
 use web_playback::run::lab::Lab;
 

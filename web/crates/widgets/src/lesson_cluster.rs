@@ -9,8 +9,8 @@ use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{TapeId, Terms};
 use leptos::prelude::*;
 
-use web_drawing::cluster::{ClusterView, Selection};
-use web_drawing::stage::Subject;
+use web_drawing::pictures::cluster::{ClusterView, Selection};
+use web_drawing::pictures::stage::Subject;
 use web_platform::late::chunk;
 use web_playback::run::lab::Lab;
 

@@ -50,6 +50,10 @@ pub fn focus_beat() {
     if top < covered || top > height * MOST_OF_THE_WINDOW || is_cut_off {
         window().scroll_by_with_x_and_y(0.0, top - covered - HEADING_GAP_PX);
     }
+    // In a low window the stage takes the whole height, once the header has scrolled away.
+    if let Some(stage) = bounds_of(".stage-top").filter(|stage| stage.bottom() > height + 1.0) {
+        window().scroll_by_with_x_and_y(0.0, stage.top());
+    }
     keep_uncovered(covered, FOLLOWS);
 }
 

@@ -64,7 +64,8 @@ fn player(editor: Editor, lesson: Arc<AuthoredLesson>) -> Option<AnyView> {
                 <h2 class="author-title">{title}</h2><p class="lead">{lead}</p><StepList steps/>
             </article>
             <section class="stage-column lesson-column is-simple" aria-label=web_platform::words::scene::STAGE>
-                <Picture lab forking=None controls=true over=handling.handles() under=steps.experiment_controls()/>
+                <Picture lab forking=None controls=true over=handling.handles()
+                    under=steps.experiment_controls(handling)/>
                 <Card lab inside=None handling/>
                 <News lab/>
             </section>

@@ -8,7 +8,7 @@ use kafka_lab_design::topology::{Edit, LiveModel, NodeId, NodeKind, System};
 
 use super::address::{GUIDED, default_slug};
 use super::diagram::{self, Contents, Layout};
-use web_drawing::stage::shape::{Bounds, grow, rect};
+use web_drawing::paint::shape::{Bounds, grow, rect};
 use web_platform::content::{CanvasText, packed};
 use web_platform::route::Query;
 

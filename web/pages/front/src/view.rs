@@ -6,7 +6,7 @@ use leptos::prelude::*;
 
 use super::demo::Demo;
 use super::words;
-use web_drawing::cluster::{ClusterView, Entity, Selection};
+use web_drawing::pictures::cluster::{ClusterView, Entity, Selection};
 use web_platform::animation::{use_animation_frames, use_is_on_screen, wants_motion};
 use web_platform::build::IS_BROWSER;
 use web_platform::course::SceneId;

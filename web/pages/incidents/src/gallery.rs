@@ -7,7 +7,7 @@ use kafka_lab_view::words::count;
 use leptos::prelude::*;
 
 use super::{outcome, route, words};
-use web_drawing::cluster::ClusterView;
+use web_drawing::pictures::cluster::ClusterView;
 use web_drawing::sentence::code_spans;
 use web_platform::content::with_file;
 use web_platform::links::href;

@@ -7,7 +7,7 @@ use kafka_lab_view::summary::{Cause, Summary};
 
 use super::page::sandbox_route;
 use super::{all, outcome, script};
-use web_drawing::cluster::picture;
+use web_drawing::pictures::cluster::picture;
 
 fn summary(variant: &Variant) -> Summary {
     let run = script(variant).play();

@@ -13,8 +13,10 @@ use web_lesson::picture_column::{PictureColumn, StageOverride};
 use web_lesson::steps::{LessonTools, Step, StepList, Steps};
 use web_platform::content::SceneText;
 use web_platform::course::SceneId;
+use web_platform::focus::focus;
 use web_platform::late::{chunk, prerendered};
 use web_platform::route::Route;
+use web_platform::signals::on_change;
 use web_platform::words::scene as words;
 use web_playback::run::lab::Lab;
 use web_widgets::inside::Inside;
@@ -35,11 +37,7 @@ fn scene_page(scene: SceneId, route: Signal<Route>) -> AnyView {
 #[component]
 fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl IntoView {
     let lab = Lab::new(&text.script);
-    let kicker = match scene.offset() {
-        Some(offset) => format!("offset {offset} \u{b7} scene {scene} \u{b7} {} {}", text.minutes, words::MINUTES),
-        None if scene.is_optional() => format!("{} \u{b7} {} {}", words::OPTIONAL, text.minutes, words::MINUTES),
-        None => format!("{} {}", text.minutes, words::MINUTES),
-    };
+    let minutes = text.minutes;
     let (title, lead) = (text.title.clone(), text.lead.clone());
     let hook = text.hook.clone();
     let steps = Steps::new(lab, scene, text, route);
@@ -80,10 +78,19 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
         None if let Some(view) = stage.0.get() => view.run(),
         None => prerendered(move || picture_column(lab, steps, inside, Route::scene(scene), route)),
     };
+    let is_listing = RwSignal::new(false);
+    on_change(move || steps.current.get(), move |_| is_listing.set(false));
     view! {
         <div class="scene">
-            <article class="prose">
-                <div class="scene-head"><p class="kicker">{kicker}</p><LessonTools steps inside/></div>
+            <article class="prose one-step" class:is-listing=is_listing class:is-at-opener=at_hook>
+                <button class="skip" type="button" on:click=|_| focus_picture()>{words::TO_PICTURE}</button>
+                <div class="scene-head">
+                    <button class="kicker" type="button" aria-expanded=move || is_listing.get().to_string()
+                        title=words::ALL_STEPS on:click=move |_| is_listing.update(|is| *is = !*is)>
+                        {move || position(scene, steps, &minutes.to_string())}
+                    </button>
+                    <LessonTools steps inside/>
+                </div>
                 <h1 tabindex="-1">{title}</h1>
                 <p class="lead">{with_identifiers(&lead)}</p>
                 <StepList steps/>
@@ -97,6 +104,25 @@ chunk! { steps:
 fn picture_column(lab: Lab, steps: Steps, inside: Inside, base: Route, route: Signal<Route>) -> AnyView {
     view! { <PictureColumn lab steps inside base route/> }.into_any()
 }
+}
+
+/// Such as "Scene 04 · step 5 of 9".
+fn position(scene: SceneId, steps: Steps, minutes: &str) -> String {
+    let place = match steps.current.get() {
+        Step::Hook => format!("{minutes} {}", words::MINUTES),
+        Step::Beat(index) if index < steps.main_count() => words::step_of(index + 1, steps.main_count()),
+        Step::Beat(_) => words::DEEPER.to_owned(),
+        Step::Part(_) => words::PRACTICE.to_owned(),
+    };
+    match scene.offset() {
+        Some(_) => format!("{} {scene} \u{b7} {place}", words::SCENE),
+        None if scene.is_optional() => format!("{} \u{b7} {place}", words::OPTIONAL),
+        None => place,
+    }
+}
+
+fn focus_picture() {
+    focus(".stage-column :is([tabindex='0'], button:enabled, input)");
 }
 
 fn names_a_step(route: &Route) -> bool {

@@ -4,11 +4,11 @@
 use kafka_lab_inspect::inspect::{Outcome, Part, TransactionRow, Window, side_name};
 use kafka_lab_model::ids::Offset;
 
-use web_drawing::stage::Layout;
-use web_drawing::stage::element::number;
-use web_drawing::stage::layers::marks::{high_watermark, last_stable};
-use web_drawing::stage::layout::TapeRow;
-use web_drawing::stage::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
+use web_drawing::paint::element::number;
+use web_drawing::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
+use web_drawing::pictures::stage::Layout;
+use web_drawing::pictures::stage::layers::marks::{high_watermark, last_stable};
+use web_drawing::pictures::stage::layout::TapeRow;
 
 /// The height of the row of entries and differences, which lies under the epochs.
 pub(super) const ROW_PX: f64 = 18.0;

@@ -13,10 +13,11 @@ use super::pointing::{Pointing, show_stop};
 use super::reading::Reading;
 use super::tape::range;
 use super::words;
-use web_drawing::stage::element::{self, number};
-use web_drawing::stage::layers::{self, Layer, batches, cells, epochs, ruler};
-use web_drawing::stage::shape::{Shape, Target};
-use web_drawing::stage::{Layout, Subject, View, svg_text};
+use web_drawing::paint::element::{self, number};
+use web_drawing::paint::shape::{Shape, Target};
+use web_drawing::paint::svg_text;
+use web_drawing::pictures::stage::layers::{self, Layer, batches, cells, epochs, ruler};
+use web_drawing::pictures::stage::{Layout, Subject, View};
 use web_platform::build::IS_PRERENDER;
 
 /// A file has no readers and nothing in flight.

@@ -8,9 +8,9 @@ use web_sys::{KeyboardEvent, MouseEvent, SvgElement};
 
 use super::picture::part_of;
 use super::reading::Reading;
-use web_drawing::stage::focus::{Direction, neighbour};
-use web_drawing::stage::shape::Shape;
-use web_drawing::stage::{Layout, Subject};
+use web_drawing::paint::shape::Shape;
+use web_drawing::pictures::stage::focus::{Direction, neighbour};
+use web_drawing::pictures::stage::{Layout, Subject};
 use web_platform::events::{consume, has_modifier};
 use web_platform::focus::{focus, focus_element};
 use web_widgets::stage::key_of;

@@ -76,7 +76,7 @@ pub enum Host {
     Node(Endpoint),
     /// Beside one log, or beside a partition's lane in the time view.
     Log(TapeId),
-    /// The log cleaner's body, under the logs.
+    /// The log cleaner's body.
     Cleaner,
     /// A strip without a box, above everything else.
     Top,
@@ -222,6 +222,8 @@ pub enum ParcelState {
     Doubled,
     /// A dashed red outline.
     Missing,
+    /// A dashed grey outline: cleaned or expired, which is no harm.
+    Removed,
     /// Struck through in red.
     Refused,
 }
@@ -257,6 +259,8 @@ pub enum Annotation {
     Ring { at: Offset, tone: Tone },
     /// A record that is no longer in the log. It is drawn in its old place if that is empty, and under it otherwise.
     Ghost { at: Offset, record: Parcel },
+    /// An arrow from a record that the cleaner removes to the later one with its key.
+    Replacement { old: Offset, new: Offset, key: String },
     /// A log was truncated to `at`. The records that it dropped, if any, lie beyond its end.
     Truncation { at: Offset, dropped: Vec<(Parcel, LeaderEpoch)>, label: String },
 }

@@ -92,6 +92,7 @@ pub(super) fn annotate(frame: &mut Frame, log: &TapeId, annotation: Annotation) 
             let records = dropped.iter().map(|(record, _)| format!(", dropping {}", record_name(record)));
             format!("offset {at}, {label}{}", records.collect::<String>())
         }
+        Annotation::Replacement { old, new, key } => format!("{key} at offset {old} is replaced by offset {new}"),
         Annotation::Ring { .. } => return frame.picture.annotate(log, annotation),
     };
     speak(frame, &Host::Log(log.clone()), &text);

@@ -3,6 +3,7 @@
 //! A step lists its ideas by name, each with optional arguments: `hide c2 k1`.
 
 mod basics;
+mod clients;
 mod draw;
 mod records;
 mod replication;
@@ -70,11 +71,15 @@ const GENERAL: &[(&str, Idea)] = &[
 /// Sets the frame's subject, then applies each idea in order.
 pub fn illustrate(context: &Context<'_>, subject: &str, ideas: &[String], frame: &mut Frame) {
     frame.picture.subject = parse_subject(subject);
+    let messages = frame.messages.clone();
     for line in ideas {
         if let Some(idea) = find(line) {
             idea(context, &line.split_whitespace().skip(1).collect::<Vec<_>>(), frame);
         }
     }
+    clients::show_buffers(context, frame);
+    clients::keep_writer(context, messages, frame);
+    clients::keep_reader(context.world, frame);
     frame.picture.step = context.step_start;
     frame.caption = std::mem::take(&mut frame.caption).with_names(&frame.names);
 }

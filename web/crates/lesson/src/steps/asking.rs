@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::{Step, Steps, Stretch};
 use crate::question::{Verdict, stage_question};
-use web_drawing::stage::{Place, Question};
+use web_drawing::pictures::stage::{Place, Question};
 use web_platform::progress::Answer;
 use web_playback::player::Moment;
 use web_widgets::scroll::{look_at, make_room};

@@ -57,7 +57,7 @@ pub fn StepList(steps: Steps) -> impl IntoView {
 #[component]
 fn HookControls(steps: Steps) -> impl IntoView {
     let shown = move || {
-        let begin = || steps.link(steps.beside(Step::Hook).1, "button continue", words::BEGIN);
+        let begin = || steps.link(steps.beside(Step::Hook).1, "button primary continue", words::BEGIN);
         (steps.opened.get() == Step::Hook).then(|| view! { <p class="beat-controls">{begin()}</p> }.into_any())
     };
     view! { {move || shown()} }

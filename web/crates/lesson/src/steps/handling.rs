@@ -36,8 +36,8 @@ impl Steps {
         Handling { lab: self.lab, mode: mode.into(), story: allowed.cues.then_some(story) }
     }
 
-    /// Undo and the way back, during an experiment.
-    pub fn experiment_controls(self) -> ViewFn {
+    /// Waiting, Undo and the way back, during an experiment.
+    pub fn experiment_controls(self, handling: Handling) -> ViewFn {
         let is_shown = Memo::new(move |_| self.is_experimenting());
         let leave = move |go: fn(_)| {
             go(self.lab);
@@ -47,10 +47,11 @@ impl Steps {
         let (undo, back) = (move |_| leave(super::Lab::undo), move |_| leave(super::Lab::back_to_lesson));
         let controls = move || {
             view! {
-                <p class="experiment-controls">
+                <div class="experiment-controls">
+                    {handling.wait_button()}
                     <button class="button" type="button" on:click=undo>{UNDO}</button>
                     <button class="button primary" type="button" on:click=back>{words::BACK}</button>
-                </p>
+                </div>
             }
         };
         (move || is_shown.get().then(controls)).into()

@@ -11,7 +11,7 @@ use kafka_lab_view::ideas::fates;
 use leptos::prelude::*;
 
 use super::Steps;
-use web_drawing::stage::Subject;
+use web_drawing::pictures::stage::Subject;
 use web_platform::focus::focus_without_scrolling;
 use web_platform::late::chunk;
 use web_platform::links::Frame;

@@ -17,8 +17,8 @@ use super::beat::Moment;
 use super::player::{Player, PlayerCommand};
 use super::reel::{Direction, Reel};
 use super::storyboard::Panel;
-use web_drawing::stage::layout::Stop;
-use web_drawing::stage::{Question, Subject};
+use web_drawing::pictures::stage::layout::Stop;
+use web_drawing::pictures::stage::{Question, Subject};
 use web_platform::animation::use_animation_frames;
 use web_platform::content::{PictureText, View};
 use web_platform::signals::set_if_changed;
@@ -66,7 +66,7 @@ pub struct Playback {
     held_at: RwSignal<Moment>,
     /// Counts how often somebody would go on where an answer has to be given first.
     pub held: RwSignal<u32>,
-    /// Notifies when a picture has come to rest, so that what lies over it can find its place.
+    /// Notifies when a picture has come to rest or has moved a slot, so that what lies over it can find its place.
     pub painted: Trigger,
     /// While this is set, a consumer's position can be dragged to another offset.
     pub on_seek: StoredValue<Option<Callback<(ConsumerIndex, TapeId, Offset)>>>,
@@ -166,6 +166,12 @@ impl Playback {
     /// The frame that the lesson's current picture ends on.
     pub fn frame_at_stop(self) -> Option<Frame> {
         self.lesson_frame(Moment(self.picture().filter(|picture| picture.moments.end > 0)?.moments.end))
+    }
+
+    /// Whether the picture is one of the storyboard's steps, or an experiment in one, and can be drawn as such.
+    pub fn is_on_storyboard(self) -> bool {
+        let step = self.illustrate.get().and(self.picture()).map(|picture| picture.step_start);
+        self.storyboard.read_value().iter().any(|panel| Some(panel.picture.step_start) == step)
     }
 
     /// Where the current picture is in the storyboard, once the code that draws lessons has arrived.

@@ -7,8 +7,8 @@ use kafka_lab_view::ideas::Illustrate;
 
 use super::beat::Moment;
 use super::reel::{Direction, Source};
-use web_drawing::stage::Question;
-use web_drawing::stage::layout::{Answer, Stop};
+use web_drawing::pictures::stage::Question;
+use web_drawing::pictures::stage::layout::{Answer, Stop};
 use web_platform::content::PictureText;
 
 #[derive(Clone)]

@@ -2,7 +2,7 @@
 
 use crate::player::beat::{BeatKind, Moment};
 use crate::player::clock::Schedule;
-use web_drawing::stage::element::number;
+use web_drawing::paint::element::number;
 
 /// A place on the track, 0 at its left end and 1 at its right.
 pub type Share = f64;

@@ -25,7 +25,7 @@ use super::page::ADDITIONS;
 use super::state::ROOM_FOR_GRAPHS;
 use super::transport::transport;
 use crate::page::status_line;
-use web_drawing::cluster::{ClusterView, Selection};
+use web_drawing::pictures::cluster::{ClusterView, Selection};
 use web_platform::animation::{use_animation_frames, wants_motion};
 use web_platform::dom::matches_media;
 use web_playback::cursor::Cursor;

@@ -11,7 +11,7 @@ use super::state::{Source, Viewer};
 use super::{remote, words};
 use crate::details::table;
 use crate::words::{counters, graphs};
-use web_drawing::stage::shape::Bounds;
+use web_drawing::paint::shape::Bounds;
 use web_widgets::menu::menu_row;
 
 #[derive(Clone)]

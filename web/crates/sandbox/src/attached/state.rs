@@ -12,7 +12,7 @@ use super::popup::Popup;
 use super::{remote, words};
 use crate::transport::STEP_MS;
 use crate::words::{echo, time};
-use web_drawing::stage::shape::Bounds;
+use web_drawing::paint::shape::Bounds;
 use web_platform::animation::wants_motion;
 use web_platform::signals::set_if_changed;
 use web_playback::cursor::Cursor;

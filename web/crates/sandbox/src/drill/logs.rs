@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use super::words;
 use crate::state::Sandbox;
 use crate::words::time;
-use web_drawing::cluster::{Turn, Turns};
+use web_drawing::pictures::cluster::{Turn, Turns};
 
 const ROWS_MAX: usize = 200;
 

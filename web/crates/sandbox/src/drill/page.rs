@@ -11,7 +11,7 @@ use crate::popup::PopupDialog;
 use crate::shell::panel::{Pane, Panel};
 use crate::transport::Transport;
 use crate::words::UNDO;
-use web_drawing::cluster::{Turn, Turns};
+use web_drawing::pictures::cluster::{Turn, Turns};
 use web_drawing::sentence::with_code;
 use web_platform::route::Route;
 use web_widgets::controls::guarded_button;

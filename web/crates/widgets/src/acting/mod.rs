@@ -17,7 +17,7 @@ use kafka_lab_view::actions::{Action, Cue, Mode, Offer, Target};
 use leptos::prelude::*;
 
 use self::handles::{Handle, Handles};
-use web_drawing::stage::{MarkName, Subject};
+use web_drawing::pictures::stage::{MarkName, Subject};
 use web_platform::late::{Late, chunk};
 use web_playback::run::lab::Lab;
 
@@ -40,6 +40,11 @@ impl Handling {
     /// The buttons on the picture.
     pub fn handles(self) -> ViewFn {
         (move || view! { <Late class="handles-late" part=move || handles(self)/> }).into()
+    }
+
+    /// The button that lets time pass in an experiment.
+    pub fn wait_button(self) -> AnyView {
+        view! { <Late class="wait-late" part=move || wait_button(self)/> }.into_any()
     }
 
     fn offer<T>(self, choose: impl FnOnce(Offer<'_>) -> T) -> Option<T> {
@@ -88,16 +93,11 @@ impl Handling {
     }
 
     fn handle_list(self) -> Vec<Handle> {
-        // A story is watched while it plays, but one action can follow another at once.
-        if self.lab.playback.playing.get() && !self.lab.is_showing_act() {
-            return Vec::new();
-        }
         let offered = self.offer(|offer| {
             let extra = self.lab.playback.picture().map(|it| it.view.own_targets(offer.world)).unwrap_or_default();
             let targets = offer.targets().into_iter().chain(extra).map(Some);
-            let targets = targets.chain(self.lab.experiment_caption().map(|_| None));
             let handle = |target| {
-                let action = primary(offer, target)?;
+                let action = offer.primary(target?)?;
                 Some(Handle { target, name: action.name(), label: action.label, is_cue: false })
             };
             Vec::from_iter(targets.filter_map(handle))
@@ -116,27 +116,43 @@ impl Handling {
     }
 }
 
-fn primary(offer: Offer<'_>, target: Option<Target>) -> Option<Action> {
-    target.map_or_else(|| offer.general().pop(), |target| offer.primary(target))
-}
-
 chunk! { panels:
 fn handles(handling: Handling) -> AnyView {
     view! { <PictureHandles handling/> }.into_any()
 }
 }
 
+chunk! { panels:
+fn wait_button(handling: Handling) -> AnyView {
+    let wait = Memo::new(move |_| handling.offer(|offer| offer.general().pop()).flatten());
+    let press = move |_| wait.get_untracked().iter().for_each(|action| handling.take(action));
+    let label = move || wait.get().map(|action| action.label);
+    view! { <button class="button" type="button" hidden=move || label().is_none() on:click=press>{label}</button> }
+        .into_any()
+}
+}
+
 #[component]
 fn PictureHandles(handling: Handling) -> impl IntoView {
     let playback = handling.lab.playback;
-    let handles = Memo::new(move |_| handling.handle_list());
+    // A story is watched while it plays, but one action can follow another at once.
+    let is_busy = Memo::new(move |_| playback.playing.get() && !handling.lab.is_showing_act());
+    // Offers are tried on a copy of the world, which is too slow for every event. They only follow faults and repairs.
+    let faults = Memo::new(move |_| playback.frame.with(|it| (it.picture.unhealthy.clone(), it.wires.clone())));
+    let handles = Memo::new(move |_| match is_busy.get() {
+        true => {
+            let _ = faults.get();
+            untrack(|| handling.handle_list())
+        }
+        false => handling.handle_list(),
+    });
     let take = move |action: Option<Option<Action>>| action.flatten().iter().for_each(|action| handling.take(action));
     let on_press = Callback::new(move |Handle { target, is_cue, .. }| match handling.story.filter(|_| is_cue) {
         Some((_, follow)) => follow.run(()),
-        None => take(handling.offer(|offer| primary(offer, target))),
+        None => take(handling.offer(|offer| offer.primary(target?))),
     });
     let seek =
         Callback::new(move |(consumer, tape, offset)| take(handling.offer(|it| it.seek(consumer, &tape, offset))));
     Effect::new(move |_| playback.on_seek.set_value(handling.mode.get().map(|_| seek)));
-    view! { <Handles playback handles on_press/> }
+    view! { <Handles playback handles is_busy on_press/> }
 }

@@ -9,8 +9,8 @@ use super::Handling;
 use super::controls::chooser;
 use crate::menu::menu_row;
 use crate::popover::{Anchor, close};
-use web_drawing::cluster::Entity;
-use web_drawing::stage::Subject;
+use web_drawing::pictures::cluster::Entity;
+use web_drawing::pictures::stage::Subject;
 use web_platform::late::chunk;
 use web_playback::run::lab::Lab;
 

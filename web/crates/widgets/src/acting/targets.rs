@@ -3,7 +3,7 @@
 use kafka_lab_view::actions::Target;
 use kafka_lab_view::frame::{Frame, TapeId};
 
-use web_drawing::stage::{MarkName, Subject};
+use web_drawing::pictures::stage::{MarkName, Subject};
 
 /// What was chosen on the stage, if it can be acted upon. A record is its broker's, and a partition its leader's.
 pub(super) fn target_of(subject: &Subject, frame: &Frame) -> Option<Target> {

@@ -14,7 +14,7 @@ use self::clock::Clock;
 pub use self::clock::CueCommand;
 use crate::controls::choice_button;
 use crate::transport::{play_button, scrubber};
-use web_drawing::cluster::ClusterView;
+use web_drawing::pictures::cluster::ClusterView;
 use web_drawing::sentence::with_identifiers;
 use web_platform::animation::{use_animation_frames, use_is_on_screen, wants_motion};
 use web_platform::build::IS_BROWSER;

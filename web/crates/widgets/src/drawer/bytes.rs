@@ -8,7 +8,7 @@ use kafka_lab_view::batch_bytes::open;
 use kafka_lab_view::frame::TapeId;
 use leptos::prelude::*;
 
-use web_drawing::stage::Subject;
+use web_drawing::pictures::stage::Subject;
 use web_platform::words::drawer as say;
 use web_playback::run::lab::Lab;
 

@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent, MouseEvent};
 
 use crate::controls::choice_button;
-use web_drawing::stage::element::number;
+use web_drawing::paint::element::number;
 use web_platform::events::consume;
 use web_platform::focus::focus_soon;
 use web_platform::late::{Late, chunk};

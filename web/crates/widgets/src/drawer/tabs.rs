@@ -11,7 +11,7 @@ use super::story::Story;
 use super::why::Why;
 use crate::compare::Differences;
 use crate::controls::TabList;
-use web_drawing::stage::Subject;
+use web_drawing::pictures::stage::Subject;
 use web_platform::dom::find;
 use web_platform::words::drawer as words;
 use web_playback::run::lab::Lab;

@@ -11,9 +11,9 @@ use kafka_lab_view::words::{self, Noun};
 use leptos::prelude::*;
 use std::sync::Arc;
 
+use web_drawing::pictures::stage::{MarkName, Subject};
 use web_drawing::sentence::with_identifiers;
 use web_drawing::sentence::{seconds, sentence};
-use web_drawing::stage::{MarkName, Subject};
 use web_platform::words::drawer as say;
 use web_playback::run::lab::{Lab, event_at};
 

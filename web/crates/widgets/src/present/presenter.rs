@@ -8,7 +8,7 @@ use web_sys::{HtmlElement, KeyboardEvent};
 
 use super::{Clicker, Direction, words};
 use crate::overlay::over_page;
-use web_drawing::stage::element::number;
+use web_drawing::paint::element::number;
 use web_platform::dom::matches_media;
 use web_platform::events::{closest, consume, has_modifier, use_window_event};
 use web_platform::focus::{focus, focus_soon};

@@ -2,7 +2,7 @@
 
 use super::{Embedding, ShareTarget};
 use crate::share::embed_spec::EmbedSpec;
-use web_drawing::stage::svg_text::escape;
+use web_drawing::paint::svg_text::escape;
 use web_platform::course::SceneId;
 use web_platform::route::Route;
 

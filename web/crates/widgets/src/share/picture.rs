@@ -7,8 +7,8 @@ use leptos::prelude::{document, window};
 use wasm_bindgen::JsCast;
 use web_sys::{DomRect, Element};
 
-use web_drawing::stage::element::number;
-use web_drawing::stage::svg_text::escape;
+use web_drawing::paint::element::number;
+use web_drawing::paint::svg_text::escape;
 use web_platform::dom::find_all;
 
 const PICTURES: &str = ".stage-canvas, .cluster-canvas, .design-canvas, .wires";

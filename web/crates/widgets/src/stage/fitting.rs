@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kafka_lab_view::frame::Frame;
 use leptos::prelude::*;
 
-use web_drawing::stage::layout::{Fit, Layout, Stop, View};
+use web_drawing::pictures::stage::layout::{Fit, Flanks, Layout, Stop, View};
 use web_platform::content::PictureText;
 use web_playback::player::Playback;
 
@@ -18,16 +18,29 @@ pub(super) struct Fitting {
     /// The storyboard's frames, and their fits at the current size. Both are computed when they are first needed.
     stops: Vec<Stop>,
     planned: Vec<Fit>,
+    /// Chosen once for the whole storyboard.
+    flanks: Flanks,
 }
 
 impl Fitting {
     pub(super) fn resize(&mut self) {
         self.fit = None;
         self.planned.clear();
+        self.flanks = Flanks::default();
+    }
+
+    /// The view to lay out the second frame with.
+    pub(super) fn next(&mut self, playback: Playback, frames: [&Frame; 2], view: &View) -> View {
+        let is_of_step = view.height_px.is_some() && playback.is_on_storyboard();
+        if is_of_step && self.planned.is_empty() {
+            self.plan(playback, view);
+        }
+        let view = View { flanks: if is_of_step { self.flanks } else { Flanks::default() }, ..view.clone() };
+        View { fit: self.next_fit(playback, frames, &view), ..view }
     }
 
     /// Keeps the proportions for as long as a step shows the same things, and makes room for its next stop in advance.
-    pub(super) fn next(&mut self, playback: Playback, [before, frame]: [&Frame; 2], view: &View) -> Option<Fit> {
+    fn next_fit(&mut self, playback: Playback, [before, frame]: [&Frame; 2], view: &View) -> Option<Fit> {
         let current = (playback.picture(), playback.panel_index().filter(|_| view.height_px.is_some()));
         let earlier = std::mem::replace(&mut self.picture, current);
         let outline =
@@ -39,18 +52,17 @@ impl Fitting {
         if fit.is_some() && earlier == self.picture && !(is_at_stop && self.picture.1.is_some()) {
             return fit;
         }
-        let fit = self.picture.1.and_then(|index| self.planned(playback, index, view)).or(fit);
+        let fit = self.picture.1.and_then(|index| self.planned.get(index).cloned()).or(fit);
         let Some(stop) = playback.frame_at_stop() else { return fit.filter(|_| self.picture.1.is_some()) };
         Some(Layout::of(&stop, &View { fit, ..view.clone() }).fit)
     }
 
-    fn planned(&mut self, playback: Playback, index: usize, view: &View) -> Option<Fit> {
+    fn plan(&mut self, playback: Playback, view: &View) {
         if self.stops.is_empty() {
             self.stops = playback.storyboard_stops();
         }
-        if self.planned.is_empty() {
-            self.planned = Fit::of_stops(&self.stops, &View { scroll_px: None, ..view.clone() });
-        }
-        self.planned.get(index).cloned()
+        let view = View { scroll_px: None, ..view.clone() };
+        self.flanks = Flanks::of_stops(&self.stops, &view);
+        self.planned = Fit::of_stops(&self.stops, &View { flanks: self.flanks, ..view });
     }
 }

@@ -5,10 +5,10 @@ use web_sys::{KeyboardEvent, MouseEvent, PointerEvent, SvgElement};
 
 use super::stagehand::Stagehand;
 use leptos::prelude::*;
-use web_drawing::stage::focus::{self, Direction};
-use web_drawing::stage::layers::answer;
-use web_drawing::stage::shape::{point, rect};
-use web_drawing::stage::subject::{MarkName, Subject};
+use web_drawing::paint::shape::{point, rect};
+use web_drawing::paint::subject::{MarkName, Subject};
+use web_drawing::pictures::stage::focus::{self, Direction};
+use web_drawing::pictures::stage::layers::answer;
 use web_platform::events::{closest, consume, has_modifier};
 use web_platform::focus::{blur, focus_without_scrolling};
 

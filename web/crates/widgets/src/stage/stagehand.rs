@@ -9,17 +9,19 @@ use wasm_bindgen::JsValue;
 
 use super::fitting::Fitting;
 use leptos::prelude::*;
-use web_drawing::stage::crowd::{Crowd, MOST_IN_SVG};
-use web_drawing::stage::focus;
-use web_drawing::stage::layers::{self, More, answer, messages};
-use web_drawing::stage::layout::{Answer, Body, Layout, View};
-use web_drawing::stage::motion::{self, Fade, Move};
-use web_drawing::stage::painter::Painter;
-use web_drawing::stage::question::Asks;
-use web_drawing::stage::shape::Shape;
-use web_drawing::stage::sight::{self, Heights};
-use web_drawing::stage::subject::Subject;
-use web_playback::player::clock::ease;
+use web_drawing::animator::crowd::{Crowd, MOST_IN_SVG};
+use web_drawing::animator::motion::{self, Fade, Move};
+use web_drawing::animator::{Animator, CHANGE_MS};
+use web_drawing::kit::button::SLOT_PREFIX;
+use web_drawing::paint::painter::Painter;
+use web_drawing::paint::shape::Shape;
+use web_drawing::paint::subject::Subject;
+use web_drawing::pictures::stage::focus;
+use web_drawing::pictures::stage::layers::{self, More, answer, messages};
+use web_drawing::pictures::stage::layout::{Answer, Body, Layout, View};
+use web_drawing::pictures::stage::question::Asks;
+use web_drawing::pictures::stage::sight::{self, Heights};
+use web_platform::animation::wants_transitions;
 use web_playback::player::words::stage::NOT_CHOSEN;
 use web_playback::player::{Idle, Moment, Playback, Player};
 
@@ -38,18 +40,15 @@ pub(super) struct Stagehand {
     moment: Moment,
     /// What is shown, or what everything is on its way to.
     pub(super) shapes: Vec<Shape>,
-    moves: Vec<Move>,
-    /// On the way from one picture to the next.
-    moving: bool,
-    /// Forms change halfway, when a mark has passed what it changes.
-    forms_are_late: bool,
-    scroll_from_px: f64,
+    animator: Animator,
+    flights: Vec<messages::Flight>,
+    /// The player was at rest at the last look.
+    is_still: bool,
     /// For when very much moves at once.
     crowd: Option<Crowd>,
     /// What the stage wrote last as its scroll; any other value is the reader's.
     scroll_written_px: f64,
     fitting: Fitting,
-    scale_from: f64,
     /// The keys of records that are between two places, such as one that has arrived but isn't appended yet.
     in_transit: Vec<String>,
     /// What changed last.
@@ -75,14 +74,12 @@ impl Stagehand {
             frame,
             moment: Moment::START,
             shapes: Vec::new(),
-            moves: Vec::new(),
-            moving: false,
-            forms_are_late: false,
-            scroll_from_px: 0.0,
+            animator: Animator::default(),
+            flights: Vec::new(),
+            is_still: true,
             crowd: None,
             scroll_written_px: 0.0,
             fitting: Fitting::default(),
-            scale_from: 1.0,
             in_transit: Vec::new(),
             changed: None,
             selected: None,
@@ -91,34 +88,34 @@ impl Stagehand {
     }
 
     /// Looks at what is to be shown now, and writes what differs. Says what idle time is passing.
-    pub(super) fn look(&mut self) -> Result<Option<Idle>, JsValue> {
+    pub(super) fn look(&mut self, delta_ms: f64) -> Result<Option<Idle>, JsValue> {
         let (moment, shown, clock_ms, idle) = self.playback.with_player(|player| {
             let (moment, clock_ms) = (player.moment, player.clock_ms);
             let idle = player.schedule.idle_at(moment, clock_ms);
             let clock_ms = if player.motion { clock_ms } else { player.schedule.rest_ms(moment) };
             (moment, player.shown(), clock_ms, idle)
         });
-        let view = self.wanted_view();
-        let frame = self.playback.frame.get_untracked();
-        if !Arc::ptr_eq(&frame, &self.frame) || view != self.view || self.shapes.is_empty() {
-            let plays_on = moment > self.moment && shown < 1.0 && view == self.view && !self.shapes.is_empty();
-            let in_crowd = self.is_crowded();
-            self.begin(frame, view, plays_on)?;
-            if in_crowd && self.is_crowded() {
-                // Setting out is work enough for one frame: a crowd stands where it stood until the next.
-                self.moment = moment;
-                return Ok(idle);
+        let (view, frame) = (self.wanted_view(), self.playback.frame.get_untracked());
+        let is_still = !self.playback.with_player(Player::is_moving);
+        let has_toggled = std::mem::replace(&mut self.is_still, is_still) != is_still;
+        let plays_on = moment > std::mem::replace(&mut self.moment, moment) && shown < 1.0;
+        let is_new = !Arc::ptr_eq(&frame, &self.frame) || view != self.view || self.shapes.is_empty();
+        let was_crowded = self.is_crowded();
+        self.animator.advance(delta_ms);
+        if is_new || has_toggled && !(self.flights.is_empty() && self.in_transit.is_empty() && !was_crowded) {
+            self.begin(frame, view, plays_on, clock_ms)?;
+        } else if !is_still && self.playback.with_player(|player| player.motion) {
+            for flight in &self.flights {
+                let at = flight.at(self.progress(&flight.message, clock_ms));
+                if was_crowded { self.painter.place(&flight.key, at)? } else { self.animator.steer(&flight.key, at) }
             }
         }
-        self.moment = moment;
-        self.show(shown)?;
-        let is_still = !self.playback.with_player(Player::is_moving);
-        if is_still && !self.in_transit.is_empty() {
-            let in_transit = std::mem::take(&mut self.in_transit);
-            self.shapes.retain(|shape| !in_transit.contains(&shape.key));
-            self.painter.forget_others(&self.shapes);
+        match self.crowd.as_mut().filter(|crowd| crowd.is_on()) {
+            // Setting out is work enough for one frame: a crowd stands where it stood until the next.
+            Some(_) if is_new && was_crowded => {}
+            Some(crowd) => crowd.draw(shown, &self.painter.scroller, self.painter.scroller.scroll_left().into())?,
+            None => self.paint(is_new || has_toggled)?,
         }
-        self.fly(clock_ms, shown)?;
         if (is_still || self.frame.picture.subject.is_some()) && std::mem::take(&mut self.should_reveal) {
             self.reveal();
         }
@@ -131,50 +128,69 @@ impl Stagehand {
         View { answer: question.map(|question| Answer::of(question, chosen, &frame)), ..self.view.clone() }
     }
 
-    /// Sets out for another picture: by motion, or at once.
-    fn begin(&mut self, frame: Arc<Frame>, view: View, by_motion: bool) -> Result<(), JsValue> {
-        let in_crowd = self.is_crowded();
-        if !in_crowd {
-            self.show(1.0)?;
-        }
-        self.scroll_from_px = self.layout.scroll_px;
-        let heights = self.crowd.as_ref().filter(|crowd| by_motion && crowd.is_on());
-        let heights = heights.map(|crowd| crowd.heights(&self.painter.scroller));
-        self.scale_from = self.layout.fit.scale();
-        let fit = untrack(|| self.fitting.next(self.playback, [&self.frame, &frame], &view));
-        let layout = Layout::of(&frame, &View { heights, fit, ..view.clone() });
+    pub(super) fn is_animating(&self) -> bool {
+        self.animator.is_moving()
+    }
+
+    /// How far a message has come, by the presentation clock.
+    fn progress(&self, message: &FlyingMessage, clock_ms: f64) -> f64 {
+        let (id, held) = ((message.id, self.playback.side), message.due.is_none());
+        self.playback.with_player(|player| player.schedule.progress(id, held, clock_ms))
+    }
+
+    /// Lays out another picture, and sets out for it.
+    fn begin(&mut self, frame: Arc<Frame>, view: View, plays_on: bool, clock_ms: f64) -> Result<(), JsValue> {
+        // An answer follows the pointer at once.
+        let is_cut = self.shapes.is_empty()
+            || view.answer != self.view.answer && view.answer.as_ref().is_some_and(|it| it.is_chosen)
+            || !wants_transitions();
+        let plays_on = plays_on && !is_cut;
+        let crowd = self.crowd.as_ref().filter(|crowd| plays_on && crowd.is_on());
+        let heights = crowd.map(|crowd| crowd.heights(&self.painter.scroller));
+        let fitted = untrack(|| self.fitting.next(self.playback, [&self.frame, &frame], &view));
+        let layout = Layout::of(&frame, &View { heights, ..fitted });
         self.fitting.fit = Some(layout.fit.clone());
-        let mut shapes = self.draw(&frame, &layout);
-        self.moves = if by_motion { motion::moves(&self.shapes, &shapes, &layout) } else { Vec::new() };
-        self.keep_in_transit(&mut shapes, frame.tick == self.frame.tick);
-        let is_resized = layout.height_px != self.layout.height_px
-            || layout.content_width_px != self.layout.content_width_px
-            || layout.width_px != self.layout.width_px
-            || layout.scroll_px != self.layout.scroll_px
-            || layout.log_window() != self.layout.log_window()
-            || self.shapes.is_empty();
-        let is_little = !in_crowd && self.moves.len() <= MOST_IN_SVG;
-        let changed = || is_little.then(|| sight::changed(&self.shapes, &shapes, &layout)).flatten();
-        self.changed = changed().or(self.changed);
+        let mut shapes = layers::shapes(layers::STANDARD, &frame, &layout);
+        shapes.extend(self.more.iter().flat_map(|more| more(&layout)));
+        let progress = |message: &FlyingMessage| self.progress(message, clock_ms);
+        self.flights = messages::place(&mut shapes, &frame, &layout, &progress);
+        if self.is_still || is_cut {
+            messages::park(&mut shapes, &self.flights, &layout);
+        }
+        let moves = if is_cut { Vec::new() } else { motion::moves(&self.shapes, &shapes, layout.scroll_px) };
+        self.keep_in_transit(&mut shapes, if plays_on { &moves } else { &[] }, frame.tick == self.frame.tick);
+        let is_crowd = self.is_crowded() || moves.len() > MOST_IN_SVG;
+        let changed = (!is_crowd).then(|| sight::changed(&self.shapes, &shapes, &layout)).flatten();
+        self.changed = changed.or(self.changed);
         self.should_reveal |= !self.shapes.is_empty() || !Arc::ptr_eq(&frame, &self.frame);
         let before = std::mem::replace(&mut self.shapes, shapes);
         (self.frame, self.view, self.layout) = (frame, view, layout);
-        (self.moving, self.forms_are_late) = (by_motion, by_motion);
-        if by_motion && self.layout.fit.scale() == 1.0 && (in_crowd || self.moves.len() > MOST_IN_SVG) {
-            return self.gather(&before);
+        if is_crowd && plays_on && self.layout.fit.scale() == 1.0 && self.frame.picture.subject.is_none() {
+            return self.gather(&before, &moves);
         }
-        if is_resized && !in_crowd {
-            self.painter.resize(&self.layout, self.layout.fit.scale())?;
+        if let Some(crowd) = self.crowd.as_mut().filter(|crowd| crowd.is_on()) {
+            crowd.leave(&self.painter.scrolled)?;
         }
-        self.painter.add(&self.shapes)?;
-        if !by_motion {
-            self.settle()?;
+        let speed = if plays_on { self.playback.with_player(|player| player.speed) } else { 1.0 };
+        self.animator.retarget(&self.shapes, self.layout.viewport(), if is_cut { 0.0 } else { CHANGE_MS / speed });
+        Ok(())
+    }
+
+    fn paint(&mut self, is_new: bool) -> Result<(), JsValue> {
+        if self.animator.will_move(SLOT_PREFIX) {
+            self.playback.painted.notify();
+        }
+        self.animator.paint(&mut self.painter)?;
+        self.scroll_to(self.animator.viewport().scroll);
+        if is_new {
+            self.describe_answer()?;
+            self.keep_stop()?;
         }
         Ok(())
     }
 
     /// A record leaves one place and enters the next in separate events of one tick. It stays in view in between.
-    fn keep_in_transit(&mut self, shapes: &mut Vec<Shape>, is_same_tick: bool) {
+    fn keep_in_transit(&mut self, shapes: &mut Vec<Shape>, moves: &[Move], is_same_tick: bool) {
         let earlier = std::mem::take(&mut self.in_transit);
         let travels = |shape: &&Shape| {
             !shape.records.is_empty() && (shape.key.starts_with(messages::KEY) || shape.key.starts_with("parcel/p"))
@@ -183,9 +199,7 @@ impl Stagehand {
             // A record in a producer is only on its way if no log has it yet.
             let has_it = |other: &Shape| other.records.iter().any(|(record, _)| *record == shape.records[0].0);
             let is_done = !shape.key.starts_with(messages::KEY) && shapes.iter().any(has_it);
-            let fades = self.moves.iter().position(|moved| moved.key == shape.key && moved.fade == Fade::Out);
-            if let Some(index) = fades.filter(|_| !is_done) {
-                self.moves.remove(index);
+            if !is_done && moves.iter().any(|moved| moved.key == shape.key && moved.fade == Fade::Out) {
                 self.in_transit.push(shape.key.clone());
                 shapes.push(shape.clone());
             }
@@ -224,102 +238,24 @@ impl Stagehand {
         }
     }
 
-    fn draw(&self, frame: &Frame, layout: &Layout) -> Vec<Shape> {
-        let mut shapes = layers::draw(layers::STANDARD, frame, layout);
-        shapes.extend(self.more.iter().flat_map(|more| more(layout)));
-        shapes
-    }
-
     fn is_crowded(&self) -> bool {
         self.crowd.as_ref().is_some_and(Crowd::is_on)
     }
 
     /// Goes on by canvas; the SVG is brought up to date when all stands still.
-    fn gather(&mut self, before: &[Shape]) -> Result<(), JsValue> {
+    fn gather(&mut self, before: &[Shape], moves: &[Move]) -> Result<(), JsValue> {
         let crowd = match &mut self.crowd {
             Some(crowd) => crowd,
             none => none.insert(Crowd::new(&self.painter.scroller)?),
         };
         let plane: &web_sys::Element = &self.painter.scrolled;
         crowd.enter(plane)?;
-        crowd.cast(before, &self.shapes, &self.moves, plane)?;
+        crowd.cast(before, &self.shapes, moves, plane)?;
+        self.animator = Animator::default();
         self.painter.renew_fixed(&self.shapes)
     }
 
-    /// Everything at its place, in its form, and nothing else.
-    fn settle(&mut self) -> Result<(), JsValue> {
-        if let Some(crowd) = self.crowd.as_mut().filter(|crowd| crowd.is_on()) {
-            crowd.leave(&self.painter.scrolled)?;
-            self.layout = Layout::of(&self.frame, &View { fit: self.fitting.fit.clone(), ..self.view.clone() });
-            self.shapes = self.draw(&self.frame, &self.layout);
-            self.painter.resize(&self.layout, self.layout.fit.scale())?;
-            self.painter.add(&self.shapes)?;
-        }
-        self.painter.forget_others(&self.shapes);
-        self.painter.form(&self.shapes)?;
-        for shape in &self.shapes {
-            self.painter.place(&shape.key, shape.at)?;
-            self.painter.fade(&shape.key, 1.0)?;
-        }
-        self.moves.clear();
-        self.forms_are_late = false;
-        self.scroll_to(self.layout.scroll_px);
-        self.describe_answer()?;
-        self.keep_stop()
-    }
-
-    fn show(&mut self, shown: f64) -> Result<(), JsValue> {
-        if !self.moving {
-            return Ok(());
-        }
-        let goes_on = shown < 1.0 || self.playback.with_player(Player::is_moving);
-        if let Some(crowd) = self.crowd.as_mut().filter(|crowd| goes_on && crowd.is_on()) {
-            let scroll_px = f64::from(self.painter.scroller.scroll_left());
-            return crowd.draw(shown, &self.painter.scroller, scroll_px);
-        }
-        let scale = self.layout.fit.scale();
-        if scale != self.scale_from {
-            self.painter.resize(&self.layout, self.scale_from + (scale - self.scale_from) * ease(shown.min(1.0)))?;
-        }
-        if shown >= 1.0 {
-            self.moving = false;
-            return self.settle();
-        }
-        for moved in &self.moves {
-            // Messages fly by the clock, not by difference.
-            if !moved.key.starts_with(messages::KEY) {
-                self.painter.place(&moved.key, moved.at(shown))?;
-            }
-            if moved.fade != Fade::Stays {
-                self.painter.fade(&moved.key, moved.opacity(shown))?;
-            }
-        }
-        if self.forms_are_late && shown >= 0.5 {
-            self.forms_are_late = false;
-            self.painter.form(&self.shapes)?;
-        }
-        let scroll_px = self.scroll_from_px + (self.layout.scroll_px - self.scroll_from_px) * ease(shown);
-        self.scroll_to(scroll_px);
-        Ok(())
-    }
-
-    /// Messages, by the presentation clock.
-    fn fly(&mut self, clock_ms: f64, shown: f64) -> Result<(), JsValue> {
-        let progress = |message: &FlyingMessage| {
-            let (id, held) = ((message.id, self.playback.side), message.due.is_none());
-            self.playback.with_player(|player| player.schedule.progress(id, held, clock_ms))
-        };
-        messages::fly(&mut self.shapes, &self.frame, &self.layout, &progress);
-        for shape in self.shapes.iter().filter(|shape| shape.key.starts_with(messages::KEY)) {
-            // A new message first moves out of the place where its records were.
-            let entry = self.moves.iter().find(|moved| moved.key == shape.key && moved.fade == Fade::Stays);
-            self.painter.place(&shape.key, entry.map_or(shape.at, |moved| moved.from.lerp(shape.at, ease(shown))))?;
-        }
-        Ok(())
-    }
-
     fn scroll_to(&mut self, scroll_px: f64) {
-        let scroll_px = scroll_px * self.layout.fit.scale();
         if (scroll_px - self.scroll_written_px).abs() < 0.5 {
             return;
         }
@@ -348,8 +284,6 @@ impl Stagehand {
     /// The next look draws everything anew, without motion.
     fn start_over(&mut self) {
         self.shapes.clear();
-        self.moves.clear();
-        self.moving = false;
     }
 
     pub(super) fn set_size(&mut self, width_px: f64, height_px: Option<f64>) {

@@ -10,10 +10,11 @@ use web_platform::build::IS_PRERENDER;
 use web_sys::HtmlElement;
 
 use super::stagehand::Stagehand;
+use web_drawing::paint::painter::Painter;
+use web_drawing::pictures::stage::View;
+use web_drawing::pictures::stage::layers::{self, More};
+use web_drawing::pictures::stage::still;
 use web_drawing::sentence::sentence;
-use web_drawing::stage::layers::{self, More};
-use web_drawing::stage::painter::Painter;
-use web_drawing::stage::{View, svg_text};
 use web_platform::animation::{use_animation_frames, wants_motion};
 use web_platform::dom::{height_to_fill, observe_size, observe_visibility};
 use web_platform::signals::set_if_changed;
@@ -33,11 +34,12 @@ pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl I
         set_if_changed(is_stale, true);
     };
     use_animation_frames(Signal::derive(move || is_stale.get() && is_seen.get()), move |delta_ms| {
-        set_if_changed(is_stale, playback.advance(delta_ms));
-        with_hand(hand, |hand| match hand.look() {
+        let is_playing = playback.advance(delta_ms);
+        with_hand(hand, |hand| match hand.look(delta_ms) {
             Ok(passing) => set_if_changed(idle, passing),
             Err(problem) => web_sys::console::error_2(&"the stage could not be drawn".into(), &problem),
         });
+        set_if_changed(is_stale, is_playing || hand.read_value().as_ref().is_some_and(Stagehand::is_animating));
         if !is_stale.get_untracked() {
             playback.painted.notify();
         }
@@ -62,7 +64,7 @@ pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl I
     });
     let first = IS_PRERENDER.then(|| {
         let frame = playback.frame.get_untracked();
-        svg_text::first_picture(layers::STANDARD, &frame, &words::describe(&frame))
+        still::first_picture(layers::STANDARD, &frame, &words::describe(&frame))
     });
     view! {
         <figure class="stage">
@@ -112,7 +114,8 @@ fn mount(playback: Playback, canvas: &HtmlElement, more: Option<More>) -> Option
     let painter = Painter::new(canvas, STAGES.fetch_add(1, Ordering::Relaxed)).ok()?;
     // A part that comes late is not laid out yet, and is resized as soon as it is.
     let width_px = f64::from(canvas.client_width()).max(NARROWEST_PX);
-    let view = View { height_px: height_to_fill(canvas), ..View::of_width(width_px) };
+    let has_buttons = canvas.closest(".stage-area").is_ok_and(|area| area.is_some());
+    let view = View { height_px: height_to_fill(canvas), has_buttons, ..View::of_width(width_px) };
     Some(Stagehand::new(playback, more, painter, view))
 }
 

@@ -4,7 +4,7 @@ use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::frame::TapeId;
 use leptos::prelude::*;
 
-use web_drawing::stage::Subject;
+use web_drawing::pictures::stage::Subject;
 use web_platform::words::unfolding as words;
 use web_playback::run::lab::Lab;
 

@@ -7,7 +7,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 pub use self::stepper::{Forking, Transport};
-use web_drawing::stage::element::number;
+use web_drawing::paint::element::number;
 use web_platform::events::{closest, consume, has_modifier};
 use web_playback::cursor::Cursor;
 use web_playback::player::keys::{KeyAction, action_of};

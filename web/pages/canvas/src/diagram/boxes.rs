@@ -5,9 +5,9 @@ use kafka_lab_design::topology::{Node, NodeKind};
 use super::layout::{Layout, PlacedNode};
 use super::records;
 use crate::words;
-use web_drawing::stage::body::{LINE, PADDING, SPACE, meter};
-use web_drawing::stage::shape::{Line, Shape, TextStyle, grow, label, point, rect};
-use web_drawing::stage::text::{elide, width_px, wrap};
+use web_drawing::kit::body::{LINE, PADDING, SPACE, meter};
+use web_drawing::paint::shape::{Line, Shape, TextStyle, grow, label, point, rect};
+use web_drawing::paint::text::{elide, width_px, wrap};
 
 /// From a box's left edge to the wires at its top and bottom, which leaves the rest for labels.
 pub(super) const DROP_X: f64 = 22.0;

@@ -4,7 +4,7 @@ use kafka_lab_design::topology::{Edge, Node, NodeId, Position as Cell, System};
 
 use super::grid::{self, Cells, VERTICAL_COLUMNS};
 use super::{boxes, routing};
-use web_drawing::stage::shape::{Bounds, Point, point, rect};
+use web_drawing::paint::shape::{Bounds, Point, point, rect};
 
 const MARGIN: f64 = 24.0;
 const BOX_WIDTH_MIN: f64 = 150.0;

@@ -13,9 +13,9 @@ use kafka_lab_design::topology::{NodeFlow, NodeId, Replay, Setting, System};
 pub(super) use self::layout::{Layout, PlacedNode};
 pub(super) use self::wires::{dragged_box, dragged_wire, marquee, selected_wire, transfers};
 use super::{tool_words, words};
-use web_drawing::stage::shape::{Shape, TextStyle, label, point, rect};
-use web_drawing::stage::svg_text;
-use web_drawing::stage::text::elide;
+use web_drawing::paint::shape::{Shape, TextStyle, label, point, rect};
+use web_drawing::paint::svg_text;
+use web_drawing::paint::text::elide;
 use web_platform::lists::unique;
 
 /// What is drawn on the boxes, apart from their facts.

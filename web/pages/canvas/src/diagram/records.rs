@@ -4,11 +4,11 @@ use kafka_lab_design::topology::{Chip, Lane, Mark, NodeFlow, NodeId, NodeKind};
 
 use super::layout::{Layout, PlacedNode};
 use crate::words;
-use web_drawing::stage::body::{PADDING, SPACE};
-use web_drawing::stage::element::number;
-use web_drawing::stage::key_fill;
-use web_drawing::stage::shape::{Bounds, Shape, TextStyle, label, point, rect};
-use web_drawing::stage::text::{elide, width_px};
+use web_drawing::kit::body::{PADDING, SPACE};
+use web_drawing::kit::key_fill;
+use web_drawing::paint::element::number;
+use web_drawing::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
+use web_drawing::paint::text::{elide, width_px};
 
 pub(crate) const CELL_HEIGHT: f64 = 20.0;
 const GAP: f64 = 3.0;

@@ -5,7 +5,7 @@ use kafka_lab_design::topology::Edge;
 use super::boxes::DROP_X;
 use super::grid::is_return;
 use super::layout::{Layout, PlacedNode};
-use web_drawing::stage::shape::{Point, grow, point, rect};
+use web_drawing::paint::shape::{Point, grow, point, rect};
 
 /// Between parallel wires.
 const TRACK: f64 = 6.0;

@@ -4,9 +4,9 @@ use kafka_lab_design::topology::{NodeKind, Transfer};
 
 use super::layout::{Layout, Wire};
 use super::{boxes, records};
-use web_drawing::stage::element::number;
-use web_drawing::stage::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
-use web_drawing::stage::text::elide;
+use web_drawing::paint::element::number;
+use web_drawing::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
+use web_drawing::paint::text::elide;
 
 fn path(points: &[Point]) -> String {
     let points: Vec<_> = points.iter().map(|at| format!("{} {}", number(at.x), number(at.y))).collect();

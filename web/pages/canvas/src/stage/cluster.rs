@@ -8,8 +8,8 @@ use crate::diagram::records::{CELL_HEIGHT, tape};
 use crate::editing::box_id;
 use crate::promises::Pins;
 use crate::words;
-use web_drawing::stage::shape::{Shape, point, rect};
-use web_drawing::stage::svg_text;
+use web_drawing::paint::shape::{Shape, point, rect};
+use web_drawing::paint::svg_text;
 use web_platform::lists::unique;
 
 const CLUSTER: NodeId = NodeId::Cluster;

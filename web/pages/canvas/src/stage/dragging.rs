@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use crate::board::Board;
 use crate::diagram::{Layout, dragged_box, dragged_wire, marquee};
 use crate::selection::Selection;
-use web_drawing::stage::shape::{Bounds, Point, Shape, grow, point, rect};
+use web_drawing::paint::shape::{Bounds, Point, Shape, grow, point, rect};
 use web_platform::dom::{bounds_of, find};
 use web_platform::events::{closest, use_window_event};
 use web_platform::focus::focus_without_scrolling;

@@ -88,7 +88,7 @@ impl Log {
     fn ghosts(&self, context: &Context<'_>, frame: &mut Frame, offsets: Range<Offset>) {
         self.edit(frame, |tape| tape.cells.retain(|cell| !offsets.contains(&cell.offset)));
         for (at, record) in written(context, self.partition, offsets) {
-            let record = Parcel { state: ParcelState::Missing, ..record };
+            let record = Parcel { state: ParcelState::Removed, ..record };
             draw::annotate(frame, &self.tape.id, Annotation::Ghost { at, record });
         }
     }

@@ -165,3 +165,22 @@ fn every_idea_copes_with_every_moment_of_a_failing_cluster() {
         }
     }
 }
+
+#[test]
+fn the_cleaner_names_what_replaced_each_record_once_it_has_passed_it() {
+    check(COMPACTED, "wait 100", "cleaner", &["!replaced by"]);
+    let facts = ["ada at offset 0 is replaced by offset 2", "bo at offset 1 is replaced by offset 3", "!by offset 4"];
+    check(COMPACTED, "wait 2000", "cleaner", &facts);
+}
+
+#[test]
+fn clients_show_what_is_unanswered_and_what_is_fetched() {
+    let setup = format!("cluster brokers=1; producer p1; {READER} max.poll.records=1; {TWO_ORDERS}");
+    check(&setup, "poll c1; wait 100", "records-only", &["fetched, bo +20.", "!waits for a reply"]);
+    check(
+        &setup,
+        "freeze 1; send p1 key=cy value=+70; wait 100",
+        "records-only",
+        &["waits for a reply, cy +70.", "!fetched"],
+    );
+}

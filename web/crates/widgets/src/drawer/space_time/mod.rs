@@ -17,8 +17,8 @@ use geometry::{At, Geometry, Time};
 use picture::{Thing, lanes, times};
 
 use crate::stage::key_of;
+use web_drawing::paint::element::number;
 use web_drawing::sentence::sentence;
-use web_drawing::stage::element::number;
 use web_platform::events::{consume, has_modifier, use_window_event};
 use web_platform::focus::{blur, focus};
 use web_platform::late::{Late, chunk};

@@ -7,8 +7,8 @@ use kafka_lab_view::words;
 use leptos::prelude::*;
 
 use super::geometry::{At, Geometry, Time};
+use web_drawing::paint::element::number;
 use web_drawing::sentence::seconds;
-use web_drawing::stage::element::number;
 use web_playback::player::BeatKind;
 use web_playback::run::lab::event_at;
 

@@ -1,0 +1,79 @@
+//! What every step shows of its clients, whatever its ideas are.
+
+use super::{Context, draw, parcels};
+use crate::event::EventKind;
+use crate::frame::picture::{Host, Instrument, Parcel, ParcelState, Tone};
+use crate::frame::{Actor, FlyingMessage, Frame};
+use crate::ids::{ConsumerIndex, Endpoint, ProducerIndex};
+use crate::world::World;
+
+/// A producer's unanswered records, and those that a consumer has fetched but not yet returned from `poll()`.
+pub(super) fn show_buffers(context: &Context<'_>, frame: &mut Frame) {
+    for node in Vec::from_iter(frame.actors.iter().map(|actor| actor.id)) {
+        let host = Host::Node(node);
+        // Ideas about a producer draw its records themselves.
+        let is_drawn = |(at, it): &(Host, Instrument)| *at == host && !matches!(it, Instrument::Note { .. });
+        let (label, records) = match node {
+            _ if frame.picture.quiet.contains(&node) || frame.tapes.is_empty() => continue,
+            Endpoint::Producer(id) if !frame.picture.instruments.iter().any(is_drawn) => {
+                ("waits for a reply", unanswered(context.world, id))
+            }
+            Endpoint::Consumer(id) => ("fetched", fetched(context.world, id)),
+            _ => continue,
+        };
+        if !records.is_empty() {
+            // A producer's own lines say what it waits for.
+            if matches!(node, Endpoint::Consumer(_))
+                || frame.actors.iter().any(|it| it.id == node && it.lines.is_empty())
+            {
+                let names = Vec::from_iter(records.iter().map(draw::record_name)).join(", ");
+                draw::speak(frame, &host, &format!("{label}, {names}"));
+            }
+            frame.picture.add(host, Instrument::Tray { label: label.into(), records, slots: 0, tone: Tone::Quiet });
+        }
+    }
+}
+
+fn unanswered(world: &World, id: ProducerIndex) -> Vec<Parcel> {
+    let batches = world.producer_views(id).flat_map(|it| it.retries().chain(it.in_flight().map(|(_, batch)| batch)));
+    batches.flat_map(parcels).map(|(_, record)| Parcel { state: ParcelState::Waiting, ..record }).collect()
+}
+
+fn fetched(world: &World, id: ConsumerIndex) -> Vec<Parcel> {
+    let buffered = world.places(id).flat_map(|(_, place)| {
+        place.buffer.iter().flat_map(|batch| parcels(batch)).filter(move |(offset, _)| *offset >= place.position)
+    });
+    buffered.map(|(_, record)| record).collect()
+}
+
+/// If a step hides every producer, the last one to write stays, dimmed, so that records still come from somewhere.
+/// `messages` are the frame's from before any were hidden.
+pub(super) fn keep_writer(context: &Context<'_>, messages: Vec<FlyingMessage>, frame: &mut Frame) {
+    if frame.tapes.is_empty() || frame.actors.iter().any(|actor| matches!(actor.id, Endpoint::Producer(_))) {
+        return;
+    }
+    let writer = context.events().iter().rev().find_map(|event| match event.kind {
+        EventKind::RecordAccumulated { producer, .. } => Some(Endpoint::from(producer)),
+        _ => None,
+    });
+    let Some(id) = writer else { return };
+    add_dimmed(id, frame);
+    frame.messages.retain(|message| message.id.from != id);
+    frame.messages.extend(messages.into_iter().filter(|it| it.id.from == id && !it.records.is_empty()));
+}
+
+/// So does a lesson's only consumer, once it has read something.
+pub(super) fn keep_reader(world: &World, frame: &mut Frame) {
+    if let [consumer] = Vec::from_iter(world.consumers.values())[..]
+        && consumer.read > 0
+        && !frame.tapes.is_empty()
+        && !draw::is_drawn(frame, consumer.id)
+    {
+        add_dimmed(consumer.id.into(), frame);
+    }
+}
+
+fn add_dimmed(id: Endpoint, frame: &mut Frame) {
+    frame.actors.push(Actor { id, lines: Vec::new(), pending: Vec::new(), table: None });
+    frame.picture.quiet.push(id);
+}

@@ -1,0 +1,49 @@
+//! A button's slot. A layout reserves it, and the page lays a real button over it, at its right end.
+
+use crate::paint::shape::{Bounds, Shape, TextStyle, point};
+use crate::paint::text::width_px;
+
+pub const SLOT_PREFIX: &str = "slot/";
+/// Enough for one verb.
+pub const WIDTH: f64 = 70.0;
+pub const HEIGHT: f64 = 26.0;
+const PADDING: f64 = 6.0;
+
+/// The class of a slot in a body or on a wire, which its button fills.
+pub(crate) const PLAIN: &str = "is-plain";
+
+/// `owner` is a process, or the two ends of a link. The button takes the class: in a band, that is the machine's.
+pub(crate) fn slot(owner: &str, area: Bounds, class: &'static str) -> Shape {
+    let shape = Shape::new([SLOT_PREFIX, owner].concat(), point(area.x, area.y), class).behind();
+    shape.rect(Bounds { x: 0.0, y: 0.0, ..area }, 0.0, "hit")
+}
+
+/// As much of a label as fits a slot: all of it, its verb, or nothing. The slot itself says whom the action is for.
+pub fn fitted_label(label: &str, slot_width: f64) -> String {
+    let mut words = label.split([' ', ',']);
+    // "Let broker 2 fetch" is a fetch.
+    let verb = match words.next() {
+        Some("Let") => words.skip(1).find(|word| word.starts_with(char::is_alphabetic)),
+        first => first,
+    };
+    let mut verb = verb.unwrap_or_default().to_owned();
+    verb.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    let fits = |text: &String| width_px(text, TextStyle::Body) + 2.0 * PADDING <= slot_width;
+    [label.to_owned(), verb].into_iter().find(fits).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_label_shrinks_to_its_verb() {
+        assert_eq!(fitted_label("Send ada +5", 140.0), "Send ada +5");
+        for (label, verb) in
+            [("Unfreeze brokers 2 and 3", "Unfreeze"), ("Let broker 2 fetch", "Fetch"), ("Let c1 commit", "Commit")]
+        {
+            assert_eq!(fitted_label(label, WIDTH), verb);
+        }
+        assert_eq!(fitted_label("Restore link 1–2", HEIGHT), "");
+    }
+}

@@ -1,0 +1,17 @@
+//! A log: the track that its records lie on, and the offsets above it.
+
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point};
+
+/// Between the records and the track's edge.
+pub(crate) const PADDING: f64 = 4.0;
+
+/// `records` is the area that records can take.
+pub(crate) fn track(key: String, records: Bounds) -> Shape {
+    let area = grow(Bounds { x: 0.0, y: 0.0, ..records }, PADDING);
+    Shape::new(key, point(records.x, records.y), "log").behind().rect(area, 9.0, "log-track")
+}
+
+/// `at` is the middle of its baseline.
+pub(crate) fn offset(key: String, at: Point, text: String) -> Shape {
+    Shape::new(key, at, "ruler").text(label(0.0, 0.0, text, "ruler-number").styled(TextStyle::Offset).centred())
+}

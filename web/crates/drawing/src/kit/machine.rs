@@ -1,0 +1,92 @@
+//! A machine: a band with its icon, name and state, and a body for what it holds.
+
+use crate::paint::element::path_data;
+use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
+use crate::paint::text::{elide, width_px};
+
+pub(crate) const RADIUS: f64 = 11.0;
+/// Where the name starts, after the icon.
+pub(crate) const NAME_X: f64 = 35.0;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Band {
+    /// With its height. A machine that is no higher is only a band.
+    Top(f64),
+    /// With its width, in a compact row.
+    Side(f64),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Icon {
+    Producer,
+    Consumer,
+    Broker,
+    Controller,
+    Cleaner,
+    Stopped,
+    Frozen,
+}
+
+impl Icon {
+    /// 18 px wide, from tools/icons.py.
+    fn path(self) -> &'static str {
+        match self {
+            Icon::Producer => include_str!("../../icons/send.path"),
+            Icon::Consumer => include_str!("../../icons/inbox.path"),
+            Icon::Broker => include_str!("../../icons/server.path"),
+            Icon::Controller => include_str!("../../icons/network.path"),
+            Icon::Cleaner => include_str!("../../icons/brush-cleaning.path"),
+            Icon::Stopped => include_str!("../../icons/power-off.path"),
+            Icon::Frozen => include_str!("../../icons/snowflake.path"),
+        }
+    }
+}
+
+/// The empty machine. Its class gives the band's colour.
+pub(crate) fn chassis(key: String, bounds: Bounds, band: Band, class: &'static str) -> Shape {
+    let area = rect(0.0, 0.0, bounds.width, bounds.height);
+    let r = RADIUS;
+    let band = match band {
+        Band::Top(height) if height + 1.0 >= area.height => rounded(area.width, area.height, [r; 4]),
+        Band::Top(height) => rounded(area.width, height, [r, r, 0.0, 0.0]),
+        Band::Side(width) => rounded(width, area.height, [r, 0.0, 0.0, r]),
+    };
+    Shape::new(key, point(bounds.x, bounds.y), class)
+        .behind()
+        .rect(area.moved(point(0.0, 2.5)), r, "machine-shadow")
+        .rect(area, r, "machine-body")
+        .path(band, "machine-band")
+        .rect(area, r, "machine-outline")
+}
+
+/// The radii go clockwise from the top left.
+fn rounded(width: f64, height: f64, [a, b, c, d]: [f64; 4]) -> String {
+    // How far from a corner the control points of a quarter circle are.
+    const K: f64 = 0.448;
+    let (w, h) = (width, height);
+    let corners = [
+        path_data("M0 #C0 # # 0 # 0", &[a, K * a, K * a, a]),
+        path_data("H#C# 0 # # # #", &[w - b, w - K * b, w, K * b, w, b]),
+        path_data("V#C# # # # # #", &[h - c, w, h - K * c, w - K * c, h, w - c, h]),
+        path_data("H#C# # 0 # 0 #z", &[d, K * d, h, h - K * d, h - d]),
+    ];
+    corners.concat()
+}
+
+/// Without its first word, for which the icon stands.
+pub(crate) fn short_name(name: &str) -> &str {
+    name.split_once(' ').map_or(name, |(_, name)| name)
+}
+
+/// Adds the icon and as much of the name as fits to a band of this size, and returns where they end.
+pub(crate) fn nameplate(shape: Shape, icon: Icon, name: &str, (width, height): (f64, f64)) -> (Shape, f64) {
+    let room = width - NAME_X;
+    let short = short_name(name);
+    let choices = [name, short].into_iter().flat_map(|name| [(name, TextStyle::Name), (name, TextStyle::Bold)]);
+    let fitting = { choices }.find(|(name, style)| width_px(name, *style) <= room);
+    let (name, style) = fitting.unwrap_or((short, TextStyle::Bold));
+    let name = elide(name, style, room);
+    let end = NAME_X + width_px(&name, style);
+    let icon = path_data("M10 #", &[height / 2.0 - 9.0]) + icon.path().trim_end();
+    (shape.path(icon, "machine-icon").text(label(NAME_X, height / 2.0 + 5.0, name, "on-band").styled(style)), end)
+}

@@ -1,0 +1,102 @@
+//! A wire: a line from port to port. Whatever is sent travels on one.
+
+use crate::paint::element::path_data;
+use crate::paint::shape::{Bounds, Point, Shape, grow, point, rect};
+
+/// Every wire's path has this many corners, so that any wire can turn into any other.
+const CORNERS: usize = 4;
+const SAMPLES_PER_CORNER: u8 = 6;
+
+/// A line of horizontal and vertical legs with rounded corners.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Route {
+    /// Each corner's start, control point and end.
+    corners: Vec<[Point; 3]>,
+    /// The line as short straight pieces. Invariant: at least two points.
+    points: Vec<Point>,
+}
+
+impl Route {
+    pub(crate) fn new(start: Point, via: &[Point], end: Point, radius: f64) -> Route {
+        let mut all = [&[start], via, &[end]].concat();
+        all.dedup_by(|a, b| a.distance(*b) < 0.5);
+        // A leg between two corners is shared by them.
+        let cut = |corner: Point, next: Point| {
+            towards(
+                corner,
+                next,
+                (corner.distance(next) / if next == start || next == end { 1.0 } else { 2.0 }).min(radius),
+            )
+        };
+        let corners = Vec::from_iter(all.windows(3).map(|it| [cut(it[1], it[0]), it[1], cut(it[1], it[2])]));
+        let steps = (0..=SAMPLES_PER_CORNER).map(|step| f64::from(step) / f64::from(SAMPLES_PER_CORNER));
+        let curves = corners.iter().flat_map(|[a, b, c]| steps.clone().map(|t| a.lerp(*b, t).lerp(b.lerp(*c, t), t)));
+        Route { points: [start].into_iter().chain(curves).chain([end]).collect(), corners }
+    }
+
+    pub(crate) fn reversed(mut self) -> Route {
+        self.points.reverse();
+        self.corners.reverse();
+        self.corners.iter_mut().for_each(|corner| corner.reverse());
+        self
+    }
+
+    pub(crate) fn length(&self) -> f64 {
+        self.points.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
+    }
+
+    pub(crate) fn ends(&self) -> [Point; 2] {
+        [self.points[0], self.points[self.points.len() - 1]]
+    }
+
+    /// The point at `t`, which is 0 at the start and 1 at the end.
+    pub fn at(&self, t: f64) -> Point {
+        let mut left = self.length() * t.clamp(0.0, 1.0);
+        for pair in self.points.windows(2) {
+            if left <= pair[0].distance(pair[1]) {
+                return towards(pair[0], pair[1], left);
+            }
+            left -= pair[0].distance(pair[1]);
+        }
+        self.ends()[1]
+    }
+
+    pub fn crosses(&self, area: Bounds) -> bool {
+        let spanned = |a: Point, b: Point| rect(a.x.min(b.x), a.y.min(b.y), (a.x - b.x).abs(), (a.y - b.y).abs());
+        self.points.windows(2).any(|pair| spanned(pair[0], pair[1]).overlaps(area))
+    }
+
+    pub(crate) fn path(&self) -> String {
+        let [start, end] = self.ends();
+        let corners = self.corners.iter().copied().chain(std::iter::repeat([end; 3])).take(CORNERS);
+        let corners = corners.map(|[a, b, c]| path_data("L# #Q# # # #", &[a.x, a.y, b.x, b.y, c.x, c.y]));
+        path_data("M# #", &[start.x, start.y]) + &String::from_iter(corners) + &path_data("L# #", &[end.x, end.y])
+    }
+
+    /// An arrowhead at the end, or a barrier across it.
+    pub(crate) fn tip(&self, is_barrier: bool) -> String {
+        let [tip, base] = [4.0, 14.0].map(|back| self.at(1.0 - back / self.length().max(1.0)));
+        let across = |share: f64| point((tip.y - base.y) * share, (base.x - tip.x) * share);
+        let middle = tip.lerp(base, 0.5);
+        let corners = match is_barrier {
+            true => [tip + across(1.0), middle + across(1.0), middle - across(1.0), tip - across(1.0)],
+            false => [tip, base + across(0.65), base - across(0.65), tip],
+        };
+        path_data("M# #L# #L# #L# #z", corners.map(|at| [at.x, at.y]).as_flattened())
+    }
+}
+
+/// Never goes past `to`.
+fn towards(from: Point, to: Point, by: f64) -> Point {
+    from.lerp(to, (by / from.distance(to).max(0.001)).min(1.0))
+}
+
+pub(crate) fn line(key: String, route: &Route, class: &'static str) -> Shape {
+    Shape::new(key, Point::default(), class).behind().path(route.path(), "wire-line")
+}
+
+/// They lie over the machines, while the line lies under them.
+pub(crate) fn ports(key: String, route: &Route, class: &'static str) -> Shape {
+    let port = |shape: Shape, at: Point| shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), 4.0), 4.0, "wire-port");
+    route.ends().into_iter().fold(Shape::new(key, Point::default(), class).behind(), port)
+}

@@ -1,0 +1,11 @@
+//! Shapes as plain data, and the two ways to output them: into the document, or as SVG text.
+
+mod advances;
+pub(crate) mod by_key;
+pub mod element;
+pub mod painter;
+pub mod shape;
+pub mod subject;
+pub mod svg_text;
+pub mod text;
+pub mod viewport;

@@ -1,0 +1,150 @@
+//! Draws a leader's page cache above its disk, with each consumer's place and where its bytes have come from.
+
+use kafka_lab_view::close_up::{Cache, CacheReader, CacheState};
+use kafka_lab_view::cluster::{ReadBytes, abbreviate};
+
+use super::drawing::{Curve, Drawing, MARGIN, PADDING, Status, around, shorten};
+use crate::paint::element::number;
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
+
+const GAP: f64 = 6.0;
+const READER_HEIGHT: f64 = 58.0;
+const READER_WIDTH_MIN: f64 = 96.0;
+const WIRES_HEIGHT: f64 = 26.0;
+const LABEL_HEIGHT: f64 = 22.0;
+const METER_HEIGHT: f64 = 30.0;
+const NAME_WIDTH: f64 = 72.0;
+/// Room for this many batches is added at a time, so that the others rarely move.
+const SLOTS_STEP: usize = 16;
+
+/// Where the batches are drawn.
+#[derive(Clone, Copy)]
+struct Rows {
+    left: f64,
+    pitch: f64,
+    height: f64,
+    cache_y: f64,
+    disk_y: f64,
+}
+
+impl Rows {
+    fn x(self, column: usize) -> f64 {
+        self.left + column as f64 * self.pitch
+    }
+
+    fn cell(self) -> Bounds {
+        let inset = (self.pitch / 8.0).min(1.5);
+        rect(inset, 0.0, self.pitch - 2.0 * inset, self.height)
+    }
+}
+
+pub(super) fn draw(cache: &Cache, width: f64, spare: f64) -> Drawing {
+    let (mut drawing, inner) = (Drawing::new(width), width - 2.0 * MARGIN);
+    let readers = &cache.readers[..cache.readers.len().min((inner / READER_WIDTH_MIN) as usize)];
+    let (extra, top) = ((spare / 5.0).min(14.0), MARGIN + READER_HEIGHT + WIRES_HEIGHT);
+    let slots = (cache.columns.len() + 1).next_multiple_of(SLOTS_STEP).max(3 * SLOTS_STEP);
+    let (height, cache_y) = (22.0 + extra, top + 12.0);
+    let disk_y = cache_y + height + LABEL_HEIGHT + 14.0 + extra;
+    let rows = Rows { left: MARGIN + PADDING, pitch: (inner - 2.0 * PADDING) / slots as f64, height, cache_y, disk_y };
+    let broker = rect(MARGIN, top, inner, disk_y + height + LABEL_HEIGHT + 4.0 - top);
+    add_broker(&mut drawing, cache, broker, rows);
+    add_batches(&mut drawing, cache, rows);
+    let pitch = (inner + GAP) / readers.len().max(2) as f64;
+    for (index, reader) in readers.iter().enumerate() {
+        add_reader(&mut drawing, reader, rect(MARGIN + index as f64 * pitch, MARGIN, pitch - GAP, READER_HEIGHT), rows);
+    }
+    let bottom = add_meters(&mut drawing, readers, broker.bottom() + 20.0 + extra);
+    Drawing { height: bottom + MARGIN, ..drawing }
+}
+
+/// Its name is at the bottom, out of the way of the readers' wires.
+fn add_broker(drawing: &mut Drawing, cache: &Cache, bounds: Bounds, rows: Rows) {
+    let (right, baseline) = (bounds.right() - PADDING, |y: f64| y + rows.height + 17.0);
+    let name = label(right, baseline(rows.disk_y), cache.broker.name.clone(), "cv-name").styled(TextStyle::Bold);
+    let memory = rect(bounds.x + 3.0, bounds.y + 3.0, bounds.width - 6.0, baseline(rows.cache_y) + 3.0 - bounds.y);
+    drawing.add_button(&cache.broker, bounds);
+    drawing.add(
+        Shape::new("broker".into(), Point::default(), "cv-server")
+            .rect(bounds, 6.0, "cv-body")
+            .rect(memory, 4.0, "tone-box")
+            .text(label(rows.left, baseline(rows.cache_y), cache.cache_label.clone(), "").styled(TextStyle::SmallBold))
+            .text(label(rows.left, baseline(rows.disk_y), Cache::DISK_LABEL.into(), "").styled(TextStyle::SmallBold))
+            .text(name.right_aligned()),
+    );
+    if cache.columns.iter().any(|it| matches!(it.state, CacheState::Loading | CacheState::Loaded)) {
+        let words = label(right, baseline(rows.cache_y), Cache::LOADED_LABEL.into(), "tone-text").right_aligned();
+        drawing.add(Shape::new("loaded".into(), Point::default(), "tone-danger loud").text(words));
+    }
+}
+
+fn add_batches(drawing: &mut Drawing, cache: &Cache, rows: Rows) {
+    let (cell, radius) = (rows.cell(), (rows.pitch / 6.0).min(2.0));
+    let mut disk = Shape::new("disk".into(), point(0.0, rows.disk_y), "tone-quiet");
+    let mut arrows = String::new();
+    for (index, column) in cache.columns.iter().enumerate() {
+        let x = rows.x(index);
+        disk = disk.rect(cell.moved(point(x, 0.0)), radius, if column.is_flushed { "load-bar" } else { "cell-gap" });
+        if column.starts_segment && rows.pitch >= 4.0 {
+            disk = disk.path(format!("M{} -4v{}", number(x), number(rows.height + 8.0)), "tone-outline");
+        }
+        let (class, fill, origin) = match column.state {
+            CacheState::Absent => continue,
+            CacheState::Written => ("tone-good", "tone-fill", None),
+            CacheState::Loading => ("tone-danger", "tone-region", None),
+            CacheState::Loaded => ("tone-danger", "tone-fill", Some(point(x, rows.disk_y))),
+        };
+        if column.state == CacheState::Loading {
+            let (x, y) = (number(x + rows.pitch / 2.0), number(rows.disk_y - 2.0));
+            arrows += &format!("M{x} {y}v-10m-2.5 3.5l2.5 -3.5l2.5 3.5");
+        }
+        let shape = Shape::new(format!("cache/{}/{fill}", column.base), point(x, rows.cache_y), class);
+        drawing.add_from(origin, shape.rect(cell, radius, fill));
+    }
+    drawing.add(disk);
+    drawing.add(Shape::new("reads".into(), Point::default(), "tone-danger").path(arrows, "tone-outline"));
+}
+
+fn add_reader(drawing: &mut Drawing, reader: &CacheReader, bounds: Bounds, rows: Rows) {
+    let (name, class) = (&reader.body.name, if reader.needs_disk { "tone-danger" } else { "tone-good" });
+    drawing.add_body(&reader.body, bounds, Status::Below, 0.0);
+    let (from, to) = (point(bounds.center().x, bounds.bottom()), point(rows.x(reader.column), rows.cache_y - 4.0));
+    let lag = label(bounds.x + PADDING, bounds.bottom() - 8.0, format!("{} behind", abbreviate(reader.lag)), "quiet");
+    let wire = Curve::via(from, (from.y + to.y) / 2.0, to).path();
+    drawing.add(Shape::new(format!("wire/{name}"), Point::default(), class).path(wire, "tone-line").text(lag));
+    drawing.add(Shape::new(format!("pin/{name}"), Point::default(), class).rect(
+        around(3.5).moved(to),
+        3.5,
+        "tone-fill",
+    ));
+}
+
+/// Returns where they end.
+fn add_meters(drawing: &mut Drawing, readers: &[CacheReader], top: f64) -> f64 {
+    let (left, has_before) = (MARGIN + PADDING, readers.iter().any(|it| it.before_seek.is_some()));
+    let names = if has_before { &Cache::METER_COLUMNS[..] } else { &[Cache::METERS_LABEL] };
+    let pitch = (drawing.width - MARGIN - left - NAME_WIDTH) / names.len() as f64;
+    let x = |column: usize| NAME_WIDTH + column as f64 * pitch;
+    let mut heading = Shape::new("meters".into(), point(left, top), "");
+    for (column, name) in names.iter().enumerate() {
+        heading = heading.text(label(x(column), 0.0, (*name).into(), "").styled(TextStyle::SmallBold));
+    }
+    drawing.add(heading);
+    let values = |it: &CacheReader| it.before_seek.into_iter().chain([it.recent]);
+    let max_bytes = readers.iter().flat_map(values).map(ReadBytes::total).max().unwrap_or(0).max(1);
+    for (index, reader) in readers.iter().enumerate() {
+        let (name, y) = (&reader.body.name, top + 19.0 + index as f64 * METER_HEIGHT);
+        let short = label(0.0, 6.0, shorten(name, TextStyle::SmallBold, NAME_WIDTH - GAP), "");
+        drawing.add(Shape::new(format!("meter/{name}"), point(left, y), "").text(short.styled(TextStyle::SmallBold)));
+        for (column, bytes) in values(reader).enumerate() {
+            let new = |part, class| Shape::new(format!("{part}/{column}/{name}"), point(left + x(column), y), class);
+            let track = rect(0.0, 5.0, pitch - GAP, 7.0);
+            let [memory, disk] = [bytes.memory, bytes.disk].map(|it| track.width * it as f64 / max_bytes as f64);
+            let bar = new("memory", "tone-good").rect(track, 2.0, "cv-track");
+            drawing.add(bar.rect(Bounds { width: memory, ..track }, 0.0, "tone-fill"));
+            let bar = new("disk", if bytes.disk > 0 { "tone-danger loud" } else { "tone-quiet" });
+            let words = label(0.0, 0.0, bytes.source(), "tone-text");
+            drawing.add(bar.rect(Bounds { x: memory, width: disk, ..track }, 0.0, "tone-fill").text(words));
+        }
+    }
+    top + 4.0 + readers.len() as f64 * METER_HEIGHT
+}

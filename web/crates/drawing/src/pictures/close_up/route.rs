@@ -1,0 +1,79 @@
+//! Draws one batch at each machine that it passes, in columns, so that what changes on the way stands out.
+
+use kafka_lab_view::close_up::{Route, Stamp};
+
+use super::drawing::{Drawing, MARGIN, PADDING, Status};
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
+
+const GAP: f64 = 7.0;
+const HEADING: f64 = 25.0;
+const LOG_HEIGHT: f64 = 32.0;
+/// Of the offset and of the epoch.
+const FIELD_WIDTH: f64 = 56.0;
+
+/// The boxes of a batch's three parts.
+fn fields(Bounds { width, height, .. }: Bounds) -> [Bounds; 3] {
+    let field = |index: f64, width| rect(index * (FIELD_WIDTH + 2.0), 0.0, width, height);
+    [field(0.0, FIELD_WIDTH), field(1.0, FIELD_WIDTH), field(2.0, width - 2.0 * (FIELD_WIDTH + 2.0))]
+}
+
+pub(super) fn draw(route: &Route, width: f64, spare: f64) -> Drawing {
+    let (mut drawing, inner) = (Drawing::new(width), width - 2.0 * MARGIN);
+    let extra = (spare / (route.hops.len() + 1) as f64).min(10.0);
+    let strip = rect(MARGIN + PADDING, 0.0, inner - 2.0 * PADDING, 22.0 + extra);
+    let mut heading = Shape::new("heading".into(), point(strip.x, 17.0), "");
+    for (field, name) in fields(strip).into_iter().zip(Stamp::LABELS) {
+        heading = heading.text(label(field.center().x, 0.0, name.into(), "quiet").centred());
+    }
+    drawing.add(heading);
+    let (mut top, mut places) = (24.0, Vec::new());
+    for (index, hop) in route.hops.iter().enumerate() {
+        let log_height = if Some(index) == route.leader { LOG_HEIGHT } else { 0.0 };
+        let bounds = rect(MARGIN, top, inner, HEADING + strip.height + log_height + GAP);
+        drawing.add_body(&hop.body, bounds, Status::Beside, 0.0);
+        places.push(point(strip.x, top + HEADING));
+        if Some(index) == route.leader {
+            let area = Bounds { y: top + HEADING + strip.height + 8.0, height: LOG_HEIGHT - 8.0, ..strip };
+            add_log(&mut drawing, route, hop.batch, area);
+        }
+        top = bounds.bottom() + GAP;
+    }
+    // Last, so that a batch passes over the boxes on its way.
+    for index in 0..route.hops.len() {
+        add_batch(&mut drawing, route, index, &places, strip);
+    }
+    Drawing { height: top - GAP + MARGIN, ..drawing }
+}
+
+fn add_batch(drawing: &mut Drawing, route: &Route, index: usize, places: &[Point], strip: Bounds) {
+    let (hop, is_leader) = (&route.hops[index], Some(index) == route.leader);
+    let Some(batch) = hop.batch else {
+        let empty = Shape::new(format!("empty/{}", hop.body.name), places[index], "");
+        return drawing.add(empty.rect(rect(0.0, 0.0, strip.width, strip.height), 3.0, "cell-gap"));
+    };
+    let source = if is_leader { Some(0) } else { route.leader.filter(|leader| index > *leader) };
+    for (part, (field, text)) in fields(strip).into_iter().zip(batch.texts()).enumerate() {
+        let class = match part {
+            2 => "cv-producer loud",
+            _ if is_leader => "tone-accent loud",
+            _ => "tone-quiet",
+        };
+        let text = label(field.center().x, field.center().y + 4.0, text, "tone-text").styled(TextStyle::SmallBold);
+        let shape = Shape::new(format!("{:x}/{part}/{}", batch.crc, hop.body.name), places[index], class);
+        drawing.add_from(source.map(|it| places[it]), shape.rect(field, 3.0, "tone-box").text(text.centred()));
+    }
+}
+
+fn add_log(drawing: &mut Drawing, route: &Route, newest: Option<Stamp>, area: Bounds) {
+    let (indent, baseline) = (30.0, area.height / 2.0 + 4.0);
+    let name = label(0.0, baseline, Route::LOG_LABEL.into(), "quiet");
+    drawing.add(Shape::new("log".into(), point(area.x, area.y), "").text(name));
+    let pitch = (area.width - indent) / Route::LOG_SLOTS as f64;
+    for (index, base) in route.log.iter().enumerate() {
+        let class = if newest.is_some_and(|it| it.base_offset == *base) { "tone-accent loud" } else { "tone-quiet" };
+        let cell = Shape::new(format!("log/{base}"), point(area.x + indent + index as f64 * pitch, area.y), class);
+        let text = Some(base.to_string()).filter(|text| text.len() as f64 * 7.5 < pitch).unwrap_or_default();
+        let text = label(pitch / 2.0 - 1.0, baseline, text, "tone-text").centred();
+        drawing.add(cell.rect(rect(0.0, 0.0, pitch - 2.0, area.height), 3.0, "tone-box").text(text));
+    }
+}

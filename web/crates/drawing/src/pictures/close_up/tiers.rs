@@ -1,0 +1,153 @@
+//! Draws storage tiers: a row of segments for each broker and for the remote store, and each consumer's place.
+
+use std::ops::Range;
+
+use kafka_lab_view::actions::menu::Target;
+use kafka_lab_view::close_up::{Reader, Segment, Shelf, Tiers};
+use kafka_lab_view::cluster::Entity;
+use kafka_lab_view::cluster::Health;
+
+use super::drawing::{Button, Drawing, MARGIN, PADDING, Status, around};
+use crate::kit::key_fill::swatch_of_hash;
+use crate::paint::element::number;
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
+use crate::paint::text::{elide, width_px};
+
+const HEADING: f64 = 25.0;
+const TARGET_PX_MIN: f64 = 24.0;
+const GAP: f64 = 6.0;
+
+/// Where offsets are drawn, and how high a segment is.
+#[derive(Clone, Copy)]
+struct Ruler {
+    first: i64,
+    pitch: f64,
+    height: f64,
+}
+
+impl Ruler {
+    fn x(self, offset: i64) -> f64 {
+        MARGIN + PADDING + (offset - self.first).max(0) as f64 * self.pitch
+    }
+
+    /// Leaves a little room to its neighbours.
+    fn span(self, offsets: &Range<i64>, y: f64) -> Bounds {
+        let (x, inset) = (self.x(offsets.start), (self.pitch / 4.0).min(2.0));
+        rect(x + inset, y, self.x(offsets.end) - x - 2.0 * inset, self.height)
+    }
+}
+
+pub(super) fn draw(tiers: &Tiers, width: f64, spare: f64) -> Drawing {
+    let (mut drawing, inner) = (Drawing::new(width), width - 2.0 * MARGIN);
+    let extra = (spare / (tiers.brokers.len() + 2) as f64).min(26.0);
+    let pitch = (inner - 2.0 * PADDING) / (tiers.ruler.end - tiers.ruler.start) as f64;
+    let ruler = Ruler { first: tiers.ruler.start, pitch, height: 22.0 + extra };
+    let height = HEADING + ruler.height + GAP;
+    let row = |index: usize| rect(MARGIN, 44.0 + index as f64 * (height + GAP), inner, height);
+    add_ruler(&mut drawing, tiers, ruler);
+    let mut shelves: Vec<_> = tiers.brokers.iter().enumerate().map(|(index, shelf)| (shelf, row(index))).collect();
+    let store = row(shelves.len()).moved(point(0.0, GAP + extra));
+    shelves.extend(tiers.store.as_ref().map(|shelf| (shelf, store)));
+    let mut bottom = shelves.last().map_or(44.0, |(_, bounds)| bounds.bottom());
+    shelves.iter().for_each(|(shelf, bounds)| add_shelf(&mut drawing, shelf, *bounds, ruler));
+    for reader in &tiers.readers {
+        add_reader(&mut drawing, reader, rect(MARGIN, bottom + GAP, inner, 40.0), ruler, tiers.ruler.end);
+        bottom += GAP + 40.0;
+    }
+    // Last, so that a segment passes over the boxes on its way from the leader.
+    for (index, (shelf, bounds)) in shelves.into_iter().enumerate() {
+        let is_store = index == tiers.brokers.len();
+        for it in &shelf.segments {
+            let is_read = tiers.readers.iter().any(|reader| reader.is_remote && it.offsets.contains(&reader.position));
+            let class = match () {
+                () if shelf.body.health != Health::Up => "tone-quiet goes",
+                () if is_store && is_read => "tone-warning",
+                () if is_store => "tone-transaction",
+                () => "tone-quiet",
+            };
+            let area = ruler.span(&it.offsets, bounds.y + HEADING);
+            let shape = Shape::new(format!("{}/{}", shelf.body.name, it.offsets.start), point(area.x, area.y), class);
+            let origin = tiers.leader.filter(|leader| *leader != index).map(|it| point(area.x, row(it).y + HEADING));
+            drawing.buttons.extend(segment_button(tiers, shelf, it, area));
+            drawing.add_from(origin, segment(shape, it, area, is_store));
+        }
+    }
+    Drawing { height: bottom + MARGIN, ..drawing }
+}
+
+fn segment_button(tiers: &Tiers, shelf: &Shelf, segment: &Segment, bounds: Bounds) -> Option<Button> {
+    let Target::Entity(Entity::Partition(partition)) = tiers.log.target else { return None };
+    let broker = if let Target::Entity(Entity::Broker(id)) = shelf.body.target { Some(id) } else { None };
+    let (base, bounds) = (segment.offsets.start, Bounds { height: bounds.height.max(TARGET_PX_MIN), ..bounds });
+    let name = format!("segment {base}, {}", shelf.body.name);
+    (bounds.width >= TARGET_PX_MIN).then_some(Button {
+        target: Target::Segment { partition, broker, base },
+        name,
+        bounds,
+    })
+}
+
+fn add_ruler(drawing: &mut Drawing, tiers: &Tiers, ruler: Ruler) {
+    let room = width_px(&tiers.ruler.end.to_string(), TextStyle::Small) + 6.0;
+    let step = [4, 8, 20].into_iter().find(|step| *step as f64 * ruler.pitch >= 1.5 * room).unwrap_or(40);
+    let name = elide(&tiers.log.full_name(), TextStyle::Bold, drawing.width - 2.0 * ruler.x(0));
+    drawing.add_button(&tiers.log, rect(MARGIN, 1.0, width_px(&name, TextStyle::Bold) + 2.0 * PADDING, 24.0));
+    drawing.add(
+        Shape::new("name".into(), point(ruler.x(0), 18.0), "").text(label(0.0, 0.0, name, "").styled(TextStyle::Bold)),
+    );
+    let end = drawing.width - room;
+    for offset in tiers.ruler.clone().filter(|offset| offset % step == 0 && ruler.x(*offset) <= end) {
+        let tick = Shape::new(format!("offset/{offset}"), point(ruler.x(offset), 38.0), "");
+        drawing.add(tick.path("M0 -9V4", "batch-bracket").text(label(4.0, 0.0, offset.to_string(), "quiet")));
+    }
+}
+
+fn add_shelf(drawing: &mut Drawing, shelf: &Shelf, bounds: Bounds, ruler: Ruler) {
+    drawing.add_body(&shelf.body, bounds, Status::Beside, width_px(&shelf.usage, TextStyle::Bold) + GAP);
+    // Its segments have buttons of their own.
+    drawing.buttons.last_mut().into_iter().for_each(|button| button.bounds.height = HEADING);
+    let new = |part: &str, class| Shape::new(format!("{}/{part}", shelf.body.name), Point::default(), class);
+    let usage = label(bounds.right() - PADDING, bounds.y + 18.0, shelf.usage.clone(), "");
+    drawing.add(new("usage", "").text(usage.styled(TextStyle::Bold).right_aligned()));
+    let spans = [
+        (&shelf.offloaded, "in the store", "tone-quiet", "cell-gap"),
+        (&shelf.missing, "to copy", "tone-warning loud", "tone-region verdict-path"),
+    ];
+    for (offsets, words, class, outline) in spans.into_iter().filter(|(offsets, ..)| !offsets.is_empty()) {
+        let area = ruler.span(offsets, bounds.y + HEADING);
+        let text = if width_px(words, TextStyle::Small) + 4.0 <= area.width { words } else { "" };
+        let text = label(area.center().x, area.center().y + 4.0, text.into(), "tone-text").centred();
+        drawing.add(new(words, class).rect(area, 3.0, outline).text(text));
+    }
+}
+
+fn segment(shape: Shape, it: &Segment, Bounds { width, height, .. }: Bounds, is_remote: bool) -> Shape {
+    let (area, inset) = (rect(0.0, 0.0, width, height), (width / 8.0).min(2.5));
+    let pitch = (width - 2.0 * inset) / (it.offsets.end - it.offsets.start) as f64;
+    let mut shape = shape.rect(area, 3.0, "cv-cover");
+    for (offset, key) in &it.records {
+        let (x, class) = (inset + (offset - it.offsets.start) as f64 * pitch, swatch_of_hash(*key));
+        shape = match pitch {
+            5.0.. => shape.rect(rect(x + 0.75, 3.0, pitch - 1.5, height - 6.0), 1.5, class),
+            _ => shape.rect(rect(x, 3.0, pitch, height - 6.0), 0.0, class.trim_start_matches("carried ")),
+        };
+    }
+    let outline = match (it.is_open, is_remote) {
+        (true, _) => "tone-outline verdict-path",
+        (false, true) => "tone-line",
+        (false, false) => "tone-outline",
+    };
+    shape.rect(area, 3.0, outline)
+}
+
+fn add_reader(drawing: &mut Drawing, reader: &Reader, bounds: Bounds, ruler: Ruler, end: i64) {
+    let (name, position, y) = (&reader.body.name, format!("at {}", reader.position), bounds.y + 30.0);
+    drawing.add_body(&reader.body, bounds, Status::Beside, width_px(&position, TextStyle::Small) + GAP);
+    let track = Shape::new(format!("track/{name}"), point(ruler.x(0), y), "")
+        .path(format!("M0 0h{}", number(bounds.width - 2.0 * PADDING)), "cv-slots")
+        .text(label(bounds.width - 2.0 * PADDING, -12.0, position, "quiet").right_aligned());
+    drawing.add(track);
+    let (at, class) =
+        (point(ruler.x(reader.position.min(end)), y), if reader.is_remote { "tone-warning" } else { "tone-good" });
+    drawing.add(Shape::new(format!("pin/{name}"), at, class).rect(around(5.5), 5.5, "tone-fill"));
+}

@@ -1,0 +1,166 @@
+//! Draws zones as columns, with the routes between their machines and meters of what crosses a border.
+
+use kafka_lab_content::pacing::clock::ease;
+use kafka_lab_model::ids::{Endpoint, Tick};
+use kafka_lab_view::close_up::{Flow, Resident, Tail, Zones, size};
+use kafka_lab_view::cluster::{HOP_MS, REPLAY_NOTE, abbreviate};
+
+use super::drawing::{Curve, Drawing, MARGIN, PADDING, Status, around};
+use crate::kit::body::meter;
+use crate::kit::key_fill::swatch_of_hash;
+use crate::paint::element::number;
+use crate::paint::shape::{Bounds, Ink, Point, Shape, TextStyle, label, point, rect};
+
+const COLUMN_MIN: f64 = 103.0;
+const GAP: f64 = 6.0;
+/// Of producers, brokers and consumers.
+const HEIGHTS: [f64; 3] = [27.0, 76.0, 62.0];
+
+fn rank(id: Endpoint) -> usize {
+    match id {
+        Endpoint::Producer(_) => 0,
+        Endpoint::Consumer(_) => 2,
+        _ => 1,
+    }
+}
+
+type Places<'a> = Vec<(&'a Resident, Bounds)>;
+
+pub(super) fn draw(zones: &Zones, now: Tick, width: f64, spare: f64) -> Drawing {
+    let count = zones.zones.len().max(1) as f64;
+    let pitch = ((width - 2.0 * MARGIN + GAP) / count).max(COLUMN_MIN);
+    let mut drawing = Drawing::new(pitch * count + 2.0 * MARGIN - GAP);
+    let channel = 40.0 + (spare / 2.0).min(40.0);
+    let (places, bottom) = place(zones, pitch, channel);
+    for (index, zone) in zones.zones.iter().enumerate() {
+        let column = Shape::new(zone.name(), point(MARGIN + index as f64 * pitch, MARGIN), "").rect(
+            rect(0.0, 0.0, pitch - GAP, bottom - MARGIN),
+            8.0,
+            "cv-zone",
+        );
+        drawing
+            .add(column.text(label((pitch - GAP) / 2.0, 16.0, zone.name(), "").styled(TextStyle::SmallBold).centred()));
+    }
+    for flow in &zones.flows {
+        drawing.shapes.extend(route(&places, (flow.link.from, flow.link.to), channel).map(|curve| wire(flow, curve)));
+    }
+    for (resident, bounds) in &places {
+        let status = if rank(resident.id) == 0 { Status::Beside } else { Status::Below };
+        drawing.add_body(&resident.body, *bounds, status, 0.0);
+        drawing.shapes.extend(resident.tail.as_ref().map(|it| tail(resident, it, *bounds)));
+    }
+    for transfer in zones.transfers.iter().filter(|it| it.start <= now) {
+        let ends = (transfer.from, transfer.to);
+        let flow = zones.flows.iter().find(|flow| (flow.link.from, flow.link.to) == ends);
+        let Some((flow, curve)) = flow.zip(route(&places, ends, channel)) else { continue };
+        let at = curve.at(ease((now.0 - transfer.start.0) as f64 / HOP_MS as f64));
+        let shape = Shape::new(format!("transfer/{}", transfer.id), at, tone(flow)).fixed();
+        let fill = swatch_of_hash(transfer.keys.first().copied().flatten());
+        drawing.add(shape.rect(around(7.0), 2.0, fill).rect(around(7.0), 2.0, "tone-line"));
+    }
+    add_meters(&mut drawing, zones, bottom + 20.0);
+    Drawing { height: bottom + 86.0, ..drawing }
+}
+
+/// Each machine's box, and the bottom of the columns.
+fn place(zones: &Zones, pitch: f64, channel: f64) -> (Places<'_>, f64) {
+    let (mut places, mut top) = (Vec::new(), MARGIN + 24.0);
+    for (level, height) in HEIGHTS.into_iter().enumerate() {
+        let mut bottom = top;
+        for (column, zone) in zones.zones.iter().enumerate() {
+            let here: Vec<_> = zone.residents.iter().filter(|it| rank(it.id) == level).collect();
+            let abreast = ((pitch / COLUMN_MIN) as usize).min(here.len()).max(1);
+            let step = ((pitch - GAP - 2.0) / abreast as f64).min(156.0);
+            let left = MARGIN + column as f64 * pitch + (pitch - GAP - step * abreast as f64) / 2.0 + 2.0;
+            for (index, resident) in here.into_iter().enumerate() {
+                let y = top + (index / abreast) as f64 * (height + 2.0 * GAP);
+                places.push((resident, rect(left + (index % abreast) as f64 * step, y, step - 4.0, height)));
+                bottom = bottom.max(y + height);
+            }
+        }
+        top = bottom + channel;
+    }
+    (places, top - channel + GAP)
+}
+
+/// Copies arch over the brokers, and everything else flows down.
+fn route(places: &Places<'_>, (from, to): (Endpoint, Endpoint), channel: f64) -> Option<Curve> {
+    let bounds = |id| places.iter().find(|(it, _)| it.id == id).map(|(_, bounds)| *bounds);
+    let (source, target) = (bounds(from)?, bounds(to)?);
+    let distance = target.center().x - source.center().x;
+    // With variable bounds, `clamp` would add float formatting to the front page for its panic message.
+    let lean = (distance / 8.0).max(-source.width / 2.5).min(source.width / 2.5);
+    let (x, end) = (source.center().x + lean, point(target.center().x, target.y - 6.0));
+    Some(if rank(from) == rank(to) {
+        let rise = channel * (0.45 + distance.abs() / source.width / 5.0).min(1.05);
+        Curve::via(point(x, source.y), source.y.min(target.y) - rise, point(end.x - lean / 2.0, end.y))
+    } else {
+        Curve::via(point(x, source.bottom()), source.bottom() + channel / 2.0 - lean.abs() / 6.0, end)
+    })
+}
+
+fn tone(flow: &Flow) -> &'static str {
+    match flow.crosses {
+        _ if flow.is_broken => "tone-danger",
+        Some(true) => "tone-warning",
+        Some(false) => "tone-good",
+        None => "tone-quiet",
+    }
+}
+
+fn wire(flow: &Flow, curve: Curve) -> Shape {
+    let class = match flow.link.to {
+        _ if flow.is_broken => "tone-line verdict-path",
+        Endpoint::Consumer(_) => "tone-bar",
+        _ => "tone-outline",
+    };
+    let tip = format!("M{} {}m-5 -2h10l-5 8z", number(curve.0[3].x), number(curve.0[3].y));
+    Shape::new(format!("wire/{}", flow.link), Point::default(), tone(flow))
+        .path(curve.path(), class)
+        .path(tip, "tone-fill")
+}
+
+fn tail(owner: &Resident, tail: &Tail, bounds: Bounds) -> Shape {
+    let pitch = (bounds.width - 2.0 * PADDING) / Tail::SLOTS as f64;
+    let x = |offset: i64| (offset - tail.first).clamp(0, Tail::SLOTS) as f64 * pitch;
+    let mut shape = Shape::new(format!("tail/{}", owner.id), point(bounds.x + PADDING, bounds.y + 40.0), "");
+    for offset in tail.first..tail.first + Tail::SLOTS {
+        let (cell, record) =
+            (rect(x(offset) + 1.0, 0.0, pitch - 2.0, 15.0), tail.records.iter().find(|it| it.0 == offset));
+        shape = shape.rect(cell, 2.0, record.map_or("cell-gap", |(_, key)| swatch_of_hash(*key)));
+        if record.is_some() && offset >= tail.mark {
+            shape = shape.ink(Ink::Hatch { bounds: cell, radius: 2.0 });
+        }
+    }
+    if !matches!(owner.id, Endpoint::Broker(_)) {
+        return shape;
+    }
+    let words = label(0.0, 30.0, format!("mark {}", abbreviate(tail.mark)), "high-watermark-fill");
+    shape.rect(rect(x(tail.mark) - 1.0, -3.0, 2.0, 21.0), 0.0, "high-watermark-fill").text(words)
+}
+
+fn add_meters(drawing: &mut Drawing, zones: &Zones, top: f64) {
+    let (width, meters) = (drawing.width - 2.0 * (MARGIN + GAP), zones.meters());
+    // Replication is the same with and without follower reads, so two pictures get the same scale.
+    let longest = meters.iter().map(|(_, bytes)| *bytes).fold(2 * zones.crossed.replication, u64::max);
+    let max = (longest + 1_000) as i64;
+    let title = label(0.0, 0.0, Zones::METERS_LABEL.into(), "").styled(TextStyle::SmallBold);
+    let note = if width >= 540.0 { REPLAY_NOTE } else { "" };
+    drawing.add(
+        Shape::new("meters".into(), point(MARGIN + GAP, top), "")
+            .text(title)
+            .text(label(width, 0.0, note.into(), "quiet").right_aligned()),
+    );
+    for (index, (name, bytes)) in meters.into_iter().enumerate() {
+        let (class, style, height) = match (index, bytes) {
+            (0, 0) => ("tone-good loud", TextStyle::Medium, 14.0),
+            (0, _) => ("tone-warning loud", TextStyle::Medium, 14.0),
+            _ => ("tone-warning", TextStyle::Small, 4.0),
+        };
+        let shape = Shape::new(format!("meter/{name}"), point(MARGIN + GAP, top + 21.0 + 18.0 * index as f64), class)
+            .text(label(0.0, 0.0, name.into(), "tone-text"))
+            .text(label(width, 1.0, size(bytes), "tone-text").styled(style).right_aligned());
+        let track = rect(88.0, -4.0 - height / 2.0, width - 170.0, height);
+        drawing.add(meter(shape, track, (bytes as i64, max), "tone-fill"));
+    }
+}

@@ -1,0 +1,47 @@
+//! The buttons that lie over the picture, as plain data.
+
+use kafka_lab_view::cluster::{ClusterState, Entity, ReplicaRole, zone_label};
+
+use super::layout::Layout;
+use crate::paint::shape::Bounds;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Button {
+    pub entity: Entity,
+    /// The card that it is on. Together with `entity`, this identifies it from frame to frame.
+    pub card: Entity,
+    pub name: String,
+    pub status: String,
+    pub bounds: Bounds,
+    /// A zone or partition has a button on several brokers, but only one tab stop.
+    pub is_tab_stop: bool,
+}
+
+/// In reading order.
+pub(super) fn buttons(state: &ClusterState, layout: &Layout) -> Vec<Button> {
+    let replicas = state.brokers.iter().flat_map(|broker| &broker.replicas);
+    let leaders = replicas.filter(|row| row.role == ReplicaRole::Leader);
+    let mut reachable: Vec<_> = leaders.map(|row| Entity::Partition(row.partition)).collect();
+    let mut buttons = Vec::new();
+    for card in &layout.cards {
+        let Some(node) = state.nodes().find(|node| node.entity == card.entity) else { continue };
+        let mut add = |entity, name, status, bounds: Bounds, is_primary: bool| {
+            let is_first = !is_primary && !reachable.contains(&entity);
+            reachable.extend(is_first.then_some(entity));
+            let (bounds, is_tab_stop) = (bounds.moved(card.origin()), is_primary || is_first);
+            buttons.push(Button { entity, card: card.entity, name, status, bounds, is_tab_stop });
+        };
+        add(node.entity, node.full_name(), node.status(), card.button, true);
+        let Some(broker) = state.brokers.iter().find(|broker| broker.node.entity == card.entity) else { continue };
+        if let Some((zone, bounds)) = broker.zone.zip(card.zone_button) {
+            let brokers = state.brokers.iter().filter(|other| other.zone == broker.zone);
+            let names: Vec<_> = brokers.map(|other| other.node.name.as_str()).collect();
+            add(Entity::Zone(zone), zone_label(zone), names.join(", "), bounds, false);
+        }
+        for (row, tile) in broker.replicas.iter().zip(&card.tiles) {
+            let leads = row.role == ReplicaRole::Leader;
+            add(Entity::Partition(row.partition), row.full_name(), row.status(node), tile.bounds, leads);
+        }
+    }
+    buttons
+}

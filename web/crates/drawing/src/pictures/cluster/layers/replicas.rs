@@ -1,0 +1,134 @@
+//! Each replica: a chip that shows its role, the end of its log, and its most important note.
+
+use kafka_lab_view::cluster::{Cell, ClusterState, Health, Note, RecordKind, ReplicaRole, ReplicaRow, Tone};
+use kafka_lab_view::frame::Term;
+
+use super::{cross, xy};
+use crate::kit::key_fill::swatch_of_hash;
+use crate::paint::element::number;
+use crate::paint::shape::{Anchor, Bounds, Ink, Line, Shape, TextStyle, point};
+use crate::paint::text::{elide, width_px};
+use crate::pictures::cluster::layout::{Layout, Tile, grow, label, rect, tone_class};
+
+pub(super) fn rows(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for broker in &state.brokers {
+        let Some(card) = layout.card(broker.node.entity) else { continue };
+        let is_down = matches!(broker.node.health, Health::Crashed | Health::Stopped);
+        for (row, tile) in broker.replicas.iter().zip(&card.tiles) {
+            let class = match row.role {
+                ReplicaRole::Leader => "cv-leader",
+                ReplicaRole::DeadLeader => "cv-false-leader cv-offline",
+                ReplicaRole::StaleLeader => "cv-false-leader",
+                _ if is_down => "cv-offline",
+                ReplicaRole::InSync => "cv-follower",
+                ReplicaRole::OutOfSync => "cv-follower cv-out-of-sync",
+            };
+            let shape = Shape::new(format!("{}/{}", broker.node.name, row.partition), card.origin(), class);
+            shapes.push(note(log(chip(shape, row, tile), row, tile, state), row, tile));
+        }
+    }
+    shapes
+}
+
+fn chip(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
+    let mut name = row.partition.index.to_string();
+    if tile.note_px.is_some() {
+        let room = tile.chip.width - 10.0 - width_px(&name, TextStyle::Small);
+        name = format!("{}-{name}", elide(row.partition.topic.as_str(), TextStyle::Small, room));
+    }
+    if row.notes.contains(&Note::NewLeader) {
+        shape = shape.rect(grow(tile.bounds, -0.5), 4.0, "cv-elected").rect(grow(tile.chip, 2.5), 5.0, "cv-halo");
+    }
+    let centre = tile.chip.center();
+    let name = Line { anchor: Anchor::Middle, ..label(centre.x, centre.y + 4.0, name, "cv-chip-name") };
+    shape.rect(tile.chip, 3.0, "cv-chip").text(name)
+}
+
+fn log(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) -> Shape {
+    let leads = matches!(row.role, ReplicaRole::Leader | ReplicaRole::StaleLeader);
+    for cell in &row.tail {
+        let Some(bounds) = tile.cell(cell.offset) else { continue };
+        shape = record(shape, cell, bounds);
+        if leads && state.shows(Term::Committed) && !cell.diverged && cell.offset >= row.high_watermark {
+            shape = shape.ink(Ink::Hatch { bounds, radius: 2.0 });
+        }
+    }
+    let missing = (row.log_end.max(tile.window.start)..row.target_end).filter_map(|offset| tile.cell(offset));
+    shape = missing.fold(shape, |shape, bounds| shape.rect(bounds, 2.0, "cv-missing"));
+    shape = removed(shape, row, tile);
+    if let Some(bounds) = row.marked.filter(|offset| *offset < row.log_end).and_then(|offset| tile.cell(offset)) {
+        shape = shape.rect(grow(bounds, 1.0), 3.0, "cv-marked");
+    }
+    if let Some(x) =
+        tile.boundary(row.last_stable_offset).filter(|_| leads && row.last_stable_offset < row.high_watermark)
+    {
+        shape = shape.rect(rect(x - 1.25, tile.chip.y, 2.5, tile.chip.height), 1.0, "cv-marker");
+    }
+    match tile.boundary(row.high_watermark).filter(|_| leads && state.shows(Term::HighWatermark)) {
+        Some(x) => shape.rect(rect(x - 1.25, tile.chip.y, 2.5, tile.chip.height), 1.0, "high-watermark-fill"),
+        None => shape,
+    }
+}
+
+fn record(shape: Shape, cell: &Cell, bounds: Bounds) -> Shape {
+    let (swatch, radius) = (swatch_of_hash(cell.key), bounds.width / 2.0);
+    let marker = |shape: Shape, sign: String| shape.rect(bounds, radius, "cv-marker").path(sign, "cv-marker-sign");
+    match cell.kind {
+        // A copy that the leader lacks isn't necessarily lost: its producer may send it again.
+        _ if cell.diverged => shape.rect(bounds, 2.0, "cv-diverged"),
+        RecordKind::Plain | RecordKind::InCommittedTransaction => shape.rect(bounds, 2.0, swatch),
+        RecordKind::InOpenTransaction => shape.rect(grow(bounds, -2.5), 1.0, swatch).rect(bounds, 2.0, "cv-open"),
+        RecordKind::Aborted => {
+            shape.rect(bounds, 2.0, "cv-aborted").path(cross(bounds.center(), radius as u8 - 1), "cv-aborted")
+        }
+        RecordKind::CommitMarker => marker(shape, format!("M{}m-3 0l2 2.5l4 -5", xy(bounds.center()))),
+        RecordKind::AbortMarker => marker(shape, cross(bounds.center(), 2)),
+    }
+}
+
+/// A dash for each offset that has been compacted away or deleted, and a bracket at the log start.
+fn removed(shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
+    let is_gone =
+        |offset: &i64| *offset < row.log_end && row.tail.binary_search_by_key(offset, |cell| cell.offset).is_err();
+    let gaps = tile.window.clone().filter(is_gone).filter_map(|offset| tile.cell(offset));
+    let mut path: String = gaps.map(|cell| format!("M{}m-2 0h4", xy(cell.center()))).collect();
+    if let Some(x) = tile.boundary(row.log_start).filter(|_| row.log_start > 0) {
+        path += &format!("M{}h-4v{}h4", xy(point(x + 4.0, tile.chip.y - 1.0)), number(tile.chip.height + 2.0));
+    }
+    if path.is_empty() { shape } else { shape.path(path, "cv-removed") }
+}
+
+fn lost(shape: Shape, bounds: Bounds) -> Shape {
+    shape.rect(bounds, 2.0, "cv-lost").path(cross(bounds.center(), 3), "cv-cross")
+}
+
+/// A tile without room for text gets a mark on its chip's corner instead.
+fn note(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
+    let Some(note) = row.notes.first() else { return shape };
+    let middle = tile.bounds.center().y;
+    let mut mark = rect(tile.chip.right() - 7.0, tile.chip.y - 3.0, 10.0, 10.0);
+    if let Some(room) = tile.note_px {
+        let mut text = note.to_string();
+        // A shortened id could be taken for another broker's.
+        if matches!(note, Note::WaitingFor(_)) && width_px(&text, TextStyle::Small) > room {
+            text = text.replace("broker ", "");
+        }
+        let text = elide(&text, TextStyle::Small, room);
+        mark = rect(tile.bounds.right() - width_px(&text, TextStyle::Small) - 24.0, middle - 7.5, 15.0, 15.0);
+        let line = label(tile.bounds.right() - 3.0, middle + 4.0, text, tone_class(note.tone()));
+        shape = shape.text(Line { anchor: Anchor::End, ..line });
+    }
+    match (note, note.tone()) {
+        (Note::Lost(_), _) => lost(shape, mark),
+        (Note::Truncated { to, .. }, _) => {
+            let top = point(tile.boundary(*to).unwrap_or(mark.center().x) - 2.0, middle - 10.0);
+            shape.path(format!("M{}l4 4l-4 4l4 4l-4 4l4 4", xy(top)), "cv-tear")
+        }
+        (Note::Role(_), _) | (_, Tone::Quiet | Tone::Notice) => shape,
+        (_, tone) if tile.note_px.is_none() => {
+            shape.rect(mark, 5.0, "cv-cover").rect(grow(mark, -1.5), 4.0, tone_class(tone))
+        }
+        _ => shape,
+    }
+}

@@ -1,0 +1,190 @@
+//! A broker's replicas, from full rows down to numbered chips or one bar.
+
+use std::ops::Range;
+
+use kafka_lab_model::ids::PartitionId;
+use kafka_lab_view::cluster::{BrokerBox, ClusterState, Health, Node, Note, RECORDS_MAX, ReplicaRow, Tone, zone_label};
+
+use super::card::{BASELINE, Card, PADDING};
+use super::{label, rect};
+use crate::paint::shape::{Bounds, TextStyle};
+use crate::paint::text::{elide, width_px};
+
+/// Each replica is a button, so no row is lower than this.
+const ROW_PX: f64 = 24.0;
+const CHIP_PX: f64 = 26.0;
+const NOTE_PX: f64 = 112.0;
+const COLUMN_GAP: f64 = 16.0;
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Detail {
+    /// Each replica has its full name, the end of its log and a note.
+    Rows { columns: u8, height: f64, chip_px: f64 },
+    /// Each topic is named once. A replica has its partition's number and a few records, or none.
+    Chips { cells: u8, topic_px: f64 },
+}
+
+impl Detail {
+    /// The levels that a broker of this width has room for, most detailed first.
+    pub(super) fn levels(state: &ClusterState, width: f64, room: f64) -> impl Iterator<Item = Detail> {
+        let topics = state.brokers.iter().flat_map(|broker| &broker.replicas).map(|row| row.partition.topic);
+        let longest = topics.map(|topic| width_px(topic.as_str(), TextStyle::Small)).fold(0.0, f64::max);
+        let topic_px = (longest + 0.5).min(width / 4.5).ceil();
+        let chip_px = topic_px + 32.0;
+        let fits = move |columns| column_width(width, columns) >= chip_px + NOTE_PX + 100.0;
+        let heights = [60.0, 50.0, 44.0, 41.0, 38.0, 36.0, 34.0, 31.0, 29.0, 26.0, ROW_PX];
+        let columns = (1..=3).filter(move |columns| fits(*columns));
+        // Most heights can be ruled out for a large cluster without laying it out.
+        let replicas = state.brokers.iter().map(|broker| broker.replicas.len()).sum::<usize>() as f64;
+        let rows = columns.flat_map(move |columns| {
+            let may_fit = move |height: &f64| *height == ROW_PX || replicas * height <= room * f64::from(columns);
+            heights.into_iter().filter(may_fit).map(move |height| Detail::Rows { columns, height, chip_px })
+        });
+        rows.chain([9, 7, 5, 4, 3, 2, 0].map(|cells| Detail::Chips { cells, topic_px }))
+    }
+}
+
+fn column_width(broker_width: f64, columns: u8) -> f64 {
+    ((broker_width - 2.0 * PADDING + COLUMN_GAP) / f64::from(columns) - COLUMN_GAP).floor()
+}
+
+/// One replica, relative to its broker's corner.
+#[derive(Clone, Debug)]
+pub(crate) struct Tile {
+    pub partition: PartitionId,
+    pub bounds: Bounds,
+    pub chip: Bounds,
+    /// The room for a note, in a full row.
+    pub note_px: Option<f64>,
+    /// The offsets that it has room for.
+    pub window: Range<i64>,
+    pitch: f64,
+}
+
+impl Tile {
+    fn new(row: &ReplicaRow, bounds: Bounds, chip_px: f64, pitch: f64, note_px: Option<f64>) -> Tile {
+        let room = bounds.width - chip_px - 5.0 - note_px.unwrap_or(0.0);
+        let cells = ((room / pitch) as i64).clamp(0, RECORDS_MAX.into());
+        // The window moves several cells at a time, so that a log is seen to grow instead of always being full.
+        let step = (cells / 4).max(1);
+        let start = ((row.target_end - cells).max(0) + step - 1) / step * step;
+        let chip_height = (bounds.height - 5.0).min(24.0);
+        let chip = rect(bounds.x, bounds.center().y - chip_height / 2.0, chip_px, chip_height);
+        Tile { partition: row.partition, bounds, chip, note_px, window: start..start + cells, pitch }
+    }
+
+    /// Where the gap before this offset is, if it is in view.
+    pub(crate) fn boundary(&self, offset: i64) -> Option<f64> {
+        let is_visible = !self.window.is_empty() && (self.window.start..=self.window.end).contains(&offset);
+        is_visible.then(|| self.chip.right() + 4.0 + (offset - self.window.start) as f64 * self.pitch)
+    }
+
+    /// The offset whose cell is at this distance from the tile's left edge.
+    pub(crate) fn offset_at(&self, px: f64) -> Option<i64> {
+        let cells = (self.bounds.x + px - self.boundary(self.window.start)?) / self.pitch;
+        Some(self.window.start + cells.floor() as i64).filter(|offset| self.window.contains(offset))
+    }
+
+    pub(crate) fn cell(&self, offset: i64) -> Option<Bounds> {
+        let (x, size) = (self.boundary(offset).filter(|_| offset < self.window.end)?, self.pitch - 3.0);
+        Some(rect(x + 1.5, self.bounds.center().y - size / 2.0, size, size))
+    }
+}
+
+impl Card {
+    /// Only the heading.
+    pub(super) fn broker(broker: &BrokerBox, width: f64) -> Card {
+        let zone = broker.zone.map(zone_label);
+        let reserved = zone.as_ref().map_or(0.0, |zone| width_px(zone, TextStyle::Small).ceil() + PADDING);
+        let mut card = Card::new(&broker.node, width, reserved);
+        if let Some(zone) = zone {
+            card.add_right(zone, BASELINE, Tone::Quiet);
+            card.button.width -= reserved + PADDING;
+            card.zone_button = Some(rect(card.button.width, 0.0, reserved + PADDING, card.button.height));
+        }
+        card
+    }
+
+    /// A heading with as many counts as fit on its line, and a bar below it.
+    pub(super) fn summary(broker: &BrokerBox, width: f64, bar_px: f64) -> Card {
+        let counts = broker.counts;
+        let notes = broker.node.notes.iter().filter_map(|note| match *note {
+            Note::NotDrawn(_) => None,
+            Note::Leads { partitions, .. } => Some(Note::Leads { partitions, internal: 0 }),
+            _ => Some(note.clone()),
+        });
+        let node = Node { notes: notes.collect(), ..broker.node.clone() };
+        let mut heading = BrokerBox { node, zone: broker.zone, replicas: Vec::new(), counts };
+        let mut card = Card::broker(&heading, width);
+        let optional = [
+            (counts.offline, Note::Offline as fn(usize) -> Note),
+            (counts.under_replicated_leaders, Note::UnderReplicated),
+            (counts.out_of_sync, Note::OutOfSync),
+            (if broker.node.health == Health::Up { counts.followers } else { 0 }, Note::Follows),
+        ];
+        for (count, note) in optional.into_iter().filter(|(count, _)| *count > 0) {
+            heading.node.notes.push(note(count));
+            card =
+                Some(Card::broker(&heading, width)).filter(|longer| longer.overflow == card.overflow).unwrap_or(card);
+        }
+        // A session's meter takes the last few pixels of a heading.
+        let top = card.button.height - if broker.node.session.is_some() { 0.0 } else { 4.0 };
+        card.bar = Some(rect(PADDING, top, width - 2.0 * PADDING, bar_px));
+        card.bounds.height = top + bar_px + 3.0;
+        card
+    }
+
+    pub(super) fn with_replicas(mut self, replicas: &[ReplicaRow], detail: Detail) -> Card {
+        self.tiles.reserve(replicas.len());
+        match detail {
+            Detail::Rows { columns, height, chip_px } => self.add_rows(replicas, columns, height, chip_px),
+            Detail::Chips { cells, topic_px } => self.add_chips(replicas, cells, topic_px),
+        }
+        self.bounds.height = self.tiles.last().map_or(self.button.height, |tile| tile.bounds.bottom()) + 5.0;
+        self
+    }
+
+    /// Widens the card, leaving the new room free on its left.
+    pub(super) fn indent(&mut self, px: f64) {
+        self.bounds.width += px;
+        self.button.width += px;
+        self.lines.iter_mut().for_each(|line| line.at.x += px);
+        let tiles = self.tiles.iter_mut().flat_map(|tile| [&mut tile.bounds, &mut tile.chip]);
+        tiles.chain(&mut self.zone_button).chain(&mut self.bar).for_each(|bounds| bounds.x += px);
+    }
+
+    fn add_rows(&mut self, replicas: &[ReplicaRow], columns: u8, height: f64, chip_px: f64) {
+        let width = column_width(self.bounds.width, columns);
+        let pitch = if width > 400.0 { (height - 4.0).min(height * 0.4 + 13.0).floor() } else { 18.0 };
+        for (line, rows) in (0u16..).zip(replicas.chunks(columns.into())) {
+            for (column, row) in (0u8..).zip(rows) {
+                let x = PADDING + f64::from(column) * (width + COLUMN_GAP);
+                let bounds = rect(x, self.button.height + f64::from(line) * height, width, height);
+                self.tiles.push(Tile::new(row, bounds, chip_px, pitch, Some(NOTE_PX)));
+            }
+        }
+    }
+
+    fn add_chips(&mut self, replicas: &[ReplicaRow], cells: u8, topic_px: f64) {
+        let pitch = if cells > 3 { 13.0 } else { 11.0 };
+        let width = CHIP_PX + if cells == 0 { 0.0 } else { 6.0 + f64::from(cells) * pitch };
+        let (indent, step, end) = (topic_px + 6.0, width + 3.0, self.bounds.width - 4.0);
+        let (mut x, mut y) = (0.0, self.button.height);
+        for rows in replicas.chunk_by(|a, b| a.partition.topic == b.partition.topic) {
+            // Topics only share a line if the later one fits on it whole.
+            if x > 0.0 && x + PADDING + indent + rows.len() as f64 * step > end {
+                (x, y) = (0.0, y + ROW_PX);
+            }
+            let topic = elide(rows[0].partition.topic.as_str(), TextStyle::Small, topic_px);
+            self.lines.push(label(x + PADDING, y + 16.0, topic, "quiet"));
+            x += PADDING + indent;
+            for row in rows {
+                if x + width > end {
+                    (x, y) = (PADDING + indent, y + ROW_PX);
+                }
+                self.tiles.push(Tile::new(row, rect(x, y, width, ROW_PX), CHIP_PX, pitch, None));
+                x += step;
+            }
+        }
+    }
+}

@@ -1,0 +1,107 @@
+//! The cards of producers, consumers and groups.
+
+use kafka_lab_view::cluster::{Backlog, Client, Entity, Health, LagCounter, Node, TREND_LABEL, Tone};
+
+use super::card::{BASELINE, Card, PADDING};
+use super::{label, rect, tone_class};
+use crate::paint::shape::TextStyle;
+use crate::paint::text::width_px;
+
+pub(crate) const TRAY_PITCH: f64 = 17.0;
+const QUEUE_PX: f64 = 23.0;
+const QUEUES_MAX: usize = 8;
+/// Room for the longest counter, so that a changing number moves nothing.
+const LAG_PX: f64 = 62.0;
+const TO_DO_PX: f64 = 74.0;
+const BUFFER_PX: f64 = 84.0;
+
+#[derive(Clone, Copy)]
+pub(super) enum Size {
+    /// The waiting records, their trend and a large counter, one below the other.
+    Large { trend_px: f64 },
+    /// One line, with the counter and either a producer's records or a consumer's trend.
+    Medium,
+    /// The counter is beside the name.
+    Small,
+}
+
+impl Card {
+    pub(super) fn group(node: &Node, lag: &Backlog, width: f64) -> Card {
+        let mut card =
+            Card::new(node, width, if lag.counter == LagCounter::Committed(None) { TO_DO_PX } else { LAG_PX });
+        card.add_counter(lag, BASELINE, TextStyle::Small);
+        card
+    }
+
+    pub(super) fn client(client: &Client, width: f64, size: Size, has_trends: bool) -> Card {
+        if !client.has_backlog() {
+            let card = Card::new(&client.node, width, 0.0);
+            return Card { button: card.bounds, ..card };
+        }
+        let is_producer = matches!(client.node.entity, Entity::Producer(_));
+        let counter_px = match client.backlog.counter {
+            _ if is_producer => BUFFER_PX,
+            LagCounter::ToDo => TO_DO_PX,
+            _ => LAG_PX,
+        };
+        let inline_trend_px = if has_trends && width >= 328.0 { 44.0 } else { 0.0 };
+        let reserved = if matches!(size, Size::Small) { counter_px + inline_trend_px } else { 0.0 };
+        let mut card = Card::new(&client.node, width, reserved);
+        let (heading_lines, inner) = (card.lines.len(), width - 2.0 * PADDING);
+        match size {
+            Size::Small => {
+                card.trend = (inline_trend_px > 0.0).then(|| rect(width - 4.0 - reserved, 6.0, 38.0, 13.0));
+                card.add_counter(&client.backlog, BASELINE, TextStyle::Small);
+            }
+            Size::Medium => {
+                let area = Some(rect(PADDING, card.bounds.height, inner - counter_px, TRAY_PITCH));
+                *(if has_trends && !is_producer { &mut card.trend } else { &mut card.tray }) = area;
+                card.add_counter(&client.backlog, card.bounds.height + 11.0, TextStyle::Small);
+                card.bounds.height += 22.0;
+            }
+            Size::Large { trend_px } => {
+                card.add_waiting_records(client, if is_producer { 3.0 } else { 1.0 });
+                if has_trends {
+                    card.trend = Some(rect(PADDING, card.bounds.height + 6.0, inner, trend_px));
+                    card.bounds.height += trend_px + 8.0;
+                }
+                let baseline = card.bounds.height + 18.0;
+                if has_trends && inner > width_px(TREND_LABEL, TextStyle::Small) + counter_px * 1.28 {
+                    card.lines.push(label(PADDING, baseline, TREND_LABEL.into(), "quiet"));
+                }
+                card.add_counter(&client.backlog, baseline, TextStyle::Medium);
+                card.bounds.height = baseline + 12.0;
+            }
+        }
+        card.button = card.bounds;
+        if client.node.health == Health::Crashed {
+            card.lines.truncate(heading_lines);
+            (card.tray, card.trend) = (None, None);
+        }
+        card
+    }
+
+    fn add_waiting_records(&mut self, client: &Client, tray_rows: f64) {
+        const INDEX_PX: f64 = 16.0;
+        let inner = self.bounds.width - 2.0 * PADDING;
+        // A row is only labelled with one digit, so the queues have to be the partitions of one small topic.
+        let are_numbered = (0..).zip(&client.queues).all(|(index, (partition, _))| partition.index == index);
+        if !are_numbered || !(2..=QUEUES_MAX).contains(&client.queues.len()) {
+            self.tray = Some(rect(PADDING, self.bounds.height, inner, tray_rows * TRAY_PITCH));
+            self.bounds.height += tray_rows * TRAY_PITCH;
+            return;
+        }
+        for (partition, _) in &client.queues {
+            let top = self.bounds.height + 4.0;
+            self.lines.push(label(PADDING, top + 11.0, partition.index.to_string(), "quiet"));
+            self.queues.push((*partition, rect(PADDING + INDEX_PX, top, inner - INDEX_PX, TRAY_PITCH)));
+            self.bounds.height += QUEUE_PX;
+        }
+    }
+
+    fn add_counter(&mut self, backlog: &Backlog, baseline: f64, style: TextStyle) {
+        let class = tone_class(if backlog.delayed.is_empty() { Tone::Quiet } else { Tone::Warning });
+        let line = label(self.bounds.width - PADDING, baseline, backlog.label(self.entity), class);
+        self.lines.push(line.right_aligned().styled(style));
+    }
+}

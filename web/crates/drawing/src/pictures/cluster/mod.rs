@@ -1,0 +1,33 @@
+//! The cluster view: producers, brokers, controllers and groups, with records travelling between them.
+//!
+//! A `layout` places everything in a frame, and `layers` turn both into shapes for the stage's painter. Real `buttons`
+//! lie on top of the picture.
+
+mod buttons;
+mod layers;
+mod layout;
+mod surface;
+#[cfg(test)]
+mod tests;
+mod turns;
+mod view;
+
+pub use kafka_lab_view::cluster::Entity;
+pub(crate) use layout::tone_class;
+pub use surface::Selection;
+pub(crate) use surface::{node_key, place_button};
+pub use turns::{Turn, Turns};
+pub use view::ClusterView;
+
+use kafka_lab_view::cluster::ClusterFrame;
+
+use crate::paint::svg_text;
+
+/// A still picture as SVG text. It is taller than `height_px` if even its most compact layout doesn't fit.
+#[must_use]
+pub fn picture(frame: &ClusterFrame, width_px: f64, height_px: f64) -> String {
+    let layout = layout::Layout::new(&frame.state, width_px, height_px);
+    let mut shapes = layers::still(&frame.state, &layout);
+    shapes.extend(layers::moving(frame, frame.now, &layout, true));
+    svg_text::of_shapes(&shapes, layout.bounds, &frame.describe())
+}

@@ -1,0 +1,197 @@
+//! Keeps the document's picture and buttons up to date, writing only what has changed.
+
+use std::mem;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
+
+use kafka_lab_model::ids::{BrokerId, Tick};
+use kafka_lab_view::cluster::{ClusterFrame, Entity, ReplicaRole, ReplicaRow};
+use leptos::prelude::document;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::HtmlElement;
+
+use super::buttons::{Button, buttons};
+use super::layers;
+use super::layout::Layout;
+use super::turns::{Turn, Turns};
+use crate::paint::element::number;
+use crate::paint::painter::Painter;
+use crate::paint::shape::{Bounds, Plane, Shape};
+use web_platform::animation::wants_motion;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Selection {
+    pub entity: Entity,
+    /// The button that was pressed, in viewport coordinates.
+    pub anchor: Bounds,
+    /// For a partition: the broker whose replica was pressed, and the offset under the pointer.
+    pub replica: Option<(BrokerId, Option<i64>)>,
+}
+
+pub(super) struct Surface {
+    painter: Painter,
+    overlay: HtmlElement,
+    has_buttons: bool,
+    buttons: Vec<ButtonElement>,
+    has_motion: bool,
+    /// Waits for its turn to be painted.
+    next: Option<(Still, Vec<Shape>, Vec<Button>)>,
+    drawn: Option<Still>,
+}
+
+/// The part of the picture that doesn't move.
+struct Still {
+    frame: Arc<ClusterFrame>,
+    size: (f64, f64),
+    layout: Layout,
+}
+
+struct ButtonElement {
+    button: Button,
+    element: HtmlElement,
+    is_selected: bool,
+}
+
+impl Surface {
+    pub(super) fn new(canvas: &HtmlElement, has_buttons: bool) -> Result<Self, JsValue> {
+        // Stages number their painters upwards from 0.
+        static NEXT_ID: AtomicU32 = AtomicU32::new(u32::MAX);
+        let painter = Painter::new(canvas, NEXT_ID.fetch_sub(1, Ordering::Relaxed))?;
+        let overlay: HtmlElement = document().create_element("div")?.unchecked_into();
+        overlay.set_class_name("cluster-buttons");
+        canvas.append_child(&overlay)?;
+        Ok(Surface { painter, overlay, has_buttons, buttons: Vec::new(), has_motion: true, next: None, drawn: None })
+    }
+
+    /// The moving records come from the same frame as the logs, so that neither is ahead of the other.
+    pub(super) fn draw(
+        &mut self,
+        frame: &Arc<ClusterFrame>,
+        now: Tick,
+        size: (f64, f64),
+        turns: Turns,
+    ) -> Result<(), JsValue> {
+        let is_resized = self.drawn.as_ref().is_none_or(|drawn| drawn.size != size);
+        if turns.is_due(Turn::Prepare) || is_resized {
+            self.has_motion = wants_motion();
+            let has_changed = is_resized || self.drawn.as_ref().is_some_and(|drawn| drawn.frame.state != frame.state);
+            if let (Some(drawn), false) = (&mut self.drawn, has_changed) {
+                drawn.frame = Arc::clone(frame);
+            }
+            self.next = has_changed.then(|| {
+                let layout = Layout::new(&frame.state, size.0, size.1);
+                let shapes = layers::still(&frame.state, &layout);
+                let buttons = if self.has_buttons { buttons(&frame.state, &layout) } else { Vec::new() };
+                (Still { frame: Arc::clone(frame), size, layout }, shapes, buttons)
+            });
+        }
+        if let Some((still, shapes, buttons)) = self.next.take_if(|_| turns.is_due(Turn::Paint) || is_resized) {
+            if self.drawn.as_ref().is_none_or(|drawn| drawn.layout.bounds != still.layout.bounds) {
+                self.painter.set_size(size.0, still.layout.bounds.height)?;
+            }
+            self.painter.show(Plane::Scrolled, &shapes)?;
+            self.update_buttons(buttons)?;
+            self.follow_subject(&still.frame, &still.layout, size);
+            self.drawn = Some(still);
+        }
+        let Some(drawn) = &self.drawn else { return Ok(()) };
+        self.painter.show(Plane::Fixed, &layers::moving(&drawn.frame, now, &drawn.layout, self.has_motion))
+    }
+
+    /// Scrolls a lesson's subject into the middle, whenever it has moved.
+    fn follow_subject(&self, frame: &ClusterFrame, layout: &Layout, size: (f64, f64)) {
+        let boxes = layers::subject_bounds(&frame.state, layout);
+        let is_same = |old: &Still| old.size == size && layers::subject_bounds(&old.frame.state, &old.layout) == boxes;
+        if let (Some(first), Some(last), Some(canvas)) = (boxes.first(), boxes.last(), self.overlay.parent_element())
+            && !self.drawn.as_ref().is_some_and(is_same)
+        {
+            canvas.set_scroll_top(((first.y + last.bottom() - size.1) / 2.0).min(first.y) as i32);
+        }
+    }
+
+    pub(super) fn select(&mut self, selected: Option<Entity>) -> Result<(), JsValue> {
+        let selected = selected.and_then(|entity| self.visible_entity(entity));
+        for shown in &mut self.buttons {
+            if shown.is_selected != (selected == Some(shown.button.entity)) {
+                shown.is_selected = shown.element.class_list().toggle("is-selected")?;
+            }
+        }
+        Ok(())
+    }
+
+    /// `px` is the pointer's distance from the button's left edge.
+    pub(super) fn selection(&self, element: &HtmlElement, anchor: Bounds, px: f64) -> Option<Selection> {
+        let Button { entity, card, .. } = self.buttons.iter().find(|shown| shown.element == *element)?.button;
+        let replica = match (entity, card) {
+            (Entity::Partition(partition), Entity::Broker(broker)) => {
+                Some((broker, self.drawn.as_ref()?.layout.card(card)?.tile(partition)?.offset_at(px)))
+            }
+            _ => None,
+        };
+        Some(Selection { entity, anchor, replica })
+    }
+
+    /// A partition that has no button is represented by its leader.
+    fn visible_entity(&self, entity: Entity) -> Option<Entity> {
+        if self.buttons.iter().any(|shown| shown.button.entity == entity) {
+            return Some(entity);
+        }
+        let leads = |row: &ReplicaRow| row.role == ReplicaRole::Leader && Entity::Partition(row.partition) == entity;
+        let brokers = &self.drawn.as_ref()?.frame.state.brokers;
+        brokers.iter().find(|broker| broker.replicas.iter().any(leads)).map(|broker| broker.node.entity)
+    }
+
+    /// A button keeps its element for as long as it exists, and so keeps the focus.
+    fn update_buttons(&mut self, buttons: Vec<Button>) -> Result<(), JsValue> {
+        let mut old = mem::take(&mut self.buttons);
+        for button in buttons.into_iter().rev() {
+            let is_same = |old: &ButtonElement| (old.button.card, old.button.entity) == (button.card, button.entity);
+            let shown = if let Some(index) = old.iter().rposition(is_same) {
+                let shown = old.remove(index);
+                if shown.button != button {
+                    write(&shown.element, &button)?;
+                }
+                ButtonElement { button, ..shown }
+            } else {
+                let element: HtmlElement = document().create_element("button")?.unchecked_into();
+                element.set_class_name("cluster-button");
+                element.set_attribute("type", "button")?;
+                write(&element, &button)?;
+                self.overlay.insert_before(&element, self.buttons.last().map(|next| next.element.as_ref()))?;
+                ButtonElement { button, element, is_selected: false }
+            };
+            self.buttons.push(shown);
+        }
+        self.buttons.reverse();
+        old.iter().for_each(|shown| shown.element.remove());
+        Ok(())
+    }
+}
+
+fn write(element: &HtmlElement, button: &Button) -> Result<(), JsValue> {
+    let label = format!("{}{}{}", button.name, if button.status.is_empty() { "" } else { ": " }, button.status);
+    element.set_attribute("data-entity", &button.name)?;
+    element.set_attribute("data-node", &node_key(button.entity))?;
+    element.set_attribute("aria-label", &label)?;
+    element.set_attribute("title", &label)?;
+    element.set_attribute("tabindex", if button.is_tab_stop { "0" } else { "-1" })?;
+    place_button(element, button.bounds)
+}
+
+/// Lets other elements find the button of a process. It is empty for anything else.
+pub(crate) fn node_key(entity: Entity) -> String {
+    match entity {
+        Entity::Broker(id) => id.to_string(),
+        Entity::Controller(id) => id.to_string(),
+        Entity::Producer(id) => id.to_string(),
+        Entity::Member(id) => id.to_string(),
+        Entity::Zone(_) | Entity::Partition(_) | Entity::Group(_) => String::new(),
+    }
+}
+
+pub(crate) fn place_button(element: &HtmlElement, Bounds { x, y, width, height }: Bounds) -> Result<(), JsValue> {
+    for (property, px) in [("left", x), ("top", y), ("width", width), ("height", height)] {
+        element.style().set_property(property, &format!("{}px", number(px)))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,217 @@
+//! Plays scripts, and checks what the picture and its description show.
+
+use std::collections::BTreeSet;
+
+use kafka_lab_model::ids::{Endpoint, Tick};
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::cluster::{ClusterFrame, Entity, HOP_MS, RECORDS_MAX, ReplicaCounts};
+use kafka_lab_view::live::LiveCluster;
+
+use super::buttons::buttons;
+use super::layout::{Layout, grow};
+use super::{layers, picture};
+use crate::paint::shape::{Bounds, Ink, Shape};
+
+const SIZES: [(f64, f64); 5] = [(320.0, 400.0), (390.0, 400.0), (700.0, 500.0), (820.0, 860.0), (1440.0, 600.0)];
+
+const SHOP: &str = "version 3
+    cluster brokers=3 racks=a,b,c default.replication.factor=3 offsets.topic.num.partitions=3
+    delete-topic t1
+    topic orders partitions=3
+    wait 1s
+    producer checkout acks=1
+    consumer mailer-1 group.id=billing topic=orders
+    consumer mailer-2 group.id=billing topic=orders
+    wait 8s";
+const TRAFFIC: &str = "traffic checkout topic=orders rate=5 keys=20\nwait 2s";
+const LOSS: &str = "cut 1-2 both=true\ncut 1-3 both=true\nwait 3s\ncrash 1\nwait 11s";
+
+fn play(parts: &[&str]) -> ClusterFrame {
+    let parsed = Scenario::parse(&parts.join("\n"));
+    assert_eq!(parsed.problems, []);
+    let mut live = LiveCluster::start(&parsed.scenario, None);
+    live.seek(Tick(parsed.scenario.duration_ms()));
+    live.frame()
+}
+
+fn contains(outer: Bounds, inner: Bounds) -> bool {
+    let outer = grow(outer, 0.01);
+    outer.x <= inner.x && outer.y <= inner.y && inner.right() <= outer.right() && inner.bottom() <= outer.bottom()
+}
+
+fn assert_apart(things: &[(&str, Bounds)], picture: Bounds) {
+    for (index, (name, bounds)) in things.iter().enumerate() {
+        assert!(contains(picture, *bounds), "{name} is clipped in {picture:?}");
+        let other = things[..index].iter().find(|(_, other)| other.overlaps(*bounds));
+        assert_eq!(other, None, "{name} is overlapped in {picture:?}");
+    }
+}
+
+fn assert_legible(frame: &ClusterFrame) {
+    for (width, height) in SIZES {
+        let layout = Layout::new(&frame.state, width, height);
+        let shapes = layers::still(&frame.state, &layout);
+        assert_eq!(shapes.iter().map(|shape| &shape.key).collect::<BTreeSet<_>>().len(), shapes.len());
+        assert_apart(&shapes.iter().flat_map(Shape::text_bounds).collect::<Vec<_>>(), layout.bounds);
+        for card in &layout.cards {
+            for (text, bounds) in shapes.iter().filter(|shape| shape.at == card.origin()).flat_map(Shape::text_bounds) {
+                assert!(contains(card.bounds, bounds), "{text} leaves its box at {width}");
+            }
+        }
+        let buttons = buttons(&frame.state, &layout);
+        assert_apart(&buttons.iter().map(|at| (at.name.as_str(), at.bounds)).collect::<Vec<_>>(), layout.bounds);
+        assert!(buttons.iter().all(|button| button.bounds.width >= 24.0 && button.bounds.height >= 24.0));
+        let mut stops: Vec<Entity> = buttons.iter().filter(|at| at.is_tab_stop).map(|at| at.entity).collect();
+        stops.sort();
+        assert_eq!(stops, Vec::from_iter(buttons.iter().map(|at| at.entity).collect::<BTreeSet<_>>()));
+    }
+}
+
+/// After `script`, both the picture and its description have `words`, and the picture has a mark of this class.
+fn check(script: &str, words: &str, class: &str, caption: &str) {
+    let frame = play(&[SHOP, TRAFFIC, script]);
+    let svg = picture(&frame, 1440.0, 600.0);
+    let (_, drawing) = svg.split_once("<defs>").unwrap();
+    assert!(frame.describe().contains(words), "{}", frame.describe());
+    assert!(drawing.contains(words) && drawing.contains(class), "{words} or {class} isn't drawn");
+    assert!(frame.caption.contains(caption), "{}", frame.caption);
+    assert_legible(&frame);
+}
+
+#[test]
+fn labels_and_buttons_never_overlap_or_clip() {
+    for brokers in 1..=12 {
+        let (name, clients) = if brokers % 2 == 0 { ("a-remarkably-long-name-for-it", 9) } else { ("a", 1) };
+        let racks: Vec<_> = (0..brokers).map(|broker| format!("eu-west{}", broker % 3)).collect();
+        let (racks, copies) = (racks.join(","), brokers.min(3));
+        let mut script = format!(
+            "version 2\ncluster brokers={brokers} controllers={} racks={racks} replication.factor={copies} \
+             offsets.topic.num.partitions=1
+             topic {name} partitions=47 replication.factor={copies}\nwait 200\n",
+            1 + brokers % 5
+        );
+        for client in 0..clients {
+            script += &format!("producer {name}-p{client}\nsend {name}-p{client} topic={name} count=5 keys=5\n");
+            script += &format!("consumer {name}-c{client} group.id={name}-g{} topic={name} ", client % 3);
+            script += "group.protocol=consumer\n";
+        }
+        let faults = format!("wait 300\ncut 1-k1 both=true\ncut {name}-p0-1 both=true\nfreeze {name}-c0");
+        let mut frame = play(&[&script, &faults, &format!("crash {brokers}")]);
+        assert_eq!(frame.state.brokers.iter().flat_map(|broker| &broker.replicas).count(), 48 * copies);
+        assert_eq!(frame.state.clients().count(), 2 * clients);
+        for partitions in [48, 36, 24, 16, 12, 8, 6, 4, 3, 2, 1] {
+            for broker in &mut frame.state.brokers {
+                broker.replicas.retain(|at| at.partition.topic.as_str() == "t1" || at.partition.index + 1 < partitions);
+                broker.counts = ReplicaCounts { followers: broker.replicas.len(), ..ReplicaCounts::default() };
+            }
+            assert_legible(&frame);
+        }
+    }
+}
+
+#[test]
+fn a_healthy_cluster_says_so() {
+    check("wait 8s", "3/3 in sync", "cv-leader", "every replica is in sync");
+}
+
+#[test]
+fn a_crash_starts_a_countdown_that_ends_in_an_election() {
+    check("crash 2\nwait 4s", "session expires in", "cv-crashed", "Broker 2 crashed. The controller won't react");
+    check("crash 2\nwait 11s", "new leader", "cv-elected", "replacing broker 2");
+}
+
+#[test]
+fn a_frozen_leader_does_not_know_that_it_was_replaced() {
+    check("freeze 2\nwait 11s", "stale leader", "cv-frozen", "replacing broker 2");
+}
+
+#[test]
+fn a_cut_link_leaves_followers_behind() {
+    check("cut 1-2\nwait 4s", "behind", "cv-cut", "Broker 1 can no longer reach broker 2.");
+    check("cut 1-2\nwait 9s", "needs broker 2", "cv-missing", "can't commit until broker 2 catches up");
+}
+
+#[test]
+fn a_crashed_member_keeps_its_session_while_its_partitions_go_unread() {
+    check("crash mailer-1\nwait 3s", "unread", "session expires in", "It stays in its group");
+}
+
+#[test]
+fn a_new_member_starts_a_rebalance() {
+    check("consumer c3 group.id=billing topic=orders\nwait 100", "joining", "cv-rebalancing", "is rebalancing");
+}
+
+#[test]
+fn lag_counts_the_records_that_a_group_has_not_read() {
+    let stop = "traffic checkout rate=0\nwait 6s\nfreeze mailer-1\nfreeze mailer-2";
+    check(&format!("{stop}\nsend checkout topic=orders count=17 keys=9\nwait 2s"), "lag 17", "cv-warning", "froze");
+}
+
+#[test]
+fn unreplicated_records_are_lost_and_later_truncated() {
+    check(LOSS, " lost", "cv-lost", "lost so far");
+    check(
+        &format!("{LOSS}\nheal 1-2 both=true\nheal 1-3 both=true\nstart 1\nwait 3s"),
+        "truncated",
+        "cv-tear",
+        "dropping",
+    );
+}
+
+#[test]
+fn a_record_travels_to_the_leader_then_to_followers_then_to_a_consumer() {
+    let mut frame = play(&[SHOP, "send checkout topic=orders key=ada\nwait 200"]);
+    let start = frame.transfers[0].start;
+    let hops = frame.transfers.iter().map(|hop| (matches!(hop.to, Endpoint::Broker(_)), hop.start.0 - start.0));
+    assert_eq!(Vec::from_iter(hops), [(true, 0), (true, HOP_MS), (true, HOP_MS), (false, 2 * HOP_MS)]);
+
+    let layout = Layout::new(&frame.state, 1440.0, 600.0);
+    let mut x = |ms, motion| {
+        frame.now = start.plus_ms(ms);
+        layers::moving(&frame, frame.now, &layout, motion).last().unwrap().at.x
+    };
+    assert!(x(100, true) < x(500, true));
+    assert_eq!(x(100, false), x(500, false));
+    assert_eq!(play(&[SHOP, "send checkout topic=orders key=ada\nwait 3s"]).transfers, []);
+}
+
+#[test]
+fn a_frame_only_has_the_end_of_a_long_log() {
+    let frame = play(&[SHOP, "send checkout topic=orders count=900 keys=50\nwait 1s"]);
+    let replicas = &frame.state.brokers[0].replicas;
+    assert_eq!(replicas.iter().map(|row| row.log_end).sum::<i64>(), 900);
+    assert!(replicas.iter().all(|row| row.tail.len() == usize::from(RECORDS_MAX)));
+}
+
+#[test]
+fn moving_records_cover_no_text() {
+    let mut frame = play(&[SHOP, TRAFFIC]);
+    let start = frame.now;
+    for (width, height) in SIZES {
+        let layout = Layout::new(&frame.state, width, height);
+        let still = layers::still(&frame.state, &layout);
+        for ms in (0..HOP_MS).step_by(20) {
+            frame.now = start.plus_ms(ms);
+            let mut frame = frame.clone();
+            frame.transfers.retain(|transfer| frame.now < transfer.start.plus_ms(HOP_MS));
+            assert!(!frame.transfers.is_empty());
+            for shape in layers::moving(&frame, frame.now, &layout, true) {
+                let Ink::Rect { bounds, .. } = shape.inks[0] else { panic!("{shape:?}") };
+                let mut texts = still.iter().flat_map(Shape::text_bounds);
+                assert_eq!(texts.find(|(_, text)| text.overlaps(bounds.moved(shape.at))), None, "at {width}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_backlog_includes_polled_records_until_they_are_processed_and_leaves_a_trend() {
+    let burst = "work mailer-1 ms=1000\nwork mailer-2 ms=1000\nsend checkout topic=orders count=9 key=ada";
+    assert!(play(&[SHOP, burst, "wait 2500"]).describe().contains("to do 7 (up to 9 in the last 30 s)"));
+    check(
+        &format!("traffic checkout rate=0\n{burst}\nwait 15s"),
+        "last 30 s",
+        "cv-trend",
+        "very partition has a leader",
+    );
+}

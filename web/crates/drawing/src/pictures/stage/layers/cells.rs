@@ -1,0 +1,173 @@
+//! Cells: one an offset. The kind is told by shape, the key by colour and text, the state by filling.
+
+use std::ops::Range;
+
+use kafka_lab_model::ids::{Offset, PartitionId, TopicName};
+use kafka_lab_view::frame::{Cell, CellKind, CellState, Frame, Health, ReplicaRole, Tape, TapeId};
+
+use super::{annotations, n, tape_key};
+use crate::kit::record::{self, RADIUS};
+use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, label, point};
+use crate::paint::subject::Subject;
+use crate::paint::text;
+use crate::pictures::stage::labels;
+use crate::pictures::stage::layout::{Layout, TapeRow};
+
+pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for (tape, row) in layout.rows(frame) {
+        let seen = tape.cells.iter().filter(|cell| layout.shows(cell.offset));
+        // A ghost says which record was lost.
+        let has_ghost = |cell: &Cell| annotations::ghosts(frame, tape).any(|offset| offset == cell.offset);
+        let seen = seen.filter(|cell| cell.state != CellState::Lost || !has_ghost(cell));
+        shapes.extend(seen.filter_map(|cell| match layout.fold_at(cell.offset) {
+            Some(fold) => (fold.start == cell.offset).then(|| folded_gaps(tape, fold, row, layout)),
+            None => Some(draw(tape, cell, row, layout)),
+        }));
+        // Where a file's log begins is not known.
+        let is_known = tape.role != ReplicaRole::None;
+        if is_known && tape.log_start > Offset::ZERO && layout.shows(tape.log_start) {
+            shapes.push(torn_edge(tape, row, layout));
+        }
+    }
+    shapes
+}
+
+pub(super) fn key(tape: &Tape, offset: Offset) -> String {
+    format!("cell/{}/{offset}", tape_key(&tape.id))
+}
+
+/// One column for a run of gaps, with their number.
+fn folded_gaps(tape: &Tape, fold: &Range<Offset>, row: &TapeRow, layout: &Layout) -> Shape {
+    let bounds = layout.cell_bounds(row, fold.start);
+    let area = Bounds { x: 0.0, y: 0.0, ..bounds };
+    let line = |y, text| label(area.width / 2.0, area.height / 2.0 + y, text, "quiet").centred();
+    let count = text::elide(&(fold.end.0 - fold.start.0).to_string(), TextStyle::Small, area.width);
+    let name = format!(
+        "gaps left by compaction at offsets {} to {} on {}",
+        fold.start,
+        fold.end.plus(-1),
+        labels::tape(&tape.id)
+    );
+    Shape::new(key(tape, fold.start), point(bounds.x, bounds.y), "cell")
+        .rect(inset(area), RADIUS, "cell-gap")
+        .text(line(-3.0, count))
+        .text(line(11.0, "gone".to_owned()))
+        .target(Subject::Cell { tape: tape.id.clone(), offset: fold.start }, name, area)
+}
+
+fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
+    let bounds = layout.cell_bounds(row, cell.offset);
+    let key = key(tape, cell.offset);
+    let class = match cell.state {
+        // The cleaning that is under way leaves it out.
+        _ if tape.compaction.as_ref().is_some_and(|view| view.gone.contains(&cell.offset)) => "cell goes",
+        CellState::Committed if is_asleep(tape) => "cell asleep",
+        CellState::Committed => "cell",
+        CellState::NotCommitted if is_asleep(tape) => "cell uncommitted asleep",
+        CellState::NotCommitted => "cell uncommitted",
+        CellState::BelowLogStart => "cell below-start",
+        CellState::Lost => "cell is-lost",
+    };
+    let area = if cell.state == CellState::Lost && cell.offset >= tape.log_end { behind_end(bounds) } else { bounds };
+    let shape = Shape::new(key, point(area.x, area.y), class).holding(cell.record, point(0.0, 0.0)).target(
+        Subject::Cell { tape: tape.id.clone(), offset: cell.offset },
+        labels::cell(tape, cell),
+        Bounds { x: 0.0, y: 0.0, ..area },
+    );
+    let area = Bounds { x: 0.0, y: 0.0, ..area };
+    if cell.state == CellState::Lost {
+        return lost(shape, area);
+    }
+    match cell.kind {
+        CellKind::Record => record(shape, tape, cell, area),
+        CellKind::Tombstone => record::tombstone(shape, area, cell.key.as_deref()),
+        CellKind::Aborted => record::strike(record(shape, tape, cell, area), area, "aborted-strike"),
+        CellKind::CommitMarker => marker(shape, "C", cell.value.as_deref(), area),
+        CellKind::AbortMarker => marker(shape, "A", cell.value.as_deref(), area),
+        CellKind::OtherControl => marker(shape, "·", None, area),
+        CellKind::EmptyBatch => shape.rect(inset(area), RADIUS, "cell-outline"),
+        CellKind::Gap => shape.rect(inset(area), RADIUS, "cell-gap"),
+    }
+}
+
+/// Its broker does not work: the records are paler, but as easy to read.
+fn is_asleep(tape: &Tape) -> bool {
+    tape.standing.as_ref().is_some_and(|standing| !matches!(standing.health, Health::Running | Health::Stopping))
+}
+
+/// The place of what is lost behind a log's end: beside the end's bracket.
+fn behind_end(cell: Bounds) -> Bounds {
+    const BRACKET: f64 = 10.5;
+    const LEAST: f64 = 36.0;
+    Bounds { x: cell.x + BRACKET, width: (cell.width - BRACKET).max(LEAST), ..cell }
+}
+
+/// Half a pixel in, so that a hairline lies on whole pixels.
+fn inset(area: Bounds) -> Bounds {
+    Bounds { x: 0.5, y: 0.5, width: area.width - 1.0, height: area.height - 1.0 }
+}
+
+fn record(shape: Shape, tape: &Tape, cell: &Cell, area: Bounds) -> Shape {
+    let value = cell.value.as_deref().map(|value| short_state(tape, value));
+    record::face(shape, area, cell.key.as_deref(), value, cell.state == CellState::NotCommitted)
+}
+
+/// Kafka's names of a transaction's states are too long for a cell, and begin alike.
+fn short_state<'a>(tape: &Tape, value: &'a str) -> &'a str {
+    match (&tape.id, value) {
+        (TapeId::Partition(PartitionId { topic: TopicName::TRANSACTIONS, .. }), value) => match value {
+            "Empty" => "idle",
+            "Ongoing" => "open",
+            "PrepareCommit" => "C",
+            "PrepareAbort" => "A",
+            "CompleteCommit" | "CompleteAbort" => "done",
+            other => other,
+        },
+        _ => value,
+    }
+}
+
+/// A diamond with a letter: a transaction's end, not a record. Its producer epoch is under it, where that is known.
+fn marker(shape: Shape, letter: &str, epoch: Option<&str>, area: Bounds) -> Shape {
+    const EPOCH_PX: f64 = 13.0;
+    let height = if epoch.is_some() { area.height - EPOCH_PX } else { area.height };
+    let (middle_x, half_width, half_height) = (area.width / 2.0, 14, n(height / 2.0 - 2.0));
+    let diamond = format!(
+        "M{} 2l{half_width} {half_height}l-{half_width} {half_height}l-{half_width} -{half_height}z",
+        n(middle_x)
+    );
+    let line =
+        |y, style, text| Line { at: point(middle_x, y), anchor: Anchor::Middle, style, class: "marker-letter", text };
+    let epoch = epoch.map(|epoch| line(area.height - 2.0, TextStyle::Small, format!("ep.{epoch}")));
+    let letter = line(height / 2.0 + 4.5, TextStyle::SmallBold, letter.to_owned());
+    epoch.into_iter().fold(shape.path(diamond, "marker-diamond").text(letter), Shape::text)
+}
+
+fn lost(shape: Shape, area: Bounds) -> Shape {
+    let outline = Bounds { x: 1.0, y: 1.0, width: area.width - 2.0, height: area.height - 2.0 };
+    shape.rect(outline, RADIUS, "cell-lost").text(Line {
+        at: point(area.width / 2.0, area.height / 2.0 + 4.5),
+        anchor: Anchor::Middle,
+        style: TextStyle::SmallBold,
+        class: "lost-word",
+        text: "lost".to_owned(),
+    })
+}
+
+/// The log start: what lies left of it is torn off, though it may still be on disk.
+fn torn_edge(tape: &Tape, row: &TapeRow, layout: &Layout) -> Shape {
+    const TEETH: u8 = 6;
+    let tooth = n((layout.metrics.cell_height + 8.0) / f64::from(TEETH));
+    let zigzag: String = (0..TEETH).map(|index| format!("l{} {tooth}", if index % 2 == 0 { 4 } else { -4 })).collect();
+    let key = format!("log-start/{}", tape_key(&tape.id));
+    let at = point(layout.border_x(tape.log_start), row.cell_top);
+    let (shape, offset) =
+        (Shape::new(key, at, "log-start").path(format!("M-2 -4{zigzag}"), "torn-edge"), tape.log_start.plus(-1));
+    if tape.cells.iter().any(|cell| cell.offset == offset && layout.shows(offset)) {
+        return shape;
+    }
+    let name = format!("deleted offset {offset} on {}", labels::tape(&tape.id));
+    let area = Bounds { x: -22.0, y: 0.0, width: 24.0, height: layout.metrics.cell_height };
+    shape.target(Subject::Cell { tape: tape.id.clone(), offset }, name, area)
+}

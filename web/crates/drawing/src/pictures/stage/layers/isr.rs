@@ -1,0 +1,42 @@
+//! The bracket that holds the in-sync replicas together. It is dashed beside one that is joining or leaving.
+
+use kafka_lab_view::frame::{Frame, Membership, TapeId};
+use kafka_lab_view::words::{in_sync_floor, in_sync_set};
+
+use super::n;
+use crate::kit::mark;
+use crate::paint::shape::{Shape, grow, point, rect};
+use crate::paint::subject::Subject;
+use crate::pictures::stage::labels;
+use crate::pictures::stage::layout::Layout;
+
+pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    let first = layout.bodies.iter().find(|body| body.has_logs).filter(|_| !frame.has_lanes());
+    let (Some(set), Some(first)) = (in_sync_set(frame), first) else { return Vec::new() };
+    let words = in_sync_floor(frame).map_or_else(|| set.clone(), |floor| format!("{set}, {floor}"));
+    let words = frame.names.resolve(words);
+    let reach = (layout.metrics.gutters[1] * 0.32).clamp(8.0, 14.0);
+    let (x, top) = (first.bounds.right() + reach, first.bounds.y - 8.0);
+    let mut shape = Shape::new("isr".into(), point(x, top), "isr").fixed();
+    let mut start = "M0 0".to_owned();
+    for tape in &frame.tapes {
+        let (TapeId::Broker(id), Some(standing)) = (&tape.id, &tape.standing) else { continue };
+        let Some(body) = layout.body((*id).into()) else { continue };
+        let y = body.bounds.y + layout.metrics.band / 2.0 - top;
+        let class = match standing.membership {
+            Membership::InSync => "isr-bracket",
+            Membership::Joining | Membership::Leaving => "isr-bracket changing",
+            Membership::Eligible => {
+                shape = shape.rect(grow(rect(0.0, y, 0.0, 0.0), 3.0), 3.0, "isr-eligible");
+                continue;
+            }
+            Membership::Outside | Membership::NoReplica => continue,
+        };
+        shape = shape.path(format!("{start}V{}H{}", n(y), n(-reach)), class);
+        start = format!("M0 {}", n(y));
+    }
+    let area = mark::tag_area(0.0, 4.0 - mark::TAG_HEIGHT, &words);
+    let area = area.moved(point(1.5 - area.width, 0.0));
+    let name = labels::in_sync(&words);
+    vec![mark::tag(shape, area, words).target(Subject::Isr, name, area.moved(point(0.0, -1.0)))]
+}

@@ -1,0 +1,85 @@
+//! Verdicts: a card with a headline and a record, beside the wire that it is about.
+
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_view::frame::Frame;
+use kafka_lab_view::frame::picture::Verdict;
+
+use crate::kit::record::{self, tone_class};
+use crate::paint::shape::{Point, Shape, TextStyle, label, point, rect};
+use crate::paint::text::{width_px, wrap};
+use crate::pictures::stage::instruments::Block;
+use crate::pictures::stage::layout::{Layout, SizeClass};
+use crate::pictures::stage::routing;
+
+const PADDING: f64 = 12.0;
+
+pub(in crate::pictures::stage) fn card(verdict: &Verdict, index: usize, layout: &Layout) -> Block {
+    let (span, cell) = (layout.broker_span(), layout.metrics.cell());
+    let left = PADDING + if verdict.record.is_some() { cell.width + 4.0 } else { 0.0 };
+    let room = span.end - span.start - left - PADDING;
+    let [headline, detail] = [&verdict.headline, &verdict.detail].map(|text| layout.names.resolve(text));
+    let mut ends = [verdict.to].into_iter().chain(verdict.from);
+    let detail = match ends.find(|it| matches!(it, Endpoint::Producer(_)) && layout.writers > 1) {
+        Some(writer) if detail.is_empty() => layout.names.resolve(writer),
+        Some(writer) => format!("{}: {detail}", layout.names.resolve(writer)),
+        None => detail,
+    };
+    // A question and its answer share one wire, so each says which way it goes.
+    let headline = match (verdict.from, verdict.to) {
+        (Some(Endpoint::Broker(from)), Endpoint::Broker(to)) => {
+            format!("{} {headline}", if to < from { '↑' } else { '↓' })
+        }
+        _ => headline,
+    };
+    let mut styles =
+        [TextStyle::Large, TextStyle::Medium].into_iter().skip(usize::from(layout.size == SizeClass::Phone));
+    let style = styles.find(|style| width_px(&headline, *style) <= room).unwrap_or(TextStyle::Bold);
+    let (mut lines, mut width, mut bottom) = (Vec::new(), 0.0_f64, 0.0);
+    for (text, style, class) in [(headline, style, "tone-fill"), (detail, TextStyle::Small, "quiet")] {
+        for line in wrap(&text, style, room) {
+            (width, bottom) = (width.max(width_px(&line, style)), bottom + style.size_px() + 3.0);
+            lines.push(label(left, bottom - style.size_px() * 0.26, line, class).styled(style));
+        }
+    }
+    let record_px = verdict.record.as_ref().map_or(0.0, |it| cell.height + if it.note.is_empty() { 2.0 } else { 17.0 });
+    let (width, height) = (left + width + PADDING, bottom.max(record_px) + 10.0);
+    lines.iter_mut().for_each(|line| line.at.y += (height - bottom) / 2.0);
+    let shape = Shape::new(format!("verdict/{index}"), Point::default(), tone_class(verdict.tone));
+    let shape = shape.rect(rect(0.0, 0.0, width, height), 12.0, "verdict-card");
+    let mut block = Block::of(lines.into_iter().fold(shape, Shape::text), width, height);
+    let at = point(7.0, (height - record_px) / 2.0 + 1.0);
+    block.shapes.extend(
+        verdict.record.iter().map(|it| record::parcel(format!("verdict-record/{index}"), at, it, cell).fixed()),
+    );
+    block
+}
+
+#[must_use]
+pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    let (mut all, span) = (Block::default(), layout.broker_span());
+    for place in &layout.verdicts {
+        let verdict = &frame.picture.verdicts[place.index];
+        let card = card(verdict, place.index, layout);
+        let route = verdict.from.and_then(|from| routing::between(from, verdict.to, layout));
+        let client =
+            [verdict.to].into_iter().chain(verdict.from).filter_map(|it| layout.body(it)).find(|it| !it.has_logs);
+        let wire_x = route.as_ref().map(|route| route.at(0.5).x).or(client.map(|it| it.bounds.center().x));
+        let x = match wire_x {
+            Some(_) if let Some(client) = client.filter(|it| it.is_in_flank) => {
+                client.bounds.x.min(place.bounds.right() - card.width)
+            }
+            Some(x) if route.is_none() => (x - card.width / 2.0).min(span.end - card.width).max(span.start),
+            Some(x) if x + 18.0 + card.width <= span.end => (x + 18.0).max(span.start),
+            Some(x) if x - 18.0 - card.width >= span.start => x - 18.0 - card.width,
+            _ => (span.start + span.end - card.width) / 2.0,
+        };
+        if let Some(route) = route {
+            let arrow =
+                Shape::new(format!("verdict-arrow/{}", place.index), Point::default(), tone_class(verdict.tone));
+            all.shapes
+                .push(arrow.behind().path(route.path(), "wire-line").path(route.tip(verdict.blocked), "tone-fill"));
+        }
+        all.add(card, x, place.bounds.y + 2.0);
+    }
+    all.shapes
+}

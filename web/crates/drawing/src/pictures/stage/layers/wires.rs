@@ -1,0 +1,158 @@
+//! The wires between machines, what is amiss on them, and the slots for their buttons.
+
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_sim::command::Link;
+use kafka_lab_view::frame::picture::Host;
+use kafka_lab_view::frame::{Direction, Frame, ReplicaRole, TapeId, Wire};
+use kafka_lab_view::words::wire_words;
+
+use super::{isr, verdicts};
+use crate::kit::button;
+use crate::kit::wire::{self, Route};
+use crate::paint::element::path_data;
+use crate::paint::shape::{Bounds, Point, Shape, grow, label, point, rect};
+use crate::paint::subject::Subject;
+use crate::paint::text;
+use crate::pictures::stage::layout::Layout;
+use crate::pictures::stage::{labels, routing};
+
+/// Where along a wire its mark or its button may go, the best first.
+const SPOTS: [f64; 13] = [0.5, 0.58, 0.42, 0.66, 0.34, 0.74, 0.26, 0.8, 0.2, 0.86, 0.14, 0.92, 0.08];
+
+/// The wires in use: a leader's to its followers, each connection, and any that carries a message or is amiss.
+pub fn drawn(frame: &Frame, layout: &Layout) -> Vec<(Wire, Route)> {
+    let leaders = || frame.tapes.iter().filter(|tape| tape.role == ReplicaRole::Leader);
+    let leads = |node| leaders().any(|tape| matches!(tape.id, TapeId::Broker(id) if node == Endpoint::Broker(id)));
+    let replicates =
+        |link: Link| is_between_brokers(link) && (leads(link.from) || leads(link.to) || leaders().count() == 0);
+    let links = frame.wires.iter().filter(|wire| !is_whole(wire) || replicates(wire.link)).map(|wire| wire.link);
+    let busy = frame.messages.iter().filter(|it| !it.routine).map(|it| Link { from: it.id.from, to: it.id.to });
+    let mut all: Vec<(Wire, Route)> = Vec::new();
+    for link in frame.picture.connections.iter().copied().chain(links).chain(busy).map(|link| link.min(link.back())) {
+        if all.iter().all(|(wire, _)| wire.link != link) {
+            let whole = Wire { link, there: Direction::default(), back: Direction::default() };
+            let wire = frame.wires.iter().copied().find(|wire| wire.link == link).unwrap_or(whole);
+            all.extend(routing::between(link.from, link.to, layout).map(|route| (wire, route)));
+        }
+    }
+    // Where wires share a stretch, a working one is on top.
+    all.sort_by_key(|(wire, _)| (!has_end(wire, |node| matches!(node, Endpoint::Controller(_))), is_whole(wire)));
+    all
+}
+
+fn is_between_brokers(link: Link) -> bool {
+    matches!((link.from, link.to), (Endpoint::Broker(_), Endpoint::Broker(_)))
+}
+
+fn is_whole(wire: &Wire) -> bool {
+    wire.there.is_whole() && wire.back.is_whole()
+}
+
+fn is_cut(wire: &Wire) -> bool {
+    wire.there.cut || wire.back.cut
+}
+
+fn has_end(wire: &Wire, is: impl Fn(Endpoint) -> bool) -> bool {
+    is(wire.link.from) || is(wire.link.to)
+}
+
+fn name(wire: &Wire) -> String {
+    format!("{}-{}", wire.link.from, wire.link.to)
+}
+
+fn class_of(wire: &Wire, frame: &Frame) -> &'static str {
+    match () {
+        () if is_cut(wire) => "wire cut",
+        () if !is_whole(wire) => "wire amiss",
+        () if has_end(wire, |end| frame.picture.unhealthy.iter().any(|(node, _)| *node == end)) => "wire stalled",
+        () if has_end(wire, |end| matches!(end, Endpoint::Producer(_))) => "wire cv-producer",
+        () if has_end(wire, |end| matches!(end, Endpoint::Consumer(_))) => "wire cv-consumer",
+        () if is_between_brokers(wire.link) => "wire cv-leading",
+        () => "wire control",
+    }
+}
+
+fn each(frame: &Frame, layout: &Layout, part: &str, draw: fn(String, &Route, &'static str) -> Shape) -> Vec<Shape> {
+    let wires = drawn(frame, layout).into_iter().map(|(wire, route)| (name(&wire), route, class_of(&wire, frame)));
+    let cleaner = layout.bodies.iter().find(|body| body.host == Host::Cleaner);
+    let cleaner = cleaner.zip(layout.bodies.iter().find(|body| body.has_logs));
+    let cleaner =
+        cleaner.map(|(from, to)| ("cleaner".into(), routing::between_bodies(from, to, layout), "wire cv-server"));
+    wires.chain(cleaner).map(|(name, route, class)| draw(format!("{part}/{name}"), &route, class)).collect()
+}
+
+#[must_use]
+pub fn lines(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    each(frame, layout, "wire-line", wire::line)
+}
+
+#[must_use]
+pub fn ports(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    each(frame, layout, "ports", wire::ports)
+}
+
+fn around(at: Point, width: f64, height: f64) -> Bounds {
+    rect(at.x - width / 2.0, at.y - height / 2.0, width, height)
+}
+
+/// Each wire's mark and slot. Neither lies on another wire, so a press can only mean its own.
+#[must_use]
+pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    let mut wires = drawn(frame, layout);
+    wires.sort_by_key(|(wire, _)| is_whole(wire));
+    let cards = [isr::layer(frame, layout), verdicts::layer(frame, layout)].concat();
+    let cards =
+        cards.iter().filter_map(|it| Some(it.target.as_ref().map(|it| it.hit).or(it.first_rect())?.moved(it.at)));
+    let mut taken = Vec::from_iter(layout.bodies.iter().map(|body| grow(body.bounds, -2.0)).chain(cards));
+    let is_free = |area: Bounds, own: &Wire, taken: &[Bounds]| {
+        area.x >= 0.0
+            && area.right() <= layout.width_px
+            && taken.iter().all(|other| !other.overlaps(area))
+            && wires.iter().all(|(other, route)| other.link == own.link || !route.crosses(area))
+    };
+    let mut shapes = Vec::new();
+    for (wire, route) in &wires {
+        let spot = SPOTS.iter().map(|t| route.at(*t)).find(|at| is_free(around(*at, 20.0, 24.0), wire, &taken));
+        let Some(at) = spot.or((!is_whole(wire) || is_between_brokers(wire.link)).then(|| route.at(0.5))) else {
+            continue;
+        };
+        let words = if wire.there.cut == wire.back.cut { wire_words(wire) } else { "cut one way".to_owned() };
+        let words = layout.names.resolve(words);
+        let short = words.split(' ').next().unwrap_or_default();
+        let mut lines = [&words, short].into_iter().filter(|text| !text.is_empty()).flat_map(|text| {
+            let line = |x, y| label(x, y, text.to_owned(), "wire-words");
+            [line(-11.0, 4.0).right_aligned(), line(11.0, 4.0), line(0.0, -13.0).centred(), line(0.0, 22.0).centred()]
+        });
+        let line = lines.find(|line| is_free(text::bounds(line).moved(at), wire, &taken));
+        taken.extend(line.iter().map(|line| text::bounds(line).moved(at)).chain([around(at, 24.0, 24.0)]));
+        shapes.push(line.into_iter().fold(mark(wire, route, at, class_of(wire, frame)), Shape::text));
+    }
+    for (wire, route) in
+        wires.iter().filter(|(it, _)| layout.has_buttons && (!is_whole(it) || is_between_brokers(it.link)))
+    {
+        let mut areas = [button::WIDTH - 6.0, 36.0, button::HEIGHT].into_iter().flat_map(|width| {
+            let shifts = [0.0, 6.0 - width / 2.0, width / 2.0 - 6.0].into_iter();
+            shifts.flat_map(move |by| SPOTS.map(|t| around(route.at(t) + point(by, 0.0), width, button::HEIGHT)))
+        });
+        let area = areas.find(|area| is_free(*area, wire, &taken));
+        taken.extend(area);
+        shapes.extend(area.map(|area| button::slot(&name(wire), area, button::PLAIN)));
+    }
+    shapes
+}
+
+fn mark(wire: &Wire, route: &Route, at: Point, class: &'static str) -> Shape {
+    let disc = |size| around(Point::default(), size, size);
+    let shape = Shape::new(format!("wire/{}", name(wire)), at, class).fixed();
+    let mut shape = match () {
+        () if is_cut(wire) => shape.rect(disc(16.0), 8.0, "tone-fill").path("M-3 -3l6 6m0 -6l-6 6", "badge-sign"),
+        () if !is_whole(wire) => shape.rect(disc(16.0), 8.0, "tone-fill").path("M-2 -3v6m4 0v-6", "badge-sign"),
+        () => shape.rect(disc(12.0), 6.0, "wire-port wire-grip"),
+    };
+    // A bar stands where nothing arrives.
+    if wire.there.cut != wire.back.cut {
+        let end = route.ends()[usize::from(wire.there.cut)] - at;
+        shape = shape.path(path_data("M# #m-5 -7l10 14", &[end.x, end.y]), "tone-bar");
+    }
+    shape.target(Subject::Link(wire.link), labels::wire(wire), disc(24.0))
+}

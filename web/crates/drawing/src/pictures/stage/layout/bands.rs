@@ -1,0 +1,185 @@
+//! Stacks the picture from the top: a row of clients and controllers, then the brokers.
+
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_view::frame::Frame;
+use kafka_lab_view::frame::picture::Host;
+use kafka_lab_view::words::in_sync_set;
+
+use super::Layout;
+use super::cast::{Member, host_key, instruments_of};
+use crate::kit::machine;
+use crate::paint::shape::{Bounds, rect};
+use crate::pictures::stage::instruments::{self, Block};
+use crate::pictures::stage::layers::{metadata, verdicts};
+
+/// Above the first broker, for the list of in-sync replicas.
+const ISR_ROW: f64 = 24.0;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Body {
+    pub host: Host,
+    pub bounds: Bounds,
+    pub class: &'static str,
+    /// Its row of bodies, from the top. The channel with the same index is above it.
+    pub band: usize,
+    /// It is as wide as the ruler, so wires can reach it from the gutters.
+    pub has_logs: bool,
+    /// It is beside the brokers, and counts as in the first one's row.
+    pub is_in_flank: bool,
+    /// The height at which wires meet its sides.
+    pub port_y: f64,
+    pub(in crate::pictures::stage) heading: machine::Band,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct VerdictPlace {
+    /// Among the frame's verdicts.
+    pub index: usize,
+    pub channel: usize,
+    pub bounds: Bounds,
+}
+
+type Band<'a> = Vec<&'a Member<'a>>;
+
+impl Layout {
+    pub(super) fn stack(&mut self, frame: &Frame, members: &[Member<'_>]) {
+        let bands = self.bands(frame, members);
+        let is_channel = |pair: &[Band<'_>]| pair.iter().any(|band| band[0].logs.is_empty());
+        let gap = self.metrics.gap;
+        self.height_px = gap + self.spacing.top_px;
+        self.stack_strip(frame, Host::Top);
+        if frame.metadata.is_some() {
+            self.metadata = Some(self.take(metadata::HEIGHT_PX));
+            self.height_px += gap;
+        }
+        self.stack_groups(frame);
+        for index in 0..=bands.len() {
+            let pair = index.checked_sub(1).and_then(|above| bands.get(above..=index));
+            let height = match pair {
+                Some(pair) if is_channel(pair) => {
+                    self.spacing.channels[usize::from(!self.tapes.is_empty())] += 1;
+                    self.metrics.channel + self.spacing.stretch_px + std::mem::take(&mut self.spacing.first_channel_px)
+                }
+                Some(_) => gap + self.next_log_pad_px(),
+                None => 0.0,
+            };
+            self.stack_channel(frame, &bands, height);
+            match bands.get(index).map(Vec::as_slice) {
+                Some([broker]) if !broker.logs.is_empty() => {
+                    if self.tapes.is_empty() && in_sync_set(frame).is_some() {
+                        self.height_px += self.isr_row_px(frame, index > 0);
+                    }
+                    self.stack_broker(frame, broker);
+                }
+                Some(clients) => self.stack_clients(frame, clients),
+                None => self.height_px += gap,
+            }
+        }
+        self.stack_flanks(frame, members);
+        self.stack_strip(frame, Host::Bottom);
+    }
+
+    /// The ISR's tag is at the right. It shares the height of a channel, or of a verdict that ends before it.
+    fn isr_row_px(&self, frame: &Frame, has_channel: bool) -> f64 {
+        const TAG_WIDTH_MAX: f64 = 170.0;
+        let Some(place) = self.verdicts.last() else { return if has_channel { ISR_ROW / 3.0 } else { ISR_ROW } };
+        let verdict = &frame.picture.verdicts[place.index];
+        let is_of_writer = [verdict.to].into_iter().chain(verdict.from).any(|it| matches!(it, Endpoint::Producer(_)));
+        let is_short = || verdicts::card(verdict, place.index, self).width + TAG_WIDTH_MAX < self.broker_span().end;
+        if is_of_writer && self.metrics.flanks[0] > 0.0 && is_short() { 0.0 } else { ISR_ROW }
+    }
+
+    fn bands<'a>(&self, frame: &Frame, members: &'a [Member<'a>]) -> Vec<Band<'a>> {
+        let (mut above, mut brokers, mut below, mut logs) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        // Controllers stay next to their log, and producers make way for them.
+        let has_metadata = frame.metadata.is_some();
+        for member in members.iter().filter(|member| self.flank_of(member).is_none()) {
+            match member.host {
+                _ if !member.logs.is_empty() => logs.push(vec![member]),
+                Host::Node(Endpoint::Broker(_)) => brokers.push(member),
+                Host::Node(Endpoint::Controller(_)) | Host::Cleaner => above.push(member),
+                Host::Node(_) if !has_metadata => above.push(member),
+                _ => below.push(member),
+            }
+        }
+        above.sort_by_key(|member| member.column());
+        // What the step isn't about makes room first.
+        for column in [2, 0] {
+            if !self.fits_one_row(&above) {
+                above.retain(|member| !member.is_quiet || member.column() != column);
+            }
+        }
+        // Wires from a second row would have to cross the first, so what doesn't fit goes below the logs.
+        for column in [2, 1] {
+            if !logs.is_empty() && !self.fits_one_row(&above) {
+                below.extend(above.extract_if(.., |member| member.column() == column));
+            }
+        }
+        logs.insert(0, above);
+        logs.extend([brokers, below]);
+        logs.retain(|band| !band.is_empty());
+        logs
+    }
+
+    /// The space above the next band, with its verdicts. One between a client and a broker goes next to the client.
+    fn stack_channel(&mut self, frame: &Frame, bands: &[Band<'_>], height: f64) {
+        let (channel, top) = (self.channels.len(), self.height_px);
+        let band_of = |node| bands.iter().position(|band| band.iter().any(|member| member.host == Host::Node(node)));
+        let has_logs = |band: &usize| !bands[*band][0].logs.is_empty();
+        let first_log = (0..bands.len()).find(has_logs).unwrap_or(bands.len());
+        let channel_of = |ends: [Option<usize>; 2]| match ends {
+            [Some(from), Some(to)] if has_logs(&from) && has_logs(&to) => from.max(to),
+            _ => match ends.into_iter().flatten().rfind(|band| !has_logs(band)) {
+                Some(client) => client + usize::from(client < first_log),
+                None => first_log,
+            },
+        };
+        let is_drawn = |node| band_of(node).is_some() || frame.actors.iter().any(|actor| actor.id == node);
+        self.height_px += height.min(if self.tapes.is_empty() { 14.0 } else { self.metrics.gap });
+        let start = self.height_px;
+        for (index, verdict) in frame.picture.verdicts.iter().enumerate().filter(|(_, it)| is_drawn(it.to)) {
+            if channel_of([band_of(verdict.from.unwrap_or(verdict.to)), band_of(verdict.to)]) == channel {
+                let bounds = self.take(verdicts::card(verdict, index, self).height + 6.0);
+                self.verdicts.push(VerdictPlace { index, channel, bounds });
+            }
+        }
+        let has_verdicts = self.height_px > start;
+        let base = height.min(if self.tapes.is_empty() { self.metrics.channel } else { self.metrics.gap });
+        let needed = if has_verdicts { self.height_px + 4.0 - top - base } else { 0.0 };
+        self.height_px = top + height + self.fit.reserve(format!("channel {channel}"), needed);
+        self.channels.push(top + if has_verdicts { 9.0 } else { (height * 0.4).min(18.0) });
+    }
+
+    fn stack_strip(&mut self, frame: &Frame, host: Host) {
+        let block =
+            instruments::draw(&host_key(&host), &instruments_of(frame, &host), self.inner_width(), &self.metrics);
+        if block.height > 0.0 {
+            let bounds =
+                Bounds { x: (self.width_px - block.width) / 2.0, width: block.width, ..self.take(block.height) };
+            self.contents.add(block, bounds.x, bounds.y);
+            self.strips.push((host, bounds));
+            self.height_px += self.metrics.gap;
+        }
+    }
+
+    pub(super) fn inner_width(&self) -> f64 {
+        self.width_px - 2.0 * self.metrics.margin
+    }
+
+    /// Adds a full-width row at the bottom.
+    fn take(&mut self, height: f64) -> Bounds {
+        self.height_px += height;
+        rect(self.metrics.margin, self.height_px - height, self.inner_width(), height)
+    }
+
+    pub(super) fn add_body(&mut self, member: &Member<'_>, bounds: Bounds, content: Block) -> &mut Body {
+        if self.is_drawn(bounds.y, bounds.bottom()) {
+            self.contents.add(content, bounds.x, bounds.y);
+        }
+        let (band, has_logs) = (self.channels.len() - 1, !member.logs.is_empty());
+        let first_log = member.logs.first().and_then(|tape| self.tape_row(&tape.id));
+        let port_y = first_log.map_or(bounds.center().y, |row| row.middle()).min(bounds.bottom() - 26.0);
+        let (host, class, heading) = (member.host.clone(), member.class, machine::Band::Top(self.metrics.band));
+        self.bodies.push_mut(Body { host, bounds, class, band, has_logs, is_in_flank: false, port_y, heading })
+    }
+}

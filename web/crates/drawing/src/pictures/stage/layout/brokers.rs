@@ -1,0 +1,186 @@
+//! A broker's box, with its logs on the shared ruler. Its band is above them, or to their left in a compact row.
+
+use std::mem::take;
+
+use kafka_lab_view::frame::picture::{Chip, Host, Instrument, Tone};
+use kafka_lab_view::frame::{Frame, Membership, Tape, TapeId};
+use kafka_lab_view::words::in_sync_set;
+
+use super::cast::{Member, host_key, instruments_of};
+use super::fit::SIDE;
+use super::flanks::{self, Flanks};
+use super::{Layout, SizeClass, TapeRow};
+use crate::kit::body::PADDING;
+use crate::kit::machine::Band;
+use crate::kit::{button, mark};
+use crate::paint::shape::rect;
+use crate::paint::subject::Subject;
+use crate::pictures::stage::instruments::{self, Block};
+use crate::pictures::stage::labels;
+use crate::pictures::stage::layers::marks;
+use crate::pictures::stage::layers::{annotations, load, tape_key};
+
+const READER_ROW: f64 = 18.0;
+/// From the edge of a body to its first record.
+const LOG_INSET: f64 = 14.0;
+const COMPACTION_ROW: f64 = 46.0;
+
+impl Layout {
+    /// Shares the width between flanks, gutters, compact bands, logs and buttons.
+    pub(super) fn divide_width(&mut self, frame: &Frame, members: &[Member<'_>], Flanks(flanks): Flanks) {
+        let brokers = || members.iter().filter(|member| !member.logs.is_empty());
+        let (count, [wide, narrow]) = (brokers().count(), self.metrics.gutters);
+        let flanks = flanks.map(|has| has && count > 0 && frame.groups.is_empty() && frame.metadata.is_none());
+        let has_replicas = count > 1 && !frame.has_lanes();
+        self.metrics.flanks = flanks.map(|has| if has { flanks::WIDTH } else { 0.0 });
+        self.metrics.gutters = [0, 1].map(|side| match () {
+            () if side == 0 && has_replicas => wide,
+            () if flanks[side] => narrow + 12.0,
+            () if count > 1 || in_sync_set(frame).is_some() && side == 1 => narrow,
+            () => 0.0,
+        });
+        let span = self.broker_span();
+        (self.metrics.tape_x, self.metrics.log_inset) = (span.start + LOG_INSET, self.width_px - span.end + 8.0);
+        if !self.fit.is_stacked {
+            self.metrics.gap = 8.0;
+            let names = frame.tapes.iter().map(|tape| log_name(frame, tape, 130.0).width + 2.0 * PADDING);
+            let side = brokers().map(|it| it.name_width() + 8.0).chain(names).fold(0.0, f64::max).min(164.0);
+            self.metrics.tape_x += self.fit.reserve(SIDE.into(), side.ceil());
+            self.metrics.log_inset += if self.has_buttons { button::WIDTH + 6.0 } else { 0.0 };
+        }
+    }
+
+    pub(super) fn log_instruments(&self, frame: &Frame, id: &TapeId, width: f64) -> Block {
+        instruments::draw(&tape_key(id), &instruments_of(frame, &Host::Log(id.clone())), width, &self.metrics)
+    }
+
+    pub(super) fn stack_broker(&mut self, frame: &Frame, member: &Member<'_>) {
+        let (span, top, is_stacked) = (self.broker_span(), self.height_px, self.fit.is_stacked);
+        let (width, side) = (span.end - span.start, self.metrics.tape_x - LOG_INSET - span.start);
+        let inner = self.log_window().right() - self.metrics.tape_x;
+        let mut slot = self.band_slot(member, width);
+        let band_end = if is_stacked { slot.map_or(width, |slot| slot.x) } else { side } - 5.0;
+        let (mut content, shown) = member.heading((band_end, self.metrics.band));
+        let (name_end, mut y) = (content.width + 10.0, if is_stacked { self.metrics.band } else { 0.0 });
+        let mut own = match is_stacked {
+            true => self.contents_of(member, shown, inner),
+            false => {
+                content.add(member.notes(shown, side - 1.5 * PADDING, true), PADDING, self.metrics.band - 5.0);
+                instruments::draw(&host_key(&member.host), &member.instruments, inner, &self.metrics)
+            }
+        };
+        let mut side_bottom = content.height;
+        // A leader's stamp belongs to its name.
+        if matches!(member.instruments[..], [Instrument::EpochStamp(_)])
+            && own.shapes.iter().filter(|it| !it.inks.is_empty()).count() == 1
+        {
+            if !is_stacked {
+                content.add(take(&mut own), PADDING, side_bottom + 2.0);
+                side_bottom = content.height;
+            } else if name_end + own.width <= band_end {
+                let y = (self.metrics.band - own.height) / 2.0;
+                content.add(take(&mut own), name_end, y);
+            }
+        }
+        for (index, tape) in member.logs.iter().enumerate() {
+            y += if index > 0 { self.next_log_pad_px() } else { 0.0 };
+            let (row_top, name) = (
+                if index > 0 { y } else { 3.0 },
+                log_name(frame, tape, if is_stacked { inner } else { side - 1.5 * PADDING }),
+            );
+            if !is_stacked {
+                let at = side_bottom.max(y + 8.0);
+                side_bottom = at + name.height;
+                content.add(on_band(name, member), PADDING, at);
+            } else if member.logs.len() == 1 && name_end + name.width <= band_end {
+                content.add(on_band(name, member), name_end, self.metrics.band / 2.0 - 10.0);
+            } else if name.height > 0.0 {
+                let height = name.height;
+                content.add(name, PADDING, y + 5.0);
+                y += height + 3.0;
+            }
+            y = self.stack_log(frame, tape, top + y) - top;
+            let below = Block::wrapped(vec![self.log_instruments(frame, &tape.id, inner), take(&mut own)], inner, 14.0);
+            let bottom = (y + if below.height > 0.0 { below.height + 7.0 } else { 0.0 }).max(side_bottom + 6.0);
+            content.add(below, side + LOG_INSET - 2.0, y);
+            y = row_top + self.fit.reserve(format!("log {}", tape_key(&tape.id)), bottom - row_top);
+            if let Some(row) = self.tapes.last_mut() {
+                (row.top, row.bottom) = (top + row_top, top + y);
+            }
+        }
+        if !is_stacked {
+            slot = slot.map(|_| rect(width - button::WIDTH - 8.0, 9.0, button::WIDTH, button::HEIGHT));
+        }
+        content.shapes.extend(slot.map(|area| member.slot(area, is_stacked)));
+        let heading = if is_stacked { Band::Top(self.metrics.band) } else { Band::Side(side) };
+        self.add_body(member, rect(span.start, top, width, y), content).heading = heading;
+        self.height_px += y;
+    }
+
+    /// Gives a log only the rows that it needs, and returns its bottom. The first log has the shared ruler.
+    pub(super) fn stack_log(&mut self, frame: &Frame, tape: &Tape, top: f64) -> f64 {
+        let metrics = self.metrics;
+        let is_file = matches!(tape.id, TapeId::File(_));
+        let when = |is_needed: bool, height: f64| if is_needed || is_file { height } else { 0.0 };
+        let mut flag_top = top;
+        if self.tapes.is_empty() || self.own_rulers.is_some() {
+            flag_top += metrics.ruler + 3.0;
+        }
+        let is_elsewhere = tape.standing.as_ref().is_some_and(|at| at.membership == Membership::NoReplica);
+        let has_log = !is_elsewhere || !tape.cells.is_empty();
+        let has_flags = tape.last_stable.is_some()
+            || tape.segments.len() > 1
+            || self.answer_span(&tape.id).is_some_and(|(from, to)| from == to);
+        let cell_top =
+            flag_top + when(has_log, when(has_flags, metrics.flag_row).max(if flag_top > top { 6.0 } else { 11.0 }));
+        let cell_bottom = cell_top + when(has_log, metrics.cell_height);
+        let epoch_top = cell_bottom + 3.0 + annotations::stamps_px(frame, tape);
+        let epoch_bottom = epoch_top + when(!tape.epochs.is_empty(), metrics.epoch_row);
+        let reader_top = if self.size == SizeClass::Phone { epoch_top } else { epoch_bottom };
+        let clean_top = epoch_bottom.max(reader_top + when(!tape.marks.is_empty(), READER_ROW));
+        let notes_top = clean_top + if tape.compaction.is_some() { COMPACTION_ROW } else { 0.0 };
+        let has_tag = is_file || marks::has_tag(frame, tape, self);
+        let tag_top = has_tag.then(|| notes_top + annotations::ghosts_px(frame, tape, self) + 4.0);
+        let bottom = (notes_top + annotations::notes_px(frame, tape, self) + 3.0).max(cell_bottom + 11.0);
+        let bottom = bottom.max(tag_top.map_or(0.0, |top| top + mark::TAG_HEIGHT + 6.0));
+        let id = tape.id.clone();
+        self.tapes.push(TapeRow {
+            id,
+            top,
+            flag_top,
+            cell_top,
+            cell_bottom,
+            epoch_top,
+            reader_top,
+            clean_top,
+            notes_top,
+            tag_top,
+            bottom,
+        });
+        bottom
+    }
+}
+
+/// Gives the load beside a partition's chip the colours of a band.
+fn on_band(mut name: Block, member: &Member<'_>) -> Block {
+    for shape in name.shapes.iter_mut().skip(1) {
+        shape.class = member.class;
+        shape.lines_mut().for_each(|line| line.class = "on-band");
+    }
+    name
+}
+
+/// A partition's chip and load. A replica needs neither, because its broker's name is its own.
+fn log_name(frame: &Frame, tape: &Tape, width: f64) -> Block {
+    let TapeId::Partition(partition) = tape.id else { return Block::default() };
+    let chip = Chip { text: labels::tape(&tape.id), solid: !partition.topic.is_internal(), tone: Tone::Accent };
+    let mut block = instruments::chip(format!("name/{partition}"), &chip, width);
+    let hit = rect(0.0, 0.0, block.width, block.height);
+    let button =
+        block.shapes.pop().map(|chip| chip.target(Subject::Tape(tape.id.clone()), labels::standing(tape), hit));
+    block.shapes.extend(button);
+    let bar = load::bar(frame, tape);
+    let (x, y) = if block.width + 8.0 + bar.width <= width { (block.width + 8.0, 4.0) } else { (0.0, 24.0) };
+    block.add(bar, x, y);
+    block
+}

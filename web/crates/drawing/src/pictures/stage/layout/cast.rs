@@ -1,0 +1,272 @@
+//! Which bodies a frame has, and what each of them says and holds.
+
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_view::cluster::Health;
+use kafka_lab_view::frame::picture::{Host, Instrument, Parcel, Row, Tone};
+use kafka_lab_view::frame::{Actor, Frame, Membership, ReplicaRole, TableView, Tape, TapeId, Term};
+use kafka_lab_view::words::{Noun, Sentence, standing_lines};
+
+use super::Answer;
+use crate::kit::body;
+use crate::kit::button;
+use crate::kit::machine::{self, Icon};
+use crate::kit::record::tone_class;
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, rect};
+use crate::paint::subject::Subject;
+use crate::paint::text;
+use crate::pictures::stage::instruments::Block;
+use crate::pictures::stage::labels;
+use crate::pictures::stage::layers::tape_key;
+
+/// A body before it is laid out.
+pub(super) struct Member<'a> {
+    pub host: Host,
+    pub class: &'static str,
+    pub instruments: Vec<Instrument>,
+    pub logs: Vec<&'a Tape>,
+    /// Its only instrument is a producer's default tray of unsent records.
+    pub is_plain: bool,
+    /// The step is not about it, so it is only a dimmed band.
+    pub is_quiet: bool,
+    name: String,
+    notes: Vec<(String, &'static str)>,
+    label: String,
+}
+
+pub(in crate::pictures::stage) fn host_key(host: &Host) -> String {
+    match host {
+        Host::Node(node) => node.to_string(),
+        Host::Log(log) => tape_key(log),
+        Host::Cleaner => "cleaner".into(),
+        Host::Top => "top".into(),
+        Host::Bottom => "bottom".into(),
+    }
+}
+
+pub(super) fn instruments_of(frame: &Frame, host: &Host) -> Vec<Instrument> {
+    frame.picture.instruments.iter().filter(|(at, _)| at == host).map(|(_, instrument)| instrument.clone()).collect()
+}
+
+/// The body that holds a log. A partition without a leader has one to itself.
+fn holder(tape: &Tape) -> Host {
+    match (&tape.id, tape.led_by) {
+        (&TapeId::Broker(id), _) | (_, Some(id)) => id.into(),
+        (id, None) => Host::Log(id.clone()),
+    }
+}
+
+pub(super) fn members<'a>(frame: &'a Frame, answer: Option<&Answer>) -> Vec<Member<'a>> {
+    let equipped = frame.picture.instruments.iter().map(|(host, _)| host.clone());
+    let equipped = equipped.filter(|host| matches!(host, Host::Node(_) | Host::Cleaner));
+    let actors = frame.actors.iter().map(|actor| Host::Node(actor.id));
+    let mut members: Vec<Member<'a>> = Vec::new();
+    for host in frame.tapes.iter().map(holder).chain(actors).chain(equipped) {
+        if members.iter().all(|member| member.host != host) {
+            members.push(Member::new(frame, host, answer));
+        }
+    }
+    members
+}
+
+impl<'a> Member<'a> {
+    fn new(frame: &'a Frame, host: Host, answer: Option<&Answer>) -> Self {
+        let logs: Vec<&Tape> = frame.tapes.iter().filter(|tape| holder(tape) == host).collect();
+        let (name, class, instruments) = match &host {
+            Host::Node(node) => (frame.names.resolve(labels::endpoint(*node)), "", instruments_of(frame, &host)),
+            Host::Log(_) => ("no leader".into(), "cv-crashed", Vec::new()),
+            _ => ("log cleaner".into(), "cv-cleaner", instruments_of(frame, &host)),
+        };
+        let (label, is_plain) = (name.clone(), instruments.is_empty());
+        let mut member =
+            Member { host, class, instruments, logs, is_plain, is_quiet: false, name, notes: Vec::new(), label };
+        if let Host::Node(node) = member.host {
+            let actor = frame.actors.iter().find(|actor| actor.id == node);
+            member.describe(frame, node, actor);
+            if matches!(node, Endpoint::Producer(_) | Endpoint::Consumer(_)) {
+                member.move_notes_to_heading();
+            }
+            actor.into_iter().for_each(|actor| member.equip(actor, answer));
+        }
+        member
+    }
+
+    /// Its log, if it is a broker among a partition's replicas.
+    fn replica(&self) -> Option<&'a Tape> {
+        self.logs.first().copied().filter(|tape| matches!(tape.id, TapeId::Broker(_)))
+    }
+
+    fn describe(&mut self, frame: &Frame, node: Endpoint, actor: Option<&Actor>) {
+        let health = frame.picture.unhealthy.iter().find(|(id, _)| *id == node).map_or(Health::Up, |(_, is)| *is);
+        let mut lines = self.replica().map(standing_lines).unwrap_or_default();
+        lines.extend(actor.iter().flat_map(|actor| actor.lines.iter().cloned()));
+        self.notes = lines.iter().map(|line| (frame.names.resolve(line), note_class(line))).collect();
+        let state = match health {
+            Health::Up => None,
+            Health::Frozen => Some("frozen"),
+            Health::Crashed => Some("down"),
+            Health::Stopped => Some("stopped"),
+        };
+        let is_new = |state: &&str| self.notes.iter().all(|(note, class)| note != state && *class != "cv-danger");
+        if let Some(state) = state.filter(is_new) {
+            self.notes.insert(0, (state.into(), "cv-danger"));
+        }
+        if let Some(tape) = self.replica() {
+            self.label = labels::standing(tape);
+        } else if !self.notes.is_empty() {
+            let notes: Vec<&str> = self.notes.iter().map(|(note, _)| note.as_str()).collect();
+            self.label = format!("{}: {}", self.name, notes.join(" · "));
+        }
+        let is_quiet = frame.picture.quiet.contains(&node);
+        let is_standby = self.notes.iter().any(|(note, _)| note == "standby");
+        self.notes.retain(|(_, class)| !is_quiet || *class == "cv-danger");
+        self.is_quiet = is_quiet;
+        let role = match node {
+            Endpoint::Producer(_) if is_quiet => Some("cv-producer is-quiet"),
+            Endpoint::Consumer(_) if is_quiet => Some("cv-consumer is-quiet"),
+            _ if is_quiet || is_standby => Some("cv-standby"),
+            _ => self.replica().and_then(role_class),
+        };
+        self.class = role.filter(|_| health == Health::Up).unwrap_or(body::class(node.into(), health));
+    }
+
+    fn move_notes_to_heading(&mut self) {
+        self.instruments.retain(|instrument| {
+            let Instrument::Note { text, tone } = instrument else { return true };
+            self.notes.push((text.clone(), tone_class(*tone)));
+            false
+        });
+        self.is_plain = self.instruments.is_empty();
+    }
+
+    fn equip(&mut self, actor: &Actor, answer: Option<&Answer>) {
+        for batch in actor.pending.chunk_by(|_, next| !next.begins_batch) {
+            let records = batch.iter().map(Parcel::from).collect();
+            self.instruments.push(Instrument::Tray { label: String::new(), records, slots: 0, tone: Tone::Quiet });
+        }
+        let (Endpoint::Consumer(id), Some(view)) = (actor.id, &actor.table) else { return };
+        self.is_plain = false;
+        if !self.instruments.iter().any(|instrument| matches!(instrument, Instrument::Table { .. })) {
+            self.instruments.push(table(view));
+        }
+        for instrument in &mut self.instruments {
+            let (Instrument::Table { rows, .. }, Some(answer)) = (instrument, answer) else { continue };
+            for row in rows.iter_mut().filter(|row| answer.question.is_about_row(id, &row.key)) {
+                row.value = format!("{}, then {}", row.value, answer.said());
+            }
+        }
+    }
+
+    /// Its place in a row: writers at the left, readers at the right, and the rest between them.
+    pub(super) fn column(&self) -> u8 {
+        match self.host {
+            Host::Node(Endpoint::Producer(_)) => 0,
+            Host::Node(Endpoint::Consumer(_)) => 2,
+            _ => 1,
+        }
+    }
+
+    pub(super) fn slot(&self, area: Bounds, is_in_band: bool) -> Shape {
+        button::slot(&host_key(&self.host), area, if is_in_band { self.class } else { button::PLAIN })
+    }
+
+    fn icon(&self) -> Icon {
+        match (self.class, &self.host) {
+            ("cv-crashed" | "cv-stopped", _) => Icon::Stopped,
+            ("cv-frozen", _) => Icon::Frozen,
+            (_, Host::Node(Endpoint::Producer(_))) => Icon::Producer,
+            (_, Host::Node(Endpoint::Consumer(_))) => Icon::Consumer,
+            (_, Host::Node(Endpoint::Controller(_))) => Icon::Controller,
+            (_, Host::Cleaner) => Icon::Cleaner,
+            _ => Icon::Broker,
+        }
+    }
+
+    /// The width of its icon and its whole name.
+    pub(super) fn name_width(&self) -> f64 {
+        machine::NAME_X + text::width_px(&self.name, TextStyle::Name).ceil() + 1.0
+    }
+
+    /// The same for the shortest form of its name.
+    pub(super) fn short_name_width(&self) -> f64 {
+        machine::NAME_X + text::width_px(machine::short_name(&self.name), TextStyle::Bold).ceil().min(120.0)
+    }
+
+    /// The width of its longest note.
+    pub(super) fn note_width(&self) -> f64 {
+        self.notes.iter().map(|(note, _)| text::width_px(note, TextStyle::Small).ceil()).fold(0.0, f64::max)
+    }
+
+    /// Its name, and the notes that fit beside that in a band of this size. Also returns how many do.
+    pub(super) fn heading(&self, (width, height): (f64, f64)) -> (Block, usize) {
+        let (mut shape, mut end) = machine::nameplate(self.selector(), self.icon(), &self.name, (width, height));
+        let mut shown = 0;
+        for (note, _) in &self.notes {
+            let right = end + 10.0 + text::width_px(note, TextStyle::Small);
+            if right > width {
+                break;
+            }
+            shape = shape.text(label(end + 10.0, height / 2.0 + 5.0, note.clone(), "on-band"));
+            (end, shown) = (right, shown + 1);
+        }
+        shape.target.iter_mut().for_each(|target| target.hit = rect(0.0, 0.0, end + 4.0, height));
+        (Block::of(shape, end, height), shown)
+    }
+
+    /// Its notes from `first` on, wrapped.
+    pub(super) fn notes(&self, first: usize, width: f64, is_on_band: bool) -> Block {
+        const LINE: f64 = 15.0;
+        let mut shape = Shape::new(format!("notes/{}", host_key(&self.host)), Point::default(), self.class);
+        let (mut x, mut bottom, mut widest) = (f64::MAX, 0.0, 0.0_f64);
+        for (note, class) in &self.notes[first..] {
+            for part in text::wrap(note, TextStyle::Small, width) {
+                let part_width = text::width_px(&part, TextStyle::Small);
+                if x + part_width > width {
+                    (x, bottom) = (0.0, bottom + LINE);
+                }
+                shape = shape.text(label(x, bottom - 4.0, part, if is_on_band { "on-band" } else { class }));
+                (widest, x) = (widest.max(x + part_width), x + part_width + 14.0);
+            }
+        }
+        Block::of(shape, widest, bottom)
+    }
+
+    /// The empty shape that selects this body.
+    fn selector(&self) -> Shape {
+        let (key, subject) = match (self.replica(), &self.host) {
+            (Some(tape), _) => (format!("name/{}", tape_key(&tape.id)), Some(Subject::Tape(tape.id.clone()))),
+            (None, Host::Node(node)) => (format!("actor/{node}"), Some(Subject::Actor(*node))),
+            (None, host) => (format!("actor/{}", host_key(host)), None),
+        };
+        let shape = Shape::new(key, Point::default(), self.class);
+        match subject {
+            Some(subject) => shape.target(subject, self.label.clone(), Bounds::default()),
+            None => shape,
+        }
+    }
+}
+
+fn role_class(tape: &Tape) -> Option<&'static str> {
+    let standing = tape.standing.as_ref()?;
+    match standing.membership {
+        _ if standing.fenced => Some("cv-fenced"),
+        Membership::NoReplica => Some("cv-standby"),
+        Membership::Outside | Membership::Eligible if tape.terms.contains(Term::InSyncReplicas) => Some("cv-lagging"),
+        _ if tape.role == ReplicaRole::Leader => Some("cv-leading"),
+        _ => Some("cv-following"),
+    }
+}
+
+fn note_class(note: &Sentence) -> &'static str {
+    let classes = [(Noun::Danger, "cv-danger"), (Noun::Leader, "cv-notice"), (Noun::Follower, "follower-words")];
+    classes.into_iter().find(|(noun, _)| note.speaks_of(*noun)).map_or("quiet", |(_, class)| class)
+}
+
+fn table(view: &TableView) -> Instrument {
+    let rows = view.rows.iter().map(|(key, value)| {
+        let last = view.folded.as_ref().filter(|folded| folded.key == *key);
+        let tone = last.map_or(Tone::Normal, |folded| if folded.changed { Tone::Accent } else { Tone::Warning });
+        Row { key: key.clone(), value: value.to_string(), tone }
+    });
+    let progress = view.folded.as_ref().map(|folded| format!(", up to {}", folded.offset)).unwrap_or_default();
+    Instrument::Table { label: format!("{}{progress}", view.program.word()), rows: rows.collect(), slots: 3 }
+}

@@ -1,0 +1,148 @@
+//! Bodies without logs, side by side.
+
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_view::frame::Frame;
+use kafka_lab_view::frame::picture::Host;
+
+use super::cast::{Member, host_key};
+use super::{Layout, SizeClass};
+use crate::kit::body::PADDING;
+use crate::kit::button;
+use crate::paint::shape::{Bounds, Target, rect};
+use crate::paint::subject::Subject;
+use crate::pictures::stage::instruments::{self, Block};
+use crate::pictures::stage::labels;
+
+/// The narrowest that a body gets, without and with instruments.
+const PLAIN_PX: f64 = 110.0;
+const EQUIPPED_PX: f64 = 166.0;
+/// Above and below what a body holds.
+const INSET: f64 = 8.0;
+
+impl Layout {
+    pub(super) fn fits_one_row(&self, row: &[&Member<'_>]) -> bool {
+        let gap = self.metrics.gap;
+        row.iter().map(|member| self.width_min(member) + gap).sum::<f64>() <= self.inner_width() + gap
+    }
+
+    pub(super) fn stack_clients(&mut self, frame: &Frame, members: &[&Member<'_>]) {
+        let split = |rows: usize| members.chunks(members.len().div_ceil(rows));
+        let rows = (1..members.len()).find(|rows| split(*rows).all(|row| self.fits_one_row(row)));
+        for row in split(rows.unwrap_or(members.len())) {
+            self.stack_row(frame, row);
+            self.height_px += self.metrics.gap;
+        }
+        self.height_px -= self.metrics.gap;
+    }
+
+    fn width_min(&self, member: &Member<'_>) -> f64 {
+        // Peers that come in threes are easier to compare in one row.
+        let is_peer = matches!(member.host, Host::Node(Endpoint::Broker(_)))
+            || !self.groups.is_empty()
+            || member.column() == 0 && self.writers > 2;
+        let least = match () {
+            () if is_peer => PLAIN_PX,
+            () if member.is_plain => PLAIN_PX + if self.has_buttons { 30.0 } else { -14.0 },
+            () => EQUIPPED_PX,
+        };
+        let band = member.short_name_width() + 12.0 + if self.has_buttons && !is_peer { button::WIDTH } else { 0.0 };
+        least.max(band).max((member.note_width() / 2.0).min(200.0) + 2.0 * PADDING)
+    }
+
+    /// The widths at which a body's band is whole, and at which its contents also fit on one line.
+    fn widths_wanted(&mut self, member: &Member<'_>) -> [f64; 2] {
+        let key = host_key(&member.host);
+        let content = self.contents_of(member, 0, self.inner_width() - 2.0 * PADDING).width.ceil() + 2.0 * PADDING;
+        let slot = match self.size {
+            _ if !self.has_buttons => 0.0,
+            SizeClass::Wide if member.column() != 1 => 2.0 * button::WIDTH,
+            _ => button::WIDTH,
+        };
+        let band = member.name_width() + slot + 14.0;
+        let note = if member.instruments.is_empty() && member.note_width() > 0.0 {
+            member.note_width().min(150.0) + 10.0
+        } else {
+            0.0
+        };
+        let is_under_chart = (self.metadata.is_some() || !self.groups.is_empty()) && member.column() > 0;
+        let whole = if is_under_chart { self.inner_width() } else { content.max(band + note) };
+        [
+            self.fit.reserve(format!("least {key}"), (band - slot / 2.0).max(content.min(260.0))),
+            self.fit.reserve(format!("width {key}"), whole),
+        ]
+    }
+
+    fn stack_row(&mut self, frame: &Frame, row: &[&Member<'_>]) {
+        let (gap, count) = (self.metrics.gap, row.len() as f64);
+        let mut widths: Vec<f64> = row.iter().map(|member| self.width_min(member)).collect();
+        let wanted: Vec<[f64; 2]> = row.iter().map(|member| self.widths_wanted(member)).collect();
+        let mut spare = (self.inner_width() - gap * (count - 1.0) - widths.iter().sum::<f64>()).max(0.0);
+        for (level, is_quiet) in [(0, false), (1, false), (1, true)] {
+            // The narrowest body that wants more gets it first.
+            while spare >= 1.0 {
+                let is_hungry = |at: &usize| row[*at].is_quiet == is_quiet && widths[*at] < wanted[*at][level];
+                let Some(at) = (0..row.len()).filter(is_hungry).min_by_key(|at| widths[*at] as i64) else { break };
+                (widths[at], spare) = (widths[at] + 1.0, spare - 1.0);
+            }
+        }
+        // The row lines up with the brokers if it has the room.
+        let gutters: f64 = self.metrics.gutters.iter().chain(&self.metrics.flanks).sum();
+        let (mut x, mut height) = (self.metrics.margin, 0.0_f64);
+        if spare >= gutters {
+            (x, spare) = (self.broker_span().start, spare - gutters);
+        }
+        for (member, width) in row.iter().zip(widths) {
+            let content =
+                self.fill_client(frame, member, width, width < member.short_name_width() + 12.0 + button::WIDTH);
+            let left = x + (spare * f64::from(member.column()) / 2.0).floor();
+            height = height.max(content.height);
+            self.add_body(member, rect(left, self.height_px, width, content.height), content);
+            x += width + gap;
+        }
+        self.height_px += height;
+    }
+
+    /// Its instruments, and its notes from `first_note` on.
+    pub(super) fn contents_of(&self, member: &Member<'_>, first_note: usize, width: f64) -> Block {
+        let instruments = instruments::draw(&host_key(&member.host), &member.instruments, width, &self.metrics);
+        Block::wrapped(vec![instruments, member.notes(first_note, width, false)], width, 12.0)
+    }
+
+    /// The slot at the right of a band that is this wide.
+    pub(super) fn band_slot(&self, member: &Member<'_>, width: f64) -> Option<Bounds> {
+        let spare = width - member.name_width() - if member.logs.is_empty() { 14.0 } else { 300.0 };
+        let is_roomy = self.size == SizeClass::Wide && spare >= 2.0 * button::WIDTH;
+        let (slot, inset) =
+            (button::WIDTH * if is_roomy { 2.0 } else { 1.0 }, (self.metrics.band - button::HEIGHT) / 2.0);
+        self.has_slot(member).then(|| rect(width - inset - 1.0 - slot, inset, slot, button::HEIGHT))
+    }
+
+    pub(super) fn has_slot(&self, member: &Member<'_>) -> bool {
+        self.has_buttons && matches!(member.host, Host::Node(_))
+    }
+
+    /// Everything in a body. A narrow one has its button right under its band, where its contents can't move it.
+    pub(super) fn fill_client(&mut self, frame: &Frame, member: &Member<'_>, width: f64, is_narrow: bool) -> Block {
+        let (band, inner) = (self.metrics.band, width - 2.0 * PADDING);
+        let mut slot = self.band_slot(member, width).filter(|_| !is_narrow);
+        let (mut content, shown) = member.heading((slot.map_or(width, |slot| slot.x) - 5.0, band));
+        if is_narrow && self.has_slot(member) {
+            content.height = slot.insert(rect(PADDING, band + INSET, inner, button::HEIGHT)).bottom();
+        }
+        content.add(self.contents_of(member, shown, inner), PADDING, content.height + INSET);
+        content.shapes.extend(slot.map(|area| member.slot(area, !is_narrow)));
+        make_table_selectable(frame, member, &mut content);
+        let height = if content.height > band { content.height + INSET + 1.0 } else { band };
+        Block { height: self.fit.reserve(format!("height {}", host_key(&member.host)), height), ..content }
+    }
+}
+
+fn make_table_selectable(frame: &Frame, member: &Member<'_>, content: &mut Block) -> Option<()> {
+    let Host::Node(Endpoint::Consumer(id)) = member.host else { return None };
+    let table = frame.actors.iter().find(|actor| actor.id == id.into())?.table.as_ref()?;
+    let paper = content.shapes.iter_mut().find(|shape| shape.key.starts_with("table/"))?;
+    let area = paper.first_rect()?;
+    let hit = rect(0.0, 0.0, area.width, area.height.max(24.0));
+    paper.target = Some(Target { subject: Subject::Table(id), label: labels::table(id, table), hit });
+    Some(())
+}
