@@ -77,27 +77,31 @@ impl Clock {
 
 impl Track {
     /// Leaves a shape alone if it is there already, or on its way.
-    fn aim(&mut self, shape: &mut Shape, to: Shape, opacity: f64, clock: Clock) {
+    fn aim(&mut self, shape: &mut Shape, to: &Shape, opacity: f64, clock: Clock) {
         let goal = self.tween.as_ref().map_or((&*shape, self.opacity), |it| (&it.to, it.opacities[1]));
-        if goal != (&to, opacity) || clock.duration_ms <= 0.0 && self.tween.is_some() {
+        if goal != (to, opacity) || clock.duration_ms <= 0.0 && self.tween.is_some() {
             let morphs = if clock.duration_ms > 0.0 { Morph::between(&shape.inks, &to.inks) } else { Vec::new() };
             let from = std::mem::replace(shape, to.clone()).at;
             let clock = Clock { is_under_way: self.tween.is_some(), ..clock };
-            self.tween = Some(Tween { from, to, opacities: [self.opacity, opacity], lift: 0.0, morphs, clock });
+            self.tween =
+                Some(Tween { from, to: to.clone(), opacities: [self.opacity, opacity], lift: 0.0, morphs, clock });
         }
     }
 
     fn advance(&mut self, shape: &mut Shape, delta_ms: f64) {
-        let Some(mut tween) = self.tween.take() else { return };
+        let Some(tween) = &mut self.tween else { return };
         let [from, to] = tween.opacities;
         self.is_painted = false;
-        let Some(t) = tween.clock.advance(delta_ms) else { return (*shape, self.opacity) = (tween.to, to) };
+        let Some(t) = tween.clock.advance(delta_ms) else {
+            std::mem::swap(shape, &mut tween.to);
+            (self.opacity, self.tween) = (to, None);
+            return;
+        };
         shape.at = tween.from.lerp(tween.to.at, t);
         shape.at.y -= tween.lift * 4.0 * t * (1.0 - t);
         // What goes makes room early, so that two labels in one place don't blur.
         self.opacity = from + (to - from) * if to < from { (2.0 * t).min(1.0) } else { t };
         tween.morphs.iter().for_each(|morph| morph.apply(&mut shape.inks, t));
-        self.tween = Some(tween);
     }
 }
 
@@ -116,7 +120,7 @@ impl Animator {
                 let (at, opacity) = move_of(to).map_or((to.at, 1.0), |it| (it.from, it.opacity(0.0)));
                 (Shape { at, ..to.clone() }, Track { opacity, ..Track::default() })
             });
-            track.aim(&mut shape, to.clone(), 1.0, clock);
+            track.aim(&mut shape, to, 1.0, clock);
             // A record that enters or leaves a log hops over the others.
             if let Some(tween) = track.tween.as_mut().filter(|_| place.is_none() && !to.records.is_empty()) {
                 tween.lift = ((to.at.x - tween.from.x).abs() / 3.0).min(HOP_MAX);
@@ -127,7 +131,7 @@ impl Animator {
         let fades = |(shape, _): &(Shape, Track)| move_of(shape).is_some_and(|it| it.fade == Fade::Out);
         for (mut shape, mut track) in before.into_iter().flatten().filter(fades) {
             let to = Shape { target: None, ..shape.clone() };
-            track.aim(&mut shape, to, 0.0, clock);
+            track.aim(&mut shape, &to, 0.0, clock);
             self.shapes.push(shape);
             self.tracks.push(track);
         }

@@ -90,22 +90,39 @@ pub fn transform(at: Point) -> String {
 /// SVG path data: each `#` in the template is replaced by the next number.
 #[must_use]
 pub fn path_data(template: &str, numbers: &[f64]) -> String {
-    let mut numbers = numbers.iter().map(|value| number(*value));
-    template.split('#').flat_map(|part| [part.to_owned(), numbers.next().unwrap_or_default()]).collect()
+    let (mut data, mut numbers) = (String::with_capacity(template.len() + 6 * numbers.len()), numbers.iter());
+    for letter in template.chars() {
+        match letter {
+            '#' => write_number(&mut data, numbers.next().copied().unwrap_or_default()),
+            _ => data.push(letter),
+        }
+    }
+    data
 }
 
 /// At most two decimals, none where none are needed.
 #[must_use]
 pub fn number(value: f64) -> String {
+    let mut text = String::with_capacity(8);
+    write_number(&mut text, value);
+    text
+}
+
+fn write_number(out: &mut String, value: f64) {
     // By whole numbers: the wasm needs no printing of floats then.
     #[expect(clippy::cast_possible_truncation, reason = "a place on a screen; `as` saturates")]
     let hundredths = (value * 100.0).round() as i64;
-    let sign = if hundredths < 0 { "-" } else { "" };
-    let (whole, part) = (hundredths.unsigned_abs() / 100, hundredths.unsigned_abs() % 100);
-    match part {
-        0 => format!("{sign}{whole}"),
-        tenths if tenths % 10 == 0 => format!("{sign}{whole}.{}", tenths / 10),
-        _ => format!("{sign}{whole}.{part:02}"),
+    if hundredths < 0 {
+        out.push('-');
+    }
+    let mut rest = hundredths.unsigned_abs();
+    let mut unit = 10_u64.pow(rest.max(100).ilog10());
+    while unit >= 100 || rest > 0 {
+        if unit == 10 {
+            out.push('.');
+        }
+        out.push(char::from(b'0' + (rest / unit) as u8));
+        (rest, unit) = (rest % unit, unit / 10);
     }
 }
 

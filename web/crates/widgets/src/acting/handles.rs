@@ -63,7 +63,7 @@ pub fn Handles(
         resized.track();
         handles.track();
         layer.get().map(|layer| follow_slots(&layer));
-        frames.set(0);
+        set_if_changed(frames, 0);
     });
     let is_measuring = Memo::new(move |_| Some(&frames.get()) < MEASURED_FRAMES.last());
     use_animation_frames(is_measuring.into(), move |_| {
