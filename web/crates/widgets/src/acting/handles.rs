@@ -168,13 +168,17 @@ fn anchor(picture: &Element, target: Target) -> Option<Bounds> {
 fn arrange(layer: &Element, handles: &[Handle]) -> Option<()> {
     let picture = layer.closest(".stage-area").ok()??.query_selector(".stage-canvas, .cluster-canvas").ok()??;
     let (origin, visible) = (bounds(layer), grow(bounds(&picture), -2.0));
-    let mut taken: Vec<_> =
-        find_all(&picture, "g > :is(rect, path):not(.hit, .cv-body, .subject-glow, .wire-line, .verdict-path)")
-            .iter()
-            .map(bounds)
-            .collect();
+    let mut taken: Vec<_> = find_all(
+        &picture,
+        "g > :is(rect, path):not(.hit, .cv-body, .subject-glow, .wire-line, .wire-port, .machine-band, .verdict-path)",
+    )
+    .iter()
+    .map(bounds)
+    .collect();
     taken.retain(|area| SMALL_SHAPE_PX.contains(&area.width) && SMALL_SHAPE_PX.contains(&area.height));
-    taken.extend(find_all(&picture, "text, [data-key^='wire/'] .hit, [data-key^='slot/'], .reader").iter().map(bounds));
+    taken.extend(find_all(&picture, "text, .reader").iter().map(bounds));
+    let mut placed = Vec::from_iter(find_all(layer, "[data-slot][data-placed]").iter().map(bounds));
+    taken.extend(&placed);
     let bodies: Vec<_> = find_all(&picture, ".cv-body, .machine-body").iter().map(bounds).collect();
     let mut buttons: Vec<_> = find_all(layer, ".handle").into_iter().zip(handles).collect();
     buttons.retain(|(button, _)| !button.has_attribute("data-slot"));
@@ -185,7 +189,9 @@ fn arrange(layer: &Element, handles: &[Handle]) -> Option<()> {
             // On another thing's box, it would seem to belong to that.
             let is_wire = matches!(handle.target, Some(Target::Message(_)));
             let others = bodies.iter().filter(|body| !is_wire && !body.overlaps(grow(anchor, -4.0)));
-            place(size, anchor, visible, &Vec::from_iter(others.chain(&taken).copied()))
+            let clear = place(size, anchor, visible, &Vec::from_iter(others.chain(&taken).copied()));
+            // Nothing goes on until a message is delivered, so its button may cover a label.
+            clear.or_else(|| is_wire.then(|| place(size, anchor, visible, &[&placed[..], &[anchor]].concat()))?)
         });
         // A step that hides its producer can still be written to.
         let is_writer = matches!(handle.target, Some(Target::Producer(_))) && handles.first() == Some(*handle);
@@ -196,6 +202,7 @@ fn arrange(layer: &Element, handles: &[Handle]) -> Option<()> {
         };
         let found = on_target.or_else(|| (is_essential || is_writer).then(anywhere).flatten());
         taken.extend(found);
+        placed.extend(found);
         found
     }));
     for ((button, _), found) in buttons.iter().zip(places) {

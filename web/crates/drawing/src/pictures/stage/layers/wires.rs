@@ -127,9 +127,11 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         taken.extend(line.iter().map(|line| text::bounds(line).moved(at)).chain([around(at, 24.0, 24.0)]));
         shapes.push(line.into_iter().fold(mark(wire, route, at, class_of(wire, frame)), Shape::text));
     }
-    for (wire, route) in
-        wires.iter().filter(|(it, _)| layout.has_buttons && (!is_whole(it) || is_between_brokers(it.link)))
-    {
+    // An idle slot would push a waiting message off its wire, so a working wire only has one while the gutter is empty.
+    let is_empty =
+        frame.messages.iter().all(|it| it.routine || !is_between_brokers(Link { from: it.id.from, to: it.id.to }));
+    let has_slot = |wire: &Wire| layout.has_buttons && (!is_whole(wire) || is_empty && is_between_brokers(wire.link));
+    for (wire, route) in wires.iter().filter(|(wire, _)| has_slot(wire)) {
         let mut areas = [button::WIDTH - 6.0, 36.0, button::HEIGHT].into_iter().flat_map(|width| {
             let shifts = [0.0, 6.0 - width / 2.0, width / 2.0 - 6.0].into_iter();
             shifts.flat_map(move |by| SPOTS.map(|t| around(route.at(t) + point(by, 0.0), width, button::HEIGHT)))
