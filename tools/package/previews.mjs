@@ -12,8 +12,8 @@ import { Site } from "./site.mjs";
 const MARGIN = 48;
 const HEADING_HEIGHT = 150;
 /** The site's own subsets of these have no names, which resvg needs. */
-const FONTS = [["ibm-plex-mono", 400], ["source-serif-4", 600]];
-const FAMILIES = ':root{--mono:"IBM Plex Mono";--serif:"Source Serif 4"}';
+const FONTS = [["ibm-plex-mono", 400], ["ibm-plex-sans", 400], ["source-serif-4", 600]];
+const FAMILIES = ':root{--mono:"IBM Plex Mono";--sans:"IBM Plex Sans";--serif:"Source Serif 4"}';
 
 /** @param {string} path */
 const readPackaged = (path) => readFileSync(createRequire(import.meta.url).resolve(path));
@@ -28,15 +28,28 @@ function forResvg(sheet) {
     return choices ? choices.split(",").flatMap((choice) => expand(before + choice + after)) : [selector];
   };
   const rules = [...sheet.replace(/@[^{]*\{(?:[^{}]|\{[^{}]*\})*\}/g, "").matchAll(/([^{}]+)\{([^{}]*)\}/g)];
-  const painting = rules.filter(([rule]) => /fill|stroke|opacity|font-|--(tone|sender):/.test(rule));
-  return painting.map(([, selectors, declarations]) => {
+  /** @type {(selectors: string) => string[]} */
+  const simpleOnes = (selectors) => selectors.split(/,(?![^(]*\))/).flatMap(expand).map((selector) => selector.trim())
+    .filter((selector) => /^[\w.\s>-]+$/.test(selector));
+  /** @type {(rule: RegExpExecArray) => string[][]} A rule that reads a class's colours is repeated for each class. */
+  const specialise = ([, selectors, declarations]) => {
+    const name = /var\((--(?:on-band|band|key|key-edge))\)/.exec(declarations)?.[1];
+    if (!name) return [[selectors, declarations]];
+    return rules.filter(([rule]) => rule.includes(`${name}:`)).map(([, classes, colours]) => [
+      simpleOnes(classes).flatMap((outer) => simpleOnes(selectors).map((it) => `${outer} ${it},${outer}${it}`)).join(),
+      declarations.replace(/var\((--[\w-]+)\)/g, (all, used) => RegExp(`${used}:([^;]+)`).exec(colours)?.[1] ?? all),
+    ]);
+  };
+  const painting = rules.filter(([rule]) => /fill|stroke|opacity|font[-:]|--(tone|sender):/.test(rule));
+  return painting.flatMap(specialise).map(([selectors, declarations]) => {
     const plain = (declarations.includes("paint-order") ? `${declarations};stroke:none` : declarations)
+      .replace(/font:\s*(?:600 )?(\d+px) /, "font-size:$1;font-family:")
       // A shape's colour is inherited, and so is `color`.
       .replace(/--(tone|sender):/g, "color:")
       .replace(/color-mix\(.*?%,\s*(var\([^)]*\))\)/g, "$1")
       .replace(/var\(--(tone|sender)\)/g, "currentColor")
       .replace(/var\((--[\w-]+)\)/g, (_, name) => tokens.get(name) ?? "none");
-    const simple = selectors.split(/,(?![^(]*\))/).flatMap(expand).filter((selector) => /^[\w.\s-]+$/.test(selector));
+    const simple = simpleOnes(selectors);
     return simple.length > 0 ? `${simple.join(",")}{${plain}}` : "";
   }).join("\n");
 }
@@ -63,8 +76,8 @@ function card(title, picture, style) {
 const site = new Site(process.argv[2]);
 const sheets = site.assets.filter((name) => name.endsWith(".css"));
 const style = forResvg(FAMILIES + [site.hashed("style.css"), ...sheets].map((name) => site.text(name)).join("")
-  + ".preview{fill:var(--stage)}.preview-course{fill:var(--quiet);font-family:var(--mono);font-size:24px}"
-  + ".preview-title{fill:var(--ink);font-family:var(--serif);font-weight:600}");
+  + ".preview{fill:var(--stage)}.preview-course{fill:var(--quiet);font-family:var(--sans);font-size:24px}"
+  + ".wire-grip{opacity:0}.preview-title{fill:var(--ink);font-family:var(--serif);font-weight:600}");
 const fontBuffers = FONTS.map(([name, weight]) =>
   readPackaged(`@fontsource/${name}/files/${name}-latin-${weight}-normal.woff2`));
 await initWasm(readPackaged("@resvg/resvg-wasm/index_bg.wasm"));

@@ -6,6 +6,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { brotliDecompressSync } from "node:zlib";
 
+import { PNG } from "pngjs";
+
 import { ROOT, SITE, appRuns, useLab } from "../harness.mjs";
 import { box } from "../support/canvas.mjs";
 import { assertInView, messages, openHost } from "../support/embed.mjs";
@@ -61,6 +63,8 @@ test("a page that knows its public address has Open Graph tags and a picture of 
   const png = read("04/preview.png");
   assert.deepEqual([16, 20].map((at) => String(png.readUInt32BE(at))), [tags["image:width"], tags["image:height"]]);
   assert.ok(!png.equals(read("05/preview.png")));
+  // resvg paints a colour that it can't resolve black.
+  assert.ok(!PNG.sync.read(png).data.includes(Buffer.from([0, 0, 0, 255])));
   assert.doesNotMatch(readFileSync(join(SITE, "04/index.html"), "utf8"), /og:(url|image)/);
 });
 
