@@ -8,7 +8,7 @@ pub(crate) const CAPPED: &str = " Kafka caps the minimum at the number of replic
 pub(crate) const RESET: &str = "Reset the knobs";
 
 pub(crate) fn of_first_producer(setting: &str) -> String {
-    format!("p1's {setting}")
+    format!("checkout's {setting}")
 }
 
 pub(crate) fn rerun_with(settings: &[String]) -> String {

@@ -18,7 +18,21 @@ pub mod programs {
     pub const LOG: &str = "Kafka";
 }
 
+pub mod score {
+    pub const LABEL: &str = "Records so far";
+    pub const SENT: &str = "sent";
+    pub const ACKNOWLEDGED: &str = "acknowledged";
+    pub const WAITING: &str = "waiting";
+    pub const READ: &str = "read";
+    pub const FAILED: &str = "failed";
+    pub const LOST: &str = "lost";
+    pub const TWICE: &str = "twice";
+    pub const SKIPPED: &str = "skipped";
+}
+
 pub mod explanation {
+    pub const WRITER: &str = "Written by ";
+    pub const ID: &str = "Its id in scripts: ";
     pub const WHY: &str = "What led to this?";
     pub const CLOSE: &str = "Close";
 }

@@ -161,6 +161,8 @@ pub(super) mod views {
 
     pub const LABEL: &str = "View";
     pub(crate) const SUBJECT: &str = "Partition to show";
+    pub(crate) const ISOLATE: &str = "Show only this partition";
+    pub(crate) const WHOLE_CLUSTER: &str = "Back to the whole cluster";
 
     pub(crate) fn name(kind: Option<Kind>) -> &'static str {
         match kind {

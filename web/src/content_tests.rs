@@ -14,7 +14,9 @@ use kafka_lab_view::words::{self, describe};
 
 use serde::de::DeserializeOwned;
 
+use kafka_lab_view::summary::Summary;
 use web_lesson::question::stage_question;
+use web_lesson::score::{figures, has_score};
 use web_platform::content::{
     Ask, Block, ChallengeText, GoalText, Inline, PictureText, PieceText, PracticeText, RuleText, SceneText, View,
     WayText, packed,
@@ -145,6 +147,7 @@ fn in_words(spans: &[Inline], sight: &Sight) -> String {
 /// `UPDATE_EXPECT=1`, to be read by whoever changes one of them.
 #[test]
 fn every_sentence_stands_beside_its_picture() {
+    let mut unlabelled = Vec::new();
     for scene in scenes() {
         let run = played(&scene);
         let mut told = String::new();
@@ -169,15 +172,20 @@ fn every_sentence_stands_beside_its_picture() {
             let run = summary.script.as_ref().map_or(run, |script| run_of("summary", script));
             told.push_str(&format!("== summary\n{}", picture_in_words(&run, &summary.picture, last.terms, false)));
         }
+        let shown = told.lines().filter(|line| !line.starts_with(['[', '=', '!']) && scene.slug != "tracer");
+        let is_id = |word: &&str| matches!(word.as_bytes(), [b'p' | b'c' | b'k' | b't' | b'g' | b'x', b'0'..=b'9']);
+        let id = shown.flat_map(|line| line.split(|it: char| !it.is_alphanumeric())).find(is_id);
+        unlabelled.extend(id.map(|id| format!("{} shows {id}", scene.slug)));
         let file = format!("{}/content/{}/frames.txt", env!("CARGO_MANIFEST_DIR"), scene.slug);
         expect_test::expect_file![file].assert_eq(&told);
     }
+    assert!(unlabelled.is_empty(), "{unlabelled:?}");
 }
 
 fn picture_in_words(run: &Arc<Run>, picture: &PictureText, terms: Terms, asking: bool) -> String {
     let moment = picture.moments.end;
     let (description, computed) = if picture.view == View::Cluster {
-        let frame = lesson_frame(&mut FoldedRun::new(Arc::clone(run)), (moment, None), &picture.subjects, terms);
+        let frame = lesson_frame(&mut FoldedRun::new(Arc::clone(run)), (moment, None), picture, terms);
         (frame.describe(), frame.caption)
     } else if let Some(close_up) = picture.close_up(&mut FoldedRun::new(Arc::clone(run)), moment, None) {
         (close_up.describe(), close_up.caption)
@@ -190,6 +198,9 @@ fn picture_in_words(run: &Arc<Run>, picture: &PictureText, terms: Terms, asking:
         (describe(&frame), caption)
     };
     let caption = picture.caption.clone().or((!asking).then_some(computed)).unwrap_or_default();
+    let [counts, before] = [moment, picture.step_start].map(|at| Summary::of(run, at).counts);
+    let score = Vec::from_iter(figures(counts, before, terms).map(|it| format!("{} {}", it.value, it.name))).join(", ");
+    let description = if has_score(picture) { format!("Score: {score}.\n{description}") } else { description };
     let text = format!("[{:?}: {}]\n{}\n{caption}", picture.view, picture.subjects.join(", "), description.trim_end());
     format!("{}\n\n", text.trim_end())
 }
@@ -228,7 +239,9 @@ fn the_first_scene_grows_into_the_sandboxs_cluster() {
     let parts = |run: &Arc<Run>| {
         // The scene goes on to crash a broker.
         let moment = run.moment_of_mark("shop-open").unwrap_or(run.len());
-        let state = lesson_frame(&mut FoldedRun::new(Arc::clone(run)), (moment, None), &[], Terms::ALL).state;
+        let state =
+            lesson_frame(&mut FoldedRun::new(Arc::clone(run)), (moment, None), &PictureText::default(), Terms::ALL)
+                .state;
         let replicas = state.brokers.iter().flat_map(|broker| {
             broker.replicas.iter().map(|row| format!("{} in {:?}: {:?}", row.partition, broker.zone, row.role))
         });

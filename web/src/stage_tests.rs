@@ -1,6 +1,7 @@
 //! Checks the picture at every stop of every scene, and those on the way there, at the sizes they are read at.
 
 mod buttons;
+mod in_view;
 mod motion;
 
 use std::collections::BTreeMap;
@@ -26,9 +27,9 @@ use web_playback::player::storyboard::Panel;
 use web_playback::player::{Beat, Moment};
 
 /// The stage in windows of 1366 × 768, 1440 × 900 and 1920 × 1080.
-const DESKTOPS: [(f64, f64); 3] = [(893.0, 596.0), (967.0, 722.0), (1_447.0, 885.0)];
+const DESKTOPS: [(f64, f64); 3] = [(893.0, 574.0), (967.0, 682.0), (1_447.0, 845.0)];
 /// The stage in a window of 1280 × 640, where the fullest pictures scroll.
-const SMALL_LAPTOP: (f64, f64) = (863.0, 472.0);
+const SMALL_LAPTOP: (f64, f64) = (863.0, 444.0);
 /// A phone, an embed and a tablet. Their pictures may be higher than the stage, which then scrolls to the subject.
 const NARROW_WIDTHS: [f64; 3] = [390.0, 720.0, 820.0];
 
@@ -144,12 +145,12 @@ fn logs_stay_in_place_from_stop_to_stop() {
         01a: [0, 0, 0] moves in 16 stops
         02: [0, 0, 0] moves in 19 stops
         02a: [0, 0, 0] moves in 20 stops
-        03: [0, 0, 0] moves in 17 stops
-        04: [0, 0, 5] moves in 22 stops
+        03: [2, 1, 1] moves in 17 stops
+        04: [5, 1, 6] moves in 22 stops
         04a: [0, 0, 0] moves in 1 stops
-        05: [2, 1, 2] moves in 28 stops
-        05a: [0, 0, 0] moves in 18 stops
-        06: [1, 1, 1] moves in 30 stops
+        05: [2, 2, 2] moves in 28 stops
+        05a: [1, 3, 4] moves in 18 stops
+        06: [1, 0, 1] moves in 30 stops
         07: [0, 0, 0] moves in 0 stops
         08: [0, 0, 0] moves in 6 stops
         share-groups: [0, 0, 0] moves in 0 stops

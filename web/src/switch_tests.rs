@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::close_up::Switch;
-use kafka_lab_view::close_up::{CloseUp, Content, EntryState, Fence};
+use kafka_lab_view::actions::{Action, Experiment};
+use kafka_lab_view::close_up::{CloseUp, Content, EntryState, Fence, Progress, Switch, with_receipts};
 use kafka_lab_view::fold::FoldedRun;
 
 use crate::content_tests::file;
@@ -69,4 +69,45 @@ fn a_third_member_revokes_six_partitions_eagerly_and_two_otherwise() {
             );
         }
     }
+}
+
+#[test]
+fn the_learners_own_payment_gets_one_receipt_wherever_billing_can_work() {
+    let scene: SceneText = file("08.bin");
+    let (story, mut served) = (Scenario::parse(&scene.script).scenario.play(), 0);
+    let typed = story.scenario().parse_insertion(story.end().names(), "send p9 topic=payments key=tom value=10");
+    let pay = Action {
+        owner: String::new(),
+        label: String::new(),
+        statements: typed.scenario.statements().cloned().collect(),
+    };
+    for picture in scene.beats.iter().filter(|it| !it.is_deeper).flat_map(|it| &it.pictures) {
+        let world = story.world_at(picture.moments.end);
+        let Some(action) = with_receipts(&pay, &world, picture.partition_in(&world).unwrap()) else { continue };
+        let run = story.resume(&Experiment::plan(&story, picture.moments.end, &action).scenario);
+        let close_up = picture.close_up(&mut FoldedRun::new(Arc::new(run)), usize::MAX, None).unwrap();
+        let Content::Fences(fences) = &close_up.content else { panic!("{picture:?} has another view") };
+        let receipts = fences.output.entries.iter().filter(|it| it.state == EntryState::Counts).map(|it| &it.key);
+        assert!(receipts.eq(fences.input.entries.iter().map(|it| &it.key)), "{}", close_up.describe());
+        assert_eq!(fences.committed, fences.input.entries.len() as i64, "{}", close_up.describe());
+        served += 1;
+    }
+    assert!(served >= 16, "{served}");
+}
+
+#[test]
+fn a_duplicate_travels_to_the_wall_and_is_acknowledged_there() {
+    let scene: SceneText = file("08.bin");
+    let mut folded = FoldedRun::new(Arc::new(Scenario::parse(&scene.script).scenario.play()));
+    let picture = scene.beats[0].pictures.last().unwrap();
+    let mut stages = Vec::from_iter((picture.step_start..=picture.moments.end).filter_map(|moment| {
+        let Content::Fences(fences) = picture.close_up(&mut folded, moment, None)?.content else { return None };
+        fences.programs[0].requests.last().map(|it| (it.progress, it.reply))
+    }));
+    stages.dedup();
+    let (way, stopped) = ([(Progress::Sent, None), (Progress::Arrived, None)], Progress::Stopped(Fence::Sequence));
+    let first =
+        [None, Some((true, Progress::Sent)), Some((true, Progress::Lost))].map(|reply| (Progress::Handled, reply));
+    let retry = [Progress::Sent, Progress::Arrived].map(|reply| (stopped, Some((true, reply))));
+    assert_eq!(stages, [&way[..], &first, &way, &retry].concat());
 }

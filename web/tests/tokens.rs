@@ -59,8 +59,8 @@ fn text_and_marks_can_be_read_in_both_themes() {
         problems.extend(too_weak(&colours, &["danger"], &["band-stopped"], 4.5));
         problems.extend(too_weak(
             &colours,
-            &["band-ink"],
-            &["band-leader", "band-machine", "band-producer", "band-consumer"],
+            &["band-ink", "band-alert"],
+            &["band-leader", "band-machine", "band-producer", "band-consumer", "band-transaction"],
             4.5,
         ));
         problems.extend(too_weak(
@@ -81,7 +81,7 @@ fn the_systems_dark_is_the_readers_dark() {
     assert_eq!(colours(":root[data-theme=\"dark\"]"), colours("  :root:not([data-theme=\"light\"])"));
 }
 
-/// What a deuteranope and a protanope see, after Viénot, Brettel and Mollon (1999), on linear channels.
+/// What someone who is colour-blind sees, after Viénot, Brettel and Mollon (1999), on linear channels.
 fn seen_by(blindness: [[f64; 3]; 3], colour: [u8; 3]) -> [f64; 3] {
     let linear = colour.map(|channel| (f64::from(channel) / 255.0).powf(2.2));
     blindness.map(|row| {
@@ -93,6 +93,9 @@ fn seen_by(blindness: [[f64; 3]; 3], colour: [u8; 3]) -> [f64; 3] {
 fn roles_that_meet_on_a_stage_differ_for_the_colour_blind() {
     const DEUTERANOPE: [[f64; 3]; 3] = [[0.29275, 0.70725, 0.0], [0.29275, 0.70725, 0.0], [-0.02234, 0.02234, 1.0]];
     const PROTANOPE: [[f64; 3]; 3] = [[0.11238, 0.88762, 0.0], [0.11238, 0.88762, 0.0], [0.00401, -0.00401, 1.0]];
+    // From Machado, Oliveira and Fernandes (2009).
+    const TRITANOPE: [[f64; 3]; 3] =
+        [[1.25553, -0.07675, -0.17878], [-0.07841, 0.93081, 0.1476], [0.00473, 0.69137, 0.3039]];
     let meet = [
         ("leader", "high-watermark"),
         ("leader", "producer"),
@@ -105,11 +108,33 @@ fn roles_that_meet_on_a_stage_differ_for_the_colour_blind() {
     for selector in [":root", ":root[data-theme=\"dark\"]"] {
         let colours = colours(selector);
         for (one, other) in meet {
-            for blindness in [DEUTERANOPE, PROTANOPE] {
+            for blindness in [DEUTERANOPE, PROTANOPE, TRITANOPE] {
                 let (a, b) = (seen_by(blindness, colours[one]), seen_by(blindness, colours[other]));
                 let distance = a.iter().zip(b).map(|(a, b)| (a - b).powi(2)).sum::<f64>().sqrt();
                 assert!(distance > 0.12, "{selector}: {one} and {other} are {distance:.2} apart");
             }
         }
     }
+}
+
+/// With one such rule anywhere, Chromium restyles the whole page whenever a picture gains or loses a shape.
+#[test]
+fn no_has_selector_looks_for_an_attribute_a_negation_or_any_element() {
+    let folders =
+        ["", "late", "canvas"].map(|name| std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("style").join(name));
+    let paths = folders.iter().flat_map(|folder| std::fs::read_dir(folder).unwrap()).map(|entry| entry.unwrap().path());
+    let mut checked = 0;
+    // Rules for forced colours cost nothing to anyone else.
+    for path in paths.filter(|path| path.is_file() && !path.ends_with("forced_colours.css")) {
+        for rest in std::fs::read_to_string(&path).unwrap().split(":has(").skip(1) {
+            let mut depth = 1;
+            let argument = String::from_iter(rest.chars().take_while(|letter| {
+                depth += i32::from(*letter == '(') - i32::from(*letter == ')');
+                depth > 0
+            }));
+            assert!(!argument.contains(['[', '*']) && !argument.contains(":not("), "{}: {argument}", path.display());
+            checked += 1;
+        }
+    }
+    assert!(checked > 0);
 }

@@ -53,7 +53,7 @@ test("experiments wait for a prediction, which the story's action then checks", 
   await page.getByRole("dialog").getByText("Answer the question first").waitFor();
   assert.equal(await page.locator(".handle, .card-actions").count(), 0);
   await page.getByRole("spinbutton").fill("4");
-  await handle(page, "Let c1 poll").click();
+  await handle(page, "Let packing poll").click();
   await page.locator(".verdict.right").waitFor();
   const saved = () => page.evaluate(() => localStorage.getItem("kafka-lab.attempt.01"));
   const before = await saved();
@@ -61,23 +61,23 @@ test("experiments wait for a prediction, which the story's action then checks", 
   await handle(page, "Start (broker 1)").waitFor();
   await isStill(page);
   await page.getByRole("link", { name: "End the experiment" }).click();
-  await page.getByRole("link", { name: "Start c2" }).waitFor();
+  await page.getByRole("link", { name: "Start mailing" }).waitFor();
   assert.equal(await saved(), before);
-  await handle(page, "Poll (consumer c1)").click();
+  await handle(page, "Poll (packing)").click();
   await caption(page, "its poll stays open");
-  assert.equal(await handle(page, /consumer c1/).count(), 0, "nothing else takes the button's place");
+  assert.equal(await handle(page, /packing/).count(), 0, "nothing else takes the button's place");
   await closeClean(page);
 });
 
 test("a position is dragged, or moved from its card", async () => {
   const page = await open("#/02/fold");
   const position = page.locator('[data-key="position/b1/c1"]');
-  await handle(page, "Let c1 poll").waitFor();
+  await handle(page, "Let accounting poll").waitFor();
   await position.dragTo(page.locator('[data-key="cell/b1/6"]'));
-  await caption(page, /c1.* 4 to 6/);
+  await caption(page, /Accounting.* 4 to 6/);
   await position.press("Enter");
-  await button(page, "Move to offset 7 (consumer c1)").click();
-  await handle(page, "Poll (consumer c1)").click();
+  await button(page, "Move to offset 7 (accounting)").click();
+  await handle(page, "Poll (accounting)").click();
   await caption(page, "reads offset 7");
   await closeClean(page);
 });
@@ -85,7 +85,7 @@ test("a position is dragged, or moved from its card", async () => {
 test("a record's key is deleted, a wire is cut and restored, and a box opens its card anywhere", async () => {
   const page = await open("#/05a/worth");
   await page.locator('[data-key="cell/b1/5"]').click();
-  await button(page, "Delete bo (producer p1)").click();
+  await button(page, "Delete bo (checkout)").click();
   await caption(page, "offset 8");
   await goToStep(page, "#/04/pull");
   await isStill(page);
@@ -140,7 +140,7 @@ test("the list of steps is one press away, a skip link leads to the picture, and
 
 test("a client's wire is cut on the wire itself", async () => {
   const page = await open("#/02/fold");
-  await handle(page, "Let c1 poll").waitFor();
+  await handle(page, "Let accounting poll").waitFor();
   await actOn(page, await page.locator('[data-key^="wire/"][data-key*="c1"]').getAttribute("data-key"), /^Cut/);
   await caption(page, "is cut");
   await closeClean(page);

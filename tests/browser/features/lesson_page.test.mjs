@@ -1,72 +1,92 @@
-// A lesson as a newcomer finds it, with "Look inside" closed.
+// What every lesson's page has: the shop's names, the score, pinned buttons, and all of its text on paper.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LOOKS, appRuns, closeClean, useLab } from "../harness.mjs";
-import { move } from "../support/actions.mjs";
-import { axeFindsNothing } from "../support/axe.mjs";
-import { tabAndEnter } from "../support/input.mjs";
-import { isStill } from "../support/stage.mjs";
-import { goToStep } from "../support/steps.mjs";
+import { closeClean, useLab } from "../harness.mjs";
+import { handle } from "../support/actions.mjs";
+import { isStill, runCommand } from "../support/stage.mjs";
+import { goToStep, readOn } from "../support/steps.mjs";
+import { layoutSettled } from "../support/waiting.mjs";
+import { attack, button } from "../support/workshop.mjs";
 
 const lab = await useLab();
 const open = (route, options) => lab.open(route, { inside: false, reducedMotion: true, ...options });
 
-test("the tools are behind one button, which remembers its state", async () => {
-  const page = await open("#/01/append");
-  const buttons = () => page.locator(".stage-column :is(button, select, summary):not(.handle):visible")
-    .allInnerTexts();
-  assert.deepEqual(await buttons(), ["Play", "Look inside"]);
-  await page.getByRole("button", { name: "Look inside", expanded: false }).click();
-  await page.reload();
-  await appRuns(page);
-  await page.getByRole("tab", { name: "Story" }).waitFor();
-  await move(page, "Producer", "Send cy +30");
-  await page.locator('.stage [data-key^="cell/"]', { hasText: "cy" }).waitFor();
-  await page.getByRole("button", { name: "Look inside", expanded: true }).click();
-  await page.getByRole("button", { name: "Back to the lesson" }).click();
-  assert.deepEqual(await buttons(), ["Play", "Look inside"]);
+test("a card shows a program's id, and the terminal takes its name or its id", async () => {
+  const page = await open("#/02/challenge-part");
+  await page.locator(".acts-at-hand").waitFor();
+  await page.locator('[data-key="actor/c1"]', { hasText: "accounting" }).click();
+  await page.getByRole("dialog").getByText("Its id in scripts: c1").waitFor();
+  await page.keyboard.press("Escape");
+  for (const line of ["send Checkout key=checkout value=+1", "send p1 key=c1 value=+2"]) await runCommand(page, line);
+  await page.locator(".stage-words", { hasText: /: checkout \+1.*: c1 \+2/s }).waitFor({ state: "attached" });
   await closeClean(page);
 });
 
-for (const look of LOOKS) {
-  test(`the reader sends the first order, and it explains itself at ${look.width}`, async () => {
-    const page = await open("#/01", look);
-    await goToStep(page, "#/01/append");
-    await isStill(page);
-    const record = page.locator('.stage [data-key^="cell/"]');
-    assert.equal(await record.count(), 0);
-    await page.getByRole("link", { name: "Send bo's order" }).click();
-    await page.locator(".stage-caption", { hasText: "Your order is the first record" }).waitFor();
+test("the score follows the run, a record's copies light up, and print has every step", async () => {
+  const page = await open("#/04/slow");
+  await readOn(page);
+  await page.locator(".score", { hasText: /3 acknowledged\s*2 waiting\s*3 read/ }).waitFor();
+  await page.locator('[data-key="cell/b2/0"]').click();
+  await page.getByRole("dialog").getByText("Written by checkout.").waitFor();
+  await page.locator(".is-copy").nth(2).waitFor();
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  await page.getByText("refuses a write from a second producer").waitFor();
+  await closeClean(page);
+});
 
-    const popover = page.locator(".explanation:focus");
-    await record.click();
-    assert.match(await popover.innerText(), /^Record at offset 0.*bo[^]*stored at offset 0/);
-    const [at, own] = [await record.boundingBox(), await popover.boundingBox()];
-    assert.ok(Math.max(own.y - at.y - at.height, at.y - own.y - own.height) < 20, "it is next to the record");
-    assert.ok(own.x >= 0 && own.x + own.width <= look.width && own.y + own.height <= page.viewportSize().height);
-    await axeFindsNothing(page, "the popover");
-    await page.keyboard.press("Escape");
-    await record.and(page.locator(":focus")).waitFor();
-    await page.keyboard.press("Enter");
-    await popover.waitFor();
-    await tabAndEnter(page.getByRole("button", { name: "What led to this?" }));
-    await page.getByRole("tab", { name: "Why", selected: true }).waitFor();
+// The sizes are those that web/src/stage_tests/in_view.rs checks every stop at.
+for (const [width, height, stagePx] of [[1280, 640, 444], [390, 664, 346]]) {
+  test(`at ${width} × ${height}, the way on is in view, and a report leaves room for the picture`, async () => {
+    const page = await open("#/04/slow", { width: width === 390 ? 390 : 1440 });
+    await page.setViewportSize({ width, height });
+    await readOn(page);
+    await isStill(page);
+    await layoutSettled(page);
+    const seenPx = async (selector) => {
+      const box = await page.locator(selector).boundingBox();
+      return Math.round(Math.min(box.y + box.height, height) - Math.max(box.y, 0));
+    };
+    assert.ok(await seenPx(".stage-canvas") >= stagePx, `${await seenPx(".stage-canvas")} px`);
+    assert.ok(await seenPx(".beat.open .continue") >= 32);
+    await goToStep(page, "#/04/build");
+    await attack(page);
+    if (width === 390) await button(page, "Watch it happen").click();
+    await isStill(page);
+    await layoutSettled(page);
+    assert.ok(await seenPx(".stage-canvas") >= height / 4, `${await seenPx(".stage-canvas")} px beside a report`);
     await closeClean(page);
   });
 }
 
-test("the cluster view follows the player, and leaves out terms that come later", async () => {
-  const page = await open("#/01/cluster");
-  await page.getByRole("link", { name: "Add a third broker" }).click();
-  await page.locator(".cluster-caption", { hasText: "room for 4 partitions" }).waitFor();
-  assert.doesNotMatch(await page.locator(".cluster").textContent(), /acks|in sync|watermark|controller|lead/);
-  await page.locator('[data-entity="broker 3"]').click();
-  await page.getByRole("dialog", { name: /^Broker 3/ }).waitFor();
-  await axeFindsNothing(page, "the cluster view");
-  await page.locator(".track").press("Home");
-  await page.locator(".stage").waitFor();
-  await goToStep(page, "#/01/card");
-  await page.locator(".cluster-caption", { hasText: "Producers write" }).waitFor();
+test("in scene 08, the learner's payment gets a receipt, and an aborted one says where it came from", async () => {
+  const page = await open("#/08/fences");
+  await page.getByRole("button", { name: /of receipts-0: eve 30 aborted/ }).click();
+  await page.getByRole("dialog").getByText("Written by billing 2.").waitFor();
+  await page.keyboard.press("Escape");
+  await handle(page, /^Send .*checkout/).click();
+  await page.locator('[data-key^="read/"]').nth(6).waitFor();
+  await closeClean(page);
+});
+
+test("a longer grace period, chosen on the slider, catches the late click", async () => {
+  const page = await open("#/streams-and-tables/late");
+  await readOn(page);
+  await page.locator('[data-key^="result/"]').waitFor();
+  await page.getByRole("slider", { name: "Grace period" }).fill("75");
+  await page.locator(".stage-words", { hasText: /minute 0 has 4.*grace 75 s/ }).waitFor({ state: "attached" });
+  await closeClean(page);
+});
+
+test("in the sandbox, one partition opens on a ruler, and Escape goes back", async () => {
+  const page = await open("#/sandbox");
+  const replicas = page.locator('[data-entity^="partition"]');
+  await replicas.first().click();
+  await button(page, "Show only this partition").click();
+  await page.locator(".ruler-number").first().waitFor();
+  assert.equal(await replicas.count(), 3);
+  await page.keyboard.press("Escape");
+  await replicas.nth(11).waitFor();
   await closeClean(page);
 });

@@ -46,7 +46,7 @@ test("an opener waits for a move, and makes it in both worlds", async () => {
   const first = await inWords(page);
   await animationFrames(page, 15);
   assert.deepEqual(await inWords(page), first);
-  await play(page, ["Let c1 and c2 read", "Send an order", "Start a third reader"]);
+  await play(page, ["Let accounting and reporting read", "Send an order", "Start a third reader"]);
   await verdict(page, "You did it");
   assert.match(String(await page.locator(".hook-outcome").allTextContents()), /Queue.*got 1 of 7.*Log.*got 7 of 7/);
   await axeFindsNothing(page, "an opener");

@@ -25,11 +25,11 @@ describe("a challenge", () => {
     const page = await lab.open("#/02/challenge-repair");
     await conditions(page).first().waitFor();
     assert.ok(await holding(page) < await conditions(page).count(), "it is not solved before it begins");
-    await handle(page, "Poll (consumer c1)").click();
+    await handle(page, "Poll (accounting)").click();
     assert.equal(await reached(page).count(), 0, "to poll repairs nothing");
     await page.getByRole("button", { name: "Undo" }).first().click();
     await actOn(page, "actor/c1", "Run balances-v2");
-    await handle(page, "Poll (consumer c1)").click();
+    await handle(page, "Poll (accounting)").click();
     await reached(page).waitFor();
     assert.match(await reached(page).innerText(), /Solved in 2 moves /);
     await announces(page, /^Solved in 2 moves .+ The log still had every record/);
@@ -113,7 +113,7 @@ test("a goal is reached in three ways, by the knobs on the stage, and each is ke
 test("messages are delivered by hand, on the picture", async () => {
   const page = await lab.open("#/04/challenge-everywhere", { reducedMotion: true, inside: false });
   const copy = (broker) => [`Fetch (broker ${broker})`, `Deliver (broker ${broker} to`, "Deliver (broker 1 to"];
-  for (const name of [/^Send/, "Deliver (producer", ...copy(2), ...copy(3)]) await handle(page, name).click();
+  for (const name of [/^Send/, "Deliver (checkout", ...copy(2), ...copy(3)]) await handle(page, name).click();
   await reached(page).waitFor();
   await closeClean(page);
 });

@@ -93,7 +93,7 @@ describe("a question about brokers", () => {
     const answer = await judged(page);
     assert.ok(answer.right, answer.said);
     assert.match(answer.said, /^Right, it’s brokers 1 and 2\./);
-    assert.doesNotMatch(answer.said, /Controller k1 fences/, "the deciding event isn't quoted");
+    assert.doesNotMatch(answer.said, /Controller 1 fences/, "the deciding event isn't quoted");
     await closeClean(page);
   });
 

@@ -34,7 +34,7 @@ test("saved addresses open at their moment, with their code, lesson or design", 
   const page = await open(addresses["at 04"]);
   await shows(page, ".stage-words", /At 33 s.*offsets 0 to 4, high watermark 3/s);
   await visit(page, addresses["at 02"]);
-  await shows(page, ".stage-words", /At 525 ms.*c2's position: 4/s);
+  await shows(page, ".stage-words", /At 525 ms.*reporting's position: 4/s);
   await visit(page, addresses["fork tracer"]);
   await shows(page, ".compare-side .stage-words", /dee \+10.*bo \+15/s);
   assert.equal(await page.locator(".share-notes").count(), 0);

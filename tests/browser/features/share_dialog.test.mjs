@@ -96,7 +96,9 @@ for (const [route, look] of [["#/04/shrink", { width: 1440 }], ["#/sandbox", { t
   test(`the saved picture of ${route} is self-contained and looks like the page`, async (t) => {
     const page = await open(route, look);
     await layoutSettled(page);
-    const shot = await page.locator(".stage-svg.fixed").screenshot();
+    // The picture is painted at the nearest pixel, but an element's screenshot starts at the one above.
+    const box = await page.locator(".stage-svg.fixed").boundingBox();
+    const shot = await page.screenshot({ clip: { ...box, y: Math.round(box.y) } });
     await button(page, "Share").click();
     const svg = String(await save(page, "SVG"));
     assert.match(svg, />broker 1</);

@@ -25,7 +25,7 @@ test("the front page lists thirteen scenes, and leads to the first, which counts
   await page.waitForFunction(() => document.activeElement.tagName === "H1");
 
   const outcome = page.locator(".hook-outcome");
-  const wires = page.locator(".wires line");
+  const wires = page.locator(".wires .wire-line");
   assert.match(await outcome.innerText(), /^30 connections/);
   assert.equal(await wires.count(), 30, "5 programs with data, 6 that need it");
   await page.getByLabel("Programs that need it").fill("9");

@@ -15,19 +15,21 @@ function findProblems(needsSubject) {
   const screen = new DOMRect(0, 0, innerWidth, innerHeight);
   const problems = [];
 
-  const parts = all(".stage-area, .hook :is(.stage, .wires)").map((part) => area(intersect(box(part), screen)));
+  const parts = all(".stage-area, .hook .stage").map((part) => area(intersect(box(part), screen)));
   const share = parts.reduce((sum, part) => sum + part, 0) / area(screen);
   // "Build it" also needs room for the code and its inputs, and an opener for its goal and controls.
   const least = document.querySelector(".workshop") ? 0.35 : document.querySelector(".hook") ? 0.42 : 0.45;
   if (innerWidth === 1440 && share < least) problems.push(`the picture has ${Math.floor(share * 100)}% of the window`);
   if (document.documentElement.scrollWidth > innerWidth) problems.push("the page scrolls sideways");
 
-  // Beside the stage, the prose scrolls between the header and the strip of shortcuts. Nothing else may be in front.
+  // Beside the stage, the prose scrolls between the header and its pinned buttons. Nothing else may be in front.
   const isWide = innerWidth > 1100;
   const header = box(document.querySelector(".header"));
   const floating = all(".scene *").filter((element) => isWide && getComputedStyle(element).position === "fixed");
+  const foot = floating.find((it) => it.matches(".beat-controls"));
   const isDocked = (it) => box(it).bottom <= header.bottom
-    || (it.matches(".shortcuts") && box(it).top >= innerHeight - 32);
+    || (it === foot && box(it).bottom === innerHeight && box(it).height < 60)
+    || (it.matches(".shortcuts") && box(it).top >= innerHeight - (foot?.offsetHeight ?? 0) - 32);
   for (const element of floating.filter((it) => it.checkVisibility() && !isDocked(it))) {
     if (area(intersect(box(element), box(document.querySelector(".prose")))) > 0) {
       problems.push(`${element.className} covers the prose`);
@@ -50,9 +52,11 @@ function findProblems(needsSubject) {
       if (area(intersect(whole, room)) <= 0.9 * fits) problems.push("the subject is out of view");
     }
     const caption = needsSubject ? canvas.parentElement.querySelector(".stage-caption")?.textContent : "";
-    for (const client of caption?.match(/\b[pc]\d\b/g) ?? []) {
-      const body = canvas.querySelector(`[data-key="body/${client}"]`);
-      const isCropped = body && area(intersect(box(body), box(canvas))) < 0.9 * area(box(body));
+    for (const name of all('[data-key^="actor/p"], [data-key^="actor/c"]', canvas)) {
+      const client = name.dataset.label?.split(":")[0].replace(/^(producer|consumer) /, "");
+      const body = canvas.querySelector(`[data-key="${name.dataset.key.replace("actor", "body")}"]`);
+      const isNamed = client && caption?.toLowerCase().includes(client);
+      const isCropped = isNamed && area(intersect(box(body), box(canvas))) < 0.9 * area(box(body));
       if (isCropped) problems.push(`${client} is cropped in "${caption}"`);
     }
     // Each plane is checked by itself, because the front one covers what scrolls under it.
@@ -80,7 +84,7 @@ export async function pictureProblems(page, { needsSubject }) {
 /** The share of the opener's column, below its button, that the pictures' bounding box covers. */
 export const openerCoverage = (page) => page.evaluate(() => {
   const box = (element) => element.getBoundingClientRect();
-  const parts = '.hook :is([data-key^="body/"], .lane, .close-up .shape, .wires rect)';
+  const parts = '.hook :is([data-key^="body/"], .lane, .close-up .shape)';
   const drawn = [...document.querySelectorAll(parts)].map(box).filter((it) => it.width > 0);
   const span = (low, high) => Math.max(...drawn.map((it) => it[high])) - Math.min(...drawn.map((it) => it[low]));
   const [column, controls] = [".hook", ".hook-controls"].map((selector) => box(document.querySelector(selector)));

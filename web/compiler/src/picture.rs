@@ -8,6 +8,7 @@ use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::actions::Target;
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::close_up::{self, CloseUp, Kind};
 use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::fold::FoldedRun;
@@ -106,6 +107,8 @@ pub struct PictureText {
     /// The moment at which its step begins.
     pub step_start: usize,
     pub moments: Range<usize>,
+    /// The scene's.
+    pub cast: Cast,
 }
 
 /// The picture that a scene ends on.
@@ -137,7 +140,13 @@ impl PictureText {
             partition: self.partition_in(folded.run().end()),
             group: None,
         };
-        Some(folded.close_up(focus, self.start_in(folded.run())..moment, now))
+        let (close_up, cast) =
+            (folded.close_up(focus, self.start_in(folded.run())..moment, now), self.cast.for_run(folded.run()));
+        Some(CloseUp { caption: cast.caption(&close_up.caption), cast, ..close_up })
+    }
+
+    fn fenced_partition(&self) -> Option<String> {
+        self.partition.clone().filter(|_| self.view == View::Fences && !self.real_time)
     }
 
     /// The stage's frame, before terms and ideas are applied.
@@ -195,6 +204,8 @@ pub struct Pacing {
     followed: Vec<(Range<usize>, Traffic)>,
     /// The picture has the counter of leader epochs, which needs time to tick.
     counted: Vec<Range<usize>>,
+    /// The picture follows each request to the fences in front of this partition.
+    fenced: Vec<(Range<usize>, String)>,
     is_recorded: bool,
     /// Real time never speeds up.
     is_steady: bool,
@@ -210,6 +221,7 @@ impl Pacing {
         for picture in steps.iter().flat_map(|step| &step.pictures) {
             pacing.real_time.extend(picture.real_time.then(|| picture.moments.clone()));
             pacing.counted.extend(picture.ideas.iter().any(|idea| idea == "epochs").then(|| picture.moments.clone()));
+            pacing.fenced.extend(picture.fenced_partition().map(|name| (picture.moments.clone(), name)));
             pacing.followed.extend(picture.follows.iter().map(|traffic| (picture.moments.clone(), *traffic)));
         }
         pacing
@@ -226,6 +238,9 @@ impl Pacing {
     #[must_use]
     pub fn of_opener(picture: &PictureText) -> Self {
         match picture.real_time {
+            _ if let Some(name) = picture.fenced_partition() => {
+                Pacing { fenced: vec![(0..usize::MAX, name)], ..Pacing::default() }
+            }
             true => Pacing { is_steady: true, ..Pacing::real_time_until(usize::MAX, picture) },
             false => Pacing::default(),
         }
@@ -247,6 +262,18 @@ impl Pacing {
         }
         for range in self.real_time.iter().filter(|_| self.is_recorded) {
             Beat::fast_forward(beats.get_mut(range.clone()).unwrap_or_default());
+        }
+        for (range, name) in &self.fenced {
+            let Some(output) = partition_named(name, run.end()) else { continue };
+            for (beat, event) in beats.iter_mut().zip(run.events()).take(range.end).skip(range.start) {
+                beat.routine = !close_up::is_fence_event(event, output);
+                // A request reaches its wall before anything comes of it, and a refusal is seen before its abort.
+                beat.is_slow = match &event.kind {
+                    EventKind::MessageDelivered { .. } => true,
+                    EventKind::MessageSent { message, .. } => message.id.kind == MessageKind::TxnOffsetCommitResponse,
+                    _ => false,
+                };
+            }
         }
         if self.is_steady {
             Beat::keep_pace(&mut beats);

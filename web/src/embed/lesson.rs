@@ -9,6 +9,7 @@ use super::report::Ready;
 use super::results::report_results;
 use super::session::{Session, Shown};
 use web_lesson::hook::hook_stage;
+use web_lesson::score::score;
 use web_lesson::steps::{Allowed, StepList, Steps};
 use web_platform::content::SceneText;
 use web_platform::course::SceneId;
@@ -103,7 +104,7 @@ pub(super) fn stage_column(session: Session, lab: Lab, base: Route, steps: Optio
     let handling = steps.map_or_else(|| Handling::by_moves(lab), |steps| steps.handling(allowed));
     let is_handled = Memo::new(move |_| experiments || lab.is_in_challenge());
     let over = ViewFn::from(move || is_handled.get().then(|| handling.handles().run()));
-    let above = if experiments { handling.switches() } else { ViewFn::default() };
+    let above = ViewFn::from(move || experiments.then(|| (score(lab), handling.switches().run())));
     let under = steps.map(|steps| steps.experiment_controls(handling)).unwrap_or_default();
     let route = Signal::stored(base.clone());
     view! {

@@ -2,14 +2,22 @@
 
 use kafka_lab_view::frame::Frame;
 use kafka_lab_view::frame::picture::Host;
-use web_drawing::kit::button::SLOT_PREFIX;
+use web_drawing::kit::button::{SLOT_PREFIX, TOUCH_HEIGHT};
 use web_drawing::paint::shape::{Bounds, Ink, Shape};
 use web_drawing::pictures::stage::Layout;
-use web_drawing::pictures::stage::layers::wires;
+use web_drawing::pictures::stage::layers::{messages, wires};
 
 fn slot(shape: &Shape) -> Option<(&str, Bounds)> {
     let Ink::Rect { bounds, .. } = shape.inks.first()? else { return None };
     Some((shape.key.strip_prefix(SLOT_PREFIX)?, bounds.moved(shape.at)))
+}
+
+fn is_on_wire(owner: &str) -> bool {
+    owner.contains('-') && !owner.starts_with(messages::KEY)
+}
+
+fn touch_target(slot: Bounds) -> Bounds {
+    Bounds { y: slot.center().y - TOUCH_HEIGHT / 2.0, height: TOUCH_HEIGHT, ..slot }
 }
 
 pub(super) fn problems(shapes: &[Shape], texts: &[(String, Bounds)], frame: &Frame, layout: &Layout) -> Vec<String> {
@@ -24,8 +32,10 @@ pub(super) fn problems(shapes: &[Shape], texts: &[(String, Bounds)], frame: &Fra
     }
     for (wire, route) in wires::drawn(frame, layout) {
         let name = format!("{}-{}", wire.link.from, wire.link.to);
-        let misplaced =
-            slots.iter().filter(|(owner, area)| owner.contains('-') && route.crosses(*area) != (*owner == name));
+        let misplaced = slots.iter().filter(|(owner, area)| {
+            is_on_wire(owner)
+                && route.crosses(if *owner == name { *area } else { touch_target(*area) }) != (*owner == name)
+        });
         problems.extend(misplaced.map(|(owner, _)| format!("the slot of {owner} is wrong for the wire {name}")));
     }
     for (owner, area) in &slots {

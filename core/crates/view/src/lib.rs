@@ -4,6 +4,7 @@
 
 pub mod actions;
 pub mod batch_bytes;
+pub mod cast;
 pub mod cleanup;
 pub mod close_up;
 #[doc(hidden)]

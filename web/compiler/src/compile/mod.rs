@@ -19,6 +19,7 @@ use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::Event;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::frame::{Term, Terms};
 use kafka_lab_view::goal::{Measure, Sight};
 use kafka_lab_view::words;
@@ -35,6 +36,9 @@ struct Settings {
     title: String,
     #[serde(default)]
     lead: String,
+    /// Display labels by id.
+    #[serde(default)]
+    cast: BTreeMap<String, String>,
     hook: Option<opener::HookSettings>,
     /// By beat: what it explains, as `kafka_lab_view::frame::Term` names it. Before that no lesson's stage shows it.
     #[serde(default)]
@@ -99,7 +103,7 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     let terms = explain(LEAD, &mut settings.introduces, terms)?;
     introduce(&mut beats, settings.introduces, terms)?;
     let explained = beats.iter().rfind(|beat| !beat.is_deeper).map_or(terms, |last| last.terms);
-    let Settings { title, lead, hook, leaves_out, picture, summary, .. } = settings;
+    let Settings { title, lead, cast, hook, leaves_out, picture, summary, .. } = settings;
     let left_out: Vec<Term> = leaves_out.iter().map(|name| term_named(name)).collect::<Result<_, _>>()?;
     let shown = |terms| left_out.iter().copied().fold(terms, Terms::without);
     beats.iter_mut().for_each(|beat| beat.terms = shown(beat.terms));
@@ -126,6 +130,7 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
         summary: None,
     };
     pictures::assign(&mut text, practice.as_ref(), &run, sources, (picture, summary))?;
+    pictures::set_cast(&mut text, &Cast::new(&cast).map_err(|problem| format!("scene.toml, [cast]: {problem}"))?);
     if let Some(hook) = &mut text.hook {
         hook.is_flat = hook.worlds.iter().all(|world| opener::is_flat(hook, world));
     }

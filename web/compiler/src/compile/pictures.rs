@@ -6,6 +6,7 @@ use std::sync::Arc;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::goal::Sight;
 use kafka_lab_view::ideas;
 use serde::Deserialize;
@@ -100,9 +101,16 @@ pub(super) fn assign_with_defaults(
     Ok(())
 }
 
+pub(super) fn set_cast(text: &mut SceneText, cast: &Cast) {
+    let steps = text.beats.iter_mut().flat_map(|beat| &mut beat.pictures);
+    let exercises = text.exercise_pictures.iter_mut().map(|(_, picture)| picture);
+    let ends = [text.hook.as_mut().map(|it| &mut it.picture), text.summary.as_mut().map(|it| &mut it.picture)];
+    steps.chain(exercises).chain(ends.into_iter().flatten()).for_each(|picture| picture.cast.clone_from(cast));
+}
+
 /// Whether a view plays by the simulated clock, unless its table says otherwise.
 fn is_real_time(view: View) -> bool {
-    view == View::Cluster || view.close_up().is_some()
+    view == View::Cluster || view.close_up().is_some() && view != View::Fences
 }
 
 fn located(name: &str, problem: &str) -> String {
@@ -192,6 +200,7 @@ impl Table {
     /// Takes whatever the table omits from `base`, except for the caption, the button and `follows`.
     fn over(&self, base: &PictureText) -> PictureText {
         PictureText {
+            cast: base.cast.clone(),
             view: self.view.unwrap_or(base.view),
             subjects: self.subject.clone().unwrap_or_else(|| base.subjects.clone()),
             ideas: self.shows.clone().unwrap_or_else(|| base.ideas.clone()),

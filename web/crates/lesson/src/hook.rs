@@ -46,6 +46,7 @@ pub fn hook_stage(hook: &HookText) -> AnyView {
             <div class="hook-controls" hidden=move || comparing.get()>{controls.collect_view()}</div>
             {move || shown()}
             <div class="hook-foot" hidden=move || comparing.get()>
+                {move || toy.is_touched.get().then(|| outcomes(toy))}
                 <div role="status">{move || toy.is_touched.get().then(verdict)}</div>
                 <button class="button-plain" type="button" on:click=move |_| toy.reset()>{words::RESET}</button>
                 <button class="button-plain hook-demo" type="button" on:click=move |_| toy.demonstrate()>
@@ -56,6 +57,16 @@ pub fn hook_stage(hook: &HookText) -> AnyView {
         </section>
     }
     .into_any()
+}
+
+/// Where the worlds are one above the other, this keeps both outcomes in view.
+fn outcomes(toy: Toy) -> Option<AnyView> {
+    let names = Vec::from_iter(toy.text.read_value().worlds.iter().map(|world| world.name.clone()));
+    let item = |(index, name): (usize, &String)| {
+        view! { <li><b>{name.clone()}</b><Late class="hook-copy" part=move || outcome::of_world(toy, index)/></li> }
+    };
+    let items = (names.len() > 1).then(|| names.iter().enumerate().map(item).collect_view())?;
+    Some(view! { <ul class="hook-both" aria-hidden="true">{items}</ul> }.into_any())
 }
 
 fn compare_button(comparing: RwSignal<bool>) -> AnyView {
@@ -83,7 +94,7 @@ fn world(toy: Toy, index: usize, lab: Lab) -> AnyView {
                 // Keeps the place, however many lines it takes.
                 <p class="hook-room" aria-hidden="true">{spans(&text.told)}</p>
             </div>
-            {stage_or_close_up(lab)}
+            {stage_or_close_up(lab, false)}
             <Card lab inside=None/>
         </div>
     }

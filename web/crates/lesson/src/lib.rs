@@ -9,6 +9,7 @@ pub mod picture_column;
 pub(crate) mod practice;
 pub(crate) mod prose;
 pub mod question;
+pub mod score;
 pub mod steps;
 pub mod storyboard;
 mod wires;

@@ -4,6 +4,7 @@ use leptos::context::Provider;
 use leptos::prelude::*;
 
 use super::steps::{Allowed, Step, Steps};
+use crate::score::score;
 use web_platform::route::Route;
 use web_platform::signals::on_change;
 use web_platform::words::scene as words;
@@ -36,12 +37,13 @@ pub fn PictureColumn(lab: Lab, steps: Steps, inside: Inside, base: Route, route:
     let handling =
         steps.handling(Allowed { experiments: true, cues: true, tools: Signal::derive(move || inside.is_open()) });
     let program = steps.program_beside_picture();
+    let above = ViewFn::from(move || (score(lab), handling.switches().run()));
     view! {
         <section class="stage-column lesson-column" class:is-simple=move || !inside.is_open()
             class:is-practice=move || matches!(steps.current.get(), Step::Part(_)) aria-label=words::STAGE>
             <Provider value=inside>
                 <Picture lab forking=Some(Forking { fork, ..forking }) controls=true beside=program
-                    above=handling.switches() over=handling.handles() under=steps.experiment_controls(handling)/>
+                    above over=handling.handles() under=steps.experiment_controls(handling)/>
                 <Card lab inside=Some(inside) handling/>
                 <Panels lab base route/>
             </Provider>

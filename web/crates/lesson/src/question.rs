@@ -183,7 +183,9 @@ pub(crate) fn AnswerControls(
         Place::OneOf(ref choices) => {
             let mut choices = choices.clone();
             if let Some(run) = run_of(playback) {
-                choices.iter_mut().for_each(|(_, word)| run.end().names().resolve_in(word));
+                choices
+                    .iter_mut()
+                    .for_each(|(_, word)| *word = playback.cast().label(run.end().names().resolve(&word)));
             }
             view! { <WordChoice playback choices label=say::ANSWER_WORD/> }.into_any()
         }
@@ -333,7 +335,7 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
     let number = |number: i64| {
         let word = fate.or_else(|| verdict.measure.quantity().is_some_and(is_yes_or_no).then(|| yes_or_no(number)));
         let said = word.map_or_else(|| verdict.measure.format_value(number), str::to_owned);
-        let said = lab.lesson().end().names().resolve(said);
+        let said = lab.playback.cast().label(lab.lesson().end().names().resolve(said));
         let (noun, said) = match (verdict.measure.brokers(number), said.rsplit_once(", ")) {
             (Some(_), Some((others, last))) => (say::BROKERS, format!("{others} and {last}")),
             (Some(brokers), None) if !brokers.is_empty() => (say::BROKER, said),

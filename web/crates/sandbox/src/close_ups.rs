@@ -10,7 +10,11 @@ use leptos::prelude::*;
 use super::popup::Popup;
 use super::state::Sandbox;
 use super::words::views as words;
+use kafka_lab_model::ids::PartitionId;
 use web_drawing::pictures::close_up::CloseUpView;
+use web_platform::events::closest;
+use web_platform::events::use_window_event;
+use web_platform::focus::catch_focus;
 use web_platform::late::{Late, chunk};
 use web_widgets::controls::toggle_button;
 
@@ -41,6 +45,17 @@ pub(super) fn Views(sandbox: Sandbox, children: ChildrenFn) -> impl IntoView {
         let alike: Vec<_> = all.get().into_iter().filter(|it| Some(it.kind) == kind.get()).collect();
         (alike.len() > 1).then(|| subject_list(sandbox, alike, shown))
     };
+    let go_back = move || {
+        sandbox.isolated.set(None);
+        catch_focus(".cluster-button");
+    };
+    use_window_event(leptos::ev::keydown, move |event| {
+        let is_free = sandbox.popup.read_untracked().is_none()
+            && closest(&event, "input, textarea, dialog, [role=dialog]").is_none();
+        if event.key() == "Escape" && is_free && sandbox.isolated.read_untracked().is_some() {
+            go_back();
+        }
+    });
     let picture = move || match shown.get() {
         Some(focus) => view! { <Late class="live-close-up" part=move || live_close_up(sandbox, focus)/> }.into_any(),
         None => children(),
@@ -49,8 +64,22 @@ pub(super) fn Views(sandbox: Sandbox, children: ChildrenFn) -> impl IntoView {
         <Show when=move || !all.read().is_empty()>
             <div class="live-views" role="group" aria-label=words::LABEL>{buttons} {subjects}</div>
         </Show>
+        <Show when=move || sandbox.isolated.read().is_some() && shown.read().is_none()>
+            <button class="button live-back" type="button" aria-keyshortcuts="Escape" on:click=move |_| go_back()>
+                {words::WHOLE_CLUSTER}
+            </button>
+        </Show>
         {picture}
     }
+}
+
+pub(super) fn isolate_button(sandbox: Sandbox, partition: PartitionId) -> AnyView {
+    let open = move |_| {
+        sandbox.popup.set(None);
+        sandbox.close_up.set(None);
+        sandbox.isolated.set(Some(partition));
+    };
+    view! { <button class="button" type="button" on:click=open>{words::ISOLATE}</button> }.into_any()
 }
 
 fn subject_list(sandbox: Sandbox, all: Vec<Focus>, shown: Memo<Option<Focus>>) -> AnyView {
@@ -83,7 +112,8 @@ fn LiveCloseUp(sandbox: Sandbox, focus: Focus) -> impl IntoView {
     });
     let on_select = Callback::new(move |(target, anchor)| match target {
         Target::Entity(Entity::Partition(partition)) => sandbox.open_partition(partition, None, anchor),
-        Target::Segment { partition, broker, base } => {
+        Target::Segment { partition, base, .. } | Target::Record { partition, offset: base } => {
+            let broker = if let Target::Segment { broker, .. } = target { broker } else { None };
             let leader = sandbox
                 .session
                 .read_untracked()

@@ -11,6 +11,7 @@ use leptos::prelude::*;
 use super::graphs::peak;
 use super::state::Sandbox;
 use super::words::{self, details};
+use web_widgets::dropdown::mirror_open;
 
 /// A popup's title and body.
 pub(super) fn metric(sandbox: Sandbox, series: Series) -> (String, AnyView) {
@@ -94,5 +95,12 @@ pub(super) fn replicas(sandbox: Sandbox, world: &World, broker: BrokerId) -> Opt
         let open = move |_| sandbox.open_partition(id, Some((broker, None)), anchor);
         view! { <button class="button-plain" type="button" on:click=open>{id.to_string()}</button> }
     });
-    Some(view! { <details><summary>{details::PARTITIONS}</summary>{buttons.collect_view()}</details> }.into_any())
+    Some(
+        view! {
+            <details on:toggle=mirror_open>
+                <summary>{details::PARTITIONS}</summary>{buttons.collect_view()}
+            </details>
+        }
+        .into_any(),
+    )
 }

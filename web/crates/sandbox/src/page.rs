@@ -142,6 +142,7 @@ pub(super) fn Picture(sandbox: Sandbox) -> impl IntoView {
         }
         _ => {
             let mut frame = sandbox.session.read().frame();
+            sandbox.isolated.get().into_iter().for_each(|partition| frame.isolate(partition));
             if let Some(record) = sandbox.selected_record() {
                 frame.state.mark(record.partition, record.offset);
             }
@@ -227,6 +228,7 @@ fn terminal_host(sandbox: Sandbox) -> TerminalHost {
     let context =
         move |()| sandbox.session.with_untracked(|it| (it.live().scenario().clone(), it.live().world().clone()));
     TerminalHost {
+        cast: Signal::default(),
         context: Callback::new(context),
         perform: Callback::new(move |statements: Vec<Statement>| sandbox.act(&statements)),
         example: Signal::stored(words::EXAMPLE.to_owned()),

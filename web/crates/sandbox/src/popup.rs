@@ -6,6 +6,7 @@ use kafka_lab_view::actions::menu::{Item, Row, Target, words as menu_words};
 use kafka_lab_view::cluster::Series;
 use leptos::prelude::*;
 
+use super::close_ups::isolate_button;
 use super::counters::{Counter, explanation};
 use super::dialog::{popup_button, popup_dialog};
 use super::record::record_viewer;
@@ -15,6 +16,7 @@ use super::{RECORDING_VIEW, SCRIPT_VIEW, details, forms, words};
 use web_drawing::pictures::cluster::Entity;
 use web_platform::links::href;
 use web_platform::route::{Query, Route};
+use web_widgets::dropdown::mirror_open;
 use web_widgets::menu::menu_row;
 
 #[derive(Clone, Copy, Debug)]
@@ -69,7 +71,9 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
     let session = sandbox.session.read();
     let (mut menu, world, on_call) = (session.menu(target), session.live().world(), sandbox.on_call.get());
     let (mut above, below) = match target {
-        Target::Entity(Entity::Partition(id)) => (vec![record_viewer(sandbox), details::log(world, id)], None),
+        Target::Entity(Entity::Partition(id)) => {
+            (vec![record_viewer(sandbox), details::log(world, id)], Some(isolate_button(sandbox, id)))
+        }
         Target::Entity(Entity::Group(id)) => (vec![Some(details::offsets(world, id))], None),
         Target::Entity(Entity::Producer(id)) if on_call.is_none() => {
             (Vec::new(), forms::send_record(sandbox, world, id))
@@ -117,5 +121,12 @@ fn kafka_commands(world: &World, rows: &[Row]) -> Option<AnyView> {
         Some(view! { <dt>{label}</dt><dd><code translate="no">{command}</code></dd> })
     });
     let entries = Some(entries.collect::<Vec<_>>()).filter(|entries| !entries.is_empty())?;
-    Some(view! { <details><summary>{words::KAFKA_COMMANDS}</summary><dl>{entries}</dl></details> }.into_any())
+    Some(
+        view! {
+            <details on:toggle=mirror_open>
+                <summary>{words::KAFKA_COMMANDS}</summary><dl>{entries}</dl>
+            </details>
+        }
+        .into_any(),
+    )
 }

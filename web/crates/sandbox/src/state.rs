@@ -1,5 +1,6 @@
 //! The signals that the sandbox's components share, and the actions that change them.
 
+use kafka_lab_model::ids::PartitionId;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::seam::SharedRules;
 use kafka_lab_shell::player::Journal;
@@ -53,6 +54,8 @@ pub(super) struct Sandbox {
     pub record: RwSignal<Option<RecordLocation>>,
     /// Shown instead of the whole cluster, if the cluster has one of its kind.
     pub close_up: RwSignal<Option<Focus>>,
+    /// The only partition that the cluster's picture shows.
+    pub isolated: RwSignal<Option<PartitionId>>,
     pub has_graphs: RwSignal<bool>,
     /// Prepares the `excerpt` that the inspector shows.
     pub replay: RwSignal<Option<Replay>>,
@@ -80,6 +83,7 @@ impl Sandbox {
             popup: RwSignal::new(None),
             record: RwSignal::new(None),
             close_up: RwSignal::new(None),
+            isolated: RwSignal::new(None),
             has_graphs: RwSignal::new(IS_BROWSER && matches_media(ROOM_FOR_GRAPHS)),
             replay: RwSignal::new(None),
             excerpt: RwSignal::new(None),

@@ -36,7 +36,13 @@ pub fn Dropdown(class: &'static str, children: Children) -> impl IntoView {
     };
     use_window_event(leptos::ev::pointerdown, move |event| close_if_outside(event.target()));
     view! {
-        <details class=class node_ref=menu on:keydown=on_key on:click=on_click
+        <details class=class node_ref=menu on:keydown=on_key on:click=on_click on:toggle=mirror_open
             on:focusout=move |event: FocusEvent| close_if_outside(event.related_target())>{children()}</details>
     }
+}
+
+/// Gives an open `<details>` the class `is-open`. An attribute inside `:has()` slows down every picture that moves.
+pub fn mirror_open(event: web_sys::Event) {
+    let details = event_target::<web_sys::Element>(&event);
+    _ = details.class_list().toggle_with_force("is-open", details.has_attribute("open"));
 }

@@ -17,23 +17,23 @@ use web_platform::late::{chunk, prerendered};
 use web_playback::run::lab::Lab;
 
 /// The stage, or the close-up that the lesson asks for instead.
-pub fn stage_or_close_up(lab: Lab) -> AnyView {
+pub fn stage_or_close_up(lab: Lab, has_slots: bool) -> AnyView {
     let is_close_up = Memo::new(move |_| lab.playback.picture().is_some_and(|it| it.view.close_up().is_some()));
     let picture = move || match is_close_up.get() {
-        true => prerendered(move || lesson_close_up(lab)),
+        true => prerendered(move || lesson_close_up(lab, has_slots)),
         false => view! { <Stage playback=lab.playback/> }.into_any(),
     };
     picture.into_any()
 }
 
 chunk! { close_up:
-fn lesson_close_up(lab: Lab) -> AnyView {
-    view! { <LessonCloseUp lab/> }.into_any()
+fn lesson_close_up(lab: Lab, has_slots: bool) -> AnyView {
+    view! { <LessonCloseUp lab has_slots/> }.into_any()
 }
 }
 
 #[component]
-fn LessonCloseUp(lab: Lab) -> impl IntoView {
+fn LessonCloseUp(lab: Lab, has_slots: bool) -> impl IntoView {
     let playback = lab.playback;
     playback.in_sight.set(true);
     let now = playback.use_clock();
@@ -62,6 +62,9 @@ fn LessonCloseUp(lab: Lab) -> impl IntoView {
                 tape: broker.map_or(TapeId::Partition(partition), TapeId::Broker),
                 base: Offset(base),
             }),
+            Target::Record { partition, offset } => {
+                Some(Subject::Cell { tape: TapeId::Partition(partition), offset: Offset(offset) })
+            }
             _ => None,
         };
         let question = playback.question().get_untracked();
@@ -74,5 +77,5 @@ fn LessonCloseUp(lab: Lab) -> impl IntoView {
         }
     });
     let playing = Signal::derive(move || now.get().is_some());
-    view! { <CloseUpView frame playing selected on_select/> }
+    view! { <CloseUpView frame playing selected on_select slots_moved=has_slots.then_some(playback.painted)/> }
 }

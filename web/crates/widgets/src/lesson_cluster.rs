@@ -3,20 +3,22 @@
 use std::sync::Arc;
 
 use kafka_lab_content::picture::cluster_entities;
-use kafka_lab_model::ids::Tick;
-use kafka_lab_view::cluster::{ClusterFrame, Entity, Lesson};
+use kafka_lab_model::ids::{Offset, Tick};
+use kafka_lab_view::cast::Cast;
+use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, Lesson, Note};
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{TapeId, Terms};
 use leptos::prelude::*;
 
-use web_drawing::pictures::cluster::{ClusterView, Selection};
+use web_drawing::pictures::cluster::{ClusterView, Origins, Selection};
 use web_drawing::pictures::stage::Subject;
+use web_platform::content::PictureText;
 use web_platform::late::chunk;
 use web_playback::run::lab::Lab;
 
 chunk! { lesson_cluster:
-pub fn lesson_cluster(lab: Lab) -> AnyView {
-    view! { <LessonCluster lab/> }.into_any()
+pub fn lesson_cluster(lab: Lab, origins: Origins) -> AnyView {
+    view! { <LessonCluster lab origins/> }.into_any()
 }
 }
 
@@ -24,7 +26,7 @@ pub fn lesson_cluster(lab: Lab) -> AnyView {
 pub fn lesson_frame(
     folded: &mut FoldedRun,
     (moment, now): (usize, Option<Tick>),
-    subjects: &[String],
+    picture: &PictureText,
     terms: Terms,
 ) -> ClusterFrame {
     let has_traffic = folded.seek(moment, |_| None).producers.values().any(|producer| producer.traffic().is_some());
@@ -33,13 +35,31 @@ pub fn lesson_frame(
     if now.is_none() && !has_traffic {
         frame.transfers.clear();
     }
-    let subjects = subjects.iter().filter_map(|name| cluster_entities(name, folded.run().end())).flatten().collect();
+    let subjects =
+        picture.subjects.iter().filter_map(|name| cluster_entities(name, folded.run().end())).flatten().collect();
     frame.adapt_to(Lesson { terms, subjects });
+    label(&mut frame, &picture.cast.for_run(folded.run()));
     frame
 }
 
+fn label(frame: &mut ClusterFrame, cast: &Cast) {
+    let ClusterState { controllers, brokers, producers, groups, .. } = &mut frame.state;
+    let members =
+        groups.iter_mut().flat_map(|it| it.node.iter_mut().chain(it.members.iter_mut().map(|it| &mut it.node)));
+    let others = brokers.iter_mut().map(|it| &mut it.node).chain(producers.iter_mut().map(|it| &mut it.node));
+    for node in members.chain(others).chain(controllers) {
+        node.name = cast.name(&node.name);
+        for note in &mut node.notes {
+            if let Note::Unreachable(peers) = note {
+                peers.iter_mut().for_each(|peer| *peer = cast.name(peer));
+            }
+        }
+    }
+    frame.caption = cast.caption(&frame.caption);
+}
+
 #[component]
-fn LessonCluster(lab: Lab) -> impl IntoView {
+fn LessonCluster(lab: Lab, origins: Origins) -> impl IntoView {
     let playback = lab.playback;
     playback.in_sight.set(true);
     let now = playback.use_clock();
@@ -50,21 +70,30 @@ fn LessonCluster(lab: Lab) -> impl IntoView {
             *folded = FoldedRun::new(run);
         }
         let (picture, at) = (playback.picture().unwrap_or_default(), (playback.moment.get().0, now.get()));
-        let mut frame = lesson_frame(&mut folded, at, &picture.subjects, playback.terms.get());
+        let mut frame = lesson_frame(&mut folded, at, &picture, playback.terms.get());
         if let Some(caption) = playback.caption_override() {
             frame.caption = caption;
+        }
+        if let Some(Subject::Cell { tape: TapeId::Partition(id), offset }) = playback.selected.get() {
+            frame.state.mark(id, offset.0);
         }
         Arc::new(frame)
     });
     Effect::new(move |_| frame.with(|_| now.get().is_none().then(|| playback.painted.notify())));
     let clicked = RwSignal::new(None);
     let selected = Signal::derive(move || clicked.get().filter(|_| playback.selected.with(Option::is_some)));
-    let on_select = move |Selection { entity, .. }: Selection| {
+    let on_select = move |Selection { entity, replica, .. }: Selection| {
         clicked.set(Some(entity));
-        playback.selected.set(stage_subject(entity));
+        let exists = |id, offset| lab.world().leader_of(id).is_some_and(|(_, it)| offset < it.log.log_end().0);
+        playback.selected.set(match (entity, replica) {
+            (Entity::Partition(id), Some((_, Some(offset)))) if exists(id, offset) => {
+                Some(Subject::Cell { tape: TapeId::Partition(id), offset: Offset(offset) })
+            }
+            _ => stage_subject(entity),
+        });
     };
     view! {
-        <ClusterView frame selected on_select playing=playback.playing
+        <ClusterView frame selected on_select origins playing=playback.playing slots_moved=playback.painted
             on:scroll:capture=move |_| playback.painted.notify()/>
     }
 }

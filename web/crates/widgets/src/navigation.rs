@@ -13,10 +13,11 @@ fn links(pages: &'static [words::Page], here: Option<Signal<Route>>) -> AnyView 
     let items = pages.iter().map(|&[address, name, description]| {
         let to = Route::parse(address);
         let address = href(&to);
-        let current = move || here?.read().same_page(&to).then_some("page");
+        let current = Signal::derive(move || here?.read().same_page(&to).then_some("page"));
         view! {
             <li>
-                <a class="described-link" href=address aria-current=move || current()>
+                <a class="described-link" href=address aria-current=move || current.get()
+                    class:is-current=move || current.get().is_some()>
                     <b>{name}</b>" "<span>{description}</span>
                 </a>
             </li>

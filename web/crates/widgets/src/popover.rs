@@ -78,7 +78,7 @@ fn place_at(popover: &HtmlElement, anchor: &Element, kind: Kind) {
     let left_max = f64::from(root.client_width()) - own.width() - GAP_PX;
     let (to_left, mut below) = (at.left() - own.width() - 2.0 * GAP_PX, at.bottom() + GAP_PX);
     if kind == Kind::Beside {
-        let bodies = find_all(&root, ".stage :is(.machine-body, .cv-body)");
+        let bodies = find_all(&root, ".stage .machine-body");
         let bodies = bodies.iter().map(Element::get_bounding_client_rect);
         below = bodies.filter(|it| it.top() < at.bottom()).fold(below, |below, it| below.max(it.bottom() + GAP_PX));
     }

@@ -46,7 +46,7 @@ pub fn focus_beat() {
     let Some(heading) = find(OPEN_HEADING) else { return window().scroll_to_with_x_and_y(0.0, 0.0) };
     focus_without_scrolling(&heading);
     let (top, covered, height) = (heading.get_bounding_client_rect().top(), covered_px(), window_height());
-    let is_cut_off = bounds_of(".beat.open").is_some_and(|step| step.bottom() > height);
+    let is_cut_off = bounds_of(".beat.open").is_some_and(|step| step.bottom() > covered_from_px());
     if top < covered || top > height * MOST_OF_THE_WINDOW || is_cut_off {
         window().scroll_by_with_x_and_y(0.0, top - covered - HEADING_GAP_PX);
     }
@@ -68,11 +68,12 @@ pub fn covered_px() -> f64 {
     bounds.filter(|bounds| bounds.left() <= 1.0).map(|bounds| bounds.bottom()).fold(0.0, f64::max)
 }
 
-/// Where something lies over the page's lower end: on phones the transport.
+/// Where something lies over the page's lower end: the column's buttons, or on phones the transport.
 pub(crate) fn covered_from_px() -> f64 {
-    let (transport, height) = (bounds_of(".transport"), window_height());
+    let (bars, height) =
+        ([".transport", ".one-step .beat-controls"].into_iter().filter_map(bounds_of), window_height());
     let is_over = |bounds: &web_sys::DomRect| bounds.left() <= 1.0 && bounds.bottom() >= height - 1.0;
-    transport.filter(is_over).map_or(height, |bounds| bounds.top())
+    bars.filter(is_over).map(|bounds| bounds.top()).fold(height, f64::min)
 }
 
 /// Scrolls on to the end of the last of these as far as the first one stays in view, or back to the first. What has

@@ -28,7 +28,7 @@ pub(super) fn Gallery(board: Board) -> impl IntoView {
         Some(view! {
             <li>
                 <p class="canvas-weight">{level} <b>{move || solved()}</b></p>
-                <a href=address aria-current=current>{brief.title}</a>
+                <a href=address aria-current=current class:is-current=current.is_some()>{brief.title}</a>
                 <p class="note">{summary}</p>
             </li>
         })

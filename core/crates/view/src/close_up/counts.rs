@@ -19,7 +19,12 @@ const TOTALS_MAX: usize = 4;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counts {
     pub source: Option<Body>,
-    pub topic: String,
+    pub partition: PartitionId,
+    /// Where the counter would resume.
+    pub committed: Option<i64>,
+    /// Where closed windows' totals are sent, with those that have been.
+    pub results: Option<(PartitionId, Vec<Change>)>,
+    pub changelog_partition: Option<PartitionId>,
     pub inputs: Vec<CountInput>,
     /// `None` until a consumer counts this partition.
     pub counter: Option<Body>,
@@ -124,7 +129,13 @@ impl Scene<'_> {
             let (total, label) = (numbering.id(&key, timestamp), windows.map_or(key, |_| minutes(timestamp)));
             CountInput { offset: offset.0, label, total, timestamp, fate }
         }));
-        let changelog = found.map(|(_, it)| self.changelog(it, &mut numbering)).unwrap_or_default();
+        let mut totals_in = |id| found.map(|(_, it)| self.changes(id, it, &mut numbering)).unwrap_or_default();
+        let changelog_partition = found.map(|(_, it)| PartitionId { topic: it.changelog, ..partition });
+        let changelog = changelog_partition.map(&mut totals_in).unwrap_or_default();
+        let output = counter
+            .and_then(|it| it.handler()?.settings.output)
+            .filter(|_| windows.is_some_and(|it| it.emit == Emit::Final));
+        let results = output.map(|topic| PartitionId { topic, index: 0 }).map(|id| (id, totals_in(id)));
         let mut values = BTreeMap::new();
         for (key, entry) in store.into_iter().flat_map(|store| &store.entries) {
             *values.entry(numbering.id(&key.key, key.window.unwrap_or_default())).or_insert(0) += entry.total();
@@ -144,7 +155,10 @@ impl Scene<'_> {
         let totals = totals.collect();
         Counts {
             source: self.writer().map(|id| self.body(id)),
-            topic: partition.topic.to_string(),
+            partition,
+            results,
+            changelog_partition,
+            committed: counter.and_then(|it| self.view.state.committed.get(&it.group())).map(|it| it.0),
             counter: counter.map(|counter| self.counter_body(counter)),
             is_restored: counter.is_some_and(|counter| store.is_some() && self.was_restored_last(counter)),
             inputs,
@@ -164,8 +178,8 @@ impl Scene<'_> {
         }
     }
 
-    fn changelog(self, aggregate: Aggregate, numbering: &mut Numbering) -> Vec<Change> {
-        let records = self.newest(PartitionId { topic: aggregate.changelog, ..self.view.id });
+    fn changes(self, partition: PartitionId, aggregate: Aggregate, numbering: &mut Numbering) -> Vec<Change> {
+        let records = self.newest(partition);
         let change = |(index, (offset, key, value, _)): (usize, &(Offset, String, String, Tick))| {
             let stored = aggregate.store_key(key)?;
             let total = numbering.id(&stored.key, stored.window.unwrap_or_default());
@@ -298,10 +312,13 @@ impl Counts {
             format!("{} has {value}{}", it.label, state.map(|state| format!(" ({state})")).unwrap_or_default())
         };
         let clock = self.clock.and_then(|it| Some(format!("stream time {}, {}", minutes(it.stream_time?), it.grace())));
-        let changes = self.changelog.iter().map(|it| format!("{} {}", it.label, it.value));
-        let mut lines = vec![format!("Topic {}: {}.", self.topic, list(self.inputs.iter().map(input).collect()))];
+        let changes = |all: &[Change]| list(all.iter().map(|it| format!("{} {}", it.label, it.value)).collect());
+        let mut lines =
+            vec![format!("Topic {}: {}.", self.partition.topic, list(self.inputs.iter().map(input).collect()))];
         lines.extend(self.counter.as_ref().map(|it| it.describe(self.totals.iter().map(total).chain(clock))));
-        lines.push(format!("Changelog: {}.", list(changes.collect())));
+        lines.push(format!("Changelog: {}.", changes(&self.changelog)));
+        lines.extend(self.committed.map(|offset| format!("Committed offset: {offset}.")));
+        lines.extend(self.results.iter().map(|(id, all)| format!("Sent to {}: {}.", id.topic, changes(all))));
         lines
     }
 }

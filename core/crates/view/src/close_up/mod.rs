@@ -21,7 +21,10 @@ pub use crate::queries::{BatchSize, minutes};
 pub use batches::{Batches, Sender};
 pub use cache::{Cache, CacheReader, CacheState, Column};
 pub use counts::{Change, CountInput, Counts, Fate, StreamClock, Total};
-pub use fences::{Check, Entry, EntryState, Fence, Fences, Gate, Ledger, Program};
+pub use fences::{
+    Cargo, Check, Entry, EntryState, Fence, Fences, Gate, Ledger, PendingOffset, Program, Progress, Request,
+    Transaction, is_fence_event, with_receipts,
+};
 pub use queue::{Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
 pub use quorum::{Observer, Quorum, Voter};
 pub use rebalance::{GroupLane, GroupMember, READ_SLOTS, Rebalance};
@@ -31,6 +34,7 @@ pub use tiers::{Reader, Segment, Shelf, Tiers};
 pub use zones::{Flow, Resident, Tail, Zone, Zones};
 
 use crate::actions::menu::Target;
+use crate::cast::Cast;
 use crate::cluster::{Entity, Fold, Health, Note, ReplicaRole, Source, Tone, metadata};
 use crate::command::Link;
 use crate::event::Event;
@@ -95,6 +99,9 @@ pub struct CloseUp {
     pub now: Tick,
     pub content: Content,
     pub caption: String,
+    /// For a picture that has no producer of its own.
+    pub writer: Option<Body>,
+    pub cast: Cast,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -276,7 +283,8 @@ impl CloseUp {
             Content::Fences(fences) => fences.caption(),
             Content::Counts(counts) => counts.caption(),
         };
-        CloseUp { now, content, caption }
+        let writer = world.producers.keys().next().map(|id| scene.body(*id));
+        CloseUp { now, content, caption, writer, cast: Cast::default() }
     }
 
     /// The picture as text, with one line for each thing in it.
@@ -294,6 +302,6 @@ impl CloseUp {
             Content::Fences(fences) => fences.describe(),
             Content::Counts(counts) => counts.describe(),
         };
-        lines.join("\n")
+        self.cast.caption(lines.join("\n"))
     }
 }

@@ -8,7 +8,7 @@ use crate::command::{GroupProtocol, OffsetReset};
 use crate::event::EventKind;
 use crate::groups::GroupPhase;
 use crate::groups::member::Step;
-use crate::ids::{ConsumerIndex, GroupId, GroupIndex, PartitionId, Tick};
+use crate::ids::{ConsumerIndex, GroupId, GroupIndex, MessageKind, PartitionId, Tick};
 use crate::narration::count;
 use crate::world::{Consumer, Process, Turn};
 
@@ -55,6 +55,10 @@ pub struct GroupMember {
     /// The record that it got last.
     pub latest: Option<(PartitionId, i64)>,
     pub busy: Vec<Range<i64>>,
+    /// When the coordinator last got a heartbeat from it, in milliseconds.
+    pub heard_at: Option<i64>,
+    /// It isn't running, or can't reach the coordinator.
+    pub is_silent: bool,
 }
 
 impl Scene<'_> {
@@ -85,7 +89,7 @@ impl Scene<'_> {
             (at.0, self.world.names().resolve(format!("{id} {verb}")))
         });
         Rebalance {
-            producer: self.world.producers.keys().next().map(|id| self.body(*id).saying("producer", Tone::Quiet)),
+            producer: self.world.producers.keys().next().map(|id| self.body(*id)),
             state: format!("{} {generation}", if is_classic { "generation" } else { "group epoch" }),
             is_rebalancing: !matches!(phase, GroupPhase::Stable | GroupPhase::Empty),
             lanes: self
@@ -166,7 +170,17 @@ impl Scene<'_> {
             _ => (count(owned, "partition"), Tone::Quiet),
         };
         let body = self.body(id).saying(status, tone);
-        GroupMember { id, latest: latest.filter(|_| body.health == Health::Up), body, busy }
+        let heard_at = self.events.iter().rev().find_map(|event| match &event.kind {
+            EventKind::MessageDelivered { message }
+                if message.id.kind == MessageKind::GroupHeartbeat && message.id.from == id.into() =>
+            {
+                Some(event.tick.0)
+            }
+            _ => None,
+        });
+        let coordinator = consumer.settings.member.and_then(|it| self.world.coordinator_of(it.group));
+        let is_silent = body.health != Health::Up || coordinator.is_none_or(|it| self.is_cut(id.into(), it.into()));
+        GroupMember { id, latest: latest.filter(|_| body.health == Health::Up), body, busy, heard_at, is_silent }
     }
 }
 

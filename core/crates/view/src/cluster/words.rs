@@ -12,7 +12,6 @@ use kafka_lab_sim::application::DatabaseName;
 use std::fmt;
 
 pub const LABEL: &str = "The cluster";
-pub const CONTROLLERS: &str = "controllers";
 pub const TREND_LABEL: &str = "last 30 s";
 pub const REPLAY_NOTE: &str = "Moving records replay each delivery in slow motion.";
 
@@ -265,7 +264,7 @@ pub(super) fn partition_list(partitions: &[PartitionId]) -> String {
 
 pub(crate) fn full_name(entity: Entity, name: &str) -> String {
     match entity {
-        Entity::Controller(_) => format!("controller {name}"),
+        Entity::Controller(_) if !name.starts_with("controller ") => format!("controller {name}"),
         Entity::Producer(_) => format!("producer {name}"),
         Entity::Member(_) => format!("consumer {name}"),
         _ => name.to_owned(),

@@ -5,6 +5,7 @@
 use std::ops::Range;
 
 use super::{Cell, PendingRecord, Tape, TapeId};
+use crate::cast::Cast;
 use crate::command::Link;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, Offset, RecordId, Tick};
 use crate::queries::Health;
@@ -40,6 +41,9 @@ pub struct Picture {
     pub fits_records: bool,
     /// Each record is stamped with its leader epoch.
     pub has_epoch_stamps: bool,
+    /// The wire that a producer has picked. Its others are dimmed.
+    pub chosen_link: Option<Link>,
+    pub cast: Cast,
 }
 
 impl Picture {

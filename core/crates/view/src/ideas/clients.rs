@@ -62,18 +62,17 @@ pub(super) fn keep_writer(context: &Context<'_>, messages: Vec<FlyingMessage>, f
     frame.messages.extend(messages.into_iter().filter(|it| it.id.from == id && !it.records.is_empty()));
 }
 
-/// So does a lesson's only consumer, once it has read something.
-pub(super) fn keep_reader(world: &World, frame: &mut Frame) {
-    if let [consumer] = Vec::from_iter(world.consumers.values())[..]
-        && consumer.read > 0
-        && !frame.tapes.is_empty()
-        && !draw::is_drawn(frame, consumer.id)
-    {
-        add_dimmed(consumer.id.into(), frame);
+/// So does each consumer that has read something, unless it is one of a group.
+pub(super) fn keep_readers(world: &World, frame: &mut Frame) {
+    for consumer in world.consumers.values().filter(|it| it.read > 0 && it.membership.is_none()) {
+        if !frame.tapes.is_empty() && !draw::is_drawn(frame, consumer.id) {
+            add_dimmed(consumer.id.into(), frame);
+        }
     }
 }
 
 fn add_dimmed(id: Endpoint, frame: &mut Frame) {
-    frame.actors.push(Actor { id, lines: Vec::new(), pending: Vec::new(), table: None });
+    let index = frame.actors.iter().position(|actor| actor.id > id).unwrap_or(frame.actors.len());
+    frame.actors.insert(index, Actor { id, lines: Vec::new(), pending: Vec::new(), table: None });
     frame.picture.quiet.push(id);
 }

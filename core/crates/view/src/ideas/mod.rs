@@ -79,7 +79,7 @@ pub fn illustrate(context: &Context<'_>, subject: &str, ideas: &[String], frame:
     }
     clients::show_buffers(context, frame);
     clients::keep_writer(context, messages, frame);
-    clients::keep_reader(context.world, frame);
+    clients::keep_readers(context.world, frame);
     frame.picture.step = context.step_start;
     frame.caption = std::mem::take(&mut frame.caption).with_names(&frame.names);
 }

@@ -62,8 +62,7 @@ pub fn describe(frame: &Frame) -> String {
         let _ = writeln!(text, "{sentence}");
     }
     let _ = writeln!(text, "{}", frame.caption);
-    frame.names.resolve_in(&mut text);
-    text
+    frame.picture.cast.label(frame.names.resolve(text))
 }
 
 fn describe_metadata(view: &MetadataView, text: &mut String) {

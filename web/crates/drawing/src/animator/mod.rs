@@ -4,6 +4,7 @@
 //! Each shape has its own clock and starts from where it is, so a change can interrupt another. A moving frame only
 //! blends numbers.
 
+pub(crate) mod canvas;
 pub mod crowd;
 mod morph;
 pub mod motion;
@@ -24,6 +25,9 @@ use crate::paint::viewport::Viewport;
 
 /// How long a change takes at normal speed.
 pub const CHANGE_MS: f64 = 320.0;
+const FADE_MS: f64 = 120.0;
+/// A fade doesn't start from nothing, so that a picture that has shifted doesn't blink.
+const FADE_FROM: f64 = 0.4;
 const HOP_MAX: f64 = 52.0;
 
 #[derive(Default)]
@@ -142,6 +146,23 @@ impl Animator {
         self.advance(0.0);
     }
 
+    /// For reduced motion: everything is in its place at once, and what is new or has moved fades in there.
+    pub fn fade_to(&mut self, picture: &[Shape], viewport: Viewport) {
+        let old = index(self.shapes.iter().map(|it| &it.key));
+        let stays = |shape: &Shape| old.get(shape.key.as_str()).is_some_and(|place| self.shapes[*place].at == shape.at);
+        let arrivals = Vec::from_iter((0..picture.len()).filter(|place| !stays(&picture[*place])));
+        self.retarget(picture, viewport, 0.0);
+        for place in arrivals {
+            self.tracks[place].opacity = FADE_FROM;
+            self.tracks[place].aim(
+                &mut self.shapes[place],
+                &picture[place],
+                1.0,
+                Clock { duration_ms: FADE_MS, ..Clock::default() },
+            );
+        }
+    }
+
     /// Moves a shape's goal, for one that follows a clock of its own. What is left of its transition moves with it.
     pub fn steer(&mut self, key: &str, at: Point) {
         let Some(place) = self.shapes[..self.staying].iter().rposition(|shape| shape.key == key) else { return };
@@ -180,10 +201,14 @@ impl Animator {
         self.shapes.iter().zip(self.tracks.iter().map(|track| track.opacity))
     }
 
-    /// Whether the next paint will move a shape whose key starts like this.
+    /// Whether the next paint will move a shape whose key starts like this. One that is fading doesn't count.
     pub fn will_move(&self, prefix: &str) -> bool {
         self.viewport != self.painted_viewport
-            || self.shapes.iter().zip(&self.tracks).any(|(it, track)| !track.is_painted && it.key.starts_with(prefix))
+            || self
+                .shapes
+                .iter()
+                .zip(&self.tracks)
+                .any(|(it, track)| !track.is_painted && track.opacity >= 1.0 && it.key.starts_with(prefix))
     }
 
     /// Writes what has changed since the last call.

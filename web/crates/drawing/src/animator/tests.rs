@@ -70,3 +70,16 @@ fn a_steered_shape_ends_where_it_was_steered_to() {
     animator.advance(CHANGE_MS);
     assert_eq!(animator.shapes[0].at.x, 103.0);
 }
+
+#[test]
+fn with_reduced_motion_a_shape_fades_in_at_its_new_place() {
+    let picture = |x| [Shape::new("stays".into(), point(0.0, 0.0), ""), Shape::new("moves".into(), point(x, 0.0), "")];
+    let seen = |animator: &Animator| Vec::from_iter(animator.shapes().map(|(shape, opacity)| (shape.at.x, opacity)));
+    let mut animator = Animator::default();
+    animator.retarget(&picture(0.0), Viewport::default(), 0.0);
+    animator.fade_to(&picture(90.0), Viewport::default());
+    assert_eq!(seen(&animator), [(0.0, 1.0), (90.0, super::FADE_FROM)]);
+    animator.advance(super::FADE_MS);
+    assert_eq!(seen(&animator), [(0.0, 1.0), (90.0, 1.0)]);
+    assert!(!animator.is_moving());
+}

@@ -7,7 +7,9 @@ pub const SLOT_PREFIX: &str = "slot/";
 /// Enough for one verb.
 pub const WIDTH: f64 = 70.0;
 pub const HEIGHT: f64 = 26.0;
-const PADDING: f64 = 6.0;
+/// The height that a finger can press.
+pub const TOUCH_HEIGHT: f64 = 44.0;
+const PADDING: f64 = 4.0;
 
 /// The class of a slot in a body or on a wire, which its button fills.
 pub(crate) const PLAIN: &str = "is-plain";
@@ -24,6 +26,8 @@ pub fn fitted_label(label: &str, slot_width: f64) -> String {
     // "Let broker 2 fetch" is a fetch.
     let verb = match words.next() {
         Some("Let") => words.skip(1).find(|word| word.starts_with(char::is_alphabetic)),
+        // These say nothing without their object.
+        Some("Make" | "Give" | "Use") => None,
         first => first,
     };
     let mut verb = verb.unwrap_or_default().to_owned();

@@ -16,13 +16,14 @@ fn index_of_hash(KeyHash(mut hash): KeyHash) -> usize {
 }
 
 /// The classes that paint each part of a record in one key's colour.
-pub(crate) struct Hue {
+#[derive(Debug)]
+pub struct Hue {
     pub face: &'static str,
     pub edge: &'static str,
     pub stripes: &'static str,
     pub tombstone: &'static str,
     pub arrow: &'static str,
-    swatch: &'static str,
+    pub swatch: &'static str,
 }
 
 macro_rules! hue {
@@ -41,8 +42,15 @@ macro_rules! hue {
 static HUES: [Hue; 5] = [hue!("key-1"), hue!("key-2"), hue!("key-3"), hue!("key-4"), hue!("key-5")];
 
 /// A null key is grey.
-pub(crate) fn hue(key: Option<&str>) -> &'static Hue {
+#[must_use]
+pub fn hue(key: Option<&str>) -> &'static Hue {
     key.map_or(&hue!("key-none"), |key| &HUES[index(key)])
+}
+
+/// For keys that a picture has numbered, such as windows.
+#[must_use]
+pub fn hue_at(index: usize) -> &'static Hue {
+    &HUES[index % HUES.len()]
 }
 
 /// The classes of a cell's box.
@@ -64,8 +72,8 @@ pub fn swatch(key: Option<&str>) -> &'static str {
     hue(key).swatch
 }
 
-pub(crate) fn swatch_of_hash(key: Option<KeyHash>) -> &'static str {
-    key.map_or(swatch(None), |key| HUES[index_of_hash(key)].swatch)
+pub(crate) fn hue_of_hash(key: Option<KeyHash>) -> &'static Hue {
+    key.map_or(hue(None), |key| &HUES[index_of_hash(key)])
 }
 
 #[cfg(test)]

@@ -15,3 +15,8 @@ pub(crate) fn track(key: String, records: Bounds) -> Shape {
 pub(crate) fn offset(key: String, at: Point, text: String) -> Shape {
     Shape::new(key, at, "ruler").text(label(0.0, 0.0, text, "ruler-number").styled(TextStyle::Offset).centred())
 }
+
+/// Adds a track for small records.
+pub(crate) fn narrow_track(shape: Shape, records: Bounds) -> Shape {
+    shape.rect(grow(records, PADDING / 2.0), 5.0, "log-track")
+}

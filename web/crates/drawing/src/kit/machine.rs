@@ -1,12 +1,19 @@
 //! A machine: a band with its icon, name and state, and a body for what it holds.
 
+use kafka_lab_view::cluster::{Entity, Health, Tone};
+
 use crate::paint::element::path_data;
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
-pub(crate) const RADIUS: f64 = 11.0;
+pub const RADIUS: f64 = 11.0;
+/// Left and right of what a body holds.
+pub const PADDING: f64 = 10.0;
+/// Between two notes, and from one line of them to the next.
+pub const SPACE: f64 = 8.0;
+pub const LINE: f64 = 16.0;
 /// Where the name starts, after the icon.
-pub(crate) const NAME_X: f64 = 35.0;
+pub const NAME_X: f64 = 35.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Band {
@@ -17,7 +24,7 @@ pub enum Band {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Icon {
+pub enum Icon {
     Producer,
     Consumer,
     Broker,
@@ -25,9 +32,24 @@ pub(crate) enum Icon {
     Cleaner,
     Stopped,
     Frozen,
+    Group,
+    Transaction,
+    Store,
 }
 
 impl Icon {
+    pub(crate) fn of(entity: Entity, health: Health) -> Icon {
+        match (health, entity) {
+            (Health::Crashed | Health::Stopped, _) => Icon::Stopped,
+            (Health::Frozen, _) => Icon::Frozen,
+            (_, Entity::Producer(_)) => Icon::Producer,
+            (_, Entity::Member(_)) => Icon::Consumer,
+            (_, Entity::Controller(_)) => Icon::Controller,
+            (_, Entity::Group(_)) => Icon::Group,
+            _ => Icon::Broker,
+        }
+    }
+
     /// 18 px wide, from tools/icons.py.
     fn path(self) -> &'static str {
         match self {
@@ -37,13 +59,35 @@ impl Icon {
             Icon::Controller => include_str!("../../icons/network.path"),
             Icon::Cleaner => include_str!("../../icons/brush-cleaning.path"),
             Icon::Stopped => include_str!("../../icons/power-off.path"),
+            Icon::Group => include_str!("../../icons/users.path"),
+            Icon::Transaction => include_str!("../../icons/link.path"),
+            Icon::Store => include_str!("../../icons/database.path"),
             Icon::Frozen => include_str!("../../icons/snowflake.path"),
         }
     }
 }
 
+/// The class that colours a machine's band and wires.
+pub(crate) fn class(entity: Entity, health: Health) -> &'static str {
+    match (health, entity) {
+        (Health::Crashed, _) => "cv-crashed",
+        (Health::Stopped, _) => "cv-stopped",
+        (Health::Frozen, _) => "cv-frozen",
+        (_, Entity::Producer(_)) => "cv-producer",
+        (_, Entity::Member(_)) => "cv-consumer",
+        (_, Entity::Group(_)) => "cv-group",
+        _ => "cv-server",
+    }
+}
+
+/// The class of a note in a band.
+pub(crate) fn note_class(tone: Tone) -> &'static str {
+    if matches!(tone, Tone::Warning | Tone::Danger) { "on-band is-alert" } else { "on-band" }
+}
+
 /// The empty machine. Its class gives the band's colour.
-pub(crate) fn chassis(key: String, bounds: Bounds, band: Band, class: &'static str) -> Shape {
+#[must_use]
+pub fn chassis(key: String, bounds: Bounds, band: Band, class: &'static str) -> Shape {
     let area = rect(0.0, 0.0, bounds.width, bounds.height);
     let r = RADIUS;
     let band = match band {
@@ -79,14 +123,22 @@ pub(crate) fn short_name(name: &str) -> &str {
 }
 
 /// Adds the icon and as much of the name as fits to a band of this size, and returns where they end.
-pub(crate) fn nameplate(shape: Shape, icon: Icon, name: &str, (width, height): (f64, f64)) -> (Shape, f64) {
+#[must_use]
+pub fn nameplate(shape: Shape, icon: Icon, name: &str, (width, height): (f64, f64)) -> (Shape, f64) {
     let room = width - NAME_X;
     let short = short_name(name);
     let choices = [name, short].into_iter().flat_map(|name| [(name, TextStyle::Name), (name, TextStyle::Bold)]);
     let fitting = { choices }.find(|(name, style)| width_px(name, *style) <= room);
     let (name, style) = fitting.unwrap_or((short, TextStyle::Bold));
-    let name = elide(name, style, room);
+    let name = elide_name(name, style, room);
     let end = NAME_X + width_px(&name, style);
     let icon = path_data("M10 #", &[height / 2.0 - 9.0]) + icon.path().trim_end();
     (shape.path(icon, "machine-icon").text(label(NAME_X, height / 2.0 + 5.0, name, "on-band").styled(style)), end)
+}
+
+/// Keeps a number at the end, because that is where the names of a group's members differ.
+fn elide_name(name: &str, style: TextStyle, room: f64) -> String {
+    let (stem, number) = name.split_at(name.trim_end_matches(|it: char| it.is_ascii_digit()).len());
+    let rest = room - width_px(number, style);
+    if rest < 16.0 { elide(name, style, room) } else { elide(stem, style, rest) + number }
 }

@@ -3,7 +3,6 @@
 //! A part is given its place and returns shapes. It keeps its inks in the same order in every state, so that the
 //! animator can blend them. Colours are in `web/style/kit.css`.
 
-pub mod body;
 pub mod button;
 pub mod key_fill;
 pub mod log;

@@ -1,7 +1,9 @@
 //! A record, which looks the same in a producer, in flight, in a log and in a consumer.
 
+use kafka_lab_view::cluster::KeyHash;
 use kafka_lab_view::frame::picture::{Parcel, ParcelState, Tone};
 
+use super::key_fill::Hue;
 use crate::kit::key_fill;
 use crate::paint::element::path_data;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, rect};
@@ -26,18 +28,69 @@ pub(crate) fn tone_class(tone: Tone) -> &'static str {
 
 /// Adds a record's box, key and value. A striped one isn't committed, or isn't acknowledged.
 pub(crate) fn face(shape: Shape, area: Bounds, key: Option<&str>, value: Option<&str>, is_striped: bool) -> Shape {
-    let (hue, top) = (key_fill::hue(key), Bounds { height: area.height - EDGE, ..area });
-    let (top, fill, stripes, ink) = match is_striped {
-        true => (grow(area, -1.5), "cell-box is-striped", stripes(grow(area, -3.5)), ON_STRIPES),
-        false => (top, hue.face, String::new(), ON_KEY),
+    texts(blank(shape, area, key_fill::hue(key), is_striped), area, key, value, text_classes(is_striped))
+}
+
+/// Adds a record's box alone.
+#[must_use]
+pub fn blank(shape: Shape, area: Bounds, hue: &Hue, is_striped: bool) -> Shape {
+    let radius = RADIUS.min(area.width.min(area.height) / 4.0);
+    let (top, fill, stripes) = match is_striped {
+        true => (grow(area, -1.5), "cell-box is-striped", stripes(grow(area, -3.5))),
+        false => (Bounds { height: area.height - EDGE.min(area.height / 10.0), ..area }, hue.face, String::new()),
     };
-    let shape = shape.rect(area, RADIUS, hue.edge).rect(top, RADIUS - 1.0, fill).path(stripes, hue.stripes);
-    texts(shape, area, key, value, ink)
+    shape.rect(area, radius, hue.edge).rect(top, (radius - 1.0).max(0.0), fill).path(stripes, hue.stripes)
+}
+
+/// Adds a record that has room for its key's initial at most.
+pub(crate) fn small(shape: Shape, area: Bounds, key: Option<&str>, is_striped: bool) -> Shape {
+    // Generated keys, such as k7, all have the same initial.
+    let name = key.filter(|key| key.strip_prefix('k').is_none_or(|rest| rest.parse::<u64>().is_err()));
+    let initial: String = name.unwrap_or_default().chars().take(1).collect();
+    let fits = area.height >= 14.0 && width_px(&initial, TextStyle::Small) <= area.width;
+    let text = label(
+        area.center().x,
+        area.center().y + 3.5,
+        if fits { initial } else { String::new() },
+        text_classes(is_striped)[0],
+    );
+    blank(shape, area, key_fill::hue(key), is_striped).text(text.centred())
+}
+
+/// Adds a record of the metadata log: what it is about, and what it says. It has no key, and so no colour.
+pub(crate) fn metadata(shape: Shape, area: Bounds, [about, says]: [&str; 2], is_striped: bool) -> Shape {
+    let line = |above, text, style| {
+        label(area.center().x, area.bottom() - above, elide(text, style, area.width - 2.0), text_classes(is_striped)[0])
+            .styled(style)
+            .centred()
+    };
+    blank(shape, area, key_fill::hue(None), is_striped).text(line(21.0, about, TextStyle::Small)).text(line(
+        7.0,
+        says,
+        TextStyle::Bold,
+    ))
+}
+
+/// Adds a record as a single element, for a picture that has hundreds.
+pub(crate) fn chip(shape: Shape, area: Bounds, key: Option<KeyHash>, is_striped: bool) -> Shape {
+    let hue = key_fill::hue_of_hash(key);
+    if is_striped { blank(shape, area, hue, true) } else { shape.rect(area, RADIUS.min(area.width / 5.0), hue.swatch) }
+}
+
+/// Adds the marker that ends a transaction.
+pub(crate) fn marker(shape: Shape, area: Bounds, aborts: bool) -> Shape {
+    let (Point { x, y }, r) = (area.center(), area.width / 6.0);
+    let sign = match aborts {
+        true => path_data("M# #L# #M# #L# #", &[x - r, y - r, x + r, y + r, x + r, y - r, x - r, y + r]),
+        false => path_data("M# #L# #L# #", &[x - 1.2 * r, y, x - 0.3 * r, y + r, x + 1.3 * r, y - r]),
+    };
+    shape.rect(area, area.width / 2.0, "cv-marker").path(sign, "cv-marker-sign")
 }
 
 /// The classes of a key and a value.
-const ON_KEY: [&str; 2] = ["cell-key on-key", "cell-value on-key"];
-const ON_STRIPES: [&str; 2] = ["cell-key on-stripes", "cell-value on-stripes"];
+pub(crate) fn text_classes(is_striped: bool) -> [&'static str; 2] {
+    if is_striped { ["cell-key on-stripes", "cell-value on-stripes"] } else { ["cell-key on-key", "cell-value on-key"] }
+}
 
 fn stripes(area: Bounds) -> String {
     let Bounds { x, y, width, height } = area;
@@ -46,7 +99,13 @@ fn stripes(area: Bounds) -> String {
     diagonals.map(|at| path_data("M# #L# #", &line(at))).collect()
 }
 
-fn texts(shape: Shape, area: Bounds, key: Option<&str>, value: Option<&str>, classes: [&'static str; 2]) -> Shape {
+pub(crate) fn texts(
+    shape: Shape,
+    area: Bounds,
+    key: Option<&str>,
+    value: Option<&str>,
+    classes: [&'static str; 2],
+) -> Shape {
     let (Point { x, y }, room, value) = (area.center(), area.width - 4.0, value.unwrap_or("null"));
     let is_large = area.height >= 44.0 && width_px(value, TextStyle::Value) <= room;
     let style = if is_large { TextStyle::Value } else { TextStyle::SmallValue };

@@ -97,6 +97,45 @@ pub(crate) fn line(key: String, route: &Route, class: &'static str) -> Shape {
 
 /// They lie over the machines, while the line lies under them.
 pub(crate) fn ports(key: String, route: &Route, class: &'static str) -> Shape {
-    let port = |shape: Shape, at: Point| shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), 4.0), 4.0, "wire-port");
     route.ends().into_iter().fold(Shape::new(key, Point::default(), class).behind(), port)
+}
+
+pub(crate) fn port(shape: Shape, at: Point) -> Shape {
+    shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), 4.0), 4.0, "wire-port")
+}
+
+/// A cubic Bézier curve, for wires that fan out.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Curve(pub [Point; 4]);
+
+impl Curve {
+    /// It leaves and arrives vertically, and is pulled towards this height in between.
+    pub(crate) fn via(from: Point, y: f64, to: Point) -> Self {
+        Curve([from, point(from.x, y), point(to.x, y), to])
+    }
+
+    pub(crate) fn vertical(from: Point, to: Point) -> Self {
+        Curve::via(from, from.y.midpoint(to.y), to)
+    }
+
+    pub(crate) fn horizontal(from: Point, to: Point) -> Self {
+        let x = from.x.midpoint(to.x);
+        Curve([from, point(x, from.y), point(x, to.y), to])
+    }
+
+    pub(crate) fn at(self, t: f64) -> Point {
+        let [a, b, c] = [0, 1, 2].map(|index| self.0[index].lerp(self.0[index + 1], t));
+        a.lerp(b, t).lerp(b.lerp(c, t), t)
+    }
+
+    pub(crate) fn path(self) -> String {
+        path_data("M# #C# # # # # #", self.0.map(|at| [at.x, at.y]).as_flattened())
+    }
+
+    /// Its line and its ports.
+    pub(crate) fn wire(self, key: String, class: &'static str) -> Shape {
+        [self.0[0], self.0[3]]
+            .into_iter()
+            .fold(Shape::new(key, Point::default(), class).path(self.path(), "wire-line"), port)
+    }
 }

@@ -26,6 +26,7 @@ struct Node {
     opacity: f64,
     /// As its class says.
     is_selected: bool,
+    is_copy: bool,
 }
 
 /// The planes of a stage in the document.
@@ -168,7 +169,7 @@ impl Painter {
             }
             if node.shape.class != shape.class {
                 node.group.set_attribute("class", &format!("shape {}", shape.class))?;
-                node.is_selected = false;
+                (node.is_selected, node.is_copy) = (false, false);
             }
             if node.shape.target != shape.target || shape.target.is_some() && node.shape.texts().ne(shape.texts()) {
                 describe(&node.group, shape, self.stop.as_deref() == Some(&shape.key))?;
@@ -276,9 +277,19 @@ impl Painter {
     }
 
     fn mark_selected(&mut self) -> Written {
+        let is_chosen =
+            |shape: &Shape| shape.target.as_ref().is_some_and(|it| self.selected.as_ref() == Some(&it.subject));
+        // A record's copies light up with it.
+        let record = self
+            .selected
+            .as_ref()
+            .and_then(|_| Some(self.nodes.values().find(|it| is_chosen(&it.shape))?.shape.records.first()?.0));
         for node in self.nodes.values_mut() {
-            let Some(target) = &node.shape.target else { continue };
-            let is_selected = self.selected.as_ref() == Some(&target.subject);
+            let (is_selected, is_copy) =
+                (is_chosen(&node.shape), node.shape.records.iter().any(|it| Some(it.0) == record));
+            if mem::replace(&mut node.is_copy, is_copy) != is_copy {
+                node.group.class_list().toggle_with_force("is-copy", is_copy)?;
+            }
             if node.is_selected != is_selected {
                 node.group.class_list().toggle_with_force("is-selected", is_selected)?;
                 node.is_selected = is_selected;
@@ -327,7 +338,15 @@ fn make(document: &Document, plane: &SvgsvgElement, shape: &Shape, hatch_id: &st
     #[expect(clippy::cast_possible_truncation, reason = "SVG's numbers are single floats")]
     let (x, y) = (shape.at.x as f32, shape.at.y as f32);
     place.set_translate(x, y)?;
-    Ok(Node { group, place, at: Cell::new((x, y)), shape: shape.clone(), opacity: 1.0, is_selected: false })
+    Ok(Node {
+        group,
+        place,
+        at: Cell::new((x, y)),
+        shape: shape.clone(),
+        opacity: 1.0,
+        is_selected: false,
+        is_copy: false,
+    })
 }
 
 /// Writes what assistive technology is told. Tab reaches the shape if it `is_stop`.

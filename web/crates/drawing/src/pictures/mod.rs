@@ -2,5 +2,5 @@
 
 pub mod close_up;
 pub mod cluster;
-pub mod placement;
+pub mod integration;
 pub mod stage;

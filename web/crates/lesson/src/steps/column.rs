@@ -13,6 +13,8 @@ use crate::open_batch::open_batch;
 use crate::practice::practice;
 use crate::prose::{spans, still};
 use crate::question::{AnswerControls, VerdictView};
+use web_platform::build::IS_PRERENDER;
+use web_platform::events::use_window_event;
 use web_platform::focus::focus_soon;
 use web_platform::late::{Late, chunk, prerendered};
 use web_platform::links::{Frame, href};
@@ -73,6 +75,10 @@ fn StepItem(
     #[prop(into)] body: Callback<(), AnyView>,
 ) -> impl IntoView {
     let open = Memo::new(move |_| steps.opened.get() == step);
+    let is_on_paper = RwSignal::new(IS_PRERENDER);
+    for (event, is) in [("beforeprint", true), ("afterprint", false)] {
+        use_window_event(leptos::ev::Custom::<web_sys::Event>::new(event), move |_| is_on_paper.set(is));
+    }
     let is_done = move || match (step, steps.opened.get()) {
         (Step::Beat(index), Step::Beat(current)) => index < current,
         (Step::Beat(_), Step::Part(_)) => true,
@@ -86,8 +92,20 @@ fn StepItem(
                     aria-current=move || open.get().then_some("step")>{title}</a>
             </h2>
             {move || open.get().then(|| untrack(|| body.run(())))}
+            {move || (is_on_paper.get() && !open.get()).then(|| whole_text(steps, step))}
         </li>
     }
+}
+
+/// A closed step's text, for print and for a page without scripts.
+fn whole_text(steps: Steps, step: Step) -> Option<AnyView> {
+    let Step::Beat(index) = step else { return None };
+    steps.beat(index, |beat| {
+        let [before, after] =
+            [&beat.text, &beat.after].map(|pieces| pieces.iter().map(|it| still(&it.blocks)).collect_view());
+        let question = beat.ask.as_ref().map(|ask| view! { <p>{spans(&ask.question)}</p> });
+        view! { <div class="beat-text">{before} {question} {after}</div> }.into_any()
+    })
 }
 
 fn beat_item(steps: Steps, index: usize) -> AnyView {

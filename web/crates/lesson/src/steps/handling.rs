@@ -92,7 +92,8 @@ impl Steps {
             _ => return None,
         };
         let mut cue = Cue::between(&self.lab.lesson(), from.0..to.0)?;
-        cue.label = self.picture_in(beat).and_then(|picture| picture.button).unwrap_or(cue.label);
+        let picture = self.picture_in(beat).unwrap_or_default();
+        cue.label = picture.button.unwrap_or_else(|| picture.cast.label(&cue.label));
         Some(cue)
     }
 

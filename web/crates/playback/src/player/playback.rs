@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use kafka_lab_model::ids::{ConsumerIndex, Offset, PartitionId, Tick};
 use kafka_lab_sim::timeline::Side;
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::frame::{Frame, TapeId, Term, Terms};
 use kafka_lab_view::ideas::Illustrate;
 use kafka_lab_view::words::Sentence;
@@ -60,6 +61,8 @@ pub struct Playback {
     /// The picture that a lesson asks for, and the code that applies it.
     picture: RwSignal<Option<Arc<PictureText>>>,
     illustrate: RwSignal<Option<Illustrate>>,
+    /// The labels for frames that no picture directs, such as those of a comparison.
+    pub plain_cast: StoredValue<Cast>,
     /// The lesson's pictures, of which `picture` may be one.
     pub storyboard: StoredValue<Vec<Panel>>,
     /// Nothing plays past this moment; [`NOWHERE`] holds nothing.
@@ -97,6 +100,7 @@ impl Playback {
             terms: RwSignal::new(Terms::ALL),
             picture: RwSignal::new(None),
             illustrate: RwSignal::new(None),
+            plain_cast: StoredValue::default(),
             storyboard: StoredValue::default(),
             held_at: RwSignal::new(NOWHERE),
             held: RwSignal::new(0),
@@ -156,10 +160,20 @@ impl Playback {
         self.picture.get()
     }
 
+    /// The lesson's labels for this run. It isn't reactive.
+    #[must_use]
+    pub fn cast(self) -> Cast {
+        let source = self.reel.read_untracked().source.clone();
+        let directed = self.picture.get_untracked().zip(source);
+        directed.map_or_else(|| self.plain_cast.get_value(), |(picture, source)| picture.cast.for_run(&source.run))
+    }
+
     /// The current frame, including whatever the lesson's picture hides or redraws.
     pub fn plain_frame(self) -> Frame {
         let mut frame = self.reel.read().frame_at(self.moment.get(), self.unfolded.get());
         frame.keep_to(self.terms.get());
+        frame.picture.cast = self.plain_cast.get_value();
+        frame.caption = frame.picture.cast.sentence(frame.caption);
         frame
     }
 

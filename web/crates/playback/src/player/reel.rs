@@ -64,6 +64,8 @@ impl Source {
                 let context = Context { run: &self.run, moment, world, step_start, terms, asking };
                 illustrate(&context, picture.subjects.first().map_or("", String::as_str), &picture.ideas, &mut frame);
             }
+            frame.picture.cast = picture.cast.for_run(&self.run);
+            frame.caption = frame.picture.cast.sentence(frame.caption);
             frame
         })
     }

@@ -227,7 +227,9 @@ impl Lab {
     /// That sentence, without what the reader has not been told yet.
     #[must_use]
     pub fn story(self, event: &Event) -> Sentence {
-        words::story_in(&untrack(|| self.run()), event).keep_to(self.playback.terms.get())
+        self.playback
+            .cast()
+            .sentence(words::story_in(&untrack(|| self.run()), event).keep_to(self.playback.terms.get()))
     }
 
     /// Whether these commands can be carried out now. It isn't reactive.

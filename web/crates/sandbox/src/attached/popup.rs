@@ -12,6 +12,7 @@ use super::{remote, words};
 use crate::details::table;
 use crate::words::{counters, graphs};
 use web_drawing::paint::shape::Bounds;
+use web_widgets::dropdown::mirror_open;
 use web_widgets::menu::menu_row;
 
 #[derive(Clone)]
@@ -119,7 +120,11 @@ fn table_list(tables: Vec<Table>) -> Option<AnyView> {
 /// The first one starts open.
 fn list(all: &[Details]) -> AnyView {
     let entries = all.iter().cloned().enumerate().map(|(index, Details { title, text, tables, .. })| {
-        view! { <details open=index == 0><summary>{title}</summary><p>{text}</p>{table_list(tables)}</details> }
+        view! {
+            <details open=index == 0 on:toggle=mirror_open>
+                <summary>{title}</summary><p>{text}</p>{table_list(tables)}
+            </details>
+        }
     });
     entries.collect_view().into_any()
 }

@@ -5,7 +5,7 @@ use kafka_lab_view::words::sentence_case;
 use leptos::prelude::*;
 
 use super::{Handling, recorded};
-use crate::drawer::{cleanup_answer, first_reason, touched};
+use crate::drawer::{cleanup_answer, first_reason, stored_record, touched};
 use crate::inside::Inside;
 use crate::popover::{Anchor, Kind, close, popover};
 use web_drawing::pictures::stage::Subject;
@@ -83,13 +83,21 @@ fn Popover(lab: Lab, inside: Option<Inside>, handling: Option<Handling>, anchor:
         Some(Subject::Tape(_)) => Kind::Beside,
         _ => Kind::Dialog,
     };
+    let id = match &subject {
+        Some(Subject::Actor(node)) => Some(node.to_string()),
+        _ => None,
+    };
+    let id = id.filter(|id| lab.playback.cast().label_of(id).is_some());
+    let id = id.map(|id| view! { <p class="note">{words::ID} <code translate="no">{id}</code></p> });
+    let writer = untrack(|| Some(lab.run().end().names().resolve(stored_record(lab, subject.as_ref()?)?.producer)));
+    let writer = writer.map(|id| view! { <p class="note">{words::WRITER} {lab.playback.cast().name(&id)} "."</p> });
     let is_empty = actions.is_none() && last_change.is_none() && reason.is_none() && cleanup.is_none();
     let nothing = (is_empty && is_dialog).then(|| view! { <p class="note">{NOTHING}</p> });
     popover(
         anchor,
         kind,
         sentence_case(label),
-        view! { {actions} {last_change} {reason} {cleanup} {nothing} }.into_any(),
+        view! { {actions} {writer} {last_change} {reason} {cleanup} {nothing} {id} }.into_any(),
         why,
     )
 }
@@ -104,8 +112,9 @@ fn actions(handling: Handling, subject: Option<Subject>, anchor: Anchor) -> Opti
 }
 
 pub(super) fn action_buttons(handling: Handling, actions: Vec<Action>, anchor: Anchor) -> AnyView {
+    let cast = handling.lab.playback.cast();
     let buttons = actions.into_iter().map(|action| {
-        let (label, name) = (action.label.clone(), action.name());
+        let (label, name) = (cast.label(&action.label), cast.label(action.name()));
         let take = move |_| {
             close(anchor);
             handling.take(&action);

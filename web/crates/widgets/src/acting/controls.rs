@@ -40,7 +40,7 @@ fn Folded(lab: Lab) -> impl IntoView {
     let has_moves = move || lab.can_undo() && lab.experiment_caption().is_none();
     on_change(has_moves, move |has_moves| _ = has_moves.then(|| is_open.set(true)));
     view! {
-        <details class="acts" node_ref=details open=move || is_open.get()
+        <details class="acts" class:is-open=is_open node_ref=details open=move || is_open.get()
             on:toggle=move |_| is_open.set(details.get_untracked().is_some_and(|details| details.open()))>
             <summary>{words::LABEL}</summary>
             <div class="acts-list">
@@ -88,7 +88,7 @@ fn General(lab: Lab) -> impl IntoView {
             if action.name() == action.label { action.name() } else { format!("{}: {}", action.owner, action.label) };
         view! {
             <button class="button" type="button"
-                on:click=move |_| handling.take(&action)>{sentence_case(label)}</button>
+                on:click=move |_| handling.take(&action)>{sentence_case(lab.playback.cast().label(label))}</button>
         }
     };
     let open = move |event: web_sys::MouseEvent| {
@@ -115,7 +115,7 @@ fn everything(handling: Handling, anchor: Anchor) -> AnyView {
             let thing = |target| {
                 let actions = offer.on(target);
                 let card = ViewFn::from(move || action_buttons(handling, actions.clone(), anchor));
-                (offer.world.names().resolve(target.name(offer.frame)), card)
+                (handling.lab.playback.cast().label(offer.world.names().resolve(target.name(offer.frame))), card)
             };
             offer.all_targets().into_iter().map(thing).collect()
         });

@@ -41,7 +41,8 @@ pub(super) fn Forked(lab: Lab, back_label: &'static str) -> impl IntoView {
             let times = format!("{} {}, {} {}.", words::YOURS_AT, seconds(*is), words::BEFORE_AT, seconds(*was));
             return Some(view! { {words::DIFFERS} {yours.to_string()} " " {times} }.into_any());
         }
-        let said = match (left.map(|(story, _)| sentence(story)), right.map(|(story, _)| sentence(story))) {
+        let told = |(story, _)| sentence(lab.playback.cast().sentence(story));
+        let said = match (left.map(told), right.map(told)) {
             (None, Some(yours)) => view! { {words::DIFFERS} {yours} " " {words::NOT_BEFORE} }.into_any(),
             (Some(before), None) => view! { {words::NOT_YOURS} {before} }.into_any(),
             (before, yours) => view! { {words::DIFFERS} {yours} " " {words::BEFORE} {before} }.into_any(),

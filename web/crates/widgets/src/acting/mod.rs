@@ -93,21 +93,26 @@ impl Handling {
     }
 
     fn handle_list(self) -> Vec<Handle> {
+        let cast = self.lab.playback.cast();
         let offered = self.offer(|offer| {
             let extra = self.lab.playback.picture().map(|it| it.view.own_targets(offer.world)).unwrap_or_default();
-            let targets = offer.targets().into_iter().chain(extra).map(Some);
+            let targets = offer.targets().into_iter().chain(extra);
             let handle = |target| {
-                let action = offer.primary(target?)?;
-                Some(Handle { target, name: action.name(), label: action.label, is_cue: false })
+                let action = offer.primary(target)?;
+                Some(Handle { target, name: cast.label(action.name()), label: cast.label(action.label), is_cue: false })
             };
             Vec::from_iter(targets.filter_map(handle))
         });
-        let mut handles = offered.unwrap_or_default();
-        if let Some(Cue { target, label, .. }) = self.cue() {
+        offered.unwrap_or_default()
+    }
+
+    /// The story's action takes the place of its target's usual one.
+    fn with_cue(self, mut handles: Vec<Handle>) -> Vec<Handle> {
+        if let Some(Cue { target: Some(target), label, .. }) = self.cue() {
             let cue = Handle { target, name: label.clone(), label, is_cue: true };
             // A member that has yet to join has no box, so the group's button starts it.
-            let is_new = handles.iter().any(|it| it.target == Some(Target::Group) && it.label == cue.label);
-            match handles.iter_mut().find(|other| other.target == if is_new { Some(Target::Group) } else { target }) {
+            let is_new = handles.iter().any(|it| it.target == Target::Group && it.label == cue.label);
+            match handles.iter_mut().find(|other| other.target == if is_new { Target::Group } else { target }) {
                 Some(other) => *other = Handle { target: other.target, ..cue },
                 None => handles.push(cue),
             }
@@ -139,17 +144,26 @@ fn PictureHandles(handling: Handling) -> impl IntoView {
     let is_busy = Memo::new(move |_| playback.playing.get() && !handling.lab.is_showing_act());
     // Offers are tried on a copy of the world, which is too slow for every event. They only follow faults and repairs.
     let faults = Memo::new(move |_| playback.frame.with(|it| (it.picture.unhealthy.clone(), it.wires.clone())));
-    let handles = Memo::new(move |_| match is_busy.get() {
-        true => {
-            let _ = faults.get();
-            untrack(|| handling.handle_list())
-        }
-        false => handling.handle_list(),
+    // A stop is painted first, and gets its offers in the next frame.
+    let is_painted = RwSignal::new(true);
+    Effect::new(move |_| match is_busy.get() {
+        true => is_painted.set(false),
+        false => request_animation_frame(move || _ = is_painted.try_update(|is| *is = !is_busy.get_untracked())),
     });
+    let is_settled = Memo::new(move |_| is_painted.get() && !is_busy.get());
+    let offered = Memo::new(move |earlier: Option<&(_, Vec<Handle>)>| {
+        let state = (faults.get(), handling.mode.get());
+        match earlier {
+            _ if is_settled.get() => (state, handling.handle_list()),
+            Some(same) if same.0 == state => same.clone(),
+            _ => (state, untrack(|| handling.handle_list())),
+        }
+    });
+    let handles = Memo::new(move |_| handling.with_cue(offered.get().1));
     let take = move |action: Option<Option<Action>>| action.flatten().iter().for_each(|action| handling.take(action));
     let on_press = Callback::new(move |Handle { target, is_cue, .. }| match handling.story.filter(|_| is_cue) {
         Some((_, follow)) => follow.run(()),
-        None => take(handling.offer(|offer| offer.primary(target?))),
+        None => take(handling.offer(|offer| offer.primary(target))),
     });
     let seek =
         Callback::new(move |(consumer, tape, offset)| take(handling.offer(|it| it.seek(consumer, &tape, offset))));

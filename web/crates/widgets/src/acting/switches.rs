@@ -7,6 +7,8 @@ use leptos::prelude::*;
 use super::Handling;
 use web_platform::late::{Late, chunk};
 
+const GRACE_S_MAX: u32 = 120;
+
 impl Handling {
     pub fn switches(self) -> ViewFn {
         let picture = move || self.lab.playback.picture().filter(|picture| picture.has_switches);
@@ -42,5 +44,22 @@ fn Switches(handling: Handling, label: &'static str, all: [Switch; 3]) -> impl I
             </button>
         }
     });
-    view! { <div class="switches" role="group" aria-label=label><span>{label}</span>{buttons.collect_view()}</div> }
+    let slider = matches!(all[0], Switch::Grace { .. }).then(|| grace_slider(handling, label, is_ready));
+    view! {
+        <div class="switches" role="group" aria-label=label><span>{label}</span>{buttons.collect_view()}{slider}</div>
+    }
+}
+
+/// Letting go of it replays the step.
+fn grace_slider(Handling { lab, .. }: Handling, label: &'static str, is_ready: Memo<bool>) -> AnyView {
+    let (seconds, grace) = (RwSignal::new(0), |seconds: u32| Switch::Grace { ms: seconds * 1_000 });
+    Effect::new(move |_| seconds.set((0..=GRACE_S_MAX).find(|it| grace(*it).is_on(lab.run().end())).unwrap_or(0)));
+    view! {
+        <input type="range" max=GRACE_S_MAX step="5" aria-label=label prop:value=move || seconds.get()
+            aria-valuetext=move || grace(seconds.get()).label() disabled=move || !is_ready.get()
+            on:input=move |event| seconds.set(event_target_value(&event).parse().unwrap_or(0))
+            on:change=move |_| lab.replay(grace(seconds.get_untracked()))/>
+        <span class="switch-value" aria-hidden="true">{move || grace(seconds.get()).label()}</span>
+    }
+    .into_any()
 }

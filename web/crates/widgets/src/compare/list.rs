@@ -6,6 +6,7 @@ use kafka_lab_model::ids::{EventId, Names, Tick};
 use kafka_lab_sim::event::{Event, EventKind};
 use kafka_lab_sim::timeline::{Difference, Pair, Side};
 use kafka_lab_view::actions::can_tell;
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::frame::{FrameDifference, Terms, shows_groups};
 use kafka_lab_view::words::{self as core_words, Sentence};
 use leptos::prelude::*;
@@ -39,17 +40,23 @@ pub(crate) fn Differences(lab: Lab) -> impl IntoView {
             lab.compare(true);
         });
         let (names, terms) = (words::LETTERS.map(str::to_owned), lab.playback.terms.get());
-        view! { <div class="compare-list"><List pair names terms go/></div> }.into_any()
+        view! { <div class="compare-list"><List pair names terms cast=lab.playback.cast() go/></div> }.into_any()
     };
     view! { {move || differences()} }
 }
 
 /// Each subject's first difference, as a button that goes there.
 #[component]
-pub(super) fn List(pair: Arc<Pair>, names: [String; 2], terms: Terms, go: Callback<usize>) -> impl IntoView {
+pub(super) fn List(
+    pair: Arc<Pair>,
+    names: [String; 2],
+    terms: Terms,
+    cast: Cast,
+    go: Callback<usize>,
+) -> impl IntoView {
     let worth = pair.differences().iter().filter(|found| is_worth_a_line(&pair, found, terms));
     let all = worth.clone().count();
-    let items = worth.take(LISTED_MOST).map(|found| item(&pair, found, terms, go)).collect_view();
+    let items = worth.take(LISTED_MOST).map(|found| item(&pair, found, terms, &cast, go)).collect_view();
     let more = all.saturating_sub(LISTED_MOST);
     let heads = words::LETTERS.iter().zip(&names).filter(|(letter, name)| **letter != name.as_str());
     let legend = heads.map(|(letter, name)| format!("{letter}: {}. ", name.trim_end_matches('.'))).collect::<String>();
@@ -95,20 +102,21 @@ fn event_of(pair: &Pair, side: Side, id: Option<EventId>) -> Option<&Event> {
 }
 
 /// What happens in each of the two runs, or in the only one where it does. In one of them it may happen later.
-pub(super) fn in_words(pair: &Pair, found: &Difference, terms: Terms) -> impl Iterator<Item = AnyView> {
+pub(super) fn in_words(pair: &Pair, found: &Difference, terms: Terms, cast: &Cast) -> impl Iterator<Item = AnyView> {
     let shows = pair.tick(pair.steps_to_difference(found));
     let only = (found.left.is_none() || found.right.is_none()).then_some(words::ONLY);
     let sides = [(Side::Left, found.left), (Side::Right, found.right)].into_iter().zip(words::LETTERS);
     sides.filter_map(move |((side, id), letter)| {
         let event = event_of(pair, side, id)?;
         let later = (event.tick > shows).then(|| format!(", at {}", seconds(event.tick)));
-        Some(view! { " " {only} <strong>{letter}</strong> {later} ": " {sentence(told(event, terms))} }.into_any())
+        let story = sentence(cast.sentence(told(event, terms)));
+        Some(view! { " " {only} <strong>{letter}</strong> {later} ": " {story} }.into_any())
     })
 }
 
-fn item(pair: &Pair, found: &Difference, terms: Terms, go: Callback<usize>) -> impl IntoView + use<> {
+fn item(pair: &Pair, found: &Difference, terms: Terms, cast: &Cast, go: Callback<usize>) -> impl IntoView + use<> {
     let steps = pair.steps_to_difference(found);
-    let said = in_words(pair, found, terms).map(|said| view! { <span class="compare-of">{said}</span> });
+    let said = in_words(pair, found, terms, cast).map(|said| view! { <span class="compare-of">{said}</span> });
     view! {
         <li>
             <button class="compare-difference" type="button" on:click=move |_| go.run(steps)>
@@ -122,12 +130,13 @@ fn item(pair: &Pair, found: &Difference, terms: Terms, go: Callback<usize>) -> i
 /// What both frames show otherwise at this moment, a row a thing; said when the run stands still.
 #[component]
 pub(super) fn Now(
+    cast: Cast,
     differences: Memo<Arc<[FrameDifference]>>,
     names: [String; 2],
     client_names: [Names; 2],
 ) -> impl IntoView {
     let table = move || {
-        let rows: Vec<_> = differences.get().iter().map(|difference| row(difference, &client_names)).collect();
+        let rows: Vec<_> = differences.get().iter().map(|difference| row(difference, &client_names, &cast)).collect();
         if rows.is_empty() {
             return view! { <p class="note">{words::NOW_SAME}</p> }.into_any();
         }
@@ -145,9 +154,10 @@ pub(super) fn Now(
     view! { {move || table()} }
 }
 
-fn row(difference: &FrameDifference, [left_names, right_names]: &[Names; 2]) -> impl IntoView + use<> {
+fn row(difference: &FrameDifference, [left_names, right_names]: &[Names; 2], cast: &Cast) -> impl IntoView + use<> {
     let core_words::DifferenceRow { about, left, right } = core_words::frame_difference(difference);
     let about = about.with_names(right_names).with_names(left_names);
     let (left, right) = (left.with_names(left_names), right.with_names(right_names));
+    let [about, left, right] = [about, left, right].map(|it| cast.sentence(it));
     view! { <tr><th scope="row">{sentence(about)}</th><td>{sentence(left)}</td><td>{sentence(right)}</td></tr> }
 }

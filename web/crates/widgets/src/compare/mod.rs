@@ -16,6 +16,8 @@ use crate::compare::outcome::OutcomeView;
 use crate::lesson_close_up::stage_or_close_up;
 use crate::lesson_cluster::lesson_cluster;
 use crate::transport::{Forking, Transport, asked_by};
+use web_drawing::pictures::cluster::Origins;
+use web_platform::build::IS_BROWSER;
 use web_platform::events::use_window_event;
 use web_platform::late::{Late, chunk};
 use web_playback::player::KeyAction;
@@ -39,8 +41,11 @@ pub fn Picture(
 ) -> impl IntoView {
     let shows_cluster = Memo::new(move |_| lab.playback.shows_cluster());
     let stage = move || match shows_cluster.get() {
-        true => view! { <Late class="cluster-late" part=move || lesson_cluster(lab)/> }.into_any(),
-        false => stage_or_close_up(lab),
+        true => {
+            let origins = if IS_BROWSER { Origins::of_stage() } else { Origins::default() };
+            view! { <Late class="cluster-late" part=move || lesson_cluster(lab, origins.clone())/> }.into_any()
+        }
+        false => stage_or_close_up(lab, true),
     };
     let comparing = Memo::new(move |_| lab.is_comparing());
     let picture = move || {

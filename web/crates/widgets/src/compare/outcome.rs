@@ -32,7 +32,7 @@ pub(crate) fn OutcomeView(lab: Lab) -> impl IntoView {
     let shown = move || {
         drawn.notify();
         let said = lab.outcome()?;
-        Some(view! { <div class="stage-outcome" node_ref=place>{said}</div> }.into_any())
+        Some(view! { <div class="stage-outcome" tabindex="0" node_ref=place>{said}</div> }.into_any())
     };
     view! { {move || shown()} <p class="unseen outcome-announced" role="status">{move || announced.get()}</p> }
 }

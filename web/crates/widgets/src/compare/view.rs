@@ -88,7 +88,9 @@ pub(super) fn OfLabs(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> imp
     view! {
         <Both pair=Arc::clone(&pair) both names=names.clone() leave>
             <Transport playback=both forking=None/>
-            <div class="compare-list"><List pair names terms=left.playback.terms.get_untracked() go/></div>
+            <div class="compare-list">
+                <List cast=both.cast() pair names terms=left.playback.terms.get_untracked() go/>
+            </div>
         </Both>
     }
 }
@@ -107,6 +109,7 @@ fn come_into_view(both: HtmlDivElement) {
 fn play(pair: &Arc<Pair>, at: Moment, one: Playback) -> Playback {
     let both = Playback::new(Frames::new(pair).reel(Side::Right));
     both.keep_to(one.terms.get_untracked());
+    both.plain_cast.set_value(one.cast());
     both.seek(at);
     both
 }
@@ -186,7 +189,7 @@ fn Both(pair: Arc<Pair>, both: Playback, names: [String; 2], leave: Callback<()>
                 {stages.collect_view()}
                 <section class="compare-now" class:shown=move || shown.get() == Shown::Difference
                     aria-label=words::NOW>
-                    <Now differences names client_names/>
+                    <Now cast=both.cast() differences names client_names/>
                 </section>
             </div>
             {children()}
@@ -219,7 +222,7 @@ fn Head(pair: Arc<Pair>, both: Playback, leave: Callback<()>) -> impl IntoView {
             let when = if first == Some(place) { words::FIRST } else { words::LATER };
             let over = if is_over.get() && place < end { words::OVER } else { "" };
             let when = format!("{over}{when}{}.", seconds(pair.tick(place)));
-            view! { {when} {found.map(|found| in_words(&pair, found, terms).collect_view())} }.into_any()
+            view! { {when} {found.map(|found| in_words(&pair, found, terms, &both.cast()).collect_view())} }.into_any()
         }
     };
     let after = places.clone();

@@ -171,7 +171,11 @@ fn Table(panel: Panel) -> impl IntoView {
         let rate = rates.tenths(&known, &readings).map(|tenths| format!("{}.{}/s", tenths / 10, tenths % 10));
         let total = known.metric.total(&readings).to_string();
         let each = readings.iter().map(|reading| {
-            let of = panel.lab.run().end().names().resolve(words::endpoint_name(reading.of));
+            let of = panel
+                .lab
+                .playback
+                .cast()
+                .label(panel.lab.run().end().names().resolve(words::endpoint_name(reading.of)));
             view! { <span class="metric-of">{format!("{of}: {}", reading.value)}</span> }
         });
         view! {

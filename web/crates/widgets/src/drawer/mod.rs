@@ -14,4 +14,5 @@ mod why;
 
 pub use bytes::Inspector;
 pub use tabs::Drawer;
+pub(crate) use why::stored_record;
 pub use why::{cleanup_answer, first_reason, touched};

@@ -87,5 +87,6 @@ fn item(lab: Lab, run: &Run, finding: &Finding, remedies: AnyView) -> AnyView {
             </button>
         }
     });
+    let text = lab.playback.cast().label(text);
     view! { <li><strong>{label}": "</strong>{with_identifiers(&text)}" "{settings}{button}{remedies}</li> }.into_any()
 }

@@ -1,6 +1,6 @@
 //! Why: the chain of causes of an event, and the reason for what has not happened.
 
-use kafka_lab_model::ids::{BrokerId, Endpoint, PartitionId};
+use kafka_lab_model::ids::{BrokerId, Endpoint, PartitionId, RecordId};
 use kafka_lab_sim::event::{Event, EventKind};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{PartitionView, World};
@@ -69,7 +69,7 @@ pub fn first_reason(lab: Lab, thing: &Subject) -> Option<AnyView> {
     let question = *questions.first().filter(|_| world.rules().is_none())?;
     let [question, answer] =
         [words::question(question), words::why_not(question, &explain_in(world.partition(partition), question))]
-            .map(|text| sentence(text.with_names(world.names()).keep_to(lab.playback.terms.get_untracked())));
+            .map(|text| named(lab, text.keep_to(lab.playback.terms.get_untracked())));
     Some(view! { <p><em>{question}</em> " " {answer}</p> }.into_any())
 }
 
@@ -99,10 +99,10 @@ pub fn cleanup_answer(lab: Lab, thing: &Subject) -> Option<AnyView> {
 fn reason(lab: Lab, view: PartitionView<'_>, question: Question) -> AnyView {
     let (world, explained) = (view.world, explain_in(view, question));
     let touched = explained.last_touch.and_then(|id| event_at(&lab.run(), id).cloned());
-    let because = sentence(words::why_not(question, &explained).with_names(world.names()));
+    let because = named(lab, words::why_not(question, &explained));
     let helping: Vec<AnyView> = explained.remedies.into_iter().map(|remedy| helps(lab, world, remedy)).collect();
     view! {
-        <dt>{sentence(words::question(question).with_names(world.names()))}</dt>
+        <dt>{named(lab, words::question(question))}</dt>
         <dd>{because} {touched.map(|event| view! { " " <EventLink lab event/> })}</dd>
         {(!helping.is_empty()).then(|| view! { <dd class="helps">{say::HELPS} {helping}</dd> })}
     }
@@ -186,8 +186,9 @@ pub fn touched(lab: Lab, thing: &Subject) -> Option<Arc<Event>> {
             MarkName::Committed(consumer) => Of::CommittedOffset(*consumer),
         }),
         Subject::Cell { tape, offset } => {
-            let tape = frame.tapes.iter().find(|other| other.id == *tape)?;
-            let record = tape.cells.iter().find(|cell| cell.offset == *offset)?.record?;
+            let mut cells = frame.tapes.iter().filter(|other| other.id == *tape).flat_map(|it| &it.cells);
+            let record =
+                cells.find(|cell| cell.offset == *offset).map_or_else(|| stored_record(lab, thing), |it| it.record)?;
             world.last_touch_anywhere(Of::Record(record))
         }
         Subject::Actor(Endpoint::Producer(id)) => world.last_touch_anywhere(Of::Producer(*id)),
@@ -201,6 +202,16 @@ pub fn touched(lab: Lab, thing: &Subject) -> Option<Arc<Event>> {
         Subject::Knob(_) => None,
     };
     touch.and_then(|id| event_at(&lab.run(), id).cloned())
+}
+
+/// The record in a log's cell. A marker is none.
+pub(crate) fn stored_record(lab: Lab, thing: &Subject) -> Option<RecordId> {
+    let (Subject::Cell { tape, offset }, world) = (thing, lab.world()) else { return None };
+    let partition = lab.playback.unfolded.get().or_else(|| world.partitions_of_users().first().copied())?;
+    let (view, broker) = tape.locate(world.partition(partition)).filter(|(view, _)| !view.id.topic.is_internal())?;
+    let stored =
+        view.broker(broker)?.replica.log.batches_from(*offset).next().filter(|it| !it.batch.attributes.is_control())?;
+    stored.batch.records.iter().zip(&stored.names).find(|(record, _)| record.offset == *offset).map(|(_, id)| *id)
 }
 
 /// What could be asked about a thing; of nothing in particular, about the cluster. And the partition that is meant:
@@ -251,4 +262,8 @@ fn about_log<'a>(frame: &Frame, broker: BrokerId, thing: Option<&Subject>) -> Ab
         Some(Subject::Tape(_)) => About::Broker(broker),
         _ => About::Cluster,
     }
+}
+
+fn named(lab: Lab, text: words::Sentence) -> AnyView {
+    sentence(lab.playback.cast().sentence(text.with_names(untrack(|| lab.run()).end().names())))
 }

@@ -22,7 +22,8 @@ const GEOMETRY: &str = "id x y dx dy x1 y1 x2 y2 cx cy r rx ry width height d po
     patternTransform textLength lengthAdjust";
 /// Inherited properties, which are only written where they differ from the parent's.
 const INHERITED: &str = "fill fill-opacity stroke stroke-width stroke-opacity stroke-dasharray stroke-linecap \
-    stroke-linejoin paint-order font-family font-size font-style font-weight text-anchor dominant-baseline visibility";
+    stroke-linejoin paint-order font-family font-size font-style font-weight text-anchor dominant-baseline visibility \
+    text-rendering";
 
 const MARGIN_PX: f64 = 16.0;
 const TEXT_PX: f64 = 18.0;

@@ -18,10 +18,10 @@ use web_drawing::paint::shape::Shape;
 use web_drawing::paint::subject::Subject;
 use web_drawing::pictures::stage::focus;
 use web_drawing::pictures::stage::layers::{self, More, answer, messages};
-use web_drawing::pictures::stage::layout::{Answer, Body, Layout, View};
+use web_drawing::pictures::stage::layout::{Answer, Layout, View};
 use web_drawing::pictures::stage::question::Asks;
 use web_drawing::pictures::stage::sight::{self, Heights};
-use web_platform::animation::wants_transitions;
+use web_platform::animation::{wants_motion, wants_transitions};
 use web_playback::player::words::stage::NOT_CHOSEN;
 use web_playback::player::{Idle, Moment, Playback, Player};
 
@@ -172,7 +172,11 @@ impl Stagehand {
             crowd.leave(&self.painter.scrolled)?;
         }
         let speed = if plays_on { self.playback.with_player(|player| player.speed) } else { 1.0 };
-        self.animator.retarget(&self.shapes, self.layout.viewport(), if is_cut { 0.0 } else { CHANGE_MS / speed });
+        if before.is_empty() || wants_motion() {
+            self.animator.retarget(&self.shapes, self.layout.viewport(), if is_cut { 0.0 } else { CHANGE_MS / speed });
+        } else {
+            self.animator.fade_to(&self.shapes, self.layout.viewport());
+        }
         Ok(())
     }
 
@@ -218,22 +222,20 @@ impl Stagehand {
 
     /// Scrolls a picture that is higher than its box to what matters now. Such a picture is never scaled.
     fn reveal(&mut self) {
-        let selected = self.selected.take();
-        let Some(canvas) = self.painter.scroller.parent_element() else { return };
-        let (top, seen_px) = (f64::from(canvas.scroll_top()), f64::from(canvas.client_height()));
-        let fits = self.layout.height_px * self.layout.fit.scale() <= seen_px;
-        if fits || selected.is_some_and(|(from, to)| from >= top && to <= top + seen_px) {
+        let (selected, height_px) = (self.selected.take(), self.layout.height_px * self.layout.fit.scale());
+        // Asking the document would make it lay the picture out twice.
+        if self.view.height_px.is_some_and(|available| height_px <= available) {
             return;
         }
-        let subject = sight::subject(&self.frame, &self.layout).into_iter().map(sight::heights).reduce(sight::union);
-        let verdict = self.layout.verdicts.first().map(|place| sight::heights(place.bounds));
-        let has_instruments = |body: &&Body| self.frame.picture.instruments.iter().any(|(host, _)| *host == body.host);
-        let equipped = self.layout.bodies.iter().filter(has_instruments).map(|body| body.bounds);
-        let equipped =
-            equipped.chain(self.layout.strips.iter().map(|(_, area)| *area)).map(sight::heights).reduce(sight::union);
-        let captioned = subject.and_then(|_| sight::captioned(&self.frame, &self.layout));
-        let wanted = [selected, sight::asked(&self.layout), subject, captioned, verdict, equipped, self.changed];
-        if let Some(scroll_px) = sight::scrolled_to(&wanted.into_iter().flatten().collect::<Vec<_>>(), seen_px) {
+        let Some(canvas) = self.painter.scroller.parent_element() else { return };
+        let (top, seen_px) = (f64::from(canvas.scroll_top()), f64::from(canvas.client_height()));
+        if height_px <= seen_px || selected.is_some_and(|(from, to)| from >= top && to <= top + seen_px) {
+            return;
+        }
+        let wanted = Vec::from_iter(
+            selected.into_iter().chain(sight::priorities(&self.frame, &self.layout)).chain(self.changed),
+        );
+        if let Some(scroll_px) = sight::scrolled_to(&wanted, seen_px) {
             canvas.set_scroll_top(scroll_px.round() as i32);
         }
     }

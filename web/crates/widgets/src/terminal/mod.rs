@@ -8,6 +8,7 @@ use kafka_lab_sim::event::{ClusterEvent, EventKind};
 use kafka_lab_sim::scenario::{HELP, Scenario, Statement};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Recording, World};
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::refusal::describe_refusal;
 use kafka_lab_view::words::story;
 use leptos::prelude::*;
@@ -40,6 +41,8 @@ pub struct TerminalHost {
     pub no_steps: Option<&'static str>,
     /// Empties the terminal's history.
     pub clear: Trigger,
+    /// The labels that may be typed for ids.
+    pub cast: Signal<Cast>,
 }
 
 #[derive(Clone, Copy)]
@@ -70,7 +73,14 @@ pub(crate) fn TerminalView(lab: Lab, what_comes: fn(Lab) -> Option<Command>) -> 
     let example = Signal::derive(move || {
         example(&lab.run()).or_else(|| example(&lab.lesson())).unwrap_or_else(|| words::WAIT.to_owned())
     });
-    let host = TerminalHost { context, perform, example, no_steps: None, clear };
+    let host = TerminalHost {
+        context,
+        perform,
+        example,
+        no_steps: None,
+        clear,
+        cast: Signal::derive(move || lab.playback.cast()),
+    };
     view! { <TerminalPanel host/> }
 }
 
@@ -130,6 +140,7 @@ impl Interpreter for Terminal {
         if line.trim().is_empty() {
             return true;
         }
+        let line = &self.with_ids(line);
         let (answer, wrong_at) = self.execute(line);
         self.said.update(|said| said.push(Said { line: line.to_owned(), answer, wrong_at }));
         wrong_at.is_none()
@@ -151,6 +162,16 @@ impl Interpreter for Terminal {
 }
 
 impl Terminal {
+    /// A label can also be a word of the language, such as the program `orders`. Then the line stays as it was typed.
+    fn with_ids(self, typed: &str) -> String {
+        let translated = self.host.cast.get_untracked().to_ids(typed);
+        let is_valid = |line: &str| {
+            let (script, world) = self.host.context.run(());
+            script.parse_insertion(world.names(), line).problems.iter().all(Problem::is_warning)
+        };
+        if translated != typed && !is_valid(&translated) && is_valid(typed) { typed.to_owned() } else { translated }
+    }
+
     /// Returns the answer, and the column of the error if there is one.
     fn execute(self, line: &str) -> (String, Option<usize>) {
         let (script, world) = self.host.context.run(());

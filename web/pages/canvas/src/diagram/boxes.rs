@@ -5,8 +5,9 @@ use kafka_lab_design::topology::{Node, NodeKind};
 use super::layout::{Layout, PlacedNode};
 use super::records;
 use crate::words;
-use web_drawing::kit::body::{LINE, PADDING, SPACE, meter};
-use web_drawing::paint::shape::{Line, Shape, TextStyle, grow, label, point, rect};
+use web_drawing::kit::machine::{Band, Icon, LINE, NAME_X, PADDING, RADIUS, SPACE, chassis, nameplate};
+use web_drawing::kit::mark::meter;
+use web_drawing::paint::shape::{Bounds, Line, Plane, Shape, TextStyle, grow, label, point, rect};
 use web_drawing::paint::text::{elide, width_px, wrap};
 
 /// From a box's left edge to the wires at its top and bottom, which leaves the rest for labels.
@@ -15,6 +16,7 @@ const LABEL_X: f64 = DROP_X + 14.0;
 const HEIGHT_MIN: f64 = 84.0;
 /// For one consumer's bar.
 const BAR_PITCH: f64 = 14.0;
+const BAND: f64 = 28.0;
 /// A wider box has its kind beside its name.
 const WIDE: f64 = 260.0;
 const FULL: i64 = 1_000_000;
@@ -27,7 +29,7 @@ pub(super) fn tone(kind: NodeKind) -> &'static str {
             "cv-leading"
         }
         NodeKind::Processor | NodeKind::Join | NodeKind::Consumer | NodeKind::ShareGroup => "cv-consumer",
-        NodeKind::Region => "cv-stopped",
+        NodeKind::Region => "cv-standby",
         NodeKind::Database | NodeKind::Service | NodeKind::Cluster => "cv-server",
     }
 }
@@ -38,23 +40,31 @@ pub(super) fn height(node: &Node, width: f64) -> f64 {
     (heading(node, width).1 + load + SPACE + records::height(node.kind) + SPACE).max(HEIGHT_MIN)
 }
 
-/// The kind, the name and the facts, and the last baseline.
+/// The kit's machine, with its icon and name.
+pub(super) fn machine(key: String, bounds: Bounds, (kind, name): (NodeKind, &str), is_down: bool) -> Shape {
+    let icon = match tone(kind) {
+        _ if is_down => Icon::Stopped,
+        _ if kind == NodeKind::Database => Icon::Store,
+        "cv-producer" => Icon::Producer,
+        "cv-consumer" => Icon::Consumer,
+        _ => Icon::Broker,
+    };
+    let shape = chassis(key, bounds, Band::Top(BAND), if is_down { "cv-crashed" } else { tone(kind) });
+    let beside = if bounds.width > WIDE { width_px(kind.word(), TextStyle::Small) + 50.0 } else { 4.0 };
+    // The user's name keeps its first word.
+    let name = elide(name, TextStyle::Bold, bounds.width - beside - NAME_X - 0.1);
+    Shape { plane: Plane::Scrolled, ..nameplate(shape, icon, &name, (bounds.width - beside, BAND)).0 }
+}
+
+/// The kind and the facts, and the last baseline.
 fn heading(node: &Node, width: f64) -> (Vec<Line>, f64) {
     let kind = Some(node.kind.word()).filter(|kind| *kind != node.name).unwrap_or_default();
-    let (inner, kind) = (width - 2.0 * PADDING, elide(kind, TextStyle::Small, width - PADDING));
-    let (room, mut y, kind) = match width > WIDE {
-        true => {
-            let room = inner - width_px(&kind, TextStyle::Small) - SPACE;
-            (room, 25.0, label(width - PADDING, 25.0, kind, "design-kind").right_aligned())
-        }
-        false => (inner, 36.0, label(PADDING, 18.0, kind, "design-kind")),
+    let (inner, count) = (width - 2.0 * PADDING, node.instances.map(words::instances).unwrap_or_default());
+    let kind = elide(kind, TextStyle::Small, width - PADDING - width_px(&count, TextStyle::Small)) + &count;
+    let (mut y, mut lines) = match width > WIDE {
+        true => (BAND, vec![label(width - PADDING, 19.0, kind, "on-band").right_aligned()]),
+        false => (BAND + 14.0, vec![label(PADDING, BAND + 14.0, kind, "design-kind")]),
     };
-    let count = node.instances.map(words::instances).unwrap_or_default();
-    let fits = width_px(&format!("{}{count}", node.name), TextStyle::Medium) <= room;
-    let style = if fits { TextStyle::Medium } else { TextStyle::Bold };
-    let name = elide(&node.name, style, room - width_px(&count, style) + 0.1) + &count;
-    let mut lines = vec![kind, label(PADDING, y, name, "cv-name").styled(style)];
-    y += 2.0;
     let joined = [node.facts.join(" \u{b7} ")];
     let is_one_line = width > WIDE && width_px(&joined[0], TextStyle::Small) <= inner;
     let facts = if is_one_line { &joined[..] } else { &node.facts };
@@ -73,19 +83,18 @@ pub(super) struct Look {
 }
 
 pub(super) fn veil(PlacedNode { node, bounds, .. }: &PlacedNode) -> Shape {
-    Shape::new(format!("veil-{}", node.id), point(0.0, 0.0), "design-veil").rect(grow(*bounds, 2.0), 0.0, "")
+    Shape::new(format!("veil-{}", node.id), point(0.0, 0.0), "design-veil").rect(grow(*bounds, 3.0), 0.0, "")
 }
 
 pub(super) fn body(
     PlacedNode { node, bounds, .. }: &PlacedNode,
     Look { is_down, is_harmed, shows_load }: Look,
 ) -> Shape {
-    let radius = if matches!(node.kind, NodeKind::Database | NodeKind::Region) { 16.0 } else { 6.0 };
-    let class = if is_down { "cv-crashed" } else { tone(node.kind) };
-    let outline = if is_harmed { "cv-body design-body is-harmed" } else { "cv-body design-body" };
-    let shape = Shape::new(node.id.to_string(), point(bounds.x, bounds.y), class);
-    let (lines, y) = heading(node, bounds.width);
-    let shape = shape.rect(rect(0.0, 0.0, bounds.width, bounds.height), radius, outline);
+    let (mut shape, (lines, y)) =
+        (machine(node.id.to_string(), *bounds, (node.kind, &node.name), is_down), heading(node, bounds.width));
+    if is_harmed {
+        shape = shape.rect(rect(0.0, 0.0, bounds.width, bounds.height), RADIUS, "design-wrong is-harmed");
+    }
     let shape = lines.into_iter().fold(shape, Shape::text);
     let Some(load) = node.load.as_ref().filter(|_| shows_load) else { return shape };
     let (inner, figure) = (bounds.width - 2.0 * PADDING, |text| width_px(text, TextStyle::Small) + SPACE);

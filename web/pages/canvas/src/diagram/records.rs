@@ -4,8 +4,9 @@ use kafka_lab_design::topology::{Chip, Lane, Mark, NodeFlow, NodeId, NodeKind};
 
 use super::layout::{Layout, PlacedNode};
 use crate::words;
-use web_drawing::kit::body::{PADDING, SPACE};
 use web_drawing::kit::key_fill;
+use web_drawing::kit::machine::{PADDING, SPACE};
+use web_drawing::kit::record;
 use web_drawing::paint::element::number;
 use web_drawing::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use web_drawing::paint::text::{elide, width_px};
@@ -40,8 +41,7 @@ pub(super) fn held(
     let (shape, width) =
         (Shape::new(format!("in-{}", node.id), corner, "design-records"), bounds.width - 2.0 * PADDING);
     let line = |index: usize| rect(0.0, index as f64 * PITCH, width, CELL_HEIGHT);
-    let slots =
-        |shape: Shape, count| (0..count).fold(shape, |shape, index| shape.rect(line(index), 3.0, "design-slot"));
+    let slots = |shape: Shape, count| (0..count).fold(shape, |shape, index| shape.rect(line(index), 5.0, "log-track"));
     match (node.id, lanes) {
         (NodeId::Destination(_), _) => {
             let records = lanes.first().map(|lane| latest(&lane.records, lines(node.kind))).unwrap_or_default();
@@ -68,7 +68,7 @@ pub(super) fn held(
             let top = height(node.kind) - members.len() as f64 * PITCH;
             members.iter().enumerate().fold(shape, |shape, (index, lane)| {
                 let line = Bounds { y: top + line(index).y, ..line(0) };
-                queue(shape.rect(line, 3.0, "design-slot"), line, &lane.label, lane, false)
+                queue(shape.rect(line, 5.0, "log-track"), line, &lane.label, lane, false)
             })
         }
         (NodeId::Worker(_) | NodeId::Relay, [lane, ..]) => {
@@ -118,7 +118,7 @@ fn pile(shape: Shape, lane: &Lane, layout: &Layout, id: NodeId) -> Shape {
             true => rect(x + offset, y - 20.0, 5.0, 17.0),
             false => rect(if before.x < end.x { x - 23.0 } else { x + 3.0 }, y - offset - 5.0, 20.0, 5.0),
         };
-        shape.rect(slab, 1.0, key_fill::class_at(chip.colour)).rect(slab, 1.0, "design-waiting")
+        shape.rect(slab, 1.0, hue(chip).face).rect(slab, 1.0, "design-waiting")
     })
 }
 
@@ -167,18 +167,22 @@ fn row(shape: Shape, bounds: Bounds, chip: &Chip) -> Shape {
     shape.text(label(5.0, bounds.y + 14.0, text, ink)).text(mark.right_aligned())
 }
 
+fn hue(chip: &Chip) -> &'static key_fill::Hue {
+    chip.colour.map_or(key_fill::hue(None), key_fill::hue_at)
+}
+
 /// A record's box, and the class of its text.
 fn frame(shape: Shape, bounds: Bounds, chip: &Chip) -> (Shape, &'static str) {
-    let filled = |shape: Shape| shape.rect(bounds, 3.0, key_fill::class_at(chip.colour));
+    let filled = |shape: Shape| record::blank(shape, bounds, hue(chip), false);
     match chip.mark {
-        Mark::Plain => (filled(shape), "cell-value"),
-        Mark::Bad | Mark::Failed => (shape.rect(bounds, 3.0, "cv-danger"), "cv-cover"),
-        Mark::Tombstone => (shape.rect(bounds, 3.0, "quiet"), "cv-cover"),
-        Mark::Missing => (shape.rect(bounds, 3.0, "design-missing"), "cv-danger"),
-        Mark::Duplicate | Mark::Late => (filled(shape).rect(bounds, 3.0, "design-wrong"), "cell-value"),
+        Mark::Plain => (filled(shape), "cell-value on-key"),
+        Mark::Bad | Mark::Failed => (shape.rect(bounds, 5.0, "cv-danger"), "cv-cover"),
+        Mark::Tombstone => (shape.rect(bounds, 5.0, "quiet"), "cv-cover"),
+        Mark::Missing => (shape.rect(bounds, 5.0, "design-missing"), "cv-danger"),
+        Mark::Duplicate | Mark::Late => (filled(shape).rect(bounds, 5.0, "design-wrong"), "cell-value on-key"),
         Mark::Aborted => {
             let [x, y, width] = [bounds.x, bounds.center().y, bounds.width].map(number);
-            (filled(shape).path(format!("M{x} {y}h{width}"), "design-strike"), "cell-value")
+            (filled(shape).path(format!("M{x} {y}h{width}"), "design-strike"), "cell-value on-key")
         }
     }
 }

@@ -17,7 +17,7 @@ fn path(points: &[Point]) -> String {
 fn arrow(shape: Shape, points: &[Point], class: &'static str) -> Shape {
     let [.., before, tip] = *points else { return shape };
     let (dx, dy) = (tip.x - before.x, tip.y - before.y);
-    let scale = 9.0 / (dx * dx + dy * dy).sqrt().max(1.0);
+    let scale = 11.0 / (dx * dx + dy * dy).sqrt().max(1.0);
     let corner = |side: f64| point(tip.x - (dx + side * dy) * scale, tip.y - (dy - side * dx) * scale);
     shape.path(path(points), class).path(path(&[tip, corner(0.5), corner(-0.5)]), "tone-fill")
 }
@@ -29,7 +29,7 @@ pub(super) fn wire(layout: &Layout, wire: &Wire) -> Shape {
     let shape = Shape::new(format!("{}-to-{}", edge.from, edge.to), point(0.0, 0.0), tone);
     let room = layout.node(edge.to).map_or(0.0, |to| to.bounds.right() - end.x);
     let text = elide(wire.label.as_deref().unwrap_or_default(), TextStyle::Small, room);
-    arrow(shape, &wire.points, if edge.carries_failures() { "tone-line verdict-path" } else { "tone-line" })
+    arrow(shape, &wire.points, if edge.carries_failures() { "tone-line verdict-path" } else { "wire-line" })
         .text(label(end.x + 12.0, end.y - 5.0, text, "quiet"))
 }
 
@@ -52,10 +52,8 @@ pub(crate) fn dragged_wire(from: Point, to: Point) -> Shape {
 }
 
 pub(crate) fn dragged_box(kind: NodeKind, at: Point) -> Shape {
-    Shape::new("dragged-box".to_owned(), at, boxes::tone(kind))
+    boxes::machine("dragged-box".to_owned(), rect(at.x - 70.0, at.y - 30.0, 140.0, 60.0), (kind, kind.word()), false)
         .fixed()
-        .rect(rect(-70.0, -30.0, 140.0, 60.0), 6.0, "cv-body design-body")
-        .text(label(0.0, -8.0, kind.word().to_owned(), "cv-name").styled(TextStyle::Bold).centred())
 }
 
 pub(crate) fn selected_wire(wire: &Wire) -> Shape {

@@ -1,13 +1,14 @@
-//! Finds the requests that arrived with an old number, and what the broker did with each.
+//! Follows each write and each transactional offset to the broker that checks it, and back.
 
-use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::close_up::text;
 use crate::event::{Event, EventKind};
-use crate::ids::{Endpoint, MessageId, MessageKind, PartitionId, ProducerId, RecordId};
+use crate::ids::{Endpoint, MessageId, MessageKind, PartitionId, ProducerId, RecordId, Tick, TopicName};
+use crate::queries::is_abort_marker;
 use crate::rules::fences::Fences;
-use crate::world::{Body, StoredBatch, World};
+use crate::world::{Body, StoredBatch};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fence {
@@ -58,27 +59,94 @@ impl Check {
     pub fn outcome(&self, fence: Fence) -> &'static str {
         match fence {
             _ if self.has_passed => "let through",
-            Fence::Sequence => "has it already",
+            Fence::Sequence => "duplicate",
             Fence::Epoch | Fence::Generation => "refused",
         }
     }
+}
+
+/// What a request carries, with the numbers that it is stamped with.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cargo {
+    Record { key: String, value: String, epoch: i64, sequence: i64 },
+    Offset { offset: i64, generation: i64 },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Progress {
+    Sent,
+    Delayed,
+    Lost,
+    /// It is in front of the first fence.
+    Arrived,
+    Stopped(Fence),
+    /// The broker has stored it, or has refused it for another reason.
+    Handled,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Request {
+    pub id: MessageId,
+    pub cargo: Cargo,
+    pub progress: Progress,
+    /// Whether its reply is a success, and how far that has come.
+    pub reply: Option<(bool, Progress)>,
+    pub(super) sent_at: Tick,
+    pub(super) producer: ProducerId,
+    pub(super) record: Option<RecordId>,
+}
+
+impl Request {
+    #[must_use]
+    pub fn is_offset(&self) -> bool {
+        matches!(self.cargo, Cargo::Offset { .. })
+    }
+}
+
+/// An offset that waits for the end of its transaction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PendingOffset {
+    pub producer: ProducerId,
+    pub offset: i64,
+    pub is_aborted: bool,
 }
 
 #[derive(Default)]
 pub(super) struct Checks {
     /// By [`Fence`].
     pub latest: [Option<Check>; 3],
-    /// A write that has yet to be retried: its sender, what was lost, and its label.
-    pub lost: Option<(Endpoint, &'static str, String)>,
+    /// Each producer's latest write and latest offset, oldest first.
+    pub requests: Vec<Request>,
+    pub pending: Option<PendingOffset>,
+    /// The producer id that the output's leader looked up last.
+    pub writer: Option<ProducerId>,
+    pub has_seen_old_generation: bool,
     /// Each producer's epoch and last sequence number in the log.
     stored: BTreeMap<ProducerId, (i64, Option<i64>)>,
-    writer: Option<ProducerId>,
-    last_write: String,
     generation: Option<i64>,
 }
 
-pub(super) fn key_of(stored: &StoredBatch) -> String {
-    crate::close_up::text(stored.batch.records.first().and_then(|record| record.key.as_deref()))
+/// Whether the picture of the fences changes, so that the event needs time of its own.
+#[must_use]
+pub fn is_fence_event(event: &Event, output: PartitionId) -> bool {
+    match &event.kind {
+        EventKind::MessageSent { message, .. }
+        | EventKind::MessageDelivered { message }
+        | EventKind::MessageDropped { message } => match message.id.kind {
+            MessageKind::Produce => message.partition == output,
+            MessageKind::ProduceResponse => {
+                message.partition == output && !matches!(event.kind, EventKind::MessageDelivered { .. })
+            }
+            MessageKind::TxnOffsetCommitResponse => matches!(
+                (&event.kind, &message.body),
+                (EventKind::MessageSent { .. }, Body::TxnOffsetCommitResponse { answer: Err(_), .. })
+            ),
+            kind => kind == MessageKind::TxnOffsetCommit,
+        },
+        EventKind::BatchAppended { .. } => event.partition.is_none_or(|it| !it.topic.is_internal()),
+        EventKind::DuplicateFound { .. } | EventKind::Crashed { .. } | EventKind::PartitionAssigned { .. } => true,
+        _ => false,
+    }
 }
 
 impl Checks {
@@ -88,25 +156,37 @@ impl Checks {
             match &event.kind {
                 EventKind::GroupTurned { coordinated, .. } => checks.generation = Some(coordinated.epoch().into()),
                 EventKind::BatchAppended { batch, .. } if event.partition == Some(output) => checks.append(batch),
-                EventKind::MessageDelivered { message } if moment >= step_start => {
+                EventKind::BatchAppended { batch, .. }
+                    if event.partition.is_some_and(|it| it.topic == TopicName::OFFSETS) =>
+                {
+                    checks.settle_offset(batch)
+                }
+                EventKind::MessageSent { message, .. } => {
+                    message
+                        .parts()
+                        .for_each(|(partition, body)| checks.send((message.id, event.tick), partition == output, body));
+                }
+                EventKind::MessageDelivered { message } => {
                     message.parts().for_each(|(partition, body)| checks.receive(message.id, partition == output, body));
                 }
-                EventKind::MessageSent { message, .. } => message.parts().for_each(|(_, body)| checks.send(body)),
-                EventKind::MessageDropped { message } => checks.lose(message.id),
+                EventKind::MessageDropped { message } => {
+                    message.parts().for_each(|(_, body)| checks.advance(message.id, body, Progress::Lost));
+                }
                 _ => {}
+            }
+            if moment + 1 == step_start {
+                checks.latest = Default::default();
+                checks.requests.retain(|it| it.reply.is_none());
             }
         }
         checks
     }
 
-    /// The sequence number is the last writer's. The epoch is the first transactional id's, which ticks as soon as an
-    /// instance gets a new one.
-    pub(super) fn counter(&self, fence: Fence, world: &World) -> Option<i64> {
-        let epochs =
-            world.producers.values().filter_map(|it| Some((Reverse(it.settings.transactional_id?), it.had.epoch)));
+    /// What the broker that checks this fence knows. The sequence number and the epoch are those of `writer`.
+    pub(super) fn counter(&self, fence: Fence) -> Option<i64> {
         match fence {
             Fence::Sequence => self.stored.get(&self.writer?)?.1,
-            Fence::Epoch => epochs.max().map(|(_, epoch)| epoch.0.into()),
+            Fence::Epoch => Some(self.stored.get(&self.writer?)?.0),
             Fence::Generation => self.generation,
         }
         .filter(|number| *number >= 0)
@@ -118,54 +198,105 @@ impl Checks {
             (!batch.attributes.is_control()).then(|| i64::from(batch.base_sequence) + batch.records.len() as i64 - 1);
         self.stored.insert(batch.producer_id, (batch.producer_epoch.0.into(), last));
         self.writer = Some(batch.producer_id);
-        for check in self.latest.iter_mut().flatten() {
-            check.has_passed |= check.record.is_some_and(|id| stored.names.contains(&id));
+        let has = |record: Option<RecordId>| last.is_some() && record.is_some_and(|id| stored.names.contains(&id));
+        self.latest.iter_mut().flatten().for_each(|check| check.has_passed |= has(check.record));
+        self.requests.iter_mut().filter(|it| has(it.record)).for_each(|it| it.progress = Progress::Handled);
+    }
+
+    fn settle_offset(&mut self, stored: &StoredBatch) {
+        let is_own =
+            |it: &PendingOffset| stored.batch.attributes.is_control() && it.producer == stored.batch.producer_id;
+        if let Some(pending) = self.pending.filter(is_own) {
+            self.pending = is_abort_marker(stored).then_some(PendingOffset { is_aborted: true, ..pending });
+        }
+    }
+
+    fn send(&mut self, (id, sent_at): (MessageId, Tick), is_output: bool, body: &Body) {
+        match body {
+            Body::ProduceResponse { request, answer } => self.answer(*request, answer.is_ok()),
+            Body::TxnOffsetCommitResponse { request, answer } => self.answer(*request, answer.is_ok()),
+            _ => {}
+        }
+        let Some((cargo, producer, record)) = contents(body, is_output) else { return };
+        let new = Request { id, cargo, progress: Progress::Sent, reply: None, sent_at, producer, record };
+        // One that a fence has stopped stays there until the lane is needed again.
+        self.requests.retain(|it| it.is_offset() != new.is_offset() || it.id.from != id.from && it.reply.is_none());
+        self.requests.push(new);
+        self.pending = self.pending.filter(|it| !it.is_aborted);
+    }
+
+    fn answer(&mut self, id: MessageId, is_ok: bool) {
+        if let Some(check) = self.latest[Fence::Generation as usize].as_mut().filter(|it| it.request == id) {
+            check.has_passed = is_ok;
+        }
+        let stops =
+            |fence: &Fence| self.latest[*fence as usize].as_ref().is_some_and(|it| it.request == id && !it.has_passed);
+        let progress = Fence::ALL.into_iter().find(stops).map_or(Progress::Handled, Progress::Stopped);
+        let Some(request) = self.requests.iter_mut().find(|it| it.id == id) else { return };
+        (request.progress, request.reply) = (progress, Some((is_ok, Progress::Sent)));
+        if let (Cargo::Offset { offset, .. }, true) = (&request.cargo, is_ok) {
+            self.pending = Some(PendingOffset { producer: request.producer, offset: *offset, is_aborted: false });
+        }
+    }
+
+    /// Moves a request on, or the reply to one.
+    fn advance(&mut self, id: MessageId, body: &Body, progress: Progress) {
+        for it in &mut self.requests {
+            match body {
+                Body::ProduceResponse { request, .. } | Body::TxnOffsetCommitResponse { request, .. }
+                    if *request == it.id =>
+                {
+                    it.reply = it.reply.map(|(is_ok, _)| (is_ok, progress));
+                }
+                _ if it.id == id => it.progress = progress,
+                _ => {}
+            }
         }
     }
 
     fn receive(&mut self, request: MessageId, is_output: bool, body: &Body) {
-        let check =
-            |subject, sent, known, record| Some(Check { request, subject, sent, known, has_passed: false, record });
-        match body {
-            Body::Produce { batch: stored, .. } if is_output && stored.batch.producer_id != ProducerId::NONE => {
-                let Some(&(known, last)) = self.stored.get(&stored.batch.producer_id) else { return };
-                let (epoch, sequence) =
-                    (i64::from(stored.batch.producer_epoch.0), i64::from(stored.batch.base_sequence));
-                let record = stored.names.first().copied();
-                if epoch < known {
-                    self.latest[Fence::Epoch as usize] = check(key_of(stored), epoch, known, record);
-                } else if let Some(last) = last.filter(|last| epoch == known && sequence <= *last) {
-                    self.latest[Fence::Sequence as usize] = check(key_of(stored), sequence, last, record);
+        self.advance(request, body, Progress::Arrived);
+        let Some((cargo, producer, record)) = contents(body, is_output) else { return };
+        let old = match cargo {
+            Cargo::Record { key, epoch, sequence, .. } => {
+                self.writer = Some(producer);
+                match self.stored.get(&producer).filter(|_| producer != ProducerId::NONE) {
+                    Some(&(known, _)) if epoch < known => Some((Fence::Epoch, key, epoch, known)),
+                    Some(&(known, Some(last))) if epoch == known && sequence <= last => {
+                        Some((Fence::Sequence, key, sequence, last))
+                    }
+                    _ => None,
                 }
             }
-            Body::TxnOffsetCommit { said, .. } => {
-                let numbers = said.who.as_ref().map(|who| i64::from(who.generation)).zip(self.generation);
-                if let Some((sent, known)) = numbers.filter(|(sent, known)| (0..*known).contains(sent)) {
-                    self.latest[Fence::Generation as usize] = check("offset".into(), sent, known, None);
-                }
+            Cargo::Offset { generation, .. } => {
+                let newer = self.generation.filter(|known| (0..*known).contains(&generation));
+                newer.map(|known| (Fence::Generation, "offset".into(), generation, known))
             }
-            _ => {}
+        };
+        if let Some((fence, subject, sent, known)) = old {
+            self.has_seen_old_generation |= fence == Fence::Generation;
+            self.latest[fence as usize] = Some(Check { request, subject, sent, known, has_passed: false, record });
         }
     }
 
-    fn send(&mut self, body: &Body) {
-        match body {
-            Body::Produce { batch, .. } => {
-                (self.lost, self.last_write) =
-                    (None, format!("{}, sequence {}", key_of(batch), batch.batch.base_sequence));
-            }
-            Body::TxnOffsetCommitResponse { request, answer: Ok(()) } => {
-                self.latest.iter_mut().flatten().for_each(|check| check.has_passed |= check.request == *request);
-            }
-            _ => {}
-        }
+    pub(super) fn requests_of(&self, sender: Endpoint) -> impl Iterator<Item = &Request> {
+        self.requests.iter().filter(move |it| it.id.from == sender)
     }
+}
 
-    fn lose(&mut self, id: MessageId) {
-        match id.kind {
-            MessageKind::Produce => self.lost = Some((id.from, "request lost", self.last_write.clone())),
-            MessageKind::ProduceResponse => self.lost = Some((id.to, "reply lost", self.last_write.clone())),
-            _ => {}
+/// A batch is represented by its first record.
+fn contents(body: &Body, is_output: bool) -> Option<(Cargo, ProducerId, Option<RecordId>)> {
+    match body {
+        Body::Produce { batch: stored, .. } if is_output => {
+            let (batch, record) = (&stored.batch, stored.batch.records.first()?);
+            let (key, value) = (text(record.key.as_deref()), text(record.value.as_deref()));
+            let (epoch, sequence) = (batch.producer_epoch.0.into(), batch.base_sequence.into());
+            Some((Cargo::Record { key, value, epoch, sequence }, batch.producer_id, stored.names.first().copied()))
         }
+        Body::TxnOffsetCommit { said, .. } => {
+            let generation = said.who.as_ref().map_or(-1, |who| who.generation.into());
+            Some((Cargo::Offset { offset: said.offsets.first()?.1.0, generation }, said.producer.id, None))
+        }
+        _ => None,
     }
 }

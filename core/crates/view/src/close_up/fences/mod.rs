@@ -3,17 +3,24 @@
 //! A consumer and a producer with the same number are one program. The close-up's partition is their output.
 
 mod checks;
+mod ledger;
+mod receipts;
 
-pub use checks::{Check, Fence};
+pub use checks::{Cargo, Check, Fence, PendingOffset, Progress, Request, is_fence_event};
+pub use ledger::{Entry, EntryState, Ledger};
+pub use receipts::with_receipts;
 
 use self::checks::Checks;
 use super::{Body, Scene};
-use crate::cluster::Tone;
+use crate::cluster::{Health, Tone};
 use crate::command::Link;
-use crate::ids::{Endpoint, GroupId, Offset, PartitionId, ProducerIndex};
+use crate::ids::{GroupId, Offset, PartitionId, ProducerId, ProducerIndex};
 use crate::narration::sentence_case;
-use crate::transactions::ProducerStep;
-use crate::world::{Body as Request, Consumer, Producer};
+use crate::transactions::{ProducerStep, TransactionState};
+use crate::world::{Consumer, Producer, World};
+
+/// A request that has been on its way for longer is shown as delayed.
+const DELAY_MS: i64 = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fences {
@@ -22,57 +29,27 @@ pub struct Fences {
     pub input: Ledger,
     /// The group's committed offset in the input.
     pub committed: i64,
+    pub pending: Option<PendingOffset>,
     pub programs: Vec<Program>,
-    pub gates: [Gate; 3],
+    /// Only those that have come into play.
+    pub gates: Vec<Gate>,
+    /// Whose sequence number and epoch the gates show.
+    pub writer: String,
+    pub transactions: Vec<Transaction>,
     pub output: Ledger,
-}
-
-/// A partition's records, without markers.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Ledger {
-    pub name: String,
-    pub entries: Vec<Entry>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
-    pub offset: i64,
-    pub key: String,
-    pub value: String,
-    pub writer: ProducerIndex,
-    pub state: EntryState,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EntryState {
-    Counts,
-    /// It counts, and so does an earlier one with the same key and value.
-    Twice,
-    Open,
-    Aborted,
-}
-
-impl EntryState {
-    #[must_use]
-    pub fn word(self) -> &'static str {
-        match self {
-            EntryState::Counts => "",
-            EntryState::Twice => "twice",
-            EntryState::Open => "open",
-            EntryState::Aborted => "aborted",
-        }
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Program {
     pub id: ProducerIndex,
-    pub name: String,
     pub is_zombie: bool,
+    pub is_reading: bool,
+    pub is_transactional: bool,
+    /// From the output's leader.
+    pub is_cut_off: bool,
     pub reader: Body,
     pub writer: Body,
-    /// What is wrong on its wire, and the request that this concerns.
-    pub trouble: Option<(&'static str, String)>,
+    pub requests: Vec<Request>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,61 +61,90 @@ pub struct Gate {
     pub check: Option<Check>,
 }
 
+/// A transactional id, as its coordinator has it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Transaction {
+    pub name: String,
+    pub producer: ProducerId,
+    pub epoch: i64,
+    pub state: &'static str,
+}
+
+impl Transaction {
+    #[must_use]
+    pub fn describe(&self) -> String {
+        format!("{}: epoch {}, {}", self.name, self.epoch, self.state)
+    }
+}
+
+fn programs(world: &World) -> impl Iterator<Item = (&Consumer, &Producer)> {
+    let members = world.consumers.values().filter(|it| it.membership.is_some());
+    members.filter_map(|it| Some((it, world.producers.get(&ProducerIndex(it.id.0))?)))
+}
+
+fn transactions(world: &World) -> Vec<Transaction> {
+    let all = world.brokers.values().flat_map(|broker| broker.transactions.iter()).map(|(id, it)| {
+        let metadata = it.transaction.metadata();
+        let state = match metadata.state {
+            TransactionState::Empty => "idle",
+            TransactionState::Ongoing => "open",
+            TransactionState::PrepareCommit | TransactionState::CompleteCommit => "committed",
+            TransactionState::PrepareAbort | TransactionState::CompleteAbort => "aborted",
+        };
+        let (producer, epoch) = (metadata.producer.id, metadata.producer.epoch.0.into());
+        Transaction { name: world.names().resolve(id), producer, epoch, state }
+    });
+    let mut all = Vec::from_iter(all.filter(|it| it.epoch >= 0));
+    all.sort_by(|a, b| a.name.cmp(&b.name));
+    all
+}
+
 impl Scene<'_> {
     pub(super) fn fences(self) -> Fences {
         let (world, checks) = (self.world, Checks::of(self.events, self.step_start, self.view.id));
-        let members = || world.consumers.values().filter(|it| it.membership.is_some());
-        let program = |it: &Consumer| Some(self.program(it, world.producers.get(&ProducerIndex(it.id.0))?, &checks));
-        let programs: Vec<_> = members().filter_map(program).collect();
-        let input = members().next().map(|it| (PartitionId { topic: it.topic(), index: 0 }, it.group()));
+        let read = programs(world).next().map(|(it, _)| (PartitionId { topic: it.topic(), index: 0 }, it.group()));
+        let programs = Vec::from_iter(programs(world).map(|(reader, writer)| self.program(reader, writer, &checks)));
         let committed = |(id, group): (PartitionId, GroupId)| world.partition(id).state.committed.get(&group).copied();
+        let (input, transactions) =
+            (read.map(|(id, _)| Ledger::of(world, id, None)).unwrap_or_default(), transactions(world));
+        let requests = || programs.iter().flat_map(|it| &it.requests);
+        let is_undecided =
+            |check: &Check| requests().any(|it| it.id == check.request && it.progress == Progress::Arrived);
         let gate = |fence: Fence| Gate {
             fence,
             is_on: *fence.switch(&mut { world.topic.fences }),
-            counter: checks.counter(fence, world),
-            check: checks.latest[fence as usize].clone(),
+            counter: checks.counter(fence),
+            check: checks.latest[fence as usize].clone().filter(|check| !is_undecided(check)),
         };
-        Fences {
-            source: world
-                .producers
-                .keys()
-                .find(|id| programs.iter().all(|it| it.id != **id))
-                .map(|id| self.body(*id).saying("producer", Tone::Quiet)),
-            input: input.map(|(id, _)| self.ledger(id)).unwrap_or_default(),
-            committed: input.and_then(committed).unwrap_or(Offset::ZERO).0,
-            programs,
-            gates: Fence::ALL.map(gate),
-            output: self.ledger(self.view.id),
-        }
-    }
-
-    fn ledger(self, partition: PartitionId) -> Ledger {
-        let mut ledger = Ledger { name: self.world.names().resolve(partition.topic), entries: Vec::new() };
-        let Some((_, replica)) = self.world.leader_of(partition) else { return ledger };
-        let aborted = replica.aborted(replica.log.log_start, replica.log.log_end());
-        let markers: Vec<_> =
-            replica.log.batches().map(|it| &it.batch).filter(|it| it.attributes.is_control()).collect();
-        for stored in replica.log.batches().filter(|it| !it.batch.attributes.is_control()) {
-            let batch = &stored.batch;
-            let has_ended =
-                markers.iter().any(|it| it.producer_id == batch.producer_id && it.base_offset > batch.base_offset);
-            for (record, id) in batch.records.iter().zip(&stored.names) {
-                let (key, value) = (super::text(record.key.as_deref()), super::text(record.value.as_deref()));
-                let is_same = |it: &Entry| it.state == EntryState::Counts && it.key == key && it.value == value;
-                let state = match () {
-                    () if !stored.is_for_reader(&aborted) => EntryState::Aborted,
-                    () if batch.attributes.is_transactional() && !has_ended => EntryState::Open,
-                    () if ledger.entries.iter().any(is_same) => EntryState::Twice,
-                    () => EntryState::Counts,
-                };
-                ledger.entries.push(Entry { offset: record.offset.0, key, value, writer: id.producer, state });
+        let is_in_play = |fence: &Fence| match fence {
+            Fence::Sequence => true,
+            Fence::Epoch => transactions.iter().any(|it| it.epoch > 0) || checks.counter(Fence::Epoch) > Some(0),
+            Fence::Generation => {
+                checks.has_seen_old_generation
+                    || requests().any(|it| it.is_offset() && it.progress == Progress::Delayed)
             }
+        };
+        let writer = checks.writer.filter(|id| *id != ProducerId::NONE).map(|id| {
+            transactions
+                .iter()
+                .find(|it| it.producer == id)
+                .map_or_else(|| format!("producer id {id}"), |it| it.name.clone())
+        });
+        Fences {
+            source: world.producers.keys().find(|id| programs.iter().all(|it| it.id != **id)).map(|id| self.body(*id)),
+            committed: read.and_then(committed).unwrap_or(Offset::ZERO).0,
+            pending: checks.pending,
+            gates: Fence::ALL.into_iter().filter(is_in_play).map(gate).collect(),
+            writer: writer.unwrap_or_default(),
+            output: Ledger::of(world, self.view.id, Some(&input)),
+            input,
+            programs,
+            transactions,
         }
-        ledger
     }
 
     fn program(self, consumer: &Consumer, producer: &Producer, checks: &Checks) -> Program {
-        let (world, own) = (self.world, producer.had);
+        let (world, own, from) = (self.world, producer.had, producer.id.into());
         let is_zombie =
             !producer.ended && world.producers.values().any(|it| it.had.id == own.id && it.had.epoch > own.epoch);
         let name = producer.settings.transactional_id.map(|id| world.names().resolve(id)).unwrap_or_default();
@@ -148,35 +154,37 @@ impl Scene<'_> {
             Some(ProducerStep::Uninitialized | ProducerStep::Initializing) => ("starting".into(), Tone::Quiet),
             Some(_) => (format!("{name}, epoch {}", own.epoch), if is_zombie { Tone::Danger } else { Tone::Notice }),
         };
-        let reads = if world.places(consumer.id).next().is_some() { "reads" } else { "idle" };
+        let (reader, has_partition) = (self.body(consumer.id), world.places(consumer.id).next().is_some());
+        let requests = checks.requests_of(from).cloned().map(|it| {
+            let is_late =
+                self.now.0 - it.sent_at.0 > DELAY_MS || world.network.held.contains_key(&Link { from, to: it.id.to });
+            if it.progress == Progress::Sent && is_late { Request { progress: Progress::Delayed, ..it } } else { it }
+        });
         Program {
             id: producer.id,
-            name: world.names().resolve(format!("{} {}", consumer.group(), consumer.id.0)),
             is_zombie,
-            reader: self.body(consumer.id).saying(reads, Tone::Quiet),
+            is_reading: has_partition && reader.health == Health::Up,
+            is_transactional: !name.is_empty(),
+            is_cut_off: self.leader().is_some_and(|leader| self.is_cut(from, leader.into())),
+            reader: reader.saying(if has_partition { "reads" } else { "idle" }, Tone::Quiet),
             writer: self.body(producer.id).saying(writes, tone),
-            trouble: self.trouble(producer.id.into(), checks),
+            requests: requests.collect(),
         }
     }
+}
 
-    fn trouble(self, from: Endpoint, checks: &Checks) -> Option<(&'static str, String)> {
-        let network = &self.world.network;
-        let own = network.on_the_way.values().map(|it| &it.message).filter(|it| it.id.from == from);
-        let mut held =
-            own.filter(|it| network.held.contains_key(&Link { from, to: it.id.to })).flat_map(|it| it.parts());
-        let delayed = held.find_map(|(_, request)| match request {
-            Request::Produce { batch, .. } => {
-                Some(format!("{}, epoch {}", checks::key_of(batch), batch.batch.producer_epoch))
-            }
-            Request::TxnOffsetCommit { said, .. } => {
-                Some(format!("offset, generation {}", said.who.as_ref()?.generation))
-            }
-            _ => None,
-        });
-        let is_cut = self.leader().is_some_and(|leader| self.is_cut(from, leader.into()));
-        let lost = checks.lost.clone().filter(|(sender, ..)| *sender == from).map(|(_, what, request)| (what, request));
-        is_cut.then(|| ("cut off", String::new())).or(delayed.map(|request| ("delayed", request))).or(lost)
-    }
+/// What is wrong on a request's wire.
+fn trouble(request: &Request) -> Option<String> {
+    let what = match (request.progress, request.reply) {
+        (Progress::Delayed, _) => "delayed",
+        (Progress::Lost, _) => "request lost",
+        (_, Some((_, Progress::Lost))) => "reply lost",
+        _ => return None,
+    };
+    Some(match &request.cargo {
+        Cargo::Record { key, epoch, sequence, .. } => format!("{what}: {key}, epoch {epoch}, sequence {sequence}"),
+        Cargo::Offset { offset, generation } => format!("{what}: offset {offset}, generation {generation}"),
+    })
 }
 
 impl Fences {
@@ -192,17 +200,10 @@ impl Fences {
     }
 
     pub(super) fn describe(&self) -> Vec<String> {
-        let ledger = |it: &Ledger| {
-            let entries = it
-                .entries
-                .iter()
-                .map(|it| format!("{} {} {}", it.key, it.value, it.state.word()).trim_end().to_owned());
-            format!("Topic {}: {}.", it.name, Vec::from_iter(entries).join(", "))
-        };
         let program = |it: &Program| {
-            let notes = it.trouble.iter().map(|(what, request)| format!("{what}: {request}"));
-            let notes = notes.chain(it.is_zombie.then(|| "zombie".to_owned()));
-            format!("Program {}. {} {}", it.name, it.reader.describe([]), it.writer.describe(notes))
+            let states = [(it.is_zombie, "zombie"), (it.is_cut_off, "cut off")].into_iter().filter(|(is, _)| *is);
+            let notes = it.requests.iter().filter_map(trouble).chain(states.map(|(_, word)| word.to_owned()));
+            format!("{} {}", it.writer.describe(notes), it.reader.describe([]))
         };
         let gate = |it: &Gate| {
             let check = it
@@ -213,12 +214,18 @@ impl Fences {
                 (it.counter.map_or("none".into(), |it| it.to_string()), if it.is_on { "" } else { ", not checked" });
             sentence_case(format!("{}: {counter}{state}.{}", it.fence.name(), check.unwrap_or_default()))
         };
-        let input = format!("{} Committed offset: {}.", ledger(&self.input), self.committed);
-        [input]
-            .into_iter()
-            .chain(self.programs.iter().map(program))
-            .chain(self.gates.iter().map(gate))
-            .chain([ledger(&self.output)])
-            .collect()
+        let mut lines = vec![format!("{} Committed offset: {}.", self.input.describe(), self.committed)];
+        lines.extend(
+            self.pending
+                .map(|it| format!("{} offset: {}.", if it.is_aborted { "Aborted" } else { "Pending" }, it.offset)),
+        );
+        lines.extend(self.programs.iter().map(program).chain(self.gates.iter().map(gate)));
+        lines.extend(self.transactions.iter().map(|it| format!("Transactional id {}.", it.describe())));
+        lines.push(self.output.describe());
+        if !self.transactions.is_empty() {
+            let keys = Vec::from_iter(self.output.readable().map(|it| it.key.as_str())).join(", ");
+            lines.push(format!("A read_committed reader can get: {keys}."));
+        }
+        lines
     }
 }

@@ -1,6 +1,7 @@
 //! How a key chooses a partition, and what follows for ordering and for load.
 
 use super::{Context, Log, announce, clear_pending, draw, flow, logs, next_sent, only, partition_of, sent};
+use crate::command::Link;
 use crate::frame::picture::{Annotation, Counter, Parcel, Tone};
 use crate::frame::{Cell, Frame, ReaderMark, ReaderMarkKind};
 use crate::ids::{PartitionId, ProducerIndex};
@@ -84,6 +85,8 @@ pub(super) fn hash(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         let fill = (sticky.produced_bytes.cast_signed(), limit.into());
         draw::gauge(frame, producer, "switches when full:", text, fill, Tone::Accent);
     }
+    let leader = context.world.partition(partition).leader();
+    frame.picture.chosen_link = leader.map(|(leader, _)| Link { from: producer.into(), to: leader.id.into() });
     let mut earlier = None;
     for log in logs(context, frame).iter().filter(|log| log.partition.topic == partition.topic) {
         for cell in log.tape.cells.iter().filter(|cell| cell.key == key && cell.record.is_some()) {

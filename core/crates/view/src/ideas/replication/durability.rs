@@ -81,7 +81,7 @@ pub(super) fn loss(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         return;
     };
     let Some(record) = appended(context.run, id) else { return };
-    ghost(frame, leader.id, offset, record.clone());
+    ghost(frame, leader.id, offset, Parcel { note: "missing".into(), ..record.clone() });
     let (headline, detail) = match holders(context.partition(), id).as_slice() {
         [] => ("acknowledged, then lost", "no broker has it any more".into()),
         others => ("the new leader lacks it", format!("acknowledged; only on {}", broker_list(others))),

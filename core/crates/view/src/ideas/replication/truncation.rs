@@ -69,7 +69,11 @@ pub(super) fn cuts(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         let label = if is_blind { "cut at its high watermark" } else { "cut to match the leader" }.to_owned();
         caption_if_current(context, frame, moment, format!("Broker {} cuts off {first}.", broker.id));
         remove_lost_cells(frame, &log, at..at.plus(dropped.len() as i64));
-        let dropped = dropped.into_iter().map(|(_, record, epoch)| (Parcel { record: None, ..record }, epoch));
+        let committed = before.default_partition().broker(broker.id).map(|old| old.high_watermark);
+        let dropped = dropped.into_iter().map(|(offset, record, epoch)| {
+            let state = if Some(offset) < committed { ParcelState::Normal } else { ParcelState::Waiting };
+            (Parcel { record: None, state, ..record }, epoch)
+        });
         draw::annotate(frame, &log, Annotation::Truncation { at, dropped: dropped.collect(), label });
     }
 }

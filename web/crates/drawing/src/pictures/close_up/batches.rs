@@ -3,21 +3,22 @@
 use kafka_lab_model::bytes::HEADER_BYTES;
 use kafka_lab_view::close_up::{Batches, Sender};
 
-use super::drawing::{Drawing, MARGIN, PADDING, Status};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
 const GAP: f64 = 8.0;
-const HEADING: f64 = 27.0;
+const HEADING: f64 = BAND + 10.0;
 const FIGURES: f64 = 44.0;
 /// The scale starts here and doubles, so that it rarely changes while batches arrive.
 const SCALE_BYTES_MIN: u64 = 10_000;
 /// The shape's class and its box's, for each entry of the legend.
 const STYLES: [(&str, &str); 3] =
-    [("tone-normal", "tone-fill"), ("", "tint-4"), ("tone-good loud", "tone-region verdict-path")];
+    [("tone-normal", "tone-fill"), ("", "cell-box key-none"), ("tone-good loud", "tone-region verdict-path")];
 
-pub(super) fn draw(batches: &Batches, width: f64, spare: f64) -> Drawing {
-    let (mut drawing, inner) = (Drawing::new(width), width - 2.0 * MARGIN);
+pub(super) fn draw(batches: &Batches, mut drawing: Drawing, spare: f64) -> Drawing {
+    let width = drawing.width;
+    let inner = width - 2.0 * MARGIN;
     let strip_height = 22.0 + (spare / (batches.senders.len() + 1) as f64).min(26.0);
     let longest = batches.senders.iter().map(|it| it.total.bytes.max(it.total.uncompressed_bytes)).max().unwrap_or(0);
     let scale_bytes = longest.div_ceil(SCALE_BYTES_MIN).next_power_of_two() * SCALE_BYTES_MIN;
@@ -25,7 +26,8 @@ pub(super) fn draw(batches: &Batches, width: f64, spare: f64) -> Drawing {
     for sender in &batches.senders {
         let bounds = rect(MARGIN, top, inner, HEADING + strip_height + FIGURES);
         let strip = rect(MARGIN + PADDING, top + HEADING, inner - 2.0 * PADDING, strip_height);
-        drawing.add_body(&sender.body, bounds, Status::Beside, 0.0);
+        drawing.add_body(&sender.body, bounds, Status::Beside, "");
+        drawing.add_track(&sender.body.name, strip);
         add_strip(&mut drawing, sender, strip, strip.width / scale_bytes as f64);
         add_figures(&mut drawing, sender, strip);
         top = bounds.bottom() + GAP;

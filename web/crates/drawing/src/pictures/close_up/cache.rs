@@ -3,12 +3,13 @@
 use kafka_lab_view::close_up::{Cache, CacheReader, CacheState};
 use kafka_lab_view::cluster::{ReadBytes, abbreviate};
 
-use super::drawing::{Curve, Drawing, MARGIN, PADDING, Status, around, shorten};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, shorten};
+use crate::kit::wire::Curve;
 use crate::paint::element::number;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
 const GAP: f64 = 6.0;
-const READER_HEIGHT: f64 = 58.0;
+const READER_HEIGHT: f64 = BAND + STATUS + 17.0;
 const READER_WIDTH_MIN: f64 = 96.0;
 const WIRES_HEIGHT: f64 = 26.0;
 const LABEL_HEIGHT: f64 = 22.0;
@@ -38,38 +39,36 @@ impl Rows {
     }
 }
 
-pub(super) fn draw(cache: &Cache, width: f64, spare: f64) -> Drawing {
-    let (mut drawing, inner) = (Drawing::new(width), width - 2.0 * MARGIN);
+pub(super) fn draw(cache: &Cache, mut drawing: Drawing, spare: f64) -> Drawing {
+    let width = drawing.width;
+    let inner = width - 2.0 * MARGIN;
     let readers = &cache.readers[..cache.readers.len().min((inner / READER_WIDTH_MIN) as usize)];
-    let (extra, top) = ((spare / 5.0).min(14.0), MARGIN + READER_HEIGHT + WIRES_HEIGHT);
+    let pitch = (inner + GAP) / readers.len().max(2) as f64;
+    let reader_height = READER_HEIGHT + drawing.foot(pitch - GAP);
+    let (extra, top) = ((spare / 5.0).min(14.0), MARGIN + reader_height + WIRES_HEIGHT);
     let slots = (cache.columns.len() + 1).next_multiple_of(SLOTS_STEP).max(3 * SLOTS_STEP);
-    let (height, cache_y) = (22.0 + extra, top + 12.0);
+    let (height, cache_y) = (22.0 + extra, top + BAND + 16.0);
     let disk_y = cache_y + height + LABEL_HEIGHT + 14.0 + extra;
     let rows = Rows { left: MARGIN + PADDING, pitch: (inner - 2.0 * PADDING) / slots as f64, height, cache_y, disk_y };
     let broker = rect(MARGIN, top, inner, disk_y + height + LABEL_HEIGHT + 4.0 - top);
     add_broker(&mut drawing, cache, broker, rows);
     add_batches(&mut drawing, cache, rows);
-    let pitch = (inner + GAP) / readers.len().max(2) as f64;
     for (index, reader) in readers.iter().enumerate() {
-        add_reader(&mut drawing, reader, rect(MARGIN + index as f64 * pitch, MARGIN, pitch - GAP, READER_HEIGHT), rows);
+        add_reader(&mut drawing, reader, rect(MARGIN + index as f64 * pitch, MARGIN, pitch - GAP, reader_height), rows);
     }
     let bottom = add_meters(&mut drawing, readers, broker.bottom() + 20.0 + extra);
     Drawing { height: bottom + MARGIN, ..drawing }
 }
 
-/// Its name is at the bottom, out of the way of the readers' wires.
 fn add_broker(drawing: &mut Drawing, cache: &Cache, bounds: Bounds, rows: Rows) {
     let (right, baseline) = (bounds.right() - PADDING, |y: f64| y + rows.height + 17.0);
-    let name = label(right, baseline(rows.disk_y), cache.broker.name.clone(), "cv-name").styled(TextStyle::Bold);
-    let memory = rect(bounds.x + 3.0, bounds.y + 3.0, bounds.width - 6.0, baseline(rows.cache_y) + 3.0 - bounds.y);
-    drawing.add_button(&cache.broker, bounds);
+    let memory = rect(bounds.x + 4.0, rows.cache_y - 6.0, bounds.width - 8.0, rows.height + 29.0);
+    drawing.add_body(&cache.broker, bounds, Status::Beside, "");
     drawing.add(
         Shape::new("broker".into(), Point::default(), "cv-server")
-            .rect(bounds, 6.0, "cv-body")
-            .rect(memory, 4.0, "tone-box")
+            .rect(memory, 9.0, "log-track")
             .text(label(rows.left, baseline(rows.cache_y), cache.cache_label.clone(), "").styled(TextStyle::SmallBold))
-            .text(label(rows.left, baseline(rows.disk_y), Cache::DISK_LABEL.into(), "").styled(TextStyle::SmallBold))
-            .text(name.right_aligned()),
+            .text(label(rows.left, baseline(rows.disk_y), Cache::DISK_LABEL.into(), "").styled(TextStyle::SmallBold)),
     );
     if cache.columns.iter().any(|it| matches!(it.state, CacheState::Loading | CacheState::Loaded)) {
         let words = label(right, baseline(rows.cache_y), Cache::LOADED_LABEL.into(), "tone-text").right_aligned();
@@ -106,16 +105,19 @@ fn add_batches(drawing: &mut Drawing, cache: &Cache, rows: Rows) {
 
 fn add_reader(drawing: &mut Drawing, reader: &CacheReader, bounds: Bounds, rows: Rows) {
     let (name, class) = (&reader.body.name, if reader.needs_disk { "tone-danger" } else { "tone-good" });
-    drawing.add_body(&reader.body, bounds, Status::Below, 0.0);
-    let (from, to) = (point(bounds.center().x, bounds.bottom()), point(rows.x(reader.column), rows.cache_y - 4.0));
-    let lag = label(bounds.x + PADDING, bounds.bottom() - 8.0, format!("{} behind", abbreviate(reader.lag)), "quiet");
-    let wire = Curve::via(from, (from.y + to.y) / 2.0, to).path();
-    drawing.add(Shape::new(format!("wire/{name}"), Point::default(), class).path(wire, "tone-line").text(lag));
-    drawing.add(Shape::new(format!("pin/{name}"), Point::default(), class).rect(
-        around(3.5).moved(to),
-        3.5,
-        "tone-fill",
-    ));
+    drawing.add_body(&reader.body, bounds, Status::Below, "");
+    let (from, to) =
+        (point(bounds.center().x, bounds.bottom()), point(rows.x(reader.column), rows.cache_y - BAND - 16.0));
+    let lag = label(
+        bounds.x + PADDING,
+        bounds.y + READER_HEIGHT - 7.0,
+        format!("{} behind", abbreviate(reader.lag)),
+        "quiet",
+    );
+    drawing.add(Curve::vertical(from, to).wire(format!("wire/{name}"), class).text(lag));
+    drawing.add(
+        Shape::new(format!("pin/{name}"), point(to.x, rows.cache_y - 2.0), class).path("M0 0l-6 -11h12z", "tone-fill"),
+    );
 }
 
 /// Returns where they end.
@@ -133,7 +135,7 @@ fn add_meters(drawing: &mut Drawing, readers: &[CacheReader], top: f64) -> f64 {
     let max_bytes = readers.iter().flat_map(values).map(ReadBytes::total).max().unwrap_or(0).max(1);
     for (index, reader) in readers.iter().enumerate() {
         let (name, y) = (&reader.body.name, top + 19.0 + index as f64 * METER_HEIGHT);
-        let short = label(0.0, 6.0, shorten(name, TextStyle::SmallBold, NAME_WIDTH - GAP), "");
+        let short = label(0.0, 6.0, shorten(&drawing.cast.name(name), TextStyle::SmallBold, NAME_WIDTH - GAP), "");
         drawing.add(Shape::new(format!("meter/{name}"), point(left, y), "").text(short.styled(TextStyle::SmallBold)));
         for (column, bytes) in values(reader).enumerate() {
             let new = |part, class| Shape::new(format!("{part}/{column}/{name}"), point(left + x(column), y), class);

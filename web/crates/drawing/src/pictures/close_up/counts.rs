@@ -4,17 +4,21 @@
 use kafka_lab_model::ids::Tick;
 use kafka_lab_view::close_up::{Change, CountInput, Counts, Fate, StreamClock, Total, minutes};
 
-use super::drawing::{Curve, Drawing, MARGIN, PADDING, Status, around, line};
-use crate::kit::key_fill::class_at;
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around, line};
+use crate::kit::key_fill::hue_at;
+use crate::kit::machine::Icon;
+use crate::kit::mark;
+use crate::kit::record;
+use crate::kit::wire::Curve;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
 const GAP: f64 = 4.0;
 const HEADING: f64 = 40.0;
-const CELL_HEIGHT: f64 = 36.0;
+const CELL_HEIGHT: f64 = 40.0;
 const PANE_HEIGHT: f64 = 84.0;
 const CLOCK_HEIGHT: f64 = 42.0;
-const DOT: f64 = 6.0;
+const DOT: f64 = 7.0;
 
 /// A log's newest records, as far as they fit.
 #[derive(Clone, Copy)]
@@ -72,29 +76,98 @@ impl Layout<'_> {
     }
 }
 
-pub(super) fn draw(counts: &Counts, width: f64, spare: f64) -> Drawing {
-    let (mut drawing, inner, channel) = (Drawing::new(width), width - 2.0 * MARGIN, 36.0 + (spare / 2.0).min(30.0));
-    let inputs = Row::new(rect(MARGIN, HEADING + GAP, inner, CELL_HEIGHT), counts.inputs.len());
+pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing {
+    let width = drawing.width;
+    let (inner, channel) = (width - 2.0 * MARGIN, 30.0 + (spare / 2.0).min(30.0));
+    let source = rect(MARGIN, 2.0, inner.min(260.0), BAND);
+    let topic = rect(MARGIN, source.bottom() + 18.0, inner, HEADING + CELL_HEIGHT + PADDING);
+    let inputs =
+        Row::new(rect(MARGIN + PADDING, topic.y + HEADING, inner - 2.0 * PADDING, CELL_HEIGHT), counts.inputs.len());
     let height = HEADING + PANE_HEIGHT + counts.clock.map_or(PADDING, |_| CLOCK_HEIGHT);
-    let counter = rect(MARGIN, inputs.area.bottom() + channel, inner, height);
+    let counter = rect(MARGIN, topic.bottom() + channel, inner, height);
     let panes = rect(counter.x + PADDING, counter.y + HEADING, inner - 2.0 * PADDING, PANE_HEIGHT);
-    let changelog = Row::new(Bounds { y: counter.bottom() + channel, ..inputs.area }, counts.changelog.len());
+    // The results, if there are any, share a row with the changelog.
+    let results_px = counts.results.as_ref().map_or(0.0, |_| (inner * 0.35).max(136.0));
+    let lower = Bounds { y: counter.bottom() + channel + HEADING, ..inputs.area };
+    let changelog = Row::new(Bounds { width: lower.width - results_px, ..lower }, counts.changelog.len());
     let layout = Layout { counts, inputs, counter, panes, changelog };
 
-    let source = rect(MARGIN + inner - (inner * 0.6).min(250.0), 2.0, (inner * 0.6).min(250.0), HEADING - 4.0);
-    let title = |text: &str, at: Point, room| {
-        let text = label(0.0, 0.0, elide(text, TextStyle::Bold, room), "").styled(TextStyle::Bold);
-        Shape::new(format!("title/{}", text.text), at, "").text(text)
-    };
-    drawing.add(title(&counts.topic, point(MARGIN, HEADING - GAP), source.x - 2.0 * MARGIN));
-    drawing.add(title(Counts::CHANGELOG_LABEL, point(MARGIN, changelog.area.bottom() + 16.0), inner));
-    counts.source.iter().for_each(|body| drawing.add_body(body, source, Status::Beside, 0.0));
-    counts.counter.iter().for_each(|body| drawing.add_body(body, counter, Status::Beside, 0.0));
+    add_topic(&mut drawing, counts.partition.topic.as_str(), inputs);
+    add_topic(&mut drawing, Counts::CHANGELOG_LABEL, changelog);
+    add_results(
+        &mut drawing,
+        &layout,
+        Bounds { x: lower.right() - results_px + 24.0, width: results_px - 24.0, ..lower },
+    );
+    if let Some(body) = &counts.source {
+        drawing.add_body(body, source, Status::Beside, "");
+        drawing.add(
+            Curve::vertical(point(52.0, source.bottom()), point(52.0, topic.y))
+                .wire("wire/writer".into(), "cv-producer"),
+        );
+    }
+    counts.counter.iter().for_each(|body| drawing.add_body(body, counter, Status::Beside, ""));
     counts.totals.iter().for_each(|total| _ = add_total(&mut drawing, &layout, total));
     counts.clock.into_iter().for_each(|clock| _ = add_clock(&mut drawing, &layout, clock));
     (0..counts.inputs.len()).for_each(|index| _ = add_input(&mut drawing, &layout, index, source.center()));
     (0..counts.changelog.len()).for_each(|index| _ = add_change(&mut drawing, &layout, index));
-    Drawing { height: changelog.area.bottom() + 24.0, ..drawing }
+    add_committed(&mut drawing, &layout);
+    Drawing {
+        height: changelog.area.bottom() + PADDING + GAP,
+        focus: Some(Bounds { height: counter.bottom() - topic.y, ..topic }),
+        ..drawing
+    }
+}
+
+fn add_topic(drawing: &mut Drawing, name: &str, Row { area, .. }: Row) {
+    let bounds = rect(area.x - PADDING, area.y - HEADING, area.width + 2.0 * PADDING, HEADING + area.height + PADDING);
+    drawing.add_machine(&format!("topic/{name}"), bounds, ("cv-leading", Icon::Broker), [name, ""]);
+    drawing.add_track(name, area);
+}
+
+fn add_committed(drawing: &mut Drawing, Layout { counts, inputs, .. }: &Layout<'_>) -> Option<()> {
+    let (offset, words) = counts.committed.map(|offset| (offset, format!("committed {offset}")))?;
+    let cell = inputs.cell(counts.inputs.iter().filter(|it| it.offset < offset).count())?;
+    let shape = mark::bar(
+        Shape::new("committed".into(), point(cell.x - GAP / 2.0, cell.y), "tone-good"),
+        -5.0,
+        CELL_HEIGHT + 8.0,
+    );
+    let tag = mark::tag_area(-1.5, CELL_HEIGHT + 5.0, &words);
+    drawing.add(mark::tag(
+        shape,
+        Bounds { x: tag.x.min(inputs.area.right() + GAP - cell.x - tag.width), ..tag },
+        words,
+    ));
+    Some(())
+}
+
+/// A closed window's total leaves its pane for the output topic.
+fn add_results(drawing: &mut Drawing, layout: &Layout<'_>, area: Bounds) -> Option<()> {
+    let (partition, results) = layout.counts.results.as_ref()?;
+    let (row, x) = (Row::new(area, results.len()), area.center().x);
+    add_topic(drawing, partition.topic.as_str(), row);
+    drawing.add(
+        Curve::vertical(point(x, layout.counter.bottom()), point(x, area.y - HEADING))
+            .wire("wire/results".into(), "cv-producer"),
+    );
+    for (cell, it) in results.iter().enumerate().filter_map(|(index, it)| Some((row.cell(index)?, it))) {
+        drawing.add_record_button(Some(*partition), it.offset, &format!("{} {}", it.label, it.value), cell);
+        drawing.add_from(layout.pane(it.total).map(Bounds::center), total_record("result", it, cell));
+    }
+    Some(())
+}
+
+fn total_record(kind: &str, it: &Change, cell: Bounds) -> Shape {
+    let face = rect(0.0, 0.0, cell.width, cell.height);
+    let shape = Shape::new(format!("{kind}/{}", it.offset), corner(cell), if it.is_latest { "" } else { "asleep" });
+    record::texts(
+        record::blank(shape, face, hue_at(it.total), false),
+        face,
+        Some(&it.label),
+        Some(&it.value),
+        record::text_classes(false),
+    )
 }
 
 fn corner(bounds: Bounds) -> Point {
@@ -111,10 +184,11 @@ fn add_input(drawing: &mut Drawing, layout: &Layout<'_>, index: usize, source: P
     let CountInput { offset, label: text, total, fate, .. } = &counts.inputs[index];
     let is_wrong = matches!(fate, Fate::Dropped | Fate::CountedTwice);
     if let Some(cell) = cell {
+        drawing.add_record_button(Some(counts.partition), *offset, text, cell);
         let face = rect(0.0, 0.0, cell.width, cell.height);
-        let text = label(face.center().x, 22.0, elide(text, TextStyle::SmallBold, cell.width), "cell-key");
-        let shape = Shape::new(format!("input/{offset}"), corner(cell), "").rect(face, 3.0, class_at(Some(*total)));
-        let shape = if is_wrong { shape.rect(face, 3.0, "tone-danger tone-bar") } else { shape };
+        let text = label(face.center().x, 23.0, elide(text, TextStyle::SmallBold, cell.width), "cell-key on-key");
+        let shape = record::blank(Shape::new(format!("input/{offset}"), corner(cell), ""), face, hue_at(*total), false);
+        let shape = if is_wrong { shape.rect(face, record::RADIUS, "tone-danger tone-bar") } else { shape };
         drawing.add_from(Some(source), shape.text(text.styled(TextStyle::SmallBold).centred()));
     }
     // A restored total doesn't come from these records, and a lost one from nothing.
@@ -122,8 +196,8 @@ fn add_input(drawing: &mut Drawing, layout: &Layout<'_>, index: usize, source: P
     let at = layout.dot(index).filter(|_| *fate == Fate::Dropped || *fate != Fate::Waiting && has_total)?;
     let (tone, line_class, dot_class) = match fate {
         Fate::Dropped => ("tone-danger", "tone-line", "cell-lost"),
-        Fate::CountedTwice => ("tone-danger", "tone-line", class_at(Some(*total))),
-        _ => ("tone-quiet", "tone-outline", class_at(Some(*total))),
+        Fate::CountedTwice => ("tone-danger", "tone-line", hue_at(*total).swatch),
+        _ => ("cv-consumer", "wire-line cv-wire", hue_at(*total).swatch),
     };
     if let Some(cell) = cell {
         let ends = (point(cell.center().x, cell.bottom()), point(at.x, layout.counter.y));
@@ -172,9 +246,8 @@ fn add_clock(drawing: &mut Drawing, layout: &Layout<'_>, clock: StreamClock) -> 
     let (stream_time, panes) = (clock.stream_time?, layout.panes);
     let [from, to] = [-i64::from(clock.windows.grace_ms), 0].map(|ms| layout.x_of(clock, stream_time.plus_ms(ms)));
     let bar = format!("{}{}", line(point(from - to, 10.0), point(0.0, 10.0)), line(point(0.0, -4.0), point(0.0, 16.0)));
-    let end = rect(from - to - 4.0, 6.0, 8.0, 8.0);
     let marker = Shape::new("stream-time".into(), point(to, panes.bottom()), "tone-warning");
-    drawing.add(marker.path(bar, "tone-bar").rect(end, 4.0, "tone-fill"));
+    drawing.add(marker.path(bar, "tone-bar"));
     let mut words = format!("{} \u{b7} stream time {}", clock.grace(), minutes(stream_time));
     let idle = clock.idle_until().map(|now| format!("clock {} \u{2192}", minutes(now)));
     let room = panes.width - idle.as_ref().map_or(0.0, |text| width_px(text, TextStyle::Small) + 2.0 * PADDING);
@@ -192,22 +265,20 @@ fn add_clock(drawing: &mut Drawing, layout: &Layout<'_>, clock: StreamClock) -> 
 fn add_change(drawing: &mut Drawing, layout: &Layout<'_>, index: usize) -> Option<()> {
     let (counts, cell) = (layout.counts, layout.changelog.cell(index)?);
     let Change { offset, label: key, total, value, is_latest } = &counts.changelog[index];
-    let (face, pane) = (rect(0.0, 0.0, cell.width, cell.height), layout.pane(*total));
-    let [key, value] = [(key, TextStyle::Small, 14.0), (value, TextStyle::Bold, 30.0)].map(|(text, style, y)| {
-        label(face.center().x, y, elide(text, style, cell.width), "cell-key").styled(style).centred()
-    });
-    let shape = Shape::new(format!("change/{offset}"), corner(cell), if *is_latest { "" } else { "asleep" });
-    drawing.add_from(pane.map(Bounds::center), shape.rect(face, 3.0, class_at(Some(*total))).text(key).text(value));
-
+    let pane = layout.pane(*total);
+    drawing.add_record_button(counts.changelog_partition, *offset, &format!("{key} {value}"), cell);
+    drawing.add_from(pane.map(Bounds::center), total_record("change", &counts.changelog[index], cell));
     let is_open = counts.totals.iter().any(|it| it.id == *total && it.value.is_some() && !it.is_closed);
-    let (low, high) =
-        (point(cell.center().x, cell.y), point(pane.filter(|_| is_open)?.center().x, layout.counter.bottom()));
+    let (low, high) = (
+        point(cell.center().x, cell.y - HEADING),
+        point(pane.filter(|_| is_open)?.center().x, layout.counter.bottom()),
+    );
     let (key, tip) =
         (format!("wire/change/{offset}"), |at: Point, dy: f64| format!("M{} {}l-5 {dy}h10z", at.x as i64, at.y as i64));
     if counts.is_restored && *is_latest {
-        drawing.add(wire(key, low, high, "tone-good", "tone-line").path(tip(high, 8.0), "tone-fill"));
+        drawing.add(wire(key, low, high, "tone-good", "wire-line").path(tip(high, 8.0), "tone-fill"));
     } else if !counts.is_restored && index + 1 == counts.changelog.len() {
-        drawing.add(wire(key, high, low, "tone-quiet", "tone-outline").path(tip(low, -8.0), "tone-fill"));
+        drawing.add(wire(key, high, low, "cv-producer", "wire-line").path(tip(low, -8.0), "tone-fill"));
     }
     Some(())
 }

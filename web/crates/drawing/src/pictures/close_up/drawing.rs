@@ -1,17 +1,25 @@
 //! A close-up as shapes and buttons, and the parts that all kinds are drawn with.
 
+use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::actions::menu::Target;
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::close_up::Body;
 use kafka_lab_view::cluster::{Entity, Health, Tone};
 
-use crate::kit::body::{self, BASELINE, LINE, SPACE};
+use crate::kit::machine::{self, Band, Icon, NAME_X, SPACE};
+use crate::kit::{button, log};
 use crate::paint::element::number;
-use crate::paint::shape::{Bounds, Origin, Point, Shape, TextStyle, label, point, rect};
+use crate::paint::shape::{Bounds, Origin, Plane, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
-use crate::pictures::cluster::tone_class;
+use crate::pictures::cluster::{node_key, tone_class};
 
+pub(super) const BAND: f64 = 32.0;
+/// The line of a status under a band.
+pub(super) const STATUS: f64 = 21.0;
+/// A narrower machine has its button at its foot.
+const NARROW: f64 = 180.0;
 pub(super) const MARGIN: f64 = 8.0;
-pub(super) const PADDING: f64 = 7.0;
+pub(super) const PADDING: f64 = 9.0;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Drawing {
@@ -21,6 +29,11 @@ pub(super) struct Drawing {
     /// Back to front. Those on the fixed plane follow the simulated clock, and the others glide to their places.
     pub shapes: Vec<Shape>,
     pub buttons: Vec<Button>,
+    /// What has to be in view.
+    pub focus: Option<Bounds>,
+    pub cast: Cast,
+    /// A lesson lays a button over each process.
+    pub has_slots: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -33,71 +46,150 @@ pub(super) struct Button {
 /// Where a body's status goes.
 #[derive(Clone, Copy)]
 pub(super) enum Status {
+    /// In the band.
     Beside,
+    /// Under the band. The machine has to end in [`Drawing::foot`].
     Below,
-    Bottom,
+    /// In a band of this width at the left.
+    Side(f64),
 }
 
 impl Drawing {
-    pub(super) fn new(width: f64) -> Self {
-        Drawing { width, scale: 1.0, ..Drawing::default() }
+    pub(super) fn add(&mut self, shape: Shape) {
+        self.shapes
+            .push(Shape { plane: if shape.plane == Plane::Back { Plane::Scrolled } else { shape.plane }, ..shape });
     }
 
-    pub(super) fn add(&mut self, shape: Shape) {
-        self.shapes.push(shape);
+    pub(super) fn add_track(&mut self, name: &str, records: Bounds) {
+        self.add(log::track(format!("track/{name}"), records));
+    }
+
+    /// The height that a machine of this width needs for a button at its foot.
+    pub(super) fn foot(&self, width: f64) -> f64 {
+        if self.has_slots && width < NARROW { button::HEIGHT + 5.0 } else { 0.0 }
     }
 
     pub(super) fn add_from(&mut self, origin: Option<Point>, shape: Shape) {
         self.add(Shape { origin: origin.map(|at| Origin::Offset(at - shape.at)), ..shape });
     }
 
-    /// Adds a box with its name, status and button. `reserved` stays free at its right.
-    pub(super) fn add_body(&mut self, it: &Body, bounds: Bounds, status: Status, reserved: f64) {
-        let class = match (it.target, it.health) {
-            (Target::Entity(Entity::Broker(_) | Entity::Controller(_)), Health::Up) if it.tone == Tone::Notice => {
-                "cv-leading"
+    /// Adds a machine that can't be acted on. Its note is left out if it doesn't fit.
+    pub(super) fn add_machine(
+        &mut self,
+        key: &str,
+        bounds: Bounds,
+        (class, icon): (&'static str, Icon),
+        [name, note]: [&str; 2],
+    ) {
+        let shape = machine::chassis(key.to_owned(), bounds, Band::Top(BAND), class);
+        let (shape, end) = machine::nameplate(shape, icon, name, (bounds.width - 4.0, BAND));
+        let fits = end + 2.0 * SPACE + width_px(note, TextStyle::Small) <= bounds.width;
+        self.add(shape.text(label(end + SPACE, 21.0, if fits { note.into() } else { String::new() }, "on-band")));
+    }
+
+    /// Adds a machine with its name, status and buttons. `figure` goes at the right of its band.
+    pub(super) fn add_body(&mut self, it: &Body, bounds: Bounds, status: Status, figure: &str) {
+        let ((class, icon), name, note) = (style(it), self.cast.name(&it.name), self.cast.label(&it.status));
+        let (band, width) = match status {
+            Status::Side(width) => (Band::Side(width), width),
+            _ => (Band::Top(BAND), bounds.width),
+        };
+        let has_foot = matches!(status, Status::Below) && width < NARROW;
+        let slot = (self.has_slots && !owner(it).is_empty()).then(|| match status {
+            _ if has_foot => rect(6.0, bounds.height - button::HEIGHT - 6.0, width - 12.0, button::HEIGHT),
+            Status::Side(_) => rect(width - button::WIDTH - 6.0, BAND - 3.0, button::WIDTH, button::HEIGHT),
+            _ => {
+                let beside = if matches!(status, Status::Beside) { note.len().min(1) as f64 * 200.0 } else { 0.0 };
+                let spare = width - NAME_X - width_px(&name, TextStyle::Name) - beside - 2.0 * SPACE;
+                let slot = button::WIDTH * if spare >= 2.0 * button::WIDTH { 2.0 } else { 1.0 };
+                rect(width - slot - 5.0, 3.0, slot, button::HEIGHT)
             }
-            (Target::Entity(entity), health) => body::class(entity, health),
-            (_, Health::Up) => "tone-transaction",
-            _ => "cv-crashed",
+        });
+        let right = slot.filter(|it| it.bottom() <= BAND).map_or(width, |it| it.x) - 4.0;
+        let room = right - if figure.is_empty() { 0.0 } else { width_px(figure, TextStyle::Bold) + 2.0 * SPACE };
+        let (shape, end) =
+            machine::nameplate(machine::chassis(it.full_name(), bounds, band, class), icon, &name, (room, BAND));
+        let (x, y, room, ink) = match status {
+            Status::Below => (PADDING, BAND + 15.0, width - PADDING - 2.0, tone_class(it.tone)),
+            Status::Side(_) if width > 150.0 => {
+                (PADDING, BAND + 14.0, width - button::WIDTH - 2.0 * PADDING, machine::note_class(it.tone))
+            }
+            _ => (end + SPACE, 21.0, room - end - SPACE, machine::note_class(it.tone)),
         };
-        let room = bounds.width - 2.0 * PADDING - reserved;
-        let name = shorten(&it.name, TextStyle::Bold, room);
-        let (indent, baseline) = match status {
-            Status::Beside => (width_px(&name, TextStyle::Bold) + SPACE, BASELINE),
-            Status::Below => (0.0, BASELINE + LINE - 1.0),
-            Status::Bottom => (0.0, bounds.height - PADDING),
+        let note = if room > 30.0 { elide(&note, TextStyle::Small, room) } else { String::new() };
+        let figure = label(right - 6.0, 21.0, figure.into(), "on-band").styled(TextStyle::Bold).right_aligned();
+        self.add(shape.text(label(x, y, note, ink)).text(figure));
+        if let Some(area) = slot {
+            self.add(button::slot(
+                &owner(it),
+                area.moved(point(bounds.x, bounds.y)),
+                if has_foot { button::PLAIN } else { class },
+            ));
+        }
+        // A group's members and a partition's records have buttons of their own.
+        let height = if matches!(it.target, Target::Entity(Entity::Group(_) | Entity::Partition(_))) {
+            BAND
+        } else {
+            bounds.height
         };
-        let status =
-            if room - indent > 45.0 { elide(&it.status, TextStyle::Small, room - indent) } else { String::new() };
-        self.add(
-            body::outline(it.full_name(), bounds, class, None)
-                .text(label(PADDING, BASELINE, name, "cv-name").styled(TextStyle::Bold))
-                .text(label(PADDING + indent, baseline, status, tone_class(it.tone))),
-        );
-        // A group's members have buttons of their own.
-        let height = if matches!(it.target, Target::Entity(Entity::Group(_))) { 26.0 } else { bounds.height };
         self.add_button(it, Bounds { height, ..bounds });
     }
 
     pub(super) fn add_button(&mut self, it: &Body, bounds: Bounds) {
-        self.buttons.push(Button { target: it.target, name: it.full_name(), bounds });
+        self.buttons.push(Button { target: it.target, name: self.cast.label(it.full_name()), bounds });
     }
 
-    /// Keeps an area for a button that is laid over the picture.
-    pub(super) fn add_anchor(&mut self, key: String, area: Bounds) {
-        self.add(Shape::new(key, Point::default(), "").rect(area, 0.0, "hit"));
+    /// Makes a record selectable.
+    pub(super) fn add_record_button(
+        &mut self,
+        partition: Option<PartitionId>,
+        offset: i64,
+        text: &str,
+        bounds: Bounds,
+    ) {
+        let Some(partition) = partition else { return };
+        let name = format!("record at offset {offset} of {}: {text}", self.cast.label(partition));
+        self.buttons.push(Button { target: Target::Record { partition, offset }, name, bounds });
+    }
+
+    /// Adds a slot outside a band.
+    pub(super) fn add_slot(&mut self, owner: &str, at: Point, width: f64) {
+        if self.has_slots {
+            self.add(button::slot(owner, rect(at.x, at.y, width, button::HEIGHT), button::PLAIN));
+        }
+    }
+
+    pub(super) fn move_by(&mut self, by: Point) {
+        self.shapes.iter_mut().for_each(|shape| shape.at = shape.at + by);
+        self.buttons.iter_mut().map(|it| &mut it.bounds).chain(&mut self.focus).for_each(|area| *area = area.moved(by));
+        self.height += by.y;
     }
 
     /// Moves it to the middle of a box, in each direction in which that is larger.
     pub(super) fn centred(mut self, room: Point) -> Self {
         let by = point((room.x - self.width).max(0.0) / 2.0, (room.y - self.height).max(0.0) / 2.0);
-        for at in self.shapes.iter_mut().map(|shape| &mut shape.at) {
-            *at = point(at.x + by.x, at.y + by.y);
-        }
-        self.buttons.iter_mut().for_each(|button| button.bounds = button.bounds.moved(by));
-        Drawing { width: self.width.max(room.x), height: self.height + by.y, ..self }
+        self.move_by(by);
+        Drawing { width: self.width.max(room.x), ..self }
     }
+}
+
+/// Empty for what isn't a process.
+pub(super) fn owner(it: &Body) -> String {
+    if let Target::Entity(entity) = it.target { node_key(entity) } else { String::new() }
+}
+
+pub(super) fn style(it: &Body) -> (&'static str, Icon) {
+    let Target::Entity(entity) = it.target else {
+        return if it.health == Health::Up { ("cv-server", Icon::Store) } else { ("cv-crashed", Icon::Stopped) };
+    };
+    let class = match (entity, it.health, it.tone) {
+        (Entity::Broker(_), Health::Up, Tone::Notice) | (Entity::Partition(_), Health::Up, Tone::Quiet) => "cv-leading",
+        (Entity::Broker(_), Health::Up, Tone::Quiet) => "cv-following",
+        (Entity::Broker(_), Health::Up, _) => "cv-lagging",
+        (Entity::Controller(_), Health::Up, Tone::Quiet) => "cv-standby",
+        (_, health, _) => machine::class(entity, health),
+    };
+    (class, Icon::of(entity, it.health))
 }
 
 /// Keeps the end of a name that is too long, because that is where members' names differ.
@@ -117,25 +209,4 @@ pub(super) fn line(from: Point, to: Point) -> String {
 /// Adds the badge of a cut at the origin.
 pub(super) fn cross(shape: Shape) -> Shape {
     shape.rect(around(8.0), 8.0, "danger-words").path("M-3 -3l6 6m0 -6l-6 6", "badge-sign")
-}
-
-/// A cubic Bézier curve.
-#[derive(Clone, Copy)]
-pub(super) struct Curve(pub [Point; 4]);
-
-impl Curve {
-    /// It leaves and arrives vertically, and is pulled towards this height in between.
-    pub(super) fn via(from: Point, y: f64, to: Point) -> Self {
-        Curve([from, point(from.x, y), point(to.x, y), to])
-    }
-
-    pub(super) fn at(self, t: f64) -> Point {
-        let [a, b, c] = [0, 1, 2].map(|index| self.0[index].lerp(self.0[index + 1], t));
-        a.lerp(b, t).lerp(b.lerp(c, t), t)
-    }
-
-    pub(super) fn path(self) -> String {
-        let [a, b, c, d] = self.0.map(|at| format!("{} {}", number(at.x), number(at.y)));
-        format!("M{a}C{b} {c} {d}")
-    }
 }

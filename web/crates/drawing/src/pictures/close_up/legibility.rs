@@ -3,17 +3,28 @@
 use kafka_lab_view::close_up::CloseUp;
 
 use super::fit;
+use crate::kit::button::SLOT_PREFIX;
 use crate::paint::shape::{Bounds, Shape, grow};
 
 /// # Panics
-/// At some size, a text collides with another or leaves the picture.
+/// At some size, a text or a slot collides with another, or leaves the picture.
 pub fn assert_legible(close_up: &CloseUp) {
-    for size in [(320.0, None), (390.0, None), (460.0, Some(560.0)), (920.0, Some(620.0)), (1_440.0, Some(520.0))] {
-        let (drawing, context) = (fit(close_up, size), format!("at {size:?}:\n{}", close_up.describe()));
+    let sizes = [
+        (320.0, None),
+        (390.0, None),
+        (460.0, Some(560.0)),
+        (807.0, Some(470.0)),
+        (920.0, Some(620.0)),
+        (1_440.0, Some(520.0)),
+    ];
+    for (size, has_slots) in sizes.into_iter().flat_map(|size| [(size, false), (size, true)]) {
+        let (drawing, context) = (fit(close_up, size, has_slots), format!("at {size:?}:\n{}", close_up.describe()));
         let is_inside =
             |it: Bounds| it.x >= 0.0 && it.y >= 0.0 && it.right() <= drawing.width && it.bottom() <= drawing.height;
         assert!(drawing.width * drawing.scale <= size.0 + 0.5, "too wide {context}");
-        let texts: Vec<_> = drawing.shapes.iter().flat_map(Shape::text_bounds).collect();
+        let slots = drawing.shapes.iter().filter(|it| it.key.starts_with(SLOT_PREFIX));
+        let slots = slots.filter_map(|it| Some((it.key.as_str(), it.first_rect()?.moved(it.at))));
+        let texts: Vec<_> = drawing.shapes.iter().flat_map(Shape::text_bounds).chain(slots).collect();
         for (index, (text, bounds)) in texts.iter().enumerate() {
             assert!(is_inside(*bounds), "`{text}` is clipped {context}");
             let hit = texts[..index].iter().find(|(_, other)| other.overlaps(grow(*bounds, -0.1)));

@@ -2,19 +2,23 @@
 
 use std::f64::consts::TAU;
 
+use kafka_lab_view::actions::menu::Target;
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::close_up::{Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
+use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::cluster::abbreviate;
 
-use super::drawing::{Curve, Drawing, MARGIN, PADDING, Status, around, shorten};
-use crate::kit::body::meter;
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, shorten};
+use crate::kit::mark::meter;
 use crate::kit::record::{RADIUS, face};
+use crate::kit::wire::Curve;
 use crate::paint::element::number;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
 /// A narrower picture has two rows of records.
 pub(super) const ONE_ROW_WIDTH: f64 = 700.0;
-const HEADING: f64 = 26.0;
+const HEADING: f64 = BAND + 3.0;
 const CELL_HEIGHT: f64 = 40.0;
 /// Above and below each cell.
 const RULER: f64 = 16.0;
@@ -22,8 +26,9 @@ const SIGNS: f64 = 56.0;
 const RING: f64 = 12.0;
 const GAP: f64 = 5.0;
 
-pub(super) fn draw(queue: &Queue, width: f64, spare: f64) -> Drawing {
-    let mut drawing = Drawing::new(width);
+pub(super) fn draw(queue: &Queue, mut drawing: Drawing, spare: f64) -> Drawing {
+    let width = drawing.width;
+
     let columns = if width >= ONE_ROW_WIDTH { QUEUE_SLOTS } else { QUEUE_SLOTS / 2 };
     // A log that has moved on keeps both rows, so that the picture doesn't jump.
     let slots = if queue.jobs.last().is_some_and(|job| job.offset >= columns as i64) { QUEUE_SLOTS } else { columns };
@@ -35,14 +40,21 @@ pub(super) fn draw(queue: &Queue, width: f64, spare: f64) -> Drawing {
         rect(log.x + PADDING + x, log.y + HEADING + RULER + y, pitch - 4.0, CELL_HEIGHT)
     };
     let start = queue.start_offset.map(|offset| format!("start offset {offset}")).unwrap_or_default();
-    drawing.add_body(&queue.log, log, Status::Beside, width_px(&start, TextStyle::Small) + 4.0);
-    let start = label(log.right() - PADDING, log.y + 18.0, start, "consumer-words").right_aligned();
-    let empty = Shape::new("slots".into(), Point::default(), "").text(start);
-    drawing.add((queue.jobs.len()..slots).fold(empty, |shape, index| shape.rect(cell(index), RADIUS, "cell-gap")));
+    drawing.add_body(&queue.log, log, Status::Beside, &start);
+    for first in (0..slots).step_by(columns) {
+        drawing.add_track(&first.to_string(), Bounds { width: log.width - 2.0 * PADDING, ..cell(first) });
+    }
+    let partition = if let Target::Entity(Entity::Partition(id)) = queue.log.target { Some(id) } else { None };
     for (index, job) in queue.jobs.iter().enumerate() {
         let is_before_gap = queue.jobs.get(index + 1).is_some_and(|next| next.offset > job.offset + 1);
+        drawing.add_record_button(partition, job.offset, job.key.as_deref().unwrap_or("null"), cell(index));
         drawing.add(record(job, cell(index), is_before_gap));
-        drawing.add(sign(job, cell(index), queue.limits.map_or(0, |limits| limits.delivery_count_limit)));
+        drawing.add(sign(
+            job,
+            cell(index),
+            &drawing.cast,
+            queue.limits.map_or(0, |limits| limits.delivery_count_limit),
+        ));
     }
     let cell_of = |offset: i64| queue.jobs.iter().position(|job| job.offset == offset).map(cell);
     let border = |offset| {
@@ -55,7 +67,7 @@ pub(super) fn draw(queue: &Queue, width: f64, spare: f64) -> Drawing {
     if let Some(at) = queue.jobs.iter().find(|job| job.state == JobState::Blocked).and_then(|job| border(job.offset)) {
         drawing.add(Shape::new("barrier".into(), at, "tone-warning").path("M0 -8V78", "tone-bar barrier"));
     }
-    let top = log.bottom() + if columns == QUEUE_SLOTS { 40.0 } else { 10.0 } + (spare / 2.0).min(24.0);
+    let top = log.bottom() + if columns == QUEUE_SLOTS { 30.0 } else { 16.0 } + (spare / 2.0).min(24.0);
     let bottom = add_workers(&mut drawing, queue, (log, top), &cell_of) + (spare / 4.0).min(14.0);
     add_counters(&mut drawing, queue, bottom + 26.0);
     Drawing { height: bottom + 34.0, ..drawing }
@@ -71,13 +83,13 @@ fn record(job: &Job, cell: Bounds, is_before_gap: bool) -> Shape {
     let area = rect(0.0, 0.0, cell.width, cell.height);
     let offset = format!("{}{}", job.offset, if is_before_gap { "…" } else { "" });
     let shape = Shape::new(format!("job/{}", job.offset), point(cell.x, cell.y), class)
-        .text(label(cell.width / 2.0, -5.0, offset, "quiet").centred());
+        .text(label(cell.width / 2.0, -7.0, offset, "ruler-number").styled(TextStyle::Offset).centred());
     let shape = face(shape, area, job.key.as_deref(), job.value.as_deref(), false);
     if is_ringed { shape.rect(area, RADIUS, "tone-line") } else { shape }
 }
 
 /// What has become of a record, under one pip for each delivery that it may have.
-fn sign(job: &Job, cell: Bounds, limit: u16) -> Shape {
+fn sign(job: &Job, cell: Bounds, cast: &Cast, limit: u16) -> Shape {
     let new = |class| Shape::new(format!("sign/{}", job.offset), point(cell.center().x, cell.bottom() + 26.0), class);
     let badge = |class, d: &str| new(class).rect(around(RING - 1.0), RING, "tone-fill").path(d, "badge-sign");
     let cross = || badge("tone-danger loud", "M-4 -4l8 8m0 -8l-8 8");
@@ -86,7 +98,7 @@ fn sign(job: &Job, cell: Bounds, limit: u16) -> Shape {
             let class = if timer.left_ms * 3 < timer.total_ms { "tone-warning loud" } else { "tone-accent loud" };
             (padlock(new(class), *timer), timer.label())
         }
-        JobState::InProgress(worker) => (badge("tone-accent loud", "M-2 -5l5 5l-5 5"), worker.clone()),
+        JobState::InProgress(worker) => (badge("tone-accent loud", "M-2 -5l5 5l-5 5"), cast.name(worker)),
         JobState::Blocked => (new("tone-warning").path("M-3 -6v12m6 0v-12", "tone-bar"), String::new()),
         JobState::Done => (badge("tone-good", "M-5 0l3.5 4l6.5 -8"), String::new()),
         JobState::Rejected => (cross(), "reject".into()),
@@ -130,23 +142,31 @@ fn add_workers(
     let rows = queue.workers.len().div_ceil(((log.width - GAP) / 92.0) as usize).max(1);
     let columns = queue.workers.len().div_ceil(rows).max(1);
     let pitch = ((log.width - GAP) / columns as f64).min(240.0);
-    let is_wide = pitch >= 160.0;
-    let height = if is_wide { 62.0 } else { 94.0 };
+    let is_wide = pitch >= 185.0;
+    let height = BAND + if is_wide { 60.0 } else { STATUS + 56.0 } + drawing.foot(pitch - GAP);
     let group = rect(log.x, top, log.width, HEADING + rows as f64 * (height + GAP));
-    queue.group.iter().for_each(|body| drawing.add_body(body, group, Status::Beside, 0.0));
+    queue.group.iter().for_each(|body| drawing.add_body(body, group, Status::Beside, ""));
+    drawing.add(
+        Curve::vertical(point(log.x + 19.0, log.bottom()), point(log.x + 19.0, top))
+            .wire("wire/group".into(), "cv-consumer"),
+    );
     let left = log.center().x - (pitch * columns as f64 - GAP) / 2.0;
     let mut held = Vec::new();
     for (index, worker) in queue.workers.iter().enumerate() {
         let (x, y) = ((index % columns) as f64 * pitch, (index / columns) as f64 * (height + GAP));
         let card = rect(left + x, top + HEADING + y, pitch - GAP, height);
         let slot = if is_wide {
-            point(card.right() - PADDING - 56.0, card.y + 6.0)
+            point(card.right() - PADDING - 56.0, card.y + BAND + 5.0)
         } else {
-            point(card.x + PADDING, card.y + 39.0)
+            point(card.x + PADDING, card.y + BAND + STATUS)
         };
         let (name, area) = (&worker.body.name, rect(0.0, 0.0, 56.0, CELL_HEIGHT));
-        drawing.add_body(&worker.body, card, Status::Below, if is_wide { 60.0 } else { 0.0 });
-        drawing.add(progress(worker, card).rect(area.moved(slot), RADIUS, "cell-gap"));
+        drawing.add_body(&worker.body, card, Status::Below, "");
+        drawing.add(progress(worker, Bounds { height: height - drawing.foot(card.width), ..card }).rect(
+            area.moved(slot),
+            RADIUS,
+            "log-track",
+        ));
         let Some(job) = &worker.job else { continue };
         let (cell, class) = (cell_of(job.offset), if worker.has_lost_lock { "tone-danger" } else { "tone-accent" });
         let shape = Shape::new(format!("held/{name}/{}", job.offset), slot, class);
@@ -155,13 +175,12 @@ fn add_workers(
         // With two rows of either, a line would run through other things.
         if let Some(cell) = cell.filter(|_| drawing.width >= ONE_ROW_WIDTH && rows == 1 && !worker.has_lost_lock) {
             let (from, x) = (point(cell.center().x, log.bottom()), slot.x + area.width / 2.0);
-            let title = queue.group.as_ref().map_or(0.0, |it| width_px(&it.name, TextStyle::Bold));
-            let to = point(x, if x < group.x + title + 3.0 * PADDING { top } else { card.y });
-            let wire = Shape::new(format!("wire/{name}/{}", job.offset), Point::default(), class).path(
-                Curve::via(from, f64::midpoint(from.y, top), point(x, top)).path() + "V" + &number(to.y),
-                "tone-line",
+            let title = queue.group.as_ref().map_or(0.0, |it| width_px(&drawing.cast.label(&it.name), TextStyle::Name));
+            let to = point(x, if x < group.x + title + 5.0 * PADDING { top } else { card.y });
+            drawing.add(
+                Curve::via(from, f64::midpoint(from.y, top), to)
+                    .wire(format!("wire/{name}/{}", job.offset), "cv-consumer"),
             );
-            drawing.add([from, to].into_iter().fold(wire, |it, end| it.rect(around(3.0).moved(end), 3.0, "tone-fill")));
         }
     }
     held.into_iter().for_each(|(origin, shape)| drawing.add_from(origin, shape));

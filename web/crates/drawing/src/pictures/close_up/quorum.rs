@@ -5,17 +5,20 @@ use std::ops::Range;
 use kafka_lab_view::close_up::{Observer, Quorum, Voter};
 use kafka_lab_view::cluster::Health;
 
-use super::drawing::{Curve, Drawing, MARGIN, PADDING, Status, around, cross, line};
-use crate::kit::key_fill::{class_at, swatch};
-use crate::paint::shape::{Bounds, Ink, Point, Shape, TextStyle, grow, label, point, rect};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, cross};
+use crate::kit::key_fill::swatch;
+use crate::kit::wire::Curve;
+use crate::kit::{machine, record};
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::elide;
 
 const GAP: f64 = 5.0;
-const CELL_MIN: f64 = 84.0;
+const CELL_MIN: f64 = 82.0;
 
-pub(super) fn draw(quorum: &Quorum, width: f64, spare: f64) -> Drawing {
-    let (mut drawing, inner, extra) = (Drawing::new(width), width - 2.0 * MARGIN, (spare / 8.0).min(14.0));
-    let head = if width < 500.0 { 96.0 } else { 170.0 };
+pub(super) fn draw(quorum: &Quorum, mut drawing: Drawing, spare: f64) -> Drawing {
+    let width = drawing.width;
+    let (inner, extra) = (width - 2.0 * MARGIN, (spare / 8.0).min(14.0));
+    let head = if width < 500.0 { 114.0 } else { 184.0 };
     let count = ((inner - head - PADDING) / CELL_MIN).floor();
     // A wide picture keeps a slot free, so that the next record has somewhere to land.
     let first = (quorum.end + i64::from(count > 4.0) - count as i64).max(0);
@@ -27,31 +30,30 @@ pub(super) fn draw(quorum: &Quorum, width: f64, spare: f64) -> Drawing {
             .text(label(0.0, 0.0, "metadata log".into(), "").styled(TextStyle::Bold))
             .text(label(inner, 0.0, quorum.headline(), tone).styled(TextStyle::Medium).right_aligned()),
     );
-    let row = |index: usize| rect(MARGIN, 25.0 + index as f64 * (53.0 + extra + GAP), inner, 53.0 + extra);
+    let row = |index: usize| rect(MARGIN, 25.0 + index as f64 * (60.0 + extra + GAP), inner, 60.0 + extra);
     let active = quorum.voters.iter().position(|it| it.is_active).map(row);
     for (index, voter) in quorum.voters.iter().enumerate() {
-        drawing.add_body(&voter.body, row(index), Status::Beside, inner - head - PADDING);
+        drawing.add_body(&voter.body, row(index), Status::Side(head - 10.0), "");
         add_records(&mut drawing, quorum, voter, &ruler, (row(index), active));
     }
-    let (top, channel) = (row(quorum.voters.len()).y - GAP, 36.0 + extra);
+    let (top, channel) = (row(quorum.voters.len()).y - GAP, 44.0 + extra);
     let pitch = (inner + GAP) / quorum.observers.len().max(1) as f64;
-    let column = |index: usize| rect(MARGIN + index as f64 * pitch, top + channel, pitch - GAP, 116.0 + extra);
-    let sender = rect(width / 2.0 - inner.min(400.0) / 2.0, column(0).bottom() + 16.0 + extra, inner.min(400.0), 40.0);
+    let height = BAND + STATUS + 54.0 + drawing.foot(pitch - GAP);
+    let column = |index: usize| rect(MARGIN + index as f64 * pitch, top + channel, pitch - GAP, height);
+    let sender = rect(width / 2.0 - inner.min(400.0) / 2.0, column(0).bottom() + 24.0 + extra, inner.min(400.0), BAND);
     for (index, broker) in quorum.observers.iter().enumerate() {
+        drawing.add_body(&broker.body, column(index), Status::Below, "");
         add_uplink(&mut drawing, broker, Bounds { y: top, height: channel, ..column(index) });
-        drawing.add_body(&broker.body, column(index), Status::Below, -PADDING);
         add_metadata(&mut drawing, quorum, broker, column(index), |offset| active.map(|row| ruler.corner(offset, row)));
         add_orders(&mut drawing, broker, column(index), sender.center());
     }
     if let Some((body, leader)) = &quorum.producer {
-        drawing.add_body(body, sender, Status::Beside, 0.0);
+        drawing.add_body(body, sender, Status::Beside, "");
         if let Some(index) = quorum.observers.iter().position(|it| Some(it.id) == *leader) {
             let (from, to) =
                 (point(sender.center().x, sender.y), point(column(index).center().x, column(index).bottom()));
-            let class =
-                if quorum.observers[index].body.health == Health::Up { "tone-line" } else { "connection stalled" };
-            let path = Curve::via(from, (from.y + to.y) / 2.0, to).path();
-            drawing.add(Shape::new("connection".into(), Point::default(), "cv-producer").path(path, class));
+            let class = if quorum.observers[index].body.health == Health::Up { "cv-producer" } else { "wire stalled" };
+            drawing.add(Curve::vertical(from, to).wire("connection".into(), class));
         }
     }
     Drawing { height: sender.bottom() + 4.0, ..drawing }
@@ -69,11 +71,6 @@ impl Ruler {
     }
 }
 
-/// A record has the same colour in every copy, and in the brokers.
-fn fill(offset: i64) -> &'static str {
-    class_at(usize::try_from(offset).ok())
-}
-
 fn add_records(
     drawing: &mut Drawing,
     quorum: &Quorum,
@@ -87,39 +84,38 @@ fn add_records(
         let note = label(4.0, 27.0, format!("only has records before {}", voter.end), "quiet");
         return drawing.add(Shape::new(format!("behind/{}", voter.body.name), ruler.corner(0, row), "").text(note));
     }
-    for offset in ruler.offsets.clone() {
-        let slot = Shape::new(format!("slot/{}/{offset}", voter.body.name), ruler.corner(offset, row), "");
-        drawing.add(slot.rect(cell, 3.0, "cell-gap"));
-    }
+    let corner = ruler.corner(0, row);
+    drawing.add_track(&voter.body.name, rect(corner.x, corner.y, row.right() - PADDING - 4.0 - corner.x, cell.height));
     for (offset, about, says) in voter.records.iter().filter(|(offset, ..)| ruler.offsets.contains(offset)) {
         let key = format!("metadata/{}/{offset}", voter.body.name);
-        let mut shape = Shape::new(key, ruler.corner(*offset, row), class).rect(cell, 3.0, fill(*offset));
-        if *offset >= quorum.committed {
-            shape = shape.ink(Ink::Hatch { bounds: cell, radius: 3.0 });
-        }
+        let is_striped = *offset >= quorum.committed;
+        // The line above already says "controller".
+        let says = drawing.cast.label_of(says).map_or(says.as_str(), machine::short_name);
+        let mut shape =
+            record::metadata(Shape::new(key, ruler.corner(*offset, row), class), cell, [about, says], is_striped);
+        let number = label(cell.center().x, 12.5, offset.to_string(), record::text_classes(is_striped)[0]);
+        shape = shape.text(number.styled(TextStyle::Offset).centred());
         if *offset >= quorum.new_from {
-            shape = shape.rect(cell, 3.0, "tone-normal tone-line");
+            shape = shape.rect(cell, record::RADIUS, "tone-accent tone-line");
         }
-        let text = |y, text: &str, style| label(4.0, y, elide(text, style, cell.width - 6.0), "cell-key").styled(style);
-        let shape =
-            shape.text(text(12.0, &offset.to_string(), TextStyle::Small)).text(text(26.0, about, TextStyle::Small));
         let origin = active.filter(|_| !voter.is_active).map(|row| ruler.corner(*offset, row));
-        drawing.add_from(origin, shape.text(text(41.0, says, TextStyle::Bold)));
+        drawing.add_from(origin, shape);
     }
 }
 
-/// The wire is at the left of its area, and the rest is for its button.
 fn add_uplink(drawing: &mut Drawing, broker: &Observer, area: Bounds) {
-    let (x, is_up) = (area.x + (area.width / 2.0 - 48.0).max(10.0), broker.body.health == Health::Up);
-    let (tone, class) = match () {
-        () if broker.is_cut_off => ("tone-danger", "tone-line verdict-path"),
-        () if is_up => ("tone-accent", "tone-line"),
-        () => ("tone-quiet", "tone-outline verdict-path"),
+    let x = area.center().x;
+    let class = match () {
+        () if broker.is_cut_off => "wire cut",
+        () if broker.body.health == Health::Up => "wire control",
+        () => "wire stalled",
     };
-    let path = line(point(0.0, -area.height / 2.0), point(0.0, area.height / 2.0));
-    let wire = Shape::new(format!("wire/{}", broker.id), point(x, area.center().y), tone).path(path, class);
-    drawing.add(if broker.is_cut_off { cross(wire) } else { wire });
-    drawing.add_anchor(format!("uplink/{}", broker.id), rect(x + 4.0, area.center().y - 21.0, area.right() - x, 42.0));
+    drawing.add(Curve::vertical(point(x, area.y), point(x, area.bottom())).wire(format!("wire/{}", broker.id), class));
+    if broker.is_cut_off {
+        let x = if drawing.has_slots { x - 48.0 } else { x };
+        drawing.add(cross(Shape::new(format!("cut/{}", broker.id), point(x, area.center().y), "")));
+    }
+    drawing.add_slot(&format!("uplink/{}", broker.id), point(x - 38.0, area.center().y - 13.0), 76.0);
 }
 
 fn add_metadata(
@@ -145,38 +141,28 @@ fn add_metadata(
     for offset in first..quorum.committed {
         let (has_it, at) = (offset < read_to, point(left + 10.0 + (offset - first) as f64 * 24.0, y));
         let shape = Shape::new(format!("read/{}/{offset}/{has_it}", broker.id), at, "")
-            .rect(around(10.0), 2.0, if has_it { fill(offset) } else { "cell-lost" })
-            .text(label(0.0, 4.0, offset.to_string(), if has_it { "cell-key" } else { "cv-danger" }).centred());
+            .rect(around(10.0), 4.0, if has_it { swatch(None) } else { "cell-lost" })
+            .text(label(0.0, 4.0, offset.to_string(), if has_it { "on-key" } else { "cv-danger" }).centred());
         drawing.add_from(origin(offset).filter(|_| has_it), shape);
     }
 }
 
 fn add_orders(drawing: &mut Drawing, broker: &Observer, area: Bounds, producer: Point) {
     let (left, y) = row_start(drawing, area, (format!("orders/{}", broker.id), "orders"), 1);
-    let hidden = broker.orders.len().saturating_sub(((area.right() - left - 2.0) / 17.0) as usize);
+    let hidden = broker.orders.len().saturating_sub(((area.right() - left - 2.0) / 22.0) as usize);
     for (index, (offset, key)) in broker.orders.iter().skip(hidden).enumerate() {
-        let at = point(left + 7.0 + index as f64 * 17.0, y);
-        let shape = Shape::new(format!("order/{}/{offset}", broker.id), at, "tone-danger").rect(
-            around(7.0),
-            2.0,
-            swatch(Some(key)),
-        );
-        match broker.uncommitted.contains(offset) {
-            true => {
-                let hatched = shape.ink(Ink::Hatch { bounds: around(7.0), radius: 2.0 });
-                drawing.add_from(Some(producer), hatched.rect(grow(around(7.0), 1.0), 2.0, "tone-line"));
-            }
-            false => drawing.add(shape),
-        }
+        let (at, is_waiting) = (point(left + 10.0 + index as f64 * 22.0, y), broker.uncommitted.contains(offset));
+        let shape = Shape::new(format!("order/{}/{offset}", broker.id), at, "");
+        drawing.add_from(is_waiting.then_some(producer), record::small(shape, around(10.0), Some(key), is_waiting));
     }
 }
 
 /// Adds a row's label if there is room. Returns where its squares start, and their middle.
 fn row_start(drawing: &mut Drawing, area: Bounds, (key, text): (String, &str), row: u8) -> (f64, f64) {
+    let at = point(area.x + PADDING, area.y + BAND + STATUS + 12.0 + 25.0 * f64::from(row));
     if area.width < 190.0 {
-        return (area.x + PADDING, area.y + 50.0 + 21.0 * f64::from(row));
+        return (at.x, at.y);
     }
-    let at = point(area.x + PADDING, area.bottom() - 50.0 + 30.0 * f64::from(row));
     drawing.add(Shape::new(key, at, "").text(label(0.0, 4.0, text.into(), "quiet")));
     (at.x + 66.0, at.y)
 }

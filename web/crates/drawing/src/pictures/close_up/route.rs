@@ -2,11 +2,11 @@
 
 use kafka_lab_view::close_up::{Route, Stamp};
 
-use super::drawing::{Drawing, MARGIN, PADDING, Status};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
 const GAP: f64 = 7.0;
-const HEADING: f64 = 25.0;
+const HEADING: f64 = BAND + 6.0;
 const LOG_HEIGHT: f64 = 32.0;
 /// Of the offset and of the epoch.
 const FIELD_WIDTH: f64 = 56.0;
@@ -17,8 +17,9 @@ fn fields(Bounds { width, height, .. }: Bounds) -> [Bounds; 3] {
     [field(0.0, FIELD_WIDTH), field(1.0, FIELD_WIDTH), field(2.0, width - 2.0 * (FIELD_WIDTH + 2.0))]
 }
 
-pub(super) fn draw(route: &Route, width: f64, spare: f64) -> Drawing {
-    let (mut drawing, inner) = (Drawing::new(width), width - 2.0 * MARGIN);
+pub(super) fn draw(route: &Route, mut drawing: Drawing, spare: f64) -> Drawing {
+    let width = drawing.width;
+    let inner = width - 2.0 * MARGIN;
     let extra = (spare / (route.hops.len() + 1) as f64).min(10.0);
     let strip = rect(MARGIN + PADDING, 0.0, inner - 2.0 * PADDING, 22.0 + extra);
     let mut heading = Shape::new("heading".into(), point(strip.x, 17.0), "");
@@ -30,7 +31,7 @@ pub(super) fn draw(route: &Route, width: f64, spare: f64) -> Drawing {
     for (index, hop) in route.hops.iter().enumerate() {
         let log_height = if Some(index) == route.leader { LOG_HEIGHT } else { 0.0 };
         let bounds = rect(MARGIN, top, inner, HEADING + strip.height + log_height + GAP);
-        drawing.add_body(&hop.body, bounds, Status::Beside, 0.0);
+        drawing.add_body(&hop.body, bounds, Status::Beside, "");
         places.push(point(strip.x, top + HEADING));
         if Some(index) == route.leader {
             let area = Bounds { y: top + HEADING + strip.height + 8.0, height: LOG_HEIGHT - 8.0, ..strip };
@@ -49,7 +50,7 @@ fn add_batch(drawing: &mut Drawing, route: &Route, index: usize, places: &[Point
     let (hop, is_leader) = (&route.hops[index], Some(index) == route.leader);
     let Some(batch) = hop.batch else {
         let empty = Shape::new(format!("empty/{}", hop.body.name), places[index], "");
-        return drawing.add(empty.rect(rect(0.0, 0.0, strip.width, strip.height), 3.0, "cell-gap"));
+        return drawing.add(empty.rect(rect(0.0, 0.0, strip.width, strip.height), 6.0, "log-track"));
     };
     let source = if is_leader { Some(0) } else { route.leader.filter(|leader| index > *leader) };
     for (part, (field, text)) in fields(strip).into_iter().zip(batch.texts()).enumerate() {
@@ -60,7 +61,7 @@ fn add_batch(drawing: &mut Drawing, route: &Route, index: usize, places: &[Point
         };
         let text = label(field.center().x, field.center().y + 4.0, text, "tone-text").styled(TextStyle::SmallBold);
         let shape = Shape::new(format!("{:x}/{part}/{}", batch.crc, hop.body.name), places[index], class);
-        drawing.add_from(source.map(|it| places[it]), shape.rect(field, 3.0, "tone-box").text(text.centred()));
+        drawing.add_from(source.map(|it| places[it]), shape.rect(field, 6.0, "tone-box").text(text.centred()));
     }
 }
 
@@ -74,6 +75,6 @@ fn add_log(drawing: &mut Drawing, route: &Route, newest: Option<Stamp>, area: Bo
         let cell = Shape::new(format!("log/{base}"), point(area.x + indent + index as f64 * pitch, area.y), class);
         let text = Some(base.to_string()).filter(|text| text.len() as f64 * 7.5 < pitch).unwrap_or_default();
         let text = label(pitch / 2.0 - 1.0, baseline, text, "tone-text").centred();
-        drawing.add(cell.rect(rect(0.0, 0.0, pitch - 2.0, area.height), 3.0, "tone-box").text(text));
+        drawing.add(cell.rect(rect(0.0, 0.0, pitch - 2.0, area.height), 6.0, "tone-box").text(text));
     }
 }

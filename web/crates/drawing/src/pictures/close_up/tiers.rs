@@ -3,17 +3,18 @@
 use std::ops::Range;
 
 use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::close_up::{Reader, Segment, Shelf, Tiers};
+use kafka_lab_view::close_up::{Body, Reader, Segment, Shelf, Tiers};
 use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::cluster::Health;
 
-use super::drawing::{Button, Drawing, MARGIN, PADDING, Status, around};
-use crate::kit::key_fill::swatch_of_hash;
+use super::drawing::{BAND, Button, Drawing, MARGIN, PADDING, Status, around};
+use crate::kit::wire::{self, Route};
+use crate::kit::{key_fill, record};
 use crate::paint::element::number;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
-const HEADING: f64 = 25.0;
+const HEADING: f64 = BAND + 7.0;
 const TARGET_PX_MIN: f64 = 24.0;
 const GAP: f64 = 6.0;
 
@@ -37,12 +38,13 @@ impl Ruler {
     }
 }
 
-pub(super) fn draw(tiers: &Tiers, width: f64, spare: f64) -> Drawing {
-    let (mut drawing, inner) = (Drawing::new(width), width - 2.0 * MARGIN);
+pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, spare: f64) -> Drawing {
+    let width = drawing.width;
+    let inner = width - 2.0 * MARGIN;
     let extra = (spare / (tiers.brokers.len() + 2) as f64).min(26.0);
     let pitch = (inner - 2.0 * PADDING) / (tiers.ruler.end - tiers.ruler.start) as f64;
     let ruler = Ruler { first: tiers.ruler.start, pitch, height: 22.0 + extra };
-    let height = HEADING + ruler.height + GAP;
+    let height = HEADING + ruler.height + 8.0;
     let row = |index: usize| rect(MARGIN, 44.0 + index as f64 * (height + GAP), inner, height);
     add_ruler(&mut drawing, tiers, ruler);
     let mut shelves: Vec<_> = tiers.brokers.iter().enumerate().map(|(index, shelf)| (shelf, row(index))).collect();
@@ -51,8 +53,8 @@ pub(super) fn draw(tiers: &Tiers, width: f64, spare: f64) -> Drawing {
     let mut bottom = shelves.last().map_or(44.0, |(_, bounds)| bounds.bottom());
     shelves.iter().for_each(|(shelf, bounds)| add_shelf(&mut drawing, shelf, *bounds, ruler));
     for reader in &tiers.readers {
-        add_reader(&mut drawing, reader, rect(MARGIN, bottom + GAP, inner, 40.0), ruler, tiers.ruler.end);
-        bottom += GAP + 40.0;
+        add_reader(&mut drawing, reader, rect(MARGIN, bottom + GAP, inner, BAND + 20.0), ruler, tiers.ruler.end);
+        bottom += GAP + BAND + 20.0;
     }
     // Last, so that a segment passes over the boxes on its way from the leader.
     for (index, (shelf, bounds)) in shelves.into_iter().enumerate() {
@@ -72,7 +74,22 @@ pub(super) fn draw(tiers: &Tiers, width: f64, spare: f64) -> Drawing {
             drawing.add_from(origin, segment(shape, it, area, is_store));
         }
     }
-    Drawing { height: bottom + MARGIN, ..drawing }
+    drawing.height = bottom + MARGIN;
+    if let Some(writer) = writer {
+        add_writer(&mut drawing, writer, tiers.leader.map(row));
+    }
+    drawing
+}
+
+/// Makes room above everything else. Its wire runs down the left edge to the leader.
+fn add_writer(drawing: &mut Drawing, writer: &Body, leader: Option<Bounds>) {
+    let (band, shift) = (rect(MARGIN, 2.0, 270.0, BAND), BAND + 6.0);
+    drawing.move_by(point(0.0, shift));
+    drawing.add_body(writer, band, Status::Beside, "");
+    let Some(leader) = leader else { return };
+    let [from, to] = [band.y, leader.y + shift].map(|y| point(MARGIN, y + BAND / 2.0));
+    let route = Route::new(from, &[point(2.0, from.y), point(2.0, to.y)], to, 6.0);
+    drawing.add(wire::line("wire/writer".into(), &route, "cv-producer"));
 }
 
 fn segment_button(tiers: &Tiers, shelf: &Shelf, segment: &Segment, bounds: Bounds) -> Option<Button> {
@@ -103,12 +120,14 @@ fn add_ruler(drawing: &mut Drawing, tiers: &Tiers, ruler: Ruler) {
 }
 
 fn add_shelf(drawing: &mut Drawing, shelf: &Shelf, bounds: Bounds, ruler: Ruler) {
-    drawing.add_body(&shelf.body, bounds, Status::Beside, width_px(&shelf.usage, TextStyle::Bold) + GAP);
+    drawing.add_body(&shelf.body, bounds, Status::Beside, &shelf.usage);
     // Its segments have buttons of their own.
     drawing.buttons.last_mut().into_iter().for_each(|button| button.bounds.height = HEADING);
     let new = |part: &str, class| Shape::new(format!("{}/{part}", shelf.body.name), Point::default(), class);
-    let usage = label(bounds.right() - PADDING, bounds.y + 18.0, shelf.usage.clone(), "");
-    drawing.add(new("usage", "").text(usage.styled(TextStyle::Bold).right_aligned()));
+    drawing.add_track(
+        &shelf.body.name,
+        rect(ruler.x(0) + 2.0, bounds.y + HEADING + 1.0, bounds.width - 2.0 * PADDING - 4.0, ruler.height - 2.0),
+    );
     let spans = [
         (&shelf.offloaded, "in the store", "tone-quiet", "cell-gap"),
         (&shelf.missing, "to copy", "tone-warning loud", "tone-region verdict-path"),
@@ -126,10 +145,10 @@ fn segment(shape: Shape, it: &Segment, Bounds { width, height, .. }: Bounds, is_
     let pitch = (width - 2.0 * inset) / (it.offsets.end - it.offsets.start) as f64;
     let mut shape = shape.rect(area, 3.0, "cv-cover");
     for (offset, key) in &it.records {
-        let (x, class) = (inset + (offset - it.offsets.start) as f64 * pitch, swatch_of_hash(*key));
+        let x = inset + (offset - it.offsets.start) as f64 * pitch;
         shape = match pitch {
-            5.0.. => shape.rect(rect(x + 0.75, 3.0, pitch - 1.5, height - 6.0), 1.5, class),
-            _ => shape.rect(rect(x, 3.0, pitch, height - 6.0), 0.0, class.trim_start_matches("carried ")),
+            5.0.. => record::chip(shape, rect(x + 0.75, 3.0, pitch - 1.5, height - 6.0), *key, false),
+            _ => shape.rect(rect(x, 3.0, pitch, height - 6.0), 0.0, key_fill::hue_of_hash(*key).face),
         };
     }
     let outline = match (it.is_open, is_remote) {
@@ -141,11 +160,10 @@ fn segment(shape: Shape, it: &Segment, Bounds { width, height, .. }: Bounds, is_
 }
 
 fn add_reader(drawing: &mut Drawing, reader: &Reader, bounds: Bounds, ruler: Ruler, end: i64) {
-    let (name, position, y) = (&reader.body.name, format!("at {}", reader.position), bounds.y + 30.0);
-    drawing.add_body(&reader.body, bounds, Status::Beside, width_px(&position, TextStyle::Small) + GAP);
+    let (name, position, y) = (&reader.body.name, format!("at {}", reader.position), bounds.y + BAND + 10.0);
+    drawing.add_body(&reader.body, bounds, Status::Beside, &position);
     let track = Shape::new(format!("track/{name}"), point(ruler.x(0), y), "")
-        .path(format!("M0 0h{}", number(bounds.width - 2.0 * PADDING)), "cv-slots")
-        .text(label(bounds.width - 2.0 * PADDING, -12.0, position, "quiet").right_aligned());
+        .path(format!("M0 0h{}", number(bounds.width - 2.0 * PADDING)), "cv-slots");
     drawing.add(track);
     let (at, class) =
         (point(ruler.x(reader.position.min(end)), y), if reader.is_remote { "tone-warning" } else { "tone-good" });

@@ -5,16 +5,18 @@ use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_view::close_up::{Flow, Resident, Tail, Zones, size};
 use kafka_lab_view::cluster::{HOP_MS, REPLAY_NOTE, abbreviate};
 
-use super::drawing::{Curve, Drawing, MARGIN, PADDING, Status, around};
-use crate::kit::body::meter;
-use crate::kit::key_fill::swatch_of_hash;
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around};
+use crate::kit::log;
+use crate::kit::mark::meter;
+use crate::kit::record;
+use crate::kit::wire::Curve;
 use crate::paint::element::number;
-use crate::paint::shape::{Bounds, Ink, Point, Shape, TextStyle, label, point, rect};
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
 const COLUMN_MIN: f64 = 103.0;
 const GAP: f64 = 6.0;
 /// Of producers, brokers and consumers.
-const HEIGHTS: [f64; 3] = [27.0, 76.0, 62.0];
+const HEIGHTS: [f64; 3] = [BAND, BAND + STATUS + 41.0, BAND + STATUS + 27.0];
 
 fn rank(id: Endpoint) -> usize {
     match id {
@@ -26,12 +28,13 @@ fn rank(id: Endpoint) -> usize {
 
 type Places<'a> = Vec<(&'a Resident, Bounds)>;
 
-pub(super) fn draw(zones: &Zones, now: Tick, width: f64, spare: f64) -> Drawing {
+pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -> Drawing {
+    let width = drawing.width;
     let count = zones.zones.len().max(1) as f64;
     let pitch = ((width - 2.0 * MARGIN + GAP) / count).max(COLUMN_MIN);
-    let mut drawing = Drawing::new(pitch * count + 2.0 * MARGIN - GAP);
+    drawing.width = pitch * count + 2.0 * MARGIN - GAP;
     let channel = 40.0 + (spare / 2.0).min(40.0);
-    let (places, bottom) = place(zones, pitch, channel);
+    let (places, bottom) = place(zones, &drawing, pitch, channel);
     for (index, zone) in zones.zones.iter().enumerate() {
         let column = Shape::new(zone.name(), point(MARGIN + index as f64 * pitch, MARGIN), "").rect(
             rect(0.0, 0.0, pitch - GAP, bottom - MARGIN),
@@ -45,8 +48,8 @@ pub(super) fn draw(zones: &Zones, now: Tick, width: f64, spare: f64) -> Drawing 
         drawing.shapes.extend(route(&places, (flow.link.from, flow.link.to), channel).map(|curve| wire(flow, curve)));
     }
     for (resident, bounds) in &places {
-        let status = if rank(resident.id) == 0 { Status::Beside } else { Status::Below };
-        drawing.add_body(&resident.body, *bounds, status, 0.0);
+        let status = if bounds.height <= BAND { Status::Beside } else { Status::Below };
+        drawing.add_body(&resident.body, *bounds, status, "");
         drawing.shapes.extend(resident.tail.as_ref().map(|it| tail(resident, it, *bounds)));
     }
     for transfer in zones.transfers.iter().filter(|it| it.start <= now) {
@@ -55,22 +58,23 @@ pub(super) fn draw(zones: &Zones, now: Tick, width: f64, spare: f64) -> Drawing 
         let Some((flow, curve)) = flow.zip(route(&places, ends, channel)) else { continue };
         let at = curve.at(ease((now.0 - transfer.start.0) as f64 / HOP_MS as f64));
         let shape = Shape::new(format!("transfer/{}", transfer.id), at, tone(flow)).fixed();
-        let fill = swatch_of_hash(transfer.keys.first().copied().flatten());
-        drawing.add(shape.rect(around(7.0), 2.0, fill).rect(around(7.0), 2.0, "tone-line"));
+        drawing.add(record::chip(shape, around(8.0), transfer.keys.first().copied().flatten(), false));
     }
     add_meters(&mut drawing, zones, bottom + 20.0);
     Drawing { height: bottom + 86.0, ..drawing }
 }
 
 /// Each machine's box, and the bottom of the columns.
-fn place(zones: &Zones, pitch: f64, channel: f64) -> (Places<'_>, f64) {
+fn place<'a>(zones: &'a Zones, drawing: &Drawing, pitch: f64, channel: f64) -> (Places<'a>, f64) {
     let (mut places, mut top) = (Vec::new(), MARGIN + 24.0);
     for (level, height) in HEIGHTS.into_iter().enumerate() {
         let mut bottom = top;
         for (column, zone) in zones.zones.iter().enumerate() {
             let here: Vec<_> = zone.residents.iter().filter(|it| rank(it.id) == level).collect();
             let abreast = ((pitch / COLUMN_MIN) as usize).min(here.len()).max(1);
-            let step = ((pitch - GAP - 2.0) / abreast as f64).min(156.0);
+            let step = ((pitch - GAP - 2.0) / abreast as f64).min(200.0);
+            let foot = drawing.foot(step - 4.0);
+            let height = if foot > 0.0 { height.max(BAND + STATUS) + foot } else { height };
             let left = MARGIN + column as f64 * pitch + (pitch - GAP - step * abreast as f64) / 2.0 + 2.0;
             for (index, resident) in here.into_iter().enumerate() {
                 let y = top + (index / abreast) as f64 * (height + 2.0 * GAP);
@@ -111,8 +115,8 @@ fn tone(flow: &Flow) -> &'static str {
 fn wire(flow: &Flow, curve: Curve) -> Shape {
     let class = match flow.link.to {
         _ if flow.is_broken => "tone-line verdict-path",
-        Endpoint::Consumer(_) => "tone-bar",
-        _ => "tone-outline",
+        Endpoint::Consumer(_) => "wire-line",
+        _ => "wire-line cv-wire",
     };
     let tip = format!("M{} {}m-5 -2h10l-5 8z", number(curve.0[3].x), number(curve.0[3].y));
     Shape::new(format!("wire/{}", flow.link), Point::default(), tone(flow))
@@ -123,20 +127,17 @@ fn wire(flow: &Flow, curve: Curve) -> Shape {
 fn tail(owner: &Resident, tail: &Tail, bounds: Bounds) -> Shape {
     let pitch = (bounds.width - 2.0 * PADDING) / Tail::SLOTS as f64;
     let x = |offset: i64| (offset - tail.first).clamp(0, Tail::SLOTS) as f64 * pitch;
-    let mut shape = Shape::new(format!("tail/{}", owner.id), point(bounds.x + PADDING, bounds.y + 40.0), "");
-    for offset in tail.first..tail.first + Tail::SLOTS {
-        let (cell, record) =
-            (rect(x(offset) + 1.0, 0.0, pitch - 2.0, 15.0), tail.records.iter().find(|it| it.0 == offset));
-        shape = shape.rect(cell, 2.0, record.map_or("cell-gap", |(_, key)| swatch_of_hash(*key)));
-        if record.is_some() && offset >= tail.mark {
-            shape = shape.ink(Ink::Hatch { bounds: cell, radius: 2.0 });
-        }
+    let mut shape =
+        Shape::new(format!("tail/{}", owner.id), point(bounds.x + PADDING, bounds.y + BAND + STATUS + 2.0), "");
+    shape = log::narrow_track(shape, rect(1.0, 0.0, bounds.width - 2.0 * PADDING - 2.0, 17.0));
+    for (offset, key) in tail.records.iter().filter(|it| (tail.first..tail.first + Tail::SLOTS).contains(&it.0)) {
+        shape = record::chip(shape, rect(x(*offset) + 1.0, 0.0, pitch - 2.0, 17.0), *key, *offset >= tail.mark);
     }
     if !matches!(owner.id, Endpoint::Broker(_)) {
         return shape;
     }
-    let words = label(0.0, 30.0, format!("mark {}", abbreviate(tail.mark)), "high-watermark-fill");
-    shape.rect(rect(x(tail.mark) - 1.0, -3.0, 2.0, 21.0), 0.0, "high-watermark-fill").text(words)
+    let words = label(0.0, 33.0, format!("mark {}", abbreviate(tail.mark)), "high-watermark-fill");
+    shape.rect(rect(x(tail.mark) - 1.0, -3.0, 3.0, 23.0), 0.0, "high-watermark-fill").text(words)
 }
 
 fn add_meters(drawing: &mut Drawing, zones: &Zones, top: f64) {

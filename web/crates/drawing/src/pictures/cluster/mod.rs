@@ -4,6 +4,7 @@
 //! lie on top of the picture.
 
 mod buttons;
+mod glide;
 mod layers;
 mod layout;
 mod surface;
@@ -12,6 +13,7 @@ mod tests;
 mod turns;
 mod view;
 
+pub use glide::Origins;
 pub use kafka_lab_view::cluster::Entity;
 pub(crate) use layout::tone_class;
 pub use surface::Selection;

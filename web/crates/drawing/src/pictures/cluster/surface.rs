@@ -4,9 +4,10 @@ use std::mem;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
+use super::glide::{Glide, Origins};
 use kafka_lab_model::ids::{BrokerId, Tick};
 use kafka_lab_view::cluster::{ClusterFrame, Entity, ReplicaRole, ReplicaRow};
-use leptos::prelude::document;
+use leptos::prelude::{Notify, Trigger, document};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlElement;
 
@@ -17,7 +18,7 @@ use super::turns::{Turn, Turns};
 use crate::paint::element::number;
 use crate::paint::painter::Painter;
 use crate::paint::shape::{Bounds, Plane, Shape};
-use web_platform::animation::wants_motion;
+use web_platform::animation::{wants_motion, wants_transitions};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Selection {
@@ -30,9 +31,13 @@ pub struct Selection {
 
 pub(super) struct Surface {
     painter: Painter,
+    glide: Glide,
+    pub(super) origins: Origins,
     overlay: HtmlElement,
     has_buttons: bool,
     buttons: Vec<ButtonElement>,
+    /// Where a lesson lays buttons over the picture: notified when their slots have moved.
+    slots_moved: Option<Trigger>,
     has_motion: bool,
     /// Waits for its turn to be painted.
     next: Option<(Still, Vec<Shape>, Vec<Button>)>,
@@ -46,6 +51,13 @@ struct Still {
     layout: Layout,
 }
 
+impl Still {
+    /// Its machines, each with its number of replicas.
+    fn cast(&self) -> impl Iterator<Item = (Entity, usize)> {
+        self.layout.cards.iter().map(|card| (card.entity, card.tiles.len()))
+    }
+}
+
 struct ButtonElement {
     button: Button,
     element: HtmlElement,
@@ -53,14 +65,25 @@ struct ButtonElement {
 }
 
 impl Surface {
-    pub(super) fn new(canvas: &HtmlElement, has_buttons: bool) -> Result<Self, JsValue> {
+    pub(super) fn new(canvas: &HtmlElement, has_buttons: bool, slots_moved: Option<Trigger>) -> Result<Self, JsValue> {
         // Stages number their painters upwards from 0.
         static NEXT_ID: AtomicU32 = AtomicU32::new(u32::MAX);
         let painter = Painter::new(canvas, NEXT_ID.fetch_sub(1, Ordering::Relaxed))?;
         let overlay: HtmlElement = document().create_element("div")?.unchecked_into();
         overlay.set_class_name("cluster-buttons");
         canvas.append_child(&overlay)?;
-        Ok(Surface { painter, overlay, has_buttons, buttons: Vec::new(), has_motion: true, next: None, drawn: None })
+        Ok(Surface {
+            painter,
+            overlay,
+            has_buttons,
+            buttons: Vec::new(),
+            slots_moved,
+            has_motion: true,
+            glide: Glide::default(),
+            origins: Origins::default(),
+            next: None,
+            drawn: None,
+        })
     }
 
     /// The moving records come from the same frame as the logs, so that neither is ahead of the other.
@@ -79,7 +102,7 @@ impl Surface {
                 drawn.frame = Arc::clone(frame);
             }
             self.next = has_changed.then(|| {
-                let layout = Layout::new(&frame.state, size.0, size.1);
+                let layout = Layout::with_slots(&frame.state, size, self.slots_moved.is_some());
                 let shapes = layers::still(&frame.state, &layout);
                 let buttons = if self.has_buttons { buttons(&frame.state, &layout) } else { Vec::new() };
                 (Still { frame: Arc::clone(frame), size, layout }, shapes, buttons)
@@ -89,13 +112,32 @@ impl Surface {
             if self.drawn.as_ref().is_none_or(|drawn| drawn.layout.bounds != still.layout.bounds) {
                 self.painter.set_size(size.0, still.layout.bounds.height)?;
             }
-            self.painter.show(Plane::Scrolled, &shapes)?;
+            let origins = mem::take(&mut self.origins);
+            if !origins.is_empty() {
+                self.glide.shapes =
+                    origins.picture(&frame.state, Layout::with_slots(&frame.state, size, self.slots_moved.is_some()));
+            }
+            let is_recast = self.drawn.as_ref().is_some_and(|old| !is_resized && old.cast().ne(still.cast()));
+            self.glide.show(&mut self.painter, shapes, (is_recast || !origins.is_empty()) && wants_transitions())?;
             self.update_buttons(buttons)?;
             self.follow_subject(&still.frame, &still.layout, size);
+            let places = |it: &Still| Vec::from_iter(it.layout.cards.iter().map(|card| card.bounds));
+            self.slots_moved
+                .filter(|_| self.drawn.as_ref().map(places) != Some(places(&still)))
+                .inspect(|it| it.notify());
             self.drawn = Some(still);
         }
         let Some(drawn) = &self.drawn else { return Ok(()) };
         self.painter.show(Plane::Fixed, &layers::moving(&drawn.frame, now, &drawn.layout, self.has_motion))
+    }
+
+    pub(super) fn is_gliding(&self) -> bool {
+        self.glide.is_moving()
+    }
+
+    pub(super) fn advance(&mut self, delta_ms: f64) -> Result<(), JsValue> {
+        self.slots_moved.inspect(|it| it.notify());
+        self.glide.advance(&mut self.painter, delta_ms)
     }
 
     /// Scrolls a lesson's subject into the middle, whenever it has moved.

@@ -3,12 +3,15 @@
 use kafka_lab_model::ids::Tick;
 use std::sync::Arc;
 
+use super::Origins;
 use crate::sentence::with_identifiers;
 use kafka_lab_view::cluster::{ClusterFrame, Entity, LABEL, REPLAY_NOTE};
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
+use web_platform::animation::use_animation_frames;
 use web_platform::build::{IS_BROWSER, IS_PRERENDER};
+use web_platform::signals::set_if_changed;
 use web_sys::{HtmlElement, MouseEvent};
 
 use super::layout::rect;
@@ -35,26 +38,34 @@ pub fn ClusterView(
     /// A prerendered page gets a still picture in each of these sizes, narrowest first.
     #[prop(optional)]
     still_sizes: Option<[(f64, f64); 3]>,
+    /// With it, each process has a slot for a button.
+    #[prop(optional)]
+    slots_moved: Option<Trigger>,
+    #[prop(optional)] origins: Origins,
 ) -> impl IntoView {
     let stills = if IS_PRERENDER { still_sizes.map(|sizes| stills(&frame.get_untracked(), sizes)) } else { None };
     let turns = if clock.is_some() { Turns::from_context() } else { Turns::default() };
     let canvas: NodeRef<Div> = NodeRef::new();
     let size = RwSignal::new(None::<(f64, f64)>);
-    let mounted = StoredValue::new_local(None::<Surface>);
+    let (mounted, is_gliding) = (StoredValue::new_local(None::<Surface>), RwSignal::new(false));
+    let update = move |change: &dyn Fn(&mut Surface) -> Result<(), wasm_bindgen::JsValue>| {
+        if let Some(surface) = mounted.write_value().as_mut() {
+            change(surface).unwrap_or_else(|error| web_sys::console::error_1(&error));
+            set_if_changed(is_gliding, surface.is_gliding());
+        }
+    };
+    use_animation_frames(is_gliding.into(), move |ms| update(&|surface| surface.advance(ms)));
     Effect::new(move |_| {
         let Some(canvas) = canvas.get() else { return };
-        mounted.set_value(Surface::new(&canvas, on_select.is_some()).ok());
+        let mut surface = Surface::new(&canvas, on_select.is_some(), slots_moved).ok();
+        surface.iter_mut().for_each(|it| it.origins.clone_from(&origins));
+        mounted.set_value(surface);
         observe_size(&canvas.clone(), Box::new(move || size.set(drawable_size(&canvas))));
     });
     Effect::new(move |_| {
         let (frame, selected, Some(size)) = (frame.get(), selected.get(), size.get()) else { return };
         let now = clock.map_or(frame.now, |clock| clock.get());
-        mounted.update_value(|mounted| {
-            let Some(surface) = mounted else { return };
-            if let Err(error) = surface.draw(&frame, now, size, turns).and_then(|()| surface.select(selected)) {
-                web_sys::console::error_1(&error);
-            }
-        });
+        update(&|surface| surface.draw(&frame, now, size, turns).and_then(|()| surface.select(selected)));
     });
     let on_click = move |event: MouseEvent| {
         let Some(on_select) = on_select else { return };

@@ -4,8 +4,9 @@ use kafka_lab_view::frame::picture::{Chip, Counter, Instrument, Knob, Parcel, Ro
 
 use super::epoch_stamp;
 use super::layout::Metrics;
+use crate::kit::key_fill;
+use crate::kit::mark;
 use crate::kit::record::{self, tone_class};
-use crate::kit::{body, key_fill};
 use crate::paint::shape::{Point, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::subject::Subject;
 use crate::paint::text::{elide, width_px, wrap};
@@ -154,7 +155,7 @@ impl Pen<'_> {
         if self.width >= needed + 90.0 {
             let (left, width) = ((needed / 20.0).ceil() * 20.0 + 8.0, self.width.min(needed.max(170.0) + 170.0));
             let text = label(block.width + 6.0, 12.0, reading, "tone-fill").styled(TextStyle::Bold);
-            let shape = body::meter(
+            let shape = mark::meter(
                 self.shape("gauge", tone).text(text),
                 rect(left, 4.0, width - left, 8.0),
                 share,
@@ -166,7 +167,7 @@ impl Pen<'_> {
         let width = needed.max(170.0).min(self.width);
         let shape = self.shape("gauge", tone);
         let shape = shape.text(label(width, 12.0, reading, "tone-fill").styled(TextStyle::Bold).right_aligned());
-        let shape = body::meter(shape, rect(0.0, 18.0, width, 10.0), share, "tone-fill");
+        let shape = mark::meter(shape, rect(0.0, 18.0, width, 10.0), share, "tone-fill");
         block.add(Block::of(shape, width, 29.0), 0.0, if needed > width + 0.01 { block.height } else { 0.0 });
         block
     }

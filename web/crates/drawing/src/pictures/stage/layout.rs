@@ -1,12 +1,13 @@
 //! Where everything goes, given a frame and the box that there is for it.
 //!
-//! A picture is laid out in its own pixels and then scaled to fill the box. On a phone it is never scaled down, but
+//! A picture is laid out in its own pixels and then scaled to fill the box. It is never scaled down, but
 //! laid out again, so that cells keep at least 40 px and text 12 px. All logs share one sideways scroll.
 
 mod answer;
 mod bands;
 mod brokers;
 mod cast;
+mod cleaner;
 mod clients;
 mod columns;
 mod fit;
@@ -19,6 +20,7 @@ mod spacing;
 use std::ops::Range;
 
 use kafka_lab_model::ids::{Endpoint, Names, Offset, Tick};
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::frame::picture::Host;
 use kafka_lab_view::frame::{Frame, Tape, TapeId, Term};
 
@@ -32,6 +34,7 @@ pub use self::metrics::{Metrics, SizeClass};
 use self::spacing::Spacing;
 use super::instruments::Block;
 use super::layers::{annotations, truncation};
+use super::naming::Naming;
 use crate::paint::shape::{Bounds, TextStyle, rect};
 use crate::paint::text;
 use crate::paint::viewport::Viewport;
@@ -112,6 +115,7 @@ impl View {
 pub struct Layout {
     /// The frame's names, which text needs before it can be measured.
     pub names: Names,
+    cast: Cast,
     pub size: SizeClass,
     pub metrics: Metrics,
     pub fit: Fit,
@@ -172,8 +176,9 @@ impl Layout {
         let (first, live_end) = frame.ruler.map_or((first, live_end), |(first, end)| (first, end.max(live_end)));
         let mut layout = Layout {
             names: frame.names.clone(),
+            cast: frame.picture.cast.clone(),
             size,
-            metrics: Metrics::of(size).fitted(frame),
+            metrics: if fit.is_dense() { Metrics::dense() } else { Metrics::of(size) }.fitted(frame),
             width_px: view.width_px / fit.scale(),
             fit,
             height_px: 0.0,
@@ -225,6 +230,10 @@ impl Layout {
         }
         layout.split_rulers(frame);
         layout
+    }
+
+    pub(super) fn naming(&self) -> Naming<'_> {
+        Naming { names: &self.names, cast: &self.cast }
     }
 
     fn scroll(&mut self, frame: &Frame, view: &View, first: Offset) {

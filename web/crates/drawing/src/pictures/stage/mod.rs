@@ -11,6 +11,7 @@ mod instruments;
 pub mod labels;
 pub mod layers;
 pub mod layout;
+mod naming;
 pub mod question;
 mod routing;
 pub mod sample;

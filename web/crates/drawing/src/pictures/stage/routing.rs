@@ -65,7 +65,9 @@ fn to_side(client: &Body, broker: &Body, layout: &Layout) -> Route {
     let x = x + (x - side).signum() * (4.0 * below).min(8.0);
     let (area, end) = (client.bounds, point(side, (broker.port_y - rise - 16.0 * below).max(broker.bounds.y + 10.0)));
     if client.is_in_flank {
-        let y = if (area.y + 14.0..area.bottom() - 10.0).contains(&end.y) { end.y } else { area.center().y };
+        // A slight difference in height would make a kink, so the broker's port gives way.
+        let y = end.y.min(area.bottom() - 14.0).max(area.y + 14.0);
+        let end = if (y - end.y).abs() < 16.0 { point(end.x, y) } else { end };
         let start = point(if is_writer(client) { area.right() } else { area.x }, y);
         return Route::new(start, &[point(x, y), point(x, end.y)], end, CORNER);
     }

@@ -9,6 +9,7 @@ use super::question::Place;
 use crate::paint::by_key::index;
 use crate::paint::shape::{Bounds, Shape, grow, rect};
 use crate::paint::subject::Subject;
+use crate::pictures::stage::naming::Naming;
 
 /// From one height on the stage down to another.
 pub type Heights = (f64, f64);
@@ -63,10 +64,32 @@ pub fn subject(frame: &Frame, layout: &Layout) -> Vec<Bounds> {
 
 /// The clients that the caption names.
 pub fn captioned(frame: &Frame, layout: &Layout) -> Option<Heights> {
-    let caption = frame.caption.to_string();
+    let caption = frame.caption.to_string().to_ascii_lowercase();
     let clients = frame.actors.iter().filter(|it| matches!(it.id, Endpoint::Producer(_) | Endpoint::Consumer(_)));
-    let named = clients.filter(|client| caption.contains(&frame.names.resolve(client.id)));
+    let named = clients.filter(|client| caption.contains(&Naming::of(frame).resolve(client.id)));
     named.filter_map(|client| Some(heights(layout.body(client.id)?.bounds))).reduce(union)
+}
+
+/// The least of the subject that has to be in view. Of the logs, that is their records.
+#[must_use]
+pub fn essence(frame: &Frame, layout: &Layout) -> Option<Heights> {
+    let records = layout.tapes.iter().map(|row| (row.cell_top, row.cell_bottom)).reduce(union);
+    records
+        .filter(|_| frame.picture.subject == Some(Focus::Logs))
+        .or_else(|| subject(frame, layout).into_iter().map(heights).reduce(union))
+}
+
+/// What should be in view, the most important first.
+#[must_use]
+pub fn priorities(frame: &Frame, layout: &Layout) -> Vec<Heights> {
+    let subject = subject(frame, layout).into_iter().map(heights).reduce(union);
+    let verdict = layout.verdicts.first().map(|place| heights(place.bounds));
+    let equipped =
+        layout.bodies.iter().filter(|body| frame.picture.instruments.iter().any(|(host, _)| *host == body.host));
+    let equipped =
+        equipped.map(|body| body.bounds).chain(layout.strips.iter().map(|(_, area)| *area)).map(heights).reduce(union);
+    let captioned = subject.and_then(|_| captioned(frame, layout));
+    [asked(layout), essence(frame, layout), subject, captioned, verdict, equipped].into_iter().flatten().collect()
 }
 
 /// Where a thing is drawn.

@@ -64,7 +64,7 @@ pub(super) fn Calls(shop: Workshop) -> impl IntoView {
 }
 
 pub(super) fn caller(shop: Workshop, call: &Decision) -> String {
-    untrack(|| shop.lab.run()).end().names().resolve(endpoint_name(call.by))
+    shop.lab.playback.cast().label(untrack(|| shop.lab.run()).end().names().resolve(endpoint_name(call.by)))
 }
 
 /// What a call on the stage returned, even if the engine couldn't use it.

@@ -120,7 +120,8 @@ fn counterexample(shop: Workshop, refutation: &Refutation) -> AnyView {
     };
     view! {
         <p class="outcome-first broken">
-            <span class="workshop-ending">{words::ENDING}</span> {with_code(&refutation.harm)}
+            <span class="workshop-ending">{words::ENDING}</span>
+            {with_code(&shop.lab.playback.cast().caption(&refutation.harm))}
         </p>
         <div class="workshop-phase" class:is-now=is_there>{move || card()}</div>
         <div class="workshop-steps">

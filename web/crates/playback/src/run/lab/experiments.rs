@@ -4,12 +4,13 @@ use kafka_lab_sim::command::{Command, Schedule};
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::BranchId;
 use kafka_lab_view::actions::{Action, Experiment, WHAT_COMES};
-use kafka_lab_view::close_up::Switch;
+use kafka_lab_view::close_up::{Switch, with_receipts};
 use kafka_lab_view::fold::FoldedRun;
 use leptos::prelude::*;
 
 use super::Lab;
 use crate::player::Moment;
+use web_platform::content::View;
 
 /// However much an action causes, it is shown within this time.
 const PLAYBACK_MS_MAX: f64 = 6_000.0;
@@ -29,10 +30,16 @@ impl Lab {
 
     /// Leaves the story with this action, and plays what comes of it.
     pub fn experiment(self, action: &Action) {
+        let completed = untrack(|| {
+            let picture = self.playback.picture().filter(|it| it.view == View::Fences)?;
+            let world = self.run().world_at(self.action_moment().0);
+            with_receipts(action, &world, picture.partition_in(&world)?)
+        });
+        let action = completed.as_ref().unwrap_or(action);
         let experiment = untrack(|| Experiment::plan(&self.run(), self.action_moment().0, action));
         let branch = self.branch_off(&experiment.scenario, Moment(experiment.forked_at));
         let caption = experiment.caption(&self.run_of(branch), self.playback.terms.get_untracked());
-        self.experiments.write_value().push((branch, caption));
+        self.experiments.write_value().push((branch, self.playback.cast().caption(caption)));
     }
 
     /// Plays what the picture covers again, as an experiment.

@@ -177,7 +177,7 @@ fn Diagram(lab: Lab, to_why: Callback<()>) -> impl IntoView {
 #[component]
 fn Said(lab: Lab, to_why: Callback<()>) -> impl IntoView {
     let said = move || match lab.event() {
-        Some(event) => sentence(words::story(&event)),
+        Some(event) => sentence(lab.playback.cast().sentence(words::story(&event))),
         None => drawer_words::NOTHING_YET.into_any(),
     };
     view! {
@@ -194,7 +194,8 @@ fn Names(panel: Panel) -> impl IntoView {
     let names = move || {
         let (ends, whole) = panel.geometry.with(|geometry| (geometry.ends.clone(), geometry.has_room_for_names()));
         let names = ends.into_iter().map(|end| {
-            let name = panel.lab.run().end().names().resolve(words::endpoint_name(end));
+            let name =
+                panel.lab.playback.cast().label(panel.lab.run().end().names().resolve(words::endpoint_name(end)));
             if whole {
                 return view! { <li>{name}</li> }.into_any();
             }

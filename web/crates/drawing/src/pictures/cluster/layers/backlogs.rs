@@ -1,10 +1,9 @@
 //! The records that wait at each client, and how their number has changed.
 
-use kafka_lab_view::cluster::{Client, ClusterState, KeyHash, RECORDS_MAX, TREND_SAMPLES};
+use kafka_lab_view::cluster::{Client, ClusterState, Health, KeyHash, RECORDS_MAX, TREND_SAMPLES};
 
 use super::xy;
-use crate::kit::body;
-use crate::kit::key_fill::swatch_of_hash;
+use crate::kit::{machine, record};
 use crate::paint::element::number;
 use crate::paint::shape::{Bounds, Shape, point};
 use crate::pictures::cluster::layout::{Card, Layout, TRAY_PITCH, rect};
@@ -40,7 +39,7 @@ fn tray(mut shape: Shape, bounds: Bounds, keys: &[Option<KeyHash>]) -> Shape {
     for (slot, key) in (0..rows * columns).zip(keys) {
         let (x, y) = (f64::from(slot % columns) * TRAY_PITCH, f64::from(slot / columns) * TRAY_PITCH);
         let cell = rect(bounds.x + x, bounds.y + y, TRAY_PITCH - 3.0, TRAY_PITCH - 3.0);
-        shape = shape.rect(cell, 2.0, swatch_of_hash(*key));
+        shape = record::chip(shape, cell, *key, false);
     }
     shape
 }
@@ -57,8 +56,12 @@ pub(super) fn trends(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         let bends = (1..last).filter(|index| samples[index - 1..=index + 1] != [samples[*index]; 3]);
         let line = bends.chain([last]).fold(format!("M{}", at(0)), |line, index| line + "L" + &at(index));
         let fill = format!("{line}V{}H{}z", number(area.bottom()), number(x(0)));
-        let class = if backlog.delayed.is_empty() { body::class(node.entity, node.health) } else { "cv-lagging" };
-        let shape = Shape::new(format!("trend/{}", node.name), card.origin(), class);
+        let class = if backlog.delayed.is_empty() { machine::class(node.entity, node.health) } else { "cv-lagging" };
+        let shape = Shape::new(
+            format!("trend/{}", node.name),
+            card.origin(),
+            if area.y < card.nameplate.height && node.health == Health::Up { "in-band" } else { class },
+        );
         let axis = rect(area.x, area.bottom(), area.width, 1.0);
         Some(shape.rect(axis, 0.0, "cv-track").path(fill, "cv-trend-area").path(line, "cv-trend"))
     });

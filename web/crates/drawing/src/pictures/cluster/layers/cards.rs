@@ -2,34 +2,46 @@
 
 use kafka_lab_view::cluster::{ClusterState, Entity, Health, Node, Note};
 
-use crate::kit::body;
-use crate::paint::shape::{Point, Shape};
+use crate::kit::machine::{self, Band, Icon};
+use crate::kit::{button, mark};
+use crate::paint::shape::{Point, Shape, point};
 use crate::pictures::cluster::layout::{Card, Layout, rect};
+use crate::pictures::cluster::node_key;
 
 pub(super) fn background(_: &ClusterState, layout: &Layout) -> Vec<Shape> {
     let shape = Shape::new("background".into(), Point::default(), "cv-background");
-    let shape = layout.zones.iter().fold(shape, |shape, zone| shape.rect(*zone, 9.0, "cv-zone"));
-    vec![layout.heading.iter().cloned().fold(shape, Shape::text)]
+    vec![layout.zones.iter().fold(shape, |shape, zone| shape.rect(*zone, 14.0, "cv-zone"))]
 }
 
 pub(super) fn nodes(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
-    state.nodes().filter_map(|node| Some(node_shape(node, layout.card(node.entity)?))).collect()
+    state.nodes().filter_map(|node| Some(node_shapes(node, layout.card(node.entity)?))).flatten().collect()
 }
 
-fn node_shape(node: &Node, card: &Card) -> Shape {
+fn node_shapes(node: &Node, card: &Card) -> Vec<Shape> {
     let class = match node.health {
         Health::Up if matches!(node.entity, Entity::Group(_)) && node.notes.contains(&Note::Rebalancing) => {
             "cv-group cv-rebalancing"
         }
         Health::Up if node.notes.contains(&Note::Standby) => "cv-standby",
         Health::Up if matches!(node.entity, Entity::Broker(_)) && node.notes.contains(&Note::Fenced) => "cv-fenced",
-        health => body::class(node.entity, health),
+        health => machine::class(node.entity, health),
     };
-    let mut shape = body::outline(node.full_name(), card.bounds, class, Some(node.entity));
+    let mut shape = machine::chassis(node.full_name(), card.bounds, Band::Top(card.nameplate.height), class);
     if let Some(session) = node.session {
-        let left = card.lines.first().map_or(body::PADDING, |name| name.at.x);
-        let track = rect(left, card.button.height - 5.0, card.bounds.width - left - body::PADDING, 4.0);
-        shape = body::meter(shape, track, (session.remaining_ms, session.timeout_ms), "cv-warning");
+        let left = card.nameplate.x + machine::PADDING;
+        let track = rect(left, card.button.height - 5.0, card.bounds.width - left - machine::PADDING, 4.0);
+        shape = mark::meter(shape, track, (session.remaining_ms, session.timeout_ms), "cv-warning");
     }
-    card.lines.iter().cloned().fold(shape, Shape::text)
+    let plate = card.nameplate.moved(card.origin());
+    let name = Shape::new(format!("name/{}", node.full_name()), point(plate.x, plate.y), class);
+    let (name, _) =
+        machine::nameplate(name, Icon::of(node.entity, node.health), &node.name, (plate.width, plate.height));
+    let slot = card.slot.map(|area| {
+        button::slot(
+            &node_key(node.entity),
+            area.moved(card.origin()),
+            if area.y < plate.height { class } else { button::PLAIN },
+        )
+    });
+    [card.lines.iter().cloned().fold(shape, Shape::text), name].into_iter().chain(slot).collect()
 }

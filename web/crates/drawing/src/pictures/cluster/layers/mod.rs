@@ -15,14 +15,14 @@ use kafka_lab_view::cluster::ClusterState;
 
 use super::layout::Layout;
 use crate::paint::element::number;
-use crate::paint::shape::{Point, Shape};
+use crate::paint::shape::{Plane, Point, Shape};
 
 /// Everything that doesn't move, back to front.
 pub(super) fn still(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
     let layers = [
         cards::background,
-        wires::connections,
         cards::nodes,
+        wires::connections,
         backlogs::records,
         backlogs::trends,
         wires::rails,
@@ -30,7 +30,8 @@ pub(super) fn still(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         bars::bars,
         wires::broken,
     ];
-    layers.into_iter().flat_map(|layer| layer(state, layout)).chain(subjects::highlights(state, layout)).collect()
+    let shapes = layers.into_iter().flat_map(|layer| layer(state, layout)).chain(subjects::highlights(state, layout));
+    shapes.map(|shape| Shape { plane: Plane::Scrolled, ..shape }).collect()
 }
 
 /// A point in a path.

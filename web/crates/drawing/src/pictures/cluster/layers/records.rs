@@ -4,8 +4,8 @@ use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_view::cluster::{ClusterFrame, HOP_MS, Transfer};
 
 use super::cross;
-use super::wires::Curve;
-use crate::kit::key_fill::swatch_of_hash;
+use crate::kit::record::chip;
+use crate::kit::wire::Curve;
 use crate::paint::shape::{Point, Shape};
 use crate::pictures::cluster::layout::{Card, Layout, rect};
 
@@ -73,7 +73,7 @@ fn record(transfer: &Transfer, at: Point, size: f64) -> Shape {
     let mut shape = Shape::new(format!("record/{}", transfer.id), at, class).fixed();
     for (depth, key) in transfer.keys.iter().enumerate().rev() {
         let top = -size / 2.0 - 3.0 * depth as f64;
-        shape = shape.rect(rect(-size / 2.0, top, size, size), 2.0, swatch_of_hash(*key));
+        shape = chip(shape, rect(-size / 2.0, top, size, size), *key, false);
     }
     if transfer.dropped { shape.path(cross(Point::default(), 4), "cv-cross") } else { shape }
 }

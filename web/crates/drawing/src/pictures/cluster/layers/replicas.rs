@@ -4,14 +4,14 @@ use kafka_lab_view::cluster::{Cell, ClusterState, Health, Note, RecordKind, Repl
 use kafka_lab_view::frame::Term;
 
 use super::{cross, xy};
-use crate::kit::key_fill::swatch_of_hash;
+use crate::kit::{log, record};
 use crate::paint::element::number;
-use crate::paint::shape::{Anchor, Bounds, Ink, Line, Shape, TextStyle, point};
+use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::cluster::layout::{Layout, Tile, grow, label, rect, tone_class};
 
 pub(super) fn rows(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
-    let mut shapes = Vec::new();
+    let (mut shapes, has_ruler) = (Vec::new(), layout.has_ruler());
     for broker in &state.brokers {
         let Some(card) = layout.card(broker.node.entity) else { continue };
         let is_down = matches!(broker.node.health, Health::Crashed | Health::Stopped);
@@ -25,6 +25,12 @@ pub(super) fn rows(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
                 ReplicaRole::OutOfSync => "cv-follower cv-out-of-sync",
             };
             let shape = Shape::new(format!("{}/{}", broker.node.name, row.partition), card.origin(), class);
+            for (offset, cell) in tile.window.clone().filter(|_| has_ruler).filter_map(|at| Some((at, tile.cell(at)?)))
+            {
+                let step = (width_px(&tile.window.end.to_string(), TextStyle::Offset) / cell.width).ceil() as i64;
+                let (key, at) = (format!("offset/{}/{offset}", broker.node.name), point(cell.center().x, cell.y - 4.0));
+                shapes.extend((offset % step == 0).then(|| log::offset(key, at + card.origin(), offset.to_string())));
+            }
             shapes.push(note(log(chip(shape, row, tile), row, tile, state), row, tile));
         }
     }
@@ -42,17 +48,15 @@ fn chip(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
     }
     let centre = tile.chip.center();
     let name = Line { anchor: Anchor::Middle, ..label(centre.x, centre.y + 4.0, name, "cv-chip-name") };
-    shape.rect(tile.chip, 3.0, "cv-chip").text(name)
+    shape.rect(tile.chip, 5.0, "cv-chip").text(name)
 }
 
 fn log(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) -> Shape {
     let leads = matches!(row.role, ReplicaRole::Leader | ReplicaRole::StaleLeader);
+    shape = tile.records().into_iter().fold(shape, log::narrow_track);
     for cell in &row.tail {
         let Some(bounds) = tile.cell(cell.offset) else { continue };
-        shape = record(shape, cell, bounds);
-        if leads && state.shows(Term::Committed) && !cell.diverged && cell.offset >= row.high_watermark {
-            shape = shape.ink(Ink::Hatch { bounds, radius: 2.0 });
-        }
+        shape = record(shape, cell, bounds, leads && state.shows(Term::Committed) && cell.offset >= row.high_watermark);
     }
     let missing = (row.log_end.max(tile.window.start)..row.target_end).filter_map(|offset| tile.cell(offset));
     shape = missing.fold(shape, |shape, bounds| shape.rect(bounds, 2.0, "cv-missing"));
@@ -71,19 +75,17 @@ fn log(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) ->
     }
 }
 
-fn record(shape: Shape, cell: &Cell, bounds: Bounds) -> Shape {
-    let (swatch, radius) = (swatch_of_hash(cell.key), bounds.width / 2.0);
-    let marker = |shape: Shape, sign: String| shape.rect(bounds, radius, "cv-marker").path(sign, "cv-marker-sign");
+fn record(shape: Shape, cell: &Cell, bounds: Bounds, is_striped: bool) -> Shape {
+    let chip = |shape| record::chip(shape, bounds, cell.key, is_striped);
     match cell.kind {
         // A copy that the leader lacks isn't necessarily lost: its producer may send it again.
-        _ if cell.diverged => shape.rect(bounds, 2.0, "cv-diverged"),
-        RecordKind::Plain | RecordKind::InCommittedTransaction => shape.rect(bounds, 2.0, swatch),
-        RecordKind::InOpenTransaction => shape.rect(grow(bounds, -2.5), 1.0, swatch).rect(bounds, 2.0, "cv-open"),
-        RecordKind::Aborted => {
-            shape.rect(bounds, 2.0, "cv-aborted").path(cross(bounds.center(), radius as u8 - 1), "cv-aborted")
+        _ if cell.diverged => shape.rect(bounds, 3.0, "cv-diverged"),
+        RecordKind::Plain | RecordKind::InCommittedTransaction => chip(shape),
+        RecordKind::InOpenTransaction => chip(shape).rect(bounds, 3.0, "cv-open"),
+        RecordKind::Aborted => record::strike(shape.rect(bounds, 3.0, "cv-aborted"), grow(bounds, 2.0), "cv-aborted"),
+        RecordKind::CommitMarker | RecordKind::AbortMarker => {
+            record::marker(shape, bounds, cell.kind == RecordKind::AbortMarker)
         }
-        RecordKind::CommitMarker => marker(shape, format!("M{}m-3 0l2 2.5l4 -5", xy(bounds.center()))),
-        RecordKind::AbortMarker => marker(shape, cross(bounds.center(), 2)),
     }
 }
 

@@ -25,5 +25,7 @@ pub(super) fn highlights(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
     if lesson.subjects.is_empty() {
         return vec![shape.rect(layout.bounds, 0.0, "cv-whole")];
     }
-    vec![subject_bounds(state, layout).into_iter().fold(shape, |shape, bounds| shape.rect(bounds, 7.0, "subject-glow"))]
+    vec![
+        subject_bounds(state, layout).into_iter().fold(shape, |shape, bounds| shape.rect(bounds, 12.0, "subject-glow")),
+    ]
 }

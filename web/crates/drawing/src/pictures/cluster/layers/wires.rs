@@ -4,13 +4,10 @@ use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::cluster::{ClusterState, Entity, Health, ReplicaRole};
 
 use super::{cross, xy};
-use crate::kit::body::PADDING;
+use crate::kit::machine::PADDING;
+use crate::kit::wire::{Curve, port};
 use crate::paint::shape::{Point, Shape, point};
 use crate::pictures::cluster::layout::{Card, Layout, grow, rect};
-
-/// A cubic Bézier curve.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) struct Curve(pub [Point; 4]);
 
 impl Curve {
     /// From the side of one card to the side of another. At a broker, it is level with the partition's replica.
@@ -28,24 +25,13 @@ impl Curve {
             curve(a.x, a.x.min(b.x) - bulge, b.x)
         }
     }
-
-    pub(super) fn at(self, t: f64) -> Point {
-        let [a, b, c, d] = self.0;
-        let middle = b.lerp(c, t);
-        a.lerp(b, t).lerp(middle, t).lerp(middle.lerp(c.lerp(d, t), t), t)
-    }
-
-    pub(super) fn path(self) -> String {
-        let [a, b, c, d] = self.0.map(xy);
-        format!("M{a}C{b} {c} {d}")
-    }
 }
 
 pub(super) fn connections(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
     let shapes = state.clients().filter_map(|client| {
         let card = layout.card(client.node.entity)?;
         let is_producer = matches!(card.entity, Entity::Producer(_));
-        let (mut flowing, mut stalled) = (Vec::new(), Vec::new());
+        let (mut flowing, mut stalled) = (Vec::<Curve>::new(), Vec::new());
         for (partition, leader) in &client.connections {
             let Some(broker) = state.brokers.iter().find(|at| at.node.entity == Entity::Broker(*leader)) else {
                 continue;
@@ -57,9 +43,15 @@ pub(super) fn connections(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         }
         let class = if is_producer { "cv-producer" } else { "cv-consumer" };
         let shape = Shape::new(format!("wires/{}", client.node.full_name()), Point::default(), class);
+        let mut ports = Vec::new();
+        flowing.iter().chain(&stalled).flat_map(|it| [it.0[0], it.0[3]]).for_each(|at| add_once(&mut ports, at));
         let [flowing, stalled] =
             [flowing, stalled].map(|curves| curves.into_iter().map(Curve::path).collect::<String>());
-        Some(shape.path(flowing, "cv-wire").path(stalled, "cv-wire cv-stalled"))
+        Some(
+            ports
+                .into_iter()
+                .fold(shape.path(flowing, "wire-line cv-wire").path(stalled, "wire-line cv-wire cv-stalled"), port),
+        )
     });
     shapes.collect()
 }

@@ -5,7 +5,7 @@ use std::ops::Range;
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::cluster::{BrokerBox, ClusterState, Health, Node, Note, RECORDS_MAX, ReplicaRow, Tone, zone_label};
 
-use super::card::{BASELINE, Card, PADDING};
+use super::card::{Card, PADDING, Room};
 use super::{label, rect};
 use crate::paint::shape::{Bounds, TextStyle};
 use crate::paint::text::{elide, width_px};
@@ -32,7 +32,7 @@ impl Detail {
         let topic_px = (longest + 0.5).min(width / 4.5).ceil();
         let chip_px = topic_px + 32.0;
         let fits = move |columns| column_width(width, columns) >= chip_px + NOTE_PX + 100.0;
-        let heights = [60.0, 50.0, 44.0, 41.0, 38.0, 36.0, 34.0, 31.0, 29.0, 26.0, ROW_PX];
+        let heights = [76.0, 60.0, 50.0, 44.0, 41.0, 38.0, 36.0, 34.0, 31.0, 29.0, 26.0, ROW_PX];
         let columns = (1..=3).filter(move |columns| fits(*columns));
         // Most heights can be ruled out for a large cluster without laying it out.
         let replicas = state.brokers.iter().map(|broker| broker.replicas.len()).sum::<usize>() as f64;
@@ -85,6 +85,12 @@ impl Tile {
         Some(self.window.start + cells.floor() as i64).filter(|offset| self.window.contains(offset))
     }
 
+    /// The area that its records can take.
+    pub(crate) fn records(&self) -> Option<Bounds> {
+        let (first, last) = (self.cell(self.window.start)?, self.cell(self.window.end - 1)?);
+        Some(Bounds { width: last.right() - first.x, ..first })
+    }
+
     pub(crate) fn cell(&self, offset: i64) -> Option<Bounds> {
         let (x, size) = (self.boundary(offset).filter(|_| offset < self.window.end)?, self.pitch - 3.0);
         Some(rect(x + 1.5, self.bounds.center().y - size / 2.0, size, size))
@@ -93,20 +99,20 @@ impl Tile {
 
 impl Card {
     /// Only the heading.
-    pub(super) fn broker(broker: &BrokerBox, width: f64) -> Card {
+    pub(super) fn broker(broker: &BrokerBox, room: Room) -> Card {
         let zone = broker.zone.map(zone_label);
         let reserved = zone.as_ref().map_or(0.0, |zone| width_px(zone, TextStyle::Small).ceil() + PADDING);
-        let mut card = Card::new(&broker.node, width, reserved);
+        let mut card = Card::new(&broker.node, room, reserved);
         if let Some(zone) = zone {
-            card.add_right(zone, BASELINE, Tone::Quiet);
-            card.button.width -= reserved + PADDING;
+            card.add_to_band(zone, Tone::Quiet);
+            card.button.width = card.band_end() - reserved;
             card.zone_button = Some(rect(card.button.width, 0.0, reserved + PADDING, card.button.height));
         }
         card
     }
 
     /// A heading with as many counts as fit on its line, and a bar below it.
-    pub(super) fn summary(broker: &BrokerBox, width: f64, bar_px: f64) -> Card {
+    pub(super) fn summary(broker: &BrokerBox, room: Room, bar_px: f64) -> Card {
         let counts = broker.counts;
         let notes = broker.node.notes.iter().filter_map(|note| match *note {
             Note::NotDrawn(_) => None,
@@ -115,7 +121,7 @@ impl Card {
         });
         let node = Node { notes: notes.collect(), ..broker.node.clone() };
         let mut heading = BrokerBox { node, zone: broker.zone, replicas: Vec::new(), counts };
-        let mut card = Card::broker(&heading, width);
+        let mut card = Card::broker(&heading, room);
         let optional = [
             (counts.offline, Note::Offline as fn(usize) -> Note),
             (counts.under_replicated_leaders, Note::UnderReplicated),
@@ -124,13 +130,11 @@ impl Card {
         ];
         for (count, note) in optional.into_iter().filter(|(count, _)| *count > 0) {
             heading.node.notes.push(note(count));
-            card =
-                Some(Card::broker(&heading, width)).filter(|longer| longer.overflow == card.overflow).unwrap_or(card);
+            card = Some(Card::broker(&heading, room)).filter(|longer| longer.overflow == card.overflow).unwrap_or(card);
         }
-        // A session's meter takes the last few pixels of a heading.
-        let top = card.button.height - if broker.node.session.is_some() { 0.0 } else { 4.0 };
-        card.bar = Some(rect(PADDING, top, width - 2.0 * PADDING, bar_px));
-        card.bounds.height = top + bar_px + 3.0;
+        let top = card.button.height + 2.0;
+        card.bar = Some(rect(PADDING, top, room.width - 2.0 * PADDING, bar_px));
+        card.bounds.height = top + bar_px + 2.0;
         card
     }
 
@@ -140,7 +144,7 @@ impl Card {
             Detail::Rows { columns, height, chip_px } => self.add_rows(replicas, columns, height, chip_px),
             Detail::Chips { cells, topic_px } => self.add_chips(replicas, cells, topic_px),
         }
-        self.bounds.height = self.tiles.last().map_or(self.button.height, |tile| tile.bounds.bottom()) + 5.0;
+        self.bounds.height = self.tiles.last().map_or(self.button.height, |tile| tile.bounds.bottom() + 4.0);
         self
     }
 
@@ -150,7 +154,12 @@ impl Card {
         self.button.width += px;
         self.lines.iter_mut().for_each(|line| line.at.x += px);
         let tiles = self.tiles.iter_mut().flat_map(|tile| [&mut tile.bounds, &mut tile.chip]);
-        tiles.chain(&mut self.zone_button).chain(&mut self.bar).for_each(|bounds| bounds.x += px);
+        tiles
+            .chain(&mut self.zone_button)
+            .chain(&mut self.bar)
+            .chain(&mut self.slot)
+            .chain([&mut self.nameplate])
+            .for_each(|bounds| bounds.x += px);
     }
 
     fn add_rows(&mut self, replicas: &[ReplicaRow], columns: u8, height: f64, chip_px: f64) {
@@ -159,7 +168,7 @@ impl Card {
         for (line, rows) in (0u16..).zip(replicas.chunks(columns.into())) {
             for (column, row) in (0u8..).zip(rows) {
                 let x = PADDING + f64::from(column) * (width + COLUMN_GAP);
-                let bounds = rect(x, self.button.height + f64::from(line) * height, width, height);
+                let bounds = rect(x, self.button.height + 2.0 + f64::from(line) * height, width, height);
                 self.tiles.push(Tile::new(row, bounds, chip_px, pitch, Some(NOTE_PX)));
             }
         }
@@ -169,7 +178,7 @@ impl Card {
         let pitch = if cells > 3 { 13.0 } else { 11.0 };
         let width = CHIP_PX + if cells == 0 { 0.0 } else { 6.0 + f64::from(cells) * pitch };
         let (indent, step, end) = (topic_px + 6.0, width + 3.0, self.bounds.width - 4.0);
-        let (mut x, mut y) = (0.0, self.button.height);
+        let (mut x, mut y) = (0.0, self.button.height + 2.0);
         for rows in replicas.chunk_by(|a, b| a.partition.topic == b.partition.topic) {
             // Topics only share a line if the later one fits on it whole.
             if x > 0.0 && x + PADDING + indent + rows.len() as f64 * step > end {

@@ -4,10 +4,19 @@ use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::cluster::{Entity, Node, Tone};
 
 use super::{Tile, label, rect};
-pub(super) use crate::kit::body::{BASELINE, PADDING};
-use crate::kit::body::{Heading, LINE, SPACE};
-use crate::paint::shape::{Anchor, Bounds, Line, Point, TextStyle, point};
-use crate::paint::text::width_px;
+use crate::kit::button;
+pub(super) use crate::kit::machine::PADDING;
+use crate::kit::machine::{LINE, NAME_X, SPACE, note_class};
+use crate::paint::shape::{Bounds, Line, Point, TextStyle, point};
+use crate::paint::text::{width_px, wrap};
+
+/// What a card is laid out for.
+#[derive(Clone, Copy)]
+pub(super) struct Room {
+    pub width: f64,
+    /// A lesson lays a button over each process.
+    pub has_slot: bool,
+}
 
 /// A narrower card starts its notes below its name.
 const INLINE_PX: f64 = 300.0;
@@ -17,6 +26,9 @@ const INLINE_PX: f64 = 300.0;
 pub(crate) struct Card {
     pub entity: Entity,
     pub bounds: Bounds,
+    /// The part of its band that the icon and the name have.
+    pub nameplate: Bounds,
+    pub slot: Option<Bounds>,
     pub lines: Vec<Line>,
     pub button: Bounds,
     pub zone_button: Option<Bounds>,
@@ -58,18 +70,42 @@ impl Card {
     }
 
     /// Leaves `reserved` pixels free at the end of the first line.
-    pub(super) fn new(node: &Node, width: f64, reserved: f64) -> Card {
+    pub(super) fn new(node: &Node, Room { width, has_slot }: Room, reserved: f64) -> Card {
         let is_inline = width >= INLINE_PX || matches!(node.entity, Entity::Controller(_) | Entity::Broker(_));
-        let notes = node.notes.iter().map(|note| (note.to_string(), tone_class(note.tone())));
-        let session = node.session.map(|session| (session.to_string(), tone_class(Tone::Warning)));
-        let (lines, y) =
-            Heading { width, reserved, is_inline }.lines(&node.name, &notes.chain(session).collect::<Vec<_>>());
-        let first_baseline = if is_inline { BASELINE } else { BASELINE + LINE };
-        let (bounds, overflow) = (rect(0.0, 0.0, width, y + 9.0), y - first_baseline);
+        let band = if has_slot { 32.0 } else { 26.0 };
+        let slot = has_slot.then(|| match is_inline {
+            true => rect(width - button::WIDTH - 4.0, 3.0, button::WIDTH, button::HEIGHT),
+            false => rect(PADDING, band + 6.0, width - 2.0 * PADDING, button::HEIGHT),
+        });
+        let mut end = slot.filter(|_| is_inline).map_or(width, |it| it.x) - PADDING - reserved;
+        let nameplate = rect(0.0, 0.0, end.min(NAME_X + width_px(&node.name, TextStyle::Name) + 0.5), band);
+        let usual = slot.filter(|_| !is_inline).map_or(band, Bounds::bottom);
+        let (mut x, mut bottom, mut lines) =
+            (if is_inline { nameplate.width + SPACE } else { width }, usual, Vec::new());
+        let notes = node.notes.iter().map(|note| (note.to_string(), note.tone()));
+        for (text, tone) in notes.chain(node.session.map(|session| (session.to_string(), Tone::Warning))) {
+            for part in wrap(&text, TextStyle::Small, width - 2.0 * PADDING) {
+                let part_width = width_px(&part, TextStyle::Small);
+                if x + part_width > end {
+                    (x, bottom, end) = (PADDING, bottom + LINE, width - PADDING);
+                }
+                lines.push(match bottom > band {
+                    true => label(x, bottom - 1.0, part, tone_class(tone)),
+                    false => label(x, band / 2.0 + 5.0, part, note_class(tone)),
+                });
+                x += part_width + 2.0 * SPACE;
+            }
+        }
+        // A narrow card always has a line for notes.
+        let usual = if is_inline { usual } else { usual + LINE + 7.0 };
+        let height = usual.max(if bottom > band || node.session.is_some() { bottom + 7.0 } else { band });
+        let (bounds, overflow) = (rect(0.0, 0.0, width, height), height - usual);
         let (entity, tiles) = (node.entity, Vec::new());
         Card {
             entity,
             bounds,
+            nameplate,
+            slot,
             lines,
             button: bounds,
             zone_button: None,
@@ -82,14 +118,20 @@ impl Card {
         }
     }
 
-    pub(super) fn controller(node: &Node, width_max: f64) -> Card {
+    pub(super) fn controller(node: &Node, room: Room) -> Card {
         let notes = node.notes.iter().map(|note| width_px(&note.to_string(), TextStyle::Small) + 2.0 * SPACE);
-        let width = 2.0 * PADDING + width_px(&node.name, TextStyle::Bold) + notes.sum::<f64>() - SPACE;
-        Card::new(node, (width + 0.5).ceil().max(95.0).min(width_max), 0.0)
+        let slot = if room.has_slot { button::WIDTH + 4.0 } else { 0.0 };
+        let width = NAME_X + PADDING + width_px(&node.name, TextStyle::Name) + notes.sum::<f64>() - SPACE + slot;
+        Card::new(node, Room { width: (width + 1.0).ceil().max(118.0).min(room.width), ..room }, 0.0)
     }
 
-    pub(super) fn add_right(&mut self, text: String, baseline: f64, tone: Tone) {
-        let line = label(self.bounds.width - PADDING, baseline, text, tone_class(tone));
-        self.lines.push(Line { anchor: Anchor::End, ..line });
+    /// Where the text in its band ends.
+    pub(super) fn band_end(&self) -> f64 {
+        self.slot.filter(|slot| slot.y < self.nameplate.height).map_or(self.bounds.width, |slot| slot.x) - PADDING
+    }
+
+    pub(super) fn add_to_band(&mut self, text: String, tone: Tone) {
+        self.lines
+            .push(label(self.band_end(), self.nameplate.height / 2.0 + 5.0, text, note_class(tone)).right_aligned());
     }
 }

@@ -2,7 +2,7 @@
 
 use kafka_lab_view::cluster::{Backlog, Client, Entity, Health, LagCounter, Node, TREND_LABEL, Tone};
 
-use super::card::{BASELINE, Card, PADDING};
+use super::card::{Card, PADDING, Room};
 use super::{label, rect, tone_class};
 use crate::paint::shape::TextStyle;
 use crate::paint::text::width_px;
@@ -25,19 +25,27 @@ pub(super) enum Size {
     Small,
 }
 
+fn backlog_tone(backlog: &Backlog) -> Tone {
+    if backlog.delayed.is_empty() { Tone::Quiet } else { Tone::Warning }
+}
+
 impl Card {
     pub(super) fn group(node: &Node, lag: &Backlog, width: f64) -> Card {
-        let mut card =
-            Card::new(node, width, if lag.counter == LagCounter::Committed(None) { TO_DO_PX } else { LAG_PX });
-        card.add_counter(lag, BASELINE, TextStyle::Small);
+        let mut card = Card::new(
+            node,
+            Room { width, has_slot: false },
+            if lag.counter == LagCounter::Committed(None) { TO_DO_PX } else { LAG_PX },
+        );
+        card.add_to_band(lag.label(node.entity), backlog_tone(lag));
         card
     }
 
-    pub(super) fn client(client: &Client, width: f64, size: Size, has_trends: bool) -> Card {
+    pub(super) fn client(client: &Client, room: Room, size: Size, has_trends: bool) -> Card {
         if !client.has_backlog() {
-            let card = Card::new(&client.node, width, 0.0);
+            let card = Card::new(&client.node, room, 0.0);
             return Card { button: card.bounds, ..card };
         }
+        let width = room.width;
         let is_producer = matches!(client.node.entity, Entity::Producer(_));
         let counter_px = match client.backlog.counter {
             _ if is_producer => BUFFER_PX,
@@ -46,20 +54,22 @@ impl Card {
         };
         let inline_trend_px = if has_trends && width >= 328.0 { 44.0 } else { 0.0 };
         let reserved = if matches!(size, Size::Small) { counter_px + inline_trend_px } else { 0.0 };
-        let mut card = Card::new(&client.node, width, reserved);
+        let mut card = Card::new(&client.node, room, reserved);
         let (heading_lines, inner) = (card.lines.len(), width - 2.0 * PADDING);
         match size {
             Size::Small => {
-                card.trend = (inline_trend_px > 0.0).then(|| rect(width - 4.0 - reserved, 6.0, 38.0, 13.0));
-                card.add_counter(&client.backlog, BASELINE, TextStyle::Small);
+                card.trend = (inline_trend_px > 0.0).then(|| rect(card.band_end() + 6.0 - reserved, 6.0, 38.0, 13.0));
+                card.add_to_band(client.backlog.label(card.entity), backlog_tone(&client.backlog));
             }
             Size::Medium => {
+                card.bounds.height = card.bounds.height.max(card.nameplate.height + 5.0);
                 let area = Some(rect(PADDING, card.bounds.height, inner - counter_px, TRAY_PITCH));
                 *(if has_trends && !is_producer { &mut card.trend } else { &mut card.tray }) = area;
                 card.add_counter(&client.backlog, card.bounds.height + 11.0, TextStyle::Small);
                 card.bounds.height += 22.0;
             }
             Size::Large { trend_px } => {
+                card.bounds.height = card.bounds.height.max(card.nameplate.height + 5.0);
                 card.add_waiting_records(client, if is_producer { 3.0 } else { 1.0 });
                 if has_trends {
                     card.trend = Some(rect(PADDING, card.bounds.height + 6.0, inner, trend_px));
@@ -100,7 +110,7 @@ impl Card {
     }
 
     fn add_counter(&mut self, backlog: &Backlog, baseline: f64, style: TextStyle) {
-        let class = tone_class(if backlog.delayed.is_empty() { Tone::Quiet } else { Tone::Warning });
+        let class = tone_class(backlog_tone(backlog));
         let line = label(self.bounds.width - PADDING, baseline, backlog.label(self.entity), class);
         self.lines.push(line.right_aligned().styled(style));
     }

@@ -10,12 +10,13 @@ mod rails;
 
 pub(super) use broker::Tile;
 pub(super) use card::Card;
+use card::Room;
 pub(crate) use card::tone_class;
 pub(super) use client::TRAY_PITCH;
 
-use kafka_lab_view::cluster::{CONTROLLERS, ClusterState, Entity};
+use kafka_lab_view::cluster::{ClusterState, Entity};
 
-use crate::paint::shape::{Bounds, Line, point};
+use crate::paint::shape::{Bounds, point};
 pub(super) use crate::paint::shape::{grow, label, rect};
 use broker::Detail;
 use client::Size;
@@ -37,7 +38,7 @@ pub(super) struct Layout {
     /// In reading order. A group comes before its members.
     pub cards: Vec<Card>,
     pub zones: Vec<Bounds>,
-    pub heading: Option<Line>,
+    has_slots: bool,
     pub rails: Rails,
 }
 
@@ -75,9 +76,13 @@ impl Column {
 
 impl Layout {
     pub(super) fn new(state: &ClusterState, width: f64, height: f64) -> Self {
+        Layout::with_slots(state, (width, height), false)
+    }
+
+    pub(super) fn with_slots(state: &ClusterState, (width, height): (f64, f64), has_slots: bool) -> Self {
         let (bounds, is_stacked) = (rect(0.0, 0.0, width, 0.0), width < THREE_COLUMNS_PX);
         let mut layout =
-            Layout { bounds, is_stacked, cards: Vec::new(), zones: Vec::new(), heading: None, rails: Rails::default() };
+            Layout { bounds, is_stacked, cards: Vec::new(), zones: Vec::new(), has_slots, rails: Rails::default() };
         if is_stacked {
             layout.one_column(state, height);
         } else {
@@ -87,6 +92,7 @@ impl Layout {
         if state.lesson.is_some() || !is_stacked {
             layout.centre_in(height);
         }
+        layout.share_ruler();
         let zones = state.brokers.chunk_by(|a, b| a.zone == b.zone).filter_map(|brokers| {
             let first = layout.card(brokers.first().filter(|broker| broker.zone.is_some())?.node.entity)?.bounds;
             let last = layout.card(brokers.last()?.node.entity)?.bounds;
@@ -100,10 +106,28 @@ impl Layout {
         self.cards.iter().find(|card| card.entity == entity)
     }
 
+    fn room(&self, width: f64) -> Room {
+        Room { width, has_slot: self.has_slots }
+    }
+
+    /// Whether it only has one partition, with room for the offsets above each replica.
+    pub(super) fn has_ruler(&self) -> bool {
+        let mut tiles = self.cards.iter().flat_map(|card| &card.tiles).peekable();
+        let first = tiles.peek().map(|tile| tile.partition);
+        tiles.all(|tile| Some(tile.partition) == first && tile.bounds.height >= 60.0)
+    }
+
+    /// All replicas of a lone partition show the same offsets, even if their logs have diverged.
+    fn share_ruler(&mut self) {
+        let windows = self.cards.iter().flat_map(|card| &card.tiles).map(|tile| tile.window.clone());
+        if let Some(window) = windows.max_by_key(|it| it.start).filter(|_| self.has_ruler()) {
+            self.cards.iter_mut().flat_map(|card| &mut card.tiles).for_each(|tile| tile.window = window.clone());
+        }
+    }
+
     fn centre_in(&mut self, height: f64) {
         let down = ((height - self.bounds.height) / 2.0).max(0.0).floor();
         self.cards.iter_mut().for_each(|card| card.bounds.y += down);
-        self.heading.iter_mut().for_each(|heading| heading.at.y += down);
         self.bounds.height += down;
     }
 
@@ -111,8 +135,8 @@ impl Layout {
         const GUTTER: f64 = 21.0;
         let width = self.bounds.width - 2.0 * GUTTER;
         let top = self.place_controllers(state, MARGIN, self.bounds.width - 2.0 * MARGIN);
-        let top = self.place(producers(state, width, Size::Medium), GUTTER, top) + ZONE_PADDING;
-        let groups = groups(state, width, Size::Small);
+        let top = self.place(producers(state, self.room(width), Size::Medium), GUTTER, top) + ZONE_PADDING;
+        let groups = groups(state, self.room(width), Size::Small);
         let brokers = self.brokers(state, width, height - top - groups.usual_height());
         let top = self.place(brokers, GUTTER, top);
         self.place(groups, GUTTER, top);
@@ -121,7 +145,7 @@ impl Layout {
     fn three_columns(&mut self, state: &ClusterState, height: f64) {
         let content = (self.bounds.width * 0.968).min(CONTENT_PX_MAX).floor();
         let left = ((self.bounds.width - content) / 2.0).floor();
-        let (producer_width, group_width) = ((content * 0.15).max(140.0).floor(), (content * 0.18).max(196.0).floor());
+        let (producer_width, group_width) = ((content * 0.15).max(140.0).floor(), (content * 0.18).max(212.0).floor());
         let gutter = ((content - 480.0) * 0.115).max(36.0).floor();
         // A lesson keeps no room for consumers that it doesn't have.
         let group_width = if state.lesson.is_some() && state.groups.is_empty() { -gutter } else { group_width };
@@ -134,8 +158,9 @@ impl Layout {
         };
         let room = height - MARGIN;
         let sizes = || [64.0, 40.0, 22.0].map(|trend_px| Size::Large { trend_px }).into_iter().chain([Size::Medium]);
-        let producers = Column::fitting(sizes().map(|size| producers(state, producer_width, size)), room);
-        let groups = Column::fitting(sizes().chain([Size::Small]).map(|size| groups(state, group_width, size)), room);
+        let producers = Column::fitting(sizes().map(|size| producers(state, self.room(producer_width), size)), room);
+        let groups =
+            Column::fitting(sizes().chain([Size::Small]).map(|size| groups(state, self.room(group_width), size)), room);
         let (producers_top, groups_top) = (centred(&producers), centred(&groups));
         self.place(producers, left, producers_top);
         self.place(brokers, x, top);
@@ -150,13 +175,11 @@ impl Layout {
 
     /// Returns where the next thing can start.
     fn place_controllers(&mut self, state: &ClusterState, left: f64, width: f64) -> f64 {
-        const HEADING: f64 = 85.0;
-        let (mut x, mut y, mut bottom) = (HEADING, MARGIN, MARGIN);
-        self.heading = (!state.controllers.is_empty()).then(|| label(left, y + 18.0, CONTROLLERS.into(), "quiet"));
+        let (mut x, mut y, mut bottom) = (0.0, MARGIN, MARGIN);
         for node in &state.controllers {
-            let mut card = Card::controller(node, width - HEADING);
+            let mut card = Card::controller(node, self.room(width));
             if x + card.bounds.width > width {
-                (x, y) = (HEADING, bottom);
+                (x, y) = (0.0, bottom);
             }
             card.bounds = card.bounds.moved(point(left + x, y));
             (x, bottom) = (x + card.bounds.width + 4.0, bottom.max(card.bounds.bottom() + GAP));
@@ -178,12 +201,13 @@ impl Layout {
         };
         let is_complete = state.brokers.iter().all(|broker| broker.counts.total() == broker.replicas.len());
         let is_large = state.brokers.len() > SCROLLING_BROKERS_MAX;
-        let headings: Vec<_> = state.brokers.iter().map(|broker| Card::broker(broker, width)).collect();
+        let headings: Vec<_> = state.brokers.iter().map(|broker| Card::broker(broker, self.room(width))).collect();
         let details = Detail::levels(state, width, height).filter(|_| is_complete || !is_large).map(|detail| {
             stack(GAP, &|index| headings[index].clone().with_replicas(&state.brokers[index].replicas, detail))
         });
         let bars = [22.0, 14.0, 8.0, 4.0].into_iter().filter(|_| is_large || !is_complete);
-        let bars = bars.map(|bar_px| stack(3.0, &|index| Card::summary(&state.brokers[index], width, bar_px)));
+        let bars =
+            bars.map(|bar_px| stack(3.0, &|index| Card::summary(&state.brokers[index], self.room(width), bar_px)));
         let mut column = Column::fitting(details.chain(bars), height);
         column.cards.iter_mut().for_each(|card| card.indent(self.rails.width()));
         column
@@ -194,24 +218,28 @@ fn has_trends(state: &ClusterState) -> bool {
     state.clients().any(|client| !client.backlog.trend.is_empty())
 }
 
-fn producers(state: &ClusterState, width: f64, size: Size) -> Column {
+fn producers(state: &ClusterState, room: Room, size: Size) -> Column {
     let mut column = Column::default();
     state
         .producers
         .iter()
-        .for_each(|producer| column.push(Card::client(producer, width, size, has_trends(state)), 0.0, GAP));
+        .for_each(|producer| column.push(Card::client(producer, room, size, has_trends(state)), 0.0, GAP));
     column
 }
 
-fn groups(state: &ClusterState, width: f64, size: Size) -> Column {
+fn groups(state: &ClusterState, room: Room, size: Size) -> Column {
     let (mut column, gap) = (Column::default(), if matches!(size, Size::Small) { 4.0 } else { GAP });
     for group in &state.groups {
         let (first, top) = (column.cards.len(), column.height);
         if let Some(node) = &group.node {
-            column.push(Card::group(node, &group.lag, width), 0.0, 0.0);
+            column.push(Card::group(node, &group.lag, room.width), 0.0, 0.0);
         }
         for member in &group.members {
-            column.push(Card::client(member, width - 2.0 * gap, size, has_trends(state)), gap, gap);
+            column.push(
+                Card::client(member, Room { width: room.width - 2.0 * gap, ..room }, size, has_trends(state)),
+                gap,
+                gap,
+            );
         }
         if group.node.is_some() {
             column.cards[first].bounds.height = column.height - top;

@@ -12,6 +12,7 @@ use crate::paint::element::path_data;
 use crate::paint::shape::{Bounds, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::stage::layout::{Layout, TapeRow};
+use crate::pictures::stage::naming::Naming;
 
 const STAMP_LINE: f64 = 13.0;
 const LABEL_ROW: f64 = 26.0;
@@ -49,7 +50,7 @@ fn labelled<'a>(frame: &'a Frame, tape: &'a Tape, layout: &Layout) -> Vec<Labell
         if right < window.x || left > window.right() {
             continue;
         }
-        let text = elide(&frame.names.resolve(text), TextStyle::Small, window.width - 4.0);
+        let text = elide(&Naming::of(frame).resolve(text), TextStyle::Small, window.width - 4.0);
         let width = width_px(&text, TextStyle::Small);
         let middle = f64::midpoint(left.max(window.x), right.min(window.right()));
         // A label that is too wide sticks out on the right, away from the annotations before it.
@@ -146,6 +147,13 @@ fn replacements(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> V
             Shape::new(format!("replacement/{}/{old}", tape_key(&tape.id)), point(from, row.notes_top + 3.0), "");
         shapes.push(shape.path(arrow, key_fill::hue(Some(key)).arrow));
         middle = Some(from + width / 2.0);
+    }
+    // The cleaner's own line would cross the label.
+    for annotation in frame.picture.annotations_of(&tape.id) {
+        if let Annotation::Cut { at, .. } = annotation {
+            let cut = layout.border_x(*at);
+            middle = middle.map(|x| if (x - cut).abs() < 40.0 { cut + 40.0 } else { x });
+        }
     }
     let text = label(0.0, 0.0, "replaced by".to_owned(), "haloed").styled(TextStyle::SmallBold).centred();
     let key = format!("replacement/{}", tape_key(&tape.id));

@@ -5,7 +5,7 @@ use kafka_lab_view::frame::Frame;
 use kafka_lab_view::frame::picture::{Focus, Host};
 
 use super::readers_over_time;
-use crate::kit::{body, machine};
+use crate::kit::machine;
 use crate::paint::shape::{Point, Shape, grow, rect};
 use crate::pictures::stage::layout::{Layout, host_key};
 use crate::pictures::stage::sight;
@@ -25,7 +25,7 @@ pub fn boxes(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         let key = format!("body/{}", host_key(&placed.host));
         let mut shape = machine::chassis(key, placed.bounds, placed.heading, placed.class);
         if let (Host::Node(Endpoint::Consumer(member)), false) = (&placed.host, frame.groups.is_empty()) {
-            let tab = rect(body::PADDING, -5.0, 44.0, 9.0);
+            let tab = rect(machine::PADDING, -5.0, 44.0, 9.0);
             shape = shape.rect(tab, 2.0, readers_over_time::member_fill(*member));
         }
         shape

@@ -80,6 +80,13 @@ fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
         return lost(shape, area);
     }
     match cell.kind {
+        // The keys of Kafka's own topics are ids.
+        CellKind::Record if matches!(tape.id, TapeId::Partition(id) if id.topic.is_internal()) => record(
+            shape,
+            tape,
+            &Cell { key: cell.key.as_ref().map(|key| labelled_key(key, area, layout)), ..cell.clone() },
+            area,
+        ),
         CellKind::Record => record(shape, tape, cell, area),
         CellKind::Tombstone => record::tombstone(shape, area, cell.key.as_deref()),
         CellKind::Aborted => record::strike(record(shape, tape, cell, area), area, "aborted-strike"),
@@ -89,6 +96,17 @@ fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
         CellKind::EmptyBatch => shape.rect(inset(area), RADIUS, "cell-outline"),
         CellKind::Gap => shape.rect(inset(area), RADIUS, "cell-gap"),
     }
+}
+
+/// Such as "pac…/0" for `c1/0`.
+fn labelled_key(key: &str, area: Bounds, layout: &Layout) -> String {
+    let (id, rest) = key.split_at(key.find('/').unwrap_or(key.len()));
+    let room = area.width - 4.0 - text::width_px(rest, TextStyle::Small);
+    layout
+        .naming()
+        .cast
+        .label_of(id)
+        .map_or_else(|| key.to_owned(), |label| text::elide(label, TextStyle::Small, room) + rest)
 }
 
 /// Its broker does not work: the records are paler, but as easy to read.

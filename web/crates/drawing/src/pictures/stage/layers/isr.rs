@@ -9,14 +9,24 @@ use crate::paint::shape::{Shape, grow, point, rect};
 use crate::paint::subject::Subject;
 use crate::pictures::stage::labels;
 use crate::pictures::stage::layout::Layout;
+use crate::pictures::stage::naming::Naming;
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let first = layout.bodies.iter().find(|body| body.has_logs).filter(|_| !frame.has_lanes());
     let (Some(set), Some(first)) = (in_sync_set(frame), first) else { return Vec::new() };
     let words = in_sync_floor(frame).map_or_else(|| set.clone(), |floor| format!("{set}, {floor}"));
-    let words = frame.names.resolve(words);
+    let words = Naming::of(frame).resolve(words);
     let reach = (layout.metrics.gutters[1] * 0.32).clamp(8.0, 14.0);
-    let (x, top) = (first.bounds.right() + reach, first.bounds.y - 8.0);
+    // The tag goes above the first member, unless something else is there.
+    let member = frame.tapes.iter().find(|tape| tape.in_sync).and_then(|tape| layout.tape_row(&tape.id));
+    let is_free = |top: &f64| {
+        let others = layout.bodies.iter().map(|it| it.bounds).chain(layout.verdicts.iter().map(|it| it.bounds));
+        { others }.all(|it| !it.overlaps(rect(first.bounds.right() - 1.0, top - 16.0, 1.0, 20.0)))
+    };
+    let (x, top) = (
+        first.bounds.right() + reach,
+        member.map(|row| row.top - 11.0).filter(is_free).unwrap_or(first.bounds.y - 8.0),
+    );
     let mut shape = Shape::new("isr".into(), point(x, top), "isr").fixed();
     let mut start = "M0 0".to_owned();
     for tape in &frame.tapes {

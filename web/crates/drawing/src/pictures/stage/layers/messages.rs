@@ -4,7 +4,7 @@ use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::command::Link;
 use kafka_lab_view::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
 
-use crate::kit::button::SLOT_PREFIX;
+use crate::kit::button::{self, SLOT_PREFIX};
 use crate::kit::wire::Route;
 use crate::kit::{key_fill, record};
 use crate::paint::shape::{Bounds, Plane, Point, Shape, TextStyle, grow, label, point, rect};
@@ -67,25 +67,47 @@ pub fn place(
 }
 
 /// For a picture at rest: moves each message to the nearest spot where it covers no text, button or other message.
-pub fn park(shapes: &mut [Shape], flights: &[Flight], layout: &Layout) {
+pub fn park(shapes: &mut Vec<Shape>, flights: &[Flight], layout: &Layout) {
     let mut taken = if flights.is_empty() { Vec::new() } else { obstacles(shapes, layout) };
     // A record that rested on a track would seem to be in that log.
     let tracks = Vec::from_iter(
         shapes.iter().filter(|it| it.class == "log").filter_map(|it| Some(it.first_rect()?.moved(it.at))),
     );
+    let mut waiting = Vec::new();
     for flight in flights {
         let Some(shape) = shapes.iter_mut().rfind(|shape| shape.key == flight.key) else { continue };
         let (wanted, area) = (shape.at, shape.target.as_ref().map(|target| target.hit).unwrap_or_default());
-        // Diamonds of growing size around where it is.
-        let offsets = (0..90_i32)
-            .flat_map(|size| (-size..=size).flat_map(move |x| [1, -1].map(|sign| (x, sign * (size - x.abs())))));
-        let nearby = offsets.map(|(x, y)| flight.inside(wanted + point(f64::from(x) * 6.0, f64::from(y) * 5.0)));
+        let nearby = diamonds().map(|by| flight.inside(wanted + by));
         let avoids = |areas: &[Bounds], at: Point| areas.iter().all(|other| !other.overlaps(area.moved(at)));
         let mut free = nearby.filter(|at| avoids(&taken, *at));
         let off_tracks = free.clone().take_while(|at| at.distance(wanted) < 120.0).find(|at| avoids(&tracks, *at));
         shape.at = off_tracks.or_else(|| free.next()).unwrap_or(wanted);
         taken.push(grow(area.moved(shape.at), 2.0));
+        if layout.has_buttons && flight.message.due.is_none() {
+            waiting.push((flight.message.id, area.moved(shape.at)));
+        }
     }
+    // A message that waits has a slot under it, or as near as there is room.
+    waiting.dedup_by_key(|(id, _)| *id);
+    for (id, message) in waiting {
+        let wanted = rect(message.center().x - 28.0, message.bottom() + 2.0, 56.0, button::HEIGHT);
+        let is_inside = |it: &Bounds| {
+            it.x >= 0.0 && it.y >= 0.0 && it.right() <= layout.width_px && it.bottom() <= layout.height_px
+        };
+        let area = diamonds()
+            .map(|by| wanted.moved(by))
+            .filter(is_inside)
+            .find(|it| taken.iter().all(|other| !other.overlaps(*it)));
+        taken.extend(area);
+        shapes.extend(area.map(|area| button::slot(&format!("{KEY}{id}"), area, button::PLAIN)));
+    }
+}
+
+/// Offsets in diamonds of growing size.
+fn diamonds() -> impl Iterator<Item = Point> + Clone {
+    let steps = (0..140_i32)
+        .flat_map(|size| (-size..=size).flat_map(move |x| [1, -1].map(|sign| (x, sign * (size - x.abs())))));
+    steps.map(|(x, y)| point(f64::from(x) * 6.0, f64::from(y) * 5.0))
 }
 
 fn obstacles(shapes: &[Shape], layout: &Layout) -> Vec<Bounds> {
@@ -160,6 +182,7 @@ fn draw(message: &FlyingMessage, frame: &Frame, layout: &Layout) -> Shape {
     let is_copy = matches!((message.id.from, message.id.to), (Endpoint::Broker(_), Endpoint::Broker(_)));
     let words =
         if count == 0 || faces < count || is_copy && message.label.contains('+') { message.label.as_str() } else { "" };
+    let words = &layout.naming().resolve(words);
     let lines = if in_gutter {
         let longest = words.split(' ').map(|word| text::width_px(word, TextStyle::SmallBold)).fold(0.0, f64::max);
         let third = text::width_px(words, TextStyle::SmallBold) / 2.2;

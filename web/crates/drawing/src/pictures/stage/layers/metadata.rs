@@ -1,13 +1,15 @@
 //! The metadata log: named records, and under them who has read how far.
 
-use kafka_lab_model::ids::{Endpoint, Names, Offset};
+use kafka_lab_model::ids::{Endpoint, Offset};
 use kafka_lab_view::frame::{Frame, MetadataCell, MetadataView};
 
-use crate::kit::{body, key_fill};
-use crate::paint::shape::{Anchor, Bounds, Ink, Line, Shape, TextStyle, point, rect};
+use crate::kit::machine::{self, Band, Icon};
+use crate::kit::record;
+use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point, rect};
 use crate::paint::subject::Subject;
 use crate::paint::text;
 use crate::pictures::stage::layout::Layout;
+use crate::pictures::stage::naming::Naming;
 
 /// A record's box, and the way from one to the next.
 const WIDTH: f64 = 92.0;
@@ -17,69 +19,62 @@ const HEIGHT: f64 = 38.0;
 const OFFSETS_PX: f64 = 16.0;
 const LINE_PX: f64 = 14.0;
 
-const NAME_PX: f64 = 22.0;
+const NAME_PX: f64 = 30.0;
 pub(crate) const HEIGHT_PX: f64 = NAME_PX + OFFSETS_PX + HEIGHT + 2.0 * LINE_PX + 6.0;
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let (Some(view), Some(area)) = (&frame.metadata, layout.metadata) else { return Vec::new() };
-    let (left, top) = (area.x + body::PADDING, area.y + NAME_PX + OFFSETS_PX);
-    let fits = ((area.width - 2.0 * body::PADDING + PITCH - WIDTH) / PITCH).max(1.0) as usize;
+    let (left, top) = (area.x + machine::PADDING, area.y + NAME_PX + OFFSETS_PX);
+    let fits = ((area.width - 2.0 * machine::PADDING + PITCH - WIDTH) / PITCH).max(1.0) as usize;
     let is_highlighted = |record: &MetadataCell| Some(record.offset) == frame.picture.metadata_highlight;
     let newest = view.records.len().saturating_sub(fits);
     let first = view.records.iter().position(is_highlighted).map_or(newest, |index| index.min(newest));
     let shown = &view.records[first..view.records.len().min(first + fits)];
-    let mut outline = body::outline("body/metadata".into(), area, "cv-server", None).behind();
+    let mut outline = machine::chassis("body/metadata".into(), area, Band::Top(NAME_PX - 2.0), "cv-server");
     if let Some(owner) = layout.body(view.of.into()).filter(|owner| owner.bounds.y < area.bottom() + 20.0) {
         let stem = rect(owner.bounds.center().x - area.x - 2.0, area.height, 4.0, owner.bounds.y - area.bottom());
         outline = outline.rect(stem, 0.0, "tone-fill");
     }
-    let mut shapes = vec![outline, name(view, area)];
+    let mut shapes = vec![outline, name(view, area, layout.naming())];
     for (column, record) in (0_u8..).zip(shown) {
         let cell = draw(record, left + f64::from(column) * PITCH, top);
         let ring = rect(0.0, 0.0, WIDTH, HEIGHT);
-        shapes.push(if is_highlighted(record) { cell.rect(ring, 3.0, "tone-accent tone-bar") } else { cell });
+        shapes.push(if is_highlighted(record) {
+            cell.rect(ring, record::RADIUS, "tone-accent tone-bar")
+        } else {
+            cell
+        });
     }
-    shapes.extend(readers(view, &frame.names, shown, left, top + HEIGHT));
+    shapes.extend(readers(view, layout.naming(), shown, left, top + HEIGHT));
     shapes
 }
 
-fn name(view: &MetadataView, area: Bounds) -> Shape {
-    let of = format!("of controller {}", view.of);
+fn name(view: &MetadataView, area: Bounds, naming: Naming<'_>) -> Shape {
+    let of = format!("of {}", naming.machine(view.of.into()));
     let said: Vec<String> =
         view.records.iter().map(|record| format!("{}: {} {}", record.offset, record.about, record.says)).collect();
     let label = format!("metadata log {of}: {}", said.join(", "));
-    let heading = body::Heading { width: area.width, reserved: 0.0, is_inline: true };
     let shape = Shape::new("metadata/name".to_owned(), point(area.x, area.y), "cv-server").fixed();
-    let shape = heading.lines("metadata log", &[(of, "quiet")]).0.into_iter().fold(shape, Shape::text);
+    let (shape, end) = machine::nameplate(shape, Icon::Controller, "metadata log", (area.width, NAME_PX - 2.0));
+    let shape = shape.text(line(of, point(end + machine::SPACE, 19.0), TextStyle::Small, "on-band"));
     shape.target(Subject::Actor(view.of.into()), label, rect(0.0, 0.0, area.width, area.height))
 }
 
 fn draw(record: &MetadataCell, x: f64, y: f64) -> Shape {
-    const PADDING: f64 = 6.0;
     let class = if record.is_committed { "cell" } else { "cell uncommitted" };
-    let area = Bounds { x: 0.5, y: 0.5, width: WIDTH - 1.0, height: HEIGHT - 1.0 };
-    let room = WIDTH - 2.0 * PADDING;
-    let mut shape = Shape::new(format!("metadata/{}", record.offset), point(x, y), class).fixed();
-    shape = shape.rect(area, 2.5, key_fill::class_at(Some(key_fill::index(&record.about))));
-    if !record.is_committed {
-        shape = shape.ink(Ink::Hatch { bounds: area, radius: 2.0 });
-    }
-    let says = Line {
-        at: point(WIDTH - PADDING, HEIGHT - 7.0),
-        anchor: Anchor::End,
-        ..line(text::elide(&record.says, TextStyle::Bold, room), point(0.0, 0.0), TextStyle::Bold, "cell-value")
-    };
-    let about = text::elide(&record.about, TextStyle::Small, room);
+    let shape = Shape::new(format!("metadata/{}", record.offset), point(x, y), class).fixed();
+    let shape =
+        record::metadata(shape, rect(0.0, 0.0, WIDTH, HEIGHT), [&record.about, &record.says], !record.is_committed);
     let offset = Line {
         at: point(WIDTH / 2.0, -5.0),
         anchor: Anchor::Middle,
         ..line(record.offset.to_string(), point(0.0, 0.0), TextStyle::Small, "ruler-number")
     };
-    shape.text(line(about, point(PADDING, 14.0), TextStyle::Small, "cell-key")).text(says).text(offset)
+    shape.text(offset)
 }
 
 /// Under the last record that they have, who has come so far: brokers in the first line, controllers in the second.
-fn readers(view: &MetadataView, names: &Names, shown: &[MetadataCell], left: f64, top: f64) -> Vec<Shape> {
+fn readers(view: &MetadataView, names: Naming<'_>, shown: &[MetadataCell], left: f64, top: f64) -> Vec<Shape> {
     let first = shown.first().map_or(Offset::ZERO, |record| record.offset);
     let mut shapes = Vec::new();
     for (row, is_broker) in [(1, true), (2, false)] {

@@ -38,9 +38,7 @@ pub type More = Arc<dyn Fn(&Layout) -> Vec<Shape> + Send + Sync>;
 /// What every stage shows, from the back to the front.
 pub const STANDARD: &[Layer] = &[
     bodies::subject,
-    wires::lines,
-    bodies::boxes,
-    wires::ports,
+    machines,
     verdicts::layer,
     logs,
     bodies::contents,
@@ -51,6 +49,12 @@ pub const STANDARD: &[Layer] = &[
     wires::layer,
     messages::layer,
 ];
+
+/// Wires lie under the machines, and their ports over them.
+fn machines(frame: &Frame, layout: &Layout) -> Vec<Shape> {
+    let (lines, ports) = wires::lines_and_ports(frame, layout);
+    lines.into_iter().chain(bodies::boxes(frame, layout)).chain(ports).collect()
+}
 
 /// Everything that is placed by its offset.
 fn logs(frame: &Frame, layout: &Layout) -> Vec<Shape> {
@@ -85,7 +89,7 @@ pub fn draw(layers: &[Layer], frame: &Frame, layout: &Layout) -> Vec<Shape> {
 pub fn shapes(layers: &[Layer], frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let mut shapes: Vec<Shape> = layers.iter().flat_map(|layer| layer(frame, layout)).collect();
     for target in shapes.iter_mut().filter_map(|shape| shape.target.as_mut()) {
-        frame.names.resolve_in(&mut target.label);
+        target.label = layout.naming().resolve(&target.label);
     }
     shapes
 }

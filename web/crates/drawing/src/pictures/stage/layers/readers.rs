@@ -144,7 +144,7 @@ fn free_line(place: &Place, row: &TapeRow, layout: &Layout, taken: &[Bounds]) ->
             })
             .collect()
     };
-    let wordings = wordings(place).iter().map(|text| layout.names.resolve(text)).collect::<Vec<_>>();
+    let wordings = wordings(place).iter().map(|text| layout.naming().resolve(text)).collect::<Vec<_>>();
     // A name alone is the last resort.
     let (name, whole) = wordings.split_last()?;
     let (whole, name) = (said(whole), said(std::slice::from_ref(name)));

@@ -11,6 +11,7 @@ use crate::paint::subject::Subject;
 use crate::paint::text;
 use crate::pictures::stage::labels;
 use crate::pictures::stage::layout::{GroupPlace, Layout, SizeClass, TimeAxis};
+use crate::pictures::stage::naming::Naming;
 
 const HEIGHT: f64 = GroupPlace::LANE_HEIGHT;
 /// The total includes gaps that have scrolled out of view.
@@ -111,7 +112,7 @@ fn reads(group: &GroupView, lane: &GroupLane, top: f64, axis: &TimeAxis, frame: 
 
 /// One member's time on a lane, with the stretches in which it was too busy to read.
 fn reader(mut shape: Shape, span: &Span, axis: &TimeAxis, until: Tick, frame: &Frame) -> Shape {
-    let (name, fill) = (frame.names.resolve(span.member), member_fill(span.member));
+    let (name, fill) = (Naming::of(frame).resolve(span.member), member_fill(span.member));
     let mut from = span.from;
     for (_, busy) in frame.picture.busy.iter().filter(|(member, _)| *member == span.member) {
         let (start, end) = (busy.start.max(from), busy.end.min(until));
@@ -205,7 +206,7 @@ fn turns(group: &GroupView, place: &GroupPlace, axis: &TimeAxis, layout: &Layout
     }
     let said = moments
         .into_iter()
-        .map(|(at, members, turn)| Together { at, words: layout.names.resolve(words::turn_words(&members, turn)) });
+        .map(|(at, members, turn)| Together { at, words: layout.naming().resolve(words::turn_words(&members, turn)) });
     let top = place.lanes.first().map_or(place.top, |(_, top)| *top);
     let height = place.bottom - top - GroupPlace::FOOT;
     // The latest is said first; what would run into it is not said.
@@ -241,7 +242,7 @@ fn stops_in_view(group: &GroupView, axis: &TimeAxis, now: Tick) -> bool {
 fn total(group: &GroupView, place: &GroupPlace, layout: &Layout, is_seen: bool) -> Shape {
     let shape = Shape::new(key(group, "total"), point(0.0, place.top), "group-total").fixed();
     let name =
-        format!("group {}", text::elide(&layout.names.resolve(group.group), TextStyle::Bold, layout.width_px / 5.0));
+        format!("group {}", text::elide(&layout.naming().resolve(group.group), TextStyle::Bold, layout.width_px / 5.0));
     let name_at = point(layout.metrics.margin, 15.0);
     let shape = shape.text(line(name_at, Anchor::Start, TextStyle::Bold, "name-words", name));
     if !is_seen {

@@ -1,7 +1,7 @@
 //! A truncation: a cut through the log, and the dropped records, which slide off its end.
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::picture::{Annotation, Parcel, ParcelState, Tone};
+use kafka_lab_view::frame::picture::{Annotation, Tone};
 use kafka_lab_view::frame::{Frame, Tape, Term};
 
 use super::{cells, epochs, n, tape_key};
@@ -39,8 +39,8 @@ fn truncation(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec
         let mut end = tape.drawn_end();
         for (index, ((record, epoch), column)) in (0..).zip(dropped.iter().zip(columns(frame, tape))) {
             let (offset, corner) = (at.plus(index), point(layout.x_from_offset(column), row.cell_top + SINK_PX));
-            let record = Parcel { state: ParcelState::Refused, ..record.clone() };
-            let shape = record::parcel(key("dropped", offset), corner, &record, layout.metrics.cell());
+            let shape = record::parcel(key("dropped", offset), corner, record, layout.metrics.cell());
+            let shape = record::strike(shape, layout.metrics.cell(), "tone-line");
             shapes.push(Shape { class: "tone-danger dropped", ..shape }.entering_from(cells::key(tape, offset)));
             if frame.picture.has_epoch_stamps {
                 let stamp = epoch_stamp::on_record(key("dropped-stamp", offset), corner, *epoch, &layout.metrics);

@@ -5,7 +5,7 @@ use kafka_lab_view::frame::Frame;
 use kafka_lab_view::frame::picture::Verdict;
 
 use crate::kit::record::{self, tone_class};
-use crate::paint::shape::{Point, Shape, TextStyle, label, point, rect};
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{width_px, wrap};
 use crate::pictures::stage::instruments::Block;
 use crate::pictures::stage::layout::{Layout, SizeClass};
@@ -17,11 +17,11 @@ pub(in crate::pictures::stage) fn card(verdict: &Verdict, index: usize, layout: 
     let (span, cell) = (layout.broker_span(), layout.metrics.cell());
     let left = PADDING + if verdict.record.is_some() { cell.width + 4.0 } else { 0.0 };
     let room = span.end - span.start - left - PADDING;
-    let [headline, detail] = [&verdict.headline, &verdict.detail].map(|text| layout.names.resolve(text));
+    let [headline, detail] = [&verdict.headline, &verdict.detail].map(|text| layout.naming().resolve(text));
     let mut ends = [verdict.to].into_iter().chain(verdict.from);
     let detail = match ends.find(|it| matches!(it, Endpoint::Producer(_)) && layout.writers > 1) {
-        Some(writer) if detail.is_empty() => layout.names.resolve(writer),
-        Some(writer) => format!("{}: {detail}", layout.names.resolve(writer)),
+        Some(writer) if detail.is_empty() => layout.naming().resolve(writer),
+        Some(writer) => format!("{}: {detail}", layout.naming().resolve(writer)),
         None => detail,
     };
     // A question and its answer share one wire, so each says which way it goes.
@@ -31,8 +31,9 @@ pub(in crate::pictures::stage) fn card(verdict: &Verdict, index: usize, layout: 
         }
         _ => headline,
     };
-    let mut styles =
-        [TextStyle::Large, TextStyle::Medium].into_iter().skip(usize::from(layout.size == SizeClass::Phone));
+    let mut styles = [TextStyle::Large, TextStyle::Medium]
+        .into_iter()
+        .skip(usize::from(layout.size == SizeClass::Phone || layout.fit.is_dense()));
     let style = styles.find(|style| width_px(&headline, *style) <= room).unwrap_or(TextStyle::Bold);
     let (mut lines, mut width, mut bottom) = (Vec::new(), 0.0_f64, 0.0);
     for (text, style, class) in [(headline, style, "tone-fill"), (detail, TextStyle::Small, "quiet")] {
@@ -71,7 +72,20 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
             Some(x) if route.is_none() => (x - card.width / 2.0).min(span.end - card.width).max(span.start),
             Some(x) if x + 18.0 + card.width <= span.end => (x + 18.0).max(span.start),
             Some(x) if x - 18.0 - card.width >= span.start => x - 18.0 - card.width,
-            _ => (span.start + span.end - card.width) / 2.0,
+            _ => {
+                // On a client's wire, it would seem to be about that client.
+                let (wires, middle) = (super::wires::drawn(frame, layout), (span.start + span.end - card.width) / 2.0);
+                let is_clear = |x: &f64| {
+                    wires
+                        .iter()
+                        .all(|(_, it)| !it.crosses(Bounds { x: x - 4.0, width: card.width + 8.0, ..place.bounds }))
+                };
+                (0_u8..40)
+                    .map(|step| middle - 8.0 * f64::from(step))
+                    .take_while(|x| *x >= span.start)
+                    .find(is_clear)
+                    .unwrap_or(middle)
+            }
         };
         if let Some(route) = route {
             let arrow =

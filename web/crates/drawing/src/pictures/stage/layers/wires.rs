@@ -2,7 +2,6 @@
 
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::command::Link;
-use kafka_lab_view::frame::picture::Host;
 use kafka_lab_view::frame::{Direction, Frame, ReplicaRole, TapeId, Wire};
 use kafka_lab_view::words::wire_words;
 
@@ -36,7 +35,9 @@ pub fn drawn(frame: &Frame, layout: &Layout) -> Vec<(Wire, Route)> {
         }
     }
     // Where wires share a stretch, a working one is on top.
-    all.sort_by_key(|(wire, _)| (!has_end(wire, |node| matches!(node, Endpoint::Controller(_))), is_whole(wire)));
+    all.sort_by_key(|(wire, _)| {
+        (!has_end(wire, |node| matches!(node, Endpoint::Controller(_))), is_whole(wire), !is_passed_over(wire, frame))
+    });
     all
 }
 
@@ -56,6 +57,13 @@ fn has_end(wire: &Wire, is: impl Fn(Endpoint) -> bool) -> bool {
     is(wire.link.from) || is(wire.link.to)
 }
 
+fn is_passed_over(wire: &Wire, frame: &Frame) -> bool {
+    frame
+        .picture
+        .chosen_link
+        .is_some_and(|link| has_end(wire, |end| end == link.from) && !has_end(wire, |end| end == link.to))
+}
+
 fn name(wire: &Wire) -> String {
     format!("{}-{}", wire.link.from, wire.link.to)
 }
@@ -65,6 +73,7 @@ fn class_of(wire: &Wire, frame: &Frame) -> &'static str {
         () if is_cut(wire) => "wire cut",
         () if !is_whole(wire) => "wire amiss",
         () if has_end(wire, |end| frame.picture.unhealthy.iter().any(|(node, _)| *node == end)) => "wire stalled",
+        () if is_passed_over(wire, frame) => "wire unused",
         () if has_end(wire, |end| matches!(end, Endpoint::Producer(_))) => "wire cv-producer",
         () if has_end(wire, |end| matches!(end, Endpoint::Consumer(_))) => "wire cv-consumer",
         () if is_between_brokers(wire.link) => "wire cv-leading",
@@ -72,23 +81,12 @@ fn class_of(wire: &Wire, frame: &Frame) -> &'static str {
     }
 }
 
-fn each(frame: &Frame, layout: &Layout, part: &str, draw: fn(String, &Route, &'static str) -> Shape) -> Vec<Shape> {
-    let wires = drawn(frame, layout).into_iter().map(|(wire, route)| (name(&wire), route, class_of(&wire, frame)));
-    let cleaner = layout.bodies.iter().find(|body| body.host == Host::Cleaner);
-    let cleaner = cleaner.zip(layout.bodies.iter().find(|body| body.has_logs));
-    let cleaner =
-        cleaner.map(|(from, to)| ("cleaner".into(), routing::between_bodies(from, to, layout), "wire cv-server"));
-    wires.chain(cleaner).map(|(name, route, class)| draw(format!("{part}/{name}"), &route, class)).collect()
-}
-
-#[must_use]
-pub fn lines(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    each(frame, layout, "wire-line", wire::line)
-}
-
-#[must_use]
-pub fn ports(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    each(frame, layout, "ports", wire::ports)
+pub(super) fn lines_and_ports(frame: &Frame, layout: &Layout) -> (Vec<Shape>, Vec<Shape>) {
+    let parts = drawn(frame, layout).into_iter().map(|(it, route)| {
+        let (name, class) = (name(&it), class_of(&it, frame));
+        (wire::line(format!("wire-line/{name}"), &route, class), wire::ports(format!("ports/{name}"), &route, class))
+    });
+    parts.unzip()
 }
 
 fn around(at: Point, width: f64, height: f64) -> Bounds {
@@ -117,7 +115,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
             continue;
         };
         let words = if wire.there.cut == wire.back.cut { wire_words(wire) } else { "cut one way".to_owned() };
-        let words = layout.names.resolve(words);
+        let words = layout.naming().resolve(words);
         let short = words.split(' ').next().unwrap_or_default();
         let mut lines = [&words, short].into_iter().filter(|text| !text.is_empty()).flat_map(|text| {
             let line = |x, y| label(x, y, text.to_owned(), "wire-words");
@@ -127,16 +125,22 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         taken.extend(line.iter().map(|line| text::bounds(line).moved(at)).chain([around(at, 24.0, 24.0)]));
         shapes.push(line.into_iter().fold(mark(wire, route, at, class_of(wire, frame)), Shape::text));
     }
-    // An idle slot would push a waiting message off its wire, so a working wire only has one while the gutter is empty.
-    let is_empty =
-        frame.messages.iter().all(|it| it.routine || !is_between_brokers(Link { from: it.id.from, to: it.id.to }));
+    // A working wire has a slot for a story that cuts it. That would push a message off the wire, so it waits for them.
+    let is_empty = frame.messages.iter().all(|it| it.routine);
     let has_slot = |wire: &Wire| layout.has_buttons && (!is_whole(wire) || is_empty && is_between_brokers(wire.link));
     for (wire, route) in wires.iter().filter(|(wire, _)| has_slot(wire)) {
-        let mut areas = [button::WIDTH - 6.0, 36.0, button::HEIGHT].into_iter().flat_map(|width| {
+        let sizes = [
+            (button::WIDTH - 6.0, button::HEIGHT),
+            (52.0, 24.0),
+            (36.0, button::HEIGHT),
+            (button::HEIGHT, button::HEIGHT),
+        ];
+        let spots = SPOTS.map(|t| route.at(t));
+        let mut areas = sizes.into_iter().flat_map(|(width, height)| {
             let shifts = [0.0, 6.0 - width / 2.0, width / 2.0 - 6.0].into_iter();
-            shifts.flat_map(move |by| SPOTS.map(|t| around(route.at(t) + point(by, 0.0), width, button::HEIGHT)))
+            shifts.flat_map(move |by| spots.map(|at| around(point((at.x + by).max(width / 2.0), at.y), width, height)))
         });
-        let area = areas.find(|area| is_free(*area, wire, &taken));
+        let area = areas.find(|area| is_free(around(area.center(), area.width, button::TOUCH_HEIGHT), wire, &taken));
         taken.extend(area);
         shapes.extend(area.map(|area| button::slot(&name(wire), area, button::PLAIN)));
     }

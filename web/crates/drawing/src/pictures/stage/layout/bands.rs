@@ -97,7 +97,7 @@ impl Layout {
             match member.host {
                 _ if !member.logs.is_empty() => logs.push(vec![member]),
                 Host::Node(Endpoint::Broker(_)) => brokers.push(member),
-                Host::Node(Endpoint::Controller(_)) | Host::Cleaner => above.push(member),
+                Host::Node(Endpoint::Controller(_)) => above.push(member),
                 Host::Node(_) if !has_metadata => above.push(member),
                 _ => below.push(member),
             }
@@ -147,6 +147,17 @@ impl Layout {
         let base = height.min(if self.tapes.is_empty() { self.metrics.channel } else { self.metrics.gap });
         let needed = if has_verdicts { self.height_px + 4.0 - top - base } else { 0.0 };
         self.height_px = top + height + self.fit.reserve(format!("channel {channel}"), needed);
+        // One that is only about the logs stays next to them.
+        let is_of_logs = |place: &&mut VerdictPlace| {
+            let verdict = &frame.picture.verdicts[place.index];
+            place.channel == channel
+                && channel == first_log
+                && verdict.from.is_none()
+                && matches!(verdict.to, Endpoint::Broker(_))
+        };
+        if let Some(place) = self.verdicts.last_mut().filter(is_of_logs) {
+            place.bounds.y = place.bounds.y.max(self.height_px - place.bounds.height - 8.0);
+        }
         self.channels.push(top + if has_verdicts { 9.0 } else { (height * 0.4).min(18.0) });
     }
 

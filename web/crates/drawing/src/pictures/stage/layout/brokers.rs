@@ -10,8 +10,8 @@ use super::cast::{Member, host_key, instruments_of};
 use super::fit::SIDE;
 use super::flanks::{self, Flanks};
 use super::{Layout, SizeClass, TapeRow};
-use crate::kit::body::PADDING;
 use crate::kit::machine::Band;
+use crate::kit::machine::PADDING;
 use crate::kit::{button, mark};
 use crate::paint::shape::rect;
 use crate::paint::subject::Subject;
@@ -100,7 +100,12 @@ impl Layout {
                 y += height + 3.0;
             }
             y = self.stack_log(frame, tape, top + y) - top;
-            let below = Block::wrapped(vec![self.log_instruments(frame, &tape.id, inner), take(&mut own)], inner, 14.0);
+            let cleaner = if self.tapes.len() == 1 { self.cleaner(frame, inner) } else { Block::default() };
+            let below = Block::wrapped(
+                vec![self.log_instruments(frame, &tape.id, inner), take(&mut own), cleaner],
+                inner,
+                14.0,
+            );
             let bottom = (y + if below.height > 0.0 { below.height + 7.0 } else { 0.0 }).max(side_bottom + 6.0);
             content.add(below, side + LOG_INSET - 2.0, y);
             y = row_top + self.fit.reserve(format!("log {}", tape_key(&tape.id)), bottom - row_top);
@@ -173,7 +178,11 @@ fn on_band(mut name: Block, member: &Member<'_>) -> Block {
 /// A partition's chip and load. A replica needs neither, because its broker's name is its own.
 fn log_name(frame: &Frame, tape: &Tape, width: f64) -> Block {
     let TapeId::Partition(partition) = tape.id else { return Block::default() };
-    let chip = Chip { text: labels::tape(&tape.id), solid: !partition.topic.is_internal(), tone: Tone::Accent };
+    let chip = Chip {
+        text: frame.picture.cast.label(labels::tape(&tape.id)),
+        solid: !partition.topic.is_internal(),
+        tone: Tone::Accent,
+    };
     let mut block = instruments::chip(format!("name/{partition}"), &chip, width);
     let hit = rect(0.0, 0.0, block.width, block.height);
     let button =

@@ -7,7 +7,6 @@ use kafka_lab_view::frame::{Actor, Frame, Membership, ReplicaRole, TableView, Ta
 use kafka_lab_view::words::{Noun, Sentence, standing_lines};
 
 use super::Answer;
-use crate::kit::body;
 use crate::kit::button;
 use crate::kit::machine::{self, Icon};
 use crate::kit::record::tone_class;
@@ -17,6 +16,7 @@ use crate::paint::text;
 use crate::pictures::stage::instruments::Block;
 use crate::pictures::stage::labels;
 use crate::pictures::stage::layers::tape_key;
+use crate::pictures::stage::naming::Naming;
 
 /// A body before it is laid out.
 pub(super) struct Member<'a> {
@@ -28,6 +28,7 @@ pub(super) struct Member<'a> {
     pub is_plain: bool,
     /// The step is not about it, so it is only a dimmed band.
     pub is_quiet: bool,
+    icon: Icon,
     name: String,
     notes: Vec<(String, &'static str)>,
     label: String,
@@ -44,7 +45,13 @@ pub(in crate::pictures::stage) fn host_key(host: &Host) -> String {
 }
 
 pub(super) fn instruments_of(frame: &Frame, host: &Host) -> Vec<Instrument> {
-    frame.picture.instruments.iter().filter(|(at, _)| at == host).map(|(_, instrument)| instrument.clone()).collect()
+    frame
+        .picture
+        .instruments
+        .iter()
+        .filter(|(at, _)| at == host)
+        .map(|(_, it)| Naming::of(frame).instrument(it))
+        .collect()
 }
 
 /// The body that holds a log. A partition without a leader has one to itself.
@@ -57,7 +64,7 @@ fn holder(tape: &Tape) -> Host {
 
 pub(super) fn members<'a>(frame: &'a Frame, answer: Option<&Answer>) -> Vec<Member<'a>> {
     let equipped = frame.picture.instruments.iter().map(|(host, _)| host.clone());
-    let equipped = equipped.filter(|host| matches!(host, Host::Node(_) | Host::Cleaner));
+    let equipped = equipped.filter(|host| matches!(host, Host::Node(_)));
     let actors = frame.actors.iter().map(|actor| Host::Node(actor.id));
     let mut members: Vec<Member<'a>> = Vec::new();
     for host in frame.tapes.iter().map(holder).chain(actors).chain(equipped) {
@@ -72,13 +79,22 @@ impl<'a> Member<'a> {
     fn new(frame: &'a Frame, host: Host, answer: Option<&Answer>) -> Self {
         let logs: Vec<&Tape> = frame.tapes.iter().filter(|tape| holder(tape) == host).collect();
         let (name, class, instruments) = match &host {
-            Host::Node(node) => (frame.names.resolve(labels::endpoint(*node)), "", instruments_of(frame, &host)),
-            Host::Log(_) => ("no leader".into(), "cv-crashed", Vec::new()),
-            _ => ("log cleaner".into(), "cv-cleaner", instruments_of(frame, &host)),
+            Host::Node(node) => (Naming::of(frame).machine(*node), "", instruments_of(frame, &host)),
+            _ => ("no leader".into(), "cv-crashed", Vec::new()),
         };
         let (label, is_plain) = (name.clone(), instruments.is_empty());
-        let mut member =
-            Member { host, class, instruments, logs, is_plain, is_quiet: false, name, notes: Vec::new(), label };
+        let mut member = Member {
+            host,
+            class,
+            instruments,
+            logs,
+            is_plain,
+            is_quiet: false,
+            icon: Icon::Stopped,
+            name,
+            notes: Vec::new(),
+            label,
+        };
         if let Host::Node(node) = member.host {
             let actor = frame.actors.iter().find(|actor| actor.id == node);
             member.describe(frame, node, actor);
@@ -99,7 +115,7 @@ impl<'a> Member<'a> {
         let health = frame.picture.unhealthy.iter().find(|(id, _)| *id == node).map_or(Health::Up, |(_, is)| *is);
         let mut lines = self.replica().map(standing_lines).unwrap_or_default();
         lines.extend(actor.iter().flat_map(|actor| actor.lines.iter().cloned()));
-        self.notes = lines.iter().map(|line| (frame.names.resolve(line), note_class(line))).collect();
+        self.notes = lines.iter().map(|line| (Naming::of(frame).resolve(line), note_class(line))).collect();
         let state = match health {
             Health::Up => None,
             Health::Frozen => Some("frozen"),
@@ -119,14 +135,14 @@ impl<'a> Member<'a> {
         let is_quiet = frame.picture.quiet.contains(&node);
         let is_standby = self.notes.iter().any(|(note, _)| note == "standby");
         self.notes.retain(|(_, class)| !is_quiet || *class == "cv-danger");
-        self.is_quiet = is_quiet;
+        (self.is_quiet, self.icon) = (is_quiet, Icon::of(node.into(), health));
         let role = match node {
             Endpoint::Producer(_) if is_quiet => Some("cv-producer is-quiet"),
             Endpoint::Consumer(_) if is_quiet => Some("cv-consumer is-quiet"),
             _ if is_quiet || is_standby => Some("cv-standby"),
             _ => self.replica().and_then(role_class),
         };
-        self.class = role.filter(|_| health == Health::Up).unwrap_or(body::class(node.into(), health));
+        self.class = role.filter(|_| health == Health::Up).unwrap_or(machine::class(node.into(), health));
     }
 
     fn move_notes_to_heading(&mut self) {
@@ -169,18 +185,6 @@ impl<'a> Member<'a> {
         button::slot(&host_key(&self.host), area, if is_in_band { self.class } else { button::PLAIN })
     }
 
-    fn icon(&self) -> Icon {
-        match (self.class, &self.host) {
-            ("cv-crashed" | "cv-stopped", _) => Icon::Stopped,
-            ("cv-frozen", _) => Icon::Frozen,
-            (_, Host::Node(Endpoint::Producer(_))) => Icon::Producer,
-            (_, Host::Node(Endpoint::Consumer(_))) => Icon::Consumer,
-            (_, Host::Node(Endpoint::Controller(_))) => Icon::Controller,
-            (_, Host::Cleaner) => Icon::Cleaner,
-            _ => Icon::Broker,
-        }
-    }
-
     /// The width of its icon and its whole name.
     pub(super) fn name_width(&self) -> f64 {
         machine::NAME_X + text::width_px(&self.name, TextStyle::Name).ceil() + 1.0
@@ -198,7 +202,7 @@ impl<'a> Member<'a> {
 
     /// Its name, and the notes that fit beside that in a band of this size. Also returns how many do.
     pub(super) fn heading(&self, (width, height): (f64, f64)) -> (Block, usize) {
-        let (mut shape, mut end) = machine::nameplate(self.selector(), self.icon(), &self.name, (width, height));
+        let (mut shape, mut end) = machine::nameplate(self.selector(), self.icon, &self.name, (width, height));
         let mut shown = 0;
         for (note, _) in &self.notes {
             let right = end + 10.0 + text::width_px(note, TextStyle::Small);

@@ -6,8 +6,8 @@ use kafka_lab_view::frame::picture::Host;
 
 use super::cast::{Member, host_key};
 use super::{Layout, SizeClass};
-use crate::kit::body::PADDING;
 use crate::kit::button;
+use crate::kit::machine::PADDING;
 use crate::paint::shape::{Bounds, Target, rect};
 use crate::paint::subject::Subject;
 use crate::pictures::stage::instruments::{self, Block};
@@ -40,10 +40,14 @@ impl Layout {
         let is_peer = matches!(member.host, Host::Node(Endpoint::Broker(_)))
             || !self.groups.is_empty()
             || member.column() == 0 && self.writers > 2;
+        // On a phone, a dimmed writer leaves the width to the client that the step is about.
+        if member.is_quiet && member.column() == 0 && self.size == SizeClass::Phone {
+            return member.short_name_width() + 6.0;
+        }
         let least = match () {
             () if is_peer => PLAIN_PX,
             () if member.is_plain => PLAIN_PX + if self.has_buttons { 30.0 } else { -14.0 },
-            () => EQUIPPED_PX,
+            () => EQUIPPED_PX - if self.has_buttons { 0.0 } else { 24.0 },
         };
         let band = member.short_name_width() + 12.0 + if self.has_buttons && !is_peer { button::WIDTH } else { 0.0 };
         least.max(band).max((member.note_width() / 2.0).min(200.0) + 2.0 * PADDING)

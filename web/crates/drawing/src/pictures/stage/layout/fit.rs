@@ -7,8 +7,9 @@ use super::{Answer, Layout, SizeClass, View};
 
 /// A narrower picture has no room for compact rows, without and with buttons.
 const COMPACT_MIN_PX: [f64; 2] = [380.0, 600.0];
-/// A wide picture shrinks this far if that spares it from scrolling.
-const ZOOM_MIN: i8 = -2;
+/// Instead of shrinking, a wide picture gets smaller records and bands.
+const ZOOM_DENSE: i8 = -1;
+const LARGE_PX: f64 = 640.0;
 /// Keeping logs in place may make them this much smaller than the fullest stop alone would.
 const SHARING_COST_MAX: i8 = 2;
 /// A wide stage is often read from afar. Each width has the zoom at which labels are a sixtieth of its projector's
@@ -35,7 +36,7 @@ pub type Stop = (Frame, Option<Answer>);
 impl Fit {
     #[must_use]
     pub fn scale(&self) -> f64 {
-        1.0 + f64::from(self.zoom) / 10.0
+        1.0 + f64::from(self.zoom.max(0)) / 10.0
     }
 
     /// The largest size that has been asked for under this name.
@@ -62,6 +63,9 @@ impl Fit {
             let ids = |frame: &Frame| frame.tapes.iter().map(|tape| tape.id.clone()).collect::<Vec<_>>();
             let has_same_logs = !frame.tapes.is_empty() && ids(frame) == ids(&stops[first].0);
             let zoom_min = (own_zoom - SHARING_COST_MAX).max(own_zoom.min(readable_zoom));
+            // On a large stage, one full stop doesn't make those before it dense.
+            let is_large = view.height_px.is_some_and(|height| height > LARGE_PX);
+            let zoom_min = if is_large && !fits.last().is_some_and(Fit::is_dense) { zoom_min.max(0) } else { zoom_min };
             let shared = fits.last().filter(|_| has_same_logs);
             let shared = shared.and_then(|fit| fit.extended(&stops[first..=index], &alone, zoom_min, view));
             if shared.is_none() {
@@ -95,6 +99,10 @@ impl Fit {
         self.zoom <= 0
     }
 
+    pub(in crate::pictures::stage) fn is_dense(&self) -> bool {
+        self.zoom <= ZOOM_DENSE
+    }
+
     pub(super) fn new(zoom: i8, is_stacked: bool) -> Fit {
         Fit { zoom, is_stacked, ..Fit::default() }
     }
@@ -118,9 +126,13 @@ impl View {
         let narrowest = if is_phone { 390.0 } else { 640.0 + flanks };
         let largest = self.height_px.map_or(0, |_| ((width / narrowest - 1.0) * 10.0).clamp(0.0, 15.0) as i8);
         let (readable, compact_px) = (self.readable_zoom(), COMPACT_MIN_PX[usize::from(self.has_buttons)] + flanks);
-        let zooms = (if is_phone { 0 } else { ZOOM_MIN }..=largest).rev();
+        let zooms = (if is_phone { 0 } else { ZOOM_DENSE }..=largest).rev();
         let all = zooms.flat_map(|zoom| [Fit::new(zoom, true), Fit::new(zoom, false)]);
-        all.filter(move |fit| fit.is_stacked || fit.zoom <= readable && width / fit.scale() >= compact_px)
+        all.filter(move |fit| {
+            fit.is_stacked
+                || fit.zoom <= readable
+                    && width / fit.scale() >= compact_px + if fit.is_dense() { 0.0 } else { flanks / 4.0 }
+        })
     }
 }
 
@@ -148,8 +160,8 @@ impl Layout {
         let is_hopeless =
             |it: &Layout| it.fit.zoom == 0 && view.height_px.is_some_and(|height| it.height_px > 2.2 * height);
         let layout = tried.find(|layout| layout.fits(view) || is_hopeless(layout)).unwrap_or_else(|| {
-            // It scrolls, at its natural size.
-            let lowest = view.candidates().filter(|fit| fit.zoom == 0).last();
+            // It scrolls, as little as it can.
+            let lowest = view.candidates().last();
             Layout::unspaced(frame, view, lowest.unwrap_or_default())
         });
         match view.height_px.filter(|_| layout.is_low_enough(view)) {

@@ -65,6 +65,21 @@ impl Metrics {
         Metrics { cell_width, pitch: self.pitch - self.cell_width + cell_width, ..self }
     }
 
+    /// For a wide picture that is short of height.
+    pub(super) fn dense() -> Self {
+        let Metrics { margin, gutters, log_inset, epoch_row, .. } = Metrics::of(SizeClass::Wide);
+        Metrics {
+            margin,
+            gutters,
+            log_inset,
+            epoch_row,
+            cell_width: 45.0,
+            cell_height: 38.0,
+            pitch: 49.0,
+            ..Metrics::of(SizeClass::Phone)
+        }
+    }
+
     pub(super) fn of(size: SizeClass) -> Self {
         match size {
             SizeClass::Wide => Metrics {

@@ -1,0 +1,187 @@
+//! Exactly-once: stamped requests that pass or stop at walls, and the transaction that ties a record to an offset.
+
+mod layout;
+mod logs;
+mod requests;
+
+use kafka_lab_view::close_up::{Fences, Program, Progress};
+use kafka_lab_view::cluster::Health;
+
+use self::layout::Layout;
+pub(super) use self::layout::width_wanted;
+use super::drawing::{BAND, Drawing, PADDING, Status, owner, style};
+use crate::kit::machine::Icon;
+use crate::kit::record;
+use crate::kit::wire::{self, Curve, Route};
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::text::elide;
+use crate::pictures::cluster::tone_class;
+
+const TRANSACTION: &str = "cv-transaction";
+
+pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
+    let layout = Layout::new(fences, drawing.width, drawing.has_slots);
+    logs::add_input(&mut drawing, fences, &layout);
+    let open = logs::add_output(&mut drawing, fences, &layout);
+    if let Some(source) = &fences.source {
+        let Layout { source: area, input, .. } = layout;
+        drawing.add_body(source, area, Status::Beside, "");
+        let curve = match layout.is_wide {
+            true => Curve::horizontal(point(area.right(), area.center().y), point(input.x, area.center().y)),
+            false => Curve::vertical(point(60.0, area.bottom()), point(60.0, input.y)),
+        };
+        drawing.add(curve.wire("wire/source".into(), "cv-producer"));
+    }
+    if layout.has_transactions {
+        add_coordinators(&mut drawing, fences, &layout);
+        add_ties(&mut drawing, fences, &layout, open);
+        logs::add_reader(&mut drawing, fences, &layout);
+    }
+    for (program, area) in fences.programs.iter().zip(&layout.programs) {
+        add_program(&mut drawing, program, *area);
+        add_wires(&mut drawing, program, *area, &layout);
+    }
+    fences.gates.iter().for_each(|gate| requests::add_gate(&mut drawing, fences, gate, &layout));
+    let is_about_offset = requests::add_requests(&mut drawing, fences, &layout) || fences.pending.is_some();
+    let (top, bottom) = if is_about_offset {
+        (layout.output.y + 70.0, layout.group.bottom())
+    } else {
+        (layout.output.y - 90.0, layout.output.bottom())
+    };
+    Drawing { height: layout.height, focus: Some(rect(0.0, top, drawing.width, bottom + 4.0 - top)), ..drawing }
+}
+
+/// Its producer's state and button, and then its consumer's.
+fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
+    let Program { writer, reader, .. } = program;
+    let look = if program.is_zombie { ("cv-fenced", Icon::Frozen) } else { style(writer) };
+    let name = drawing.cast.name(&writer.name);
+    drawing.add_machine(&writer.full_name(), area, look, [&name, if program.is_zombie { "zombie" } else { "" }]);
+    let (half, inner) = ((area.height - BAND) / 2.0, area.width - 2.0 * PADDING);
+    let reads = format!("{}: {}", reader.name, reader.status);
+    for (body, text, top) in [(writer, &writer.status, area.y + BAND), (reader, &reads, area.y + BAND + half)] {
+        let text = label(0.0, 0.0, elide(&drawing.cast.label(text), TextStyle::Small, inner), tone_class(body.tone));
+        drawing.add(Shape::new(format!("status/{}", body.name), point(area.x + PADDING, top + 15.0), "").text(text));
+        drawing.add_slot(&owner(body), point(area.x + PADDING, top + 21.0), inner);
+    }
+    drawing.add_button(writer, Bounds { height: BAND + half, ..area });
+    drawing.add_button(reader, Bounds { y: area.y + BAND + half, height: half, ..area });
+}
+
+fn add_route(drawing: &mut Drawing, key: String, route: &Route, class: &'static str) {
+    drawing.add(route.ends().into_iter().fold(wire::line(key, route, class), wire::port));
+}
+
+fn add_wires(drawing: &mut Drawing, program: &Program, area: Bounds, layout: &Layout) {
+    let (input, id) = (layout.input, program.id);
+    let reads = match layout.is_wide {
+        true => {
+            let (from, to) = (point(input.x + 24.0, input.bottom()), point(area.x, area.y + BAND / 2.0));
+            Route::new(from, &[point(from.x, from.y + 8.0), point(9.0, from.y + 8.0), point(9.0, to.y)], to, 12.0)
+        }
+        false => Route::new(point(area.center().x, input.bottom()), &[], point(area.center().x, area.y), 0.0),
+    };
+    if program.is_reading {
+        add_route(drawing, format!("reads/{id}"), &reads, "cv-consumer");
+    }
+    let [records, offsets] = [false, true].map(|is_offset| layout.port(area, is_offset));
+    let coordinator = point(layout.coordinator.x, layout.coordinator.y + BAND / 2.0);
+    let wires = [
+        ("records", records, layout.entrance(false), "cv-producer"),
+        ("transaction", records.lerp(offsets, 0.5), coordinator, "cv-transaction is-thin"),
+        ("offsets", offsets, layout.entrance(true), "cv-producer"),
+    ];
+    for (lane, (name, from, to, class)) in (1_u8..).zip(wires).take(if program.is_transactional { 3 } else { 1 }) {
+        let (x, y) = (to.x - 2.0 - 8.0 * f64::from(lane), layout.output.y - 5.0 * f64::from(lane));
+        let via = match layout.is_wide {
+            true => vec![point(x, from.y), point(x, to.y)],
+            false => vec![point(from.x, y), point(x, y), point(x, to.y)],
+        };
+        let class = match () {
+            () if program.writer.health != Health::Up => "wire stalled",
+            () if program.is_cut_off && lane == 1 => "wire cut",
+            // With two programs, the wires that matter stand out.
+            () if !program.is_reading && program.requests.iter().all(|it| it.progress == Progress::Handled) => {
+                "wire unused"
+            }
+            () => class,
+        };
+        add_route(drawing, format!("{name}/{id}"), &Route::new(from, &via, to, 12.0), class);
+    }
+}
+
+fn add_coordinators(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
+    drawing.add_machine(
+        "coordinator",
+        layout.coordinator,
+        (TRANSACTION, Icon::Transaction),
+        ["transaction coordinator", ""],
+    );
+    for (row, it) in (1_u8..).zip(&fences.transactions) {
+        let at = point(layout.coordinator.x + PADDING, layout.coordinator.y + BAND + 16.0 * f64::from(row));
+        let text = label(0.0, 0.0, drawing.cast.label(it.describe()), "tone-fill").styled(TextStyle::Bold);
+        drawing.add(Shape::new(format!("transactional-id/{}", it.name), at, TRANSACTION).text(text));
+    }
+    drawing.add_machine("group", layout.group, ("cv-server", Icon::Group), ["group coordinator", ""]);
+    let (pending, entrance) = (layout.pending(), layout.entrance(true));
+    let committed = pending.moved(point(-64.0, 0.0));
+    drawing.add(wire::line(
+        "lane/offsets".into(),
+        &Route::new(entrance, &[], point(committed.x, entrance.y), 0.0),
+        "cv-producer",
+    ));
+    let is_aborted = fences.pending.is_some_and(|it| it.is_aborted);
+    for (key, name, area) in
+        [("committed", "committed", committed), ("pending", if is_aborted { "aborted" } else { "pending" }, pending)]
+    {
+        drawing.add_track(key, area);
+        drawing.add(
+            Shape::new(format!("heading/{key}"), point(area.center().x, area.y - 12.0), "")
+                .text(label(0.0, 0.0, name.into(), "quiet").centred()),
+        );
+    }
+    // A pending offset that commits keeps its key, and so slides over.
+    let offset = |number: i64, suffix: &str, area: Bounds, class| {
+        requests::offset_face(Shape::new(format!("offset/{number}{suffix}"), area.center(), class), number)
+    };
+    drawing.add(offset(fences.committed, "", committed, "tone-good loud"));
+    if let Some(it) = fences.pending {
+        let suffix = if it.offset == fences.committed { "/again" } else { "" };
+        let shape = offset(it.offset, suffix, pending, if is_aborted { "tone-quiet" } else { "tone-transaction loud" });
+        drawing.add_from(
+            Some(entrance),
+            if is_aborted { record::strike(shape, requests::face(), "tone-line") } else { shape },
+        );
+    }
+}
+
+/// One line from the open record, through the coordinator, to the pending offset.
+fn add_ties(drawing: &mut Drawing, fences: &Fences, layout: &Layout, open: Option<Bounds>) {
+    let (coordinator, pending) = (layout.coordinator, grow(layout.pending(), 3.0));
+    if let Some(record) = open {
+        let x = record.center().x;
+        add_route(
+            drawing,
+            "tie/record".into(),
+            &Route::new(point(x, record.bottom()), &[], point(x, coordinator.y), 0.0),
+            TRANSACTION,
+        );
+    }
+    if fences.pending.is_none_or(|it| it.is_aborted) {
+        return;
+    }
+    let (from, to) =
+        (point(coordinator.right(), coordinator.y + BAND / 2.0), point(pending.right(), pending.center().y));
+    let route = Route::new(from, &[point(from.x + 9.0, from.y), point(from.x + 9.0, to.y)], to, 9.0);
+    add_route(drawing, "tie/offset".into(), &route, TRANSACTION);
+    let words = open.map(|record| {
+        label(record.center().x - 10.0, coordinator.y - 9.0, "both count, or neither".into(), "tone-fill")
+            .styled(TextStyle::Bold)
+            .right_aligned()
+    });
+    drawing.add(
+        words
+            .into_iter()
+            .fold(Shape::new("tie".into(), Point::default(), TRANSACTION).rect(pending, 10.0, "tone-bar"), Shape::text),
+    );
+}

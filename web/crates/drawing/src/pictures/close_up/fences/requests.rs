@@ -1,0 +1,150 @@
+//! Requests with their stamps, the walls that check them, and their replies.
+
+use kafka_lab_view::close_up::{Cargo, Fence, Fences, Gate, Progress, Request};
+
+use super::super::drawing::{Drawing, around};
+use super::layout::{CELL, Layout};
+use crate::kit::{mark, record};
+use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
+use crate::paint::text::{elide, width_px};
+
+/// From a wall to the centre of a request in front of it.
+const STANDOFF: f64 = CELL / 2.0 + 6.0;
+
+pub(super) fn face() -> Bounds {
+    around(CELL / 2.0)
+}
+
+pub(super) fn offset_face(shape: Shape, offset: i64) -> Shape {
+    shape
+        .rect(face(), record::RADIUS, "tone-box")
+        .text(label(0.0, -7.0, "offset".into(), "quiet").centred())
+        .text(label(0.0, 14.0, offset.to_string(), "tone-fill").styled(TextStyle::Large).centred())
+}
+
+pub(super) fn add_gate(drawing: &mut Drawing, fences: &Fences, gate: &Gate, layout: &Layout) {
+    let (name, at, is_low) = (gate.fence.name(), layout.wall(gate.fence), gate.fence == Fence::Generation);
+    let requests = fences.programs.iter().flat_map(|it| &it.requests);
+    let is_hit = { requests }.any(|it| it.progress == Progress::Stopped(gate.fence));
+    let class = match () {
+        () if !gate.is_on => "tone-quiet",
+        () if is_hit => "tone-danger",
+        () => "tone-accent",
+    };
+    let number = if gate.is_on { gate.counter.map_or("–".into(), |it| it.to_string()) } else { "off".into() };
+    let (title, number) = match is_low {
+        true => (label(2.0, -38.0, name.into(), "quiet"), label(10.0, -14.0, number, "tone-fill")),
+        false => (label(0.0, -73.0, name.into(), "quiet").centred(), label(0.0, -52.0, number, "tone-fill").centred()),
+    };
+    let mut shape =
+        mark::wall(Shape::new(format!("gate/{name}"), at, class), if is_low { 54.0 } else { 64.0 }, gate.is_on)
+            .text(title)
+            .text(number.styled(TextStyle::Large));
+    if gate.fence == Fence::Sequence && !fences.writer.is_empty() {
+        let whose = elide(
+            &format!("last seen from {}", drawing.cast.label(&fences.writer)),
+            TextStyle::Small,
+            layout.output.right() - at.x - 36.0,
+        );
+        shape = shape.text(label(30.0, -55.0, whose, "cv-notice"));
+    }
+    drawing.add(shape);
+    let Some(check) = &gate.check else { return };
+    let [comparison, outcome] = [check.comparison(), check.outcome(gate.fence).to_owned()];
+    let lines = match is_low {
+        true => [
+            label(10.0, 24.0, comparison, "tone-fill"),
+            label(64.0, 22.0, if layout.group.width > 340.0 { outcome } else { String::new() }, "tone-text"),
+        ],
+        false => [
+            label(-STANDOFF - 4.0, 47.0, comparison, "tone-fill").centred(),
+            label(-STANDOFF - 4.0, 63.0, outcome, "tone-text").centred(),
+        ],
+    };
+    let ([comparison, outcome], is_loud) = (lines, is_hit || check.has_passed);
+    let shape = Shape::new(format!("check/{name}"), at, if is_loud { "tone-danger loud" } else { "tone-quiet" });
+    drawing.add(shape.text(comparison.styled(TextStyle::Large)).text(outcome));
+}
+
+/// Returns whether an offset has come to the group's coordinator.
+pub(super) fn add_requests(drawing: &mut Drawing, fences: &Fences, layout: &Layout) -> bool {
+    let mut has_offset = false;
+    for (program, area) in fences.programs.iter().zip(&layout.programs) {
+        // In a narrow picture, a program's wires have room for one thing, and the newest gets it.
+        let mut has_room = true;
+        for request in program.requests.iter().rev() {
+            let (is_offset, spot) = (request.is_offset(), layout.on_wire(*area, request.is_offset()));
+            let front = |fence| layout.wall(fence) - point(STANDOFF, 0.0);
+            let at = match request.progress {
+                Progress::Sent | Progress::Delayed | Progress::Lost => has_room.then_some(spot),
+                Progress::Arrived => Some(front(if is_offset { Fence::Generation } else { Fence::Epoch })),
+                Progress::Stopped(fence) => Some(front(fence)),
+                Progress::Handled => None,
+            };
+            if let Some(at) = at {
+                drawing.add_from(
+                    Some(layout.port(*area, is_offset)),
+                    Shape { at, ..parcel(request, fences, layout.is_wide) },
+                );
+            }
+            let reply = reply(request).filter(|_| has_room).map(|shape| Shape { at: spot, ..shape });
+            has_room &= layout.is_wide || at != Some(spot) && reply.is_none();
+            has_offset |= is_offset && at.is_some_and(|at| at != spot);
+            reply.into_iter().for_each(|shape| drawing.add_from(Some(layout.entrance(is_offset)), shape));
+        }
+    }
+    has_offset
+}
+
+/// It is only stamped with the numbers that a wall checks. Once it is stopped, only the number that stopped it is left.
+fn parcel(request: &Request, fences: &Fences, is_wide: bool) -> Shape {
+    let (class, note) = match request.progress {
+        Progress::Stopped(_) => ("tone-danger loud", ""),
+        Progress::Lost => ("tone-danger loud missing", "lost"),
+        Progress::Delayed => ("tone-warning loud", "delayed"),
+        _ => ("cv-producer loud", ""),
+    };
+    let shape = Shape::new(format!("request/{}", request.id), point(0.0, 0.0), class);
+    let (mut shape, mut stamps) = match &request.cargo {
+        Cargo::Record { key, value, epoch, sequence } => (
+            record::face(shape, face(), Some(key), Some(value), false),
+            vec![(Fence::Epoch, "epoch", *epoch), (Fence::Sequence, "seq", *sequence)],
+        ),
+        Cargo::Offset { offset, generation } => {
+            (offset_face(shape, *offset), vec![(Fence::Generation, "gen", *generation)])
+        }
+    };
+    stamps.retain(|(fence, _, number)| match request.progress {
+        Progress::Stopped(by) => by == *fence,
+        _ => *number >= 0 && fences.gates.iter().any(|it| it.fence == *fence),
+    });
+    let words = Vec::from_iter(stamps.iter().map(|(_, name, number)| format!("{name} {number}"))).join(", ");
+    if !words.is_empty() {
+        let tag = mark::tag_area(0.0, -CELL / 2.0 - mark::TAG_HEIGHT - 2.0, &words);
+        let is_at_wall = matches!(request.progress, Progress::Arrived | Progress::Stopped(_));
+        shape = mark::tag(
+            shape,
+            Bounds { x: if is_at_wall { CELL / 2.0 - tag.width } else { -tag.width / 2.0 }, ..tag },
+            words,
+        );
+    }
+    let note = |x, y| label(x, y, note.into(), "wire-words");
+    shape.text(if is_wide { note(0.0, CELL / 2.0 + 13.0).centred() } else { note(CELL / 2.0 + 4.0, 4.0) })
+}
+
+/// The reply to a request that was stopped stays in view, because it is the point.
+fn reply(request: &Request) -> Option<Shape> {
+    let (words, class) = match (request.reply?, request.progress) {
+        ((_, Progress::Lost), _) => ("reply lost", "tone-danger"),
+        ((true, Progress::Arrived), Progress::Handled) => return None,
+        ((true, _), _) => ("acknowledged", "tone-good"),
+        ((false, _), _) => ("refused", "tone-danger"),
+    };
+    let width = width_px(words, TextStyle::SmallBold) + 18.0;
+    let shape = Shape::new(format!("reply/{}", request.id), point(0.0, 0.0), class).rect(
+        rect(-width / 2.0, -12.0, width, 24.0),
+        12.0,
+        "verdict-card",
+    );
+    Some(shape.text(label(0.0, 4.0, words.into(), "tone-fill").styled(TextStyle::SmallBold).centred()))
+}

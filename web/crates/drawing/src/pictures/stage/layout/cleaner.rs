@@ -1,0 +1,49 @@
+//! The log cleaner: a panel inside its broker, under the log.
+
+use kafka_lab_view::frame::Frame;
+use kafka_lab_view::frame::picture::{Host, Instrument, Row};
+
+use super::Layout;
+use super::cast::instruments_of;
+use crate::kit::machine::{self, Icon, PADDING};
+use crate::kit::record;
+use crate::paint::shape::{Point, Shape, TextStyle, label, rect};
+use crate::paint::text::{elide, width_px};
+use crate::pictures::stage::instruments::{self, Block};
+
+const HEADING: f64 = 32.0;
+const ENTRY: f64 = 20.0;
+
+impl Layout {
+    pub(super) fn cleaner(&self, frame: &Frame, width: f64) -> Block {
+        let (all, inner) = (instruments_of(frame, &Host::Cleaner), width - 2.0 * PADDING);
+        let shape = |key: &str| Shape::new(key.into(), Point::default(), "cv-cleaner");
+        let (name, end) = machine::nameplate(shape("actor/cleaner"), Icon::Cleaner, "log cleaner", (width, HEADING));
+        let (note, content, x, y) = match &all[..] {
+            [] => return Block::default(),
+            [Instrument::Table { rows, .. }] if self.fit.is_dense() => {
+                ("", Block::wrapped(rows.iter().map(entry).collect(), inner - end, 12.0), end + PADDING, 6.0)
+            }
+            [Instrument::Table { label, rows, .. }] => {
+                (label.as_str(), Block::wrapped(rows.iter().map(entry).collect(), inner, 16.0), PADDING, HEADING + 4.0)
+            }
+            _ => ("", instruments::draw("cleaner", &all, inner - end, &self.metrics), end + 2.0 * PADDING, 4.0),
+        };
+        let height = (y + content.height + 6.0).max(if self.fit.is_dense() { HEADING } else { HEADING + ENTRY + 14.0 });
+        let mut panel =
+            Block::of(shape("body/cleaner").rect(rect(0.0, 0.0, width, height), 9.0, "log-track"), width, height);
+        let note = label(end + PADDING, 21.0, elide(note, TextStyle::Small, inner - end), "quiet");
+        panel.shapes.push(name.text(note).fixed());
+        panel.add(content, x, y);
+        panel
+    }
+}
+
+/// One key of the offset map.
+fn entry(row: &Row) -> Block {
+    let text = format!("{} → {}", elide(&row.key, TextStyle::Bold, 80.0), row.value);
+    let width = ENTRY + 5.0 + width_px(&text, TextStyle::Bold);
+    let shape = Shape::new(format!("table-row/cleaner/{}", row.key), Point::default(), "");
+    let shape = record::small(shape, rect(0.0, 0.0, ENTRY, ENTRY), Some(&row.key), false);
+    Block::of(shape.text(label(ENTRY + 5.0, 14.5, text, "").styled(TextStyle::Bold)), width, ENTRY)
+}

@@ -1,0 +1,78 @@
+//! The run's totals so far, above the picture: those that the course has explained, and any harm.
+
+use std::sync::Arc;
+
+use kafka_lab_view::frame::{Term, Terms};
+use kafka_lab_view::summary::{Counts, Summarizer};
+use leptos::prelude::*;
+use web_platform::content::PictureText;
+use web_platform::late::{Late, chunk};
+use web_playback::player::words::score as words;
+use web_playback::run::lab::Lab;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Figure {
+    pub name: &'static str,
+    pub value: usize,
+    class: &'static str,
+}
+
+/// A close-up has figures of its own.
+#[must_use]
+pub fn has_score(picture: &PictureText) -> bool {
+    picture.view.close_up().is_none()
+}
+
+/// Harm is counted from `before`, the start of the step, because an earlier step's is no news.
+pub fn figures(counts: Counts, before: Counts, terms: Terms) -> impl Iterator<Item = Figure> {
+    let has_replicas = terms.contains(Term::InSyncReplicas);
+    let when_any = |value: usize| (value > 0).then_some(value);
+    let harm = |of: fn(Counts) -> usize| when_any(of(counts).saturating_sub(of(before)));
+    let all = [
+        (words::SENT, (!has_replicas).then_some(counts.sent), ""),
+        (words::ACKNOWLEDGED, has_replicas.then_some(counts.acknowledged), ""),
+        (words::WAITING, has_replicas.then_some(counts.pending), "is-warning"),
+        (words::READ, when_any(counts.read), ""),
+        (words::FAILED, harm(|it| it.failed), "is-harm"),
+        (words::LOST, harm(|it| it.lost), "is-harm"),
+        (words::TWICE, harm(|it| it.duplicated), "is-harm"),
+        (words::SKIPPED, harm(|it| it.skipped), "is-harm"),
+    ];
+    all.into_iter().filter_map(|(name, value, class)| Some(Figure { name, value: value?, class }))
+}
+
+/// An exercise's outcome takes its place.
+pub fn score(lab: Lab) -> AnyView {
+    let is_shown =
+        Memo::new(move |_| lab.outcome.read().is_none() && lab.playback.picture().is_some_and(|it| has_score(&it)));
+    (move || is_shown.get().then(|| view! { <Late class="score" part=move || totals(lab)/> })).into_any()
+}
+
+chunk! { panels:
+fn totals(lab: Lab) -> AnyView {
+    view! { <Totals lab/> }.into_any()
+}
+}
+
+/// The counts at a moment. Going forwards only reads the events in between.
+fn use_counts(lab: Lab, moment: Signal<usize>) -> Memo<Counts> {
+    let state = StoredValue::new((untrack(|| lab.run()), 0, Summarizer::default()));
+    Memo::new(move |_| {
+        let (run, mut state) = (lab.run(), state.write_value());
+        let ((read_run, read_to, summarizer), moment) = (&mut *state, moment.get().min(run.len()));
+        if !Arc::ptr_eq(&run, read_run) || moment < *read_to {
+            (*read_run, *read_to, *summarizer) = (Arc::clone(&run), 0, Summarizer::default());
+        }
+        run.events()[std::mem::replace(read_to, moment)..moment].iter().for_each(|event| summarizer.push(event));
+        summarizer.counts()
+    })
+}
+
+#[component]
+fn Totals(lab: Lab) -> impl IntoView {
+    let now = use_counts(lab, Signal::derive(move || lab.playback.moment.get().0));
+    let before = use_counts(lab, Signal::derive(move || lab.playback.picture().map_or(0, |it| it.step_start)));
+    let all = Memo::new(move |_| Vec::from_iter(figures(now.get(), before.get(), lab.playback.terms.get())));
+    let item = |it: Figure| view! { <li class=it.class data-count=it.value><b>{it.value}</b>" "{it.name}</li> };
+    view! { <ul class="counters" aria-label=words::LABEL>{move || all.get().into_iter().map(item).collect_view()}</ul> }
+}
