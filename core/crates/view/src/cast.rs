@@ -4,9 +4,8 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use crate::command::{Command, Keys};
-use crate::narration::sentence_case;
+use crate::narration::{Sentence, Span, sentence_case};
 use crate::timeline::Run;
-use crate::words::{Sentence, Span};
 
 /// A label already says what kind of thing it names.
 const KINDS: [&str; 3] = ["producer ", "consumer ", "controller "];
@@ -210,7 +209,7 @@ mod tests {
 
     #[test]
     fn a_runs_own_keys_and_names_stay() {
-        let script = "cluster brokers=1\ntopic orders partitions=1\nproducer p1\nsend p1 key=c1";
+        let script = "version 4\ncluster brokers=1\ntopic orders partitions=1\nwait 200\nproducer p1\nsend p1 key=c1";
         let cast = shop().for_run(&Scenario::parse(script).scenario.play());
         assert_eq!(cast.label("p1 sends c1 to t1"), "checkout sends c1 to t1");
         assert_eq!(cast.name("c1"), "packing 1");
