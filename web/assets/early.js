@@ -15,6 +15,13 @@ for (const [name, value] of new URLSearchParams(chosen)) {
   if (["theme", "text", "motion"].includes(name)) document.documentElement.dataset[name] = value;
 }
 
+// The wasm only asks for the page's code once it runs. A fragment can name another page, which needs other code.
+const packs = !location.hash && document.currentScript?.dataset.packs;
+for (const href of packs ? packs.split(" ") : []) {
+  const attributes = { rel: "preload", as: "fetch", crossOrigin: "anonymous", fetchPriority: "low", href };
+  document.head.append(Object.assign(document.createElement("link"), attributes));
+}
+
 // On the hosted site, a file that fails to load calls in web/site/recovery.js.
 const recovery = document.currentScript?.dataset.recovery;
 if (recovery) {

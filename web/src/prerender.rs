@@ -21,6 +21,8 @@ pub struct Page {
     pub description: String,
     /// The late file that it needs first, by its name without a hash.
     pub content: Option<String>,
+    /// The chunks of code that it needs before it responds.
+    pub chunks: Vec<&'static str>,
     /// Whether what is there before any script has parts in it that other pages load late.
     pub shows_late_parts: bool,
     /// A style sheet that only this page needs, by its name without a hash.
@@ -49,6 +51,20 @@ pub fn pages() -> Vec<Page> {
         .chain([page(&Route::Author { query: Query::default() }), page(&Route::Incidents { slug: None })])
         .chain(incidents)
         .collect()
+}
+
+/// The chunks that `preload.rs` waits for, so that a page can fetch them early.
+fn first_chunks(route: &Route) -> Vec<&'static str> {
+    match route {
+        Route::Front => vec!["front"],
+        Route::Incidents { .. } => vec!["incidents"],
+        Route::Checker { .. } => vec!["steps"],
+        Route::Scene { scene, .. } if *scene != SceneId::CANVAS => {
+            let chunks = [("lesson", true), ("close_up", scene.is_optional()), ("steps", !scene.has_opener())];
+            chunks.into_iter().filter_map(|(name, is_needed)| is_needed.then_some(name)).collect()
+        }
+        _ => Vec::new(),
+    }
 }
 
 fn page(route: &Route) -> Page {
@@ -100,6 +116,7 @@ fn page(route: &Route) -> Page {
         title: title_of(route),
         description,
         content: file_for(route),
+        chunks: first_chunks(route),
         shows_late_parts,
         own_style,
         body_html,

@@ -82,3 +82,16 @@ test("the wasm is fetched once for both stages", async () => {
   assert.ok(all > 100_000, `${all} bytes`);
   await closeClean(page);
 });
+
+test("a page fetches its first packs beside the main wasm, and only once", async () => {
+  for (const folder of ["", "04/", "why-fast/"]) {
+    const [page, packs] = [await lab.open("about:blank", { waitForApp: false }), []];
+    page.on("request", (request) => CHUNK.test(request.url()) && packs.push(request.url()));
+    const firstPack = page.waitForRequest(CHUNK);
+    await page.route(/_bg\.wasm$/, (route) => firstPack.then(() => route.continue()));
+    await page.goto(lab.address + folder);
+    await page.locator("html[data-app=running]").waitFor();
+    assert.deepEqual(packs, [...new Set(packs)]);
+    await closeClean(page);
+  }
+});

@@ -28,12 +28,14 @@ const NAME: &str = "kafka-lab-web";
 const LOADER: &str = "later";
 const PACK_LOADER: &str = include_str!("../packs.mjs");
 
-/// Names of the pieces that the first load needs, in the site's root. Only the loader knows the chunks.
+/// Names of the pieces that the first load needs, in the site's root.
 #[derive(Debug)]
 pub(crate) struct Bundle {
     pub(crate) glue: String,
     pub(crate) loader: String,
     pub(crate) wasm: String,
+    /// Pairs of a chunk and one of its packs.
+    pub(crate) packs: Vec<(String, String)>,
 }
 
 /// Takes all five steps; the pieces are in the site's root then.
@@ -59,10 +61,12 @@ pub(crate) fn bundle(site: &mut Site, raw: &Path) -> Result<Bundle, Problem> {
         packs: paths.iter().map(|path| read_compacted(path).map(|pack| pack.wasm)).collect::<Result<_, _>>()?,
     };
     let hash = pieces.hash();
+    let packs = pieces.chunks.iter().flat_map(|(chunk, packs)| std::iter::repeat(chunk).zip(packs));
     let bundle = Bundle {
         glue: format!("{NAME}-{hash}.js"),
         loader: format!("{LOADER}-{hash}.js"),
         wasm: format!("{NAME}-{hash}_bg.wasm"),
+        packs: packs.map(|(chunk, index)| (chunk.clone(), pack_name(*index, &hash))).collect(),
     };
     let glue = minified(&pieces.glue_naming(&bundle)?, Language::Js)?;
     site.write(&bundle.glue, glue.as_bytes())?;
@@ -226,7 +230,7 @@ mod tests {
     }
 
     fn names() -> Bundle {
-        Bundle { glue: "glue-0.js".into(), loader: "later-0.js".into(), wasm: "main-0.wasm".into() }
+        Bundle { glue: "glue-0.js".into(), loader: "later-0.js".into(), wasm: "main-0.wasm".into(), packs: Vec::new() }
     }
 
     #[test]

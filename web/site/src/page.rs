@@ -1,5 +1,7 @@
 //! The HTML of one page.
 
+use std::collections::BTreeSet;
+
 use kafka_lab_web::prerender::Page;
 
 use crate::bundle::Bundle;
@@ -85,7 +87,12 @@ fn head(page: &Page, parts: &Parts) -> String {
     }
     // Without an icon, browsers ask the host for /favicon.ico, outside the site's own folder.
     lines.push(format!(r#"<link rel="icon" href="{}" type="image/svg+xml">"#, at(&parts.icon)));
-    lines.push(format!(r#"<script data-recovery="{root}{}" src="{early}"></script>"#, crate::RECOVERY));
+    let packs = parts.app.packs.iter().filter(|(chunk, _)| page.chunks.contains(&chunk.as_str()));
+    let packs = Vec::from_iter(BTreeSet::from_iter(packs.map(|(_, pack)| at(pack)))).join(" ");
+    lines.push(format!(
+        r#"<script data-packs="{packs}" data-recovery="{root}{}" src="{early}"></script>"#,
+        crate::RECOVERY
+    ));
     lines.push(format!(r#"<script type="module" src="{}"></script>"#, at(&parts.boot)));
     lines.join("\n    ")
 }
@@ -107,7 +114,12 @@ mod tests {
 
     fn parts() -> Parts {
         Parts {
-            app: Bundle { glue: "glue-1.js".into(), loader: "later-1.js".into(), wasm: "app-1_bg.wasm".into() },
+            app: Bundle {
+                glue: "glue-1.js".into(),
+                loader: "later-1.js".into(),
+                wasm: "app-1_bg.wasm".into(),
+                packs: vec![("lesson".into(), "1.wasm".into()), ("other".into(), "2.wasm".into())],
+            },
             boot: "boot-1.js".into(),
             style: "style-1.css".into(),
             early: "early-1.js".into(),
@@ -123,6 +135,7 @@ mod tests {
             title: "Logs & <offsets>".into(),
             description: "Say \"offset\".".into(),
             content: Some(format!("{folder}.bin")),
+            chunks: vec!["lesson"],
             shows_late_parts: folder == "segments",
             own_style: (folder == "09").then_some("canvas.css"),
             body_html: "<p>text<!></p>".into(),
@@ -137,6 +150,7 @@ mod tests {
     fn a_nested_page_names_its_files_one_folder_up() {
         let html = html(TEMPLATE, &page("02"), &parts());
         assert!(html.contains(r#"src="../boot-1.js""#), "{html}");
+        assert!(html.contains(r#"data-packs="../1.wasm""#), "{html}");
         assert!(html.contains(r#"data-recovery="../recovery.js""#), "{html}");
         assert!(html.contains(r#"content="02.bin=../02-1.bin late.css=../late-1.css""#), "{html}");
         assert!(!html.contains("\"./"), "{html}");
