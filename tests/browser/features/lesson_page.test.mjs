@@ -33,6 +33,7 @@ test("the score follows the run, a record's copies light up, and print has every
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   await page.getByText("refuses a write from a second producer").waitFor();
+  for (const id of ["build", "myths", "production"]) await page.locator(`#beat-${id} ~ .beat-text p`).first().waitFor();
   await closeClean(page);
 });
 
@@ -52,7 +53,6 @@ for (const [width, height, stagePx] of [[1280, 640, 444], [390, 664, 346]]) {
     assert.ok(await seenPx(".beat.open .continue") >= 32);
     await goToStep(page, "#/04/build");
     await attack(page);
-    if (width === 390) await button(page, "Watch it happen").click();
     await isStill(page);
     await layoutSettled(page);
     assert.ok(await seenPx(".stage-canvas") >= height / 4, `${await seenPx(".stage-canvas")} px beside a report`);

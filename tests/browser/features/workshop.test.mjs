@@ -189,11 +189,11 @@ test("on a phone, a part is built by choosing lines, with the harm in view", asy
   const page = await open("#/03/build", { width: 390 });
   await button(page, "Choose the lines").tap();
   assert.notEqual(await attack(page), PASSED);
-  assert.ok((await page.locator(".stage-top").boundingBox()).height < 250, "the lines keep most of the screen");
-  await axeFindsNothing(page, "the lines");
-  await button(page, "Watch it happen").tap();
   await page.locator(".is-now > .workshop-decision").waitFor();
   await button(page, "Hide the picture").tap();
+  await button(page, "Watch it happen").waitFor();
+  assert.ok((await page.locator(".stage-top").boundingBox()).height < 250, "the lines keep most of the screen");
+  await axeFindsNothing(page, "the lines");
   await chooseRightLines(page, "03");
   await page.reload();
   await page.getByRole("radio", { name: "It loses its sign", checked: true }).waitFor();

@@ -88,6 +88,8 @@ pub struct PartHead {
     pub id: String,
     pub kind: PartKind,
     pub title: Vec<Inline>,
+    /// For print and for pages without scripts, neither of which can wait for the [`PracticeText`].
+    pub printed: Vec<Block>,
 }
 
 /// What stands behind a scene's parts.

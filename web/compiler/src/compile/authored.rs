@@ -55,8 +55,9 @@ pub(crate) fn compile(slug: &str, sources: &Sources, play: Play<'_>) -> Result<S
         check_goals(challenge, &solved).map_err(|error| practice::in_challenge(&challenge.id, &error))?;
     }
     text.minutes = minutes::counted(&text, &run).max(1);
-    let practice = Some(PracticeText { challenges, ..PracticeText::default() });
-    Ok(Scene { text, practice, explained: Terms::ALL, warnings })
+    let practice = PracticeText { challenges, ..PracticeText::default() };
+    super::printed::assign(&mut text.parts, &practice, &run);
+    Ok(Scene { text, practice: Some(practice), explained: Terms::ALL, warnings })
 }
 
 fn check_ids(text: &SceneText) -> Result<(), String> {

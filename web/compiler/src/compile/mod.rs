@@ -9,6 +9,7 @@ mod minutes;
 mod opener;
 mod pictures;
 mod practice;
+mod printed;
 mod programs;
 pub(crate) mod prose;
 
@@ -129,6 +130,7 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
         exercise_pictures: Vec::new(),
         summary: None,
     };
+    practice.iter().for_each(|practice| printed::assign(&mut text.parts, practice, &run));
     pictures::assign(&mut text, practice.as_ref(), &run, sources, (picture, summary))?;
     pictures::set_cast(&mut text, &Cast::new(&cast).map_err(|problem| format!("scene.toml, [cast]: {problem}"))?);
     if let Some(hook) = &mut text.hook {

@@ -117,7 +117,7 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
         at.map(|at| sections.remove(at)).ok_or_else(|| format!("practice.md has no section `{id}`"))
     };
     let mut head = |kind, section: &Section| {
-        parts.push(PartHead { id: section.id.clone(), kind, title: section.title.clone() });
+        parts.push(PartHead { id: section.id.clone(), kind, title: section.title.clone(), printed: Vec::new() });
     };
     let mut build = None;
     if sources.contains("build.toml") {
@@ -157,7 +157,7 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
     let myths = settings.myth.into_iter().map(|it| myth(sources, take(&format!("myth-{}", it.id))?, it));
     let myths = myths.collect::<Result<Vec<_>, String>>()?;
     let whole = |kind, id: &str, title: &str| -> Result<PartHead, String> {
-        Ok(PartHead { id: id.to_owned(), kind, title: prose::line(title)? })
+        Ok(PartHead { id: id.to_owned(), kind, title: prose::line(title)?, printed: Vec::new() })
     };
     if !myths.is_empty() {
         parts.push(whole(PartKind::Myths, "myths", "Myths")?);
@@ -201,7 +201,7 @@ pub(super) fn read_challenges(sources: &Sources) -> Result<(Vec<PartHead>, Vec<C
         let id = format!("challenge-{}", settings.id);
         let missing = || in_challenge(&settings.id, &format!("practice.md needs a heading `## Title {{#{id}}}`"));
         let section = sections.remove(sections.iter().position(|section| section.id == id).ok_or_else(missing)?);
-        parts.push(PartHead { id, kind: PartKind::Challenge, title: section.title.clone() });
+        parts.push(PartHead { id, kind: PartKind::Challenge, title: section.title.clone(), printed: Vec::new() });
         challenges.push(challenge(sources, settings, section)?);
     }
     match sections.first() {

@@ -99,7 +99,13 @@ fn StepItem(
 
 /// A closed step's text, for print and for a page without scripts.
 fn whole_text(steps: Steps, step: Step) -> Option<AnyView> {
-    let Step::Beat(index) = step else { return None };
+    let index = match step {
+        Step::Hook => return None,
+        Step::Beat(index) => index,
+        Step::Part(index) => {
+            return steps.part(index, |part| view! { <div class="beat-text">{still(&part.printed)}</div> }.into_any());
+        }
+    };
     steps.beat(index, |beat| {
         let [before, after] =
             [&beat.text, &beat.after].map(|pieces| pieces.iter().map(|it| still(&it.blocks)).collect_view());

@@ -122,15 +122,18 @@ impl Pen<'_> {
         Block::of(shape, width, y + 2.0)
     }
 
-    /// A counter with a menu's arrow under its value.
+    /// A counter with a menu's arrow under its value. Its width doesn't depend on the value, so no knob moves another.
     fn knob(&self, knob: Knob, counter: &Counter) -> Block {
         let Block { width, height, shapes } = self.counter(0, counter);
+        let widest = if knob == Knob::Acks { "all/1" } else { "off" };
+        let slot = self.counter(0, &Counter { value: widest.to_owned(), ..counter.clone() }).width.max(width);
         let clickable = |shape: Shape| {
             let shape = shape.path(format!("M{} 31h8l-4 5z", (width / 2.0) as i32 - 4), "tone-fill");
             let name = format!("the setting {}", knob.setting());
+            let shape = Shape { at: shape.at + point((slot - width) / 2.0, 0.0), ..shape };
             shape.target(Subject::Knob(knob), name, rect(0.0, 0.0, width, height))
         };
-        Block { width, height, shapes: shapes.into_iter().map(clickable).collect() }
+        Block { width: slot, height, shapes: shapes.into_iter().map(clickable).collect() }
     }
 
     fn flow(&self, record: Option<&Parcel>, steps: &[Counter]) -> Block {

@@ -15,7 +15,6 @@ use leptos::prelude::*;
 use web_platform::animation::wants_motion;
 use web_platform::content::{BuildText, LevelText, PracticeText};
 use web_platform::course::SceneId;
-use web_platform::dom::matches_media;
 use web_platform::exercise::{self, ExerciseResult};
 use web_platform::parts::{BUILD_STEP, LEVEL_ONE, SOLUTION_MARK, Standing, Store, is_solution};
 use web_platform::progress::{Answer, Progress};
@@ -28,8 +27,6 @@ use web_widgets::scroll::{look_at, look_at_stage};
 const TYPING_PAUSE_MS: u32 = 600;
 /// A bad rule can keep a cluster busy forever, and the demonstration is played in one go.
 const DEMO_EVENTS_MAX: usize = 10_000;
-/// A counterexample's picture would leave no room for the code here, so it starts folded.
-const PHONE: &str = "(max-width: 40rem)";
 
 #[derive(Clone, Copy)]
 pub(super) struct Workshop {
@@ -284,7 +281,7 @@ impl Workshop {
     fn conclude(self, mut verdict: Verdict) {
         match &mut verdict {
             Verdict::Refuted(refutation) => {
-                self.is_editing.set(matches_media(PHONE));
+                self.is_editing.set(false);
                 self.replay(refutation);
                 look_at(".workshop-actions", ".workshop-actions");
             }

@@ -3,6 +3,7 @@
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_view::frame::Frame;
 use kafka_lab_view::frame::picture::Host;
+use kafka_lab_view::frame::picture::Instrument;
 use kafka_lab_view::words::in_sync_set;
 
 use super::Layout;
@@ -46,8 +47,12 @@ impl Layout {
         let bands = self.bands(frame, members);
         let is_channel = |pair: &[Band<'_>]| pair.iter().any(|band| band[0].logs.is_empty());
         let gap = self.metrics.gap;
-        self.height_px = gap + self.spacing.top_px;
+        // Knobs are buttons, so they keep their place however much is drawn under them.
+        let has_knobs = frame.picture.instruments.iter().any(|(_, it)| matches!(it, Instrument::Knob(..)));
+        let above_px = if has_knobs { 0.0 } else { self.spacing.top_px };
+        self.height_px = gap + above_px;
         self.stack_strip(frame, Host::Top);
+        self.height_px += self.spacing.top_px - above_px;
         if frame.metadata.is_some() {
             self.metadata = Some(self.take(metadata::HEIGHT_PX));
             self.height_px += gap;
