@@ -307,38 +307,6 @@ pub(super) mod details {
     }
 }
 
-pub(super) mod record {
-    use kafka_lab_view::cluster::{RecordKind, Slot};
-
-    pub(crate) const OFFSET: &str = "Record at offset";
-    pub(crate) const OLDER: &str = "Older record";
-    pub(crate) const NEWER: &str = "Newer record";
-    pub const KEY: &str = "key";
-    pub const VALUE: &str = "value";
-    pub(crate) const HEADER: &str = "header";
-
-    pub(crate) fn more_bytes(bytes: usize) -> String {
-        if bytes == 0 { String::new() } else { format!(" and {}", kafka_lab_view::words::count(bytes, "more byte")) }
-    }
-
-    pub(crate) fn status(slot: &Slot, is_replicated: bool) -> &'static str {
-        match slot {
-            Slot::Deleted => "This offset is below the log start, so its record has been deleted.",
-            Slot::Compacted => "Compaction has removed this record.",
-            Slot::NotWritten => "This replica has no record here yet.",
-            Slot::Record(_, kind) => match kind {
-                RecordKind::CommitMarker => "A marker that commits a transaction. Applications never see it.",
-                RecordKind::AbortMarker => "A marker that aborts a transaction. Applications never see it.",
-                RecordKind::Aborted => "Its transaction was aborted, so read_committed consumers skip it.",
-                RecordKind::InOpenTransaction => "Its transaction is open, so read_committed consumers wait.",
-                RecordKind::InCommittedTransaction => "Its transaction was committed.",
-                RecordKind::Plain if is_replicated => "",
-                RecordKind::Plain => "This replica's high watermark hasn't passed it yet.",
-            },
-        }
-    }
-}
-
 pub(super) mod forms {
     pub(crate) const TOPIC: &str = "Topic";
     pub const KEY: &str = "Key";

@@ -1,6 +1,7 @@
 //! Checks the picture at every stop of every scene, and those on the way there, at the sizes they are read at.
 
 mod buttons;
+mod close_ups;
 mod in_view;
 mod motion;
 
@@ -10,16 +11,14 @@ use std::sync::Arc;
 use expect_test::expect;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{Frame, Terms};
 use kafka_lab_view::ideas::illustrate;
 
 use crate::content_tests::{file, scenes};
 use web_drawing::paint::shape::{Bounds, Plane, point};
-use web_drawing::pictures::close_up::assert_legible;
 use web_drawing::pictures::stage::layers;
 use web_drawing::pictures::stage::layout::{Fit, Flanks, Layout, Stop, View, seen_texts};
-use web_drawing::pictures::stage::still;
+use web_drawing::pictures::stage::{Subject, still};
 use web_lesson::storyboard;
 use web_platform::content::{self, SceneText};
 use web_playback::player::reel::{Direction, Source};
@@ -68,11 +67,6 @@ fn no_label_overlaps_another_or_is_clipped() {
     let (mut problems, mut checked) = (Problems::new(), 0);
     for scene in scenes() {
         let run = play(&scene.script);
-        for picture in scene.beats.iter().flat_map(|step| &step.pictures) {
-            if let Some(close_up) = picture.close_up(&mut FoldedRun::new(run.clone()), picture.moments.end, None) {
-                assert_legible(&close_up);
-            }
-        }
         let mut panels = storyboard::of_steps(&scene, &run);
         let events = Beat::all(&run);
         for panel in &panels {
@@ -126,6 +120,7 @@ fn logs_stay_in_place_from_stop_to_stop() {
     let mut table = String::new();
     for scene in scenes() {
         let stops = stops_of(&storyboard::of_steps(&scene, &play(&scene.script)));
+        let close_ups = close_ups::of_steps(&scene);
         let moves = DESKTOPS.map(|size| {
             let places = |layout: Layout| {
                 let scale = layout.fit.scale();
@@ -135,8 +130,9 @@ fn logs_stay_in_place_from_stop_to_stop() {
             let places: Vec<_> = layouts(&stops, &desktop(size)).into_iter().map(places).collect();
             let has_same_logs = |pair: &&[((Vec<_>, _), _, _)]| !pair[0].0.0.is_empty() && pair[0].0.0 == pair[1].0.0;
             places.windows(2).filter(has_same_logs).filter(|pair| pair[0] != pair[1]).count()
+                + close_ups::moves_of_logs(&close_ups, size)
         });
-        table.push_str(&format!("{}: {moves:?} moves in {} stops\n", scene.slug, stops.len()));
+        table.push_str(&format!("{}: {moves:?} moves in {} stops\n", scene.slug, stops.len() + close_ups.len()));
     }
     // A log only moves where the stage has no room for what the steps before and after draw around it.
     expect![[r#"
@@ -147,19 +143,36 @@ fn logs_stay_in_place_from_stop_to_stop() {
         02a: [0, 0, 0] moves in 20 stops
         03: [2, 1, 1] moves in 17 stops
         04: [5, 1, 6] moves in 22 stops
-        04a: [0, 0, 0] moves in 1 stops
+        04a: [0, 0, 0] moves in 25 stops
         05: [2, 2, 2] moves in 28 stops
         05a: [1, 3, 4] moves in 18 stops
         06: [1, 0, 1] moves in 30 stops
-        07: [0, 0, 0] moves in 0 stops
-        08: [0, 0, 0] moves in 6 stops
-        share-groups: [0, 0, 0] moves in 0 stops
-        tiered-storage: [0, 0, 0] moves in 0 stops
-        follower-reads: [0, 0, 0] moves in 0 stops
-        why-fast: [0, 0, 0] moves in 0 stops
-        streams-and-tables: [0, 0, 0] moves in 0 stops
+        07: [0, 0, 0] moves in 29 stops
+        08: [2, 2, 2] moves in 27 stops
+        share-groups: [0, 0, 0] moves in 13 stops
+        tiered-storage: [2, 2, 2] moves in 10 stops
+        follower-reads: [0, 0, 0] moves in 11 stops
+        why-fast: [0, 0, 0] moves in 10 stops
+        streams-and-tables: [0, 0, 0] moves in 18 stops
     "#]]
     .assert_eq(&table);
+}
+
+#[test]
+fn a_knob_keeps_its_place_from_stop_to_stop() {
+    let scene: SceneText = file("05.bin");
+    let stops = stops_of(&storyboard::of_steps(&scene, &play(&scene.script)));
+    let rows = stops.iter().zip(layouts(&stops, &desktop(DESKTOPS[1]))).map(|((frame, _), layout)| {
+        let middles = layers::draw(layers::STANDARD, frame, &layout).into_iter().filter_map(|shape| {
+            let hit = shape.target.filter(|it| matches!(it.subject, Subject::Knob(_)))?.hit.moved(shape.at);
+            Some([hit.center().x, hit.y].map(|px| (px * layout.fit.scale()).round()))
+        });
+        Vec::from_iter(middles)
+    });
+    let mut rows = Vec::from_iter(rows.filter(|row| !row.is_empty()));
+    assert!(rows.len() > 10, "only {} stops have knobs", rows.len());
+    rows.dedup();
+    assert_eq!(rows.len(), 1, "{rows:?}");
 }
 
 #[test]

@@ -39,7 +39,7 @@ test("the payments brief is solved, surprise and all, and ends in a one-page dec
   assert.deepEqual(await attack(page), ["zone"]);
   await act(page, "zone", "Watch it happen");
   await page.locator(".design-harm").waitFor();
-  assert.equal(await page.locator(".design-broker.is-down").count(), 2);
+  assert.equal(await page.locator(".design-broker .cv-crashed").count(), 2);
   await button(page, "Back to the design").click();
   await configure(page, "cluster", { "rack-aware": "broker.rack set" });
   assert.deepEqual(await attack(page), []);

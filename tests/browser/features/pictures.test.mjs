@@ -35,7 +35,7 @@ async function walkPictures(scene, width) {
   for (const [index, route] of (await stepRoutes(page)).entries()) {
     await goToStep(page, route);
     if (index === 0) await page.getByLabel("Speed").selectOption({ label: "4×" }, { force: true });
-    const needsSubject = SCENES.includes(scene) && !/\/(build|challenge-.*|deployment)$/.test(route);
+    const needsSubject = !/\/(build|challenge-.*|deployment)$/.test(route);
     do problems.push(...await pictureProblems(page, { needsSubject }));
     while (await page.evaluate(playToNextStop));
     if (route.endsWith("/build") && width > 390) {
@@ -49,15 +49,15 @@ async function walkPictures(scene, width) {
 
 test("a link to a scene's first step opens on the picture that its text describes", async () => {
   const page = await lab.open("#/", { reducedMotion: true, inside: false });
-  for (const scene of SCENES.filter((scene) => scene !== "09")) {
+  for (const scene of LESSONS) {
     const [first] = readFileSync(join(ROOT, "web/content", scene, "frames.txt"), "utf8").split("\n== ");
     const [, step] = first.match(/^== (.+)/);
     const [beforeQuestion, question] = first.split("\n? ");
-    // A close-up has no clock.
-    if (!/^At /m.test(beforeQuestion)) continue;
-    const time = beforeQuestion.match(/^At .+?s\./gm).at(question ? -1 : 0);
+    // A stage is known by its clock, and a close-up by the first three lines of its description.
+    const starts = beforeQuestion.match(/^At .+?s\./gm) ?? beforeQuestion.match(/(?<=^\[.*\]\n)(.+\n){2}.+/gm);
+    const start = starts.at(question ? -1 : 0);
     await goToStep(page, `#/${scene}/${step}`);
-    assert.equal((await page.locator(".stage-words").textContent()).slice(0, time.length), time, scene);
+    assert.equal((await page.locator(".stage-words").textContent()).slice(0, start.length), start, scene);
   }
   await closeClean(page);
 });

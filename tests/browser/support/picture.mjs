@@ -41,8 +41,7 @@ function findProblems(needsSubject) {
   }
 
   for (const canvas of all(".stage-canvas, .cluster-canvas")) {
-    // A close-up shows nothing but its subject.
-    const subject = canvas.closest(".close-up") ? canvas : canvas.querySelector(".is-subject");
+    const subject = canvas.querySelector(".is-subject");
     if (needsSubject && !subject) {
       problems.push("the subject isn't drawn");
     } else if (needsSubject) {

@@ -142,7 +142,11 @@ impl PictureText {
         };
         let (close_up, cast) =
             (folded.close_up(focus, self.start_in(folded.run())..moment, now), self.cast.for_run(folded.run()));
-        Some(CloseUp { caption: cast.caption(&close_up.caption), cast, ..close_up })
+        let subject = match self.subjects.first().and_then(|name| parse_subject(name)) {
+            Some(Focus::Host(Host::Node(node))) => Some(node.into()),
+            _ => None,
+        };
+        Some(CloseUp { caption: cast.caption(&close_up.caption), cast, subject, ..close_up })
     }
 
     fn fenced_partition(&self) -> Option<String> {

@@ -1,8 +1,14 @@
 //! Wherever a picture has to scroll, it comes to rest on the step's subject. A machine's button is inside it.
 
+use std::collections::BTreeSet;
+
+use web_drawing::paint::shape::Ink;
+use web_drawing::pictures::close_up::lesson_picture;
 use web_drawing::pictures::stage::sight;
 
-use super::{DESKTOPS, SMALL_LAPTOP, View, desktop, layouts, play, problems_in, scenes, stops_of, storyboard};
+use super::{
+    DESKTOPS, SMALL_LAPTOP, View, close_ups, desktop, layouts, play, problems_in, scenes, stops_of, storyboard,
+};
 
 /// The stage in a window of 390 × 664, and in Share's frame in a 720 px column.
 const PHONE: (f64, f64) = (390.0, 347.0);
@@ -42,4 +48,24 @@ fn every_stops_subject_is_in_view() {
     }
     assert!(checked > 700, "only {checked} subjects were found");
     assert!(problems.is_empty(), "{problems:#?}");
+}
+
+/// A close-up scrolls to its subject, so that only has to be drawn, and to fit.
+#[test]
+fn every_close_ups_subject_is_drawn_and_fits_the_stage() {
+    let (mut problems, mut checked) = (BTreeSet::new(), 0);
+    for (step, close_up) in scenes().iter().flat_map(close_ups::of_steps) {
+        for size @ (width, height) in [DESKTOPS[1], SMALL_LAPTOP, PHONE, EMBED] {
+            let (shapes, viewport) = lesson_picture(&close_up, (width, (size != PHONE).then_some(height)));
+            match shapes.iter().find(|it| it.key == "subject").and_then(|it| it.inks.first()) {
+                Some(Ink::Rect { bounds, .. }) if bounds.height * viewport.scale <= height => checked += 1,
+                Some(Ink::Rect { bounds, .. }) => {
+                    _ = problems.insert(format!("{step} at {width}: {} px", bounds.height))
+                }
+                _ => _ = problems.insert(format!("{step}: {:?} isn't drawn", close_up.subject)),
+            }
+        }
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+    assert!(checked > 500, "only {checked} subjects were found");
 }

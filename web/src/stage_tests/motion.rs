@@ -2,8 +2,9 @@
 
 use web_drawing::animator::{Animator, CHANGE_MS};
 use web_drawing::paint::shape::{Ink, Shape};
+use web_drawing::pictures::close_up::lesson_picture;
 
-use super::{DESKTOPS, SceneText, desktop, file, layers, layouts, play, stops_of, storyboard};
+use super::{DESKTOPS, close_ups, desktop, layers, layouts, play, scenes, stops_of, storyboard};
 
 const FRAMES: u8 = 10;
 
@@ -11,7 +12,7 @@ const FRAMES: u8 = 10;
 fn geometry(shape: &Shape) -> Vec<f64> {
     let form = match shape.inks.first() {
         Some(Ink::Rect { bounds, .. }) => vec![bounds.width, bounds.height],
-        Some(Ink::Path { d, class: "wire-line" }) => d.split(['M', 'L', 'Q', ' ']).flat_map(str::parse).collect(),
+        Some(Ink::Path { d, class: "wire-line" }) => d.split(['M', 'L', 'Q', 'C', ' ']).flat_map(str::parse).collect(),
         _ => Vec::new(),
     };
     [vec![shape.at.x, shape.at.y], form].concat()
@@ -33,14 +34,17 @@ fn largest_move(before: &[Shape], after: &[Shape]) -> f64 {
 
 #[test]
 fn nothing_jumps_forwards_backwards_or_when_interrupted_and_the_picture_is_reached() {
-    for name in ["04.bin", "05a.bin", "06.bin"] {
-        let scene: SceneText = file(name);
-        let stops = stops_of(&storyboard::of_steps(&scene, &play(&scene.script)));
-        let layouts = layouts(&stops, &desktop(DESKTOPS[1]));
+    let (width, height) = DESKTOPS[1];
+    for scene in scenes() {
+        let (name, stops) = (&scene.slug, stops_of(&storyboard::of_steps(&scene, &play(&scene.script))));
+        let on_stage = stops.iter().zip(layouts(&stops, &desktop((width, height))));
+        let on_stage = on_stage.map(|((frame, _), it)| (layers::draw(layers::STANDARD, frame, &it), it.viewport()));
+        let close_ups =
+            close_ups::of_steps(&scene).into_iter().map(|(_, it)| lesson_picture(&it, (width, Some(height))));
+        let pictures = [Vec::from_iter(on_stage), close_ups.collect()].into_iter().max_by_key(Vec::len).unwrap();
         let (mut animator, mut moving_frames) = (Animator::default(), 0);
-        for (turn, stop) in (0..stops.len()).chain((0..stops.len()).rev()).enumerate() {
-            let (picture, viewport) =
-                (layers::draw(layers::STANDARD, &stops[stop].0, &layouts[stop]), layouts[stop].viewport());
+        for (turn, stop) in (0..pictures.len()).chain((0..pictures.len()).rev()).enumerate() {
+            let (picture, viewport) = pictures[stop].clone();
             let before = on_screen(&animator);
             animator.retarget(&picture, viewport, CHANGE_MS);
             assert!(largest_move(&before, &on_screen(&animator)) < 0.02, "{name} jumps on the way to stop {stop}");

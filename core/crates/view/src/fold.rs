@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use crate::cleanup::Removals;
 use crate::close_up::{CloseUp, Content, Focus, Kind};
 use crate::cluster::{ClusterFrame, Fold};
 use crate::ids::{PartitionId, Tick};
@@ -77,6 +78,11 @@ impl FoldedRun {
             zones.transfers.clear();
         }
         close_up
+    }
+
+    /// The world where it stands, and what has left its logs so far.
+    pub fn logs(&mut self) -> (&World, &Removals) {
+        (self.walk.to(self.moment), self.fold.summarizer.removals())
     }
 
     pub fn summary(&mut self) -> Summary {

@@ -26,6 +26,7 @@ mod manual;
 pub mod metrics;
 mod narration;
 mod queries;
+pub mod record_card;
 pub mod refusal;
 pub mod remedy;
 #[cfg(feature = "served")]

@@ -6,7 +6,7 @@ use kafka_lab_sim::features::ShareConsumer;
 
 use crate::ids::{BrokerId, Endpoint, PartitionId, ProducerIndex, Tick};
 use crate::state::Replica;
-use crate::world::{Consumer, PartitionView, Process, Producer, StoredBatch, World};
+use crate::world::{Consumer, PartitionView, Process, Producer, ReplicaLog, StoredBatch, World};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -39,6 +39,16 @@ pub fn readable_replica(view: PartitionView<'_>) -> Option<(BrokerId, &Replica)>
     view.leader().map(|(leader, _)| (leader.id, leader.replica)).or_else(furthest)
 }
 
+/// A producer's batches in a partition, each with the log that it is in.
+pub(crate) fn batches_of(
+    view: PartitionView<'_>,
+    producer: ProducerIndex,
+) -> impl Iterator<Item = (&ReplicaLog, &StoredBatch)> {
+    let log = readable_replica(view).map(|(_, replica)| &replica.log);
+    let all = log.into_iter().flat_map(|log| log.batches().map(move |batch| (log, &**batch)));
+    all.filter(move |(_, batch)| batch.names.first().is_some_and(|it| it.producer == producer))
+}
+
 pub(crate) fn is_abort_marker(batch: &StoredBatch) -> bool {
     batch.logged().is_some_and(|logged| matches!(logged.content, Content::Marker { aborts: true, .. }))
 }
@@ -69,11 +79,8 @@ pub struct BatchSize {
 
 impl BatchSize {
     pub(crate) fn all(view: PartitionView<'_>, producer: ProducerIndex) -> impl Iterator<Item = BatchSize> {
-        let log = readable_replica(view).map(|(_, replica)| &replica.log);
-        log.into_iter().flat_map(move |log| {
-            let own = log.batches().filter(move |batch| batch.names.first().is_some_and(|it| it.producer == producer));
-            own.map(|it| BatchSize { bytes: log.size_bytes(it), uncompressed_bytes: it.batch.encoded_len() as u64 })
-        })
+        batches_of(view, producer)
+            .map(|(log, it)| BatchSize { bytes: log.size_bytes(it), uncompressed_bytes: it.batch.encoded_len() as u64 })
     }
 
     pub(crate) fn sum(sizes: impl IntoIterator<Item = BatchSize>) -> BatchSize {

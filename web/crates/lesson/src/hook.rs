@@ -9,6 +9,7 @@ use leptos::prelude::*;
 use self::toy::Toy;
 use super::prose::spans;
 use super::wires::Wires;
+use web_drawing::pictures::cluster::Origins;
 use web_platform::content::HookText;
 use web_platform::events::use_window_event;
 use web_platform::late::Late;
@@ -94,7 +95,7 @@ fn world(toy: Toy, index: usize, lab: Lab) -> AnyView {
                 // Keeps the place, however many lines it takes.
                 <p class="hook-room" aria-hidden="true">{spans(&text.told)}</p>
             </div>
-            {stage_or_close_up(lab, false)}
+            {stage_or_close_up(lab, false, Origins::default())}
             <Card lab inside=None/>
         </div>
     }

@@ -5,13 +5,14 @@ use std::sync::Arc;
 use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::{CloseUp, Focus};
 use kafka_lab_view::cluster::Entity;
+use kafka_lab_view::record_card::Log;
 use leptos::prelude::*;
 
 use super::popup::Popup;
 use super::state::Sandbox;
 use super::words::views as words;
 use kafka_lab_model::ids::PartitionId;
-use web_drawing::pictures::close_up::CloseUpView;
+use web_drawing::pictures::close_up::{CloseUpView, Press};
 use web_platform::events::closest;
 use web_platform::events::use_window_event;
 use web_platform::focus::catch_focus;
@@ -110,22 +111,15 @@ fn LiveCloseUp(sandbox: Sandbox, focus: Focus) -> impl IntoView {
         Some((Popup::Menu(target), _)) => Some(target),
         _ => sandbox.shell.pointed.get().map(Target::Entity),
     });
-    let on_select = Callback::new(move |(target, anchor)| match target {
-        Target::Entity(Entity::Partition(partition)) => sandbox.open_partition(partition, None, anchor),
-        Target::Segment { partition, base, .. } | Target::Record { partition, offset: base } => {
-            let broker = if let Target::Segment { broker, .. } = target { broker } else { None };
-            let leader = sandbox
-                .session
-                .read_untracked()
-                .live()
-                .world()
-                .partition(partition)
-                .leader()
-                .map(|(leader, _)| leader.id);
-            sandbox.open_partition(partition, broker.or(leader).map(|id| (id, Some(base))), anchor);
+    let copies = Memo::new(move |_| sandbox.copies());
+    let on_select = Callback::new(move |Press { target, record, anchor }| match (target, record.map(|it| it.log)) {
+        (Some(Target::Entity(Entity::Partition(partition)) | Target::Segment { partition, .. }), _)
+        | (None, Some(Log::Partition(partition))) => {
+            sandbox.open_partition(partition, None, anchor);
+            sandbox.record.update(|newest| *newest = record.or(*newest));
         }
-        _ => sandbox.popup.set(Some((Popup::Menu(target), anchor))),
+        _ => sandbox.popup.set(target.map(|target| (Popup::Menu(target), anchor))),
     });
     let playing = Signal::derive(move || sandbox.playing.get() && sandbox.seeking.get().is_none());
-    view! { <CloseUpView frame playing selected on_select/> }
+    view! { <CloseUpView frame playing selected copies on_select/> }
 }

@@ -143,9 +143,7 @@ pub(super) fn Picture(sandbox: Sandbox) -> impl IntoView {
         _ => {
             let mut frame = sandbox.session.read().frame();
             sandbox.isolated.get().into_iter().for_each(|partition| frame.isolate(partition));
-            if let Some(record) = sandbox.selected_record() {
-                frame.state.mark(record.partition, record.offset);
-            }
+            frame.state.mark(&sandbox.copies());
             if let Some(conceal) = sandbox.on_call.read().as_ref().and_then(|on_call| on_call.conceal) {
                 conceal(&mut frame);
             }

@@ -9,13 +9,13 @@ use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_view::actions::menu::words as menu_words;
 use kafka_lab_view::close_up::Focus;
 use kafka_lab_view::link::{self, live};
+use kafka_lab_view::record_card::RecordLocation;
 use kafka_lab_view::refusal::describe_refusal;
 use kafka_lab_view::shared_run;
 use leptos::prelude::*;
 
 use super::drill::OnCall;
 use super::popup::Popup;
-use super::record::RecordLocation;
 use super::replay::{Excerpt, Inspection, Replay, percent};
 use super::saving::Saving;
 use super::session::Session;

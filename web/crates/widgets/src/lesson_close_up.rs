@@ -7,21 +7,23 @@ use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::{CloseUp, Kind};
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::TapeId;
+use kafka_lab_view::record_card::{Log, RecordLocation};
 use leptos::prelude::*;
 
 use super::lesson_cluster::stage_subject;
 use super::stage::Stage;
-use web_drawing::pictures::close_up::CloseUpView;
+use web_drawing::pictures::close_up::{CloseUpView, Press};
+use web_drawing::pictures::cluster::Origins;
 use web_drawing::pictures::stage::Subject;
 use web_platform::late::{chunk, prerendered};
 use web_playback::run::lab::Lab;
 
 /// The stage, or the close-up that the lesson asks for instead.
-pub fn stage_or_close_up(lab: Lab, has_slots: bool) -> AnyView {
+pub fn stage_or_close_up(lab: Lab, has_slots: bool, mut origins: Origins) -> AnyView {
     let is_close_up = Memo::new(move |_| lab.playback.picture().is_some_and(|it| it.view.close_up().is_some()));
     let picture = move || match is_close_up.get() {
         true => prerendered(move || lesson_close_up(lab, has_slots)),
-        false => view! { <Stage playback=lab.playback/> }.into_any(),
+        false => view! { <Stage playback=lab.playback origins=std::mem::take(&mut origins)/> }.into_any(),
     };
     picture.into_any()
 }
@@ -55,27 +57,41 @@ fn LessonCloseUp(lab: Lab, has_slots: bool) -> impl IntoView {
     Effect::new(move |_| frame.with(|_| now.get().is_none().then(|| playback.painted.notify())));
     let clicked = RwSignal::new(None);
     let selected = Signal::derive(move || clicked.get().filter(|_| playback.selected.with(Option::is_some)));
-    let on_select = Callback::new(move |(target, _)| {
-        let subject = match target {
-            Target::Entity(entity) => stage_subject(entity),
-            Target::Segment { partition, broker, base } => Some(Subject::Segment {
-                tape: broker.map_or(TapeId::Partition(partition), TapeId::Broker),
-                base: Offset(base),
-            }),
-            Target::Record { partition, offset } => {
-                Some(Subject::Cell { tape: TapeId::Partition(partition), offset: Offset(offset) })
-            }
-            _ => None,
-        };
-        let question = playback.question().get_untracked();
+    let copies = Memo::new(move |_| playback.record.get().map(|it| it.copies(&lab.world())).unwrap_or_default());
+    let on_select = Callback::new(move |Press { target, record, .. }| {
+        let (subject, question) = (target.and_then(subject_of), playback.question().get_untracked());
+        let pointed_at = subject.clone().or_else(|| cell_of(record?));
         let answer =
-            question.and_then(|it| it.with(playback.candidate.get_untracked().unwrap_or(it.start), subject.as_ref()?));
-        clicked.set(Some(target));
-        match answer {
-            Some(number) => playback.set_candidate(number),
-            None => playback.selected.set(subject),
+            question.and_then(|it| it.with(playback.candidate.get_untracked().unwrap_or(it.start), &pointed_at?));
+        clicked.set(target);
+        if let Some(number) = answer {
+            return playback.set_candidate(number);
         }
+        playback.record.set(record);
+        playback.selected.set(subject);
     });
     let playing = Signal::derive(move || now.get().is_some());
-    view! { <CloseUpView frame playing selected on_select slots_moved=has_slots.then_some(playback.painted)/> }
+    view! { <CloseUpView frame playing selected copies on_select slots_moved=has_slots.then_some(playback.painted)/> }
+}
+
+fn subject_of(target: Target) -> Option<Subject> {
+    match target {
+        Target::Entity(entity) => stage_subject(entity),
+        Target::Segment { partition, broker, base } => Some(Subject::Segment {
+            tape: broker.map_or(TapeId::Partition(partition), TapeId::Broker),
+            base: Offset(base),
+        }),
+        _ => None,
+    }
+}
+
+/// As the answer to a question, a machine's records stand for the machine.
+fn cell_of(record: RecordLocation) -> Option<Subject> {
+    match (record.holder, record.log) {
+        (Some(server), _) => Some(Subject::Actor(server)),
+        (None, Log::Partition(id)) => {
+            Some(Subject::Cell { tape: TapeId::Partition(id), offset: Offset(record.offset) })
+        }
+        (None, Log::Metadata) => None,
+    }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_content::picture::cluster_entities;
-use kafka_lab_model::ids::{Offset, Tick};
+use kafka_lab_model::ids::Tick;
 use kafka_lab_view::cast::Cast;
 use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, Lesson, Note};
 use kafka_lab_view::fold::FoldedRun;
@@ -74,23 +74,16 @@ fn LessonCluster(lab: Lab, origins: Origins) -> impl IntoView {
         if let Some(caption) = playback.caption_override() {
             frame.caption = caption;
         }
-        if let Some(Subject::Cell { tape: TapeId::Partition(id), offset }) = playback.selected.get() {
-            frame.state.mark(id, offset.0);
-        }
+        playback.record.get().inspect(|record| frame.state.mark(&record.copies(folded.logs().0)));
         Arc::new(frame)
     });
     Effect::new(move |_| frame.with(|_| now.get().is_none().then(|| playback.painted.notify())));
     let clicked = RwSignal::new(None);
     let selected = Signal::derive(move || clicked.get().filter(|_| playback.selected.with(Option::is_some)));
-    let on_select = move |Selection { entity, replica, .. }: Selection| {
-        clicked.set(Some(entity));
-        let exists = |id, offset| lab.world().leader_of(id).is_some_and(|(_, it)| offset < it.log.log_end().0);
-        playback.selected.set(match (entity, replica) {
-            (Entity::Partition(id), Some((_, Some(offset)))) if exists(id, offset) => {
-                Some(Subject::Cell { tape: TapeId::Partition(id), offset: Offset(offset) })
-            }
-            _ => stage_subject(entity),
-        });
+    let on_select = move |selection: Selection| {
+        clicked.set(Some(selection.entity));
+        playback.record.set(selection.record(&frame.read_untracked().state));
+        playback.selected.set(stage_subject(selection.entity));
     };
     view! {
         <ClusterView frame selected on_select origins playing=playback.playing slots_moved=playback.painted

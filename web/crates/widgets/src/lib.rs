@@ -27,6 +27,7 @@ pub mod not_found;
 pub mod overlay;
 pub mod popover;
 pub mod present;
+pub mod record_viewer;
 pub mod remedies;
 pub mod script_notes;
 pub mod scroll;

@@ -28,6 +28,8 @@ pub enum Kind {
     Dialog,
     /// A dialog that keeps clear of a broker's log, which is to the right of its name.
     Beside,
+    /// A dialog that keeps clear of the whole picture if there is room, or else of the logs under its own.
+    Aside,
 }
 
 /// Closes on Escape, and when the reader turns to something else. `button` goes next to "Close".
@@ -77,21 +79,25 @@ fn place_at(popover: &HtmlElement, anchor: &Element, kind: Kind) {
     let (own, at) = (popover.get_bounding_client_rect(), anchor.get_bounding_client_rect());
     let left_max = f64::from(root.client_width()) - own.width() - GAP_PX;
     let (to_left, mut below) = (at.left() - own.width() - 2.0 * GAP_PX, at.bottom() + GAP_PX);
+    let picture = anchor.closest("figure").ok().flatten().map_or(0.0, |it| it.get_bounding_client_rect().left());
+    let sides = [picture - own.width() - GAP_PX, at.right() + GAP_PX, to_left];
+    let aside = sides.into_iter().find(|left| kind == Kind::Aside && (GAP_PX..=left_max).contains(left));
+    let beside = aside.or((kind == Kind::Beside && to_left >= GAP_PX).then_some(to_left));
     if kind == Kind::Beside {
         let bodies = find_all(&root, ".stage .machine-body");
         let bodies = bodies.iter().map(Element::get_bounding_client_rect);
         below = bodies.filter(|it| it.top() < at.bottom()).fold(below, |below, it| below.max(it.bottom() + GAP_PX));
     }
     // It scrolls rather than cover what it is about.
-    let (bottom, is_beside) = (f64::from(root.client_height()) - GAP_PX, kind == Kind::Beside && to_left >= GAP_PX);
-    let room = if is_beside { bottom } else { (bottom - below).max(at.top() - 2.0 * GAP_PX).max(HEIGHT_PX_MIN) };
+    let bottom = f64::from(root.client_height()) - GAP_PX;
+    let room = if beside.is_some() { bottom } else { (bottom - below).max(at.top() - 2.0 * GAP_PX).max(HEIGHT_PX_MIN) };
     set_style_px(popover, "max-height", room.min(bottom - GAP_PX).floor());
     let own = popover.get_bounding_client_rect();
     let top_max = bottom - own.height();
-    let (left, top) = match () {
-        () if is_beside => (to_left, at.top()),
-        () if below <= top_max => (at.left(), below),
-        () => (at.left(), at.top() - GAP_PX - own.height()),
+    let (left, top) = match beside {
+        Some(left) => (left, at.top()),
+        None if below <= top_max => (at.left(), below),
+        None => (at.left(), at.top() - GAP_PX - own.height()),
     };
     set_style_px(popover, "left", left.min(left_max).max(GAP_PX));
     set_style_px(popover, "top", top.min(top_max).max(GAP_PX));

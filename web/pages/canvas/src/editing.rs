@@ -43,6 +43,9 @@ impl Board {
         if let Some(from) = self.editing.connecting.get_untracked() {
             return if from == node { self.close() } else { self.connect(from, node) };
         }
+        if self.player.inspection.is_on.get_untracked() {
+            return self.player.inspection.node.set(Some(node));
+        }
         if let Some(watched) = self.player.watched.get_untracked() {
             let promise = watched.promise.filter(|_| !watched.is_survived && !watched.is_in_show);
             self.dismiss();

@@ -16,6 +16,7 @@ mod editing;
 mod gallery;
 mod gauges;
 mod guide;
+mod inspection;
 mod library;
 mod page;
 mod panels;

@@ -6,6 +6,7 @@ use kafka_lab_design::topology::{Flow, LiveModel, Replay, System};
 use leptos::prelude::*;
 
 use super::diagram::Focus;
+use super::inspection::Inspection;
 use web_platform::animation::{use_animation_frames, wants_motion};
 use web_platform::slices::Slices;
 use web_playback::cursor::Cursor;
@@ -51,6 +52,7 @@ impl Watched {
 pub(super) struct Player {
     pub flow: RwSignal<Flow>,
     pub watched: RwSignal<Option<Watched>>,
+    pub inspection: Inspection,
     model: StoredValue<Option<LiveModel>>,
     is_model_running: RwSignal<bool>,
     position_ms: RwSignal<u32>,

@@ -14,6 +14,7 @@ use web_platform::links::href;
 use web_platform::route::{Query, Route};
 use web_playback::player::words::transport::{PAUSE, PLAY};
 use web_widgets::cluster_player::Counters;
+use web_widgets::record_viewer::{SelectedRecord, record_popover};
 
 /// The picture's size on a typical phone, tablet and laptop.
 const STILL_SIZES: [(f64, f64); 3] = [(390.0, 509.0), (810.0, 672.0), (1_430.0, 583.0)];
@@ -22,16 +23,24 @@ const STILL_SIZES: [(f64, f64); 3] = [(390.0, 509.0), (810.0, 672.0), (1_430.0, 
 pub(super) fn RunningCluster() -> impl IntoView {
     let (demo, selected) = (RwSignal::new(Demo::new()), RwSignal::new(None));
     let playing = RwSignal::new(!IS_BROWSER || wants_motion());
-    let picture = NodeRef::new();
-    let is_on_screen = use_is_on_screen(picture);
-    use_animation_frames(Signal::derive(move || playing.get() && is_on_screen.get()), move |elapsed_ms| {
-        demo.write().advance(elapsed_ms.round() as i64);
+    let (picture, record) = (NodeRef::new(), SelectedRecord::new(None));
+    let logs = Callback::new(move |()| {
+        let cluster = &demo.read().cluster;
+        (cluster.world().clone(), cluster.summarizer().removals().clone())
     });
+    let is_on_screen = use_is_on_screen(picture);
+    use_animation_frames(
+        Signal::derive(move || playing.get() && is_on_screen.get() && record.read().is_none()),
+        move |elapsed_ms| {
+            demo.write().advance(elapsed_ms.round() as i64);
+        },
+    );
     let frame = Memo::new(move |_| {
         let mut frame = demo.read().frame();
         if let Some(entity) = selected.get() {
             frame.caption = words::explain(entity).to_owned();
         }
+        record.get().inspect(|it| frame.state.mark(&it.copies(demo.read().cluster.world())));
         Arc::new(frame)
     });
     let counts = Memo::new(move |_| demo.read().cluster.summarizer().counts());
@@ -44,7 +53,8 @@ pub(super) fn RunningCluster() -> impl IntoView {
         selected.set(None);
         playing.set(true);
     };
-    let on_select = move |Selection { entity, .. }: Selection| {
+    let on_select = move |selection @ Selection { entity, .. }: Selection| {
+        record.set(selection.record(&frame.get_untracked().state));
         selected.update(|selected| *selected = (*selected != Some(entity)).then_some(entity));
     };
     view! {
@@ -57,6 +67,7 @@ pub(super) fn RunningCluster() -> impl IntoView {
         </div>
         <div class="hero-picture" node_ref=picture>
             <ClusterView frame selected on_select playing still_sizes=STILL_SIZES/>
+            {record_popover(record, logs)}
         </div>
         <div class="hero-footer">
             <Counters counts/>

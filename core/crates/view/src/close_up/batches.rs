@@ -3,6 +3,7 @@
 use super::{BatchSize, Body, Scene, size};
 use crate::bytes::Compression;
 use crate::cluster::Tone;
+use crate::queries::batches_of;
 use crate::world::Producer;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,6 +16,8 @@ pub struct Sender {
     pub body: Body,
     /// Those in the leader's log.
     pub batches: Vec<BatchSize>,
+    /// Of each batch.
+    pub offsets: Vec<std::ops::Range<i64>>,
     pub total: BatchSize,
     pub is_compressed: bool,
     pub mean_wait_ms: i64,
@@ -55,6 +58,7 @@ impl Scene<'_> {
             body: self.body(id).saying(settings, Tone::Quiet),
             total: BatchSize::sum(batches.iter().copied()),
             batches,
+            offsets: batches_of(self.view, id).map(|(_, it)| it.base_offset().0..it.last_offset().0 + 1).collect(),
             is_compressed: codec != Compression::None,
             mean_wait_ms: own.map_or(0, |it| it.mean_ms()),
         })

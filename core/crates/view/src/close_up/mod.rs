@@ -102,6 +102,9 @@ pub struct CloseUp {
     /// For a picture that has no producer of its own.
     pub writer: Option<Body>,
     pub cast: Cast,
+    pub partition: PartitionId,
+    /// The machine that a lesson's step is about. By default, it is about the logs.
+    pub subject: Option<Entity>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -284,7 +287,7 @@ impl CloseUp {
             Content::Counts(counts) => counts.caption(),
         };
         let writer = world.producers.keys().next().map(|id| scene.body(*id));
-        CloseUp { now, content, caption, writer, cast: Cast::default() }
+        CloseUp { now, content, caption, writer, cast: Cast::default(), partition: view.id, subject: None }
     }
 
     /// The picture as text, with one line for each thing in it.

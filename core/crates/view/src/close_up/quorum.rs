@@ -7,6 +7,7 @@ use crate::cluster::{Health, Tone, metadata};
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Offset};
 use crate::narration::{count, metadata_label};
+use crate::record_card::is_committed;
 use crate::rules::quorum_election::majority;
 use crate::world::{Controller, Process, Role};
 
@@ -34,6 +35,8 @@ pub struct Voter {
     pub end: i64,
     /// Its newest records: the offset, what it is about and what it says.
     pub records: Vec<(i64, String, String)>,
+    /// Its records from here on aren't committed, though another controller's may be.
+    pub committed: i64,
 }
 
 /// A broker.
@@ -99,11 +102,14 @@ impl Scene<'_> {
             let about = if has_one_partition { about.replace("partition 0", "partition") } else { about };
             (offset.0, self.world.names().resolve(about), self.world.names().resolve(says))
         });
+        let mut newest = controller.log.range(Offset(end - RECORDS_MAX)..);
+        let uncommitted = newest.find(|(offset, it)| !is_committed(self.world, **offset, it.epoch));
         Voter {
             body: self.body(controller.id).saying(status, tone),
             is_active,
             end: controller.log_end().0,
             records: records.collect(),
+            committed: uncommitted.map_or(controller.log_end(), |(offset, _)| *offset).0,
         }
     }
 

@@ -1,8 +1,8 @@
 //! What is at each offset of a replica's log.
 
-use super::{Cell, ClusterState, KeyHash};
+use super::{Cell, KeyHash};
 use crate::bytes::Record;
-use crate::ids::{Offset, PartitionId};
+use crate::ids::Offset;
 use crate::queries::is_abort_marker;
 use crate::world::{ReplicaLog, StoredBatch};
 
@@ -60,14 +60,6 @@ impl Slot {
 impl Cell {
     pub(super) fn new(log: &ReplicaLog, batch: &StoredBatch, record: &Record, diverged: bool) -> Self {
         Cell { offset: record.offset.0, key: KeyHash::of(record), kind: RecordKind::of(log, batch), diverged }
-    }
-}
-
-impl ClusterState {
-    /// Highlights one offset in every replica of a partition.
-    pub fn mark(&mut self, partition: PartitionId, offset: i64) {
-        let rows = self.brokers.iter_mut().flat_map(|broker| &mut broker.replicas);
-        rows.filter(|row| row.partition == partition).for_each(|row| row.marked = Some(offset));
     }
 }
 

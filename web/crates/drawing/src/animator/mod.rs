@@ -6,6 +6,7 @@
 
 pub(crate) mod canvas;
 pub mod crowd;
+pub mod glide;
 mod morph;
 pub mod motion;
 #[cfg(test)]

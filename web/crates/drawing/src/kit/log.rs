@@ -18,5 +18,11 @@ pub(crate) fn offset(key: String, at: Point, text: String) -> Shape {
 
 /// Adds a track for small records.
 pub(crate) fn narrow_track(shape: Shape, records: Bounds) -> Shape {
-    shape.rect(grow(records, PADDING / 2.0), 5.0, "log-track")
+    slot(shape, grow(records, PADDING / 2.0))
+}
+
+/// Adds a track that is no larger than its records, where rows lie close together.
+#[must_use]
+pub fn slot(shape: Shape, records: Bounds) -> Shape {
+    shape.rect(records, 5.0, "log-track")
 }

@@ -115,17 +115,29 @@ pub(crate) fn texts(
         .text(label(x, y + baseline, elide(value, style, room), classes[1]).styled(style).centred())
 }
 
-/// A headstone, outlined in its key's colour.
-pub(crate) fn tombstone(shape: Shape, area: Bounds, key: Option<&str>) -> Shape {
-    let it = grow(area, -1.25);
-    let (shoulder, top) = (it.y + 18.0, it.y - 6.0);
+/// Adds a tombstone's outline.
+#[must_use]
+pub fn headstone(shape: Shape, area: Bounds, hue: &Hue) -> Shape {
+    let (it, arch) = (grow(area, -1.25), (area.height / 2.0).min(18.0));
+    let (shoulder, top) = (it.y + arch, it.y - arch / 3.0);
     let outline = [it.x, it.bottom(), shoulder, it.x, top, it.right(), top, it.right(), shoulder, it.bottom()];
-    let shape = shape.path(path_data("M# #V#C# # # # # #V#z", &outline), key_fill::hue(key).tombstone);
+    shape.path(path_data("M# #V#C# # # # # #V#z", &outline), hue.tombstone)
+}
+
+pub(crate) fn tombstone(shape: Shape, area: Bounds, key: Option<&str>) -> Shape {
+    let shape = headstone(shape, area, key_fill::hue(key));
     texts(shape, Bounds { y: area.y + 6.0, height: area.height - 6.0, ..area }, key, None, ["cell-key", "cell-value"])
 }
 
+/// Adds the ring around a selected record, and around each of its copies.
+#[must_use]
+pub fn highlight(shape: Shape, area: Bounds) -> Shape {
+    shape.rect(grow(area, 1.0), RADIUS.min(area.width.min(area.height) / 4.0) + 1.0, "record-ring")
+}
+
 /// Adds a line through a record.
-pub(crate) fn strike(shape: Shape, area: Bounds, class: &'static str) -> Shape {
+#[must_use]
+pub fn strike(shape: Shape, area: Bounds, class: &'static str) -> Shape {
     let it = grow(area, -4.0);
     shape.path(path_data("M# #L# #", &[it.x, it.bottom(), it.right(), it.y]), class)
 }

@@ -3,7 +3,7 @@
 use crate::paint::element::path_data;
 use crate::paint::shape::{Bounds, Point, Shape, grow, point, rect};
 
-/// Every wire's path has this many corners, so that any wire can turn into any other.
+/// Every wire's path has at least this many corners, so that any wire can turn into any other.
 const CORNERS: usize = 4;
 const SAMPLES_PER_CORNER: u8 = 6;
 
@@ -17,7 +17,8 @@ pub struct Route {
 }
 
 impl Route {
-    pub(crate) fn new(start: Point, via: &[Point], end: Point, radius: f64) -> Route {
+    #[must_use]
+    pub fn new(start: Point, via: &[Point], end: Point, radius: f64) -> Route {
         let mut all = [&[start], via, &[end]].concat();
         all.dedup_by(|a, b| a.distance(*b) < 0.5);
         // A leg between two corners is shared by them.
@@ -66,15 +67,18 @@ impl Route {
         self.points.windows(2).any(|pair| spanned(pair[0], pair[1]).overlaps(area))
     }
 
-    pub(crate) fn path(&self) -> String {
+    #[must_use]
+    pub fn path(&self) -> String {
         let [start, end] = self.ends();
-        let corners = self.corners.iter().copied().chain(std::iter::repeat([end; 3])).take(CORNERS);
+        let corners =
+            self.corners.iter().copied().chain(std::iter::repeat([end; 3])).take(CORNERS.max(self.corners.len()));
         let corners = corners.map(|[a, b, c]| path_data("L# #Q# # # #", &[a.x, a.y, b.x, b.y, c.x, c.y]));
         path_data("M# #", &[start.x, start.y]) + &String::from_iter(corners) + &path_data("L# #", &[end.x, end.y])
     }
 
     /// An arrowhead at the end, or a barrier across it.
-    pub(crate) fn tip(&self, is_barrier: bool) -> String {
+    #[must_use]
+    pub fn tip(&self, is_barrier: bool) -> String {
         let [tip, base] = [4.0, 14.0].map(|back| self.at(1.0 - back / self.length().max(1.0)));
         let across = |share: f64| point((tip.y - base.y) * share, (base.x - tip.x) * share);
         let middle = tip.lerp(base, 0.5);

@@ -79,6 +79,15 @@ impl Bounds {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
     }
 
+    pub(crate) fn contains(self, at: Point) -> bool {
+        (self.x..=self.right()).contains(&at.x) && (self.y..=self.bottom()).contains(&at.y)
+    }
+
+    pub(crate) fn union(self, other: Bounds) -> Bounds {
+        let (x, y) = (self.x.min(other.x), self.y.min(other.y));
+        rect(x, y, self.right().max(other.right()) - x, self.bottom().max(other.bottom()) - y)
+    }
+
     #[must_use]
     pub fn moved(self, by: Point) -> Bounds {
         Bounds { x: self.x + by.x, y: self.y + by.y, ..self }
@@ -339,7 +348,7 @@ impl Shape {
 /// The least size of what a finger or an unsteady hand must hit (WCAG 2.5.8).
 const HIT_PX: f64 = 24.0;
 
-fn at_least_24_px(hit: Bounds) -> Bounds {
+pub(crate) fn at_least_24_px(hit: Bounds) -> Bounds {
     let center = hit.center();
     let (width, height) = (hit.width.max(HIT_PX), hit.height.max(HIT_PX));
     Bounds { x: center.x - width / 2.0, y: center.y - height / 2.0, width, height }

@@ -11,6 +11,7 @@ use kafka_lab_sim::timeline::Side;
 use kafka_lab_view::cast::Cast;
 use kafka_lab_view::frame::{Frame, TapeId, Term, Terms};
 use kafka_lab_view::ideas::Illustrate;
+use kafka_lab_view::record_card::RecordLocation;
 use kafka_lab_view::words::Sentence;
 use leptos::prelude::*;
 
@@ -45,6 +46,8 @@ pub struct Playback {
     pub commands: Trigger,
     /// What was clicked last, or has the focus of the drawer.
     pub selected: RwSignal<Option<Subject>>,
+    /// The record whose card is open, in a close-up or the cluster view.
+    pub record: RwSignal<Option<RecordLocation>>,
     /// Of several partitions, the one whose replicas are shown.
     pub unfolded: RwSignal<Option<PartitionId>>,
     question: RwSignal<Asked>,
@@ -91,6 +94,7 @@ impl Playback {
             frame: Memo::new(|_| Arc::default()),
             commands: Trigger::new(),
             selected: RwSignal::new(None),
+            record: RwSignal::new(None),
             unfolded: RwSignal::new(None),
             question: RwSignal::new(None),
             candidate: RwSignal::new(None),

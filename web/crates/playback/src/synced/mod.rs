@@ -12,6 +12,8 @@ use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{Event, EventKind};
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::{Moment, Run};
+use kafka_lab_sim::world::World;
+use kafka_lab_view::cleanup::Removals;
 use kafka_lab_view::cluster::{ClusterFrame, Lesson, Node, Note};
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::Terms;
@@ -88,6 +90,12 @@ impl SyncedRuns {
         let moment = track.folded.run().moment_of_mark(mark)?;
         let step = track.steps.iter().rfind(|step| step.end <= moment);
         Some(step.map_or(0, |step| self.schedule.time_of(step.position)))
+    }
+
+    /// As of the side's last snapshot.
+    pub fn logs(&mut self, side: usize) -> (World, Removals) {
+        let (world, removals) = self.tracks[side].folded.logs();
+        (world.clone(), removals.clone())
     }
 
     pub fn snapshot(&mut self, side: usize, ms: i64) -> Snapshot {

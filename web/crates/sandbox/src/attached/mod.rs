@@ -12,7 +12,7 @@ mod words;
 use std::sync::Arc;
 
 use kafka_lab_view::actions::menu::{Target, words as menu_words};
-use kafka_lab_view::cluster::{ClusterFrame, HOP_MS};
+use kafka_lab_view::cluster::{ClusterFrame, Entity, HOP_MS};
 use kafka_lab_view::served::recording::Recording;
 use leptos::prelude::*;
 
@@ -92,13 +92,18 @@ fn picture(viewer: Viewer, playing: Signal<bool>) -> AnyView {
         let is_still = viewer.is_playing() && !playing.get();
         // Some hops have ended since the sample was taken.
         frame.transfers.retain(|it| !is_still && frame.now < it.start.plus_ms(HOP_MS));
+        let is_open = matches!(*viewer.popup.read(), Some((Popup::Target(Target::Entity(Entity::Partition(_)), _), _)));
+        viewer.record.get().filter(|_| is_open).inspect(|it| frame.state.mark(&frame.state.copies(*it)));
         Arc::new(frame)
     });
     let selected = Signal::derive(move || match *viewer.popup.read() {
         Some((Popup::Target(Target::Entity(entity), _), _)) => Some(entity),
         _ => None,
     });
-    let on_select = Callback::new(move |it: Selection| select(viewer, Target::Entity(it.entity), it.anchor));
+    let on_select = Callback::new(move |it: Selection| {
+        viewer.record.set(it.record(&frame.get_untracked().state));
+        select(viewer, Target::Entity(it.entity), it.anchor);
+    });
     let metrics = Memo::new(move |_| viewer.sample.get().unwrap_or_default().metrics.clone());
     let explain = Callback::new(move |(series, anchor)| viewer.popup.set(Some((Popup::Metric(series), anchor))));
     view! {

@@ -14,6 +14,7 @@ use crate::words::{counters, graphs};
 use web_drawing::paint::shape::Bounds;
 use web_widgets::dropdown::mirror_open;
 use web_widgets::menu::menu_row;
+use web_widgets::record_viewer::record_viewer;
 
 #[derive(Clone)]
 pub(super) enum Popup {
@@ -58,7 +59,10 @@ pub(super) fn content(viewer: Viewer, popup: Popup) -> (String, AnyView) {
             let title = facts.as_ref().map(|it| &it.title).or(menu.as_ref().map(|it| &it.title)).cloned();
             let Details { text, tables, .. } = facts.unwrap_or_default();
             let text = (!text.is_empty()).then(|| view! { <p>{text}</p> });
-            let body = view! { {text} {actions(viewer, menu)} {table_list(tables)} };
+            let read = Callback::new(move |at| sample.frame.state.record_card(at));
+            let record =
+                matches!(target, Target::Entity(Entity::Partition(_))).then(|| record_viewer(viewer.record, read));
+            let body = view! { {text} {record} {actions(viewer, menu)} {table_list(tables)} };
             (title.unwrap_or_else(|| menu_words::CLUSTER.to_owned()), body.into_any())
         }
         Popup::Clients => {

@@ -46,6 +46,7 @@ pub(super) struct Viewer {
     time_ms: RwSignal<f64>,
     /// `None` if the recording is empty, or is damaged at this time.
     pub sample: Memo<Option<Arc<Sample>>>,
+    pub record: web_widgets::record_viewer::SelectedRecord,
     pub popup: RwSignal<Option<(Popup, Bounds)>>,
     pub status: RwSignal<String>,
 }
@@ -55,6 +56,7 @@ impl Viewer {
         let (recording, time_ms) = (RwSignal::new(Recording::new(Tick::ZERO)), RwSignal::new(0.0));
         let packed = Memo::new(move |_| recording.read().at(Tick(time_ms.get() as i64)).cloned());
         Viewer {
+            record: RwSignal::new(None),
             source: RwSignal::new(source),
             recording,
             mode: RwSignal::new(Mode::Paused),

@@ -1,6 +1,8 @@
 //! The card of whatever was clicked in the picture: what can be done to it, and why it is as it is.
 
 use kafka_lab_view::actions::Action;
+use kafka_lab_view::cleanup::Removals;
+use kafka_lab_view::record_card::{RecordCard, RecordLocation};
 use kafka_lab_view::words::sentence_case;
 use leptos::prelude::*;
 
@@ -8,6 +10,7 @@ use super::{Handling, recorded};
 use crate::drawer::{cleanup_answer, first_reason, stored_record, touched};
 use crate::inside::Inside;
 use crate::popover::{Anchor, Kind, close, popover};
+use crate::record_viewer::record_viewer;
 use web_drawing::pictures::stage::Subject;
 use web_drawing::sentence::{seconds, sentence};
 use web_platform::dom::find;
@@ -31,6 +34,7 @@ pub fn Card(lab: Lab, inside: Option<Inside>, #[prop(optional)] handling: Option
         };
         anchor.set(find(selector));
     });
+    on_change(move || anchor.read().is_some(), move |is_open| _ = (!is_open).then(|| lab.playback.record.set(None)));
     let shown = move || {
         let part = move || explained(lab, inside, handling, anchor);
         anchor.get().map(|_| view! { <Late class="explanation-late" part/> })
@@ -48,9 +52,14 @@ fn explained(lab: Lab, inside: Option<Inside>, handling: Option<Handling>, ancho
 fn Popover(lab: Lab, inside: Option<Inside>, handling: Option<Handling>, anchor: Anchor) -> impl IntoView {
     let subject = lab.playback.selected.get_untracked();
     let has_drawer = untrack(|| inside.map_or_else(|| find(".drawer").is_some(), Inside::is_open));
-    let actions = handling.and_then(|handling| untrack(|| actions(handling, subject.clone(), anchor)));
+    let record = lab.playback.record.get_untracked();
+    let only_record = record.filter(|_| subject.is_none());
+    let viewer = record_viewer(lab.playback.record, Callback::new(move |at| record_card(lab, at)));
+    let actions = handling
+        .filter(|_| only_record.is_none())
+        .and_then(|handling| untrack(|| actions(handling, subject.clone(), anchor)));
     // An open drawer explains the selection, so a card without actions must not take the focus or catch clicks.
-    let is_dialog = actions.is_some() || !has_drawer;
+    let is_dialog = actions.is_some() || record.is_some() || !has_drawer;
     let is_predicting = is_dialog && handling.is_some() && lab.playback.question().read_untracked().is_some();
     let actions = actions.or_else(|| is_predicting.then(|| view! { <p class="note">{PREDICT_FIRST}</p> }.into_any()));
     if is_dialog && handling.is_some() {
@@ -61,7 +70,7 @@ fn Popover(lab: Lab, inside: Option<Inside>, handling: Option<Handling>, anchor:
 
     // A shape's name also has the text that is drawn on it, which the title needn't repeat.
     let label = anchor.get_untracked().and_then(|it| it.get_attribute("data-label").or(it.get_attribute("aria-label")));
-    let label = label.unwrap_or_default();
+    let label = only_record.map(|it| lab.playback.cast().label(it.title())).or(label).unwrap_or_default();
     let event = untrack(|| touched(lab, subject.as_ref()?).filter(|event| lab.can_tell(event)));
     // A reason could give away the answer to an open question.
     let reason = untrack(|| first_reason(lab, subject.as_ref().filter(|_| lab.playback.question().get().is_none())?));
@@ -80,6 +89,7 @@ fn Popover(lab: Lab, inside: Option<Inside>, handling: Option<Handling>, anchor:
     });
     let kind = match subject {
         _ if !is_dialog => Kind::Tooltip,
+        _ if record.is_some() => Kind::Aside,
         Some(Subject::Tape(_)) => Kind::Beside,
         _ => Kind::Dialog,
     };
@@ -92,14 +102,24 @@ fn Popover(lab: Lab, inside: Option<Inside>, handling: Option<Handling>, anchor:
     let writer = untrack(|| Some(lab.run().end().names().resolve(stored_record(lab, subject.as_ref()?)?.producer)));
     let writer = writer.map(|id| view! { <p class="note">{words::WRITER} {lab.playback.cast().name(&id)} "."</p> });
     let is_empty = actions.is_none() && last_change.is_none() && reason.is_none() && cleanup.is_none();
-    let nothing = (is_empty && is_dialog).then(|| view! { <p class="note">{NOTHING}</p> });
+    let nothing = (is_empty && is_dialog && record.is_none()).then(|| view! { <p class="note">{NOTHING}</p> });
     popover(
         anchor,
         kind,
         sentence_case(label),
-        view! { {actions} {writer} {last_change} {reason} {cleanup} {nothing} {id} }.into_any(),
+        view! { {actions} {writer} {last_change} {reason} {cleanup} {viewer} {nothing} {id} }.into_any(),
         why,
     )
+}
+
+fn record_card(lab: Lab, at: RecordLocation) -> RecordCard {
+    // A segment's card already says why it is there, and during a question that could be the answer.
+    let is_segment = matches!(*lab.playback.selected.read(), Some(Subject::Segment { .. }));
+    let (run, explains) = (lab.run(), !is_segment && lab.playback.question().read().is_none());
+    let removals = run.events().get(..lab.playback.moment.get().0).filter(|_| explains).map(Removals::of);
+    let (mut card, cast) = (RecordCard::read(&lab.world(), at, removals.as_ref()), lab.playback.cast());
+    card.sentences.iter_mut().for_each(|sentence| *sentence = cast.caption(&sentence));
+    card
 }
 
 fn actions(handling: Handling, subject: Option<Subject>, anchor: Anchor) -> Option<AnyView> {

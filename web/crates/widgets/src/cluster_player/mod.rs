@@ -13,8 +13,9 @@ use leptos::prelude::*;
 use self::clock::Clock;
 pub use self::clock::CueCommand;
 use crate::controls::choice_button;
+use crate::record_viewer::{Logs, SelectedRecord, record_popover};
 use crate::transport::{play_button, scrubber};
-use web_drawing::pictures::cluster::ClusterView;
+use web_drawing::pictures::cluster::{ClusterView, Selection};
 use web_drawing::sentence::with_identifiers;
 use web_platform::animation::{use_animation_frames, use_is_on_screen, wants_motion};
 use web_platform::build::IS_BROWSER;
@@ -66,9 +67,10 @@ pub fn ClusterPlayer(
     let tabs = (sides.len() > 1).then(|| view! { <div class="player-tabs">{tabs.collect_view()}</div> });
     let sides = sides.into_iter().enumerate().map(|(index, Side { title, .. })| {
         let snapshot = Memo::new(move |_| runs.write_value().snapshot(index, time_ms.get() as i64));
+        let logs = Callback::new(move |()| snapshot.with(|_| runs.write_value().logs(index)));
         view! {
             <div class="player-side" class:is-chosen=move || chosen.get() == index>
-                <SideView title snapshot playing/>
+                <SideView title snapshot logs playing/>
             </div>
         }
     });
@@ -85,15 +87,27 @@ pub fn ClusterPlayer(
 }
 
 #[component]
-fn SideView(title: String, snapshot: Memo<Snapshot>, playing: RwSignal<bool>) -> impl IntoView {
-    let frame = Signal::derive(move || Arc::clone(&snapshot.read().frame));
+fn SideView(title: String, snapshot: Memo<Snapshot>, logs: Logs, playing: RwSignal<bool>) -> impl IntoView {
+    let record = SelectedRecord::new(None);
+    let frame = Signal::derive(move || {
+        let mut frame = Arc::clone(&snapshot.read().frame);
+        record.get().inspect(|it| Arc::make_mut(&mut frame).state.mark(&it.copies(&logs.run(()).0)));
+        frame
+    });
+    let on_select = move |selection: Selection| {
+        playing.set(false);
+        record.set(selection.record(&frame.get_untracked().state));
+    };
     let counts = Memo::new(move |_| snapshot.read().counts);
     let findings = Memo::new(move |_| snapshot.read().findings.clone());
     let finding =
         |FindingText { label, text, .. }| view! { <li><strong>{label}": "</strong>{with_identifiers(&text)}</li> };
     view! {
         <div class="player-head"><p class="player-title">{title}</p><Counters counts/></div>
-        <div class="player-picture"><ClusterView frame playing still_sizes=STILL_SIZES/></div>
+        <div class="player-picture">
+            <ClusterView frame playing on_select selects_records=true still_sizes=STILL_SIZES/>
+            {record_popover(record, logs)}
+        </div>
         <ul class="player-findings">{move || findings.get().into_iter().map(finding).collect_view()}</ul>
     }
 }

@@ -17,7 +17,6 @@ use crate::lesson_close_up::stage_or_close_up;
 use crate::lesson_cluster::lesson_cluster;
 use crate::transport::{Forking, Transport, asked_by};
 use web_drawing::pictures::cluster::Origins;
-use web_platform::build::IS_BROWSER;
 use web_platform::events::use_window_event;
 use web_platform::late::{Late, chunk};
 use web_playback::player::KeyAction;
@@ -40,12 +39,14 @@ pub fn Picture(
     under: ViewFn,
 ) -> impl IntoView {
     let shows_cluster = Memo::new(move |_| lab.playback.shows_cluster());
-    let stage = move || match shows_cluster.get() {
-        true => {
-            let origins = if IS_BROWSER { Origins::of_stage() } else { Origins::default() };
-            view! { <Late class="cluster-late" part=move || lesson_cluster(lab, origins.clone())/> }.into_any()
+    let shown_before = StoredValue::new(None);
+    let stage = move || {
+        let was_cluster = shown_before.write_value().replace(shows_cluster.get());
+        let origins = if was_cluster == Some(!shows_cluster.get()) { Origins::of_stage() } else { Origins::default() };
+        match shows_cluster.get() {
+            true => view! { <Late class="cluster-late" part=move || lesson_cluster(lab, origins.clone())/> }.into_any(),
+            false => stage_or_close_up(lab, true, origins),
         }
-        false => stage_or_close_up(lab, true),
     };
     let comparing = Memo::new(move |_| lab.is_comparing());
     let picture = move || {

@@ -16,6 +16,7 @@ use web_drawing::kit::button::SLOT_PREFIX;
 use web_drawing::paint::painter::Painter;
 use web_drawing::paint::shape::Shape;
 use web_drawing::paint::subject::Subject;
+use web_drawing::pictures::cluster::Origins;
 use web_drawing::pictures::stage::focus;
 use web_drawing::pictures::stage::layers::{self, More, answer, messages};
 use web_drawing::pictures::stage::layout::{Answer, Layout, View};
@@ -41,6 +42,8 @@ pub(super) struct Stagehand {
     /// What is shown, or what everything is on its way to.
     pub(super) shapes: Vec<Shape>,
     animator: Animator,
+    /// Where the first picture's machines come from.
+    pub(super) origins: Origins,
     flights: Vec<messages::Flight>,
     /// The player was at rest at the last look.
     is_still: bool,
@@ -75,6 +78,7 @@ impl Stagehand {
             moment: Moment::START,
             shapes: Vec::new(),
             animator: Animator::default(),
+            origins: Origins::default(),
             flights: Vec::new(),
             is_still: true,
             crowd: None,
@@ -172,7 +176,11 @@ impl Stagehand {
             crowd.leave(&self.painter.scrolled)?;
         }
         let speed = if plays_on { self.playback.with_player(|player| player.speed) } else { 1.0 };
-        if before.is_empty() || wants_motion() {
+        let origins = std::mem::take(&mut self.origins).bodies(&self.shapes, self.layout.width_px);
+        if !origins.is_empty() && wants_transitions() {
+            self.animator.retarget(&origins, self.layout.viewport(), 0.0);
+            self.animator.retarget(&self.shapes, self.layout.viewport(), CHANGE_MS);
+        } else if before.is_empty() || wants_motion() {
             self.animator.retarget(&self.shapes, self.layout.viewport(), if is_cut { 0.0 } else { CHANGE_MS / speed });
         } else {
             self.animator.fade_to(&self.shapes, self.layout.viewport());

@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use kafka_lab_view::words;
 use leptos::html::Div;
 use leptos::prelude::*;
+use web_drawing::pictures::cluster::Origins;
 use web_drawing::sentence::with_identifiers;
 use web_platform::build::IS_PRERENDER;
 use web_sys::HtmlElement;
@@ -24,7 +25,11 @@ use web_playback::player::{Idle, Playback};
 /// The picture of what `playback` shows, with `more` over the standard layers. Arrow keys on it go from thing to thing;
 /// a click chooses one.
 #[component]
-pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl IntoView {
+pub fn Stage(
+    playback: Playback,
+    #[prop(optional)] more: Option<More>,
+    #[prop(optional)] origins: Origins,
+) -> impl IntoView {
     let idle = RwSignal::new(None::<Idle>);
     let hand: Hand = StoredValue::new_local(None);
     // The loop only runs while there is something to draw and the stage is on the screen.
@@ -57,6 +62,7 @@ pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl I
     Effect::new(move |_| {
         let Some(canvas) = canvas.get() else { return };
         hand.set_value(mount(playback, &canvas, more.clone()));
+        with_hand(hand, |hand| hand.origins.clone_from(&origins));
         is_stale.set(true);
         let set_seen = move |is_visible| [is_seen, playback.in_sight].iter().for_each(|it| it.set(is_visible));
         observe_visibility(&canvas, Box::new(set_seen));

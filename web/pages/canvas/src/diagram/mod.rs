@@ -1,6 +1,7 @@
 //! A system and its records as shapes. Everything here is pure, so it also draws prerendered and printed pages.
 
 mod boxes;
+pub(super) mod brokers;
 mod grid;
 mod layout;
 pub(super) mod records;
@@ -29,6 +30,8 @@ pub(super) struct Contents {
     /// Where a replay could have done harm, but didn't.
     pub survived: Option<NodeId>,
     pub focus: Option<Focus>,
+    /// The number of the record whose copies light up.
+    pub selected: Option<u32>,
 }
 
 /// What a replay is about. Everything else is faded or left out.
@@ -68,7 +71,12 @@ pub(super) fn shapes(layout: &Layout, contents: &Contents) -> Vec<Shape> {
         let (is_down, focus) = (flow.is_some_and(|flow| flow.is_down), contents.focus.as_ref());
         let shows_load = focus.is_none_or(|focus| focus.shows_load) && flow.is_none_or(|flow| flow.lanes.len() < 2);
         shapes.push(boxes::body(placed, boxes::Look { is_down, is_harmed: pinned.or(harm).is_some(), shows_load }));
-        shapes.push(records::held(layout, placed, flow, focus.is_some()));
+        shapes.push(records::held(
+            layout,
+            placed,
+            flow,
+            records::Style { is_labelled: focus.is_some(), selected: contents.selected },
+        ));
         shapes.extend(focus.filter(|focus| !focus.nodes.contains(&placed.node.id)).map(|_| boxes::veil(placed)));
         let note = flow.and_then(|flow| flow.note.as_deref()).or(is_down.then_some(words::DOWN));
         labels.extend(note.map(|note| boxes::note(placed, note, is_down)));

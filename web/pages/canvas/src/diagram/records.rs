@@ -6,7 +6,7 @@ use super::layout::{Layout, PlacedNode};
 use crate::words;
 use web_drawing::kit::key_fill;
 use web_drawing::kit::machine::{PADDING, SPACE};
-use web_drawing::kit::record;
+use web_drawing::kit::{log, record};
 use web_drawing::paint::element::number;
 use web_drawing::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use web_drawing::paint::text::{elide, width_px};
@@ -29,24 +29,39 @@ pub(super) fn height(kind: NodeKind) -> f64 {
     lines(kind) as f64 * PITCH
 }
 
-/// With `is_labelled`, cells show their keys wherever there is room.
+#[derive(Clone, Copy)]
+pub(super) struct Style {
+    /// Cells show their keys wherever there is room.
+    pub is_labelled: bool,
+    pub selected: Option<u32>,
+}
+
+impl Style {
+    fn highlight(self, shape: Shape, bounds: Bounds, chip: &Chip) -> Shape {
+        if self.selected == Some(chip.number) { record::highlight(shape, bounds) } else { shape }
+    }
+}
+
 pub(super) fn held(
     layout: &Layout,
     PlacedNode { node, bounds, .. }: &PlacedNode,
     flow: Option<&NodeFlow>,
-    is_labelled: bool,
+    style: Style,
 ) -> Shape {
     let (lanes, unmatched) = flow.map_or((&[][..], &[][..]), |flow| (&flow.lanes, &flow.unmatched));
     let corner = point(bounds.x + PADDING, bounds.bottom() - SPACE - height(node.kind));
     let (shape, width) =
         (Shape::new(format!("in-{}", node.id), corner, "design-records"), bounds.width - 2.0 * PADDING);
     let line = |index: usize| rect(0.0, index as f64 * PITCH, width, CELL_HEIGHT);
-    let slots = |shape: Shape, count| (0..count).fold(shape, |shape, index| shape.rect(line(index), 5.0, "log-track"));
+    let slots = |shape: Shape, count| (0..count).fold(shape, |shape, index| log::slot(shape, line(index)));
     match (node.id, lanes) {
         (NodeId::Destination(_), _) => {
             let records = lanes.first().map(|lane| latest(&lane.records, lines(node.kind))).unwrap_or_default();
             let shape = slots(shape, lines(node.kind));
-            records.into_iter().enumerate().fold(shape, |shape, (index, chip)| row(shape, line(index), chip))
+            records
+                .into_iter()
+                .enumerate()
+                .fold(shape, |shape, (index, chip)| style.highlight(row(shape, line(index), chip), line(index), chip))
         }
         (NodeId::Topic(_), _) => {
             let mut shown: Vec<&Lane> = lanes.iter().collect();
@@ -58,7 +73,7 @@ pub(super) fn held(
             shown.iter().enumerate().fold(slots(shape, shown.len().max(1)), |shape, (index, lane)| {
                 let shape = shape.text(label(GAP, line(index).y + 14.0, lane.label.clone(), "quiet"));
                 let room = Bounds { x: indent, width: width - indent, ..line(index) };
-                let (shape, cells) = tape(shape, room, &lane.records, is_labelled);
+                let (shape, cells) = tape(shape, room, &lane.records, style);
                 lane.uncommitted.into_iter().fold(shape, |shape, beyond| bookmark(shape, room, &cells, beyond))
             })
         }
@@ -68,7 +83,7 @@ pub(super) fn held(
             let top = height(node.kind) - members.len() as f64 * PITCH;
             members.iter().enumerate().fold(shape, |shape, (index, lane)| {
                 let line = Bounds { y: top + line(index).y, ..line(0) };
-                queue(shape.rect(line, 5.0, "log-track"), line, &lane.label, lane, false)
+                queue(log::slot(shape, line), line, &lane.label, lane, Style { is_labelled: false, ..style })
             })
         }
         (NodeId::Worker(_) | NodeId::Relay, [lane, ..]) => {
@@ -77,11 +92,16 @@ pub(super) fn held(
             let tables = unmatched.iter().zip(inputs).enumerate();
             let shape = tables.fold(slots(shape, lines(node.kind)), |shape, (index, (lane, input))| {
                 let name = if lane.total == 0 { input.node.name.clone() } else { words::partition(&lane.label) };
-                queue(shape, line(index), &elide(&name, TextStyle::Small, width - SPACE), lane, is_labelled)
+                queue(shape, line(index), &elide(&name, TextStyle::Small, width - SPACE), lane, style)
             });
-            pile(queue(shape, line(lines(node.kind) - 1), "", lane, false), lane, layout, node.id)
+            pile(
+                queue(shape, line(lines(node.kind) - 1), "", lane, Style { is_labelled: false, ..style }),
+                lane,
+                layout,
+                node.id,
+            )
         }
-        (_, [lane, ..]) => tape(shape, line(0), &lane.records, is_labelled).0,
+        (_, [lane, ..]) => tape(shape, line(0), &lane.records, style).0,
         (_, []) => shape,
     }
 }
@@ -94,11 +114,11 @@ fn bookmark(shape: Shape, line: Bounds, cells: &[Bounds], beyond: usize) -> Shap
 }
 
 /// A name, the records that fit, and the number of those that don't.
-fn queue(shape: Shape, line: Bounds, name: &str, lane: &Lane, is_labelled: bool) -> Shape {
+fn queue(shape: Shape, line: Bounds, name: &str, lane: &Lane, style: Style) -> Shape {
     let indent = if name.is_empty() { 0.0 } else { width_px(name, TextStyle::Small) + SPACE };
     let reserved = if lane.total > 1 { width_px(&format!("+{}", lane.total), TextStyle::Small) + GAP } else { 0.0 };
     let room = Bounds { x: indent, width: line.width - indent - reserved, ..line };
-    let (shape, cells) = tape(shape, room, &lane.records, is_labelled);
+    let (shape, cells) = tape(shape, room, &lane.records, style);
     let more = if lane.total > cells.len() { format!("+{}", lane.total - cells.len()) } else { String::new() };
     shape
         .text(label(GAP, line.y + 14.0, name.to_owned(), "quiet"))
@@ -118,7 +138,7 @@ fn pile(shape: Shape, lane: &Lane, layout: &Layout, id: NodeId) -> Shape {
             true => rect(x + offset, y - 20.0, 5.0, 17.0),
             false => rect(if before.x < end.x { x - 23.0 } else { x + 3.0 }, y - offset - 5.0, 20.0, 5.0),
         };
-        shape.rect(slab, 1.0, hue(chip).face).rect(slab, 1.0, "design-waiting")
+        record::blank(shape, slab, hue(chip), false).rect(slab, 1.0, "design-waiting")
     })
 }
 
@@ -141,15 +161,16 @@ pub(super) fn cell_width(text: &str) -> f64 {
 }
 
 /// Cells side by side, and where those that fit are.
-pub(crate) fn tape(shape: Shape, line: Bounds, records: &[Chip], is_labelled: bool) -> (Shape, Vec<Bounds>) {
+pub(super) fn tape(shape: Shape, line: Bounds, records: &[Chip], style: Style) -> (Shape, Vec<Bounds>) {
     let widest = |text: fn(&Chip) -> String| records.iter().map(|chip| cell_width(&text(chip))).fold(0.0, f64::max);
     let room = |text| ((line.width + GAP) / (widest(text) + GAP)) as usize;
     let full: fn(&Chip) -> String = |chip| chip.label.clone();
-    let text = if is_labelled && room(full) >= records.len() { full } else { short_label };
+    let text = if style.is_labelled && room(full) >= records.len() { full } else { short_label };
     let (shown, width) = (latest(records, room(text)), widest(text));
     let cells: Vec<_> =
         (0..shown.len()).map(|index| Bounds { x: line.x + index as f64 * (width + GAP), width, ..line }).collect();
-    (shown.iter().zip(&cells).fold(shape, |shape, (chip, bounds)| cell(shape, *bounds, chip, text(chip))), cells)
+    let add = |shape, (chip, at): (&Chip, &Bounds)| style.highlight(cell(shape, *at, chip, text(chip)), *at, chip);
+    (shown.into_iter().zip(&cells).fold(shape, add), cells)
 }
 
 pub(super) fn cell(shape: Shape, bounds: Bounds, chip: &Chip, text: String) -> Shape {
@@ -177,12 +198,9 @@ fn frame(shape: Shape, bounds: Bounds, chip: &Chip) -> (Shape, &'static str) {
     match chip.mark {
         Mark::Plain => (filled(shape), "cell-value on-key"),
         Mark::Bad | Mark::Failed => (shape.rect(bounds, 5.0, "cv-danger"), "cv-cover"),
-        Mark::Tombstone => (shape.rect(bounds, 5.0, "quiet"), "cv-cover"),
+        Mark::Tombstone => (record::headstone(shape, bounds, hue(chip)), "cell-value"),
         Mark::Missing => (shape.rect(bounds, 5.0, "design-missing"), "cv-danger"),
         Mark::Duplicate | Mark::Late => (filled(shape).rect(bounds, 5.0, "design-wrong"), "cell-value on-key"),
-        Mark::Aborted => {
-            let [x, y, width] = [bounds.x, bounds.center().y, bounds.width].map(number);
-            (filled(shape).path(format!("M{x} {y}h{width}"), "design-strike"), "cell-value on-key")
-        }
+        Mark::Aborted => (record::strike(filled(shape), bounds, "aborted-strike"), "cell-value on-key"),
     }
 }

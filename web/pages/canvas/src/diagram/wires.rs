@@ -4,22 +4,19 @@ use kafka_lab_design::topology::{NodeKind, Transfer};
 
 use super::layout::{Layout, Wire};
 use super::{boxes, records};
-use web_drawing::paint::element::number;
+use web_drawing::kit::wire::Route;
 use web_drawing::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use web_drawing::paint::text::elide;
 
-fn path(points: &[Point]) -> String {
-    let points: Vec<_> = points.iter().map(|at| format!("{} {}", number(at.x), number(at.y))).collect();
-    format!("M{}", points.join("L"))
+fn route(points: &[Point]) -> Option<Route> {
+    let [start, via @ .., end] = points else { return None };
+    Some(Route::new(*start, via, *end, 9.0))
 }
 
-/// A line with an arrowhead at its last point.
+/// A wire with an arrowhead at its last point.
 fn arrow(shape: Shape, points: &[Point], class: &'static str) -> Shape {
-    let [.., before, tip] = *points else { return shape };
-    let (dx, dy) = (tip.x - before.x, tip.y - before.y);
-    let scale = 11.0 / (dx * dx + dy * dy).sqrt().max(1.0);
-    let corner = |side: f64| point(tip.x - (dx + side * dy) * scale, tip.y - (dy - side * dx) * scale);
-    shape.path(path(points), class).path(path(&[tip, corner(0.5), corner(-0.5)]), "tone-fill")
+    let Some(route) = route(points) else { return shape };
+    shape.path(route.path(), class).path(route.tip(false), "tone-fill")
 }
 
 pub(super) fn wire(layout: &Layout, wire: &Wire) -> Shape {
@@ -57,7 +54,9 @@ pub(crate) fn dragged_box(kind: NodeKind, at: Point) -> Shape {
 }
 
 pub(crate) fn selected_wire(wire: &Wire) -> Shape {
-    Shape::new("selected-wire".to_owned(), point(0.0, 0.0), "").fixed().path(path(&wire.points), "design-selected")
+    Shape::new("selected-wire".to_owned(), point(0.0, 0.0), "")
+        .fixed()
+        .path(route(&wire.points).map(|it| it.path()).unwrap_or_default(), "design-selected")
 }
 
 pub(crate) fn marquee(area: Bounds) -> Shape {

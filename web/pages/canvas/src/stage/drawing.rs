@@ -2,15 +2,17 @@
 
 use leptos::html::Div;
 use leptos::prelude::*;
+use leptos::wasm_bindgen::JsValue;
 
 use super::dragging::Dragging;
 use super::handles::Handles;
 use crate::board::Board;
 use crate::diagram::{self, Contents, Layout};
 use crate::words;
+use web_drawing::animator::glide::Glide;
 use web_drawing::paint::painter::Painter;
-use web_drawing::paint::shape::{Plane, Shape};
-use web_platform::animation::use_is_on_screen;
+use web_drawing::paint::shape::{Bounds, Plane};
+use web_platform::animation::{use_animation_frames, use_is_on_screen, wants_transitions};
 use web_platform::build::{IS_BROWSER, IS_PRERENDER};
 use web_platform::dom::observe_size;
 use web_platform::signals::set_if_changed;
@@ -37,11 +39,14 @@ pub(super) fn Drawing(
         measure();
         observe_size(&ruler, Box::new(measure));
     });
-    let paint = move |plane, shapes: &[Shape]| {
-        if let Some(Err(error)) = painter.write_value().as_mut().map(|painter| painter.show(plane, shapes)) {
+    let (glide, is_gliding) = (StoredValue::new(Glide::default()), RwSignal::new(false));
+    let paint = move |change: &mut dyn FnMut(&mut Glide, &mut Painter) -> Result<(), JsValue>| {
+        if let Some(Err(error)) = painter.write_value().as_mut().map(|it| change(&mut glide.write_value(), it)) {
             web_sys::console::error_1(&error);
         }
+        set_if_changed(is_gliding, glide.read_value().is_moving());
     };
+    use_animation_frames(is_gliding.into(), move |ms| paint(&mut |glide, painter| glide.advance(painter, ms)));
     let pinned = Memo::new(move |_| {
         let pins = board.pins().into_iter().filter(|_| board.is_current.get());
         pins.map(|(_, finding)| (finding.at, finding.harm)).collect::<Vec<_>>()
@@ -55,15 +60,18 @@ pub(super) fn Drawing(
             survived: flow.survived,
             pinned: pinned.get(),
             focus,
+            selected: player.inspection.number.get(),
         }
     });
-    Effect::new(move |_| {
-        let Some(layout) = &*layout.read() else { return };
-        _ = painter
-            .read_value()
-            .as_ref()
-            .map(|painter| painter.set_scaled_size(layout.width, layout.height, dragging.scale.get()));
-        paint(Plane::Scrolled, &diagram::shapes(layout, &contents.read()));
+    Effect::new(move |before: Option<Option<(f64, Vec<Bounds>)>>| {
+        let Some(layout) = &*layout.read() else { return None };
+        let places = Vec::from_iter(layout.nodes.iter().map(|node| node.bounds));
+        let moves = before.flatten().is_some_and(|it| it.0 == layout.width && it.1 != places) && wants_transitions();
+        paint(&mut |glide, painter| {
+            painter.set_scaled_size(layout.width, layout.height, dragging.scale.get())?;
+            glide.show(painter, diagram::shapes(layout, &contents.read()), moves)
+        });
+        Some((layout.width, places))
     });
     Effect::new(move |_| {
         let Some(layout) = &*layout.read() else { return };
@@ -71,7 +79,7 @@ pub(super) fn Drawing(
         let arrow = board.editing.selection.read().arrow;
         shapes.extend(layout.wires.iter().find(|wire| Some(wire.edge) == arrow).map(diagram::selected_wire));
         shapes.extend(dragging.shape(board, layout));
-        paint(Plane::Fixed, &shapes);
+        paint(&mut |_, painter| painter.show(Plane::Fixed, &shapes));
     });
     let harm = Memo::new(move |_| contents.read().harm.as_ref().map(|(_, harm)| harm.clone()));
     let on_down = move |event| _ = layout.get().map(|layout| dragging.press_background(board, &layout, &event));

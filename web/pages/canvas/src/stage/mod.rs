@@ -26,6 +26,7 @@ use super::board::Board;
 use super::diagram::Layout;
 use super::editing::box_id;
 use super::guide::Guide;
+use super::inspection::{self, RecordCard};
 use super::placement::{reveal, reveal_soon};
 use super::player::Player;
 use super::selection::SelectionBar;
@@ -44,8 +45,10 @@ pub(super) fn Stage(board: Board) -> impl IntoView {
     };
     // The prompt already says what is missing.
     let gap = Memo::new(move |_| board.shown.get().gap().map(|gap| gap.says));
-    let caption =
-        Memo::new(move |_| Some(player.flow.read().caption.clone()).filter(|it| gap.read().as_ref() != Some(it)));
+    let caption = Memo::new(move |_| match player.inspection.is_on.get() {
+        true => Some(inspection::words::HINT.to_owned()),
+        false => Some(player.flow.read().caption.clone()).filter(|it| gap.read().as_ref() != Some(it)),
+    });
     let is_watching = Memo::new(move |_| player.is_watching() && board.show.read().is_none());
     let has_brokers = Memo::new(move |_| !player.flow.read().brokers.is_empty());
     follow_replay(player);
@@ -60,11 +63,12 @@ pub(super) fn Stage(board: Board) -> impl IntoView {
             <Drawing board dragging layout width/>
             <For each=move || board.editing.selected.get() key=|node| *node
                 children=move |node| view! { <Inspector board node layout/> }/>
+            <RecordCard board/>
             <div class="canvas-footer" class:has-brokers=move || has_brokers.get()>
                 <p class="canvas-caption" aria-live=move || is_watching.get().then_some("polite")>
                     {move || caption.get()}
                 </p>
-                <Cluster board/>
+                <Cluster board width/>
                 <Transport board/>
             </div>
         </section>

@@ -26,6 +26,7 @@ pub(super) fn Transport(board: Board) -> impl IntoView {
         <div class="canvas-transport">
             {play_button(player)}
             {move || middle()}
+            {crate::inspection::toggle(board)}
             <button class="canvas-link" type="button" hidden=board.host.is_some() on:click=open>
                 {words::SANDBOX}
             </button>

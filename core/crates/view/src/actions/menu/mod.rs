@@ -42,10 +42,6 @@ pub enum Target {
         broker: Option<BrokerId>,
         base: i64,
     },
-    Record {
-        partition: PartitionId,
-        offset: i64,
-    },
 }
 
 #[derive(Clone, Debug)]
@@ -90,7 +86,6 @@ impl From<Action> for Item {
 pub fn menu(world: &World, target: Target) -> Menu {
     let (title, mut rows) = match target {
         Target::Cluster => (words::CLUSTER.to_owned(), servers::cluster(world)),
-        Target::Record { partition, offset } => (format!("Offset {offset} of {partition}"), Vec::new()),
         Target::Segment { partition, base, .. } => (format!("Segment {base} of {partition}"), Vec::new()),
         Target::RemoteStore => (words::REMOTE_STORE.to_owned(), tiers::store(world)),
         Target::NewBroker => (words::NEW_BROKER.to_owned(), servers::new_broker(world)),

@@ -4,6 +4,8 @@ use kafka_lab_model::bytes::HEADER_BYTES;
 use kafka_lab_view::close_up::{Batches, Sender};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
+use super::records::PlacedRecord;
+use crate::kit::record;
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
@@ -38,7 +40,7 @@ pub(super) fn draw(batches: &Batches, mut drawing: Drawing, spare: f64) -> Drawi
         drawing.add(entry.rect(rect(0.0, 0.0, 11.0, 11.0), 1.0, fill).text(label(15.0, 10.0, name.into(), "quiet")));
         x += 28.0 + width_px(name, TextStyle::Small);
     }
-    Drawing { height: top + 18.0 + MARGIN, ..drawing }
+    Drawing { focus: Some(rect(MARGIN, MARGIN, inner, top - MARGIN - GAP)), height: top + 18.0 + MARGIN, ..drawing }
 }
 
 fn add_strip(drawing: &mut Drawing, sender: &Sender, strip: Bounds, px_per_byte: f64) {
@@ -46,12 +48,16 @@ fn add_strip(drawing: &mut Drawing, sender: &Sender, strip: Bounds, px_per_byte:
         Shape::new(format!("{name}/{}", sender.body.name), point(strip.x, strip.y), STYLES[style].0)
     };
     let (mut headers, mut records, mut x) = (part("headers", 0), part("records", 1), 0.0);
-    for batch in &sender.batches {
+    let mut placed = Vec::new();
+    for (batch, offsets) in sender.batches.iter().zip(&sender.offsets) {
         let (header, whole) = (HEADER_BYTES as f64 * px_per_byte, batch.bytes as f64 * px_per_byte);
         headers = headers.rect(rect(x, 0.0, header, strip.height), 0.0, STYLES[0].1);
-        records = records.rect(rect(x + header, 0.0, whole - header, strip.height), 0.0, STYLES[1].1);
+        records = record::chip(records, rect(x + header, 0.0, whole - header, strip.height), None, false);
+        let first = drawing.record_at(None, offsets.start, Bounds { x: strip.x + x, width: whole, ..strip });
+        placed.push(PlacedRecord { count: offsets.end - offsets.start, ..first });
         x += whole;
     }
+    drawing.add_log_button(&format!("records from {}", sender.body.name), placed);
     drawing.add(records);
     drawing.add(headers);
     let saved = rect(x, 0.0, sender.total.uncompressed_bytes as f64 * px_per_byte - x, strip.height);

@@ -4,6 +4,7 @@ use kafka_lab_view::close_up::{Cache, CacheReader, CacheState};
 use kafka_lab_view::cluster::{ReadBytes, abbreviate};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, shorten};
+use super::records::PlacedRecord;
 use crate::kit::wire::Curve;
 use crate::paint::element::number;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
@@ -57,7 +58,11 @@ pub(super) fn draw(cache: &Cache, mut drawing: Drawing, spare: f64) -> Drawing {
         add_reader(&mut drawing, reader, rect(MARGIN + index as f64 * pitch, MARGIN, pitch - GAP, reader_height), rows);
     }
     let bottom = add_meters(&mut drawing, readers, broker.bottom() + 20.0 + extra);
-    Drawing { height: bottom + MARGIN, ..drawing }
+    Drawing {
+        focus: Some(Bounds { y: MARGIN, height: broker.bottom() - MARGIN, ..broker }),
+        height: bottom + MARGIN,
+        ..drawing
+    }
 }
 
 fn add_broker(drawing: &mut Drawing, cache: &Cache, bounds: Bounds, rows: Rows) {
@@ -79,9 +84,14 @@ fn add_broker(drawing: &mut Drawing, cache: &Cache, bounds: Bounds, rows: Rows) 
 fn add_batches(drawing: &mut Drawing, cache: &Cache, rows: Rows) {
     let (cell, radius) = (rows.cell(), (rows.pitch / 6.0).min(2.0));
     let mut disk = Shape::new("disk".into(), point(0.0, rows.disk_y), "tone-quiet");
-    let mut arrows = String::new();
+    let (mut arrows, mut placed) = (String::new(), Vec::new());
     for (index, column) in cache.columns.iter().enumerate() {
         let x = rows.x(index);
+        let count = cache.columns.get(index + 1).map_or(i64::MAX, |next| next.base - column.base);
+        let tops = [rows.disk_y].into_iter().chain((column.state != CacheState::Absent).then_some(rows.cache_y));
+        placed.extend(
+            tops.map(|y| PlacedRecord { count, ..drawing.record_at(None, column.base, cell.moved(point(x, y))) }),
+        );
         disk = disk.rect(cell.moved(point(x, 0.0)), radius, if column.is_flushed { "load-bar" } else { "cell-gap" });
         if column.starts_segment && rows.pitch >= 4.0 {
             disk = disk.path(format!("M{} -4v{}", number(x), number(rows.height + 8.0)), "tone-outline");
@@ -99,6 +109,7 @@ fn add_batches(drawing: &mut Drawing, cache: &Cache, rows: Rows) {
         let shape = Shape::new(format!("cache/{}/{fill}", column.base), point(x, rows.cache_y), class);
         drawing.add_from(origin, shape.rect(cell, radius, fill));
     }
+    drawing.add_log_button(&format!("records on {}", cache.broker.name), placed);
     drawing.add(disk);
     drawing.add(Shape::new("reads".into(), Point::default(), "tone-danger").path(arrows, "tone-outline"));
 }

@@ -194,16 +194,17 @@ fn add_input(drawing: &mut Drawing, layout: &Layout<'_>, index: usize, source: P
     // A restored total doesn't come from these records, and a lost one from nothing.
     let has_total = counts.totals.iter().any(|it| it.id == *total && it.value.is_some()) && !counts.is_restored;
     let at = layout.dot(index).filter(|_| *fate == Fate::Dropped || *fate != Fate::Waiting && has_total)?;
-    let (tone, line_class, dot_class) = match fate {
-        Fate::Dropped => ("tone-danger", "tone-line", "cell-lost"),
-        Fate::CountedTwice => ("tone-danger", "tone-line", hue_at(*total).swatch),
-        _ => ("cv-consumer", "wire-line cv-wire", hue_at(*total).swatch),
-    };
+    let (tone, line_class) = if is_wrong { ("tone-danger", "tone-line") } else { ("cv-consumer", "wire-line cv-wire") };
+    drawing.add_copy(Some(counts.partition), *offset, around(DOT).moved(at));
     if let Some(cell) = cell {
         let ends = (point(cell.center().x, cell.bottom()), point(at.x, layout.counter.y));
         drawing.add(wire(format!("wire/input/{offset}"), ends.0, ends.1, tone, line_class));
     }
-    let mut dot = Shape::new(format!("dot/{offset}"), at, tone).rect(around(DOT), 2.0, dot_class);
+    let dot = Shape::new(format!("dot/{offset}"), at, tone);
+    let mut dot = match fate {
+        Fate::Dropped => dot.rect(around(DOT), 2.0, "cell-lost"),
+        _ => record::blank(dot, around(DOT), hue_at(*total), false),
+    };
     if counts.inputs.iter().rposition(|input| !matches!(input.fate, Fate::Waiting | Fate::Counted)) == Some(index) {
         let word = if *fate == Fate::Dropped { "dropped" } else { "twice" };
         let (pane, half) = (layout.pane(*total)?, width_px(word, TextStyle::Small) / 2.0 + GAP);

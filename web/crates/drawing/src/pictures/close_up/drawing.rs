@@ -6,10 +6,11 @@ use kafka_lab_view::cast::Cast;
 use kafka_lab_view::close_up::Body;
 use kafka_lab_view::cluster::{Entity, Health, Tone};
 
+use super::records::PlacedRecord;
 use crate::kit::machine::{self, Band, Icon, NAME_X, SPACE};
 use crate::kit::{button, log};
 use crate::paint::element::number;
-use crate::paint::shape::{Bounds, Origin, Plane, Point, Shape, TextStyle, label, point, rect};
+use crate::paint::shape::{Bounds, Origin, Plane, Point, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::cluster::{node_key, tone_class};
 
@@ -29,7 +30,10 @@ pub(super) struct Drawing {
     /// Back to front. Those on the fixed plane follow the simulated clock, and the others glide to their places.
     pub shapes: Vec<Shape>,
     pub buttons: Vec<Button>,
-    /// What has to be in view.
+    pub records: Vec<PlacedRecord>,
+    pub machines: Vec<(Target, Bounds)>,
+    pub partition: Option<PartitionId>,
+    /// What has to be in view: the logs, unless a step names a machine.
     pub focus: Option<Bounds>,
     pub cast: Cast,
     /// A lesson lays a button over each process.
@@ -38,9 +42,17 @@ pub(super) struct Drawing {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Button {
-    pub target: Target,
+    /// `None` if it only selects records.
+    pub target: Option<Target>,
+    /// Unique in a picture.
     pub name: String,
     pub bounds: Bounds,
+}
+
+impl Button {
+    pub(super) fn is_machine(&self) -> bool {
+        matches!(self.target, Some(Target::Entity(_)))
+    }
 }
 
 /// Where a body's status goes.
@@ -132,24 +144,12 @@ impl Drawing {
         } else {
             bounds.height
         };
+        self.machines.push((it.target, bounds));
         self.add_button(it, Bounds { height, ..bounds });
     }
 
     pub(super) fn add_button(&mut self, it: &Body, bounds: Bounds) {
-        self.buttons.push(Button { target: it.target, name: self.cast.label(it.full_name()), bounds });
-    }
-
-    /// Makes a record selectable.
-    pub(super) fn add_record_button(
-        &mut self,
-        partition: Option<PartitionId>,
-        offset: i64,
-        text: &str,
-        bounds: Bounds,
-    ) {
-        let Some(partition) = partition else { return };
-        let name = format!("record at offset {offset} of {}: {text}", self.cast.label(partition));
-        self.buttons.push(Button { target: Target::Record { partition, offset }, name, bounds });
+        self.buttons.push(Button { target: Some(it.target), name: self.cast.label(it.full_name()), bounds });
     }
 
     /// Adds a slot outside a band.
@@ -159,9 +159,24 @@ impl Drawing {
         }
     }
 
+    /// Outlines a step's subject. A machine that isn't drawn gets no shape, which the tests notice.
+    pub(super) fn with_subject(mut self, subject: Option<Entity>) -> Self {
+        let machine = |entity| self.machines.iter().find(|it| it.0 == Target::Entity(entity)).map(|it| grow(it.1, 2.0));
+        let Some(area) = subject.map_or(self.focus, machine) else { return self };
+        let class = if subject.is_some() { "subject-glow" } else { "cv-whole" };
+        // Under the machines, but over a zone.
+        let place = self.shapes.iter().position(|it| grow(area, -1.0).contains(it.at)).filter(|_| subject.is_some());
+        let shape =
+            Shape::new("subject".into(), Point::default(), "is-subject").rect(area, machine::RADIUS + 2.0, class);
+        self.shapes.insert(place.unwrap_or(0), shape);
+        Drawing { focus: Some(area), ..self }
+    }
+
     pub(super) fn move_by(&mut self, by: Point) {
         self.shapes.iter_mut().for_each(|shape| shape.at = shape.at + by);
-        self.buttons.iter_mut().map(|it| &mut it.bounds).chain(&mut self.focus).for_each(|area| *area = area.moved(by));
+        let areas = self.buttons.iter_mut().map(|it| &mut it.bounds).chain(&mut self.focus);
+        let areas = areas.chain(self.records.iter_mut().map(|it| &mut it.bounds));
+        areas.chain(self.machines.iter_mut().map(|it| &mut it.1)).for_each(|area| *area = area.moved(by));
         self.height += by.y;
     }
 

@@ -1,17 +1,30 @@
 //! The check that tests apply to a close-up.
 
+use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::CloseUp;
 
 use super::fit;
 use crate::kit::button::SLOT_PREFIX;
-use crate::paint::shape::{Bounds, Shape, grow};
+use crate::paint::shape::{Bounds, Shape, grow, point};
+use crate::paint::viewport::Viewport;
+use crate::pictures::cluster::node_key;
+
+/// What a lesson draws on a stage of this size.
+#[must_use]
+pub fn lesson_picture(close_up: &CloseUp, size: (f64, Option<f64>)) -> (Vec<Shape>, Viewport) {
+    let drawing = fit(close_up, size, true);
+    (drawing.shapes, Viewport::scaled(drawing.width, drawing.height, drawing.scale))
+}
 
 /// # Panics
-/// At some size, a text or a slot collides with another, or leaves the picture.
+/// At some size, a text or a button collides with another, or leaves the picture, or a slot isn't on its machine.
 pub fn assert_legible(close_up: &CloseUp) {
     let sizes = [
         (320.0, None),
         (390.0, None),
+        (424.0, Some(568.0)),
+        (863.0, Some(444.0)),
+        (967.0, Some(682.0)),
         (460.0, Some(560.0)),
         (807.0, Some(470.0)),
         (920.0, Some(620.0)),
@@ -31,8 +44,19 @@ pub fn assert_legible(close_up: &CloseUp) {
             assert_eq!(hit, None, "`{text}` collides {context}");
         }
         for (index, button) in drawing.buttons.iter().enumerate() {
-            let is_free = drawing.buttons[..index].iter().all(|it| !it.bounds.overlaps(grow(button.bounds, -0.1)));
+            let is_free = drawing.buttons[..index]
+                .iter()
+                .all(|it| it.name != button.name && !it.bounds.overlaps(grow(button.bounds, -0.1)));
             assert!(is_free && is_inside(button.bounds) && button.bounds.height >= 24.0, "{button:?} {context}");
+        }
+        for (target, bounds) in &drawing.machines {
+            let Target::Entity(entity) = target else { continue };
+            let (owner, area) = (node_key(*entity), grow(*bounds, 0.1));
+            let slot = texts.iter().find(|(key, _)| key.strip_prefix(SLOT_PREFIX) == Some(&owner));
+            let is_on_it = slot.is_some_and(|(_, it)| {
+                area.contains(point(it.x, it.y)) && area.contains(point(it.right(), it.bottom()))
+            });
+            assert!(is_on_it || owner.is_empty() || !has_slots, "{owner} lacks its slot {context}");
         }
         for (index, shape) in drawing.shapes.iter().enumerate() {
             assert!(drawing.shapes[..index].iter().all(|it| it.key != shape.key), "two of {} {context}", shape.key);

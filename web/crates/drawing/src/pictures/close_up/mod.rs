@@ -14,6 +14,7 @@ mod legibility;
 mod queue;
 mod quorum;
 mod rebalance;
+mod records;
 mod route;
 #[cfg(test)]
 mod tests;
@@ -22,8 +23,8 @@ mod view;
 mod zones;
 
 #[cfg(not(target_family = "wasm"))]
-pub use legibility::assert_legible;
-pub use view::CloseUpView;
+pub use legibility::{assert_legible, lesson_picture};
+pub use view::{CloseUpView, Press};
 
 use kafka_lab_view::close_up::{Body, CloseUp, Content};
 
@@ -38,9 +39,16 @@ const WIDTH_MAX: f64 = 900.0;
 
 /// `spare` is height that the picture may use beyond what it needs.
 fn draw(close_up: &CloseUp, width: f64, spare: f64, has_slots: bool) -> Drawing {
-    let blank = Drawing { width, scale: 1.0, cast: close_up.cast.clone(), has_slots, ..Drawing::default() };
+    let blank = Drawing {
+        width,
+        scale: 1.0,
+        cast: close_up.cast.clone(),
+        has_slots,
+        partition: Some(close_up.partition),
+        ..Drawing::default()
+    };
     let writer = close_up.writer.as_ref().filter(|_| has_slots);
-    match &close_up.content {
+    let drawing = match &close_up.content {
         Content::Queue(queue) => with_writer(queue::draw(queue, blank, spare), writer),
         Content::Tiers(tiers) => tiers::draw(tiers, writer, blank, spare),
         Content::Zones(zones) => zones::draw(zones, close_up.now, blank, spare),
@@ -51,7 +59,8 @@ fn draw(close_up: &CloseUp, width: f64, spare: f64, has_slots: bool) -> Drawing 
         Content::Rebalance(group) => rebalance::draw(group, blank, spare),
         Content::Fences(fences) => fences::draw(fences, blank),
         Content::Counts(counts) => counts::draw(counts, blank, spare),
-    }
+    };
+    if has_slots { drawing.with_subject(close_up.subject) } else { drawing }
 }
 
 /// Puts a producer above a picture that starts with its log.

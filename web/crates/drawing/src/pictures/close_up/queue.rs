@@ -70,7 +70,7 @@ pub(super) fn draw(queue: &Queue, mut drawing: Drawing, spare: f64) -> Drawing {
     let top = log.bottom() + if columns == QUEUE_SLOTS { 30.0 } else { 16.0 } + (spare / 2.0).min(24.0);
     let bottom = add_workers(&mut drawing, queue, (log, top), &cell_of) + (spare / 4.0).min(14.0);
     add_counters(&mut drawing, queue, bottom + 26.0);
-    Drawing { height: bottom + 34.0, ..drawing }
+    Drawing { focus: Some(log), height: bottom + 34.0, ..drawing }
 }
 
 fn record(job: &Job, cell: Bounds, is_before_gap: bool) -> Shape {
@@ -171,6 +171,7 @@ fn add_workers(
         let (cell, class) = (cell_of(job.offset), if worker.has_lost_lock { "tone-danger" } else { "tone-accent" });
         let shape = Shape::new(format!("held/{name}/{}", job.offset), slot, class);
         let shape = face(shape, area, job.key.as_deref(), job.value.as_deref(), false).rect(area, RADIUS, "tone-line");
+        drawing.add_copy(drawing.partition, job.offset, area.moved(slot));
         held.push((cell.map(|it| point(it.x, it.y)), shape));
         // With two rows of either, a line would run through other things.
         if let Some(cell) = cell.filter(|_| drawing.width >= ONE_ROW_WIDTH && rows == 1 && !worker.has_lost_lock) {

@@ -2,11 +2,14 @@
 
 use std::ops::Range;
 
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::{Observer, Quorum, Voter};
-use kafka_lab_view::cluster::Health;
+use kafka_lab_view::cluster::{Entity, Health};
+use kafka_lab_view::record_card::{Log, RecordLocation};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, cross};
-use crate::kit::key_fill::swatch;
+use super::records::PlacedRecord;
 use crate::kit::wire::Curve;
 use crate::kit::{machine, record};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
@@ -56,7 +59,7 @@ pub(super) fn draw(quorum: &Quorum, mut drawing: Drawing, spare: f64) -> Drawing
             drawing.add(Curve::vertical(from, to).wire("connection".into(), class));
         }
     }
-    Drawing { height: sender.bottom() + 4.0, ..drawing }
+    Drawing { focus: Some(rect(MARGIN, 0.0, inner, top)), height: sender.bottom() + 4.0, ..drawing }
 }
 
 struct Ruler {
@@ -86,13 +89,21 @@ fn add_records(
     }
     let corner = ruler.corner(0, row);
     drawing.add_track(&voter.body.name, rect(corner.x, corner.y, row.right() - PADDING - 4.0 - corner.x, cell.height));
+    let holder = if let Target::Entity(Entity::Controller(id)) = voter.body.target { Some(id.into()) } else { None };
+    let shown = voter.records.iter().map(|it| it.0).filter(|offset| ruler.offsets.contains(offset));
+    let placed = shown.map(|offset| metadata_at(holder, offset, cell.moved(ruler.corner(offset, row))));
+    drawing.add_log_button(&format!("metadata records on {}", voter.body.full_name()), placed.collect());
     for (offset, about, says) in voter.records.iter().filter(|(offset, ..)| ruler.offsets.contains(offset)) {
         let key = format!("metadata/{}/{offset}", voter.body.name);
-        let is_striped = *offset >= quorum.committed;
+        let is_striped = *offset >= voter.committed;
         // The line above already says "controller".
         let says = drawing.cast.label_of(says).map_or(says.as_str(), machine::short_name);
-        let mut shape =
-            record::metadata(Shape::new(key, ruler.corner(*offset, row), class), cell, [about, says], is_striped);
+        let mut shape = record::metadata(
+            Shape::new(key, ruler.corner(*offset, row), class),
+            cell,
+            [&drawing.cast.label(about), says],
+            is_striped,
+        );
         let number = label(cell.center().x, 12.5, offset.to_string(), record::text_classes(is_striped)[0]);
         shape = shape.text(number.styled(TextStyle::Offset).centred());
         if *offset >= quorum.new_from {
@@ -101,6 +112,10 @@ fn add_records(
         let origin = active.filter(|_| !voter.is_active).map(|row| ruler.corner(*offset, row));
         drawing.add_from(origin, shape);
     }
+}
+
+fn metadata_at(holder: Option<Endpoint>, offset: i64, bounds: Bounds) -> PlacedRecord {
+    PlacedRecord::new(RecordLocation { log: Log::Metadata, holder, offset }, bounds)
 }
 
 fn add_uplink(drawing: &mut Drawing, broker: &Observer, area: Bounds) {
@@ -138,23 +153,34 @@ fn add_metadata(
     }
     let Some(read_to) = broker.read_to else { return };
     let first = (quorum.committed - ((area.right() - left - 2.0) / 24.0) as i64).max(0);
+    let mut placed = Vec::new();
     for offset in first..quorum.committed {
         let (has_it, at) = (offset < read_to, point(left + 10.0 + (offset - first) as f64 * 24.0, y));
-        let shape = Shape::new(format!("read/{}/{offset}/{has_it}", broker.id), at, "")
-            .rect(around(10.0), 4.0, if has_it { swatch(None) } else { "cell-lost" })
-            .text(label(0.0, 4.0, offset.to_string(), if has_it { "on-key" } else { "cv-danger" }).centred());
+        let shape = Shape::new(format!("read/{}/{offset}/{has_it}", broker.id), at, "");
+        placed.push(metadata_at(Some(broker.id.into()), offset, around(10.0).moved(at)));
+        let shape = if has_it {
+            record::chip(shape, around(10.0), None, false)
+        } else {
+            shape.rect(around(10.0), 4.0, "cell-lost")
+        };
+        let shape =
+            shape.text(label(0.0, 4.0, offset.to_string(), if has_it { "on-key" } else { "cv-danger" }).centred());
         drawing.add_from(origin(offset).filter(|_| has_it), shape);
     }
+    drawing.add_log_button(&format!("metadata records on broker {}", broker.id), placed);
 }
 
 fn add_orders(drawing: &mut Drawing, broker: &Observer, area: Bounds, producer: Point) {
     let (left, y) = row_start(drawing, area, (format!("orders/{}", broker.id), "orders"), 1);
     let hidden = broker.orders.len().saturating_sub(((area.right() - left - 2.0) / 22.0) as usize);
+    let mut placed = Vec::new();
     for (index, (offset, key)) in broker.orders.iter().skip(hidden).enumerate() {
         let (at, is_waiting) = (point(left + 10.0 + index as f64 * 22.0, y), broker.uncommitted.contains(offset));
         let shape = Shape::new(format!("order/{}/{offset}", broker.id), at, "");
         drawing.add_from(is_waiting.then_some(producer), record::small(shape, around(10.0), Some(key), is_waiting));
+        placed.push(drawing.record_at(Some(broker.id), *offset, around(10.0).moved(at)));
     }
+    drawing.add_log_button(&format!("records on broker {}", broker.id), placed);
 }
 
 /// Adds a row's label if there is room. Returns where its squares start, and their middle.

@@ -5,8 +5,10 @@ use std::ops::Range;
 use kafka_lab_model::ids::ConsumerIndex;
 use kafka_lab_view::close_up::{GroupLane, READ_SLOTS, Rebalance};
 use kafka_lab_view::cluster::Health;
+use kafka_lab_view::record_card::RecordLocation;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, line};
+use super::records::PlacedRecord;
 use crate::kit::key_fill::class_at;
 use crate::kit::machine::Icon;
 use crate::kit::wire::Curve;
@@ -30,7 +32,7 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
     let (slots, member_width) = (group.members.len().max(3) as f64, (inner * 0.3).max(118.0));
     let least = slots * (BAND + STATUS + GAP + 2.0 + drawing.foot(member_width));
     let vacancy = if drawing.has_slots { 31.0 } else { 0.0 };
-    let height = (180.0 + spare.min(70.0)).max(least + vacancy).max(group.lanes.len() as f64 * 22.0 + BAND);
+    let height = (180.0 + spare.min(70.0)).max(least + vacancy).max(group.lanes.len() as f64 * 24.0 + BAND + 8.0);
     let topic = rect(MARGIN, BAND + 22.0, inner * 0.9 - member_width - RAIL, height);
     let slot = |index: usize| {
         let pitch = (height - vacancy + GAP) / slots;
@@ -71,6 +73,7 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
             key,
             false,
         );
+        drawing.add_copy(Some(partition), offset, around(9.0).moved(at));
         drawing.add_from(Some(point(topic.right(), row(lane).center().y)), shape);
     }
     let chart = rect(MARGIN + 16.0, topic.bottom() + 22.0, inner - 74.0, 14.0 * group.lanes.len() as f64);
@@ -126,6 +129,7 @@ fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Poin
         rect(row.x + 25.0, row.center().y - half + 2.0, row.width - 38.0, 2.0 * half - 4.0),
     );
     let shown_to = lane.waiting.start + ((row.right() - bar - 32.0) / pitch) as i64;
+    let (cell, mut placed) = (rect(1.5, -half, pitch - 3.0, 2.0 * half), Vec::new());
     for (offset, key) in lane.records.iter().filter(|(offset, _)| *offset < shown_to) {
         let at = point(bar + (offset - lane.waiting.start) as f64 * pitch, row.center().y);
         let shape = Shape::new(
@@ -134,8 +138,10 @@ fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Poin
             if *offset < lane.waiting.start { "is-read" } else { "" },
         );
         let origin = Some(producer).filter(|_| offset + 1 == lane.waiting.end);
-        drawing.add_from(origin, record::small(shape, rect(1.5, -half, pitch - 3.0, 2.0 * half), Some(key), false));
+        drawing.add_from(origin, record::small(shape, cell, Some(key), false));
+        placed.push(PlacedRecord::new(RecordLocation::new(lane.partition, None, *offset), cell.moved(at)));
     }
+    drawing.add_log_button(&format!("records of {}", lane.partition), placed);
     let more = Some(lane.waiting.end - shown_to).filter(|more| *more > 0).map(|more| format!("+{more}"));
     let tone = if lane.reader.is_some() { "tone-good" } else { "tone-danger" };
     drawing.add(

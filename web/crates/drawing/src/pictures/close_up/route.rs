@@ -3,6 +3,8 @@
 use kafka_lab_view::close_up::{Route, Stamp};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
+use super::records::PlacedRecord;
+use crate::kit::{key_fill, record};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
 const GAP: f64 = 7.0;
@@ -35,6 +37,7 @@ pub(super) fn draw(route: &Route, mut drawing: Drawing, spare: f64) -> Drawing {
         places.push(point(strip.x, top + HEADING));
         if Some(index) == route.leader {
             let area = Bounds { y: top + HEADING + strip.height + 8.0, height: LOG_HEIGHT - 8.0, ..strip };
+            drawing.focus = Some(bounds);
             add_log(&mut drawing, route, hop.batch, area);
         }
         top = bounds.bottom() + GAP;
@@ -52,6 +55,10 @@ fn add_batch(drawing: &mut Drawing, route: &Route, index: usize, places: &[Point
         let empty = Shape::new(format!("empty/{}", hop.body.name), places[index], "");
         return drawing.add(empty.rect(rect(0.0, 0.0, strip.width, strip.height), 6.0, "log-track"));
     };
+    // The producer's copy has no offset yet.
+    let stored = route.leader.and_then(|leader| route.hops[leader].batch).filter(|it| it.crc == batch.crc);
+    let first = stored.map(|it| drawing.record_at(None, it.base_offset, Bounds { y: places[index].y, ..strip }));
+    drawing.records.extend(first.map(|first| PlacedRecord { count: i64::MAX, ..first }));
     let source = if is_leader { Some(0) } else { route.leader.filter(|leader| index > *leader) };
     for (part, (field, text)) in fields(strip).into_iter().zip(batch.texts()).enumerate() {
         let class = match part {
@@ -70,11 +77,18 @@ fn add_log(drawing: &mut Drawing, route: &Route, newest: Option<Stamp>, area: Bo
     let name = label(0.0, baseline, Route::LOG_LABEL.into(), "quiet");
     drawing.add(Shape::new("log".into(), point(area.x, area.y), "").text(name));
     let pitch = (area.width - indent) / Route::LOG_SLOTS as f64;
+    let (face, mut placed) = (rect(0.0, 0.0, pitch - 2.0, area.height), Vec::new());
     for (index, base) in route.log.iter().enumerate() {
-        let class = if newest.is_some_and(|it| it.base_offset == *base) { "tone-accent loud" } else { "tone-quiet" };
-        let cell = Shape::new(format!("log/{base}"), point(area.x + indent + index as f64 * pitch, area.y), class);
+        let at = point(area.x + indent + index as f64 * pitch, area.y);
+        let mut cell =
+            record::blank(Shape::new(format!("log/{base}"), at, "tone-accent"), face, key_fill::hue(None), false);
+        if newest.is_some_and(|it| it.base_offset == *base) {
+            cell = cell.rect(face, 6.0, "tone-line");
+        }
         let text = Some(base.to_string()).filter(|text| text.len() as f64 * 7.5 < pitch).unwrap_or_default();
-        let text = label(pitch / 2.0 - 1.0, baseline, text, "tone-text").centred();
-        drawing.add(cell.rect(rect(0.0, 0.0, pitch - 2.0, area.height), 6.0, "tone-box").text(text));
+        drawing.add(cell.text(label(pitch / 2.0 - 1.0, baseline, text, "on-key").centred()));
+        let count = route.log.get(index + 1).map_or(i64::MAX, |next| next - base);
+        placed.push(PlacedRecord { count, ..drawing.record_at(None, *base, face.moved(at)) });
     }
+    drawing.add_log_button("records in the leader's log", placed);
 }

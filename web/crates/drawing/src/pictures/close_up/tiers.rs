@@ -52,6 +52,7 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
     shelves.extend(tiers.store.as_ref().map(|shelf| (shelf, store)));
     let mut bottom = shelves.last().map_or(44.0, |(_, bounds)| bounds.bottom());
     shelves.iter().for_each(|(shelf, bounds)| add_shelf(&mut drawing, shelf, *bounds, ruler));
+    drawing.focus = shelves.iter().map(|(_, bounds)| *bounds).reduce(Bounds::union);
     for reader in &tiers.readers {
         add_reader(&mut drawing, reader, rect(MARGIN, bottom + GAP, inner, BAND + 20.0), ruler, tiers.ruler.end);
         bottom += GAP + BAND + 20.0;
@@ -59,6 +60,7 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
     // Last, so that a segment passes over the boxes on its way from the leader.
     for (index, (shelf, bounds)) in shelves.into_iter().enumerate() {
         let is_store = index == tiers.brokers.len();
+        add_buttons(&mut drawing, shelf, ruler, bounds.y + HEADING);
         for it in &shelf.segments {
             let is_read = tiers.readers.iter().any(|reader| reader.is_remote && it.offsets.contains(&reader.position));
             let class = match () {
@@ -70,7 +72,6 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
             let area = ruler.span(&it.offsets, bounds.y + HEADING);
             let shape = Shape::new(format!("{}/{}", shelf.body.name, it.offsets.start), point(area.x, area.y), class);
             let origin = tiers.leader.filter(|leader| *leader != index).map(|it| point(area.x, row(it).y + HEADING));
-            drawing.buttons.extend(segment_button(tiers, shelf, it, area));
             drawing.add_from(origin, segment(shape, it, area, is_store));
         }
     }
@@ -92,16 +93,25 @@ fn add_writer(drawing: &mut Drawing, writer: &Body, leader: Option<Bounds>) {
     drawing.add(wire::line("wire/writer".into(), &route, "cv-producer"));
 }
 
-fn segment_button(tiers: &Tiers, shelf: &Shelf, segment: &Segment, bounds: Bounds) -> Option<Button> {
-    let Target::Entity(Entity::Partition(partition)) = tiers.log.target else { return None };
+/// One for each segment if all are wide enough, or else one for the row.
+fn add_buttons(drawing: &mut Drawing, shelf: &Shelf, ruler: Ruler, y: f64) {
+    let Some(partition) = drawing.partition else { return };
     let broker = if let Target::Entity(Entity::Broker(id)) = shelf.body.target { Some(id) } else { None };
-    let (base, bounds) = (segment.offsets.start, Bounds { height: bounds.height.max(TARGET_PX_MIN), ..bounds });
-    let name = format!("segment {base}, {}", shelf.body.name);
-    (bounds.width >= TARGET_PX_MIN).then_some(Button {
-        target: Target::Segment { partition, broker, base },
-        name,
-        bounds,
-    })
+    let offsets = shelf.segments.iter().flat_map(|it| &it.records).map(|(offset, _)| *offset);
+    let placed =
+        Vec::from_iter(offsets.map(|offset| drawing.record_at(broker, offset, ruler.span(&(offset..offset + 1), y))));
+    let spans = Vec::from_iter(shelf.segments.iter().map(|it| (it.offsets.start, ruler.span(&it.offsets, y))));
+    // The last one can borrow room at its right.
+    let fits = spans.last().is_some_and(|(_, it)| it.x + TARGET_PX_MIN <= drawing.width);
+    if !fits || spans.iter().rev().skip(1).any(|(_, it)| it.width < TARGET_PX_MIN) {
+        return drawing.add_log_button(&format!("records on {}", shelf.body.name), placed);
+    }
+    drawing.records.extend(placed);
+    drawing.buttons.extend(spans.into_iter().map(|(base, it)| Button {
+        target: Some(Target::Segment { partition, broker, base }),
+        name: format!("segment {base}, {}", shelf.body.name),
+        bounds: rect(it.x, it.y, it.width.max(TARGET_PX_MIN), it.height.max(TARGET_PX_MIN)),
+    }));
 }
 
 fn add_ruler(drawing: &mut Drawing, tiers: &Tiers, ruler: Ruler) {

@@ -50,7 +50,7 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
     for (resident, bounds) in &places {
         let status = if bounds.height <= BAND { Status::Beside } else { Status::Below };
         drawing.add_body(&resident.body, *bounds, status, "");
-        drawing.shapes.extend(resident.tail.as_ref().map(|it| tail(resident, it, *bounds)));
+        resident.tail.iter().for_each(|it| add_tail(&mut drawing, resident, it, *bounds));
     }
     for transfer in zones.transfers.iter().filter(|it| it.start <= now) {
         let ends = (transfer.from, transfer.to);
@@ -61,7 +61,8 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
         drawing.add(record::chip(shape, around(8.0), transfer.keys.first().copied().flatten(), false));
     }
     add_meters(&mut drawing, zones, bottom + 20.0);
-    Drawing { height: bottom + 86.0, ..drawing }
+    let brokers = places.iter().filter(|(it, _)| matches!(it.id, Endpoint::Broker(_))).map(|(_, bounds)| *bounds);
+    Drawing { focus: brokers.reduce(Bounds::union), height: bottom + 86.0, ..drawing }
 }
 
 /// Each machine's box, and the bottom of the columns.
@@ -124,20 +125,24 @@ fn wire(flow: &Flow, curve: Curve) -> Shape {
         .path(tip, "tone-fill")
 }
 
-fn tail(owner: &Resident, tail: &Tail, bounds: Bounds) -> Shape {
+fn add_tail(drawing: &mut Drawing, owner: &Resident, tail: &Tail, bounds: Bounds) {
+    let (broker, mut placed) = (if let Endpoint::Broker(id) = owner.id { Some(id) } else { None }, Vec::new());
     let pitch = (bounds.width - 2.0 * PADDING) / Tail::SLOTS as f64;
     let x = |offset: i64| (offset - tail.first).clamp(0, Tail::SLOTS) as f64 * pitch;
     let mut shape =
         Shape::new(format!("tail/{}", owner.id), point(bounds.x + PADDING, bounds.y + BAND + STATUS + 2.0), "");
     shape = log::narrow_track(shape, rect(1.0, 0.0, bounds.width - 2.0 * PADDING - 2.0, 17.0));
     for (offset, key) in tail.records.iter().filter(|it| (tail.first..tail.first + Tail::SLOTS).contains(&it.0)) {
-        shape = record::chip(shape, rect(x(*offset) + 1.0, 0.0, pitch - 2.0, 17.0), *key, *offset >= tail.mark);
+        let cell = rect(x(*offset) + 1.0, 0.0, pitch - 2.0, 17.0);
+        placed.push(drawing.record_at(broker, *offset, cell.moved(shape.at)));
+        shape = record::chip(shape, cell, *key, *offset >= tail.mark);
     }
-    if !matches!(owner.id, Endpoint::Broker(_)) {
-        return shape;
+    drawing.add_log_button(&format!("records on {}", owner.body.full_name()), placed);
+    if broker.is_none() {
+        return drawing.add(shape);
     }
     let words = label(0.0, 33.0, format!("mark {}", abbreviate(tail.mark)), "high-watermark-fill");
-    shape.rect(rect(x(tail.mark) - 1.0, -3.0, 3.0, 23.0), 0.0, "high-watermark-fill").text(words)
+    drawing.add(shape.rect(rect(x(tail.mark) - 1.0, -3.0, 3.0, 23.0), 0.0, "high-watermark-fill").text(words));
 }
 
 fn add_meters(drawing: &mut Drawing, zones: &Zones, top: f64) {

@@ -4,18 +4,18 @@
 //! lie on top of the picture.
 
 mod buttons;
-mod glide;
 mod layers;
 mod layout;
+mod origins;
 mod surface;
 #[cfg(test)]
 mod tests;
 mod turns;
 mod view;
 
-pub use glide::Origins;
 pub use kafka_lab_view::cluster::Entity;
 pub(crate) use layout::tone_class;
+pub use origins::Origins;
 pub use surface::Selection;
 pub(crate) use surface::{node_key, place_button};
 pub use turns::{Turn, Turns};

@@ -4,9 +4,9 @@ use std::mem;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use super::glide::{Glide, Origins};
 use kafka_lab_model::ids::{BrokerId, Tick};
-use kafka_lab_view::cluster::{ClusterFrame, Entity, ReplicaRole, ReplicaRow};
+use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, ReplicaRole, ReplicaRow};
+use kafka_lab_view::record_card::RecordLocation;
 use leptos::prelude::{Notify, Trigger, document};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlElement;
@@ -14,7 +14,9 @@ use web_sys::HtmlElement;
 use super::buttons::{Button, buttons};
 use super::layers;
 use super::layout::Layout;
+use super::origins::Origins;
 use super::turns::{Turn, Turns};
+use crate::animator::glide::Glide;
 use crate::paint::element::number;
 use crate::paint::painter::Painter;
 use crate::paint::shape::{Bounds, Plane, Shape};
@@ -29,12 +31,21 @@ pub struct Selection {
     pub replica: Option<(BrokerId, Option<i64>)>,
 }
 
+impl Selection {
+    /// The record under the pointer, or else the replica's newest.
+    #[must_use]
+    pub fn record(&self, state: &ClusterState) -> Option<RecordLocation> {
+        let Entity::Partition(partition) = self.entity else { return None };
+        Some(state.nearest_record(partition, self.replica?))
+    }
+}
+
 pub(super) struct Surface {
     painter: Painter,
     glide: Glide,
     pub(super) origins: Origins,
     overlay: HtmlElement,
-    has_buttons: bool,
+    is_selectable: fn(Entity) -> bool,
     buttons: Vec<ButtonElement>,
     /// Where a lesson lays buttons over the picture: notified when their slots have moved.
     slots_moved: Option<Trigger>,
@@ -65,7 +76,11 @@ struct ButtonElement {
 }
 
 impl Surface {
-    pub(super) fn new(canvas: &HtmlElement, has_buttons: bool, slots_moved: Option<Trigger>) -> Result<Self, JsValue> {
+    pub(super) fn new(
+        canvas: &HtmlElement,
+        is_selectable: fn(Entity) -> bool,
+        slots_moved: Option<Trigger>,
+    ) -> Result<Self, JsValue> {
         // Stages number their painters upwards from 0.
         static NEXT_ID: AtomicU32 = AtomicU32::new(u32::MAX);
         let painter = Painter::new(canvas, NEXT_ID.fetch_sub(1, Ordering::Relaxed))?;
@@ -75,7 +90,7 @@ impl Surface {
         Ok(Surface {
             painter,
             overlay,
-            has_buttons,
+            is_selectable,
             buttons: Vec::new(),
             slots_moved,
             has_motion: true,
@@ -104,7 +119,8 @@ impl Surface {
             self.next = has_changed.then(|| {
                 let layout = Layout::with_slots(&frame.state, size, self.slots_moved.is_some());
                 let shapes = layers::still(&frame.state, &layout);
-                let buttons = if self.has_buttons { buttons(&frame.state, &layout) } else { Vec::new() };
+                let mut buttons = buttons(&frame.state, &layout);
+                buttons.retain(|button| (self.is_selectable)(button.entity));
                 (Still { frame: Arc::clone(frame), size, layout }, shapes, buttons)
             });
         }

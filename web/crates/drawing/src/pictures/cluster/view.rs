@@ -31,6 +31,9 @@ pub fn ClusterView(
     /// Without it, the picture has no buttons.
     #[prop(optional, into)]
     on_select: Option<Callback<Selection>>,
+    /// Only logs have buttons.
+    #[prop(optional)]
+    selects_records: bool,
     #[prop(into)] playing: Signal<bool>,
     /// For a run that follows the wall clock. Records then move by this, and all else waits for its [`Turn`].
     #[prop(optional, into)]
@@ -57,7 +60,12 @@ pub fn ClusterView(
     use_animation_frames(is_gliding.into(), move |ms| update(&|surface| surface.advance(ms)));
     Effect::new(move |_| {
         let Some(canvas) = canvas.get() else { return };
-        let mut surface = Surface::new(&canvas, on_select.is_some(), slots_moved).ok();
+        let is_selectable: fn(Entity) -> bool = match on_select {
+            None => |_| false,
+            Some(_) if selects_records => |entity| matches!(entity, Entity::Partition(_)),
+            Some(_) => |_| true,
+        };
+        let mut surface = Surface::new(&canvas, is_selectable, slots_moved).ok();
         surface.iter_mut().for_each(|it| it.origins.clone_from(&origins));
         mounted.set_value(surface);
         observe_size(&canvas.clone(), Box::new(move || size.set(drawable_size(&canvas))));
@@ -91,7 +99,7 @@ pub fn ClusterView(
     view! {
         <figure class="cluster">
             <div class="cluster-canvas" role="group" aria-label=LABEL node_ref=canvas on:click=on_click
-                tabindex=on_select.is_none().then_some("0")>{stills}</div>
+                tabindex=(on_select.is_none() || selects_records).then_some("0")>{stills}</div>
             <div class="unseen cluster-description">{move || with_identifiers(&description.read())}</div>
             <figcaption>
                 <p class="cluster-caption" aria-live="polite">{move || with_identifiers(&caption.read())}</p>

@@ -11,7 +11,7 @@ use crate::kit::{mark, record};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
 
 const PITCH: f64 = CELL + 6.0;
-const MARKER_PITCH: f64 = 22.0;
+const MARKER_PITCH: f64 = 24.0;
 
 /// Where each offset starts, for as many of the newest as fit, and then where the log ends.
 fn columns(ledger: &Ledger, area: Bounds) -> Vec<(i64, f64)> {
@@ -82,7 +82,8 @@ fn add_log(drawing: &mut Drawing, ledger: &Ledger, area: Bounds, origin: Point) 
                     .text(label(CELL / 2.0, CELL + 18.0, word.into(), "tone-text").centred()),
             );
         } else if let Some((_, aborts)) = ledger.markers.iter().find(|(at, _)| *at == offset) {
-            let shape = record::marker(Shape::new(key, point(x + 8.0, area.center().y), ""), around(9.5), *aborts);
+            let shape = record::marker(Shape::new(key, point(x + 9.0, area.center().y), ""), around(9.5), *aborts);
+            drawing.add_record_button(ledger.partition, offset, "marker", around(12.0).moved(shape.at));
             drawing.add_from(Some(shape.at + point(0.0, 100.0)), shape);
         }
     }
@@ -156,6 +157,7 @@ pub(super) fn add_reader(drawing: &mut Drawing, fences: &Fences, layout: &Layout
             area.x + PADDING + (index % columns) as f64 * STEP,
             area.y + BAND + 24.0 + (index / columns) as f64 * STEP,
         );
+        drawing.add_copy(fences.output.partition, it.offset, rect(at.x, at.y, STEP - 3.0, STEP - 3.0));
         drawing.add(
             entry(format!("read/{}", it.offset), at, it, STEP - 3.0)
                 .entering_from(format!("record/{}/{}", fences.output.name, it.offset)),

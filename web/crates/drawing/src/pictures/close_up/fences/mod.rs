@@ -44,7 +44,7 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
     fences.gates.iter().for_each(|gate| requests::add_gate(&mut drawing, fences, gate, &layout));
     let is_about_offset = requests::add_requests(&mut drawing, fences, &layout) || fences.pending.is_some();
     let (top, bottom) = if is_about_offset {
-        (layout.output.y + 70.0, layout.group.bottom())
+        (layout.output.y + 80.0, layout.group.bottom())
     } else {
         (layout.output.y - 90.0, layout.output.bottom())
     };
