@@ -1,12 +1,75 @@
-//! Applies a remedy to a script. Changed lines go through the parser, so Kafka's rules for settings still hold.
+//! Applies a remedy to a script's statements.
 
-use super::{Edit, Remedy};
-use crate::command::Command;
-use crate::ids::{Names, Tick};
-use crate::scenario::{Line, Scenario, Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
+use kafka_lab_sim::application::DatabaseRole;
+
+use super::{Options, Remedy};
+use crate::command::{Command, TopicChange};
+use crate::ids::{ConsumerIndex, Endpoint, GroupIndex, Names, ProducerIndex, Tick, TopicName};
+use crate::live::schedule;
+use crate::scenario::{FeatureStatement, Line, Scenario, Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 
 /// Lets the controller finish a topic's last change before the next.
 const CONFIG_DELAY_MS: i64 = 1;
+/// What `config` can't change, each with the brokers' default for it.
+const CREATION_OPTIONS: [(&str, &str); 2] =
+    [("replication.factor", "default.replication.factor"), ("partitions", "num.partitions")];
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Edit {
+    /// On every such statement.
+    Set(Selector, Options),
+    /// A topic without a statement of its own is changed just after it was last `configured`.
+    SetTopic { topic: TopicName, options: Options, configured: Option<Tick> },
+    /// New lines, after the first such statement. They are text, because the parser hands out the ids of new names.
+    Append { after: Selector, script: String },
+    /// The last such statement.
+    Replace(Selector, Box<Command>),
+    /// New lines, also inside a wait.
+    Schedule { at: Tick, script: String },
+}
+
+/// The statements of one kind that are about one thing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Selector {
+    Cluster,
+    Topic(TopicName),
+    /// `None` for those that name no topic.
+    Config(Option<TopicName>),
+    Producer(ProducerIndex),
+    Save(ProducerIndex),
+    Consumer(ConsumerIndex),
+    Process(ConsumerIndex),
+    CommitOffset(ConsumerIndex),
+    ShareGroup(GroupIndex),
+    Crash(Endpoint),
+}
+
+impl Selector {
+    fn of(statement: &Statement) -> Option<Self> {
+        match statement {
+            Statement::Command(command) | Statement::WithOptions { command, .. } => Selector::of_command(command, None),
+            Statement::Process { consumer, .. } => Some(Selector::Process(*consumer)),
+            Statement::UseDatabase { producer, role: DatabaseRole::Saves(_), .. } => Some(Selector::Save(*producer)),
+            Statement::Feature(FeatureStatement::ShareGroup { group, .. }) => Some(Selector::ShareGroup(*group)),
+            _ => None,
+        }
+    }
+
+    fn of_command(command: &Command, topic: Option<TopicName>) -> Option<Self> {
+        Some(match *command {
+            Command::On { partition, ref command } => Selector::of_command(command, Some(partition.topic))?,
+            Command::OnTopic { topic, ref command } => Selector::of_command(command, Some(topic))?,
+            Command::Cluster(_) => Selector::Cluster,
+            Command::Topic { topic, .. } => Selector::Topic(topic),
+            Command::Config(_) => Selector::Config(topic),
+            Command::Producer { id, .. } => Selector::Producer(id),
+            Command::Consumer { id, .. } => Selector::Consumer(id),
+            Command::CommitOffset { consumer, .. } => Selector::CommitOffset(consumer),
+            Command::Crash { at, .. } => Selector::Crash(at),
+            _ => return None,
+        })
+    }
+}
 
 impl Remedy {
     /// `names` are those at the end of the run. Returns `None` if no line changes, or if a changed line is invalid.
@@ -26,104 +89,77 @@ struct Editor {
 impl Editor {
     fn apply(&mut self, edit: &Edit) -> Option<()> {
         match edit {
-            Edit::Set { line, options } => self.set(line, options),
-            Edit::SetTopic { topic, options, configured } => self.set_topic(topic, options, *configured),
-            Edit::Append { line, script } => {
-                let (after, lines) = (self.find(line).first()?.0 + 1, self.parse(script)?);
-                self.scenario.lines.splice(after..after, lines);
-                Some(())
+            Edit::Set(selector, options) => self.set(*selector, options)?,
+            Edit::SetTopic { topic, options, configured } => self.set_topic(*topic, options, *configured)?,
+            Edit::Append { after, script } => {
+                let (index, statements) = (self.find(*after).first()? + 1, self.parse(script)?);
+                self.scenario.lines.splice(index..index, statements.into_iter().map(Line::unnumbered));
             }
-            Edit::Replace { line, script } => self.replace(&(self.find(line).pop()?.0, script.clone()), ""),
-            Edit::Schedule { at, script } => self.schedule(*at, script),
-        }
-    }
-
-    fn set(&mut self, start: &str, options: &str) -> Option<()> {
-        // A line that introduces a name becomes two, so the rest are looked up again.
-        let mut lines = self.find(start);
-        for number in 0..lines.len() {
-            let length = self.scenario.lines.len();
-            self.replace(&lines[number], options)?;
-            if self.scenario.lines.len() != length {
-                lines = self.find(start);
+            Edit::Replace(selector, command) => {
+                let index = self.find(*selector).pop()?;
+                self.scenario.lines[index] = Line::unnumbered((**command).clone());
+            }
+            Edit::Schedule { at, script } => {
+                self.parse(script)?.iter().for_each(|statement| schedule(&mut self.scenario, *at, statement));
             }
         }
         Some(())
     }
 
-    fn set_topic(&mut self, topic: &str, options: &str, configured: Option<Tick>) -> Option<()> {
-        let is_default = topic == "t1" && self.scenario.version() < VERSION_WITHOUT_DEFAULT_TOPIC;
-        let start = if is_default { "cluster".into() } else { format!("topic {topic}") };
-        let has_line = !self.find(&start).is_empty();
-        match name(options) {
-            "replication.factor" if !has_line => return self.set("cluster", &format!("default.{options}")),
-            "partitions" if !has_line => return self.set("cluster", &format!("num.{options}")),
-            "replication.factor" | "partitions" => return self.set(&start, options),
-            _ => self.set(&start, options)?,
+    fn set(&mut self, selector: Selector, options: &Options) -> Option<()> {
+        let length = self.scenario.lines.len();
+        for index in self.find(selector) {
+            // Each name that an earlier change introduced has added a statement.
+            let index = index + self.scenario.lines.len() - length;
+            let statements = self.scenario.amend(&self.names, &self.scenario.lines[index].statement, options)?;
+            self.declare(&statements);
+            self.scenario.lines.splice(index..=index, statements.into_iter().map(Line::unnumbered));
         }
-        for line in self.find("config") {
-            let named = words(&line.1).find_map(|word| word.strip_prefix("topic="));
-            if named
-                .map_or(is_default || self.scenario.version() >= VERSION_WITHOUT_DEFAULT_TOPIC, |name| name == topic)
-            {
-                self.replace(&line, options)?;
-            }
+        Some(())
+    }
+
+    fn set_topic(&mut self, topic: TopicName, options: &Options, configured: Option<Tick>) -> Option<()> {
+        let infers_topics = self.scenario.version() >= VERSION_WITHOUT_DEFAULT_TOPIC;
+        let is_default = topic == TopicName::FIRST && !infers_topics;
+        let creation = if is_default { Selector::Cluster } else { Selector::Topic(topic) };
+        let is_created = !self.find(creation).is_empty();
+        let (name, value) = options.first()?;
+        match CREATION_OPTIONS.iter().find(|(own, _)| own == name) {
+            Some(_) if is_created => return self.set(creation, options),
+            Some((_, default)) => return self.set(Selector::Cluster, &vec![(*default, value.clone())]),
+            None => self.set(creation, options)?,
+        }
+        self.set(Selector::Config(Some(topic)), options)?;
+        if is_default || infers_topics {
+            self.set(Selector::Config(None), options)?;
         }
         let has_tools = self.scenario.statements().any(|statement| matches!(statement, Statement::External(_)));
-        match configured.filter(|_| has_tools || !has_line) {
-            Some(at) => {
-                self.schedule(at.plus_ms(CONFIG_DELAY_MS), &with_options(&format!("config topic={topic}"), options))
+        if let Some(at) = configured.filter(|_| has_tools || !is_created) {
+            let config = Command::OnTopic { topic, command: Box::new(Command::Config(TopicChange::default())) };
+            for statement in self.scenario.amend(&self.names, &config.into(), options)? {
+                schedule(&mut self.scenario, at.plus_ms(CONFIG_DELAY_MS), &statement);
             }
-            None => Some(()),
         }
-    }
-
-    fn schedule(&mut self, at: Tick, script: &str) -> Option<()> {
-        self.parse(script)?.iter().for_each(|line| crate::live::schedule(&mut self.scenario, at, &line.statement));
         Some(())
     }
 
-    /// The index and text of each line that starts with these words.
-    fn find(&self, start: &str) -> Vec<(usize, String)> {
-        let lines =
-            self.scenario.printed_lines().into_iter().enumerate().filter_map(|(index, line)| Some((index, line?)));
-        lines.filter(|(_, line)| words(line).take(words(start).count()).eq(words(start))).collect()
+    fn find(&self, selector: Selector) -> Vec<usize> {
+        let statements = self.scenario.statements().enumerate();
+        statements.filter(|(_, it)| Selector::of(it) == Some(selector)).map(|(index, _)| index).collect()
     }
 
-    fn replace(&mut self, (index, text): &(usize, String), options: &str) -> Option<()> {
-        let lines = self.parse(&with_options(text, options))?;
-        self.scenario.lines.splice(index..=index, lines);
-        Some(())
-    }
-
-    fn parse(&mut self, text: &str) -> Option<Vec<Line>> {
+    fn parse(&mut self, text: &str) -> Option<Vec<Statement>> {
         let parsed = self.scenario.parse_insertion(&self.names, text);
-        for statement in parsed.scenario.statements() {
+        let statements = Vec::from_iter(parsed.scenario.statements().cloned());
+        self.declare(&statements);
+        parsed.problems.is_empty().then_some(statements)
+    }
+
+    fn declare(&mut self, statements: &[Statement]) {
+        for statement in statements {
             if let Some(Command::Name { id, name }) = statement.as_command() {
                 self.names.insert(*id, name);
             }
         }
-        parsed.problems.is_empty().then(|| parsed.scenario.statements().cloned().map(Line::unnumbered).collect())
     }
-}
-
-fn with_options(line: &str, options: &str) -> String {
-    let is_replaced = |word: &&str| word.contains('=') && words(options).any(|option| name(option) == name(word));
-    let added = words(options).filter(|option| !option.ends_with('='));
-    Vec::from_iter(words(line).filter(|word| !is_replaced(word)).chain(added)).join(" ")
-}
-
-fn name(option: &str) -> &str {
-    option.split('=').next().unwrap_or(option)
-}
-
-/// Splits at the spaces outside quotes.
-fn words(line: &str) -> impl Iterator<Item = &str> {
-    let (mut is_quoted, mut is_escaped) = (false, false);
-    let is_separator = move |character| {
-        is_quoted ^= character == '"' && !is_escaped;
-        is_escaped = character == '\\' && !is_escaped;
-        character == ' ' && !is_quoted
-    };
-    line.split(is_separator).filter(|word| !word.is_empty())
 }

@@ -3,9 +3,18 @@
 //! [`propose`] plays nothing. [`Remedy::apply`] gives the changed script, a [`Trial`] plays it, and [`Outcome`]
 //! compares the two summaries.
 
+/// `options!["acks" = "all", "retries"]` sets the first, and returns the second to its default.
+macro_rules! options {
+    (@value) => { None };
+    (@value $value:expr) => { Some($value.to_string()) };
+    ($($name:literal $(= $value:expr)?),*) => { vec![$(($name, options!(@value $($value)?))),*] };
+}
+
+mod case;
 mod edit;
 mod outcome;
 mod propose;
+mod settings;
 mod storage;
 mod trial;
 
@@ -13,7 +22,15 @@ pub use outcome::Outcome;
 pub use propose::propose;
 pub use trial::Trial;
 
-use crate::ids::Tick;
+use edit::{Edit, Selector};
+
+/// A statement's options by name. One without a value returns to its default.
+type Options = Vec<(&'static str, Option<String>)>;
+
+/// The options whose condition holds.
+fn needed(options: impl IntoIterator<Item = (bool, Options)>) -> Options {
+    options.into_iter().filter(|(is_needed, _)| *is_needed).flat_map(|(_, options)| options).collect()
+}
 
 /// A change to a script. Its texts have the run's names.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,43 +42,22 @@ pub struct Remedy {
     edits: Vec<Edit>,
 }
 
-/// Options are written as in a script. One with nothing after its `=` is removed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Edit {
-    /// On every line that starts with these words.
-    Set { line: String, options: String },
-    /// A topic without a line of its own is changed just after it was last `configured`.
-    SetTopic { topic: String, options: String, configured: Option<Tick> },
-    /// After the first line that starts with these words.
-    Append { line: String, script: String },
-    /// The last line that starts with these words.
-    Replace { line: String, script: String },
-    /// Also inside a wait.
-    Schedule { at: Tick, script: String },
-}
-
 impl Remedy {
     fn new(text: impl Into<String>, edits: Vec<Edit>) -> Self {
         Remedy { text: text.into(), caveat: None, edits }
     }
 
-    /// `edit` makes one subject's edit.
-    fn set(options: &str, noun: &str, subjects: Vec<String>, edit: impl Fn(String, String) -> Edit) -> Self {
-        let shown = Vec::from_iter(options.split(' ').filter(|option| !option.ends_with('='))).join(", ");
+    /// `subjects` has each one's name, and the edit that sets its options.
+    fn set(options: &Options, noun: &str, subjects: Vec<(String, Edit)>) -> Self {
+        let shown = options.iter().filter_map(|(name, value)| Some(format!("{name}={}", value.as_ref()?)));
         let plural = if subjects.len() > 1 { "s" } else { "" };
-        let text = format!("Set {shown} on {noun}{plural} {}", subjects.join(", "));
-        Remedy::new(text.trim_end(), subjects.into_iter().map(|subject| edit(subject, options.into())).collect())
+        let (names, edits): (Vec<_>, _) = subjects.into_iter().unzip();
+        let text = format!("Set {} on {noun}{plural} {}", Vec::from_iter(shown).join(", "), names.join(", "));
+        Remedy::new(text.trim_end(), edits)
     }
 
-    fn on_lines(verb: &str, noun: &str, subjects: Vec<String>, options: &str) -> Self {
-        Remedy::set(options, noun, subjects, |subject, options| Edit::Set {
-            line: format!("{verb} {subject}"),
-            options,
-        })
-    }
-
-    fn on_brokers(options: &str) -> Self {
-        Remedy::on_lines("cluster", "the brokers", vec![String::new()], options)
+    fn on_brokers(options: Options) -> Self {
+        Remedy::set(&options, "the brokers", vec![(String::new(), Edit::Set(Selector::Cluster, options.clone()))])
     }
 
     fn and(mut self, other: Remedy) -> Self {

@@ -1,7 +1,7 @@
 //! Remedies for data that stays too long. Several rules may hold it in turn, so most change more than one setting.
 
-use super::propose::Case;
-use super::{Edit, Remedy};
+use super::case::Case;
+use super::{Edit, Remedy, Selector, needed};
 use crate::cleanup::Hold;
 use crate::cluster::metadata;
 use crate::command::LogSettings;
@@ -23,7 +23,7 @@ impl Case<'_> {
             | Cause::DiskFilledBy {
                 hold: Hold::NewerInSegment { retention_ms: retention_ms @ LONG_RETENTION_MS.., .. },
                 ..
-            } => Some(self.on_own_topics(&format!("segment.ms={}", (retention_ms / 4).max(1)))),
+            } => Some(self.on_own_topics(options!["segment.ms" = (retention_ms / 4).max(1)])),
             Cause::OutlivesRetention(Hold::NextCheck { .. }) => Some(check_often()),
             Cause::RetentionExceedsDisk { .. } | Cause::DiskFilledBy { .. } => {
                 let mut causes = self.finding.origins.iter().map(|origin| origin.cause).chain([self.finding.cause]);
@@ -38,10 +38,10 @@ impl Case<'_> {
     fn compact_sooner(self) -> Option<Remedy> {
         let settings = metadata(self.world.partition(*self.finding.partitions.first()?))?.log?;
         let options = needed([
-            (!settings.cleanup.compacts(), "cleanup.policy=compact".into()),
-            (settings.segment_ms > ROLL_MS, format!("segment.ms={ROLL_MS}")),
-            (settings.min_compaction_lag_ms > ROLL_MS, "min.compaction.lag.ms=0".into()),
-            (settings.min_dirty_millionths > 10_000, "min.cleanable.dirty.ratio=0.01".into()),
+            (!settings.cleanup.compacts(), options!["cleanup.policy" = "compact"]),
+            (settings.segment_ms > ROLL_MS, options!["segment.ms" = ROLL_MS]),
+            (settings.min_compaction_lag_ms > ROLL_MS, options!["min.compaction.lag.ms" = "0"]),
+            (settings.min_dirty_millionths > 10_000, options!["min.cleanable.dirty.ratio" = "0.01"]),
         ]);
         // The last segment of a log that has gone quiet needs one more write to roll.
         let rolls = self.finding.partitions.iter().filter_map(|&partition| {
@@ -52,9 +52,9 @@ impl Case<'_> {
         });
         let mut write = Remedy::new("Write one more record, so that the active segment rolls", rolls.collect());
         if !write.edits.is_empty() {
-            write.edits.insert(0, Edit::Append { line: "cluster".into(), script: "producer segment-roller".into() });
+            write.edits.insert(0, Edit::Append { after: Selector::Cluster, script: "producer segment-roller".into() });
         }
-        Some(if options.is_empty() { write } else { self.on_own_topics(&options).and(write) })
+        Some(if options.is_empty() { write } else { self.on_own_topics(options).and(write) })
     }
 
     /// A partition needs room for what it retains, for one more segment, and for what arrives between two checks.
@@ -77,17 +77,18 @@ impl Case<'_> {
         let is_due = matches!(hold, Some(Hold::NextCheck { .. } | Hold::NewerInSegment { .. }));
         let keeps_too_much = deletes && !is_due && u64::try_from(settings.retention_bytes).unwrap_or(u64::MAX) > third;
         let segment = match third < SEGMENT_BYTES_MIN / 2 {
-            true => format!("segment.bytes= internal.segment.bytes={third}"),
-            false => format!("segment.bytes={}", third.max(SEGMENT_BYTES_MIN)),
+            true => options!["segment.bytes", "internal.segment.bytes" = third],
+            false => options!["segment.bytes" = third.max(SEGMENT_BYTES_MIN)],
         };
         let options = needed([
-            (keeps_all_keys, "cleanup.policy=compact,delete".into()),
-            (keeps_too_much, format!("{}retention.bytes={}", if is_tiered { "local." } else { "" }, third / 2)),
+            (keeps_all_keys, options!["cleanup.policy" = "compact,delete"]),
+            (keeps_too_much && is_tiered, options!["local.retention.bytes" = third / 2]),
+            (keeps_too_much && !is_tiered, options!["retention.bytes" = third / 2]),
             (settings.segment_bytes > 2 * third, segment),
-            (!deletes && settings.min_compaction_lag_ms > 0, "min.compaction.lag.ms=0".into()),
-            (!deletes && settings.min_dirty_millionths > 500_000, "min.cleanable.dirty.ratio=0.5".into()),
+            (!deletes && settings.min_compaction_lag_ms > 0, options!["min.compaction.lag.ms" = "0"]),
+            (!deletes && settings.min_dirty_millionths > 500_000, options!["min.cleanable.dirty.ratio" = "0.5"]),
         ]);
-        let topics = (!options.is_empty()).then(|| self.on_topics(blamed.iter().map(|(name, _)| *name), &options));
+        let topics = (!options.is_empty()).then(|| self.on_topics(blamed.iter().map(|(name, _)| *name), options));
         let checks = (!settings.cleanup.compacts() && self.world.retention_check_ms() > CHECK_MS).then(check_often);
         let remedy = topics.into_iter().chain(checks).reduce(Remedy::and)?;
         Some(if keeps_too_much && !is_tiered { remedy.costing("Records are then deleted sooner.") } else { remedy })
@@ -95,9 +96,5 @@ impl Case<'_> {
 }
 
 fn check_often() -> Remedy {
-    Remedy::on_brokers(&format!("log.retention.check.interval.ms={CHECK_MS}"))
-}
-
-fn needed(options: impl IntoIterator<Item = (bool, String)>) -> String {
-    Vec::from_iter(options.into_iter().filter_map(|(is_needed, option)| is_needed.then_some(option))).join(" ")
+    Remedy::on_brokers(options!["log.retention.check.interval.ms" = CHECK_MS])
 }

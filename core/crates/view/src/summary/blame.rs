@@ -1,8 +1,8 @@
 //! The settings behind each cause. A setting is named only if another value would have changed the outcome.
 
-use std::fmt;
 use std::mem::discriminant;
 
+use super::setting::{BlamedSetting, Setting, SettingName};
 use super::{Cause, Finding};
 use crate::cleanup::Hold;
 use crate::command::{Acks, GroupProtocol, OffsetReset};
@@ -12,21 +12,8 @@ use crate::rules::commit_rule::CommitRule;
 use crate::seam::Part;
 use crate::world::World;
 
-/// A setting and its value.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Setting {
-    pub name: &'static str,
-    pub value: String,
-}
-
-impl fmt::Display for Setting {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}={}", self.name, self.value)
-    }
-}
-
 macro_rules! settings {
-    ($($name:literal = $value:expr),*) => { vec![$(Setting { name: $name, value: $value.to_string() }),*] };
+    ($($name:ident = $value:expr),*) => { vec![$(BlamedSetting { name: SettingName::$name, value: $value.to_string() }),*] };
 }
 
 impl Cause {
@@ -50,147 +37,151 @@ impl Cause {
 
     /// The settings behind it, the most important first. A plain fault, such as a cut link, has none.
     #[must_use]
-    #[expect(clippy::too_many_lines, reason = "a table with one row per cause")]
     pub fn settings(self) -> Vec<Setting> {
+        self.blamed_settings().into_iter().map(|it| Setting { name: it.name.as_str(), value: it.value }).collect()
+    }
+
+    #[expect(clippy::too_many_lines, reason = "a table with one row per cause")]
+    pub(crate) fn blamed_settings(self) -> Vec<BlamedSetting> {
         use Cause::*;
         match self {
-            UncleanElection { enabled: true, .. } => settings!["unclean.leader.election.enable" = true],
+            UncleanElection { enabled: true, .. } => settings![UncleanLeaderElectionEnable = true],
             // These already have their safest value.
             NotReplicated { acks: Acks::All }
             | Retried { idempotence: true }
             | Overtaken { idempotence: true, .. }
             | NoCoordinator { replicas: 3.., .. }
             | CustomRule(_) => Vec::new(),
-            LockExpired { lock_ms } => settings!["share.record.lock.duration.ms" = lock_ms],
-            WindowFull { locks } => settings!["share.partition.max.record.locks" = locks],
-            NotReplicated { acks } => settings!["acks" = acks],
+            LockExpired { lock_ms } => settings![ShareRecordLockDurationMs = lock_ms],
+            WindowFull { locks } => settings![SharePartitionMaxRecordLocks = locks],
+            NotReplicated { acks } => settings![Acks = acks],
             CommittedTooEarly { rule: CommitRule::InSyncReplicas, min_in_sync } | NotEnoughReplicas { min_in_sync } => {
-                settings!["min.insync.replicas" = min_in_sync]
+                settings![MinInsyncReplicas = min_in_sync]
             }
-            CommittedTooEarly { rule, .. } => settings!["commit-rule" = rule.word()],
+            CommittedTooEarly { rule, .. } => settings![CommitRule = rule.word()],
             PowerLoss { replicas: 1, .. } | ReplicaErased { replicas: 1, .. } | NoLeader { replicas: 1, .. } => {
-                settings!["replication.factor" = 1]
+                settings![ReplicationFactor = 1]
             }
             PowerLoss { acks, min_in_sync, .. } | ReplicaErased { acks, min_in_sync, .. } => {
                 match (acks, min_in_sync) {
-                    (Acks::All, 1) => settings!["min.insync.replicas" = 1],
+                    (Acks::All, 1) => settings![MinInsyncReplicas = 1],
                     (Acks::All, _) => Vec::new(),
-                    _ => settings!["acks" = acks],
+                    _ => settings![Acks = acks],
                 }
             }
-            Truncated { rule, .. } => settings!["truncation-rule" = rule.word()],
-            RequestDropped | RequestRejected { .. } => settings!["acks" = Acks::None],
-            OldTimestamps { .. } => settings!["message.timestamp.type" = "CreateTime"],
+            Truncated { rule, .. } => settings![TruncationRule = rule.word()],
+            RequestDropped | RequestRejected { .. } => settings![Acks = Acks::None],
+            OldTimestamps { .. } => settings![MessageTimestampType = "CreateTime"],
             // Up to the default, lingering is no longer than a request takes.
             ProducerCrashed { linger_ms: ..=5 } => Vec::new(),
-            ProducerCrashed { linger_ms } => settings!["linger.ms" = linger_ms],
-            DeliveryTimeout { timeout_ms, .. } => settings!["delivery.timeout.ms" = timeout_ms],
-            RetriesExhausted { retries, .. } => settings!["retries" = retries],
-            OutOfSequence { .. } | NoProducerId => settings!["enable.idempotence" = true],
-            RequestTooLarge { max_bytes } => settings!["max.request.size" = max_bytes],
-            BatchTooLarge { max_bytes } => settings!["max.message.bytes" = max_bytes],
-            LargerThanBuffer { buffer_memory_bytes } => settings!["buffer.memory" = buffer_memory_bytes],
+            ProducerCrashed { linger_ms } => settings![LingerMs = linger_ms],
+            DeliveryTimeout { timeout_ms, .. } => settings![DeliveryTimeoutMs = timeout_ms],
+            RetriesExhausted { retries, .. } => settings![Retries = retries],
+            OutOfSequence { .. } | NoProducerId => settings![EnableIdempotence = true],
+            RequestTooLarge { max_bytes } => settings![MaxRequestSize = max_bytes],
+            BatchTooLarge { max_bytes } => settings![MaxMessageBytes = max_bytes],
+            LargerThanBuffer { buffer_memory_bytes } => settings![BufferMemory = buffer_memory_bytes],
             BufferFull { buffer_memory_bytes, max_block_ms } => {
-                settings!["buffer.memory" = buffer_memory_bytes, "max.block.ms" = max_block_ms]
+                settings![BufferMemory = buffer_memory_bytes, MaxBlockMs = max_block_ms]
             }
-            NoMetadata { max_block_ms, .. } | CallTimedOut { max_block_ms } => settings!["max.block.ms" = max_block_ms],
-            MissingKey => settings!["cleanup.policy" = "compact"],
+            NoMetadata { max_block_ms, .. } | CallTimedOut { max_block_ms } => settings![MaxBlockMs = max_block_ms],
+            MissingKey => settings![CleanupPolicy = "compact"],
             Retried { idempotence } | Overtaken { idempotence, max_in_flight: 1 } => {
-                settings!["enable.idempotence" = idempotence]
+                settings![EnableIdempotence = idempotence]
             }
             Overtaken { idempotence, max_in_flight } => {
-                settings!["enable.idempotence" = idempotence, "max.in.flight.requests.per.connection" = max_in_flight]
+                settings![EnableIdempotence = idempotence, MaxInFlight = max_in_flight]
             }
             PollIntervalExceeded { interval_ms, max_poll_records } => {
-                settings!["max.poll.interval.ms" = interval_ms, "max.poll.records" = max_poll_records]
+                settings![MaxPollIntervalMs = interval_ms, MaxPollRecords = max_poll_records]
             }
             StoppedBeforeCommit { auto_commit_ms, .. } | RevokedBeforeCommit { auto_commit_ms } => match auto_commit_ms
             {
-                Some(ms) => settings!["auto.commit.interval.ms" = ms],
-                None => settings!["enable.auto.commit" = false],
+                Some(ms) => settings![AutoCommitIntervalMs = ms],
+                None => settings![EnableAutoCommit = false],
             },
-            SlowRebalance { interval_ms } => settings!["max.poll.interval.ms" = interval_ms],
+            SlowRebalance { interval_ms } => settings![MaxPollIntervalMs = interval_ms],
             MemberExpelled { session_ms: Some(ms), .. } | OwnerGone { session_ms: Some(ms), .. } => {
-                settings!["session.timeout.ms" = ms]
+                settings![SessionTimeoutMs = ms]
             }
             OffsetsExpired { retention_minutes, reset } => {
-                settings!["offsets.retention.minutes" = retention_minutes, "auto.offset.reset" = reset]
+                settings![OffsetsRetentionMinutes = retention_minutes, AutoOffsetReset = reset]
             }
-            NoCommittedOffset { reset } | OffsetOutOfRange { reset } => settings!["auto.offset.reset" = reset],
-            NoPosition(_) => settings!["auto.offset.reset" = OffsetReset::None],
-            RetentionTime { ms } => settings!["retention.ms" = ms],
-            RetentionSize { bytes } => settings!["retention.bytes" = bytes],
-            NoLeader { unclean_elections: false, .. } => settings!["unclean.leader.election.enable" = false],
+            NoCommittedOffset { reset } | OffsetOutOfRange { reset } => settings![AutoOffsetReset = reset],
+            NoPosition(_) => settings![AutoOffsetReset = OffsetReset::None],
+            RetentionTime { ms } => settings![RetentionMs = ms],
+            RetentionSize { bytes } => settings![RetentionBytes = bytes],
+            NoLeader { unclean_elections: false, .. } => settings![UncleanLeaderElectionEnable = false],
             NoCoordinator { partition, replicas } => internal_replication_factor(partition.topic, replicas),
             InternalTopicMissing { topic, replication_factor } => {
                 internal_replication_factor(topic, replication_factor.into())
             }
             CoordinatorBelowMinInSync { partition, min_in_sync, .. } if partition.topic == TopicName::TRANSACTIONS => {
-                settings!["transaction.state.log.min.isr" = min_in_sync]
+                settings![TransactionStateLogMinIsr = min_in_sync]
             }
             BelowMinInSync { min_in_sync, .. } | CoordinatorBelowMinInSync { min_in_sync, .. } => {
-                settings!["min.insync.replicas" = min_in_sync]
+                settings![MinInsyncReplicas = min_in_sync]
             }
             OpenTransaction { timeout_ms } => {
-                settings!["isolation.level" = "read_committed", "transaction.timeout.ms" = timeout_ms]
+                settings![IsolationLevel = "read_committed", TransactionTimeoutMs = timeout_ms]
             }
             HangingTransaction { verification, version } => {
-                settings!["transaction.partition.verification.enable" = verification, "transaction.version" = version]
+                settings![TransactionPartitionVerificationEnable = verification, TransactionVersion = version]
             }
-            TransactionTimeout { timeout_ms } => settings!["transaction.timeout.ms" = timeout_ms],
-            TransactionalIdExpired { expiration_ms } => settings!["transactional.id.expiration.ms" = expiration_ms],
-            DelayedEndTxn { version } => settings!["transaction.version" = version],
+            TransactionTimeout { timeout_ms } => settings![TransactionTimeoutMs = timeout_ms],
+            TransactionalIdExpired { expiration_ms } => settings![TransactionalIdExpirationMs = expiration_ms],
+            DelayedEndTxn { version } => settings![TransactionVersion = version],
             IdleMembers { protocol: GroupProtocol::Classic, .. } => {
-                settings!["partition.assignment.strategy" = "range"]
+                settings![PartitionAssignmentStrategy = "range"]
             }
-            IdleMembers { .. } => settings!["group.remote.assignor" = "range"],
-            ActiveSegmentNotCompacted { segment_ms, .. } => settings!["segment.ms" = segment_ms],
-            CrashedBelowMinInSync { min_in_sync } => settings!["min.insync.replicas" = min_in_sync],
-            Lingering { linger_ms } => settings!["linger.ms" = linger_ms],
-            TombstoneExpired { delete_retention_ms } => settings!["delete.retention.ms" = delete_retention_ms],
-            PollIntervalTooShort { interval_ms } => settings!["max.poll.interval.ms" = interval_ms],
+            IdleMembers { .. } => settings![GroupRemoteAssignor = "range"],
+            ActiveSegmentNotCompacted { segment_ms, .. } => settings![SegmentMs = segment_ms],
+            CrashedBelowMinInSync { min_in_sync } => settings![MinInsyncReplicas = min_in_sync],
+            Lingering { linger_ms } => settings![LingerMs = linger_ms],
+            TombstoneExpired { delete_retention_ms } => settings![DeleteRetentionMs = delete_retention_ms],
+            PollIntervalTooShort { interval_ms } => settings![MaxPollIntervalMs = interval_ms],
             MemberRejected { error, instance_id, strategies, .. } => match error {
-                FatalGroupError::InconsistentGroupProtocol => settings!["partition.assignment.strategy" = strategies],
+                FatalGroupError::InconsistentGroupProtocol => settings![PartitionAssignmentStrategy = strategies],
                 FatalGroupError::FencedInstanceId | FatalGroupError::UnreleasedInstanceId
                     if let Some(id) = instance_id =>
                 {
-                    settings!["group.instance.id" = id]
+                    settings![GroupInstanceId = id]
                 }
                 _ => Vec::new(),
             },
-            JoinSplit { assignor: "uniform", .. } => settings!["group.remote.assignor" = "uniform"],
-            JoinSplit { assignor, .. } if assignor != "range" => settings!["partition.assignment.strategy" = assignor],
-            CommitsFirst { .. } => settings!["commit" = "before"],
-            CommitsWithoutOutput { .. } => settings!["commit" = "auto"],
+            JoinSplit { assignor: "uniform", .. } => settings![GroupRemoteAssignor = "uniform"],
+            JoinSplit { assignor, .. } if assignor != "range" => settings![PartitionAssignmentStrategy = assignor],
+            CommitsFirst { .. } => settings![Commit = "before"],
+            CommitsWithoutOutput { .. } => settings![Commit = "auto"],
             RetriesOutlastPoll { interval_ms, retries, backoff_ms, .. } => {
-                settings!["max.poll.interval.ms" = interval_ms, "retry.backoff.ms" = backoff_ms, "retries" = retries]
+                settings![MaxPollIntervalMs = interval_ms, RetryBackoffMs = backoff_ms, Retries = retries]
             }
             DelayOutlastsPoll { interval_ms, delay_ms, .. } => {
-                settings!["max.poll.interval.ms" = interval_ms, "delay.ms" = delay_ms]
+                settings![MaxPollIntervalMs = interval_ms, DelayMs = delay_ms]
             }
             WorkOutlastsTransaction { timeout_ms, .. } | AwaitedTransaction { timeout_ms: Some(timeout_ms) } => {
-                settings!["transaction.timeout.ms" = timeout_ms]
+                settings![TransactionTimeoutMs = timeout_ms]
             }
-            CompressionGrows { linger_ms: Some(ms), .. } => settings!["linger.ms" = ms],
+            CompressionGrows { linger_ms: Some(ms), .. } => settings![LingerMs = ms],
             StaleValue { hold, .. } | OutlivesRetention(hold) | DiskFilledBy { hold, .. } => hold_settings(hold),
             TableRowsExpired { compacts, .. } => {
-                settings!["cleanup.policy" = if compacts { "compact,delete" } else { "delete" }]
+                settings![CleanupPolicy = if compacts { "compact,delete" } else { "delete" }]
             }
-            RetentionExceedsDisk { retention_bytes, .. } => settings!["retention.bytes" = retention_bytes],
-            AwaitedSession { session_ms: Some(ms), .. } => settings!["session.timeout.ms" = ms],
-            AwaitedPoll { max_poll_records: records @ 2.., .. } => settings!["max.poll.records" = records],
-            AwaitedRetries { backoff_ms, .. } => settings!["retry.backoff.ms" = backoff_ms],
-            WasOffline { replicas: 1, .. } => settings!["replication.factor" = 1],
-            WasBelowMinInSync { min_in_sync, .. } => settings!["min.insync.replicas" = min_in_sync],
-            DroppedAsLate { grace_ms, .. } => settings!["grace.ms" = grace_ms],
-            WindowStillOpen { .. } => settings!["emit" = "final"],
-            InsertedAgain { .. } => settings!["write" = "insert"],
-            DualWrite => settings!["mode" = "dual-write"],
-            BadRecordSkipped { .. } => settings!["on.error" = "skip"],
-            CommittedOutsideTransaction { auto_commit: true, .. } => settings!["enable.auto.commit" = true],
-            ChangeCompacted => settings!["cleanup.policy" = "compact"],
+            RetentionExceedsDisk { retention_bytes, .. } => settings![RetentionBytes = retention_bytes],
+            AwaitedSession { session_ms: Some(ms), .. } => settings![SessionTimeoutMs = ms],
+            AwaitedPoll { max_poll_records: records @ 2.., .. } => settings![MaxPollRecords = records],
+            AwaitedRetries { backoff_ms, .. } => settings![RetryBackoffMs = backoff_ms],
+            WasOffline { replicas: 1, .. } => settings![ReplicationFactor = 1],
+            WasBelowMinInSync { min_in_sync, .. } => settings![MinInsyncReplicas = min_in_sync],
+            DroppedAsLate { grace_ms, .. } => settings![GraceMs = grace_ms],
+            WindowStillOpen { .. } => settings![Emit = "final"],
+            InsertedAgain { .. } => settings![Write = "insert"],
+            DualWrite => settings![Mode = "dual-write"],
+            BadRecordSkipped { .. } => settings![OnError = "skip"],
+            CommittedOutsideTransaction { auto_commit: true, .. } => settings![EnableAutoCommit = true],
+            ChangeCompacted => settings![CleanupPolicy = "compact"],
             AbortedRecordInserted { .. } | AbortedRecordKept { .. } => {
-                settings!["isolation.level" = "read_uncommitted"]
+                settings![IsolationLevel = "read_uncommitted"]
             }
             _ => Vec::new(),
         }
@@ -218,24 +209,24 @@ impl Cause {
     }
 }
 
-fn hold_settings(hold: Hold) -> Vec<Setting> {
+fn hold_settings(hold: Hold) -> Vec<BlamedSetting> {
     match hold {
-        Hold::FutureTimestamp { .. } => settings!["message.timestamp.type" = "CreateTime"],
-        Hold::NotCompacted => settings!["cleanup.policy" = "delete"],
-        Hold::Latest => settings!["cleanup.policy" = "compact"],
+        Hold::FutureTimestamp { .. } => settings![MessageTimestampType = "CreateTime"],
+        Hold::NotCompacted => settings![CleanupPolicy = "delete"],
+        Hold::Latest => settings![CleanupPolicy = "compact"],
         Hold::ActiveSegment { segment_ms, rolls_at_next_write: false, .. }
-        | Hold::NewerInSegment { segment_ms, .. } => settings!["segment.ms" = segment_ms],
-        Hold::MinCompactionLag { lag_ms } => settings!["min.compaction.lag.ms" = lag_ms],
+        | Hold::NewerInSegment { segment_ms, .. } => settings![SegmentMs = segment_ms],
+        Hold::MinCompactionLag { lag_ms } => settings![MinCompactionLagMs = lag_ms],
         Hold::DirtyRatio { min_millionths, .. } => {
             let ratio = format!("{}.{:06}", min_millionths / 1_000_000, min_millionths % 1_000_000);
-            settings!["min.cleanable.dirty.ratio" = ratio.trim_end_matches('0').trim_end_matches('.')]
+            settings![MinCleanableDirtyRatio = ratio.trim_end_matches('0').trim_end_matches('.')]
         }
         Hold::WithinRetention { retention_ms, retention_bytes } => {
-            settings!["retention.bytes" = retention_bytes, "retention.ms" = retention_ms]
+            settings![RetentionBytes = retention_bytes, RetentionMs = retention_ms]
         }
-        Hold::LargeSegment { segment_bytes, .. } => settings!["segment.bytes" = segment_bytes],
-        Hold::NextCheck { interval_ms: Some(ms) } => settings!["log.retention.check.interval.ms" = ms],
-        Hold::LocalRetention { bytes, .. } => settings!["local.retention.bytes" = bytes],
+        Hold::LargeSegment { segment_bytes, .. } => settings![SegmentBytes = segment_bytes],
+        Hold::NextCheck { interval_ms: Some(ms) } => settings![LogRetentionCheckIntervalMs = ms],
+        Hold::LocalRetention { bytes, .. } => settings![LocalRetentionBytes = bytes],
         _ => Vec::new(),
     }
 }
@@ -271,9 +262,9 @@ impl Finding {
     }
 }
 
-fn internal_replication_factor(topic: TopicName, replicas: usize) -> Vec<Setting> {
+fn internal_replication_factor(topic: TopicName, replicas: usize) -> Vec<BlamedSetting> {
     match topic {
-        TopicName::OFFSETS => settings!["offsets.topic.replication.factor" = replicas],
-        _ => settings!["transaction.state.log.replication.factor" = replicas],
+        TopicName::OFFSETS => settings![OffsetsTopicReplicationFactor = replicas],
+        _ => settings![TransactionStateLogReplicationFactor = replicas],
     }
 }

@@ -34,6 +34,7 @@ mod pauses;
 mod producers;
 mod progress;
 mod send;
+mod setting;
 mod shares;
 mod skipped;
 mod storage;
@@ -44,13 +45,14 @@ mod warnings;
 pub use account::{Account, ReadCounts, WriteCounts};
 #[doc(hidden)]
 pub use account::{OperatorCounts, RowCounts, ShareCounts, TierCounts};
-pub use blame::Setting;
 pub use cause::Cause;
 #[doc(hidden)]
 pub use faults::Fault;
 pub use finding::{Client, Finding, FindingKind};
 #[doc(hidden)]
 pub use finding::{Culprit, Origin};
+pub use setting::Setting;
+pub(crate) use setting::{BlamedSetting, SettingName};
 
 use crate::cleanup::Removals;
 use crate::command::Acks;

@@ -221,6 +221,12 @@ impl Arguments {
         }
     }
 
+    /// Replaces an option, or removes it if there is no value.
+    pub(super) fn set(&mut self, name: &str, value: Option<&str>) {
+        self.tokens.retain(|token| !token.is_option(name));
+        value.into_iter().for_each(|value| self.default_to(name, value));
+    }
+
     pub(super) fn named(&mut self, name: &'static str, expected: Expected) -> Option<Token> {
         debug_assert!(
             self.verb().is_some_and(|verb| has_option(&verb, name)),

@@ -53,6 +53,22 @@ impl Scenario {
     pub fn parse_saved(text: &str) -> ParsedScenario {
         Parser { is_saved: true, ..Parser::new(VERSION) }.parse(text)
     }
+
+    /// One of its statements with other options, after any names that those introduce. An option without a value
+    /// returns to its default. `None` if a script couldn't say that, so Kafka's rules for settings still hold.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn amend(
+        &self,
+        declared: &Names,
+        statement: &Statement,
+        options: &[(&str, Option<String>)],
+    ) -> Option<Vec<Statement>> {
+        let (mut parser, mut problems) = (Parser::within(self, declared), Vec::new());
+        let mut arguments = Arguments::new(&declared.resolve(version::print(parser.version, statement)), 1).ok()?;
+        options.iter().for_each(|(name, value)| arguments.set(name, value.as_deref()));
+        Some(parser.line(&mut arguments, &mut problems)).filter(|_| problems.is_empty())
+    }
 }
 
 impl Parser {
