@@ -4,7 +4,7 @@ mod fixes;
 mod refusals;
 
 use super::{Exit, Streams};
-use crate::event::Event;
+use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::frame::{Window, of_world};
 use crate::link;
 use crate::parts::{Code, LINK_PARAMETER, code_in_script};
@@ -14,6 +14,7 @@ use crate::timeline::{Moment, Run};
 use crate::words::{Passage, describe, describe_limit, describe_summary, folded_story, story, with_partitions};
 use clap::Args;
 use kafka_lab_shell::player::Player;
+use kafka_lab_sim::application::{Exception, HandlerEvent};
 use kafka_lab_sim::scenario::{ParsedScenario, Scenario};
 use kafka_lab_view::shared_run::{self, Decoded, SharedRun};
 use refusals::Refusals;
@@ -121,7 +122,18 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
     if let Some(limit) = describe_limit(&run) {
         writeln!(streams.err, "kafka-lab: {limit}")?;
     }
-    Ok(if has_errors || !refused.is_empty() || run.is_cut() { Exit::Problems } else { Exit::Fine })
+    let full_store = run.events().iter().find(|event| is_store_full(event));
+    if let Some(event) = full_store {
+        writeln!(streams.err, "kafka-lab: at {}: {}", event.tick, story(event))?;
+    }
+    let reached_limit = run.is_cut() || full_store.is_some();
+    Ok(if has_errors || !refused.is_empty() || reached_limit { Exit::Problems } else { Exit::Fine })
+}
+
+/// This limit of the lab's only stops one handler, so the run isn't cut off.
+fn is_store_full(event: &Event) -> bool {
+    let EventKind::Consumer(_, ConsumerEvent::Handler(detail)) = &event.kind else { return false };
+    matches!(**detail, HandlerEvent::Threw(Exception::StoreFull(_)))
 }
 
 /// The custom rules in a script's comments, or in a link's parameter.

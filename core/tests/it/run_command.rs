@@ -169,6 +169,14 @@ fn the_summary_follows_the_story_and_does_not_fail_the_run() {
 }
 
 #[test]
+fn a_full_store_is_a_limit_and_fails_the_run() {
+    let script = include_str!("../../crates/view/tests/scenarios/scripts/streams/store-is-full.lab");
+    let (exit, _, err) = play_text("full-store", script, &["--hash"]);
+    assert_eq!(exit, Exit::Problems);
+    assert!(err.contains("its store is at the lab's limit"), "{err}");
+}
+
+#[test]
 fn a_record_that_custom_code_acknowledges_without_storing_is_lost() {
     let (_, summary, _) = play_text("unstored", include_str!("../stories/batch-old-is-duplicate.lab"), &["--summary"]);
     assert!(summary.contains("1 stored, 1 lost.") && summary.contains("custom code for check_batch"), "{summary}");
