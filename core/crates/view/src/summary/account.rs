@@ -13,6 +13,7 @@ pub(super) enum WriteState {
     InTransaction,
     Stored,
     Aborted,
+    Interrupted,
     Failed,
     Lost,
 }
@@ -27,8 +28,10 @@ pub struct WriteCounts {
     pub in_transaction: usize,
     /// In the leader's log, unless retention, compaction or a deletion has since removed it.
     pub stored: usize,
-    /// Its transaction was aborted, or the write was interrupted before anyone could rely on it.
+    /// Its transaction was aborted, or can no longer commit.
     pub aborted: usize,
+    /// The write ended before anyone could rely on it, as when a handler crashes with its output still buffered.
+    pub interrupted: usize,
     /// The application got an error.
     pub failed: usize,
     /// None of the above: the application got no error, and the leader doesn't have it.
@@ -38,7 +41,7 @@ pub struct WriteCounts {
 impl WriteCounts {
     #[must_use]
     pub fn total(&self) -> usize {
-        self.pending + self.in_transaction + self.stored + self.aborted + self.failed + self.lost
+        self.pending + self.in_transaction + self.stored + self.aborted + self.interrupted + self.failed + self.lost
     }
 
     pub(super) fn of(&mut self, state: WriteState) -> &mut usize {
@@ -47,6 +50,7 @@ impl WriteCounts {
             WriteState::InTransaction => &mut self.in_transaction,
             WriteState::Stored => &mut self.stored,
             WriteState::Aborted => &mut self.aborted,
+            WriteState::Interrupted => &mut self.interrupted,
             WriteState::Failed => &mut self.failed,
             WriteState::Lost => &mut self.lost,
         }

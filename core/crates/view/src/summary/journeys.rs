@@ -301,7 +301,7 @@ impl Journeys {
             // Only if nothing else can have made an output go missing.
             Cause::OutputMissing { consumer } => {
                 let producer = self.producers.get(&consumer)?;
-                producers.counts.get(producer).filter(|it| it.lost + it.aborted == 0)?;
+                producers.counts.get(producer).filter(|it| it.lost + it.aborted + it.interrupted == 0)?;
                 self.failures.get(producer).copied()
             }
             _ => None,

@@ -291,9 +291,9 @@ impl Producers {
                 self.explain(event, &[*id], Cause::CrashedBelowMinInSync { min_in_sync });
             }
             let outcome = match source {
+                None if !send.accumulated => Outcome::Interrupted,
                 _ if send.settings.transactional_id.is_some() => Outcome::Abandoned,
                 Some(Source::Durable) => Outcome::Interrupted,
-                None if !send.accumulated => Outcome::Abandoned,
                 None | Some(Source::DualWrite) => Outcome::Orphaned(event.into()),
             };
             self.complete(&[*id], &outcome);

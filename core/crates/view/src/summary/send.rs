@@ -18,9 +18,9 @@ pub(super) enum Outcome {
     Pending,
     Acknowledged,
     Failed(Arc<Reason>),
-    /// Nobody relies on it: its transaction can't commit, or its `send()` never returned.
+    /// Its transaction can't commit.
     Abandoned,
-    /// Its producer crashed while it was pending, but a handler or a relay will send it again.
+    /// Its producer crashed before `send()` returned, or is that of a handler or a relay, which will send it again.
     Interrupted,
     /// It was sent with `acks=0`.
     Forgotten,
@@ -114,13 +114,14 @@ impl SentRecord {
         match (&self.outcome, self.visibility, self.copies) {
             (Outcome::Pending, ..) | (Outcome::Unreplicated, _, 1..) => WriteState::Pending,
             (Outcome::Failed(_), ..) => WriteState::Failed,
-            (Outcome::Abandoned | Outcome::Unreplicated, ..) | (_, Visibility::Aborted, _) => WriteState::Aborted,
+            (Outcome::Abandoned, ..) | (_, Visibility::Aborted, _) => WriteState::Aborted,
+            (Outcome::Unreplicated, ..) => WriteState::Interrupted,
             (_, Visibility::InTransaction, 1..) => WriteState::InTransaction,
             _ if self.copies > 0 || self.is_in_deleted_topic => WriteState::Stored,
             (Outcome::Forgotten | Outcome::Orphaned(_) | Outcome::Interrupted, ..) if self.in_transit > 0 => {
                 WriteState::Pending
             }
-            (Outcome::Interrupted, ..) => WriteState::Aborted,
+            (Outcome::Interrupted, ..) => WriteState::Interrupted,
             _ => WriteState::Lost,
         }
     }

@@ -90,6 +90,7 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
             (it.in_transaction, "in an open transaction"),
             (it.pending, "pending"),
             (it.aborted, "aborted"),
+            (it.interrupted, "interrupted"),
             (it.failed, "failed"),
             (it.lost, "lost"),
         ];

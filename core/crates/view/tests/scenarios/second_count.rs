@@ -314,7 +314,8 @@ impl SecondCount {
                 *match (self.told.get(&id), is_transactional, self.was_aborted(id)) {
                     _ if buffered.contains(&id) => &mut counts.pending,
                     (Some(Told::Failed), ..) => &mut counts.failed,
-                    (Some(Told::Aborted), ..) | (None, None | Some(true), _) | (.., Some(true)) => &mut counts.aborted,
+                    (None, None, _) => &mut counts.interrupted,
+                    (Some(Told::Aborted), ..) | (None, Some(true), _) | (.., Some(true)) => &mut counts.aborted,
                     (_, Some(true), None) if is_stored => &mut counts.in_transaction,
                     _ if is_stored => &mut counts.stored,
                     (None, ..) if in_transit.contains(&&id) => &mut counts.pending,
