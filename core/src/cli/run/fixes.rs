@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use kafka_lab_view::remedy::{Outcome, Remedy, Trial, propose};
 
 use crate::cli::progress::Progress;
-use crate::summary::{Finding, Summary};
+use crate::summary::{Finding, FindingKind, Summary};
 use crate::timeline::{Moment, Run};
 use crate::words::describe_finding;
 
@@ -21,7 +21,7 @@ pub(super) fn try_all(run: &Run, moment: Moment, summary: &Summary, out: &mut dy
     for finding in &summary.findings {
         let mut proposed = propose(finding, summary, &world);
         proposed.retain(|remedy| remedy.apply(&scenario, world.names()).is_some());
-        if proposed.is_empty() {
+        if proposed.is_empty() && finding.kind != FindingKind::Note {
             writeln!(out, "\nNo fix to try for {}", headline(run, finding))?;
         }
         for remedy in proposed {
@@ -60,7 +60,7 @@ pub(super) fn try_all(run: &Run, moment: Moment, summary: &Summary, out: &mut dy
 /// A finding's label, and its text as far as the harm.
 fn headline(run: &Run, finding: &Finding) -> String {
     let text = describe_finding(run, finding);
-    let sentences = 1 + usize::from(text.text.starts_with("Check "));
+    let sentences = 1 + usize::from(["Check ", "About "].iter().any(|opening| text.text.starts_with(opening)));
     let start: String = text.text.split_inclusive(". ").take(sentences).collect();
     format!("\"{}: {}\"", text.label, start.trim_end())
 }

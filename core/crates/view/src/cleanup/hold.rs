@@ -26,7 +26,9 @@ pub enum Hold {
     MinCompactionLag {
         lag_ms: i64,
     },
+    /// An open transaction begins here.
     LastStableOffset(Offset),
+    HighWatermark(Offset),
     DirtyRatio {
         percent: u64,
         min_millionths: u32,
@@ -133,7 +135,8 @@ impl<'a> ReplicaCleanup<'a> {
             let rolls_at_next_write = age_ms > Some(settings.segment_most_ms());
             Hold::ActiveSegment { offset, segment_ms: settings.segment_ms, rolls_at_next_write }
         } else if offset >= dirt(LogSettings { min_compaction_lag_ms: 0, ..settings }).0.upper_bound {
-            Hold::LastStableOffset(broker.last_stable_offset())
+            let stable = broker.last_stable_offset();
+            if stable < broker.high_watermark { Hold::LastStableOffset(stable) } else { Hold::HighWatermark(stable) }
         } else if offset >= cleaning.upper_bound {
             Hold::MinCompactionLag { lag_ms: settings.min_compaction_lag_ms }
         } else if judge_log(log) == Cleaning::Waits {

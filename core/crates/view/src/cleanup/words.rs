@@ -138,10 +138,12 @@ impl fmt::Display for Hold {
                 "The cleaner stops at the first segment with a record less than {} old (min.compaction.lag.ms).",
                 duration(lag_ms)
             ),
-            Hold::LastStableOffset(offset) => format!(
-                "The cleaner stops at the segment with offset {offset}, which is in an open transaction or not yet \
-                 replicated."
-            ),
+            Hold::LastStableOffset(offset) => {
+                format!("The cleaner stops at the segment with offset {offset}, which is in an open transaction.")
+            }
+            Hold::HighWatermark(offset) => {
+                format!("The cleaner stops at the segment with offset {offset}, where the high watermark is.")
+            }
             Hold::DirtyRatio { percent, min_millionths } => format!(
                 "Only {percent}% of the closed segments is dirty, and the cleaner waits for more than {}% \
                  (min.cleanable.dirty.ratio).",

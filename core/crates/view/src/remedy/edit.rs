@@ -4,7 +4,7 @@ use kafka_lab_sim::application::DatabaseRole;
 
 use super::{Options, Remedy};
 use crate::command::{Command, TopicChange};
-use crate::ids::{ConsumerIndex, Endpoint, GroupIndex, Names, ProducerIndex, Tick, TopicName};
+use crate::ids::{ConsumerIndex, Endpoint, GroupIndex, Names, Offset, ProducerIndex, Tick, TopicName};
 use crate::live::schedule;
 use crate::scenario::{FeatureStatement, Line, Scenario, Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 
@@ -24,6 +24,8 @@ pub(super) enum Edit {
     Append { after: Selector, script: String },
     /// The last such statement.
     Replace(Selector, Box<Command>),
+    /// Every such statement.
+    Remove(Selector),
     /// New lines, also inside a wait.
     Schedule { at: Tick, script: String },
 }
@@ -36,10 +38,14 @@ pub(super) enum Selector {
     /// `None` for those that name no topic.
     Config(Option<TopicName>),
     Producer(ProducerIndex),
+    /// Those `send` and `traffic` statements that can have a timestamp.
+    Send(ProducerIndex),
     Save(ProducerIndex),
     Consumer(ConsumerIndex),
     Process(ConsumerIndex),
     CommitOffset(ConsumerIndex),
+    Seek(ConsumerIndex, Offset),
+    Work(ConsumerIndex),
     ShareGroup(GroupIndex),
     Crash(Endpoint),
 }
@@ -63,8 +69,11 @@ impl Selector {
             Command::Topic { topic, .. } => Selector::Topic(topic),
             Command::Config(_) => Selector::Config(topic),
             Command::Producer { id, .. } => Selector::Producer(id),
+            Command::SendMany { producer, .. } | Command::Traffic { producer, .. } => Selector::Send(producer),
             Command::Consumer { id, .. } => Selector::Consumer(id),
             Command::CommitOffset { consumer, .. } => Selector::CommitOffset(consumer),
+            Command::Seek { consumer, offset } => Selector::Seek(consumer, offset),
+            Command::Work { consumer, .. } => Selector::Work(consumer),
             Command::Crash { at, .. } => Selector::Crash(at),
             _ => return None,
         })
@@ -98,6 +107,9 @@ impl Editor {
             Edit::Replace(selector, command) => {
                 let index = self.find(*selector).pop()?;
                 self.scenario.lines[index] = Line::unnumbered((**command).clone());
+            }
+            Edit::Remove(selector) => {
+                self.scenario.lines.retain(|line| Selector::of(&line.statement) != Some(*selector))
             }
             Edit::Schedule { at, script } => {
                 self.parse(script)?.iter().for_each(|statement| schedule(&mut self.scenario, *at, statement));

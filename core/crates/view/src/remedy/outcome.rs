@@ -1,11 +1,11 @@
 //! Compares a run with its remedied replay: did the harm go, and what got worse?
 
 use std::fmt;
-use std::mem::discriminant;
+use std::mem::{Discriminant, discriminant};
 
 use super::Remedy;
 use crate::ids::Names;
-use crate::summary::{Cause, Finding, FindingKind, Summary};
+use crate::summary::{Cause, Finding, FindingKind, GroupCause, StreamCause, Summary};
 use crate::words::{FindingText, count, duration};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,6 +13,7 @@ pub struct Outcome {
     /// The amount of the finding's harm, whatever its cause, without the remedy and with it.
     harm: [usize; 2],
     unit: Unit,
+    is_note: bool,
     /// A sentence for each.
     side_effects: Vec<String>,
     /// The replay stopped at a limit, so it proves nothing.
@@ -42,7 +43,7 @@ impl Outcome {
             !is_alike(other, finding) && !was_origin(other) && harm(other, after) > harm(other, before)
         };
         let mut side_effects =
-            Vec::from_iter(after.findings.iter().filter(grew).map(|other| FindingText::new(other, names).text));
+            Vec::from_iter(after.problems().filter(grew).map(|other| FindingText::new(other, names).text));
         // A longer timeout can hide a failure by postponing it past the end of the run.
         let unfinished = |summary: &Summary| {
             let unread = summary.account.groups.iter().map(|(_, counts)| counts.waiting + counts.in_progress);
@@ -62,6 +63,7 @@ impl Outcome {
         Outcome {
             harm: [before, after].map(|summary| harm(finding, summary)),
             unit: amount(finding).1,
+            is_note: finding.kind == FindingKind::Note,
             side_effects,
             is_cut,
         }
@@ -93,6 +95,8 @@ impl fmt::Display for Outcome {
         });
         match self.harm {
             _ if self.is_cut => f.write_str("The replay stopped at a limit, so it proves nothing."),
+            [_, 0] if self.is_note => f.write_str("That no longer happens."),
+            _ if self.is_note => f.write_str("That still happens."),
             [_, 0] if self.unit == Unit::Milliseconds => f.write_str("The long pause is gone."),
             [_, 0] => f.write_str("The harm is gone."),
             _ if before == after => f.write_str("The harm stays."),
@@ -105,6 +109,9 @@ fn amount(finding: &Finding) -> (usize, Unit) {
     match finding.cause {
         Cause::ReadsPaused { ms, .. } | Cause::WritesPaused { ms, .. } => {
             (usize::try_from(ms).unwrap_or(usize::MAX), Unit::Milliseconds)
+        }
+        Cause::DroppedAsLate { records, .. } | Cause::Stream(StreamCause::ClosedEarly { records }) => {
+            (records, Unit::Records)
         }
         _ if finding.records > 0 => (finding.records, Unit::Records),
         _ => (finding.partitions.len().max(1), Unit::Findings),
@@ -126,11 +133,28 @@ fn is_alike(one: &Finding, other: &Finding) -> bool {
     let class = |finding: &Finding| match (finding.kind, finding.cause) {
         (FindingKind::LostSilently, _) => (FindingKind::Lost, Ok("")),
         (FindingKind::FailedButStored, _) => (FindingKind::Failed, Ok("")),
-        (kind, _) if kind != FindingKind::Warning || finding.records > 0 => (kind, Ok("")),
+        (kind, _) if kind < FindingKind::Warning || finding.records > 0 => (kind, Ok("")),
         (kind, StaleValue { .. } | ActiveSegmentNotCompacted { .. }) => (kind, Ok("stale value")),
         (kind, NotCopartitioned { .. } | JoinSplit { .. } | PartitionedDifferently { .. }) => (kind, Ok("join")),
+        (kind, DroppedAsLate { .. } | Stream(StreamCause::ClosedEarly { .. })) => (kind, Ok("late")),
         (kind, cause) if cause.is_missed_poll() => (kind, Ok("missed poll")),
-        (kind, cause) => (kind, Err(discriminant(&cause))),
+        (kind, cause) => (kind, Err(variant(cause))),
     };
     one.client == other.client && class(one) == class(other)
+}
+
+/// A cause without its values.
+#[derive(PartialEq)]
+enum Variant {
+    Group(Discriminant<GroupCause>),
+    Stream(Discriminant<StreamCause>),
+    Other(Discriminant<Cause>),
+}
+
+fn variant(cause: Cause) -> Variant {
+    match cause {
+        Cause::Group(cause) => Variant::Group(discriminant(&cause)),
+        Cause::Stream(cause) => Variant::Stream(discriminant(&cause)),
+        _ => Variant::Other(discriminant(&cause)),
+    }
 }

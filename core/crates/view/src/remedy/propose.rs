@@ -2,10 +2,12 @@
 
 use super::case::Case;
 use super::{Edit, Remedy, Selector, needed};
-use crate::command::Command;
-use crate::ids::TopicName;
-use crate::summary::{Cause, Finding, Summary};
+use crate::command::{Command, GroupProtocol};
+use crate::ids::{ProducerIndex, TopicName};
+use crate::summary::{Cause, Finding, GroupCause, StreamCause, Summary};
 use crate::world::World;
+
+const NEW_TOPICS: &str = "This creates the topics that way. Adding partitions later would move keys.";
 
 /// The most promising first. `world` is the one that the summary describes.
 #[must_use]
@@ -58,7 +60,37 @@ impl Case<'_> {
                 self.on("service", Selector::Save, &[id], options!["mode" = "outbox"]).and(relay)
             }
             CompressionGrows { linger_ms: None, .. } => self.on_producers(options!["compression.type" = "none"]),
+            Group(cause) => self.for_group(cause)?,
             _ => return self.for_handler(cause).or_else(|| self.for_storage(cause)),
+        })
+    }
+
+    fn for_group(self, cause: GroupCause) -> Option<Remedy> {
+        Some(match cause {
+            GroupCause::Sought { consumer, to } => {
+                let text = self.name(format!("Leave out consumer {consumer}'s seek to offset {to}"));
+                Remedy::new(text, vec![Edit::Remove(Selector::Seek(consumer, to))])
+                    .costing("To process records again on purpose, first clear what was built from them.")
+            }
+            GroupCause::GroupIdChanged { consumer, .. } => self
+                .on(
+                    "consumer",
+                    Selector::Consumer,
+                    &[consumer],
+                    options!["group", "group.id" = self.name(self.group()?)],
+                )
+                .costing("To rename a group, copy its committed offsets to the new one first."),
+            GroupCause::AtCapacity { work_ms, .. } => {
+                let Cause::Group(GroupCause::FallingBehind { arrived, processed, .. }) = self.finding.cause else {
+                    return None;
+                };
+                // Half of what would just keep up, because keys are seldom spread evenly.
+                let ms = u64::from(work_ms) * processed as u64 / (2 * arrived as u64);
+                let mut remedy = self.on_consumers(options!["work.ms" = ms]);
+                remedy.edits.extend(self.members().map(|it| Edit::Set(Selector::Work(it.id), options!["ms" = ms])));
+                remedy.costing("That takes a faster application. Otherwise, spread the work over more members.")
+            }
+            _ => return None,
         })
     }
 
@@ -90,15 +122,46 @@ impl Case<'_> {
                 self.on("handler", Selector::Process, &all, options!["retry.topic", "retry.attempts", "retries" = 100])
                     .costing("A retry in place holds up the records behind it.")
             }
-            NotCopartitioned { left, right, .. } => self.copartition([left.topic, right.topic])?,
+            NotCopartitioned { left, right, .. } | RowInOtherPartition { stream: left, table: right } => {
+                self.copartition([left.topic, right.topic])?
+            }
+            Stream(StreamCause::FutureTimestamp { producer, .. }) => self.use_send_time(vec![producer]),
+            Stream(StreamCause::RowIsNewer { producers, .. }) => self.use_send_time(producers.to_vec()),
+            StoreFull { consumer } => {
+                let input = self.world.consumers.get(&consumer)?.topic();
+                let topics = [input].into_iter().chain(handler.operator.second_input());
+                self.on_topics(topics, options!["partitions" = 4 * self.partition_count(input)]).costing(NEW_TOPICS)
+            }
+            NoChangelog { consumer, partition } => {
+                let input = handler.operator.second_input().unwrap_or(self.world.consumers.get(&consumer)?.topic());
+                self.copartition([input, partition.topic])?
+            }
+            RowAtOtherMember { consumer, stream, table } => {
+                let range = match self.world.consumers.get(&consumer)?.settings.member?.protocol {
+                    GroupProtocol::Classic => options!["partition.assignment.strategy" = "range"],
+                    GroupProtocol::Consumer => options!["group.remote.assignor" = "range"],
+                };
+                self.copartition([stream.topic, table.topic]).unwrap_or_else(|| self.on_consumers(range))
+            }
             _ => return None,
         })
     }
 
+    fn use_send_time(self, mut producers: Vec<ProducerIndex>) -> Remedy {
+        producers.dedup();
+        let names = Vec::from_iter(producers.iter().map(|id| self.name(format!("producer {id}")))).join(" and ");
+        let edits = producers.iter().map(|id| Edit::Set(Selector::Send(*id), options!["timestamp", "late", "late.ms"]));
+        Remedy::new(format!("Date each record from {names} when it is sent"), edits.collect())
+    }
+
+    fn partition_count(self, topic: TopicName) -> usize {
+        self.world.partition_views().filter(|view| view.id.topic == topic).count()
+    }
+
     /// `None` if they already have equally many partitions.
     fn copartition(self, topics: [TopicName; 2]) -> Option<Remedy> {
-        let [left, right] = topics.map(|topic| self.world.partition_views().filter(|it| it.id.topic == topic).count());
+        let [left, right] = topics.map(|topic| self.partition_count(topic));
         let remedy = (left != right).then(|| self.on_topics(topics, options!["partitions" = left.max(right)]))?;
-        Some(remedy.costing("This creates the topics that way. Adding partitions later would move keys."))
+        Some(remedy.costing(NEW_TOPICS))
     }
 }

@@ -3,7 +3,7 @@
 use super::case::Case;
 use super::{Edit, Options, Remedy, Selector, needed};
 use crate::command::{Acks, ProducerSettings};
-use crate::summary::{BlamedSetting, Cause, FindingKind, SettingName};
+use crate::summary::{BlamedSetting, Cause, FindingKind, GroupCause, SettingName, StreamCause};
 
 /// A limit that was too low is multiplied by this, unless the run shows what it takes.
 const FACTOR: i64 = 10;
@@ -30,7 +30,13 @@ impl Case<'_> {
             (LingerMs, _) => self.on_producers(setting.to(0)),
             (MaxInFlight, _) => self.on_producers(setting.to(1)),
             (DeliveryTimeoutMs | MaxBlockMs, _) => self.on_producers(setting.raised(120_000)),
-            (TransactionTimeoutMs, OpenTransaction { .. } | AwaitedTransaction { .. }) => self.time_out_sooner(setting),
+            (TransactionTimeoutMs, TransactionBlocksCleaner { producer, timeout_ms: 60_001.. }) => {
+                self.on("producer", Selector::Producer, &[producer], setting.to(60_000))
+            }
+            (
+                TransactionTimeoutMs,
+                OpenTransaction { .. } | AwaitedTransaction { .. } | TransactionBlocksCleaner { .. },
+            ) => self.time_out_sooner(setting),
             (TransactionTimeoutMs, _) => self.on_producers(setting.to((number * FACTOR).clamp(60_000, 900_000))),
             (BufferMemory, _) => self.on_producers(setting.raised(32 << 20)),
             // A topic accepts this much by default.
@@ -45,6 +51,9 @@ impl Case<'_> {
             (GraceMs, DroppedAsLate { needed_ms, .. }) => self
                 .on_handlers(setting.to((needed_ms + 999) / 1_000 * 1_000))
                 .costing("Windows stay open for longer, so their final results come later."),
+            (Emit, Stream(StreamCause::ResultPerRecord { .. })) => self
+                .on_handlers(setting.to("final"))
+                .costing("A window then sends nothing until its grace period is over."),
             (Emit, _) => self.on_handlers(setting.to("updates")).costing("Readers then get a result for every record."),
             (Write, _) => self.on_handlers(setting.to("upsert")),
             (OnError, _) if self.handler()?.producer.is_some() => {
@@ -68,6 +77,11 @@ impl Case<'_> {
             }
             (SessionTimeoutMs, _) => {
                 self.on_consumers(options!["session.timeout.ms" = 6_000, "heartbeat.interval.ms" = 2_000])
+            }
+            (AutoOffsetReset, Group(GroupCause::StartedPast { group, .. })) => {
+                let members = self.world.consumers.values().filter(|it| it.group() == group).map(|it| it.id);
+                self.on("consumer", Selector::Consumer, &Vec::from_iter(members), setting.to("earliest"))
+                    .costing("The new group then repeats what the old one had processed.")
             }
             (AutoOffsetReset, _) => {
                 self.on_consumers(setting.to(if value == "earliest" { "latest" } else { "earliest" }))
@@ -119,6 +133,10 @@ impl Case<'_> {
                 .on_own_topics(setting.to("delete"))
                 .costing("This ends compaction, so the latest value of a key can expire."),
             (CleanupPolicy, TableRowsExpired { .. }) => self.on_own_topics(setting.to("compact")),
+            (CleanupPolicy, Stream(StreamCause::ChangelogExpired { changelog, .. })) => self.on_topics(
+                [changelog.topic],
+                options!["cleanup.policy" = "compact", "retention.ms", "retention.bytes"],
+            ),
             (OffsetsRetentionMinutes, _) => Remedy::on_brokers(setting.to(whole_days_ms(elapsed_ms) / 60_000)),
             (TransactionalIdExpirationMs, _) => Remedy::on_brokers(setting.to(whole_days_ms(elapsed_ms))),
             (TransactionPartitionVerificationEnable, _) => Remedy::on_brokers(setting.to(true)),

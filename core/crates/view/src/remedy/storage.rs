@@ -17,7 +17,11 @@ const SEGMENT_BYTES_MIN: u64 = 1 << 20;
 impl Case<'_> {
     pub(super) fn for_storage(self, cause: Cause) -> Option<Remedy> {
         match cause {
-            Cause::StaleValue { hold: Hold::LastStableOffset(_), .. } => None,
+            Cause::StaleValue { hold, .. } | Cause::DiskFilledBy { hold, .. }
+                if matches!(hold, Hold::LastStableOffset(_) | Hold::HighWatermark(_)) =>
+            {
+                None
+            }
             Cause::StaleValue { .. } | Cause::ActiveSegmentNotCompacted { .. } => self.compact_sooner(),
             Cause::OutlivesRetention(Hold::NewerInSegment { retention_ms, .. })
             | Cause::DiskFilledBy {

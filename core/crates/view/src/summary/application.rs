@@ -9,7 +9,7 @@ use rpds::ListSync;
 use super::finding::{Reason, Stamp};
 use super::log::EntryId;
 use super::obstacles::GRACE_MS;
-use super::{Cause, partition_of};
+use super::{Cause, GroupCause, partition_of};
 use crate::command::{ConsumerSettings, GroupProtocol};
 use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::groups::member::{ExitReason, FatalGroupError, MemberTurn};
@@ -55,6 +55,8 @@ pub(super) struct Application {
     pub is_alive: bool,
     /// When its process started, with an empty table.
     pub started: Stamp,
+    /// When it was created, or last given another group.
+    pub group_set: Stamp,
     /// When it last closed, or stopped for lack of a position.
     pub stopped: Stamp,
     pub assigned: Stamp,
@@ -90,11 +92,13 @@ pub(super) struct Application {
 
 impl Application {
     pub(super) fn new(id: ConsumerIndex, settings: ConsumerSettings, now: Stamp, previous: Option<&Self>) -> Self {
+        let group_of = |settings: ConsumerSettings| settings.member.map(|member| member.group);
         Application {
             id,
             settings,
             is_alive: true,
             started: now,
+            group_set: previous.filter(|it| group_of(it.settings) == group_of(settings)).map_or(now, |it| it.group_set),
             stopped: now,
             assigned: now,
             tasks: VecDeque::new(),
@@ -294,13 +298,19 @@ impl Application {
         })
     }
 
-    /// Why `next` got a record that this consumer had already polled.
-    pub(super) fn why_uncommitted(&self, polled: Stamp, partition: PartitionId, next: &Application) -> Reason {
+    /// Why `next` got a record that this consumer had already polled. `rewind` is what last moved `next` back.
+    pub(super) fn why_uncommitted(
+        &self,
+        polled: Stamp,
+        partition: PartitionId,
+        next: &Application,
+        rewind: Option<Reason>,
+    ) -> Reason {
         let (consumer, instance_id) = (self.id, |it: &Application| it.settings.member?.instance_id);
         let Some(interruption) = self.interruption_after(polled, partition) else {
             let is_replaced = instance_id(self).is_some() && instance_id(self) == instance_id(next);
             let cause = match [self, next].into_iter().find(|it| it.settings.assigned) {
-                _ if next.id == consumer => Cause::PositionRewound,
+                _ if next.id == consumer => return rewind.unwrap_or(Cause::Unexplained.at(self.assigned)),
                 Some(outsider) => Cause::AssignedOutsideGroup { consumer: outsider.id },
                 // It hasn't noticed yet.
                 None => {
@@ -321,6 +331,23 @@ impl Application {
             }
             _ => interruption.reason,
         }
+    }
+
+    /// Whether it gave up a partition without trying to commit. A handler's commits don't depend on these settings.
+    pub(super) fn missed_commit(&self, partition: PartitionId) -> Option<Reason> {
+        let last = self.interruptions.iter().find(|it| it.partition.is_none_or(|only| only == partition))?;
+        let (Cause::StoppedBeforeCommit { auto_commit_ms, .. } | Cause::RevokedBeforeCommit { auto_commit_ms }) =
+            last.reason.cause
+        else {
+            return None;
+        };
+        let cause = GroupCause::NeverCommitted { consumer: self.id, auto_commit_ms };
+        (last.last_commit.is_none() && self.handler.is_none()).then(|| cause.at(last.reason.at))
+    }
+
+    /// The mean time that the records of its last poll take.
+    pub(super) fn work_ms(&self) -> u32 {
+        self.poll.total_ms.checked_div(self.poll.records).and_then(|ms| ms.try_into().ok()).unwrap_or(0)
     }
 
     /// Why it no longer reads a partition that it was the last to own.

@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 
 use super::setting::{BlamedSetting, Setting, SettingName};
-use super::{Cause, Finding};
+use super::{Cause, Finding, GroupCause, StreamCause};
 use crate::cleanup::Hold;
 use crate::command::{Acks, GroupProtocol, OffsetReset};
 use crate::groups::member::FatalGroupError;
@@ -13,7 +13,9 @@ use crate::seam::Part;
 use crate::world::World;
 
 macro_rules! settings {
-    ($($name:ident = $value:expr),*) => { vec![$(BlamedSetting { name: SettingName::$name, value: $value.to_string() }),*] };
+    ($($name:ident = $value:expr),*) => {
+        vec![$(BlamedSetting { name: SettingName::$name, value: $value.to_string() }),*]
+    };
 }
 
 impl Cause {
@@ -71,7 +73,9 @@ impl Cause {
             }
             Truncated { rule, .. } => settings![TruncationRule = rule.word()],
             RequestDropped | RequestRejected { .. } => settings![Acks = Acks::None],
-            OldTimestamps { .. } => settings![MessageTimestampType = "CreateTime"],
+            OldTimestamps { .. } => {
+                settings![MessageTimestampType = "CreateTime"]
+            }
             // Up to the default, lingering is no longer than a request takes.
             ProducerCrashed { linger_ms: ..=5 } => Vec::new(),
             ProducerCrashed { linger_ms } => settings![LingerMs = linger_ms],
@@ -95,8 +99,9 @@ impl Cause {
             PollIntervalExceeded { interval_ms, max_poll_records } => {
                 settings![MaxPollIntervalMs = interval_ms, MaxPollRecords = max_poll_records]
             }
-            StoppedBeforeCommit { auto_commit_ms, .. } | RevokedBeforeCommit { auto_commit_ms } => match auto_commit_ms
-            {
+            StoppedBeforeCommit { auto_commit_ms, .. }
+            | RevokedBeforeCommit { auto_commit_ms }
+            | Group(GroupCause::NeverCommitted { auto_commit_ms, .. }) => match auto_commit_ms {
                 Some(ms) => settings![AutoCommitIntervalMs = ms],
                 None => settings![EnableAutoCommit = false],
             },
@@ -107,7 +112,9 @@ impl Cause {
             OffsetsExpired { retention_minutes, reset } => {
                 settings![OffsetsRetentionMinutes = retention_minutes, AutoOffsetReset = reset]
             }
-            NoCommittedOffset { reset } | OffsetOutOfRange { reset } => settings![AutoOffsetReset = reset],
+            NoCommittedOffset { reset } | OffsetOutOfRange { reset } | Group(GroupCause::StartedPast { reset, .. }) => {
+                settings![AutoOffsetReset = reset]
+            }
             NoPosition(_) => settings![AutoOffsetReset = OffsetReset::None],
             RetentionTime { ms } => settings![RetentionMs = ms],
             RetentionSize { bytes } => settings![RetentionBytes = bytes],
@@ -128,7 +135,9 @@ impl Cause {
             HangingTransaction { verification, version } => {
                 settings![TransactionPartitionVerificationEnable = verification, TransactionVersion = version]
             }
-            TransactionTimeout { timeout_ms } => settings![TransactionTimeoutMs = timeout_ms],
+            TransactionTimeout { timeout_ms } | TransactionBlocksCleaner { timeout_ms, .. } => {
+                settings![TransactionTimeoutMs = timeout_ms]
+            }
             TransactionalIdExpired { expiration_ms } => settings![TransactionalIdExpirationMs = expiration_ms],
             DelayedEndTxn { version } => settings![TransactionVersion = version],
             IdleMembers { protocol: GroupProtocol::Classic, .. } => {
@@ -164,7 +173,7 @@ impl Cause {
             }
             CompressionGrows { linger_ms: Some(ms), .. } => settings![LingerMs = ms],
             StaleValue { hold, .. } | OutlivesRetention(hold) | DiskFilledBy { hold, .. } => hold_settings(hold),
-            TableRowsExpired { compacts, .. } => {
+            TableRowsExpired { compacts, .. } | Stream(StreamCause::ChangelogExpired { compacts, .. }) => {
                 settings![CleanupPolicy = if compacts { "compact,delete" } else { "delete" }]
             }
             RetentionExceedsDisk { retention_bytes, .. } => settings![RetentionBytes = retention_bytes],
@@ -175,6 +184,7 @@ impl Cause {
             WasBelowMinInSync { min_in_sync, .. } => settings![MinInsyncReplicas = min_in_sync],
             DroppedAsLate { grace_ms, .. } => settings![GraceMs = grace_ms],
             WindowStillOpen { .. } => settings![Emit = "final"],
+            Stream(StreamCause::ResultPerRecord { .. }) => settings![Emit = "updates"],
             InsertedAgain { .. } => settings![Write = "insert"],
             DualWrite => settings![Mode = "dual-write"],
             BadRecordSkipped { .. } => settings![OnError = "skip"],
@@ -200,6 +210,7 @@ impl Cause {
                 | Cause::AwaitingState { .. },
                 _,
             ) => discriminant(&self) == discriminant(&other),
+            (Cause::Stream(StreamCause::RowIsNewer { .. }), Cause::Stream(StreamCause::RowIsNewer { .. })) => true,
             (StaleValue { hold, .. }, StaleValue { hold: other, .. })
             | (OutlivesRetention(hold), OutlivesRetention(other)) => {
                 discriminant(&hold) == discriminant(&other) && hold_settings(hold) == hold_settings(other)
@@ -255,7 +266,7 @@ impl Finding {
         match self.cause {
             _ if causes.iter().any(|cause| matches!(cause, DiskFull { .. })) => causes.truncate(1),
             _ if waits_in_vain && causes.iter().any(|cause| !cause.settings().is_empty()) => {}
-            TableRowsExpired { .. } => causes.insert(0, self.cause),
+            TableRowsExpired { .. } | Group(GroupCause::GroupIdChanged { .. }) => causes.insert(0, self.cause),
             cause => causes.push(cause),
         }
         causes

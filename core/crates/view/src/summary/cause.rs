@@ -4,7 +4,9 @@ use super::faults::Fault;
 use crate::cleanup::Hold;
 use crate::command::{Acks, GroupProtocol, Link, OffsetReset, Strategies};
 use crate::groups::member::FatalGroupError;
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, NameId, Offset, PartitionId, ProducerIndex, Tick, TopicName};
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, GroupId, NameId, Offset, PartitionId, ProducerIndex, Tick, TopicName,
+};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::seam::Part;
@@ -363,4 +365,71 @@ pub enum Cause {
     NoChangelog { consumer: ConsumerIndex, partition: PartitionId },
     #[doc(hidden)]
     Fault(Fault),
+    /// This producer's open transaction is where the cleaner stops.
+    TransactionBlocksCleaner { producer: ProducerIndex, timeout_ms: i32 },
+    #[doc(hidden)]
+    Group(GroupCause),
+    #[doc(hidden)]
+    Stream(StreamCause),
+}
+
+/// A cause in a group's positions, commits or capacity.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum GroupCause {
+    /// The application called `seek()`.
+    Sought { consumer: ConsumerIndex, to: Offset },
+    /// A handler went back to the records of a poll that it had given up.
+    PollAbandoned { consumer: ConsumerIndex },
+    /// A partition's previous owner gave it up before any commit.
+    NeverCommitted { consumer: ConsumerIndex, auto_commit_ms: Option<u32> },
+    /// A partition's last owner is now in another group.
+    GroupIdChanged { consumer: ConsumerIndex, to: GroupId },
+    /// A group's first position was past records that it needed.
+    StartedPast { group: GroupId, reset: OffsetReset },
+    /// Records were processed long ago, and the committed offset is still before them.
+    CommitLag { lag: usize },
+    /// In the last `ms`, more records arrived than were processed.
+    FallingBehind { arrived: usize, processed: usize, ms: i64 },
+    /// The `busy` ones of a group's members need all their time for the records of their `partitions`.
+    /// A hot partition is too much for a member by itself.
+    AtCapacity { work_ms: u32, busy: usize, members: usize, partitions: usize, has_hot_partition: bool },
+    /// A group has more members than partitions.
+    SurplusMembers { members: usize, partitions: usize },
+}
+
+/// A cause in what a handler's operator made of its records.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum StreamCause {
+    /// A handler counted a record again, and not for lack of a commit.
+    Recounted { consumer: ConsumerIndex },
+    /// The same for a record's output.
+    OutputResent { consumer: ConsumerIndex },
+    /// Retention deleted a key's latest total.
+    ChangelogExpired { changelog: PartitionId, compacts: bool },
+    /// It was deleted on request, or with its topic.
+    ChangelogDeleted { changelog: PartitionId },
+    /// It was never written, or was lost or aborted.
+    ChangelogWriteMissing { changelog: PartitionId },
+    /// A total with fewer records follows it.
+    ChangelogOverwritten { changelog: PartitionId, producer: ProducerIndex },
+    /// The handler was given another changelog.
+    ChangelogReplaced { old: TopicName, new: TopicName },
+    /// A group sent a lower total than `previous` had, because it started without that one's state or input.
+    TotalRestarted { output: TopicName, changelog: TopicName, previous: GroupId, from: i64, to: i64 },
+    /// Records were dropped as late, although they were stored before their windows were due to close.
+    ClosedEarly { records: usize },
+    /// Stream time came from a record that was dated after its own append.
+    FutureTimestamp { producer: ProducerIndex, partition: PartitionId, offset: Offset, ahead_ms: i64 },
+    /// A row was stored before the record that looked it up, but has a later timestamp. `producers` sent the two.
+    RowIsNewer { stream: PartitionId, offset: Offset, producers: [ProducerIndex; 2], stored_ms: i64, newer_ms: i64 },
+    /// A tombstone had deleted the row.
+    RowDeleted { table: TopicName },
+    /// The table's topic has no value with that key.
+    NoSuchRow { table: TopicName },
+    /// An operator that needs keys got records without one.
+    NullKeys { topic: TopicName, records: usize, is_table: bool },
+    /// Windows sent a result for each record.
+    ResultPerRecord { results: usize, windows: usize, keys: usize },
 }

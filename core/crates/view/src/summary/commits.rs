@@ -156,7 +156,7 @@ impl Consumers {
             let commits = !is_abort_marker(batch);
             progress.update_polled(offsets.clone(), &mut |delivery| {
                 delivery.claimed = Some(if commits { sent } else { at });
-                if commits && delivery.committed.add(delivery.is_replay) {
+                if commits && delivery.committed.add(delivery.is_replay) && !delivery.has_repeated_effect {
                     group.committed_twice.add_duplicate(group.id, partition, delivery, at);
                 }
             });

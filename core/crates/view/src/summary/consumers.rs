@@ -12,7 +12,7 @@ use super::group::Group;
 use super::log::{EntryId, Log, LogChange, OFFSET_MAX};
 use super::outputs::Outputs;
 use super::progress::{Progress, Repeats};
-use super::{Cause, Client, partition_of};
+use super::{Cause, Client, GroupCause, partition_of};
 use crate::command::{ConsumerSettings, OffsetReset};
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, Offset, PartitionId, Tick};
@@ -124,7 +124,7 @@ impl Consumers {
             | EventKind::ProgramDeployed { to, .. } => to,
             _ => return group.progress.get_mut(&partition).into_iter().for_each(|it| it.track_reader(id, &event.kind)),
         };
-        let progress = group.track(partition, log, at, OFFSET_MAX);
+        let (group_id, progress) = (group.id, group.track(partition, log, at, OFFSET_MAX));
         match event.kind {
             EventKind::PositionSought { from, .. } => progress.allow_jump(log, from, to),
             EventKind::ProgramDeployed { .. } => progress.allow_jump(log, to, to),
@@ -135,7 +135,22 @@ impl Consumers {
         }
         application.assigned = at;
         let reason = progress.why_positioned(application.settings.auto_offset_reset, at);
+        if let Cause::NoCommittedOffset { reset } = reason.cause
+            && !matches!(event.kind, EventKind::PositionSought { .. })
+        {
+            match progress.owner.and_then(|owner| self.applications.get(&owner)) {
+                Some(previous) => progress.missed_commit = progress.missed_commit.or(previous.missed_commit(partition)),
+                None => progress.initial_reset = Some((to, GroupCause::StartedPast { group: group_id, reset }.at(at))),
+            }
+        }
         progress.set_position(log, id, to, at, reason);
+        match event.kind {
+            EventKind::PositionSought { .. } => {
+                progress.explain_rewind(id, GroupCause::Sought { consumer: id, to }.at(at))
+            }
+            EventKind::TruncationDetected { .. } => progress.explain_rewind(id, Cause::PositionRewound.at(at)),
+            _ => {}
+        }
     }
 
     fn deliver(&mut self, event: &Event, id: ConsumerIndex, records: &[EntryId], cluster: &Cluster, outputs: &Outputs) {
@@ -148,16 +163,19 @@ impl Consumers {
             let mut is_replay = false;
             if let Some(progress) = group.progress.get_mut(&partition) {
                 let setback = progress.setback.filter(|(had, _)| record.0 < *had).map(|(_, reason)| reason);
+                let rewind = progress.readers.get(&id).and_then(|reader| reader.rewind);
+                let seek = rewind.filter(|it| matches!(it.cause, Cause::Group(GroupCause::Sought { .. })));
                 is_replay = progress.update(*record, |delivery| {
                     delivery.has_earlier_result = outputs.has_result(&group.transactional_ids, delivery);
                     if !delivery.has_earlier_result {
                         delivery.committed = Repeats::Never;
                     }
                     delivery.redelivered = delivery.polled.replace((id, at)).map(|(earlier, polled)| {
-                        let uncommitted =
-                            || self.applications[&earlier].why_uncommitted(polled, partition, &self.applications[&id]);
-                        Arc::new(setback.filter(|reason| reason.at > polled).unwrap_or_else(uncommitted))
+                        let (earlier, next) = (&self.applications[&earlier], &self.applications[&id]);
+                        let moved = seek.into_iter().chain(setback).find(|reason| reason.at > polled);
+                        Arc::new(moved.unwrap_or_else(|| earlier.why_uncommitted(polled, partition, next, rewind)))
                     });
+                    delivery.was_committed = delivery.first_commit.is_some();
                     delivery.in_progress += 1;
                     delivery.is_assumed = false;
                     (delivery.passed, delivery.claimed, delivery.is_excused) = (None, None, false);
@@ -194,6 +212,7 @@ impl Consumers {
                 progress.worked_until = task.done_at.unwrap_or(now);
                 let Some(delivery) = progress.deliveries.get_mut(&task.entry) else { continue };
                 delivery.in_progress -= 1;
+                delivery.done_at.get_or_insert(progress.worked_until);
                 self.replayed += usize::from(task.is_replay && delivery.processed != Repeats::Never);
                 if delivery.processed.add(task.is_replay) {
                     group.processed_twice.add_duplicate(group.id, task.partition, delivery, at);

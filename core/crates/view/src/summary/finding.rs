@@ -1,7 +1,7 @@
 //! Findings, and how single records are grouped into them.
 
-use super::Cause;
 use super::journeys::Obstacle;
+use super::{Cause, GroupCause, StreamCause};
 use crate::event::Event;
 use crate::ids::{EventId, GroupId, Offset, PartitionId, ProducerIndex, Tick, TopicName};
 use crate::pairs::insertion_sort_by_key;
@@ -32,6 +32,8 @@ pub enum FindingKind {
     Stuck,
     /// Something is probably not as intended, although no record counts as harmed.
     Warning,
+    /// A fact that people ask about, but that is no harm.
+    Note,
 }
 
 /// Who is affected.
@@ -177,6 +179,18 @@ impl Cause {
     }
 }
 
+impl GroupCause {
+    pub(super) fn at(self, at: Stamp) -> Reason {
+        Cause::Group(self).at(at)
+    }
+}
+
+impl StreamCause {
+    pub(super) fn at(self, at: Stamp) -> Reason {
+        Cause::Stream(self).at(at)
+    }
+}
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Findings(Vec<Finding>);
 
@@ -235,6 +249,22 @@ impl Findings {
         self.entry(FindingKind::Warning, client, reason).partitions.extend(partition);
     }
 
+    pub(super) fn about_group(
+        &mut self,
+        kind: FindingKind,
+        group: GroupId,
+        reason: Reason,
+        partitions: impl IntoIterator<Item = PartitionId>,
+    ) -> &mut Finding {
+        let finding = self.entry(kind, Some(Client::Group(group)), reason);
+        finding.partitions.extend(partitions);
+        finding
+    }
+
+    pub(super) fn of_group(&self, group: GroupId) -> impl Iterator<Item = &Finding> {
+        self.0.iter().filter(move |finding| finding.client == Some(Client::Group(group)))
+    }
+
     pub(super) fn entry(&mut self, kind: FindingKind, client: Option<Client>, reason: Reason) -> &mut Finding {
         let Reason { cause, at: Stamp { event, tick } } = reason;
         let matches = |other: &Finding| other.kind == kind && other.client == client && other.cause.groups_with(cause);
@@ -285,7 +315,7 @@ impl Findings {
     /// Leaves out each warning whose cause a more serious finding gives.
     pub(super) fn into_sorted(mut self) -> Vec<Finding> {
         let serious = Vec::from_iter(
-            self.0.iter().filter(|other| other.kind != FindingKind::Warning || other.records > 0).cloned(),
+            self.0.iter().filter(|other| other.kind < FindingKind::Warning || other.records > 0).cloned(),
         );
         self.0.retain(|finding| {
             let repeats = |other: &Finding| match finding.client {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab_sim::application::{Exception, HandlerEvent, Operator, Outcome, RowWrite};
+use kafka_lab_sim::application::{Exception, HandlerEvent, Outcome, RowWrite};
 
 use super::application::Task;
 use super::cluster::Cluster;
@@ -11,7 +11,7 @@ use super::finding::Stamp;
 use super::operators::Handled;
 use super::producers::Producers;
 use super::progress::{Repeats, Table};
-use super::{Cause, Client, FindingKind, partition_of};
+use super::{Cause, Client, FindingKind, GroupCause, StreamCause, partition_of};
 use crate::event::Event;
 use crate::ids::{ConsumerIndex, RecordId};
 
@@ -64,6 +64,9 @@ impl Consumers {
             HandlerEvent::Rewound { to } | HandlerEvent::Restored { to: Some(to) } => {
                 let Some(progress) = group.progress.get_mut(&partition) else { return };
                 progress.set_position(cluster.log(partition), id, to, at, Cause::StoredOffsetAhead.at(at));
+                if matches!(detail, HandlerEvent::Rewound { .. }) {
+                    progress.explain_rewind(id, GroupCause::PollAbandoned { consumer: id }.at(at));
+                }
             }
             HandlerEvent::Skipped { .. } => self.drop_task(id, Cause::BadRecordSkipped { consumer: id }, at),
             HandlerEvent::Processed { row: Some((_, RowWrite::Rejected)), .. } => {
@@ -71,13 +74,7 @@ impl Consumers {
             }
             HandlerEvent::Processed { offset, outcome, output, row, .. } => {
                 let handled = Handled { consumer: id, outcome, output: output.map(|(record, _)| record), at };
-                let operator = application.handler.as_ref().map(|(settings, _)| &settings.operator);
-                let is_repeat = !matches!(operator, None | Some(Operator::Forward | Operator::Join(_)))
-                    && self.tallies.entry(group.id).or_default().push(
-                        (partition, offset),
-                        handled,
-                        cluster.log(partition),
-                    );
+                let is_repeat = self.tally((partition, offset), handled, cluster.log(partition));
                 let effect = match outcome {
                     Outcome::Forwarded | Outcome::Joined { .. } | Outcome::Repartitioned => {
                         Effect::Written(handled.output, row.map(|(_, write)| write))
@@ -147,10 +144,12 @@ impl Consumers {
         let had_output = delivery.outputs.iter().any(|it| !producers.is_discarded(*it));
         // The commit of a transaction decides whether its output is a duplicate.
         let transactional_id = output.and_then(|it| producers.settings_of(it).transactional_id);
+        let lacked_commit = !task.is_replay && !delivery.was_committed;
         let cause = match (row, output) {
-            _ if let Effect::Counted { is_repeat, .. } = effect => {
-                is_repeat.then_some(Cause::CountedAgain { consumer: id, is_transactional: transactional_id.is_some() })
-            }
+            _ if let Effect::Counted { is_repeat, .. } = effect => is_repeat.then_some(match transactional_id {
+                None if !lacked_commit => Cause::Stream(StreamCause::Recounted { consumer: id }),
+                _ => Cause::CountedAgain { consumer: id, is_transactional: transactional_id.is_some() },
+            }),
             _ if matches!(effect, Effect::Dropped) => None,
             (Some(RowWrite::Duplicated { first }), _)
                 if !application.settings.reads_committed && producers.is_discarded(first) =>
@@ -159,14 +158,15 @@ impl Consumers {
             }
             (Some(RowWrite::Duplicated { .. }), _) => Some(Cause::InsertedAgain { consumer: id }),
             _ if task.is_replay || !is_repeat => None,
-            (_, Some(_)) => {
-                (had_output && transactional_id.is_none()).then_some(Cause::OutputRepeated { consumer: id })
-            }
+            (_, Some(_)) if !had_output || transactional_id.is_some() => None,
+            (_, Some(_)) if lacked_commit => Some(Cause::OutputRepeated { consumer: id }),
+            (_, Some(_)) => Some(Cause::Stream(StreamCause::OutputResent { consumer: id })),
             (None, None) => Some(delivery.redelivered.as_ref().map_or(Cause::Unexplained, |it| it.cause)),
             (Some(_), None) => None,
         };
         self.replayed += usize::from(task.is_replay && is_repeat);
         delivery.in_progress -= 1;
+        delivery.done_at.get_or_insert(at.tick);
         delivery.outputs.extend(output);
         group.table = group.table.max(row.map(|_| Table::Values));
         if let Some(cause) = cause.filter(|_| delivery.processed != Repeats::Several) {
@@ -177,7 +177,7 @@ impl Consumers {
                     .count(FindingKind::Reprocessed, Some(Client::Group(group.id)), reason, task.partition)
                     .trace(reason, origin.map(Into::into));
             }
-            delivery.processed = Repeats::Several;
+            (delivery.processed, delivery.has_repeated_effect) = (Repeats::Several, true);
         }
         delivery.processed.add(true);
         let new_id = transactional_id.filter(|it| !group.transactional_ids.contains(it));

@@ -29,7 +29,7 @@ pub(super) enum Granularity {
 
 impl Granularity {
     pub(super) fn entries(self, batch: &StoredBatch, written: Stamp) -> impl Iterator<Item = (EntryId, Entry)> {
-        let whole = Entry { written, key: None, kind: EntryKind::Value, transaction: None };
+        let whole = Entry { written, timestamp: written.tick, key: None, kind: EntryKind::Value, transaction: None };
         let (records, whole) = match self {
             Granularity::Record => (Some(entries_of(batch, written)), None),
             Granularity::Batch => (None, (!batch.batch.attributes.is_control()).then(|| (batch_id(batch), whole))),
@@ -66,6 +66,7 @@ pub(super) fn fingerprint(content: impl Hash) -> u64 {
 #[derive(Debug)]
 pub(super) struct Entry {
     pub written: Stamp,
+    pub timestamp: Tick,
     pub key: Option<u64>,
     pub kind: EntryKind,
     pub transaction: Option<ProducerId>,
@@ -347,6 +348,7 @@ fn entries_of(batch: &StoredBatch, written: Stamp) -> impl Iterator<Item = (Entr
             Some(_) => (EntryKind::Value, *name),
             None => (EntryKind::Tombstone, *name),
         };
-        ((record.offset, name), Entry { written, key: record.key.as_deref().map(fingerprint), kind, transaction })
+        let (timestamp, key) = (Tick(record.timestamp_ms), record.key.as_deref().map(fingerprint));
+        ((record.offset, name), Entry { written, timestamp, key, kind, transaction })
     })
 }

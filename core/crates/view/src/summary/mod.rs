@@ -20,11 +20,13 @@ mod group;
 mod handlers;
 mod ineffective;
 mod journeys;
+mod lag;
 #[cfg(feature = "served")]
 pub(crate) mod ledger;
 #[doc(hidden)]
 pub mod lineage;
 mod log;
+mod lookups;
 mod obstacles;
 mod operators;
 mod origins;
@@ -39,13 +41,17 @@ mod shares;
 mod skipped;
 mod storage;
 mod stuck;
+mod totals;
 mod transactions;
 mod warnings;
+mod windows;
 
 pub use account::{Account, ReadCounts, WriteCounts};
 #[doc(hidden)]
 pub use account::{OperatorCounts, RowCounts, ShareCounts, TierCounts};
 pub use cause::Cause;
+#[doc(hidden)]
+pub use cause::{GroupCause, StreamCause};
 #[doc(hidden)]
 pub use faults::Fault;
 pub use finding::{Client, Finding, FindingKind};
@@ -106,6 +112,11 @@ impl Summary {
     #[must_use]
     pub fn of(run: &Run, moment: Moment) -> Self {
         Summarizer::default().seek(run, moment)
+    }
+
+    /// The findings that aren't notes.
+    pub fn problems(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().filter(|finding| finding.kind != FindingKind::Note)
     }
 
     /// How many records the findings of one kind affect.
@@ -188,6 +199,7 @@ impl Summarizer {
             for (_, group) in self.consumers.groups.iter_mut() {
                 group.settle(partition, log, &id, (&self.transactions.outputs, &self.producers));
             }
+            self.consumers.tallies.iter_mut().for_each(|(_, tally)| tally.totals.settle(log, &id));
             self.producers.settle(id.1);
             log.settle(&id);
         }
@@ -332,6 +344,8 @@ impl Summarizer {
                 group.balance(&self.cluster, (&self.transactions.outputs, &self.producers), &mut findings);
             account.groups.push((group.id, counts));
             self.report_stuck_group(world, group, &backlogs, &mut findings);
+            self.report_growing_lag(world, group, &backlogs, &mut findings);
+            self.report_commit_lag(world, group, &mut findings);
         }
         findings.merge(&self.consumers.warnings);
         self.outboxes.report(world, &self.journeys, &mut findings);

@@ -1,19 +1,21 @@
 //! What filters, lookups and counts made of their records. None of their outcomes is a loss, but some need explaining.
 
-use kafka_lab_sim::application::{Emit, Operator, Outcome};
+use std::sync::Arc;
+
+use kafka_lab_sim::application::{HandlerSettings, Operator, Outcome};
 use litemap::LiteMap;
 use rpds::{RedBlackTreeMapSync as Map, RedBlackTreeSetSync};
 
 use super::account::{Account, OperatorCounts};
+use super::consumers::Consumers;
 use super::finding::{Findings, Reason, Stamp};
-use super::log::{EntryKind, Log, ids};
-use super::obstacles::is_overdue;
-use super::stuck::live_members;
-use super::{Cause, Client, Summarizer};
-use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, RecordId, Tick, TopicName};
+use super::log::{Entry, Log, ids};
+use super::totals::Totals;
+use super::{Cause, FindingKind, StreamCause, Summarizer};
+use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, RecordId, TopicName};
 use crate::world::{Consumer, World};
 
-type Position = (PartitionId, Offset);
+pub(super) type Position = (PartitionId, Offset);
 
 /// A record that an operator has taken.
 #[derive(Clone, Copy, Debug)]
@@ -24,16 +26,20 @@ pub(super) struct Handled {
     pub at: Stamp,
 }
 
+/// That record, as it was in its log.
+#[derive(Clone, Debug)]
+pub(super) struct Input {
+    pub record: RecordId,
+    pub entry: Arc<Entry>,
+}
+
 /// One group's operator. Keys are fingerprints.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tally {
     /// A record that is handled again replaces its earlier outcome.
-    outcomes: Map<Position, (Handled, Option<u64>)>,
-    last_input: LiteMap<PartitionId, Stamp>,
-    /// For each changelog record: the last offset that its total includes.
-    counted_to: Map<RecordId, Offset>,
-    /// The same for each key and window, in whichever total.
-    last_counted: Map<(u64, Option<Tick>, PartitionId), Offset>,
+    pub outcomes: Map<Position, (Handled, Option<Input>)>,
+    pub last_input: LiteMap<PartitionId, Stamp>,
+    pub totals: Totals,
     /// Where each record in a repartition topic came from, and which of an input's copies was counted first.
     sources: Map<RecordId, Position>,
     first_copies: Map<Position, Position>,
@@ -41,34 +47,45 @@ pub(super) struct Tally {
     /// The records that were added to a total that already had them.
     repeats: RedBlackTreeSetSync<Position>,
     overcounts: usize,
-    undercount: Option<(PartitionId, Reason)>,
     /// Where each key was first counted.
     homes: Map<u64, PartitionId>,
     split_keys: RedBlackTreeSetSync<u64>,
     first_split: Option<([PartitionId; 2], Stamp)>,
-    /// When a lookup's table last got a row for each key.
-    rows: Map<(u64, u16), Stamp>,
+}
+
+impl Consumers {
+    /// Returns whether the record was added to a total that already had it.
+    pub(super) fn tally(&mut self, position @ (_, offset): Position, handled: Handled, log: &Log) -> bool {
+        let application = &self.applications[&handled.consumer];
+        let settings = application.handler.as_ref().map(|(settings, _)| settings);
+        let Some(settings) = settings.filter(|it| !matches!(it.operator, Operator::Forward | Operator::Join(_))) else {
+            return false;
+        };
+        let found = log.entries.range(ids(offset..offset.plus(1))).next();
+        let input = found.map(|(&(_, record), entry)| Input { record, entry: Arc::clone(entry) });
+        let group = application.group();
+        let is_repeat = self.tallies.entry(group).or_default().push(position, handled, input, settings);
+        if let (Outcome::Counted { window, previous: None, .. }, Some(key)) =
+            (handled.outcome, found.and_then(|(_, entry)| entry.key))
+        {
+            self.check_restart(group, (key, window, position.0.index));
+        }
+        is_repeat
+    }
 }
 
 impl Tally {
-    /// Returns whether the record was added to a total that already had it.
-    pub(super) fn push(&mut self, position @ (partition, offset): Position, handled: Handled, log: &Log) -> bool {
-        let found = log.entries.range(ids(offset..offset.plus(1))).next();
-        let (record, key) = (found.map(|((_, record), _)| *record), found.and_then(|(_, entry)| entry.key));
-        self.outcomes.insert_mut(position, (handled, key));
-        self.last_input.insert(partition, handled.at);
-        match (handled.outcome, handled.output, key) {
+    fn push(&mut self, position: Position, handled: Handled, input: Option<Input>, settings: &HandlerSettings) -> bool {
+        let keyed = input.as_ref().and_then(|input| Some((input.record, input.entry.key?)));
+        self.outcomes.insert_mut(position, (handled, input));
+        self.last_input.insert(position.0, handled.at);
+        match (handled.outcome, handled.output, keyed) {
             (Outcome::Repartitioned, Some(output), _) => self.sources.insert_mut(output, position),
-            (Outcome::Stored { is_tombstone: false }, _, Some(key)) => {
-                self.rows.insert_mut((key, partition.index), handled.at);
-            }
-            (Outcome::Counted { window, previous, .. }, Some(output), Some(key)) => {
-                let included = previous.and_then(|id| self.counted_to.get(&id)).copied();
-                self.counted_to.insert_mut(output, included.map_or(offset, |last| last.max(offset)));
-                self.check_total((key, window, partition), offset, included, handled);
-                self.check_home(key, partition, handled.at);
-                let is_repeat = included >= Some(offset);
-                let is_copy = record.is_some_and(|record| self.is_further_copy(record, position));
+            (Outcome::Counted { .. }, Some(_), Some((record, key))) => {
+                let source = self.source_of(record, position);
+                let is_repeat = self.totals.add(key, [position, source], handled, settings) == Some(true);
+                self.check_home(key, position.0, handled.at);
+                let is_copy = self.is_further_copy(record, position);
                 self.overcounts += usize::from(is_repeat || is_copy);
                 if is_repeat {
                     self.repeats.insert_mut(position);
@@ -80,20 +97,13 @@ impl Tally {
         false
     }
 
-    fn check_total(
-        &mut self,
-        total: (u64, Option<Tick>, PartitionId),
-        at: Offset,
-        included: Option<Offset>,
-        by: Handled,
-    ) {
-        let last = self.last_counted.get(&total).copied();
-        if last < Some(at) {
-            if included < last {
-                self.undercount.get_or_insert((total.2, Cause::CountFellBack { consumer: by.consumer }.at(by.at)));
-            }
-            self.last_counted.insert_mut(total, at);
-        }
+    /// Where a record was before any repartition topic.
+    pub(super) fn source_of(&self, record: RecordId, position: Position) -> Position {
+        self.sources.get(&record).copied().unwrap_or(position)
+    }
+
+    pub(super) fn inputs(&self) -> impl Iterator<Item = (Position, Handled, &Input)> {
+        self.outcomes.iter().filter_map(|(position, (handled, input))| Some((*position, *handled, input.as_ref()?)))
     }
 
     fn check_home(&mut self, key: u64, partition: PartitionId, at: Stamp) {
@@ -133,17 +143,6 @@ impl Tally {
         }
         counts
     }
-
-    fn late_records(&self, grace_ms: u32) -> Option<(Reason, Vec<PartitionId>)> {
-        let late = self.outcomes.iter().filter_map(|((partition, _), (handled, _))| match handled.outcome {
-            Outcome::Late { closed_at, stream_time, .. } => Some((*partition, handled.at, stream_time.0 - closed_at.0)),
-            _ => None,
-        });
-        let late = Vec::from_iter(late);
-        let needed_ms = i64::from(grace_ms) + late.iter().map(|(.., missed_ms)| *missed_ms).max()? + 1;
-        let cause = Cause::DroppedAsLate { records: late.len(), grace_ms, needed_ms };
-        Some((cause.at(late.iter().map(|(_, at, _)| *at).min()?), late.iter().map(|(id, ..)| *id).collect()))
-    }
 }
 
 impl Summarizer {
@@ -164,51 +163,51 @@ impl Summarizer {
     pub(super) fn report_operators(&self, world: &World, account: &mut Account, findings: &mut Findings) {
         for (&group, tally) in &self.consumers.tallies {
             account.operators.push((group, tally.counts()));
-            let mut warn = |reason, partitions: &[PartitionId]| {
-                partitions.iter().for_each(|id| findings.warn(Some(Client::Group(group)), reason, Some(*id)));
-            };
             if let Some(([first, second], at)) = tally.first_split {
-                warn(
-                    Cause::CountedInTwoPlaces { keys: tally.split_keys.size(), first, second }.at(at),
-                    &[first, second],
-                );
+                let reason = Cause::CountedInTwoPlaces { keys: tally.split_keys.size(), first, second }.at(at);
+                findings.about_group(FindingKind::Warning, group, reason, [first, second]);
             }
-            tally.undercount.into_iter().for_each(|(partition, reason)| warn(reason, &[partition]));
-            let mut members = self.consumers.applications.values().filter(|member| member.group() == group);
-            let operator = members.find_map(|member| Some(&member.handler.as_ref()?.0.operator));
-            if let Some(Operator::Lookup(table)) = operator {
-                self.missed_rows(tally, *table).into_iter().for_each(|(reason, partition)| warn(reason, &[partition]));
+            self.report_totals(group, tally, findings);
+            let Some(settings) = self.handler_of(group) else { continue };
+            if let Operator::Lookup(table) = settings.operator {
+                self.report_missed_rows(group, tally, table, findings);
             }
-            if let Some(windows) = operator.and_then(|operator| operator.aggregate()?.windows) {
-                tally.late_records(windows.grace_ms).into_iter().for_each(|(reason, ids)| warn(reason, &ids));
-            }
-            for member in live_members(world, group) {
-                open_windows(world, member, tally).for_each(|(reason, partition)| warn(reason, &[partition]));
-            }
+            tally.report_windows(world, group, settings, findings);
+        }
+        for &group in self.consumers.groups.keys() {
+            self.report_null_keys(group, findings);
         }
     }
 
-    /// The lookups that found nothing, although the table's topic has their key.
-    fn missed_rows(&self, tally: &Tally, table: TopicName) -> Vec<(Reason, PartitionId)> {
-        let logs = self.cluster.partitions.iter().filter(|(id, _)| id.topic == table);
-        let rows = logs.flat_map(|(id, partition)| {
-            let values = partition.log.entries.values().filter(|entry| entry.kind == EntryKind::Value);
-            values.filter_map(|entry| Some((entry.key?, *id)))
-        });
-        let homes = std::collections::BTreeMap::from_iter(rows);
-        let mut missed: Vec<(Reason, PartitionId)> = Vec::new();
-        for (&(stream, offset), &(Handled { outcome, at, consumer, .. }, key)) in &tally.outcomes {
-            let (Outcome::NoRow { has_table }, Some(key)) = (outcome, key) else { continue };
-            let Some(&table) = homes.get(&key) else { continue };
-            let cause = match tally.rows.get(&(key, stream.index)) {
-                Some(stored) if has_table && *stored > at => Cause::LookupBeforeRow { stream, offset },
-                _ if table.index != stream.index => Cause::RowInOtherPartition { stream, table },
-                _ if !has_table => Cause::RowAtOtherMember { consumer, stream, table },
-                _ => continue,
+    fn handler_of(&self, group: GroupId) -> Option<&HandlerSettings> {
+        let mut members = self.consumers.applications.values().filter(|member| member.group() == group);
+        members.find_map(|member| Some(&*member.handler.as_ref()?.0))
+    }
+
+    /// Kafka Streams drops such a record with a warning (`KTableSource`, `KStreamAggregate`).
+    fn report_null_keys(&self, group: GroupId, findings: &mut Findings) -> Option<()> {
+        let operator = &self.handler_of(group)?.operator;
+        let mut topics = LiteMap::<(TopicName, bool), Vec<(Stamp, PartitionId)>>::new();
+        for (&partition, progress) in &self.consumers.groups.get(&group)?.progress {
+            let is_table = match operator {
+                Operator::Join(_) => true,
+                Operator::Lookup(table) => *table == partition.topic,
+                Operator::Aggregate(aggregate) if aggregate.repartition.is_none() => false,
+                _ => return None,
             };
-            missed.push((cause.at(at), stream));
+            // A table is also restored from the records before its first position.
+            let passed = self.cluster.log(partition).entries.range(ids(Offset::ZERO..progress.frontier));
+            for (id, entry) in passed.filter(|(_, entry)| entry.key.is_none()) {
+                if is_table || progress.deliveries.get(id).is_some_and(|it| it.done_at.is_some()) {
+                    topics.entry((partition.topic, is_table)).or_default().push((entry.written, partition));
+                }
+            }
         }
-        missed
+        for (&(topic, is_table), records) in &topics {
+            let reason = StreamCause::NullKeys { topic, records: records.len(), is_table }.at(records.iter().min()?.0);
+            findings.about_group(FindingKind::Warning, group, reason, records.iter().map(|(_, id)| *id));
+        }
+        Some(())
     }
 
     /// What keeps a handler from a partition whose records it could otherwise read.
@@ -225,22 +224,6 @@ impl Summarizer {
         let obstacle = self.partition_blocker(view, owner.id.into(), false, since).or_else(transaction);
         Some(obstacle.unwrap_or(Cause::AwaitingState { consumer: owner.id, partition }.at(since)))
     }
-}
-
-/// The partitions where the clock has passed a window's closing time, but no record has.
-fn open_windows(world: &World, member: &Consumer, tally: &Tally) -> impl Iterator<Item = (Reason, PartitionId)> {
-    let handler = member.handler();
-    let windows = handler.and_then(|handler| handler.settings.operator.aggregate()?.windows);
-    let stores = handler.into_iter().flat_map(|handler| &handler.stores);
-    stores.filter_map(move |(&partition, store)| {
-        let windows = windows.filter(|windows| windows.emit == Emit::Final)?;
-        let (closes_at, last) =
-            (windows.closes_at(store.entries.first()?.0.window?), *tally.last_input.get(&partition)?);
-        let is_caught_up =
-            world.leader_of(partition)?.1.high_watermark <= world.partition(partition).place(member.id)?.position;
-        let cause = Cause::WindowStillOpen { partition, stream_time: store.stream_time?, closes_at };
-        (is_caught_up && closes_at <= world.tick && is_overdue(world, last)).then(|| (cause.at(last), partition))
-    })
 }
 
 pub(super) type Tallies = LiteMap<GroupId, Tally>;

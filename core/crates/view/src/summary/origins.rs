@@ -9,6 +9,7 @@ use super::finding::{Findings, Origin, Reason, Stamp};
 use super::journeys::Obstacle;
 use super::pauses::RESUME_MS;
 use super::{Cause, Client, Finding, Summarizer};
+use crate::cleanup::Hold;
 use crate::command::Acks;
 use crate::ids::{ConsumerIndex, Endpoint, ProducerIndex};
 use crate::ids::{PartitionId, Tick};
@@ -87,7 +88,19 @@ impl Summarizer {
                 full_disks.find(|full| full.cause == DiskFull { broker } && full.at.tick == tick).map(Origin::from)
             }
             FatalError(_) => self.fencing(finding).map(Origin::from),
-            NoCommittedOffset { .. } => partitions.find_map(|id| self.late_discovery(finding.client?, id, tick)),
+            NoCommittedOffset { .. } => partitions.find_map(|id| {
+                let client @ Client::Group(group) = finding.client? else { return None };
+                let missed_commit = self.consumers.groups.get(&group)?.progress.get(&id)?.missed_commit;
+                self.late_discovery(client, id, tick).or(missed_commit.map(Origin::from))
+            }),
+            DiskFilledBy { topic, hold: Hold::LastStableOffset(offset), .. } => {
+                let mut views = world.partition_views().filter(|view| view.id.topic == topic);
+                views.find_map(|view| self.cleaner_blocker(view, offset)).map(Origin::from)
+            }
+            // The transaction may have begun after the value was replaced.
+            StaleValue { hold: Hold::LastStableOffset(offset), .. } => {
+                return partitions.find_map(|id| self.cleaner_blocker(world.partition(id), offset)).map(Origin::from);
+            }
             DiskFull { broker } => self.disk_filler(world, broker, at).map(|cause| cause.at(at).into()),
             CommittedBeforeProcessing { consumer } => {
                 self.commit_mode(consumer, CommitMode::Before, CommitsFirst { consumer })

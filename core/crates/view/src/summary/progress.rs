@@ -21,6 +21,10 @@ pub(super) struct Delivery {
     pub polled: Option<(ConsumerIndex, Stamp)>,
     pub in_progress: u32,
     pub processed: Repeats,
+    /// When it was first processed.
+    pub done_at: Option<Tick>,
+    /// A handler repeated its effect, so it already counts as a duplicate.
+    pub has_repeated_effect: bool,
     /// It only counts as processed because an external client committed its offset.
     pub is_assumed: bool,
     /// By transactions that committed its offset.
@@ -31,6 +35,8 @@ pub(super) struct Delivery {
     pub claimed: Option<Stamp>,
     /// Since its last poll, when the group's offset first moved past it.
     pub first_commit: Option<Stamp>,
+    /// The group's offset had moved past it before its last poll.
+    pub was_committed: bool,
     /// The consumer that last polled it has `enable.auto.commit`.
     pub auto_commits: bool,
     /// The application went back on purpose, so its next poll is a replay.
@@ -87,6 +93,8 @@ pub(super) struct Reader {
     /// When its position was last set, and the first offset since then that no transaction has committed.
     pub positioned: Stamp,
     pub uncommitted_from: Offset,
+    /// What set its position, if that can bring back records that it has polled.
+    pub rewind: Option<Reason>,
 }
 
 #[derive(Clone, Debug)]
@@ -117,6 +125,10 @@ pub(super) struct Progress {
     pub unchecked: Option<Range<Offset>>,
     /// The consumer that was last assigned the partition.
     pub owner: Option<ConsumerIndex>,
+    /// Where the group began, if it had no committed offset.
+    pub initial_reset: Option<(Offset, Reason)>,
+    /// Why there was still no committed offset when the partition was next assigned.
+    pub missed_commit: Option<Reason>,
     /// In a compacted topic: the keys whose last polled record was a value, with its offset.
     live_keys: RedBlackTreeMapSync<u64, Offset>,
 }
@@ -139,6 +151,8 @@ impl Progress {
             unchecked: None,
             worked_until: subscribed.tick,
             owner: None,
+            initial_reset: None,
+            missed_commit: None,
             live_keys: RedBlackTreeMapSync::default(),
         }
     }
@@ -267,7 +281,10 @@ impl Progress {
 
     /// Sets a consumer's position. `reason` explains any gap that nothing else does.
     pub(super) fn set_position(&mut self, log: &Log, id: ConsumerIndex, to: Offset, at: Stamp, reason: Reason) {
-        self.readers.insert(id, Reader { position: to, buffer: Vec::new(), positioned: at, uncommitted_from: to });
+        self.readers.insert(
+            id,
+            Reader { position: to, buffer: Vec::new(), positioned: at, uncommitted_from: to, rewind: None },
+        );
         self.owner = Some(id);
         if let Some(&(last, _)) = self.skipped.last() {
             self.touch(to..last.plus(1));
@@ -278,6 +295,11 @@ impl Progress {
         if to <= log.end {
             self.pass(log, to, reason);
         }
+    }
+
+    /// Follows [`Progress::set_position`].
+    pub(super) fn explain_rewind(&mut self, id: ConsumerIndex, reason: Reason) {
+        self.readers.get_mut(&id).into_iter().for_each(|reader| reader.rewind = Some(reason));
     }
 
     /// The group has moved on to this offset.

@@ -136,6 +136,22 @@ impl Summarizer {
         Some(Cause::DiskFilledBy { topic, bytes: bytes_of(topic), hold })
     }
 
+    /// The transaction that a replica has open at this offset.
+    pub(super) fn cleaner_blocker(&self, view: PartitionView<'_>, offset: Offset) -> Option<Reason> {
+        let mut replicas = view.world.brokers.keys().filter_map(|id| view.broker(*id));
+        let replica = replicas.find(|it| it.last_stable_offset() == offset && offset < it.high_watermark)?;
+        let record = replica.log.batches_from(offset).next()?.name_at(offset)?;
+        let hanging = self
+            .open_transaction(view)
+            .filter(|(first, it)| *first == offset && matches!(it.cause, Cause::HangingTransaction { .. }));
+        hanging.map(|(_, reason)| reason).or_else(|| {
+            let settings = Some(self.producers.settings_of(record)).filter(|it| it.transactional_id.is_some())?;
+            let timeout_ms = settings.transaction_timeout_ms.try_into().ok()?;
+            let cause = Cause::TransactionBlocksCleaner { producer: record.producer, timeout_ms };
+            Some(cause.at(self.cluster.log(view.id).written_at(offset)?))
+        })
+    }
+
     /// Covers the batches that are still in the logs.
     pub(super) fn report_compression(
         &self,

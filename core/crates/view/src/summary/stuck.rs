@@ -5,10 +5,10 @@ use litemap::LiteMap;
 use super::finding::{Findings, Reason, Stamp};
 use super::group::{Backlog, Group};
 use super::journeys::Obstacle;
-use super::log::fingerprint;
+use super::log::{fingerprint, ids};
 use super::obstacles::{is_overdue, metadata};
 use super::progress::Progress;
-use super::{Cause, Client, FindingKind, Summarizer};
+use super::{Cause, Client, FindingKind, GroupCause, Summarizer};
 use crate::command::{Acks, Polls};
 use crate::groups::GroupPhase;
 use crate::groups::member::Step;
@@ -98,6 +98,7 @@ impl Summarizer {
                 findings.add(FindingKind::Stuck, client, reason, (*partition, 0));
             }
         }
+        let mut changed = Vec::new();
         for backlog in backlogs {
             let (view, progress) = (world.partition(backlog.partition), &group.progress[&backlog.partition]);
             let owners = members.iter().filter(|member| view.place(member.id).is_some_and(|place| place.assigned));
@@ -120,10 +121,35 @@ impl Summarizer {
             let is_lasting = |it: &Obstacle| reason.is_some() || it.attempts > 1 && is_overdue(world, it.reason.at);
             if let Some(blocker) = blocker.filter(|(_, obstacle)| is_lasting(obstacle)) {
                 findings.add_blocked(client, blocker, backlog.records);
+            } else if let Some(Reason { cause: Cause::Group(GroupCause::GroupIdChanged { to, .. }), .. }) = reason {
+                changed
+                    .extend(reason.map(|reason| (reason, backlog.partition, self.left_behind(progress, to, backlog))));
             } else if let Some(reason) = reason {
                 findings.add(FindingKind::Stuck, client, reason, (backlog.partition, backlog.records));
             }
         }
+        let is_harmless = changed.iter().all(|(.., (records, _))| *records == 0);
+        for (reason, partition, (records, reset)) in
+            changed.into_iter().filter(|(.., (records, _))| is_harmless || *records > 0)
+        {
+            let kind = if is_harmless { FindingKind::Note } else { FindingKind::Stuck };
+            let finding = findings.about_group(kind, group.id, reason, [partition]);
+            finding.records += records;
+            finding.trace(reason, reset.filter(|_| !is_harmless).map(Into::into));
+        }
+    }
+
+    /// How much of a backlog its consumer won't process in its new group either, and the reset that passed it.
+    fn left_behind(&self, old: &Progress, new: GroupId, backlog: &Backlog) -> (usize, Option<Reason>) {
+        let new = self.consumers.groups.get(&new).and_then(|it| it.progress.get(&backlog.partition));
+        let Some(new) = new else { return (backlog.records, None) };
+        let log = self.cluster.log(backlog.partition);
+        let passed = log.entries.range(ids(backlog.first..new.frontier)).filter(|(id, _)| {
+            let is_taken =
+                |by: &Progress| by.deliveries.get(*id).is_some_and(|it| it.done_at.is_some() || it.in_progress > 0);
+            log.cleanup(id).is_none() && !log.is_aborted(id) && !is_taken(old) && !is_taken(new)
+        });
+        (passed.count(), new.initial_reset.filter(|(start, _)| backlog.first < *start).map(|(_, reason)| reason))
     }
 
     fn no_position(&self, consumer: &Consumer) -> Option<Reason> {
@@ -175,13 +201,11 @@ impl Summarizer {
         };
         let is_committing =
             owner.membership.as_ref().is_some_and(|it| it.member.prepares()) || owner.closes_by().is_some();
-        let aborted = progress.deliveries.range(super::log::ids(backlog.first..place.position)).next().and_then(
-            |(_, delivery)| {
-                self.transactions
-                    .outputs
-                    .discarded_result(&self.consumers.groups.get(&owner.group())?.transactional_ids, delivery)
-            },
-        );
+        let aborted = progress.deliveries.range(ids(backlog.first..place.position)).next().and_then(|(_, delivery)| {
+            self.transactions
+                .outputs
+                .discarded_result(&self.consumers.groups.get(&owner.group())?.transactional_ids, delivery)
+        });
         let known = self
             .process_fault(owner.id.into())
             .or_else(|| self.awaited_state(world, owner, partition.id, since))
@@ -249,9 +273,12 @@ impl Summarizer {
                 && progress.owner.is_none()
                 && phase.is_some_and(|it| it != GroupPhase::Empty);
             let closed = applications().map(|it| it.stopped).max().unwrap_or(backlog.since);
+            let moved =
+                progress.owner.and_then(|id| self.consumers.applications.get(&id)).filter(|it| it.group() != group);
             return applications()
                 .find_map(|it| it.fatal_error)
                 .or_else(|| subscribers().find_map(|it| self.process_fault(it.id.into())))
+                .or(moved.map(|it| GroupCause::GroupIdChanged { consumer: it.id, to: it.group() }.at(it.group_set)))
                 .or((!is_external).then(|| Cause::NoConsumer.at(closed)));
         };
         let is_known = |it: &Consumer| {

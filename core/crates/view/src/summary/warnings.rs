@@ -4,7 +4,7 @@ use super::finding::{Findings, Reason};
 use super::log::{OFFSET_MAX, ids};
 use super::obstacles::{is_overdue, metadata};
 use super::stuck::live_members;
-use super::{Cause, Client, Summarizer};
+use super::{Cause, Client, FindingKind, GroupCause, Summarizer};
 use crate::command::{GroupProtocol, RemoteAssignor};
 use crate::groups::GroupPhase;
 use crate::groups::member::Step;
@@ -34,9 +34,10 @@ impl Summarizer {
         for &group in self.consumers.groups.keys() {
             let members = live_members(world, group);
             members.iter().for_each(|member| self.report_consumer(world, member, findings));
-            for reason in
-                [self.idle_members(world, group, &members), self.unjoined(world, &members)].into_iter().flatten()
-            {
+            if let Some(reason) = self.idle_members(world, group, &members) {
+                findings.about_group(FindingKind::Note, group, reason, None);
+            }
+            if let Some(reason) = self.unjoined(world, &members) {
                 findings.warn(Some(Client::Group(group)), reason, None);
             }
             // The next automatic commit saves the position, which is past the marker.
@@ -128,6 +129,13 @@ impl Summarizer {
         let idle = members().filter(|(_, member)| member.owned.is_empty()).count();
         let cause = Cause::IdleMembers { idle, protocol: busiest.settings.protocol };
         let assigned = self.consumers.applications.get(&id)?.assigned;
+        let partitions = members().map(|(_, member)| member.owned.len()).sum();
+        let is_settled = members().all(|(_, member)| member.step == Step::Member);
+        let subscribed =
+            world.partitions_of_users().into_iter().filter(|id| consumers.iter().any(|it| it.subscribes_to(id.topic)));
+        if is_settled && idle > 0 && busiest.owned.len() == 1 && subscribed.count() == partitions {
+            return Some(GroupCause::SurplusMembers { members: partitions + idle, partitions }.at(assigned));
+        }
         (settled_on_range && idle > 0 && busiest.owned.len() > 1).then(|| cause.at(assigned))
     }
 
@@ -177,8 +185,9 @@ impl Summarizer {
                 && log.ends_with_marker()
                 && log.entries.range(ids(committed..OFFSET_MAX)).all(|(id, _)| log.is_aborted(id))
             {
-                findings.warn(
-                    Some(Client::Group(group)),
+                findings.about_group(
+                    FindingKind::Note,
+                    group,
                     Cause::MarkerLag { lag: end.0 - committed.0 }.at(at),
                     Some(*id),
                 );

@@ -4,7 +4,7 @@ use kafka_lab_sim::application::Store;
 
 use super::{count, counted, duration, endpoint_name, sentence_case, size};
 use crate::command::Link;
-use crate::summary::{Cause, Fault};
+use crate::summary::{Cause, Fault, StreamCause};
 use crate::transactions::TransactionError;
 use crate::world::NoOffset;
 
@@ -218,7 +218,7 @@ pub(super) fn explain(cause: Cause) -> String {
             let (name, why) = crate::narration::consumer::fatal_error(error);
             format!("Consumer {consumer} is rejected with the fatal error {name}, because {why}.")
         }
-        NoConsumer => "None of its running consumers reads that partition.".into(),
+        NoConsumer => "No consumer is running to take them.".into(),
         NotPolling { consumer } => format!("Consumer {consumer} only polls on command."),
         Rebalancing => "The group is still rebalancing.".into(),
         UnstableOffset => "Its starting offset depends on a transaction that is still open.".into(),
@@ -270,13 +270,10 @@ pub(super) fn explain(cause: Cause) -> String {
             "The changelog had the new total, but the offset wasn't committed. Consumer {consumer} uses no \
              transaction, so it counted the same record again."
         ),
-        CountedAgain { consumer, .. } => {
-            format!("Consumer {consumer} went back in its input but kept its totals, so it counted a record again.")
+        CountedAgain { consumer, .. } => super::stream_causes::explain(StreamCause::Recounted { consumer }),
+        CountFellBack { consumer } => {
+            format!("Consumer {consumer} restored a total that lacks records counted earlier.")
         }
-        CountFellBack { consumer } => format!(
-            "Consumer {consumer} restored a total that lacks records counted earlier. The changelog had lost its \
-             latest value, or a former member had written an older one over it."
-        ),
         CountedInTwoPlaces { keys, first, second } => format!(
             "Each partition keeps its own totals, so those of {} are incomplete. One was written to both {first} and \
              {second}. Give the producers the same partitioner, or count through a repartition topic.",
@@ -299,7 +296,7 @@ pub(super) fn explain(cause: Cause) -> String {
              comes later doesn't repeat the lookup."
         ),
         RowInOtherPartition { stream, table } => format!(
-            "A record in {stream} found no row, because its row is in {table}. A lookup only sees the partition with \
+            "The first is in {stream}, but its row is in {table}. A lookup only sees the partition with \
              its own number, so both topics need the same partition count and partitioner."
         ),
         RowAtOtherMember { consumer, stream, table } => format!(
@@ -452,6 +449,12 @@ pub(super) fn explain(cause: Cause) -> String {
         WasBelowMinInSync { partition, in_sync, min_in_sync } => {
             format!("The ISR of {partition} had {} but needed {min_in_sync}.", count(in_sync, "replica"))
         }
+        TransactionBlocksCleaner { producer, timeout_ms } => format!(
+            "That is producer {producer}'s transaction, which may stay open for {}.",
+            duration(timeout_ms.into())
+        ),
+        Group(cause) => super::group_causes::explain(cause),
+        Stream(cause) => super::stream_causes::explain(cause),
         Cause::Fault(fault) => format!("Earlier, {}.", describe_fault(fault)),
         MarkerLag { lag } => format!(
             "Its lag stays at {lag} although there is nothing left to read. The log ends with a transaction marker, \

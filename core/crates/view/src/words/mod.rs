@@ -3,8 +3,10 @@
 mod causes;
 mod differences;
 mod frames;
+mod group_causes;
 mod space_time;
 mod standing;
+mod stream_causes;
 mod summary;
 mod why;
 

@@ -3,12 +3,14 @@
 use super::{count, counted, duration, endpoint_name, sentence_case, story, with_partitions};
 use crate::ids::{GroupId, Names};
 use crate::narration::partitions::partition_list;
-use crate::summary::{Account, Cause, Client, Counts, Culprit, Finding, FindingKind, OperatorCounts, Summary};
+use crate::summary::{
+    Account, Cause, Client, Counts, Culprit, Finding, FindingKind, GroupCause, OperatorCounts, Summary,
+};
 use crate::timeline::Run;
 use kafka_lab_sim::client::EXTERNAL_PRODUCER;
 use std::fmt::Write;
 
-/// What a summary without findings says.
+/// What a summary says if it has no findings, or only notes.
 pub const NO_FINDINGS: &str = "No record was lost, duplicated, reordered, skipped or stuck, and no send failed.";
 
 /// A finding in words.
@@ -33,7 +35,7 @@ pub fn describe_summary(run: &Run, summary: &Summary) -> String {
     for line in describe_account(&summary.account, run.end().names()) {
         let _ = writeln!(out, "  {line}");
     }
-    if summary.findings.is_empty() {
+    if summary.problems().next().is_none() {
         let _ = writeln!(out, "{NO_FINDINGS}");
     }
     for finding in &summary.findings {
@@ -163,7 +165,7 @@ fn operator_states(counts: &OperatorCounts) -> [(usize, &'static str); 8] {
     ]
 }
 
-fn client_name(client: Client) -> String {
+pub(super) fn client_name(client: Client) -> String {
     match client {
         Client::Producer(EXTERNAL_PRODUCER) => "external clients".into(),
         Client::Producer(id) => endpoint_name(id.into()),
@@ -206,7 +208,14 @@ fn explanation(finding: &Finding) -> String {
         causes.truncate(index + 1);
         causes.retain(|cause| !matches!(cause, Cause::Fault(_)));
     }
-    if causes.is_empty() && matches!(finding.cause, Cause::ReadsPaused { .. } | Cause::WritesPaused { .. }) {
+    let is_symptom = matches!(
+        finding.cause,
+        Cause::ReadsPaused { .. }
+            | Cause::WritesPaused { .. }
+            | Cause::CountFellBack { .. }
+            | Cause::Group(GroupCause::FallingBehind { .. })
+    );
+    if causes.is_empty() && is_symptom {
         causes.push(Cause::Unexplained);
     }
     Vec::from_iter([finding.cause].into_iter().chain(causes).map(super::causes::explain)).join(" ")
@@ -274,14 +283,21 @@ fn headline(client: String, finding: &Finding) -> (&'static str, String) {
             ("Stuck", format!("{subject} can't deliver {records} to {place}."))
         }
         FindingKind::Stuck => ("Stuck", format!("{subject} can't read {records} in {place}.")),
-        FindingKind::Warning if finding.records > 0 => (
-            "Warning",
-            format!("The application of {client} had to send {records} to {place} again, and that succeeded."),
-        ),
-        FindingKind::Warning => {
+        FindingKind::Warning => ("Warning", harmless_headline(client, finding, "Check")),
+        FindingKind::Note => ("Note", harmless_headline(client, finding, "About")),
+    }
+}
+
+/// Such a finding only has records if a producer sent them again, or a group's lookup dropped them.
+fn harmless_headline(client: String, finding: &Finding, opening: &str) -> String {
+    let (records, place) = (count(finding.records, "record"), partition_list(finding.partitions.iter().copied()));
+    match finding.client {
+        _ if finding.records == 0 => {
             let about: Vec<_> = [client, place].into_iter().filter(|part| !part.is_empty()).collect();
-            ("Warning", if about.is_empty() { String::new() } else { format!("Check {}.", about.join(" in ")) })
+            if about.is_empty() { String::new() } else { format!("{opening} {}.", about.join(" in ")) }
         }
+        Some(Client::Group(_)) => format!("{} found no row for {records} in {place}.", sentence_case(client)),
+        _ => format!("The application of {client} had to send {records} to {place} again, and that succeeded."),
     }
 }
 

@@ -14,6 +14,12 @@ pub(super) fn try_first_remedy(run: &Run, summary: &Summary, finding: &Finding) 
     })
 }
 
+pub(super) fn describe_first_fix(run: &Run) -> Option<String> {
+    let summary = Summary::of(run, run.len());
+    let (remedy, outcome) = try_first_remedy(run, &summary, summary.findings.first()?)?;
+    Some(format!("{}. {outcome} {}", remedy.text, outcome.costs(&remedy).join(" ")))
+}
+
 #[test]
 fn the_remedy_for_a_blamed_setting_shrinks_the_harm() {
     let (mut tried, mut useless) = (0, Vec::new());

@@ -6,6 +6,8 @@
 //! - `# story: TEXT` is in the story so far, and `# never: TEXT` isn't.
 //! - `# findings: KIND RECORDS, …` lists all of the summary's findings, or says `none`.
 //! - `# summary: TEXT` is in the summary, and `# frame: TEXT` is in the frame's description.
+//! - `# unsaid: TEXT` isn't in the summary.
+//! - `# fix: TEXT` is in the first finding's first remedy, followed by its outcome and costs. It ends a script.
 //!
 //! `SCENARIO=text` plays only the files with that text in their path, and prints their stories.
 
@@ -81,6 +83,10 @@ fn failures(script: &str, run: &Arc<Run>) -> Vec<String> {
             (found.join(", ") != expected.trim_start_matches("none")).then(|| format!("{findings:?}"))
         } else if let Some(text) = after("# summary: ") {
             Some(describe_summary(run, &Summary::of(run, last.to))).filter(|summary| !summary.contains(text))
+        } else if let Some(text) = after("# unsaid: ") {
+            Some(describe_summary(run, &Summary::of(run, last.to))).filter(|summary| summary.contains(text))
+        } else if let Some(text) = after("# fix: ") {
+            Some(blame::describe_first_fix(run).unwrap_or("no remedy".into())).filter(|fix| !fix.contains(text))
         } else if let Some(text) = after("# frame: ") {
             Some(describe(&of_world(&run.world_at(last.to), Window::ALL))).filter(|frame| !frame.contains(text))
         } else if let Some(conditions) = after("# goal: ") {

@@ -6,7 +6,7 @@ use kafka_lab_model::settings::SETTINGS;
 use kafka_lab_sim::application::HandlerEvent;
 use kafka_lab_sim::event::{ClusterEvent, ConsumerEvent, EventKind};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::summary::{Cause, Fault, Finding, Setting, Summary};
+use kafka_lab_view::summary::{Cause, Fault, Finding, GroupCause, Setting, Summary};
 use kafka_lab_view::words::{describe_summary, story};
 
 use super::blame::try_first_remedy;
@@ -102,6 +102,9 @@ fn shows(cause: Cause, kind: &EventKind, text: &str) -> bool {
             StoppedBeforeCommit { consumer, .. } | StoppedMidPoll { consumer } | AwaitedSession { consumer, .. },
             Event::Crashed { at, .. },
         ) => *at == consumer.into(),
+        (Group(GroupCause::NeverCommitted { consumer, .. }), Event::Consumer(own, ConsumerEvent::Closed)) => {
+            consumer == *own
+        }
         (NotRunning(node), Event::Crashed { at, .. } | Event::Froze { at }) => node == *at,
         (ReplicaErased { broker, .. }, Event::DiskWiped { broker: own })
         | (DiskFull { broker }, Event::Cluster(ClusterEvent::LogDirFailed { broker: own })) => broker == *own,
