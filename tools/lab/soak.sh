@@ -6,6 +6,7 @@
 #        ./lab soak --designs --seeds A..B
 #        ./lab soak --second-opinion --seeds A..B
 #        ./lab soak --features --seeds A..B
+#        ./lab soak --what-ifs [--seeds A..B]
 #        ./lab soak --memory
 #
 #   --seeds A..B      plays one run for each seed from A to B-1
@@ -18,6 +19,7 @@
 #   --designs         attacks a random design on the canvas instead, and tests its verdicts with random faults
 #   --second-opinion  plays a random design's exported settings at full size instead, and compares its verdicts
 #   --features        plays runs with share groups, tiered storage and reads from followers instead
+#   --what-ifs        takes every action at every main stop of the lessons instead, or sequences of two to five
 #   --memory          plays scripts at the documented limits in 2 GB instead
 #
 # If interrupted, it prints the seed to continue from. If a guarantee is broken although its assumptions held, it prints
@@ -46,6 +48,11 @@ if [[ " $* " =~ \ (--designs|--second-opinion)\  ]]; then
   need_rust
   [[ $mode == --designs ]] || exec cargo test --quiet --locked --workspace --test repository -- --nocapture opinion::
   exec cargo test --quiet --locked --lib -- --nocapture random_designs
+fi
+if [[ $1 == --what-ifs ]]; then
+  [[ $# == 1 || $* =~ ^--what-ifs\ --seeds\ [0-9]+\.\.[0-9]+$ ]] || wrong "--what-ifs only takes --seeds A..B"
+  need_rust
+  WHAT_IFS=${3:-all} exec cargo test --quiet --locked --workspace --lib -- --nocapture every_what_if
 fi
 need_rust
 step "compiling an optimised program (minutes, once)" compile_optimised_program >&2

@@ -150,6 +150,7 @@ pub mod unfolding {
 }
 
 pub mod wires {
+    pub const GOAL: &str = "Connect nine programs to nine others with fewer than 20 connections.";
     pub const LABEL: &str = "Programs that need each other's data";
     pub const WRITERS: &str = "Programs with data";
     pub const READERS: &str = "Programs that need it";
@@ -165,6 +166,7 @@ pub mod hook {
     pub const DEMONSTRATE: &str = "Do it for me";
     pub const DEMONSTRATED: &str = "That is one way. Now try your own.";
     pub const WON: &str = "You did it.";
+    pub const ONWARD: &str = "See why";
     pub const NOT_YET: &str = "Not there yet.";
     pub const LOST: &str = "Not this time. Your next move starts over.";
     pub const REFUSED: &str = "That can't be done right now.";
@@ -339,6 +341,34 @@ pub mod metrics {
 }
 
 pub mod handling {
+    use kafka_lab_view::frame::Term;
+
+    /// The scene that teaches a term.
+    #[must_use]
+    pub fn scene_of(term: Term) -> &'static str {
+        match term {
+            Term::Position => "01",
+            Term::Batch | Term::CommittedOffset => "01a",
+            Term::Segment => "02a",
+            Term::Lag | Term::AddedPartitions => "03",
+            Term::InSyncReplicas
+            | Term::Leader
+            | Term::LogEndOffset
+            | Term::HighWatermark
+            | Term::Committed
+            | Term::Controller => "04",
+            Term::MetadataLog | Term::MetadataTape => "04a",
+            Term::Acks | Term::MinInSyncReplicas | Term::UncleanElections | Term::EligibleLeaderReplicas => "05",
+            Term::Compaction => "05a",
+            Term::LeaderEpoch => "06",
+            Term::ConsumerGroup => "07",
+            _ => "08",
+        }
+    }
+
+    pub const LATER: &str = "More in scene ";
+    pub const CHANGES: &str = "All changes";
+    pub const REWIND: &str = "Rewind the experiment";
     pub const LABEL: &str = "Actions in the picture";
     pub const BACK: &str = "Back to the story";
     pub const RESUME: &str = "End the experiment";

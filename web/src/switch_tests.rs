@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::actions::{Action, Experiment};
+use kafka_lab_view::actions::Action;
 use kafka_lab_view::close_up::{CloseUp, Content, EntryState, Fence, Progress, Switch, with_receipts};
+use kafka_lab_view::experiment::Experiment;
 use kafka_lab_view::fold::FoldedRun;
 
 use crate::content_tests::file;
@@ -76,16 +77,12 @@ fn the_learners_own_payment_gets_one_receipt_wherever_billing_can_work() {
     let scene: SceneText = file("08.bin");
     let (story, mut served) = (Scenario::parse(&scene.script).scenario.play(), 0);
     let typed = story.scenario().parse_insertion(story.end().names(), "send p9 topic=payments key=tom value=10");
-    let pay = Action {
-        owner: String::new(),
-        label: String::new(),
-        statements: typed.scenario.statements().cloned().collect(),
-    };
+    let pay = Action { statements: typed.scenario.statements().cloned().collect(), ..Action::on("", "", Vec::new()) };
     for picture in scene.beats.iter().filter(|it| !it.is_deeper).flat_map(|it| &it.pictures) {
         let world = story.world_at(picture.moments.end);
         let Some(action) = with_receipts(&pay, &world, picture.partition_in(&world).unwrap()) else { continue };
-        let run = story.resume(&Experiment::plan(&story, picture.moments.end, &action).scenario);
-        let close_up = picture.close_up(&mut FoldedRun::new(Arc::new(run)), usize::MAX, None).unwrap();
+        let run = Experiment::begin(&story, picture.moments.end, &action).settle().run;
+        let close_up = picture.close_up(&mut FoldedRun::new(run), usize::MAX, None).unwrap();
         let Content::Fences(fences) = &close_up.content else { panic!("{picture:?} has another view") };
         let receipts = fences.output.entries.iter().filter(|it| it.state == EntryState::Counts).map(|it| &it.key);
         assert!(receipts.eq(fences.input.entries.iter().map(|it| &it.key)), "{}", close_up.describe());

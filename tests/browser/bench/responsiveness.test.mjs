@@ -79,6 +79,7 @@ test("after a press in each opener, and an experiment in each step", async (t) =
     await closeClean(page);
   }
   const times = presses.sort(([a], [b]) => a - b).map(([ms]) => ms);
-  t.diagnostic(`${times.length} presses: median ${share(times, 0.5)} ms, p90 ${share(times, 0.9)} ms`);
+  t.diagnostic(`${times.length} presses: median ${share(times, 0.5)} ms, p95 ${share(times, 0.95)} ms`);
   assert.deepEqual(presses.filter(([ms]) => ms > 100), []);
+  assert.ok(share(times, 0.95) <= 50);
 });

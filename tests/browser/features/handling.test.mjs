@@ -102,17 +102,15 @@ test("a record's key is deleted, a wire is cut and restored, and a box opens its
   await closeClean(page);
 });
 
-test("a button keeps its slot while the story plays, and when Crash becomes Start", async () => {
+test("a button works while the story plays, and keeps its slot when Crash becomes Start", async () => {
   const page = await open("#/01/append", { reducedMotion: false });
   const offset = (name) => handle(page, name).evaluate((button) => {
     const [own, body] = [button, document.querySelector('[data-key="body/1"]')].map((it) => it.getBoundingClientRect());
     return [body.right - own.right, own.top - body.top].map((length) => Math.round(10 * length / own.height));
   });
   const slot = await offset("Crash (broker 1)");
-  // A press during the story is ignored, so the broker is still there to be crashed afterwards.
-  const selector = '.handle[data-placed][aria-disabled][aria-label="Crash (broker 1)"]';
+  const selector = '.handle.is-in-motion[data-placed][aria-label="Crash (broker 1)"]';
   await clickAsSoonAs(page, { selector }, () => handle(page, "Send bo's order").click());
-  await handle(page, "Crash (broker 1)").click();
   assert.deepEqual(await offset("Start (broker 1)"), slot);
   await closeClean(page);
 });

@@ -1,7 +1,8 @@
 // Acts on the things in a picture.
 
-/** A button on the picture. */
-export const handle = (page, name) => page.locator(".handles").getByRole("button", { name });
+/** A button on the picture, once the story has come to rest. */
+export const handle = (page, name) =>
+  page.getByRole("button", { name }).and(page.locator(".handle:not(.is-in-motion)"));
 
 /** A button on the open card. */
 export const onCard = (page, name) => page.locator(".explanation").getByRole("button", { name }).first();

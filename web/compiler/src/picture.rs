@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use kafka_lab_model::ids::{MessageKind, PartitionId, Tick};
+use kafka_lab_model::ids::{Endpoint, MessageKind, PartitionId, Tick};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
@@ -14,7 +14,8 @@ use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::picture::{Focus, Host};
 use kafka_lab_view::frame::{Frame, TapeId, of_group, on_stage};
-use kafka_lab_view::ideas::{carries_metadata, is_election, parse_subject};
+use kafka_lab_view::ideas::{OFF_STORY, carries_metadata, is_election, parse_subject};
+use kafka_lab_view::outcome::Report;
 use serde::{Deserialize, Serialize};
 
 use crate::model::BeatText;
@@ -107,6 +108,9 @@ pub struct PictureText {
     /// The moment at which its step begins.
     pub step_start: usize,
     pub moments: Range<usize>,
+    /// What an experiment has done to each client, by the end of `moments`.
+    #[serde(skip)]
+    pub marks: Vec<(Endpoint, String)>,
     /// The scene's.
     pub cast: Cast,
 }
@@ -146,7 +150,25 @@ impl PictureText {
             Some(Focus::Host(Host::Node(node))) => Some(node.into()),
             _ => None,
         };
-        Some(CloseUp { caption: cast.caption(&close_up.caption), cast, subject, ..close_up })
+        Some(CloseUp {
+            caption: cast.caption(&close_up.caption),
+            cast,
+            subject,
+            marks: self.marks_at(moment).to_vec(),
+            ..close_up
+        })
+    }
+
+    /// The same picture for an experiment that ends at this moment.
+    #[must_use]
+    pub fn of_experiment(mut self, report: Report, end: usize) -> Self {
+        self.ideas.push(OFF_STORY.to_owned());
+        PictureText { caption: Some(report.caption), marks: report.marks, moments: self.moments.start..end, ..self }
+    }
+
+    #[must_use]
+    pub fn marks_at(&self, moment: usize) -> &[(Endpoint, String)] {
+        if moment >= self.moments.end { &self.marks } else { &[] }
     }
 
     fn fenced_partition(&self) -> Option<String> {

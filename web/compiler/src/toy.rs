@@ -2,9 +2,8 @@
 
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::{Line, Scenario, Statement};
+use kafka_lab_sim::scenario::{Line, Statement};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_sim::world::Recording;
 use kafka_lab_view::goal::{Criteria, Sight};
 use serde::{Deserialize, Serialize};
 
@@ -44,9 +43,10 @@ impl Control {
     /// The run up to `moment`, then those of the script's lines that the engine accepts. `None` if only waits are left
     /// of a script that does more.
     #[must_use]
-    pub fn apply(&self, run: &Run, moment: usize, value: &str) -> Option<Scenario> {
-        let (mut scenario, moment) = run.scenario_to(moment);
-        let mut world = run.world_at(moment);
+    pub fn apply(&self, run: &Run, moment: usize, value: &str) -> Option<Run> {
+        let (mut scenario, _) = run.scenario_to(moment);
+        let mut run = run.resume(&scenario);
+        let world = run.end();
         let leader = world.default_partition().leader().map(|(leader, _)| leader.id.to_string());
         let controller = world.active_controller().map(|active| active.id.to_string());
         let script = self.script.replace("{leader}", &leader.unwrap_or_default());
@@ -58,16 +58,16 @@ impl Control {
             {
                 *key = Some(value.to_owned());
             }
-            let mut recording = Recording::at_most(usize::MAX);
-            world.execute(&statement, &mut recording);
-            if recording.events.iter().any(|event| matches!(event.kind, EventKind::Refused(_))) {
-                is_refused = true;
+            let from = run.len();
+            run.extend(Line::unnumbered(statement.clone()));
+            if run.events()[from..].iter().any(|event| matches!(event.kind, EventKind::Refused(_))) {
+                (run, is_refused) = (run.resume(&scenario), true);
             } else {
                 is_done |= statement.wait_ms().is_none();
                 scenario.lines.push(Line::unnumbered(statement));
             }
         }
-        (is_done || !is_refused).then_some(scenario)
+        (is_done || !is_refused).then_some(run)
     }
 }
 

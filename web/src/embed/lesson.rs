@@ -52,7 +52,7 @@ pub(super) fn scene_view(session: Session, scene: SceneId, text: Arc<SceneText>)
 
 chunk! { lesson:
 fn embedded_opener(text: Arc<SceneText>) -> AnyView {
-    text.hook.as_ref().map(hook_stage).into_any()
+    text.hook.as_ref().map(|hook| hook_stage(hook, ViewFn::default())).into_any()
 }
 }
 

@@ -61,6 +61,6 @@ fn nothing_jumps_forwards_backwards_or_when_interrupted_and_the_picture_is_reach
                 assert!(!animator.is_moving() && animator.shapes().all(|(_, opacity)| opacity == 1.0));
             }
         }
-        assert!(moving_frames > 100, "{name}: {moving_frames}");
+        assert!(moving_frames > 6 * pictures.len(), "{name}: {moving_frames}");
     }
 }

@@ -37,6 +37,20 @@ impl FoldedRun {
         &self.run
     }
 
+    /// Changes to another run, and keeps what it has folded of the events that the two share.
+    pub fn follow(&mut self, run: &Arc<Run>) {
+        if Arc::ptr_eq(run, &self.run) {
+            return;
+        }
+        let shares = |moment: Moment| shares_events(run, &self.run, moment);
+        let kept = (0..self.checkpoints.len()).take_while(|index| shares(index * CHECKPOINT_EVENTS)).count();
+        self.checkpoints.truncate(kept);
+        if !shares(self.moment) {
+            (self.moment, self.fold) = ((kept - 1) * CHECKPOINT_EVENTS, self.checkpoints[kept - 1].clone());
+        }
+        (self.run, self.walk) = (Arc::clone(run), Walk::along(Arc::clone(run)));
+    }
+
     /// Records move by the simulated clock, unless `playback_time` gives each event's index a time on another one.
     /// It must give the same times in every call.
     pub fn seek(&mut self, to: Moment, playback_time: impl Fn(usize) -> Option<Tick>) -> &World {
@@ -88,6 +102,14 @@ impl FoldedRun {
     pub fn summary(&mut self) -> Summary {
         self.fold.summarizer.summary(self.walk.to(self.moment))
     }
+}
+
+/// Whether one run was resumed from the other, or both from a third, at this moment or later.
+#[must_use]
+pub fn shares_events(one: &Run, other: &Run, moment: Moment) -> bool {
+    moment
+        .checked_sub(1)
+        .is_none_or(|last| one.event(last).zip(other.event(last)).is_some_and(|(a, b)| Arc::ptr_eq(a, b)))
 }
 
 impl CloseUp {

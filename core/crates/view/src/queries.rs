@@ -49,6 +49,10 @@ pub(crate) fn batches_of(
     all.filter(move |(_, batch)| batch.names.first().is_some_and(|it| it.producer == producer))
 }
 
+pub(crate) fn has_traffic(world: &World) -> bool {
+    world.producers.values().any(|producer| !producer.ended && producer.traffic().is_some())
+}
+
 pub(crate) fn is_abort_marker(batch: &StoredBatch) -> bool {
     batch.logged().is_some_and(|logged| matches!(logged.content, Content::Marker { aborts: true, .. }))
 }

@@ -75,8 +75,8 @@ fn play(start: &Arc<Run>, controls: &[Control], moves: &[String]) -> Result<Arc<
         let (label, value) = text.split_once(": ").map_or((text.as_str(), None), |(label, value)| (label, Some(value)));
         let control = controls.iter().find(|control| control.label == label);
         let control = control.ok_or_else(|| format!("the hook has no control `{label}`"))?;
-        let scenario = control.apply(&run, run.len(), value.unwrap_or(control.value(count)));
-        Ok(Arc::new(scenario.ok_or_else(|| format!("the hook's move `{text}` is refused"))?.play()))
+        let next = control.apply(&run, run.len(), value.unwrap_or(control.value(count)));
+        Ok(Arc::new(next.ok_or_else(|| format!("the hook's move `{text}` is refused"))?))
     })
 }
 

@@ -201,6 +201,7 @@ impl Table {
     fn over(&self, base: &PictureText) -> PictureText {
         PictureText {
             cast: base.cast.clone(),
+            marks: Vec::new(),
             view: self.view.unwrap_or(base.view),
             subjects: self.subject.clone().unwrap_or_else(|| base.subjects.clone()),
             ideas: self.shows.clone().unwrap_or_else(|| base.ideas.clone()),

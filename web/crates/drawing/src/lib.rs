@@ -3,6 +3,7 @@
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
 pub mod animator;
+pub mod caption;
 pub mod kit;
 pub mod paint;
 pub mod pictures;

@@ -4,6 +4,7 @@ mod controls;
 mod outcome;
 mod toy;
 
+use kafka_lab_view::actions::Mode;
 use leptos::prelude::*;
 
 use self::toy::Toy;
@@ -12,19 +13,19 @@ use super::wires::Wires;
 use web_drawing::pictures::cluster::Origins;
 use web_platform::content::HookText;
 use web_platform::events::use_window_event;
-use web_platform::late::Late;
+use web_platform::late::{Late, chunk};
 use web_platform::words::{compare as compare_words, hook as words};
 use web_playback::player::KeyAction;
 use web_playback::run::lab::Lab;
-use web_widgets::acting::Card;
+use web_widgets::acting::{Card, Handling};
 use web_widgets::compare::Compared;
 use web_widgets::lesson_close_up::stage_or_close_up;
 use web_widgets::transport::asked_by;
 
-/// The goal, the controls and the worlds, which stand still until a control is used.
-pub fn hook_stage(hook: &HookText) -> AnyView {
+/// The goal, the controls and the worlds, which stand still until one is used. `onward` appears with a win.
+pub fn hook_stage(hook: &HookText, onward: ViewFn) -> AnyView {
     if let Some(button) = hook.wires.clone() {
-        return view! { <Wires button/> }.into_any();
+        return view! { <Wires button onward/> }.into_any();
     }
     let (toy, comparing) = (Toy::new(hook), RwSignal::new(false));
     let named: Vec<_> = hook.worlds.iter().map(|world| world.name.clone()).zip(toy.labs.get_value()).collect();
@@ -40,7 +41,8 @@ pub fn hook_stage(hook: &HookText) -> AnyView {
         }
     };
     let controls = hook.controls.iter().enumerate().map(|(index, control)| controls::control(toy, control, index == 0));
-    let verdict = move || view! { <Late class="hook-verdict" part=move || outcome::verdict(toy)/> };
+    let onward = StoredValue::new(onward);
+    let verdict = move || view! { <Late class="hook-verdict" part=move || outcome::verdict(toy, onward.get_value())/> };
     view! {
         <section class="stage-column hook" aria-label=words::LABEL>
             <p class="hook-goal">{hook.goal.clone()}</p>
@@ -95,9 +97,19 @@ fn world(toy: Toy, index: usize, lab: Lab) -> AnyView {
                 // Keeps the place, however many lines it takes.
                 <p class="hook-room" aria-hidden="true">{spans(&text.told)}</p>
             </div>
-            {stage_or_close_up(lab, false, Origins::default())}
-            <Card lab inside=None/>
+            <div class="stage-area">
+                {stage_or_close_up(lab, Origins::default())}
+                <Late class="handles-late" part=move || handles(toy, lab)/>
+            </div>
         </div>
     }
     .into_any()
+}
+
+chunk! { panels:
+fn handles(toy: Toy, lab: Lab) -> AnyView {
+    let on_take = Some(Callback::new(move |action| toy.take(&action)));
+    let handling = Handling { lab, mode: Signal::stored(Some(Mode::Experiment)), story: None, on_take };
+    view! { {handling.handles().run()} <Card lab inside=None handling/> }.into_any()
+}
 }

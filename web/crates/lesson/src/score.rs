@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use kafka_lab_view::fold::shares_events;
 use kafka_lab_view::frame::{Term, Terms};
 use kafka_lab_view::summary::{Counts, Summarizer};
 use leptos::prelude::*;
@@ -60,9 +61,10 @@ fn use_counts(lab: Lab, moment: Signal<usize>) -> Memo<Counts> {
     Memo::new(move |_| {
         let (run, mut state) = (lab.run(), state.write_value());
         let ((read_run, read_to, summarizer), moment) = (&mut *state, moment.get().min(run.len()));
-        if !Arc::ptr_eq(&run, read_run) || moment < *read_to {
-            (*read_run, *read_to, *summarizer) = (Arc::clone(&run), 0, Summarizer::default());
+        if moment < *read_to || !shares_events(&run, read_run, *read_to) {
+            (*read_to, *summarizer) = (0, Summarizer::default());
         }
+        *read_run = Arc::clone(&run);
         run.events()[std::mem::replace(read_to, moment)..moment].iter().for_each(|event| summarizer.push(event));
         summarizer.counts()
     })

@@ -336,6 +336,11 @@ impl Steps {
         .filter(is_reachable)
     }
 
+    /// The way from an opener that has been won to the first step.
+    pub fn onward(self) -> ViewFn {
+        (move || self.link(self.beside(Step::Hook).1, "button primary", web_platform::words::hook::ONWARD)).into()
+    }
+
     fn link(self, step: Option<Step>, class: &'static str, label: &'static str) -> Option<AnyView> {
         let route = self.route_of(step?)?;
         Some(view! { <a class=class href=href(&route)>{label}</a> }.into_any())

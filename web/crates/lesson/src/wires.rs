@@ -4,13 +4,15 @@
 use leptos::prelude::*;
 
 use web_drawing::pictures::integration::{Integration, integration_view};
+use web_platform::words::hook::WON;
 use web_platform::words::wires as words;
 use web_playback::player::words::programs;
 
 const MOST: u8 = 9;
+const CONNECTIONS_MAX: u32 = 20;
 
 #[component]
-pub(crate) fn Wires(button: String) -> impl IntoView {
+pub(crate) fn Wires(button: String, onward: ViewFn) -> impl IntoView {
     let (writers, readers) = (RwSignal::new(5_u8), RwSignal::new(6_u8));
     let has_log = RwSignal::new(false);
     let connections = move || {
@@ -27,8 +29,11 @@ pub(crate) fn Wires(button: String) -> impl IntoView {
         (count, true) => format!("{count}{}", words::WITH_LOG),
         (count, false) => format!("{count}{}", words::WITHOUT_LOG),
     };
+    let is_won = move || (writers.get(), readers.get()) == (MOST, MOST) && connections() < CONNECTIONS_MAX;
+    let verdict = move || is_won().then(|| view! { <p class="is-won">{WON}</p> {onward.run()} });
     view! {
         <section class="stage-column hook" aria-label=words::LABEL>
+            <p class="hook-goal">{words::GOAL}</p>
             <div class="hook-controls">
                 <Count label=words::WRITERS count=writers/>
                 <Count label=words::READERS count=readers/>
@@ -39,6 +44,7 @@ pub(crate) fn Wires(button: String) -> impl IntoView {
             </div>
             <p class="hook-outcome" role="status">{move || told()}</p>
             <figure class="stage wires">{integration_view(words::LABEL, state)}</figure>
+            <div class="hook-foot"><div class="hook-verdict" role="status">{verdict}</div></div>
         </section>
     }
 }

@@ -19,32 +19,30 @@ use web_platform::late::{chunk, prerendered};
 use web_playback::run::lab::Lab;
 
 /// The stage, or the close-up that the lesson asks for instead.
-pub fn stage_or_close_up(lab: Lab, has_slots: bool, mut origins: Origins) -> AnyView {
+pub fn stage_or_close_up(lab: Lab, mut origins: Origins) -> AnyView {
     let is_close_up = Memo::new(move |_| lab.playback.picture().is_some_and(|it| it.view.close_up().is_some()));
     let picture = move || match is_close_up.get() {
-        true => prerendered(move || lesson_close_up(lab, has_slots)),
+        true => prerendered(move || lesson_close_up(lab)),
         false => view! { <Stage playback=lab.playback origins=std::mem::take(&mut origins)/> }.into_any(),
     };
     picture.into_any()
 }
 
 chunk! { close_up:
-fn lesson_close_up(lab: Lab, has_slots: bool) -> AnyView {
-    view! { <LessonCloseUp lab has_slots/> }.into_any()
+fn lesson_close_up(lab: Lab) -> AnyView {
+    view! { <LessonCloseUp lab/> }.into_any()
 }
 }
 
 #[component]
-fn LessonCloseUp(lab: Lab, has_slots: bool) -> impl IntoView {
+fn LessonCloseUp(lab: Lab) -> impl IntoView {
     let playback = lab.playback;
     playback.in_sight.set(true);
     let now = playback.use_clock();
     let folded = StoredValue::new(FoldedRun::new(untrack(|| lab.run())));
     let frame = Memo::new(move |_| {
         let (run, picture, mut folded) = (lab.run(), playback.picture().unwrap_or_default(), folded.write_value());
-        if !Arc::ptr_eq(&run, folded.run()) {
-            *folded = FoldedRun::new(run);
-        }
+        folded.follow(&run);
         // The picture can change to another view just before this one is removed.
         let Some(mut frame) = picture.close_up(&mut folded, playback.moment.get().0, now.get()) else {
             return Arc::new(CloseUp::at(Kind::Queue, folded.run(), 0, None));
@@ -71,7 +69,7 @@ fn LessonCloseUp(lab: Lab, has_slots: bool) -> impl IntoView {
         playback.selected.set(subject);
     });
     let playing = Signal::derive(move || now.get().is_some());
-    view! { <CloseUpView frame playing selected copies on_select slots_moved=has_slots.then_some(playback.painted)/> }
+    view! { <CloseUpView frame playing selected copies on_select slots_moved=Some(playback.painted)/> }
 }
 
 fn subject_of(target: Target) -> Option<Subject> {

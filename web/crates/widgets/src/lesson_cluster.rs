@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_content::picture::cluster_entities;
+use kafka_lab_model::ids::Endpoint;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_view::cast::Cast;
 use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, Lesson, Note};
@@ -38,16 +39,18 @@ pub fn lesson_frame(
     let subjects =
         picture.subjects.iter().filter_map(|name| cluster_entities(name, folded.run().end())).flatten().collect();
     frame.adapt_to(Lesson { terms, subjects });
-    label(&mut frame, &picture.cast.for_run(folded.run()));
+    label(&mut frame, &picture.cast.for_run(folded.run()), picture.marks_at(moment));
     frame
 }
 
-fn label(frame: &mut ClusterFrame, cast: &Cast) {
+fn label(frame: &mut ClusterFrame, cast: &Cast, marks: &[(Endpoint, String)]) {
     let ClusterState { controllers, brokers, producers, groups, .. } = &mut frame.state;
     let members =
         groups.iter_mut().flat_map(|it| it.node.iter_mut().chain(it.members.iter_mut().map(|it| &mut it.node)));
     let others = brokers.iter_mut().map(|it| &mut it.node).chain(producers.iter_mut().map(|it| &mut it.node));
     for node in members.chain(others).chain(controllers) {
+        let own = marks.iter().filter(|(client, _)| node.entity == (*client).into());
+        node.notes.splice(..0, Vec::from_iter(own.map(|(_, harm)| Note::Finding(harm.clone()))));
         node.name = cast.name(&node.name);
         for note in &mut node.notes {
             if let Note::Unreachable(peers) = note {
@@ -66,9 +69,7 @@ fn LessonCluster(lab: Lab, origins: Origins) -> impl IntoView {
     let folded = StoredValue::new(FoldedRun::new(untrack(|| lab.run())));
     let frame = Memo::new(move |_| {
         let (run, mut folded) = (lab.run(), folded.write_value());
-        if !Arc::ptr_eq(&run, folded.run()) {
-            *folded = FoldedRun::new(run);
-        }
+        folded.follow(&run);
         let (picture, at) = (playback.picture().unwrap_or_default(), (playback.moment.get().0, now.get()));
         let mut frame = lesson_frame(&mut folded, at, &picture, playback.terms.get());
         if let Some(caption) = playback.caption_override() {

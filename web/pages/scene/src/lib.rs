@@ -74,7 +74,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     let stage = StageOverride::default();
     provide_context(stage);
     let column = move || match hook.as_ref().filter(|_| at_hook.get()) {
-        Some(hook) => untrack(|| hook_stage(hook)),
+        Some(hook) => untrack(|| hook_stage(hook, steps.onward())),
         None if let Some(view) = stage.0.get() => view.run(),
         None => prerendered(move || picture_column(lab, steps, inside, Route::scene(scene), route)),
     };

@@ -77,8 +77,14 @@ impl Timeline {
     /// Adds a branch for a scenario that leaves the run of `from` at this moment.
     #[doc(hidden)]
     pub fn branch_off(&mut self, from: BranchId, moment: Moment, scenario: &Scenario) -> BranchId {
+        self.add_resumed(from, moment, Arc::new(self.run(from).resume(scenario)))
+    }
+
+    /// Adds a run that was resumed from another branch's at this moment.
+    #[doc(hidden)]
+    pub fn add_resumed(&mut self, from: BranchId, moment: Moment, run: Arc<Run>) -> BranchId {
         let id = BranchId(u32::try_from(self.branches.len()).unwrap_or(u32::MAX));
-        self.branches.push(Branch { run: Arc::new(self.run(from).resume(scenario)), parent: Some((from, moment)) });
+        self.branches.push(Branch { run, parent: Some((from, moment)) });
         id
     }
 

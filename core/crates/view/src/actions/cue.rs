@@ -58,6 +58,12 @@ impl Cue {
         Some(cue)
     }
 
+    /// A consumer that has yet to start has no box for the button.
+    #[must_use]
+    pub fn starts_consumer(&self) -> bool {
+        matches!(self.command, Command::Consumer { .. })
+    }
+
     /// Whether this action is the story's own, and so no experiment.
     #[must_use]
     pub fn is(&self, action: &Action) -> bool {

@@ -48,7 +48,7 @@ impl Action {
             ..1_000 => format!("Wait {ms} ms"),
             _ => format!("Wait {} s", ms / 1_000),
         };
-        Action::on(words::TIME, &label, vec![Command::Wait { ms }])
+        Action::on(words::TIME, &label, vec![Command::Wait { ms }]).of_kind(super::Kind::Wait)
     }
 }
 

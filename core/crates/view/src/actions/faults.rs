@@ -13,7 +13,7 @@ use super::Target;
 use super::everyday::{message, one_more_partition, rule};
 use super::process::{cuts, lifecycle};
 use super::words;
-use super::{Action, knobs};
+use super::{Action, Kind, knobs};
 
 /// How slow a slow disk is.
 const SLOW_DISK_MS: u32 = 400;
@@ -23,25 +23,31 @@ pub(super) fn acts(who: Target, frame: &Frame, world: &World) -> Vec<Action> {
     let name = who.name(frame);
     let act = |does: String, commands| Action::on(&name, &does, commands);
     let one = |(does, command): (&str, Command)| act(does.to_owned(), vec![command]);
+    let setting = |(does, command)| act(does, vec![command]).of_kind(Kind::Setting);
     match who {
         Target::Machine(at @ Endpoint::Broker(id)) => {
             lifecycle(at).into_iter().chain(at_broker(id, world).into_iter().map(one)).collect()
         }
         Target::Consumer(id) => lifecycle(id.into()),
         Target::Machine(at) => {
-            let unclean = knobs::unclean_elections(world).into_iter().map(|(does, command)| act(does, vec![command]));
+            let unclean = knobs::unclean_elections(world).into_iter().map(setting);
             unclean.chain(lifecycle(at)).chain(elections().map(one)).collect()
         }
-        Target::Uplink(id) => uplink(id, world).map(|(label, commands)| act(label.into(), commands)).into(),
-        Target::Isr => knobs::min_in_sync(world).map(|(does, command)| act(does, vec![command])).collect(),
+        Target::Uplink(id) => {
+            uplink(id, world).map(|(kind, label, commands)| act(label.into(), commands).of_kind(kind)).into()
+        }
+        Target::Isr => knobs::min_in_sync(world).map(setting).collect(),
         Target::Knob(knob) => {
-            knobs::turns(knob, world).into_iter().map(|(does, command)| act(does, vec![command])).collect()
+            let kind = if knob == crate::frame::picture::Knob::Acks { Kind::Command } else { Kind::Setting };
+            knobs::turns(knob, world).into_iter().map(|turn| setting(turn).of_kind(kind)).collect()
         }
         Target::Producer(id) => {
-            let end = (words::END_PROGRAM.to_owned(), vec![Command::Crash { at: id.into(), keep: None }]);
-            let acks = knobs::acks(id, world).map(|(does, command)| (does, vec![command]));
-            let all = [end].into_iter().chain(knobs::batches(id, world)).chain(acks);
-            all.map(|(does, commands)| act(does, commands)).collect()
+            let end = one((words::END_PROGRAM, Command::Crash { at: id.into(), keep: None }));
+            let restarts = knobs::batches(id, world)
+                .into_iter()
+                .map(|(does, commands)| act(does, commands).of_kind(Kind::Restart));
+            let acks = knobs::acks(id, world).map(|(does, command)| act(does, vec![command]));
+            [end].into_iter().chain(restarts).chain(acks).collect()
         }
         Target::Link(link) => {
             on_link(link, world).into_iter().map(|(does, command)| act(does, vec![command])).collect()
@@ -62,24 +68,24 @@ pub(super) fn acts(who: Target, frame: &Frame, world: &World) -> Vec<Action> {
         }
         Target::Topic => {
             let settings = knobs::min_in_sync(world).chain(knobs::unclean_elections(world));
-            let rules = settings.chain(commit_rules(world)).chain(truncation_rules(world));
+            let rules =
+                commit_rules(world).chain(truncation_rules(world)).map(|(does, command)| act(does, vec![command]));
             // A queue only differs from a log once something is read.
             let storage = (!world.consumers.is_empty()).then(|| rule(world));
-            rules
-                .map(|(does, command)| act(does, vec![command]))
-                .chain(storage)
-                .chain(one_more_partition(world))
-                .collect()
+            settings.map(setting).chain(rules).chain(storage).chain(one_more_partition(world)).collect()
         }
     }
 }
 
-fn uplink(broker: BrokerId, world: &World) -> [(&'static str, Vec<Command>); 2] {
+fn uplink(broker: BrokerId, world: &World) -> [(Kind, &'static str, Vec<Command>); 2] {
     let controllers = || world.controllers.keys().copied().map(Endpoint::from);
     let links = controllers().map(|to| Link { from: broker.into(), to }).flat_map(|link| [link, link.back()]);
     let broken = links.filter(|link| world.network.cut.contains_key(link));
     let heals = broken.map(|link| Command::Heal { link, both_ways: false });
-    [(words::HEAL, heals.collect()), (words::CUT.0, cuts(broker.into(), controllers(), world))]
+    [
+        (Kind::RestoreUplink, words::HEAL, heals.collect()),
+        (Kind::CutUplink, words::CUT.0, cuts(broker.into(), controllers(), world)),
+    ]
 }
 
 fn elections() -> [(&'static str, Command); 2] {

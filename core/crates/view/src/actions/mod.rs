@@ -1,9 +1,8 @@
-//! What a learner can do to the things in a picture, and what comes of it.
+//! What a learner can do to the things in a picture.
 
 mod counted;
 mod cue;
 mod everyday;
-mod experiment;
 mod faults;
 mod knobs;
 mod members;
@@ -16,7 +15,6 @@ mod words;
 
 pub use cue::Cue;
 pub use everyday::WHAT_COMES;
-pub use experiment::Experiment;
 pub(crate) use members::has_left;
 pub use offer::{Mode, Offer};
 pub use target::Target;
@@ -30,8 +28,27 @@ use crate::scenario::Statement;
 use crate::words::{Noun, endpoint_name, story};
 use crate::world::World;
 
+/// What an action is, where its first command doesn't say. No logic reads a label.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Command,
+    Wait,
+    /// What the timer sets off is played too.
+    WaitForTimer,
+    CutOff,
+    CutFromCluster,
+    Reconnect,
+    CutUplink,
+    RestoreUplink,
+    /// Its label starts with the setting's name, which keeps its case.
+    Setting,
+    /// Ends a program, and starts it with other settings.
+    Restart,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Action {
+    pub kind: Kind,
     /// Who does it, or what it is done to.
     pub owner: String,
     /// The text on its button, which is next to the owner.
@@ -43,7 +60,17 @@ impl Action {
     #[must_use]
     pub fn on(owner: &str, label: &str, commands: Vec<Command>) -> Self {
         let statements = commands.into_iter().map(Statement::from).collect();
-        Action { owner: owner.into(), label: label.into(), statements }
+        Action { kind: Kind::Command, owner: owner.into(), label: label.into(), statements }
+    }
+
+    #[must_use]
+    pub fn of_kind(self, kind: Kind) -> Self {
+        Action { kind, ..self }
+    }
+
+    #[must_use]
+    pub fn is_wait(&self) -> bool {
+        matches!(self.kind, Kind::Wait | Kind::WaitForTimer)
     }
 
     fn by(client: Endpoint, label: &str, commands: Vec<Command>) -> Self {
@@ -53,7 +80,7 @@ impl Action {
     /// Its button's accessible name.
     #[must_use]
     pub fn name(&self) -> String {
-        if self.owner == words::TIME { self.label.clone() } else { format!("{} ({})", self.label, self.owner) }
+        if self.is_wait() { self.label.clone() } else { format!("{} ({})", self.label, self.owner) }
     }
 
     /// Its first command, without the topic or partition that it names.

@@ -1,12 +1,15 @@
 //! The actions that are offered on each thing: those that have been explained, and that the engine would accept.
 
-use super::experiment::{SETTLE_LIMIT_MS, has_traffic};
-use super::{Action, Target, counted, everyday, faults, members, process, transactions, words};
+use super::{Action, Kind, Target, counted, everyday, faults, members, process, transactions};
 use crate::command::{Command, Link, Polls, Schedule};
 use crate::frame::{CellKind, Frame, TapeId, Term, Terms};
 use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex};
+use crate::queries::has_traffic;
 use crate::words::sentence_case;
 use crate::world::{Process, World};
+
+/// How long an experiment waits when no timer is running out.
+const IDLE_WAIT_MS: u32 = 20_000;
 
 /// What follows an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -155,11 +158,19 @@ impl Offer<'_> {
             _ if !self.listed.is_empty() => self.listed.iter().filter(|it| !owned.contains(it)).cloned().collect(),
             Mode::Move => everyday::waits(self.world),
             // Nothing but the ageing of logs takes longer than an experiment.
-            Mode::Experiment if everyday::ages(self.world) && !has_traffic(self.world) => {
+            Mode::Experiment if everyday::ages(self.world) && !has_traffic(self.world) && self.is_whole() => {
                 vec![Action::wait(everyday::DAY_MS)]
             }
-            Mode::Experiment => vec![Action::wait(SETTLE_LIMIT_MS)],
+            Mode::Experiment => vec![Action::wait(IDLE_WAIT_MS)],
         }
+    }
+
+    /// With a fault, clients keep retrying, and a day of that would exhaust the run's events.
+    fn is_whole(self) -> bool {
+        let network = &self.world.network;
+        network.cut.is_empty()
+            && network.held.is_empty()
+            && self.world.brokers.values().all(|it| it.process == Process::Up)
     }
 
     /// A client whose only broker is cut off doesn't count, because that is the broker's fault.
@@ -192,7 +203,7 @@ impl Offer<'_> {
         actions.extend(target.node().into_iter().flat_map(network));
         // Before replication, a link is only ever whole or cut.
         if !self.terms.contains(Term::Leader) {
-            actions.retain(|action| action.label != words::CUT_FROM_CLUSTER);
+            actions.retain(|action| action.kind != Kind::CutFromCluster);
             actions.truncate(if matches!(target, Target::Link(_)) { 1 } else { usize::MAX });
         }
         actions
@@ -248,8 +259,7 @@ impl Offer<'_> {
             _ => action.is_explained(self.terms),
         };
         (is_useful && action.is_possible(self.world)).then(|| {
-            let is_setting = action.label.split(' ').next().is_some_and(|word| word.contains('='));
-            let label = if is_setting { action.label } else { sentence_case(action.label) };
+            let label = if action.kind == Kind::Setting { action.label } else { sentence_case(action.label) };
             Action { label, ..action }.with_names(self.world)
         })
     }

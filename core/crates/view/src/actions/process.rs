@@ -1,6 +1,6 @@
 //! What can be done to any process and to its links, in a lesson, a challenge or the sandbox.
 
-use super::{Action, words};
+use super::{Action, Kind, words};
 use crate::command::{Command, Link};
 use crate::ids::Endpoint;
 use crate::words::endpoint_name;
@@ -42,14 +42,24 @@ pub(super) fn is_server(node: Endpoint) -> bool {
 
 /// Cuts it off from these peers, or reconnects it.
 pub(super) fn network(at: Endpoint, peers: &[Endpoint], world: &World) -> Vec<Action> {
-    let mut all = vec![(words::CUT_OFF, cuts(at, peers.iter().copied(), world))];
+    let mut all = vec![(Kind::CutOff, words::CUT_OFF, cuts(at, peers.iter().copied(), world))];
     if matches!(at, Endpoint::Broker(_)) {
-        all.push((words::CUT_FROM_CLUSTER, cuts(at, peers.iter().copied().filter(|peer| is_server(*peer)), world)));
+        all.push((
+            Kind::CutFromCluster,
+            words::CUT_FROM_CLUSTER,
+            cuts(at, peers.iter().copied().filter(|peer| is_server(*peer)), world),
+        ));
     }
     let broken = world.network.cut.keys().filter(|link| link.from == at || link.to == at);
-    all.push((words::CONNECT, broken.map(|link| Command::Heal { link: *link, both_ways: false }).collect()));
-    all.retain(|(_, commands)| !commands.is_empty());
-    all.into_iter().map(|(label, commands)| Action::on(&endpoint_name(at), label, commands)).collect()
+    all.push((
+        Kind::Reconnect,
+        words::CONNECT,
+        broken.map(|link| Command::Heal { link: *link, both_ways: false }).collect(),
+    ));
+    all.retain(|(.., commands)| !commands.is_empty());
+    all.into_iter()
+        .map(|(kind, label, commands)| Action::on(&endpoint_name(at), label, commands).of_kind(kind))
+        .collect()
 }
 
 /// Cuts whichever directions still work.

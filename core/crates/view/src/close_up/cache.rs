@@ -127,7 +127,7 @@ impl ReadBytes {
 
 impl Cache {
     pub const METERS_LABEL: &'static str = "5 s of reads";
-    pub const METER_COLUMNS: [&'static str; 2] = ["before rewind", "now"];
+    pub const METER_COLUMNS: [&'static str; 2] = ["before rewind", "lately"];
     pub const DISK_LABEL: &'static str = "disk";
     pub const LOADED_LABEL: &'static str = "read from disk";
 

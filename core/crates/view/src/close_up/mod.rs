@@ -105,6 +105,8 @@ pub struct CloseUp {
     pub partition: PartitionId,
     /// The machine that a lesson's step is about. By default, it is about the logs.
     pub subject: Option<Entity>,
+    /// Each replaces a client's status.
+    pub marks: Vec<(Endpoint, String)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -287,7 +289,16 @@ impl CloseUp {
             Content::Counts(counts) => counts.caption(),
         };
         let writer = world.producers.keys().next().map(|id| scene.body(*id));
-        CloseUp { now, content, caption, writer, cast: Cast::default(), partition: view.id, subject: None }
+        CloseUp {
+            now,
+            content,
+            caption,
+            writer,
+            cast: Cast::default(),
+            partition: view.id,
+            subject: None,
+            marks: Vec::new(),
+        }
     }
 
     /// The picture as text, with one line for each thing in it.

@@ -59,6 +59,9 @@ type Idea = fn(&Context<'_>, &[&str], &mut Frame);
 /// The type of [`illustrate`], which the app may load on demand.
 pub type Illustrate = fn(&Context<'_>, &str, &[String], &mut Frame);
 
+/// Among a picture's ideas during an experiment, which the others weren't chosen for.
+pub const OFF_STORY: &str = "off-story";
+
 const GENERAL: &[(&str, Idea)] = &[
     ("hide", hide),
     ("quiet", quiet),
@@ -80,6 +83,10 @@ pub fn illustrate(context: &Context<'_>, subject: &str, ideas: &[String], frame:
     clients::show_buffers(context, frame);
     clients::keep_writer(context, messages, frame);
     clients::keep_readers(context.world, frame);
+    if ideas.iter().any(|idea| idea == OFF_STORY) {
+        replication::off_story(context, frame);
+    }
+    replication::keep_stripes(context, frame);
     frame.picture.step = context.step_start;
     frame.caption = std::mem::take(&mut frame.caption).with_names(&frame.names);
 }

@@ -24,6 +24,8 @@ struct OpenTransaction {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outputs {
     open: LiteMap<TransactionalId, OpenTransaction>,
+    /// When each id was first used. What was committed before that is no input of its transactions.
+    first_used: LiteMap<TransactionalId, Stamp>,
     /// Since the count of skipped records last looked.
     pub has_new_discards: bool,
     /// By the time of the send: whose output it was, and when it was discarded.
@@ -34,6 +36,9 @@ pub(super) struct Outputs {
 impl Outputs {
     /// Takes an event of a transactional producer.
     pub(super) fn push(&mut self, event: &Event, producer: ProducerIndex, id: TransactionalId) {
+        if !self.first_used.contains_key(&id) {
+            self.first_used.insert(id, event.into());
+        }
         let step = match &event.kind {
             EventKind::ProducerTurned { transacting, .. } => Some(transacting.step()),
             _ => None,
@@ -79,7 +84,9 @@ impl Outputs {
         let (consumer, polled) = delivery.polled.filter(|_| !ids.is_empty() && !delivery.has_earlier_result)?;
         let mut later =
             self.discarded.range(polled..).take_while(|(sent, _)| delivery.claimed.is_none_or(|at| **sent < at));
-        let (_, (_, aborted)) = later.find(|(_, (id, _))| ids.contains(id))?;
+        let is_input =
+            |id| delivery.first_commit.is_none_or(|at| self.first_used.get(id).is_some_and(|used| *used < at));
+        let (_, (_, aborted)) = later.find(|(_, (id, _))| ids.contains(id) && is_input(id))?;
         Some(match delivery.first_commit.filter(|at| at < aborted) {
             Some(at) => Cause::CommittedOutsideTransaction { consumer, auto_commit: delivery.auto_commits }.at(at),
             None => Cause::AbortedWithoutRewind { consumer }.at(*aborted),

@@ -9,7 +9,7 @@ use crate::transactions::TransactionError;
 use crate::world::NoOffset;
 
 #[expect(clippy::too_many_lines, reason = "a table with one row per cause")]
-pub(super) fn explain(cause: Cause) -> String {
+pub(crate) fn explain(cause: Cause) -> String {
     use Cause::*;
     match cause {
         UncleanElection { leader, .. } => {

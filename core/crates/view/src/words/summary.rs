@@ -174,6 +174,11 @@ pub(super) fn client_name(client: Client) -> String {
     }
 }
 
+/// What happened, without why.
+pub(crate) fn finding_headline(finding: &Finding) -> String {
+    headline(finding.client.map(client_name).unwrap_or_default(), finding).1
+}
+
 /// One finding of this run's summary.
 #[must_use]
 pub fn describe_finding(run: &Run, finding: &Finding) -> FindingText {

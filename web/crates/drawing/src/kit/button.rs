@@ -26,8 +26,9 @@ pub fn fitted_label(label: &str, slot_width: f64) -> String {
     // "Let broker 2 fetch" is a fetch.
     let verb = match words.next() {
         Some("Let") => words.skip(1).find(|word| word.starts_with(char::is_alphabetic)),
+        Some("Give") => words.find(|word| *word == "slow"),
         // These say nothing without their object.
-        Some("Make" | "Give" | "Use") => None,
+        Some("Make" | "Use") => None,
         first => first,
     };
     let mut verb = verb.unwrap_or_default().to_owned();

@@ -8,6 +8,7 @@ use crate::prose::inlines;
 use web_platform::content::Inline;
 use web_platform::late::chunk;
 use web_platform::words::hook as words;
+use web_widgets::acting::report_links;
 
 chunk! { panels:
 pub(super) fn of_world(toy: Toy, index: usize) -> AnyView {
@@ -20,16 +21,20 @@ pub(super) fn of_world(toy: Toy, index: usize) -> AnyView {
             _ => true,
         };
         let name = view! { <span class="unseen">{format!("{}: ", text.name.trim_end_matches('.'))}</span> };
-        text.outcome.iter().all(has_value).then(|| view! { {name} {inlines(&text.outcome, &sight)} })
+        if let Some(caption) = lab.experiment_caption() {
+            return Some(view! { {name} <span class="hook-report">{caption} {report_links(lab)}</span> }.into_any());
+        }
+        text.outcome.iter().all(has_value).then(|| view! { {name} {inlines(&text.outcome, &sight)} }.into_any())
     };
     outcome.into_any()
 }
 }
 
 chunk! { panels:
-pub(super) fn verdict(toy: Toy) -> AnyView {
+pub(super) fn verdict(toy: Toy, onward: ViewFn) -> AnyView {
     let verdict = Memo::new(move |_| judge(toy));
-    view! { <p class:is-won=move || verdict.get() == words::WON>{move || verdict.get()}</p> }.into_any()
+    let is_won = move || verdict.get() == words::WON;
+    view! { <p class:is-won=is_won>{move || verdict.get()}</p> {move || is_won().then(|| onward.run())} }.into_any()
 }
 }
 
@@ -39,7 +44,7 @@ fn judge(toy: Toy) -> &'static str {
     match toy.phase.get() {
         Phase::Ready => "",
         Phase::Refused => words::REFUSED,
-        _ if labs.iter().any(|lab| lab.playback.playing.get()) => "",
+        _ if labs.iter().any(|lab| lab.playback.playing.get() || lab.is_settling()) => "",
         Phase::Demonstrating => words::DEMONSTRATED,
         Phase::Playing if text.controls.iter().any(|control| control.is_final) => "",
         _ if is_won() => words::WON,

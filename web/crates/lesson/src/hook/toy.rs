@@ -2,6 +2,7 @@
 
 use kafka_lab_content::picture::Pacing;
 use kafka_lab_content::toy::Control;
+use kafka_lab_view::actions::Action;
 use leptos::prelude::*;
 
 use crate::storyboard::of_opener;
@@ -74,20 +75,42 @@ impl Toy {
 
     /// Makes the same move in every world.
     pub(super) fn press(self, control: &Control, value: Option<&str>) {
-        if matches!(self.phase.get_untracked(), Phase::Over | Phase::Demonstrating) {
-            self.reset();
-        }
+        self.prepare();
         let (moves, mut phase) = (self.moves.get_value(), Phase::Refused);
         for lab in self.labs.get_value() {
             let run = lab.run();
             let moment = if lab.is_forked() { Moment(run.len()) } else { start_of(&self.text.read_value(), lab) };
-            if let Some(scenario) = control.apply(&run, moment.0, value.unwrap_or(control.value(moves))) {
-                lab.branch_off(&scenario, moment);
+            if let Some(run) = control.apply(&run, moment.0, value.unwrap_or(control.value(moves))) {
+                lab.branch_off(run.into(), moment);
                 self.moves.set_value(moves + 1);
                 phase = if control.is_final || moves + 1 == MOVES_MAX { Phase::Over } else { Phase::Playing };
             }
         }
         self.enter(phase);
+    }
+
+    /// Does what a handle of one world offers in every world that allows it.
+    pub(super) fn take(self, action: &Action) {
+        self.prepare();
+        let (moves, mut phase) = (self.moves.get_value() + 1, Phase::Refused);
+        for lab in self.labs.get_value() {
+            if lab.is_forked() {
+                lab.playback.seek_end();
+            }
+            if action.is_possible(&lab.world()) {
+                lab.experiment(action);
+                self.moves.set_value(moves);
+                phase = if moves == MOVES_MAX { Phase::Over } else { Phase::Playing };
+            }
+        }
+        self.enter(phase);
+    }
+
+    /// A move after the end of a round starts the next.
+    fn prepare(self) {
+        if matches!(self.phase.get_untracked(), Phase::Over | Phase::Demonstrating) {
+            self.reset();
+        }
     }
 
     pub(super) fn reset(self) {

@@ -33,10 +33,10 @@ impl Steps {
             }
         });
         let story = (Signal::derive(move || self.waiting_cue()), Callback::new(move |()| self.follow_cue()));
-        Handling { lab: self.lab, mode: mode.into(), story: allowed.cues.then_some(story) }
+        Handling { lab: self.lab, mode: mode.into(), story: allowed.cues.then_some(story), on_take: None }
     }
 
-    /// Waiting, Undo and the way back, during an experiment.
+    /// Rewinding, waiting, Undo and the way back, during an experiment.
     pub fn experiment_controls(self, handling: Handling) -> ViewFn {
         let is_shown = Memo::new(move |_| self.is_experimenting());
         let leave = move |go: fn(_)| {
@@ -47,8 +47,8 @@ impl Steps {
         let (undo, back) = (move |_| leave(super::Lab::undo), move |_| leave(super::Lab::back_to_lesson));
         let controls = move || {
             view! {
-                <div class="experiment-controls">
-                    {handling.wait_button()}
+                <div class="experiment-controls" aria-busy=move || self.lab.is_settling().to_string()>
+                    {handling.time_controls()}
                     <button class="button" type="button" on:click=undo>{UNDO}</button>
                     <button class="button primary" type="button" on:click=back>{words::BACK}</button>
                 </div>

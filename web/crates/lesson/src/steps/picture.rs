@@ -25,10 +25,10 @@ impl Steps {
             Step::Hook | Step::Beat(_) => self.lesson_picture().filter(|_| root == Timeline::TRUNK)?,
         };
         if self.lab.branch() != root {
-            picture.caption = self.lab.experiment_caption();
+            picture.caption = None;
         }
-        if self.is_experimenting() {
-            picture.moments.end = self.lab.run().len();
+        if let Some(report) = self.lab.report() {
+            picture = picture.of_experiment(report, self.lab.run().len());
         }
         Some(picture)
     }

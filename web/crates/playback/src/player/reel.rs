@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_sim::timeline::{Run, Walk};
 use kafka_lab_sim::world::World;
+use kafka_lab_view::frame::picture::{Host, Instrument, Tone};
 use kafka_lab_view::frame::{Frame, Terms};
 use kafka_lab_view::ideas::{Context, Illustrate};
 use kafka_lab_view::words::Sentence;
@@ -63,6 +64,10 @@ impl Source {
                 let step_start = picture.step_start.min(moment);
                 let context = Context { run: &self.run, moment, world, step_start, terms, asking };
                 illustrate(&context, picture.subjects.first().map_or("", String::as_str), &picture.ideas, &mut frame);
+            }
+            for (client, harm) in picture.marks_at(moment.0) {
+                frame.picture.quiet.retain(|node| node != client);
+                frame.picture.add(Host::Node(*client), Instrument::Note { text: harm.clone(), tone: Tone::Danger });
             }
             frame.picture.cast = picture.cast.for_run(&self.run);
             frame.caption = frame.picture.cast.sentence(frame.caption);

@@ -76,8 +76,7 @@ pub struct Lab {
     pacing: StoredValue<Pacing>,
     /// The id of the myth that was played last.
     pub myth: RwSignal<String>,
-    /// The branches that are experiments, and what happened in each.
-    experiments: StoredValue<Vec<(BranchId, String)>>,
+    experiments: experiments::Experiments,
 }
 
 type Outcome = Callback<(), Option<AnyView>>;
@@ -112,7 +111,7 @@ impl Lab {
             finding: StoredValue::new(None),
             pacing: StoredValue::new(Pacing::default()),
             myth: RwSignal::new(String::new()),
-            experiments: StoredValue::default(),
+            experiments: experiments::Experiments::default(),
         };
         Effect::new(move |_| {
             playback.in_sight.track();

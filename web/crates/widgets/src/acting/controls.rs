@@ -1,8 +1,8 @@
 //! What belongs to nothing in the picture: time, the things that it leaves out, and the terminal.
 
 use kafka_lab_content::model::ControlText;
-use kafka_lab_view::actions::Action;
 use kafka_lab_view::actions::menu::parse_lines;
+use kafka_lab_view::actions::{self, Action};
 use kafka_lab_view::words::sentence_case;
 use leptos::html::Details;
 use leptos::prelude::*;
@@ -59,7 +59,13 @@ fn Folded(lab: Lab) -> impl IntoView {
 pub fn ChallengeControls(lab: Lab, controls: Vec<ControlText>) -> impl IntoView {
     let action = |ControlText { who, does, script }| {
         let statements = untrack(|| parse_lines(&lab.run().scenario(), &lab.world(), &script)).unwrap_or_default();
-        Action { owner: who, label: does, statements }
+        let is_wait = statements.iter().all(|it| it.wait_ms().is_some());
+        Action {
+            kind: if is_wait { actions::Kind::Wait } else { actions::Kind::Command },
+            owner: who,
+            label: does,
+            statements,
+        }
     };
     let listed = Some(controls.into_iter().map(action).collect::<Vec<_>>());
     Effect::new(move |_| {
@@ -84,8 +90,7 @@ fn General(lab: Lab) -> impl IntoView {
         _ => handling.offer(|offer| offer.general()).unwrap_or_default(),
     });
     let button = move |action: Action| {
-        let label =
-            if action.name() == action.label { action.name() } else { format!("{}: {}", action.owner, action.label) };
+        let label = if action.is_wait() { action.name() } else { format!("{}: {}", action.owner, action.label) };
         view! {
             <button class="button" type="button"
                 on:click=move |_| handling.take(&action)>{sentence_case(lab.playback.cast().label(label))}</button>

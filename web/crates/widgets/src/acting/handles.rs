@@ -29,7 +29,7 @@ impl Handle {
     }
 }
 
-/// At most one handle for each target. It goes beside the picture's element. Presses are ignored while it `is_busy`.
+/// At most one handle for each target. It goes beside the picture's element. It `is_busy` while a story plays.
 #[component]
 pub fn Handles(
     playback: Playback,
@@ -73,10 +73,15 @@ pub fn Handles(
             let width_max = if is_busy.get() { button::WIDTH } else { f64::MAX };
             slot.map(|width| fitted_label(&label, width_max.min(width))).unwrap_or(label)
         });
-        let press = move |_| _ = (!is_busy.get_untracked()).then(|| on_press.run(handle.get_untracked()));
+        // A double click on the story's own action shouldn't start an experiment too.
+        let press = move |event: web_sys::MouseEvent| {
+            if event.detail() < 2 || !is_busy.get_untracked() {
+                on_press.run(handle.get_untracked());
+            }
+        };
         view! {
             <button class="handle" class:is-cue=move || handle.read().is_cue type="button"
-                class:is-bare=move || label.read().is_empty() aria-disabled=move || is_busy.get().then_some("true")
+                class:is-bare=move || label.read().is_empty() class:is-in-motion=move || is_busy.get()
                 aria-label=move || handle.get().name title=move || handle.get().name on:click=press>
                 {move || label.get()}
             </button>

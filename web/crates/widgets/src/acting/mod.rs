@@ -6,12 +6,15 @@ mod controls;
 mod forked;
 mod handles;
 mod recorded;
+mod report;
 mod switches;
 mod targets;
+mod time;
 
 pub use card::Card;
 pub(crate) use controls::ActingPanel;
 pub use controls::ChallengeControls;
+pub use report::report_links;
 
 use kafka_lab_view::actions::{Action, Cue, Mode, Offer, Target};
 use leptos::prelude::*;
@@ -29,12 +32,14 @@ pub struct Handling {
     pub mode: Signal<Option<Mode>>,
     /// The story's next action while it waits for that, and how to take it.
     pub story: Option<(Signal<Option<Cue>>, Callback<()>)>,
+    /// Takes actions in the lab's place, as an opener does for all of its worlds.
+    pub on_take: Option<Callback<Action>>,
 }
 
 impl Handling {
     /// For a run without a story.
     pub fn by_moves(lab: Lab) -> Self {
-        Handling { lab, mode: Signal::stored(Some(Mode::Move)), story: None }
+        Handling { lab, mode: Signal::stored(Some(Mode::Move)), story: None, on_take: None }
     }
 
     /// The buttons on the picture.
@@ -42,9 +47,9 @@ impl Handling {
         (move || view! { <Late class="handles-late" part=move || handles(self)/> }).into()
     }
 
-    /// The button that lets time pass in an experiment.
-    pub fn wait_button(self) -> AnyView {
-        view! { <Late class="wait-late" part=move || wait_button(self)/> }.into_any()
+    /// An experiment's scrubber, and the button that lets time pass.
+    pub fn time_controls(self) -> AnyView {
+        view! { <Late class="wait-late" part=move || time::controls(self)/> }.into_any()
     }
 
     fn offer<T>(self, choose: impl FnOnce(Offer<'_>) -> T) -> Option<T> {
@@ -72,6 +77,7 @@ impl Handling {
         let lab = self.lab;
         lab.playback.selected.set(None);
         match (self.mode.get(), self.story) {
+            _ if let Some(take) = self.on_take => take.run(action.clone()),
             (_, Some((_, follow))) if self.cue().is_some_and(|cue| cue.is(action)) => follow.run(()),
             (Some(Mode::Experiment), _) => lab.experiment(action),
             (Some(Mode::Move), _) => {
@@ -108,10 +114,11 @@ impl Handling {
 
     /// The story's action takes the place of its target's usual one.
     fn with_cue(self, mut handles: Vec<Handle>) -> Vec<Handle> {
+        let starts_consumer = self.cue().is_some_and(|cue| cue.starts_consumer());
         if let Some(Cue { target: Some(target), label, .. }) = self.cue() {
             let cue = Handle { target, name: label.clone(), label, is_cue: true };
             // A member that has yet to join has no box, so the group's button starts it.
-            let is_new = handles.iter().any(|it| it.target == Target::Group && it.label == cue.label);
+            let is_new = starts_consumer && handles.iter().any(|it| it.target == Target::Group);
             match handles.iter_mut().find(|other| other.target == if is_new { Target::Group } else { target }) {
                 Some(other) => *other = Handle { target: other.target, ..cue },
                 None => handles.push(cue),
@@ -127,20 +134,9 @@ fn handles(handling: Handling) -> AnyView {
 }
 }
 
-chunk! { panels:
-fn wait_button(handling: Handling) -> AnyView {
-    let wait = Memo::new(move |_| handling.offer(|offer| offer.general().pop()).flatten());
-    let press = move |_| wait.get_untracked().iter().for_each(|action| handling.take(action));
-    let label = move || wait.get().map(|action| action.label);
-    view! { <button class="button" type="button" hidden=move || label().is_none() on:click=press>{label}</button> }
-        .into_any()
-}
-}
-
 #[component]
 fn PictureHandles(handling: Handling) -> impl IntoView {
     let playback = handling.lab.playback;
-    // A story is watched while it plays, but one action can follow another at once.
     let is_busy = Memo::new(move |_| playback.playing.get() && !handling.lab.is_showing_act());
     // Offers are tried on a copy of the world, which is too slow for every event. They only follow faults and repairs.
     let faults = Memo::new(move |_| playback.frame.with(|it| (it.picture.unhealthy.clone(), it.wires.clone())));
@@ -150,7 +146,7 @@ fn PictureHandles(handling: Handling) -> impl IntoView {
         true => is_painted.set(false),
         false => request_animation_frame(move || _ = is_painted.try_update(|is| *is = !is_busy.get_untracked())),
     });
-    let is_settled = Memo::new(move |_| is_painted.get() && !is_busy.get());
+    let is_settled = Memo::new(move |_| is_painted.get() && !is_busy.get() && !handling.lab.is_settling());
     let offered = Memo::new(move |earlier: Option<&(_, Vec<Handle>)>| {
         let state = (faults.get(), handling.mode.get());
         match earlier {
@@ -163,7 +159,10 @@ fn PictureHandles(handling: Handling) -> impl IntoView {
     let take = move |action: Option<Option<Action>>| action.flatten().iter().for_each(|action| handling.take(action));
     let on_press = Callback::new(move |Handle { target, is_cue, .. }| match handling.story.filter(|_| is_cue) {
         Some((_, follow)) => follow.run(()),
-        None => take(handling.offer(|offer| offer.primary(target))),
+        None => {
+            handling.lab.settle();
+            take(handling.offer(|offer| offer.primary(target)));
+        }
     });
     let seek =
         Callback::new(move |(consumer, tape, offset)| take(handling.offer(|it| it.seek(consumer, &tape, offset))));

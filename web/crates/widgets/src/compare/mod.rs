@@ -12,10 +12,12 @@ use leptos::prelude::*;
 
 pub(crate) use list::Differences;
 
+use crate::acting::report_links;
 use crate::compare::outcome::OutcomeView;
 use crate::lesson_close_up::stage_or_close_up;
 use crate::lesson_cluster::lesson_cluster;
 use crate::transport::{Forking, Transport, asked_by};
+use web_drawing::caption::CaptionLinks;
 use web_drawing::pictures::cluster::Origins;
 use web_platform::events::use_window_event;
 use web_platform::late::{Late, chunk};
@@ -41,11 +43,12 @@ pub fn Picture(
     let shows_cluster = Memo::new(move |_| lab.playback.shows_cluster());
     let shown_before = StoredValue::new(None);
     let stage = move || {
+        provide_context(CaptionLinks((move || report_links(lab)).into()));
         let was_cluster = shown_before.write_value().replace(shows_cluster.get());
         let origins = if was_cluster == Some(!shows_cluster.get()) { Origins::of_stage() } else { Origins::default() };
         match shows_cluster.get() {
             true => view! { <Late class="cluster-late" part=move || lesson_cluster(lab, origins.clone())/> }.into_any(),
-            false => stage_or_close_up(lab, true, origins),
+            false => stage_or_close_up(lab, origins),
         }
     };
     let comparing = Memo::new(move |_| lab.is_comparing());

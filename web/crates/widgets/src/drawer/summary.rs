@@ -29,7 +29,7 @@ pub(super) fn RunSummary(lab: Lab) -> impl IntoView {
         // A summary needs every event. The running sandbox has its counters instead.
         let run = Some(lab.run()).filter(|run| !run.is_excerpt())?;
         let (summary, limit) = (Summary::of(&run, run.len()), describe_limit(&run));
-        let problems = summary.findings.len() + usize::from(limit.is_some());
+        let problems = summary.problems().count() + usize::from(limit.is_some());
         let findings = summary
             .findings
             .iter()

@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use kafka_lab_view::words;
 use leptos::html::Div;
 use leptos::prelude::*;
+use web_drawing::caption::caption_links;
 use web_drawing::pictures::cluster::Origins;
 use web_drawing::sentence::with_identifiers;
 use web_platform::build::IS_PRERENDER;
@@ -84,7 +85,9 @@ pub fn Stage(
                 on:pointercancel=move |_| with_hand(hand, |hand| hand.let_go(false))
             ></div>
             <p class="stage-idle" aria-hidden="true">{move || idle.get().map_or_else(String::new, said)}</p>
-            <figcaption class="stage-caption">{move || sentence(playback.frame.get().caption.clone())}</figcaption>
+            <figcaption class="stage-caption">
+                {move || sentence(playback.frame.get().caption.clone())} {caption_links()}
+            </figcaption>
             <Described playback/>
         </figure>
     }

@@ -2,6 +2,7 @@
 
 mod controller;
 mod counters;
+mod crashed;
 mod durability;
 mod epochs;
 mod fate;
@@ -11,6 +12,9 @@ mod tests;
 mod transactions;
 mod truncation;
 mod writes;
+
+pub(super) use crashed::keep_stripes;
+pub(super) use writes::off_story;
 
 pub use controller::carries_metadata;
 pub use epochs::is_election;

@@ -215,6 +215,21 @@ pub(super) fn reply(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     }
 }
 
+/// Removes the arrows of processes that have stopped since, and shows a refused write whatever the step is about.
+pub(in crate::ideas) fn off_story(context: &Context<'_>, frame: &mut Frame) {
+    let is_up = |node| context.world.process(node) == crate::world::Process::Up;
+    frame.picture.verdicts.retain(|it| it.from.is_none_or(|from| is_up(from) && is_up(it.to)));
+    let write = Write::latest(context, &|node| draw::is_drawn(frame, node));
+    let refused =
+        write.filter(|it| matches!(it.outcome, Outcome::Refused(_)) && is_up(it.request.from) && is_up(it.request.to));
+    if let Some(verdict) = refused.and_then(|it| it.explain(context))
+        && frame.picture.verdicts.iter().all(|other| other.from != verdict.from)
+    {
+        frame.picture.quiet.retain(|node| Some(*node) != verdict.from);
+        draw::verdict(frame, verdict);
+    }
+}
+
 /// Each producer's `acks`, and how many copies its latest record had when it was acknowledged.
 pub(super) fn acks(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     for producer in context.world.producers.values() {

@@ -1,6 +1,6 @@
 //! A close-up as shapes and buttons, and the parts that all kinds are drawn with.
 
-use kafka_lab_model::ids::PartitionId;
+use kafka_lab_model::ids::{Endpoint, PartitionId};
 use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::cast::Cast;
 use kafka_lab_view::close_up::Body;
@@ -36,6 +36,7 @@ pub(super) struct Drawing {
     /// What has to be in view: the logs, unless a step names a machine.
     pub focus: Option<Bounds>,
     pub cast: Cast,
+    pub marks: Vec<(Endpoint, String)>,
     /// A lesson lays a button over each process.
     pub has_slots: bool,
 }
@@ -101,6 +102,9 @@ impl Drawing {
 
     /// Adds a machine with its name, status and buttons. `figure` goes at the right of its band.
     pub(super) fn add_body(&mut self, it: &Body, bounds: Bounds, status: Status, figure: &str) {
+        let mark = self.marks.iter().find(|(client, _)| it.target == Target::Entity((*client).into()));
+        let marked = mark.map(|(_, harm)| Body { status: harm.clone(), tone: Tone::Danger, ..it.clone() });
+        let it = marked.as_ref().unwrap_or(it);
         let ((class, icon), name, note) = (style(it), self.cast.name(&it.name), self.cast.label(&it.status));
         let (band, width) = match status {
             Status::Side(width) => (Band::Side(width), width),

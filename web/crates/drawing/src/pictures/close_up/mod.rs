@@ -45,6 +45,7 @@ fn draw(close_up: &CloseUp, width: f64, spare: f64, has_slots: bool) -> Drawing 
         cast: close_up.cast.clone(),
         has_slots,
         partition: Some(close_up.partition),
+        marks: close_up.marks.clone(),
         ..Drawing::default()
     };
     let writer = close_up.writer.as_ref().filter(|_| has_slots);

@@ -12,7 +12,7 @@ use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, cro
 use super::records::PlacedRecord;
 use crate::kit::wire::Curve;
 use crate::kit::{machine, record};
-use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::elide;
 
 const GAP: f64 = 5.0;
@@ -34,12 +34,20 @@ pub(super) fn draw(quorum: &Quorum, mut drawing: Drawing, spare: f64) -> Drawing
             .text(label(inner, 0.0, quorum.headline(), tone).styled(TextStyle::Medium).right_aligned()),
     );
     let row = |index: usize| rect(MARGIN, 25.0 + index as f64 * (60.0 + extra + GAP), inner, 60.0 + extra);
+    // A broker's wire leads to whichever controller is active, so it ends at a frame around them all.
+    let frame = grow(row(0).union(row(quorum.voters.len().saturating_sub(1))), 4.0);
+    let frame = Bounds { height: frame.height + GAP, ..frame };
+    drawing.add(Shape::new("controllers".into(), Point::default(), "tone-quiet").rect(frame, 14.0, "cv-zone").rect(
+        frame,
+        14.0,
+        "tone-outline",
+    ));
     let active = quorum.voters.iter().position(|it| it.is_active).map(row);
     for (index, voter) in quorum.voters.iter().enumerate() {
         drawing.add_body(&voter.body, row(index), Status::Side(head - 10.0), "");
         add_records(&mut drawing, quorum, voter, &ruler, (row(index), active));
     }
-    let (top, channel) = (row(quorum.voters.len()).y - GAP, 44.0 + extra);
+    let (top, channel) = (frame.bottom(), 40.0 + extra);
     let pitch = (inner + GAP) / quorum.observers.len().max(1) as f64;
     let height = BAND + STATUS + 54.0 + drawing.foot(pitch - GAP);
     let column = |index: usize| rect(MARGIN + index as f64 * pitch, top + channel, pitch - GAP, height);

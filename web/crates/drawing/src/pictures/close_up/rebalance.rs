@@ -95,7 +95,7 @@ fn add_coordinator(drawing: &mut Drawing, group: &Rebalance, area: Bounds, slot:
     let is_narrow = area.width < 230.0;
     drawing.add_machine("coordinator", area, (class, Icon::Group), ["coordinator", if is_narrow { "" } else { state }]);
     let top = point(area.right() - 8.0, area.bottom());
-    let note = label(-10.0, 15.0, if is_narrow { state } else { "heartbeats" }.into(), "quiet").right_aligned();
+    let note = label(-10.0, 12.5, if is_narrow { state } else { "heartbeats" }.into(), "quiet").right_aligned();
     drawing.add(Shape::new("heartbeats".into(), top, "").text(note));
     for (index, member) in group.members.iter().enumerate().rev() {
         let start = point(slot(index).right(), slot(index).y + BAND / 2.0);

@@ -54,7 +54,14 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
     shelves.iter().for_each(|(shelf, bounds)| add_shelf(&mut drawing, shelf, *bounds, ruler));
     drawing.focus = shelves.iter().map(|(_, bounds)| *bounds).reduce(Bounds::union);
     for reader in &tiers.readers {
-        add_reader(&mut drawing, reader, rect(MARGIN, bottom + GAP, inner, BAND + 20.0), ruler, tiers.ruler.end);
+        let area = rect(MARGIN, bottom + GAP, inner, BAND + 20.0);
+        add_reader(&mut drawing, reader, area, ruler, tiers.ruler.end);
+        // A consumer only ever talks to a broker, which reads from the store for it.
+        if let Some(leader) = tiers.leader.map(row) {
+            let [from, to] = [leader, area].map(|it| point(it.right(), it.y + BAND / 2.0));
+            let route = Route::new(from, &[point(width - 2.0, from.y), point(width - 2.0, to.y)], to, 6.0);
+            drawing.add(wire::line(format!("wire/{}", reader.body.name), &route, "cv-consumer"));
+        }
         bottom += GAP + BAND + 20.0;
     }
     // Last, so that a segment passes over the boxes on its way from the leader.

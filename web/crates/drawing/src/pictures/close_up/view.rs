@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::animator::canvas::{Canvas, Picture};
+use crate::caption::caption_links;
 use crate::sentence::with_identifiers;
 use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::CloseUp;
@@ -68,7 +69,9 @@ pub fn CloseUpView(
     view! {
         <figure class="stage close-up">
             {Canvas { label: CloseUp::LABEL, draw, slots_moved, overlay: overlay.into_any() }.into_view()}
-            <figcaption class="stage-caption">{move || with_identifiers(&caption.read())}</figcaption>
+            <figcaption class="stage-caption">
+                {move || with_identifiers(&caption.read())} {caption_links()}
+            </figcaption>
             <div class="unseen stage-words">{move || description.get()}</div>
         </figure>
     }

@@ -110,6 +110,20 @@ fn labels_and_buttons_never_overlap_or_clip() {
 }
 
 #[test]
+fn no_text_is_smaller_than_12_px_with_12_brokers_and_24_partitions() {
+    let frame = play(&["cluster brokers=12 controllers=1 partitions=24 replication.factor=3\nproducer p1\nwait 200"]);
+    assert_legible(&frame);
+    for (width, height) in SIZES {
+        let layout = Layout::new(&frame.state, width, height);
+        let inks = layers::still(&frame.state, &layout).into_iter().flat_map(|shape| shape.inks);
+        let sizes = Vec::from_iter(
+            inks.filter_map(|ink| if let Ink::Text(line) = ink { Some(line.style.size_px()) } else { None }),
+        );
+        assert!(layout.bounds.width <= width && sizes.len() > 12 && sizes.iter().all(|px| *px >= 12.0), "at {width}");
+    }
+}
+
+#[test]
 fn a_healthy_cluster_says_so() {
     check("wait 8s", "3/3 in sync", "cv-leader", "every replica is in sync");
 }

@@ -4,6 +4,7 @@ use kafka_lab_model::ids::Tick;
 use std::sync::Arc;
 
 use super::Origins;
+use crate::caption::caption_links;
 use crate::sentence::with_identifiers;
 use kafka_lab_view::cluster::{ClusterFrame, Entity, LABEL, REPLAY_NOTE};
 use leptos::html::Div;
@@ -102,7 +103,9 @@ pub fn ClusterView(
                 tabindex=(on_select.is_none() || selects_records).then_some("0")>{stills}</div>
             <div class="unseen cluster-description">{move || with_identifiers(&description.read())}</div>
             <figcaption>
-                <p class="cluster-caption" aria-live="polite">{move || with_identifiers(&caption.read())}</p>
+                <p class="cluster-caption" aria-live="polite">
+                    {move || with_identifiers(&caption.read())} {caption_links()}
+                </p>
                 <p class="cluster-note">{REPLAY_NOTE}</p>
             </figcaption>
         </figure>

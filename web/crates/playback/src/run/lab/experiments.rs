@@ -1,11 +1,15 @@
 //! Forks that drop whatever was still to come.
 
+use std::sync::Arc;
+use std::time::Duration;
+
 use kafka_lab_sim::command::{Command, Schedule};
-use kafka_lab_sim::scenario::Scenario;
-use kafka_lab_sim::timeline::BranchId;
-use kafka_lab_view::actions::{Action, Experiment, WHAT_COMES};
+use kafka_lab_sim::timeline::{BranchId, Run};
+use kafka_lab_view::actions::{Action, WHAT_COMES};
 use kafka_lab_view::close_up::{Switch, with_receipts};
+use kafka_lab_view::experiment::Experiment;
 use kafka_lab_view::fold::FoldedRun;
+use kafka_lab_view::outcome::Report;
 use leptos::prelude::*;
 
 use super::Lab;
@@ -15,6 +19,15 @@ use web_platform::content::View;
 /// However much an action causes, it is shown within this time.
 const PLAYBACK_MS_MAX: f64 = 6_000.0;
 const REPLAY_MS_MAX: f64 = 10_000.0;
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Experiments {
+    /// The branches that are experiments, and what happened in each.
+    reports: RwSignal<Vec<(BranchId, Report)>>,
+    /// One whose first moments are on screen, and whose rest has yet to be played.
+    begun: RwSignal<Option<(BranchId, Experiment)>>,
+    folded: StoredValue<Option<FoldedRun>>,
+}
 
 impl Lab {
     /// Time for what comes of a command, where messages arrive by themselves.
@@ -30,16 +43,40 @@ impl Lab {
 
     /// Leaves the story with this action, and plays what comes of it.
     pub fn experiment(self, action: &Action) {
+        untrack(|| self.settle());
         let completed = untrack(|| {
             let picture = self.playback.picture().filter(|it| it.view == View::Fences)?;
             let world = self.run().world_at(self.action_moment().0);
             with_receipts(action, &world, picture.partition_in(&world)?)
         });
         let action = completed.as_ref().unwrap_or(action);
-        let experiment = untrack(|| Experiment::plan(&self.run(), self.action_moment().0, action));
-        let branch = self.branch_off(&experiment.scenario, Moment(experiment.forked_at));
-        let caption = experiment.caption(&self.run_of(branch), self.playback.terms.get_untracked());
-        self.experiments.write_value().push((branch, self.playback.cast().caption(caption)));
+        let experiment = untrack(|| Experiment::begin(&self.run(), self.action_moment().0, action));
+        let branch = self.branch_off(Arc::clone(&experiment.run), Moment(experiment.forked_at));
+        self.experiments.reports.write().push((branch, Report::default()));
+        self.experiments.begun.set(Some((branch, experiment)));
+        request_animation_frame(move || set_timeout(move || _ = self.settle(), Duration::ZERO));
+    }
+
+    /// Plays the rest of an experiment that has begun, unless it was left meanwhile.
+    pub fn settle(self) -> Option<()> {
+        let (mut branch, begun) = self.experiments.begun.try_update(Option::take)??;
+        let (parent, forked_at) = self.parent_of(branch).filter(|_| self.branch.get_untracked() == branch)?;
+        let experiment = begun.settle();
+        if !Arc::ptr_eq(&experiment.run, &self.run_of(branch)) {
+            branch = self.timeline.write_value().add_resumed(parent, forked_at, Arc::clone(&experiment.run));
+            self.play_branch(branch, self.playback.moment.get_untracked());
+        }
+        let mut folded = self.experiments.folded.write_value();
+        let outcome = experiment.outcome(folded.get_or_insert_with(|| FoldedRun::new(self.lesson())));
+        let (mut report, cast) =
+            (experiment.report(&outcome, self.playback.terms.get_untracked()), self.playback.cast());
+        report.list.iter_mut().chain([&mut report.caption]).for_each(|text| *text = cast.caption(&text));
+        self.experiments.reports.write().push((branch, report));
+        Some(())
+    }
+
+    pub fn is_settling(self) -> bool {
+        self.experiments.begun.read().is_some()
     }
 
     /// Plays what the picture covers again, as an experiment.
@@ -47,29 +84,38 @@ impl Lab {
         let Some(picture) = self.playback.picture() else { return };
         let end = Moment(picture.moments.end);
         self.playback.seek(end);
-        let branch = self.branch_off(&switch.replay(&self.run(), end.0), end);
+        let branch = self.branch_off(Arc::new(self.run().resume(&switch.replay(&self.run(), end.0))), end);
         let run = self.run_of(branch);
         self.playback.seek(Moment(picture.start_in(&run)));
         self.playback.play_within(Moment(run.len()), REPLAY_MS_MAX);
         let outcome = picture.close_up(&mut FoldedRun::new(run), usize::MAX, None);
-        self.experiments.write_value().push((branch, outcome.map(|it| it.caption).unwrap_or_default()));
+        let caption = outcome.map(|it| it.caption).unwrap_or_default();
+        self.experiments.reports.write().push((branch, Report { caption, ..Report::default() }));
     }
 
     /// What happened, if the run that is shown is an experiment.
-    pub fn experiment_caption(self) -> Option<String> {
+    pub fn report(self) -> Option<Report> {
         let shown = self.branch.get();
-        self.experiments.read_value().iter().find(|(branch, _)| *branch == shown).map(|(_, caption)| caption.clone())
+        self.experiments.reports.read().iter().rfind(|(branch, _)| *branch == shown).map(|(_, report)| report.clone())
     }
 
-    /// Plays a scenario to its end, from the moment at which it leaves the run that is shown.
-    pub fn branch_off(self, scenario: &Scenario, forked_at: Moment) -> BranchId {
+    pub fn experiment_caption(self) -> Option<String> {
+        self.report().map(|report| report.caption)
+    }
+
+    /// Shows a run to its end, from the moment at which it leaves the one that is shown.
+    pub fn branch_off(self, run: Arc<Run>, forked_at: Moment) -> BranchId {
         self.leave_lesson();
-        let branch = self.timeline.write_value().branch_off(self.branch.get_untracked(), forked_at.0, scenario);
+        let branch = self.timeline.write_value().add_resumed(self.branch.get_untracked(), forked_at.0, run);
+        self.play_branch(branch, forked_at);
+        branch
+    }
+
+    fn play_branch(self, branch: BranchId, from: Moment) {
         let end = Moment(self.run_of(branch).len());
-        self.show(branch, forked_at);
+        self.show(branch, from);
         self.playback.play_within(end, PLAYBACK_MS_MAX);
         self.act_ends.set_value(Some(end));
         self.finish_act_out_of_sight();
-        branch
     }
 }

@@ -118,6 +118,18 @@ pub(super) fn add_output(drawing: &mut Drawing, fences: &Fences, layout: &Layout
         "cv-producer",
     ));
     let columns = add_log(drawing, ledger, area, point(entrance.x + 20.0, area.y));
+    let hidden = ledger.entries.iter().filter(|it| it.offset < columns[0].0).count();
+    if hidden > 0 && layout.output.width >= 270.0 {
+        let note = label(-PADDING, 21.0, format!("+{hidden} older"), "on-band").right_aligned();
+        drawing.add(
+            Shape::new(
+                "older".into(),
+                point(layout.output.right(), layout.output.y),
+                if ledger.leader.is_some() { "cv-leading" } else { "cv-crashed" },
+            )
+            .text(note),
+        );
+    }
     if layout.has_transactions {
         let (x, words) = (border(&columns, ledger.last_stable_offset), "last stable offset");
         let tag = mark::tag_area(0.0, -7.0 - mark::TAG_HEIGHT, words);

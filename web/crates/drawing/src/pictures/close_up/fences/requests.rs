@@ -50,7 +50,10 @@ pub(super) fn add_gate(drawing: &mut Drawing, fences: &Fences, gate: &Gate, layo
     }
     drawing.add(shape);
     let Some(check) = &gate.check else { return };
-    let [comparison, outcome] = [check.comparison(), check.outcome(gate.fence).to_owned()];
+    // Under a counter that has moved on since, the comparison would look wrong.
+    let is_old = !is_hit && !check.has_passed && gate.counter != Some(check.known);
+    let [comparison, outcome] =
+        [check.comparison(), if is_old { "earlier" } else { check.outcome(gate.fence) }.to_owned()];
     let lines = match is_low {
         true => [
             label(10.0, 24.0, comparison, "tone-fill"),

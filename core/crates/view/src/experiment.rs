@@ -1,0 +1,157 @@
+//! An action that leaves a story: it drops the story's later actions, and plays until things settle.
+
+use std::sync::Arc;
+
+use crate::actions::{Action, Kind, can_tell};
+use crate::command::{Command, Schedule};
+use crate::event::{Event, EventKind};
+use crate::fold::FoldedRun;
+use crate::frame::Terms;
+use crate::outcome::{Outcome, Report, is_effect, untaught_term};
+use crate::queries::has_traffic;
+use crate::scenario::{Line, Statement};
+use crate::timeline::{Moment, Run};
+use crate::words::{sentence_case, story_in};
+
+/// Long enough for a request and its reply.
+const FIRST_MS: u32 = 100;
+/// The waits after that, to 20 s in all: long enough for a broker's session to expire, and for the cleaner to finish.
+/// Those after the last effect are dropped again, so that no stretch is simulated twice.
+const STRETCHES_MS: [u32; 8] = [400, 1_500, 2_000, 3_000, 3_000, 2_000, 4_000, 4_000];
+/// Steady traffic never settles, so it plays for this long after the last other effect.
+const TRAFFIC_MS: i64 = 1_500;
+
+#[derive(Clone, Debug)]
+pub struct Experiment {
+    /// The story up to `forked_at`, then the action and waits.
+    pub run: Arc<Run>,
+    pub forked_at: Moment,
+    action: Action,
+}
+
+fn wait(ms: u32) -> Line {
+    Line::unnumbered(Command::Wait { ms })
+}
+
+impl Experiment {
+    /// Plays only the action and its first moments, which is quick enough to do before painting.
+    #[must_use]
+    pub fn begin(story: &Run, moment: Moment, action: &Action) -> Self {
+        let (mut scenario, forked_at) = story.scenario_to(moment);
+        scenario.lines.extend(action.statements.iter().filter(|_| !action.is_wait()).cloned().map(Line::unnumbered));
+        let mut run = story.resume(&scenario);
+        // Nobody delivers the story's messages any more.
+        if run.end().schedule == Schedule::ByHand {
+            run.extend(Line::unnumbered(Command::Schedule(Schedule::Automatic)));
+        }
+        run.extend(wait(FIRST_MS));
+        Experiment { run: Arc::new(run), forked_at, action: action.clone() }
+    }
+
+    /// Plays on until the last effect. If there is none, it keeps its run.
+    #[must_use]
+    pub fn settle(self) -> Self {
+        let mut run = Run::clone(&self.run);
+        if let Some(ms) = self.action.statements.first().and_then(Statement::wait_ms).filter(|_| self.action.is_wait())
+        {
+            run.extend(wait(ms.saturating_sub(FIRST_MS)));
+        }
+        let is_busy = has_traffic(run.end());
+        let end_of = |event: &Arc<Event>| match event.kind {
+            EventKind::RecordsRead { busy_until, .. } => busy_until.max(event.tick),
+            _ => event.tick,
+        };
+        let mut ends = vec![(run.end().tick, run.executed().len())];
+        for ms in STRETCHES_MS.into_iter().filter(|_| self.action.kind != Kind::Wait) {
+            run.extend(wait(ms));
+            ends.push((run.end().tick, run.executed().len()));
+        }
+        let effects = run.events()[self.forked_at..].iter().filter(|event| is_effect(event, is_busy));
+        let last = effects.map(end_of).fold(ends[0].0, Ord::max).plus_ms(if is_busy { TRAFFIC_MS } else { 0 });
+        let mut scenario = run.scenario();
+        scenario.lines.truncate(ends.iter().find(|(tick, _)| last <= *tick).map_or(usize::MAX, |(_, lines)| *lines));
+        if scenario.lines.len() == self.run.executed().len() {
+            return self;
+        }
+        Experiment { run: Arc::new(run.resume(&scenario)), ..self }
+    }
+
+    /// `folded` may be of any run, and is left at the end of this one.
+    pub fn outcome(&self, folded: &mut FoldedRun) -> Outcome {
+        folded.follow(&self.run);
+        Outcome::since(folded, self.forked_at)
+    }
+
+    #[must_use]
+    pub fn report(&self, outcome: &Outcome, terms: Terms) -> Report {
+        outcome.report(&self.run, terms, &self.sentence(terms))
+    }
+
+    /// What was done: its first event's sentence, unless that only tells a part of it.
+    fn sentence(&self, terms: Terms) -> String {
+        let Action { owner, label, kind, .. } = &self.action;
+        let events = || self.run.events()[self.forked_at..].iter();
+        let verb = match (kind, self.action.command()) {
+            (Kind::Wait | Kind::WaitForTimer, _) => return "No record was lost meanwhile.".to_owned(),
+            (Kind::CutOff, _) => "is cut off from everyone",
+            (Kind::CutFromCluster, _) => "can only reach clients",
+            (Kind::Reconnect, _) => "is reconnected",
+            (Kind::Restart, _) => "restarts with its new setting",
+            (Kind::CutUplink, _) | (_, Some(Command::Cut { both_ways: true, .. })) => "is cut",
+            (Kind::RestoreUplink, _) | (_, Some(Command::Heal { both_ways: true, .. })) => "is restored",
+            (_, Some(Command::Send { .. } | Command::SendMany { count: 1, .. })) => "sends a record",
+            (_, Some(Command::Poll { .. })) => "polls, and gets nothing new",
+            (_, Some(Command::Commit { .. })) => {
+                match events().any(|it| matches!(it.kind, EventKind::CommitConfirmed { .. })) {
+                    true => "has committed its position, and would resume there",
+                    false => "asks to commit, and has no confirmation",
+                }
+            }
+            _ => {
+                let first = events().take(2).find(|event| !event.kind.is_bookkeeping() && can_tell(event, terms));
+                let told = first.map(|event| story_in(&self.run, event).keep_to(terms).first().to_string());
+                let quoted = || format!("You chose \u{201c}{label}\u{201d} for {owner}.");
+                return told.filter(|text| untaught_term(text, terms).is_none()).unwrap_or_else(quoted);
+            }
+        };
+        sentence_case(format!("{owner} {verb}."))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Scenario;
+
+    /// Does one command at `mark here`.
+    fn try_out(story: &str, line: &str) -> (Arc<Run>, String) {
+        let script = format!("cluster brokers=2 controllers=1\nproducer p1 acks=1\n{}", story.replace("; ", "\n"));
+        let story = Arc::new(Scenario::parse(&script).scenario.play());
+        let statements = Scenario::parse(line).scenario.statements().cloned().collect();
+        let action = Action { statements, ..Action::on("it", "do", Vec::new()) };
+        let experiment = Experiment::begin(&story, story.moment_of_mark("here").unwrap(), &action).settle();
+        let caption = experiment.report(&experiment.outcome(&mut FoldedRun::new(story)), Terms::ALL).caption;
+        (experiment.run, caption)
+    }
+
+    #[test]
+    fn it_drops_the_storys_later_actions_and_keeps_its_traffic() {
+        let (run, _) = try_out("traffic p1 rate=5; mark here; crash 1; wait 1s", "sync 2");
+        assert!(run.end().default_partition().leader().is_some_and(|(leader, _)| leader.log.log_end().0 >= 9));
+        assert!(!run.scenario().to_string().contains("crash"));
+    }
+
+    #[test]
+    fn it_plays_until_the_failover_and_reports_the_loss_with_its_setting() {
+        let (run, caption) = try_out("cut 1-2; send p1; wait 100; mark here", "crash 1");
+        assert!(caption.starts_with("1 acknowledged record from producer p1 is missing"), "{caption}");
+        assert!(caption.ends_with("Here acks is 1, not Kafka's all."), "{caption}");
+        assert!((9_000..13_000).contains(&run.end().tick.0), "{}", run.end().tick);
+    }
+
+    #[test]
+    fn it_says_when_nothing_comes_of_it() {
+        let (_, caption) = try_out("wait 100; mark here", "slow-disk 2 ms=400");
+        assert_eq!(caption, "Broker 2 has a slow disk. Records can still be written and read.");
+    }
+}

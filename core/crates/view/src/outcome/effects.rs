@@ -1,0 +1,349 @@
+//! What has changed without being harm or an outage: leaders, owners, and the records that came and went.
+
+use std::sync::Arc;
+
+use kafka_lab_sim::application::{HandlerEvent, Outcome};
+
+use super::outages::running_leader;
+use crate::cluster::{metadata, records_from};
+use crate::command::Polls;
+use crate::event::{ConsumerEvent, Event, EventKind};
+use crate::groups::GroupPhase;
+use crate::ids::{BrokerId, ConsumerIndex, ControllerId, GroupIndex, Offset, PartitionId, ProducerIndex};
+use crate::queries::{has_traffic, is_abort_marker, readable_replica};
+use crate::rules::retention::Verdict;
+use crate::world::{PartitionView, Process, World};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Effect {
+    /// Acknowledged records whose last copy has gone while nobody leads. The summary waits for the next leader.
+    Erased {
+        records: usize,
+    },
+    /// The controller has taken it out of office, but it hasn't heard, and has no successor.
+    Fenced(BrokerId),
+    /// The group's state has changed, but no partition has moved to a member.
+    Group {
+        group: GroupIndex,
+        phase: GroupPhase,
+    },
+    /// They have left the log, whether or not anyone still needed them.
+    Removed {
+        records: usize,
+        by: Remover,
+    },
+    Truncated {
+        broker: BrokerId,
+        records: usize,
+    },
+    MetadataDropped {
+        controller: ControllerId,
+        records: usize,
+    },
+    Aborted {
+        partition: PartitionId,
+    },
+    Committed {
+        partition: PartitionId,
+    },
+    Elected {
+        partitions: Vec<PartitionId>,
+        leader: BrokerId,
+        old: Option<BrokerId>,
+        after_ms: i64,
+    },
+    Activated(ControllerId),
+    /// It reads these now, and didn't before.
+    Reassigned {
+        consumer: ConsumerIndex,
+        partitions: Vec<PartitionId>,
+        after_ms: i64,
+    },
+    Isr {
+        broker: BrokerId,
+        has_joined: bool,
+    },
+    /// An event whose own sentence says it best.
+    Event(Arc<Event>),
+    Stored {
+        producer: ProducerIndex,
+        records: usize,
+        last: (PartitionId, Offset),
+        copies: usize,
+    },
+    /// `buffered` of them had been fetched before.
+    Read {
+        consumer: ConsumerIndex,
+        records: usize,
+        buffered: usize,
+        last: Offset,
+    },
+    /// A consumer is further behind the readable end than it was.
+    Behind {
+        consumer: ConsumerIndex,
+        lag: usize,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Remover {
+    Age { retention_ms: i64 },
+    Retention,
+    Cleaner,
+    Deletion,
+}
+
+fn partition_of(event: &Event) -> PartitionId {
+    event.partition.unwrap_or(PartitionId::FIRST)
+}
+
+pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> Vec<Effect> {
+    let is_busy = has_traffic(after);
+    // Among steady traffic, only the record that was sent by hand is news.
+    let own = events.iter().take(3).find_map(|it| {
+        if let EventKind::RecordAccumulated { record, .. } = &it.kind { Some(record.name) } else { None }
+    });
+    let is_own = |event: &Event| matches!(&event.kind, EventKind::Acknowledged { records, .. } if own.is_some_and(|id| records.contains(&id)));
+    let events = Vec::from_iter(
+        events.iter().filter(|it| is_effect(it, is_busy) || is_own(it) || ends_transaction(it).is_some()),
+    );
+    let mut all = Vec::new();
+    for id in after.partitions_of_users() {
+        let own = Vec::from_iter(events.iter().filter(|event| partition_of(event) == id).map(|event| &***event));
+        let (before, after) = (before.partition(id), after.partition(id));
+        all.extend(removed(before, after, &own).into_iter().chain(elected(before, after, &own)));
+        all.extend(erased(before, after).into_iter().chain(fenced(after).filter(|_| fenced(before).is_none())));
+        all.extend(in_sync(before, after).into_iter().chain(reassigned(before, after, &own)));
+    }
+    if !all.iter().any(|it| matches!(it, Effect::Reassigned { .. })) {
+        let changed = after
+            .groups()
+            .into_iter()
+            .filter(|id| before.group_state(*id).is_some_and(|was| Some(was) != after.group_state(*id)));
+        all.extend(changed.filter_map(|group| Some(Effect::Group { group, phase: after.group_state(group)?.0 })));
+    }
+    let active = |world: &World| world.active_controller().map(|it| it.id);
+    all.extend(active(after).filter(|id| Some(*id) != active(before)).map(Effect::Activated));
+    all.extend(events.iter().rfind(|event| speaks_for_itself(event)).map(|event| Effect::Event(Arc::clone(event))));
+    all.extend(events.iter().filter_map(|event| of_event(event, before, after)));
+    for consumer in
+        after.consumers.values().filter(|it| !is_busy || it.settings.polls == Polls::InALoop).map(|it| it.id)
+    {
+        let (was, lag) = (lag(before, consumer), lag(after, consumer));
+        all.extend((lag > was + usize::from(is_busy)).then_some(Effect::Behind { consumer, lag }));
+    }
+    all.into_iter().fold(Vec::new(), |mut merged: Vec<Effect>, effect| {
+        if !merged.iter_mut().any(|known| known.absorb(&effect)) {
+            merged.push(effect);
+        }
+        merged
+    })
+}
+
+impl Effect {
+    /// Adds another to this one, if they are about the same.
+    fn absorb(&mut self, other: &Effect) -> bool {
+        use Effect::*;
+        match (self, other) {
+            (Erased { records }, Erased { records: more }) => *records += more,
+            (Removed { records, by }, Removed { records: more, by: other }) if by == other => *records += more,
+            (Truncated { broker, records }, Truncated { broker: other, records: more }) if broker == other => {
+                *records += more
+            }
+            (Elected { leader, old, partitions, .. }, Elected { leader: new, old: was, partitions: more, .. })
+                if leader == new && old == was =>
+            {
+                partitions.extend(more)
+            }
+            (
+                Reassigned { consumer, partitions, after_ms },
+                Reassigned { consumer: other, partitions: more, after_ms: ms },
+            ) if consumer == other => {
+                partitions.extend(more);
+                *after_ms = *ms.max(after_ms);
+            }
+            (Stored { producer, records, .. }, Stored { producer: other, records: more, .. }) if producer == other => {
+                *records += more
+            }
+            (
+                Read { consumer, records, buffered, .. },
+                Read { consumer: other, records: more, buffered: earlier, .. },
+            ) if consumer == other => (*records, *buffered) = (*records + more, *buffered + earlier),
+            (own, other) => return own == other,
+        }
+        true
+    }
+}
+
+fn lag(world: &World, consumer: ConsumerIndex) -> usize {
+    let behind = world.places(consumer).filter(|(_, place)| place.assigned).filter_map(|(id, place)| {
+        let (_, replica) = readable_replica(world.partition(id))?;
+        let unread =
+            records_from(&replica.log, place.position).take_while(|(_, it)| it.offset < replica.high_watermark);
+        Some(unread.filter(|(batch, _)| !batch.batch.attributes.is_control()).count())
+    });
+    behind.sum()
+}
+
+fn removed(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event]) -> Option<Effect> {
+    let ((id, now), (_, then)) = (readable_replica(after)?, readable_replica(before)?);
+    let removers = events.iter().filter_map(|event| match event.kind {
+        EventKind::SegmentsDeleted { broker, why: Verdict::TooOld, .. } if broker == id => {
+            Some(Remover::Age { retention_ms: after.broker(id)?.known.log?.retention_ms })
+        }
+        EventKind::SegmentsDeleted { broker, .. } if broker == id => Some(Remover::Retention),
+        EventKind::LogCleaned { broker, .. } if broker == id => Some(Remover::Cleaner),
+        EventKind::LogStartMoved { broker, .. } if broker == id => Some(Remover::Deletion),
+        _ => None,
+    });
+    let by = removers.min_by_key(|by| *by == Remover::Deletion)?;
+    let count = |log| records_from(log, Offset::ZERO).take_while(|(_, it)| it.offset < then.log.log_end()).count();
+    let records = count(&then.log).saturating_sub(count(&now.log));
+    (records > 0).then_some(Effect::Removed { records, by })
+}
+
+fn erased(before: PartitionView<'_>, after: PartitionView<'_>) -> Option<Effect> {
+    let has = |view: PartitionView<'_>, id, at| {
+        view.state.replicas.values().any(|it| {
+            at < it.log.log_start || it.log.batches_from(at).next().is_some_and(|it| it.name_at(at) == Some(id))
+        })
+    };
+    let ledger = running_leader(after).is_none().then_some(&after.state.ledger)?;
+    let was_readable =
+        |id, at| readable_replica(before).is_some_and(|(_, it)| it.log.log_start <= at) && has(before, id, at);
+    let records = ledger
+        .acknowledged
+        .iter()
+        .filter(|(id, at)| !has(after, **id, **at) && was_readable(**id, **at) && !ledger.cleaned.contains_key(id))
+        .count();
+    (records > 0).then_some(Effect::Erased { records })
+}
+
+fn fenced(view: PartitionView<'_>) -> Option<Effect> {
+    running_leader(view).filter(|_| metadata(view).is_some_and(|it| it.partition.leader.is_none())).map(Effect::Fenced)
+}
+
+fn elected(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event]) -> Option<Effect> {
+    let (leader, old) = (running_leader(after)?, running_leader(before));
+    let event =
+        events.iter().rfind(|it| matches!(it.kind, EventKind::BecameLeader { broker, .. } if broker == leader))?;
+    let after_ms = event.tick.0 - before.world.tick.0;
+    (old != Some(leader) && metadata(after)?.partition.replicas.len() > 1).then(|| Effect::Elected {
+        partitions: vec![after.id],
+        leader,
+        old,
+        after_ms,
+    })
+}
+
+fn in_sync(before: PartitionView<'_>, after: PartitionView<'_>) -> Vec<Effect> {
+    let Some((was, is)) = metadata(before)
+        .zip(metadata(after))
+        .filter(|(was, is)| was.partition.leader.is_some() && is.partition.leader.is_some())
+    else {
+        return Vec::new();
+    };
+    let (was, is) = (&was.partition.isr, &is.partition.isr);
+    let changed = was.iter().chain(is).filter(|id| was.contains(id) != is.contains(id));
+    changed.map(|&broker| Effect::Isr { broker, has_joined: is.contains(&broker) }).collect()
+}
+
+fn reassigned(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event]) -> Option<Effect> {
+    let reads = |view: PartitionView<'_>, id: ConsumerIndex| {
+        view.place(id).is_some_and(|it| it.assigned) && view.world.process(id.into()) == Process::Up
+    };
+    events.iter().rev().find_map(|event| match event.kind {
+        EventKind::PartitionAssigned { consumer, .. } if reads(after, consumer) && !reads(before, consumer) => {
+            after.world.consumers.get(&consumer)?.membership.as_ref()?;
+            Some(Effect::Reassigned {
+                consumer,
+                partitions: vec![after.id],
+                after_ms: event.tick.0 - before.world.tick.0,
+            })
+        }
+        _ => None,
+    })
+}
+
+fn ends_transaction(event: &Event) -> Option<Effect> {
+    let (EventKind::BatchAppended { batch, .. }, partition) = (&event.kind, partition_of(event)) else { return None };
+    let effect =
+        || if is_abort_marker(batch) { Effect::Aborted { partition } } else { Effect::Committed { partition } };
+    (batch.batch.attributes.is_control() && !partition.topic.is_internal()).then(effect)
+}
+
+fn of_event(event: &Event, before: &World, after: &World) -> Option<Effect> {
+    let partition = partition_of(event);
+    Some(match event.kind {
+        EventKind::LogTruncated { broker, from, to, .. } => {
+            Effect::Truncated { broker, records: (from.0 - to.0) as usize }
+        }
+        EventKind::MetadataTruncated { controller, from, to } => {
+            Effect::MetadataDropped { controller, records: (from.0 - to.0) as usize }
+        }
+        EventKind::Acknowledged { producer, ref records, base } if after.handler_with(producer).is_none() => {
+            let has_it = |log| {
+                records_from(log, base).next().is_some_and(|(batch, _)| batch.name_at(base) == records.first().copied())
+            };
+            let copies = after.partition(partition).state.replicas.values().filter(|it| has_it(&it.log)).count();
+            Effect::Stored { producer, records: records.len(), last: (partition, base), copies }
+        }
+        EventKind::RecordsRead { consumer, ref records, .. } => {
+            let buffer = before.partition(partition).place(consumer).map_or(&[][..], |place| &place.buffer);
+            let buffered = records.iter().filter(|(_, name)| buffer.iter().any(|it| it.names.contains(name))).count();
+            Effect::Read { consumer, records: records.len(), buffered, last: records.last()?.0 }
+        }
+        _ => ends_transaction(event)?,
+    })
+}
+
+fn speaks_for_itself(event: &Event) -> bool {
+    use EventKind::*;
+    match &event.kind {
+        Refused(_) | CommitRefused { .. } | DuplicateFound { .. } | PositionReset { .. } | SentWithoutAnswer { .. } => {
+            true
+        }
+        Consumer(_, ConsumerEvent::Handler(event)) => matches!(
+            **event,
+            HandlerEvent::Processed { outcome: Outcome::Counted { .. } | Outcome::Late { .. }, .. }
+                | HandlerEvent::RestoreFinished { .. }
+        ),
+        kind => kind.feature().is_some() && !kind.is_bookkeeping(),
+    }
+}
+
+/// Whether an event changes what a learner sees. Steady traffic's own events don't count.
+pub(crate) fn is_effect(event: &Event, has_traffic: bool) -> bool {
+    use EventKind::*;
+    match &event.kind {
+        _ if partition_of(event).topic.is_internal() => false,
+        LogTruncated { from, to, .. } | MetadataTruncated { from, to, .. } => from > to,
+        Refused(_)
+        | SendFailed { .. }
+        | LogCleaned { .. }
+        | SegmentsDeleted { .. }
+        | LogStartMoved { .. }
+        | BecameLeader { .. }
+        | ControllerActivated { .. }
+        | IsrCommitted { .. }
+        | CommitRefused { .. }
+        | ConsumerStopped { .. }
+        | DuplicateFound { .. }
+        | PositionReset { .. }
+        | PartitionAssigned { .. }
+        | PartitionRevoked { .. }
+        | MetadataAppended { .. }
+        | MetadataCopied { .. }
+        | MetadataReplayed { .. }
+        | Stopped { .. } => true,
+        _ if has_traffic => false,
+        RecordsRead { records, .. } => !records.is_empty(),
+        Acknowledged { .. }
+        | BatchAppended { .. }
+        | BatchCopied { .. }
+        | HighWatermarkAdvanced { .. }
+        | HighWatermarkLearned { .. }
+        | CommitConfirmed { .. } => true,
+        _ => speaks_for_itself(event),
+    }
+}

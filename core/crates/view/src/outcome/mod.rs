@@ -1,0 +1,178 @@
+//! What has changed for the shop between two moments of a run.
+//!
+//! An [`Outcome`] is the difference between two summaries and two lists of [`Outage`]s, with the [`Effect`]s of the
+//! events in between. Each variant holds the state or the event that shows it, and `words` has nothing else to go by.
+//! An experiment's caption, its list of changes and the marks in its picture are all made from this one value.
+
+mod effects;
+mod outages;
+mod timers;
+mod words;
+
+pub use effects::Effect;
+pub(crate) use effects::is_effect;
+pub use outages::{Obstacle, Outage, Service};
+pub use timers::{Deadline, Timer};
+pub use words::{Report, kafka_default, untaught_term};
+
+use std::mem::discriminant;
+
+use crate::fold::FoldedRun;
+use crate::ids::ProducerIndex;
+use crate::queries::has_traffic;
+use crate::summary::{Cause, Client, Finding, FindingKind, Summary};
+use crate::timeline::Moment;
+use crate::world::World;
+
+/// With steady traffic, a younger record is just on its way.
+const IN_FLIGHT_MS: i64 = 1_000;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Change {
+    /// One of the summary's findings, with only the records that are new to it.
+    Harm(Finding),
+    Broke(Outage),
+    StillBroken(Outage),
+    Recovered(Outage),
+    /// Records that a producer is still trying to deliver.
+    Waiting {
+        producer: ProducerIndex,
+        records: usize,
+        obstacle: Option<Obstacle>,
+    },
+    Effect(Effect),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// The most important comes first.
+    pub changes: Vec<Change>,
+    /// The next that will run out if nobody does anything.
+    pub timer: Option<Timer>,
+}
+
+impl Outcome {
+    /// From a moment to the end of the run.
+    pub fn since(folded: &mut FoldedRun, from: Moment) -> Self {
+        let [(before, earlier), (after, summary)] =
+            [from, usize::MAX].map(|moment| (folded.seek(moment, |_| None).clone(), folded.summary()));
+        let (were, are) = (outages::all(&before), outages::all(&after));
+        let mut changes = Vec::from_iter(new_harm(&earlier, &summary).into_iter().map(Change::Harm));
+        changes.extend(waiting(&after, &summary, &are));
+        changes.extend(were.iter().filter_map(|old| old.recovered(&are, &after)).map(Change::Recovered));
+        changes.extend(
+            are.into_iter().map(|it| if were.contains(&it) { Change::StillBroken(it) } else { Change::Broke(it) }),
+        );
+        changes
+            .extend(effects::between(&before, &after, &folded.run().events()[from..]).into_iter().map(Change::Effect));
+        changes.sort_by_key(Change::rank);
+        Outcome { changes, timer: timers::next(&after, &folded.frame(after.tick, None).state) }
+    }
+
+    /// How many more records have come to these kinds of harm.
+    #[must_use]
+    pub fn records(&self, kinds: &[FindingKind]) -> usize {
+        let records = |change: &Change| match change {
+            Change::Harm(finding) if kinds.contains(&finding.kind) => finding.records,
+            _ => 0,
+        };
+        self.changes.iter().map(records).sum()
+    }
+
+    /// What doesn't work at the end.
+    pub fn outages(&self) -> impl Iterator<Item = &Outage> {
+        self.changes.iter().filter_map(|change| match change {
+            Change::Broke(outage) | Change::StillBroken(outage) => Some(outage),
+            _ => None,
+        })
+    }
+}
+
+impl Change {
+    fn is_retention(&self) -> bool {
+        matches!(
+            self,
+            Change::Effect(Effect::Removed { by: effects::Remover::Age { .. } | effects::Remover::Retention, .. })
+        )
+    }
+
+    /// Whether it can open a caption, without a word about the action.
+    fn is_news(&self) -> bool {
+        self.rank() < 9
+    }
+
+    fn rank(&self) -> u8 {
+        match self {
+            Change::Effect(Effect::Erased { .. }) => 0,
+            _ if self.is_retention() => 0,
+            Change::Harm(finding) if finding.kind < FindingKind::Stuck => 1,
+            // The learner has just done that, and can see it.
+            Change::Broke(outage) if outage.is_stopped_client() => 7,
+            Change::Broke(_) => 2,
+            Change::Effect(Effect::Removed { .. } | Effect::Truncated { .. } | Effect::MetadataDropped { .. }) => 3,
+            Change::Effect(Effect::Aborted { .. } | Effect::Fenced(_)) => 3,
+            Change::Recovered(_) => 4,
+            Change::Effect(Effect::Elected { .. } | Effect::Activated(_) | Effect::Reassigned { .. }) => 5,
+            Change::Waiting { .. } => 6,
+            Change::Effect(Effect::Behind { .. }) => 9,
+            Change::Effect(_) => 8,
+            Change::StillBroken(_) => 10,
+            Change::Harm(_) => 11,
+        }
+    }
+}
+
+/// Outages and waiting records come from the world, without the summary's grace period. A consumer that waits for the
+/// learner's press isn't stuck.
+fn is_told_otherwise(finding: &Finding) -> bool {
+    use Cause::*;
+    let is_outage = matches!(
+        finding.cause,
+        NotPolling { .. }
+            | NoLeader { .. }
+            | AllReplicasDown
+            | QuorumLost { .. }
+            | BelowMinInSync { .. }
+            | NotRunning(_)
+            | LinkDown(_)
+            | NoConsumer
+    );
+    match finding.kind {
+        FindingKind::Stuck => is_outage || matches!(finding.client, Some(Client::Producer(_))),
+        FindingKind::Warning => is_outage,
+        kind => kind == FindingKind::Note,
+    }
+}
+
+fn new_harm(before: &Summary, after: &Summary) -> Vec<Finding> {
+    let mut all: Vec<Finding> = Vec::new();
+    for finding in after.findings.iter().rev().filter(|it| !is_told_otherwise(it)) {
+        let is_alike = |other: &&Finding| (other.kind, other.client) == (finding.kind, finding.client);
+        let is_same = |other: &&Finding| {
+            other.event == finding.event && discriminant(&other.cause) == discriminant(&finding.cause)
+        };
+        let total = |findings: &[Finding]| findings.iter().filter(is_alike).map(|it| it.records).sum::<usize>();
+        let old = before.findings.iter().filter(is_alike).find(is_same);
+        // Records whose cause has only become clearer are no news.
+        let growth = total(&after.findings).saturating_sub(total(&before.findings) + total(&all));
+        let records = finding.records.saturating_sub(old.map_or(0, |it| it.records)).min(growth);
+        if records > 0 || finding.records == 0 && old.is_none() {
+            all.insert(0, Finding { records, ..finding.clone() });
+        }
+    }
+    all
+}
+
+fn waiting(world: &World, summary: &Summary, outages: &[Outage]) -> Vec<Change> {
+    let pending = summary.account.producers.iter().filter(|(_, counts)| counts.pending > 0);
+    let changes = pending.filter_map(|&(producer, counts)| {
+        let queues = world.partition_views().filter_map(|it| Some((it.producer(producer)?.incomplete_since()?, it.id)));
+        let oldest = queues.min();
+        if has_traffic(world) && oldest.is_none_or(|(since, _)| world.tick < since.plus_ms(IN_FLIGHT_MS)) {
+            return None;
+        }
+        let outage = oldest.and_then(|(_, partition)| outages.iter().find(|it| it.blocks(producer, partition, world)));
+        Some(Change::Waiting { producer, records: counts.pending, obstacle: outage.map(|it| it.obstacle.clone()) })
+    });
+    changes.collect()
+}

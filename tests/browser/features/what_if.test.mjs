@@ -1,0 +1,45 @@
+// An experiment says what changed, waits for its timer, can be rewound, and works in an opener too.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { closeClean, useLab } from "../harness.mjs";
+import { handle } from "../support/actions.mjs";
+import { button } from "../support/workshop.mjs";
+
+const lab = await useLab();
+const open = (route) => lab.open(route, { inside: false, reducedMotion: true });
+const caption = (page, hasText) => page.locator(".stage-caption", { hasText }).waitFor();
+
+test("Wait goes to the timer that the caption names, the harm is marked, and it can be rewound", async () => {
+  const page = await open("#/01/answer");
+  await handle(page, "Crash (broker 1)").click();
+  await caption(page, /broker 1 has the only copy.*In \d+ s, checkout gives up/);
+  await page.getByRole("button", { name: /^Wait 1\d\d s/ }).click();
+  await caption(page, /^Checkout couldn't write 1 record/);
+  const mark = page.locator(".stage-canvas").getByText("1 failed");
+  await mark.waitFor();
+  await page.getByRole("slider", { name: "Rewind the experiment" }).press("Home");
+  await mark.waitFor({ state: "detached" });
+  await handle(page, "Crash (broker 1)").waitFor();
+  await closeClean(page);
+});
+
+test("a caption links to the scene that explains it, and opens the changes that it has no room for", async () => {
+  const page = await open("#/04/told");
+  for (const id of [2, 3]) await handle(page, `Crash (broker ${id})`).click();
+  assert.match(await page.getByRole("link", { name: "More in scene 05" }).getAttribute("href"), /05$/);
+  await handle(page, /^Send/).click();
+  await button(page, "All changes").click();
+  await page.getByRole("dialog").getByText(/are still refused/).waitFor();
+  await closeClean(page);
+});
+
+test("an opener is won with its handles, and then leads on", async () => {
+  const page = await open("#/04a");
+  for (const name of ["controller 2", "controller 3", "broker 1"]) await handle(page, `Crash (${name})`).click();
+  await page.locator(".hook-report", { hasText: "nobody can replace it" }).waitFor();
+  await handle(page, /^Send/).click();
+  await page.getByRole("link", { name: "See why" }).click();
+  await page.locator(".beat.open #beat-log").waitFor();
+  await closeClean(page);
+});

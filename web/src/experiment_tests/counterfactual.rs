@@ -1,0 +1,87 @@
+//! Tests what a caption claims by playing on, or by playing again without its cause.
+
+use std::mem::discriminant;
+use std::sync::Arc;
+
+use kafka_lab_sim::command::Command;
+use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::scenario::{Line, Scenario};
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::fold::FoldedRun;
+use kafka_lab_view::outcome::{Change, Deadline, Obstacle, Outcome, kafka_default};
+use kafka_lab_view::summary::{Cause, FindingKind, Summary};
+
+use super::trial::Trial;
+
+/// Whether the first change is gone without the action. `None` if its cause doesn't name the action.
+pub(super) fn needs_the_action(trial: &Trial, folded: &mut FoldedRun) -> Option<bool> {
+    let (first, run, from) = (trial.outcome.changes.first()?, &trial.next.run, trial.experiment.forked_at);
+    let is_named = match first {
+        Change::Broke(outage) => {
+            let is_fault = matches!(
+                trial.action.command()?,
+                Command::Crash { .. } | Command::Freeze { .. } | Command::Cut { .. } | Command::Hold { .. }
+            );
+            is_fault
+                && matches!(
+                    outage.obstacle,
+                    Obstacle::NotRunning(..)
+                        | Obstacle::LinkDown { .. }
+                        | Obstacle::NoReplicaRunning(_)
+                        | Obstacle::NoMajority { .. }
+                        | Obstacle::LeaderNotReplaced { .. }
+                        | Obstacle::AwaitedFollower { .. }
+                )
+        }
+        Change::Harm(finding) => {
+            finding.origins.iter().any(|it| matches!(it.cause, Cause::Fault(_)) && it.event.0 as usize >= from)
+        }
+        _ => false,
+    };
+    (is_named && !trial.action.is_wait()).then(|| {
+        let (mut scenario, start) = (run.scenario(), run.scenario_to(from).0.lines.len());
+        scenario.lines.drain(start..start + trial.action.statements.len());
+        folded.follow(&Arc::new(run.resume(&scenario)));
+        !Outcome::since(folded, from).changes.iter().any(|other| match (first, other) {
+            (Change::Harm(own), Change::Harm(other)) => {
+                (own.kind, own.client, own.records, own.cause) == (other.kind, other.client, other.records, other.cause)
+            }
+            _ => first == other,
+        })
+    })
+}
+
+/// Whether Kafka's default changes the harm. `None` unless the caption names a setting that the script spells out.
+pub(super) fn needs_the_setting(trial: &Trial) -> Option<bool> {
+    let (Change::Harm(finding), run) = (trial.outcome.changes.first()?, &trial.next.run) else { return None };
+    let named =
+        finding.settings().into_iter().find(|it| trial.report.caption.contains(&format!("Here {} ", it.name)))?;
+    let (script, default) = (run.scenario().to_string(), format!(" {}={}", named.name, kafka_default(named.name)?));
+    let changed = Some(script.replace(&format!(" {named}"), &default))
+        .filter(|it| *it != script && finding.kind < FindingKind::Stuck)?;
+    let harm = |run: &Run| -> usize {
+        let same = Summary::of(run, run.len())
+            .findings
+            .into_iter()
+            .filter(|it| it.kind == finding.kind && discriminant(&it.cause) == discriminant(&finding.cause));
+        same.map(|it| it.records).sum()
+    };
+    Some(harm(&Some(Scenario::parse_saved(&changed)).filter(|it| it.problems.is_empty())?.scenario.play()) != harm(run))
+}
+
+/// Whether what the timer announces happens in its last second or just after. `None` without a timer.
+pub(super) fn timer_runs_out(trial: &Trial) -> Option<bool> {
+    let (timer, mut run) = (trial.outcome.timer?, Run::clone(&trial.next.run));
+    run.extend(Line::unnumbered(Command::Wait { ms: trial.report.wait_ms?.saturating_sub(1_200) }));
+    let from = run.len();
+    run.extend(Line::unnumbered(Command::Wait { ms: 2_500 }));
+    Some(run.events()[from..].iter().any(|event| match (timer.deadline, &event.kind) {
+        (Deadline::Request(id) | Deadline::Delivery(id), EventKind::SendFailed { producer, .. })
+        | (Deadline::Request(id), EventKind::SendWillBeRetried { producer, .. }) => id == *producer,
+        (Deadline::ReplicaLag(id), EventKind::IsrProposed { isr, .. }) => !isr.contains(id),
+        (Deadline::BrokerSession(_), EventKind::MetadataAppended { .. })
+        | (Deadline::MemberSession(_), EventKind::GroupTurned { .. })
+        | (Deadline::Transaction, EventKind::TransactionTurned { .. }) => true,
+        _ => false,
+    }))
+}

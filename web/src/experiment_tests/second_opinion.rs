@@ -1,0 +1,185 @@
+//! A plain count of harm from the logs, the clients and the quorum. It shares no code with the summary or the outcome.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kafka_lab_model::ids::{GroupId, Offset, PartitionId, RecordId};
+use kafka_lab_sim::command::Link;
+use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::world::{PartitionView, Process, Replica, Role, World};
+use kafka_lab_view::outcome::{Change, Effect, Service};
+use kafka_lab_view::summary::FindingKind::*;
+
+use super::trial::Trial;
+
+fn views(world: &World) -> impl Iterator<Item = PartitionView<'_>> {
+    world.partitions_of_users().into_iter().map(|id| world.partition(id))
+}
+
+/// The replica that has led most recently, even if its broker is down.
+fn reference(view: PartitionView<'_>) -> Option<&Replica> {
+    let replicas = view.state.replicas.values();
+    replicas.max_by_key(|it| match &it.role {
+        Role::Leader(leading) => (Some(leading.epoch), true, it.log.log_end()),
+        _ => (it.log.batches().last().map(|batch| batch.leader_epoch()), false, it.log.log_end()),
+    })
+}
+
+fn records(replica: &Replica) -> Vec<(Offset, RecordId)> {
+    let all =
+        replica.log.batches().filter(|it| !it.batch.attributes.is_control()).flat_map(|it| it.offsets_and_names());
+    all.filter(|(offset, _)| *offset >= replica.log.log_start).collect()
+}
+
+/// Acknowledged, and neither in the log nor cleaned up.
+fn lost(world: &World) -> BTreeSet<RecordId> {
+    let all =
+        views(world).filter_map(|view| Some((&view.state.ledger, reference(view)?))).flat_map(|(ledger, replica)| {
+            let held = BTreeSet::from_iter(records(replica).into_iter().map(|(_, id)| id));
+            let due = ledger
+                .acknowledged
+                .iter()
+                .filter(|(id, at)| **at >= replica.log.log_start && !ledger.cleaned.contains_key(id));
+            due.map(|(id, _)| *id).filter(move |id| !held.contains(id))
+        });
+    all.collect()
+}
+
+fn is_held(world: &World, record: RecordId) -> bool {
+    views(world).flat_map(|view| view.state.replicas.values()).flat_map(records).any(|(_, id)| id == record)
+}
+
+fn stored_twice(world: &World) -> BTreeSet<RecordId> {
+    let mut seen = BTreeSet::new();
+    views(world).filter_map(reference).flat_map(records).map(|(_, id)| id).filter(|id| !seen.insert(*id)).collect()
+}
+
+fn failed(world: &World) -> usize {
+    world.producers.values().map(|it| it.given_up).sum()
+}
+
+fn is_served(view: PartitionView<'_>) -> bool {
+    let newest =
+        view.brokers().filter(|it| it.known.partition.leader.is_some()).map(|it| it.known.partition.leader_epoch).max();
+    view.brokers()
+        .any(|it| it.node.process == Process::Up && matches!(&it.role, Role::Leader(own) if Some(own.epoch) >= newest))
+}
+
+fn has_majority(world: &World) -> bool {
+    let up = Vec::from_iter(world.controllers.values().filter(|it| it.process == Process::Up).map(|it| it.id.into()));
+    let works =
+        |from, to| [&world.network.cut, &world.network.held].iter().all(|it| !it.contains_key(&Link { from, to }));
+    let peers = |own| up.iter().filter(|other| works(own, **other) && works(**other, own)).count();
+    world.controllers.is_empty() || up.iter().any(|own| 2 * peers(*own) > world.controllers.len())
+}
+
+/// What the clients' polls have returned, and how often, up to a moment.
+fn polled(trial: &Trial, moment: usize) -> BTreeMap<(GroupId, PartitionId, Offset, RecordId), usize> {
+    let (run, mut all) = (&trial.next.run, BTreeMap::new());
+    for event in &run.events()[..moment] {
+        let EventKind::RecordsRead { consumer, records, .. } = &event.kind else { continue };
+        let (group, partition) = (run.end().consumers[consumer].group(), event.partition.unwrap_or(PartitionId::FIRST));
+        records.iter().for_each(|(offset, id)| *all.entry((group, partition, *offset, *id)).or_default() += 1);
+    }
+    all
+}
+
+/// Records handled twice and records skipped: how many there must be, and how many there can be.
+fn reading(trial: &Trial) -> [(usize, usize); 2] {
+    let (run, after) = (&trial.next.run, trial.next.run.end());
+    let [earlier, all] = [trial.experiment.forked_at, run.len()].map(|moment| polled(trial, moment));
+    // A poll only shows what was handled if that takes no time, and if nobody went back on purpose.
+    let is_simple = after.consumers.values().all(|it| it.handler().is_none() && it.settings.work_ms == 0)
+        && !run.events().iter().any(|event| match event.kind {
+            EventKind::RecordsRead { busy_until, .. } => busy_until > event.tick,
+            ref kind => matches!(
+                kind,
+                EventKind::PositionSought { .. } | EventKind::ProgramDeployed { .. } | EventKind::ProducerTurned { .. }
+            ),
+        });
+    let repeats = |reads: &BTreeMap<_, usize>| reads.values().filter(|times| **times > 1).count();
+    let (mut deleted_unread, mut passed) = (BTreeSet::new(), 0);
+    for (view, consumer) in views(after).flat_map(|view| std::iter::repeat(view).zip(view.consumers())) {
+        let (old, start) =
+            (trial.before.partition(view.id), reference(view).map_or(Offset::ZERO, |it| it.log.log_start));
+        let from = old.place(consumer.id).filter(|it| it.assigned).map(|it| it.position);
+        for (id, offset) in view.state.ledger.acknowledged.iter() {
+            let entry = (consumer.node.group(), view.id, *offset, *id);
+            let (is_unread, is_buffered) =
+                (!all.contains_key(&entry), consumer.place.buffer.iter().any(|it| it.names.contains(id)));
+            let was_there = reference(old).is_some_and(|it| it.log.log_start <= *offset)
+                && from.is_some_and(|from| from <= *offset);
+            deleted_unread.extend(
+                (is_unread
+                    && !is_buffered
+                    && was_there
+                    && *offset < start
+                    && !view.state.ledger.cleaned.contains_key(id))
+                .then_some(entry),
+            );
+            let is_passed = *offset < start.max(consumer.place.position) || view.state.ledger.cleaned.contains_key(id);
+            passed += usize::from(is_passed && is_unread || !is_simple);
+        }
+    }
+    let new_repeats = repeats(&all) - repeats(&earlier);
+    [if is_simple { (new_repeats, new_repeats) } else { (0, repeats(&all)) }, (deleted_unread.len(), passed)]
+}
+
+/// Where the outcome has missed a harm, or has invented one.
+pub(super) fn disagreements(trial: &Trial) -> Vec<String> {
+    let (before, after, outcome) = (&trial.before, trial.next.run.end(), &trial.outcome);
+    let new = |of: fn(&World) -> BTreeSet<RecordId>| of(after).len().saturating_sub(of(before).len());
+    let exactly = |count| (count, count);
+    let mut counts = vec![
+        // Which records count as lost is only decided while somebody leads.
+        (
+            vec![Lost],
+            if [before, after].into_iter().flat_map(views).all(is_served) {
+                exactly(new(lost))
+            } else {
+                (0, lost(after).len())
+            },
+        ),
+        (vec![Duplicated], exactly(new(stored_twice))),
+        (vec![Failed, FailedButStored], exactly(failed(after) - failed(before))),
+    ];
+    // A share group has no positions to go by.
+    if after.consumers.keys().all(|id| after.share_consumer(*id).is_none()) {
+        counts.extend([vec![Reprocessed], vec![Skipped]].into_iter().zip(reading(trial)));
+    }
+    let wrong = counts.into_iter().filter(|(kinds, (least, most))| !(*least..=*most).contains(&outcome.records(kinds)));
+    let mut problems = Vec::from_iter(
+        wrong.map(|(kinds, range)| format!("{kinds:?}: {} is outside {range:?}", outcome.records(&kinds))),
+    );
+    let erased =
+        outcome.changes.iter().map(|it| if let Change::Effect(Effect::Erased { records }) = it { *records } else { 0 });
+    let (told, gone) = (
+        erased.sum::<usize>(),
+        lost(after)
+            .into_iter()
+            .filter(|id| is_held(before, *id) && !is_held(after, *id) && !lost(before).contains(id))
+            .count(),
+    );
+    if !(told..=told + outcome.records(&[Lost])).contains(&gone) {
+        problems.push(format!("erased: {told} of {gone} are reported"));
+    }
+    for view in views(after) {
+        let is_reported =
+            outcome.outages().any(|it| it.service == Service::Partition && it.partitions.contains(&view.id));
+        problems.extend(
+            (is_reported == is_served(view)).then(|| format!("offline: {} is reported as {is_reported}", view.id)),
+        );
+        for queue in
+            view.producers().filter(|it| it.incomplete_since().is_some_and(|since| since.plus_ms(1_000) <= after.tick))
+        {
+            let is_told = outcome
+                .changes
+                .iter()
+                .any(|it| matches!(it, Change::Waiting { producer, .. } if *producer == queue.node.id));
+            problems.extend((!is_told).then(|| format!("waiting: {} isn't reported", queue.node.id)));
+        }
+    }
+    if outcome.outages().any(|it| it.service == Service::Electing) == has_majority(after) {
+        problems.push("quorum: the two disagree".to_owned());
+    }
+    problems
+}
