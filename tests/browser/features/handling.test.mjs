@@ -31,13 +31,13 @@ for (const [name, press, width] of [["mouse", click, 1440], ["keyboard", tabAndE
     const story = await inWords(page);
     await use("Crash (broker 1)");
     await use(/^Send .*checkout/);
-    await caption(page, "1 record is still waiting");
+    await caption(page, /(no answer for|yet to send) 1 record: broker 1/);
     await page.locator(".is-set-aside").waitFor();
     await use("Start (broker 1)");
     await caption(page, "stored at offset 1");
     if (name !== "keyboard") await axeFindsNothing(page, "an experiment");
     await press(button(page, "Undo"));
-    await caption(page, "1 record is still waiting");
+    await caption(page, /(no answer for|yet to send) 1 record: broker 1/);
     await press(button(page, "Back to the story"));
     await caption(page, "Your order is the first record");
     assert.equal(await inWords(page), story);
@@ -64,7 +64,7 @@ test("experiments wait for a prediction, which the story's action then checks", 
   await page.getByRole("link", { name: "Start mailing" }).waitFor();
   assert.equal(await saved(), before);
   await handle(page, "Poll (packing)").click();
-  await caption(page, "its poll stays open");
+  await caption(page, "polls, and gets nothing new");
   assert.equal(await handle(page, /packing/).count(), 0, "nothing else takes the button's place");
   await closeClean(page);
 });
@@ -78,7 +78,7 @@ test("a position is dragged, or moved from its card", async () => {
   await position.press("Enter");
   await button(page, "Move to offset 7 (accounting)").click();
   await handle(page, "Poll (accounting)").click();
-  await caption(page, "reads offset 7");
+  await caption(page, "read offset 7");
   await closeClean(page);
 });
 
@@ -92,7 +92,7 @@ test("a record's key is deleted, a wire is cut and restored, and a box opens its
   await page.locator('[data-key="wire/1-3"]').click();
   await page.getByRole("button", { name: /^Cut both ways/ }).click();
   await handle(page, /^Send/).click();
-  await caption(page, "still waiting");
+  await caption(page, "no answer for 1 record: the leader waits for broker 3");
   await handle(page, "Restore link 1–3").click();
   await isStill(page);
   assert.equal(await page.locator(".wire.cut").count(), 0);
@@ -140,7 +140,7 @@ test("a client's wire is cut on the wire itself", async () => {
   const page = await open("#/02/fold");
   await handle(page, "Let accounting poll").waitFor();
   await actOn(page, await page.locator('[data-key^="wire/"][data-key*="c1"]').getAttribute("data-key"), /^Cut/);
-  await caption(page, "is cut");
+  await caption(page, "Accounting can't get new records");
   await closeClean(page);
 });
 

@@ -36,6 +36,9 @@ fn a_caption_says_the_outcome_and_then_its_cause() {
         ("03/order", 0, "Crash (broker 2)"),
         ("04/told", 0, "Crash (broker 2), Crash (broker 3), Send"),
         ("06/late-mark", 0, "Crash (broker 2), Crash (broker 3), Send, Crash (broker 1), Start (broker 2)"),
+        ("03/hot", 9, "Crash (consumer c1), Wait"),
+        ("streams-and-tables/late", 9, "Crash (consumer biller), Send one now, Start (consumer biller)"),
+        ("08/sequence", 9, "Send ada 50 again (producer p1)"),
         ("07/agree", 0, "Crash (consumer c1)"),
         ("08/transaction", 9, "Crash (consumer c1), Wait, Wait"),
     ] {
@@ -69,7 +72,7 @@ fn a_timeout_raises_the_epoch_in_the_picture() {
 }
 
 #[test]
-fn one_press_on_a_handle_only_wins_an_opener_by_reaching_its_goal() {
+fn no_opener_is_won_by_a_single_press_on_a_handle() {
     let mut wins = String::new();
     for (scene, hook) in scenes().iter().filter_map(|it| Some((it, it.hook.as_ref()?))) {
         let is_judged = hook.controls.iter().all(|control| !control.is_final);
@@ -82,5 +85,5 @@ fn one_press_on_a_handle_only_wins_an_opener_by_reaching_its_goal() {
                 .for_each(|it| wins += &format!("{}\n", it.name));
         }
     }
-    expect![""].assert_eq(&wins);
+    assert_eq!(wins, "");
 }

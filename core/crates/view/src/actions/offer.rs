@@ -212,7 +212,11 @@ impl Offer<'_> {
     fn of_producer(self, id: ProducerIndex) -> Vec<Action> {
         match self.world.producers.get(&id) {
             _ if let Some(sends) = counted::sends(id, self.world) => sends,
-            Some(producer) if producer.ended || transactions::has_numbered_batches(self.world) => {
+            Some(producer)
+                if producer.ended
+                    || producer.transacting.is_some()
+                    || self.terms.contains(Term::ProducerId) && transactions::has_numbered_batches(self.world) =>
+            {
                 transactions::program(self.frame, id, self.world)
             }
             _ => everyday::write(self.frame, id, self.world),

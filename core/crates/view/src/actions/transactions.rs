@@ -7,7 +7,7 @@ use kafka_lab_sim::transactions::ProducerStep;
 use kafka_lab_sim::world::World;
 
 use super::Action;
-use super::everyday::write;
+use super::everyday::{record, write};
 use super::words;
 
 /// Whether it is about producers and what brokers know of them.
@@ -44,7 +44,7 @@ pub(super) fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> 
         None => write(frame, producer, world),
     };
     if at.settings.transactional_id.is_none() {
-        acts.extend(again_of(frame, producer).map(|(does, send)| act(&does, vec![send, Command::Flush { producer }])));
+        acts.extend(again_of(frame, producer, world));
     }
     if let Some((leader, _)) = world.default_partition().leader() {
         let link = Link { from: leader.id.into(), to: producer.into() };
@@ -56,7 +56,7 @@ pub(super) fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> 
 }
 
 /// What the log got last from this producer, to be sent once more.
-fn again_of(frame: &Frame, producer: ProducerIndex) -> Option<(String, Command)> {
+fn again_of(frame: &Frame, producer: ProducerIndex, world: &World) -> Option<Action> {
     let last = frame
         .tapes
         .first()?
@@ -64,7 +64,6 @@ fn again_of(frame: &Frame, producer: ProducerIndex) -> Option<(String, Command)>
         .iter()
         .rev()
         .find(|cell| cell.record.is_some_and(|record| record.producer == producer))?;
-    let send = Command::Send { producer, key: last.key.clone(), value: last.value.clone() };
-    let said = [last.key.as_deref(), last.value.as_deref()].into_iter().flatten().collect::<Vec<_>>().join(" ");
-    Some((format!("{} {said} {}", words::SEND, words::ONCE_MORE), send))
+    let send = record(frame, world, producer, (last.key.as_deref()?, last.value.as_deref()));
+    Some(Action { label: format!("{} {}", send.label, words::ONCE_MORE), ..send })
 }

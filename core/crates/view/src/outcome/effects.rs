@@ -124,7 +124,9 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
     }
     let active = |world: &World| world.active_controller().map(|it| it.id);
     all.extend(active(after).filter(|id| Some(*id) != active(before)).map(Effect::Activated));
-    all.extend(events.iter().rfind(|event| speaks_for_itself(event)).map(|event| Effect::Event(Arc::clone(event))));
+    let is_restore = |it: &Event| matches!(&it.kind, EventKind::Consumer(_, ConsumerEvent::Handler(it)) if matches!(**it, HandlerEvent::RestoreFinished { .. }));
+    let told = [is_restore, speaks_for_itself].map(|is_it| events.iter().rfind(|event| is_it(event)));
+    all.extend(told.into_iter().flatten().map(|event| Effect::Event(Arc::clone(event))));
     all.extend(events.iter().filter_map(|event| of_event(event, before, after)));
     for consumer in
         after.consumers.values().filter(|it| !is_busy || it.settings.polls == Polls::InALoop).map(|it| it.id)

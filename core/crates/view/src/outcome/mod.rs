@@ -18,11 +18,11 @@ pub use words::{Report, kafka_default, untaught_term};
 use std::mem::discriminant;
 
 use crate::fold::FoldedRun;
-use crate::ids::ProducerIndex;
+use crate::ids::{ConsumerIndex, ProducerIndex};
 use crate::queries::has_traffic;
 use crate::summary::{Cause, Client, Finding, FindingKind, Summary};
 use crate::timeline::Moment;
-use crate::world::World;
+use crate::world::{Process, World};
 
 /// With steady traffic, a younger record is just on its way.
 const IN_FLIGHT_MS: i64 = 1_000;
@@ -39,6 +39,13 @@ pub enum Change {
         producer: ProducerIndex,
         records: usize,
         obstacle: Option<Obstacle>,
+        /// Otherwise they have never left its buffer.
+        is_sent: bool,
+    },
+    /// None of a group's consumers is running. This is one of them.
+    Unattended {
+        consumer: ConsumerIndex,
+        records: usize,
     },
     Effect(Effect),
 }
@@ -59,6 +66,7 @@ impl Outcome {
         let (were, are) = (outages::all(&before), outages::all(&after));
         let mut changes = Vec::from_iter(new_harm(&earlier, &summary).into_iter().map(Change::Harm));
         changes.extend(waiting(&after, &summary, &are));
+        changes.extend(unattended(&after, &summary));
         changes.extend(were.iter().filter_map(|old| old.recovered(&are, &after)).map(Change::Recovered));
         changes.extend(
             are.into_iter().map(|it| if were.contains(&it) { Change::StillBroken(it) } else { Change::Broke(it) }),
@@ -111,10 +119,11 @@ impl Change {
             Change::Broke(_) => 2,
             Change::Effect(Effect::Removed { .. } | Effect::Truncated { .. } | Effect::MetadataDropped { .. }) => 3,
             Change::Effect(Effect::Aborted { .. } | Effect::Fenced(_)) => 3,
+            Change::Recovered(outage) if outage.is_stopped_client() => 8,
             Change::Recovered(_) => 4,
             Change::Effect(Effect::Elected { .. } | Effect::Activated(_) | Effect::Reassigned { .. }) => 5,
             Change::Waiting { .. } => 6,
-            Change::Effect(Effect::Behind { .. }) => 9,
+            Change::Effect(Effect::Behind { .. }) | Change::Unattended { .. } => 9,
             Change::Effect(_) => 8,
             Change::StillBroken(_) => 10,
             Change::Harm(_) => 11,
@@ -145,9 +154,11 @@ fn is_told_otherwise(finding: &Finding) -> bool {
 }
 
 fn new_harm(before: &Summary, after: &Summary) -> Vec<Finding> {
+    // A failed record can turn up in the log later, or leave it.
+    let family = |it: &Finding| if it.kind == FindingKind::FailedButStored { FindingKind::Failed } else { it.kind };
     let mut all: Vec<Finding> = Vec::new();
     for finding in after.findings.iter().rev().filter(|it| !is_told_otherwise(it)) {
-        let is_alike = |other: &&Finding| (other.kind, other.client) == (finding.kind, finding.client);
+        let is_alike = |other: &&Finding| (family(other), other.client) == (family(finding), finding.client);
         let is_same = |other: &&Finding| {
             other.event == finding.event && discriminant(&other.cause) == discriminant(&finding.cause)
         };
@@ -172,7 +183,24 @@ fn waiting(world: &World, summary: &Summary, outages: &[Outage]) -> Vec<Change> 
             return None;
         }
         let outage = oldest.and_then(|(_, partition)| outages.iter().find(|it| it.blocks(producer, partition, world)));
-        Some(Change::Waiting { producer, records: counts.pending, obstacle: outage.map(|it| it.obstacle.clone()) })
+        let is_sent = world.producer_views(producer).any(|it| it.drained_records().next().is_some());
+        Some(Change::Waiting {
+            producer,
+            is_sent,
+            records: counts.pending,
+            obstacle: outage.map(|it| it.obstacle.clone()),
+        })
+    });
+    changes.collect()
+}
+
+fn unattended(world: &World, summary: &Summary) -> Vec<Change> {
+    let changes = summary.account.groups.iter().filter_map(|(group, counts)| {
+        let members = || world.consumers.values().filter(|it| it.group() == *group);
+        let failed = members().find(|it| matches!(it.process(), Process::Frozen | Process::Down { clean: false }))?;
+        members()
+            .all(|it| it.process() != Process::Up)
+            .then_some(Change::Unattended { consumer: failed.id, records: counts.waiting })
     });
     changes.collect()
 }

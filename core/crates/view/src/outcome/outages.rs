@@ -35,6 +35,8 @@ pub enum Obstacle {
     NoEligibleReplica {
         running: Vec<BrokerId>,
         awaited: Vec<BrokerId>,
+        /// One of them has the longest log, which the controller can't see.
+        looks_complete: bool,
     },
     /// It is running and may lead, but it hasn't been made the leader, or hasn't heard.
     NotAppointed(BrokerId),
@@ -126,7 +128,12 @@ pub(super) fn all(world: &World) -> Vec<Outage> {
         }
     };
     add(Service::Electing, None, no_majority(world));
-    world.producers.keys().for_each(|id| add(Service::Writing(*id), None, why_absent(world, *id)));
+    // A handler's producer is part of its consumer's process.
+    world
+        .producers
+        .keys()
+        .filter(|id| world.handler_with(**id).is_none())
+        .for_each(|id| add(Service::Writing(*id), None, why_absent(world, *id)));
     world.consumers.keys().for_each(|id| add(Service::Reading(*id), None, why_absent(world, *id)));
     for view in world.partitions_of_users().into_iter().map(|id| world.partition(id)) {
         let Some(leader) = running_leader(view) else {
@@ -223,7 +230,16 @@ fn why_leaderless(view: PartitionView<'_>) -> Option<Obstacle> {
             let fault = world.active_controller().and_then(|active| fault_between(world, id, active.id));
             fault.unwrap_or(Obstacle::NotAppointed(id))
         }
-        (_, None) => Obstacle::NoEligibleReplica { running, awaited: eligible },
+        (_, None) => Obstacle::NoEligibleReplica {
+            looks_complete: running.iter().any(|id| {
+                view.state
+                    .replicas
+                    .values()
+                    .all(|other| view.broker(*id).is_some_and(|own| own.log.log_end() >= other.log.log_end()))
+            }),
+            running,
+            awaited: eligible,
+        },
     })
 }
 

@@ -6,7 +6,7 @@ use crate::command::{Command, TransactionStep};
 use crate::ids::{Endpoint, PartitionId};
 use crate::queries::Health;
 use crate::transactions::ProducerStep;
-use crate::world::World;
+use crate::world::{Recording, World};
 
 /// Long enough for a fetch that is waiting to return.
 const FETCH_MS: u32 = 600;
@@ -14,8 +14,12 @@ const FETCH_MS: u32 = 600;
 /// If the action writes to the input, the program that reads it then writes every output that is due, and commits.
 /// `None` for other actions, and while no program can work.
 #[must_use]
-pub fn with_receipts(action: &Action, world: &World, output: PartitionId) -> Option<Action> {
+pub fn with_receipts(action: &Action, now: &World, output: PartitionId) -> Option<Action> {
     let Command::Send { producer: sender, key, value } = action.command()? else { return None };
+    // What is on its way will have arrived by the time the program acts.
+    let mut later = now.clone();
+    later.perform(&Command::Wait { ms: FETCH_MS }, &mut Recording::at_most(usize::MAX));
+    let world = &later;
     let is_working = |node: Endpoint| {
         let mut blocked = world.network.held.keys().chain(world.network.cut.keys());
         Health::of(world, node) == Health::Up && !blocked.any(|link| link.from == node || link.to == node)
@@ -51,5 +55,5 @@ pub fn with_receipts(action: &Action, world: &World, output: PartitionId) -> Opt
     }
     let mut action = action.clone();
     action.statements.extend(commands.into_iter().chain(commit).map(Into::into));
-    action.is_possible(world).then_some(action)
+    action.is_possible(now).then_some(action)
 }

@@ -43,7 +43,7 @@ pub(super) fn unusual_setting(name: &str, value: &str) -> Option<String> {
         |value: &str| value.parse().ok().filter(|_| name.ends_with(".ms")).map_or_else(|| value.to_owned(), duration);
     match kafka_default(name) {
         Some(default) if default == value => None,
-        Some(_) if name == "retries" => Some(format!(" Here retries is {value}; Java's producer keeps trying.")),
+        Some(_) if name == "retries" => Some(format!(" Here retries is {value}; Java's producer would resend it.")),
         Some(default) => Some(format!(" Here {name} is {}, not Kafka's {}.", show(value), show(default))),
         None => Some(format!(" Here {name} is {}.", show(value))),
     }
@@ -58,7 +58,12 @@ impl Writer<'_> {
         let cause =
             self.choose(exact.split_inclusive(". ").next().unwrap_or_default().trim_end(), plain(finding.cause));
         if finding.kind > FindingKind::Stuck {
-            return if finding.records > 0 { finding_headline(finding) } else { cause };
+            return match finding.client {
+                _ if finding.records > 0 => finding_headline(finding),
+                // The summary's sentence calls the client "it".
+                Some(Client::Producer(id)) if !cause.is_empty() => format!("Producer {id}: {cause}"),
+                _ => cause,
+            };
         }
         // An error's name says less than the fault behind it.
         let is_symptom = matches!(finding.cause, Cause::RetriesExhausted { .. } | Cause::DeliveryTimeout { .. });
@@ -76,7 +81,6 @@ impl Writer<'_> {
 fn fault_sentence(fault: Fault) -> Option<String> {
     Some(sentence_case(match fault {
         Fault::Crashed(node) | Fault::Stopped(node) => format!("{} was down.", endpoint_name(node)),
-        Fault::Froze(node) => format!("{} was frozen.", endpoint_name(node)),
         Fault::LinkCut(link) | Fault::LinkHeld(link) => {
             format!("{} couldn't reach {}.", endpoint_name(link.from), endpoint_name(link.to))
         }

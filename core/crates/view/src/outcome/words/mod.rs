@@ -133,10 +133,16 @@ impl Writer<'_> {
             Change::Broke(outage) => self.outage(outage, ""),
             Change::StillBroken(outage) => self.outage(outage, " still"),
             Change::Recovered(outage) => self.recovery(outage),
-            Change::Waiting { producer, records, obstacle } => {
+            Change::Waiting { producer, records, obstacle, is_sent } => {
                 let why = obstacle.as_ref().map(|it| format!(": {}", self.obstacle(it))).unwrap_or_default();
-                format!("Producer {producer} has no answer for {}{why}.", count(*records, "record"))
+                let state = if *is_sent { "has no answer for" } else { "has yet to send" };
+                format!("Producer {producer} {state} {}{why}.", count(*records, "record"))
             }
+            Change::Unattended { consumer, records: 0 } => format!("Nobody reads in consumer {consumer}'s place."),
+            Change::Unattended { consumer, records } => format!(
+                "Nobody reads in consumer {consumer}'s place, which leaves {} waiting.",
+                count(*records, "record")
+            ),
             Change::Effect(effect) => self.effect(effect),
         }
     }
@@ -158,12 +164,10 @@ impl Writer<'_> {
 }
 
 /// "broker 2", or "brokers 2 and 3".
-fn brokers(ids: &[BrokerId], conjunction: &str) -> String {
+fn brokers(ids: &[BrokerId]) -> String {
     match &Vec::from_iter(ids.iter().map(ToString::to_string))[..] {
         [] => "no broker".to_owned(),
         [only] => format!("broker {only}"),
-        [rest @ .., last] => {
-            format!("broker{} {} {conjunction} {last}", if conjunction == "and" { "s" } else { "" }, rest.join(", "))
-        }
+        [rest @ .., last] => format!("brokers {} and {last}", rest.join(", ")),
     }
 }

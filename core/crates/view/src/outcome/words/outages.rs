@@ -15,6 +15,19 @@ impl Writer<'_> {
     pub(super) fn outage(&self, Outage { service, partitions, obstacle }: &Outage, still: &str) -> String {
         let what = match (service, obstacle) {
             (_, Obstacle::NotRunning(client @ (Endpoint::Producer(_) | Endpoint::Consumer(_)), process)) => {
+                if let (Endpoint::Consumer(id), Process::Down { .. }) = (client, process)
+                    && self
+                        .run
+                        .end()
+                        .consumers
+                        .get(id)
+                        .and_then(|it| it.handler())
+                        .is_some_and(|it| it.settings.operator.has_changelog())
+                {
+                    return format!(
+                        "Consumer {id} is down. Its totals in memory are gone, so it will need its changelog."
+                    );
+                }
                 let verb = if matches!(client, Endpoint::Producer(_)) { "sends" } else { "reads" };
                 return sentence_case(format!(
                     "{} is {}, and {verb} nothing.",
@@ -73,10 +86,15 @@ impl Writer<'_> {
                 [(only, process)] => format!("broker {only} has the only copy, and is {}", state(process)),
                 _ => "none of the brokers with a copy is running".to_owned(),
             },
-            Obstacle::NoEligibleReplica { running, awaited } => format!(
-                "{} may lack acknowledged records, and so may not lead. Kafka waits for {}",
-                brokers(running, "and"),
-                brokers(awaited, "or")
+            Obstacle::NoEligibleReplica { running, awaited, looks_complete } => format!(
+                "{} may not lead, {}. Kafka waits for {}",
+                brokers(running),
+                if *looks_complete {
+                    "as Kafka can't know that nothing is missing there"
+                } else {
+                    "having missed the latest records"
+                },
+                brokers(awaited)
             ),
             Obstacle::NotAppointed(id) => format!("broker {id} hasn't been told to lead"),
             Obstacle::LeaderNotReplaced { leader, process, elections } => {
