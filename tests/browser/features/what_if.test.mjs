@@ -15,7 +15,7 @@ test("Wait goes to the timer that the caption names, the harm is marked, and it 
   await handle(page, "Crash (broker 1)").click();
   await caption(page, /broker 1 has the only copy.*In \d+ s, checkout gives up/);
   await page.getByRole("button", { name: /^Wait 1\d\d s/ }).click();
-  await caption(page, /^Checkout couldn't write 1 record/);
+  await caption(page, /^Checkout gave up on 1 record, which is in orders-0 anyway/);
   const mark = page.locator(".stage-canvas").getByText("1 failed");
   await mark.waitFor();
   await page.getByRole("slider", { name: "Rewind the experiment" }).press("Home");
@@ -29,8 +29,11 @@ test("a caption links to the scene that explains it, and opens the changes that 
   for (const id of [2, 3]) await handle(page, `Crash (broker ${id})`).click();
   assert.match(await page.getByRole("link", { name: "More in scene 05" }).getAttribute("href"), /05$/);
   await handle(page, /^Send/).click();
-  await button(page, "All changes").click();
-  await page.getByRole("dialog").getByText(/are still refused/).waitFor();
+  for (const name of ["All changes", "1 failed"]) {
+    await button(page, name).click();
+    await page.getByRole("dialog").getByText(/are still refused/).waitFor();
+    await button(page, "Close").click();
+  }
   await closeClean(page);
 });
 

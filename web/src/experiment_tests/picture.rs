@@ -46,6 +46,14 @@ pub(super) fn disagreements(stop: &Stop, folded: &mut FoldedRun) -> Vec<String> 
             .flat_map(|it| &it.batch.records)
             .any(|it| it.offset.0 == offset && it.key.as_deref().unwrap_or_default() == key.as_bytes())
     };
+    let acknowledged: usize = world
+        .partitions_of_users()
+        .iter()
+        .map(|id| world.partition(*id).state.ledger.acknowledged.iter().count())
+        .sum();
+    if folded.summary().counts.acknowledged != acknowledged {
+        return vec![format!("score: {acknowledged} records were acknowledged")];
+    }
     let Some(close_up) = stop.picture.close_up(folded, stop.run.len(), None) else { return on_stage(stop) };
     let agrees = match &close_up.content {
         Content::Quorum(quorum) => {

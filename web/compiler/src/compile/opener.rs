@@ -97,6 +97,9 @@ pub(super) fn is_flat(hook: &HookText, world: &WorldText) -> bool {
     frame.keep_to(terms);
     let context = Context { run: &run, moment: run.len(), world: run.end(), step_start, terms, asking: false };
     illustrate(&context, "", &hook.picture.ideas, &mut frame);
-    let has_only_readers = frame.actors.iter().all(|actor| matches!(actor.id, Endpoint::Consumer(_)));
+    let has_only_readers = frame
+        .actors
+        .iter()
+        .all(|actor| matches!(actor.id, Endpoint::Consumer(_)) || frame.picture.quiet.contains(&actor.id));
     hook.picture.view == View::Logs && frame.tapes.len() == 1 && frame.groups.is_empty() && has_only_readers
 }

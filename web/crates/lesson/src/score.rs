@@ -10,6 +10,7 @@ use web_platform::content::PictureText;
 use web_platform::late::{Late, chunk};
 use web_playback::player::words::score as words;
 use web_playback::run::lab::Lab;
+use web_widgets::acting::change_list;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Figure {
@@ -75,6 +76,13 @@ fn Totals(lab: Lab) -> impl IntoView {
     let now = use_counts(lab, Signal::derive(move || lab.playback.moment.get().0));
     let before = use_counts(lab, Signal::derive(move || lab.playback.picture().map_or(0, |it| it.step_start)));
     let all = Memo::new(move |_| Vec::from_iter(figures(now.get(), before.get(), lab.playback.terms.get())));
-    let item = |it: Figure| view! { <li class=it.class data-count=it.value><b>{it.value}</b>" "{it.name}</li> };
+    let item = move |it: Figure| {
+        let figure = view! { <b>{it.value}</b>" "{it.name} }.into_any();
+        let figure = match lab.report().filter(|report| it.class == "is-harm" && !report.list.is_empty()) {
+            Some(report) => change_list(report.list, "score-link", figure),
+            None => figure,
+        };
+        view! { <li class=it.class data-count=it.value>{figure}</li> }
+    };
     view! { <ul class="counters" aria-label=words::LABEL>{move || all.get().into_iter().map(item).collect_view()}</ul> }
 }

@@ -73,6 +73,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     let inside = Inside::new();
     let stage = StageOverride::default();
     provide_context(stage);
+    provide_context(scene);
     let column = move || match hook.as_ref().filter(|_| at_hook.get()) {
         Some(hook) => untrack(|| hook_stage(hook, steps.onward())),
         None if let Some(view) = stage.0.get() => view.run(),

@@ -1,5 +1,6 @@
 //! What an opener's moves have come to, read from its runs.
 
+use kafka_lab_view::actions::{Action, Kind};
 use kafka_lab_view::goal::Measure;
 use leptos::prelude::*;
 
@@ -34,8 +35,17 @@ chunk! { panels:
 pub(super) fn verdict(toy: Toy, onward: ViewFn) -> AnyView {
     let verdict = Memo::new(move |_| judge(toy));
     let is_won = move || verdict.get() == words::WON;
-    view! { <p class:is-won=is_won>{move || verdict.get()}</p> {move || is_won().then(|| onward.run())} }.into_any()
+    let next = move || if is_won() { Some(onward.run()) } else { wait_button(toy) };
+    view! { <p class:is-won=is_won>{move || verdict.get()}</p> {next} }.into_any()
 }
+}
+
+/// Goes to the first timer that a world's caption names.
+fn wait_button(toy: Toy) -> Option<AnyView> {
+    let ms = toy.labs.read_value().iter().filter_map(|lab| lab.report()?.wait_ms).min()?;
+    let wait = Action::wait(ms).of_kind(Kind::WaitForTimer);
+    let label = wait.label.clone();
+    Some(view! { <button class="button" type="button" on:click=move |_| toy.take(&wait)>{label}</button> }.into_any())
 }
 
 fn judge(toy: Toy) -> &'static str {

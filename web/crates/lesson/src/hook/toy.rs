@@ -46,7 +46,12 @@ fn lab_of(hook: &HookText, world: &WorldText) -> Lab {
     let start = start_of(hook, lab);
     lab.set_pacing(Pacing::of_opener(&hook.picture));
     lab.playback.keep_to(hook.terms);
-    lab.playback.set_picture(Some(PictureText { step_start: start.0, ..hook.picture.clone() }));
+    let picture = PictureText { step_start: start.0, ..hook.picture.clone() };
+    lab.playback.set_picture(Some(picture.clone()));
+    Effect::new(move |_| {
+        let off_story = lab.report().map(|report| picture.clone().of_experiment(report, lab.run().len()));
+        lab.playback.set_picture(off_story.or_else(|| Some(picture.clone())));
+    });
     lab.playback.seek(start);
     lab.playback.set_speed(HOOK_SPEED);
     // A stage that is off the screen doesn't play, and the verdict mustn't wait for it.

@@ -14,7 +14,7 @@ mod time;
 pub use card::Card;
 pub(crate) use controls::ActingPanel;
 pub use controls::ChallengeControls;
-pub use report::report_links;
+pub use report::{change_list, report_links};
 
 use kafka_lab_view::actions::{Action, Cue, Mode, Offer, Target};
 use leptos::prelude::*;

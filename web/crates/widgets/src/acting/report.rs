@@ -21,14 +21,15 @@ chunk! { panels:
 fn links(report: Report) -> AnyView {
     // An embed can't follow a link to another scene.
     let slug = report.later.filter(|_| use_context::<Frame>().is_none()).map(words::scene_of);
-    let link = slug.and_then(SceneId::from_slug).map(|scene| {
+    let link = slug.and_then(SceneId::from_slug).filter(|it| Some(*it) != use_context()).map(|scene| {
         view! { " " <a class="caption-link" href=href(&Route::scene(scene))>{words::LATER} {scene.entry().slug}</a> }
     });
-    (link, (!report.list.is_empty()).then(|| list(report.list))).into_any()
+    (link, (!report.list.is_empty()).then(|| (" ", change_list(report.list, "caption-link", words::CHANGES.into_any())))).into_any()
 }
 }
 
-fn list(changes: Vec<String>) -> AnyView {
+/// A button that opens the list.
+pub fn change_list(changes: Vec<String>, class: &'static str, label: AnyView) -> AnyView {
     let anchor: Anchor = RwSignal::new_local(None);
     let card = move || {
         anchor.get()?;
@@ -37,9 +38,8 @@ fn list(changes: Vec<String>) -> AnyView {
         Some(popover(anchor, Kind::Dialog, words::CHANGES.to_owned(), body, None))
     };
     view! {
-        " "
-        <button class="caption-link" type="button" aria-haspopup="dialog"
-            on:click=move |event| anchor.set(Some(event_target(&event)))>{words::CHANGES}</button>
+        <button class=class type="button" aria-haspopup="dialog"
+            on:click=move |event| anchor.set(Some(event_target(&event)))>{label}</button>
         {card}
     }
     .into_any()

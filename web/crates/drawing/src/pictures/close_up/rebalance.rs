@@ -63,7 +63,8 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
         let Some((partition, offset)) = member.latest else { continue };
         let Some(lane) = group.lanes.iter().position(|it| it.partition == partition) else { continue };
         let key = group.lanes[lane].records.iter().find(|(at, _)| *at == offset).map(|(_, key)| key.as_str());
-        if width_px(&member.body.status, TextStyle::Small) + 36.0 > area.width {
+        let is_marked = drawing.marks.iter().any(|(client, _)| *client == member.id.into());
+        if is_marked || width_px(&member.body.status, TextStyle::Small) + 36.0 > area.width {
             continue;
         }
         let at = point(area.right() - 16.0, area.y + BAND + 11.5);
