@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::scenario::Scenario;
-use kafka_lab_sim::timeline::Executed;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::actions::Action;
 use kafka_lab_view::close_up::{CloseUp, Content, EntryState, Fence, Progress, Switch, with_receipts};
@@ -100,8 +99,8 @@ fn a_payment_during_the_storys_own_write_repeats_no_receipt() {
     let (story, picture) = (Scenario::parse(&scene.script).scenario.play(), scene.beats[1].pictures.last().unwrap());
     let typed = story.scenario().parse_insertion(story.end().names(), "send p9 topic=payments key=zoe value=10");
     let pay = Action { statements: typed.scenario.statements().cloned().collect(), ..Action::on("", "", Vec::new()) };
-    let is_send = |line: &&Executed| matches!(line.line.statement.unscoped(), Some(Command::Send { .. }));
-    let sent = story.executed().iter().filter(is_send).find(|line| picture.moments.contains(&line.to)).unwrap().to;
+    let mut lines = story.executed().iter().filter(|line| picture.moments.contains(&line.to));
+    let sent = lines.find(|line| matches!(line.line.statement.unscoped(), Some(Command::Send { .. }))).unwrap().to;
     let action = with_receipts(&pay, &story.world_at(sent), picture.partition_in(story.end()).unwrap()).unwrap();
     let run = Experiment::begin(&story, sent, &action).settle().run;
     let shown = picture.close_up(&mut FoldedRun::new(run), usize::MAX, None).unwrap().describe();

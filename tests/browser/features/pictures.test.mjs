@@ -53,8 +53,8 @@ test("a link to a scene's first step opens on the picture that its text describe
     const [first] = readFileSync(join(ROOT, "web/content", scene, "frames.txt"), "utf8").split("\n== ");
     const [, step] = first.match(/^== (.+)/);
     const [beforeQuestion, question] = first.split("\n? ");
-    // A stage is known by its clock, and a close-up by the first three lines of its description.
-    const starts = beforeQuestion.match(/^At .+?s\./gm) ?? beforeQuestion.match(/(?<=^\[.*\]\n)(.+\n){2}.+/gm);
+    // A stage is known by its clock, and a close-up by the first two lines of its description.
+    const starts = beforeQuestion.match(/^At .+?s\./gm) ?? beforeQuestion.match(/(?<=^\[.*\]\n).+\n.+/gm);
     const start = starts.at(question ? -1 : 0);
     await goToStep(page, `#/${scene}/${step}`);
     assert.equal((await page.locator(".stage-words").textContent()).slice(0, start.length), start, scene);

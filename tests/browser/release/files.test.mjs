@@ -29,13 +29,15 @@ test("the site has the licences of the lab, its fonts and its crates", () => {
   }
 });
 
-test("the wasm that is split off is in no page's first load, the script that fetches it is", () => {
+test("a page names the loader, and of the packs only the few that it starts with", () => {
   const chunks = readdirSync(SITE).filter((name) => /^pack_.*\.wasm$/.test(name));
   const loader = readdirSync(SITE).find((name) => /^later-.*\.js$/.test(name));
   assert.ok(chunks.length > 0 && loader, "there are both");
   for (const folder of builtPages()) {
     const html = readFileSync(join(SITE, folder, "index.html"), "utf8");
-    for (const chunk of chunks) assert.ok(!html.includes(chunk), `/${folder} names ${chunk}`);
+    const [attribute, early] = html.match(/data-packs="(.*?)"/);
+    assert.ok(early.split(" ").length < chunks.length / 3, `/${folder} starts with ${early}`);
+    for (const chunk of chunks) assert.ok(!html.replace(attribute, "").includes(chunk), `/${folder} names ${chunk}`);
     assert.ok(html.includes(`/${loader}"`), `/${folder} names ${loader}`);
   }
 });

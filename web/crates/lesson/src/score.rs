@@ -10,7 +10,7 @@ use web_platform::content::PictureText;
 use web_platform::late::{Late, chunk};
 use web_playback::player::words::score as words;
 use web_playback::run::lab::Lab;
-use web_widgets::acting::change_list;
+use web_widgets::report::change_list;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Figure {

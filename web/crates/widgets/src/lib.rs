@@ -29,6 +29,7 @@ pub mod popover;
 pub mod present;
 pub mod record_viewer;
 pub mod remedies;
+pub mod report;
 pub mod script_notes;
 pub mod scroll;
 pub mod share;

@@ -65,7 +65,7 @@ fn card(board: Board, node: NodeId) -> AnyView {
     let followed = chips.iter().rposition(|chip| Some(chip.number) == inspection.number.get());
     let chosen = RwSignal::new(followed.unwrap_or(chips.len().saturating_sub(1)));
     let buttons =
-        chips.iter().enumerate().map(|(index, chip)| choice_button("button", &words::label(chip), chosen, index));
+        chips.iter().enumerate().map(|(index, chip)| choice_button("button", words::label(chip), chosen, index));
     let (buttons, title) = (buttons.collect_view(), words::title(&name_and_kind(&system, node).0));
     let chip = Memo::new(move |_| chips.get(chosen.get()).cloned());
     Effect::new(move |_| inspection.number.set(chip.get().map(|chip| chip.number)));

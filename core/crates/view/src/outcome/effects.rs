@@ -103,7 +103,10 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
     let own = events.iter().take(3).find_map(|it| {
         if let EventKind::RecordAccumulated { record, .. } = &it.kind { Some(record.name) } else { None }
     });
-    let is_own = |event: &Event| matches!(&event.kind, EventKind::Acknowledged { records, .. } if own.is_some_and(|id| records.contains(&id)));
+    let is_own = |event: &Event| match &event.kind {
+        EventKind::Acknowledged { records, .. } => own.is_some_and(|id| records.contains(&id)),
+        _ => false,
+    };
     let events = Vec::from_iter(
         events.iter().filter(|it| is_effect(it, is_busy) || is_own(it) || ends_transaction(it).is_some()),
     );
@@ -124,7 +127,10 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
     }
     let active = |world: &World| world.active_controller().map(|it| it.id);
     all.extend(active(after).filter(|id| Some(*id) != active(before)).map(Effect::Activated));
-    let is_restore = |it: &Event| matches!(&it.kind, EventKind::Consumer(_, ConsumerEvent::Handler(it)) if matches!(**it, HandlerEvent::RestoreFinished { .. }));
+    let is_restore = |it: &Event| match &it.kind {
+        EventKind::Consumer(_, ConsumerEvent::Handler(it)) => matches!(**it, HandlerEvent::RestoreFinished { .. }),
+        _ => false,
+    };
     let told = [is_restore, speaks_for_itself].map(|is_it| events.iter().rfind(|event| is_it(event)));
     all.extend(told.into_iter().flatten().map(|event| Effect::Event(Arc::clone(event))));
     all.extend(events.iter().filter_map(|event| of_event(event, before, after)));

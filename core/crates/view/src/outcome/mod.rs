@@ -30,7 +30,7 @@ const IN_FLIGHT_MS: i64 = 1_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     /// One of the summary's findings, with only the records that are new to it.
-    Harm(Finding),
+    Harm(Box<Finding>),
     Broke(Outage),
     StillBroken(Outage),
     Recovered(Outage),
@@ -64,7 +64,7 @@ impl Outcome {
         let [(before, earlier), (after, summary)] =
             [from, usize::MAX].map(|moment| (folded.seek(moment, |_| None).clone(), folded.summary()));
         let (were, are) = (outages::all(&before), outages::all(&after));
-        let mut changes = Vec::from_iter(new_harm(&earlier, &summary).into_iter().map(Change::Harm));
+        let mut changes = Vec::from_iter(new_harm(&earlier, &summary).into_iter().map(Box::new).map(Change::Harm));
         changes.extend(waiting(&after, &summary, &are));
         changes.extend(unattended(&after, &summary));
         changes.extend(were.iter().filter_map(|old| old.recovered(&are, &after)).map(Change::Recovered));

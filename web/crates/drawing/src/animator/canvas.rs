@@ -57,13 +57,18 @@ impl Canvas {
                 set_if_changed(is_moving, animator.is_moving());
             }
         };
+        let in_view = StoredValue::new(None);
+        let reveal = move || canvas.get_untracked().zip(in_view.get_value()).map(|(it, span)| scroll_to(&it, span));
         Effect::new(move |_| {
             let Some((canvas, host)) = canvas.get().zip(host.get()) else { return };
             let painter = Painter::new(&host, NEXT_ID.fetch_add(1, Ordering::Relaxed));
             surface.set_value(painter.ok().zip(Some(Animator::default())));
             let observed = canvas.clone();
-            let measure =
-                move || set_if_changed(size, Some((f64::from(canvas.client_width()), height_to_fill(&canvas))));
+            let measure = move || {
+                set_if_changed(size, Some((f64::from(canvas.client_width()), height_to_fill(&canvas))));
+                // A question takes height from a phone's picture, which isn't drawn again for that.
+                reveal();
+            };
             measure();
             observe_size(&observed, Box::new(measure));
         });
@@ -83,10 +88,8 @@ impl Canvas {
                     ),
                 }
             });
-            if let Some((area, canvas)) = focus.filter(|_| earlier != Some((size, focus))).zip(canvas.get_untracked()) {
-                let lowest = area.bottom() * viewport.scale - f64::from(canvas.client_height());
-                canvas.set_scroll_top(f64::from(canvas.scroll_top()).min(area.y * viewport.scale).max(lowest) as i32);
-            }
+            in_view.set_value(focus.map(|area| [area.y, area.bottom()].map(|y| y * viewport.scale)));
+            (earlier != Some((size, focus))).then(reveal);
             Some((size, focus))
         });
         use_animation_frames(is_moving.into(), move |ms| paint(&|animator| animator.advance(ms)));
@@ -99,4 +102,10 @@ impl Canvas {
         }
         .into_any()
     }
+}
+
+/// Scrolls no further than it has to.
+fn scroll_to(canvas: &web_sys::Element, [top, bottom]: [f64; 2]) {
+    let lowest = bottom - f64::from(canvas.client_height());
+    canvas.set_scroll_top(f64::from(canvas.scroll_top()).min(top).max(lowest) as i32);
 }

@@ -9,7 +9,7 @@ use crate::prose::inlines;
 use web_platform::content::Inline;
 use web_platform::late::chunk;
 use web_platform::words::hook as words;
-use web_widgets::acting::report_links;
+use web_widgets::report::report_links;
 
 chunk! { panels:
 pub(super) fn of_world(toy: Toy, index: usize) -> AnyView {

@@ -6,7 +6,6 @@ mod controls;
 mod forked;
 mod handles;
 mod recorded;
-mod report;
 mod switches;
 mod targets;
 mod time;
@@ -14,7 +13,6 @@ mod time;
 pub use card::Card;
 pub(crate) use controls::ActingPanel;
 pub use controls::ChallengeControls;
-pub use report::{change_list, report_links};
 
 use kafka_lab_view::actions::{Action, Cue, Mode, Offer, Target};
 use leptos::prelude::*;

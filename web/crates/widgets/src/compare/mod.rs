@@ -12,10 +12,10 @@ use leptos::prelude::*;
 
 pub(crate) use list::Differences;
 
-use crate::acting::report_links;
 use crate::compare::outcome::OutcomeView;
 use crate::lesson_close_up::stage_or_close_up;
 use crate::lesson_cluster::lesson_cluster;
+use crate::report::report_links;
 use crate::transport::{Forking, Transport, asked_by};
 use web_drawing::caption::CaptionLinks;
 use web_drawing::pictures::cluster::Origins;

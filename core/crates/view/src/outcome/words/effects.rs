@@ -4,6 +4,7 @@ use super::Writer;
 use super::harm::unusual_setting;
 use crate::actions::can_tell;
 use crate::groups::GroupPhase;
+use crate::ids::{BrokerId, GroupIndex};
 use crate::narration::partitions::partition_list;
 use crate::narration::{count, duration};
 use crate::outcome::effects::{Effect, Remover};
@@ -17,14 +18,14 @@ fn after(ms: i64) -> String {
 impl Writer<'_> {
     pub(super) fn effect(&self, effect: &Effect) -> String {
         match *effect {
-            Effect::Erased { records } => format!("The last copy of {} is gone.", count(records, "acknowledged record")),
+            Effect::Erased { records } => {
+                format!("The last copy of {} is gone.", count(records, "acknowledged record"))
+            }
             Effect::Fenced(id) => self.choose(
-                format!("The controller has given up on broker {id}, and has no successor for it. The broker hasn't heard, and carries on."),
+                format!("The controller has given up on broker {id}, which hasn't heard, and carries on."),
                 format!("The cluster takes broker {id} for dead. The broker hasn't heard, and carries on."),
             ),
-            Effect::Group { group, phase: GroupPhase::Empty } => format!("Group {group} has no members left."),
-            Effect::Group { group, phase: GroupPhase::Stable } => self.choose(format!("Group {group} has rebalanced, and no partition has moved."), ""),
-            Effect::Group { group, .. } => format!("Group {group} is waiting for its members, to share out the partitions again."),
+            Effect::Group { group, phase } => self.group(group, phase),
             Effect::Removed { records, by } => removal(&count(records, "record"), by),
             Effect::Truncated { broker, records } => self.choose(
                 format!("Broker {broker} truncated its log, dropping {}.", count(records, "record")),
@@ -59,14 +60,7 @@ impl Writer<'_> {
                     after(after_ms)
                 )
             }
-            Effect::Isr { broker, has_joined: true } => self.choose(
-                format!("Broker {broker} has caught up, and is in the ISR."),
-                format!("Broker {broker} has caught up."),
-            ),
-            Effect::Isr { broker, .. } => self.choose(
-                format!("Broker {broker} is out of the ISR."),
-                format!("Nobody waits for broker {broker}'s copy any more."),
-            ),
+            Effect::Isr { broker, has_joined } => self.isr(broker, has_joined),
             Effect::Event(ref event) if can_tell(event, self.terms) => {
                 self.choose(story_in(self.run, event).keep_to(self.terms).first().to_string(), "")
             }
@@ -93,6 +87,27 @@ impl Writer<'_> {
             Effect::Behind { consumer, lag } => {
                 format!("Consumer {consumer} has {} still to read.", count(lag, "record"))
             }
+        }
+    }
+
+    fn group(&self, group: GroupIndex, phase: GroupPhase) -> String {
+        match phase {
+            GroupPhase::Empty => format!("Group {group} has no members left."),
+            GroupPhase::Stable => self.choose(format!("Group {group} has rebalanced, and no partition has moved."), ""),
+            _ => format!("Group {group} is waiting for its members, to share out the partitions again."),
+        }
+    }
+
+    fn isr(&self, broker: BrokerId, has_joined: bool) -> String {
+        match has_joined {
+            true => self.choose(
+                format!("Broker {broker} has caught up, and is in the ISR."),
+                format!("Broker {broker} has caught up."),
+            ),
+            false => self.choose(
+                format!("Broker {broker} is out of the ISR."),
+                format!("Nobody waits for broker {broker}'s copy any more."),
+            ),
         }
     }
 }

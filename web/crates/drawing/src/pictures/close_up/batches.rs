@@ -40,7 +40,11 @@ pub(super) fn draw(batches: &Batches, mut drawing: Drawing, spare: f64) -> Drawi
         drawing.add(entry.rect(rect(0.0, 0.0, 11.0, 11.0), 1.0, fill).text(label(15.0, 10.0, name.into(), "quiet")));
         x += 28.0 + width_px(name, TextStyle::Small);
     }
-    Drawing { focus: Some(rect(MARGIN, MARGIN, inner, top - MARGIN - GAP)), height: top + 18.0 + MARGIN, ..drawing }
+    Drawing {
+        focus: Some(rect(MARGIN, MARGIN, inner, (top - MARGIN - GAP).max(BAND))),
+        height: top + 18.0 + MARGIN,
+        ..drawing
+    }
 }
 
 fn add_strip(drawing: &mut Drawing, sender: &Sender, strip: Bounds, px_per_byte: f64) {

@@ -24,7 +24,8 @@ fn links(report: Report) -> AnyView {
     let link = slug.and_then(SceneId::from_slug).filter(|it| Some(*it) != use_context()).map(|scene| {
         view! { " " <a class="caption-link" href=href(&Route::scene(scene))>{words::LATER} {scene.entry().slug}</a> }
     });
-    (link, (!report.list.is_empty()).then(|| (" ", change_list(report.list, "caption-link", words::CHANGES.into_any())))).into_any()
+    let list = Some(report.list).filter(|list| !list.is_empty());
+    (link, list.map(|list| (" ", change_list(list, "caption-link", words::CHANGES.into_any())))).into_any()
 }
 }
 
