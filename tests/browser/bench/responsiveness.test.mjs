@@ -58,8 +58,10 @@ const PRACTICE = /\/(build|challenge-.*|deployment|search|pipeline|production|my
 /** The milliseconds from a press until the next frame is painted. The fast clock only scales `performance.now`. */
 const pressLatency = (control) => control.evaluate(async (element) => {
   const start = Date.now();
+  // Requested first, or it would also wait for the work that the press puts off until after that frame.
+  const painted = new Promise((resolve) => void requestAnimationFrame(() => setTimeout(resolve)));
   element.click();
-  await new Promise((resolve) => void requestAnimationFrame(() => setTimeout(resolve)));
+  await painted;
   return Date.now() - start;
 });
 
@@ -80,6 +82,7 @@ test("after a press in each opener, and an experiment in each step", async (t) =
   }
   const times = presses.sort(([a], [b]) => a - b).map(([ms]) => ms);
   t.diagnostic(`${times.length} presses: median ${share(times, 0.5)} ms, p95 ${share(times, 0.95)} ms`);
+  t.diagnostic(`${times.filter((ms) => ms > 100).length} presses over 100 ms, the slowest ${presses.at(-1)}`);
   assert.deepEqual(presses.filter(([ms]) => ms > 100), []);
   assert.ok(share(times, 0.95) <= 50);
 });
