@@ -21,10 +21,7 @@ impl Writer<'_> {
             Effect::Erased { records } => {
                 format!("The last copy of {} is gone.", count(records, "acknowledged record"))
             }
-            Effect::Fenced(id) => self.choose(
-                format!("The controller has given up on broker {id}, which hasn't heard, and carries on."),
-                format!("The cluster takes broker {id} for dead. The broker hasn't heard, and carries on."),
-            ),
+            Effect::Fenced(id) => self.fenced(id),
             Effect::Group { group, phase } => self.group(group, phase),
             Effect::Removed { records, by } => removal(&count(records, "record"), by),
             Effect::Truncated { broker, records } => self.choose(
@@ -88,6 +85,13 @@ impl Writer<'_> {
                 format!("Consumer {consumer} has {} still to read.", count(lag, "record"))
             }
         }
+    }
+
+    fn fenced(&self, id: BrokerId) -> String {
+        self.choose(
+            format!("The controller has given up on broker {id}, which hasn't heard, and carries on."),
+            format!("The cluster takes broker {id} for dead. The broker hasn't heard, and carries on."),
+        )
     }
 
     fn group(&self, group: GroupIndex, phase: GroupPhase) -> String {
