@@ -109,7 +109,11 @@ impl Code {
     /// The same code, replacing no other part.
     #[must_use]
     pub fn only(&self, part: Part) -> Code {
-        Code::of(self.functions.get(&part).map(|function| (part, Arc::clone(function))).into_iter().collect())
+        self.subset(&[part])
+    }
+
+    pub(crate) fn subset(&self, parts: &[Part]) -> Code {
+        Code::of(parts.iter().filter_map(|part| Some((*part, Arc::clone(self.functions.get(part)?)))).collect())
     }
 
     /// A file that compiles to exactly these parts, as [`join`] writes it.
@@ -189,6 +193,13 @@ impl Rules for Code {
             Some(function) => function.section.locate(error, Some(part)),
             None => error,
         })
+    }
+}
+
+/// Combines parts that were compiled separately, so their errors keep their own line numbers.
+impl FromIterator<Code> for Code {
+    fn from_iter<I: IntoIterator<Item = Code>>(codes: I) -> Self {
+        Code::of(codes.into_iter().flat_map(|code| code.functions).collect())
     }
 }
 

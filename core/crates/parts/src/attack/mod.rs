@@ -4,6 +4,7 @@
 //! it has one. A violation only counts if Kafka's rule keeps that promise on the same script. The caller drives the
 //! work in short slices.
 
+pub mod ensemble;
 mod judge;
 pub(crate) mod judges;
 mod metered;
@@ -50,6 +51,12 @@ impl Level {
     #[must_use]
     pub fn promises(self, part: Part) -> Vec<&'static str> {
         [self.judge(part).promises(), &[POSSIBLE_ANSWERS]].concat()
+    }
+
+    /// Whether the part's scene leaves some of its rule to a second level.
+    #[must_use]
+    pub fn differ_for(part: Part) -> bool {
+        taught_judge(part).is_some()
     }
 
     fn judge(self, part: Part) -> &'static dyn Judge {

@@ -3,7 +3,7 @@
 use super::Case;
 use super::metered::Metered;
 use kafka_lab_model::seam::SharedRules;
-use kafka_lab_sim::command::{Script, ScriptLine};
+use kafka_lab_sim::scenario::{Line, Scenario};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 use std::sync::Arc;
@@ -15,7 +15,7 @@ const SLICE_EVENTS: usize = 200;
 const RUN_EVENTS_MAX: usize = 300_000;
 
 pub(super) struct Trial {
-    lines: Vec<ScriptLine>,
+    lines: Vec<Line>,
     run: Run,
     meter: Option<Arc<Metered>>,
 }
@@ -40,9 +40,18 @@ impl Trial {
         Trial::new(case, |seed| World::new(seed).with_rules(rules.unmetered()))
     }
 
+    /// Keeps causes and snapshots. `rules` must get their answers from `meter`.
+    pub(super) fn of_scenario(scenario: &Scenario, rules: SharedRules, meter: Arc<Metered>) -> Self {
+        Trial { meter: Some(meter), ..Trial::start(scenario.clone(), |seed| World::new(seed).with_rules(rules)) }
+    }
+
     fn new(case: &Case, world: impl FnOnce(u64) -> World) -> Self {
-        let Script { seed, lines } = case.script();
-        Trial { lines, run: Run::play_in(world(seed), &Script::of(seed, Vec::new()), RUN_EVENTS_MAX), meter: None }
+        Trial::start(Scenario::from(&case.script()), world)
+    }
+
+    fn start(mut scenario: Scenario, world: impl FnOnce(u64) -> World) -> Self {
+        let lines = std::mem::take(&mut scenario.lines);
+        Trial { lines, run: scenario.play_in(world(scenario.seed), RUN_EVENTS_MAX), meter: None }
     }
 
     /// Plays a slice, or returns the finished run. It never does both, so judging gets a slice of its own.
@@ -62,10 +71,10 @@ impl Trial {
     }
 }
 
-fn play_slice(run: &mut Run, lines: &[ScriptLine]) {
+fn play_slice(run: &mut Run, lines: &[Line]) {
     let limit = run.len() + SLICE_EVENTS;
     for line in lines {
-        run.perform(line.clone());
+        run.extend(line.clone());
         if run.len() >= limit || run.is_cut() {
             break;
         }

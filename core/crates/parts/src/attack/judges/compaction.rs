@@ -2,10 +2,9 @@
 
 mod situation;
 
-use super::last_call;
+use super::{judged_partition, last_call};
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Random, Violation};
-use kafka_lab_model::ids::PartitionId;
 use kafka_lab_model::seam::Question;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
@@ -100,7 +99,7 @@ impl Judge for Compaction {
 }
 
 fn first_violation(run: &Run) -> Option<Violation> {
-    let (leader, _) = run.end().partition(PartitionId::FIRST).leader()?;
+    let (leader, _) = run.end().partition(judged_partition(run)).leader()?;
     let (retention_ms, log_start) = (leader.known.log?.delete_retention_ms, leader.log.log_start.0 as usize);
     // No write fails, so the nth record sent is at offset n.
     let (mut log, mut began_ms) = (Vec::new(), 0);
@@ -205,10 +204,10 @@ fn with_stale_reader(mut violation: Violation, run: &Run, entry: &Entry<'_>) -> 
     if violation.promise == KEEPS_TOMBSTONES
         && Some(run.end().tick.0) < entry.horizon_ms
         && !run.events()[violation.moment..].iter().any(|event| updates_key(&event.kind))
-        && let Some(row) = run.end().consumers.values().find_map(|reader| reader.table.get(entry.key))
+        && let Some((id, row)) = run.end().consumers.iter().find_map(|(id, it)| Some((id, it.table.get(entry.key)?)))
     {
         let (harm, key) = (&violation.harm, entry.key);
-        violation.harm = format!("{harm} Consumer c1 never saw it, so its table still says that {key} has {row}.");
+        violation.harm = format!("{harm} Consumer {id} never saw it, so its table still says that {key} has {row}.");
         violation.moment = run.len();
     }
     violation

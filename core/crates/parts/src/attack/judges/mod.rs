@@ -12,6 +12,7 @@ mod taught;
 mod tests;
 
 use crate::attack::Judge;
+use kafka_lab_model::ids::PartitionId;
 use kafka_lab_model::seam::Part;
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::Decision;
@@ -42,6 +43,11 @@ pub(crate) fn taught_judge(part: Part) -> Option<&'static dyn Judge> {
         Part::CheckBatch => Some(&idempotence::TAUGHT),
         _ => None,
     }
+}
+
+/// For a judge that only follows one partition.
+fn judged_partition(run: &Run) -> PartitionId {
+    run.end().partitions_of_users().first().copied().unwrap_or(PartitionId::FIRST)
 }
 
 /// The last matching call before a moment.

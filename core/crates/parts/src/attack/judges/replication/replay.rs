@@ -1,7 +1,8 @@
 //! Replays a run, pausing wherever a replication promise could break.
 
 use crate::attack::Violation;
-use kafka_lab_model::ids::{BrokerId, PartitionId, ProducerIndex};
+use crate::attack::judges::judged_partition;
+use kafka_lab_model::ids::{BrokerId, ProducerIndex};
 use kafka_lab_sim::command::{Acks, Command};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::state::Known;
@@ -53,7 +54,7 @@ pub(super) fn replay(run: &Run, mut observe: impl FnMut(&Observation<'_>)) {
         run.performed().iter().filter(|done| matches!(done.line.command, Command::Wait { ms: SETTLE_MS.. }));
     let mut settled = long_waits.map(|done| done.to).peekable();
     let (mut walk, decisions) = (Walk::along(Arc::new(run.clone())), run.end().decisions());
-    let mut summarizer = Summarizer::default();
+    let (mut summarizer, id) = (Summarizer::default(), judged_partition(run));
     for (moment, event) in (1..).zip(run.events()) {
         summarizer.push(event);
         let is_settled = settled.next_if_eq(&moment).is_some();
@@ -61,7 +62,7 @@ pub(super) fn replay(run: &Run, mut observe: impl FnMut(&Observation<'_>)) {
             continue;
         }
         let decisions = &decisions[..decisions.partition_point(|call| call.moment < moment)];
-        let partition = walk.to(moment).partition(PartitionId::FIRST);
+        let partition = walk.to(moment).partition(id);
         observe(&Observation { moment, event: &event.kind, partition, summarizer: &summarizer, is_settled, decisions });
     }
 }

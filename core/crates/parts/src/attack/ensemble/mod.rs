@@ -1,0 +1,102 @@
+//! Judges several parts together on one scenario, and proves which of them are to blame.
+//!
+//! After a harm, each part that decided differently from Kafka plays the scenario alone among Kafka's rules. If none
+//! fails alone, parts are left out one by one until every remaining part is needed for the failure.
+
+mod harm;
+mod playthrough;
+
+use std::sync::Arc;
+
+use kafka_lab_model::seam::Part;
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_sim::world::Decision;
+
+pub use self::harm::Harm;
+pub use self::playthrough::Playthrough;
+use crate::Code;
+
+#[derive(Clone, Debug)]
+pub struct Judgement {
+    /// With all of the code.
+    pub run: Arc<Run>,
+    pub harm: Option<Harm>,
+    /// One part that fails alone, or several that only fail together.
+    pub blamed: Vec<Part>,
+}
+
+impl Judgement {
+    /// The call of a blamed part that led to the harm.
+    #[must_use]
+    pub fn decision(&self) -> Option<Arc<Decision>> {
+        let harm = self.harm.as_ref()?;
+        let mut calls = deviations(&self.run, harm).chain(harm.decision.clone());
+        calls.rfind(|call| self.blamed.contains(&call.question.part()))
+    }
+}
+
+/// A judgement in progress. Drop it to cancel.
+#[derive(Debug)]
+pub struct Ensemble {
+    scenario: Scenario,
+    tested: Vec<Part>,
+    code: Code,
+    playing: (Vec<Part>, Playthrough),
+    /// The first has all parts.
+    results: Vec<(Vec<Part>, Arc<Run>, Option<Harm>)>,
+}
+
+impl Ensemble {
+    /// The scenario must keep every record safe, and also the promises of the `tested` parts.
+    #[must_use]
+    pub fn new(scenario: &Scenario, tested: &[Part], code: &Code) -> Self {
+        let playing = (code.parts(), Playthrough::new(scenario, code));
+        Ensemble { scenario: scenario.clone(), tested: tested.to_vec(), code: code.clone(), playing, results: vec![] }
+    }
+
+    /// Plays a slice, or judges one finished run.
+    pub fn step(&mut self) -> Option<Judgement> {
+        let run = self.playing.1.step()?;
+        self.results.push((self.playing.0.clone(), Arc::clone(&run), Harm::first(&run, &self.tested)));
+        let (_, run, harm) = self.results[0].clone();
+        match harm.as_ref().map_or(Ok(Vec::new()), |harm| self.blame(&run, harm)) {
+            Ok(blamed) => return Some(Judgement { run, harm, blamed }),
+            Err(parts) => self.playing = (parts.clone(), Playthrough::new(&self.scenario, &self.code.subset(&parts))),
+        }
+        None
+    }
+
+    /// The error is the set of parts that has to be played first.
+    fn blame(&self, run: &Run, harm: &Harm) -> Result<Vec<Part>, Vec<Part>> {
+        let harm_with = |parts: Vec<Part>| {
+            self.results.iter().find(|(played, ..)| *played == parts).map(|(.., harm)| harm.as_ref()).ok_or(parts)
+        };
+        let deviating: Vec<_> = deviations(run, harm).map(|call| call.question.part()).collect();
+        let mut suspects = self.code.parts();
+        suspects.retain(|part| deviating.contains(part));
+        let mut guilty = None;
+        for part in &suspects {
+            match harm_with(vec![*part])? {
+                Some(alone) if alone.text == harm.text => return Ok(vec![*part]),
+                Some(_) => guilty = guilty.or(Some(*part)),
+                None => {}
+            }
+        }
+        if let Some(part) = guilty {
+            return Ok(vec![part]);
+        }
+        for part in suspects.clone() {
+            let others: Vec<_> = suspects.iter().copied().filter(|other| *other != part).collect();
+            if harm_with(others.clone())?.is_some() {
+                suspects = others;
+            }
+        }
+        Ok(suspects)
+    }
+}
+
+/// The calls up to the harm that differ from Kafka's.
+fn deviations(run: &Run, harm: &Harm) -> impl DoubleEndedIterator<Item = Arc<Decision>> {
+    run.end().decisions().into_iter().filter(|call| call.moment <= harm.moment && call.differs())
+}
