@@ -13,7 +13,19 @@ from fontTools.pens.recordingPen import RecordingPen
 from fontTools.svgLib import SVGPath
 
 OUT = Path(__file__).parent.parent / "web/crates/drawing/icons"
-NAMES = ["brush-cleaning", "database", "inbox", "link", "network", "power-off", "send", "server", "snowflake", "users"]
+NAMES = [
+    "brush-cleaning",
+    "database",
+    "inbox",
+    "link",
+    "network",
+    "power-off",
+    "puzzle",
+    "send",
+    "server",
+    "snowflake",
+    "users",
+]
 SCALE = 18 / 24
 COMMANDS = {"moveTo": "m", "lineTo": "l", "curveTo": "c", "qCurveTo": "q"}
 

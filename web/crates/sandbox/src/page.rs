@@ -158,7 +158,7 @@ pub(super) fn Picture(sandbox: Sandbox) -> impl IntoView {
         Some((Popup::Menu(Target::Entity(entity)), _)) => Some(entity),
         _ => sandbox.shell.pointed.get(),
     });
-    let on_select = Callback::new(move |Selection { entity, anchor, replica }| match (tab_of(entity), entity) {
+    let on_select = Callback::new(move |Selection { entity, anchor, replica, .. }| match (tab_of(entity), entity) {
         (Some(tab), _) => {
             sandbox.shell.tab.set(tab);
             sandbox.shell.open();

@@ -3,6 +3,7 @@
 //! A part is given its place and returns shapes. It keeps its inks in the same order in every state, so that the
 //! animator can blend them. Colours are in `web/style/kit.css`.
 
+pub mod badge;
 pub mod button;
 pub mod key_fill;
 pub mod log;

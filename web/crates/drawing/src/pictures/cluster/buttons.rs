@@ -3,13 +3,15 @@
 use kafka_lab_view::cluster::{ClusterState, Entity, ReplicaRole, zone_label};
 
 use super::layout::Layout;
-use crate::paint::shape::Bounds;
+use crate::paint::shape::{Bounds, grow};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Button {
     pub entity: Entity,
     /// The card that it is on. Together with `entity`, this identifies it from frame to frame.
     pub card: Entity,
+    /// The id of the badge that it selects instead of the entity.
+    pub pin: Option<usize>,
     pub name: String,
     pub status: String,
     pub bounds: Bounds,
@@ -29,7 +31,7 @@ pub(super) fn buttons(state: &ClusterState, layout: &Layout) -> Vec<Button> {
             let is_first = !is_primary && !reachable.contains(&entity);
             reachable.extend(is_first.then_some(entity));
             let (bounds, is_tab_stop) = (bounds.moved(card.origin()), is_primary || is_first);
-            buttons.push(Button { entity, card: card.entity, name, status, bounds, is_tab_stop });
+            buttons.push(Button { entity, card: card.entity, pin: None, name, status, bounds, is_tab_stop });
         };
         add(node.entity, node.full_name(), node.status(), card.button, true);
         let Some(broker) = state.brokers.iter().find(|broker| broker.node.entity == card.entity) else { continue };
@@ -43,5 +45,10 @@ pub(super) fn buttons(state: &ClusterState, layout: &Layout) -> Vec<Button> {
             add(Entity::Partition(row.partition), row.full_name(), row.status(node), tile.bounds, leads);
         }
     }
+    buttons.extend(layout.placed_pins().filter_map(|(pin, bounds)| {
+        let entity = pin.host.or(state.brokers.first().map(|broker| broker.node.entity))?;
+        let (name, status, bounds) = (pin.badge.text.clone(), String::new(), grow(bounds, 1.0));
+        Some(Button { entity, card: entity, pin: Some(pin.id?), name, status, bounds, is_tab_stop: true })
+    }));
     buttons
 }

@@ -14,6 +14,7 @@ mod turns;
 mod view;
 
 pub use kafka_lab_view::cluster::Entity;
+pub use layout::Pin;
 pub(crate) use layout::tone_class;
 pub use origins::Origins;
 pub use surface::Selection;

@@ -13,7 +13,7 @@ use web_sys::HtmlElement;
 
 use super::buttons::{Button, buttons};
 use super::layers;
-use super::layout::Layout;
+use super::layout::{Layout, Pin};
 use super::origins::Origins;
 use super::turns::{Turn, Turns};
 use crate::animator::glide::Glide;
@@ -29,6 +29,8 @@ pub struct Selection {
     pub anchor: Bounds,
     /// For a partition: the broker whose replica was pressed, and the offset under the pointer.
     pub replica: Option<(BrokerId, Option<i64>)>,
+    /// The id of the badge that was pressed.
+    pub pin: Option<usize>,
 }
 
 impl Selection {
@@ -63,9 +65,10 @@ struct Still {
 }
 
 impl Still {
-    /// Its machines, each with its number of replicas.
-    fn cast(&self) -> impl Iterator<Item = (Entity, usize)> {
-        self.layout.cards.iter().map(|card| (card.entity, card.tiles.len()))
+    /// Its machines, each with its number of replicas, and then its badges.
+    fn cast(&self) -> impl Iterator<Item = (Option<Entity>, usize)> {
+        let machines = self.layout.cards.iter().map(|card| (Some(card.entity), card.tiles.len()));
+        machines.chain(self.layout.pins.iter().filter_map(|pin| Some((pin.host, pin.id?))))
     }
 }
 
@@ -105,6 +108,7 @@ impl Surface {
     pub(super) fn draw(
         &mut self,
         frame: &Arc<ClusterFrame>,
+        pins: &[Pin],
         now: Tick,
         size: (f64, f64),
         turns: Turns,
@@ -112,15 +116,16 @@ impl Surface {
         let is_resized = self.drawn.as_ref().is_none_or(|drawn| drawn.size != size);
         if turns.is_due(Turn::Prepare) || is_resized {
             self.has_motion = wants_motion();
-            let has_changed = is_resized || self.drawn.as_ref().is_some_and(|drawn| drawn.frame.state != frame.state);
+            let is_stale = |drawn: &Still| drawn.frame.state != frame.state || drawn.layout.pins != pins;
+            let has_changed = is_resized || self.drawn.as_ref().is_some_and(is_stale);
             if let (Some(drawn), false) = (&mut self.drawn, has_changed) {
                 drawn.frame = Arc::clone(frame);
             }
             self.next = has_changed.then(|| {
-                let layout = Layout::with_slots(&frame.state, size, self.slots_moved.is_some());
+                let layout = Layout::with_pins(&frame.state, size, self.slots_moved.is_some(), pins);
                 let shapes = layers::still(&frame.state, &layout);
                 let mut buttons = buttons(&frame.state, &layout);
-                buttons.retain(|button| (self.is_selectable)(button.entity));
+                buttons.retain(|button| button.pin.is_some() || (self.is_selectable)(button.entity));
                 (Still { frame: Arc::clone(frame), size, layout }, shapes, buttons)
             });
         }
@@ -179,14 +184,14 @@ impl Surface {
 
     /// `px` is the pointer's distance from the button's left edge.
     pub(super) fn selection(&self, element: &HtmlElement, anchor: Bounds, px: f64) -> Option<Selection> {
-        let Button { entity, card, .. } = self.buttons.iter().find(|shown| shown.element == *element)?.button;
+        let Button { entity, card, pin, .. } = self.buttons.iter().find(|shown| shown.element == *element)?.button;
         let replica = match (entity, card) {
             (Entity::Partition(partition), Entity::Broker(broker)) => {
                 Some((broker, self.drawn.as_ref()?.layout.card(card)?.tile(partition)?.offset_at(px)))
             }
             _ => None,
         };
-        Some(Selection { entity, anchor, replica })
+        Some(Selection { entity, anchor, replica, pin })
     }
 
     /// A partition that has no button is represented by its leader.
@@ -203,7 +208,8 @@ impl Surface {
     fn update_buttons(&mut self, buttons: Vec<Button>) -> Result<(), JsValue> {
         let mut old = mem::take(&mut self.buttons);
         for button in buttons.into_iter().rev() {
-            let is_same = |old: &ButtonElement| (old.button.card, old.button.entity) == (button.card, button.entity);
+            let identity = |it: &Button| (it.card, it.entity, it.pin);
+            let is_same = |old: &ButtonElement| identity(&old.button) == identity(&button);
             let shown = if let Some(index) = old.iter().rposition(is_same) {
                 let shown = old.remove(index);
                 if shown.button != button {

@@ -15,7 +15,7 @@ use web_platform::build::{IS_BROWSER, IS_PRERENDER};
 use web_platform::signals::set_if_changed;
 use web_sys::{HtmlElement, MouseEvent};
 
-use super::layout::rect;
+use super::layout::{Pin, rect};
 use super::surface::{Selection, Surface};
 use super::turns::{Turn, Turns};
 use web_platform::dom::observe_size;
@@ -46,6 +46,7 @@ pub fn ClusterView(
     #[prop(optional)]
     slots_moved: Option<Trigger>,
     #[prop(optional)] origins: Origins,
+    #[prop(optional, into)] pins: Signal<Vec<Pin>>,
 ) -> impl IntoView {
     let stills = if IS_PRERENDER { still_sizes.map(|sizes| stills(&frame.get_untracked(), sizes)) } else { None };
     let turns = if clock.is_some() { Turns::from_context() } else { Turns::default() };
@@ -74,7 +75,8 @@ pub fn ClusterView(
     Effect::new(move |_| {
         let (frame, selected, Some(size)) = (frame.get(), selected.get(), size.get()) else { return };
         let now = clock.map_or(frame.now, |clock| clock.get());
-        update(&|surface| surface.draw(&frame, now, size, turns).and_then(|()| surface.select(selected)));
+        let pins = pins.get();
+        update(&|surface| surface.draw(&frame, &pins, now, size, turns).and_then(|()| surface.select(selected)));
     });
     let on_click = move |event: MouseEvent| {
         let Some(on_select) = on_select else { return };

@@ -17,6 +17,14 @@ pub(super) fn nodes(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
     state.nodes().filter_map(|node| Some(node_shapes(node, layout.card(node.entity)?))).flatten().collect()
 }
 
+pub(super) fn badges(_: &ClusterState, layout: &Layout) -> Vec<Shape> {
+    let badges = layout.placed_pins().enumerate().map(|(index, (pin, bounds))| {
+        pin.badge.shape(pin.id.map_or_else(|| format!("value/{index}"), |id| format!("badge/{id}")), bounds)
+    });
+    let label = layout.shared_pins.label.clone();
+    badges.chain(label.map(|label| Shape::new("badges".into(), Point::default(), "cv-badges").text(label))).collect()
+}
+
 fn node_shapes(node: &Node, card: &Card) -> Vec<Shape> {
     let class = match node.health {
         Health::Up if matches!(node.entity, Entity::Group(_)) && node.notes.contains(&Note::Rebalancing) => {

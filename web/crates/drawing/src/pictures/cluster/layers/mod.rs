@@ -29,6 +29,7 @@ pub(super) fn still(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         replicas::rows,
         bars::bars,
         wires::broken,
+        cards::badges,
     ];
     let shapes = layers.into_iter().flat_map(|layer| layer(state, layout)).chain(subjects::highlights(state, layout));
     shapes.map(|shape| Shape { plane: Plane::Scrolled, ..shape }).collect()

@@ -14,6 +14,8 @@ use crate::paint::text::{elide, width_px};
 const ROW_PX: f64 = 24.0;
 const CHIP_PX: f64 = 26.0;
 const NOTE_PX: f64 = 112.0;
+/// Records stop growing with their row where fewer than this would fit.
+const CELLS_MIN: f64 = 9.0;
 const COLUMN_GAP: f64 = 16.0;
 
 #[derive(Clone, Copy, Debug)]
@@ -156,6 +158,7 @@ impl Card {
         let tiles = self.tiles.iter_mut().flat_map(|tile| [&mut tile.bounds, &mut tile.chip]);
         tiles
             .chain(&mut self.zone_button)
+            .chain(self.pins.iter_mut().map(|(_, bounds)| bounds))
             .chain(&mut self.bar)
             .chain(&mut self.slot)
             .chain([&mut self.nameplate])
@@ -164,7 +167,8 @@ impl Card {
 
     fn add_rows(&mut self, replicas: &[ReplicaRow], columns: u8, height: f64, chip_px: f64) {
         let width = column_width(self.bounds.width, columns);
-        let pitch = if width > 400.0 { (height - 4.0).min(height * 0.4 + 13.0).floor() } else { 18.0 };
+        let widest = ((width - chip_px - NOTE_PX) / CELLS_MIN).max(18.0);
+        let pitch = if width > 400.0 { (height - 4.0).min(height * 0.4 + 13.0).min(widest).floor() } else { 18.0 };
         for (line, rows) in (0u16..).zip(replicas.chunks(columns.into())) {
             for (column, row) in (0u8..).zip(rows) {
                 let x = PADDING + f64::from(column) * (width + COLUMN_GAP);

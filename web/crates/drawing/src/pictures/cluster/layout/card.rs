@@ -3,7 +3,7 @@
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::cluster::{Entity, Node, Tone};
 
-use super::{Tile, label, rect};
+use super::{Pin, Tile, label, rect};
 use crate::kit::button;
 pub(super) use crate::kit::machine::PADDING;
 use crate::kit::machine::{LINE, NAME_X, SPACE, note_class};
@@ -41,6 +41,7 @@ pub(crate) struct Card {
     pub tiles: Vec<Tile>,
     /// Instead of tiles: a bar of a broker's replicas.
     pub bar: Option<Bounds>,
+    pub pins: Vec<(Pin, Bounds)>,
     /// The height of the lines that its notes needed beyond their first.
     pub overflow: f64,
 }
@@ -114,6 +115,7 @@ impl Card {
             trend: None,
             tiles,
             bar: None,
+            pins: Vec::new(),
             overflow,
         }
     }

@@ -6,6 +6,7 @@
 mod broker;
 mod card;
 mod client;
+mod pins;
 mod rails;
 
 pub(super) use broker::Tile;
@@ -13,6 +14,8 @@ pub(super) use card::Card;
 use card::Room;
 pub(crate) use card::tone_class;
 pub(super) use client::TRAY_PITCH;
+pub use pins::Pin;
+use pins::SharedPins;
 
 use kafka_lab_view::cluster::{ClusterState, Entity};
 
@@ -40,6 +43,8 @@ pub(super) struct Layout {
     pub zones: Vec<Bounds>,
     has_slots: bool,
     pub rails: Rails,
+    pub pins: Vec<Pin>,
+    pub shared_pins: SharedPins,
 }
 
 /// Cards that are stacked from the top, and then moved into place together.
@@ -79,10 +84,22 @@ impl Layout {
         Layout::with_slots(state, (width, height), false)
     }
 
-    pub(super) fn with_slots(state: &ClusterState, (width, height): (f64, f64), has_slots: bool) -> Self {
+    pub(super) fn with_slots(state: &ClusterState, size: (f64, f64), has_slots: bool) -> Self {
+        Layout::with_pins(state, size, has_slots, &[])
+    }
+
+    pub(super) fn with_pins(state: &ClusterState, (width, height): (f64, f64), has_slots: bool, pins: &[Pin]) -> Self {
         let (bounds, is_stacked) = (rect(0.0, 0.0, width, 0.0), width < THREE_COLUMNS_PX);
-        let mut layout =
-            Layout { bounds, is_stacked, cards: Vec::new(), zones: Vec::new(), has_slots, rails: Rails::default() };
+        let mut layout = Layout {
+            bounds,
+            is_stacked,
+            cards: Vec::new(),
+            zones: Vec::new(),
+            has_slots,
+            rails: Rails::default(),
+            pins: pins.to_vec(),
+            shared_pins: SharedPins::default(),
+        };
         if is_stacked {
             layout.one_column(state, height);
         } else {
@@ -128,6 +145,7 @@ impl Layout {
     fn centre_in(&mut self, height: f64) {
         let down = ((height - self.bounds.height) / 2.0).max(0.0).floor();
         self.cards.iter_mut().for_each(|card| card.bounds.y += down);
+        self.shared_pins.move_down(down);
         self.bounds.height += down;
     }
 
@@ -135,8 +153,9 @@ impl Layout {
         const GUTTER: f64 = 21.0;
         let width = self.bounds.width - 2.0 * GUTTER;
         let top = self.place_controllers(state, MARGIN, self.bounds.width - 2.0 * MARGIN);
-        let top = self.place(producers(state, self.room(width), Size::Medium), GUTTER, top) + ZONE_PADDING;
-        let groups = groups(state, self.room(width), Size::Small);
+        let top = self.place(producers(state, &self.pins, self.room(width), Size::Medium), GUTTER, top) + ZONE_PADDING;
+        let top = self.place_shared_pins(rect(GUTTER, top, width, 0.0), state.brokers.len());
+        let groups = groups(state, &self.pins, self.room(width), Size::Small);
         let brokers = self.brokers(state, width, height - top - groups.usual_height());
         let top = self.place(brokers, GUTTER, top);
         self.place(groups, GUTTER, top);
@@ -145,12 +164,15 @@ impl Layout {
     fn three_columns(&mut self, state: &ClusterState, height: f64) {
         let content = (self.bounds.width * 0.968).min(CONTENT_PX_MAX).floor();
         let left = ((self.bounds.width - content) / 2.0).floor();
-        let (producer_width, group_width) = ((content * 0.15).max(140.0).floor(), (content * 0.18).max(212.0).floor());
+        let narrowest = if self.pins.is_empty() { 140.0 } else { 156.0 };
+        let (producer_width, group_width) =
+            ((content * 0.15).max(narrowest).floor(), (content * 0.18).max(212.0).floor());
         let gutter = ((content - 480.0) * 0.115).max(36.0).floor();
         // A lesson keeps no room for consumers that it doesn't have.
         let group_width = if state.lesson.is_some() && state.groups.is_empty() { -gutter } else { group_width };
         let (x, width) = (left + producer_width + gutter, content - producer_width - group_width - 2.0 * gutter);
         let top = self.place_controllers(state, x, width) + ZONE_PADDING;
+        let top = self.place_shared_pins(rect(x, top, width, 0.0), state.brokers.len());
         let brokers = self.brokers(state, width, height - top);
         let bottom = (top + brokers.usual_height()).min(height);
         let centred = |column: &Column| {
@@ -158,9 +180,12 @@ impl Layout {
         };
         let room = height - MARGIN;
         let sizes = || [64.0, 40.0, 22.0].map(|trend_px| Size::Large { trend_px }).into_iter().chain([Size::Medium]);
-        let producers = Column::fitting(sizes().map(|size| producers(state, self.room(producer_width), size)), room);
-        let groups =
-            Column::fitting(sizes().chain([Size::Small]).map(|size| groups(state, self.room(group_width), size)), room);
+        let producers =
+            Column::fitting(sizes().map(|size| producers(state, &self.pins, self.room(producer_width), size)), room);
+        let groups = Column::fitting(
+            sizes().chain([Size::Small]).map(|size| groups(state, &self.pins, self.room(group_width), size)),
+            room,
+        );
         let (producers_top, groups_top) = (centred(&producers), centred(&groups));
         self.place(producers, left, producers_top);
         self.place(brokers, x, top);
@@ -177,7 +202,7 @@ impl Layout {
     fn place_controllers(&mut self, state: &ClusterState, left: f64, width: f64) -> f64 {
         let (mut x, mut y, mut bottom) = (0.0, MARGIN, MARGIN);
         for node in &state.controllers {
-            let mut card = Card::controller(node, self.room(width));
+            let mut card = Card::controller(node, self.room(width)).with_pins_in_band(&self.pins, width);
             if x + card.bounds.width > width {
                 (x, y) = (0.0, bottom);
             }
@@ -203,7 +228,9 @@ impl Layout {
         let is_large = state.brokers.len() > SCROLLING_BROKERS_MAX;
         let headings: Vec<_> = state.brokers.iter().map(|broker| Card::broker(broker, self.room(width))).collect();
         let details = Detail::levels(state, width, height).filter(|_| is_complete || !is_large).map(|detail| {
-            stack(GAP, &|index| headings[index].clone().with_replicas(&state.brokers[index].replicas, detail))
+            stack(GAP, &|index| {
+                headings[index].clone().with_replicas(&state.brokers[index].replicas, detail).with_pins(&self.pins)
+            })
         });
         let bars = [22.0, 14.0, 8.0, 4.0].into_iter().filter(|_| is_large || !is_complete);
         let bars =
@@ -218,16 +245,15 @@ fn has_trends(state: &ClusterState) -> bool {
     state.clients().any(|client| !client.backlog.trend.is_empty())
 }
 
-fn producers(state: &ClusterState, room: Room, size: Size) -> Column {
+fn producers(state: &ClusterState, pins: &[Pin], room: Room, size: Size) -> Column {
     let mut column = Column::default();
-    state
-        .producers
-        .iter()
-        .for_each(|producer| column.push(Card::client(producer, room, size, has_trends(state)), 0.0, GAP));
+    state.producers.iter().for_each(|producer| {
+        column.push(Card::client(producer, room, size, has_trends(state)).with_pins(pins), 0.0, GAP)
+    });
     column
 }
 
-fn groups(state: &ClusterState, room: Room, size: Size) -> Column {
+fn groups(state: &ClusterState, pins: &[Pin], room: Room, size: Size) -> Column {
     let (mut column, gap) = (Column::default(), if matches!(size, Size::Small) { 4.0 } else { GAP });
     for group in &state.groups {
         let (first, top) = (column.cards.len(), column.height);
@@ -236,7 +262,8 @@ fn groups(state: &ClusterState, room: Room, size: Size) -> Column {
         }
         for member in &group.members {
             column.push(
-                Card::client(member, Room { width: room.width - 2.0 * gap, ..room }, size, has_trends(state)),
+                Card::client(member, Room { width: room.width - 2.0 * gap, ..room }, size, has_trends(state))
+                    .with_pins(pins),
                 gap,
                 gap,
             );
