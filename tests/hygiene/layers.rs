@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::text::{regex, without_comments};
 
 /// The crates in `web/crates`, from the bottom up. The pages are above them all.
-const LAYERS: [&str; 6] = ["platform", "drawing", "playback", "widgets", "sandbox", "lesson"];
+const LAYERS: [&str; 7] = ["platform", "drawing", "playback", "widgets", "sandbox", "shop", "lesson"];
 /// The modules of the others belong to one component, and may refer to each other.
 const ACYCLIC: [&str; 4] = ["platform", "drawing", "playback", "widgets"];
 

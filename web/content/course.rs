@@ -55,17 +55,9 @@ pub const TO_BUILD: &str = "to build";
 pub const BUILT: &str = "built";
 pub const TO_MY_KAFKA: &str = "Run them in My Kafka";
 
-/// Each chapter's title, and how many scenes it has.
-pub const CHAPTERS: [(&str, usize); 5] = [
-    ("First steps", 2),
-    ("Logs and partitions", 3),
-    ("Inside the cluster", 5),
-    ("Groups and transactions", 2),
-    ("Your own system", 1),
-];
+pub const OPENING_DAY: &str = "Opening day";
+pub const READ: &str = "read";
 pub const OPTIONAL: &str = "Optional lessons";
-/// In place of a scene's number.
-pub const OPTIONAL_SIGN: &str = "+";
 pub const START: &str = "Start: ";
 pub const CONTINUE: &str = "Continue: ";
 pub const FINISH: &str = "Review the course";
@@ -79,6 +71,23 @@ pub fn resume(title: Option<&str>) -> String {
 
 pub fn scenes_finished(finished: usize, all: usize) -> String {
     format!("You have finished {finished} of {all} scenes.")
+}
+
+pub fn scenes_read(read: usize, all: usize) -> String {
+    format!("{read} of {all} scenes")
+}
+
+pub fn parts_built(built: usize, at_level_one: usize) -> String {
+    let more = if at_level_one > 0 { format!(", and {at_level_one} at level 1") } else { String::new() };
+    format!("{built} of {} parts{more}", PARTS.len())
+}
+
+pub fn day_result(own_parts: Option<usize>) -> String {
+    match own_parts {
+        None => "still to come".to_owned(),
+        Some(0) => "watched".to_owned(),
+        Some(own) => format!("survived with {own} of your parts"),
+    }
 }
 
 pub const GLOSSARY: &str = "Glossary";

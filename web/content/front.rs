@@ -11,6 +11,25 @@ pub(super) const TO_COURSE: &str = "Learn by building it";
 pub(super) const TO_SANDBOX: &str = "Break more in the sandbox";
 pub(super) const NEEDS_SCRIPT: &str = "Turn on JavaScript to run the cluster.";
 
+/// One for each scene of the course, in order.
+pub(super) const IDEAS: [&str; 13] = [
+    "One log stands between writers and readers.",
+    "What a few lines of client code really do.",
+    "Keep the log, and you can rebuild any table.",
+    "Readers save their place as old records expire.",
+    "More logs, with each key still in order.",
+    "A write waits for every copy that is in sync.",
+    "Who leads is itself a record in a log.",
+    "Four settings decide what a write survives.",
+    "A log can hold a table and stay small.",
+    "Epochs show where two logs diverge.",
+    "Share the work without stopping all of it.",
+    "Three counters make each record count once.",
+    "Draw a system, and watch it being attacked.",
+];
+pub(super) const DAY_IDEA: &str = "Your ten parts face a day of trouble together.";
+pub(super) const REVIEW_IDEA: &str = "Your Kafka, and the course on one sheet.";
+
 pub(super) const HEALTHY: &str =
     "Each square is an order. Checkout writes it, every broker keeps a copy, and billing reads it.";
 

@@ -46,11 +46,13 @@ pub(crate) const NO_PARTS: &str = "It doesn't contain any of the ten parts.";
 pub const NOT_LOADED: &str = "The interpreter couldn't be downloaded. Reload the page to try again.";
 
 pub const REAL_CLIENTS: &str = "Connect a real client";
-pub const SERVE: &str = "./lab watch";
-pub const SERVE_WITHOUT_PARTS: &str = "In your copy of the lab's repository, this starts three brokers that \
-    your own programs can connect to. Once you have built a part, they can run on it.";
-pub const SERVE_WITH_PARTS: &str = "Save the file in your copy of the lab's repository, and run this there. It \
-    starts three brokers that follow these rules, at 127.0.0.1:9092, and a page that shows them.";
+pub const SERVE: &str = "kafka-lab serve";
+pub const SERVE_WITHOUT_PARTS: &str = "The kafka-lab program comes with each release of the lab. This starts three \
+    brokers that your own programs can connect to. Once you have built a part, they can run on it.";
+pub const SERVE_WITH_PARTS: &str = "The kafka-lab program comes with each release of the lab. Download the parts, and \
+    run this in the same folder. It starts three brokers that follow these rules.";
+pub const CONNECT: &str = "Then connect any Kafka client, such as Kafka's console producer:";
+pub const PRODUCE: &str = "kafka-console-producer.sh --bootstrap-server 127.0.0.1:9092 --topic orders";
 pub const SAVE: &str = "Download ";
 pub const CLIENT_PARTS: &str = "The cluster runs the seven parts of the controller, the leader and the \
     follower. A real client brings the other three: its library chooses a key's partition and assigns partitions, and \

@@ -1,6 +1,7 @@
 //! The site's pages, grouped by what people come to do.
 
 pub(super) const LABEL: &str = "Site";
+pub(super) const TOOLS: &str = "Tools";
 pub(super) const MENU: &str = "Menu";
 
 /// A page's address, name and description.
@@ -14,6 +15,7 @@ pub(super) const GROUPS: [(&str, &str, &[Page]); 4] = [
         &[
             ["#/contents", "Contents", "The course, and two shorter routes."],
             ["#/review", "My Kafka", "Run the parts that you have built."],
+            ["#/opening-day", "Opening day", "Get your parts through a day of trouble."],
             ["#/glossary", "Glossary", "Look up a Kafka term."],
             ["#/conformance", "Compared with real Kafka", "See how this simulator is checked."],
         ],

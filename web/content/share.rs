@@ -34,7 +34,7 @@ pub(super) const PICTURE: &str = "Picture";
 pub(super) const SAVE_SVG: &str = "Save as SVG";
 pub(super) const SAVE_PNG: &str = "Save as PNG";
 pub(super) const SAVED: &str = "Downloading ";
-pub(super) const NOT_SAVED: &str = "The picture couldn't be saved. Check your connection and try again.";
+pub const NOT_SAVED: &str = "The picture couldn't be saved. Check your connection and try again.";
 
 pub(super) const OFFLINE: &str = "This is the offline file, so the link only works on this computer, and nothing can \
     be embedded. Others can add the link's ending, from the hash sign on, to the address of their own copy.";

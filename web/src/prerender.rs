@@ -3,6 +3,7 @@
 use crate::{App, title_of};
 use leptos::prelude::RenderHtml;
 use leptos::prelude::*;
+use page_front::thumbnails;
 use page_incidents as incidents;
 use web_platform::content::{Content, file_for, packed};
 use web_platform::course::SceneId;
@@ -47,7 +48,7 @@ pub fn pages() -> Vec<Page> {
         .chain(scenes)
         .chain([sandbox, segments, checker, page(&Route::Audit), page(&Route::Conformance)])
         .chain([page(&Route::Glossary { query: Query::default() }), page(&Route::review()), page(&Route::Teachers)])
-        .chain([page(&Route::Clients)])
+        .chain([page(&Route::Clients), page(&Route::opening_day())])
         .chain([page(&Route::Author { query: Query::default() }), page(&Route::Incidents { slug: None })])
         .chain(incidents)
         .collect()
@@ -89,6 +90,7 @@ fn page(route: &Route) -> Page {
             Route::Clients => web_platform::course::words::CLIENTS_LEAD.to_owned(),
             Route::Teachers => page_author::teachers::words::LEAD.to_owned(),
             Route::Review { .. } => web_platform::course::words::REVIEW_LEAD.to_owned(),
+            Route::OpeningDay { .. } => page_day::words::LEAD.to_owned(),
             Route::Audit => web_widgets::audit::words::LEAD.to_owned(),
             Route::Conformance => page_reference::conformance::words::LEAD.to_owned(),
             _ => words::SITE_DESCRIPTION.to_owned(),
@@ -128,7 +130,9 @@ fn page(route: &Route) -> Page {
 /// # Errors
 /// The content has a mistake.
 pub fn content_files() -> Result<packed::Files, String> {
-    packed::FILES.clone()
+    let mut files = packed::FILES.clone()?;
+    files.insert(thumbnails::FILE.to_owned(), Owner::new().with(thumbnails::pack)?);
+    Ok(files)
 }
 
 #[cfg(test)]

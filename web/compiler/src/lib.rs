@@ -20,6 +20,7 @@ pub mod pacing;
 pub mod picture;
 pub mod review;
 pub mod search;
+pub mod shop;
 mod sources;
 #[cfg(test)]
 mod tests;

@@ -415,6 +415,12 @@ impl RuleText {
 }
 
 impl SceneText {
+    /// The terms that have been explained by the end of its main steps.
+    #[must_use]
+    pub fn terms(&self) -> Terms {
+        self.beats.iter().rfind(|beat| !beat.is_deeper).map(|beat| beat.terms).unwrap_or_default()
+    }
+
     /// The name of its file.
     #[must_use]
     pub fn file(slug: &str) -> String {

@@ -24,6 +24,7 @@ use kafka_lab_content::glossary::{Glossary, GlossaryText};
 use kafka_lab_content::model::{CanvasText, PracticeText, RuleText, SceneText};
 use kafka_lab_content::review::ReviewText;
 use kafka_lab_content::search::Index;
+use kafka_lab_content::shop::{OpeningDay, Shops};
 use serde::Serialize;
 
 /// Packed files by name, such as `02.bin`.
@@ -50,6 +51,8 @@ pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
         (kafka_lab_content::incidents::FILE.to_owned(), encode(&incidents)?),
         (kafka_lab_content::clients::FILE.to_owned(), encode(&clients::read(&content)?)?),
         (kafka_lab_content::incidents::ERRORS_FILE.to_owned(), encode(&incidents::read_errors(&content)?)?),
+        (Shops::FILE.to_owned(), encode(&disk::read_toml::<Shops>(&content.join("shop.toml"))?)?),
+        (OpeningDay::FILE.to_owned(), encode(&disk::read_toml::<OpeningDay>(&content.join("opening-day.toml"))?)?),
         (GlossaryText::FILE.to_owned(), encode(&definitions)?),
         (Index::FILE.to_owned(), encode(&search::index(&content, &scenes, &definitions, &incidents, &canvas)?)?),
         (ReviewText::FILE.to_owned(), encode(&ReviewText::new(&scenes, canvas::titles(&canvas)?))?),

@@ -27,6 +27,7 @@ pub(super) fn page_route(route: &Route) -> Route {
         EmbedTarget::Drills => Route::Drills { slug: beat, query: params },
         EmbedTarget::Sandbox => Route::Sandbox { query: params },
         EmbedTarget::Checker => Route::Checker { query: params },
+        EmbedTarget::OpeningDay => Route::opening_day(),
         EmbedTarget::Segments => Route::Segments { query: params },
     }
 }

@@ -20,6 +20,10 @@ pub(crate) const LAST_OPEN: &str = "last-open";
 pub(crate) const PATH: &str = "path";
 /// The slugs of the drills that were passed.
 pub(crate) const DRILLS: &str = "drills";
+/// The slugs of the scenes whose last main step was read.
+pub(crate) const READ: &str = "read";
+/// The most parts of the learner's own with which opening day was survived.
+pub(crate) const SURVIVED: &str = "survived";
 /// The keys of earlier releases. They are read for any scene that has no attempt yet.
 const LEGACY: [&str; 2] = ["finished", "solved"];
 
@@ -95,7 +99,8 @@ impl Progress {
     /// Whether there is anything to forget.
     #[must_use]
     pub fn is_begun(self) -> bool {
-        SceneId::all().any(|scene| self.is_started(scene)) || !self.read(DRILLS).is_empty()
+        SceneId::all().any(|scene| self.is_started(scene))
+            || [DRILLS, READ, SURVIVED].iter().any(|key| !self.read(key).is_empty())
     }
 
     pub fn answer(self, scene: SceneId, step: &str) -> Option<Answer> {
@@ -153,14 +158,41 @@ impl Progress {
     }
 
     pub fn solve_drill(self, slug: &str) {
-        if !untrack(|| self.is_drill_solved(slug)) {
-            self.write(DRILLS, format!("{} {slug}", untrack(|| self.read(DRILLS))).trim_start());
-        }
+        self.add_slug(DRILLS, slug);
     }
 
     #[must_use]
     pub fn is_drill_solved(self, slug: &str) -> bool {
-        self.read(DRILLS).split(' ').any(|other| other == slug)
+        self.has_slug(DRILLS, slug)
+    }
+
+    pub fn mark_read(self, scene: SceneId) {
+        if !scene.is_authored() {
+            self.add_slug(READ, scene.name());
+        }
+    }
+
+    pub fn is_read(self, scene: SceneId) -> bool {
+        self.has_slug(READ, scene.name()) || self.is_finished(scene)
+    }
+
+    pub fn survive(self, own_parts: usize) {
+        self.write(SURVIVED, &untrack(|| self.survived_with()).unwrap_or(0).max(own_parts).to_string());
+    }
+
+    /// With no parts of one's own, opening day was only watched.
+    pub fn survived_with(self) -> Option<usize> {
+        self.read(SURVIVED).parse().ok()
+    }
+
+    fn add_slug(self, key: &str, slug: &str) {
+        if !untrack(|| self.has_slug(key, slug)) {
+            self.write(key, format!("{} {slug}", untrack(|| self.read(key))).trim_start());
+        }
+    }
+
+    fn has_slug(self, key: &str, slug: &str) -> bool {
+        self.read(key).split(' ').any(|other| other == slug)
     }
 
     pub fn path(self) -> Path {
@@ -213,7 +245,7 @@ impl Progress {
     pub fn forget(self) -> Forgotten {
         let keys = SceneId::all()
             .map(attempt_key)
-            .chain(LEGACY.into_iter().chain([PLACE, LAST_OPEN, DRILLS]).map(str::to_owned));
+            .chain(LEGACY.into_iter().chain([PLACE, LAST_OPEN, DRILLS, READ, SURVIVED]).map(str::to_owned));
         let is_challenge = |name: &str| SceneId::all().any(|scene| name.starts_with(&challenge_prefix(scene)));
         let challenges =
             self.keep.names().into_iter().filter(|it| it.strip_prefix(work::PREFIX).is_some_and(is_challenge));

@@ -54,6 +54,10 @@ pub enum Route {
     Review {
         query: Query,
     },
+    /// The finale. Its query can carry someone's parts.
+    OpeningDay {
+        query: Query,
+    },
     Teachers,
     /// The lesson editor.
     Author {
@@ -79,10 +83,12 @@ pub enum EmbedTarget {
     Drills,
     Checker,
     Segments,
+    OpeningDay,
 }
 
 impl EmbedTarget {
-    const TOOLS: [Self; 5] = [Self::Sandbox, Self::Incidents, Self::Drills, Self::Checker, Self::Segments];
+    const TOOLS: [Self; 6] =
+        [Self::Sandbox, Self::Incidents, Self::Drills, Self::Checker, Self::Segments, Self::OpeningDay];
 
     pub fn all() -> impl Iterator<Item = Self> {
         SceneId::all().map(Self::Scene).chain(Self::TOOLS)
@@ -100,6 +106,7 @@ impl EmbedTarget {
             Self::Drills => DRILLS,
             Self::Checker => CHECKER,
             Self::Segments => SEGMENTS,
+            Self::OpeningDay => OPENING_DAY,
         }
     }
 }
@@ -140,6 +147,7 @@ pub const DRILLS: &str = "drills";
 pub const AUTHOR: &str = "author";
 pub const TEACHERS: &str = "teachers";
 pub const CLIENTS: &str = "clients";
+const OPENING_DAY: &str = "opening-day";
 pub const REVIEW: &str = "review";
 
 impl Route {
@@ -151,6 +159,10 @@ impl Route {
 
     pub fn review() -> Route {
         Route::Review { query: Query::default() }
+    }
+
+    pub fn opening_day() -> Route {
+        Route::OpeningDay { query: Query::default() }
     }
 
     /// A beat of a scene.
@@ -188,6 +200,7 @@ impl Route {
             (CHECKER, None) => Route::Checker { query },
             (GLOSSARY, None) => Route::Glossary { query },
             (AUTHOR, None) => Route::Author { query },
+            (OPENING_DAY, None) => Route::OpeningDay { query },
             (REVIEW, None) => Route::Review { query },
             (DRILLS, _) => Route::Drills { slug: beat.map(decoded), query },
             (INCIDENTS, _) => Route::Incidents { slug: beat.map(decoded) },
@@ -207,6 +220,7 @@ impl Route {
             | Route::Checker { query }
             | Route::Glossary { query }
             | Route::Review { query }
+            | Route::OpeningDay { query }
             | Route::Author { query }
             | Route::Segments { query } => Some(query),
             Route::Front
@@ -230,6 +244,7 @@ impl Route {
         | Route::Checker { query }
         | Route::Glossary { query }
         | Route::Review { query }
+        | Route::OpeningDay { query }
         | Route::Segments { query } = &mut self
         {
             *query = new;
@@ -276,6 +291,7 @@ impl fmt::Display for Route {
             Route::Teachers => write!(f, "#/{TEACHERS}"),
             Route::Clients => write!(f, "#/{CLIENTS}"),
             Route::Review { query } => write!(f, "#/{REVIEW}{query}"),
+            Route::OpeningDay { query } => write!(f, "#/{OPENING_DAY}{query}"),
             Route::Audit => write!(f, "#/{AUDIT}"),
             Route::Conformance => write!(f, "#/{CONFORMANCE}"),
             Route::Unknown { wanted } => write!(f, "#{wanted}"),

@@ -5,6 +5,7 @@
 pub mod acting;
 pub(crate) mod attack_replay;
 pub mod audit;
+pub mod call_inputs;
 pub mod checker;
 pub mod cluster_player;
 pub mod code_editor;
@@ -27,6 +28,7 @@ pub mod not_found;
 pub mod overlay;
 pub mod popover;
 pub mod present;
+pub mod real_clients;
 pub mod record_viewer;
 pub mod remedies;
 pub mod report;

@@ -9,11 +9,11 @@ use crate::dropdown::Dropdown;
 use web_platform::links::href;
 use web_platform::route::Route;
 
-fn links(pages: &'static [words::Page], here: Option<Signal<Route>>) -> AnyView {
+fn links(pages: &'static [words::Page], here: Signal<Route>) -> AnyView {
     let items = pages.iter().map(|&[address, name, description]| {
         let to = Route::parse(address);
         let address = href(&to);
-        let current = Signal::derive(move || here?.read().same_page(&to).then_some("page"));
+        let current = Signal::derive(move || here.read().same_page(&to).then_some("page"));
         view! {
             <li>
                 <a class="described-link" href=address aria-current=move || current.get()
@@ -27,9 +27,19 @@ fn links(pages: &'static [words::Page], here: Option<Signal<Route>>) -> AnyView 
 }
 
 /// Every group under its heading. The link to `here` is marked.
-pub fn site_map(here: Option<Signal<Route>>) -> Vec<AnyView> {
+fn site_map(here: Signal<Route>) -> Vec<AnyView> {
     let groups = words::GROUPS.into_iter();
     groups.map(|(_, name, pages)| view! { <div><h2>{name}</h2>{links(pages, here)}</div> }.into_any()).collect()
+}
+
+/// One row of the pages that the contents don't show.
+pub fn tool_links() -> AnyView {
+    let pages = words::GROUPS.into_iter().flat_map(|(.., pages)| pages);
+    let links = pages.filter_map(|&[address, name, description]| match Route::parse(address) {
+        Route::Contents | Route::Scene { .. } | Route::OpeningDay { .. } | Route::Review { .. } => None,
+        route => Some(view! { <a href=href(&route) title=description>{name}</a> }),
+    });
+    view! { <nav class="front-tools" aria-label=words::TOOLS>{links.collect_view()}</nav> }.into_any()
 }
 
 fn menu(class: &'static str, name: &'static str, body: Vec<AnyView>) -> AnyView {
@@ -45,11 +55,10 @@ fn menu(class: &'static str, name: &'static str, body: Vec<AnyView>) -> AnyView 
 /// A menu for each group or, where the header has no room for that, one for them all.
 #[component]
 pub fn Navigation(route: Signal<Route>) -> impl IntoView {
-    let menus =
-        words::GROUPS.into_iter().map(|(class, name, pages)| menu(class, name, vec![links(pages, Some(route))]));
+    let menus = words::GROUPS.into_iter().map(|(class, name, pages)| menu(class, name, vec![links(pages, route)]));
     view! {
         <nav class="header-nav" aria-label=words::LABEL>
-            {menus.collect_view()} {menu("site-menu", words::MENU, site_map(Some(route)))}
+            {menus.collect_view()} {menu("site-menu", words::MENU, site_map(route))}
         </nav>
     }
 }

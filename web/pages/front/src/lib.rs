@@ -2,18 +2,21 @@
 #![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
+mod course;
 mod demo;
+pub mod thumbnails;
 mod view;
 #[path = "../../../content/front.rs"]
 mod words;
 
 use leptos::prelude::*;
 
+use crate::course::Contents;
 use web_platform::build::IS_PRERENDER;
 use web_platform::late::{chunk, prerendered};
 use web_platform::progress::Progress;
-use web_widgets::contents::{Contents, resume_button};
-use web_widgets::navigation::site_map;
+use web_widgets::contents::resume_button;
+use web_widgets::navigation::tool_links;
 
 #[component]
 pub fn FrontPage() -> impl IntoView {
@@ -38,7 +41,7 @@ pub fn ContentsPage() -> impl IntoView {
 }
 
 fn contents() -> AnyView {
-    view! { <Contents/> <div class="front-more">{site_map(None)}</div> }.into_any()
+    view! { <Contents/> {tool_links()} }.into_any()
 }
 
 chunk! { front:

@@ -14,11 +14,6 @@ fn file<T: DeserializeOwned>(name: &str) -> T {
 }
 
 #[test]
-fn the_chapters_cover_every_scene() {
-    assert_eq!(words::CHAPTERS.iter().map(|(_, count)| count).sum::<usize>(), SceneId::course().len());
-}
-
-#[test]
 fn every_term_on_a_stage_is_defined() {
     let glossary: GlossaryText = file(GlossaryText::FILE);
     let names = glossary.0.iter().flat_map(|entry| entry.spellings.iter().chain([&entry.name]));

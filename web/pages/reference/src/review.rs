@@ -17,7 +17,7 @@ use web_platform::query::{DESIGN, FILES, FROM, OWN_BRIEF, flag};
 use web_platform::route::{Query, REVIEW, Route};
 use web_platform::storage::Keep;
 use web_widgets::command::{command, words as command_words};
-use web_widgets::contents::{ContinueButton, summary};
+use web_widgets::contents::{ContinueButton, summary, tally};
 
 const QUESTIONS_AT_A_TIME: usize = 3;
 
@@ -31,6 +31,7 @@ pub(crate) fn page(query: Query) -> AnyView {
                 <span>{move || summary(progress)}</span>
                 {move || progress.next_step().map(|_| view! { <ContinueButton/> })}
             </p>
+            {move || tally(progress)}
             <MyKafka query=query.clone()>
                 <div class="review">{move || vec![designs(&text, progress), next_steps(&text, progress)]}</div>
             </MyKafka>

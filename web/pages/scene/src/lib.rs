@@ -19,8 +19,13 @@ use web_platform::route::Route;
 use web_platform::signals::on_change;
 use web_platform::words::scene as words;
 use web_playback::run::lab::Lab;
+use web_shop::closing::closing_shop;
+use web_shop::replay::Scope;
 use web_widgets::inside::Inside;
 use web_widgets::scroll::focus_beat;
+
+/// The id of a scene's last step.
+const RECAP: &str = "card";
 
 /// A scene, once its content is there.
 #[component]
@@ -40,9 +45,48 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     let minutes = text.minutes;
     let (title, lead) = (text.title.clone(), text.lead.clone());
     let hook = text.hook.clone();
+    let terms = text.terms();
     let steps = Steps::new(lab, scene, text, route);
     steps.read_along();
     steps.open(steps.current.get_untracked(), false);
+    follow_address(lab, steps, route);
+    steps.track_progress();
+    let at_hook = Memo::new(move |_| steps.current.get() == Step::Hook);
+    let at_shop = Memo::new(move |_| scene.offset().is_some() && steps.current_name().as_deref() == Some(RECAP));
+    let inside = Inside::new();
+    let stage = StageOverride::default();
+    provide_context(stage);
+    provide_context(scene);
+    let column = move || match hook.as_ref().filter(|_| at_hook.get()) {
+        Some(hook) => untrack(|| hook_stage(hook, steps.onward())),
+        None if at_shop.get() => closing_shop(Scope { scene, terms }),
+        None if let Some(view) = stage.0.get() => view.run(),
+        None => prerendered(move || picture_column(lab, steps, inside, Route::scene(scene), route)),
+    };
+    let is_listing = RwSignal::new(false);
+    on_change(move || steps.current.get(), move |_| is_listing.set(false));
+    view! {
+        <div class="scene">
+            <article class="prose one-step" class:is-listing=is_listing class:is-at-opener=at_hook>
+                <button class="skip" type="button" on:click=|_| focus_picture()>{words::TO_PICTURE}</button>
+                <div class="scene-head">
+                    <button class="kicker" type="button" aria-expanded=move || is_listing.get().to_string()
+                        title=words::ALL_STEPS on:click=move |_| is_listing.update(|is| *is = !*is)>
+                        {move || position(scene, steps, &minutes.to_string())}
+                    </button>
+                    <LessonTools steps inside/>
+                </div>
+                <h1 tabindex="-1">{title}</h1>
+                <p class="lead">{with_identifiers(&lead)}</p>
+                <StepList steps/>
+            </article>
+            {move || column()}
+        </div>
+    }
+}
+
+/// Keeps the stage at the step and the moment that the address names.
+fn follow_address(lab: Lab, steps: Steps, route: Signal<Route>) {
     let linked = Memo::new(move |_| steps.linked());
     if let Some(moment) = linked.get_untracked() {
         lab.playback.seek(moment);
@@ -68,37 +112,6 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
         }
         step
     });
-    steps.track_progress();
-    let at_hook = Memo::new(move |_| steps.current.get() == Step::Hook);
-    let inside = Inside::new();
-    let stage = StageOverride::default();
-    provide_context(stage);
-    provide_context(scene);
-    let column = move || match hook.as_ref().filter(|_| at_hook.get()) {
-        Some(hook) => untrack(|| hook_stage(hook, steps.onward())),
-        None if let Some(view) = stage.0.get() => view.run(),
-        None => prerendered(move || picture_column(lab, steps, inside, Route::scene(scene), route)),
-    };
-    let is_listing = RwSignal::new(false);
-    on_change(move || steps.current.get(), move |_| is_listing.set(false));
-    view! {
-        <div class="scene">
-            <article class="prose one-step" class:is-listing=is_listing class:is-at-opener=at_hook>
-                <button class="skip" type="button" on:click=|_| focus_picture()>{words::TO_PICTURE}</button>
-                <div class="scene-head">
-                    <button class="kicker" type="button" aria-expanded=move || is_listing.get().to_string()
-                        title=words::ALL_STEPS on:click=move |_| is_listing.update(|is| *is = !*is)>
-                        {move || position(scene, steps, &minutes.to_string())}
-                    </button>
-                    <LessonTools steps inside/>
-                </div>
-                <h1 tabindex="-1">{title}</h1>
-                <p class="lead">{with_identifiers(&lead)}</p>
-                <StepList steps/>
-            </article>
-            {move || column()}
-        </div>
-    }
 }
 
 chunk! { steps:

@@ -48,6 +48,7 @@ impl Steps {
 
     /// The last main step has been read.
     pub(super) fn reach_end(self) {
+        self.progress.mark_read(self.scene);
         if use_context::<Frame>().is_some() || self.first_missing().is_none() {
             self.progress.finish(self.scene);
         }

@@ -14,7 +14,7 @@ use crate::route::{Query, Route};
 /// Every part at its limit, and room for the markers between them.
 pub const FILE_BYTES_MAX: usize = (Part::ALL.len() + 1) * SOURCE_BYTES_MAX;
 
-fn parameter(source: &str) -> (String, String) {
+pub fn parameter(source: &str) -> (String, String) {
     (LINK_PARAMETER.to_owned(), write_document(source))
 }
 

@@ -9,7 +9,7 @@ pub mod words;
 
 pub use self::link::{with_linked_rules, with_rules};
 pub use self::proving::prove;
-pub use self::standing::{SOLUTION_MARK, Standing, is_solution};
+pub use self::standing::{SOLUTION_MARK, Standing, has_level_one, is_solution};
 pub(crate) use self::store::Saved;
 pub use self::store::Store;
 

@@ -2,7 +2,7 @@
 
 use kafka_lab_model::seam::Part;
 
-use super::{BUILD_STEP, Store};
+use super::{BUILD_STEP, LEVEL_ONE, Store};
 use crate::course::SceneId;
 use crate::progress::Progress;
 
@@ -11,6 +11,10 @@ pub const SOLUTION_MARK: &str = "// The lab's solution.";
 
 pub fn is_solution(code: &str) -> bool {
     code.contains(SOLUTION_MARK)
+}
+
+pub fn has_level_one(progress: Progress, part: Part) -> bool {
+    SceneId::from_slug(part.scene()).is_some_and(|scene| progress.is_solved(scene, LEVEL_ONE))
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

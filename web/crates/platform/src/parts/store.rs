@@ -20,6 +20,10 @@ pub struct Saved {
     pub versions: Vec<String>,
     /// The last code that passed an attack.
     pub passed: Option<String>,
+    /// The last code that passed the first of two levels.
+    pub level_one: Option<String>,
+    /// What the learner has chosen for opening day instead of those. Empty for Kafka's rule.
+    pub day: Option<String>,
 }
 
 impl Saved {
@@ -34,15 +38,33 @@ impl Saved {
 
     /// Records a pass. The solution never replaces an earlier one.
     pub fn pass(&mut self, code: String) {
+        self.replace_day(None);
         if self.passed.is_none() || !is_solution(&code) {
             self.passed = Some(code);
+        }
+    }
+
+    pub fn pass_level_one(&mut self, code: String) {
+        self.replace_day(None);
+        if self.level_one.is_none() || !is_solution(&code) {
+            self.level_one = Some(code);
+        }
+    }
+
+    /// Keeps the code that it replaces as the oldest version, so that [`Saved::code`] prefers any other.
+    pub fn replace_day(&mut self, day: Option<String>) {
+        let old = std::mem::replace(&mut self.day, day);
+        if let Some(code) = old.filter(|it| !it.is_empty() && !self.versions.contains(it)) {
+            self.versions.insert(0, code);
         }
     }
 
     /// Makes code from elsewhere the part's code, and keeps whatever it replaces as a version.
     pub fn adopt(&mut self, code: &str) {
         if self.code().is_none_or(|own| own.trim() != code.trim()) {
-            self.passed.take().into_iter().chain([code.to_owned()]).for_each(|version| self.add_version(version));
+            self.replace_day(None);
+            let versions = [self.level_one.take(), self.passed.take(), Some(code.to_owned())];
+            versions.into_iter().flatten().for_each(|version| self.add_version(version));
             self.open = Some(code.to_owned());
         }
     }
@@ -51,6 +73,14 @@ impl Saved {
     pub(crate) fn merge(&mut self, other: Saved, is_newer: bool) -> Option<String> {
         let passed = other.passed.filter(|code| self.passed.as_ref() != Some(code));
         other.versions.into_iter().chain(passed.clone()).for_each(|code| self.add_version(code));
+        if other.level_one.is_some() && (is_newer || self.level_one.is_none()) {
+            self.level_one = other.level_one;
+        }
+        if other.day != self.day {
+            let own = self.day.clone();
+            self.day.clone_from(if is_newer { &own } else { &other.day });
+            self.replace_day(if is_newer { other.day } else { own });
+        }
         if is_newer {
             self.open = other.open;
         }
@@ -82,6 +112,8 @@ impl Saved {
                 "open" => saved.open = Some(code),
                 "version" => saved.versions.push(code),
                 "passed" => saved.passed = Some(code),
+                "level-one" => saved.level_one = Some(code),
+                "day" => saved.day = Some(code),
                 _ => {}
             }
         }
@@ -92,7 +124,13 @@ impl Saved {
 impl fmt::Display for Saved {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(HEADER)?;
-        let fields = [("open", self.open.as_slice()), ("version", &self.versions), ("passed", self.passed.as_slice())];
+        let fields = [
+            ("open", self.open.as_slice()),
+            ("version", &self.versions),
+            ("passed", self.passed.as_slice()),
+            ("level-one", self.level_one.as_slice()),
+            ("day", self.day.as_slice()),
+        ];
         for (name, codes) in fields {
             codes.iter().try_for_each(|code| write!(f, "\n{name}\n|{}", code.replace('\n', "\n|")))?;
         }
@@ -158,7 +196,7 @@ mod tests {
     fn version_1_is_read_and_written_and_code_cannot_forge_a_field() {
         let text = "part 1\nopen\n|\nversion\n|a\n|passed\n||b\n|\nversion\n|c";
         let versions = vec!["a\npassed\n|b\n".to_owned(), "c".to_owned()];
-        let saved = Saved { open: Some(String::new()), versions, passed: None };
+        let saved = Saved { open: Some(String::new()), versions, ..Saved::default() };
         assert_eq!(saved.to_string(), text);
         assert_eq!(Saved::parse(text), Some(saved));
         assert_eq!(Saved::parse("part 2\nopen\n|a"), None);
@@ -173,6 +211,18 @@ mod tests {
         assert_eq!(saved.versions, ["ab", "c"]);
         saved.edit("c", "majority", true);
         assert_eq!(saved.versions, ["ab"]);
+    }
+
+    #[test]
+    fn an_edit_for_opening_day_is_saved_and_survives_a_merge_and_a_pass() {
+        let of = |day: &str| Saved { day: Some(day.to_owned()), level_one: Some("1".into()), ..Saved::default() };
+        assert_eq!(Saved::parse(&of("").to_string()), Some(of("")));
+        let mut saved = of("here");
+        saved.merge(of("older"), false);
+        saved.merge(of("newer"), true);
+        assert_eq!(saved.day.as_deref(), Some("newer"));
+        saved.pass("right".to_owned());
+        assert_eq!((saved.day, saved.versions.join(" ")), (None, "newer here older".to_owned()));
     }
 
     #[test]

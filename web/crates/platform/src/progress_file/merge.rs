@@ -6,7 +6,7 @@ use super::{Entry, ProgressFile};
 use crate::designs::{self, SavedDesign, first_available, flat, without_id};
 use crate::drafts;
 use crate::parts::Saved;
-use crate::progress::{Attempt, DRILLS, LAST_OPEN, PATH, PLACE};
+use crate::progress::{Attempt, DRILLS, LAST_OPEN, PATH, PLACE, READ, SURVIVED};
 use crate::query::OWN_BRIEF;
 use crate::work::{self, Snapshot};
 
@@ -14,14 +14,15 @@ use crate::work::{self, Snapshot};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Attempt,
-    SolvedDrills,
+    /// Of the drills that were solved, or the scenes that were read.
+    Slugs,
     Part,
     Draft,
     DraftCount,
     /// A sandbox, or a drill or a challenge in progress.
     Snapshot,
     Design,
-    /// Of an embedded brief.
+    /// Of an embedded brief, or of opening day.
     BestScore,
     /// Where the learner is.
     Position,
@@ -33,7 +34,8 @@ impl Kind {
         match name.split_once('.').map_or(name, |(prefix, _)| prefix) {
             _ if name.contains('@') || name.starts_with("work.part.") => None,
             "attempt" => Some(Kind::Attempt),
-            DRILLS => Some(Kind::SolvedDrills),
+            SURVIVED => Some(Kind::BestScore),
+            DRILLS | READ => Some(Kind::Slugs),
             "part" => part_named(name).map(|_| Kind::Part),
             drafts::COUNT => Some(Kind::DraftCount),
             drafts::CURRENT if name != drafts::CURRENT => Some(Kind::Draft),
@@ -97,7 +99,7 @@ impl ProgressFile {
                     let [own, theirs] = [&own, theirs].map(|it| Attempt::parse(&it.value).unwrap_or_default());
                     own.merged(&theirs).to_string()
                 }
-                Some(Kind::SolvedDrills) => {
+                Some(Kind::Slugs) => {
                     let slugs = own.value.split_terminator(' ').chain(theirs.value.split(' '));
                     crate::lists::unique(slugs, |one, other| one == other).join(" ")
                 }

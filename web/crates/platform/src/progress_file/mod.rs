@@ -20,7 +20,7 @@ use crate::storage::Keep;
 use crate::work::checksum;
 
 const FORMAT: &str = "kafka-lab progress";
-const VERSION: u32 = 2;
+const VERSION: u32 = 3;
 /// A browser stores about 5 MB, and UTF-16 doubles that.
 pub const FILE_BYTES_MAX: u64 = 10 << 20;
 

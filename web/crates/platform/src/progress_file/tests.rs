@@ -36,7 +36,7 @@ fn a_file_that_cannot_be_loaded_is_refused_with_the_reason() {
         ("fn on_record() {}".to_owned(), "isn't a progress file"),
         (VERSION_1[..200].to_owned(), "can't be read from line"),
         (VERSION_1.replace("finished", "fimished"), "has been changed"),
-        (VERSION_1.replace("\"version\": 1", "\"version\": 3"), "version 3"),
+        (VERSION_1.replace("\"version\": 1", "\"version\": 4"), "version 4"),
         (work(&[("settings", "theme=dark", 0)]).encode(), "“settings”"),
         (work(&[("work.sandbox", "work 1 0 00000000\n", 0)]).encode(), "“work.sandbox”"),
     ];
@@ -97,4 +97,18 @@ fn drafts_are_added_under_new_numbers() {
 fn different_systems_of_ones_own_are_all_kept() {
     let theirs = [("design.own", "b", 2), ("design.own~f1", "c", 2)];
     assert_eq!(merged(&[("design.own", "a", 1)], &theirs), ["design.own=a", "design.own~f1=c", "design.own~f2=b"]);
+}
+
+#[test]
+fn version_2_is_read_as_it_is() {
+    let file = ProgressFile::decode(VERSION_1.as_bytes()).unwrap();
+    let older = file.encode().replace("\"version\": 3", "\"version\": 2");
+    assert_ne!(older, file.encode());
+    assert_eq!(ProgressFile::decode(older.as_bytes()), Ok(file));
+}
+
+#[test]
+fn scenes_that_were_read_add_up_and_the_better_day_counts() {
+    let (own, theirs) = ([("read", "01 02", 1), ("survived", "7", 1)], [("read", "02 04", 2), ("survived", "0", 2)]);
+    assert_eq!(merged(&own, &theirs), ["read=01 02 04", "survived=7"]);
 }

@@ -57,7 +57,11 @@ pub struct Snapshot {
 impl SyncedRuns {
     /// Starts at the mark `start_at`, or else just before the first record or fault. Slows down at the `cues` marks.
     pub fn new(sides: &[Side], start_at: &str, cues: &[&str]) -> Self {
-        let tracks: Vec<_> = sides.iter().map(|side| Track::new(&side.script, start_at, cues)).collect();
+        SyncedRuns::of_runs(sides.iter().map(|side| Arc::new(side.script.play())).collect(), start_at, cues)
+    }
+
+    pub fn of_runs(runs: Vec<Arc<Run>>, start_at: &str, cues: &[&str]) -> Self {
+        let tracks: Vec<_> = runs.into_iter().map(|run| Track::new(run, start_at, cues)).collect();
         let mut beats: Vec<(Position, Beat)> = Vec::new();
         for step in tracks.iter().flat_map(|track| &track.steps) {
             let Some(beat) = step.beat else { continue };
@@ -92,6 +96,13 @@ impl SyncedRuns {
         Some(step.map_or(0, |step| self.schedule.time_of(step.position)))
     }
 
+    /// When the first side shows the handler that is at work after `moment`. `None` during the setup.
+    pub fn time_after(&self, moment: Moment) -> Option<i64> {
+        let track = self.tracks.first().filter(|track| moment >= track.setup)?;
+        let step = track.steps.get(track.steps.partition_point(|step| step.end <= moment)).or(track.steps.last())?;
+        Some(self.schedule.time_of(step.position))
+    }
+
     /// As of the side's last snapshot.
     pub fn logs(&mut self, side: usize) -> (World, Removals) {
         let (world, removals) = self.tracks[side].folded.logs();
@@ -119,8 +130,7 @@ struct Step {
 }
 
 impl Track {
-    fn new(script: &Scenario, start_at: &str, cues: &[&str]) -> Self {
-        let run = Arc::new(script.play());
+    fn new(run: Arc<Run>, start_at: &str, cues: &[&str]) -> Self {
         let setup = run.moment_of_mark(start_at).unwrap_or_else(|| end_of_setup(&run));
         Track { setup, start: run.world_at(setup).tick, steps: steps(&run, setup, cues), folded: FoldedRun::new(run) }
     }

@@ -18,7 +18,7 @@ pub enum CueCommand {
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Clock {
+pub struct Clock {
     pub runs: StoredValue<SyncedRuns>,
     pub time_ms: RwSignal<f64>,
     pub end_ms: f64,
@@ -28,7 +28,7 @@ pub(super) struct Clock {
 }
 
 impl Clock {
-    pub(super) fn advance(self, elapsed_ms: f64) {
+    pub fn advance(self, elapsed_ms: f64) {
         self.time_ms.update(|ms| *ms = (*ms + elapsed_ms).min(self.stop_ms.get_value()));
         if self.time_ms.get_untracked() >= self.stop_ms.get_value() {
             self.playing.set(false);

@@ -10,8 +10,7 @@ use kafka_lab_view::summary::Counts;
 use kafka_lab_view::words::FindingText;
 use leptos::prelude::*;
 
-use self::clock::Clock;
-pub use self::clock::CueCommand;
+pub use self::clock::{Clock, CueCommand};
 use crate::controls::choice_button;
 use crate::record_viewer::{Logs, SelectedRecord, record_popover};
 use crate::transport::{play_button, scrubber};

@@ -30,6 +30,7 @@ impl EmbedSpec {
             Route::Sandbox { .. } => (EmbedTarget::Sandbox, None),
             Route::Checker { .. } => (EmbedTarget::Checker, None),
             Route::Segments { .. } => (EmbedTarget::Segments, None),
+            Route::OpeningDay { .. } => (EmbedTarget::OpeningDay, None),
             _ => return None,
         };
         let is_option = |name: &str| ["run", "at"].contains(&name) || IN_LINKS.contains(&name);

@@ -15,8 +15,8 @@ use web_platform::parts::link::{FILE_BYTES_MAX, parts_in_file, parts_in_link, sh
 use web_platform::parts::words;
 use web_platform::route::{Query, Route};
 use web_widgets::code_editor::{CodeBlock, Language};
-use web_widgets::command::command;
-use web_widgets::share::{ShareButton, ShareTarget, download};
+use web_widgets::real_clients::{download_parts, real_clients};
+use web_widgets::share::{ShareButton, ShareTarget};
 
 /// The children come between the parts and the instructions for real clients.
 #[component]
@@ -38,6 +38,7 @@ pub(crate) fn MyKafka(query: Query, children: Children) -> impl IntoView {
     let [is_running, is_attacking, shows_code] = [false; 3].map(RwSignal::new);
     let toggle = |flag: RwSignal<bool>| move |_| flag.update(|flag| *flag = !*flag);
     let targets = move || vec![ShareTarget::new(words::HEADING, words::HEADING, shared_route(&set.file()))];
+    let export = move |_| download_parts(&set.file());
     let has_unproven = move || set.count(&Status::Unproven) > 0;
     view! {
         <section class="my-kafka">
@@ -58,7 +59,7 @@ pub(crate) fn MyKafka(query: Query, children: Children) -> impl IntoView {
                     <button class="button-plain" type="button" aria-expanded=move || shows_code.get().to_string()
                         on:click=toggle(shows_code)>{words::CODE}</button>
                     <ShareButton targets/>
-                    <button class="button-plain" type="button" on:click=move |_| export(set)>{words::EXPORT}</button>
+                    <button class="button-plain" type="button" on:click=export>{words::EXPORT}</button>
                 })}
                 <Import problem/>
                 {move || is_attacking.get().then(|| {
@@ -74,33 +75,8 @@ pub(crate) fn MyKafka(query: Query, children: Children) -> impl IntoView {
             {set.is_shared.then(|| adoption(set))}
         </section>
         {children()}
-        {real_clients(set)}
+        {real_clients(set.file())}
     }
-}
-
-fn export(set: PartSet) {
-    download(words::FILE_NAME, "application/octet-stream", &set.file());
-}
-
-fn real_clients(set: PartSet) -> AnyView {
-    let how = if set.parts.read_value().is_empty() {
-        view! { <p>{words::SERVE_WITHOUT_PARTS}</p>{command(words::SERVE, None)} }.into_any()
-    } else {
-        let save = view! {
-            <button class="button" type="button" on:click=move |_| export(set)>{words::SAVE}{words::FILE_NAME}</button>
-        };
-        let line = format!("{} --parts {}", words::SERVE, words::FILE_NAME);
-        view! { <p>{words::SERVE_WITH_PARTS}</p>{command(&line, Some(save.into_any()))} }.into_any()
-    };
-    view! {
-        <section class="my-clients">
-            <h2>{words::REAL_CLIENTS}</h2>
-            {how}
-            <p class="note">{words::CLIENT_PARTS}</p>
-            <p><a href=href(&Route::Clients)>{words::PROGRAMS}</a></p>
-        </section>
-    }
-    .into_any()
 }
 
 /// The only way in which a link or a file changes the learner's own parts.

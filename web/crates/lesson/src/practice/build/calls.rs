@@ -1,15 +1,16 @@
 //! The function's inputs and result, explained, with the values of the call on the stage.
 
-use kafka_lab_model::seam::{CodeError, Question, Value};
+use kafka_lab_model::seam::{CodeError, Value};
 use kafka_lab_parts::attack::Verdict;
 use kafka_lab_parts::describe;
 use kafka_lab_sim::world::Decision;
-use kafka_lab_view::words::{duration, endpoint_name};
+use kafka_lab_view::words::endpoint_name;
 use leptos::prelude::*;
 
 use super::state::Workshop;
 use super::words;
 use web_drawing::sentence::with_code;
+use web_widgets::call_inputs::value;
 
 #[component]
 pub(super) fn Calls(shop: Workshop) -> impl IntoView {
@@ -87,36 +88,4 @@ pub(super) fn new_answer(shop: Workshop, call: &Decision) -> Option<AnyView> {
 pub(super) fn answer(answer: &Result<Value, CodeError>) -> AnyView {
     let text = answer.as_ref().map_or_else(|_| words::NO_RESULT.to_owned(), Value::to_string);
     view! { <code translate="no" class="workshop-answer">{text}</code> }.into_any()
-}
-
-/// A call's inputs, without their explanations.
-pub(super) fn inputs(question: &Question) -> AnyView {
-    let inputs = question.inputs().into_iter();
-    let inputs = inputs.map(|(name, input)| view! { <div><dt>{name}</dt><dd>{value(name, &input)}</dd></div> });
-    view! { <dl class="workshop-inputs">{inputs.collect_view()}</dl> }.into_any()
-}
-
-/// A map has a row for each field, and a list of maps is a table. Anything else is written as it would be in code.
-fn value(name: &str, value: &Value) -> AnyView {
-    if let Value::Map(fields) = value {
-        let rows = fields.iter().map(|(name, field)| {
-            view! { <tr><th scope="row">{name.clone()}</th><td>{self::value(name, field)}</td></tr> }
-        });
-        return view! { <table><tbody>{rows.collect_view()}</tbody></table> }.into_any();
-    }
-    let rows =
-        value.as_list().iter().filter_map(|item| if let Value::Map(fields) = item { Some(fields) } else { None });
-    let Some(first) = rows.clone().next() else { return literal(name, value) };
-    let head = first.iter().map(|(name, _)| view! { <th scope="col">{name.clone()}</th> }).collect_view();
-    let rows = rows.map(|fields| {
-        let cells = fields.iter().map(|(name, field)| view! { <td>{literal(name, field)}</td> });
-        view! { <tr>{cells.collect_view()}</tr> }
-    });
-    view! { <table><thead><tr>{head}</tr></thead><tbody>{rows.collect_view()}</tbody></table> }.into_any()
-}
-
-/// A long time in milliseconds is also given in a larger unit.
-fn literal(name: &str, value: &Value) -> AnyView {
-    let time = value.as_int().filter(|ms| name.ends_with("_ms") && *ms >= 10_000);
-    view! { <code translate="no">{value.to_string()}</code> {time.map(|ms| format!(" ({})", duration(ms)))} }.into_any()
 }

@@ -305,6 +305,10 @@ impl Workshop {
 
     fn record_pass(self) {
         if !self.is_last_level() {
+            let source = self.source.get();
+            let is_shown = !self.is_choosing.get() && self.with_level(|level| level.solution.code == source);
+            let code = if is_shown { format!("{SOLUTION_MARK}\n{source}") } else { source };
+            self.store.update(self.part, |saved| saved.pass_level_one(code));
             return self.progress.solve(self.scene, LEVEL_ONE);
         }
         self.store.update(self.part, |saved| saved.pass(self.source.get()));

@@ -8,7 +8,7 @@ use kafka_lab_parts::describe;
 use kafka_lab_sim::world::Decision;
 use leptos::prelude::*;
 
-use super::calls::{answer, caller, inputs, new_answer, recorded_answer};
+use super::calls::{answer, caller, new_answer, recorded_answer};
 use super::levels::first_pass;
 use super::state::Workshop;
 use super::words;
@@ -18,6 +18,7 @@ use web_platform::links::{Frame, href};
 use web_platform::parts::{self, Standing, is_solution};
 use web_platform::route::Route;
 use web_playback::player::Moment;
+use web_widgets::call_inputs::inputs;
 use web_widgets::code_editor::{CodeBlock, Language};
 use web_widgets::scroll::look_at;
 

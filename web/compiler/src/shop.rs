@@ -1,0 +1,80 @@
+//! The learner's shop: how each scene leaves it, and the chapters of its opening day.
+
+use kafka_lab_model::seam::Part;
+use kafka_lab_sim::scenario::Scenario;
+use serde::{Deserialize, Serialize};
+
+/// A script in which the comment after a mark is a caption.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct CaptionedScript(pub String);
+
+impl CaptionedScript {
+    /// The mark at which playback starts.
+    pub const START: &'static str = "show";
+
+    #[must_use]
+    pub fn scenario(&self) -> Scenario {
+        Scenario::parse(&self.0).scenario
+    }
+
+    /// Each mark and its caption.
+    pub fn captions(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0.lines().filter_map(|line| line.strip_prefix("mark ")?.split_once(" # "))
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Shops {
+    #[serde(rename = "shop")]
+    pub shops: Vec<Shop>,
+}
+
+impl Shops {
+    pub const FILE: &'static str = "shop.bin";
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Shop {
+    pub scene: String,
+    /// Completes "Your shop gains …".
+    pub gains: String,
+    /// The label of the button that plays on from [`Shop::TROUBLE`].
+    pub trouble: Option<String>,
+    pub script: CaptionedScript,
+}
+
+impl Shop {
+    pub const ARRIVAL: &'static str = "arrival";
+    pub const TROUBLE: &'static str = "trouble";
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OpeningDay {
+    #[serde(rename = "chapter")]
+    pub chapters: Vec<Chapter>,
+}
+
+impl OpeningDay {
+    pub const FILE: &'static str = "opening-day.bin";
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Chapter {
+    pub time: String,
+    pub title: String,
+    pub promise: String,
+    tests: Vec<String>,
+    pub script: CaptionedScript,
+}
+
+impl Chapter {
+    #[must_use]
+    pub fn tested_parts(&self) -> Vec<Part> {
+        self.tests.iter().filter_map(|name| Part::named(name)).collect()
+    }
+}

@@ -1,0 +1,148 @@
+//! The course as cards, with the learner's progress.
+
+use kafka_lab_model::seam::Part;
+use leptos::prelude::*;
+
+use crate::thumbnails::thumbnail;
+use crate::words::{DAY_IDEA, IDEAS, REVIEW_IDEA};
+use web_platform::course::{SceneId, Stop, words};
+use web_platform::links::href;
+use web_platform::parts::{self, BUILD_STEP, Standing, Store, has_level_one};
+use web_platform::progress::Progress;
+use web_platform::route::Route;
+use web_platform::words::scene::LEVEL_ONE_PASSED;
+use web_widgets::contents::{BackupNote, ContinueButton, summary, tally};
+
+#[component]
+pub fn Contents() -> impl IntoView {
+    let progress = Progress::use_context();
+    let paths = words::PATHS.into_iter().map(|path| {
+        view! {
+            <button class="button" type="button" aria-pressed=move || (progress.path() == path).to_string()
+                on:click=move |_| progress.set_path(path)>{path.name}</button>
+        }
+    });
+    let about = move || {
+        let done = if progress.is_begun() { summary(progress) } else { String::new() };
+        [progress.path().about, " ", &done].concat()
+    };
+    view! {
+        <section class="contents" aria-labelledby="contents">
+            <h2 id="contents" tabindex="-1">{words::CONTENTS}</h2>
+            <div class="contents-paths" role="group" aria-label=words::CHOOSE_PATH>{paths.collect_view()}</div>
+            <p aria-live="polite">{move || about()}</p>
+            {move || progress.is_begun().then(|| tally(progress))}
+            <p class="contents-actions"><ContinueButton/></p>
+            <BackupNote/>
+            {move || cards(progress)}
+        </section>
+        {move || ten_parts(progress)}
+    }
+    .into_any()
+}
+
+/// The parts as a log that fills up.
+fn ten_parts(progress: Progress) -> AnyView {
+    let (store, mut built, mut cells) = (Store::new(), 0, Vec::new());
+    for (part, name) in Part::ALL.into_iter().zip(words::PARTS) {
+        let standing = Standing::of(part, store, progress);
+        built += usize::from(standing == Standing::Built);
+        let (class, state) = state_of(part, standing, progress);
+        let step = SceneId::from_slug(part.scene()).map(|scene| href(&Route::beat(scene, BUILD_STEP)));
+        cells.push(view! { <li><a class=class href=step>{part.scene()}" "<b>{name}</b>" "{state}</a></li> }.into_any());
+    }
+    view! {
+        <section class="ten-parts">
+            <h2>{words::PARTS_HEADING}</h2>
+            <p>{words::PARTS_LEAD}</p>
+            <ol>{cells}</ol>
+            <p>
+                {parts::words::passed(built, Part::ALL.len())} " "
+                <a href=href(&Route::review())>{words::TO_MY_KAFKA}</a>
+            </p>
+        </section>
+    }
+    .into_any()
+}
+
+/// A part's class and label.
+fn state_of(part: Part, standing: Standing, progress: Progress) -> (&'static str, &'static str) {
+    match standing {
+        Standing::ToBuild if has_level_one(progress, part) => ("is-begun", LEVEL_ONE_PASSED),
+        Standing::ToBuild => ("", words::TO_BUILD),
+        Standing::Built => ("is-built", words::BUILT),
+        Standing::Revealed => ("is-revealed", parts::words::REVEALED),
+    }
+}
+
+/// The stops of the learner's path, then the optional lessons.
+fn cards(progress: Progress) -> AnyView {
+    let mut cards = Vec::new();
+    for stop in progress.path().stops() {
+        cards.push(Card::of(stop, progress).view());
+        if stop == Stop::Scene(SceneId::BEFORE_OPENING_DAY) {
+            let states = Vec::from_iter(progress.survived_with().map(|own| words::day_result(Some(own))));
+            cards.push(Card { states, ..Card::new(Route::opening_day(), words::OPENING_DAY, DAY_IDEA) }.view());
+        }
+    }
+    cards.push(Card::new(Route::review(), words::REVIEW, REVIEW_IDEA).view());
+    let optional = SceneId::optional().map(|lesson| Card::of(Stop::Scene(lesson), progress).view());
+    view! {
+        <ol class="course-cards">{cards}</ol>
+        <h3>{words::OPTIONAL}</h3>
+        <ol class="course-cards is-optional">{optional.collect_view()}</ol>
+    }
+    .into_any()
+}
+
+struct Card {
+    route: Route,
+    number: Option<&'static str>,
+    title: &'static str,
+    idea: &'static str,
+    states: Vec<String>,
+}
+
+impl Card {
+    fn new(route: Route, title: &'static str, idea: &'static str) -> Self {
+        Card { route, number: None, title, idea, states: Vec::new() }
+    }
+
+    fn of(stop: Stop, progress: Progress) -> Self {
+        let card = Card::new(progress.route_to(stop), stop.title(), "");
+        let finished = progress.is_done(stop).then_some(words::FINISHED);
+        let Stop::Scene(scene) = stop else {
+            return Card { number: Some(words::DRILL), states: Vec::from_iter(finished.map(str::to_owned)), ..card };
+        };
+        let mut ideas = SceneId::course().zip(IDEAS).chain(SceneId::optional().zip(words::ABOUT_OPTIONAL));
+        let reading = finished.or(progress.is_read(scene).then_some(words::READ));
+        let part = Part::ALL.into_iter().find(|part| part.scene() == scene.name());
+        let building = part.map(|part| state_of(part, Standing::of(part, Store::new(), progress), progress).1);
+        let states = [
+            reading.or(progress.is_started(scene).then_some(words::STARTED)),
+            building.filter(|state| *state != words::TO_BUILD),
+        ];
+        Card {
+            number: (!scene.is_optional()).then(|| scene.name()),
+            idea: ideas.find(|(other, _)| *other == scene).map_or("", |(_, idea)| idea),
+            states: states.into_iter().flatten().map(str::to_owned).collect(),
+            ..card
+        }
+    }
+
+    fn view(self) -> AnyView {
+        let states = self.states.into_iter().map(|state| view! { <small>{state}</small>" " });
+        view! {
+            <li>
+                {thumbnail(&self.route)}
+                <p class="course-title">
+                    {self.number.map(|number| view! { <span class="course-number">{number}</span>" " })}
+                    <a href=href(&self.route)>{self.title}</a>
+                </p>
+                <p class="course-idea">{self.idea}</p>
+                <p class="course-states">{states.collect_view()}</p>
+            </li>
+        }
+        .into_any()
+    }
+}
