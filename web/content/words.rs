@@ -377,6 +377,16 @@ pub mod handling {
     pub const PREDICT_FIRST: &str = "Answer the question first. Then you can experiment.";
 }
 
+pub mod step_goal {
+    pub const LABEL: &str = "Make it happen";
+    pub const NEXT: &str = "Next: ";
+    pub const UNSCORED: &str = "Not scored";
+    pub const HOW: &str = "Use the buttons in the picture. Select a machine to see what else it can do.";
+    pub const DEMONSTRATED: &str = "That is one way.";
+    pub const MISSED: &str = "Not this way.";
+    pub const RETURNED: &str = "Done. The picture is back where the story left off.";
+}
+
 pub mod acting {
     pub const LABEL: &str = "Change something here";
     pub const BACK: &str = "Back to the lesson";

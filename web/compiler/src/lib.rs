@@ -22,6 +22,7 @@ pub mod review;
 pub mod search;
 pub mod shop;
 mod sources;
+pub mod step_goal;
 #[cfg(test)]
 mod tests;
 pub mod toy;

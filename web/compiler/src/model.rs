@@ -16,6 +16,8 @@ pub struct SceneText {
     pub lead: String,
     /// Counted at build time: reading, watching and answering, without what goes deeper.
     pub minutes: u32,
+    /// The same time, rounded up to a second.
+    pub seconds: u32,
     /// What is on the stage before the first beat; without one, the first beat.
     pub hook: Option<HookText>,
     /// In the command language. Every beat's id is a `mark` in it.
@@ -257,6 +259,8 @@ pub struct BeatText {
     pub after: Vec<PieceText>,
     /// One for each piece of `text` and `after`.
     pub pictures: Vec<PictureText>,
+    /// Offered once the step has played to its end.
+    pub goal: Option<crate::step_goal::StepGoal>,
 }
 
 /// The same program in several languages.

@@ -54,7 +54,7 @@ pub(crate) fn compile(slug: &str, sources: &Sources, play: Play<'_>) -> Result<S
         let solved = solve(challenge, play)?;
         check_goals(challenge, &solved).map_err(|error| practice::in_challenge(&challenge.id, &error))?;
     }
-    text.minutes = minutes::counted(&text, &run).max(1);
+    minutes::assign(&mut text, &run);
     let practice = PracticeText { challenges, ..PracticeText::default() };
     super::printed::assign(&mut text.parts, &practice, &run);
     Ok(Scene { text, practice: Some(practice), explained: Terms::ALL, warnings })

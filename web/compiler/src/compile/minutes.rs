@@ -1,5 +1,5 @@
-//! How long a scene takes: reading at 220 words a minute, what is watched at the speed that it plays at, and 10 seconds
-//! for each question and each thing to try. What goes deeper is not counted, and neither is the practice.
+//! How long a scene takes: reading at 220 words a minute, what is watched at the speed that it plays at, 10 seconds for
+//! each question and each thing to try, and 20 for a goal. What goes deeper and the practice are not counted.
 
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
@@ -12,15 +12,24 @@ use crate::picture::Pacing;
 const WORDS_A_MINUTE: f64 = 220.0;
 const MS_A_MINUTE: f64 = 60_000.0;
 const MS_A_QUESTION: f64 = 10_000.0;
+const MS_A_GOAL: f64 = 20_000.0;
 
-/// Rounded to the nearest minute.
-pub(crate) fn counted(scene: &SceneText, run: &Run) -> u32 {
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "some minutes")]
+pub(crate) fn assign(scene: &mut SceneText, run: &Run) {
+    let minutes = counted(scene, run);
+    scene.minutes = (minutes.round() as u32).max(1);
+    scene.seconds = (minutes * 60.0).ceil() as u32;
+}
+
+/// In minutes.
+fn counted(scene: &SceneText, run: &Run) -> f64 {
     let SceneText { lead, hook, beats, programs, .. } = scene;
     let counted = beats.iter().take_while(|beat| !beat.is_deeper);
-    let (mut words, mut questions) = (lead.split_whitespace().count(), 0i32);
+    let (mut words, mut questions, mut goals) = (lead.split_whitespace().count(), 0i32, 0i32);
     for beat in counted {
         words += in_spans(&beat.title) + in_pieces(&beat.text) + in_pieces(&beat.after);
         questions += i32::from(beat.opens_batch);
+        goals += i32::from(beat.goal.is_some());
         if let Some(ask) = &beat.ask {
             words += in_spans(&ask.question);
             questions += 1;
@@ -40,10 +49,8 @@ pub(crate) fn counted(scene: &SceneText, run: &Run) -> u32 {
             worlds.fold(0.0, f64::max) / HOOK_SPEED
         });
     #[expect(clippy::cast_precision_loss, reason = "some thousand words")]
-    let minutes = words as f64 / WORDS_A_MINUTE + (watched_ms + f64::from(questions) * MS_A_QUESTION) / MS_A_MINUTE;
-    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "some minutes")]
-    let minutes = minutes.round() as u32;
-    minutes
+    let reading = words as f64 / WORDS_A_MINUTE;
+    reading + (watched_ms + f64::from(questions) * MS_A_QUESTION + f64::from(goals) * MS_A_GOAL) / MS_A_MINUTE
 }
 
 /// How long the run plays from one of its marks to another.

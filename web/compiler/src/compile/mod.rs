@@ -1,10 +1,11 @@
-//! A scene's folder: `scene.toml`, `script.lab`, `prose.md`, and what `practice.rs` reads.
+//! A scene's folder: `scene.toml`, `script.lab`, `prose.md`, `goals.toml`, and what `practice.rs` reads.
 //!
 //! Errors read `FILE: line N: MESSAGE` or `FILE, HEADING: MESSAGE`. The lesson editor finds their lines from that.
 
 pub(crate) mod authored;
 mod build;
 mod event_selector;
+mod goals;
 mod minutes;
 mod opener;
 mod pictures;
@@ -100,6 +101,7 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     let (mut beats, warnings) = beats(sources, &run, &mut settings.ask)?;
     warnings.into_iter().next().map_or(Ok(()), Err)?;
     beats.iter().try_for_each(check_text)?;
+    goals::assign(&mut beats, sources, run.end().names())?;
     keep_saved_order(&mut beats, &settings.saved_order, &settings.replaces)?;
     let terms = explain(LEAD, &mut settings.introduces, terms)?;
     introduce(&mut beats, settings.introduces, terms)?;
@@ -122,6 +124,7 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
         title,
         lead,
         minutes: 0,
+        seconds: 0,
         hook,
         script,
         beats,
@@ -136,7 +139,7 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     if let Some(hook) = &mut text.hook {
         hook.is_flat = hook.worlds.iter().all(|world| opener::is_flat(hook, world));
     }
-    text.minutes = minutes::counted(&text, &run);
+    minutes::assign(&mut text, &run);
     Ok(Scene { text, practice, explained, warnings: Vec::new() })
 }
 
@@ -372,6 +375,7 @@ fn beat(section: prose::Section, ask: Option<&AskSettings>) -> Result<BeatText, 
         ask,
         after,
         pictures: Vec::new(),
+        goal: None,
     })
 }
 

@@ -4,6 +4,8 @@
 mod along;
 mod asking;
 mod column;
+mod demonstration;
+mod goal;
 mod handling;
 mod knobs;
 mod missing;
@@ -69,6 +71,8 @@ pub struct Steps {
     rerun_branch: RwSignal<Option<BranchId>>,
     /// The client code is shown beside the picture instead of in the prose.
     is_program_beside: RwSignal<bool>,
+    /// The page has both the text that sets a goal and the handles to reach it.
+    has_goals: RwSignal<bool>,
 }
 
 impl Steps {
@@ -95,6 +99,7 @@ impl Steps {
             summary_branch: RwSignal::new(None),
             rerun_branch: RwSignal::new(None),
             is_program_beside: RwSignal::new(false),
+            has_goals: RwSignal::new(false),
         };
         Effect::new(move |_| steps.update_picture());
         steps

@@ -82,11 +82,16 @@ pub fn look_at(first: &'static str, last: &'static str) {
     scroll_to(first, last, f64::MIN);
 }
 
+/// Like [`look_at`], but it never scrolls back.
+pub fn look_ahead(first: &'static str, last: &'static str) {
+    scroll_to(first, last, 0.0);
+}
+
 /// A part of the open step has come late, and may have pushed its end out of the window. Never scrolls back.
 pub fn make_room() {
     // Whatever is read now stays in view: the sentences before a question, or else the whole step.
     const BEFORE_QUESTION: &str = ".beat.open .piece + .piece:has(+ .ask)";
-    scroll_to(if find(BEFORE_QUESTION).is_some() { BEFORE_QUESTION } else { OPEN_HEADING }, ".beat.open", 0.0);
+    look_ahead(if find(BEFORE_QUESTION).is_some() { BEFORE_QUESTION } else { OPEN_HEADING }, ".beat.open");
 }
 
 fn scroll_to(first: &'static str, last: &'static str, least_px: f64) {

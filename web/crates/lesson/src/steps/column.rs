@@ -6,6 +6,7 @@ use std::ops::Range;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
+use super::goal::goal_card;
 use super::knobs::knobs;
 use super::program::Program;
 use super::{Step, Steps};
@@ -22,6 +23,7 @@ use web_platform::signals::on_change;
 use web_platform::words::{
     handling::{LEFT_STORY, RESUME},
     scene as words,
+    step_goal::NEXT,
 };
 use web_widgets::contents::next_button;
 use web_widgets::shortcut::Shortcuts;
@@ -168,6 +170,11 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
     let opens_batch = steps.beat(index, |beat| beat.opens_batch).unwrap_or_default();
     let program = Memo::new(move |_| steps.program_of(index).filter(|_| !steps.is_program_beside.get()));
     let batch = opens_batch.then(|| view! { <Late class="open-batch-place" part=move || open_batch(steps.lab)/> });
+    let is_at_goal = Memo::new(move |_| steps.is_at_goal(index));
+    let aside = move || match is_at_goal.get() {
+        true => view! { <Late class="goal-late" part=move || goal_card(steps, index)/> }.into_any(),
+        false => steps.is_experimenting().then(|| view! { <p class="note">{LEFT_STORY}</p> }).into_any(),
+    };
     view! {
         <div class="beat-body" class:is-set-aside=move || steps.is_experimenting()>
             {move || program.get().map(|program| view! { <Program steps program/> })}
@@ -175,7 +182,7 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
             {pieces(0..before)}
             {asked(steps, index, asking)}
             {move || after()}
-            {move || steps.is_experimenting().then(|| view! { <p class="note">{LEFT_STORY}</p> })}
+            {move || aside()}
             <BeatControls steps index asking/>
             {steps.has_knobs(index).then(|| view! { <Late class="knobs-late" part=move || knobs(steps, index)/> })}
             {(index + 1 == steps.main_count()).then(|| {
@@ -288,7 +295,11 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
             !asking.get() || Some(steps.next_piece(index)) < steps.stretch(index, |stretch| stretch.before);
         let cue = || steps.cue(index).filter(|_| is_readable).map(|cue| cue.label);
         let button = steps.picture_in(index).and_then(|picture| picture.button);
-        button.or_else(cue).unwrap_or_else(|| words::CONTINUE.to_owned())
+        match button.or_else(cue) {
+            // On its own, the story's next action would look like a move towards the goal.
+            Some(action) if steps.is_at_goal(index) => format!("{NEXT}{action}"),
+            action => action.unwrap_or_else(|| words::CONTINUE.to_owned()),
+        }
     });
     let route = after.and_then(|after| steps.route_of(after));
     let on = match route {

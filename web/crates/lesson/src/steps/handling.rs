@@ -24,6 +24,7 @@ pub struct Allowed {
 
 impl Steps {
     pub fn handling(self, allowed: Allowed) -> Handling {
+        self.has_goals.set(allowed.experiments && allowed.cues);
         let mode = Memo::new(move |_| {
             let is_own_fork = self.lab.can_undo() && !self.is_experimenting();
             match self.handled_beat() {
@@ -59,6 +60,25 @@ impl Steps {
 
     pub(super) fn is_experimenting(self) -> bool {
         self.lab.experiment_caption().is_some()
+    }
+
+    /// Whether the step has a goal, and the picture shows the step's end or an experiment from there.
+    pub(super) fn is_at_goal(self, beat: usize) -> bool {
+        let (lab, end) = (self.lab, self.border(beat + 1));
+        self.beat(beat, |beat| beat.goal.is_some()) == Some(true)
+            && self.has_goals.get()
+            && self.handled_beat() == Some(beat)
+            && !self.is_asking(beat)
+            && lab.lesson_moment() == end
+            && (!lab.is_forked() || self.is_experimenting() && self.follows_story_to(end.0))
+    }
+
+    /// False after an action at an earlier moment, and after a switch has replayed the story in another way.
+    fn follows_story_to(self, moment: usize) -> bool {
+        let (story, run) = (self.lab.lesson(), self.lab.run());
+        let mut lines = story.executed().iter().take_while(|line| line.from < moment).zip(run.executed().iter());
+        self.lab.forks().all(|(_, forked_at)| forked_at >= moment)
+            && lines.all(|(told, played)| told.line.statement == played.line.statement)
     }
 
     /// Loading a run clears the player's hold, which a question that is still ahead needs.
@@ -97,12 +117,12 @@ impl Steps {
         Some(cue)
     }
 
-    /// The cue, while the story waits for it.
+    /// The cue, while the story waits for it. At a goal, every button in the picture is a move towards that.
     fn waiting_cue(self) -> Option<Cue> {
         let beat = self.handled_beat().filter(|_| !self.lab.is_forked() && !self.lab.playback.playing.get())?;
         // A prediction is tested by doing what it is about, once it has been made.
         let is_ready = !self.is_predicting() || self.lab.playback.candidate.read().is_some();
-        self.cue(beat).filter(|_| is_ready && self.beat_on_stage() == beat)
+        self.cue(beat).filter(|_| is_ready && self.beat_on_stage() == beat && !self.is_at_goal(beat))
     }
 
     fn follow_cue(self) {

@@ -178,7 +178,12 @@ impl Lab {
 
     /// The oldest ancestor of the run that is shown, and where it was forked.
     fn first_fork(self) -> Option<(BranchId, usize)> {
-        std::iter::successors(self.parent_of(self.branch.get()), |(parent, _)| self.parent_of(*parent)).last()
+        self.forks().last()
+    }
+
+    /// Every ancestor of the run that is shown, and where it was forked. The newest comes first.
+    pub fn forks(self) -> impl Iterator<Item = (BranchId, usize)> {
+        std::iter::successors(self.parent_of(self.branch.get()), move |(parent, _)| self.parent_of(*parent))
     }
 
     /// As [`Lab::forked_at`]; for a script of the learner's own, which forks from nothing, its beginning.
