@@ -160,7 +160,10 @@ fn new_harm(before: &Summary, after: &Summary) -> Vec<Finding> {
     for finding in after.findings.iter().rev().filter(|it| !is_told_otherwise(it)) {
         let is_alike = |other: &&Finding| (family(other), other.client) == (family(finding), finding.client);
         let is_same = |other: &&Finding| {
-            other.event == finding.event && discriminant(&other.cause) == discriminant(&finding.cause)
+            // The figures in a cause can change, but one event can also decide two findings.
+            let has_changed = discriminant(&other.cause) == discriminant(&finding.cause)
+                && after.findings.iter().filter(is_alike).all(|it| it.cause != other.cause);
+            other.event == finding.event && (other.cause == finding.cause || has_changed)
         };
         let total = |findings: &[Finding]| findings.iter().filter(is_alike).map(|it| it.records).sum::<usize>();
         let old = before.findings.iter().filter(is_alike).find(is_same);

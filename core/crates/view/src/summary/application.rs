@@ -312,9 +312,11 @@ impl Application {
             let cause = match [self, next].into_iter().find(|it| it.settings.assigned) {
                 _ if next.id == consumer => return rewind.unwrap_or(Cause::Unexplained.at(self.assigned)),
                 Some(outsider) => Cause::AssignedOutsideGroup { consumer: outsider.id },
-                // It hasn't noticed yet.
+                // Both think that they own it. The one who got it first has lost it, and hasn't noticed yet.
                 None => {
-                    self.rejected(FatalGroupError::FencedInstanceId).filter(|_| is_replaced).unwrap_or(self.expelled())
+                    let zombie = if next.assigned < self.assigned.min(polled) { next } else { self };
+                    let fenced = zombie.rejected(FatalGroupError::FencedInstanceId).filter(|_| is_replaced);
+                    fenced.unwrap_or(zombie.expelled())
                 }
             };
             return cause.at(next.assigned.max(self.assigned));

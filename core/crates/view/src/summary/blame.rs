@@ -31,7 +31,8 @@ impl Cause {
             MistakenForDuplicate
             | OutOfSequence { .. }
             | Retried { idempotence: true }
-            | Overtaken { idempotence: true, .. } => &[Part::CheckBatch],
+            | Overtaken { idempotence: true, .. }
+            | OvertakenInTransit { idempotence: true, .. } => &[Part::CheckBatch],
             _ => &[],
         };
         parts.iter().copied().find(|part| world.replaces(*part)).map_or(self, CustomRule)
@@ -92,6 +93,9 @@ impl Cause {
             MissingKey => settings![CleanupPolicy = "compact"],
             Retried { idempotence } | Overtaken { idempotence, max_in_flight: 1 } => {
                 settings![EnableIdempotence = idempotence]
+            }
+            OvertakenInTransit { idempotence, max_in_flight } => {
+                Overtaken { idempotence, max_in_flight }.blamed_settings()
             }
             Overtaken { idempotence, max_in_flight } => {
                 settings![EnableIdempotence = idempotence, MaxInFlight = max_in_flight]

@@ -63,7 +63,7 @@ pub enum Cause {
 
     /// The producer retried a batch that was, or would be, written anyway.
     Retried { idempotence: bool },
-    /// A later batch was written while this one was delayed or waiting for its retry.
+    /// A later batch was written before this one, which had to be retried.
     Overtaken { idempotence: bool, max_in_flight: u32 },
     /// A key went to another partition after the topic had grown.
     KeyMoved,
@@ -241,7 +241,7 @@ pub enum Cause {
     StoredOffsetAhead,
     /// A service saved a row, and crashed before its record was written.
     DualWrite,
-    /// A relay sent an outbox record that it had sent before.
+    /// A relay sent an outbox record again, because it had stopped before deleting it.
     RelayResent { topic: TopicName },
     /// Records aren't leaving an outbox.
     InOutbox { has_relay: bool },
@@ -250,7 +250,7 @@ pub enum Cause {
     CustomRule(Part),
     /// A share consumer held a record for longer than its lock lasted.
     LockExpired { lock_ms: i64 },
-    /// A share consumer released a record, or went away with it.
+    /// A share consumer released a record.
     RecordReleased,
     /// A share group's locks went with the partition's leader.
     LocksForgotten,
@@ -371,6 +371,12 @@ pub enum Cause {
     Group(GroupCause),
     #[doc(hidden)]
     Stream(StreamCause),
+    /// A later batch was written while this one's only attempt was on its way.
+    OvertakenInTransit { idempotence: bool, max_in_flight: u32 },
+    /// A relay sent an outbox record again, because a send in the same batch of rows had failed.
+    RelayBatchFailed { topic: TopicName },
+    /// A share consumer's session ended while it held a record.
+    ShareSessionClosed,
 }
 
 /// A cause in a group's positions, commits or capacity.

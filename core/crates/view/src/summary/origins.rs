@@ -66,6 +66,7 @@ impl Summarizer {
             RetriesExhausted { .. }
             | Retried { .. }
             | Overtaken { .. }
+            | OvertakenInTransit { .. }
             | RequestDropped
             | CrashedWhileRetrying { .. } => self.behind_write(world, finding, None),
             NotEnoughReplicas { .. }

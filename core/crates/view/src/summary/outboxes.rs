@@ -1,5 +1,7 @@
 //! Records that a service has left in an outbox: they wait there, and a relay may send them more than once.
 
+use std::ops::Range;
+
 use super::journeys::Journeys;
 use kafka_lab_sim::application::{DatabaseEvent, DatabaseName};
 use litemap::LiteMap;
@@ -17,9 +19,19 @@ use crate::world::World;
 pub(super) struct Outboxes {
     /// How many rows wait in each, and since when none has left.
     backlogs: LiteMap<DatabaseName, (usize, Stamp)>,
+    attempts: LiteMap<DatabaseName, Attempts>,
     /// The origins of the rows in `duplicates`.
     resent: RedBlackTreeSetSync<RecordId>,
     duplicates: Findings,
+}
+
+/// A relay's batch always starts with the oldest row, so row numbers are enough to tell how a row's last one ended.
+#[derive(Clone, Debug, Default)]
+struct Attempts {
+    /// One past the row that was sent last.
+    next_row: u64,
+    /// The rows that haven't been sent since their batch failed.
+    failed_rows: Range<u64>,
 }
 
 impl Outboxes {
@@ -27,6 +39,7 @@ impl Outboxes {
         let EventKind::Producer { producer, event: detail } = &event.kind else { return };
         let ProducerEvent::Database(database, detail) = &**detail else { return };
         let (rows, since) = self.backlogs.entry(*database).or_insert((0, event.into()));
+        let attempts = self.attempts.entry(*database).or_default();
         match *detail {
             DatabaseEvent::RowSaved { outbox: Some(_), .. } => {
                 (*rows, *since) = (*rows + 1, if *rows == 0 { event.into() } else { *since });
@@ -34,11 +47,18 @@ impl Outboxes {
             DatabaseEvent::RelayBatchEnded { deleted: deleted @ 1.. } => {
                 (*rows, *since) = (rows.saturating_sub(deleted), event.into());
             }
-            DatabaseEvent::RowRelayed { origin, earlier: Some(earlier), .. }
-                if !producers.is_discarded(earlier) && !self.resent.contains(&origin) =>
-            {
+            DatabaseEvent::RelayBatchEnded { .. } => attempts.failed_rows = 0..attempts.next_row,
+            DatabaseEvent::RowRelayed { number, origin, earlier, .. } => {
+                let has_failed = attempts.failed_rows.contains(&number);
+                attempts.next_row = number + 1;
+                attempts.failed_rows.start = attempts.failed_rows.start.max(number + 1);
+                if earlier.is_none_or(|it| producers.is_discarded(it)) || self.resent.contains(&origin) {
+                    return;
+                }
                 self.resent.insert_mut(origin);
-                let reason = Cause::RelayResent { topic: partition_of(event).topic }.at(event);
+                let topic = partition_of(event).topic;
+                let cause = if has_failed { Cause::RelayBatchFailed { topic } } else { Cause::RelayResent { topic } };
+                let reason = cause.at(event);
                 self.duplicates.entry(FindingKind::Duplicated, Some(Client::Producer(*producer)), reason).records += 1;
             }
             _ => {}

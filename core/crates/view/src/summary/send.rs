@@ -160,7 +160,11 @@ impl SentRecord {
             report(FindingKind::Duplicated, Cause::Retried { idempotence }.at(at));
         }
         if self.is_out_of_order && self.copies > 0 && self.visibility != Visibility::Aborted {
-            report(FindingKind::Reordered, Cause::Overtaken { idempotence, max_in_flight }.at(at));
+            let cause = match self.retry {
+                Some(_) => Cause::Overtaken { idempotence, max_in_flight },
+                None => Cause::OvertakenInTransit { idempotence, max_in_flight },
+            };
+            report(FindingKind::Reordered, cause.at(at));
         }
     }
 

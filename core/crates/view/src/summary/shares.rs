@@ -108,7 +108,9 @@ impl Tally {
                 let cause = match cause {
                     ShareCause::LockExpired(_) => Cause::LockExpired { lock_ms: attempts.lock_ms },
                     ShareCause::Unloaded => Cause::LocksForgotten,
-                    _ => Cause::RecordReleased,
+                    ShareCause::SessionClosed(_) => Cause::ShareSessionClosed,
+                    ShareCause::Acknowledged(_) => Cause::RecordReleased,
+                    _ => Cause::Unexplained,
                 };
                 attempts.returned = Some(cause.at(at));
             }

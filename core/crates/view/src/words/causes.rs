@@ -78,7 +78,8 @@ pub(crate) fn explain(cause: Cause) -> String {
                 .into()
         }
         Retried { .. } => "The producer retried a batch, and the broker didn't recognise it as a duplicate.".into(),
-        Overtaken { .. } => "A later batch was written while an earlier one was delayed or awaiting its retry.".into(),
+        Overtaken { .. } => "A batch had to be retried, and a later one was written first.".into(),
+        OvertakenInTransit { .. } => "A later batch was written while an earlier one was still on its way.".into(),
         KeyMoved => "Keys moved there after partitions were added, so a key's new records can be read before its \
              old ones."
             .into(),
@@ -317,13 +318,15 @@ pub(crate) fn explain(cause: Cause) -> String {
         DualWrite => "Its row is in the database, but the service crashed before the record reached Kafka. An outbox \
                       would have kept it."
             .into(),
-        RelayResent { .. } => "The relay stopped or failed before it had deleted what it had sent.".into(),
+        RelayResent { .. } => "The relay stopped before it had deleted what it had sent.".into(),
+        RelayBatchFailed { .. } => "A send failed, so the relay sent that whole batch of rows again.".into(),
         InOutbox { has_relay: false } => "No relay is running.".into(),
         InOutbox { has_relay: true } => "The relay hasn't finished a batch recently.".into(),
         LockExpired { lock_ms } => {
             format!("A lock expired after {}, so its record was delivered again.", duration(lock_ms))
         }
-        RecordReleased => "A member processed a record, but released it or stopped before accepting it.".into(),
+        RecordReleased => "A member released a record instead of accepting it, so it was delivered again.".into(),
+        ShareSessionClosed => "A member's session ended while it held a record, so that was delivered again.".into(),
         LocksForgotten => "Only the leader's memory holds locks, so the next leader delivered the record again.".into(),
         RecordRejected => "A rejected record is archived, and never delivered again.".into(),
         DeliveryLimit { deliveries } => {
@@ -476,3 +479,6 @@ fn describe_fault(fault: Fault) -> String {
         Fault::MessageLost(link) => format!("a message {} had been lost", ends(link)),
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -268,7 +268,9 @@ fn headline(client: String, finding: &Finding) -> (&'static str, String) {
         {
             ("Stuck", format!("{records} from {client} {is} still in its outbox."))
         }
-        FindingKind::Duplicated if let Cause::RelayResent { topic } = finding.cause => {
+        FindingKind::Duplicated
+            if let Cause::RelayResent { topic } | Cause::RelayBatchFailed { topic } = finding.cause =>
+        {
             ("Duplicated", format!("{subject} sent {records} to {topic} more than once."))
         }
         FindingKind::Skipped => ("Skipped", format!("{subject} never processed {records} in {place}.")),

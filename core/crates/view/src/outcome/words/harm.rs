@@ -101,7 +101,8 @@ fn plain(cause: Cause) -> String {
         Cause::CrashedWhileRetrying { .. } | Cause::CrashedBelowMinInSync { .. } => {
             "The producer ended while it was still trying.".into()
         }
-        Cause::Overtaken { .. } => "A later record was stored while an earlier one was delayed.".into(),
+        Cause::Overtaken { .. } => "A record had to be sent again, and a later one was stored first.".into(),
+        Cause::OvertakenInTransit { .. } => "A later record was stored while an earlier one was delayed.".into(),
         Cause::RevokedBeforeCommit { .. } => "The partition moved before the group had saved its position.".into(),
         Cause::MemberExpelled { consumer, .. } => {
             format!("The group lost touch with consumer {consumer}, and moved on without it.")
