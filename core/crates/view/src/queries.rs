@@ -118,3 +118,13 @@ pub(crate) fn counter_of(view: PartitionView<'_>) -> Option<(&Consumer, Aggregat
 pub(crate) fn store_of(consumer: &Consumer, partition: PartitionId) -> Option<&Store> {
     consumer.handler()?.stores.get(&partition)
 }
+
+/// Whether the newest broker that acts as the leader has had a successor, even one that has failed since.
+pub(crate) fn is_leader_deposed(view: PartitionView<'_>) -> bool {
+    let latest = view.brokers().map(|it| &it.known.partition).max_by_key(|it| it.partition_epoch);
+    view.leader().zip(latest).is_some_and(|((leader, leading), latest)| match latest.leader {
+        Some(appointed) => appointed != leader.id,
+        // Taking it out of office only accounts for one epoch.
+        None => latest.leader_epoch.0 > leading.epoch.0 + 1,
+    })
+}

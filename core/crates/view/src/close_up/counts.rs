@@ -9,7 +9,7 @@ use crate::cluster::{Health, Tone, records_from};
 use crate::event::{ConsumerEvent, EventKind};
 use crate::ids::{Offset, PartitionId, Tick};
 use crate::narration::count;
-use crate::queries::{counter_of, minutes, store_of};
+use crate::queries::{counter_of, minutes, readable_replica, store_of};
 use crate::world::Consumer;
 
 /// How many of a log's newest records are kept.
@@ -113,7 +113,7 @@ impl Numbering {
 impl Scene<'_> {
     /// The offset, key, value and timestamp of a partition's newest records.
     fn newest(self, partition: PartitionId) -> Vec<(Offset, String, String, Tick)> {
-        let Some((_, replica)) = self.world.leader_of(partition) else { return Vec::new() };
+        let Some((_, replica)) = readable_replica(self.world.partition(partition)) else { return Vec::new() };
         let records = records_from(&replica.log, Offset(replica.log.log_end().0 - RECORDS_MAX));
         let data = records.filter(|(stored, _)| !stored.batch.attributes.is_control()).map(|(_, record)| record);
         data.map(|it| (it.offset, text(it.key.as_deref()), text(it.value.as_deref()), Tick(it.timestamp_ms))).collect()

@@ -40,7 +40,7 @@ use crate::command::Link;
 use crate::event::Event;
 use crate::ids::{BrokerId, Endpoint, GroupIndex, Offset, PartitionId, Tick};
 use crate::narration::sentence_case;
-use crate::queries::{counter_of, has_page_cache, has_zoned_clients};
+use crate::queries::{counter_of, has_page_cache, has_zoned_clients, is_leader_deposed};
 use crate::world::{Consumer, PartitionView, Replica, World};
 use std::sync::Arc;
 
@@ -210,7 +210,7 @@ impl<'a> Scene<'a> {
 
     fn log(self) -> Body {
         let log = Body::new(Target::Entity(Entity::Partition(self.view.id)), self.world.names().resolve(self.view.id));
-        match self.leader() {
+        match self.leader().filter(|_| !is_leader_deposed(self.view)) {
             Some(id) => log.saying(format!("on {}", self.body(id).name), Tone::Quiet),
             None => log.saying("no leader", Tone::Danger),
         }
@@ -232,6 +232,7 @@ impl<'a> Scene<'a> {
     fn broker(self, id: BrokerId) -> Body {
         let is_in_sync = metadata(self.view).is_some_and(|known| known.partition.isr.contains(&id));
         let (role, tone) = match () {
+            () if self.leader() == Some(id) && is_leader_deposed(self.view) => (ReplicaRole::StaleLeader, Tone::Danger),
             () if self.leader() == Some(id) => (ReplicaRole::Leader, Tone::Notice),
             () if is_in_sync => (ReplicaRole::InSync, Tone::Quiet),
             () if self.replicas().contains(&id) => (ReplicaRole::OutOfSync, Tone::Warning),

@@ -47,8 +47,15 @@ impl Stamp {
 impl Scene<'_> {
     pub(super) fn route(self) -> Route {
         let copies = self.fold.bytes.copies.get(&self.view.id).map_or(&[][..], Vec::as_slice);
+        let copy_at = |id: Endpoint| match id {
+            Endpoint::Broker(id) => {
+                let (_, sent) = copies.first()?;
+                self.view.state.replicas.get(&id)?.log.batches().find(|it| it.names.first() == sent.names.first())
+            }
+            _ => copies.iter().find(|(holder, _)| *holder == id).map(|(_, batch)| batch),
+        };
         let hop = |id: Endpoint, role: &str, tone| {
-            let batch = copies.iter().find(|(holder, _)| *holder == id).and_then(|(_, batch)| {
+            let batch = copy_at(id).and_then(|batch| {
                 let bytes = self.view.encode_batch(batch);
                 let BatchHeader { base_offset, partition_leader_epoch, crc, .. } = BatchHeader::decode(&bytes).ok()?;
                 let size_bytes = bytes.len() as u64;

@@ -91,7 +91,7 @@ pub(crate) fn produced(event: &EventKind) -> impl Iterator<Item = (PartitionId, 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ByteFlow {
     pub waits: BTreeMap<(PartitionId, ProducerIndex), Waits>,
-    /// Everyone who has had a partition's newest batch, and their copy of it. The producer comes first.
+    /// The clients that have had a partition's newest batch, and their copy of it. The producer comes first.
     pub copies: BTreeMap<PartitionId, Vec<(Endpoint, Arc<StoredBatch>)>>,
     pub reads: RecentReads,
     /// The recent reads at the time of each partition's last `seek`.
@@ -103,14 +103,16 @@ impl ByteFlow {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         for (partition, id, batch) in produced(&event.kind) {
             self.waits.entry((partition, id)).or_default().add(batch, event.tick);
-            self.copies.insert(partition, vec![(id.into(), Arc::clone(batch))]);
+            let copies = self.copies.entry(partition).or_default();
+            // A retry takes nothing from the consumers that already have the batch.
+            copies.retain(|(holder, copy)| {
+                *holder != Endpoint::Producer(id) && copy.names.first() == batch.names.first()
+            });
+            copies.insert(0, (id.into(), Arc::clone(batch)));
         }
         match &event.kind {
-            EventKind::BatchAppended { broker, batch } | EventKind::BatchCopied { broker, batch } => {
-                self.note_copy(partition, (*broker).into(), batch);
-            }
             EventKind::RecordsFetched { consumer, batches } => {
-                batches.last().into_iter().for_each(|batch| self.note_copy(partition, (*consumer).into(), batch));
+                batches.iter().for_each(|batch| self.note_copy(partition, (*consumer).into(), batch));
             }
             EventKind::PositionSought { .. } => {
                 self.reads.forget_old(event.tick);

@@ -4,6 +4,7 @@ use crate::cluster::features::read_source;
 use crate::cluster::{metadata, records_from};
 use crate::command::{Acks, Link};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, ProducerIndex};
+use crate::queries::is_leader_deposed;
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::last_stable_offset::Unstable;
 use crate::rules::quorum_election::majority;
@@ -155,8 +156,7 @@ pub(super) fn all(world: &World) -> Vec<Outage> {
 /// One that has been replaced doesn't count, even if it hasn't heard.
 pub(super) fn running_leader(view: PartitionView<'_>) -> Option<BrokerId> {
     let (leader, _) = view.leader().filter(|(leader, _)| leader.node.process == Process::Up)?;
-    let appointed = view.brokers().max_by_key(|it| it.known.partition.partition_epoch)?.known.partition.leader;
-    appointed.is_none_or(|id| id == leader.id).then_some(leader.id)
+    (!is_leader_deposed(view)).then_some(leader.id)
 }
 
 fn not_running(world: &World, node: impl Into<Endpoint>) -> Option<Obstacle> {
@@ -243,7 +243,7 @@ fn why_leaderless(view: PartitionView<'_>) -> Option<Obstacle> {
     })
 }
 
-fn why_uncommitted(view: PartitionView<'_>, leader: BrokerId) -> Option<Obstacle> {
+pub(super) fn why_uncommitted(view: PartitionView<'_>, leader: BrokerId) -> Option<Obstacle> {
     let (world, (broker, leading)) = (view.world, view.leader()?);
     let (in_sync, min_in_sync) = (leading.isr.committed.len(), broker.known.min_in_sync());
     if in_sync < min_in_sync {
