@@ -50,6 +50,13 @@ impl Action {
         };
         Action::on(words::TIME, &label, vec![Command::Wait { ms }]).of_kind(super::Kind::Wait)
     }
+
+    /// Goes to the timer that a caption names, and gives the time in the same words.
+    #[must_use]
+    pub fn wait_for_timer(ms: u32) -> Self {
+        let label = format!("Wait {}", crate::narration::duration(ms.into()));
+        Action { label, ..Action::wait(ms) }.of_kind(super::Kind::WaitForTimer)
+    }
 }
 
 pub(super) const DAY_MS: u32 = 86_400_000;

@@ -16,6 +16,7 @@ mod words;
 pub use cue::Cue;
 pub use everyday::WHAT_COMES;
 pub(crate) use members::has_left;
+pub(crate) use offer::idle_wait_ms;
 pub use offer::{Mode, Offer};
 pub use target::Target;
 

@@ -157,20 +157,8 @@ impl Offer<'_> {
         match self.mode {
             _ if !self.listed.is_empty() => self.listed.iter().filter(|it| !owned.contains(it)).cloned().collect(),
             Mode::Move => everyday::waits(self.world),
-            // Nothing but the ageing of logs takes longer than an experiment.
-            Mode::Experiment if everyday::ages(self.world) && !has_traffic(self.world) && self.is_whole() => {
-                vec![Action::wait(everyday::DAY_MS)]
-            }
-            Mode::Experiment => vec![Action::wait(IDLE_WAIT_MS)],
+            Mode::Experiment => vec![Action::wait(idle_wait_ms(self.world))],
         }
-    }
-
-    /// With a fault, clients keep retrying, and a day of that would exhaust the run's events.
-    fn is_whole(self) -> bool {
-        let network = &self.world.network;
-        network.cut.is_empty()
-            && network.held.is_empty()
-            && self.world.brokers.values().all(|it| it.process == Process::Up)
     }
 
     /// A client whose only broker is cut off doesn't count, because that is the broker's fault.
@@ -274,4 +262,13 @@ fn unique(targets: impl Iterator<Item = Target>) -> Vec<Target> {
         all.extend((!all.contains(&target)).then_some(target));
         all
     })
+}
+
+/// How long an experiment's Wait lasts if no timer is running. Only the ageing of logs outlasts an experiment.
+pub(crate) fn idle_wait_ms(world: &World) -> u32 {
+    // With a fault, clients keep retrying, and a day of that would exhaust the run's events.
+    let is_whole = world.network.cut.is_empty()
+        && world.network.held.is_empty()
+        && world.brokers.values().all(|it| it.process == Process::Up);
+    if is_whole && everyday::ages(world) && !has_traffic(world) { everyday::DAY_MS } else { IDLE_WAIT_MS }
 }

@@ -1,10 +1,18 @@
-//! The timers that are running out because something is wrong.
+//! The timers that are about to change things.
 
-use super::outages::{Elections, elections, reaches_controller, running_leader};
-use crate::cluster::{ClusterState, Entity};
-use crate::ids::{BrokerId, ConsumerIndex, ProducerIndex, Tick};
+use super::outages::{
+    Elections, Obstacle, elections, fault_between, reaches_controller, running_leader, why_uncommitted,
+};
+use crate::actions::idle_wait_ms;
+use crate::cleanup::ReplicaCleanup;
+use crate::cluster::{ClusterState, Entity, records_from};
+use crate::command::{Acks, Polls};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, ProducerIndex, Tick};
+use crate::queries::has_traffic;
 use crate::rules::last_stable_offset::Unstable;
-use crate::world::{PartitionView, World};
+use crate::rules::retention::{RETENTION_CHECK_INTERVAL_MS, segments_to_delete};
+use crate::seam::Part;
+use crate::world::{CLEANING_MS, PartitionView, Process, World};
 
 /// A request or a follower that is less late than this is just on its way.
 const LATE_MS: i64 = 80;
@@ -18,6 +26,14 @@ pub enum Deadline {
     Request(ProducerIndex),
     Delivery(ProducerIndex),
     Transaction,
+    /// The leader's first check that deletes records.
+    Retention {
+        records: usize,
+    },
+    /// The end of the leader's next cleaning, which removes records.
+    Cleaning,
+    /// A share consumer's lock on a record.
+    Lock(ConsumerIndex, Offset),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +45,9 @@ pub struct Timer {
 pub(super) fn next(world: &World, cluster: &ClusterState) -> Option<Timer> {
     let sessions = cluster.nodes().filter_map(|node| {
         let deadline = match node.entity {
-            Entity::Broker(id) if elections(world) == Elections::Work => Deadline::BrokerSession(id),
+            Entity::Broker(id) if elections(world) == Elections::Work && is_unheard(world, id) => {
+                Deadline::BrokerSession(id)
+            }
             Entity::Member(id) => Deadline::MemberSession(id),
             _ => return None,
         };
@@ -37,15 +55,36 @@ pub(super) fn next(world: &World, cluster: &ClusterState) -> Option<Timer> {
     });
     let mut all = Vec::from_iter(sessions);
     for view in world.partitions_of_users().into_iter().map(|id| world.partition(id)) {
-        all.extend(writes(view).chain(replica_lag(view)).chain(transaction(view)));
+        all.extend(writes(view).chain(replica_lag(view)).chain(transaction(view)).chain(cleanup(view)));
+        all.extend(world.consumers.keys().filter_map(|id| lock(view, *id)));
     }
     let (deadline, due) = all.into_iter().filter(|(_, due)| *due > world.tick).min_by_key(|(_, due)| *due)?;
     Some(Timer { deadline, remaining_ms: due.0 - world.tick.0 })
 }
 
+/// A broker that only misses the replies keeps its session, because it tries again in time.
+fn is_unheard(world: &World, broker: BrokerId) -> bool {
+    match world.active_controller().and_then(|active| fault_between(world, broker, active.id)) {
+        Some(Obstacle::LinkDown { link, .. }) => link.from == Endpoint::Broker(broker),
+        fault => fault.is_some(),
+    }
+}
+
+/// Whether the leader only waits for followers that can reach it. They may well catch up before any timeout.
+fn is_replicating(view: PartitionView<'_>, producer: ProducerIndex) -> bool {
+    running_leader(view).and_then(|id| view.broker(id)).is_some_and(|leader| {
+        leader.high_watermark < leader.log.log_end()
+            && why_uncommitted(view, leader.id).is_none()
+            && fault_between(view.world, producer, leader.id).is_none()
+    })
+}
+
 fn writes(view: PartitionView<'_>) -> impl Iterator<Item = (Deadline, Tick)> {
     let late = view.producers().filter_map(move |producer| {
         let (id, settings) = (producer.node.id, producer.node.settings);
+        if settings.acks == Acks::All && is_replicating(view, id) {
+            return None;
+        }
         let since = producer
             .incomplete_since()
             .filter(|since| since.plus_ms(LATE_MS + i64::from(settings.linger_ms)) <= view.world.tick)?;
@@ -65,8 +104,7 @@ fn replica_lag(view: PartitionView<'_>) -> Option<(Deadline, Tick)> {
     let lagging = leading.isr.committed.iter().filter_map(|id| {
         // A follower that has everything stays in sync, however long it is silent.
         let follower = view.follower_state(leader.id, id).filter(|it| it.log_end != Some(leader.log.log_end()))?;
-        let caught_up_ms =
-            follower.caught_up_ms.filter(|_| super::outages::fault_between(world, id, leader.id).is_some())?;
+        let caught_up_ms = follower.caught_up_ms.filter(|_| fault_between(world, id, leader.id).is_some())?;
         let mut checks = (0..).map(|count| leader.node.duties.next_isr_check.plus_ms(count * (lag_max_ms / 2).max(1)));
         Some((Deadline::ReplicaLag(id), checks.find(|at| at.0 - caught_up_ms > lag_max_ms)?))
     });
@@ -77,4 +115,55 @@ fn transaction(view: PartitionView<'_>) -> Option<(Deadline, Tick)> {
     let (_, Unstable::Open(_)) = view.broker(running_leader(view)?)?.first_unstable? else { return None };
     let due = view.world.brokers.keys().filter_map(|id| view.world.transaction_due(*id));
     Some((Deadline::Transaction, due.map(|(due, _)| due).min()?))
+}
+
+/// Every log ages, so this is only news if a plain Wait could pass it, or if the broker's next check comes to it.
+fn cleanup(view: PartitionView<'_>) -> Option<(Deadline, Tick)> {
+    let world = view.world;
+    // The times only hold for a log that stays as it is.
+    let replica = ReplicaCleanup::new(view, running_leader(view).filter(|_| !has_traffic(world))?)?;
+    let horizon = world.tick.plus_ms(RETENTION_CHECK_INTERVAL_MS.max(idle_wait_ms(world).into()));
+    let both = retention(view, replica).into_iter().chain(cleaning(world, replica));
+    both.filter(|(_, due)| *due <= horizon).min_by_key(|(_, due)| *due)
+}
+
+fn retention(view: PartitionView<'_>, replica: ReplicaCleanup<'_>) -> Option<(Deadline, Tick)> {
+    let (world, ReplicaCleanup { broker, settings, .. }) = (view.world, replica);
+    if world.tier_config(view.id.topic).is_some() || world.replaces(Part::SegmentsToDelete) {
+        return None;
+    }
+    let (log, due) = (&broker.replica.log, world.retention_due(broker.node, broker.replica, settings)?);
+    let rule = World::retention(broker.replica, settings, due.0.saturating_add(broker.node.clock_ahead_ms));
+    let segments = log.segments.facts(log.log_end());
+    let end = segments[..segments_to_delete(&segments, rule)].last()?.end;
+    let records = records_from(log, log.log_start).take_while(|(_, it)| it.offset < end).count();
+    (records > 0).then_some((Deadline::Retention { records }, due))
+}
+
+fn cleaning(world: &World, replica: ReplicaCleanup<'_>) -> Option<(Deadline, Tick)> {
+    let ReplicaCleanup { broker, settings, .. } = replica;
+    if let Some(running) = &broker.compaction.running {
+        return (!running.cleaned.gone.is_empty()).then_some((Deadline::Cleaning, running.until));
+    }
+    let start = world.cleaning_due(broker.node, broker.replica, settings)?;
+    let start_ms = start.0.saturating_add(broker.node.clock_ahead_ms);
+    let end = world.dirt(broker.replica, settings, start_ms).0.upper_bound;
+    let has_old_tombstone = records_from(&broker.log, broker.log.log_start).any(|(stored, record)| {
+        record.value.is_none() && stored.batch.delete_horizon_ms().is_some_and(|ms| ms <= start_ms)
+    });
+    let removes = has_old_tombstone || replica.superseded().any(|it| it.by < end);
+    removes.then_some((Deadline::Cleaning, Tick(start.0.saturating_add(CLEANING_MS))))
+}
+
+/// A share consumer's first lock to expire, unless it will deal with that in time by itself.
+fn lock(view: PartitionView<'_>, id: ConsumerIndex) -> Option<(Deadline, Tick)> {
+    let (world, share) = (view.world, view.world.share_consumer(id)?);
+    let (consumer, progress) = (world.consumers.get(&id)?, world.share_progress(&share.group, view.id)?);
+    let (leader, _) = progress.leader.filter(|(leader, _)| world.process((*leader).into()) == Process::Up)?;
+    let locks = progress.window.records().filter_map(|(offset, record)| {
+        record.lock().filter(|(holder, _)| **holder == share.member).map(|(_, until)| (until, offset))
+    });
+    let (until, offset) = locks.min()?;
+    let is_late = share.renew_ms.is_none() && (consumer.settings.polls == Polls::ByHand || consumer.busy_until > until);
+    (is_late || fault_between(world, id, leader).is_some()).then_some((Deadline::Lock(id, offset), until))
 }

@@ -27,12 +27,9 @@ pub const CLEANING_MS: i64 = 1_000;
 
 impl World {
     /// When the cleaner will look next and find this log worth a cleaning, if the log stays as it is.
-    pub(in crate::world) fn cleaning_due(
-        &self,
-        broker: &Broker,
-        replica: &Replica,
-        settings: LogSettings,
-    ) -> Option<Tick> {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn cleaning_due(&self, broker: &Broker, replica: &Replica, settings: LogSettings) -> Option<Tick> {
         if !settings.cleanup.compacts() || self.is_cleaning(broker.id) {
             return None;
         }

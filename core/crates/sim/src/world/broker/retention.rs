@@ -26,12 +26,9 @@ impl World {
     }
 
     /// Which regular check will be the first to delete something, if the log stays as it is.
-    pub(in crate::world) fn retention_due(
-        &self,
-        broker: &Broker,
-        replica: &Replica,
-        settings: LogSettings,
-    ) -> Option<Tick> {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn retention_due(&self, broker: &Broker, replica: &Replica, settings: LogSettings) -> Option<Tick> {
         let segments = replica.log.segments.facts(replica.log.log_end());
         let (oldest, now_ms) = (*segments.first()?, self.now_at(broker));
         let log_bytes = segments.iter().map(|segment| segment.size_bytes).sum();

@@ -69,7 +69,7 @@ impl Outcome {
             later,
             list: told.iter().filter(|_| shown < told.len()).map(|(_, text, _)| text.clone()).collect(),
             marks: self.changes.iter().filter_map(|change| harm::mark(change, run.end())).collect(),
-            wait_ms: self.timer.and_then(|timer| u32::try_from(whole_seconds(timer.remaining_ms)).ok()),
+            wait_ms: self.timer.and_then(|timer| u32::try_from(rounded_up(timer.remaining_ms)).ok()),
         }
     }
 
@@ -90,8 +90,10 @@ fn is_idle_client(change: &Change) -> bool {
     matches!(change, Change::StillBroken(outage) if outage.is_stopped_client())
 }
 
-fn whole_seconds(ms: i64) -> i64 {
-    (ms + 999) / 1_000 * 1_000
+/// To seconds, or beyond two minutes, to minutes.
+fn rounded_up(ms: i64) -> i64 {
+    let unit_ms = if ms > 120_000 { 60_000 } else { 1_000 };
+    (ms + unit_ms - 1) / unit_ms * unit_ms
 }
 
 impl Writer<'_> {
@@ -158,8 +160,11 @@ impl Writer<'_> {
             Deadline::Request(id) => format!("producer {id}'s request times out"),
             Deadline::Delivery(id) => format!("producer {id} gives up"),
             Deadline::Transaction => "the open transaction times out".to_owned(),
+            Deadline::Retention { records } => format!("retention deletes {}", count(records, "record")),
+            Deadline::Cleaning => "the cleaner removes outdated records".to_owned(),
+            Deadline::Lock(id, offset) => format!("consumer {id}'s lock on offset {offset} expires"),
         };
-        format!("In {}, {what}.", duration(whole_seconds(remaining_ms)))
+        format!("In {}, {what}.", duration(rounded_up(remaining_ms)))
     }
 }
 
