@@ -18,7 +18,7 @@ const verdict = (page, hasText) => page.locator(".hook-verdict", { hasText }).wa
 async function play(page, moves, stops = []) {
   for (const [label, value] of moves.map((move) => move.split(": "))) {
     if (stops.includes(value)) {
-      await page.getByRole("slider").fill(String(stops.indexOf(value)));
+      await page.locator(".hook-controls").getByRole("slider").fill(String(stops.indexOf(value)));
       continue;
     }
     if (value) await page.getByRole("textbox").fill(value);
@@ -84,9 +84,9 @@ test("05a opens with a log that shrinks to the same table, and leaves its holes 
 
 test("sliding linger.ms plays the orders again", async () => {
   const page = await lab.open("#/why-fast", { reducedMotion: true });
-  await page.getByRole("slider").press("End");
+  await page.locator(".hook-controls").getByRole("slider").press("End");
   await verdict(page, "Not this time");
-  await page.getByRole("slider").fill("4");
+  await page.locator(".hook-controls").getByRole("slider").fill("4");
   await verdict(page, "You did it");
   await closeClean(page);
 });

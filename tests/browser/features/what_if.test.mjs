@@ -46,3 +46,27 @@ test("an opener is won with its handles, and then leads on", async () => {
   await page.locator(".beat.open #beat-log").waitFor();
   await closeClean(page);
 });
+
+test("an opener is rewound in both of its worlds, and a move from there replaces the rest", async () => {
+  const page = await open("#/05");
+  const slider = page.getByRole("slider", { name: "Rewind the experiment" });
+  const inBoth = (name) => handle(page, name).nth(1).waitFor();
+  const [running, outcome] = ["Crash (broker 1)", page.locator(".hook-result", { hasText: /\w/ }).nth(1)];
+  const pictures = () => page.locator(".stage-words").allTextContents();
+  await inBoth(running);
+  await button(page, "Write a record").click();
+  await outcome.waitFor();
+  const [written, stop] = [await pictures(), await slider.getAttribute("max")];
+  assert.equal(written.length, 2);
+  await handle(page, running).first().click();
+  await page.locator(".hook-world .hook-report", { hasText: /\w/ }).nth(1).waitFor();
+  assert.notDeepEqual(await pictures(), written);
+  await slider.fill(stop);
+  await outcome.waitFor({ state: "detached" });
+  await inBoth(running);
+  await slider.press("Home");
+  await button(page, "Write a record").click();
+  await outcome.waitFor();
+  assert.deepEqual([await pictures(), await slider.getAttribute("max")], [written, stop]);
+  await closeClean(page);
+});

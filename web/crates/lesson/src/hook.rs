@@ -17,7 +17,7 @@ use web_platform::late::{Late, chunk};
 use web_platform::words::{compare as compare_words, hook as words};
 use web_playback::player::KeyAction;
 use web_playback::run::lab::Lab;
-use web_widgets::acting::{Card, Handling};
+use web_widgets::acting::{Card, Handling, rewind};
 use web_widgets::compare::Compared;
 use web_widgets::lesson_close_up::stage_or_close_up;
 use web_widgets::transport::asked_by;
@@ -43,6 +43,8 @@ pub fn hook_stage(hook: &HookText, onward: ViewFn) -> AnyView {
     let controls = hook.controls.iter().enumerate().map(|(index, control)| controls::control(toy, control, index == 0));
     let onward = StoredValue::new(onward);
     let verdict = move || view! { <Late class="hook-verdict" part=move || outcome::verdict(toy, onward.get_value())/> };
+    let has_moves = Memo::new(move |_| !toy.moves.read().is_empty());
+    let slider = move || view! { <Late class="wait-late" part=move || scrubber(toy)/> };
     view! {
         <section class="stage-column hook" aria-label=words::LABEL>
             <p class="hook-goal">{hook.goal.clone()}</p>
@@ -51,6 +53,7 @@ pub fn hook_stage(hook: &HookText, onward: ViewFn) -> AnyView {
             <div class="hook-foot" hidden=move || comparing.get()>
                 {move || toy.is_touched.get().then(|| outcomes(toy))}
                 <div role="status">{move || toy.is_touched.get().then(verdict)}</div>
+                {move || has_moves.get().then(slider)}
                 <button class="button-plain" type="button" on:click=move |_| toy.reset()>{words::RESET}</button>
                 <button class="button-plain hook-demo" type="button" on:click=move |_| toy.demonstrate()>
                     {words::DEMONSTRATE}
@@ -111,5 +114,11 @@ fn handles(toy: Toy, lab: Lab) -> AnyView {
     let on_take = Some(Callback::new(move |action| toy.take(&action)));
     let handling = Handling { lab, mode: Signal::stored(Some(Mode::Experiment)), story: None, on_take };
     view! { {handling.handles().run()} <Card lab inside=None handling/> }.into_any()
+}
+}
+
+chunk! { panels:
+fn scrubber(toy: Toy) -> AnyView {
+    rewind(toy.labs.get_value(), toy.moves.into(), Some(toy.is_rewound))
 }
 }

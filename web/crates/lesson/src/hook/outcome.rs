@@ -1,6 +1,6 @@
 //! What an opener's moves have come to, read from its runs.
 
-use kafka_lab_view::actions::{Action, Kind};
+use kafka_lab_view::actions::Action;
 use kafka_lab_view::goal::Measure;
 use leptos::prelude::*;
 
@@ -42,8 +42,9 @@ pub(super) fn verdict(toy: Toy, onward: ViewFn) -> AnyView {
 
 /// Goes to the first timer that a world's caption names.
 fn wait_button(toy: Toy) -> Option<AnyView> {
-    let ms = toy.labs.read_value().iter().filter_map(|lab| lab.report()?.wait_ms).min()?;
-    let wait = Action::wait(ms).of_kind(Kind::WaitForTimer);
+    let ms =
+        toy.labs.read_value().iter().filter_map(|lab| lab.report()?.wait_ms).min().filter(|_| !toy.is_rewound.get())?;
+    let wait = Action::wait_for_timer(ms);
     let label = wait.label.clone();
     Some(view! { <button class="button" type="button" on:click=move |_| toy.take(&wait)>{label}</button> }.into_any())
 }
@@ -52,6 +53,7 @@ fn judge(toy: Toy) -> &'static str {
     let (text, labs) = (toy.text.read_value(), toy.labs.read_value());
     let is_won = || text.worlds.iter().zip(labs.iter()).all(|(world, lab)| world.is_won(&lab.sight()));
     match toy.phase.get() {
+        _ if toy.is_rewound.get() => "",
         Phase::Ready => "",
         Phase::Refused => words::REFUSED,
         _ if labs.iter().any(|lab| lab.playback.playing.get() || lab.is_settling()) => "",

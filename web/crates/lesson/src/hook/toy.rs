@@ -34,7 +34,10 @@ pub(super) struct Toy {
     pub(super) phase: RwSignal<Phase>,
     /// The code that judges a round is only loaded from then on.
     pub(super) is_touched: RwSignal<bool>,
-    moves: StoredValue<usize>,
+    /// For each move of this round: the moment at which it began in each world.
+    pub(super) moves: RwSignal<Vec<Vec<Moment>>>,
+    /// The next move replaces whatever comes after the moments on screen.
+    pub(super) is_rewound: RwSignal<bool>,
 }
 
 fn start_of(hook: &HookText, lab: Lab) -> Moment {
@@ -74,48 +77,64 @@ impl Toy {
             labs: StoredValue::new(labs),
             phase: RwSignal::new(Phase::Ready),
             is_touched: RwSignal::new(false),
-            moves: StoredValue::new(0),
+            moves: RwSignal::new(Vec::new()),
+            is_rewound: RwSignal::new(false),
         }
     }
 
-    /// Makes the same move in every world.
     pub(super) fn press(self, control: &Control, value: Option<&str>) {
-        self.prepare();
-        let (moves, mut phase) = (self.moves.get_value(), Phase::Refused);
-        for lab in self.labs.get_value() {
-            let run = lab.run();
-            let moment = if lab.is_forked() { Moment(run.len()) } else { start_of(&self.text.read_value(), lab) };
-            if let Some(run) = control.apply(&run, moment.0, value.unwrap_or(control.value(moves))) {
-                lab.branch_off(run.into(), moment);
-                self.moves.set_value(moves + 1);
-                phase = if control.is_final || moves + 1 == MOVES_MAX { Phase::Over } else { Phase::Playing };
-            }
-        }
-        self.enter(phase);
+        self.make_move(control.is_final, &|lab, moment| {
+            let value = value.unwrap_or(control.value(self.moves.read_untracked().len()));
+            control.apply(&lab.run(), moment.0, value).map(|run| lab.branch_off(run.into(), moment)).is_some()
+        });
     }
 
-    /// Does what a handle of one world offers in every world that allows it.
+    /// Does what a handle of one world offers.
     pub(super) fn take(self, action: &Action) {
-        self.prepare();
-        let (moves, mut phase) = (self.moves.get_value() + 1, Phase::Refused);
-        for lab in self.labs.get_value() {
-            if lab.is_forked() {
-                lab.playback.seek_end();
-            }
-            if action.is_possible(&lab.world()) {
-                lab.experiment(action);
-                self.moves.set_value(moves);
-                phase = if moves == MOVES_MAX { Phase::Over } else { Phase::Playing };
-            }
-        }
-        self.enter(phase);
+        self.make_move(false, &|lab, moment| {
+            lab.playback.seek(moment);
+            action.is_possible(&lab.world()).then(|| lab.experiment(action)).is_some()
+        });
     }
 
-    /// A move after the end of a round starts the next.
-    fn prepare(self) {
+    /// Makes the same move in every world. `make` returns whether a world allows it.
+    fn make_move(self, is_final: bool, make: &dyn Fn(Lab, Moment) -> bool) {
+        if self.is_rewound.get_untracked() {
+            self.drop_the_rest();
+        }
+        // A move after the end of a round starts the next.
         if matches!(self.phase.get_untracked(), Phase::Over | Phase::Demonstrating) {
             self.reset();
         }
+        let (mut starts, mut is_made) = (Vec::new(), false);
+        for lab in self.labs.get_value() {
+            let start = if lab.is_forked() { Moment(lab.run().len()) } else { start_of(&self.text.read_value(), lab) };
+            is_made |= make(lab, start);
+            starts.push(start);
+        }
+        self.moves.write().extend(is_made.then_some(starts));
+        let is_last = is_final || self.moves.read_untracked().len() == MOVES_MAX;
+        self.enter(match is_made {
+            true if is_last => Phase::Over,
+            true => Phase::Playing,
+            false => Phase::Refused,
+        });
+    }
+
+    /// Ends every world at the moment that it was rewound to.
+    fn drop_the_rest(self) {
+        let labs = self.labs.get_value();
+        let shown = Vec::from_iter(labs.iter().map(|lab| lab.playback.moment.get_untracked()));
+        let has_begun = |starts: &Vec<Moment>| starts.iter().zip(&shown).any(|(start, shown)| start < shown);
+        if !self.moves.read_untracked().iter().all(has_begun) {
+            self.moves.write().retain(has_begun);
+            self.phase.set(Phase::Playing);
+        }
+        for (lab, moment) in labs.into_iter().zip(shown).filter(|(lab, _)| lab.is_forked()) {
+            let (scenario, end) = lab.run().scenario_to(moment.0);
+            lab.branch_off(lab.run().resume(&scenario).into(), Moment(end));
+        }
+        self.is_rewound.set(false);
     }
 
     pub(super) fn reset(self) {
@@ -123,7 +142,8 @@ impl Toy {
             lab.back_to_lesson();
             lab.playback.seek(start_of(&self.text.read_value(), lab));
         }
-        self.moves.set_value(0);
+        self.moves.set(Vec::new());
+        self.is_rewound.set(false);
         self.phase.set(Phase::Ready);
     }
 

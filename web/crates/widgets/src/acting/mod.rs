@@ -13,6 +13,7 @@ mod time;
 pub use card::Card;
 pub(crate) use controls::ActingPanel;
 pub use controls::ChallengeControls;
+pub use time::rewind;
 
 use kafka_lab_view::actions::{Action, Cue, Mode, Offer, Target};
 use leptos::prelude::*;
