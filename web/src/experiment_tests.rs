@@ -1,11 +1,13 @@
 //! What a learner can do at each stop of each lesson, and what they are told about it.
 
+mod close_ups;
 mod counterfactual;
 mod findings;
 mod picture;
 mod second_opinion;
 mod soak;
 mod trial;
+mod work;
 
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::scenario::Scenario;

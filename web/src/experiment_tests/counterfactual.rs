@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::features::{FeatureEvent, ShareCause, ShareEvent};
 use kafka_lab_sim::scenario::{Line, Scenario};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::fold::FoldedRun;
@@ -72,14 +73,23 @@ pub(super) fn needs_the_setting(trial: &Trial) -> Option<bool> {
 /// Whether what the timer announces happens in its last second or just after. `None` without a timer.
 pub(super) fn timer_runs_out(trial: &Trial) -> Option<bool> {
     let (timer, mut run) = (trial.outcome.timer?, Run::clone(&trial.next.run));
-    run.extend(Line::unnumbered(Command::Wait { ms: trial.report.wait_ms?.saturating_sub(1_200) }));
+    // A long wait is rounded up to minutes.
+    let due_ms = trial.report.wait_ms?.min((timer.remaining_ms as u32).next_multiple_of(1_000));
+    run.extend(Line::unnumbered(Command::Wait { ms: due_ms.saturating_sub(1_200) }));
     let from = run.len();
     run.extend(Line::unnumbered(Command::Wait { ms: 2_500 }));
     Some(run.events()[from..].iter().any(|event| match (timer.deadline, &event.kind) {
         (Deadline::Request(id) | Deadline::Delivery(id), EventKind::SendFailed { producer, .. })
         | (Deadline::Request(id), EventKind::SendWillBeRetried { producer, .. }) => id == *producer,
         (Deadline::ReplicaLag(id), EventKind::IsrProposed { isr, .. }) => !isr.contains(id),
-        (Deadline::BrokerSession(_), EventKind::MetadataAppended { .. })
+        (Deadline::Cleaning, EventKind::LogCleaned { cleaned, .. }) => !cleaned.gone.is_empty(),
+        (Deadline::Lock(_, offset), kind) => matches!(
+            kind.feature(),
+            Some(FeatureEvent::Share(_, ShareEvent::RecordsChanged { cause: ShareCause::LockExpired(_), records, .. }))
+                if records.iter().any(|it| it.offset == offset)
+        ),
+        (Deadline::Retention { .. }, EventKind::SegmentsDeleted { .. })
+        | (Deadline::BrokerSession(_), EventKind::MetadataAppended { .. })
         | (Deadline::MemberSession(_), EventKind::GroupTurned { .. })
         | (Deadline::Transaction, EventKind::TransactionTurned { .. }) => true,
         _ => false,

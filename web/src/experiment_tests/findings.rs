@@ -3,20 +3,26 @@
 use std::sync::Arc;
 
 use expect_test::expect;
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::actions::Action;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::goal::Sight;
+use kafka_lab_view::outcome::Service;
 
+use super::counterfactual::timer_runs_out;
 use super::picture;
 use super::trial::{Stop, Trial};
 use crate::content_tests::{file, scenes};
 
-/// Starts at a step's stop, and presses the buttons whose names start like these.
+/// Starts at a step's stop, and presses the buttons whose names start like these. After a `*` comes how one ends.
 fn press(step: &str, stop: usize, presses: &str) -> Vec<Trial> {
     let scene = file(&format!("{}.bin", step.split('/').next().unwrap()));
     let mut at = Stop::all(&scene).into_iter().filter(|it| it.name == step).take(stop + 1).last().unwrap();
     let mut folded = FoldedRun::new(Arc::clone(&at.run));
     let trials = presses.split(", ").map(|name| {
-        let action = at.cards().concat().into_iter().find(|it| it.name().starts_with(name));
+        let (start, end) = name.split_once('*').unwrap_or((name, ""));
+        let action =
+            at.cards().concat().into_iter().find(|it| it.name().starts_with(start) && it.name().ends_with(end));
         let trial = at.take(&action.unwrap_or_else(|| panic!("{} has no {name}", at.name)), &mut folded);
         at = trial.next.clone();
         trial
@@ -41,6 +47,8 @@ fn a_caption_says_the_outcome_and_then_its_cause() {
         ("08/sequence", 9, "Send ada 50 again (producer p1)"),
         ("07/agree", 0, "Crash (consumer c1)"),
         ("08/transaction", 9, "Crash (consumer c1), Wait, Wait"),
+        ("tiered-storage/local", 9, "Cut off (broker 1), Crash (broker 2)"),
+        ("share-groups/locks", 9, "Send, Wait"),
     ] {
         told += &format!("{step}\n");
         press(step, stop, presses).iter().for_each(|it| told += &format!("  {}: {}\n", it.action.name(), it.caption()));
@@ -54,6 +62,52 @@ fn a_refused_write_replaces_the_reply_to_a_dead_broker() {
     let arrows =
         picture::frame(&trial.next).picture.verdicts.into_iter().map(|it| format!("to {}: {}", it.to, it.headline));
     expect!["to 1: refused: 1 in sync, needs 2"].assert_eq(&Vec::from_iter(arrows).join("; "));
+}
+
+#[test]
+fn a_deposed_leader_stays_deposed_when_its_successor_fails() {
+    let Trial { outcome, next, .. } =
+        press("tiered-storage/local", 9, "Cut off (broker 1), Crash (broker 2)").pop().unwrap();
+    assert!(outcome.outages().any(|it| it.service == Service::Partition), "{outcome:?}");
+    let drawn = next.picture.close_up(&mut FoldedRun::new(next.run), usize::MAX, None).unwrap().describe();
+    assert!(drawn.contains("Broker 1: stale leader"), "{drawn}");
+}
+
+#[test]
+fn the_cleaner_is_announced_if_it_will_remove_something_and_wait_goes_there() {
+    let after_writing = |key: &str| {
+        let script = format!(
+            "cluster brokers=1 cleanup.policy=compact segment.ms=1000 min.compaction.lag.ms=60000\nproducer p1
+             send p1 key=ada value=1\nsend p1 key={key} value=2\nwait 2s\nsend p1 key=cy value=3\nwait 1s"
+        );
+        let mut stop = Stop::all(&file("05a.bin")).pop().unwrap();
+        stop.run = Arc::new(Scenario::parse(&script).scenario.play());
+        stop.picture.moments = 0..stop.run.len();
+        stop.take(&Action::wait(1_000), &mut FoldedRun::new(Arc::clone(&stop.run)))
+    };
+    assert_eq!(after_writing("bo").outcome.timer, None);
+    let Trial { report, next, .. } = after_writing("ada");
+    assert!(report.caption.ends_with("In 57 s, the cleaner removes outdated records."), "{}", report.caption);
+    let waited = next.take(&next.cards().pop().unwrap()[0], &mut FoldedRun::new(Arc::clone(&next.run)));
+    assert_eq!(waited.caption(), "The cleaner removed 1 record.");
+}
+
+#[test]
+fn what_a_zombie_repeats_is_all_counted_and_is_not_blamed_on_its_successor() {
+    let caption = press("07/zombie", 0, "Start c3, Wait, Unfreeze (consumer c1)").pop().unwrap().caption();
+    assert!(caption.contains("processed 38 records") && caption.contains("Packing 1 lost touch"), "{caption}");
+}
+
+#[test]
+fn no_timeout_is_announced_that_a_retry_will_prevent() {
+    for (step, presses) in [
+        ("why-fast/append", "Cut off (broker 2), Restore 2→k1, Send, Wait"),
+        ("why-fast/cache", "Wait, Cut 2→1, Restore 2→1, Send*(producer singles), Send*(producer shop)"),
+    ] {
+        for trial in (0..3).flat_map(|stop| press(step, stop, presses)) {
+            assert_ne!(timer_runs_out(&trial), Some(false), "{}", trial.caption());
+        }
+    }
 }
 
 #[test]

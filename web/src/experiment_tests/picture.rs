@@ -13,6 +13,7 @@ use web_drawing::pictures::stage::layout::{Layout, View};
 use web_playback::player::Moment;
 use web_playback::player::reel::{Direction, Source};
 
+use super::close_ups;
 use super::trial::Stop;
 
 pub(super) fn frame(Stop { run, picture, terms, .. }: &Stop) -> Frame {
@@ -55,6 +56,7 @@ pub(super) fn disagreements(stop: &Stop, folded: &mut FoldedRun) -> Vec<String> 
         return vec![format!("score: {acknowledged} records were acknowledged")];
     }
     let Some(close_up) = stop.picture.close_up(folded, stop.run.len(), None) else { return on_stage(stop) };
+    let (view, run) = (world.partition(close_up.partition), &stop.run);
     let agrees = match &close_up.content {
         Content::Quorum(quorum) => {
             commits_agree(quorum, world)
@@ -71,7 +73,12 @@ pub(super) fn disagreements(stop: &Stop, folded: &mut FoldedRun) -> Vec<String> 
         Content::Queue(queue) => {
             queue.jobs.iter().all(|it| has(close_up.partition, it.offset, it.key.as_deref().unwrap_or_default()))
         }
-        _ => true,
+        Content::Tiers(it) => return Vec::from_iter(close_ups::tiers(it, view).err()),
+        Content::Zones(it) => return Vec::from_iter(close_ups::zones(it, view).err()),
+        Content::Batches(it) => return Vec::from_iter(close_ups::batches(it, view, run).err()),
+        Content::Route(it) => return Vec::from_iter(close_ups::route(it, view, run).err()),
+        Content::Cache(it) => return Vec::from_iter(close_ups::cache(it, view, run).err()),
+        Content::Counts(it) => return Vec::from_iter(close_ups::counts(it, view, run).err()),
     };
     Vec::from_iter((!agrees).then(|| format!("close-up: {}", close_up.describe())))
 }

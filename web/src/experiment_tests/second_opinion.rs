@@ -1,15 +1,16 @@
 //! A plain count of harm from the logs, the clients and the quorum. It shares no code with the summary or the outcome.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use kafka_lab_model::ids::{GroupId, Offset, PartitionId, RecordId};
+use kafka_lab_model::ids::{Offset, RecordId};
 use kafka_lab_sim::command::Link;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::world::{PartitionView, Process, Replica, Role, World};
+use kafka_lab_sim::world::{MetadataRecord, PartitionView, Process, Replica, Role, World};
 use kafka_lab_view::outcome::{Change, Effect, Service};
 use kafka_lab_view::summary::FindingKind::*;
 
 use super::trial::Trial;
+use super::work::Work;
 
 fn views(world: &World) -> impl Iterator<Item = PartitionView<'_>> {
     world.partitions_of_users().into_iter().map(|id| world.partition(id))
@@ -58,8 +59,14 @@ fn failed(world: &World) -> usize {
 }
 
 fn is_served(view: PartitionView<'_>) -> bool {
-    let newest =
-        view.brokers().filter(|it| it.known.partition.leader.is_some()).map(|it| it.known.partition.leader_epoch).max();
+    let known = || view.brokers().map(|it| &it.known.partition);
+    let written = view.world.controllers.values().flat_map(|it| it.log.values()).filter(|it| it.partition == view.id);
+    let changes = written.filter_map(|it| match &*it.record {
+        MetadataRecord::PartitionChange { partition, .. } => Some(partition),
+        _ => None,
+    });
+    let heard = changes.filter(|change| known().any(|it| it.partition_epoch >= change.partition_epoch));
+    let newest = known().chain(heard).filter(|it| it.leader.is_some()).map(|it| it.leader_epoch).max();
     view.brokers()
         .any(|it| it.node.process == Process::Up && matches!(&it.role, Role::Leader(own) if Some(own.epoch) >= newest))
 }
@@ -72,31 +79,39 @@ fn has_majority(world: &World) -> bool {
     world.controllers.is_empty() || up.iter().any(|own| 2 * peers(*own) > world.controllers.len())
 }
 
-/// What the clients' polls have returned, and how often, up to a moment.
-fn polled(trial: &Trial, moment: usize) -> BTreeMap<(GroupId, PartitionId, Offset, RecordId), usize> {
-    let (run, mut all) = (&trial.next.run, BTreeMap::new());
-    for event in &run.events()[..moment] {
-        let EventKind::RecordsRead { consumer, records, .. } = &event.kind else { continue };
-        let (group, partition) = (run.end().consumers[consumer].group(), event.partition.unwrap_or(PartitionId::FIRST));
-        records.iter().for_each(|(offset, id)| *all.entry((group, partition, *offset, *id)).or_default() += 1);
-    }
-    all
+/// The records that a handler has gone past, or that were deleted before it had fetched them.
+fn passed_by_handlers(world: &World, work: &Work) -> usize {
+    let pairs = views(world).flat_map(|view| std::iter::repeat(view).zip(world.consumers.values()));
+    let passed = pairs.filter(|(view, consumer)| consumer.topic() == view.id.topic).flat_map(|(view, consumer)| {
+        let (group, place) = (consumer.group(), view.place(consumer.id));
+        let handled = work.handled.iter().filter(|it| (it.0, it.1) == (group, view.id)).map(|it| it.2);
+        let end = handled
+            .chain(view.state.committed.get(&group).copied())
+            .chain(reference(view).map(|it| it.log.log_start))
+            .max();
+        let is_buffered = move |id| place.is_some_and(|it| it.buffer.iter().any(|it| it.names.contains(&id)));
+        let all = view.state.ledger.acknowledged.iter().map(move |(id, at)| (group, view.id, *at, *id));
+        all.filter(move |it| Some(it.2) < end && !is_buffered(it.3) && !work.jumped.contains(&(it.0, it.1, it.2)))
+    });
+    let lost = lost(world);
+    BTreeSet::from_iter(
+        passed.filter(|it| !work.handled.contains(it) && !work.is_in_progress(*it) && !lost.contains(&it.3)),
+    )
+    .len()
 }
 
 /// Records handled twice and records skipped: how many there must be, and how many there can be.
 fn reading(trial: &Trial) -> [(usize, usize); 2] {
     let (run, after) = (&trial.next.run, trial.next.run.end());
-    let [earlier, all] = [trial.experiment.forked_at, run.len()].map(|moment| polled(trial, moment));
-    // A poll only shows what was handled if that takes no time, and if nobody went back on purpose.
-    let is_simple = after.consumers.values().all(|it| it.handler().is_none() && it.settings.work_ms == 0)
-        && !run.events().iter().any(|event| match event.kind {
-            EventKind::RecordsRead { busy_until, .. } => busy_until > event.tick,
-            ref kind => matches!(
-                kind,
-                EventKind::PositionSought { .. } | EventKind::ProgramDeployed { .. } | EventKind::ProducerTurned { .. }
-            ),
-        });
-    let repeats = |reads: &BTreeMap<_, usize>| reads.values().filter(|times| **times > 1).count();
+    let (earlier, work) =
+        (Work::until(run, trial.experiment.forked_at, &trial.before), Work::until(run, run.len(), after));
+    let repeats = work.repeated.len() - earlier.repeated.len();
+    if after.consumers.values().all(|it| it.handler().is_some()) {
+        let skips = passed_by_handlers(after, &work).saturating_sub(passed_by_handlers(&trial.before, &earlier));
+        return [(repeats, repeats), (skips, skips)];
+    }
+    // A scripted transaction can undo work, and no event says whose.
+    let is_simple = !run.events().iter().any(|event| matches!(event.kind, EventKind::ProducerTurned { .. }));
     let (mut deleted_unread, mut passed) = (BTreeSet::new(), 0);
     for (view, consumer) in views(after).flat_map(|view| std::iter::repeat(view).zip(view.consumers())) {
         let (old, start) =
@@ -105,7 +120,7 @@ fn reading(trial: &Trial) -> [(usize, usize); 2] {
         for (id, offset) in view.state.ledger.acknowledged.iter() {
             let entry = (consumer.node.group(), view.id, *offset, *id);
             let (is_unread, is_buffered) =
-                (!all.contains_key(&entry), consumer.place.buffer.iter().any(|it| it.names.contains(id)));
+                (!work.polled.contains_key(&entry), consumer.place.buffer.iter().any(|it| it.names.contains(id)));
             let was_there = reference(old).is_some_and(|it| it.log.log_start <= *offset)
                 && from.is_some_and(|from| from <= *offset);
             deleted_unread.extend(
@@ -117,11 +132,11 @@ fn reading(trial: &Trial) -> [(usize, usize); 2] {
                 .then_some(entry),
             );
             let is_passed = *offset < start.max(consumer.place.position) || view.state.ledger.cleaned.contains_key(id);
-            passed += usize::from(is_passed && is_unread || !is_simple);
+            passed += usize::from(is_passed && !work.handled.contains(&entry) || !is_simple);
         }
     }
-    let new_repeats = repeats(&all) - repeats(&earlier);
-    [if is_simple { (new_repeats, new_repeats) } else { (0, repeats(&all)) }, (deleted_unread.len(), passed)]
+    let polled_again = work.polled.values().filter(|times| **times > 1).count();
+    [if is_simple { (repeats, repeats) } else { (0, polled_again) }, (deleted_unread.len(), passed)]
 }
 
 /// Where the outcome has missed a harm, or has invented one.

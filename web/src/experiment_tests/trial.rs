@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::{Action, Kind, Mode, Offer, Target};
+use kafka_lab_view::actions::{Action, Mode, Offer, Target};
 use kafka_lab_view::experiment::Experiment;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{Terms, on_stage};
@@ -66,9 +66,7 @@ impl Stop {
             .extend(frame.messages.iter().map(|it| Target::Message(it.id)).chain([Target::Isr]).map(|it| offer.on(it)));
         let targets = offer.targets().into_iter().chain(self.picture.view.own_targets(world));
         cards.push(targets.filter_map(|target| offer.primary(target)).collect());
-        cards.push(
-            self.wait_ms.map_or_else(|| offer.general(), |ms| vec![Action::wait(ms).of_kind(Kind::WaitForTimer)]),
-        );
+        cards.push(self.wait_ms.map_or_else(|| offer.general(), |ms| vec![Action::wait_for_timer(ms)]));
         cards.retain(|card| !card.is_empty());
         cards
     }
