@@ -20,6 +20,8 @@ mod inspection;
 mod library;
 mod page;
 mod panels;
+#[cfg(test)]
+mod picture_tests;
 mod placement;
 mod player;
 mod promises;

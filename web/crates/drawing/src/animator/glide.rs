@@ -11,13 +11,18 @@ use crate::paint::viewport::Viewport;
 pub struct Glide {
     /// What is on screen, or on its way there.
     pub shapes: Vec<Shape>,
-    animator: Option<Animator>,
+    pub(super) animator: Option<Animator>,
     /// A picture that came during the move. Records would slide into each other's places if it were blended.
     is_stale: bool,
 }
 
 impl Glide {
     pub fn show(&mut self, painter: &mut Painter, shapes: Vec<Shape>, moves: bool) -> Result<(), JsValue> {
+        self.retarget(shapes, moves);
+        self.advance(painter, 0.0)
+    }
+
+    pub(super) fn retarget(&mut self, shapes: Vec<Shape>, moves: bool) {
         let before = std::mem::replace(&mut self.shapes, shapes);
         if moves {
             let animator = self.animator.get_or_insert_with(|| {
@@ -28,7 +33,6 @@ impl Glide {
             animator.retarget(&self.shapes, Viewport::default(), CHANGE_MS);
         }
         self.is_stale = true;
-        self.advance(painter, 0.0)
     }
 
     pub fn is_moving(&self) -> bool {

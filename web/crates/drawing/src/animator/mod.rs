@@ -5,6 +5,7 @@
 //! blends numbers.
 
 pub(crate) mod canvas;
+pub mod continuity;
 pub mod crowd;
 pub mod glide;
 mod morph;

@@ -1,5 +1,7 @@
 //! Plays scripts, and checks what the picture and its description show.
 
+mod pages;
+
 use std::collections::BTreeSet;
 
 use kafka_lab_model::ids::{Endpoint, Tick};
@@ -48,7 +50,11 @@ fn assert_apart(things: &[(&str, Bounds)], picture: Bounds) {
 }
 
 fn assert_legible(frame: &ClusterFrame) {
-    for (width, height) in SIZES {
+    assert_legible_at(frame, &SIZES);
+}
+
+fn assert_legible_at(frame: &ClusterFrame, sizes: &[(f64, f64)]) {
+    for &(width, height) in sizes {
         let layout = Layout::new(&frame.state, width, height);
         let shapes = layers::still(&frame.state, &layout);
         assert_eq!(shapes.iter().map(|shape| &shape.key).collect::<BTreeSet<_>>().len(), shapes.len());
