@@ -101,6 +101,25 @@ test("watch real clients, crash their leader, look back, and replay the recordin
   await closeClean(replay);
 });
 
+test("a real record has a card that only says what the page knows, and its copies light up", async (t) => {
+  const { sandbox, produce } = await startCluster(t);
+  const page = await lab.open(sandbox, { clock: "real", reducedMotion: true });
+  await produce(["ada:1", "bob:2"]);
+  await button(page, "2 acknowledged").waitFor();
+  await page.locator('.cluster-button[data-entity^="partition orders-0"][tabindex="0"]').press("Enter");
+  const [card, offset] = [popup(page).locator(".live-record"), page.getByLabel("Record at offset", { exact: true })];
+  await card.getByText(/below the high watermark\. Also on broker \d and broker \d\..*doesn't tell/).waitFor();
+  assert.equal(await offset.inputValue(), "1");
+  await page.locator(".cv-marked").nth(2).waitFor();
+  await axeFindsNothing(page, "a record's card");
+  await offset.fill("2");
+  await card.getByText("no record here yet").waitFor();
+  await page.locator(".cv-marked").first().waitFor({ state: "detached" });
+  await produce(["cy:3"]);
+  await card.getByText("below the high watermark").waitFor();
+  await closeClean(page);
+});
+
 test("a page from another origin can't change the cluster", async (t) => {
   const { http, leader, summary } = await startCluster(t);
   // The lab's own pages may not connect elsewhere, but this page of a second server may.

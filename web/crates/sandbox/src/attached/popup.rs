@@ -59,7 +59,7 @@ pub(super) fn content(viewer: Viewer, popup: Popup) -> (String, AnyView) {
             let title = facts.as_ref().map(|it| &it.title).or(menu.as_ref().map(|it| &it.title)).cloned();
             let Details { text, tables, .. } = facts.unwrap_or_default();
             let text = (!text.is_empty()).then(|| view! { <p>{text}</p> });
-            let read = Callback::new(move |at| sample.frame.state.record_card(at));
+            let read = Callback::new(move |at| viewer.sample.get().unwrap_or_default().frame.state.record_card(at));
             let record =
                 matches!(target, Target::Entity(Entity::Partition(_))).then(|| record_viewer(viewer.record, read));
             let body = view! { {text} {record} {actions(viewer, menu)} {table_list(tables)} };
