@@ -39,8 +39,12 @@ impl RecordLocation {
     pub fn nearest(world: &World, partition: PartitionId, at: Option<(BrokerId, Option<i64>)>) -> Option<Self> {
         let view = world.partition(partition);
         let (broker, offset) = at.or_else(|| Some((readable_replica(view)?.0, None)))?;
-        let newest = (view.broker(broker)?.log.log_end().0 - 1).max(0);
-        Some(Self::new(partition, Some(broker), offset.unwrap_or(newest).min(newest)))
+        Some(Self::new(partition, Some(broker), 0).clamped(offset, view.broker(broker)?.log.log_end().0))
+    }
+
+    fn clamped(self, offset: Option<i64>, log_end: i64) -> Self {
+        let newest = (log_end - 1).max(0);
+        RecordLocation { offset: offset.unwrap_or(newest).min(newest), ..self }
     }
 
     /// Every location of this very record. A replica that has diverged has another one at the same offset.

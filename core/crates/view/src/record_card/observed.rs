@@ -19,8 +19,7 @@ impl ClusterState {
     #[must_use]
     pub fn nearest_record(&self, partition: PartitionId, (broker, offset): (BrokerId, Option<i64>)) -> RecordLocation {
         let at = RecordLocation::new(partition, Some(broker), 0);
-        let newest = self.row(at).map_or(0, |row| (row.log_end - 1).max(0));
-        RecordLocation { offset: offset.unwrap_or(newest).min(newest), ..at }
+        at.clamped(offset, self.row(at).map_or(0, |row| row.log_end))
     }
 
     /// Like [`RecordLocation::copies`], among the records that are drawn.

@@ -26,7 +26,8 @@ pub fn fitted_label(label: &str, slot_width: f64) -> String {
     // "Let broker 2 fetch" is a fetch.
     let verb = match words.next() {
         Some("Let") => words.skip(1).find(|word| word.starts_with(char::is_alphabetic)),
-        Some("Give") => words.find(|word| *word == "slow"),
+        // "Give c2 a slow order" is named after what sets the thing apart.
+        Some("Give") => words.skip_while(|word| !matches!(*word, "a" | "an")).nth(1),
         // These say nothing without their object.
         Some("Make" | "Use") => None,
         first => first,
@@ -44,9 +45,12 @@ mod tests {
     #[test]
     fn a_label_shrinks_to_its_verb() {
         assert_eq!(fitted_label("Send ada +5", 140.0), "Send ada +5");
-        for (label, verb) in
-            [("Unfreeze brokers 2 and 3", "Unfreeze"), ("Let broker 2 fetch", "Fetch"), ("Let c1 commit", "Commit")]
-        {
+        for (label, verb) in [
+            ("Unfreeze brokers 2 and 3", "Unfreeze"),
+            ("Let broker 2 fetch", "Fetch"),
+            ("Let c1 commit", "Commit"),
+            ("Give packing 2 a slow order", "Slow"),
+        ] {
             assert_eq!(fitted_label(label, WIDTH), verb);
         }
         assert_eq!(fitted_label("Restore link 1–2", HEIGHT), "");
