@@ -166,12 +166,10 @@ fn each_worked_design_passes_and_breaks_as_it_says() {
 fn an_operator_that_cannot_have_its_connections_is_refused_and_nothing_changes() {
     let text = "version 4;[source s];key=entity;[topic a];from=source s;[topic b];[processor p];from=topic a;";
     let operator = |word: &str| Edit::Set(NodeId::Worker(0), Setting::Parameter(Parameter::Operator), word.into());
-    let grace = Edit::Set(NodeId::Worker(0), Setting::Parameter(Parameter::Grace), "1 h".into());
     for (more, edit, why) in [
         ("from=topic b", operator("count"), "reads one topic"),
         ("operator=count", Edit::Connect(NodeId::Topic(1), NodeId::Worker(0)), "reads one topic"),
         ("operator=branch;[topic c];from=processor p;[topic d];from=processor p", operator("filter"), "Only a branch"),
-        ("operator=sum;window.ms=1000", grace, "1,000 windows"),
     ] {
         let mut canvas = Canvas::of(own_system(&format!("{text}{more}")));
         let before = canvas.system.clone();

@@ -85,6 +85,6 @@ impl Topology {
             notes.push(format!("{place}{} is now {value}, because {why}.", setting.name()));
         }
         self.put_tables_second();
-        self.operator_problem(context).map_or(Ok(notes), Err)
+        self.operator_problem().map_or(Ok(notes), Err)
     }
 }

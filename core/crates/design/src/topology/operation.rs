@@ -6,7 +6,6 @@ use crate::application::{Emit, Windows};
 use crate::design::Commit;
 use crate::design::quantity::WHOLE_PERCENT;
 use crate::design::units::scaled;
-use crate::words::counted;
 
 const BRANCHES_MAX: usize = 8;
 
@@ -39,11 +38,6 @@ impl Topology {
             Program::Processor => Operation::OF_PROCESSOR.get(index(Parameter::Operator)).copied(),
             Program::Join => Operation::OF_JOIN.get(index(Parameter::JoinType)).copied(),
         }
-    }
-
-    pub(super) fn set_operation(&mut self, node: NodeId, operation: Operation) {
-        let index = Operation::OF_PROCESSOR.iter().position(|it| *it == operation).unwrap_or(0);
-        self.parameters.insert((node, Parameter::Operator), index as u64);
     }
 
     pub(super) fn is_aggregate(&self, node: NodeId) -> bool {
@@ -116,11 +110,9 @@ impl Topology {
     }
 
     /// Why a box can't run with its connections and settings, as a sentence.
-    pub(super) fn operator_problem(&self, context: &Context) -> Option<String> {
+    pub(super) fn operator_problem(&self) -> Option<String> {
         self.node_ids().find_map(|node| {
             let (name, branches) = (self.identifier(node), self.branches(node).count());
-            let has_long_grace =
-                |it: Windows| u64::from(it.grace_ms) > u64::from(it.size_ms) * u64::from(Windows::OPEN_MAX);
             Some(match self.operation(node)? {
                 Operation::Branch if branches > BRANCHES_MAX => {
                     format!("A branch can write to up to {BRANCHES_MAX} topics. Put a second one behind {name}.")
@@ -136,10 +128,6 @@ impl Topology {
                 _ if self.retry_topic(node).is_some() => {
                     format!("A count can't have a retry topic, whose readers wouldn't have the totals of {name}.")
                 }
-                _ if self.windows(node, context).is_some_and(has_long_grace) => format!(
-                    "A grace period can last up to {} windows. Give {name} a shorter one, or longer windows.",
-                    counted(Windows::OPEN_MAX.into())
-                ),
                 _ => return None,
             })
         })

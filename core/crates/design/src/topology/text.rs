@@ -158,7 +158,7 @@ impl Topology {
         }
         (0..self.sources.len()).for_each(|source| self.raise_peak(NodeId::Source(source), context));
         self.put_tables_second();
-        self.operator_problem(context).map_or(Ok(()), |says| Err(problem(says)))?;
+        self.operator_problem().map_or(Ok(()), |says| Err(problem(says)))?;
         let Some(conflict) = self.conflict(context) else { return Ok(self) };
         let [one, other] =
             conflict.ways_out.map(|(node, it, value)| format!("{}={value} in [{}]", it.name(), self.heading(node)));

@@ -13,6 +13,8 @@ pub struct HandlerSettings {
     pub producer: Option<ProducerIndex>,
     pub output: Option<TopicName>,
     pub rekey: Option<Rekey>,
+    /// A forwarded or joined record keeps its input's timestamp, as in Kafka Streams. Other operators always do.
+    pub keeps_timestamp: bool,
     pub database: Option<(DatabaseName, WriteMode)>,
     pub commit: CommitMode,
     /// A record whose value contains this always fails.
@@ -47,6 +49,7 @@ impl Default for HandlerSettings {
             producer: None,
             output: None,
             rekey: None,
+            keeps_timestamp: false,
             database: None,
             commit: CommitMode::After,
             fail_on: None,
@@ -112,15 +115,23 @@ pub enum Rekey {
     Field(u8),
     /// One of `k1` to `kN`, by the value's hash. It stands for a field that generated values don't have.
     Hashed(u32),
+    /// `ada` for the windowed result `ada@60000` (Kafka Streams: `Windowed.key`). Any other key stays as it is.
+    WithoutWindow,
 }
 
 impl Rekey {
-    pub(crate) fn key(self, value: &str) -> Option<String> {
+    pub(crate) fn key(self, row: &Row) -> Option<String> {
+        let value = row.value.as_deref();
         match self {
-            Rekey::Field(field) => value.split(',').nth(usize::from(field) - 1).map(str::to_owned),
+            Rekey::Field(field) => value?.split(',').nth(usize::from(field) - 1).map(str::to_owned),
             Rekey::Hashed(keys) => {
-                let hash = value.bytes().fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
+                let hash = value?.bytes().fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
                 Some(format!("k{}", hash % keys + 1))
+            }
+            Rekey::WithoutWindow => {
+                let key = row.key.as_deref()?;
+                let windowed = key.rsplit_once('@').filter(|(_, start)| start.parse::<i64>().is_ok());
+                Some(windowed.map_or(key, |(plain, _)| plain).to_owned())
             }
         }
     }

@@ -133,10 +133,34 @@ fn a_transaction_counts_each_record_once_and_the_summary_reports_other_overcount
     assert!(overcounted_runs >= 2 && restored_runs >= 2);
 }
 
+/// Kafka Streams: `KStreamMap` keeps a timestamp, and `TimeWindows.ofSizeAndGrace` takes a day's grace.
+#[test]
+fn a_new_key_keeps_its_window_only_with_its_timestamp() {
+    for (option, windows) in [("keep.timestamp=true", 3), ("", 1)] {
+        let sends = [10, 70, 130].map(|seconds| format!("send p1 topic=raw value=a timestamp={seconds}s\n")).concat();
+        let run = play(&format!(
+            "version 4\ncluster brokers=3\ntopic raw\ntopic keyed\ntopic totals\nwait 1s
+             producer p1\nproducer p2\nproducer p3\n{sends}
+             consumer c1 group.id=one topic=raw auto.offset.reset=earliest
+             process c1 producer=p2 output.topic=keyed key.field=1 {option}
+             consumer c2 group.id=two topic=keyed auto.offset.reset=earliest
+             process c2 producer=p3 output.topic=totals aggregate=count window.ms=1m grace.ms=24h\nwait 8s"
+        ));
+        let stores = run.end().consumers.values().filter_map(|it| it.handler()).flat_map(|it| it.stores.values());
+        assert_eq!(stores.map(|store| store.entries.size()).sum::<usize>(), windows, "{option}");
+    }
+}
+
 #[test]
 fn operators_print_as_they_parse() {
-    let others =
-        ["filter=30%", "filter=\"a b\"", "branch=a:one,10%:two", "lookup.topic=users", "aggregate=sum sum.field=2"];
+    let others = [
+        "filter=30%",
+        "filter=\"a b\"",
+        "branch=a:one,10%:two",
+        "lookup.topic=users",
+        "aggregate=sum sum.field=2",
+        "key.window=drop keep.timestamp=true",
+    ];
     let counts = OPERATORS.map(|options| format!("aggregate=count {options}"));
     for options in others.into_iter().chain(counts.iter().map(String::as_str)) {
         let parsed = Scenario::parse(&format!(
@@ -161,7 +185,7 @@ fn operators_refuse_options_that_contradict_them() {
         ("aggregate=count repartition.topic=again", "key.field"),
         ("aggregate=count changelog.topic=out", "different"),
         ("aggregate=count grace.ms=1s", "window.ms"),
-        ("aggregate=count window.ms=1s grace.ms=1h", "1,000 windows"),
+        ("keys=2 key.window=drop", "only one of"),
     ] {
         let parsed = Scenario::parse(&format!("version 4\nprocess c1 producer=p1 output.topic=out {options}"));
         assert!(format!("{:?}", parsed.problems).contains(expected), "{options}: {:?}", parsed.problems);

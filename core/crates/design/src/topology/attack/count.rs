@@ -157,12 +157,6 @@ impl CountFault {
             CountFault::Late { grace_ms, .. } => {
                 topology.parameters.insert((count, Parameter::Window), TRIAL_WINDOW_MS.into());
                 topology.parameters.insert((count, Parameter::Grace), grace_ms.into());
-                // A filter passes a record on with its timestamp, as every processor in Kafka Streams does.
-                let is_plain = |node: &&NodeId| topology.operation(**node) == Some(Operation::Forward);
-                for node in Vec::from_iter(trial.route.iter().filter(is_plain)) {
-                    topology.set_operation(*node, Operation::Filter);
-                    topology.parameters.insert((*node, Parameter::PassPercent), crate::design::quantity::WHOLE_PERCENT);
-                }
             }
         }
         let mut run = Miniature::new(&topology, context, Options::default());

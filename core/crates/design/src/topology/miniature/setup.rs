@@ -273,6 +273,7 @@ impl Miniature {
             rekey: field.filter(|_| !is_incomplete).map(|(field, _)| {
                 if self.options.is_generated { Rekey::Hashed(GENERATED_KEYS) } else { Rekey::Field(field) }
             }),
+            keeps_timestamp: worker.is_processor() && !is_incomplete,
             database: database.map(|name| (name, topology.write_mode(index, context))),
             commit: if worker.group.commit == Commit::BeforeWork { CommitMode::Before } else { CommitMode::After },
             operator: self.operator(index, other_topics.pop_if(|_| topology.is_join(node))).unwrap_or_default(),

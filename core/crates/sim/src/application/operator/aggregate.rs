@@ -43,8 +43,6 @@ pub enum Emit {
 }
 
 impl Windows {
-    /// The longest grace period, in windows.
-    pub const OPEN_MAX: u32 = 1_000;
     /// `windowstore.changelog.additional.retention.ms`.
     const ADDITIONAL_RETENTION_MS: i64 = 86_400_000;
 

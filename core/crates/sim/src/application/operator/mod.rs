@@ -17,7 +17,7 @@ use crate::ids::{PartitionId, RecordId, Tick, TopicName};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Operator {
-    /// Passes each record on, with a new timestamp.
+    /// Passes each record on.
     #[default]
     Forward,
     /// Kafka Streams: `KStream.filter`.
@@ -38,6 +38,7 @@ pub(crate) struct Context<'a> {
     pub source: TopicName,
     pub output: Option<TopicName>,
     pub rekey: Option<Rekey>,
+    pub keeps_timestamp: bool,
     /// The id that the first output will have.
     pub next_record: Option<RecordId>,
     /// That of the record's partition.
@@ -115,7 +116,7 @@ impl Operator {
     pub(crate) fn apply(&self, task: &Task, context: Context<'_>) -> Result<Effects, StoreFull> {
         let forward = |topic, timestamp| context.send(Outcome::Forwarded, topic, task.row.clone(), timestamp);
         Ok(match self {
-            Operator::Forward => forward(context.output, None),
+            Operator::Forward => forward(context.output, context.keeps_timestamp.then_some(task.timestamp)),
             Operator::Filter(predicate) if predicate.matches(task, 0) => forward(context.output, Some(task.timestamp)),
             Operator::Filter(_) => Outcome::Filtered.into(),
             Operator::Branch(branches) => {
@@ -180,7 +181,7 @@ impl Operator {
 
 impl Context<'_> {
     fn send(self, outcome: Outcome, topic: Option<TopicName>, row: Row, timestamp: Option<Tick>) -> Effects {
-        let key = self.rekey.map_or(row.key.clone(), |rekey| rekey.key(row.value.as_deref()?));
+        let key = self.rekey.map_or(row.key.clone(), |rekey| rekey.key(&row));
         let output = topic.map(|topic| Output { topic, partition: None, row: Row { key, ..row }, timestamp });
         Effects { outputs: Vec::from_iter(output), ..outcome.into() }
     }
@@ -205,7 +206,8 @@ fn join(task: &Task, context: Context<'_>) -> Effects {
                 true => (task.record, [&task.row, &partner.row]),
                 false => (partner.record, [&partner.row, &task.row]),
             };
-            context.send(Outcome::Joined { left }, context.output, joined(rows), None)
+            let timestamp = context.keeps_timestamp.then_some(task.timestamp.max(partner.timestamp));
+            context.send(Outcome::Joined { left }, context.output, joined(rows), timestamp)
         }
     };
     Effects { changes: Vec::from_iter(table_change(task)), ..effects }

@@ -40,16 +40,14 @@ pub(super) fn broken_rule(settings: &HandlerSettings) -> Option<&'static str> {
         Operator::Join(_) | Operator::Lookup(_) => return None,
         Operator::Aggregate(aggregate) => {
             let [changelog, repartition] = [Some(aggregate.changelog), aggregate.repartition];
-            let is_long = |windows: Windows| windows.grace_ms.div_ceil(windows.size_ms) > Windows::OPEN_MAX;
             match () {
                 () if settings.commit != CommitMode::After => "`commit=after` with `aggregate`",
                 () if repartition.is_some() && settings.rekey.is_none() => {
-                    "`key.field` or `keys` with `repartition.topic`"
+                    "`key.field`, `keys` or `key.window=drop` with `repartition.topic`"
                 }
                 () if changelog == repartition || [changelog, repartition].contains(&settings.output) => {
                     "different output, changelog and repartition topics"
                 }
-                () if aggregate.windows.is_some_and(is_long) => "a `grace.ms` of at most 1,000 windows",
                 () => return None,
             }
         }

@@ -79,6 +79,16 @@ pub(crate) const PROCESS_OUTPUT: OptionSet = OptionSet {
         ),
         option("keys", Described("the input's key"), "Gives the output one of this many keys, by the value's hash."),
         option(
+            "key.window",
+            Value(|| "keep".into()),
+            "With `drop`, a windowed result's key loses its window, so `ada@60000` becomes `ada`.",
+        ),
+        option(
+            "keep.timestamp",
+            Value(|| "false".into()),
+            "A forwarded record keeps its timestamp, and a join's result gets the later one, as in Kafka Streams.",
+        ),
+        option(
             "join.topic",
             Described("none"),
             "A group member also reads this topic, and only sends a result when both have a record with the same key.",
@@ -109,7 +119,7 @@ pub(crate) const PROCESS_AGGREGATE: OptionSet = OptionSet {
         option(
             "repartition.topic",
             Described("the output topic's name and `-repartition`"),
-            "With `key.field` or `keys`, records pass through this topic first, and are counted by their new key.",
+            "With a new key, records pass through this topic first, and are counted by that key.",
         ),
         option("window.ms", Described("no windows"), "Keeps separate totals for each such period of event time."),
     ])

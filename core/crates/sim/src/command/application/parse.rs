@@ -6,7 +6,7 @@ use crate::application::{
     WriteMode,
 };
 use crate::command::Expected;
-use crate::command::parse::{Arguments, Read, consumer, named_producer, producer};
+use crate::command::parse::{Arguments, Read, consumer, named_producer, producer, yes_or_no};
 use crate::command::statement::Statement;
 use crate::ids::TopicName;
 use std::sync::Arc;
@@ -22,6 +22,7 @@ pub(in crate::command) fn process(rest: &mut Arguments) -> Read<Statement> {
         producer: named_producer(rest)?,
         output,
         rekey,
+        keeps_timestamp: output.is_some() && yes_or_no(rest, "keep.timestamp")?.unwrap_or(default.keeps_timestamp),
         database: database(rest)?.map(|name| write_mode(rest).map(|mode| (name, mode))).transpose()?,
         commit: choice(rest, "commit", CommitMode::WORDS, CommitMode::ALL)?.unwrap_or(default.commit),
         fail_on: rest.text("fail.on")?,
@@ -99,9 +100,14 @@ fn write_mode(rest: &mut Arguments) -> Read<WriteMode> {
 }
 
 fn rekey(rest: &mut Arguments) -> Read<Option<Rekey>> {
-    match (rest.number("key.field", 1, 99)?, rest.number("keys", 1, 1_000_000)?) {
-        (Some(_), Some(_)) => Err(rest.problem_at_verb(Expected::Rule("only one of `key.field` and `keys`"))),
-        (field, keys) => Ok(field.map(Rekey::Field).or(keys.map(Rekey::Hashed))),
+    let ways = [
+        rest.number("key.field", 1, 99)?.map(Rekey::Field),
+        rest.number("keys", 1, 1_000_000)?.map(Rekey::Hashed),
+        choice(rest, "key.window", &["keep", "drop"], &[None, Some(Rekey::WithoutWindow)])?.flatten(),
+    ];
+    match ways {
+        [rekey, None, None] | [None, rekey, None] | [None, None, rekey] => Ok(rekey),
+        _ => Err(rest.problem_at_verb(Expected::Rule("only one of `key.field`, `keys` and `key.window=drop`"))),
     }
 }
 

@@ -40,7 +40,11 @@ impl fmt::Display for HandlerSettings {
         match self.rekey {
             Some(Rekey::Field(field)) => write!(f, " key.field={field}")?,
             Some(Rekey::Hashed(keys)) => write!(f, " keys={keys}")?,
+            Some(Rekey::WithoutWindow) => f.write_str(" key.window=drop")?,
             None => {}
+        }
+        if self.keeps_timestamp {
+            f.write_str(" keep.timestamp=true")?;
         }
         if let Some((database, mode)) = self.database {
             write!(f, " database={database} write={mode}")?;

@@ -237,6 +237,7 @@ impl Acting<'_> {
             source,
             output: settings.output.filter(|_| next_record.is_some()),
             rekey: settings.rekey,
+            keeps_timestamp: settings.keeps_timestamp,
             next_record,
             store: handler.stores.get(&task.partition),
             other_store: settings.operator.copartition(task.partition, source).and_then(|id| handler.stores.get(&id)),
