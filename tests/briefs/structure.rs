@@ -95,7 +95,7 @@ fn the_text_is_read_however_it_was_saved_and_names_a_wrong_line() {
     assert_eq!(Topology::parse(&saved, &context), Ok(topology));
     assert!(Design::parse(&text, &context.workload).is_err(), "version 1's parser never reads half of it");
     for (text, line, says) in [
-        ("version 5", 1, "expected version 2, 3 or 4"),
+        ("version 6", 1, "expected version 2, 3, 4 or 5"),
         ("version 2;[topic a];from=topic b", 3, "a section's heading"),
         ("version 2;[topic a];from=producer;[topic b];from=producer", 5, "conflicts"),
         ("version 2;[group a];new-key=parcel", 3, "expected one of consumers"),

@@ -69,11 +69,18 @@ fn a_thousand_times_the_rate_at_a_thousandth_of_the_work_is_the_same_load() {
 fn delivery_includes_the_loss_of_a_broker() {
     let rest = "write=upsert;[promises];at-least-once=destination d;exactly-once=destination d;deletes=entity 1h";
     for (acks, topic, is_kept) in [("0", "", false), ("1", SAFE, false), ("all", "", false), ("all", SAFE, true)] {
-        let system = chain(&format!("key=entity;acks={acks};enable.idempotence=false"), topic, "", rest);
+        let source = format!("key=entity;acks={acks};enable.idempotence=false;max.in.flight.requests.per.connection=1");
+        let system = chain(&source, topic, "", rest);
         ["at-least-once", "exactly-once", "deletes"]
             .into_iter()
             .for_each(|id| assert_verdict(&system, id, is_kept, ""));
     }
+}
+
+#[test]
+fn a_retry_that_lands_after_a_tombstone_undoes_the_delete() {
+    let system = chain("key=entity;enable.idempotence=false", SAFE, "", "[promises];deletes=entity 1h");
+    assert_verdict(&system, "deletes", false, "a retry can land after a newer record");
 }
 
 #[test]

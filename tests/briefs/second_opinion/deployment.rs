@@ -7,7 +7,7 @@ use super::designs::Drawn;
 /// The files leave a condition to the programmer. A record meets this one if its value contains the text.
 pub(super) const WANTED: &str = "1";
 
-type Files = BTreeMap<String, String>;
+pub(super) type Files = BTreeMap<String, String>;
 
 pub(super) struct Deployment {
     pub setup: String,
@@ -16,19 +16,19 @@ pub(super) struct Deployment {
     pub machines: Vec<(String, String)>,
 }
 
-fn between<'a>(text: &'a str, before: &str, after: &str) -> &'a str {
+pub(super) fn between<'a>(text: &'a str, before: &str, after: &str) -> &'a str {
     text.split_once(before).and_then(|(_, rest)| rest.split(after).next()).expect(before)
 }
 
 /// A properties file as a script's options, without addresses and formats.
-fn options(file: &str) -> String {
+pub(super) fn options(file: &str) -> String {
     let is_option =
         |line: &&str| !["#", "bootstrap.", "key.", "value.", "broker.rack"].iter().any(|it| line.starts_with(it));
     let options = Vec::from_iter(file.lines().filter(is_option)).join(" ");
     options.replace("org.apache.kafka.clients.consumer.CooperativeStickyAssignor", "cooperative-sticky")
 }
 
-fn topic(file: &str) -> String {
+pub(super) fn topic(file: &str) -> String {
     let words = between(file, "--create --topic ", "\n\n").replace("\\\n", "").replace("--config ", "");
     format!(
         "topic {}",

@@ -4,6 +4,7 @@
 mod deployment;
 mod designs;
 mod experiments;
+mod graphs;
 mod operators;
 
 use std::collections::BTreeMap;

@@ -5,7 +5,7 @@ use serde::Deserialize;
 use super::units::{MILLION, scaled};
 use crate::rules::partition_for_key::partition_for_key;
 
-/// Of more keys than this, the first so many stand for all.
+/// Of more keys than this, only the first so many are hashed.
 pub(super) const KEYS_HASHED_MOST: u64 = 100_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -147,7 +147,10 @@ impl Key {
         let (rest, sharing) = (MILLION.saturating_sub(hot().sum()), hashed.saturating_sub(ordinary.start).max(1));
         let mut shares = vec![0; partitions.into()];
         ordinary.for_each(|number| shares[home(number)] += 1);
-        shares.iter_mut().for_each(|keys| *keys = scaled(rest, *keys, sharing));
+        // A partition's deviation from an even share shrinks with the square root of the number of keys.
+        let weight = scaled(MILLION * MILLION, hashed, self.values?.max(1)).isqrt();
+        let even = scaled(rest, MILLION - weight, partitions.into());
+        shares.iter_mut().for_each(|keys| *keys = (scaled(rest * weight, *keys, sharing) + even) / MILLION);
         (0..).zip(hot()).for_each(|(number, share)| shares[home(number)] += share);
         Some(shares)
     }

@@ -203,8 +203,9 @@ impl System {
             Some(operation @ (Operation::Count | Operation::Sum)) => {
                 let verb = if operation == Operation::Count { "counts" } else { "sums" };
                 let key = self.counted_key(index).map_or(", but no key".to_owned(), |key| format!(" by {key}"));
+                let window = if self.inherited_window_ms(index).is_some() { " and window" } else { "" };
                 let windows = topology.windows(node, &self.context);
-                [format!("{verb}{key}")]
+                [format!("{verb}{key}{window}")]
                     .into_iter()
                     .chain(windows.map(|it| format!("{} windows", time(it.size_ms.into()))))
                     .collect()

@@ -7,7 +7,7 @@ use super::{Context, Edge, EdgeKind, NodeId, NodeKind, Parameter};
 use crate::application::WriteMode;
 use crate::design::{Check, Cluster, Commit, Group, Key, Producer, SinkKind, Topic};
 
-pub const SOURCES_MAX: usize = 6;
+pub const SOURCES_MAX: usize = 12;
 pub const TOPICS_MAX: usize = 16;
 pub const WORKERS_MAX: usize = 16;
 pub const DESTINATIONS_MAX: usize = 12;

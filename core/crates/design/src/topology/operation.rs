@@ -5,7 +5,7 @@ use super::{Context, Edge, EdgeKind, NodeId, Parameter, Topology};
 use crate::application::{Emit, Windows};
 use crate::design::Commit;
 use crate::design::quantity::WHOLE_PERCENT;
-use crate::design::units::scaled;
+use crate::design::units::{HOUR_MS, scaled};
 
 const BRANCHES_MAX: usize = 8;
 
@@ -38,6 +38,11 @@ impl Topology {
             Program::Processor => Operation::OF_PROCESSOR.get(index(Parameter::Operator)).copied(),
             Program::Join => Operation::OF_JOIN.get(index(Parameter::JoinType)).copied(),
         }
+    }
+
+    pub(super) fn set_operation(&mut self, node: NodeId, operation: Operation) {
+        let index = Operation::OF_PROCESSOR.iter().position(|it| *it == operation).unwrap_or(0);
+        self.parameters.insert((node, Parameter::Operator), index as u64);
     }
 
     pub(super) fn is_aggregate(&self, node: NodeId) -> bool {
@@ -138,12 +143,18 @@ impl Topology {
         self.is_aggregate(node) && self.worker(node).is_some_and(|it| it.group.commit == Commit::BeforeWork)
     }
 
-    /// Every record that reaches a worker has one result, so that a run can follow it to its destination.
+    /// Every record that reaches a worker has one result, so that a run can follow it to its destination. A window
+    /// stays in the key, but outlasts the run.
     pub(super) fn pass_every_record(&mut self) {
         use Parameter::{Emit, Grace, PassPercent, Window};
-        self.parameters.retain(|(_, parameter), _| !matches!(parameter, Window | Grace | Emit));
-        for node in Vec::from_iter(self.node_ids().filter(|it| self.operation(*it) == Some(Operation::Filter))) {
-            self.parameters.insert((node, PassPercent), WHOLE_PERCENT);
+        self.parameters.retain(|(_, parameter), _| !matches!(parameter, Grace | Emit));
+        for node in self.node_ids() {
+            self.parameters.entry((node, Window)).and_modify(|ms| *ms = if *ms > 0 { 24 * HOUR_MS } else { 0 });
+            match self.operation(node) {
+                Some(Operation::Filter) => _ = self.parameters.insert((node, PassPercent), WHOLE_PERCENT),
+                Some(Operation::Sum) => self.set_operation(node, Operation::Count),
+                _ => {}
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 //! What a system has to keep: the brief's promises or its own, and the checks that every design has to pass.
 
+use super::scope::{Scope, named_box};
 use super::{Context, NodeId, NodeKind, System, Topology};
 use crate::design::quantity::Unit;
 use crate::design::units::{HOUR_MS, dollars, time};
@@ -61,7 +62,7 @@ impl Topology {
         let amount = |unit: Unit| unit.parse(value).and_then(|it| u32::try_from(it).ok()).filter(|it| *it > 0);
         let (subject, limit) = value.rsplit_once(' ').map_or((value, ""), |(subject, limit)| (subject.trim(), limit));
         let hours = || whole(value, HOUR_MS, u16::MAX).ok_or("whole hours, such as 72h");
-        let key = self.keys(context).into_iter().map(|it| it.name).find(|name| name == subject);
+        let key = self.parse_scope(subject, context);
         let of_key = key.zip(whole(limit, HOUR_MS, u16::MAX)).ok_or("a key and whole hours, such as entity 72h");
         let destination =
             self.find(subject).filter(|it| matches!(it, NodeId::Destination(_))).map(|it| self.heading(it));
@@ -77,10 +78,9 @@ impl Topology {
             ("available", "zone") => Check::Available { down: Outage::Zone },
             ("available", _) => return Err("broker or zone".into()),
             ("stored-once", "true") => Check::StoredOnce,
-            ("ordered", _) if self.keys(context).iter().any(|it| it.name == value) => {
-                Check::Ordered { by: value.into() }
-            }
-            ("ordered", _) => return Err("one of the keys".into()),
+            ("ordered", _) => Check::Ordered {
+                by: self.parse_scope(value, context).ok_or("one of the keys, or KEY at destination NAME")?,
+            },
             ("at-least-once", _) => Check::AtLeastOnce { group: end()? },
             ("exactly-once", _) => Check::ExactlyOnce { group: end()? },
             ("counted-once", _) => Check::ExactlyOnce { group: processor(value).ok_or("a processor's heading")? },
@@ -117,7 +117,7 @@ impl Topology {
     /// Promises follow a box to its new heading, and go when it goes.
     pub(super) fn redirect_promises(&mut self, from: &str, to: Option<&str>) {
         let Some(checks) = &mut self.promises else { return };
-        checks.retain(|check| to.is_some() || check.group() != Some(from));
+        checks.retain(|check| to.is_some() || named_box(check) != Some(from));
         for check in checks {
             if let Check::AtLeastOnce { group }
             | Check::ExactlyOnce { group }
@@ -126,6 +126,8 @@ impl Topology {
                 && let Some(to) = to.filter(|_| group == from)
             {
                 to.clone_into(group);
+            } else if let Some(by) = check.key_mut().filter(|by| Scope::parse(by).destination == Some(from)) {
+                *by = Scope { destination: to, ..Scope::parse(by) }.print();
             }
         }
     }
@@ -193,7 +195,8 @@ impl System {
             [Check::ExactlyOnce { group }].into_iter().chain(late.into_iter().filter(move |_| has_windows))
         });
         let keys = topology.keys(&self.context).into_iter().map(|key| key.name);
-        let orders = keys.filter(|key| self.replaced_key().is_none_or(|(_, example)| key != example)).flat_map(|by| {
+        let keys = keys.filter(|key| self.replaced_key().is_none_or(|(_, example)| key != example));
+        let orders = keys.flat_map(|key| self.possible_scopes(&key)).flat_map(|by| {
             [
                 Check::Ordered { by: by.clone() },
                 Check::Rebuild { by: by.clone(), hours: 365 * 24 },
@@ -216,19 +219,29 @@ impl System {
         checks.filter_map(|check| self.promise(&check, given)).collect()
     }
 
+    /// The key by itself and, if there are several destinations, at each that it concerns.
+    fn possible_scopes(&self, key: &str) -> Vec<String> {
+        let (topology, ends) = (&self.topology, self.topology.ends());
+        let named = topology.destination_ids().filter(|it| ends.len() > 1 && ends.contains(it));
+        let headings = named.filter(|it| topology.concerns(key, *it, &self.context)).map(|it| topology.heading(it));
+        [key.to_owned()].into_iter().chain(headings.map(|it| Scope { key, destination: Some(&it) }.print())).collect()
+    }
+
     /// A promise that the brief also makes keeps its id, words and weight.
     fn promise(&self, check: &Check, given: &[Promise]) -> Option<Promise> {
         if let Some(promise) = given.iter().find(|it| it.check == *check) {
             return Some(promise.clone());
         }
-        let end = check.group().and_then(|heading| self.topology.find(heading));
+        let end = named_box(check).and_then(|heading| self.topology.find(heading));
         let name = end.map(|it| self.name(it)).unwrap_or_default();
         let span = |hours: &u16| time(u64::from(*hours) * HOUR_MS);
+        let by = Scope::of(check).map_or("", |scope| scope.key);
+        let whose = end.map(|_| format!(" for {name}")).unwrap_or_default();
         let is_count = check.group().is_some_and(is_of_count);
         let is_selected =
-            end.is_some_and(|end| self.topology.ancestors(end).iter().any(|it| self.topology.is_selective(*it)));
+            end.is_some_and(|end| self.topology.on_the_way_to(end).iter().any(|it| self.topology.is_selective(*it)));
         let is_counted =
-            end.is_some_and(|end| self.topology.ancestors(end).iter().any(|it| self.topology.is_aggregate(*it)));
+            end.is_some_and(|end| self.topology.on_the_way_to(end).iter().any(|it| self.topology.is_aggregate(*it)));
         let says = match check {
             _ if is_count && !self.topology.is_aggregate(end?) => return None,
             Check::ExactlyOnce { .. } if is_count && self.topology.windows(end?, &self.context).is_some() => {
@@ -248,7 +261,8 @@ impl System {
             Check::AtLeastOnce { .. } if is_selected => format!("Every record that is meant for {name} reaches it."),
             Check::AtLeastOnce { .. } => format!("Every record reaches {name}."),
             Check::ExactlyOnce { .. } => format!("Each record takes effect in {name} exactly once."),
-            Check::Ordered { by } => format!("Records with the same {by} stay in order."),
+            Check::Ordered { .. } if end.is_some() => format!("Records with the same {by} reach {name} in order."),
+            Check::Ordered { .. } => format!("Records with the same {by} stay in order."),
             Check::Durable { failures } => {
                 format!("An acknowledged record survives any {}.", count(*failures, "failure"))
             }
@@ -262,11 +276,11 @@ impl System {
             Check::Budget { dollars: limit } => {
                 format!("The system costs no more than {} a month.", dollars((*limit).into()))
             }
-            Check::Rebuild { by, hours } => {
-                format!("A new consumer finds each {by}'s last value, even after {}.", span(hours))
+            Check::Rebuild { hours, .. } => {
+                format!("A new consumer{whose} finds each {by}'s last value, even after {}.", span(hours))
             }
-            Check::Deletes { by, hours } => {
-                format!("A consumer that is away for {} still learns of each deleted {by}.", span(hours))
+            Check::Deletes { hours, .. } => {
+                format!("A consumer{whose} that is away for {} still learns of each deleted {by}.", span(hours))
             }
             Check::Deploys { seconds, .. } => {
                 format!("A deployment pauses a partition for {name} by at most {seconds} s on average.")

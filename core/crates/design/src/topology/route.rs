@@ -7,6 +7,11 @@ use super::{Edge, EdgeKind, NodeId, Topology};
 /// Each route is attacked by itself, and their number can double with every box.
 pub(super) const ROUTES_MAX: usize = 32;
 
+/// The box after this one.
+pub(super) fn next_on(route: &[NodeId], node: NodeId) -> Option<NodeId> {
+    route.iter().copied().skip_while(|it| *it != node).nth(1)
+}
+
 impl Topology {
     /// This box and those behind it, as far as `follows` allows.
     fn upstream(&self, node: NodeId, follows: impl Fn(Edge) -> bool) -> BTreeSet<NodeId> {
@@ -22,6 +27,11 @@ impl Topology {
     #[must_use]
     pub fn ancestors(&self, node: NodeId) -> BTreeSet<NodeId> {
         self.upstream(node, |_| true)
+    }
+
+    /// The same, without those that only fill a lookup's table.
+    pub(super) fn on_the_way_to(&self, node: NodeId) -> BTreeSet<NodeId> {
+        self.upstream(node, |edge| self.table_of(edge.to) != Some(edge.from))
     }
 
     /// The sources whose good records get to this box.
@@ -59,6 +69,18 @@ impl Topology {
         }
         routes.iter_mut().for_each(|route| route.push(node));
         (routes.len() <= ROUTES_MAX).then_some(routes)
+    }
+
+    /// A branch that sends these routes different ways, so that no record takes both.
+    pub(super) fn branch_between(&self, one: &[NodeId], other: &[NodeId]) -> Option<NodeId> {
+        let diverge = |node| next_on(one, node).zip(next_on(other, node)).is_some_and(|(one, other)| one != other);
+        one.iter().copied().find(|node| self.is_branch(*node) && diverge(*node))
+    }
+
+    /// How many lookups depend on this box for their tables. A run's sources send in descending order of it, so that
+    /// every row is there before it is looked up.
+    pub(super) fn tables_fed_by(&self, node: NodeId) -> usize {
+        self.node_ids().filter_map(|it| self.table_of(it)).filter(|it| self.ancestors(*it).contains(&node)).count()
     }
 
     /// The worker whose dead letters this route follows, if it does.

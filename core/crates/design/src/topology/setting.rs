@@ -3,6 +3,7 @@
 use super::graph::Program;
 use super::{Context, EdgeKind, Feature, NodeId, NodeKind, Parameter, Topology};
 use crate::application::WriteMode;
+use crate::command::CleanupPolicy;
 use crate::design::knob::NO_KEY;
 use crate::design::quantity::Unit;
 use crate::design::{Knob, Part};
@@ -85,6 +86,9 @@ impl Setting {
         match self {
             Setting::Knob(Knob::Key) | Setting::Rekey => {
                 [NO_KEY.to_owned()].into_iter().chain(topology.keys(context).into_iter().map(|key| key.name)).collect()
+            }
+            Setting::Knob(Knob::Cleanup) if context.is_open() => {
+                [Knob::Cleanup.choices(&context.workload), vec![CleanupPolicy::CompactAndDelete.word().into()]].concat()
             }
             Setting::Knob(knob) => knob.choices(&context.workload),
             _ => self.row().2.iter().map(|word| (*word).to_owned()).collect(),

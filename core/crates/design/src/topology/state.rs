@@ -1,5 +1,6 @@
 //! What a count's or a lookup's state costs: its internal topics, its disk, and the time to restore it.
 
+use super::stream::Shape;
 use super::traffic::Stream;
 use super::{NodeId, Parameter, System};
 use crate::application::{Emit, Windows};
@@ -29,7 +30,8 @@ impl System {
         let (read, group) = (self.hop(input)?, &topology.workers[worker].group);
         let Stream { rate: average, peak, .. } = self.keyed_input(node)?;
         let size = |suffix: &str, cleanup, retention_ms, record_bytes: u64| {
-            let name = format!("{:.230}-{suffix}", group.name);
+            let name =
+                topology.free_name(NodeId::Topic(topology.topics.len()), &format!("{:.230}-{suffix}", group.name));
             let topic = Topic { name, cleanup, retention_ms, assignment: Vec::new(), ..read.design.topic.clone() };
             let mut design = Design { topic, groups: Vec::new(), ..topology.project(node) };
             design.topic.delete_retention_ms = Topic::default().delete_retention_ms;
@@ -38,7 +40,8 @@ impl System {
             (workload.producers, workload.other_groups, workload.librdkafka) = (group.consumers.into(), 0, false);
             workload.record_bytes = record_bytes.try_into().unwrap_or(u32::MAX);
             let Hop { design, workload, placement, shares, .. } = Hop::reusing(design, workload, known);
-            Hop { design, workload, placement, shares, average, peak, ..read.clone() }
+            let window_ms = self.inherited_window_ms(worker);
+            Hop { design, workload, placement, shares, average, peak, window_ms, ..read.clone() }
         };
         let repartition = topology.repartitions(node).then(|| {
             let mut hop =
@@ -50,11 +53,8 @@ impl System {
         let changelog = match topology.windows(node, context) {
             None => size("changelog", CleanupPolicy::Compact, Topic::default().retention_ms, result_bytes),
             Some(windows) => {
-                let mut hop = size("changelog", CleanupPolicy::CompactAndDelete, windows.retention_ms(), result_bytes);
-                // Each window of a key is a key of its own.
-                let retained = windows.retention_ms().unsigned_abs().div_ceil(windows.size_ms.into());
-                hop.workload.keys.iter_mut().for_each(|key| key.values = key.values.map(|it| it * retained));
-                hop
+                let hop = size("changelog", CleanupPolicy::CompactAndDelete, windows.retention_ms(), result_bytes);
+                Hop { window_ms: hop.window_ms.into_iter().chain([windows.size_ms]).min(), ..hop }
             }
         };
         Some(repartition.into_iter().chain([(InternalTopic::Changelog, changelog)]).collect())
@@ -70,8 +70,13 @@ impl System {
         topology.producer_of(node).key.or_else(|| topology.hop(topology.input(node)?.topic()?).producer.key)
     }
 
+    /// The window that is still in the keys that an aggregate counts by.
+    pub(super) fn inherited_window_ms(&self, worker: usize) -> Option<u32> {
+        self.reading(worker)?.0.window_ms.filter(|_| !self.topology.repartitions(NodeId::Worker(worker)))
+    }
+
     fn counted_values(&self, worker: usize) -> Option<u64> {
-        let name = self.counted_key(worker)?;
+        let name = self.counted_key(worker).filter(|_| self.inherited_window_ms(worker).is_none())?;
         self.topology.keys(&self.context).into_iter().find(|key| key.name == name)?.values
     }
 
@@ -83,7 +88,7 @@ impl System {
             .zip(self.counted_values(worker))
             .map_or(Rate(u64::MAX), |(windows, values)| Rate::per_second(values).scaled(1_000, windows.size_ms.into()));
         Stream {
-            key: self.counted_key(worker),
+            shape: Shape { key: self.counted_key(worker), ..input.shape.clone() },
             rate: input.rate.min(most),
             peak: input.peak.min(most),
             record_bytes: topology.parameter(node, Parameter::ResultBytes, context),
@@ -108,8 +113,11 @@ impl System {
             let how = "Records without a key aren't counted. Give them one at their source, or set a new key here.";
             return figure(Reading::bad("empty: no record has a key"), how.to_owned());
         }
-        let values =
-            if topology.is_lookup(node) { log.key().and_then(|it| it.values) } else { self.counted_values(worker) };
+        let values = if topology.is_lookup(node) {
+            log.key().and_then(|it| it.values).filter(|_| log.window_ms.is_none())
+        } else {
+            self.counted_values(worker)
+        };
         let entries = topology.windows(node, context).map_or(values, |it| Some(open_entries(it, values, log.peak)));
         let Some((entries, log_bytes)) = entries.zip(log.topic_bytes()) else {
             let how = format!("Its keys never repeat, or {topic} keeps every update, so nothing is ever replaced.");

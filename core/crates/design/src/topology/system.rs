@@ -92,7 +92,8 @@ impl System {
     /// The group that reads a worker's retry topic.
     pub(super) fn retry_group(&self, worker: usize) -> Option<Group> {
         let (_, own) = self.reading(worker)?;
-        Some(Group { name: format!("{}-retry", own.name), consumers: self.retry_readers(worker)?, ..own.clone() })
+        let name = self.topology.free_name(NodeId::Worker(self.topology.workers.len()), &format!("{}-retry", own.name));
+        Some(Group { name, consumers: self.retry_readers(worker)?, ..own.clone() })
     }
 
     pub(super) fn demand(&self, worker: usize) -> Option<Demand> {

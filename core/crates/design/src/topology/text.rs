@@ -3,12 +3,14 @@
 //! It is printed in the earliest version that can say everything. Version 1 is a [`Design`]'s text. Version 2 has a
 //! section for each box, whose `from=` names its input. Version 3 adds sources, joins, retry topics, further inputs,
 //! parameters, keys, promises and positions. Version 4 adds fractional rates, slow work, disks, controllers, captured
-//! changes, idempotency keys, operators, the remaining kinds of promise, and an outbox of one's own.
+//! changes, idempotency keys, operators, the remaining kinds of promise, and an outbox of one's own. Version 5 adds
+//! promises about a key at one destination, more than six sources, and longer grace periods.
 
 use std::fmt;
 
 use super::graph::{Program, Source};
 use super::promise::{self, PROMISES_MAX};
+use super::scope::Scope;
 use super::{Context, Edge, EdgeKind, NodeId, NodeKind, Parameter, Position, Setting, Topology};
 use crate::design::text::{ASSIGNMENT, Line, found, split, statements};
 use crate::design::{Design, GROUPS_MOST, Knob, Part, Problem};
@@ -20,23 +22,16 @@ const PROMISES: &str = "promises";
 const SECTIONS: &str = "[producer], [source NAME], [relay], [topic NAME], [processor NAME], [join NAME], [group NAME], \
                         [destination NAME], [cluster], [key NAME] or [promises]";
 const VERSION_2_TOPICS_MAX: usize = 6;
+const VERSION_4_SOURCES_MAX: usize = 6;
+const VERSION_4_GRACE_WINDOWS_MAX: u64 = 1_000;
 
 impl fmt::Display for Topology {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(design) = self.as_design() {
             return design.fmt(f);
         }
-        writeln!(
-            f,
-            "version {}",
-            if self.fits_version_2() {
-                2
-            } else if self.fits_version_3() {
-                3
-            } else {
-                4
-            }
-        )?;
+        let fits = [(2, self.fits_version_2()), (3, self.fits_version_3()), (4, self.fits_version_4())];
+        writeln!(f, "version {}", fits.into_iter().find(|(_, fits)| *fits).map_or(5, |(version, _)| version))?;
         for key in &self.keys {
             let [values, hot] = [Parameter::KeyValues, Parameter::HotPercent].map(|it| it.row().0);
             let percent = key.hot.first().unwrap_or(&0);
@@ -49,24 +44,37 @@ impl fmt::Display for Topology {
     }
 }
 
-/// From 1 to 4.
+/// From 1 to 5.
 pub(crate) fn version_of(text: &str) -> Result<u8, Vec<Problem>> {
     match statements(text).next().map(|(number, line)| (number, split(line))).filter(|(_, (word, _))| word == "version")
     {
         Some((_, (_, "2"))) => Ok(2),
         Some((_, (_, "3"))) => Ok(3),
         Some((_, (_, "4"))) => Ok(4),
+        Some((_, (_, "5"))) => Ok(5),
         Some((number, (_, other))) => {
-            Err(vec![Problem { line: Some(number), says: found(other, "version 2, 3 or 4, or no version") }])
+            Err(vec![Problem { line: Some(number), says: found(other, "version 2, 3, 4 or 5, or no version") }])
         }
         None => Ok(1),
     }
 }
 
 impl Topology {
+    fn fits_version_4(&self) -> bool {
+        let has_long_grace = |node| {
+            let [window, grace] =
+                [Parameter::Window, Parameter::Grace].map(|it| self.parameters.get(&(node, it)).copied().unwrap_or(0));
+            self.is_aggregate(node) && window > 0 && grace > window * VERSION_4_GRACE_WINDOWS_MAX
+        };
+        self.sources.len() <= VERSION_4_SOURCES_MAX
+            && !self.node_ids().any(has_long_grace)
+            && self.promises.iter().flatten().filter_map(Scope::of).all(|scope| scope.destination.is_none())
+    }
+
     fn fits_version_3(&self) -> bool {
         let has_own_outbox = !self.is_given(NodeId::SOURCE) && (self.has_relay || self.saves_in().is_some());
-        !has_own_outbox
+        self.fits_version_4()
+            && !has_own_outbox
             && self.parameters.iter().all(|((_, parameter), value)| parameter.fits_version_3(*value))
             && self.promises.iter().flatten().all(promise::fits_version_3)
     }

@@ -3,6 +3,7 @@
 use super::failure::slowed;
 use super::operation::Operation;
 use super::state::InternalTopic;
+use super::stream::Shape;
 use super::{Edge, EdgeKind, NodeId, Parameter, System};
 use crate::design::quantity::WHOLE_PERCENT;
 use crate::design::rate::Rate;
@@ -14,10 +15,10 @@ use crate::design::{Hop, Reader, SinkKind, Workload};
 /// How far ahead one's own design has to fit its disks.
 const HORIZON_MS: u64 = 3 * YEAR_MS;
 
-/// Records with one key and one size.
+/// Records with one shape and one size.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Stream {
-    pub key: Option<String>,
+    pub shape: Shape,
     /// Records a second, on average and at the busiest time.
     pub rate: Rate,
     pub peak: Rate,
@@ -61,16 +62,16 @@ impl Stream {
 
     /// A count and a lookup both skip records that have no key.
     fn keyed(self) -> Stream {
-        if self.key.is_some() { self } else { self.share(0, 1) }
+        if self.shape.key.is_some() { self } else { self.share(0, 1) }
     }
 
-    /// The sum, without a key.
+    /// The sum, with the first one's shape.
     fn total(streams: &[Stream]) -> Stream {
         let sum = |part: fn(&Stream) -> Rate| streams.iter().map(part).sum::<Rate>();
         let (rate, peak) = (sum(|it| it.rate), sum(|it| it.peak));
         let bytes = streams.iter().map(|it| scaled(it.record_bytes.saturating_mul(MILLION), it.peak.0, peak.0.max(1)));
         let record_bytes = bytes.fold(0, u64::saturating_add).div_ceil(MILLION);
-        Stream { key: None, rate, peak, record_bytes }
+        Stream { shape: streams.first().map(|it| it.shape.clone()).unwrap_or_default(), rate, peak, record_bytes }
     }
 }
 
@@ -96,27 +97,37 @@ impl System {
             && input.zip(self.keyed_input(node)).is_some_and(|(all, keyed)| all.peak.0 > 0 && keyed.peak.0 == 0)
     }
 
-    /// One for each key. Every topic before this one must have been sized.
+    /// Whether it is a join whose two inputs have no kind of key in common.
+    pub(super) fn matches_nothing(&self, node: NodeId) -> bool {
+        let inputs = Vec::from_iter(self.topology.inputs(node).filter_map(|it| self.streams.get(&it.topic()?)));
+        let [left, right] = inputs[..] else { return false };
+        let matches = |one: &Shape, other: &Shape| {
+            one.key.is_some() && (&one.key, one.window_ms) == (&other.key, other.window_ms)
+        };
+        self.topology.is_join(node) && !left.iter().any(|one| right.iter().any(|it| matches(&one.shape, &it.shape)))
+    }
+
+    /// One for each shape. Every topic before this one must have been sized.
     pub(super) fn streams_into(&self, topic: usize) -> Vec<Stream> {
         let mut all: Vec<_> =
             self.topology.edges_to(NodeId::Topic(topic)).flat_map(|it| self.streams_along(it)).collect();
-        all.sort_by(|one, other| one.key.cmp(&other.key));
-        let alike = all.chunk_by(|one, other| one.key == other.key);
-        alike.map(|streams| Stream { key: streams[0].key.clone(), ..Stream::total(streams) }).collect()
+        all.sort_by(|one, other| one.shape.cmp(&other.shape));
+        all.chunk_by(|one, other| one.shape == other.shape).map(Stream::total).collect()
     }
 
-    fn streams_along(&self, edge: Edge) -> Vec<Stream> {
+    pub(super) fn streams_along(&self, edge: Edge) -> Vec<Stream> {
+        let shaped = |it: Stream| Stream { shape: self.topology.transform(it.shape, edge, &self.context), ..it };
+        self.amounts_along(edge).into_iter().map(shaped).collect()
+    }
+
+    /// The rates and sizes that leave a box, each still with its input's shape.
+    fn amounts_along(&self, edge: Edge) -> Vec<Stream> {
         let System { topology, context, .. } = self;
         let Some(index) = edge.from.worker() else {
             let source = NodeId::Source(edge.from.source().unwrap_or(0));
             let [rate, peak, record_bytes] = [Parameter::Rate, Parameter::Peak, Parameter::RecordBytes]
                 .map(|it| topology.parameter(source, it, context));
-            return vec![Stream {
-                key: topology.producer_of(source).key,
-                rate: Rate(rate),
-                peak: Rate(peak),
-                record_bytes,
-            }];
+            return vec![Stream { shape: Shape::default(), rate: Rate(rate), peak: Rate(peak), record_bytes }];
         };
         let inputs: Vec<_> = topology.inputs(edge.from).filter_map(|it| self.streams.get(&it.topic()?)).collect();
         let read: Vec<_> = inputs.iter().copied().flatten().cloned().collect();
@@ -130,7 +141,6 @@ impl System {
         let (total, load) = (Stream::total(&read), self.group_load(index));
         let handled = |part| load.as_ref().map_or(MILLION, |load| load.handled((part, total.peak)));
         let pass_on = |stream: Stream| Stream {
-            key: topology.workers[index].producer.key.clone().or(stream.key),
             rate: stream.rate.scaled(handled(total.rate), MILLION),
             peak: stream.peak.scaled(handled(total.peak), MILLION),
             ..stream
@@ -149,12 +159,15 @@ impl System {
     /// A key that never repeats gives one result for each pair. Any other gives one for each record on either side.
     fn joined(&self, inputs: &[&Vec<Stream>]) -> Option<Stream> {
         let [left, right] = [inputs.first()?, inputs.get(1)?].map(|it| Stream::total(it));
-        let key = inputs[0].first()?.key.clone();
-        let repeats =
-            self.topology.keys(&self.context).iter().any(|it| Some(&it.name) == key.as_ref() && it.values.is_some());
+        let shape = inputs[0].first()?.shape.clone();
+        let repeats = self
+            .topology
+            .keys(&self.context)
+            .iter()
+            .any(|it| Some(&it.name) == shape.key.as_ref() && it.values.is_some());
         let combine = if repeats { std::ops::Add::add } else { Rate::min };
         let (rate, peak) = (combine(left.rate, right.rate), combine(left.peak, right.peak));
-        Some(Stream { key, rate, peak, record_bytes: left.record_bytes + right.record_bytes })
+        Some(Stream { shape, rate, peak, record_bytes: left.record_bytes + right.record_bytes })
     }
 
     /// `known` are earlier results, whose slow parts may be reused.
@@ -185,13 +198,14 @@ impl System {
             speeds: topology.readers(topic).map(speed).collect(),
             disk_size: topology.parameter(NodeId::Cluster, Parameter::Disk, context),
             horizon_ms: context.is_open().then_some(HORIZON_MS),
+            window_ms: streams.iter().filter_map(|it| it.shape.window_ms).min(),
             ..Hop::reusing(topology.hop(topic), workload, known)
         };
-        if streams.len() > 1 {
+        if streams.iter().any(|it| it.shape.key != total.shape.key) {
             let mut shares = vec![0; sizing.shares.len()];
             for stream in streams {
                 let mut design = sizing.design.clone();
-                design.producer.key.clone_from(&stream.key);
+                design.producer.key.clone_from(&stream.shape.key);
                 let own = Hop::reusing(design, sizing.workload.clone(), known).shares;
                 shares.iter_mut().zip(own).for_each(|(sum, it)| *sum += scaled(it, stream.peak.0, total.peak.0.max(1)));
             }

@@ -206,7 +206,11 @@ impl Hop {
                 } else {
                     format!(" The busiest key alone has {}.", percent(key.hottest()))
                 };
-                format!("{keys}, starting with {first}, were hashed with murmur2, as the Java producer does.{hot}")
+                let all = match values > KEYS_HASHED_MOST {
+                    true => format!(" Their unevenness was scaled down to that of {}.", count(values, "key")),
+                    false => String::new(),
+                };
+                format!("{keys}, starting with {first}, were hashed with murmur2, as the Java producer does.{all}{hot}")
             }
             Some(_) => "Every record has a different key, so they spread evenly.".to_owned(),
             None => "Without a key, producers fill the partitions evenly over time.".to_owned(),

@@ -59,6 +59,8 @@ pub struct Hop {
     pub(crate) disk_size: u64,
     /// A log that is still growing by then is sized as of then. Without this, it never fits.
     pub(crate) horizon_ms: Option<u64>,
+    /// Each key includes a window of this length, so every window brings new keys.
+    pub(crate) window_ms: Option<u32>,
 }
 
 /// What one broker has of the topic.
@@ -100,7 +102,18 @@ impl Hop {
     pub(crate) fn placed(design: Design, workload: Workload, placement: Placement, shares: Vec<u64>) -> Hop {
         let (average, peak) = (Rate::per_second(workload.rate), Rate::per_second(workload.peak_rate()));
         let disk_size = design.cluster.size.disk_bytes();
-        Hop { design, workload, placement, shares, average, peak, speeds: BTreeMap::new(), disk_size, horizon_ms: None }
+        Hop {
+            design,
+            workload,
+            placement,
+            shares,
+            average,
+            peak,
+            speeds: BTreeMap::new(),
+            disk_size,
+            horizon_ms: None,
+            window_ms: None,
+        }
     }
 
     /// A cluster with only this topic.
@@ -177,9 +190,17 @@ impl Hop {
         self.average.times(self.stored_bytes())
     }
 
-    /// What they write in this time.
+    /// What they write in this time, less what compaction takes from each window.
     fn bytes_in(&self, ms: u64) -> u64 {
-        scaled(self.average.times(self.stored_bytes() * 1_000), ms, MILLION)
+        let windows = self.window_ms.map(|window_ms| ms.div_ceil(window_ms.into()));
+        let most = windows.zip(self.compacted_bytes()).map_or(u64::MAX, |(windows, each)| windows.saturating_mul(each));
+        scaled(self.average.times(self.stored_bytes() * 1_000), ms, MILLION).min(most)
+    }
+
+    /// What compaction leaves of its keys. By default the cleaner waits until half of the log is new.
+    fn compacted_bytes(&self) -> Option<u64> {
+        let values = self.key()?.values.filter(|_| self.design.topic.cleanup.compacts())?;
+        Some(values.saturating_mul(2 * self.stored_bytes()))
     }
 
     fn peak_bytes(&self) -> u64 {
@@ -192,10 +213,7 @@ impl Hop {
         let topic = &self.design.topic;
         let retention_ms = u64::try_from(topic.retention_ms).ok().filter(|_| topic.cleanup.deletes());
         let retained = retention_ms.map(|ms| self.bytes_in(ms)).filter(|bytes| *bytes < u64::MAX);
-        // By default the cleaner waits until half of the log is new.
-        let values = self.key().and_then(|key| key.values).filter(|_| topic.cleanup.compacts());
-        let compacted = values.map(|values| values.saturating_mul(2 * self.stored_bytes()));
-        retained.into_iter().chain(compacted).min()
+        retained.into_iter().chain(self.compacted_bytes().filter(|_| self.window_ms.is_none())).min()
     }
 
     /// How many groups read every record.

@@ -2,12 +2,11 @@
 
 use super::Finding;
 use super::fault::Fault;
-use super::join::{Side, record_with};
-use super::plan::{Plan, Task, TrialTask};
+use super::join::{Side, record_with, separating_value};
+use super::plan::{Plan, Task};
 use super::routing::{PARTITIONS_MAX, Routing};
 use super::trial::{Harm, QUIET_MS, Trial};
 use crate::command::Command;
-use crate::design::attack::order::VALUES_TRIED;
 use crate::design::attack::{Failure, capacity};
 use crate::design::units::time;
 use crate::design::{Check, Knob};
@@ -15,6 +14,7 @@ use crate::ids::Tick;
 use crate::topology::miniature::{Miniature, Options, Record, SHOW};
 use crate::topology::operation::Operation;
 use crate::topology::setting::key_setting;
+use crate::topology::stream::Content;
 use crate::topology::{Context, NodeId, Parameter, Setting, Topology};
 
 /// A window's size makes no difference to how late a record can be, and a broker refuses timestamps far ahead.
@@ -28,11 +28,12 @@ pub(super) enum CountFault {
     Pair { second: Vec<NodeId>, partitions: u16, value: u64, from_gateway: bool },
     /// A record from the last millisecond of a window arrives this late.
     Late { late_ms: u32, grace_ms: u32 },
+    /// Nothing fails. Two records with the same key reach a sum as running totals.
+    Updates,
 }
 
 fn task(route: &[NodeId], count: NodeId, fault: CountFault, explanation: Option<Finding>) -> Task {
-    let trial = Trial { route: route.to_vec(), fault: Fault::Count(count, fault) };
-    Task::Trial(Box::new(TrialTask { trial, breaks: &[Harm::Missing], explanation }))
+    Task::trial(route, Fault::Count(count, fault), &[Harm::Missing, Harm::Duplicated], explanation)
 }
 
 impl Plan<'_> {
@@ -52,25 +53,69 @@ impl Plan<'_> {
                 Routing { partitions, uses_crc, ..one.routing.clone() },
                 Routing { partitions, ..other.routing.clone() },
             ];
-            let homes = |value| routings.each_ref().map(|it| it.partition(&record_with(&keys, value, false), &keys));
-            let value = (1..VALUES_TRIED).find(|value| matches!(homes(*value), [a, b] if a != b)).unwrap_or(1);
+            let value = separating_value(routings.each_ref(), &keys).unwrap_or(1);
             let from_gateway = other.writer == NodeId::Gateway;
             let fault = CountFault::Pair { second: second.clone(), partitions, value, from_gateway };
-            task(first, count, fault, Some(self.explain_split(count, [&one, &other])))
+            task(first, count, fault, self.explain_split(count, [&one, &other]))
         };
-        routes.iter().filter_map(|route| Some((route, side(route)?))).map(pair).collect()
+        let pairs = routes.iter().filter_map(|route| Some((route, side(route)?))).map(pair);
+        self.split_by_window(count).into_iter().chain(pairs).collect()
     }
 
-    fn explain_split(&self, count: NodeId, sides @ [one, other]: [&Side; 2]) -> Finding {
+    fn split_by_window(&self, count: NodeId) -> Option<Task> {
+        let says = format!(
+            "The keys that reach {} include a window of {}, so it keeps a separate total for each of those windows. \
+             A new key removes the window.",
+            self.system.name(count),
+            time(self.system.inherited_window_ms(count.worker()?)?.into())
+        );
+        let found = self.system.broken(Failure::WrongKey, (count, Some(Setting::Rekey)), says);
+        Some(found.pinned(count, "a key has several totals").into())
+    }
+
+    /// Whether a sum adds up running totals. The route ends at its output.
+    pub(super) fn summed_updates(&self, sum: NodeId, route: &[NodeId]) -> Option<[Task; 2]> {
+        let (system, topology) = (self.system, &self.system.topology);
+        let input = topology.shape_along(route.split_last()?.1, &system.context);
+        let (Content::Updates(earlier), Operation::Sum) = (input.content, topology.operation(sum)?) else {
+            return None;
+        };
+        let key = system.counted_key(earlier.worker()?)?;
+        // A key that never repeats has only one total.
+        topology.keys(&system.context).iter().find(|it| it.name == key)?.values?;
+        let says = format!(
+            "Each result of {} is a running total that includes the one before it, but {} adds them all up. Totals \
+             of 1 and 2 make 3. Sum the original records, or a window's final results.",
+            system.name(earlier),
+            system.name(sum)
+        );
+        let setting = topology.windows(earlier, &system.context).map(|_| Setting::Parameter(Parameter::Emit));
+        let found = system.broken(Failure::Duplicated, (earlier, setting), says);
+        Some([
+            task(route, sum, CountFault::Updates, Some(found.clone())),
+            found.pinned(sum, "the sum is too high").into(),
+        ])
+    }
+
+    /// `None` if nothing in the design splits a key.
+    fn explain_split(&self, count: NodeId, sides @ [one, other]: [&Side; 2]) -> Option<Finding> {
         let (system, name) = (self.system, self.system.name(count));
         let topic = system.name(NodeId::Topic(one.topic));
         let ((node, setting), says) = match sides.map(|side| &side.routing.key) {
+            _ if system.topology.repartitions(count) => return None,
             [Some(first), Some(second)] if first != second => (
                 key_setting(other.owner),
                 format!(
                     "Some records in {topic} have the key {first}, and others {second}, so {name} mixes two counts."
                 ),
             ),
+            [Some(_), Some(_)]
+                if one.routing.uses_crc == other.routing.uses_crc
+                    && other.writer != NodeId::Gateway
+                    && one.writer != NodeId::Gateway =>
+            {
+                return None;
+            }
             [Some(_), Some(_)] => (
                 (if other.routing.uses_crc { other.writer } else { one.writer }, Setting::Knob(Knob::Partitioner)),
                 format!(
@@ -80,7 +125,7 @@ impl Plan<'_> {
             ),
             _ => (key_setting(count), format!("Records in {topic} have no key, so {name} has nothing to count by.")),
         };
-        system.broken(Failure::WrongKey, (node, Some(setting)), says)
+        Some(system.broken(Failure::WrongKey, (node, Some(setting)), says))
     }
 
     /// Whether this aggregate counts a record that is this late. The routes end at its output.
@@ -106,12 +151,8 @@ impl Plan<'_> {
         let short_ms = late_ms.saturating_sub(windows.grace_ms);
         dropped.detail =
             dropped.detail.measured("the time that the grace period falls short by", short_ms.into(), time);
-        let keeps_timestamps = |route: &&Vec<NodeId>| {
-            let restamps = |node: &NodeId| {
-                topology.operation(*node) == Some(Operation::Join) || *node != count && topology.is_aggregate(*node)
-            };
-            (route[0] != NodeId::SOURCE || topology.saves_in().is_none()) && !route.iter().any(restamps)
-        };
+        let input = |route: &Vec<NodeId>| topology.shape_along(&route[..route.len() - 1], &system.context);
+        let keeps_timestamps = |route: &&Vec<NodeId>| input(route).has_source_time && self.blockage(route).is_none();
         let fault = CountFault::Late { late_ms, grace_ms: windows.grace_ms.min(late_ms) };
         let trial = routes.iter().find(keeps_timestamps).map(|route| task(route, count, fault, Some(dropped.clone())));
         let says = format!(
@@ -120,25 +161,41 @@ impl Plan<'_> {
         );
         let calculated = match short_ms {
             0 => Finding::new(capacity::calculated(&says)),
+            _ if !routes.is_empty() && routes.iter().all(|it| input(it).content != Content::Events) => {
+                Finding::unknown(&format!(
+                    "A late record reaches {name} as part of a total, and the lab can't tell how late that is. A grace \
+                 period of {late} would cover the record's own delay."
+                ))
+            }
             _ => dropped.pinned(count, "a late record is dropped"),
         };
         trial.into_iter().chain([calculated.into()]).collect()
     }
 
-    /// Whether a lookup's table can be rebuilt from its topic, and survives a failure.
+    /// Whether every row gets into a lookup's table, which can be rebuilt from its topic, and survives a failure.
     pub(super) fn table(&self, lookup: NodeId) -> Option<Vec<Task>> {
         let topology = &self.system.topology;
         let table = topology.table_of(lookup)?;
-        let (write, by) = ((table.topic()?, topology.input(table)?), topology.hop(table.topic()?).producer.key?);
-        let checks = [Check::Rebuild { by, hours: TABLE_HOURS }, Check::Durable { failures: 1 }];
-        Some(checks.into_iter().filter_map(|check| self.hop(write, None, check)).collect())
+        let Some(mut routes) = self.good_routes(table) else { return Some(vec![Task::too_many_routes()]) };
+        let (writers, by) = (self.writers(table.topic()?), topology.hop(table.topic()?).producer.key?);
+        let mut tasks = Vec::from_iter(self.hop(*writers.first()?, None, Check::Rebuild { by, hours: TABLE_HOURS }));
+        tasks.extend(self.durable_along(&routes));
+        // A source that writes straight to the table has nothing to skip.
+        routes.retain(|route| route.len() > 2);
+        tasks.extend(self.no_value_skipped(routes));
+        Some(tasks)
     }
 }
 
 impl CountFault {
-    /// Whether both records are counted: in one total, or if one is late, in whichever windows.
-    pub(super) fn is_survived(&self, totals: &[i64]) -> bool {
-        totals.iter().sum::<i64>() >= 2 && (totals.len() == 1 || matches!(self, CountFault::Late { .. }))
+    /// Both records have to be counted: in one total, or if one is late, in whichever windows.
+    pub(super) fn harm(&self, totals: &[i64]) -> Option<Harm> {
+        let sum = totals.iter().sum::<i64>();
+        match self {
+            CountFault::Pair { .. } => (sum < 2 || totals.len() > 1).then_some(Harm::Missing),
+            CountFault::Late { .. } => (sum < 2).then_some(Harm::Missing),
+            CountFault::Updates => (sum > 2).then_some(Harm::Duplicated),
+        }
     }
 
     pub(super) fn play(
@@ -154,6 +211,7 @@ impl CountFault {
                 topology.topics[input].partitions = partitions;
                 topology.align_joins_before(count);
             }
+            CountFault::Updates => topology.set_operation(count, Operation::Sum),
             CountFault::Late { grace_ms, .. } => {
                 topology.parameters.insert((count, Parameter::Window), TRIAL_WINDOW_MS.into());
                 topology.parameters.insert((count, Parameter::Grace), grace_ms.into());
@@ -168,6 +226,7 @@ impl CountFault {
                 run.trace.cast.shows_hashes = true;
                 [(&trial.route, record(value, false)), (second, record(value, from_gateway))]
             }
+            CountFault::Updates => [(); 2].map(|()| (&trial.route, record(1, false))),
             CountFault::Late { late_ms, .. } => [late_ms, 0].map(|ahead_ms| {
                 let timestamp = Some(Tick(i64::from(TRIAL_WINDOW_MS - 1 + ahead_ms)));
                 (&trial.route, Record { timestamp, ..record(1, false) })
@@ -177,6 +236,7 @@ impl CountFault {
             if let (CountFault::Late { late_ms, .. }, 1) = (self, index) {
                 run.mark(format!("The next record happened {} earlier, as a window ended.", time((*late_ms).into())));
             }
+            run.steer(route);
             run.send_along(route, record);
             run.settle(QUIET_MS);
         }

@@ -61,7 +61,9 @@ impl Trial {
             Fault::ServiceFailure { worker, by } => {
                 return explain_service(system, NodeId::Worker(worker), by.is_some());
             }
-            Fault::SecondRoute(_) | Fault::Join(..) | Fault::Count(..) => return self.explain_structure(system),
+            Fault::SecondRoute(_) | Fault::Overtake(_) | Fault::Join(..) | Fault::Count(..) => {
+                return self.explain_structure(system);
+            }
             Fault::NewGroup(worker) => (
                 Failure::Reread,
                 write.unwrap_or((NodeId::Worker(worker), None)),

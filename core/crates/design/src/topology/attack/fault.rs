@@ -3,6 +3,7 @@
 use super::count::CountFault;
 use super::join::JoinFault;
 use super::order::Scatter;
+use super::overtake::Overtake;
 use super::trial::{QUIET_MS, Trial};
 use crate::application::Phase;
 use crate::command::{Command, Link};
@@ -40,6 +41,7 @@ pub(super) enum Fault {
     /// Nothing fails, but the records also take this route.
     SecondRoute(Vec<NodeId>),
     Scatter(Scatter),
+    Overtake(Overtake),
     Join(NodeId, JoinFault),
     Count(NodeId, CountFault),
 }
@@ -49,6 +51,7 @@ impl Fault {
         match *self {
             Fault::FailedRequest { by } | Fault::Stall { by, .. } => Some(by),
             Fault::ServiceFailure { by, .. } => by,
+            Fault::Overtake(Overtake { by, .. }) => Some(by),
             _ => None,
         }
     }
@@ -109,7 +112,7 @@ impl Trial {
                 run.wait(Miniature::JOIN_MS);
             }
             Fault::SecondRoute(_) => self.send(run),
-            Fault::Scatter(_) | Fault::Join(..) | Fault::Count(..) => {}
+            Fault::Scatter(_) | Fault::Overtake(_) | Fault::Join(..) | Fault::Count(..) => {}
         }
         Some(())
     }

@@ -2,21 +2,25 @@
 
 use super::Finding;
 use super::fault::Fault;
-use super::plan::{Plan, Task, TrialTask};
+use super::plan::{Plan, Task};
 use super::routing::{PARTITIONS_MAX, Routing};
-use super::trial::{Harm, QUIET_MS, Trial};
+use super::trial::{Harm, QUIET_MS};
 use crate::command::Command;
 use crate::design::attack::Failure;
 use crate::design::attack::order::VALUES_TRIED;
+use crate::design::units::time;
 use crate::design::{Key, Knob};
 use crate::topology::miniature::{Miniature, Options, Record, SHOW};
 use crate::topology::setting::key_setting;
+use crate::topology::stream::Shape;
 use crate::topology::{Context, NodeId, Setting, Topology};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum JoinFault {
     /// Nothing fails, but the inputs have these numbers of partitions, and the keys have their worst value.
     Pair {
+        /// The route that a lookup's row takes. Empty for a join both ways.
+        row: Vec<NodeId>,
         partitions: [u16; 2],
         value: u64,
         from_gateway: bool,
@@ -47,37 +51,22 @@ pub(super) fn record_with(keys: &[Key], value: u64, from_gateway: bool) -> Recor
     }
 }
 
+/// A value of the keys that these two send to different partitions.
+pub(super) fn separating_value(routings: [&Routing; 2], keys: &[Key]) -> Option<u64> {
+    let homes = |value| routings.map(|it| it.partition(&record_with(keys, value, false), keys));
+    (1..VALUES_TRIED).find(|value| matches!(homes(*value), [one, other] if one != other))
+}
+
 impl Plan<'_> {
     /// The trials for the joins on this route.
     pub(super) fn joins(&self, route: &[NodeId], breaks: &'static [Harm]) -> Vec<Task> {
         let (system, pruned) = (self.system, self.system.topology.along(&[route]));
         let (keys, mut tasks) = (pruned.keys(&system.context), Vec::new());
         for (index, &join) in route.iter().enumerate().filter(|(_, it)| pruned.is_join(**it)) {
-            let sides: Vec<_> = pruned.inputs(join).filter_map(|it| self.side(&pruned, it)).collect();
-            let [left, right] = &sides[..] else { continue };
-            let mut task = |fault, explanation| {
-                // Partners that miss each other do so here, whatever happens further on.
-                let (route, breaks) = match fault {
-                    JoinFault::Pair { .. } => (&route[..route.len().min(index + 2)], &[Harm::Missing][..]),
-                    _ => (route, breaks),
-                };
-                let trial = Trial { route: route.to_vec(), fault: Fault::Join(join, fault) };
-                tasks.push(Task::Trial(Box::new(TrialTask { trial, breaks, explanation })));
-            };
-            let [one, other] = [left, right].map(|side| {
-                // Counts that differ stay different.
-                let is_smaller = [left, right].iter().any(|it| it.routing.partitions > side.routing.partitions);
-                Routing {
-                    partitions: side.routing.partitions.min(PARTITIONS_MAX - u16::from(is_smaller)),
-                    ..side.routing.clone()
-                }
-            });
-            let from_gateway = [left, right].iter().any(|it| it.writer == NodeId::Gateway);
-            let homes = |value| [&one, &other].map(|it| it.partition(&record_with(&keys, value, false), &keys));
-            let value =
-                (1..VALUES_TRIED).find(|value| matches!(homes(*value), [one, other] if one != other)).unwrap_or(1);
-            let pair = JoinFault::Pair { partitions: [one.partitions, other.partitions], value, from_gateway };
-            task(pair, self.mismatch(left, right));
+            let Some([left, _]) = self.sides(&pruned, join) else { continue };
+            // Partners that miss each other do so here, whatever happens further on.
+            let to_result = &route[..route.len().min(index + 2)];
+            tasks.extend(self.row_routes(join).into_iter().filter_map(|row| self.pair(to_result, join, row)).flatten());
             let repeated = keys.iter().find(|it| it.values.is_some() && Some(&it.name) == left.routing.key.as_ref());
             let explain = |key: &Key| {
                 let says = format!(
@@ -88,12 +77,55 @@ impl Plan<'_> {
                 let (owner, setting) = key_setting(left.owner);
                 system.broken(Failure::Removed, (owner, Some(setting)), says)
             };
-            if !pruned.is_lookup(join) {
-                task(JoinFault::Overwritten, repeated.map(explain));
+            let task = |fault, explanation| Task::trial(route, Fault::Join(join, fault), breaks, explanation);
+            let joins_totals = pruned.inputs(join).all(|it| pruned.shape_into(it, &system.context).supersedes);
+            if !pruned.is_lookup(join) && !joins_totals {
+                tasks.push(task(JoinFault::Overwritten, repeated.map(explain)));
             }
-            task(JoinFault::CrashBeforePartner, None);
+            tasks.push(task(JoinFault::CrashBeforePartner, None));
         }
         tasks
+    }
+
+    /// Each way into a lookup by its table. Any other join gets one empty route.
+    fn row_routes(&self, join: NodeId) -> Vec<Vec<NodeId>> {
+        match self.system.topology.table_of(join).and_then(|table| self.good_routes(table)) {
+            Some(rows) if !rows.is_empty() => rows.into_iter().map(|row| [row, vec![join]].concat()).collect(),
+            _ => vec![Vec::new()],
+        }
+    }
+
+    /// Why the records on this route miss their partners, if this box is a join and they do.
+    pub(super) fn first_mismatch(&self, route: &[NodeId], node: NodeId) -> Option<Finding> {
+        let topology = &self.system.topology;
+        self.row_routes(node).iter().filter(|_| topology.is_join(node)).find_map(|row| {
+            let [left, right] = self.sides(&topology.along(&[route, row]), node)?;
+            self.mismatch(&left, &right)
+        })
+    }
+
+    /// Whether two partners meet while nothing fails.
+    fn pair(&self, route: &[NodeId], join: NodeId, row: Vec<NodeId>) -> Option<Vec<Task>> {
+        let pruned = self.system.topology.along(&[route, &row]);
+        let (sides, keys) = (self.sides(&pruned, join)?, pruned.keys(&self.system.context));
+        let [one, other] = sides.each_ref().map(|side| {
+            // Counts that differ stay different.
+            let is_smaller = sides.iter().any(|it| it.routing.partitions > side.routing.partitions);
+            let partitions = side.routing.partitions.min(PARTITIONS_MAX - u16::from(is_smaller));
+            Routing { partitions, ..side.routing.clone() }
+        });
+        let from_gateway = sides.iter().any(|it| it.writer == NodeId::Gateway);
+        let value = separating_value([&one, &other], &keys).unwrap_or(1);
+        let fault = JoinFault::Pair { row, partitions: [one.partitions, other.partitions], value, from_gateway };
+        let mismatch = self.mismatch(&sides[0], &sides[1]);
+        // A trial's windows all have one length.
+        let calculated = mismatch.clone().filter(|_| one.window_ms != other.window_ms);
+        let trial = Task::trial(route, Fault::Join(join, fault), &[Harm::Missing], mismatch);
+        Some([trial].into_iter().chain(calculated.map(|it| it.pinned(join, "the keys don't match").into())).collect())
+    }
+
+    fn sides(&self, pruned: &Topology, join: NodeId) -> Option<[Side; 2]> {
+        Vec::from_iter(pruned.inputs(join).filter_map(|it| self.side(pruned, it))).try_into().ok()
     }
 
     pub(super) fn side(&self, pruned: &Topology, input: NodeId) -> Option<Side> {
@@ -101,13 +133,10 @@ impl Plan<'_> {
         let is_mixed =
             writer == NodeId::SOURCE && pruned.has_gateway(context) && pruned.uses_crc(NodeId::Gateway, context);
         let (owner, writer) = (*pruned.key_owners(topic).first()?, if is_mixed { NodeId::Gateway } else { writer });
-        let (key, partitions) = (pruned.producer_of(owner).key, pruned.topics[topic].partitions);
-        Some(Side {
-            topic,
-            owner,
-            writer,
-            routing: Routing { key, partitions, uses_crc: pruned.uses_crc(writer, context) },
-        })
+        let Shape { key, window_ms, uses_crc, .. } = pruned.shape_into(input, context);
+        let routing =
+            Routing { key, window_ms, partitions: pruned.topics[topic].partitions, uses_crc: uses_crc || is_mixed };
+        Some(Side { topic, owner, writer, routing })
     }
 
     /// The first reason why partners may be in partitions with different numbers.
@@ -126,6 +155,17 @@ impl Plan<'_> {
                 by_key(right),
                 format!("The key in {one} is {first}, but in {other} it is {second}. A join compares keys."),
             ),
+            _ if left.routing.window_ms != right.routing.window_ms => {
+                let [first, second] = sides.map(|side| {
+                    side.routing.window_ms.map_or("no window".into(), |ms| format!("a window of {}", time(ms.into())))
+                });
+                let says = format!(
+                    "A key in {one} includes {first}, but one in {other} includes {second}. A join compares whole \
+                     keys. A processor with a new key removes the window."
+                );
+                let writer = sides.iter().find(|it| it.routing.window_ms.is_some())?.writer;
+                return Some(system.broken(Failure::WrongKey, (writer, None), says));
+            }
             _ if left.routing.partitions != right.routing.partitions => (
                 (
                     Failure::Scattered,
@@ -140,7 +180,7 @@ impl Plan<'_> {
                     left.routing.partitions, right.routing.partitions
                 ),
             ),
-            _ if left.routing.uses_crc == right.routing.uses_crc => return None,
+            _ if left.routing.uses_crc == right.routing.uses_crc || left.routing.partitions == 1 => return None,
             _ => (
                 (
                     Failure::Scattered,
@@ -183,7 +223,9 @@ impl JoinFault {
         let mut run = Miniature::new(&topology, context, Options::default());
         let behind_left = topology.ancestors(topology.input(join)?);
         // A lookup doesn't wait, so its table's row comes first.
-        let is_first = |source: &NodeId| behind_left.contains(source) != topology.is_lookup(join);
+        let is_first = |source: &NodeId| {
+            topology.tables_fed_by(*source) > 0 || behind_left.contains(source) && !topology.is_lookup(join)
+        };
         let (first, others): (Vec<_>, Vec<_>) = run.sources().into_iter().partition(is_first);
         let send = |run: &mut Miniature, sources: &[NodeId], record: &Record| {
             for source in sources {

@@ -4,15 +4,19 @@
 //! route is found by trials, in which the whole route runs in miniature.
 
 mod count;
+mod delivery;
 mod diagnosis;
 mod explain;
 mod fault;
 mod finding;
 mod join;
+mod keyed;
 mod load;
+mod obstacle;
 mod order;
 mod outage;
 mod overload;
+mod overtake;
 mod plan;
 mod replay;
 mod routing;
@@ -27,6 +31,7 @@ pub use replay::Replay;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use super::scope::Scope;
 use super::{NodeId, System};
 use crate::design::attack::{self as hop, Failure};
 use crate::design::{Check, Outcome, SearchCache};
@@ -150,6 +155,7 @@ impl Attack {
         let trials =
             || self.survived.iter().filter_map(|it| if let Run::Trial(trial, _) = it { Some(trial) } else { None });
         let others = [
+            (trials().any(|it| matches!(it.fault, Fault::Scatter(_))), " No older value came after a newer one."),
             (trials().any(|it| it.fault == Fault::BadRecord), " A bad record was kept, and held nothing up."),
             (
                 trials().any(|it| matches!(it.fault, Fault::ServiceFailure { .. })),
@@ -177,8 +183,9 @@ impl Attack {
         let caveat = |says| if self.system.context.is_open() { "" } else { says };
         let held = match &self.check {
             Check::Ordered { by } => format!(
-                "Each {by}'s records first arrived in order, even when a request failed or a partition was read late. \
-                 A crash can still repeat some, and idempotence can't protect a producer's very first batch."
+                "Each {}'s records first arrived in order, even when a request failed or a partition was read late. \
+                 A crash can still repeat some, and idempotence can't protect a producer's very first batch.",
+                Scope::parse(by).key
             ),
             Check::SlowRecords { .. } => "The late record was counted.".to_owned(),
             Check::ExactlyOnce { .. } => {

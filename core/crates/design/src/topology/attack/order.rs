@@ -1,5 +1,7 @@
 //! Sends records that belong together, and has a group read their partitions in the worst order.
 
+use std::ops::Range;
+
 use super::Finding;
 use super::fault::Fault;
 use super::join::JoinFault;
@@ -13,6 +15,7 @@ use crate::design::{Check, Commit, Key, Knob, Partitioner};
 use crate::topology::migration::KeyMove;
 use crate::topology::miniature::{Miniature, Options, Record, SHOW};
 use crate::topology::operation::Operation;
+use crate::topology::stream::Content;
 use crate::topology::{Context, NodeId, Topology};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,31 +33,95 @@ fn task(route: &[NodeId], fault: Fault, explanation: Option<Finding>) -> TrialTa
     TrialTask { trial: Trial { route: route.to_vec(), fault }, breaks: &[Harm::Reordered], explanation }
 }
 
+/// How much of a route has to keep the order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Reach {
+    Destination,
+    /// Up to its last topic, and from its last aggregate, whose totals are the same in any order.
+    LastValue,
+}
+
+impl Reach {
+    fn span(self, route: &[NodeId], topology: &Topology) -> Range<usize> {
+        let after_last =
+            |is_it: &dyn Fn(NodeId) -> bool| route.iter().rposition(|it| is_it(*it)).map_or(0, |at| at + 1);
+        match self {
+            Reach::Destination => 0..route.len(),
+            Reach::LastValue => after_last(&|it| topology.is_aggregate(it))..after_last(&|it| it.topic().is_some()),
+        }
+    }
+}
+
 impl Plan<'_> {
-    /// Order only holds among one source's records.
-    pub(super) fn order(&self, by: &str) -> Option<Vec<Task>> {
+    /// A brief's promise covers every destination, but only among one source's records.
+    pub(super) fn order_in_brief(&self, by: &str) -> Option<Vec<Task>> {
+        let topology = &self.system.topology;
+        let mut routes =
+            topology.destination_ids().map(|end| self.good_routes(end)).collect::<Option<Vec<_>>>()?.concat();
+        routes.retain(|route| route.iter().any(|it| it.worker().is_some()));
+        if routes.is_empty() {
+            routes.extend(topology.source_ids().filter_map(|it| topology.entry(it)).map(|it| vec![it.from, it.to]));
+        }
+        Some(self.order(&routes, by, Reach::Destination))
+    }
+
+    pub(super) fn order(&self, routes: &[Vec<NodeId>], by: &str, reach: Reach) -> Vec<Task> {
         let (topology, context) = (&self.system.topology, &self.system.context);
-        let mut routes = self.destinations().map(|end| topology.routes(end)).collect::<Option<Vec<_>>>()?.concat();
-        routes.retain(|route| route.iter().any(|it| it.worker().is_some()) && topology.gives_up_at(route).is_none());
-        let Some(key) = topology.keys(context).iter().position(|it| it.name == by).filter(|_| !routes.is_empty())
-        else {
-            let entries = topology.source_ids().filter_map(|source| topology.entry(source));
-            let check = || Check::Ordered { by: by.to_owned() };
-            return Some(entries.filter_map(|it| self.hop((it.to.topic()?, it.from), None, check())).collect());
+        let key = topology.keys(context).iter().position(|it| it.name == by);
+        // A topic that nobody reads gets a reader in its own attack, like any topic if the key is unknown.
+        let is_alone = |topic| key.is_none() || topology.readers(topic).next().is_none();
+        let alone = self.hops_along(routes, &Check::Ordered { by: by.to_owned() }, &is_alone);
+        let Some(key) = key else { return alone };
+        let join_on =
+            |route: &[NodeId]| route.iter().copied().find(|it| topology.operation(*it) == Some(Operation::Join));
+        let (joined, plain): (Vec<_>, Vec<_>) = routes.iter().partition(|it| join_on(it).is_some());
+        let read = Vec::from_iter(plain.iter().copied().filter(|it| it.iter().any(|node| node.worker().is_some())));
+        let (mut trials, migrations) = self.order_on_each(&read, (key, by), reach);
+        let late = |route: &&Vec<NodeId>| {
+            let join = join_on(&route[reach.span(route, topology)])?;
+            Some(task(route, Fault::Join(join, JoinFault::LatePartner { by: key }), None))
         };
-        let joins_both_ways = |node: &NodeId| topology.operation(*node) == Some(Operation::Join);
-        let (joined, routes): (Vec<_>, Vec<_>) = routes.iter().partition(|it| it.iter().any(joins_both_ways));
-        let mut trials = Vec::new();
+        trials.extend(joined.iter().filter_map(late).chain(migrations));
+        let is_regrouped = |route: &Vec<NodeId>| {
+            let mut shapes = reach.span(route, topology).map(|end| topology.shape_along(&route[..=end], context));
+            shapes.any(|it| it.content != Content::Events && (it.window_ms.is_some() || it.key.as_deref() != Some(by)))
+        };
+        let doubts = [
+            (!joined.is_empty()).then_some("The lab can't show that this order holds through a join."),
+            (reach == Reach::Destination && self.can_fill_a_gap(&plain)).then_some(
+                "The lab can't show that this order holds. A record that is left out of one route can still arrive by \
+                 another, after later ones.",
+            ),
+            (context.is_open() && routes.iter().any(is_regrouped)).then_some(
+                "The totals on the way have another key, or one that includes a window. The lab can't show which of \
+                 them comes last.",
+            ),
+        ];
+        let doubts = doubts.into_iter().flatten().map(|says| Finding::unknown(says).into());
+        let trials = trials.into_iter().map(|it| Task::Trial(Box::new(it)));
+        trials.chain(alone).chain(self.order_between(&plain, key, reach)).chain(doubts).collect()
+    }
+
+    /// The trials of each route by itself: for the design as it is, and for its migration.
+    fn order_on_each(
+        &self,
+        routes: &[&Vec<NodeId>],
+        (key, by): (usize, &str),
+        reach: Reach,
+    ) -> (Vec<TrialTask>, Vec<TrialTask>) {
+        let (topology, context) = (&self.system.topology, &self.system.context);
+        let span = |route: &[NodeId]| reach.span(route, topology);
         let on_workers = |fault: &dyn Fn(usize) -> Option<Fault>| -> Vec<_> {
-            let first =
-                |route: &&Vec<NodeId>| Some(task(route, route.iter().find_map(|it| fault(it.worker()?))?, None));
+            let first = |route: &&Vec<NodeId>| {
+                Some(task(route, route[span(route)].iter().find_map(|it| fault(it.worker()?))?, None))
+            };
             routes.iter().filter_map(first).collect()
         };
         let stall = |worker| Fault::Stall { worker, by: key };
-        trials.extend(on_workers(&|worker| topology.is_share_group(NodeId::Worker(worker)).then(|| stall(worker))));
+        let mut trials = on_workers(&|worker| topology.is_share_group(NodeId::Worker(worker)).then(|| stall(worker)));
         // Routes that agree up to a topic scatter its records alike.
         let (mut tried, mut migrations) = (Vec::new(), Vec::new());
-        for (route, index) in routes.iter().flat_map(|route| (1..route.len()).map(move |index| (route, index))) {
+        for (route, index) in routes.iter().flat_map(|route| span(route).map(move |index| (route, index))) {
             if !tried.contains(&&route[..=index]) {
                 tried.push(&route[..=index]);
                 let mut scatters = self.scatters(route, index, (key, by)).unwrap_or_default().into_iter();
@@ -62,7 +129,7 @@ impl Plan<'_> {
                 migrations.extend(scatters);
             }
         }
-        let firsts = topology.source_ids().filter_map(|source| routes.iter().find(|it| it[0] == source));
+        let firsts = topology.source_ids().filter_map(|source| routes.iter().find(|it| it[span(it).start] == source));
         trials.extend(firsts.map(|route| task(route, Fault::FailedRequest { by: key }, None)));
         // After any other commit, a replacement starts with the stalled consumer's records.
         trials.extend(on_workers(&|worker| {
@@ -73,28 +140,27 @@ impl Plan<'_> {
                 .flaky_service(NodeId::Worker(worker), context)
                 .map(|_| Fault::ServiceFailure { worker, by: Some(key) })
         }));
-        let late = |route: &&Vec<NodeId>| {
-            let join = *route.iter().find(|it| joins_both_ways(it))?;
-            Some(task(route, Fault::Join(join, JoinFault::LatePartner { by: key }), None))
-        };
-        trials.extend(joined.iter().filter_map(late).chain(migrations));
-        let doubts = [
-            (!joined.is_empty()).then_some("The lab can't show that this order holds through a join."),
-            self.can_fill_a_gap(&routes).then_some(
-                "The lab can't show that this order holds. A record that is left out of one route can still arrive by \
-                 another, after later ones.",
-            ),
-        ];
-        let doubts = doubts.into_iter().flatten().map(|says| Finding::unknown(says).into());
-        Some(trials.into_iter().map(|it| Task::Trial(Box::new(it))).chain(doubts).collect())
+        (trials, migrations)
     }
 
-    /// Whether one of two routes with the same ends can leave out a good record.
+    /// For the shortest two routes on which records can pass each other.
+    fn order_between(&self, routes: &[&Vec<NodeId>], key: usize, reach: Reach) -> Vec<Task> {
+        let part = |route: &[NodeId]| route[reach.span(route, &self.system.topology)].to_vec();
+        let mut pairs = Vec::from_iter(routes.iter().flat_map(|one| routes.iter().map(move |other| [&one[..], other])));
+        pairs.retain(|[one, other]| {
+            one.last() == other.last()
+                && part(one) != part(other)
+                && (self.system.context.is_open() || one[0] == other[0])
+        });
+        pairs.sort_by_key(|[one, other]| one.len() + other.len());
+        pairs.into_iter().find_map(|pair| self.overtake(pair, key)).unwrap_or_default()
+    }
+
+    /// Whether one of two routes with the same ends can give up on a good record.
     fn can_fill_a_gap(&self, routes: &[&Vec<NodeId>]) -> bool {
         let drops = |node: &NodeId| {
             let modes = self.system.topology.failure_modes(*node, &self.system.context);
-            self.system.topology.is_selective(*node)
-                || modes.iter().any(|it| it.duration_ms.is_some() && it.is_given_up && !it.blocks)
+            modes.iter().any(|it| it.duration_ms.is_some() && it.is_given_up && !it.blocks)
         };
         let has_twin =
             |one: &Vec<NodeId>| routes.iter().any(|it| *it != one && (it[0], it.last()) == (one[0], one.last()));
@@ -106,7 +172,7 @@ impl Plan<'_> {
         let (system, topology) = (self.system, &self.system.topology);
         let (topic, writer, reader) = (route[index].topic()?, route[index - 1], route.get(index + 1)?.worker()?);
         let mut hop = system.written_by(topic, writer)?;
-        hop.design.producer.key = topology.along(&[route]).hop(topic).producer.key;
+        hop.design.producer.key = topology.shape_along(&route[..=index], &system.context).key;
         let scatter = |before, after, found: Option<hop::Finding>| {
             let explain = |it: hop::Finding| {
                 let mut finding = system.found_in((topic, writer), None, it.in_box(&topology.role(route[index])));

@@ -1,19 +1,17 @@
 //! What has to be tried for each kind of promise.
 
+use std::collections::BTreeSet;
+
 use super::Finding;
 use super::fault::Fault;
 use super::finding::{HopRun, Run};
-use super::join::JoinFault;
 use super::trial::{Harm, Trial, TrialResult};
-use crate::application::WriteMode;
-use crate::command::Acks;
-use crate::design::Outage;
-use crate::design::attack::{self as hop, Failure, aging, capacity};
+use crate::design::attack::{self as hop, Failure, capacity};
 use crate::design::units::{dollars, time};
-use crate::design::{Check, Commit, Hop, Knob, Outcome, Part, Verdict};
-use crate::topology::Parameter;
+use crate::design::{Check, Hop, Knob, Outcome, Part, Verdict};
 use crate::topology::route::ROUTES_MAX;
-use crate::topology::{NodeId, NodeKind, Setting, System};
+use crate::topology::scope::Scope;
+use crate::topology::{NodeId, System};
 
 #[derive(Debug)]
 pub(super) enum Task {
@@ -43,6 +41,17 @@ pub(super) struct TrialTask {
     pub explanation: Option<Finding>,
 }
 
+impl Task {
+    pub(super) fn trial(route: &[NodeId], fault: Fault, breaks: &'static [Harm], explanation: Option<Finding>) -> Task {
+        Task::Trial(Box::new(TrialTask { trial: Trial { route: route.to_vec(), fault }, breaks, explanation }))
+    }
+
+    pub(super) fn too_many_routes() -> Task {
+        Finding::unknown(&format!("The lab attacks up to {ROUTES_MAX} routes to one box, and this design has more."))
+            .into()
+    }
+}
+
 impl From<Finding> for Task {
     fn from(finding: Finding) -> Task {
         Task::Known(Box::new(finding))
@@ -61,14 +70,11 @@ impl Plan<'_> {
         let Some(end) = check.group().map_or(Some(NodeId::Cluster), find) else {
             return vec![Finding::unknown("This design doesn't have that destination.").into()];
         };
-        self.tasks_up_to(check, end).unwrap_or_else(|| {
-            vec![
-                Finding::unknown(&format!(
-                    "The lab attacks up to {ROUTES_MAX} routes to one box, and this design has more."
-                ))
-                .into(),
-            ]
-        })
+        let tasks = match Scope::of(check).filter(|_| self.system.context.is_open()) {
+            Some(scope) => self.keyed(check, scope),
+            None => self.tasks_up_to(check, end),
+        };
+        tasks.unwrap_or_else(|| vec![Task::too_many_routes()])
     }
 
     /// `None` if there are too many routes.
@@ -101,16 +107,17 @@ impl Plan<'_> {
                 is_main(topic) && (!only_feeds || topology.topics[topic].cleanup.compacts())
             }),
             Check::Deletes { .. } => {
-                let routes = self.destinations().map(|end| self.routes(end)).collect::<Option<Vec<_>>>()?.concat();
-                let skips = routes.iter().flat_map(|route| self.trials(route, &[Harm::Missing]));
-                self.rekeyed_tombstones().into_iter().chain(on_each(&is_main)).chain(skips).collect()
+                let routes =
+                    topology.destination_ids().map(|end| self.routes(end)).collect::<Option<Vec<_>>>()?.concat();
+                let lost = routes.iter().filter_map(|route| self.lost_tombstones(route));
+                lost.chain(on_each(&is_main)).chain(self.trials_along(&routes, &[Harm::Missing])).collect()
             }
             Check::AtLeastOnce { .. } => self.end_to_end(end, &[Harm::Missing])?,
             Check::ExactlyOnce { .. } => self.end_to_end(end, &[Harm::Missing, Harm::Duplicated])?,
             Check::SlowRecords { seconds, .. } if topology.is_aggregate(end) => {
-                self.lateness(end, &self.routes(end)?, u32::from(seconds) * 1_000)
+                self.late_records(end, u32::from(seconds) * 1_000)?
             }
-            Check::Ordered { ref by } => self.order(by)?,
+            Check::Ordered { ref by } => self.order_in_brief(by)?,
             Check::Deploys { seconds, .. } => on_groups(&|group| Check::Deploys { group, seconds }),
             Check::SlowRecords { seconds, .. } => on_groups(&|group| Check::SlowRecords { group, seconds }),
             Check::KeepsUp => self.keeps_up(),
@@ -129,21 +136,35 @@ impl Plan<'_> {
                 vec![self.of_cluster(capacity::budget(system.load(), limit), &format!("{excess} over budget"))]
             }
         };
-        if system.context.is_open()
-            && matches!(check, Check::Replay { .. } | Check::Rebuild { .. } | Check::Deletes { .. })
-        {
+        if system.context.is_open() && matches!(check, Check::Replay { .. }) {
             let writes = system.hops().filter(|(topic, _)| is_main(*topic)).flat_map(|(topic, _)| self.writers(topic));
             tasks.extend(writes.filter_map(|it| self.hop(it, None, Check::Durable { failures: 1 })));
         }
         Some(tasks)
     }
 
-    pub(super) fn destinations(&self) -> impl Iterator<Item = NodeId> + use<> {
-        (0..self.system.topology.destinations.len()).map(NodeId::Destination)
+    /// Those without dead letters. `None` if there are too many.
+    pub(super) fn good_routes(&self, end: NodeId) -> Option<Vec<Vec<NodeId>>> {
+        let topology = &self.system.topology;
+        Some(topology.routes(end)?.into_iter().filter(|route| topology.gives_up_at(route).is_none()).collect())
+    }
+
+    /// The boxes on these routes, each after those that lead to it.
+    pub(super) fn passed(&self, routes: &[Vec<NodeId>]) -> Vec<NodeId> {
+        let mut passed = Vec::from_iter(BTreeSet::from_iter(routes.concat()));
+        passed.sort_by_cached_key(|node| self.system.topology.ancestors(*node).len());
+        passed
+    }
+
+    /// The ways in which these routes get to a worker, each ending at its results.
+    pub(super) fn routes_through(&self, worker: NodeId, routes: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
+        let mut own = self.routes(worker).unwrap_or_default();
+        own.retain(|it| routes.iter().any(|route| route.starts_with(it)));
+        own
     }
 
     /// The routes that a trial can send records along, to a destination or to a worker's results.
-    fn routes(&self, end: NodeId) -> Option<Vec<Vec<NodeId>>> {
+    pub(super) fn routes(&self, end: NodeId) -> Option<Vec<Vec<NodeId>>> {
         let (topology, context) = (&self.system.topology, &self.system.context);
         let mut routes = topology.routes(end)?;
         routes.iter_mut().for_each(|route| route.extend(topology.output(end).filter(|_| end.worker().is_some())));
@@ -167,7 +188,7 @@ impl Plan<'_> {
     }
 
     /// A topic with each of its writers, leaving out any that has the same settings as an earlier one.
-    fn writers(&self, topic: usize) -> Vec<(usize, NodeId)> {
+    pub(super) fn writers(&self, topic: usize) -> Vec<(usize, NodeId)> {
         let (topology, mut writers) = (&self.system.topology, Vec::<(usize, NodeId)>::new());
         for writer in topology.inputs(NodeId::Topic(topic)) {
             let is_new = writers.iter().all(|(_, other)| topology.writer(*other) != topology.writer(writer));
@@ -191,135 +212,21 @@ impl Plan<'_> {
         Some(Task::Hop(Box::new(HopTask { topic, writer, reader, sizing, check })))
     }
 
-    fn trials(&self, route: &[NodeId], breaks: &'static [Harm]) -> Vec<Task> {
-        let (system, topology) = (self.system, &self.system.topology);
-        let (pruned, is_of_good_records) = (topology.along(&[route]), topology.gives_up_at(route).is_none());
-        let meets_bad = route
-            .iter()
-            .find(|it| it.worker().is_some())
-            .is_some_and(|it| pruned.meets_bad_records(*it, &system.context));
-        let mut faults = Vec::from_iter((meets_bad && is_of_good_records).then_some(Fault::BadRecord));
-        faults.extend(topology.saves_in().filter(|_| route[0] == NodeId::SOURCE).map(|_| Fault::SourceCrash));
-        for &node in route {
-            match node {
-                NodeId::Relay => faults.push(Fault::RelayCrash),
-                NodeId::Worker(worker) => {
-                    let calls = topology.flaky_service(node, &system.context).is_some_and(|it| route.contains(&it));
-                    let commits_later = topology.workers[worker].group.commit != Commit::BeforeWork;
-                    faults.extend(calls.then_some(Fault::ServiceFailure { worker, by: None }));
-                    faults.push(Fault::CrashBeforeWork(worker));
-                    faults.extend(commits_later.then_some(Fault::CrashBeforeCommit(worker)));
-                }
-                _ => {}
-            }
-        }
-        faults.push(Fault::LostReply);
-        faults.extend(self.launched.and_then(|launched| system.new_reader(launched, route)).map(Fault::NewGroup));
-        self.joins(route, breaks).into_iter().chain(faults.into_iter().map(|it| trial(route, it, breaks))).collect()
+    /// This check for each write on these routes, to the topics that it `applies` to.
+    pub(super) fn hops_along(
+        &self,
+        routes: &[Vec<NodeId>],
+        check: &Check,
+        applies: &dyn Fn(usize) -> bool,
+    ) -> Vec<Task> {
+        let writes =
+            routes.iter().flat_map(|route| route.windows(2)).filter_map(|pair| Some((pair[1].topic()?, pair[0])));
+        let writes = BTreeSet::from_iter(writes.filter(|(topic, _)| applies(*topic)));
+        writes.into_iter().filter_map(|write| self.hop(write, None, check.clone())).collect()
     }
 
-    /// An upsert can hide a wrong total from the trials of a whole route, so each count on the way is tried first.
-    fn end_to_end(&self, end: NodeId, breaks: &'static [Harm]) -> Option<Vec<Task>> {
-        let (System { topology, context, .. }, routes) = (self.system, self.routes(end)?);
-        let (mut passed, mut tasks) = (Vec::from_iter(topology.ancestors(end)), Vec::new());
-        passed.retain(|node| routes.iter().any(|route| route.contains(node)));
-        passed.sort_by_cached_key(|node| topology.ancestors(*node).len());
-        let counted = context.structure.counted.as_ref().filter(|it| it.destination == topology.identifier(end));
-        for &count in passed.iter().filter(|node| topology.is_aggregate(**node)) {
-            let routes = self.routes(count)?;
-            tasks.extend(self.one_total_per_key(count, &routes));
-            tasks.extend(counted.into_iter().flat_map(|counted| self.lateness(count, &routes, counted.late_ms)));
-            tasks.extend((count != end).then(|| self.delivery(&routes, breaks)).into_iter().flatten());
-        }
-        tasks.extend(self.delivery(&routes, breaks));
-        tasks.extend(passed.iter().filter_map(|node| self.table(*node)).flatten());
-        Some(tasks)
-    }
-
-    fn delivery(&self, routes: &[Vec<NodeId>], breaks: &'static [Harm]) -> Vec<Task> {
-        let (topology, is_exact) = (&self.system.topology, breaks.contains(&Harm::Duplicated));
-        let mut tasks: Vec<_> = routes.iter().flat_map(|route| self.trials(route, breaks)).collect();
-        // A join that never matches spoils every trial behind it, so it has to be shown first.
-        tasks.sort_by_cached_key(|task| match task {
-            Task::Trial(task) if let Fault::Join(join, JoinFault::Pair { .. }) = task.trial.fault => {
-                topology.ancestors(join).len()
-            }
-            _ => usize::MAX,
-        });
-        let good = || routes.iter().filter(|it| is_exact && topology.gives_up_at(it).is_none());
-        for route in good() {
-            let first = good().find(|it| it[0] == route[0]).filter(|first| *first != route);
-            tasks.extend(first.map(|first| trial(first, Fault::SecondRoute(route.clone()), breaks)));
-        }
-        tasks.extend(good().filter_map(|route| self.repeated_changes(route)));
-        // A join only promises that partners meet.
-        let includes_broker_loss = self.system.context.is_open()
-            && routes.iter().flatten().any(|it| matches!(it, NodeId::Destination(_)) || topology.is_aggregate(*it));
-        let is_passed = |node| routes.iter().flatten().any(|it| *it == node);
-        for (topic, hop) in self.system.hops() {
-            let node = NodeId::Topic(topic);
-            let mut writers = topology.inputs(node).filter(|it| is_passed(*it)).peekable();
-            let Some(&writer) = writers.peek().filter(|_| is_passed(node) || topology.holds_failures(node)) else {
-                continue;
-            };
-            // Compaction takes nothing from a topic of totals, where each replaces the one before it.
-            let is_replaced = topology.inputs(node).all(|writer| topology.is_aggregate(writer));
-            if hop.design.topic.cleanup.compacts() && !is_replaced || aging::expires(hop, 1) {
-                tasks.extend(self.hop((topic, writer), None, Check::Replay { hours: 1 }));
-            }
-            let writers: Vec<_> = writers.collect();
-            if includes_broker_loss {
-                tasks.extend(
-                    writers.iter().filter_map(|it| self.hop((topic, *it), None, Check::Durable { failures: 1 })),
-                );
-                tasks.extend(self.hop((topic, writer), None, Check::Available { down: Outage::Broker }));
-            }
-            let careless = writers.into_iter().filter(|it| is_exact && topology.writer(*it).acks == Acks::None);
-            tasks.extend(careless.filter_map(|it| self.hop((topic, it), None, Check::Durable { failures: 1 })));
-        }
-        let is_atomic = |node: &NodeId| {
-            let writes_to_kafka = |it| it != NodeKind::Database && it != NodeKind::Service && it != NodeKind::Region;
-            topology.worker(*node).is_some_and(|it| it.is_transactional())
-                && topology.output(*node).is_some_and(|it| writes_to_kafka(self.system.kind(it)))
-        };
-        tasks.extend((is_exact && routes.iter().flatten().any(is_atomic)).then_some(Task::Transactions));
-        tasks
-    }
-
-    /// A connector's repeats are new records to Kafka, so only the destination can tell.
-    fn repeated_changes(&self, route: &[NodeId]) -> Option<Task> {
-        let (system, &[source, .., worker, end]) = (self.system, route) else { return None };
-        let repeats = system.topology.write_mode(worker.worker()?, &system.context) != WriteMode::Upsert;
-        let says = format!(
-            "After a crash, {} resumes from the position that it last saved, and sends the later changes again.",
-            system.name(source)
-        );
-        let setting = if system.kind(end) == NodeKind::Service {
-            Setting::Parameter(Parameter::IdempotencyKey)
-        } else {
-            Setting::Write
-        };
-        let found = system
-            .broken(Failure::Duplicated, (end, end.topic().is_none().then_some(setting)), says)
-            .pinned(end, "a change arrives twice");
-        (repeats && system.topology.captures_changes(source, &system.context)).then(|| found.into())
-    }
-
-    fn rekeyed_tombstones(&self) -> Option<Task> {
-        let topology = &self.system.topology;
-        let changes_key = |it: &NodeId| {
-            topology.worker(*it).is_some_and(|it| {
-                it.producer.key.is_some() && it.producer.key != topology.producer_of(NodeId::SOURCE).key
-            })
-        };
-        let node = topology.node_ids().find(changes_key)?;
-        let says = format!("A tombstone has no value, so {} can't work out its new key.", self.system.name(node));
-        Some(
-            self.system
-                .broken(Failure::WrongKey, (node, Some(Setting::Rekey)), says)
-                .pinned(node, "a delete gets no further")
-                .into(),
-        )
+    pub(super) fn durable_along(&self, routes: &[Vec<NodeId>]) -> Vec<Task> {
+        self.hops_along(routes, &Check::Durable { failures: 1 }, &|_| true)
     }
 
     fn latency(&self, route: &[NodeId], ms: u32) -> Option<Task> {
@@ -351,10 +258,6 @@ impl Plan<'_> {
         let reader = (0..workers.len()).max_by_key(|index| workers[*index].group.consumers);
         system.found_in((topic, NodeId::SOURCE), reader, found).pinned(NodeId::Cluster, harm).into()
     }
-}
-
-fn trial(route: &[NodeId], fault: Fault, breaks: &'static [Harm]) -> Task {
-    Task::Trial(Box::new(TrialTask { trial: Trial { route: route.to_vec(), fault }, breaks, explanation: None }))
 }
 
 impl HopTask {
@@ -411,6 +314,12 @@ impl HopTask {
 impl TrialTask {
     /// `None` if the run kept the promise.
     pub(super) fn finding(&self, system: &System, result: &TrialResult) -> Option<Finding> {
+        if result.is_blocked && self.explanation.is_none() {
+            return Some(Finding::unknown(&format!(
+                "A test record doesn't reach {} as it should even while nothing fails, and the lab can't tell why.",
+                system.name(self.trial.end())
+            )));
+        }
         let &(harm, number) = result.harms.iter().find(|(harm, _)| self.breaks.contains(harm))?;
         let finding = self.explanation.clone().unwrap_or_else(|| self.trial.explain(system));
         let (at, says) = self.trial.describe(&system.topology, harm, "a record");

@@ -161,7 +161,10 @@ impl Replay {
             |chips: Vec<&Chip>| chips.iter().map(|it| format!("#{}", it.number)).reduce(|all, it| all + ", " + &it);
         let rows = listed(rows.collect()).unwrap_or("nothing".to_owned());
         let link = if is_harmful { "but" } else { "and" };
-        let source = trace.cast.actor(topology.route(end)[0]);
+        let source = match &trial.fault {
+            Fault::Overtake(overtake) if overtake.second[0] != trial.route[0] => "The sources".to_owned(),
+            _ => trace.cast.actor(topology.route(end)[0]),
+        };
         let caption = match totals.filter(|(_, totals)| !totals.is_empty()) {
             Some((name, totals)) if matches!(trial.fault, Fault::Count(_, CountFault::Pair { .. })) => {
                 let totals = Vec::from_iter(totals.iter().map(i64::to_string)).join(" and ");

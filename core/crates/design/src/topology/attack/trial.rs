@@ -2,6 +2,7 @@
 
 use super::count::CountFault;
 use super::fault::Fault;
+use super::join::JoinFault;
 use crate::design::{Cluster, Group, Partitioner, Producer, Topic};
 use crate::summary::lineage::Arrivals;
 use crate::topology::feature::Tiering;
@@ -33,6 +34,8 @@ pub(super) struct TrialResult {
     /// Each with a record's number.
     pub harms: Vec<(Harm, u32)>,
     pub events: usize,
+    /// A record that no fault touched is missing, so the fault isn't to blame.
+    pub is_blocked: bool,
 }
 
 /// Most settings make no difference to a trial, and several promises use the same ones.
@@ -46,7 +49,7 @@ impl TrialCache {
         if let Some((_, result)) = self.0.iter().find(|(known, _)| *known == key) {
             return Some(result.clone());
         }
-        let result = trial.play(system).map(|run| TrialResult { harms: trial.harms(&run), events: run.events });
+        let result = trial.play(system).map(|run| trial.result(&run));
         self.0.drain(..self.0.len().saturating_sub(CACHED_MAX));
         self.0.extend(result.clone().map(|result| (key, result)));
         result
@@ -67,6 +70,7 @@ impl Trial {
             (_, Fault::Count(_, CountFault::Late { .. })) => {
                 (self.end(), format!("{counter} dropped {record} as late"))
             }
+            (_, Fault::Count(_, CountFault::Updates)) => (self.end(), format!("the sum in {counter} is too high")),
             (Harm::Missing, Fault::Join(join, _)) if topology.is_lookup(*join) => {
                 (*join, format!("{record} finds no row"))
             }
@@ -82,16 +86,27 @@ impl Trial {
     pub(super) fn expected<'a>(&self, topology: &Topology, sent: &'a [(NodeId, Chip)]) -> Vec<&'a Chip> {
         let source = topology.route(self.end())[0];
         let is_from_there = |node: NodeId| node == source || (node, source) == (NodeId::Gateway, NodeId::SOURCE);
-        sent.iter().filter(|(node, _)| is_from_there(*node)).map(|(_, chip)| chip).collect()
+        sent.iter()
+            .filter(|(node, _)| is_from_there(*node) || matches!(self.fault, Fault::Overtake(_)))
+            .map(|(_, chip)| chip)
+            .collect()
+    }
+
+    fn result(&self, run: &Miniature) -> TrialResult {
+        let harms = self.harms(run);
+        let first = self.expected(&run.topology, &run.trace.sent).first().map(|chip| (Harm::Missing, chip.number));
+        let is_blocked = match self.fault {
+            Fault::Join(_, JoinFault::Pair { .. }) | Fault::Count(..) => !harms.is_empty(),
+            Fault::Join(..) | Fault::Scatter(_) => false,
+            _ => first.is_some_and(|it| harms.contains(&it)),
+        };
+        TrialResult { harms, events: run.events, is_blocked }
     }
 
     /// A record is safe if it has arrived. A bad one may also be in a dead-letter topic. Good records come first.
     fn harms(&self, run: &Miniature) -> Vec<(Harm, u32)> {
         if let Fault::Count(count, ref fault) = self.fault {
-            let is_whole = fault.is_survived(&run.totals(count));
-            return Vec::from_iter(
-                run.trace.sent.last().filter(|_| !is_whole).map(|(_, it)| (Harm::Missing, it.number)),
-            );
+            return Vec::from_iter(fault.harm(&run.totals(count)).zip(run.trace.sent.last().map(|(_, it)| it.number)));
         }
         let records = |node| run.lanes(node).into_iter().flat_map(|lane| lane.records);
         let arrivals = |nodes: Vec<NodeId>| {
@@ -122,6 +137,8 @@ impl Trial {
     fn topology(&self, system: &System) -> Topology {
         let second = match &self.fault {
             Fault::SecondRoute(second) | Fault::Count(_, CountFault::Pair { second, .. }) => &second[..],
+            Fault::Join(_, JoinFault::Pair { row, .. }) => row,
+            Fault::Overtake(overtake) => &overtake.second,
             _ => &[],
         };
         let mut small = match self.fault.ordered_by().is_some() || matches!(self.fault, Fault::Scatter(_)) {
@@ -138,9 +155,9 @@ impl Trial {
         small.edges.retain(|edge| edge.kind != EdgeKind::Retries || retries_max > 0);
         let Producer { linger_ms, compression, .. } = Producer::default();
         for node in system.topology.source_ids() {
-            // Only a join and a count can tell one hash from another.
+            // Only a join, a count and a second source can tell one hash from another.
             let is_java = system.topology.is_librdkafka(node, &system.context)
-                && !matches!(self.fault, Fault::Join(..) | Fault::Count(..));
+                && !matches!(self.fault, Fault::Join(..) | Fault::Count(..) | Fault::Overtake(_));
             let Some(producer) = small.producer_mut(node) else { continue };
             let partitioner = if is_java { Partitioner::Murmur2 } else { producer.partitioner };
             *producer = Producer { linger_ms, compression, partitioner, ..producer.clone() };
@@ -171,6 +188,7 @@ impl Trial {
         let (topology, context) = (self.topology(system), &system.context);
         let run = match &self.fault {
             Fault::Scatter(scatter) => scatter.play(&topology, context)?,
+            Fault::Overtake(overtake) => overtake.play(&self.route, topology, context)?,
             Fault::Join(join, fault) => fault.play(*join, topology, context)?,
             Fault::Count(count, fault) => fault.play(self, *count, topology, context)?,
             _ => {

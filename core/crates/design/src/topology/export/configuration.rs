@@ -1,5 +1,7 @@
 //! Every box's configuration, as files that a real Kafka takes.
 
+use std::collections::BTreeSet;
+
 use super::features::share_consumer;
 use crate::application::{Windows, WriteMode};
 use crate::design::configuration::{
@@ -124,6 +126,11 @@ impl System {
             file.in_code("a record replaces its key's earlier value, and a null value (a tombstone) deletes that key");
         }
         self.operator_steps(index).iter().for_each(|step| file.in_code(step));
+        let feeds_windows =
+            |it| topology.windows(it, &self.context).is_some() && topology.ancestors(it).contains(&node);
+        if worker.is_processor() && !topology.is_aggregate(node) && topology.node_ids().any(feeds_windows) {
+            file.in_code("give each result its input's timestamp, which picks its window later");
+        }
         if topology.write_mode(index, &self.context) == WriteMode::WithOffset {
             file.in_code(
                 "save each row and its next offset in one database transaction, unless a later offset is there",
@@ -197,7 +204,14 @@ impl System {
     fn producer_file(&self, index: usize) -> Option<ConfigFile> {
         let (topology, node, (input, group)) = (&self.topology, NodeId::Worker(index), self.reading(index)?);
         let mut outputs = [topology.output(node), topology.dead_letters(node), topology.retry_topic(node)].into_iter();
-        let output = outputs.find_map(|it| self.written_by(it?.topic()?, node));
+        let output = outputs.find_map(|to| {
+            let mut hop = self.written_by(to?.topic()?, node)?;
+            let streams = self.streams_along(topology.outputs(node).find(|edge| Some(edge.to) == to)?);
+            let keys = BTreeSet::from_iter(streams.iter().map(|it| it.shape.key_in_words()));
+            let named = keys.iter().flatten().cloned().reduce(|all, key| format!("{all} or {key}"));
+            hop.design.producer.key = named.map(|it| if keys.contains(&None) { it + " or nothing" } else { it });
+            Some(hop)
+        });
         if !topology.workers[index].is_transactional() {
             let purpose = format!("for the producer inside each consumer of {}", group.name);
             let mut file = java_producer(&output?.design, &format!("producer-in-{}", group.name), &purpose);

@@ -5,8 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::operators::WINDOW_MS;
-use super::setup::GENERATED_KEYS;
+use super::operators::{GENERATED_KEYS, WINDOW_MS};
 use super::{BAD, Chip, Flow, Miniature, Options, Record, Transfer};
 use crate::application::HandlerSettings;
 use crate::command::{Command, Keys, MAX_BROKERS, Rate, RecordTemplate, Values};
@@ -251,6 +250,9 @@ impl LiveModel {
             }
             _ if let Some(node) = topology.node_ids().find(|it| self.system.skips_every_record(*it)) => {
                 format!("The records have no key, so {} skips them all.", self.system.name(node))
+            }
+            _ if let Some(join) = topology.node_ids().find(|it| self.system.matches_nothing(*it)) => {
+                format!("The two topics have different keys, so nothing matches in {}.", self.system.name(join))
             }
             _ if topology.node_ids().any(|it| topology.windows(it, &self.system.context).is_some()) => {
                 format!("The records are flowing. In this small model, a window lasts {}.", time(WINDOW_MS))

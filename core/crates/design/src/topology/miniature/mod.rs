@@ -68,6 +68,8 @@ pub(super) struct Options {
     pub fail_one_in: Option<u32>,
     /// How long a service fails and how long a retry topic waits, by worker, where that isn't as designed.
     pub failure_ms: BTreeMap<usize, (u32, u32)>,
+    /// Filters and branches send every record along this route, and nowhere else.
+    pub steered: Option<Vec<NodeId>>,
 }
 
 /// A record for a source to send.
@@ -165,9 +167,11 @@ impl Miniature {
         self.is_refused = true;
     }
 
-    /// The sources that are connected.
+    /// The sources that are connected. Those of tables come first.
     pub(super) fn sources(&self) -> Vec<NodeId> {
-        self.topology.source_ids().filter(|it| self.producer(*it).is_some()).collect()
+        let mut sources = Vec::from_iter(self.topology.source_ids().filter(|it| self.producer(*it).is_some()));
+        sources.sort_by_cached_key(|source| std::cmp::Reverse(self.topology.tables_fed_by(*source)));
+        sources
     }
 
     /// Every source sends a record with these values, so that they are partners in a join.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::{BAD, Cast, Miniature, Options, Trace};
 use crate::application::{
-    CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, RetryTopic, SaveMode, Service,
+    CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Relay, RetryTopic, SaveMode, Service,
 };
 use crate::command::{
     ClusterSettings, Command, ConsumerSettings, LogChange, LogSettings, MAX_BROKERS, Membership, OffsetReset,
@@ -19,8 +19,6 @@ use crate::topology::{Context, NodeId, NodeKind, Parameter, Topology};
 use crate::world::World;
 
 const WORK_MS: u32 = 20;
-/// How many keys generated records have.
-pub(super) const GENERATED_KEYS: u32 = 12;
 
 /// A name that scripts accept for any client, topic or database, and that isn't taken.
 fn identifier(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
@@ -231,7 +229,13 @@ impl Miniature {
         input.into_iter().for_each(|input| self.start_reader(index, input, member, partition));
     }
 
-    fn start_reader(&mut self, index: usize, input: NodeId, member: Option<Membership>, partition: Option<u16>) {
+    pub(in crate::topology) fn start_reader(
+        &mut self,
+        index: usize,
+        input: NodeId,
+        member: Option<Membership>,
+        partition: Option<u16>,
+    ) {
         let (node, worker) = (NodeId::Worker(index), self.topology.workers[index].clone());
         let settings = ConsumerSettings {
             member,
@@ -256,23 +260,21 @@ impl Miniature {
     ) {
         let (topology, context, node) = (&self.topology, &self.context, NodeId::Worker(index));
         let (worker, output) = (&topology.workers[index], topology.output(node));
-        let field = (2..=u8::MAX).zip(&self.keys).find(|(_, key)| Some(&key.name) == worker.producer.key.as_ref());
         let database = output
             .filter(|it| {
                 topology.kind(*it, context) == NodeKind::Database || topology.takes_idempotency_key(*it, context)
             })
             .and_then(|it| self.database(it));
         let is_retrier = self.trace.cast.retriers.contains(&consumer);
+        let reads_all = !is_retrier && self.options.late != Some(index);
         let mut other_topics: Vec<_> =
-            topology.inputs(node).filter_map(|it| self.topic(it)).skip(1).filter(|_| !is_retrier).collect();
+            topology.inputs(node).filter_map(|it| self.topic(it)).skip(1).filter(|_| reads_all).collect();
         // A join that lacks an input has no results.
         let is_incomplete = topology.is_join(node) && other_topics.is_empty();
         let settings = HandlerSettings {
             producer,
             output: output.and_then(|it| self.topic(it)).filter(|_| !is_incomplete),
-            rekey: field.filter(|_| !is_incomplete).map(|(field, _)| {
-                if self.options.is_generated { Rekey::Hashed(GENERATED_KEYS) } else { Rekey::Field(field) }
-            }),
+            rekey: self.rekey(index).filter(|_| !is_incomplete),
             keeps_timestamp: worker.is_processor() && !is_incomplete,
             database: database.map(|name| (name, topology.write_mode(index, context))),
             commit: if worker.group.commit == Commit::BeforeWork { CommitMode::Before } else { CommitMode::After },

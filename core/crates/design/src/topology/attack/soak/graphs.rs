@@ -10,6 +10,7 @@ use crate::command::Acks;
 use crate::design::units::MILLION;
 use crate::design::{Check, Outcome};
 use crate::topology::miniature::{Miniature, Options, Record};
+use crate::topology::scope::named_box;
 use crate::topology::{Context, EdgeKind, Edit, Mark, NodeId, NodeKind, Parameter, System, Topology};
 
 const ROUNDS: usize = 16;
@@ -266,15 +267,13 @@ impl Run {
             let mut good = firsts.map(|it| (it, &self.sent[it - 1])).filter(|(_, it)| !it.is_bad);
             good.all(|(number, it)| latest.insert((it.source, it.user), number) < Some(number))
         };
-        match (check, check.group().and_then(|it| topology.find(it))) {
+        match (check, named_box(check).and_then(|it| topology.find(it))) {
             (Check::AtLeastOnce { .. }, Some(end)) => self.is_complete(end),
             (Check::ExactlyOnce { .. }, Some(end)) => {
                 let delivered = numbers(&self.run, end);
                 self.is_complete(end) && BTreeSet::from_iter(&delivered).len() == delivered.len()
             }
-            (Check::Ordered { .. }, _) => {
-                ends(topology).filter(|it| !topology.sources_of(*it).is_empty()).all(is_ordered)
-            }
+            (Check::Ordered { .. }, Some(end)) => is_ordered(end),
             _ => is_durable(&self.run),
         }
     }
@@ -286,11 +285,9 @@ fn ends(topology: &Topology) -> impl Iterator<Item = NodeId> {
 
 /// With its kind, and the marks that show its harm. Durability comes first.
 fn checks(topology: &Topology) -> Vec<(&'static str, Check, &'static [Mark])> {
-    let mut checks = vec![
-        ("durable", Check::Durable { failures: 1 }, &[Mark::Missing][..]),
-        ("ordered", Check::Ordered { by: "user".into() }, &[Mark::Late]),
-    ];
+    let mut checks = vec![("durable", Check::Durable { failures: 1 }, &[Mark::Missing][..])];
     for group in ends(topology).map(|it| topology.heading(it)) {
+        checks.push(("ordered", Check::Ordered { by: format!("user at {group}") }, &[Mark::Late]));
         checks.push(("at-least-once", Check::AtLeastOnce { group: group.clone() }, &[Mark::Missing]));
         checks.push(("exactly-once", Check::ExactlyOnce { group }, &[Mark::Missing, Mark::Duplicate]));
     }

@@ -1,0 +1,36 @@
+//! The same for whole routes: operators in a row, branches, merges, retry topics and two client libraries.
+
+mod drawing;
+mod faults;
+mod model;
+mod programs;
+
+use super::super::routes::{disguised, outcomes};
+use super::{own_system, own_verdicts, seeds};
+
+#[test]
+fn what_arrives_in_the_engine_agrees_with_each_verdict_on_a_graph() {
+    let (mut all, mut wrong) = (String::new(), Vec::new());
+    for seed in seeds() {
+        let graph = drawing::Graph::new(seed);
+        let system = own_system(&graph.text);
+        let programs = programs::Programs(system.configuration().into_iter().map(|it| (it.name, it.text)).collect());
+        let (harms, verdicts) = (faults::harms(&graph, &programs), outcomes(&system));
+        for (index, (promise, verdict)) in graph.promises.iter().zip(verdicts.chars()).enumerate() {
+            let harm = harms.iter().find(|(kind, _)| promise.starts_with(**kind)).map(|(_, fault)| fault);
+            if verdict == if harm.is_some() { 'K' } else { 'B' } {
+                let says = &own_verdicts(&system)[index].1.says;
+                println!("seed {seed}: {promise} is harmed by {harm:?}, but: {says}\n{}", graph.text);
+                wrong.push((seed, *promise));
+            }
+            all.push(verdict);
+        }
+        wrong.extend((outcomes(&disguised(&system)) != verdicts).then_some((seed, "a disguise changes a verdict")));
+    }
+    let [kept, broken, unknown] = ['K', 'B', 'U'].map(|verdict| all.matches(verdict).count());
+    println!("Of {} promises on graphs, {kept} are kept, {broken} broken and {unknown} undecided.", all.len());
+    assert_eq!(wrong, []);
+    assert!(
+        kept > 0 && broken > 0 && (all.len() < 500 || 4 * kept.min(broken) >= all.len() && 20 * unknown <= all.len())
+    );
+}

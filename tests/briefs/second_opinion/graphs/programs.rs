@@ -1,0 +1,127 @@
+//! Writes the programs that a graph's exported files ask for, as lines of a script.
+
+use kafka_lab_model::rules::librdkafka_partition::librdkafka_partition;
+
+use super::super::deployment::{Files, between, options, topic};
+
+const CLUSTER: &str = "version 4\ncluster brokers=3 default.replication.factor=3 offsets.topic.num.partitions=1 \
+                       transaction.state.log.num.partitions=1\nnetwork latency.ms=1\n";
+
+pub(super) struct Programs(pub Files);
+
+impl Programs {
+    /// The sources whose names start like this, each with its file.
+    pub(super) fn sources(&self, prefix: &str) -> Vec<(&str, &str)> {
+        let files = self.0.iter().filter(|(name, _)| name.starts_with("producer-"));
+        let named = files.filter_map(|(name, text)| Some((name.rsplit(['-', '.']).nth(1)?, text.as_str())));
+        named.filter(|(name, _)| name.starts_with(prefix)).collect()
+    }
+
+    pub(super) fn groups(&self) -> impl Iterator<Item = &str> {
+        self.0.keys().filter_map(|name| name.strip_prefix("consumer-")?.strip_suffix(".properties"))
+    }
+
+    pub(super) fn setup(&self) -> String {
+        let topics = self.0.iter().filter(|(name, _)| name.starts_with("create-topic")).map(|(_, file)| topic(file));
+        let sources = [self.sources("events"), self.sources("rows")]
+            .concat()
+            .into_iter()
+            .map(|(name, file)| format!("producer {name} {}\n", options(&file.replace("\npartitioner=", "\n#"))));
+        let members = self.groups().map(|group| self.member(group, group));
+        format!(
+            "{CLUSTER}{}wait 500\n{}wait 5s\n",
+            String::from_iter(topics),
+            String::from_iter(sources.chain(members))
+        )
+    }
+
+    /// The start of a `send`. Without a key, a record goes to whichever partition's `turn` it is.
+    pub(super) fn send(&self, (source, file): (&str, &str), key: &str, turn: usize) -> String {
+        let topic = between(file, "send records to ", ",");
+        let script = &self.0[&format!("create-topic-{topic}.sh")];
+        let partitions: u32 = between(script, "--partitions ", " ").parse().expect("a number");
+        let routing = if file.contains("without a key") {
+            format!("partition={}", turn as u32 % partitions)
+        } else if file.contains("partitioner=consistent_random") {
+            format!("key={key} partition={}", librdkafka_partition(key.as_bytes(), partitions).expect("a partition"))
+        } else {
+            format!("key={key}")
+        };
+        format!("send {source} topic={topic} {routing}")
+    }
+
+    pub(super) fn commits_first(&self, group: &str) -> bool {
+        self.0[&format!("consumer-{group}.properties")].contains("right after poll()")
+    }
+
+    /// Another group that reads the same topic.
+    pub(super) fn twin(&self, group: &str) -> Option<&str> {
+        let input = |group: &str| between(&self.0[&format!("consumer-{group}.properties")], "subscribe to ", "\n");
+        self.groups().find(|other| *other != group && input(other) == input(group))
+    }
+
+    /// Groups are numbered in the order in which records pass them.
+    pub(super) fn is_behind_windows(&self, group: &str) -> bool {
+        let number = |group: &str| group[1..].parse::<u32>().ok();
+        let has_windows = |group: &&str| self.0[&format!("consumer-{group}.properties")].contains("tumbling");
+        self.groups().filter(has_windows).any(|it| number(it) < number(group))
+    }
+
+    /// One of a group's consumers, with its producer and its handler.
+    pub(super) fn member(&self, group: &str, name: &str) -> String {
+        let (file, owner) = (&self.0[&format!("consumer-{group}.properties")], group.trim_end_matches("-retry"));
+        let code = &self.0[&format!("consumer-{owner}.properties")];
+        let producer = ["producer-in", "transactional-producer"]
+            .iter()
+            .find_map(|it| self.0.get(&format!("{it}-{owner}.properties")));
+        let mut inputs = between(file, "subscribe to ", ".\n").split(',').take(1).flat_map(|it| it.split(" and "));
+        let mut lines =
+            format!("consumer {name} topic={} work.ms=10 {}\n", inputs.next().expect("a topic"), options(file));
+        lines.extend(producer.map(|file| format!("producer {name}-out {}\n", options(file))));
+        lines += &format!("process {name} commit={}", if self.commits_first(group) { "before" } else { "after" });
+        lines.extend(producer.map(|_| format!(" producer={name}-out")));
+        let second = if code.contains("latest row from") { "lookup.topic" } else { "other.topics" };
+        lines.extend(inputs.map(|topic| format!(" {second}={topic}")));
+        lines += &match producer {
+            None => format!(" database=d write={}", if code.contains("upsert each row") { "upsert" } else { "insert" }),
+            Some(_) if code.contains("idempotency key") => format!(
+                " database=d write=upsert service=api fail.one.in=5 fail.ms=1s retry.topic={} delay.ms={}",
+                between(code, "send it to ", ","),
+                if group == owner { 0 } else { 1_000 }
+            ),
+            Some(producer) => self.operator(code, producer),
+        };
+        lines + "\n"
+    }
+
+    fn operator(&self, code: &str, producer: &str) -> String {
+        let after = |before: &str, end: &str| code.contains(before).then(|| between(code, before, end));
+        let input =
+            format!("send records to {},", between(code, "subscribe to ", ".\n").split(' ').next().unwrap_or(""));
+        let writers = Vec::from_iter(self.0.values().filter(|file| file.contains(&input)));
+        let key = |file| between(file, "send records to ", ".\n").split_once(", ").expect("a key").1;
+        let regroups = code.contains("read it back");
+        let changes_key =
+            regroups || !code.contains("restore the totals") && writers.iter().all(|it| key(it) != key(producer));
+        let new_key = match key(producer) {
+            "keyed by shop" => "key.field=3",
+            _ if writers.iter().all(|it| ["keyed by user", "keyed by user and window"].contains(&key(it))) => {
+                "key.window=drop"
+            }
+            _ => "key.field=2",
+        };
+        let options = [
+            Some(format!(" output.topic={}", between(producer, "send records to ", ","))),
+            (changes_key && !key(producer).contains(" or ")).then(|| new_key.to_owned()),
+            code.contains("its input's timestamp").then(|| "keep.timestamp=true".to_owned()),
+            after("keep a ", " for each key").map(|function| format!("aggregate={function}")),
+            after("to the same partition of ", ".\n").map(|topic| format!("changelog.topic={topic}")),
+            regroups.then(|| format!("repartition.topic={}", between(code, "send each record to ", " with its"))),
+            after("use tumbling windows, with ", ".\n").map(str::to_owned),
+            code.contains("that pass the filter").then(|| "filter=wanted".to_owned()),
+            after("send each record to one of ", "\n")
+                .map(|topics| format!("branch=right:{}", between(topics, ", ", "."))),
+        ];
+        Vec::from_iter(options.into_iter().flatten()).join(" ")
+    }
+}
