@@ -113,6 +113,18 @@ fn records_without_a_key_give_no_results() {
 }
 
 #[test]
+fn a_fan_out_multiplies_the_records_and_gives_them_their_own_key_and_size() {
+    let canvas = Canvas::of(worked("A news feed"));
+    let (_, inboxes) = canvas.system.hops().nth(1).expect("its results");
+    assert_eq!((inboxes.workload.peak_rate(), inboxes.workload.record_bytes), (1_400_000, 50));
+    assert_eq!(inboxes.design.producer.key.as_deref(), Some("follower"));
+    assert!(canvas.system.topology.to_string().starts_with("version 5\n"));
+    let largest = canvas.with(NodeId::Worker(0), "results-per-record=1m;result-bytes=1 MB").system;
+    assert!(!largest.figures().is_empty() && !largest.nodes().is_empty() && largest.cost() > canvas.system.cost());
+    assert_eq!(super::routes::outcomes(&largest), "KKBB");
+}
+
+#[test]
 fn the_small_model_says_that_it_shortens_windows() {
     assert!(live(&worked("Click counts"), 5_000).caption.ends_with("a window lasts 9 s."));
 }
@@ -134,6 +146,9 @@ fn each_worked_design_passes_and_breaks_as_it_says() {
         ),
         ("Alerts with a lookup", "[topic payments];partitions=12", "at-least-once"),
         ("Alerts with a lookup", "[topic settings];cleanup.policy=delete", "at-least-once"),
+        ("A news feed", "[processor fan-out];result-bytes=1000", "basic-fits"),
+        ("A news feed", "[processor fan-out];results-per-record=1000", "basic-keeps-up"),
+        ("A news feed", "[destination feeds];write=insert", "exactly-once"),
         ("Change capture", "[topic products];delete.retention.ms=3600000", "deletes"),
         ("A job queue", "[group converters];group-type=consumer", "basic-keeps-up"),
         ("Retried payments", "[destination provider];idempotency-key=false", "exactly-once"),

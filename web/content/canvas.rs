@@ -310,6 +310,7 @@ fn parameter(parameter: Parameter, label: &str) -> String {
         Parameter::Grace => "grace",
         Parameter::Emit => "emit",
         Parameter::ResultBytes => "result size",
+        Parameter::FanOut => "results per record",
     };
     format!("{name}: {label}")
 }

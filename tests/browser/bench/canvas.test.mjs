@@ -59,7 +59,7 @@ test("with a join and a retry topic, an edit takes 100 ms, the first verdict 1 s
   assert.ok(Math.max(...edits) < 100 && first < 1_000 && last < 5_000);
 });
 
-for (const title of ["Click counts", "Alerts with a lookup"]) {
+for (const title of ["Click counts", "Alerts with a lookup", "A news feed"]) {
   test(`in “${title}”, an edit takes 100 ms and an attack 5 s`, async (t) => {
     const page = await openCanvas(lab, "#/09/own", { clock: "real", reducedMotion: false });
     await page.getByText("Start from a real system").click();

@@ -199,6 +199,7 @@ impl System {
         match topology.operation(node) {
             Some(Operation::Filter) => vec![format!("passes {}", self.label(node, Parameter::PassPercent))],
             Some(Operation::Branch) => vec!["branches".to_owned()],
+            Some(Operation::FanOut) => vec![format!("1 in, {} out", self.label(node, Parameter::FanOut))],
             Some(Operation::Lookup) => vec!["looks up".to_owned()],
             Some(operation @ (Operation::Count | Operation::Sum)) => {
                 let verb = if operation == Operation::Count { "counts" } else { "sums" };
@@ -223,6 +224,10 @@ impl System {
             _ if self.topology.is_lookup(node) => {
                 "Keeps one topic as a table, and adds the row with the same key to each record of the other. A record \
                  that comes before its row is dropped. It only compares partitions with the same number."
+            }
+            _ if self.topology.is_fan_out(node) => {
+                "Sends many records for each one that it reads, with their own key and size. The moving picture and \
+                 the attacks follow one of them."
             }
             _ if self.topology.is_branch(node) => {
                 "Sends each record to one of its topics. Select one to set its share."

@@ -17,7 +17,8 @@ pub struct WorkedDesign {
 impl WorkedDesign {
     /// A text's first comment is its title, and the others are its description.
     pub fn all() -> impl Iterator<Item = WorkedDesign> {
-        let texts = texts!["click-counts" "alerts" "change-capture" "job-queue" "retried-payments" "archive"];
+        let texts =
+            texts!["click-counts" "alerts" "news-feed" "change-capture" "job-queue" "retried-payments" "archive"];
         texts.into_iter().map(|text| {
             let mut comments = text.lines().filter_map(|line| line.strip_prefix("# "));
             let title = comments.next().unwrap_or_default();

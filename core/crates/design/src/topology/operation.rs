@@ -16,6 +16,8 @@ pub(super) enum Operation {
     Branch,
     Count,
     Sum,
+    /// Many records out for each one in.
+    FanOut,
     Join,
     /// Its second input is the table.
     Lookup,
@@ -23,8 +25,8 @@ pub(super) enum Operation {
 
 impl Operation {
     /// In the order of [`Parameter::Operator`]'s words.
-    const OF_PROCESSOR: [Operation; 5] =
-        [Operation::Forward, Operation::Filter, Operation::Branch, Operation::Count, Operation::Sum];
+    const OF_PROCESSOR: [Operation; 6] =
+        [Operation::Forward, Operation::Filter, Operation::Branch, Operation::Count, Operation::Sum, Operation::FanOut];
     /// In the order of [`Parameter::JoinType`]'s.
     const OF_JOIN: [Operation; 2] = [Operation::Join, Operation::Lookup];
 }
@@ -47,6 +49,10 @@ impl Topology {
 
     pub(super) fn is_aggregate(&self, node: NodeId) -> bool {
         matches!(self.operation(node), Some(Operation::Count | Operation::Sum))
+    }
+
+    pub(super) fn is_fan_out(&self, node: NodeId) -> bool {
+        self.operation(node) == Some(Operation::FanOut)
     }
 
     pub(super) fn is_branch(&self, node: NodeId) -> bool {

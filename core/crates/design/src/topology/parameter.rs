@@ -25,6 +25,7 @@ const SHARES: &[&str] = &["0", "100", "1000", "100000"];
 const SIZES: &[&str] = &["100", "1000", "10000", "100000"];
 const RETRY_DELAY_MS: u64 = 30_000;
 const RESULT_BYTES: u64 = 50;
+const RESULTS_PER_RECORD: u64 = 10;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Parameter {
@@ -55,6 +56,7 @@ pub enum Parameter {
     Grace,
     Emit,
     ResultBytes,
+    FanOut,
 }
 
 impl Parameter {
@@ -137,8 +139,8 @@ impl Parameter {
             Parameter::Operator => (
                 "operator",
                 "A filter drops records. A branch sends each to one of several topics. A count or a sum keeps a total \
-                 for each key, and backs it up in a changelog topic.",
-                &["forward", "filter", "branch", "count", "sum"],
+                 for each key, and backs it up in a changelog topic. A fan-out sends many records for each one.",
+                &["forward", "filter", "branch", "count", "sum", "fan-out"],
             ),
             Parameter::JoinType => (
                 "join-type",
@@ -168,7 +170,12 @@ impl Parameter {
                 "Send a result for every record, or only one for each key when its window closes.",
                 &["updates", "final"],
             ),
-            _ => ("result-bytes", "A total's size, with its key and window.", &["50", "100", "1000"]),
+            Parameter::FanOut => (
+                "results-per-record",
+                "How many records it sends for each one that it reads, on average.",
+                &["2", "10", "100", "1000"],
+            ),
+            _ => ("result-bytes", "A result's size, with its key and any window.", &["50", "100", "1000"]),
         }
     }
 
@@ -227,6 +234,7 @@ impl Parameter {
             Parameter::Disk => (10_000 * MILLION, 1_000 * MILLION * MILLION, false),
             Parameter::BadOneIn | Parameter::FailOneIn => (10, 1_000 * MILLION, true),
             Parameter::KeyValues => (2, 1_000 * MILLION, true),
+            Parameter::FanOut => (2, MILLION, false),
             Parameter::HotPercent => (0, 100, false),
             Parameter::FailDuration | Parameter::RetryDelay => (1_000, WAIT_MS_MAX, false),
             _ => (1, 10, false),
@@ -312,6 +320,7 @@ impl Topology {
             Parameter::PassPercent => WHOLE_PERCENT / 10,
             Parameter::BranchPercent => self.default_branch_share(node),
             Parameter::ResultBytes => RESULT_BYTES,
+            Parameter::FanOut => RESULTS_PER_RECORD,
             Parameter::Disk => self.cluster.size.disk_bytes(),
             Parameter::Sink => SINKS.iter().take_while(|it| **it != workload.reader(name).sink).count() as u64,
             Parameter::FailOneIn => flaky.map_or(0, |it| it.one_in).into(),
@@ -394,7 +403,9 @@ impl Topology {
                 Parameter::BranchPercent => {
                     !self.holds_failures(node) && self.inputs(node).any(|it| self.is_branch(it))
                 }
-                Parameter::Window | Parameter::ResultBytes => self.is_aggregate(node),
+                Parameter::Window => self.is_aggregate(node),
+                Parameter::ResultBytes => self.is_aggregate(node) || self.is_fan_out(node),
+                Parameter::FanOut => self.is_fan_out(node),
                 Parameter::Grace | Parameter::Emit => self.windows(node, context).is_some(),
                 _ => true,
             }

@@ -181,7 +181,7 @@ impl Topology {
                 match self.workers[index].program {
                     Program::Consumer => [settings, features(&[Feature::GroupType, Feature::LockDuration])].concat(),
                     Program::Processor => {
-                        let operator = parameters(&[Operator, PassPercent, Window, Grace, Emit]);
+                        let operator = parameters(&[Operator, PassPercent, FanOut, Window, Grace, Emit]);
                         [operator, vec![Setting::Rekey], of_key, settings, parameters(&[ResultBytes]), batching]
                             .concat()
                     }

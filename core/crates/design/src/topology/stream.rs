@@ -92,6 +92,10 @@ impl Topology {
                     shape.tombstones = Tombstones::UpTo(node);
                 }
             }
+            Operation::FanOut => {
+                shape.supersedes = false;
+                shape.drop_tombstones(node);
+            }
             Operation::Lookup => shape.drop_tombstones(node),
             Operation::Count | Operation::Sum => {
                 let windows = self.windows(node, context);

@@ -4,7 +4,7 @@
 //! section for each box, whose `from=` names its input. Version 3 adds sources, joins, retry topics, further inputs,
 //! parameters, keys, promises and positions. Version 4 adds fractional rates, slow work, disks, controllers, captured
 //! changes, idempotency keys, operators, the remaining kinds of promise, and an outbox of one's own. Version 5 adds
-//! promises about a key at one destination, more than six sources, and longer grace periods.
+//! promises about a key at one destination, more than six sources, fan-outs and longer grace periods.
 
 use std::fmt;
 
@@ -67,7 +67,8 @@ impl Topology {
             self.is_aggregate(node) && window > 0 && grace > window * VERSION_4_GRACE_WINDOWS_MAX
         };
         self.sources.len() <= VERSION_4_SOURCES_MAX
-            && !self.node_ids().any(has_long_grace)
+            && !self.node_ids().any(|node| has_long_grace(node) || self.is_fan_out(node))
+            && self.parameters.keys().all(|(_, parameter)| *parameter != Parameter::FanOut)
             && self.promises.iter().flatten().filter_map(Scope::of).all(|scope| scope.destination.is_none())
     }
 

@@ -151,6 +151,11 @@ impl System {
             }
             Some(Operation::Join) => Vec::from_iter(self.joined(&inputs)),
             Some(Operation::Lookup) => looked_up(&inputs),
+            Some(Operation::FanOut) => {
+                let [results, record_bytes] =
+                    [Parameter::FanOut, Parameter::ResultBytes].map(|it| topology.parameter(edge.from, it, context));
+                return read.into_iter().map(|it| Stream { record_bytes, ..pass_on(it).share(results, 1) }).collect();
+            }
             _ => read,
         };
         results.into_iter().map(|it| pass_on(it).share(topology.share_along(edge, context), WHOLE_PERCENT)).collect()

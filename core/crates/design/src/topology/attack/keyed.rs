@@ -94,6 +94,7 @@ impl Plan<'_> {
         };
         let (setting, what) = match topology.operation(node)? {
             Operation::Count if !system.context.is_open() && !topology.repartitions(node) => return None,
+            Operation::FanOut => (None, "can't work out which results to delete"),
             Operation::Lookup => (None, "skips it instead of looking up its row"),
             Operation::Count | Operation::Sum => (None, "keeps its key's total, and sends no delete"),
             _ => (Some(Setting::Rekey), "can't work out its new key"),

@@ -174,6 +174,10 @@ impl Attack {
                 trials().any(|it| it.route.iter().any(|node| self.system.topology.is_selective(*node))),
                 " This covers the records that a filter or a branch sends this way.",
             ),
+            (
+                trials().any(|it| it.route.iter().any(|node| self.system.topology.is_fan_out(*node))),
+                " The runs followed one of a fan-out's results, each of which needs its own id.",
+            ),
         ];
         let bad: String = others.into_iter().filter(|(was_tried, _)| *was_tried).map(|(_, says)| says).collect();
         let is_shared = self.system.features.iter().any(|it| !it.share_groups.is_empty());

@@ -173,6 +173,9 @@ impl System {
                     ),
                 ]
             }
+            Some(Operation::FanOut) => {
+                vec!["send a result for each recipient, with an id made of the record's id and that recipient".into()]
+            }
             Some(Operation::Filter) => vec!["send on only the records that pass the filter".into()],
             Some(Operation::Branch) => {
                 let topics = Vec::from_iter(topology.branches(node).map(|topic| topology.identifier(topic)));

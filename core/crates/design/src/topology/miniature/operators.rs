@@ -54,7 +54,8 @@ impl Miniature {
                     Some(to) => Operator::Branch(vec![(Predicate::Percent(100), self.topic(to)?)]),
                 }
             }
-            Operation::Forward => Operator::Forward,
+            // A run follows one of a fan-out's results.
+            Operation::Forward | Operation::FanOut => Operator::Forward,
             Operation::Branch if topology.branches(node).count() > 1 => {
                 let others = topology.branches(node).skip(1);
                 Operator::Branch(others.filter_map(|to| Some((predicate(to), self.topic(to)?))).collect())
