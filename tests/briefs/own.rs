@@ -335,6 +335,23 @@ fn a_retry_topic_frees_the_queue_and_gives_up_the_order() {
 }
 
 #[test]
+fn a_new_destination_replaces_the_database_that_a_group_brought() {
+    let mut canvas = Canvas::blank();
+    let added = [NodeKind::Consumer, NodeKind::Database, NodeKind::Database].map(|kind| canvas.edit(Edit::Add(kind)));
+    assert_eq!(added, [Worker(0), Destination(0), Destination(1)].map(Some));
+}
+
+#[test]
+fn an_average_above_its_peak_is_settled_with_a_note() {
+    let text = "version 3\n[source s]\npeak=100\nrate=50000";
+    let canvas = Canvas::of(super::own_system(text));
+    let notes = Topology::notes_on(text, &canvas.system.context);
+    assert_eq!(notes, ["In s, peak is now 50,000/s, because an average can't be above its peak."]);
+    let System { topology, context, .. } = canvas.with(Source(0), "peak=10").system;
+    assert_eq!(Topology::parse(&topology.to_string(), &context), Ok(topology));
+}
+
+#[test]
 fn each_kind_of_box_has_a_limit_that_its_refusal_states() {
     const { assert!(SOURCES_MAX > 4 && TOPICS_MAX > 12 && WORKERS_MAX + DESTINATIONS_MAX > 20) };
     let mut canvas = Canvas::blank();

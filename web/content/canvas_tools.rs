@@ -26,6 +26,9 @@ pub(super) fn deleted(title: &str) -> String {
     format!("Deleted \u{201c}{title}\u{201d}. ")
 }
 
+pub(super) const SHARED_SETTINGS: &str = "Shared settings";
+pub(super) const VARIES: &str = " (varies)";
+pub(super) const MOVED: &str = "Moved the selected boxes.";
 pub(super) const COPY: &str = "Copy";
 pub(super) const PASTE: &str = "Paste";
 pub(super) const COPIED: &str = "Copied. You can paste it here, or into another of your designs.";
@@ -37,6 +40,10 @@ pub(super) const FIT: &str = "Fit";
 
 pub(super) fn boxes_selected(boxes: usize) -> String {
     format!("{boxes} {} selected.", if boxes == 1 { "box" } else { "boxes" })
+}
+
+pub(super) fn applies_to(names: &[String]) -> String {
+    format!("A change applies to each of these: {}.", names.join(", "))
 }
 
 pub(super) fn arrow_selected(from: &str, to: &str) -> String {

@@ -42,6 +42,8 @@ struct Submission {
     brief: Brief,
     system: Arc<System>,
     is_surprised: bool,
+    /// What had to change in the design as it was read.
+    notes: Vec<String>,
 }
 
 pub(super) fn run(args: &DesignArgs, streams: &mut Streams<'_>) -> io::Result<Exit> {
@@ -49,6 +51,7 @@ pub(super) fn run(args: &DesignArgs, streams: &mut Streams<'_>) -> io::Result<Ex
         Ok(submission) => submission,
         Err(why) => return streams.fail(Exit::Usage, why),
     };
+    submission.notes.iter().for_each(|note| _ = writeln!(streams.err, "kafka-lab: {note}"));
     let verdicts = submission.judge();
     let exits = verdicts.iter().map(|(_, verdict)| match verdict.outcome {
         Outcome::Kept => Exit::Fine,
@@ -117,7 +120,13 @@ impl Submission {
             Vec::from_iter(problems.iter().take(10).map(|problem| format!("{name}: {problem}"))).join("\n")
         })?;
         let is_surprised = option("surprise") == Some("1");
-        Ok(Submission { system: Arc::new(System::new(topology, brief.context(is_surprised))), brief, is_surprised })
+        let notes = Topology::notes_on(&design, &brief.context(false));
+        Ok(Submission {
+            system: Arc::new(System::new(topology, brief.context(is_surprised))),
+            brief,
+            is_surprised,
+            notes,
+        })
     }
 
     fn judge(&self) -> Vec<(Promise, Verdict)> {

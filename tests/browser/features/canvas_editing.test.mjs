@@ -46,6 +46,35 @@ test("boxes are renamed, disconnected and removed, a refusal says why, and keys 
   await closeClean(page);
 });
 
+test("a selection shares its settings and moves as one, and shortcuts leave selected text alone", async () => {
+  const page = await openCanvas(lab, "#/09/own");
+  await select(page, "topic-0");
+  await page.locator(".design-heading .design-says").selectText();
+  await page.keyboard.press("Control+c");
+  await animationFrames(page, 2);
+  assert.equal(await button(page, "Paste").count(), 0);
+  await page.locator(".design-inspector").dispatchEvent("keydown", { key: "\u0432", code: "KeyD", ctrlKey: true });
+  await box(page, "topic-1").waitFor();
+  await box(page, "topic-0").click({ modifiers: ["Shift"] });
+  await button(page, "Shared settings").click();
+  await button(page, "24").click();
+  await page.getByRole("button", { name: /^topic .*24 partitions/ }).nth(1).waitFor();
+  await button(page, "Done").click();
+
+  const pair = ["source", "topic-0"];
+  const top = async (node) => (await box(page, node).boundingBox()).y;
+  for (const node of pair) await box(page, node).click({ modifiers: ["Shift"] });
+  await page.keyboard.press("Shift+ArrowDown");
+  await says(page, "Moved the selected boxes");
+  for (const node of pair) await until(async () => await top(node) > await top("worker-0") + 80, `${node} moves`);
+  await page.getByText("2 boxes selected").waitFor();
+
+  for (let added = 0; added < 6; added += 1) await button(page, "+ Source").click();
+  await page.locator("#box-source-6:focus").waitFor();
+  assert.ok((await button(page, "+ Source").boundingBox()).y > 0, "the palette stays on screen");
+  await closeClean(page);
+});
+
 test("records move and lag piles up, except while paused or off the screen, and a replay can be scrubbed", async () => {
   const page = await openCanvas(lab, "#/09/payments", { reducedMotion: false });
   const moves = async () => {

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use super::board::Board;
 use super::diagram::Layout;
 use super::selection::Selection;
-use super::words;
+use super::{tool_words, words};
 use web_platform::focus::focus_soon;
 
 /// A handle that is copied freely.
@@ -14,6 +14,8 @@ use web_platform::focus::focus_soon;
 pub(super) struct Editing {
     /// The box whose settings are open.
     pub selected: RwSignal<Option<NodeId>>,
+    /// The boxes that the open settings apply to, starting with that one.
+    pub configured: RwSignal<Vec<NodeId>>,
     pub selection: RwSignal<Selection>,
     pub is_renaming: RwSignal<bool>,
     /// The setting whose choices are shown, if not the box's first.
@@ -63,13 +65,14 @@ impl Board {
         self.editing
             .selection
             .set(Selection { boxes: Vec::from_iter((node != NodeId::Cluster).then_some(node)), arrow: None });
+        self.editing.configured.set(vec![node]);
         self.editing.selected.set(Some(node));
     }
 
     pub(super) fn add(self, kind: NodeKind) {
         self.dismiss();
-        if let Some(node) = self.edit(&Edit::Add(kind), String::new()).and_then(|applied| applied.added) {
-            self.editing.message.set(Some(Ok(words::added(&self.name(node)))));
+        if let Some(Applied { added: Some(node), notes }) = self.edit(&Edit::Add(kind), String::new()) {
+            self.editing.message.set(Some(Ok([vec![words::added(&self.name(node))], notes].concat().join(" "))));
             focus_soon(format!("#{}", box_id(node)));
         }
     }
@@ -105,7 +108,12 @@ impl Board {
     }
 
     pub(super) fn move_to(self, layout: &Layout, node: NodeId, cell: Option<Position>) {
-        match cell.and_then(|cell| layout.moved(node, cell)) {
+        let boxes = self.selected_with(node);
+        match cell.and_then(|cell| layout.moved(node, cell, &boxes)) {
+            Some(cells) if !boxes.is_empty() => {
+                self.edit(&Edit::Arrange(cells), tool_words::MOVED.to_owned());
+                self.select_boxes(boxes);
+            }
             Some(cells) => _ = self.edit(&Edit::Arrange(cells), words::moved(&self.name(node))),
             None => self.editing.message.set(Some(Err(words::AT_THE_EDGE.to_owned()))),
         }

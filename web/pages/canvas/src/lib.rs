@@ -28,6 +28,7 @@ mod promises;
 mod replays;
 mod score;
 mod selection;
+mod shortcuts;
 mod stage;
 #[cfg(test)]
 mod tests;

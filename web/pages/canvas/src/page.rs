@@ -9,11 +9,12 @@ use super::board::Board;
 use super::brief::BriefColumn;
 use super::library::Visit;
 use super::panels::{Editor, Panels, Tab};
+use super::shortcuts::shortcut;
 use super::stage::Stage;
 use super::{Notice, words};
 use web_platform::content::{CanvasText, Content, fetch_error};
 use web_platform::course::SceneId;
-use web_platform::events::{closest, use_window_event};
+use web_platform::events::use_window_event;
 use web_platform::focus::{catch_focus, focus_soon};
 use web_platform::links::href;
 use web_platform::progress::Progress;
@@ -89,18 +90,14 @@ fn Canvas(board: Board) -> impl IntoView {
             }
         });
     }
-    use_window_event(leptos::ev::keydown, move |event| {
-        let is_shortcut =
-            (event.ctrl_key() || event.meta_key()) && closest(&event, "input, textarea, dialog").is_none();
-        match event.key().as_str() {
-            "Escape" => board.close(),
-            key @ ("z" | "Z" | "y") if is_shortcut => {
-                event.prevent_default();
-                board.travel(if event.shift_key() || key == "y" { 1 } else { -1 });
-                catch_focus(".design");
-            }
-            _ => {}
+    use_window_event(leptos::ev::keydown, move |event| match shortcut(&event) {
+        _ if event.key() == "Escape" => board.close(),
+        Some(key @ ('z' | 'y')) => {
+            event.prevent_default();
+            board.travel(if event.shift_key() || key == 'y' { 1 } else { -1 });
+            catch_focus(".design");
         }
+        _ => {}
     });
     view! {
         <div class="canvas" class:is-busy=move || board.is_busy()

@@ -1,11 +1,12 @@
 //! Several boxes or an arrow: selecting, copying, pasting and removing them.
 
-use kafka_lab_design::topology::{Edge, Edit, NodeId};
+use kafka_lab_design::topology::{Edge, Edit, NodeId, Setting};
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 
 use super::board::Board;
 use super::editing::box_id;
+use super::shortcuts::{is_typing, shortcut};
 use super::{tool_words as words, words::REMOVE};
 use web_platform::dom::find;
 use web_platform::events::{closest, use_window_event};
@@ -38,6 +39,28 @@ impl Board {
     pub(super) fn toggle(self, node: NodeId) {
         let before = self.editing.selection.get_untracked().boxes;
         self.select_boxes(self.all_boxes().into_iter().filter(|it| before.contains(it) != (*it == node)).collect());
+    }
+
+    /// The selection, if this box is one of several in it.
+    pub(super) fn selected_with(self, node: NodeId) -> Vec<NodeId> {
+        Some(self.editing.selection.get_untracked().boxes)
+            .filter(|it| it.len() > 1 && it.contains(&node))
+            .unwrap_or_default()
+    }
+
+    /// The settings that all of these boxes have.
+    pub(super) fn shared_settings(self, boxes: &[NodeId]) -> Vec<Setting> {
+        let system = self.system.get();
+        let each = boxes.iter().map(|node| system.topology.settings(*node, &system.context));
+        each.reduce(|all, own| all.into_iter().filter(|it| own.contains(it)).collect()).unwrap_or_default()
+    }
+
+    fn open_shared_settings(self) {
+        let selection = self.editing.selection.get_untracked();
+        let Some(&first) = selection.boxes.first() else { return };
+        self.select(first, None, box_id(first));
+        self.editing.configured.set(selection.boxes.clone());
+        self.editing.selection.set(selection);
     }
 
     fn all_boxes(self) -> Vec<NodeId> {
@@ -94,18 +117,18 @@ impl Board {
 /// `None` if the key means nothing here.
 fn on_key(board: Board, clipboard: Clipboard, event: &KeyboardEvent) -> Option<()> {
     let is_on_stage = closest(event, ".design, .design-inspector, .canvas-selection").is_some();
-    match (event.ctrl_key() || event.meta_key(), event.key().as_str()) {
-        _ if closest(event, "input, textarea, dialog").is_some() || board.player.is_watching() => None,
-        (true, "v") => clipboard.0.get_untracked().map(|edit| board.paste(&edit)),
+    match (shortcut(event), event.key().as_str()) {
+        _ if is_typing(event) || board.player.is_watching() => None,
+        (Some('v'), _) => clipboard.0.get_untracked().map(|edit| board.paste(&edit)),
         _ if !is_on_stage => None,
-        (true, "a") => {
+        (Some('a'), _) => {
             board.select_boxes(board.all_boxes());
             find(".design").as_ref().map(focus_without_scrolling)
         }
-        (true, "c") => board.copy(clipboard),
-        (true, "x") => board.copy(clipboard).and_then(|()| board.remove_selection()),
-        (true, "d") => board.copied().map(|edit| board.paste(&edit)),
-        (false, "Delete" | "Backspace") => board.remove_selection(),
+        (Some('c'), _) => board.copy(clipboard),
+        (Some('x'), _) => board.copy(clipboard).and_then(|()| board.remove_selection()),
+        (Some('d'), _) => board.copied().map(|edit| board.paste(&edit)),
+        (_, "Delete" | "Backspace") if !event.ctrl_key() && !event.meta_key() => board.remove_selection(),
         _ => None,
     }
 }
@@ -129,6 +152,10 @@ pub(super) fn SelectionBar(board: Board) -> impl IntoView {
     let actions = move || {
         let mut actions = Vec::new();
         if says().is_some() && selection.read().arrow.is_none() {
+            let boxes = selection.get().boxes;
+            if boxes.len() > 1 && !board.shared_settings(&boxes).is_empty() {
+                actions.push(action(words::SHARED_SETTINGS, Box::new(move || board.open_shared_settings())));
+            }
             actions.push(action(words::COPY, Box::new(move || _ = board.copy(clipboard))));
             actions.push(action(words::DUPLICATE, Box::new(move || _ = board.copied().map(|it| board.paste(&it)))));
         }

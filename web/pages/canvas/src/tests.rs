@@ -93,7 +93,7 @@ fn the_largest_designs_are_legible_however_they_are_connected() {
             assert_legible(&system, &Contents::default());
             for width in [WIDTHS[0], WIDTHS[3]] {
                 let layout = Layout::new(&system, width);
-                let cells = layout.moved(pick(), layout.node(pick()).unwrap().cell).unwrap();
+                let cells = layout.moved(pick(), layout.node(pick()).unwrap().cell, &[]).unwrap();
                 assert_legible(&edited(&system, &Edit::Arrange(cells)), &Contents::default());
             }
         }
@@ -126,7 +126,8 @@ fn a_dropped_box_takes_the_cell_under_it_and_swaps_with_its_owner() {
     let system = System::new(payments().start_topology(), payments().context(false));
     let (before, topic) = (Layout::new(&system, WIDTHS[3]), NodeId::Topic(0));
     let cell = before.cell_at(before.node(topic).unwrap().bounds.center());
-    let after = Layout::new(&edited(&system, &Edit::Arrange(before.moved(NodeId::SOURCE, cell).unwrap())), WIDTHS[3]);
+    let after =
+        Layout::new(&edited(&system, &Edit::Arrange(before.moved(NodeId::SOURCE, cell, &[]).unwrap())), WIDTHS[3]);
     let cell_of = |layout: &Layout, node| layout.node(node).unwrap().cell;
     assert_eq!(cell_of(&after, NodeId::SOURCE), cell_of(&before, topic));
     assert_eq!(cell_of(&after, topic), cell_of(&before, NodeId::SOURCE));

@@ -6,14 +6,16 @@ use std::collections::BTreeMap;
 use super::feature::Tiering;
 use super::graph::{Program, Source, Worker};
 use super::{
-    Context, DESTINATIONS_MAX, Edge, NodeId, NodeKind, Position, SOURCES_MAX, Setting, TOPICS_MAX, Topology,
+    Context, DESTINATIONS_MAX, Edge, NodeId, NodeKind, Parameter, Position, SOURCES_MAX, Setting, TOPICS_MAX, Topology,
     WORKERS_MAX,
 };
+use crate::application::WriteMode;
 use crate::design::text::{NAME, is_name};
 use crate::design::{Check, Group, Topic};
 
 /// A consumer group has this name until it is connected to a destination.
 pub(super) const NEW_GROUP: &str = "consumers";
+const NEW_DESTINATION: &str = "results";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
@@ -47,6 +49,11 @@ impl Topology {
         let (mut next, mut applied, mut changed) = (self.clone(), Applied::default(), None);
         let existing = |node: &NodeId| self.contains(*node).then_some(*node).ok_or("That box no longer exists.");
         match edit {
+            Edit::Add(NodeKind::Database) if let Some(node) = self.placeholder() => {
+                next.rename(node, &self.free_name(node, NEW_DESTINATION))?;
+                applied.added = Some(node);
+                applied.notes.push("It replaces the database that came with its consumer group.".to_owned());
+            }
             Edit::Add(kind) => applied.added = Some(next.add_unnamed(*kind, context)?),
             Edit::Remove(node) => next.remove(existing(node)?)?,
             Edit::RemoveAll(nodes) => {
@@ -65,6 +72,9 @@ impl Topology {
             Edit::Set(node, setting, value) => {
                 next.choose(existing(node)?, *setting, value.trim(), context)?;
                 applied.notes.extend(next.note_on_zones(self, *setting));
+                let giving_way =
+                    if *setting == Setting::Parameter(Parameter::Peak) { Parameter::Rate } else { Parameter::Peak };
+                applied.notes.extend(next.reconcile_rates(*node, giving_way, context));
                 changed = Some((*node, *setting));
             }
             Edit::Arrange(positions) => {
@@ -107,6 +117,15 @@ impl Topology {
         names.find(|name| !self.is_taken(node, name)).unwrap_or_default()
     }
 
+    /// A database that came with its group, and hasn't been touched since.
+    fn placeholder(&self) -> Option<NodeId> {
+        self.destination_ids().zip(&self.destinations).find_map(|(node, it)| {
+            let is_set = it.write != WriteMode::Insert || self.parameters.keys().any(|(at, _)| *at == node);
+            let is_brought = !it.is_given && self.is_named_after(node, NEW_GROUP) && self.input(node).is_some();
+            (is_brought && !is_set).then_some(node)
+        })
+    }
+
     fn add_unnamed(&mut self, kind: NodeKind, context: &Context) -> Result<NodeId, String> {
         let (worker, destination) = (NodeId::Worker(self.workers.len()), NodeId::Destination(self.destinations.len()));
         let name = match kind {
@@ -117,7 +136,7 @@ impl Topology {
             }
             NodeKind::Consumer => self.free_name(worker, NEW_GROUP),
             NodeKind::Join => self.free_name(worker, "join"),
-            NodeKind::Database => self.free_name(destination, "results"),
+            NodeKind::Database => self.free_name(destination, NEW_DESTINATION),
             _ => self.free_name(worker, kind.word()),
         };
         let node = self.add(kind, &name, context)?;

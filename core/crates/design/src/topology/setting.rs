@@ -282,20 +282,17 @@ impl Topology {
             }
             _ => {}
         }
-        self.set(node, setting, value, context).map_err(expected)?;
-        if setting == Setting::Parameter(Parameter::Rate) {
-            self.raise_peak(node, context);
-        }
-        Ok(())
+        self.set(node, setting, value, context).map_err(expected)
     }
 
-    /// An average can't be above its peak.
-    pub(super) fn raise_peak(&mut self, node: NodeId, context: &Context) {
-        if let Some(&rate) = self.parameters.get(&(node, Parameter::Rate))
-            && rate > self.parameter(node, Parameter::Peak, context)
-        {
-            self.set_parameter(node, Parameter::Peak, rate, context);
-        }
+    /// An average can't be above its peak, so the one that is `giving_way` takes the other's value. Returns a note.
+    pub(super) fn reconcile_rates(&mut self, node: NodeId, giving_way: Parameter, context: &Context) -> Option<String> {
+        let peak = self.parameter(node, Parameter::Peak, context);
+        let rate = self.parameters.get(&(node, Parameter::Rate)).copied().filter(|rate| *rate > peak)?;
+        let value = if giving_way == Parameter::Peak { rate } else { peak };
+        self.set_parameter(node, giving_way, value, context);
+        let (name, label) = (self.name(node, context), giving_way.label(&giving_way.print(value)));
+        Some(format!("In {name}, {} is now {label}, because an average can't be above its peak.", giving_way.row().0))
     }
 
     /// Doesn't look for conflicts. The error is what was expected instead.

@@ -138,6 +138,20 @@ impl Topology {
     /// # Errors
     /// Every line that is wrong.
     pub fn with(&self, text: &str, context: &Context) -> Result<Topology, Vec<Problem>> {
+        self.unchecked(text, context)?.checked(context)
+    }
+
+    /// A sentence for each value that [`Topology::parse`] has to change.
+    #[must_use]
+    pub fn notes_on(text: &str, context: &Context) -> Vec<String> {
+        Topology::empty(context).unchecked(text, context).map(|mut it| it.raise_peaks(context)).unwrap_or_default()
+    }
+
+    fn raise_peaks(&mut self, context: &Context) -> Vec<String> {
+        self.source_ids().filter_map(|source| self.reconcile_rates(source, Parameter::Peak, context)).collect()
+    }
+
+    fn unchecked(&self, text: &str, context: &Context) -> Result<Topology, Vec<Problem>> {
         let version = version_of(text)?;
         let mut topology = if version == 1 { self.clone() } else { Topology::empty(context) };
         // In an open brief, even the first source is only there if the text has it.
@@ -156,7 +170,7 @@ impl Topology {
             problems
                 .extend(parser.resolve(line, &inherited).err().map(|says| Problem { line: Some(line.number), says }));
         }
-        if problems.is_empty() { parser.topology.checked(context) } else { Err(problems) }
+        if problems.is_empty() { Ok(parser.topology) } else { Err(problems) }
     }
 
     pub(crate) fn checked(mut self, context: &Context) -> Result<Topology, Vec<Problem>> {
@@ -165,7 +179,7 @@ impl Topology {
             let key = self.get(source, Setting::Knob(Knob::Key));
             self.set(source, Setting::Knob(Knob::Key), &key, context).map_err(|it| problem(found(&key, &it)))?;
         }
-        (0..self.sources.len()).for_each(|source| self.raise_peak(NodeId::Source(source), context));
+        self.raise_peaks(context);
         self.put_tables_second();
         self.operator_problem().map_or(Ok(()), |says| Err(problem(says)))?;
         let Some(conflict) = self.conflict(context) else { return Ok(self) };

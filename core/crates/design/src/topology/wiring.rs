@@ -11,7 +11,7 @@ fn name_for(kind: EdgeKind) -> &'static str {
 
 impl Topology {
     /// Whether a box still has the name that was generated from this one.
-    fn is_named_after(&self, node: NodeId, base: &str) -> bool {
+    pub(super) fn is_named_after(&self, node: NodeId, base: &str) -> bool {
         self.identifier(node).strip_prefix(base).is_some_and(|rest| rest.is_empty() || rest.parse::<i8>().is_ok())
     }
 

@@ -112,19 +112,22 @@ impl Layout {
         Cell { row: row.unwrap_or_else(|| self.nodes.last().map_or(0, |last| last.cell.row + 1)), column }
     }
 
-    /// Every box's cell after this one has moved, swapping places if need be. `None` if there is no such cell.
-    pub(crate) fn moved(&self, id: NodeId, to: Cell) -> Option<Cells> {
-        let from = self.node(id).filter(|_| to.column < self.columns_max)?.cell;
-        let swapped = |cell| {
-            if cell == from {
-                to
-            } else if cell == to {
-                from
-            } else {
-                cell
-            }
+    /// Every box's cell after this one has moved, `with` these beside it. Any box in their way takes a cell that they
+    /// have left. `None` if one would leave the grid.
+    pub(crate) fn moved(&self, id: NodeId, to: Cell, with: &[NodeId]) -> Option<Cells> {
+        let from = self.node(id)?.cell;
+        let shifted = |cell: Cell| {
+            let column = (cell.column + to.column).checked_sub(from.column).filter(|it| *it < self.columns_max)?;
+            Some(Cell { row: (cell.row + to.row).checked_sub(from.row)?, column })
         };
-        let cells: Cells = self.nodes.iter().map(|it| (it.node.id, swapped(it.cell))).collect();
+        let (moving, others): (Vec<_>, Vec<_>) =
+            self.nodes.iter().partition(|it| it.node.id == id || with.contains(&it.node.id));
+        let mut cells: Cells = moving.iter().map(|it| Some((it.node.id, shifted(it.cell)?))).collect::<Option<_>>()?;
+        let taken = Vec::from_iter(cells.values().copied());
+        let mut vacated = moving.iter().map(|it| it.cell).filter(|cell| !taken.contains(cell));
+        for other in others {
+            cells.insert(other.node.id, if taken.contains(&other.cell) { vacated.next()? } else { other.cell });
+        }
         // An empty row takes no room, so it gets no number.
         let rank = |row| (0..row).filter(|above| cells.values().any(|it| it.row == *above)).count();
         Some(cells.iter().map(|(id, cell)| (*id, Cell { row: rank(cell.row), ..*cell })).collect())

@@ -29,13 +29,17 @@ pub(super) fn AsText(board: Board) -> impl IntoView {
         let problems = problems.map(|problem| view! { <p class="canvas-bad">{problem.to_string()}</p> });
         Some(view! { {problems.collect_view()} <p class="note">{words::TEXT_WAITS}</p> })
     };
+    let notes = move || {
+        let notes = Topology::notes_on(&typed.get(), &board.system.get_untracked().context);
+        notes.into_iter().map(|note| view! { <p class="note">{note}</p> }).collect_view()
+    };
     view! {
         <div class="canvas-text">
             <textarea id="design-text" rows="14" wrap="off" spellcheck="false" autocapitalize="off"
                 aria-invalid=move || read.with(Result::is_err).to_string()
                 prop:value=move || typed.get() on:input=on_input></textarea>
             <div>
-                <div role="status">{move || problems()}</div>
+                <div role="status">{move || problems()} {move || notes()}</div>
                 <label class="note" for="design-text">{words::TEXT_LABEL}</label>
             </div>
         </div>

@@ -5,6 +5,7 @@ use kafka_lab_design::topology::{Edit, NodeId, Setting};
 use leptos::prelude::*;
 
 use crate::board::Board;
+use crate::selection::Selection;
 use crate::words;
 use web_drawing::sentence::with_identifiers;
 use web_platform::lists::unique;
@@ -30,16 +31,22 @@ pub(super) fn Choices(board: Board, node: NodeId, setting: Setting) -> impl Into
         let before = before.get_value();
         let mut topology = before.topology.clone();
         topology.positions.clone_from(&board.system.get_untracked().topology.positions);
-        let applied = topology.apply(&Edit::Set(node, setting, value), &before.context);
+        let boxes = board.editing.configured.get_untracked();
+        let set = |node: &NodeId| topology.apply(&Edit::Set(*node, setting, value.clone()), &before.context);
+        let applied: Result<Vec<_>, _> = boxes.iter().map(set).collect();
         refusal.set(applied.clone().err());
         if let Ok(applied) = applied {
-            notes.set(applied.notes);
+            notes.set(unique(applied.into_iter().flat_map(|it| it.notes), String::eq));
             board.change(topology);
+            if boxes.len() > 1 {
+                board.editing.selection.set(Selection { boxes, arrow: None });
+            }
         }
     };
     let choice = move |value: String| {
         let (label, chosen) = (words::choice(setting, &value), value.clone());
-        let is_chosen = move || board.system.get().get(node, setting) == chosen;
+        let is_chosen =
+            move || board.editing.configured.read().iter().all(|it| board.system.get().get(*it, setting) == chosen);
         let translate = (label == value).then_some("no");
         let button = toggle_button("button", label, is_chosen, move || choose(value.clone()));
         view! { <span class="canvas-choice" translate=translate>{button}</span> }

@@ -86,7 +86,7 @@ impl Dragging {
             }
             match dragged {
                 Dragged::Wire(from) => board.start_connection(from),
-                Dragged::Moved(_) => _ = board.dismiss(),
+                Dragged::Moved(node) => board.select_boxes(board.selected_with(node)),
                 Dragged::Box(_) | Dragged::Marquee(_) => {}
             }
         }

@@ -24,8 +24,7 @@ pub(super) fn Inspector(board: Board, node: NodeId, layout: Memo<Option<Layout>>
     let shown = Memo::new(move |_| board.system.get().nodes().into_iter().find(|it| it.id == node));
     let exists = move || node == NodeId::Cluster || shown.read().is_some();
     let settings = Memo::new(move |_| {
-        let system = board.system.get();
-        let mut settings = if exists() { system.topology.settings(node, &system.context) } else { Vec::new() };
+        let mut settings = if exists() { board.shared_settings(&editing.configured.get()) } else { Vec::new() };
         // The lab has only guessed what such a topic is for.
         settings.sort_by_key(|it| *it != Setting::Role);
         settings
@@ -33,9 +32,19 @@ pub(super) fn Inspector(board: Board, node: NodeId, layout: Memo<Option<Layout>>
     let is_guessing = Memo::new(move |_| board.blaming.asked.get().is_some());
     let open =
         Memo::new(move |_| editing.setting.get().or(settings.read().first().copied()).filter(|_| !is_guessing.get()));
-    let title = Memo::new(move |_| shown.read().as_ref().map_or(words::CLUSTER.to_owned(), words::title));
+    let is_shared = Memo::new(move |_| editing.configured.read().len() > 1);
+    let title = Memo::new(move |_| match is_shared.get() {
+        true => tool_words::SHARED_SETTINGS.to_owned(),
+        false => shown.read().as_ref().map_or(words::CLUSTER.to_owned(), words::title),
+    });
+    let about = move || match is_shared.get() {
+        true => {
+            Some(tool_words::applies_to(&Vec::from_iter(editing.configured.get().iter().map(|it| board.name(*it)))))
+        }
+        false => shown.get().map(|node| node.about),
+    };
     // A choice can change the box's kind, and so its title. What that choice did has to stay on screen.
-    let name = Memo::new(move |_| shown.get().map(|node| node.name).unwrap_or_default());
+    let name = Memo::new(move |_| (shown.get().map(|node| node.name), is_shared.get()));
     use_placement(panel, node, layout, is_guessing);
     on_leaving(INSPECTOR, move || editing.selected.set(None));
     let done = move |_| {
@@ -50,7 +59,7 @@ pub(super) fn Inspector(board: Board, node: NodeId, layout: Memo<Option<Layout>>
             <div class="design-heading">
                 <h3 id="inspector-title">{move || title.get()}</h3>
                 <button class="button" type="button" on:click=done>{words::DONE}</button>
-                <p class="design-says">{move || shown.get().map(|node| node.about)}</p>
+                <p class="design-says">{move || about()}</p>
             </div>
             <div class="design-settings">
                 <For each=move || settings.get() key=|setting| setting.name()
@@ -58,7 +67,7 @@ pub(super) fn Inspector(board: Board, node: NodeId, layout: Memo<Option<Layout>>
             </div>
             <For each=move || open.get().map(|it| (it, name.get())) key=|(it, name)| (it.name(), name.clone())
                 children=move |(setting, _)| view! { <Choices board node setting/> }/>
-            {move || actions()}
+            {move || (!is_shared.get()).then(actions)}
         </div>
     }
 }
@@ -85,6 +94,10 @@ fn use_placement(panel: NodeRef<Div>, node: NodeId, layout: Memo<Option<Layout>>
 
 fn setting_button(board: Board, node: NodeId, setting: Setting, open: Memo<Option<Setting>>) -> AnyView {
     let is_blamed = move || !board.blame(node, setting).is_empty();
+    let varies = move || {
+        let system = board.system.get();
+        board.editing.configured.read().iter().any(|it| system.get(*it, setting) != system.get(node, setting))
+    };
     let press = move |_| match open.get() {
         Some(_) => board.editing.setting.set(Some(setting)),
         None => board.guess(node, Some(setting)),
@@ -93,6 +106,7 @@ fn setting_button(board: Board, node: NodeId, setting: Setting, open: Memo<Optio
         <button type="button" data-setting=setting.name() class:is-blamed=move || is_blamed() on:click=press
             aria-pressed=move || open.get().map(|open| (open == setting).to_string())>
             {move || with_identifiers(&words::setting(setting, &board.system.get().get(node, setting)))}
+            {move || varies().then_some(tool_words::VARIES)}
             <span class="unseen">{move || is_blamed().then_some(words::BREAKS)}</span>
         </button>
     }
