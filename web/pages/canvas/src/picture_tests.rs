@@ -81,7 +81,7 @@ fn nothing_jumps_when_boxes_are_added_and_swapped() {
             let pictures = (0..6).map(|turn| {
                 let (layout, mut topology) = (Layout::new(&system, width), system.topology.clone());
                 let [one, other] = [turn, turn + 1].map(|index| &layout.nodes[index % layout.nodes.len()]);
-                let swap = layout.moved(one.node.id, other.cell).filter(|_| turn != 2);
+                let swap = layout.moved(one.node.id, other.cell, &[]).filter(|_| turn != 2);
                 _ = topology.apply(&swap.map_or(Edit::Add(NodeKind::Consumer), Edit::Arrange), &system.context);
                 system = system.with_topology(topology);
                 diagram::shapes(&layout, &Contents::default())
