@@ -39,6 +39,7 @@ fn check(shop: &Shop, scene: SceneId, lineup: Lineup) {
     let calm: Vec<_> = (0..calm_ms).step_by(400).chain([calm_ms]).map(|ms| replay.picture(&mut runs, ms)).collect();
     let last = calm.last().unwrap();
     assert_eq!([last.counts.lost, last.counts.duplicated, last.counts.skipped, last.counts.failed], [0; 4], "{scene}");
+    assert!(shop.scene != "02" || last.pins.iter().any(|pin| pin.badge.text == "ada 60"), "the table isn't drawn");
     for part in Part::ALL {
         let pin = |picture: &Picture| picture.pins.iter().find(|pin| pin.id == Some(part as usize)).cloned();
         assert_eq!(pin(last).is_some(), scope.includes(part), "{scene} {part:?}");

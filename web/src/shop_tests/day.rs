@@ -73,7 +73,7 @@ fn each_first_try_is_blamed_in_its_own_chapter_and_marked_in_the_picture() {
     let mut report = String::new();
     for part in Part::ALL {
         let lineup = references_with(&[(part, naive_version(part))]);
-        let (chapter, judgement) = first_failure(&lineup).expect(part.name());
+        let (chapter, judgement) = first_failure(&lineup).unwrap_or_else(|| panic!("{part:?} passes"));
         assert_eq!(judgement.blamed, [part]);
         assert!(chapter.tested_parts().contains(&part), "{part:?} fails at {}", chapter.time);
         let result = web_shop::inspector::result_of(&judgement.decision().unwrap());

@@ -34,7 +34,7 @@ fn row(day: Day, index: usize) -> AnyView {
         })
     };
     view! {
-        <li data-state=move || state()>
+        <li class:is-open=is_open data-state=move || state()>
             <button type="button" aria-current=move || is_open.get().then_some("step") on:click=open>
                 <span class="day-time">{chapter.time}</span>" "{chapter.title}
                 <span class="unseen">", "{move || state()}</span>

@@ -14,7 +14,7 @@ use crate::words;
 use web_platform::animation::wants_motion;
 use web_platform::course::words::OPENING_DAY;
 use web_platform::dom::find;
-use web_platform::focus::focus_soon;
+use web_platform::focus::{focus_soon, focus_without_scrolling};
 use web_platform::links::{Frame, href};
 use web_platform::parts::link::parts_in_link;
 use web_platform::parts::words::unreadable;
@@ -55,7 +55,7 @@ pub(crate) fn page(text: Arc<OpeningDay>, query: &Query) -> AnyView {
     let is_judging = move || day.judged_count() < day.chapter_count() && day.compile_error.read().is_none();
     let targets = || vec![ShareTarget::new(OPENING_DAY, OPENING_DAY, Route::opening_day())];
     let share = use_context::<Frame>().is_none().then(|| {
-        focus_soon("#main h1");
+        request_animation_frame(|| _ = find("#main h1").inspect(focus_without_scrolling));
         view! { <span class="page-tools"><ShareButton targets/></span> }
     });
     view! {
