@@ -29,7 +29,7 @@ export const LESSONS = [...SCENES.filter((scene) => scene !== "09"), ...OPTIONAL
 /** Every page: its route without "#/", which is also its folder on the hosted site. */
 export const PAGES =
   ["", ...SCENES, "audit", "author", "checker", "clients", "conformance", "glossary", "incidents", "review",
-    "sandbox", "segments", "teachers", "tracer", ...OPTIONAL_LESSONS].sort();
+    "opening-day", "sandbox", "segments", "teachers", "tracer", ...OPTIONAL_LESSONS].sort();
 
 /** The three sizes that every screen is looked at in, by width. */
 export const SIZES = {

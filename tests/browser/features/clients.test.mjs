@@ -46,7 +46,7 @@ test("My Kafka's command names the file that it downloads", async () => {
   const save = page.locator(".my-clients").getByRole("button", { name: "Download" });
   const [download] = await Promise.all([page.waitForEvent("download"), save.click()]);
   assert.ok(readFileSync(await download.path(), "utf8").includes(source));
-  const command = await page.locator(".my-clients code").textContent();
+  const command = await page.locator(".my-clients code", { hasText: "kafka-lab serve" }).textContent();
   assert.ok(command?.endsWith(` --parts ${download.suggestedFilename()}`));
   await closeClean(page);
 });

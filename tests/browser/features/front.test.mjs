@@ -63,8 +63,8 @@ for (const look of LOOKS) {
       await menu.click();
       pages.push(...await links.evaluateAll((all) => all.map((link) => link.hash.slice(2))));
     }
-    assert.deepEqual(pages, ["contents", "review", "glossary", "conformance", "drills", "sandbox", "09", "clients",
-      "incidents", "audit", "checker", "segments", "teachers", "author"]);
+    assert.deepEqual(pages, ["contents", "review", "opening-day", "glossary", "conformance", "drills", "sandbox", "09",
+      "clients", "incidents", "audit", "checker", "segments", "teachers", "author"]);
     await axeFindsNothing(page, "the menu");
     await links.last().press("Escape");
     await page.locator(".header-nav details:not([open]) summary:focus").press("Enter");

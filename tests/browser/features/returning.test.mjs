@@ -64,7 +64,8 @@ test("a progress file restores everything in a fresh browser, and loading it aga
   await button(before, "Save or load my progress").click();
   const [download] = await Promise.all([before.waitForEvent("download"), button(before, "Save to a file").click()]);
   const file = readFileSync(await download.path());
-  const contents = (page) => page.locator(".front-contents :is(.ten-parts, .contents)").allInnerTexts();
+  // Without the thumbnails, which only load once they are on screen.
+  const contents = (page) => page.locator(".ten-parts, .contents > :not(ol), .course-cards p").allInnerTexts();
   const expected = await contents(before);
   await closeClean(before);
 

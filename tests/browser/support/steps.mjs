@@ -15,6 +15,7 @@ export async function stepRoutes(page, lists = ".beats") {
 async function stepIsOpen(page, route) {
   await page.waitForFunction((route) => document.querySelector(".beat.open > h2 a")?.hash === route, route);
   await partsLoaded(page);
+  await page.waitForFunction(() => !document.querySelector(".shop") || document.querySelector(".shop svg g"));
 }
 
 export async function goToStep(page, route) {

@@ -60,8 +60,6 @@ impl SceneId {
     /// The design canvas, the only scene that has no script and no steps.
     pub const CANVAS: SceneId = SceneId(ENTRIES.len() - OPTIONAL_LESSONS.len() - 1);
 
-    pub const BEFORE_OPENING_DAY: SceneId = SceneId(SceneId::CANVAS.0 - 1);
-
     /// The scene with this name in links.
     #[must_use]
     pub fn from_slug(slug: &str) -> Option<SceneId> {

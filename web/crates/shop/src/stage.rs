@@ -74,7 +74,7 @@ pub fn stage(player: Player, heading: String, action: AnyView, on_edit: Option<C
     let (pins, counts) = (Memo::new(move |_| picture.read().pins.clone()), Memo::new(move |_| picture.read().counts));
     view! {
         <div class="shop-head"><h2>{heading}</h2><Counters counts/></div>
-        <ClusterView frame pins on_select playing=clock.playing selects_records=true/>
+        <div class="stage-area"><ClusterView frame pins on_select playing=clock.playing selects_records=true/></div>
         {record_popover(record, logs)}
         {move || selected()}
         <div class="shop-transport">{play_button(clock)} {scrubber(clock, ().into_any())} {action}</div>

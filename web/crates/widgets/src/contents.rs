@@ -45,9 +45,7 @@ pub fn next_stop(progress: Progress, slug: &str) -> Option<(String, Route)> {
     let path = progress.path();
     let here = Stop::from_slug(slug).filter(|here| here.scene().is_some() || path.stops().contains(here))?;
     let (prefix, title, route) = match path.after(here).first() {
-        _ if here == Stop::Scene(SceneId::BEFORE_OPENING_DAY) => {
-            (words::NEXT, words::OPENING_DAY, Route::opening_day())
-        }
+        Some(Stop::Scene(SceneId::CANVAS)) => (words::NEXT, words::OPENING_DAY, Route::opening_day()),
         Some(next @ Stop::Scene(scene)) => {
             (if scene.is_optional() { words::NEXT } else { NEXT_SCENE }, next.title(), progress.route_to(*next))
         }

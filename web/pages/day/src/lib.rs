@@ -5,24 +5,26 @@
 mod chapters;
 mod editor;
 mod ending;
+mod outline;
 mod page;
 mod state;
 #[path = "../../../content/opening_day.rs"]
 pub mod words;
+
+use std::sync::Arc;
 
 use kafka_lab_content::shop::OpeningDay;
 use leptos::prelude::*;
 
 use web_platform::build::IS_PRERENDER;
 use web_platform::content::with_file;
-use web_platform::course::words::OPENING_DAY;
 use web_platform::late::{Late, chunk};
 use web_platform::route::Query;
 
 #[component]
 pub fn OpeningDayPage(query: Query) -> impl IntoView {
     if IS_PRERENDER {
-        return view! { <article class="prose"><h1>{OPENING_DAY}</h1><p>{words::LEAD}</p></article> }.into_any();
+        return with_file(OpeningDay::FILE, |text: Arc<OpeningDay>| outline::outline(&text));
     }
     view! { <Late class="day-late" part=move || late_day(query.clone())/> }.into_any()
 }

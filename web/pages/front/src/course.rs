@@ -79,11 +79,11 @@ fn state_of(part: Part, standing: Standing, progress: Progress) -> (&'static str
 fn cards(progress: Progress) -> AnyView {
     let mut cards = Vec::new();
     for stop in progress.path().stops() {
-        cards.push(Card::of(stop, progress).view());
-        if stop == Stop::Scene(SceneId::BEFORE_OPENING_DAY) {
+        if stop == Stop::Scene(SceneId::CANVAS) {
             let states = Vec::from_iter(progress.survived_with().map(|own| words::day_result(Some(own))));
             cards.push(Card { states, ..Card::new(Route::opening_day(), words::OPENING_DAY, DAY_IDEA) }.view());
         }
+        cards.push(Card::of(stop, progress).view());
     }
     cards.push(Card::new(Route::review(), words::REVIEW, REVIEW_IDEA).view());
     let optional = SceneId::optional().map(|lesson| Card::of(Stop::Scene(lesson), progress).view());
@@ -131,9 +131,10 @@ impl Card {
     }
 
     fn view(self) -> AnyView {
+        let state = self.states.first().cloned();
         let states = self.states.into_iter().map(|state| view! { <small>{state}</small>" " });
         view! {
-            <li>
+            <li data-state=state>
                 {thumbnail(&self.route)}
                 <p class="course-title">
                     {self.number.map(|number| view! { <span class="course-number">{number}</span>" " })}
