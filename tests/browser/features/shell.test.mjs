@@ -32,6 +32,7 @@ test("the front page lists thirteen scenes, and leads to the first, which counts
   assert.match(await outcome.innerText(), /^45 connections/);
   await page.getByRole("button", { name: "Put a log in the middle" }).click();
   assert.match(await outcome.innerText(), /^14 connections/);
+  await wires.nth(14).waitFor({ state: "detached" });
   assert.equal(await wires.count(), 14);
   await closeClean(page);
 });
