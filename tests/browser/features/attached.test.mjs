@@ -110,11 +110,11 @@ test("a real record has a card that only says what the page knows, and its copie
   const [card, offset] = [popup(page).locator(".live-record"), page.getByLabel("Record at offset", { exact: true })];
   await card.getByText(/below the high watermark\. Also on broker \d and broker \d\..*doesn't tell/).waitFor();
   assert.equal(await offset.inputValue(), "1");
-  await page.locator(".cv-marked").nth(2).waitFor();
+  await page.locator(".record-ring").nth(2).waitFor();
   await axeFindsNothing(page, "a record's card");
   await offset.fill("2");
   await card.getByText("no record here yet").waitFor();
-  await page.locator(".cv-marked").first().waitFor({ state: "detached" });
+  await page.locator(".record-ring").first().waitFor({ state: "detached" });
   await produce(["cy:3"]);
   await card.getByText("below the high watermark").waitFor();
   await closeClean(page);

@@ -43,8 +43,8 @@ for (const look of everyNth(2, LOOKS)) {
     await page.getByLabel("Value", { exact: true }).fill(value);
     await press(page, "Send one record");
     const [, offset] = (await text(page, ".cluster-caption")).match(/appended to orders-\d at offset (\d+)/);
-    await page.locator(".cv-leader .cv-marked").scrollIntoViewIfNeeded();
-    const mark = await page.locator(".cv-leader .cv-marked").boundingBox();
+    await page.locator(".cv-leader .record-ring").scrollIntoViewIfNeeded();
+    const mark = await page.locator(".cv-leader .record-ring").boundingBox();
     await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
     await page.locator(".live-popup[open]").waitFor();
     assert.equal(await page.getByLabel("Record at offset").inputValue(), offset);

@@ -87,7 +87,7 @@ fn nothing_jumps_when_boxes_are_added_and_swapped() {
                 diagram::shapes(&layout, &Contents::default())
             });
             let name = format!("{slug} at {width}");
-            assert!(assert_glides(&name, &Vec::from_iter(pictures)) > 36, "{name}: hardly anything moves");
+            assert!(assert_glides(&name, &Vec::from_iter(pictures), |_| true) > 36, "{name}: hardly anything moves");
         }
     }
 }

@@ -11,7 +11,7 @@ const FRAMES: u8 = 10;
 fn geometry(shape: &Shape) -> Vec<f64> {
     let form = match shape.inks.first() {
         Some(Ink::Rect { bounds, .. }) => vec![bounds.width, bounds.height],
-        Some(Ink::Path { d, class: "wire-line" | "wire-line cv-wire" }) => {
+        Some(Ink::Path { d, class }) if *class == "wire-line" || class.contains("cv-wire") => {
             d.split(['M', 'L', 'Q', 'C', ' ']).flat_map(str::parse).collect()
         }
         _ => Vec::new(),
@@ -19,10 +19,8 @@ fn geometry(shape: &Shape) -> Vec<f64> {
     [vec![shape.at.x, shape.at.y], form].concat()
 }
 
-/// A cluster's client has all of its wires in one path. If their number changes, they are other wires.
-fn is_rewired(one: &Shape, other: &Shape) -> bool {
-    matches!(one.inks.first(), Some(Ink::Path { class: "wire-line cv-wire", .. }))
-        && geometry(one).len() != geometry(other).len()
+fn is_machine_or_wire(shape: &Shape) -> bool {
+    shape.inks.iter().any(|ink| matches!(ink, Ink::Rect { class: "machine-body" | "wire-port", .. }))
 }
 
 fn distance(one: &Shape, other: &Shape) -> f64 {
@@ -35,9 +33,7 @@ fn on_screen(animator: &Animator) -> Vec<Shape> {
 
 /// How far the shape that moved most has moved.
 fn largest_move(before: &[Shape], after: &[Shape]) -> f64 {
-    let moved = |shape: &Shape| {
-        Some(distance(shape, before.iter().find(|old| old.key == shape.key && !is_rewired(old, shape))?))
-    };
+    let moved = |shape: &Shape| Some(distance(shape, before.iter().find(|old| old.key == shape.key)?));
     after.iter().filter_map(moved).fold(0.0, f64::max)
 }
 
@@ -79,14 +75,24 @@ pub fn assert_continuous(name: &str, pictures: &[(Vec<Shape>, Viewport)]) {
     assert!(moving_frames > 6 * pictures.len(), "{name}: {moving_frames}");
 }
 
-/// The same for a live picture, whose animator only exists during a move. Returns how many frames moved something.
+/// The same for a live picture, whose animator only exists during a move. `moves` is the view's decision to glide
+/// from one picture to another. Returns how many frames moved something.
 ///
 /// # Panics
 /// Something jumps, or a picture isn't reached.
 #[must_use]
-pub fn assert_glides(name: &str, pictures: &[Vec<Shape>]) -> usize {
-    let (mut glide, mut moving_frames) = (Glide::default(), 0);
+pub fn assert_glides(name: &str, pictures: &[Vec<Shape>], moves: impl Fn([usize; 2]) -> bool) -> usize {
+    let (mut glide, mut moving_frames, mut last) = (Glide::default(), 0, None);
     for (stop, is_interrupted) in turns(pictures.len()) {
+        if let Some(last) = last.replace(stop).filter(|last| !moves([*last, stop])) {
+            let fixtures = Vec::from_iter(pictures[stop].iter().filter(|it| is_machine_or_wire(it)).cloned());
+            assert!(
+                fixtures.len() > 2 && largest_move(&pictures[last], &fixtures) < 0.02,
+                "{name}, stop {stop}: a cut"
+            );
+            glide.retarget(pictures[stop].clone(), false);
+            continue;
+        }
         let before = glide.animator.as_ref().map_or_else(|| glide.shapes.clone(), on_screen);
         glide.retarget(pictures[stop].clone(), true);
         let animator = glide.animator.as_mut().expect("a move");

@@ -1,5 +1,7 @@
 //! The colour of a key: one of five pastel fills, the same key the same fill in every picture.
 
+use std::sync::LazyLock;
+
 use kafka_lab_view::cluster::KeyHash;
 
 /// Chosen by a hash of the key's text, FNV-1a and a mixing of its bits: neither the order of arrival nor
@@ -74,6 +76,13 @@ pub fn swatch(key: Option<&str>) -> &'static str {
 
 pub(crate) fn hue_of_hash(key: Option<KeyHash>) -> &'static Hue {
     key.map_or(hue(None), |key| &HUES[index_of_hash(key)])
+}
+
+/// A cluster's frame only has hashes, so only the course's own customers are known by name there.
+pub(crate) fn name_of_hash(key: KeyHash) -> Option<&'static str> {
+    const CUSTOMERS: [&str; 6] = ["ada", "bo", "cy", "dee", "eve", "fay"];
+    static HASHES: LazyLock<[KeyHash; 6]> = LazyLock::new(|| CUSTOMERS.map(|name| KeyHash::new(name.as_bytes())));
+    HASHES.iter().position(|hash| *hash == key).map(|index| CUSTOMERS[index])
 }
 
 #[cfg(test)]

@@ -12,6 +12,8 @@ use crate::paint::text::{elide, width_px};
 pub(crate) const RADIUS: f64 = 7.0;
 /// The darker edge under a record.
 const EDGE: f64 = 3.0;
+/// From this width on, a record has room for a letter.
+const CHIP_PX_MAX: f64 = 19.0;
 
 /// The class that sets a shape's colour.
 pub(crate) fn tone_class(tone: Tone) -> &'static str {
@@ -71,10 +73,14 @@ pub(crate) fn metadata(shape: Shape, area: Bounds, [about, says]: [&str; 2], is_
     ))
 }
 
-/// Adds a record as a single element, for a picture that has hundreds.
+/// Adds a record that is known by its key's hash. A tiny one is a single element, as a picture can have hundreds.
 pub(crate) fn chip(shape: Shape, area: Bounds, key: Option<KeyHash>, is_striped: bool) -> Shape {
     let hue = key_fill::hue_of_hash(key);
-    if is_striped { blank(shape, area, hue, true) } else { shape.rect(area, RADIUS.min(area.width / 5.0), hue.swatch) }
+    match key.and_then(key_fill::name_of_hash) {
+        Some(name) if area.width >= CHIP_PX_MAX => small(shape, area, Some(name), is_striped),
+        _ if is_striped => blank(shape, area, hue, true),
+        _ => shape.rect(area, RADIUS.min(area.width / 5.0), hue.swatch),
+    }
 }
 
 /// Adds the marker that ends a transaction.

@@ -4,8 +4,10 @@
 //! lie on top of the picture.
 
 mod buttons;
+mod changes;
 mod layers;
 mod layout;
+pub mod legibility;
 mod origins;
 mod surface;
 #[cfg(test)]

@@ -12,15 +12,17 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlElement;
 
 use super::buttons::{Button, buttons};
-use super::layers;
 use super::layout::{Layout, Pin};
 use super::origins::Origins;
 use super::turns::{Turn, Turns};
+use super::{changes, layers};
 use crate::animator::glide::Glide;
 use crate::paint::element::number;
 use crate::paint::painter::Painter;
 use crate::paint::shape::{Bounds, Plane, Shape};
 use web_platform::animation::{wants_motion, wants_transitions};
+
+const SCROLL_MARGIN: f64 = 10.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Selection {
@@ -51,6 +53,7 @@ pub(super) struct Surface {
     buttons: Vec<ButtonElement>,
     /// Where a lesson lays buttons over the picture: notified when their slots have moved.
     slots_moved: Option<Trigger>,
+    selected: Option<Entity>,
     has_motion: bool,
     /// Waits for its turn to be painted.
     next: Option<(Still, Vec<Shape>, Vec<Button>)>,
@@ -62,14 +65,6 @@ struct Still {
     frame: Arc<ClusterFrame>,
     size: (f64, f64),
     layout: Layout,
-}
-
-impl Still {
-    /// Its machines, each with its number of replicas, and then its badges.
-    fn cast(&self) -> impl Iterator<Item = (Option<Entity>, usize)> {
-        let machines = self.layout.cards.iter().map(|card| (Some(card.entity), card.tiles.len()));
-        machines.chain(self.layout.pins.iter().filter_map(|pin| Some((pin.host, pin.id?))))
-    }
 }
 
 struct ButtonElement {
@@ -96,6 +91,7 @@ impl Surface {
             is_selectable,
             buttons: Vec::new(),
             slots_moved,
+            selected: None,
             has_motion: true,
             glide: Glide::default(),
             origins: Origins::default(),
@@ -138,10 +134,13 @@ impl Surface {
                 self.glide.shapes =
                     origins.picture(&frame.state, Layout::with_slots(&frame.state, size, self.slots_moved.is_some()));
             }
-            let is_recast = self.drawn.as_ref().is_some_and(|old| !is_resized && old.cast().ne(still.cast()));
-            self.glide.show(&mut self.painter, shapes, (is_recast || !origins.is_empty()) && wants_transitions())?;
+            let moves = self.drawn.as_ref().is_some_and(|old| {
+                !is_resized && changes::is_rearranged([(&old.layout, &self.glide.shapes), (&still.layout, &shapes)])
+            });
+            self.glide.show(&mut self.painter, shapes, (moves || !origins.is_empty()) && wants_transitions())?;
             self.update_buttons(buttons)?;
             self.follow_subject(&still.frame, &still.layout, size);
+            self.follow_events(&still);
             let places = |it: &Still| Vec::from_iter(it.layout.cards.iter().map(|card| card.bounds));
             self.slots_moved
                 .filter(|_| self.drawn.as_ref().map(places) != Some(places(&still)))
@@ -172,7 +171,25 @@ impl Surface {
         }
     }
 
+    /// Without a subject, it opens on the selection or the worst trouble. Only a story goes on to follow new ones.
+    fn follow_events(&self, Still { frame, size, layout }: &Still) -> Option<()> {
+        let (state, old) = (&frame.state, self.drawn.as_ref().filter(|old| old.size == *size));
+        let target = match (old, &state.lesson) {
+            (_, Some(lesson)) if !lesson.subjects.is_empty() => None,
+            (None, _) => changes::bounds_of(self.selected.or_else(|| changes::trouble(None, state))?, layout),
+            (Some(old), Some(_)) => changes::arrival(&old.layout, layout)
+                .or_else(|| changes::bounds_of(changes::trouble(Some(&old.frame.state), state)?, layout)),
+            (Some(_), None) => None,
+        };
+        let (target, canvas) = target.filter(|_| layout.bounds.height > size.1).zip(self.overlay.parent_element())?;
+        let least = f64::from(canvas.scroll_top()).max(target.bottom() + SCROLL_MARGIN - size.1);
+        let most = target.y - SCROLL_MARGIN;
+        canvas.set_scroll_top(if old.is_none() && self.selected.is_some() { most } else { least.min(most) } as i32);
+        Some(())
+    }
+
     pub(super) fn select(&mut self, selected: Option<Entity>) -> Result<(), JsValue> {
+        self.selected = selected;
         let selected = selected.and_then(|entity| self.visible_entity(entity));
         for shown in &mut self.buttons {
             if shown.is_selected != (selected == Some(shown.button.entity)) {

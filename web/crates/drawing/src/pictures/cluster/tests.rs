@@ -2,17 +2,16 @@
 
 mod pages;
 
-use std::collections::BTreeSet;
-
 use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_sim::scenario::Scenario;
-use kafka_lab_view::cluster::{ClusterFrame, Entity, HOP_MS, RECORDS_MAX, ReplicaCounts};
+use kafka_lab_view::cluster::{ClusterFrame, HOP_MS, RECORDS_MAX, ReplicaCounts};
 use kafka_lab_view::live::LiveCluster;
 
 use super::buttons::buttons;
 use super::layout::{Layout, grow};
-use super::{layers, picture};
-use crate::paint::shape::{Bounds, Ink, Shape};
+use super::legibility::{assert_legible_at, contains};
+use super::{changes, layers, picture};
+use crate::paint::shape::{Ink, Shape};
 
 const SIZES: [(f64, f64); 5] = [(320.0, 400.0), (390.0, 400.0), (700.0, 500.0), (820.0, 860.0), (1440.0, 600.0)];
 
@@ -36,41 +35,8 @@ fn play(parts: &[&str]) -> ClusterFrame {
     live.frame()
 }
 
-fn contains(outer: Bounds, inner: Bounds) -> bool {
-    let outer = grow(outer, 0.01);
-    outer.x <= inner.x && outer.y <= inner.y && inner.right() <= outer.right() && inner.bottom() <= outer.bottom()
-}
-
-fn assert_apart(things: &[(&str, Bounds)], picture: Bounds) {
-    for (index, (name, bounds)) in things.iter().enumerate() {
-        assert!(contains(picture, *bounds), "{name} is clipped in {picture:?}");
-        let other = things[..index].iter().find(|(_, other)| other.overlaps(*bounds));
-        assert_eq!(other, None, "{name} is overlapped in {picture:?}");
-    }
-}
-
 fn assert_legible(frame: &ClusterFrame) {
-    assert_legible_at(frame, &SIZES);
-}
-
-fn assert_legible_at(frame: &ClusterFrame, sizes: &[(f64, f64)]) {
-    for &(width, height) in sizes {
-        let layout = Layout::new(&frame.state, width, height);
-        let shapes = layers::still(&frame.state, &layout);
-        assert_eq!(shapes.iter().map(|shape| &shape.key).collect::<BTreeSet<_>>().len(), shapes.len());
-        assert_apart(&shapes.iter().flat_map(Shape::text_bounds).collect::<Vec<_>>(), layout.bounds);
-        for card in &layout.cards {
-            for (text, bounds) in shapes.iter().filter(|shape| shape.at == card.origin()).flat_map(Shape::text_bounds) {
-                assert!(contains(card.bounds, bounds), "{text} leaves its box at {width}");
-            }
-        }
-        let buttons = buttons(&frame.state, &layout);
-        assert_apart(&buttons.iter().map(|at| (at.name.as_str(), at.bounds)).collect::<Vec<_>>(), layout.bounds);
-        assert!(buttons.iter().all(|button| button.bounds.width >= 24.0 && button.bounds.height >= 24.0));
-        let mut stops: Vec<Entity> = buttons.iter().filter(|at| at.is_tab_stop).map(|at| at.entity).collect();
-        stops.sort();
-        assert_eq!(stops, Vec::from_iter(buttons.iter().map(|at| at.entity).collect::<BTreeSet<_>>()));
-    }
+    assert_legible_at(frame, &[], &SIZES);
 }
 
 /// After `script`, both the picture and its description have `words`, and the picture has a mark of this class.
@@ -234,4 +200,15 @@ fn a_backlog_includes_polled_records_until_they_are_processed_and_leaves_a_trend
         "cv-trend",
         "very partition has a leader",
     );
+}
+
+#[test]
+fn a_small_window_turns_to_what_has_failed_or_arrived() {
+    let [calm, crashed, grown] = ["", "crash mailer-2", "add-broker\nwait 500"].map(|it| play(&[SHOP, it]).state);
+    assert_eq!(changes::trouble(None, &calm), None);
+    assert_eq!(changes::trouble(Some(&calm), &crashed), Some(crashed.groups[0].members[1].node.entity));
+    assert_eq!(changes::trouble(Some(&crashed), &crashed), None);
+    let [old, new] = [&calm, &grown].map(|it| Layout::new(it, 390.0, 200.0));
+    let added = grown.brokers.iter().find(|it| it.node.name == "broker 4").unwrap();
+    assert_eq!(changes::arrival(&old, &new), changes::bounds_of(added.node.entity, &new));
 }

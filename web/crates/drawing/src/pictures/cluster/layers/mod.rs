@@ -10,6 +10,7 @@ mod wires;
 
 pub(super) use records::moving;
 pub(super) use subjects::subject_bounds;
+pub(super) use wires::WIRE_PREFIX;
 
 use kafka_lab_view::cluster::ClusterState;
 

@@ -62,7 +62,7 @@ fn log(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) ->
     shape = missing.fold(shape, |shape, bounds| shape.rect(bounds, 2.0, "cv-missing"));
     shape = removed(shape, row, tile);
     if let Some(bounds) = row.marked.filter(|offset| *offset < row.log_end).and_then(|offset| tile.cell(offset)) {
-        shape = shape.rect(grow(bounds, 1.0), 3.0, "cv-marked");
+        shape = record::highlight(shape, bounds);
     }
     if let Some(x) =
         tile.boundary(row.last_stable_offset).filter(|_| leads && row.last_stable_offset < row.high_watermark)

@@ -8,6 +8,9 @@ use crate::kit::machine::PADDING;
 use crate::kit::wire::{Curve, port};
 use crate::paint::shape::{Point, Shape, point};
 use crate::pictures::cluster::layout::{Card, Layout, grow, rect};
+use crate::pictures::cluster::node_key;
+
+pub(crate) const WIRE_PREFIX: &str = "wire/";
 
 impl Curve {
     /// From the side of one card to the side of another. At a broker, it is level with the partition's replica.
@@ -27,40 +30,34 @@ impl Curve {
     }
 }
 
+/// A wire goes by its partition, so it swings over to a new leader.
 pub(super) fn connections(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
-    let shapes = state.clients().filter_map(|client| {
-        let card = layout.card(client.node.entity)?;
-        let is_producer = matches!(card.entity, Entity::Producer(_));
-        let (mut flowing, mut stalled) = (Vec::<Curve>::new(), Vec::new());
+    let mut shapes = Vec::new();
+    for (client, card) in state.clients().filter_map(|client| Some((client, layout.card(client.node.entity)?))) {
+        let (is_producer, name) = (matches!(card.entity, Entity::Producer(_)), client.node.full_name());
+        let mut drawn = Vec::new();
         for (partition, leader) in &client.connections {
-            let Some(broker) = state.brokers.iter().find(|at| at.node.entity == Entity::Broker(*leader)) else {
-                continue;
-            };
+            let broker = state.brokers.iter().find(|at| at.node.entity == Entity::Broker(*leader));
+            let Some((broker, target)) = broker.zip(layout.card(Entity::Broker(*leader))) else { continue };
             let is_stalled = [&broker.node, &client.node].iter().any(|node| node.health != Health::Up)
                 || is_producer && client.backlog.delayed.contains(partition);
-            let curve = Curve::between(layout, card, layout.card(broker.node.entity)?, Some(*partition));
-            add_once(if is_stalled { &mut stalled } else { &mut flowing }, curve);
+            let curve = Curve::between(layout, card, target, Some(*partition));
+            if add_once(&mut drawn, (curve, is_stalled)) {
+                let class = if is_producer { "cv-producer" } else { "cv-consumer" };
+                let line = Shape::new(format!("{WIRE_PREFIX}{name}/{partition}"), Point::default(), class)
+                    .path(curve.path(), if is_stalled { "wire-line cv-wire cv-stalled" } else { "wire-line cv-wire" });
+                shapes.push([curve.0[0], curve.0[3]].into_iter().fold(line, port));
+            }
         }
-        let class = if is_producer { "cv-producer" } else { "cv-consumer" };
-        let shape = Shape::new(format!("wires/{}", client.node.full_name()), Point::default(), class);
-        let mut ports = Vec::new();
-        flowing.iter().chain(&stalled).flat_map(|it| [it.0[0], it.0[3]]).for_each(|at| add_once(&mut ports, at));
-        let [flowing, stalled] =
-            [flowing, stalled].map(|curves| curves.into_iter().map(Curve::path).collect::<String>());
-        Some(
-            ports
-                .into_iter()
-                .fold(shape.path(flowing, "wire-line cv-wire").path(stalled, "wire-line cv-wire cv-stalled"), port),
-        )
-    });
-    shapes.collect()
+    }
+    shapes
 }
 
-/// In a large cluster, many partitions share a wire.
-fn add_once<T: PartialEq>(all: &mut Vec<T>, item: T) {
-    if !all.contains(&item) {
-        all.push(item);
-    }
+/// In a large cluster, many partitions share a wire. Returns whether it is new.
+fn add_once<T: PartialEq>(all: &mut Vec<T>, item: T) -> bool {
+    let is_new = !all.contains(&item);
+    all.extend(is_new.then_some(item));
+    is_new
 }
 
 /// A rail joins a partition's leader, which has a solid dot, to each running follower that can reach it.
@@ -70,31 +67,43 @@ pub(super) fn rails(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         let Some(card) = layout.card(broker.node.entity).filter(|_| layout.rails.width() > 0.0) else { continue };
         replicas.extend(broker.replicas.iter().map(|row| (row, layout.rails.junction(card, row.partition), card)));
     }
-    let (mut rails, mut stubs, mut leaders, mut followers) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let (mut shapes, mut rails, mut junctions) = (Vec::new(), Vec::new(), Vec::new());
     for (leader, source, card) in replicas.iter().filter(|(row, ..)| row.role == ReplicaRole::Leader) {
-        let (mut top, mut bottom, chip_x) = (*source, *source, card.bounds.x + layout.rails.width() + PADDING - 1.0);
-        add_once(&mut leaders, *source);
-        add_once(&mut stubs, (point(card.bounds.x, source.y), point(chip_x, source.y)));
+        let (mut top, mut bottom) = (*source, *source);
+        add_once(&mut junctions, (card.entity, *source, true));
         for (row, junction, other) in &replicas {
             if row.partition == leader.partition
                 && matches!(row.role, ReplicaRole::InSync | ReplicaRole::OutOfSync)
                 && !is_cut(state, card.entity, other.entity)
             {
                 (top.y, bottom.y) = (top.y.min(junction.y), bottom.y.max(junction.y));
-                add_once(&mut followers, *junction);
-                add_once(&mut stubs, (*junction, point(chip_x, junction.y)));
+                add_once(&mut junctions, (other.entity, *junction, false));
             }
         }
-        add_once(&mut rails, (top, bottom));
+        if add_once(&mut rails, (top, bottom)) {
+            let shape = Shape::new(format!("rail/{}", leader.partition), Point::default(), "cv-copy");
+            shapes.push(shape.path(line(top, bottom), "cv-rail"));
+        }
     }
-    let path = |lines: Vec<_>| lines.into_iter().map(|(a, b)| format!("M{}L{}", xy(a), xy(b))).collect::<String>();
-    let shape = Shape::new("rails".into(), Point::default(), "cv-copy");
-    let mut shape = shape.path(path(stubs), "cv-stub").path(path(rails), "cv-rail");
-    for (dots, radius, class) in [(followers, 2.75, "cv-junction"), (leaders, 4.25, "cv-notice")] {
-        shape =
-            dots.iter().fold(shape, |shape, at| shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), radius), radius, class));
-    }
-    vec![shape]
+    junctions.sort_by_key(|(broker, _, leads)| (*broker, *leads));
+    shapes.extend(junctions.chunk_by(|a, b| a.0 == b.0).filter_map(|own| junction_dots(own, layout)));
+    shapes
+}
+
+/// One broker's junctions, each with whether it leads there. They move with its card.
+fn junction_dots(junctions: &[(Entity, Point, bool)], layout: &Layout) -> Option<Shape> {
+    let (card, chip_x) = (layout.card(junctions.first()?.0)?, layout.rails.width() + PADDING - 1.0);
+    let dots = junctions.iter().map(|(_, at, leads)| (*at - card.origin(), *leads));
+    let stubs = dots.clone().map(|(at, leads)| line(if leads { point(0.0, at.y) } else { at }, point(chip_x, at.y)));
+    let shape = Shape::new(format!("junctions/{}", node_key(card.entity)), card.origin(), "cv-copy");
+    Some(dots.fold(shape.path(String::from_iter(stubs), "cv-stub"), |shape, (at, leads)| {
+        let (radius, class) = if leads { (4.25, "cv-notice") } else { (2.75, "cv-junction") };
+        shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), radius), radius, class)
+    }))
+}
+
+fn line(from: Point, to: Point) -> String {
+    format!("M{}L{}", xy(from), xy(to))
 }
 
 fn is_cut(state: &ClusterState, a: Entity, b: Entity) -> bool {

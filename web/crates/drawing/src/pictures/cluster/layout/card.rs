@@ -127,6 +127,13 @@ impl Card {
         Card::new(node, Room { width: (width + 1.0).ceil().max(118.0).min(room.width), ..room }, 0.0)
     }
 
+    /// Widens it. Its slot and its badges stay at its right end.
+    pub(super) fn stretch(&mut self, width: f64) {
+        let px = width - std::mem::replace(&mut self.bounds.width, width);
+        self.button.width += px;
+        self.slot.iter_mut().chain(self.pins.iter_mut().map(|(_, bounds)| bounds)).for_each(|bounds| bounds.x += px);
+    }
+
     /// Where the text in its band ends.
     pub(super) fn band_end(&self) -> f64 {
         self.slot.filter(|slot| slot.y < self.nameplate.height).map_or(self.bounds.width, |slot| slot.x) - PADDING

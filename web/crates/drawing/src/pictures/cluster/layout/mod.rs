@@ -66,6 +66,14 @@ impl Column {
         self.height - self.cards.iter().map(|card| card.overflow).sum::<f64>()
     }
 
+    /// Gives a part of any spare height to the gaps.
+    fn spread(mut self, height: f64) -> Column {
+        let extra = ((height - self.usual_height()) / (2 * self.cards.len() + 2) as f64).clamp(0.0, 3.0 * GAP).floor();
+        (1_u8..).zip(&mut self.cards).for_each(|(gaps, card)| card.bounds.y += f64::from(gaps) * extra);
+        self.height += self.cards.len() as f64 * extra;
+        self
+    }
+
     /// The first candidate that fits, or else the first of the shortest.
     fn fitting(candidates: impl Iterator<Item = Column>, height: f64) -> Column {
         let mut shortest: Option<Column> = None;
@@ -172,8 +180,11 @@ impl Layout {
         let group_width = if state.lesson.is_some() && state.groups.is_empty() { -gutter } else { group_width };
         let (x, width) = (left + producer_width + gutter, content - producer_width - group_width - 2.0 * gutter);
         let top = self.place_controllers(state, x, width) + ZONE_PADDING;
+        if let [only] = &mut self.cards[..] {
+            only.stretch(width);
+        }
         let top = self.place_shared_pins(rect(x, top, width, 0.0), state.brokers.len());
-        let brokers = self.brokers(state, width, height - top);
+        let brokers = self.brokers(state, width, height - top).spread(height - top);
         let bottom = (top + brokers.usual_height()).min(height);
         let centred = |column: &Column| {
             ((top + bottom - column.usual_height()) / 2.0).min(height - column.height).max(MARGIN).floor()

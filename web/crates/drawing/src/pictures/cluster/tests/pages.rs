@@ -9,13 +9,13 @@ use kafka_lab_view::live::LiveCluster;
 use web_platform::content::packed;
 use web_platform::fetch::read;
 
-use super::{Layout, assert_legible_at, buttons, contains, grow, layers};
+use super::{Layout, assert_legible_at, buttons, changes, contains, grow, layers};
 use crate::animator::continuity::assert_glides;
 use crate::paint::shape::{Ink, Shape};
 
 /// The picture's box in windows of 1440 × 900, 1280 × 640 and 390 × 664, and in an embed that is 720 px wide.
 const SANDBOX: [(f64, f64); 4] = [(1_430.0, 591.0), (1_270.0, 382.0), (380.0, 209.0), (710.0, 402.0)];
-const DRILL: [(f64, f64); 4] = [(768.0, 556.0), (681.0, 347.0), (380.0, 197.0), (710.0, 140.0)];
+const DRILL: [(f64, f64); 4] = [(768.0, 556.0), (681.0, 347.0), (380.0, 197.0), (380.0, 340.0)];
 /// It can't be embedded.
 const FRONT_PAGE: [(f64, f64); 3] = [(1_430.0, 583.0), (1_270.0, 365.0), (380.0, 509.0)];
 
@@ -65,22 +65,22 @@ fn assert_buttons_on_their_things(frame: &ClusterFrame, layout: &Layout, shapes:
     }
 }
 
-/// Returns the pictures at each size.
-fn check_stops(frames: &[ClusterFrame], sizes: &[(f64, f64)]) -> Vec<Vec<Vec<Shape>>> {
-    let picture = |frame: &ClusterFrame, (width, height)| {
+/// Returns how many frames moved something.
+fn check_at(name: &str, frames: &[ClusterFrame], (width, height): (f64, f64)) -> usize {
+    let picture = |frame: &ClusterFrame| {
         let layout = Layout::new(&frame.state, width, height);
         let shapes = layers::still(&frame.state, &layout);
-        assert_legible_at(frame, &[(width, height)]);
+        assert_legible_at(frame, &[], &[(width, height)]);
         assert_buttons_on_their_things(frame, &layout, &shapes);
-        shapes
+        (layout, shapes)
     };
-    sizes.iter().map(|size| frames.iter().map(|frame| picture(frame, *size)).collect()).collect()
+    let (layouts, pictures): (Vec<_>, Vec<_>) = frames.iter().map(picture).unzip();
+    let moves = |stops: [usize; 2]| changes::is_rearranged(stops.map(|it| (&layouts[it], &pictures[it][..])));
+    assert_glides(&format!("{name} at {width}"), &pictures, moves)
 }
 
 fn check(name: &str, frames: &[ClusterFrame], sizes: &[(f64, f64)]) {
-    let all = check_stops(frames, sizes).into_iter().zip(sizes);
-    let moving_frames: usize =
-        all.map(|(pictures, size)| assert_glides(&format!("{name} at {size:?}"), &pictures)).sum();
+    let moving_frames: usize = sizes.iter().map(|size| check_at(name, frames, *size)).sum();
     // Not for each size, because a machine that joins the end of a scrolling column moves no other.
     assert!(moving_frames > 6 * frames.len(), "{name}: {moving_frames}");
 }

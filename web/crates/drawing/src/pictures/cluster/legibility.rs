@@ -1,0 +1,46 @@
+//! The check that tests apply to a cluster's picture.
+
+use std::collections::BTreeSet;
+
+use kafka_lab_view::cluster::{ClusterFrame, Entity};
+
+use super::buttons::buttons;
+use super::layers;
+use super::layout::{Layout, Pin, grow};
+use crate::paint::shape::{Bounds, Shape};
+
+pub(super) fn contains(outer: Bounds, inner: Bounds) -> bool {
+    let outer = grow(outer, 0.01);
+    outer.x <= inner.x && outer.y <= inner.y && inner.right() <= outer.right() && inner.bottom() <= outer.bottom()
+}
+
+fn assert_apart(things: &[(&str, Bounds)], picture: Bounds) {
+    for (index, (name, bounds)) in things.iter().enumerate() {
+        assert!(contains(picture, *bounds), "{name} is clipped in {picture:?}");
+        let other = things[..index].iter().find(|(_, other)| other.overlaps(*bounds));
+        assert_eq!(other, None, "{name} is overlapped in {picture:?}");
+    }
+}
+
+/// # Panics
+/// At one of these sizes, texts or buttons collide, or leave their boxes.
+pub fn assert_legible_at(frame: &ClusterFrame, pins: &[Pin], sizes: &[(f64, f64)]) {
+    for &(width, height) in sizes {
+        let layout = Layout::with_pins(&frame.state, (width, height), false, pins);
+        let shapes = layers::still(&frame.state, &layout);
+        assert_eq!(shapes.iter().map(|shape| &shape.key).collect::<BTreeSet<_>>().len(), shapes.len());
+        assert_apart(&shapes.iter().flat_map(Shape::text_bounds).collect::<Vec<_>>(), layout.bounds);
+        for card in &layout.cards {
+            for (text, bounds) in shapes.iter().filter(|shape| shape.at == card.origin()).flat_map(Shape::text_bounds) {
+                assert!(contains(card.bounds, bounds), "{text} leaves its box at {width}");
+            }
+        }
+        let buttons = buttons(&frame.state, &layout);
+        assert_apart(&buttons.iter().map(|at| (at.name.as_str(), at.bounds)).collect::<Vec<_>>(), layout.bounds);
+        assert!(buttons.iter().all(|button| button.bounds.width >= 24.0 && button.bounds.height >= 24.0));
+        let buttons = Vec::from_iter(buttons.iter().filter(|at| at.pin.is_none()));
+        let mut stops: Vec<Entity> = buttons.iter().filter(|at| at.is_tab_stop).map(|at| at.entity).collect();
+        stops.sort();
+        assert_eq!(stops, Vec::from_iter(buttons.iter().map(|at| at.entity).collect::<BTreeSet<_>>()));
+    }
+}
