@@ -13,8 +13,9 @@ use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 
 use crate::content_tests::practices;
+use web_drawing::pictures::cluster::legibility::assert_legible_at;
 use web_shop::lineup::{Author, Lineup};
-use web_shop::replay::Replay;
+use web_shop::replay::{Picture, Replay};
 
 fn parts_file(path: &str) -> String {
     fs::read_to_string(format!("{}/../core/crates/parts/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path)
@@ -33,6 +34,11 @@ fn first_levels() -> Lineup {
 
 fn finish<T>(step: impl FnMut() -> Option<T>) -> T {
     repeat_with(step).flatten().next().unwrap()
+}
+
+/// In windows of 1440 × 900, 1280 × 640 and 390 × 664, and in a 720 px embed.
+fn assert_legible(picture: &Picture) {
+    assert_legible_at(&picture.frame, &picture.pins, &[(955.0, 650.0), (850.0, 410.0), (380.0, 420.0), (414.0, 500.0)]);
 }
 
 fn real_seconds(replay: &Replay) -> f64 {

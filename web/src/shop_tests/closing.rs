@@ -5,7 +5,7 @@ use kafka_lab_model::seam::Part;
 use kafka_lab_parts::attack::ensemble::{Judgement, Playthrough};
 use kafka_lab_view::cluster::Health;
 
-use super::{assert_played_whole, finish, first_levels, real_seconds};
+use super::{assert_legible, assert_played_whole, finish, first_levels, real_seconds};
 use crate::content_tests::file;
 use web_platform::content::SceneText;
 use web_platform::course::SceneId;
@@ -47,7 +47,10 @@ fn check(shop: &Shop, scene: SceneId, lineup: Lineup) {
             assert!(pin(&calm[0]).is_none() && calm.iter().filter_map(pin).any(|it| it.badge.is_lit), "{scene}");
         }
     }
-    let troubles = [last, &replay.picture(&mut runs, replay.end_ms)].map(|it| shows_trouble(&shop.scene, it));
+    let end = replay.picture(&mut runs, replay.end_ms);
+    [&calm[0], last, &end].into_iter().for_each(assert_legible);
+    assert!(!last.frame.state.producers[0].connections.is_empty(), "{scene}: checkout has no wire");
+    let troubles = [last, &end].map(|it| shows_trouble(&shop.scene, it));
     assert_eq!(troubles, [false, shop.trouble.is_some()], "{scene}");
 }
 

@@ -5,7 +5,7 @@ use kafka_lab_model::seam::Part;
 use kafka_lab_parts::attack::ensemble::{Ensemble, Judgement};
 use kafka_lab_parts::{describe, naive_version};
 
-use super::{assert_played_whole, finish, first_levels, parts_file, real_seconds};
+use super::{assert_legible, assert_played_whole, finish, first_levels, parts_file, real_seconds};
 use crate::content_tests::file;
 use web_drawing::kit::badge::Kind;
 use web_shop::lineup::{Author, Lineup};
@@ -79,6 +79,7 @@ fn each_first_try_is_blamed_in_its_own_chapter_and_marked_in_the_picture() {
         let result = web_shop::inspector::result_of(&judgement.decision().unwrap());
         let (replay, mut runs) = Replay::new(&chapter.script, judgement, lineup, Scope::WHOLE);
         let picture = replay.picture(&mut runs, replay.end_ms);
+        assert_legible(&picture);
         let faulty = picture.pins.iter().find(|pin| pin.badge.kind == Kind::Faulty).unwrap();
         let host = picture.frame.state.nodes().find(|node| Some(node.entity) == faulty.host).unwrap();
         let (lost, twice) = (picture.counts.lost, picture.counts.duplicated);

@@ -1,11 +1,14 @@
 //! A judged run as pictures over playback time. Nothing here depends on the browser.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kafka_lab_content::shop::{CaptionedScript, Shop};
-use kafka_lab_model::ids::Endpoint;
+use kafka_lab_model::ids::{Endpoint, PartitionId};
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::attack::ensemble::Judgement;
+use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Decision, World};
 use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, Lesson, Note};
 use kafka_lab_view::frame::Terms;
@@ -57,6 +60,8 @@ pub struct Replay {
     scope: Scope,
     captions: Vec<(i64, String)>,
     calls: Vec<(i64, Arc<Decision>)>,
+    /// Each producer with each partition that it writes to in the run.
+    writes: BTreeSet<(Endpoint, PartitionId)>,
     /// The call that is to blame.
     mistake: Option<Arc<Decision>>,
 }
@@ -75,7 +80,8 @@ impl Replay {
         let calls = judgement.run.end().decisions().into_iter();
         let calls = calls.map(|call| (runs.time_after(call.moment).unwrap_or(-LIT_MS), call)).collect();
         let (trouble_ms, arrival_ms) = (time_of(Shop::TROUBLE).map(|ms| ms - 1), time_of(Shop::ARRIVAL).unwrap_or(0));
-        (Replay { judgement, lineup, end_ms, trouble_ms, arrival_ms, scope, captions, calls, mistake }, runs)
+        let writes = writes(&judgement.run);
+        (Replay { writes, judgement, lineup, end_ms, trouble_ms, arrival_ms, scope, captions, calls, mistake }, runs)
     }
 
     /// Playback time per real time.
@@ -108,7 +114,14 @@ impl Replay {
         frame.transfers.retain(|_| ms < self.end_ms && Some(ms) != self.trouble_ms);
         let parts = Part::ALL.into_iter().filter(|part| self.has_arrived(*part, ms));
         let mut pins: Vec<_> = parts.filter_map(|part| self.pin(part, &frame.state, ms)).collect();
-        pins.extend(table_rows(&runs.logs(0).0, self.judgement.run.end()));
+        let (world, _) = runs.logs(0);
+        pins.extend(table_rows(&world, self.judgement.run.end()));
+        // A producer keeps its wires between two orders.
+        for producer in frame.state.producers.iter_mut().filter(|it| it.queues.is_empty()) {
+            let own = self.writes.iter().filter(|(client, _)| producer.node.entity == Entity::from(*client));
+            let wires = own.filter_map(|(client, id)| Some((*id, world.leader_known_to(*client, *id)?)));
+            producer.connections = wires.collect();
+        }
         Picture { frame: Arc::new(frame), pins, counts: snapshot.counts }
     }
 
@@ -142,6 +155,15 @@ impl Replay {
         let badge = Badge { kind: if is_blamed { Kind::Faulty } else { badge.kind }, is_lit, ..badge };
         Some(Pin { host, badge, id: Some(part as usize) })
     }
+}
+
+fn writes(run: &Run) -> BTreeSet<(Endpoint, PartitionId)> {
+    let only = run.end().partitions_of_users().first().copied();
+    let each = run.events().iter().filter_map(|event| match event.kind {
+        EventKind::RecordAccumulated { producer, .. } => Some((producer.into(), event.partition.or(only)?)),
+        _ => None,
+    });
+    each.collect()
 }
 
 /// The tables that stay small until the end of the run.
