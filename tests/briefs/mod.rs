@@ -6,6 +6,7 @@ mod launch;
 mod load;
 mod operators;
 mod own;
+mod rivals;
 mod routes;
 mod runs;
 mod second_opinion;

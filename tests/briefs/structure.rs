@@ -154,8 +154,16 @@ fn the_export_covers_every_box() {
         assert!(files.iter().any(|file| file.name == name && file.text.contains(line)), "{name}: {line}");
     }
     system.context.workload.source = "a\"]\n```<b>".to_owned();
-    let page =
-        DecisionRecord { title: "T", lead: "L", system: &system, verdicts: &[], answers: &[], link: "x" }.markdown();
+    let page = DecisionRecord {
+        title: "T",
+        lead: "L",
+        system: &system,
+        verdicts: &[],
+        decision: None,
+        answers: &[],
+        link: "x",
+    }
+    .markdown();
     assert!(
         page.contains("worker-0 -.->|after 1 attempt| topic-2") && page.contains(&system.topology.to_string()),
         "{page}"

@@ -1,10 +1,8 @@
 //! In one's own design, a promise means its sentence, and the numbers hold at any scale.
 
-use std::cmp::Ordering;
+use kafka_lab_design::topology::{Edit, NodeId, NodeKind, System, Topology};
 
-use kafka_lab_design::topology::{Aspect, Edit, NodeId, NodeKind, System, Topology};
-
-use super::{briefs, busiest, changed, own_brief, own_system, own_verdicts};
+use super::{busiest, own_brief, own_system, own_verdicts};
 
 const SAFE: &str = "replication.factor=3;min.insync.replicas=2";
 
@@ -131,26 +129,6 @@ fn a_retry_topics_readers_are_shown_billed_and_exported() {
     assert_eq!([&one, &twelve].map(|it| (busiest(it, NodeId::Topic(1)) + 50_000) / 100_000), [60, 5]);
     assert!(one.cost() < twelve.cost());
     assert!(one.configuration().iter().any(|it| it.text.contains("group.id=g-retry")));
-}
-
-#[test]
-fn every_solution_has_a_rival_that_is_better_and_worse() {
-    for brief in briefs() {
-        for solution in brief.solutions() {
-            let rival = changed(&brief, &solution, "", true).rivals().next().expect(&brief.title);
-            for it in &rival.comparisons {
-                assert_eq!(it.ordering.is_eq(), it.figures[0] == it.figures[1], "{}: {rival:?}", brief.title);
-            }
-        }
-    }
-}
-
-#[test]
-fn a_higher_minimum_isr_buys_durability_and_costs_availability() {
-    let rival = chain("", SAFE, "", "").rivals().next().unwrap();
-    let accepted = |claim| Vec::from_iter(Aspect::ALL.into_iter().filter(|it| rival.judge(*it, claim).is_ok()));
-    assert_eq!(rival.values, ["2", "1"]);
-    assert_eq!([Ordering::Greater, Ordering::Less].map(accepted), [[Aspect::Durability], [Aspect::Availability]]);
 }
 
 #[test]

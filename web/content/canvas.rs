@@ -355,10 +355,7 @@ pub(super) const FIGURES_DIFFER: &str = "What that changes";
 pub(super) const NO_DIFFERENCE: &str = "The designs are the same.";
 pub(super) const TAKE: &str = "Put that design on the canvas";
 
-pub(super) const QUESTIONS: &str =
-    "Now in your own words. Here are three trade-offs in your design. Explain each in a sentence or two.";
-pub(super) const TRADE_OFFS: &str = "Trade-offs";
-pub(super) const NOT_ANSWERED: &str = "Not answered.";
+pub(super) const QUESTIONS: &str = "A reviewer might also ask these. Any that you answer go into the record.";
 pub(super) const PRINT: &str = "Print";
 pub(super) const SAVE_MARKDOWN: &str = "Save as Markdown";
 pub(super) const COPY_MARKDOWN: &str = "Copy as Markdown";

@@ -1,4 +1,4 @@
-//! The words of the canvas's saved designs, selection, zoom, checked trade-off and export.
+//! The words of the canvas's saved designs, selection, zoom and export.
 
 use kafka_lab_view::words::count;
 
@@ -49,13 +49,6 @@ pub(super) fn applies_to(names: &[String]) -> String {
 pub(super) fn arrow_selected(from: &str, to: &str) -> String {
     format!("The arrow from {from} to {to} is selected.")
 }
-
-pub(super) const ONE_CHOICE: &str = "These two designs differ in one choice.";
-pub(super) const SIDES: [&str; 2] = ["Your design", "The other"];
-pub(super) const CLAIMS: [&str; 2] = ["Yours is better in", "Yours is worse in"];
-pub(super) const RIGHT: &str = "Right. ";
-pub(super) const WRONG: &str = "No. ";
-pub(super) const ANOTHER_CHOICE: &str = "Compare another choice";
 
 pub(super) const SAVE_ALL: &str = "Save everything as a zip";
 pub(super) const IN_THE_ZIP: &str = "The diagram, the decision record and every configuration file.";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { useLab } from "../harness.mjs";
-import { SIX_TOPICS, button, dragWire, openCanvas, select, typeDesign } from "../support/canvas.mjs";
+import { SIX_TOPICS, button, dragWire, openCanvas, select, tab, typeDesign } from "../support/canvas.mjs";
 import { buildFulfilment } from "../support/fulfilment.mjs";
 import { click } from "../support/input.mjs";
 
@@ -59,20 +59,26 @@ test("with a join and a retry topic, an edit takes 100 ms, the first verdict 1 s
   assert.ok(Math.max(...edits) < 100 && first < 1_000 && last < 5_000);
 });
 
-for (const title of ["Click counts", "Alerts with a lookup", "A news feed"]) {
+const WORKED_DESIGNS = ["Click counts", "Alerts with a lookup", "A news feed", "Change capture", "A job queue",
+  "Retried payments", "An archive"];
+
+for (const title of WORKED_DESIGNS) {
   test(`in “${title}”, an edit takes 100 ms and an attack 5 s`, async (t) => {
     const page = await openCanvas(lab, "#/09/own", { clock: "real", reducedMotion: false });
     await page.getByText("Start from a real system").click();
     await button(page, title).click();
     await page.locator(".canvas-title", { hasText: title }).waitFor();
+    const ms = await timeUntil(button(page, "Attack this design"), ".canvas-status", "kept");
+    const rivalMs = await timeUntil(button(page, "State your trade-off"), ".canvas-panel", "One choice");
+    await page.keyboard.press("Escape");
+    await tab(page, "Consequences");
     await select(page, "topic-0");
     await page.locator(".design-transfer").first().waitFor();
     const edits = [];
     for (const count of ["18", "24", "6"]) {
       edits.push(await timeUntil(button(page, count), "[data-setting=partitions]", `${count} partitions`));
     }
-    const ms = await timeUntil(button(page, "Attack now"), ".canvas-status", "kept");
-    t.diagnostic(`edits: ${edits.join(", ")} ms; attack: ${ms} ms`);
+    t.diagnostic(`edits: ${edits.join(", ")} ms; attack: ${ms} ms; trade-off: ${rivalMs} ms`);
     assert.ok(Math.max(...edits) < 100 && ms < 5_000);
   });
 }

@@ -75,17 +75,18 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     assert.deepEqual(await broken(page), []);
 
     await reaches("Defend your design");
-    const claim = (name, aspect) => press(button(guide.getByRole("group", { name }), aspect));
-    await claim("is better", "durability");
-    await claim("is worse", "order");
-    await reaches("It makes no difference to order");
+    await reaches("One choice: key in checkout");
+    await press(button(guide, "Yours is better in order"));
     assert.equal(await guide.getByRole("textbox").count(), 0);
-    await claim("is worse", "availability");
-    await guide.getByRole("textbox").fill("A refused order can be sent again.");
+    await press(button(guide, "Yours is worse in durability"));
+    await reaches("The lab measures no difference in durability");
+    await guide.locator("figure:first-child .design-survived").waitFor();
+    await guide.locator("figure:last-child .design-harm").waitFor();
+    await guide.getByRole("textbox").fill("No customer is that busy.");
     await reaches("Your answer is in its decision record");
     await press(button(page, "State your trade-off"));
-    await page.locator(".canvas-sheet").getByText("A refused order can be sent again.").waitFor();
-    await page.locator(".canvas-sheet").getByText("It costs availability. This design: 1 broker").waitFor();
+    await page.locator(".canvas-sheet").getByText("No customer is that busy.").waitFor();
+    await page.locator(".canvas-balance").getByText("Pays in throughput.").waitFor();
     assert.equal(await page.locator(".course-cell.finished").textContent(), "09");
     await page.reload();
     await reaches("Defend your design");

@@ -101,14 +101,33 @@ test("an embed scrolls to its export, which is one zip with a titled diagram", a
   }));
   await frame.getByLabel("Title").fill("Ledger & <co>");
   await frame.getByLabel("Description").fill("For the review");
+  await frame.locator("a[download='decision-record.md']").waitFor();
   const [saved] = await Promise.all([page.waitForEvent("download"), button(frame, "Save everything as a zip").click()]);
   const folder = scratchFolder();
   execFileSync("python3", ["-m", "zipfile", "--extract", await saved.path(), folder]);
   const read = (name) => readFileSync(join(folder, name), "latin1");
-  assert.match(read("decision-record.md"), /^# Decision record: Ledger &amp; &lt;co&gt;\n\nFor the review.*a month/s);
+  assert.match(read("decision-record.md"), /^# Decision record: Ledger &amp; &lt;co&gt;\n.*For the review.*a month/s);
   assert.match(read("diagram.svg"), /Ledger &amp; &lt;co&gt;<\/text>.*On \d brokers/s);
   assert.equal(read("diagram.png").slice(0, 4), "\x89PNG");
   assert.equal(readdirSync(join(folder, "configuration")).length, await frame.locator(".canvas-file").count());
+  await closeClean(page);
+});
+
+test("with Share's own HTML, a design of nine boxes fits one screen in a 720 px column", async (t) => {
+  const author = await openCanvas(lab, "#/09/own");
+  await author.getByText("Start from a real system").click();
+  await button(author, "Alerts with a lookup").click();
+  await hasTitle(author, "Alerts with a lookup");
+  await button(author.locator(".canvas-tools"), "Share").click();
+  const html = await author.getByRole("dialog").locator("textarea").last().inputValue();
+  await closeClean(author);
+  const { page, frame } = await openEmbed(t, lab, html.slice(html.indexOf("<kafka-lab")), 720);
+  await frame.locator(".design-box").nth(8).waitFor();
+  assert.ok((await page.locator("kafka-lab").boundingBox()).height <= 702);
+  await frame.waitForFunction(() => {
+    const [stage, dock] = [".canvas-stage", ".canvas-next"].map((it) => document.querySelector(it));
+    return stage.getBoundingClientRect().bottom <= dock.getBoundingClientRect().top;
+  });
   await closeClean(page);
 });
 

@@ -23,11 +23,11 @@ export async function openHost(t, lab, folder, { path = "", policy, ...options }
   return page;
 }
 
-/** Opens a page that has `html` in a 900 px column. */
-export async function openEmbed(t, lab, html) {
+/** Opens a page that has `html` in a column of this width. */
+export async function openEmbed(t, lab, html, width = 900) {
   const folder = scratchFolder();
   writeFileSync(join(folder, "index.html"), `<!doctype html><link rel="icon" href="data:,">
-    <script src="${lab.address}embed.js" defer></script><body style="width: 900px">${html}`);
+    <script src="${lab.address}embed.js" defer></script><body style="width: ${width}px">${html}`);
   const page = await openHost(t, lab, folder);
   return { page, frame: await labFrame(page) };
 }

@@ -141,3 +141,12 @@ fn no_opener_is_won_by_a_single_press_on_a_handle() {
     }
     assert_eq!(wins, "");
 }
+
+#[test]
+fn a_record_that_waits_behind_cut_links_gets_a_timer_that_runs_out() {
+    for stop in 0..3 {
+        let presses = "Cut off,*(broker 1), Poll*c2), Cut off (broker 2), Wait, Send";
+        let trial = press("tracer/append", stop, presses).pop().unwrap();
+        assert_ne!(super::counterfactual::timer_runs_out(&trial), Some(false), "{}", trial.next.run.scenario());
+    }
+}

@@ -16,6 +16,7 @@ use super::panels::Tab;
 use super::placement::raise_design;
 use super::player::Player;
 use super::replays::Show;
+use super::trade_off::Rivals;
 use super::{Notice, words};
 use web_platform::content::CanvasText;
 use web_platform::designs::SavedDesign;
@@ -43,6 +44,7 @@ pub(super) struct Board {
     pub promises: Memo<Vec<Promise>>,
     pub attacking: Attacking,
     pub blaming: Blaming,
+    pub rivals: Rivals,
     /// Whether the last attack was on the design as it is now.
     pub is_current: Memo<bool>,
     /// Whether it was on the same boxes and connections, so that its findings still point at the right ones.
@@ -156,6 +158,7 @@ impl Board {
             }),
             attacking,
             blaming: Blaming::default(),
+            rivals: Rivals::default(),
             is_current: Memo::new(move |_| attacking.target.get() == Some(target())),
             has_same_structure: Memo::new(move |_| {
                 attacking.target.get().is_some_and(|target| structure(&target.system) == structure(&system.get()))

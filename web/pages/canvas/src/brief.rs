@@ -162,8 +162,8 @@ fn NextStep(board: Board) -> impl IntoView {
         Step::Stop => board.attacking.stop(),
         Step::Ship => launch(),
         Step::Record => {
-            board.tab.set(Tab::Record);
-            focus_soon(".canvas-record :is(.canvas-rival, textarea)");
+            Tab::Record.open(board);
+            focus_soon(".canvas-record .canvas-rival");
         }
     };
     let here = board.opened.read_value().name();

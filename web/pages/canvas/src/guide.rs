@@ -3,12 +3,10 @@
 #[path = "../../../content/guide.rs"]
 mod words;
 
-use kafka_lab_design::design::Knob;
-use kafka_lab_design::topology::{Edit, NodeId, NodeKind, Setting, System, Topology};
+use kafka_lab_design::topology::{NodeId, System};
 use leptos::prelude::*;
 
 use super::board::{Board, falls_behind};
-use super::panels::{answer_to, question};
 use super::placement::reveal_soon;
 use super::trade_off::Statement;
 use web_platform::focus::catch_focus;
@@ -92,7 +90,7 @@ pub(super) fn Guide(board: Board) -> impl IntoView {
     let task = move || match step.get() {
         Step::Estimate => Some(estimate(step, rates)),
         Step::Size => uneven_split(&board.system.get(), rates).map(|says| view! { <p>{says}</p> }.into_any()),
-        Step::Defend => board.score().and_then(|_| untrack(|| trade_off(board))),
+        Step::Defend => board.score().map(|_| untrack(|| trade_off(board))),
         Step::Adapt => board.score().filter(|it| it.solved).map(|_| view! { <p>{words::ADAPTED}</p> }.into_any()),
         _ => None,
     };
@@ -141,27 +139,11 @@ fn estimate(step: RwSignal<Step>, (peak, speed): (u64, u64)) -> AnyView {
     .into_any()
 }
 
-/// Whether the learner has changed this setting from the value that a new box has.
-fn is_chosen(system: &System, knob: Knob) -> bool {
-    let (mut new, setting) = (Topology::empty(&system.context), Setting::Knob(knob));
-    for kind in [NodeKind::Topic, NodeKind::Consumer] {
-        _ = new.apply(&Edit::Add(kind), &system.context);
-    }
-    [NodeId::SOURCE, NodeId::Topic(0), NodeId::Worker(0), NodeId::Cluster].into_iter().any(|node| {
-        new.settings(node, &system.context).contains(&setting) && new.get(node, setting) != system.get(node, setting)
-    })
-}
-
 /// The answer also goes into the decision record.
-fn trade_off(board: Board) -> Option<AnyView> {
-    let system = board.system.get();
-    let trade_offs = system.trade_offs(&board.attacking.verdicts()).into_iter();
-    let (asked, model) = trade_offs.min_by_key(|(it, _)| (!is_chosen(&system, it.knob), it.knob != Knob::MinInSync))?;
+fn trade_off(board: Board) -> AnyView {
     // On a phone, this step is too tall to stay on screen.
     reveal_soon(".canvas-guide".to_owned(), ".canvas-guide");
-    let field = question(board, "guide", asked.clone(), model);
-    let ending = move || (!answer_to(board, &asked).trim().is_empty()).then_some(words::FINISHED);
     let statement = Statement::new(board);
-    let own_words = view! { {field} <p role="status">{move || ending()}</p> };
-    Some(view! { {statement.view()} <div hidden=move || !statement.is_settled()>{own_words}</div> }.into_any())
+    let ending = move || (!statement.reasons().trim().is_empty()).then_some(words::FINISHED);
+    view! { {statement.view()} <p role="status">{move || ending()}</p> }.into_any()
 }

@@ -38,7 +38,7 @@ mod traffic;
 mod wiring;
 
 pub use crate::design::sizing::Hop;
-pub use attack::{Attack, AttackCache, Case, Diagnosis, Finding, Fix, MaskedCause, Replay};
+pub use attack::{Attack, AttackCache, Case, Diagnosis, Duel, Finding, Fix, MaskedCause, Replay};
 pub use compare::Difference;
 pub use context::Context;
 pub(crate) use context::Structure;
@@ -51,7 +51,7 @@ pub use graph::{DESTINATIONS_MAX, Position, SOURCES_MAX, TOPICS_MAX, Topology, W
 pub use miniature::{BrokerFlow, Chip, Flow, Lane, LiveModel, Mark, NodeFlow, Transfer};
 pub use node::{Edge, EdgeKind, NodeId, NodeKind};
 pub use parameter::Parameter;
-pub use rival::{Aspect, Comparison, Rival};
+pub use rival::{Aspect, Comparison, Rival, RivalSearch};
 pub use setting::Setting;
 pub use system::{Gap, System};
 pub(crate) use text::version_of;

@@ -90,8 +90,9 @@ fn CopyField(class: &'static str, label: &'static str, button: &'static str, tex
 fn EmbedSection(target: Signal<ShareTarget>) -> impl IntoView {
     let (format, height_px, with_text) = (RwSignal::new(0), RwSignal::new(None::<u32>), RwSignal::new(true));
     let is_iframe = move || format.get() == 1;
+    let default_px = move || (is_iframe() || target.read().needs_height()).then_some(IFRAME_HEIGHT_PX);
     let code = Memo::new(move |_| {
-        let height_px = height_px.get().or(is_iframe().then_some(IFRAME_HEIGHT_PX));
+        let height_px = height_px.get().or(default_px());
         EmbedCode::new(&site_root(), &target.get(), EmbedOptions { height_px, with_text: with_text.get() })
     });
     let html = Signal::derive(move || {
@@ -104,7 +105,7 @@ fn EmbedSection(target: Signal<ShareTarget>) -> impl IntoView {
         event_target::<web_sys::HtmlInputElement>(&event).set_value(&text);
         height_px.set(clamped);
     };
-    let placeholder = move || if is_iframe() { IFRAME_HEIGHT_PX.to_string() } else { words::AUTOMATIC.to_owned() };
+    let placeholder = move || default_px().map_or(words::AUTOMATIC.to_owned(), |px| px.to_string());
     view! {
         <Show when=move || code.read().is_some()>
             <section>

@@ -27,6 +27,11 @@ pub(super) struct EmbedCode {
 }
 
 impl ShareTarget {
+    /// With its panels, the canvas would grow to several screens.
+    pub(super) fn needs_height(&self) -> bool {
+        matches!(self.route, Route::Scene { scene: SceneId::CANVAS, .. })
+    }
+
     pub(super) fn has_optional_text(&self) -> bool {
         let is_lesson = matches!(self.route, Route::Scene { scene, .. } if scene != SceneId::CANVAS);
         is_lesson && matches!(self.embedding, Embedding::Page | Embedding::Step)

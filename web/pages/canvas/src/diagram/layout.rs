@@ -101,6 +101,22 @@ impl Layout {
         layout
     }
 
+    /// These boxes, one below the other.
+    pub(super) fn column(nodes: &[Node], edges: &[Edge], width: f64) -> Layout {
+        let (left, gap, pitch) = (MARGIN - 4.0, GAP_MIN, width - 2.0 * MARGIN + 14.0);
+        let (height, wires) = (MARGIN / 2.0, Vec::new());
+        let mut layout =
+            Layout { width, height, is_vertical: true, nodes: Vec::new(), wires, columns_max: 1, left, gap, pitch };
+        for (row, node) in nodes.iter().enumerate() {
+            let bounds = rect(left, layout.height, pitch, boxes::height(node, pitch));
+            layout.height = bounds.bottom() + if row + 1 < nodes.len() { GAP_MIN } else { ROW_GAP };
+            layout.nodes.push(PlacedNode { node: node.clone(), bounds, cell: Cell { row, column: 0 } });
+        }
+        let wire = |edge: &Edge| Some(Wire { edge: *edge, points: routing::route(&layout, *edge)?, label: None });
+        layout.wires = edges.iter().filter_map(wire).collect();
+        layout
+    }
+
     pub(crate) fn node(&self, id: NodeId) -> Option<&PlacedNode> {
         self.nodes.iter().find(|placed| placed.node.id == id)
     }

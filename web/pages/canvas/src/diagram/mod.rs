@@ -2,6 +2,7 @@
 
 mod boxes;
 pub(super) mod brokers;
+mod excerpt;
 mod grid;
 mod layout;
 pub(super) mod records;
@@ -11,6 +12,7 @@ mod wires;
 use kafka_lab_design::design::Knob;
 use kafka_lab_design::topology::{NodeFlow, NodeId, Replay, Setting, System};
 
+pub(super) use self::excerpt::Excerpt;
 pub(super) use self::layout::{Layout, PlacedNode};
 pub(super) use self::wires::{dragged_box, dragged_wire, marquee, selected_wire, transfers};
 use super::{tool_words, words};

@@ -31,7 +31,8 @@ pub(super) fn Export(board: Board) -> impl IntoView {
         }
     };
     let files = move || board.system.get().configuration();
-    let record = markdown(board, use_record(board, Statement::new(board)).1);
+    let statement = Statement::new(board);
+    let record = markdown(board, statement, use_record(board).1);
     let (title, status) = (Memo::new(move |_| board.exported_heading()[0].clone()), RwSignal::new(None));
     let save = move || {
         let own = [(FILE.to_owned(), record.get()), ("design.txt".to_owned(), board.system.get().topology.to_string())];
@@ -42,15 +43,15 @@ pub(super) fn Export(board: Board) -> impl IntoView {
             status.try_set(Some(name.map_or(tool_words::NOT_SAVED.to_owned(), |name| tool_words::saved(&name))));
         });
     };
-    let status = move || match board.score() {
-        Some(_) => status.get().unwrap_or_else(|| tool_words::IN_THE_ZIP.to_owned()),
-        None => words::ATTACKING.to_owned(),
+    let status = move || match statement.is_ready() {
+        true => status.get().unwrap_or_else(|| tool_words::IN_THE_ZIP.to_owned()),
+        false => words::ATTACKING.to_owned(),
     };
     view! {
         <HeadingFields board/>
         <div class="canvas-row">
-            {guarded_button("button primary", tool_words::SAVE_ALL, move || board.score().is_some(), save)}
-            {move || board.score().map(|_| save_link(words::SAVE_RECORD.to_owned(), FILE.to_owned(), record))}
+            {guarded_button("button primary", tool_words::SAVE_ALL, move || statement.is_ready(), save)}
+            {move || statement.is_ready().then(|| save_link(words::SAVE_RECORD.to_owned(), FILE.to_owned(), record))}
             <span class="note" role="status">{move || status()}</span>
         </div>
         <div class="design-still" role="group" aria-label=words::EXPORT tabindex="0"

@@ -5,6 +5,7 @@ mod editor;
 mod export;
 mod figures;
 mod record;
+mod sheet;
 mod taking;
 mod text;
 
@@ -20,7 +21,6 @@ use web_widgets::audit::AuditForm;
 use web_widgets::controls::TabList;
 
 pub(super) use editor::Editor;
-pub(super) use record::{answer_to, question};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Tab {

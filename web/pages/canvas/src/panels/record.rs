@@ -1,34 +1,34 @@
-//! The decision record: three questions, the page that their answers go on, and a reference design after it.
+//! The decision record: the trade-off, more questions, the page that the answers go on, and a reference design.
 
 use gloo_timers::callback::Timeout;
 use kafka_lab_design::design::TradeOff;
-use kafka_lab_design::topology::{DecisionRecord, NodeId, System};
+use kafka_lab_design::topology::DecisionRecord;
 use leptos::prelude::*;
 
 use super::compare::{Rival, SideBySide};
+use super::sheet::Sheet;
 use super::taking::{copy_button, save_link};
 use crate::board::Board;
-use crate::promises::mark;
 use crate::trade_off::Statement;
-use crate::{Notice, attack_words, diagram, words};
+use crate::{Notice, attack_words, words};
 
 /// How long the host has to acknowledge a record before the reader is warned.
 const ACK_TIMEOUT_MS: u32 = 2_000;
 pub(super) const FILE: &str = "decision-record.md";
 pub(super) const PRINTED_WIDTH_PX: f64 = 960.0;
 
-/// Each question with the learner's answer.
-type Answers = Memo<Vec<(String, String)>>;
+/// The questions that the learner has answered, with their answers.
+pub(super) type Answers = Memo<Vec<(String, String)>>;
 
 /// The trade-offs with their model answers, and the learner's answers. There are none until the attack has ended.
-pub(super) fn use_record(board: Board, statement: Statement) -> (Memo<Vec<(TradeOff, String)>>, Answers) {
+pub(super) fn use_record(board: Board) -> (Memo<Vec<(TradeOff, String)>>, Answers) {
     board.keep_attacking();
     let questions = Memo::new(move |_| {
         board.score().map(|_| board.system.get().trade_offs(&board.attacking.verdicts())).unwrap_or_default()
     });
     let answers = Memo::new(move |_| {
         let written = questions.get().into_iter().map(|(asked, _)| (asked.question.clone(), answer_to(board, &asked)));
-        statement.for_record().into_iter().chain(written).collect()
+        written.filter(|(_, answer)| !answer.trim().is_empty()).collect()
     });
     (questions, answers)
 }
@@ -36,7 +36,7 @@ pub(super) fn use_record(board: Board, statement: Statement) -> (Memo<Vec<(Trade
 #[component]
 pub(super) fn Record(board: Board) -> impl IntoView {
     let statement = Statement::new(board);
-    let (questions, answers) = use_record(board, statement);
+    let (questions, answers) = use_record(board);
     let (brief, mine) = (board.opened.get_value().brief, board.system.get_untracked());
     let references = brief.references.iter().map(|example| Rival::of(&brief, example));
     let other = references.max_by_key(|rival| mine.with_topology(rival.design.clone()).differences(&mine).len());
@@ -48,11 +48,11 @@ pub(super) fn Record(board: Board) -> impl IntoView {
         {move || is_waiting().then(|| view! { <p class="note">{words::NEEDS_ATTACK}</p> })}
         <div class="canvas-record" hidden=move || is_waiting()>
             {statement.view()}
+            <Taking board markdown=markdown(board, statement, answers)/>
+            <Sheet board statement answers/>
             <p class="note">{words::QUESTIONS}</p>
             <For each=move || questions.get() key=|(asked, model)| format!("{}{model}", asked.question)
-                children=move |(asked, model)| question(board, "record", asked, model)/>
-            <Taking board answers/>
-            <Sheet board answers/>
+                children=move |(asked, model)| question(board, asked, model)/>
             {move || other().map(|rival| view! { <h3>{words::ANOTHER_WAY}</h3><SideBySide board rival/> })}
         </div>
     }
@@ -63,15 +63,14 @@ fn stored_as(asked: &TradeOff) -> String {
     format!("answer.{}", asked.knob.name())
 }
 
-pub(crate) fn answer_to(board: Board, asked: &TradeOff) -> String {
+fn answer_to(board: Board, asked: &TradeOff) -> String {
     board.written(&stored_as(asked))
 }
 
-/// `place` keeps its id unique when the guide asks the same question.
-pub(crate) fn question(board: Board, place: &str, asked: TradeOff, model: String) -> AnyView {
+fn question(board: Board, asked: TradeOff, model: String) -> AnyView {
     let (name, scene) = (stored_as(&asked), asked.scene());
     let card = board.text.read_value().cards.iter().find(|(slug, _)| slug == scene).map(|(_, card)| card.clone());
-    let (id, question) = (format!("{place}-{name}"), asked.question.clone());
+    let (id, question) = (format!("record-{name}"), asked.question.clone());
     let addition = board.opened.read_value().brief.model_answer(asked.knob).map(str::to_owned);
     let answer = Memo::new(move |_| answer_to(board, &asked));
     let on_input = move |event| board.write(&name, &event_target_value(&event));
@@ -89,17 +88,19 @@ pub(crate) fn question(board: Board, place: &str, asked: TradeOff, model: String
     .into_any()
 }
 
-pub(super) fn markdown(board: Board, answers: Answers) -> Signal<String> {
+pub(super) fn markdown(board: Board, statement: Statement, answers: Answers) -> Signal<String> {
     Signal::derive(move || {
         let [title, lead] = &board.exported_heading();
         let (system, verdicts) = (&board.system.get(), &board.attacking.verdicts());
-        DecisionRecord { title, lead, system, verdicts, answers: &answers.get(), link: &board.link() }.markdown()
+        let (rival, reasons) = (statement.rival(), statement.reasons());
+        let decision = rival.as_deref().map(|rival| (rival, reasons.as_str()));
+        DecisionRecord { title, lead, system, verdicts, decision, answers: &answers.get(), link: &board.link() }
+            .markdown()
     })
 }
 
 #[component]
-fn Taking(board: Board, answers: Answers) -> impl IntoView {
-    let markdown = markdown(board, answers);
+fn Taking(board: Board, markdown: Signal<String>) -> impl IntoView {
     let sent = RwSignal::new(None::<String>);
     let status = RwSignal::new(words::SENDING);
     let timeout = StoredValue::new_local(None::<Timeout>);
@@ -131,44 +132,5 @@ fn Taking(board: Board, answers: Answers) -> impl IntoView {
             {copy_button(words::COPY_MARKDOWN.to_owned(), markdown)}
             <span class="note" role="status">{move || is_sent().then(|| status.get())}</span>
         </div>
-    }
-}
-
-/// A line for each box that has settings.
-fn settings(system: &System) -> AnyView {
-    let boxes = system.nodes().into_iter().map(|node| (node.id, words::title(&node)));
-    let lines = boxes.chain([(NodeId::Cluster, words::CLUSTER.to_owned())]).filter_map(|(id, title)| {
-        let settings = system.topology.settings(id, &system.context).into_iter();
-        let values: Vec<_> = settings.map(|it| words::setting(it, &system.get(id, it))).collect();
-        (!values.is_empty()).then(|| view! { <li><b>{title}</b> ": " {values.join(", ")}</li> })
-    });
-    lines.collect_view().into_any()
-}
-
-/// All that is printed.
-#[component]
-fn Sheet(board: Board, answers: Answers) -> impl IntoView {
-    let promises = move || {
-        let rows = board.attacking.verdicts().into_iter().map(|(promise, verdict)| {
-            let reason = (!verdict.is_kept()).then_some(verdict.says);
-            view! { <li>{mark(Some(verdict.outcome))} {promise.says} " " <span class="canvas-bad">{reason}</span></li> }
-        });
-        rows.collect_view()
-    };
-    let answer = |(question, answer): (String, String)| {
-        let answer = if answer.trim().is_empty() { words::NOT_ANSWERED.to_owned() } else { answer };
-        view! { <dt>{question}</dt><dd>{answer}</dd> }
-    };
-    view! {
-        <article class="canvas-sheet">
-            <h2>{move || format!("{}: {}", words::RECORD, board.exported_heading()[0])}</h2>
-            <p>{move || board.exported_heading()[1].clone()}</p>
-            <div inner_html=move || diagram::svg(&board.system.get(), PRINTED_WIDTH_PX)></div>
-            <ul class="canvas-settings">{move || settings(&board.system.get())}</ul>
-            <h3>{words::PROMISES}</h3>
-            <ul>{move || promises()}</ul>
-            <h3>{words::TRADE_OFFS}</h3>
-            <dl>{move || answers.get().into_iter().map(answer).collect_view()}</dl>
-        </article>
     }
 }

@@ -8,6 +8,7 @@ use crate::board::Board;
 use crate::diagram::Layout;
 use crate::placement::reveal_soon;
 use crate::tool_words as words;
+use web_platform::dom::find;
 use web_platform::dom::window_height;
 use web_widgets::controls::guarded_button;
 
@@ -19,6 +20,11 @@ const BOX_WIDTH_MIN: f64 = 170.0;
 const BARS_PX: f64 = 300.0;
 /// A frame's own height follows its content.
 const EMBED_HEIGHT_PX: f64 = 560.0;
+/// In a fitted frame: the heading, the tools, the transport and the promises.
+const FRAME_BARS_PX: f64 = 340.0;
+const PHONE_PX: f64 = 544.0;
+/// A design only shrinks this far by itself.
+const LEGIBLE_SCALE: f64 = 0.6;
 
 #[derive(Clone, Copy)]
 pub(super) struct Zoom {
@@ -42,11 +48,24 @@ fn filling(system: &System, width: f64) -> f64 {
     scales(width).filter(|it| (1.1..=1.5).contains(it) && !plain.is_vertical).take_while(fits).last().unwrap_or(1.0)
 }
 
+fn fitting(system: &System, width: f64, height: f64) -> f64 {
+    let fits = |it: &f64| *it <= 1.0 && Layout::new(system, width / it).height * it <= height;
+    scales(width).rfind(fits).unwrap_or(SCALES[0])
+}
+
+/// The height that a fitted frame leaves for the drawing. A phone scrolls instead.
+fn room_in_frame(width: f64) -> Option<f64> {
+    (width > PHONE_PX && find(":root[data-fit]").is_some()).then(|| window_height() - FRAME_BARS_PX)
+}
+
 impl Zoom {
     pub(super) fn new(board: Board, width: RwSignal<Option<f64>>) -> Zoom {
         let chosen = RwSignal::new(None::<f64>);
         let scale = Memo::new(move |_| match (width.get(), chosen.get()) {
             (Some(width), Some(chosen)) => scales(width).rfind(|it| *it <= chosen).unwrap_or(1.0),
+            (Some(width), None) if let Some(room) = room_in_frame(width) => {
+                fitting(&board.shown.get(), width, room).max(LEGIBLE_SCALE)
+            }
             (Some(width), None) => filling(&board.shown.get(), width),
             (None, _) => 1.0,
         });
@@ -67,10 +86,9 @@ impl Zoom {
             }
         };
         let fit = move || {
-            let (system, room) =
-                (board.shown.get(), if board.host.is_some() { EMBED_HEIGHT_PX } else { window_height() - BARS_PX });
-            let fits = |it: &f64| *it <= 1.0 && Layout::new(&system, width() / it).height * it <= room;
-            self.chosen.set(Some(scales(width()).rfind(fits).unwrap_or(SCALES[0])).filter(|it| *it < 1.0));
+            let room = if board.host.is_some() { EMBED_HEIGHT_PX } else { window_height() - BARS_PX };
+            let scale = fitting(&board.shown.get(), width(), room_in_frame(width()).unwrap_or(room));
+            self.chosen.set(Some(scale).filter(|it| *it < 1.0));
             reveal_soon(".design".to_owned(), ".design");
         };
         let fit = guarded_button("button-plain", words::FIT, || true, fit);

@@ -74,6 +74,11 @@ impl Finding {
         matches!(self.detail.failure(), Some(Failure::KeysMoved(_) | Failure::Reread))
     }
 
+    /// The check on one topic that broke the promise, if one did.
+    pub(in crate::topology) fn failed_check(&self) -> Option<&Check> {
+        if let Run::Hop(run) = self.run.as_ref()? { Some(&run.check) } else { None }
+    }
+
     pub(super) fn is_gap(&self) -> bool {
         self.detail.failure() == Some(Failure::Disconnected)
     }

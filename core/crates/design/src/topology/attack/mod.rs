@@ -26,7 +26,7 @@ mod trial;
 
 pub use diagnosis::{Case, Diagnosis, Fix, MaskedCause};
 pub use finding::Finding;
-pub use replay::Replay;
+pub use replay::{Duel, Replay};
 
 use std::collections::VecDeque;
 use std::sync::Arc;

@@ -1,5 +1,9 @@
 //! The runs behind a verdict, paced for watching on the drawing. Each ends on its harm, or on having survived.
 
+mod duel;
+
+pub use duel::Duel;
+
 use std::mem::discriminant;
 use std::sync::Arc;
 

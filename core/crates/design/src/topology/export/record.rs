@@ -1,9 +1,10 @@
 //! The decision record, as Markdown.
 
-use std::fmt::Write;
+use std::cmp::Ordering;
 
+use crate::design::units::dollars;
 use crate::design::{Promise, Verdict};
-use crate::topology::{NodeKind, System};
+use crate::topology::{NodeKind, Parameter, Rival, Setting, System};
 use crate::words::count;
 
 #[derive(Clone, Copy, Debug)]
@@ -12,7 +13,9 @@ pub struct DecisionRecord<'a> {
     pub lead: &'a str,
     pub system: &'a System,
     pub verdicts: &'a [(Promise, Verdict)],
-    /// Questions, and the author's answers.
+    /// The choice that it defends, and the author's reasons.
+    pub decision: Option<(&'a Rival, &'a str)>,
+    /// Other questions, and the author's answers.
     pub answers: &'a [(String, String)],
     /// The address that opens the design.
     pub link: &'a str,
@@ -22,32 +25,38 @@ impl DecisionRecord<'_> {
     /// The picture is a Mermaid diagram, which code hosts and wikis draw.
     #[must_use]
     pub fn markdown(&self) -> String {
-        let mut page = format!(
-            "# Decision record: {}\n\n{}\n\n{}\n## Promises\n\n",
-            plain(self.title),
-            plain(self.lead),
-            self.diagram()
-        );
-        // Writing to a string can't fail.
-        for (promise, verdict) in self.verdicts {
-            let _ =
-                writeln!(page, "- **{}:** {} {}", verdict.outcome.word(), plain(&promise.says), plain(&verdict.says));
-        }
-        page += "\n## Figures\n\nThe prices are made up, and only good for comparing designs.\n\n";
-        for figure in self.system.figures() {
-            let _ = writeln!(page, "- {}: {}", plain(&figure.name), plain(&figure.normal.says));
-        }
-        page += "\n## Trade-offs\n";
-        for (question, answer) in self.answers {
+        let System { topology, .. } = self.system;
+        let bullets = |lines: Vec<String>| Vec::from_iter(lines.iter().map(|it| format!("- {it}"))).join("\n");
+        let verdict = |(promise, verdict): &(Promise, Verdict)| {
+            let reason = if verdict.is_kept() { String::new() } else { format!(" {}", plain(&verdict.says)) };
+            format!("**{}:** {}{reason}", verdict.outcome.word(), plain(&promise.says))
+        };
+        let answer = |(question, answer): &(String, String)| {
             let answer = Some(answer.trim()).filter(|answer| !answer.is_empty()).unwrap_or("Not answered.");
-            let _ = writeln!(page, "\n**{}**\n\n{}", plain(question), plain(answer));
-        }
-        let _ = writeln!(
-            page,
-            "\n## Design\n\n```ini\n{}```\n\n[Open it on the canvas](<{}>)",
-            self.system.topology, self.link
-        );
-        page
+            format!("**{}**\n\n{}", plain(question), plain(answer))
+        };
+        let runs = self.decision.iter().flat_map(|(rival, _)| rival.evidence()).map(|it| plain(&it));
+        let kept = self.verdicts.iter().filter(|(_, verdict)| verdict.is_kept());
+        let checks = kept.map(|(promise, verdict)| plain(&format!("{} {}", promise.says, verdict.says)));
+        let figures = self.system.figures().into_iter().map(|it| plain(&format!("{}: {}", it.name, it.normal.says)));
+        let choice = self.decision.into_iter().flat_map(|(rival, reasons)| [plain(&rival.summary()), plain(reasons)]);
+        let link = format!("[Open it on the canvas](<{}>)", self.link);
+        let sections = [
+            ("The problem", vec![plain(self.lead), plain(&self.system.traffic_in_words())]),
+            ("The design", vec![self.diagram(), plain(&self.system.cost_in_words()), link]),
+            ("The choice", choice.collect()),
+            ("Its price", Vec::from_iter(self.decision.map(|(rival, _)| balance(rival)))),
+            ("The evidence", runs.chain([bullets(self.verdicts.iter().map(verdict).collect())]).collect()),
+            ("Other trade-offs", self.answers.iter().map(answer).collect()),
+            ("Appendix: how the promises were checked", vec![bullets(checks.collect())]),
+            ("Appendix: figures", vec![bullets(figures.collect())]),
+            ("Appendix: the design as text", vec![format!("```ini\n{topology}```")]),
+        ];
+        let sections = sections.into_iter().filter_map(|(heading, mut blocks)| {
+            blocks.retain(|block| !block.trim().is_empty());
+            (!blocks.is_empty()).then(|| format!("\n## {heading}\n\n{}\n", blocks.join("\n\n")))
+        });
+        format!("# Decision record: {}\n{}", plain(self.title), String::from_iter(sections))
     }
 
     fn diagram(&self) -> String {
@@ -72,7 +81,53 @@ impl DecisionRecord<'_> {
             let label = system.edge_label(edge).map(|label| format!("|{label}|")).unwrap_or_default();
             lines.push(format!("{} {arrow}{label} {}", edge.from, edge.to));
         }
-        format!("```mermaid\nflowchart LR\n  {}\n```\n", lines.join("\n  "))
+        format!("```mermaid\nflowchart LR\n  {}\n```", lines.join("\n  "))
+    }
+}
+
+fn balance(rival: &Rival) -> String {
+    let row = |cells: [&str; 4]| format!("| {} |", cells.map(plain).join(" | "));
+    let rows = [(Ordering::Greater, "Gains"), (Ordering::Less, "Pays in")].into_iter().flat_map(|(ordering, verb)| {
+        let each = rival.highlights(ordering);
+        each.map(move |it| row([&format!("{verb} {}", it.aspect.word()), &it.label, &it.figures[0], &it.figures[1]]))
+    });
+    let head = [row(["", "Measure", "This design", "The other"]), "|---|---|---|---|".to_owned()];
+    Vec::from_iter(head.into_iter().chain(rows)).join("\n")
+}
+
+impl Rival {
+    /// A paragraph for each pair of runs, and for each promise at stake.
+    pub fn evidence(&self) -> impl Iterator<Item = String> {
+        let runs = self.duels().map(|duel| {
+            let [own, other] = duel.endings();
+            format!("{}, in a scaled-down run. This design: {own} The other: {other}", duel.title)
+        });
+        runs.chain(self.stakes())
+    }
+}
+
+impl System {
+    /// A sentence for each source.
+    #[must_use]
+    pub fn traffic_in_words(&self) -> String {
+        let each = self.topology.source_ids().map(|source| {
+            let [rate, peak, size] = [Parameter::Rate, Parameter::Peak, Parameter::RecordBytes]
+                .map(Setting::Parameter)
+                .map(|it| it.label(&self.get(source, it)));
+            format!("Records of {size} come from {} at {rate} on average, and {peak} at the peak.", self.name(source))
+        });
+        Vec::from_iter(each).join(" ")
+    }
+
+    #[must_use]
+    pub fn cost_in_words(&self) -> String {
+        let cluster = &self.topology.cluster;
+        format!(
+            "It runs on {} in {}, for {} a month. The prices are made up, and only good for comparing designs.",
+            count(cluster.brokers.len(), "broker"),
+            count(cluster.zones().len(), "zone"),
+            dollars(self.cost())
+        )
     }
 }
 

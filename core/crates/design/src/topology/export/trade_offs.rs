@@ -4,6 +4,7 @@ use crate::application::WriteMode;
 use crate::design::decision::answered_trade_offs;
 use crate::design::units::time;
 use crate::design::{Knob, Promise, TradeOff, Verdict};
+use crate::topology::operation::Operation;
 use crate::topology::{NodeId, NodeKind, System};
 
 impl System {
@@ -85,7 +86,7 @@ impl System {
                 "No transaction covers both the database and Kafka, so a dual write can lose a record without a \
                  trace. A reader can recognise a duplicate by its id, but can't recover a record that was never sent.",
             ),
-            (NodeKind::Processor, _) => (
+            (NodeKind::Processor, _) if self.topology.operation(node) == Some(Operation::Forward) => (
                 Knob::Key,
                 format!("With {name}, each record is stored and replicated again. What would let you remove it?"),
                 "A source that sends valid records, with the key that the readers need. Until then, a short \

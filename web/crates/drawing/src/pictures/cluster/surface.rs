@@ -22,6 +22,7 @@ use crate::paint::painter::Painter;
 use crate::paint::shape::{Bounds, Plane, Shape};
 use web_platform::animation::{wants_motion, wants_transitions};
 
+const SKIP_MS: i64 = 3_000;
 const SCROLL_MARGIN: f64 = 10.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -171,17 +172,20 @@ impl Surface {
         }
     }
 
-    /// Without a subject, it opens on the selection or the worst trouble. Only a story goes on to follow new ones.
+    /// Without a subject, it opens on the selection, the worst trouble or the latest badge. A story goes on to follow
+    /// what happens, but a live cluster only does so after a skip in time.
     fn follow_events(&self, Still { frame, size, layout }: &Still) -> Option<()> {
         let (state, old) = (&frame.state, self.drawn.as_ref().filter(|old| old.size == *size));
+        let trouble = || changes::bounds_of(changes::trouble(old.map(|it| &it.frame.state), state)?, layout);
         let target = match (old, &state.lesson) {
+            _ if layout.bounds.height <= size.1 => None,
             (_, Some(lesson)) if !lesson.subjects.is_empty() => None,
-            (None, _) => changes::bounds_of(self.selected.or_else(|| changes::trouble(None, state))?, layout),
-            (Some(old), Some(_)) => changes::arrival(&old.layout, layout)
-                .or_else(|| changes::bounds_of(changes::trouble(Some(&old.frame.state), state)?, layout)),
-            (Some(_), None) => None,
+            (None, _) if let Some(selected) = self.selected => changes::bounds_of(selected, layout),
+            (None, _) => trouble().or_else(|| layout.placed_pins().max_by_key(|(pin, _)| pin.id).map(|it| it.1)),
+            (Some(old), Some(_)) => changes::arrival(&old.layout, layout).or_else(trouble),
+            (Some(old), None) => (frame.now.0 - old.frame.now.0 > SKIP_MS).then(trouble)?,
         };
-        let (target, canvas) = target.filter(|_| layout.bounds.height > size.1).zip(self.overlay.parent_element())?;
+        let (target, canvas) = (target?, self.overlay.parent_element()?);
         let least = f64::from(canvas.scroll_top()).max(target.bottom() + SCROLL_MARGIN - size.1);
         let most = target.y - SCROLL_MARGIN;
         canvas.set_scroll_top(if old.is_none() && self.selected.is_some() { most } else { least.min(most) } as i32);
