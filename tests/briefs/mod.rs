@@ -1,5 +1,6 @@
 //! Every brief of the course is a fair problem, as judged by the engine.
 
+mod exports;
 mod features;
 mod hints;
 mod launch;
@@ -23,7 +24,7 @@ use expect_test::expect_file;
 use kafka_lab_design::brief::Brief;
 use kafka_lab_design::course;
 use kafka_lab_design::design::{Check, Outcome, Promise, Verdict};
-use kafka_lab_design::topology::{Attack, AttackCache, Edit, Finding, NodeId, System, Topology};
+use kafka_lab_design::topology::{Attack, AttackCache, Edit, Finding, NodeId, System, Topology, WorkedDesign};
 
 /// Drives a job to its end. All tests share their searches.
 fn finish<T>(mut work: impl FnMut(&mut AttackCache) -> Option<T>) -> T {
@@ -60,6 +61,12 @@ fn own_system(text: &str) -> System {
     let context = own_brief().context(false);
     let topology = Topology::parse(&text.replace(';', "\n"), &context);
     System::new(topology.unwrap_or_else(|problems| panic!("{problems:?}\n{text}")), context)
+}
+
+fn worked(title: &str) -> System {
+    let (design, context) =
+        (WorkedDesign::all().find(|it| it.title == title).expect(title), own_brief().context(false));
+    System::new(Topology::parse(design.text, &context).expect("a design"), context)
 }
 
 fn own_verdicts(system: &System) -> Vec<(Promise, Verdict)> {

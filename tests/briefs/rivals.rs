@@ -6,19 +6,14 @@ use std::sync::Arc;
 use std::task::Poll;
 
 use kafka_lab_design::brief::Brief;
-use kafka_lab_design::topology::{Aspect, DecisionRecord, Rival, RivalSearch, System, Topology, WorkedDesign};
+use kafka_lab_design::topology::{Aspect, DecisionRecord, Rival, RivalSearch, System, WorkedDesign};
 
-use super::{brief, briefs, changed, finish, own_brief};
+use super::{brief, briefs, changed, finish, own_brief, worked};
 
 fn rivals(brief: &Brief, system: &System, saved: &str) -> impl Iterator<Item = Rival> + use<> {
     let mut search = RivalSearch::new(Arc::new(system.clone()), system.promises(&brief.promises(false)), saved.into());
     let next = move || finish(|cache| if let Poll::Ready(rival) = search.work(cache) { Some(rival) } else { None });
     std::iter::from_fn(next)
-}
-
-fn worked(title: &str) -> System {
-    let (design, context) = (WorkedDesign::all().find(|it| it.title == title).unwrap(), own_brief().context(false));
-    System::new(Topology::parse(design.text, &context).unwrap(), context)
 }
 
 fn solved(brief: &Brief) -> System {

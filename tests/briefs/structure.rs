@@ -145,7 +145,7 @@ fn the_export_covers_every_box() {
     let files = system.configuration();
     for (name, line) in [
         ("create-topic-invalid.sh", "--topic invalid"),
-        ("consumer-validator.properties", "send it to invalid"),
+        ("streams-validator.properties", "\nerrors.dead.letter.queue.topic.name=invalid"),
         ("transactional-producer-validator.properties", "send records to valid"),
         ("consumer-billing.properties", "\nisolation.level=read_committed"),
         ("consumer-billing.properties", "seek() to the offsets in the database"),

@@ -92,7 +92,8 @@ fn clusters(designs: Vec<System>) -> Vec<Vec<Case>> {
         files.retain(|file| {
             let together: String = all.iter().filter(|other| client(other) == client(file)).map(essence).collect();
             new.extend(seen.insert(together).then(|| client(file)));
-            new.contains(&client(file)) && file.name != "producer-librdkafka.properties"
+            let is_tried = file.name != "producer-librdkafka.properties" && !file.name.starts_with("streams-");
+            new.contains(&client(file)) && is_tried
         });
         cases.extend((!files.is_empty()).then_some(Case { topics, files }));
     }

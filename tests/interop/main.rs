@@ -12,6 +12,7 @@ mod data_folder;
 mod designs;
 mod facts;
 mod features;
+mod graphs;
 mod keys;
 mod lines;
 mod members;
@@ -51,6 +52,8 @@ interop designs BRIEFS CLUSTERS
     writes the configuration of the briefs' designs, in a folder for each kind of cluster
 interop described BRIEFS CLUSTERS
     compares what Kafka's tools printed there with those designs
+interop graphs FOLDER
+    writes the exports of seeded graphs of operators, each with its inputs and the lab's results
 interop keys DATA TOPIC
     holds the partition of each key against the lab's
 interop runs DATA TOPIC LINGER-MS
@@ -111,6 +114,7 @@ fn run(words: &[&str]) -> Outcome<String> {
         ["compare", written, rebuilt] => compare::compare(Path::new(written), Path::new(rebuilt)),
         ["designs", briefs, clusters] => designs::write(Path::new(briefs), Path::new(clusters)),
         ["described", briefs, clusters] => designs::check(Path::new(briefs), Path::new(clusters)),
+        ["graphs", folder] => graphs::write(Path::new(folder)),
         ["keys", data, topic] => keys::check(Path::new(data), topic),
         ["runs", data, topic, linger_ms] => runs::check(Path::new(data), topic, linger_ms.parse()?),
         ["stories", "check", seen] => stories::check(Path::new(seen)),

@@ -11,6 +11,8 @@ use std::path::Path;
 
 const RECORDINGS: &str = "interop/recorded/operators.jsonl";
 const RECORDED_SEEDS: usize = 40;
+pub(crate) const CLUSTER: &str = "version 4\ncluster brokers=1 offsets.topic.num.partitions=1 \
+    offsets.topic.replication.factor=1 group.initial.rebalance.delay.ms=0\nnetwork latency.ms=1\n";
 
 /// Each handler's output topic and options. `WINDOW` stands for the seed's windows.
 const HANDLERS: [(&str, &str); 11] = [
@@ -40,10 +42,7 @@ struct Recording {
 
 impl Recording {
     fn script(&self) -> Outcome<String> {
-        let mut script = String::from(
-            "version 4\ncluster brokers=1 offsets.topic.num.partitions=1 offsets.topic.replication.factor=1 \
-             group.initial.rebalance.delay.ms=0\nnetwork latency.ms=1\ntopic in\ntopic table\n",
-        );
+        let mut script = format!("{CLUSTER}topic in\ntopic table\n");
         self.outputs.keys().try_for_each(|topic| writeln!(script, "topic {topic}"))?;
         script += "wait 100\nproducer source\n";
         let windows = format!("window.ms={} grace.ms={}", self.window_ms, self.grace_ms);
@@ -86,7 +85,7 @@ impl Recording {
     }
 }
 
-fn records_of(world: &World, topic: &str) -> Vec<String> {
+pub(crate) fn records_of(world: &World, topic: &str) -> Vec<String> {
     let text = |bytes: Option<&[u8]>| String::from_utf8_lossy(bytes.unwrap_or(b"null")).into_owned();
     let leaders =
         world.partition_views().filter(|view| view.id.topic.as_str() == topic).filter_map(|view| view.leader());

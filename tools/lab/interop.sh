@@ -3,7 +3,8 @@
 #        ./lab interop cluster [--write] [STORY…]
 #        ./lab interop random|requests [--write] [--seeds A..B]
 #        ./lab interop pipelines|operators|speed [--write]
-#        ./lab interop designs
+#        ./lab interop designs|graphs
+#        ./lab interop exports [DESIGN…]
 #        ./lab interop tools [--write] [TRANSCRIPT…]
 #        ./lab interop clients|faults|transcripts|franz-go|streams|connect|java-next [--write]
 #
@@ -14,6 +15,10 @@
 #   programs     runs scene 01a's client code against a broker, and follows the page "Write a client" against
 #                `kafka-lab serve`. The Python versions need Python 3 and pip
 #   designs      runs brokers, tools and clients with the canvas's configuration, and reads the design back from them
+#   exports      runs each worked design's exported project on three brokers and on `kafka-lab serve`. The count and
+#                the lookup also get a backlog, a second instance and a kill (default: all designs, 15 minutes)
+#   graphs       runs the exports of 50 seeded graphs of operators in Kafka Streams' test driver, and compares each
+#                key's final result with the lab's (2 minutes)
 #   cluster      plays the stories in tests/interop/scripts on three brokers and three controllers, and compares
 #                leaders, replicas, logs and clients at each mark (default: all stories, 35 minutes)
 #   random       real clients and brokers play a random script for each seed from A to B-1 (default: 0..100 and
@@ -62,6 +67,8 @@ case "$*" in
   segments) verb=Segments ;;
   cleanings) verb=Cleanings ;;
   designs) verb=Designs patience_s=900 ;;
+  graphs) verb=Graphs patience_s=900 ;;
+  exports | exports\ *) verb=Exports heap=1g patience_s=2700 more=("${@:2}") ;;
   partitions) verb=Partitions ;;
   programs) verb=Programs ;;
   pipelines) verb=Pipelines patience_s=600 ;;
@@ -155,6 +162,7 @@ if [[ $verb == Operators ]]; then
   "$target/debug/examples/interop" operators "$mode" "$work/operators.jsonl"
   exit
 fi
+[[ $verb != Graphs ]] || compile_streams_program Graphs
 if [[ $verb == Transcript ]]; then
   record_transcripts
   [[ $mode != write ]] || cp "$work"/*.txt "$transcripts"

@@ -372,7 +372,6 @@ pub(super) fn card(scene: &str) -> String {
 }
 
 pub(super) const SAVE_RECORD: &str = "Save the decision record";
-pub(super) const FOR_KAFKA: &str = "Every box's configuration, for Kafka 4.3. Fill in your own addresses.";
 pub(super) const COPY: &str = "Copy";
 pub(super) const SAVE: &str = "Save";
 pub(super) const COPIED: &str = "Copied.";

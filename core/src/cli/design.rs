@@ -1,6 +1,6 @@
 //! `kafka-lab design`: the canvas's verdicts for a design's text or link.
 
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -8,7 +8,7 @@ use std::sync::Arc;
 use kafka_lab_design::brief::Brief;
 use kafka_lab_design::course;
 use kafka_lab_design::design::{Outcome, Promise, Verdict};
-use kafka_lab_design::topology::{Attack, AttackCache, System, Topology};
+use kafka_lab_design::topology::{Attack, AttackCache, Project, System, Topology};
 use kafka_lab_view::link::read_document;
 use serde_json::json;
 
@@ -36,6 +36,9 @@ pub(super) struct DesignArgs {
     /// Prints the verdicts as JSON.
     #[arg(long)]
     json: bool,
+    /// Also writes a Maven project that runs the design, to this new or empty folder.
+    #[arg(long, value_name = "FOLDER")]
+    export: Option<PathBuf>,
 }
 
 struct Submission {
@@ -53,6 +56,18 @@ pub(super) fn run(args: &DesignArgs, streams: &mut Streams<'_>) -> io::Result<Ex
     };
     submission.notes.iter().for_each(|note| _ = writeln!(streams.err, "kafka-lab: {note}"));
     let verdicts = submission.judge();
+    if let Some(folder) = &args.export {
+        match submission.export(folder, &verdicts) {
+            Ok(()) => {
+                _ = writeln!(
+                    streams.err,
+                    "kafka-lab: wrote the project. Start with {}.",
+                    folder.join("README.md").display()
+                )
+            }
+            Err(error) => return streams.fail(Exit::Usage, format!("{}: {error}", folder.display())),
+        }
+    }
     let exits = verdicts.iter().map(|(_, verdict)| match verdict.outcome {
         Outcome::Kept => Exit::Fine,
         Outcome::Broken(..) => Exit::Problems,
@@ -142,6 +157,23 @@ impl Submission {
             }
         };
         self.system.promises(&self.brief.promises(self.is_surprised)).into_iter().map(judge).collect()
+    }
+
+    fn export(&self, folder: &Path, verdicts: &[(Promise, Verdict)]) -> io::Result<()> {
+        fs::create_dir_all(folder)?;
+        if fs::read_dir(folder)?.next().is_some() {
+            return Err(io::Error::other("it isn't empty. Name a new folder for the export"));
+        }
+        for file in (Project { title: &self.brief.title, lead: "", system: &self.system, verdicts }).files() {
+            let path = folder.join(&file.name);
+            fs::create_dir_all(path.parent().unwrap_or(folder))?;
+            fs::write(&path, &file.text)?;
+            #[cfg(unix)]
+            if file.text.starts_with("#!") {
+                fs::set_permissions(&path, std::os::unix::fs::PermissionsExt::from_mode(0o755))?;
+            }
+        }
+        Ok(())
     }
 
     fn print(&self, verdicts: &[(Promise, Verdict)], as_json: bool, out: &mut dyn Write) -> io::Result<()> {

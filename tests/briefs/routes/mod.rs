@@ -142,7 +142,8 @@ fn skew_shrinks_with_the_number_of_keys() {
 fn an_internal_topic_makes_way_for_one_with_its_name() {
     let files = design("name-clash", "").configuration();
     assert!(files.iter().all(|file| files.iter().filter(|it| it.name == file.name).count() == 1));
-    assert!(files.iter().any(|file| file.text.contains("restore the totals from counter-changelog2")));
+    let state = files.iter().find(|it| it.name == "create-topic-counter-changelog2.sh").expect("a changelog");
+    assert!(state.text.contains("--topic counter-totals-changelog "), "{}", state.text);
 }
 
 #[test]

@@ -2,7 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use kafka_lab_design::topology::{Project, System};
+
 use super::designs::Drawn;
+
+const OPERATORS: &str = "Operators.java";
 
 /// The files leave a condition to the programmer. A record meets this one if its value contains the text.
 pub(super) const WANTED: &str = "1";
@@ -36,21 +40,35 @@ pub(super) fn topic(file: &str) -> String {
     )
 }
 
-/// The options of `process` that a consumer's file asks its code for.
-fn operator(file: &str) -> String {
-    let after = |before: &str, end: &str| file.contains(before).then(|| between(file, before, end));
+/// The configuration files, and `Operators.java`.
+pub(super) fn exported(system: &System) -> Files {
+    let project = Project { title: "", lead: "", system, verdicts: &[] }.files().into_iter();
+    let operators = project.filter(|file| file.name.ends_with("/Operators.java")).map(|it| (OPERATORS.into(), it.text));
+    system.configuration().into_iter().map(|file| (file.name, file.text)).chain(operators).collect()
+}
+
+/// A box's topology in Kafka Streams.
+pub(super) fn java<'a>(files: &'a Files, name: &str) -> &'a str {
+    between(&files[OPERATORS], &format!("case \"{name}\" -> {{"), "\n            }")
+}
+
+/// The options of `process` that do what a box's Java does, except for its key. It leaves the `conditions` of a filter
+/// and of a branch to the programmer.
+pub(super) fn operator(java: &str, name: &str, conditions: [&str; 2]) -> String {
+    let after = |before: &str, end: &str| java.contains(before).then(|| between(java, before, end));
+    let function = if java.contains(".count(") { "count" } else { "sum" };
+    let emit = if java.contains("untilWindowCloses") { "final" } else { "updates" };
+    let windows =
+        after("ofSizeAndGrace(Duration.ofMillis(", ")))").and_then(|it| it.split_once("), Duration.ofMillis("));
     let options = [
-        after("latest row from ", ",").map(|topic| format!("lookup.topic={topic}")),
-        after("to the same partition of ", ".\n").map(|topic| format!("aggregate=count changelog.topic={topic}")),
-        after("send each record to ", " with its")
-            .filter(|_| file.contains("read it back"))
-            .map(|topic| format!("repartition.topic={topic} keys=12")),
-        after("use tumbling windows, with ", ".\n").map(str::to_owned),
-        file.contains("that pass the filter").then(|| format!("filter={WANTED}")),
-        after("send each record to one of ", ".\n").map(|topics| {
-            let (_, other) = topics.split_once(", ").expect("two topics");
-            format!("branch={WANTED}:{other}")
-        }),
+        after("rows = builder.table(\"", "\"").map(|topic| format!("lookup.topic={topic}")),
+        after("totals(\"", "\"")
+            .map(|store| format!("aggregate={function} changelog.topic={name}-{store}-changelog"))
+            .or(Some("keep.timestamp=true".to_owned())),
+        after("Grouped.as(\"", "\"").map(|grouping| format!("repartition.topic={name}-{grouping}-repartition")),
+        windows.map(|(size, grace)| format!("window.ms={size} grace.ms={grace} emit={emit}")),
+        java.contains(".filter(").then(|| format!("filter={}", conditions[0])),
+        after("goesTo(box, \"", "\"").map(|topic| format!("branch={}:{topic}", conditions[1])),
     ];
     Vec::from_iter(options.into_iter().flatten()).join(" ")
 }
@@ -66,7 +84,10 @@ fn worker(files: &Files, number: usize, work_ms: u32) -> String {
             Some(producer) => {
                 let output = between(producer, "send records to ", ",");
                 let settings = options(producer).replace(&format!("=w{number}-1"), &format!("={name}"));
-                let process = format!("process {name} producer={name}-out output.topic={output} {}", operator(file));
+                let (group, code) = (format!("w{number}"), java(files, &format!("w{number}")));
+                let keys = if code.contains(".groupBy(") { " keys=12" } else { "" };
+                let operator = operator(code, &group, [WANTED; 2]);
+                let process = format!("process {name} producer={name}-out output.topic={output} {operator}{keys}");
                 format!("producer {name}-out {settings}\n{process}")
             }
             None => format!("process {name} database=d write={write}"),

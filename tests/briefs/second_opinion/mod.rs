@@ -7,12 +7,11 @@ mod experiments;
 mod graphs;
 mod operators;
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 use kafka_lab_design::topology::NodeId;
 
-use self::deployment::Deployment;
+use self::deployment::{Deployment, exported};
 use self::designs::Drawn;
 use super::{busiest, own_system, own_verdicts};
 
@@ -20,7 +19,7 @@ use super::{busiest, own_system, own_verdicts};
 fn compare(seed: u64, contradictions: &mut Vec<String>) -> (bool, bool) {
     let drawn = Drawn::new(seed);
     let system = own_system(&drawn.text);
-    let files = BTreeMap::from_iter(system.configuration().into_iter().map(|file| (file.name, file.text)));
+    let files = exported(&system);
     let deployment = Deployment::new(&files, &drawn, system.brokers().into_iter().map(|it| it.zone).collect());
     let (verdicts, harms, lagging) = (own_verdicts(&system), deployment.harms(), deployment.lagging(drawn.interval_ms));
     let mut contradict = |what: String| contradictions.push(format!("seed {seed}: {what}: {}", drawn.text));

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::deployment::{Deployment, WANTED};
+use super::deployment::{Deployment, WANTED, exported};
 use super::designs::{AT_LEAST_ONCE, Choices, Drawn, EXACTLY_ONCE};
 use super::experiments::{KEYS, Run};
 use super::{own_system, own_verdicts, seeds};
@@ -129,7 +129,7 @@ fn compare(draw: fn(u64) -> Drawn) {
     for seed in seeds() {
         let drawn = draw(seed);
         let system = own_system(&drawn.text);
-        let files = BTreeMap::from_iter(system.configuration().into_iter().map(|file| (file.name, file.text)));
+        let files = exported(&system);
         let deployment = Deployment::new(&files, &drawn, system.brokers().into_iter().map(|it| it.zone).collect());
         for (promise, (_, verdict)) in drawn.promises.iter().zip(own_verdicts(&system)) {
             let is_broken = is_broken(promise, &deployment);

@@ -1,7 +1,7 @@
 // Designs of one's own: none is lost, they handle like a drawing, and they export as one zip.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -109,7 +109,13 @@ test("an embed scrolls to its export, which is one zip with a titled diagram", a
   assert.match(read("decision-record.md"), /^# Decision record: Ledger &amp; &lt;co&gt;\n.*For the review.*a month/s);
   assert.match(read("diagram.svg"), /Ledger &amp; &lt;co&gt;<\/text>.*On \d brokers/s);
   assert.equal(read("diagram.png").slice(0, 4), "\x89PNG");
-  assert.equal(readdirSync(join(folder, "configuration")).length, await frame.locator(".canvas-file").count());
+  assert.match(read("README.md"), /^# Ledger &amp; &lt;co&gt;\n\nFor the review.*mvn -q/s);
+  for (const path of await frame.locator(".canvas-file summary").allTextContents()) assert.ok(read(path), path);
+  await frame.getByText("client.properties").last().click();
+  assert.equal(await frame.locator(".canvas-file pre").textContent(), read("client.properties"));
+  const listing = execFileSync("python3", ["-m", "zipfile", "--list", await saved.path()], { encoding: "utf8" });
+  const ages = listing.match(/\d{4}-\d\d-\d\d \S+/g).map((date) => Date.now() - Date.parse(`${date}Z`));
+  assert.ok(ages.every((ms) => Math.abs(ms) < 3_600_000), listing);
   await closeClean(page);
 });
 

@@ -14,7 +14,7 @@ fn what_arrives_in_the_engine_agrees_with_each_verdict_on_a_graph() {
     for seed in seeds() {
         let graph = drawing::Graph::new(seed);
         let system = own_system(&graph.text);
-        let programs = programs::Programs(system.configuration().into_iter().map(|it| (it.name, it.text)).collect());
+        let programs = programs::Programs(super::deployment::exported(&system));
         let (harms, verdicts) = (faults::harms(&graph, &programs), outcomes(&system));
         for (index, (promise, verdict)) in graph.promises.iter().zip(verdicts.chars()).enumerate() {
             let harm = harms.iter().find(|(kind, _)| promise.starts_with(**kind)).map(|(_, fault)| fault);

@@ -2,7 +2,7 @@
 
 use kafka_lab_model::rules::librdkafka_partition::librdkafka_partition;
 
-use super::super::deployment::{Files, between, options, topic};
+use super::super::deployment::{Files, between, java, operator, options, topic};
 
 const CLUSTER: &str = "version 4\ncluster brokers=3 default.replication.factor=3 offsets.topic.num.partitions=1 \
                        transaction.state.log.num.partitions=1\nnetwork latency.ms=1\n";
@@ -63,7 +63,7 @@ impl Programs {
     /// Groups are numbered in the order in which records pass them.
     pub(super) fn is_behind_windows(&self, group: &str) -> bool {
         let number = |group: &str| group[1..].parse::<u32>().ok();
-        let has_windows = |group: &&str| self.0[&format!("consumer-{group}.properties")].contains("tumbling");
+        let has_windows = |group: &&str| self.java(group).is_some_and(|it| it.contains(".windowedBy("));
         self.groups().filter(has_windows).any(|it| number(it) < number(group))
     }
 
@@ -80,7 +80,8 @@ impl Programs {
         lines.extend(producer.map(|file| format!("producer {name}-out {}\n", options(file))));
         lines += &format!("process {name} commit={}", if self.commits_first(group) { "before" } else { "after" });
         lines.extend(producer.map(|_| format!(" producer={name}-out")));
-        let second = if code.contains("latest row from") { "lookup.topic" } else { "other.topics" };
+        let second =
+            if self.java(owner).is_some_and(|it| it.contains(".join(rows")) { "lookup.topic" } else { "other.topics" };
         lines.extend(inputs.map(|topic| format!(" {second}={topic}")));
         lines += &match producer {
             None => format!(" database=d write={}", if code.contains("upsert each row") { "upsert" } else { "insert" }),
@@ -89,39 +90,27 @@ impl Programs {
                 between(code, "send it to ", ","),
                 if group == owner { 0 } else { 1_000 }
             ),
-            Some(producer) => self.operator(code, producer),
+            Some(producer) => self.operator(owner, producer),
         };
         lines + "\n"
     }
 
-    fn operator(&self, code: &str, producer: &str) -> String {
-        let after = |before: &str, end: &str| code.contains(before).then(|| between(code, before, end));
-        let input =
-            format!("send records to {},", between(code, "subscribe to ", ".\n").split(' ').next().unwrap_or(""));
-        let writers = Vec::from_iter(self.0.values().filter(|file| file.contains(&input)));
-        let key = |file| between(file, "send records to ", ".\n").split_once(", ").expect("a key").1;
-        let regroups = code.contains("read it back");
-        let changes_key =
-            regroups || !code.contains("restore the totals") && writers.iter().all(|it| key(it) != key(producer));
-        let new_key = match key(producer) {
-            "keyed by shop" => "key.field=3",
-            _ if writers.iter().all(|it| ["keyed by user", "keyed by user and window"].contains(&key(it))) => {
-                "key.window=drop"
-            }
-            _ => "key.field=2",
+    fn java(&self, group: &str) -> Option<&str> {
+        self.0.contains_key(&format!("streams-{group}.properties")).then(|| java(&self.0, group))
+    }
+
+    fn operator(&self, group: &str, producer: &str) -> String {
+        let code = java(&self.0, group);
+        let input = format!("send records to {},", between(code, "\"", "\""));
+        let mut writers = self.0.values().filter(|file| file.contains(&input));
+        let has_user = |file: &String| between(file, "send records to ", ".\n").contains("keyed by user");
+        let new_key = match code.contains("StandIns.key(").then(|| between(code, "StandIns.key(\"", "\"")) {
+            None => "",
+            Some("shop") => "key.field=3",
+            Some(_) if writers.all(|file| has_user(file) && !file.contains("keyed by user or ")) => "key.window=drop",
+            Some(_) => "key.field=2",
         };
-        let options = [
-            Some(format!(" output.topic={}", between(producer, "send records to ", ","))),
-            (changes_key && !key(producer).contains(" or ")).then(|| new_key.to_owned()),
-            code.contains("its input's timestamp").then(|| "keep.timestamp=true".to_owned()),
-            after("keep a ", " for each key").map(|function| format!("aggregate={function}")),
-            after("to the same partition of ", ".\n").map(|topic| format!("changelog.topic={topic}")),
-            regroups.then(|| format!("repartition.topic={}", between(code, "send each record to ", " with its"))),
-            after("use tumbling windows, with ", ".\n").map(str::to_owned),
-            code.contains("that pass the filter").then(|| "filter=wanted".to_owned()),
-            after("send each record to one of ", "\n")
-                .map(|topics| format!("branch=right:{}", between(topics, ", ", "."))),
-        ];
-        Vec::from_iter(options.into_iter().flatten()).join(" ")
+        let output = between(producer, "send records to ", ",");
+        format!(" output.topic={output} {} {new_key}", operator(code, group, ["wanted", "right"]))
     }
 }

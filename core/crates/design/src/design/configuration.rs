@@ -6,6 +6,8 @@ use super::{Commit, Design, Group, Knob, Part, Partitioner, Rebalance, SinkKind,
 use crate::settings::{Scope, Setting};
 
 pub(crate) const SERVER: &str = "localhost:9092";
+const ADDRESS_NOTE: &str = "Example only. List a few of your own brokers.";
+const IN_CODE: &str = "In your code:";
 pub(crate) const JAVA_PRODUCERS: &str = "for producers that use the Java client";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +55,7 @@ impl ConfigFile {
 
     pub(crate) fn client(name: &str, purpose: &str) -> ConfigFile {
         let mut file = ConfigFile::properties(name, purpose);
-        file.explained("bootstrap.servers", SERVER, "Example only. List a few of your own brokers.");
+        file.explained("bootstrap.servers", SERVER, ADDRESS_NOTE);
         file
     }
 
@@ -75,8 +77,46 @@ impl ConfigFile {
     }
 
     pub(crate) fn in_code(&mut self, says: &str) {
-        self.comment(&format!("In your code: {says}."));
+        self.comment(&format!("{IN_CODE} {says}."));
     }
+
+    /// For a client whose code is generated.
+    pub(crate) fn remove_instructions(&mut self) {
+        self.text = self.text.split_inclusive('\n').filter(|line| !line.starts_with(&format!("# {IN_CODE}"))).collect();
+    }
+
+    /// For a folder beside [`client_properties`].
+    pub(crate) fn with_shared_address(self) -> ConfigFile {
+        let shared = "# The cluster's address is in ../client.properties.\n";
+        let text = match self.text.strip_prefix("#!/bin/sh\n") {
+            None => self.text.replace(&format!("# {ADDRESS_NOTE}\nbootstrap.servers={SERVER}\n"), shared),
+            Some(script) => format!(
+                "#!/bin/sh\n{shared}client=$(dirname \"$0\")/../client.properties\n\
+                 servers=$(sed -n 's/^ *bootstrap.servers *= *//p' \"$client\" | tr -d '\\r')\n{}",
+                script
+                    .replace(&format!("# Replace {SERVER} with one of your brokers.\n"), "")
+                    .replace(SERVER, "\"$servers\" --command-config \"$client\"")
+            ),
+        };
+        ConfigFile { text, ..self }
+    }
+}
+
+pub(crate) fn client_properties() -> ConfigFile {
+    let mut file = ConfigFile::properties("client", "how every client and script reaches the cluster");
+    file.explained("bootstrap.servers", SERVER, "A few of your brokers. Add any settings for TLS or SASL below.");
+    file
+}
+
+/// Those of a topic's knobs that are settings of Kafka's, each with its default.
+fn topic_knobs() -> impl Iterator<Item = (Knob, &'static str)> {
+    Part::Topic.knobs().iter().filter_map(|knob| Some((*knob, default(Scope::Topic, knob.name())?)))
+}
+
+/// Each as `name=value`. `more` is as for [`create_topic`].
+pub(crate) fn topic_configs(design: &Design, more: &[(&str, String, &str)]) -> Vec<String> {
+    let own = topic_knobs().map(|(knob, _)| format!("{}={}", knob.name(), design.get(Part::Topic, knob)));
+    own.chain(more.iter().map(|(name, value, _)| format!("{name}={value}"))).collect()
 }
 
 fn default(scope: Scope, name: &str) -> Option<&'static str> {
@@ -100,19 +140,15 @@ pub(crate) fn create_topic(design: &Design, more: &[(&str, String, &str)]) -> Co
             words.push(format!("--{option} {}", design.get(Part::Topic, knob)));
         }
     }
-    for &knob in Part::Topic.knobs() {
+    for (knob, default) in topic_knobs() {
         let (name, value) = (knob.name(), design.get(Part::Topic, knob));
-        let Some(default) = default(Scope::Topic, name) else { continue };
         if value != default {
             let (here, default) = (knob.label(&value), knob.label(default));
             file.comment(&format!("{name} ({here}): {} Default: {default}.", knob.says()));
         }
-        words.push(format!("--config {name}={value}"));
     }
-    for (name, value, why) in more {
-        file.comment(&format!("{name}: {why}"));
-        words.push(format!("--config {name}={value}"));
-    }
+    more.iter().for_each(|(name, _, why)| file.comment(&format!("{name}: {why}")));
+    words.extend(topic_configs(design, more).iter().map(|config| format!("--config {config}")));
     file.text += &(words.join(" \\\n  ") + "\n");
     file
 }
@@ -177,11 +213,23 @@ const PRODUCER: [Knob; 5] = [Knob::Acks, Knob::Idempotence, Knob::MaxInFlight, K
 pub(crate) fn java_producer(design: &Design, name: &str, purpose: &str) -> ConfigFile {
     let mut file = ConfigFile::client(name, purpose);
     formats(&mut file, "Serializer");
+    producing(&mut file, design);
+    file
+}
+
+/// Connect hands its producers bytes, so a serializer would kill the task (Kafka: `Worker.baseProducerConfigs`).
+pub(crate) fn connector_producer(design: &Design, name: &str) -> ConfigFile {
+    let mut file = ConfigFile::client(name, "for a connector in Kafka Connect");
+    file.comment("Put producer.override. before each setting below. Choose formats with the connector's converters.");
+    producing(&mut file, design);
+    file
+}
+
+fn producing(file: &mut ConfigFile, design: &Design) {
     for knob in PRODUCER {
         file.set(Scope::Producer, knob.name(), &design.get(Part::Producer, knob), knob.says());
     }
     file.in_code(&sending(design));
-    file
 }
 
 /// Its defaults differ from Java's, so every line has a comment.

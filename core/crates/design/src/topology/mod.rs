@@ -45,7 +45,7 @@ pub(crate) use context::Structure;
 pub use describe::{BrokerLoad, Load, Node};
 pub use edit::{Applied, Edit};
 pub use examples::WorkedDesign;
-pub use export::DecisionRecord;
+pub use export::{DecisionRecord, Project};
 pub use feature::Feature;
 pub use graph::{DESTINATIONS_MAX, Position, SOURCES_MAX, TOPICS_MAX, Topology, WORKERS_MAX};
 pub use miniature::{BrokerFlow, Chip, Flow, Lane, LiveModel, Mark, NodeFlow, Transfer};

@@ -14,7 +14,7 @@ const NAMES: &str = "durable, available, stored-once, ordered, at-least-once, ex
 
 /// [`Check`] is released and exhaustive, so a promise about a count is one about a destination, with a processor's
 /// heading in its place.
-fn is_of_count(heading: &str) -> bool {
+pub(super) fn is_of_count(heading: &str) -> bool {
     heading.starts_with("processor ")
 }
 

@@ -3,32 +3,37 @@
 use std::collections::BTreeSet;
 
 use super::features::share_consumer;
-use crate::application::{Windows, WriteMode};
+use super::streams::Operator;
+use crate::application::WriteMode;
 use crate::design::configuration::{
-    JAVA_PRODUCERS, cluster_files, consumer, create_topic, java_producer, librdkafka_producer, sending,
-    transactional_producer,
+    JAVA_PRODUCERS, cluster_files, connector_producer, consumer, create_topic, java_producer, librdkafka_producer,
+    sending, transactional_producer,
 };
 use crate::design::units::time;
-use crate::design::{ConfigFile, Knob, Part};
+use crate::design::{Commit, ConfigFile, Design, Knob, Part};
 use crate::settings::Scope;
-use crate::topology::operation::Operation;
 use crate::topology::state::InternalTopic;
 use crate::topology::{NodeId, Setting, System};
 use crate::words::count;
+
+const FOR_STREAMS: &str = "Kafka Streams takes these settings, except those that it manages itself.";
+
+pub(super) struct ExportedTopic {
+    script: String,
+    pub design: Design,
+    /// Further settings, each with its value and its purpose.
+    pub more: Vec<(&'static str, String, &'static str)>,
+}
 
 impl System {
     /// The commands that create the topics, then the files for the brokers and for each connected client.
     #[must_use]
     pub fn configuration(&self) -> Vec<ConfigFile> {
-        let topics = self.hops().map(|(topic, hop)| {
-            let file = create_topic(&hop.design, &self.tiering_settings(NodeId::Topic(topic)));
-            match self.sizings.len() {
-                1 => file,
-                _ => ConfigFile { name: format!("create-topic-{}.sh", hop.design.topic.name), ..file },
-            }
-        });
+        let topics = self.exported_topics().into_iter();
+        let topics = topics.map(|it| ConfigFile { name: it.script, ..create_topic(&it.design, &it.more) });
         let workers = (0..self.topology.workers.len()).flat_map(|it| {
-            [self.share_group_script(it), self.consumer_file(it), self.retry_file(it), self.producer_file(it)]
+            let streams = self.operator(it).and_then(Operator::settings);
+            [self.share_group_script(it), streams, self.consumer_file(it), self.retry_file(it), self.producer_file(it)]
         });
         let mut cluster = cluster_files(&self.topology.project(NodeId::Cluster));
         cluster.iter_mut().filter(|file| file.name.starts_with("broker")).for_each(|file| {
@@ -36,14 +41,32 @@ impl System {
             self.place_controllers(file);
         });
         let sources = self.topology.source_ids().filter_map(|it| self.source_files(it));
-        let internal = self.sizings[self.streams.len()..].iter().zip(&self.internal_topics).map(|(hop, (_, kind))| {
+        topics.chain(cluster).chain(sources.flatten()).chain(workers.flatten()).collect()
+    }
+
+    /// An internal topic has the name that Kafka Streams gives it, and its script has the canvas's.
+    pub(super) fn exported_topics(&self) -> Vec<ExportedTopic> {
+        let script = |design: &Design| match self.sizings.len() {
+            1 => "create-topic.sh".to_owned(),
+            _ => format!("create-topic-{}.sh", design.topic.name),
+        };
+        let drawn = self.hops().map(|(topic, hop)| ExportedTopic {
+            script: script(&hop.design),
+            design: hop.design.clone(),
+            more: self.tiering_settings(NodeId::Topic(topic)),
+        });
+        let internal = self.sizings[self.streams.len()..].iter().zip(&self.internal_topics);
+        let internal = internal.map(|(hop, &(worker, kind))| {
             let mut design = hop.design.clone();
-            if *kind == InternalTopic::Repartition {
+            if let Some(operator) = self.operator(worker) {
+                design.topic.name = operator.internal_name(kind).1;
+            }
+            if kind == InternalTopic::Repartition {
                 design.topic.retention_ms = -1;
             }
-            ConfigFile { name: format!("create-topic-{}.sh", design.topic.name), ..create_topic(&design, &[]) }
+            ExportedTopic { script: script(&hop.design), design, more: Vec::new() }
         });
-        topics.chain(internal).chain(cluster).chain(sources.flatten()).chain(workers.flatten()).collect()
+        drawn.chain(internal).collect()
     }
 
     fn place_controllers(&self, file: &mut ConfigFile) {
@@ -56,12 +79,17 @@ impl System {
         }
     }
 
-    fn retry_file(&self, index: usize) -> Option<ConfigFile> {
+    pub(super) fn retry_file(&self, index: usize) -> Option<ConfigFile> {
         let (node, group, (hop, own)) = (NodeId::Worker(index), self.retry_group(index)?, self.reading(index)?);
         let (topic, (delay_ms, _)) =
             self.topology.retry_topic(node).zip(self.topology.retry_policy(node, &self.context))?;
         let part = Part::Group(hop.design.group_named(&own.name)?);
         let mut file = consumer(&hop.design, part, &group, hop.workload.reader(&own.name).sink);
+        if self.topology.workers[index].is_processor() {
+            file.remove_instructions();
+            file.comment("Kafka Streams has no retry topics, so the program doesn't use this file.");
+            return Some(file);
+        }
         file.in_code(&format!(
             "subscribe to {}, and wait until each record is {} old",
             self.topology.identifier(topic),
@@ -71,7 +99,7 @@ impl System {
         Some(file)
     }
 
-    fn source_files(&self, source: NodeId) -> Option<Vec<ConfigFile>> {
+    pub(super) fn source_files(&self, source: NodeId) -> Option<Vec<ConfigFile>> {
         let (topology, entry) = (&self.topology, self.topology.entry(source)?);
         let mut design = self.written_by(entry.to.topic()?, entry.from)?.design;
         design.producer.key = topology.producer_of(source).key;
@@ -92,18 +120,18 @@ impl System {
             file.in_code("send the outbox's rows in order, and delete them only after they are acknowledged");
             return Some(vec![file]);
         }
-        let mut file = java_producer(&design, &format!("producer{own}"), JAVA_PRODUCERS);
+        let mut file = match topology.captures_changes(source, &self.context) {
+            true => connector_producer(&design, &format!("producer{own}")),
+            false => java_producer(&design, &format!("producer{own}"), JAVA_PRODUCERS),
+        };
         if source == NodeId::SOURCE && topology.saves_in().is_some() {
             file.in_code("save the row before the send. A crash in between loses the record");
-        }
-        if topology.captures_changes(source, &self.context) {
-            file.comment("For a connector in Kafka Connect, put producer.override. before each producer setting.");
         }
         let has_gateway = source == NodeId::SOURCE && topology.has_gateway(&self.context);
         Some([file].into_iter().chain(has_gateway.then(librdkafka)).collect())
     }
 
-    fn consumer_file(&self, index: usize) -> Option<ConfigFile> {
+    pub(super) fn consumer_file(&self, index: usize) -> Option<ConfigFile> {
         let (topology, node, (hop, group)) = (&self.topology, NodeId::Worker(index), self.reading(index)?);
         let (worker, part) = (&topology.workers[index], Part::Group(hop.design.group_named(&group.name)?));
         let (sink, is_shared) = (hop.workload.reader(&group.name).sink, worker.sharing.is_enabled);
@@ -115,21 +143,21 @@ impl System {
         if worker.reads_committed && !is_shared && !worker.is_transactional() {
             file.set(Scope::Consumer, Setting::Isolation.name(), "read_committed", Setting::Isolation.says());
         }
-        if self.sizings.len() > 1 {
-            let topics: Vec<_> = topology.inputs(node).map(|it| topology.identifier(it)).collect();
-            file.in_code(&format!("subscribe to {}", topics.join(" and ")));
+        let topics = Vec::from_iter(topology.inputs(node).map(|it| topology.identifier(it))).join(" and ");
+        if worker.is_processor() {
+            hand_to_streams(&mut file, Some(format!("subscribe to {topics}")));
+            if worker.group.commit == Commit::BeforeWork {
+                file.comment("The design commits right after poll(), which Streams can't do.");
+            }
+            return Some(file);
+        } else if self.sizings.len() > 1 {
+            file.in_code(&format!("subscribe to {topics}"));
         }
         if topology.output(node).is_some_and(|it| topology.takes_idempotency_key(it, &self.context)) {
             file.in_code("send the record's id as the idempotency key of every call, including its retries");
         }
         if self.context.is_open() && hop.design.topic.cleanup.compacts() {
             file.in_code("a record replaces its key's earlier value, and a null value (a tombstone) deletes that key");
-        }
-        self.operator_steps(index).iter().for_each(|step| file.in_code(step));
-        let feeds_windows =
-            |it| topology.windows(it, &self.context).is_some() && topology.ancestors(it).contains(&node);
-        if worker.is_processor() && !topology.is_aggregate(node) && topology.node_ids().any(feeds_windows) {
-            file.in_code("give each result its input's timestamp, which picks its window later");
         }
         if topology.write_mode(index, &self.context) == WriteMode::WithOffset {
             file.in_code(
@@ -155,56 +183,8 @@ impl System {
         Some(file)
     }
 
-    /// What a worker's code has to do for its operator.
-    fn operator_steps(&self, index: usize) -> Vec<String> {
-        let (topology, node) = (&self.topology, NodeId::Worker(index));
-        let topic = |kind| self.internal_topic(index, kind).map(|hop| &hop.design.topic.name);
-        match topology.operation(node) {
-            Some(Operation::Join) => vec![
-                "keep each key's latest record from both topics, and send a result when both have one".into(),
-                "in onPartitionsAssigned(), rebuild those tables by reading up to the committed offsets".into(),
-            ],
-            Some(Operation::Lookup) => {
-                let table = topology.table_of(node).map_or("", |table| topology.identifier(table));
-                vec![
-                    format!("keep each key's latest row from {table}, and add it to each record with that key"),
-                    format!(
-                        "in onPartitionsAssigned(), rebuild the table by reading {table} up to its committed offset"
-                    ),
-                ]
-            }
-            Some(Operation::FanOut) => {
-                vec!["send a result for each recipient, with an id made of the record's id and that recipient".into()]
-            }
-            Some(Operation::Filter) => vec!["send on only the records that pass the filter".into()],
-            Some(Operation::Branch) => {
-                let topics = Vec::from_iter(topology.branches(node).map(|topic| topology.identifier(topic)));
-                vec![format!("send each record to one of {}", topics.join(", "))]
-            }
-            Some(operation @ (Operation::Count | Operation::Sum)) => {
-                let (key, total) =
-                    (self.counted_key(index), if operation == Operation::Count { "count" } else { "sum" });
-                let regroup = topic(InternalTopic::Repartition).zip(key.as_ref()).map(|(topic, key)| {
-                    format!("send each record to {topic} with its {key} as the key, read it back, and delete it there")
-                });
-                let keep = topic(InternalTopic::Changelog).map(|topic| {
-                    [
-                        format!("keep a {total} for each key, and write each change to the same partition of {topic}"),
-                        format!("in onPartitionsAssigned(), restore the totals from {topic} before you count on"),
-                    ]
-                });
-                let windows = topology.windows(node, &self.context).map(|Windows { size_ms, grace_ms, emit }| {
-                    format!("use tumbling windows, with window.ms={size_ms} grace.ms={grace_ms} emit={emit}")
-                });
-                let streams = "or let Kafka Streams do all this. It creates and names these topics itself".to_owned();
-                regroup.into_iter().chain(keep.into_iter().flatten()).chain(windows).chain([streams]).collect()
-            }
-            Some(Operation::Forward) | None => Vec::new(),
-        }
-    }
-
     /// One producer writes both a worker's output and its dead letters.
-    fn producer_file(&self, index: usize) -> Option<ConfigFile> {
+    pub(super) fn producer_file(&self, index: usize) -> Option<ConfigFile> {
         let (topology, node, (input, group)) = (&self.topology, NodeId::Worker(index), self.reading(index)?);
         let mut outputs = [topology.output(node), topology.dead_letters(node), topology.retry_topic(node)].into_iter();
         let output = outputs.find_map(|to| {
@@ -215,19 +195,34 @@ impl System {
             hop.design.producer.key = named.map(|it| if keys.contains(&None) { it + " or nothing" } else { it });
             Some(hop)
         });
-        if !topology.workers[index].is_transactional() {
+        let sends = output.as_ref().map(|hop| sending(&hop.design));
+        let mut file = if topology.workers[index].is_transactional() {
+            let mut file = transactional_producer(group, input.workload.reader(&group.name).sink);
+            if let Some(hop) = output {
+                for knob in [Knob::Linger, Knob::Compression] {
+                    file.set(Scope::Producer, knob.name(), &hop.design.get(Part::Producer, knob), knob.says());
+                }
+                file.in_code(&sending(&hop.design));
+            }
+            file
+        } else {
             let purpose = format!("for the producer inside each consumer of {}", group.name);
             let mut file = java_producer(&output?.design, &format!("producer-in-{}", group.name), &purpose);
             file.in_code("call flush() after each poll's records, and exit if a send has failed");
-            return Some(file);
-        }
-        let mut file = transactional_producer(group, input.workload.reader(&group.name).sink);
-        if let Some(hop) = output {
-            for knob in [Knob::Linger, Knob::Compression] {
-                file.set(Scope::Producer, knob.name(), &hop.design.get(Part::Producer, knob), knob.says());
-            }
-            file.in_code(&sending(&hop.design));
+            file
+        };
+        if topology.workers[index].is_processor() {
+            hand_to_streams(&mut file, sends);
         }
         Some(file)
+    }
+}
+
+/// `job` is what the generated code does with this client.
+fn hand_to_streams(file: &mut ConfigFile, job: Option<String>) {
+    file.remove_instructions();
+    file.comment(FOR_STREAMS);
+    if let Some(job) = job {
+        file.comment(&format!("In Operators.java: {job}."));
     }
 }

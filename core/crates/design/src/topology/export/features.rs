@@ -44,7 +44,6 @@ impl System {
     pub(super) fn share_group_script(&self, index: usize) -> Option<ConfigFile> {
         let (node, lock) = (NodeId::Worker(index), Setting::Feature(Feature::LockDuration));
         let (_, group) = self.reading(index).filter(|_| self.topology.is_share_group(node))?;
-        let [lock_ms, isolation] = [lock, Setting::Isolation].map(|it| self.topology.get(node, it));
         let mut file = ConfigFile::script(&format!("configure-group-{}", group.name));
         file.comment(
             "Run this before the first consumer starts, or the group skips the records that are already there.",
@@ -52,11 +51,19 @@ impl System {
         file.comment(&format!("{}: {}", lock.name(), lock.says()));
         file.text += &format!(
             "kafka-configs.sh --bootstrap-server {SERVER} --alter \\\n  --entity-type groups --entity-name {} \\\n  \
-             --add-config share.auto.offset.reset=earliest,share.isolation.level={isolation},{}={lock_ms}\n",
+             --add-config {}\n",
             group.name,
-            lock.name()
+            self.share_group_configs(node).join(",")
         );
         Some(file)
+    }
+
+    /// Each as `name=value`.
+    pub(super) fn share_group_configs(&self, node: NodeId) -> [String; 3] {
+        let lock = Setting::Feature(Feature::LockDuration);
+        let [lock_ms, isolation] = [lock, Setting::Isolation].map(|it| self.topology.get(node, it));
+        let start = "share.auto.offset.reset=earliest".to_owned();
+        [start, format!("share.isolation.level={isolation}"), format!("{}={lock_ms}", lock.name())]
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use super::markdown::{bullets, page, plain};
 use crate::design::units::dollars;
 use crate::design::{Promise, Verdict};
 use crate::topology::{NodeKind, Parameter, Rival, Setting, System};
@@ -26,7 +27,6 @@ impl DecisionRecord<'_> {
     #[must_use]
     pub fn markdown(&self) -> String {
         let System { topology, .. } = self.system;
-        let bullets = |lines: Vec<String>| Vec::from_iter(lines.iter().map(|it| format!("- {it}"))).join("\n");
         let verdict = |(promise, verdict): &(Promise, Verdict)| {
             let reason = if verdict.is_kept() { String::new() } else { format!(" {}", plain(&verdict.says)) };
             format!("**{}:** {}{reason}", verdict.outcome.word(), plain(&promise.says))
@@ -46,17 +46,13 @@ impl DecisionRecord<'_> {
             ("The design", vec![self.diagram(), plain(&self.system.cost_in_words()), link]),
             ("The choice", choice.collect()),
             ("Its price", Vec::from_iter(self.decision.map(|(rival, _)| balance(rival)))),
-            ("The evidence", runs.chain([bullets(self.verdicts.iter().map(verdict).collect())]).collect()),
+            ("The evidence", runs.chain([bullets(self.verdicts.iter().map(verdict))]).collect()),
             ("Other trade-offs", self.answers.iter().map(answer).collect()),
-            ("Appendix: how the promises were checked", vec![bullets(checks.collect())]),
-            ("Appendix: figures", vec![bullets(figures.collect())]),
+            ("Appendix: how the promises were checked", vec![bullets(checks)]),
+            ("Appendix: figures", vec![bullets(figures)]),
             ("Appendix: the design as text", vec![format!("```ini\n{topology}```")]),
         ];
-        let sections = sections.into_iter().filter_map(|(heading, mut blocks)| {
-            blocks.retain(|block| !block.trim().is_empty());
-            (!blocks.is_empty()).then(|| format!("\n## {heading}\n\n{}\n", blocks.join("\n\n")))
-        });
-        format!("# Decision record: {}\n{}", plain(self.title), String::from_iter(sections))
+        format!("# Decision record: {}\n{}", plain(self.title), page(sections))
     }
 
     fn diagram(&self) -> String {
@@ -135,29 +131,4 @@ impl System {
 fn mermaid_text(text: &str) -> String {
     let is_safe = |character: char| character.is_alphanumeric() || " ,.:/=_-\u{d7}".contains(character);
     text.chars().map(|it| if is_safe(it) { it.to_string() } else { format!("#{};", u32::from(it)) }).collect()
-}
-
-/// Escapes text for both CommonMark and Python-Markdown. The latter accepts fewer backslash escapes, so the other
-/// characters become entities.
-fn plain(text: &str) -> String {
-    let line = |line: &str| {
-        let line = line.trim();
-        let digits = line.bytes().take_while(u8::is_ascii_digit).count();
-        let mut escaped = String::new();
-        for (index, character) in line.char_indices() {
-            match character {
-                '\\' | '`' | '*' | '_' | '[' | ']' | '{' | '}' | '#' => escaped.extend(['\\', character]),
-                '-' | '+' | '!' if index == 0 => escaped.extend(['\\', character]),
-                '.' | ')' if index == digits && digits > 0 => escaped.extend(['\\', character]),
-                '<' => escaped += "&lt;",
-                '>' => escaped += "&gt;",
-                '&' => escaped += "&amp;",
-                '=' | ':' if index > 0 => escaped.push(character),
-                '=' | ':' | '|' | '~' | '$' => escaped += &format!("&#{};", u32::from(character)),
-                _ => escaped.push(character),
-            }
-        }
-        escaped
-    };
-    crate::text::lines(text).map(line).collect::<Vec<_>>().join("\n")
 }

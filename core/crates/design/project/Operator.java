@@ -1,0 +1,64 @@
+package design;
+
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+
+/** Runs one of {@link Operators} as a Kafka Streams application of its own. */
+record Operator(String group, List<String> topics, String consumerFile, String producerFile) implements Box {
+    private static final Set<String> MANAGED_BY_STREAMS = Set.of("bootstrap.servers", "group.id", "group.protocol",
+        "partition.assignment.strategy", "enable.auto.commit", "transactional.id", "transaction.timeout.ms",
+        "key.serializer", "value.serializer", "key.deserializer", "value.deserializer");
+
+    Properties settings() {
+        Properties settings = Settings.of("streams-" + group + ".properties");
+        add(settings, "main.consumer.", consumerFile);
+        add(settings, "producer.", producerFile);
+        // Stores must be restored from the same records that were processed.
+        settings.put("consumer.isolation.level",
+            settings.getProperty("main.consumer.isolation.level", "read_uncommitted"));
+        for (String name : List.of("replication.factor", "topic.min.insync.replicas")) {
+            settings.put(name, "" + Settings.replicas(Integer.parseInt(settings.getProperty(name))));
+        }
+        settings.put("state.dir", "target/state-" + Settings.instance());
+        return settings;
+    }
+
+    private static void add(Properties settings, String prefix, String file) {
+        Settings.of(file).forEach((name, value) -> {
+            if (!MANAGED_BY_STREAMS.contains(name)) {
+                settings.put(prefix + name, value);
+            }
+        });
+    }
+
+    @Override
+    public void run(BooleanSupplier isRunning) throws Exception {
+        var builder = new StreamsBuilder();
+        Operators.define(group, builder);
+        Properties settings = settings();
+        var failure = new AtomicReference<Throwable>();
+        try (var streams = new KafkaStreams(builder.build(settings), settings)) {
+            if (!Settings.usesExistingTopics()) {
+                streams.cleanUp();
+            }
+            streams.setUncaughtExceptionHandler(thrown -> {
+                failure.set(thrown);
+                return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+            });
+            streams.start();
+            while (isRunning.getAsBoolean()) {
+                if (failure.get() != null) {
+                    throw new IllegalStateException(failure.get());
+                }
+                Thread.sleep(100);
+            }
+        }
+    }
+}
