@@ -1,18 +1,21 @@
 //! `kafka-lab audit`: the risks in a real cluster's settings, each with its fix and the run that proves it.
 
+use std::ffi::OsStr;
 use std::fmt::Display;
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 
+use super::file_kind::FileKind;
 use super::{Exit, Streams};
 use crate::audit::{
     Audit, CheckStatus, Client, Cluster, FixStep, MAX_INPUT_BYTES, Options, Provider, Report, Severity, Source, Version,
 };
 use crate::words::count;
 
+const FOLDER_FILES_MAX: usize = 1_000;
 const EXIT_CODES: &str = "\
 Exit codes:
   0  No finding reaches --fail-on. A finding that rests on a guess never counts.
@@ -24,7 +27,8 @@ Exit codes:
 #[command(after_help = EXIT_CODES)]
 pub struct AuditArgs {
     /// One cluster's files: output of Kafka's tools or kcat -L, properties, client logs, Strimzi and Kubernetes
-    /// manifests, Compose files, Bitnami Helm values, Terraform or Spring settings. `-` is standard input.
+    /// manifests, Compose files, Bitnami Helm values, Terraform or Spring settings. `-` is standard input. A folder
+    /// stands for the .properties, .yaml, .yml and .tf files in it and below it.
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
     /// Prints only the run for the finding with this number, as a script for `kafka-lab run`.
@@ -62,9 +66,15 @@ pub struct AuditArgs {
 
 pub(super) fn run(args: &AuditArgs, streams: &mut Streams<'_>) -> io::Result<Exit> {
     let (mut sources, mut unreadable, mut size) = (Vec::new(), Vec::new(), 0);
-    for path in &args.files {
-        match load(path, &mut size) {
-            Ok(source) => sources.push(source),
+    for (path, listed) in args.files.iter().flat_map(|path| expand(path)) {
+        match listed.and_then(|()| load(&path, &mut size)) {
+            Ok(source) => {
+                let kind = FileKind::of(&source.text).filter(|it| matches!(it, FileKind::Script | FileKind::Part));
+                if let Some(advice) = kind.map(|kind| kind.advice(&source.name)) {
+                    writeln!(streams.err, "kafka-lab: {advice}").ok();
+                }
+                sources.push(source);
+            }
             Err(error) => {
                 writeln!(streams.err, "kafka-lab: {}: {error}", path.display()).ok();
                 unreadable.push((path.display().to_string(), error.to_string()));
@@ -100,6 +110,38 @@ pub(super) fn run(args: &AuditArgs, streams: &mut Streams<'_>) -> io::Result<Exi
         _ if args.fail_on.parse::<Severity>().is_ok_and(|threshold| report.fails(threshold)) => Ok(Exit::Problems),
         _ => Ok(Exit::Fine),
     }
+}
+
+/// A file, or those in a folder, each with whether it could be listed.
+fn expand(path: &Path) -> Vec<(PathBuf, io::Result<()>)> {
+    let mut files = Vec::new();
+    let listed = if path.is_dir() { collect(path, &mut files) } else { return vec![(path.to_owned(), Ok(()))] };
+    files.sort();
+    match listed {
+        Ok(()) if !files.is_empty() => files.into_iter().map(|file| (file, Ok(()))).collect(),
+        Ok(()) => vec![(path.to_owned(), Err(io::Error::other("it has no .properties, .yaml, .yml or .tf files")))],
+        Err(error) => vec![(path.to_owned(), Err(error))],
+    }
+}
+
+/// It skips hidden folders, builds and links to folders.
+fn collect(folder: &Path, files: &mut Vec<PathBuf>) -> io::Result<()> {
+    for entry in fs::read_dir(folder)? {
+        let (entry, is_one_of) =
+            (entry?, |text: &OsStr, all: &[&str]| all.iter().any(|it| text.eq_ignore_ascii_case(it)));
+        let (path, name) = (entry.path(), entry.file_name());
+        if name.as_encoded_bytes().starts_with(b".") || is_one_of(&name, &["target", "build", "node_modules"]) {
+            continue;
+        } else if entry.file_type()?.is_dir() {
+            collect(&path, files)?;
+        } else if path.extension().is_some_and(|it| is_one_of(it, &["properties", "yaml", "yml", "tf"])) {
+            files.push(path);
+        }
+        if files.len() > FOLDER_FILES_MAX {
+            return Err(io::Error::other(format!("it has over {FOLDER_FILES_MAX} files. Name one cluster's folder")));
+        }
+    }
+    Ok(())
 }
 
 /// `total` counts the bytes of all files so far.

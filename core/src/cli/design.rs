@@ -12,7 +12,8 @@ use kafka_lab_design::topology::{Attack, AttackCache, Project, System, Topology}
 use kafka_lab_view::link::read_document;
 use serde_json::json;
 
-use super::{Exit, Streams};
+use super::file_kind::FileKind;
+use super::{ERRORS_MAX, Exit, Streams};
 
 const BYTES_MAX: u64 = 1_000_000;
 /// In a link, before the brief's slug.
@@ -94,8 +95,11 @@ fn load(path: &Path) -> Result<String, String> {
     read().map_err(|error| format!("{}: {error}", path.display()))
 }
 
-fn course_brief(slug: &str) -> Option<String> {
-    course::BRIEFS.iter().chain(&[(OWN, Brief::OWN)]).find(|(name, _)| *name == slug).map(|it| it.1.to_owned())
+fn course_brief(slug: &str) -> Result<String, String> {
+    let all = || course::BRIEFS.iter().chain(&[(OWN, Brief::OWN)]);
+    all().find(|(name, _)| *name == slug).map(|it| it.1.to_owned()).ok_or_else(|| {
+        format!("there is no brief called {slug}. The course has {}", Vec::from_iter(all().map(|it| it.0)).join(", "))
+    })
 }
 
 /// Each link's slug and query. A comment in a design's text doesn't count.
@@ -120,19 +124,19 @@ impl Submission {
         let option = |key: &str| query.split('&').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='));
         let document = |key| option(key).map(read_document).transpose().map_err(|why| format!("{name}: {key}: {why}"));
         let source = match &args.brief {
-            Some(path) => {
-                course_brief(&path.to_string_lossy()).filter(|_| !path.is_file()).map_or_else(|| load(path), Ok)?
+            Some(path) if path.is_file() || path.extension().is_some() || path == Path::new("-") => load(path)?,
+            Some(slug) => course_brief(&slug.to_string_lossy())?,
+            None => {
+                document("brief")?.map_or_else(|| course_brief(slug).map_err(|why| format!("{name}: {why}")), Ok)?
             }
-            None => document("brief")?
-                .or_else(|| course_brief(slug))
-                .ok_or_else(|| format!("{name}: there is no brief called {slug}"))?,
         };
         let brief = Brief::parse(&source).map_err(|why| format!("the brief: {why}"))?;
         let design = document("design")?.or_else(|| link.is_none().then(|| text.clone()));
         let design =
             design.ok_or_else(|| format!("{name}: it has no design. Press Share on the canvas for a link that has"))?;
         let topology = Topology::parse(&design, &brief.context(false)).map_err(|problems| {
-            Vec::from_iter(problems.iter().take(10).map(|problem| format!("{name}: {problem}"))).join("\n")
+            let each = problems.iter().take(ERRORS_MAX).map(|problem| format!("{name}: {problem}"));
+            FileKind::Design.redirect(&design, name).unwrap_or_else(|| Vec::from_iter(each).join("\n"))
         })?;
         let is_surprised = option("surprise") == Some("1");
         let notes = Topology::notes_on(&design, &brief.context(false));

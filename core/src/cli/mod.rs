@@ -8,6 +8,8 @@ mod check;
 mod clean;
 mod design;
 mod dump;
+mod file_kind;
+mod help;
 mod inspect;
 mod java_text;
 mod live;
@@ -15,6 +17,7 @@ mod open;
 mod parts_file;
 mod pipeline;
 mod progress;
+mod reference;
 mod run;
 mod serve;
 mod shell;
@@ -27,7 +30,7 @@ use std::fmt::Display;
 use std::io::{self, Write};
 use std::path::Path;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 pub use audit::AuditArgs;
 pub use check::CheckArgs;
@@ -76,15 +79,17 @@ impl Streams<'_> {
     }
 }
 
+/// After this many, the rest of a file's errors are only counted.
+const ERRORS_MAX: usize = 10;
+
 /// A file's text, in whichever encoding it was saved.
 fn read_text(path: &Path) -> io::Result<String> {
     Ok(crate::text::decode(&std::fs::read(path)?).map_err(io::Error::other)?.text.into_owned())
 }
 
-/// Reads and checks what Kafka writes.
+/// A simulated Apache Kafka cluster to learn from, break and test against.
 #[derive(Debug, Parser)]
-#[command(name = "kafka-lab", version, about, arg_required_else_help = true)]
-#[command(after_help = "The script language that `run` plays is described in docs/scripts.md.")]
+#[command(name = "kafka-lab", version, arg_required_else_help = true)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -92,24 +97,26 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Test your own version of one of Kafka's rules, and print a run in which it fails.
+    /// Test your own version of one of Kafka's rules.
     Attack(attack::AttackArgs),
-    /// Find the risks in a real cluster, from its configuration files and the output of Kafka's tools.
+    /// Find the risks in a cluster's configuration, or in the output of Kafka's tools.
     Audit(AuditArgs),
-    /// Search every schedule of a replication model.
+    /// Search for a run in which these settings lose a record.
     Check(CheckArgs),
-    /// Clean a compacted partition's folder once, as a broker's log cleaner would, and list what was removed and why.
+    /// Compact a copy of a partition's folder, and list what was removed and why.
     Clean(CleanArgs),
-    /// Judge a design from the canvas, given as its text or its link.
+    /// Judge a design from the canvas, or export it as a project that runs.
     Design(design::DesignArgs),
     /// Print log segments the way Kafka's own dump tool does.
     Dump(DumpArgs),
-    /// Show the contents and problems of a partition's folder or a broker's data folder, or compare two partitions.
+    /// Check a partition's folder or a broker's data folder, or compare two partitions.
     Inspect(InspectArgs),
     /// Show the lab in your browser.
     Open(open::OpenArgs),
     /// Search for runs that break a transactional pipeline, with or without Kafka's fences.
     Pipeline(PipelineArgs),
+    /// Print the script language's commands and options.
+    Reference,
     /// Play a script and print what happened.
     Run(RunArgs),
     /// Run a simulated cluster in real time, with ports that real Kafka clients connect to.
@@ -124,7 +131,8 @@ enum Command {
 
 /// Runs one command line, the program's name first.
 pub fn run(args: impl IntoIterator<Item = OsString>, out: &mut dyn Write, err: &mut dyn Write) -> Exit {
-    let cli = match Cli::try_parse_from(args) {
+    let matches = help::with_help(Cli::command()).try_get_matches_from(args);
+    let cli = match matches.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => cli,
         Err(refusal) => return refuse(&refusal, out, err),
     };
@@ -138,6 +146,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, out: &mut dyn Write, err: &
         Command::Dump(args) => dump::run(args, &mut streams),
         Command::Inspect(args) => inspect::run(args, &mut streams),
         Command::Open(args) => open::run(args, &mut streams),
+        Command::Reference => reference::run(&mut streams),
         Command::Run(args) => run::run(args, &mut streams),
         Command::Pipeline(args) => pipeline::run(args, &mut streams),
         Command::Serve(args) => serve::run(args, &mut streams),

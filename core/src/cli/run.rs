@@ -1,9 +1,11 @@
 //! `kafka-lab run`: plays a script, or the run in a link, and prints what came of it.
 
 mod fixes;
+mod json;
 mod refusals;
 
-use super::{Exit, Streams};
+use super::file_kind::FileKind;
+use super::{ERRORS_MAX, Exit, Streams};
 use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::frame::{Window, of_world};
 use crate::link;
@@ -22,8 +24,6 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 /// Plays a script, or the run in a link. By default it prints the story, then a summary of what went wrong.
-///
-/// The script language is described in docs/scripts.md.
 #[derive(Debug, Args)]
 pub struct RunArgs {
     /// A script file, `-` for standard input, or a link from the lab: the whole address in quotes, or what follows
@@ -51,6 +51,9 @@ pub struct RunArgs {
     /// Every event with its tick, its causes and its sentence.
     #[arg(long)]
     events: bool,
+    /// The summary's counts and findings, as JSON.
+    #[arg(long, conflicts_with_all = ["story", "unfold", "try_fixes", "frame", "hash", "events"])]
+    json: bool,
     /// A moment: how many events have happened, or the name of a mark. By default, the link's own moment or the
     /// script's end.
     #[arg(long, value_name = "MOMENT")]
@@ -83,9 +86,10 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
     let is_link = link.is_some();
     let Given { scenario, problems, has_errors, unparsed, shared } = link.map_or_else(|| of_script(&text), of_link);
     let name = if is_link { "link".into() } else { args.script.to_string_lossy() };
-    for problem in &problems {
-        writeln!(streams.err, "{name}: {problem}")?;
+    if let Some(advice) = FileKind::Script.redirect(&text, &name).filter(|_| has_errors && !is_link) {
+        return streams.fail(Exit::Problems, advice);
     }
+    print_problems(&name, &problems, has_errors, streams.err)?;
     if is_link && shared.is_none() {
         let why = "nothing in this link can be played; copy the whole link again, or get the latest lab";
         return streams.fail(Exit::Usage, why);
@@ -128,6 +132,15 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
     }
     let reached_limit = run.is_cut() || full_store.is_some();
     Ok(if has_errors || !refused.is_empty() || reached_limit { Exit::Problems } else { Exit::Fine })
+}
+
+fn print_problems(name: &str, problems: &[String], has_errors: bool, err: &mut dyn Write) -> io::Result<()> {
+    let shown = if has_errors { ERRORS_MAX } else { problems.len() };
+    problems.iter().take(shown).try_for_each(|problem| writeln!(err, "{name}: {problem}"))?;
+    match problems.len().saturating_sub(shown) {
+        0 => Ok(()),
+        more => writeln!(err, "{name}: and {more} more. `kafka-lab reference` describes the script language"),
+    }
 }
 
 /// This limit of the lab's only stops one handler, so the run isn't cut off.
@@ -203,6 +216,9 @@ fn moment(run: &Run, wanted: &str) -> Option<Moment> {
 }
 
 fn print(args: &RunArgs, run: &Run, moment: Moment, refusals: &Refusals, out: &mut dyn Write) -> io::Result<()> {
+    if args.json {
+        return writeln!(out, "{:#}", json::report(run, moment));
+    }
     let happened = || run.events().iter().take(moment);
     let is_default = !(args.story || args.summary || args.try_fixes || args.frame || args.hash || args.events);
     if args.story || is_default {

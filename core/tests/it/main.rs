@@ -23,6 +23,8 @@ mod group_records;
 mod groups;
 mod idempotence;
 mod kernel;
+mod manual;
+mod messages;
 mod metrics;
 mod page_cache;
 mod partitions;

@@ -8,7 +8,8 @@ use kafka_lab_model::ids::{BrokerId, Offset, PartitionId};
 use kafka_lab_model::log::{SegmentConfig, SegmentIndexes};
 use kafka_lab_sim::client::admin::{LOG_DIR, PartitionName};
 use kafka_lab_sim::gateway::Gateway;
-use kafka_lab_sim::world::BrokerView;
+use kafka_lab_sim::world::{BrokerView, PartitionView, Process};
+use std::collections::BTreeSet;
 
 const OFFSET_ENTRY_BYTES: u64 = 8;
 const TIME_ENTRY_BYTES: u64 = 12;
@@ -113,9 +114,27 @@ pub(crate) fn find(gateway: &Gateway, path: &str) -> Option<Result<Vec<Entry>, S
                 Err(format!("The folder has {}.", Vec::from_iter(similar).join(", ")))
             }
             _ if named.is_some() => Err("There is no such replica.".into()),
-            _ => Err(format!("`ls {LOG_DIR}` lists what the lab has of a broker's files.")),
+            _ => Err(substitute(path)
+                .map_or_else(|| format!("`ls {LOG_DIR}` lists what the lab has of a broker's files."), str::to_owned)),
         }
     }))
+}
+
+/// What to use instead of a well-known file that the lab's brokers don't have.
+pub(crate) fn substitute(path: &str) -> Option<&'static str> {
+    Some(match path.rsplit('/').next()? {
+        _ if path.contains("__cluster_metadata") => {
+            "The lab doesn't keep the metadata log as files. Use kafka-metadata-quorum.sh describe --status."
+        }
+        "server.properties" | "broker.properties" | "controller.properties" | "kafka.properties" => {
+            "For a broker's settings, use kafka-configs.sh --describe --all --entity-type brokers --entity-name 1."
+        }
+        "meta.properties" => "For the cluster's id and nodes, use kafka-metadata-quorum.sh describe --status.",
+        "server.log" | "controller.log" | "state-change.log" | "log-cleaner.log" | "kafkaServer.out" => {
+            "The lab's brokers log no messages. For leaders and replicas, use kafka-topics.sh --describe."
+        }
+        _ => return None,
+    })
 }
 
 /// `*` stands for any text.
@@ -131,7 +150,11 @@ fn has_folder(replica: &BrokerView<'_>) -> bool {
 }
 
 fn root(gateway: &Gateway, broker: BrokerId) -> Vec<(String, Kind)> {
-    let views = gateway.world().partition_views();
+    // Kafka creates an internal topic on first use.
+    let is_used = |view: &PartitionView<'_>| view.brokers().any(|replica| replica.log.log_end() > Offset::ZERO);
+    let used = BTreeSet::from_iter(gateway.world().partition_views().filter(is_used).map(|view| view.id.topic));
+    let views =
+        gateway.world().partition_views().filter(|it| !it.id.topic.is_internal() || used.contains(&it.id.topic));
     let replicas = Vec::from_iter(views.filter_map(|view| Some((view.id, view.broker(broker).filter(has_folder)?))));
     let checkpoint = |name: &str, offset: fn(&BrokerView<'_>) -> Option<Offset>| {
         let rows = Vec::from_iter(replicas.iter().filter_map(|(id, replica)| {
@@ -163,7 +186,9 @@ fn partition(gateway: &Gateway, broker: BrokerId, id: PartitionId) -> Option<Vec
         ("partition.metadata".to_owned(), Kind::Text(String::from_utf8(metadata).ok()?)),
     ];
     for segment in replica.log.segments.iter() {
-        let (base, is_active) = (segment.base, segment.base == replica.log.segments.active.base);
+        // A clean stop closes the active segment's indexes too, which trims them.
+        let is_closed = replica.node.process == Process::Down { clean: true };
+        let (base, is_active) = (segment.base, segment.base == replica.log.segments.active.base && !is_closed);
         let mut indexes = SegmentIndexes::new(base, SegmentConfig::default());
         for bytes in gateway.read_segment(broker, &folder_name(gateway, id), base)?.iter().map(|batch| batch.encode()) {
             indexes.append(&BatchHeader::decode(&bytes).ok()?, bytes.len()).ok()?;

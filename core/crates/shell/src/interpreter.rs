@@ -163,6 +163,10 @@ fn redirect(process: &mut Process, redirect: &Redirect) -> Outcome {
         (">&" | "1>&", "2") => process.stdout = process.stderr.clone(),
         _ if operator.ends_with('&') => return unsupported(format!("`{operator}{word}`")),
         (_, path) => {
+            // A bare name such as `data` or `logs` only looks like a broker's folder.
+            if process.find_data(path).is_some_and(|found| found.is_ok_and(|all| !all[0].is_folder())) {
+                process.check_writable(path)?;
+            }
             if !operator.ends_with(">>") {
                 process.host.remove_file(path);
             }

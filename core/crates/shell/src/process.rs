@@ -2,7 +2,7 @@
 
 use crate::data_folder::{self, Entry};
 use crate::datetime;
-use crate::failure::{Exception, Failure, Outcome};
+use crate::failure::{Exception, Failure, Outcome, unsupported};
 use crate::host::{BUFFER_BYTES_MAX, Host};
 use crate::terminal::{Job, Signal, Stream, Terminal};
 use std::cell::{Cell, RefCell};
@@ -142,7 +142,18 @@ impl Process {
     /// `None` if the path isn't in a broker's log directory.
     pub(crate) fn find_data(&self, path: &str) -> Option<Outcome<Vec<Entry>>> {
         let found = data_folder::find(&self.host.gateway.borrow(), &self.resolve(path))?;
+        let found = found.and_then(|mut entries| {
+            entries.retain(|entry| entry.is_folder() || !path.ends_with('/'));
+            if entries.is_empty() { Err("Only a folder's name can end with a slash.".to_owned()) } else { Ok(entries) }
+        });
         Some(found.map_err(|advice| Failure::Lab(format!("{path}: No such file. {advice}"))))
+    }
+
+    pub(crate) fn check_writable(&self, path: &str) -> Outcome {
+        if self.host.read_file(path).is_none() && self.find_data(path).is_some_and(|found| found.is_ok()) {
+            return unsupported("changing a broker's files. Use kafka-delete-records.sh, or `stop 1` and `wipe 1`");
+        }
+        Ok(())
     }
 
     pub(crate) fn read_file(&self, path: &str) -> Result<String, Exception> {

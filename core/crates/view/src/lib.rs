@@ -22,8 +22,6 @@ pub mod ideas;
 #[cfg(feature = "link")]
 pub mod link;
 pub mod live;
-#[cfg(test)]
-mod manual;
 pub mod metrics;
 mod narration;
 pub mod outcome;

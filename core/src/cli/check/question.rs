@@ -17,8 +17,8 @@ pub(super) struct QuestionArgs {
     /// Replicas of the partition.
     #[arg(long, default_value_t = 3)]
     rf: u8,
-    /// 0, 1 or all.
-    #[arg(long, value_parser = acks, default_value = "all")]
+    /// 0, 1, or all (also -1).
+    #[arg(long, value_parser = acks, default_value = "all", allow_negative_numbers = true)]
     acks: Acks,
     /// `min.insync.replicas`
     #[arg(long, default_value_t = 2)]

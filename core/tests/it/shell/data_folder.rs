@@ -30,6 +30,36 @@ fn a_data_folder_has_each_replicas_segments_and_epochs() {
 }
 
 #[test]
+fn a_brokers_files_are_read_only_and_listed_as_on_a_real_disk() {
+    let mut console = with_records();
+    let epochs = "/var/lib/kafka/data/visits-0/leader-epoch-checkpoint";
+    for operator in [">", ">>", "2>"] {
+        console.expect(&format!("echo hello {operator} {epochs}"), "changing a broker's files");
+    }
+    console.expect(&format!("cat {epochs}"), "0\n2\n0 0\n1 3\n");
+    assert_eq!(console.run("echo own > data; cat data"), "own\n");
+    assert_eq!(console.run("ls -d /broker-1/*/"), "/broker-1/visits-0\n");
+    console.expect("ls -l /broker-2/visits-0", " 12 00000000000000000000.timeindex\n");
+    assert!(!console.run("ls -l /broker-2/visits-0").contains("10485"));
+    console.run("crash 1");
+    console.expect("ls -l /broker-1/visits-0", " 10485760 ");
+}
+
+#[test]
+fn a_file_or_a_program_that_the_lab_lacks_names_its_substitute() {
+    let mut console = with_records();
+    for (command, expected) in [
+        ("cat /etc/kafka/server.properties", "kafka-configs.sh --describe --all"),
+        ("cat config/server.properties", "kafka-configs.sh --describe --all"),
+        ("grep ERROR /var/log/kafka/server.log", "kafka-topics.sh --describe"),
+        ("ls /var/lib/kafka/data/__cluster_metadata-0", "kafka-metadata-quorum.sh"),
+        ("free -h", "df -h"),
+    ] {
+        console.expect(command, expected);
+    }
+}
+
+#[test]
 fn wrappers_filters_and_shortened_flags_work() {
     let mut console = with_records();
     assert_eq!(console.run("@get-offsets --topic visits | cut -d: -f1,3-"), "visits:5\n");

@@ -13,7 +13,7 @@ pub(super) const REPLICA_ENDINGS: [&str; 4] =
     [".replication.factor", "topic.replicas", "topic.replication", "topics.replication"];
 
 /// Words in a setting's name, with the topic or topics that its product documents for it.
-const PRODUCT_TOPICS: [(&str, &str); 13] = [
+const PRODUCT_TOPICS: [(&str, &str); 15] = [
     ("remote.log.metadata", "__remote_log_metadata"),
     ("kafkastore", "_schemas"),
     ("ksql.logging.processing", "ksqlDB's processing log"),
@@ -27,6 +27,8 @@ const PRODUCT_TOPICS: [(&str, &str); 13] = [
     ("errors.deadletterqueue", "the connector's dead-letter topic"),
     ("topic.creation", "the topics that the connector creates"),
     ("spring.cloud.stream", "the topics that the binder creates"),
+    ("cluster.link.metadata", "Confluent's topic for cluster links"),
+    ("confluent.", "Confluent's internal topics"),
 ];
 /// What follows a replication factor's stem in the key that names its topic.
 const NAME_ENDINGS: [&str; 4] = [".name", ".topic.name", ".topic", ""];

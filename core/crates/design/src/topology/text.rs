@@ -157,11 +157,19 @@ impl Topology {
         // In an open brief, even the first source is only there if the text has it.
         topology.sources.retain(|source| version < 3 || source.is_given);
         let mut parser = Parser { topology, context, section: None, deferred: Vec::new(), cluster: String::new() };
-        let mut problems = Vec::new();
+        let (mut problems, mut refused, mut is_skipping) = (Vec::new(), Vec::new(), false);
         for (number, line) in statements(text).skip((version > 1).into()) {
-            problems.extend(parser.line(number, line).err().map(|says| Problem { line: Some(number), says }));
+            let is_heading = line.starts_with('[');
+            if is_heading || !is_skipping {
+                let problem = parser.line(number, line).err().map(|says| Problem { line: Some(number), says });
+                is_skipping = is_heading && problem.is_some();
+                refused.extend(is_skipping.then(|| split(line.trim_matches(['[', ']'])).1));
+                problems.extend(problem);
+            }
         }
-        let deferred = std::mem::take(&mut parser.deferred);
+        // A refused section's lines, and those that name its box, could only repeat its error.
+        let mut deferred = std::mem::take(&mut parser.deferred);
+        deferred.retain(|it| !it.value.split_whitespace().any(|word| refused.contains(&word)));
         // A box whose inputs are listed loses those that it had.
         let is_listed = |to| deferred.iter().any(|it| it.section == Section::Box(to) && it.name != ASSIGNMENT);
         parser.topology.edges.retain(|edge| !is_listed(edge.to));

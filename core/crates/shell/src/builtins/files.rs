@@ -2,7 +2,7 @@
 
 use super::disks::human;
 use super::misuse;
-use crate::data_folder::{Entry, Kind, named_node};
+use crate::data_folder::{Entry, Kind, named_node, substitute};
 use crate::failure::{Failure, Outcome};
 use crate::process::Process;
 use kafka_lab_model::ids::BrokerId;
@@ -11,6 +11,9 @@ use kafka_lab_sim::client::admin::LOG_DIR;
 const BLOCK_BYTES: u64 = 4_096;
 
 pub(super) fn no_such_file(path: &str) -> Failure {
+    if let Some(advice) = substitute(path) {
+        return Failure::Lab(format!("{path}: No such file. {advice}"));
+    }
     Failure::Lab(format!(
         "{path}: No such file. Files are kept in memory; create one with `echo TEXT > FILE`. A broker's are in \
          {LOG_DIR}."

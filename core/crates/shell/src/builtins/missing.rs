@@ -71,6 +71,9 @@ pub(crate) fn advice(program: &str) -> Option<&'static str> {
         "ps" | "jps" | "top" | "netstat" | "ss" | "nc" | "telnet" => {
             "To see which brokers are running, use kafka-metadata-quorum.sh describe --replication."
         }
+        "free" | "vmstat" | "iostat" => {
+            "The lab's brokers have no memory or CPU to measure. For their disks, use `df -h`."
+        }
         "pkill" | "killall" => "To kill a broker, use `crash 1`. For a job, use `kill %1`.",
         "docker" | "docker-compose" | "podman" | "kubectl" | "oc" | "ssh" => {
             "The cluster is already running, and only `exec` with a command works here. To stop or start a broker, \

@@ -88,12 +88,8 @@ pub(crate) async fn execute(process: &Process, name: &str, args: &[String], type
         ("sleep", [duration]) => sleep(process, parse_duration(duration).ok_or_else(|| misuse(name))?).await?,
         ("ls", args) => files::ls(process, args)?,
         ("ll", args) => files::ls(process, &[&["-l"], args].concat())?,
-        ("rm", paths)
-            if paths.iter().any(|path| {
-                process.host.read_file(path).is_none() && process.find_data(path).is_some_and(|found| found.is_ok())
-            }) =>
-        {
-            return unsupported("changing a broker's files. Use kafka-delete-records.sh, or `stop 1` and `wipe 1`");
+        ("rm", paths) if let Some(refusal) = paths.iter().find_map(|path| process.check_writable(path).err()) => {
+            return Err(refusal);
         }
         ("rm", ["-f", paths @ ..]) => paths.iter().for_each(|path| _ = process.host.remove_file(path)),
         ("rm", paths @ [first, ..]) if !first.starts_with('-') => paths.iter().try_for_each(|path| {

@@ -1,6 +1,6 @@
 //! The table of quantities, shared by the parser and the manual.
 //!
-//! After changing it, regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test -p kafka-lab-view manual`.
+//! After changing it, regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test --test it manual::`.
 
 use super::{Measure, OfFeature, OfGroup, Quantity};
 use crate::command::read_partition;

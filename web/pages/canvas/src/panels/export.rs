@@ -51,8 +51,10 @@ pub(super) fn Export(board: Board) -> impl IntoView {
         <div class="design-still" role="group" aria-label=words::EXPORT tabindex="0"
             inner_html=move || diagram::titled_svg(&board.system.get(), PRINTED_WIDTH_PX, &title.get())></div>
         <h3>{tool_words::IN_THE_PROJECT}</h3>
-        <For each=move || files.get().into_iter().map(|it| it.name) key=String::clone
-            children=move |name| file(name, files)/>
+        <div class="canvas-files">
+            <For each=move || files.get().into_iter().map(|it| it.name) key=String::clone
+                children=move |name| file(name, files)/>
+        </div>
     }
 }
 

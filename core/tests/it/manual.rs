@@ -1,20 +1,19 @@
 //! Tests for `docs/scripts.md`: its reference is up to date, and its examples do what it says.
 
-mod render;
-
-use crate::command::COMMANDS;
-use crate::event::EventKind;
-use crate::goal::{Criteria, Sight};
-use crate::scenario::Scenario;
-use crate::timeline::Run;
-use crate::words::story;
+use crate::support::cli;
 use expect_test::{ExpectFile, expect_file};
+use kafka_lab::event::EventKind;
+use kafka_lab::timeline::Run;
+use kafka_lab::words::story;
+use kafka_lab_sim::command::COMMANDS;
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::goal::{Criteria, Sight};
 use std::sync::Arc;
 
-const MARKER: &str = "<!-- The rest is generated: UPDATE_EXPECT=1 cargo test -p kafka-lab-view manual -->\n";
+const MARKER: &str = "<!-- The rest is generated: UPDATE_EXPECT=1 cargo test --test it manual:: -->\n";
 
 fn page() -> ExpectFile {
-    expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/scripts.md")]
+    expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/scripts.md")]
 }
 
 /// Plays a script that must parse, run to its end and have no command refused.
@@ -59,13 +58,14 @@ fn check_output(excerpt: &str, run: &Run) {
 fn the_reference_is_current_and_the_examples_hold() {
     let text = page().data();
     let (guide, _) = text.split_once(MARKER).expect("docs/scripts.md has the marker");
-    page().assert_eq(&format!("{guide}{MARKER}\n{}", render::reference()));
+    let (_, printed, _) = cli(&["reference"]);
+    page().assert_eq(&format!("{guide}{MARKER}\n{}", &printed[printed.find("## ").expect("a section")..]));
     check_examples(guide);
 }
 
 #[test]
 fn the_pipeline_examples_hold() {
-    check_examples(&expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/pipelines.md")].data());
+    check_examples(&expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/pipelines.md")].data());
 }
 
 fn check_examples(guide: &str) {

@@ -1,15 +1,28 @@
-//! Renders the tables of commands, options and quantities as Markdown.
+//! `kafka-lab reference`: the script language's commands, options and quantities, as Markdown.
 
-use crate::command::Expected;
-use crate::command::reference::{
+use kafka_lab_model::ids::{MessageKind, NameKind};
+use kafka_lab_sim::command::Expected;
+use kafka_lab_sim::command::reference::{
     CLUSTER_DEFAULTS, CommandDoc, DefaultValue, LINES_MAX, OptionDoc, OptionSet, REFERENCE, aliases, format_ms,
     parameters,
 };
-use crate::goal::reference::{QUANTITIES, QuantityDoc};
-use crate::ids::{MessageKind, NameKind};
+use kafka_lab_view::goal::reference::{QUANTITIES, QuantityDoc};
 use std::collections::BTreeSet;
+use std::io;
 
-pub(super) fn reference() -> String {
+use super::{Exit, Streams, help};
+
+const INTRODUCTION: &str = "\
+# Scripts
+
+A script has one command on each line, and `#` starts a comment. Options are `name=value`, and mostly have Kafka's
+names. Only `wait` lets time pass. Times are in milliseconds, or have a unit, as in `20s`. For example:";
+
+pub(super) fn run(streams: &mut Streams<'_>) -> io::Result<Exit> {
+    write!(streams.out, "{INTRODUCTION}\n\n{}\n{}", help::indented_sample(), reference()).map(|()| Exit::Fine)
+}
+
+fn reference() -> String {
     let mut blocks = vec![
         "## Limits".to_owned(),
         format!(
