@@ -71,7 +71,7 @@ served_streams() {
 }
 
 served_transcripts() {
-  # One transcript needs ShareFetch v2 and one command needs ListOffsets v11, which the protocol library lacks.
+  # One transcript needs newer share requests and one command needs ListOffsets v11, which the protocol library lacks.
   cp -R "$transcripts" "$work/supported"
   sed '/^\$ .*--time earliest-pending-upload/{N;d;}' "$transcripts/tiered-storage.txt" \
     >"$work/supported/tiered-storage.txt"

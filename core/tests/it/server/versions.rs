@@ -14,7 +14,9 @@ impl Sweep {
     fn check<R: Request<Response: Debug> + Default>(&mut self, expected: &str, request: impl Fn(R, i16) -> R) {
         let error = regex_lite::Regex::new("error_code: [^0]").expect("a pattern");
         // Like Kafka, the lab advertises versions 0 to 2 of Produce without serving them.
-        for version in self.untested.remove(&R::KEY).expect("it is advertised").filter(|it| R::KEY > 0 || *it > 2) {
+        let served = self.untested.remove(&R::KEY).expect("it is advertised").filter(|it| R::KEY > 0 || *it > 2);
+        // The library can't write version 2 of ShareFetch, which has a test of its own.
+        for version in served.filter(|it| (R::KEY, *it) != (ShareFetchRequest::KEY, 2)) {
             let response = format!("{:?}", self.client.call(&request(R::default(), version), version));
             let is_right = response.contains(expected) && error.is_match(&response) == error.is_match(expected);
             assert!(is_right, "API {}, version {version}: {response:.2000}", R::KEY);
@@ -276,4 +278,19 @@ fn a_newer_client_learns_which_version_to_ask_in() -> io::Result<()> {
     assert_eq!(response.error_code, Errors::UnsupportedVersion.code());
     assert!(response.api_keys.iter().any(|it| (it.api_key, it.max_version) == (18, 4)));
     Ok(())
+}
+
+#[test]
+fn version_2_of_a_share_fetch_adds_the_acquire_mode() {
+    let group = GroupId(StrBytes::from_string("g".repeat(200)));
+    let request = ShareFetchRequest::default().with_group_id(Some(group)).with_batch_size(0x0102_0304);
+    let old = frame(&request.with_topics(one(|it| it)), 1).split_off(4);
+    let end = old.windows(4).position(|it| it == [1, 2, 3, 4]).expect("the batch size") + 4;
+    let new = |mode| [&old[..3], &[2], &old[4..end], &[mode, 0], &old[end..]].concat();
+    let decode = |bytes: Vec<u8>| kafka_lab_server::codec::decode(bytes.into()).map(|it| format!("{:?}", it.request));
+    let plain = decode(old.clone()).expect("a request");
+    assert!(plain.contains("BatchOptimized"), "{plain}");
+    assert_eq!(decode(new(0)).as_ref(), Ok(&plain));
+    assert_eq!(decode(new(1)), Ok(plain.replace("BatchOptimized", "RecordLimit")));
+    assert!(decode(new(2)).is_err() && (0..end + 2).all(|length| decode(new(1)[..length].to_vec()).is_err()));
 }

@@ -206,7 +206,8 @@ apis! {
 }
 
 fn versions<R: Message, W>(key: ApiKey, _: fn(R, i16) -> Converted<W>) -> RangeInclusive<i16> {
-    R::VERSIONS.min.max(*key.versions().start())..=R::VERSIONS.max.min(*key.versions().end())
+    let max = if key == ApiKey::ShareFetch { 2 } else { R::VERSIONS.max };
+    R::VERSIONS.min.max(*key.versions().start())..=max.min(*key.versions().end())
 }
 
 pub(crate) fn frame_size(claimed: i32) -> Result<usize, CodecError> {
@@ -221,6 +222,9 @@ pub fn decode(frame: Bytes) -> Result<DecodedRequest, CodecError> {
     // Every version of the header starts like version 1.
     let (header, _) = bounded::decode::<wire::RequestHeader>(&mut frame.clone(), 1)?;
     let (api_key, version) = (header.request_api_key, header.request_api_version);
+    if (api_key, version) == (ApiKey::ShareFetch as i16, 2) {
+        return share::decode_fetch_v2(&frame);
+    }
     match decode_served(frame.clone(), api_key, version) {
         Some(decoded) => decoded,
         // The engine refuses the version. Every client can read that refusal in version 0 (KIP-511).
