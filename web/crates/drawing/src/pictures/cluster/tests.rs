@@ -212,3 +212,21 @@ fn a_small_window_turns_to_what_has_failed_or_arrived() {
     let added = grown.brokers.iter().find(|it| it.node.name == "broker 4").unwrap();
     assert_eq!(changes::arrival(&old, &new), changes::bounds_of(added.node.entity, &new));
 }
+
+#[test]
+fn a_dead_replica_lines_up_with_its_leader() {
+    let frame = play(&[SHOP, "traffic checkout topic=orders rate=40 keys=20\nwait 5s\ncrash 1\nwait 15s"]);
+    let layout = Layout::new(&frame.state, 1440.0, 600.0);
+    let tiles = Vec::from_iter(layout.cards.iter().flat_map(|card| &card.tiles));
+    assert_eq!((tiles.len(), tiles.iter().filter(|tile| tile.leads && tile.window.start > 0).count()), (9, 3));
+    for leader in tiles.iter().filter(|tile| tile.leads) {
+        assert!(tiles.iter().filter(|it| it.partition == leader.partition).all(|it| it.window == leader.window));
+    }
+}
+
+#[test]
+fn a_follower_stripes_what_it_does_not_know_to_be_committed() {
+    let frame = play(&[SHOP, "crash 3\nsend checkout topic=orders partition=0\nwait 500"]);
+    let stripes = |frame: &ClusterFrame| picture(frame, 1440.0, 600.0).matches("class=\"cell-box is-striped").count();
+    assert_eq!(stripes(&frame) - stripes(&play(&[SHOP])), 2);
+}

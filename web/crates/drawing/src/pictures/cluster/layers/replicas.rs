@@ -31,7 +31,8 @@ pub(super) fn rows(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
                 let (key, at) = (format!("offset/{}/{offset}", broker.node.name), point(cell.center().x, cell.y - 4.0));
                 shapes.extend((offset % step == 0).then(|| log::offset(key, at + card.origin(), offset.to_string())));
             }
-            shapes.push(note(log(chip(shape, row, tile), row, tile, state), row, tile));
+            let shape = records(chip(shape, row, tile), row, tile, !is_down && state.shows(Term::Committed));
+            shapes.push(note(marks(shape, row, tile, state), row, tile));
         }
     }
     shapes
@@ -51,13 +52,18 @@ fn chip(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
     shape.rect(tile.chip, 5.0, "cv-chip").text(name)
 }
 
-fn log(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) -> Shape {
-    let leads = matches!(row.role, ReplicaRole::Leader | ReplicaRole::StaleLeader);
+/// With `has_stripes`, a record is striped until this replica knows that it is committed.
+fn records(mut shape: Shape, row: &ReplicaRow, tile: &Tile, has_stripes: bool) -> Shape {
     shape = tile.records().into_iter().fold(shape, log::narrow_track);
     for cell in &row.tail {
         let Some(bounds) = tile.cell(cell.offset) else { continue };
-        shape = record(shape, cell, bounds, leads && state.shows(Term::Committed) && cell.offset >= row.high_watermark);
+        shape = record(shape, cell, bounds, has_stripes && cell.offset >= row.high_watermark);
     }
+    shape
+}
+
+fn marks(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) -> Shape {
+    let leads = matches!(row.role, ReplicaRole::Leader | ReplicaRole::StaleLeader);
     let missing = (row.log_end.max(tile.window.start)..row.target_end).filter_map(|offset| tile.cell(offset));
     shape = missing.fold(shape, |shape, bounds| shape.rect(bounds, 2.0, "cv-missing"));
     shape = removed(shape, row, tile);

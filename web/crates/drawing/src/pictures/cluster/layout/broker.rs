@@ -3,7 +3,9 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::PartitionId;
-use kafka_lab_view::cluster::{BrokerBox, ClusterState, Health, Node, Note, RECORDS_MAX, ReplicaRow, Tone, zone_label};
+use kafka_lab_view::cluster::{
+    BrokerBox, ClusterState, Health, Node, Note, RECORDS_MAX, ReplicaRole, ReplicaRow, Tone, zone_label,
+};
 
 use super::card::{Card, PADDING, Room};
 use super::{label, rect};
@@ -54,6 +56,8 @@ fn column_width(broker_width: f64, columns: u8) -> f64 {
 #[derive(Clone, Debug)]
 pub(crate) struct Tile {
     pub partition: PartitionId,
+    /// The metadata names it as the leader.
+    pub leads: bool,
     pub bounds: Bounds,
     pub chip: Bounds,
     /// The room for a note, in a full row.
@@ -72,7 +76,8 @@ impl Tile {
         let start = ((row.target_end - cells).max(0) + step - 1) / step * step;
         let chip_height = (bounds.height - 5.0).min(24.0);
         let chip = rect(bounds.x, bounds.center().y - chip_height / 2.0, chip_px, chip_height);
-        Tile { partition: row.partition, bounds, chip, note_px, window: start..start + cells, pitch }
+        let leads = matches!(row.role, ReplicaRole::Leader | ReplicaRole::DeadLeader);
+        Tile { partition: row.partition, leads, bounds, chip, note_px, window: start..start + cells, pitch }
     }
 
     /// Where the gap before this offset is, if it is in view.

@@ -17,6 +17,9 @@ pub(super) use client::TRAY_PITCH;
 pub use pins::Pin;
 use pins::SharedPins;
 
+use std::collections::BTreeMap;
+use std::ops::Range;
+
 use kafka_lab_view::cluster::{ClusterState, Entity};
 
 use crate::paint::shape::{Bounds, point};
@@ -117,6 +120,7 @@ impl Layout {
         if state.lesson.is_some() || !is_stacked {
             layout.centre_in(height);
         }
+        layout.align_replicas();
         layout.share_ruler();
         let zones = state.brokers.chunk_by(|a, b| a.zone == b.zone).filter_map(|brokers| {
             let first = layout.card(brokers.first().filter(|broker| broker.zone.is_some())?.node.entity)?.bounds;
@@ -140,6 +144,18 @@ impl Layout {
         let mut tiles = self.cards.iter().flat_map(|card| &card.tiles).peekable();
         let first = tiles.peek().map(|tile| tile.partition);
         tiles.all(|tile| Some(tile.partition) == first && tile.bounds.height >= 60.0)
+    }
+
+    /// A replica that has stopped copying keeps to its leader's offsets, or it would look just as long.
+    fn align_replicas(&mut self) {
+        let leaders = self.cards.iter().flat_map(|card| &card.tiles).filter(|tile| tile.leads);
+        let windows = BTreeMap::from_iter(leaders.map(|tile| (tile.partition, tile.window.clone())));
+        for tile in self.cards.iter_mut().flat_map(|card| &mut card.tiles) {
+            let is_behind = |it: &&Range<i64>| it.start > tile.window.start && it.end > tile.window.end;
+            if let Some(leaders) = windows.get(&tile.partition).filter(is_behind) {
+                tile.window = leaders.end - (tile.window.end - tile.window.start)..leaders.end;
+            }
+        }
     }
 
     /// All replicas of a lone partition show the same offsets, even if their logs have diverged.
