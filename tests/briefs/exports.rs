@@ -99,6 +99,16 @@ fn the_readme_names_what_streams_does_differently_and_the_promises_behind_it() {
 }
 
 #[test]
+fn a_project_has_the_stand_ins_that_it_calls_and_retries_as_designed() {
+    let files = files(&worked("Alerts with a lookup"), &[]);
+    let stand_ins = &files[&DESIGN.replace("Design", "StandIns")];
+    let has = |name: &&str| stand_ins.contains(&format!(" {name}(String "));
+    let all = ["write", "process", "passes", "goesTo", "key", "amount", "join", "recipients", "field"];
+    assert_eq!(Vec::from_iter(all.into_iter().filter(has)), ["write", "passes", "key", "join", "field"]);
+    assert!(files[DESIGN].contains(".retries(2)"));
+}
+
+#[test]
 fn a_connectors_overrides_have_no_serializers() {
     let file = &files(&worked("Change capture"), &[])["configuration/producer-catalogue.properties"];
     assert!(file.contains("producer.override.") && !file.contains("serializer"), "{file}");

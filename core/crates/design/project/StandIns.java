@@ -1,10 +1,10 @@
 package design;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -46,7 +46,7 @@ final class StandIns {
     /** STAND-IN for reading a key from a value. A total has no fields, so it keeps its key, without the window. */
     static String key(String name, String oldKey, String value) {
         String plain = oldKey == null ? null : oldKey.replaceFirst("@\\d+$", "");
-        return field(value, Pattern.quote(name) + "-\\d+").orElse(plain);
+        return field(value, Pattern.quote(name) + "-[^-=]+").orElse(plain);
     }
 
     /** STAND-IN for what a sum adds: the first field, which is also where a count or a sum puts its total. */
@@ -62,11 +62,7 @@ final class StandIns {
 
     /** STAND-IN for finding a fan-out's recipients. A result's id should be made of its record's and its recipient. */
     static List<String> recipients(String first, int count) {
-        List<String> all = new ArrayList<>();
-        for (int number = 1; number <= count; number++) {
-            all.add(number == 1 ? first : first + "." + number);
-        }
-        return all;
+        return IntStream.rangeClosed(1, count).mapToObj(number -> number == 1 ? first : first + "." + number).toList();
     }
 
     private static Optional<String> field(String value, String pattern) {

@@ -80,9 +80,8 @@ impl Programs {
         lines.extend(producer.map(|file| format!("producer {name}-out {}\n", options(file))));
         lines += &format!("process {name} commit={}", if self.commits_first(group) { "before" } else { "after" });
         lines.extend(producer.map(|_| format!(" producer={name}-out")));
-        let second =
-            if self.java(owner).is_some_and(|it| it.contains(".join(rows")) { "lookup.topic" } else { "other.topics" };
-        lines.extend(inputs.map(|topic| format!(" {second}={topic}")));
+        let has_table = self.java(owner).is_some_and(|it| it.contains(".join(rows"));
+        lines.extend(inputs.filter(|_| !has_table).map(|topic| format!(" other.topics={topic}")));
         lines += &match producer {
             None => format!(" database=d write={}", if code.contains("upsert each row") { "upsert" } else { "insert" }),
             Some(_) if code.contains("idempotency key") => format!(

@@ -238,10 +238,10 @@ impl System {
         let by = Scope::of(check).map_or("", |scope| scope.key);
         let whose = end.map(|_| format!(" for {name}")).unwrap_or_default();
         let is_count = check.group().is_some_and(is_of_count);
-        let is_selected =
-            end.is_some_and(|end| self.topology.on_the_way_to(end).iter().any(|it| self.topology.is_selective(*it)));
-        let is_counted =
-            end.is_some_and(|end| self.topology.on_the_way_to(end).iter().any(|it| self.topology.is_aggregate(*it)));
+        let way = end.map(|end| self.topology.on_the_way_to(end)).unwrap_or_default();
+        let is_selected = way.iter().any(|it| self.topology.is_selective(*it));
+        let is_counted = way.iter().any(|it| self.topology.is_aggregate(*it));
+        let has_windows = way.iter().any(|it| self.topology.windows(*it, &self.context).is_some());
         let says = match check {
             _ if is_count && !self.topology.is_aggregate(end?) => return None,
             Check::ExactlyOnce { .. } if is_count && self.topology.windows(end?, &self.context).is_some() => {
@@ -256,6 +256,9 @@ impl System {
             }
             Check::AtLeastOnce { .. } if self.kind(end?) == NodeKind::Join => {
                 format!("In {name}, records with the same key meet.")
+            }
+            Check::AtLeastOnce { .. } if has_windows => {
+                format!("Every record is in the totals that reach {name}, unless its window has closed.")
             }
             Check::AtLeastOnce { .. } if is_counted => format!("Every record is in the totals that reach {name}."),
             Check::AtLeastOnce { .. } if is_selected => format!("Every record that is meant for {name} reaches it."),

@@ -33,6 +33,7 @@ pub(super) fn Sheet(board: Board, statement: Statement, answers: Answers) -> imp
             {move || rival().map(|rival| decision(&rival, statement))}
             <h3>{headings::EVIDENCE}</h3>
             {move || rival().map(|rival| rival.evidence().map(|says| view! { <p>{says}</p> }).collect_view())}
+            <p>{move || board.system.get().verdicts_lead()}</p>
             <ul>{move || promises()}</ul>
             <h3 hidden=move || answers.read().is_empty()>{headings::OTHERS}</h3>
             <dl>{move || answers.get().into_iter().map(answer).collect_view()}</dl>

@@ -69,12 +69,13 @@ impl Statement {
 
     fn outcome(self, rival: &Rival) -> AnyView {
         let claims = [0, 1].map(|claim| self.aspects.get_untracked()[claim].and_then(|it| verdict(rival, claim, it)));
+        let has_more = CLAIMS.iter().any(|claim| rival.highlights(*claim).count() > 1);
         let write = move |event| self.board.write(&self.reasons_field(), &event_target_value(&event));
         view! {
             <div class="rival-outcome">
                 {claims}
                 <p>
-                    {rival.stakes().next()} " "
+                    {has_more.then(|| rival.balance())} " " {rival.stakes().next()} " "
                     <button class="canvas-link" type="button" on:click=move |_| self.predict([None; 2])>
                         {words::PREDICT_AGAIN}
                     </button>

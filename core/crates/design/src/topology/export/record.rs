@@ -46,7 +46,10 @@ impl DecisionRecord<'_> {
             ("The design", vec![self.diagram(), plain(&self.system.cost_in_words()), link]),
             ("The choice", choice.collect()),
             ("Its price", Vec::from_iter(self.decision.map(|(rival, _)| balance(rival)))),
-            ("The evidence", runs.chain([bullets(self.verdicts.iter().map(verdict))]).collect()),
+            (
+                "The evidence",
+                runs.chain([self.system.verdicts_lead(), bullets(self.verdicts.iter().map(verdict))]).collect(),
+            ),
             ("Other trade-offs", self.answers.iter().map(answer).collect()),
             ("Appendix: how the promises were checked", vec![bullets(checks)]),
             ("Appendix: figures", vec![bullets(figures)]),
@@ -113,6 +116,13 @@ impl System {
             format!("Records of {size} come from {} at {rate} on average, and {peak} at the peak.", self.name(source))
         });
         Vec::from_iter(each).join(" ")
+    }
+
+    /// What goes before its verdicts.
+    #[must_use]
+    pub fn verdicts_lead(&self) -> String {
+        let caveat = " Kafka Streams differs from the lab in places, which the exported project's README lists.";
+        format!("The lab attacked this design's promises.{}", if self.operators().is_empty() { "" } else { caveat })
     }
 
     #[must_use]

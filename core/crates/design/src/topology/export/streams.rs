@@ -258,9 +258,13 @@ impl<'a> Operator<'a> {
             file.explained("topology.optimization", "reuse.ktable.source.topics", why);
         }
         let dead_letters = topology.dead_letters(self.node);
-        if self.validates() && (worker.skips || dead_letters.is_some()) {
+        if worker.skips || dead_letters.is_some() {
             let class = "org.apache.kafka.streams.errors.LogAndContinueProcessingExceptionHandler";
-            file.explained("processing.exception.handler", class, "Carries on after a bad record. Default: it stops.");
+            file.explained(
+                "processing.exception.handler",
+                class,
+                "Carries on after a record fails. Default: it stops.",
+            );
         }
         if let Some(to) = dead_letters {
             let why = "Gets the records that fail (Kafka Streams 4.2 or later).";

@@ -132,16 +132,22 @@ impl Rival {
             .filter_map(|it| self.highlights(it).find_map(|it| it.duel.as_ref()))
     }
 
-    /// "This design gains accuracy, and pays in throughput."
+    /// The choice, and its [`Rival::balance`].
     #[must_use]
     pub fn summary(&self) -> String {
-        let [gains, prices] = [Ordering::Greater, Ordering::Less]
-            .map(|it| Vec::from_iter(self.highlights(it).take(2).map(|it| it.aspect.word())).join(" and "));
         let Rival { choice, values: [own, other], .. } = self;
         format!(
-            "For {choice}, this design has \u{201c}{own}\u{201d} instead of \u{201c}{other}\u{201d}. It gains in \
-             {gains}, and pays in {prices}."
+            "The choice is about {choice}: \u{201c}{own}\u{201d} instead of \u{201c}{other}\u{201d}. {}",
+            self.balance()
         )
+    }
+
+    /// "This design gains in accuracy, and pays in throughput and latency."
+    #[must_use]
+    pub fn balance(&self) -> String {
+        let [gains, prices] = [Ordering::Greater, Ordering::Less]
+            .map(|it| Vec::from_iter(self.highlights(it).take(2).map(|it| it.aspect.word())).join(" and "));
+        format!("This design gains in {gains}, and pays in {prices}.")
     }
 
     /// What the other design would do to the promises, as sentences.

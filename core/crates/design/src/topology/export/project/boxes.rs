@@ -122,15 +122,15 @@ impl System {
     fn handler(&self, index: usize) -> Option<String> {
         let (System { topology, context, .. }, node) = (self, NodeId::Worker(index));
         let (worker, name) = (&topology.workers[index], |topic| literal(topology.identifier(topic)));
-        let (fails, retry) = (topology.meets_failures(node, context), topology.retry_policy(node, context));
+        let retry = topology.retry_policy(node, context);
         let calls = [
             Some(format!("new Handler({})", literal(&self.name(topology.output(node)?)))),
             self.producer_file(index).map(|file| format!(".producer({})", literal(&file.name))),
             topology.meets_bad_records(node, context).then(|| ".validating()".to_owned()),
-            fails.then(|| format!(".retries({})", worker.retries)),
+            (worker.retries > 0).then(|| format!(".retries({})", worker.retries)),
             topology.retry_topic(node).zip(retry).map(|(to, (_, times))| format!(".retryTopic({}, {times})", name(to))),
             topology.dead_letters(node).map(|topic| format!(".deadLetters({})", name(topic))),
-            (fails && worker.skips).then(|| ".skipping()".to_owned()),
+            worker.skips.then(|| ".skipping()".to_owned()),
         ];
         Some(Vec::from_iter(calls.into_iter().flatten()).join("\n    "))
     }

@@ -15,7 +15,7 @@ struct Difference {
     affects: fn(&Check) -> bool,
 }
 
-const DIFFERENCES: [Difference; 8] = [
+const DIFFERENCES: [Difference; 9] = [
     Difference {
         says: "The inputs of BOX have different numbers of partitions. The lab runs it and misses partners, but \
                Streams refuses to start.",
@@ -31,6 +31,11 @@ const DIFFERENCES: [Difference; 8] = [
         says: "Streams tries a record once, so BOX gives up on a bad one without retries or a retry topic.",
         applies_to: |it| it.validates() && it.tries() > 1,
         affects: |check| matches!(check, Check::KeepsUp),
+    },
+    Difference {
+        says: "Streams tries a record once, so if your code in BOX throws an exception, there are no retries.",
+        applies_to: |it| !it.validates() && it.tries() > 1,
+        affects: |_| false,
     },
     Difference {
         says: "When a key is deleted from an input of BOX, Streams deletes its result. The lab doesn't model that.",

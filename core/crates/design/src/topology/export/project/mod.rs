@@ -11,6 +11,7 @@ use crate::design::{ConfigFile, Promise, Verdict};
 use crate::topology::{NodeId, System};
 
 const SOURCES: &str = "src/main/java/design/";
+const STAND_INS: &str = include_str!("../../../../project/StandIns.java");
 
 macro_rules! classes {
     ($($name:literal)*) => {
@@ -27,7 +28,7 @@ pub struct Project<'a> {
 }
 
 impl Project<'_> {
-    /// Each is named by its path. Those that are specific to the design come first.
+    /// Each is named by its path. Those that matter most to a reader come first.
     #[must_use]
     pub fn files(&self) -> Vec<ConfigFile> {
         let (system, operators) = (self.system, self.system.operators());
@@ -43,17 +44,31 @@ impl Project<'_> {
 
         let has_share_group = system.consumers().any(|it| system.topology.is_share_group(NodeId::Worker(it)));
         let shared = [
-            (classes!["StandIns" "Samples" "Main" "Settings" "Topics" "Box" "Monitor" "Printer"], true),
+            (classes!["Samples" "Main" "Settings" "Topics" "Box" "Monitor" "Printer"], true),
             (classes!["Operator"], !operators.is_empty()),
             (classes!["Handler" "GroupMember"], system.consumers().next().is_some()),
             (classes!["ShareMember"], has_share_group),
         ];
         files.extend(shared.iter().filter(|it| it.1).flat_map(|it| it.0).map(|(name, text)| class(name, text)));
+        let stand_ins = stand_ins_called_by(&files);
+        files.insert(2, class("StandIns.java", &stand_ins));
         // Streams brings RocksDB, which is most of the download.
         let library = if operators.is_empty() { "kafka-clients" } else { "kafka-streams" };
         files.push(file("pom.xml", &include_str!("../../../../project/pom.xml").replace("kafka-streams", library)));
         files
     }
+}
+
+/// `StandIns.java`, without the methods that nothing calls.
+fn stand_ins_called_by(files: &[ConfigFile]) -> String {
+    let is_called = |method: &&str| {
+        let Some((_, signature)) = method.split_once("*/\n    static ") else { return true };
+        let name = signature.split('(').next().and_then(|it| it.rsplit(' ').next()).unwrap_or_default();
+        let calls = [format!("StandIns.{name}("), format!("StandIns::{name}")];
+        files.iter().any(|file| file.name.ends_with(".java") && calls.iter().any(|call| file.text.contains(call)))
+    };
+    let (head, methods) = STAND_INS.split_at(STAND_INS.find("    /**").unwrap_or(0));
+    format!("{head}{}", Vec::from_iter(methods.split("\n\n").filter(is_called)).join("\n\n"))
 }
 
 impl System {

@@ -111,7 +111,11 @@ impl System {
 
     fn duty(&self, worker: usize, destination: NodeId) -> &'static str {
         let System { topology, context, .. } = self;
+        let has_totals = topology.on_the_way_to(destination).iter().any(|it| topology.is_aggregate(*it));
         match (self.kind(destination), topology.write_mode(worker, context)) {
+            (NodeKind::Database, WriteMode::Upsert) if has_totals => {
+                "Yours must upsert, because a crash repeats some records. A total's id is its key."
+            }
             _ if topology.takes_idempotency_key(destination, context) => {
                 "Yours must send the record's id as the idempotency key of every call."
             }

@@ -9,7 +9,7 @@ use crate::topology::{NodeId, Parameter, System};
 
 const HEADER: &str = "\
 # Each line is a source and a value. A value has an amount, then the keys, then what each condition decides.
-# Sending adds an id. StandIns.java reads these fields.
+# A key is its name, a hyphen and one word. Sending adds an id. StandIns.java reads these fields.
 ";
 /// Which value of its keys each record has, so that their counts differ.
 const KEY_NUMBERS: [u64; 6] = [1, 2, 1, 3, 2, 1];
