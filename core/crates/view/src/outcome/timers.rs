@@ -89,8 +89,9 @@ fn writes(view: PartitionView<'_>) -> impl Iterator<Item = (Deadline, Tick)> {
             .incomplete_since()
             .filter(|since| since.plus_ms(LATE_MS + i64::from(settings.linger_ms)) <= view.world.tick)?;
         let request = producer.in_flight().map(|(asked, _)| (Deadline::Request(id), asked.give_up)).next();
-        // Retries that can run out may end it sooner.
-        let lasts = settings.idempotence || producer.retries().next().is_none();
+        // If its attempts can run out, any that it has made or can still make may end it sooner.
+        let can_send = running_leader(view).is_some_and(|leader| fault_between(view.world, id, leader).is_none());
+        let lasts = settings.idempotence || !can_send && producer.retries().next().is_none();
         let delivery = lasts.then(|| (Deadline::Delivery(id), since.plus_ms(settings.delivery_timeout_ms.into())));
         Some(request.into_iter().chain(delivery))
     });
