@@ -1,4 +1,4 @@
-//! The house's own rules, each held over every file of the repository (docs/contributing.md).
+//! The house's own rules, each held over every file of the repository (docs/dev/contributing.md).
 //!
 //! A rule takes a file and gives its complaints; `tests.rs` shows each one a file that it must complain about.
 
@@ -22,7 +22,7 @@ use tree::Tree;
 
 /// Fails with every complaint at once, so that one run is enough to put all of them right.
 fn expect_none(rule: &str, complaints: Vec<String>) {
-    assert!(complaints.is_empty(), "{rule} (see docs/contributing.md):\n  {}", complaints.join("\n  "));
+    assert!(complaints.is_empty(), "{rule} (see docs/dev/contributing.md):\n  {}", complaints.join("\n  "));
 }
 
 /// Runs a rule over every text file.

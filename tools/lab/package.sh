@@ -13,7 +13,7 @@
 #   --out         the file or folder to write to (default: the current folder)
 #   --site        a built site to package (default: dist/, which is built first if it is out of date)
 #
-# ./lab build also puts both packages of the whole course in dist/downloads/. See docs/hosting.md.
+# ./lab build also puts both packages of the whole course in dist/downloads/. See docs/grading.md.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh

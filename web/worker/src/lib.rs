@@ -1,5 +1,7 @@
 //! The worker: it reads log files ([`files`], [`jobs`]), searches all runs ([`checker`]) and audits clusters
 //! ([`audit`]). Its protocol is in [`message`].
+//!
+//! It is a separate wasm because the codecs are large, and searches need optimising for speed.
 
 mod audit;
 mod checker;

@@ -1,4 +1,6 @@
 //! An action that leaves a story: it drops the story's later actions, and plays until things settle.
+//!
+//! The page paints its first 100 ms before the rest is simulated.
 
 use std::sync::Arc;
 

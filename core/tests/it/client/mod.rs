@@ -1,4 +1,4 @@
-//! The API for external clients (`docs/client-api.md`), driven by a client that only sees responses.
+//! The API for external clients (`docs/dev/client-api.md`), driven by a client that only sees responses.
 
 mod admin_state;
 mod connections;

@@ -4,7 +4,7 @@
 //! ids and epochs that their target has returned, as a client would. No timer expires during a sequence.
 //!
 //! A few requests are left out, because Kafka 4.3.1 fails at them, or because a stated difference would change all that
-//! follows. `docs/limits.md` names them.
+//! follows. `docs/serve.md` names them.
 
 mod cluster;
 mod configs;

@@ -1,4 +1,5 @@
-//! Drills: incidents that the learner has to diagnose and fix. `docs/drills.md` describes the format and the judging.
+//! Drills: incidents that the learner has to diagnose and fix. `docs/dev/recipes.md` describes the format,
+//! and `docs/drills.md` the judging.
 
 mod permissions;
 

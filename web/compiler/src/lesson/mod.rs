@@ -1,6 +1,10 @@
-//! A teacher's lesson: a scene's files in one text, which travels as a file or in a link. See `docs/lessons.md`.
+//! A teacher's lesson: a scene's files in one text, which travels as a file or in a link.
+//! `docs/lesson-format.md` describes it.
 //!
 //! Unlike the course's scenes, lessons are untrusted input, so their size and the work that they cause are limited.
+//!
+//! Where a built-in scene has a short name such as `04`, a lesson has its whole text, encoded. Routes, embeds and
+//! progress treat both as a scene's name, so they need no special case.
 
 mod document;
 mod edit;

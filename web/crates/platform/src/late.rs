@@ -2,6 +2,8 @@
 //!
 //! `chunk!` marks where such a part begins; all that only it needs becomes a wasm of its own (`web/site`). [`Late`]
 //! is the place on the page that waits for it.
+//!
+//! Unlike Leptos's `#[lazy]`, it survives a failed download.
 
 use std::pin::{Pin, pin};
 use std::task::{Context, Poll, Waker};

@@ -3,6 +3,8 @@
 //! An attack plays its judge's cases, cheapest first. Then it checks single decisions, and runs the judge's search if
 //! it has one. A violation only counts if Kafka's rule keeps that promise on the same script. The caller drives the
 //! work in short slices.
+//!
+//! In a browser, the slices run on the page's thread, which needs the interpreter anyway.
 
 pub mod ensemble;
 mod judge;

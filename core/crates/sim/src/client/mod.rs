@@ -1,4 +1,4 @@
-//! The API for external clients, whose state the simulator doesn't have. `docs/client-api.md` is its manual.
+//! The API for external clients, whose state the simulator doesn't have. See `docs/dev/client-api.md`.
 //!
 //! Requests and responses have the fields of Kafka's, without a wire format. `kafka-lab` doesn't re-export this module.
 

@@ -1,6 +1,6 @@
 //! The table of commands, shared by the parser, the terminal's completion and the manual.
 //!
-//! `docs/contributing.md` says how to add one.
+//! `docs/dev/recipes.md` says how to add one.
 
 use super::Command;
 use super::reference::{CommandDoc, Section, options};

@@ -3,6 +3,9 @@
 //!
 //! Their settings and statements are in `command/features/`, and the handlers in `world/features/`.
 //! `kafka-lab` doesn't re-export this module.
+//!
+//! The engine compresses, but never decompresses: a batch keeps its decoded records, and logs and requests hold the
+//! compressed bytes beside it. So every build only needs the gzip and LZ4 writers.
 
 mod event;
 mod fault;

@@ -1,4 +1,6 @@
 //! A world that serves real clients for as long as its process runs.
+//!
+//! It keeps no history, so its page gets sampled frames and can't fork.
 
 use super::{Acting, ErrorCode, Ledger, StoredBatch, World};
 use crate::ids::{Endpoint, MessageId, MessageKind, PartitionId, TopicName};

@@ -1,4 +1,6 @@
 //! Topic ids, which keep a deleted topic apart from its successor (KIP-516).
+//!
+//! A deleted partition stays in the world's map, because each broker and client learns of a deletion at its own pace.
 
 use super::{Acting, Body, ErrorCode, OnTheWay, PartitionView, TopicId, World};
 use crate::command::Polls;

@@ -1,4 +1,7 @@
 //! The event that last changed each subject. Snapshots share it, because it grows with the run.
+//!
+//! An event names its subjects and what its decision was based on, and its causes are derived from this table. The
+//! table is history, which a world's hash ignores. Soak runs and pipeline searches skip it (`World::without_causes`).
 
 use rpds::RedBlackTreeMapSync;
 

@@ -1,6 +1,8 @@
 //! Ideas: small functions that make a frame show one point of a lesson, using only what happened in the run.
 //!
 //! A step lists its ideas by name, each with optional arguments: `hide c2 k1`.
+//!
+//! Their results are plain data, so they stay right in a fork, and the stage lays them out without knowing any scene.
 
 mod basics;
 mod clients;

@@ -2,6 +2,9 @@
 //!
 //! It keeps checkpoints instead of events, densely near its clock and sparsely elsewhere. Any other time is reached by
 //! simulating again from the checkpoint before it.
+//!
+//! So an hour fits in memory. The inspector gets an excerpt, which is an ordinary `Run`. A hop is shorter than an
+//! animation frame, so the cluster view replays each delivery slowly after it has happened.
 
 mod compat;
 

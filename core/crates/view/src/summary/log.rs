@@ -1,4 +1,7 @@
 //! Which records each replica of a partition has, and how the latest leader's log changes.
+//!
+//! This alone decides what a leader lacks. Lessons, the sandbox and drills read it record by record, and a served
+//! cluster batch by batch.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::Range;

@@ -2,6 +2,8 @@
 //!
 //! Each tab has its own copy, and a tab without one starts from the copy that was changed last. A frame's work belongs
 //! to that frame in that tab.
+//!
+//! Work is saved as text, and restored by playing it.
 
 mod snapshot;
 

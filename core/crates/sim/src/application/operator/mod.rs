@@ -1,6 +1,9 @@
 //! What a handler computes: a record and a store go in, and outputs and store changes come out.
 //!
 //! Nothing here touches a world. `./lab interop operators` compares the results with those of Kafka Streams.
+//!
+//! In a world, the result becomes one event. So a store only changes through events, and is restored by real fetches
+//! (`world/application/restore.rs`).
 
 mod aggregate;
 mod predicate;

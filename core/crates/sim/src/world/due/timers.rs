@@ -2,6 +2,8 @@
 //!
 //! A timer is computed from its partition's state alone, so it stays valid until that changes. Whatever else it depends
 //! on, such as a process or the clock, is its [`Gate`], which is evaluated once for all partitions.
+//!
+//! Timers are recomputed when the state changes, so no handler has to cancel one.
 
 use super::Due;
 use super::queue::DueQueue;

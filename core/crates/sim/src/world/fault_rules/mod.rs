@@ -2,6 +2,9 @@
 //!
 //! Matching and firing are the same for all clients. `simulated.rs` and `external/faults.rs` describe their kind of
 //! request, and carry out what a rule decides.
+//!
+//! An injected error goes through the coordinator wherever it implies a change there. A rule's commands, and those that
+//! name a role such as `leader(orders-0)`, stay text until they run, because only then is the broker known.
 
 mod effects;
 mod simulated;

@@ -1,4 +1,6 @@
 //! The partitions in which a share group or the remote store may have a task, so that planning can skip the rest.
+//!
+//! Debug builds compare this list with a scan.
 
 use crate::event::{ClusterEvent, EventKind};
 use crate::features::{FeatureEvent, HeartbeatNote, Note, SessionNote, ShareEvent, TierEvent};

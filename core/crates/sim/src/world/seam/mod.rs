@@ -2,6 +2,8 @@
 //!
 //! Decisions are history, not events, so a custom rule that agrees with Kafka's gives exactly the same run. Each
 //! `custom_*` function returns `None` where Kafka's rule applies.
+//!
+//! If custom code fails, the current handler finishes with Kafka's rule, and then the run stops.
 
 mod clients;
 mod replication;

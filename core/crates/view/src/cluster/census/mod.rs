@@ -1,4 +1,7 @@
 //! What a frame needs to know about all partitions. An update only reads those that have changed.
+//!
+//! The world stamps each partition with the revision of its last change. A test compares these frames with ones that
+//! read everything.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};

@@ -1,4 +1,8 @@
 //! Omits idle partitions from fetches, and restores each one before anything changes it.
+//!
+//! Two idle partitions stay in each request, and the state of an omitted one is rebuilt from theirs. So events keep
+//! their times and order, which `digests.txt` checks, and hashes ignore sessions. Read a follower's times with
+//! `PartitionView::follower_state`. A consumer lists all of its partitions while a fault rule could match its fetches.
 
 mod consumer;
 mod delayed;

@@ -1,4 +1,7 @@
 //! Chooses the largest scale at which a picture fits its box, and shares it between the stops of a lesson.
+//!
+//! Consecutive stops with the same logs reserve the room that any of them needs, so a log only moves when the stage
+//! can't hold them all.
 
 use kafka_lab_view::frame::Frame;
 
