@@ -9,6 +9,7 @@ import { brotliCompress, constants, gzip } from "node:zlib";
 /** A file belongs to the first part that matches its path. */
 const PARTS = {
   downloads: /^downloads\//,
+  manual: /^manual\//,
   pages: /\.html$/,
   "main wasm": /_bg\.wasm$/,
   "wasm packs": /^pack_/,

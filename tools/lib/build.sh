@@ -1,5 +1,5 @@
 # The builds. For dist/, cargo compiles, web/site bundles the wasm and writes the pages, and tools/sizes.mjs compresses.
-# tools/package adds the downloads. tools/dev makes the development build.
+# tools/manual adds the manual, and tools/package the downloads. tools/dev makes the development build.
 #
 # Cargo compiles a crate again for each profile, target and set of features, so every command uses one of these:
 #   the development wasm       serve, watch, test, Trunk     tools/dev/steps.mjs
@@ -18,8 +18,9 @@ build_dev_site() { CARGO_TERM_QUIET=true node tools/dev/build.mjs "$dev_site"; }
 sources_stamp() {
   {
     printf '%s\n' .cargo/config.toml Cargo.toml Cargo.lock LICENSE index.html tools/lib/{build,tools}.sh \
-      tools/{licences,public_address,server,sizes}.mjs tools/package-lock.json docs/teaching.md
-    find core/crates web tools/package tests/{fixtures,results,interop/scripts} -type f
+      tools/{licences,public_address,server,sizes}.mjs tools/package-lock.json docs/*.md \
+      tests/interop/faults/*.* tests/interop/request-differences.csv
+    find core/crates docs/images web tools/{manual,package} tests/{fixtures,results,interop/scripts} -type f
   } | LC_ALL=C sort | tr '\n' '\0' | xargs -0 cksum | { cat; rustc --version 2>/dev/null || true; } | digest
 }
 
@@ -83,6 +84,7 @@ assemble_site() {
   "$target/debug/kafka-lab-site" make "$(wasm_of kafka-lab-web "$1")" "$2.late" "$2"
   node tools/licences.mjs >"$2/licences.txt"
   node tools/package/teachers.mjs "$2"
+  node tools/manual/main.mjs "$2"
   node tools/package/previews.mjs "$2"
   node tools/sizes.mjs --compress "$2"
   step "packaging the downloads" write_downloads "$2"

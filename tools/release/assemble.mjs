@@ -28,9 +28,11 @@ function checkVersion(program) {
 /** @type {(site: Site, scratch: string) => [string, Uint8Array]} */
 function npmTarball(site, scratch) {
   const folder = join(scratch, "npm");
-  for (const path of [...manifest.files, "LICENSE", "README.md"]) {
+  for (const path of [...manifest.files, "LICENSE"]) {
     cpSync(path === "dist" ? site.folder : path, join(folder, path), { recursive: true, dereference: true });
   }
+  // The repository's README links to files that a package lacks.
+  cpSync("tools/release/npm.md", join(folder, "README.md"));
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
   const name = run("npm", ["pack", "--loglevel=error", `--cache=${join(scratch, "cache")}`], { cwd: folder }).trim();
   return [name, readFileSync(join(folder, name))];
@@ -52,6 +54,7 @@ function programArchive(site, program, scratch) {
   const filter = (/** @type {string} */ path) => !/\.(br|gz)$/.test(path);
   cpSync(site.folder, join(folder, "site"), { recursive: true, dereference: true, filter });
   cpSync(program, join(folder, "kafka-lab"), { dereference: true });
+  cpSync("tools/release/archive.md", join(folder, "README.md"));
   writeFileSync(join(folder, "licences.txt"), run(process.execPath, ["tools/licences.mjs", "--program"]));
   // The variable keeps macOS's extended attributes out.
   const env = { ...process.env, COPYFILE_DISABLE: "1" };
