@@ -102,6 +102,16 @@ test("the zip is the site", () => {
   execFileSync("diff", ["-rq", folder, SITE]);
 });
 
+test("the npm package and the archive have the manual, and their READMEs have no dead link", () => {
+  for (const folder of [join(nodeUser.home, "lib/node_modules", COMMAND), join(programUser.home, ARCHIVE)]) {
+    const links = [...readFileSync(join(folder, "README.md"), "utf8").matchAll(/\]\(([^)#]+)/g)].map(([, to]) => to);
+    assert.deepEqual(links.filter((path) => !existsSync(join(folder, path))), []);
+    const manual = join(folder, links.find((path) => path.endsWith("manual/index.html")), "..");
+    const originals = (path) => listing(path).filter((name) => !/\.(br|gz)$/.test(name));
+    assert.deepEqual(originals(manual), originals(join(SITE, "manual")));
+  }
+});
+
 test("the installed tarball shows scene 04 and attacks a design", async (t) => {
   await showsScene04AndAttacks(await openedBy(t, nodeUser, COMMAND, "--open"));
 });

@@ -1,0 +1,94 @@
+// The manual has no dead link, in the repository or on the site, and its pages work. install.test.mjs has the packages.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { after, test } from "node:test";
+
+import { INDEX, Page, isManualPage, navigation } from "../../../tools/manual/pages.mjs";
+import { LOOKS, ROOT, SITE, appRuns, closeClean, startSite, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
+
+const lab = await useLab();
+const site = await startSite({ base: "/some/sub/path/" });
+after(() => site.close());
+
+const openManual = (name, options) => lab.open(`${site.address}manual/${name}`, { waitForApp: false, ...options });
+
+test("every link in the repository's Markdown leads to a file, and to a heading if it names one", () => {
+  // The course's content has its own kind of link, and the packages' READMEs link into their packages.
+  const listing = ["ls-files", "--", "*.md", ":!web/content", ":!tools/release"];
+  const paths = execFileSync("git", listing, { cwd: ROOT, encoding: "utf8" }).trim().split("\n");
+  assert.ok(paths.includes(INDEX));
+  const pages = new Map(paths.map((path) => [path, new Page(path)]));
+  const leadsNowhere = ({ path, anchor }) =>
+    !existsSync(join(ROOT, path)) || (anchor && !pages.get(path)?.headings.some(({ id }) => id === anchor));
+  const dead = [...pages.values()].flatMap((page) => page.links
+    .filter(({ href }) => page.resolve(href) && leadsNowhere(page.resolve(href)))
+    .map(({ href }) => `${page.path}: ${href}`));
+  assert.deepEqual(dead, []);
+});
+
+test("the manual's first page lists all of the others", () => {
+  const pages = readdirSync(join(ROOT, "docs")).map((name) => `docs/${name}`).filter(isManualPage);
+  const listed = navigation().flatMap((group) => group.pages).map(({ path }) => path);
+  assert.deepEqual([INDEX, ...listed].sort(), pages.sort());
+});
+
+test("under a sub-path, every link of the manual leads to a file, and to its anchor", async () => {
+  const responses = new Map();
+  async function read({ origin, pathname }) {
+    const address = origin + pathname;
+    if (!responses.has(address)) responses.set(address, await fetch(address).then((it) => it.ok && it.text()));
+    return responses.get(address);
+  }
+  const names = readdirSync(join(SITE, "manual")).filter((name) => name.endsWith(".html"));
+  assert.equal(names.length, readdirSync(join(ROOT, "docs")).filter((name) => name.endsWith(".md")).length);
+  const dead = [];
+  for (const path of [...names.map((name) => `manual/${name}`), "teaching-guide.html"]) {
+    const html = readFileSync(join(SITE, path), "utf8");
+    assert.doesNotMatch(html, /<style|<[^>]+\s(style|on\w+)=|<script(?! src=)/, path);
+    for (const [, href] of html.matchAll(/<[^>]+ (?:href|src)="(?!https:)([^"]*)"/g)) {
+      const url = new URL(href, site.address + path);
+      const [text, anchor] = [await read(url), url.hash.slice(1)];
+      // An anchor that starts with a slash is an address in the app.
+      if (!text || (/^[^/]/.test(anchor) && !text.includes(` id="${anchor}"`))) dead.push(`${path}: ${href}`);
+    }
+  }
+  assert.deepEqual(dead, []);
+});
+
+for (const look of LOOKS) {
+  test(`a guide fits ${look.width} px in the ${look.theme} theme, and loads none of the app`, async () => {
+    const page = await openManual("experiment.html", look);
+    const widths = await page.locator("main img").evaluateAll((images) => Promise.all(images.map(async (image) => {
+      image.loading = "eager";
+      await image.decode();
+      return image.naturalWidth;
+    })));
+    assert.ok(widths.length > 0 && !widths.includes(0));
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), look.width);
+    assert.deepEqual(page.diary.requests.filter((address) => address.endsWith(".wasm")), []);
+    await axeFindsNothing(page, "a guide");
+    await closeClean(page);
+  });
+}
+
+async function openFirstScript(name) {
+  const page = await openManual(name, { reducedMotion: true });
+  await page.getByRole("link", { name: "Open in the sandbox" }).first().click();
+  await appRuns(page);
+  return page;
+}
+
+test("a script opens in the running sandbox", async () => {
+  const page = await openFirstScript("experiment.html");
+  await page.getByRole("button", { name: "1 lost", exact: true }).waitFor();
+  await closeClean(page);
+});
+
+test("a script of an earlier version opens as a finished run", async () => {
+  const page = await openFirstScript("scripts.html");
+  await page.locator("main", { hasText: "mailer" }).waitFor();
+  await closeClean(page);
+});
