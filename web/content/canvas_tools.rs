@@ -1,4 +1,4 @@
-//! The words of the canvas's saved designs, selection, zoom, checked trade-off and export.
+//! The words of the canvas's saved designs, selection, zoom and export.
 
 use kafka_lab_view::words::count;
 
@@ -50,15 +50,14 @@ pub(super) fn arrow_selected(from: &str, to: &str) -> String {
     format!("The arrow from {from} to {to} is selected.")
 }
 
-pub(super) const ONE_CHOICE: &str = "These two designs differ in one choice.";
-pub(super) const SIDES: [&str; 2] = ["Your design", "The other"];
-pub(super) const CLAIMS: [&str; 2] = ["Yours is better in", "Yours is worse in"];
-pub(super) const RIGHT: &str = "Right. ";
-pub(super) const WRONG: &str = "No. ";
-pub(super) const ANOTHER_CHOICE: &str = "Compare another choice";
-
 pub(super) const SAVE_ALL: &str = "Save everything as a zip";
-pub(super) const IN_THE_ZIP: &str = "The diagram, the decision record and every configuration file.";
+pub(super) const IN_THE_ZIP: &str = "The diagram, the decision record and a project that runs your design.";
+pub(super) const STEPS: [(&str, &str); 3] = [
+    ("Start the lab's cluster, or use a Kafka of your own:", "kafka-lab serve"),
+    ("Unzip it. If your cluster isn't at localhost:9092, change the address in", "client.properties"),
+    ("With Java 17 and Maven, create the topics, send samples and see what arrives:", "mvn -q"),
+];
+pub(super) const IN_THE_PROJECT: &str = "The project's files";
 pub(super) const NOT_SAVED: &str = "The zip couldn't be made. Check your connection, and try again.";
 
 pub(super) fn saved(name: &str) -> String {
