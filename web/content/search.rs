@@ -6,6 +6,7 @@ use kafka_lab_view::words::count;
 pub(super) const LABEL: &str = "Search the course";
 pub(super) const EXAMPLES: &str = "A word, a setting or an error";
 pub(super) const SCOPE: &str = "Finds steps, terms, incidents, drills and design briefs.";
+pub(super) const SCOPE_WITH_MANUAL: &str = "Finds steps, terms, incidents, drills, design briefs and the manual.";
 pub(super) const NOTHING: &str = "Nothing matches. Try fewer words, or the name of a setting.";
 pub(super) const RESULTS: &str = "Results";
 
@@ -20,6 +21,7 @@ pub(super) fn kind(kind: Kind) -> &'static str {
         Kind::Term => "Glossary",
         Kind::Incident => "Incident",
         Kind::Brief => "Design brief",
+        Kind::Manual => "Manual",
     }
 }
 

@@ -41,6 +41,7 @@ pub mod settings {
 pub mod help {
     pub const LABEL: &str = "Keyboard shortcuts";
     pub const BUTTON: &str = "?";
+    pub const MANUAL: &str = "Read about this page in the manual";
     pub const CLOSE: &str = "Close";
     /// Besides those that play, which the player lists.
     pub const KEYS: [(&str, &str); 2] = [("/", "Search the course"), ("?", "Show this list")];

@@ -29,7 +29,7 @@ fn the_help_has_examples_and_every_command_with_its_exit_codes() {
     assert!(help.lines().nth(2) == Some("Examples:") && help.contains("Exit codes:"), "{help}");
     for name in "attack audit check clean design dump inspect open pipeline run serve shell soak verify".split(' ') {
         let own = cli(&[name, "--help"]).1;
-        assert!(help.contains(&format!("\n  {name} ")) && own.contains("Exit codes:"), "{name}");
+        assert!(help.contains(&format!("\n  {name} ")) && own.contains("Exit codes"), "{name}");
     }
 }
 

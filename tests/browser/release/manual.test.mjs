@@ -92,3 +92,30 @@ test("a script of an earlier version opens as a finished run", async () => {
   await page.locator("main", { hasText: "mailer" }).waitFor();
   await closeClean(page);
 });
+
+test("the search finds the manual, which only loads then", async () => {
+  const page = await lab.open(`${site.address}04/`, { reducedMotion: true });
+  assert.deepEqual(page.diary.requests.filter((address) => address.includes("/manual/")), []);
+  await page.getByRole("button", { name: "Search the course" }).click();
+  await page.getByRole("searchbox").fill("SCORM");
+  await page.locator(".search a", { hasText: "Manual" }).first().click();
+  await page.waitForURL((url) => url.href.startsWith(`${site.address}manual/`));
+  await page.locator("main", { hasText: "SCORM" }).waitFor();
+  await closeClean(page);
+});
+
+test("each tool's help links to its page of the manual", async () => {
+  const source = readFileSync(join(ROOT, "web/src/shell/manual.rs"), "utf8");
+  const targets = [...source.matchAll(/"([\w-]+\.html)#?([\w-]*)"/g)];
+  assert.ok(targets.length > 10);
+  for (const [target, name, anchor] of targets) {
+    assert.ok(readFileSync(join(SITE, "manual", name), "utf8").includes(anchor && ` id="${anchor}"`), target);
+  }
+  for (const [path, name] of [["audit/", "audit"], ["#/09/own", "canvas"]]) {
+    const page = await lab.open(site.address + path, { reducedMotion: true });
+    await page.getByRole("button", { name: "Keyboard shortcuts" }).click();
+    await page.getByRole("link", { name: "in the manual" }).click();
+    await page.waitForURL(`${site.address}manual/${name}.html`);
+    await closeClean(page);
+  }
+});

@@ -7,19 +7,25 @@ use std::sync::Arc;
 
 use kafka_lab_content::search::{Document, Index, Kind};
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent, MouseEvent};
 
+use super::manual;
 use web_platform::content::with_file;
 use web_platform::dom::{find, find_all};
 use web_platform::events::{closest, has_modifier, use_window_event};
+use web_platform::fetch::fetch_address;
 use web_platform::focus::focus_element;
 use web_platform::late::{Late, chunk};
 use web_platform::links::href;
 use web_platform::route::Route;
 use web_widgets::overlay::{close_modal, modal};
 
+const MANUAL_INDEX: &str = "search.txt";
 const RESULTS_MAX: usize = 12;
+/// This many of the manual's results follow as many of the course's.
+const MANUAL_RESULTS: usize = 3;
 
 #[component]
 pub(super) fn Search() -> impl IntoView {
@@ -76,9 +82,14 @@ fn late_results(query: RwSignal<String>) -> AnyView {
 }
 
 fn results(index: Arc<Index>, query: RwSignal<String>) -> AnyView {
+    let manual = use_manual_index();
     let found = Memo::new(move |_| {
-        let (query, found) = (query.get(), index.search(&query.read()));
+        let (query, manual) = (query.get(), manual.get());
+        let (mut found, pages) = (index.search(&query), manual.iter().flat_map(|manual| manual.search(&query)));
+        let place = found.len().min(MANUAL_RESULTS);
+        found.splice(place..place, pages.take(MANUAL_RESULTS));
         let status = match found.len() {
+            _ if query.trim().is_empty() && manual.is_some() => words::SCOPE_WITH_MANUAL.to_owned(),
             _ if query.trim().is_empty() => words::SCOPE.to_owned(),
             0 => words::NOTHING.to_owned(),
             all => words::found(RESULTS_MAX, all),
@@ -93,13 +104,26 @@ fn results(index: Arc<Index>, query: RwSignal<String>) -> AnyView {
     view! {
         <p class="note" role="status">{move || found.read().0.clone()}</p>
         <ol aria-label=words::RESULTS on:click=close>
-            {move || found.read().1.iter().map(|document| result(document, &query.read())).collect_view()}
+            <For each=move || found.get().1 key=|it| it.address.clone() children=move |it| result(it, query)/>
         </ol>
     }
     .into_any()
 }
 
-fn result(document: &Document, query: &str) -> AnyView {
+/// The course is searched without it, if it doesn't load.
+fn use_manual_index() -> RwSignal<Option<Arc<Index>>> {
+    let index = RwSignal::new(None);
+    if let Some(address) = manual::address(MANUAL_INDEX) {
+        spawn_local(async move {
+            if let Ok(lines) = fetch_address(MANUAL_INDEX, &address).await {
+                index.try_set(Some(Arc::new(Index::of_manual(&String::from_utf8_lossy(&lines)))));
+            }
+        });
+    }
+    index
+}
+
+fn result(document: Document, query: RwSignal<String>) -> AnyView {
     let route = Route::parse(&document.address);
     let place = match &route {
         Route::Scene { scene, .. } if document.kind == Kind::Step => {
@@ -107,11 +131,13 @@ fn result(document: &Document, query: &str) -> AnyView {
         }
         _ => words::kind(document.kind).to_owned(),
     };
+    let address = if document.kind == Kind::Manual { manual::address(&document.address) } else { Some(href(&route)) };
+    let title = document.title.clone();
     view! {
         <li>
-            <a class="described-link" href=href(&route)>
-                <b>{document.title.clone()}</b>" "<small>{place}</small>" "
-                <span>{web_drawing::sentence::unbroken(document.excerpt(query))}</span>
+            <a class="described-link" href=address>
+                <b>{title}</b>" "<small>{place}</small>" "
+                <span>{move || web_drawing::sentence::unbroken(document.excerpt(&query.read()))}</span>
             </a>
         </li>
     }

@@ -15,6 +15,17 @@ impl Document {
 }
 
 impl Index {
+    /// From the lines that `tools/manual/search.mjs` writes.
+    #[must_use]
+    pub fn of_manual(lines: &str) -> Index {
+        let section = |line: &str| {
+            let [address, title, summary, names] = Vec::from_iter(line.split('\t'))[..] else { return None };
+            let document = Document::new(Kind::Manual, title, address.to_owned(), summary);
+            Some(Document { details: names.to_owned(), ..document })
+        };
+        Index(lines.lines().filter_map(section).collect())
+    }
+
     /// Its steps, and the parts after them that explain something.
     pub fn add_scene(&mut self, Scene { text, practice, .. }: &Scene) {
         let step = |id: &str, title: &[Inline], summary: &str| {

@@ -27,6 +27,7 @@ pub enum Kind {
     Term,
     Incident,
     Brief,
+    Manual,
 }
 
 /// One thing that can be found.
@@ -34,7 +35,7 @@ pub enum Kind {
 pub struct Document {
     pub kind: Kind,
     pub title: String,
-    /// A route, such as `#/04/shrink`.
+    /// A route, such as `#/04/shrink`, or a place in the manual, such as `cli.html#run`.
     pub address: String,
     /// What a result may quote. It gives away no answer.
     summary: String,
@@ -66,7 +67,7 @@ impl Index {
         let mut found: Vec<_> = self.0.iter().map(|it| (it.score(&query), it)).filter(|(it, _)| *it > 0).collect();
         let rank = |(score, document): &(usize, &Document)| (usize::MAX - score, document.kind as u8);
         found.sort_by_key(rank);
-        let mut earlier = [0; Kind::Brief as usize + 1];
+        let mut earlier = [0; Kind::Manual as usize + 1];
         for (score, document) in &mut found {
             earlier[document.kind as usize] += 1;
             *score = *score * 100 / (1 + earlier[document.kind as usize]);

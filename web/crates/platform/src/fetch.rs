@@ -24,16 +24,21 @@ pub(crate) fn report_load_error() {
 }
 
 async fn download(name: &str) -> Result<Vec<u8>, NotFetched> {
-    let said = |problem: wasm_bindgen::JsValue| {
-        let error = problem.dyn_ref::<js_sys::Error>().map(js_sys::Error::message);
-        NotFetched(error.map_or_else(|| format!("{problem:?}"), String::from))
-    };
     let address = if IS_HOSTED {
         late_address(name).ok_or_else(|| NotFetched(format!("this page has no file {name}")))?
     } else {
         format!("./content/{name}")
     };
-    let answer = JsFuture::from(window().fetch_with_str(&address)).await.map_err(said)?;
+    fetch_address(name, &address).await
+}
+
+/// `name` is what an error calls the file.
+pub async fn fetch_address(name: &str, address: &str) -> Result<Vec<u8>, NotFetched> {
+    let said = |problem: wasm_bindgen::JsValue| {
+        let error = problem.dyn_ref::<js_sys::Error>().map(js_sys::Error::message);
+        NotFetched(error.map_or_else(|| format!("{problem:?}"), String::from))
+    };
+    let answer = JsFuture::from(window().fetch_with_str(address)).await.map_err(said)?;
     let answer: web_sys::Response = answer.dyn_into().map_err(said)?;
     if !answer.ok() {
         return Err(NotFetched(format!("{name}: the server answered {}", answer.status())));
