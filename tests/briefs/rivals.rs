@@ -17,7 +17,7 @@ fn rivals(brief: &Brief, system: &System, saved: &str) -> impl Iterator<Item = R
 }
 
 fn solved(brief: &Brief) -> System {
-    changed(brief, &brief.solutions().into_iter().next().unwrap(), "", false)
+    changed(brief, &brief.solutions()[0], "", false)
 }
 
 /// Returns it as text.

@@ -5,8 +5,8 @@ pub const LEAD: &str = "Use the lab in a lecture, a course page or a gradebook. 
 
 pub(super) const GUIDE: [&str; 2] = [
     "Plan a course",
-    "The teaching guide has each scene's objectives, a plan for a 90-minute class, the grading rules and the \
-     settings to choose in Moodle.",
+    "The teaching guide shows how to present a scene, embed it, write a lesson and grade a class. It leads on to \
+     each scene's objectives, a plan for 90 minutes, and the settings for Moodle.",
 ];
 pub(super) const READ_GUIDE: &str = "Read the teaching guide";
 pub(super) const NO_GUIDE: &str = "You can read it on the hosted site, or in the repository as docs/teaching.md.";

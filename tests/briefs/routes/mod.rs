@@ -14,6 +14,10 @@ use super::{busiest, own_system, own_verdicts};
 const TWIN: &str = "[processor q];from=topic t;[topic o];from=processor p;from=processor q;cleanup.policy=delete;\
                     [promises];exactly-once=destination d";
 
+/// The first count splits a key, and the sum behind it adds the parts up again.
+const TWO_HASHES: &str = "[source x];key=user;client=librdkafka;[topic t];from=source s;from=source x;\
+                          [promises];counted-once=processor c;exactly-once=destination d";
+
 /// A design, changes to it, and the verdicts on its promises and the two basic checks: Kept, Broken or Unknown.
 const CASES: &[(&str, &str, &str)] = &[
     ("window-as-table", "", "BKK"),
@@ -25,6 +29,7 @@ const CASES: &[(&str, &str, &str)] = &[
     ("roll-up", "[processor c2];new-key=none", "BBKK"),
     ("roll-up", "[processor c2];new-key=entity", "UUKK"),
     ("roll-up", "[promises];counts-late=processor c2 60s;counts-late=processor c2 600s", "KBKK"),
+    ("roll-up", TWO_HASHES, "BKKK"),
     ("two-lookups", "", "KKKK"),
     ("two-lookups", "[source x];key=user;client=librdkafka;[topic tab2];from=source q;from=source x", "BUKK"),
     ("sum-of-updates", "", "BKK"),

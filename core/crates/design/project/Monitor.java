@@ -2,7 +2,6 @@ package design;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -36,9 +35,9 @@ final class Monitor implements AutoCloseable {
 
     /** What still has records to handle. Progress is read first, so the results of all that it covers are seen. */
     List<String> behind() throws ExecutionException, InterruptedException {
-        Map<Box, Map<TopicPartition, Long>> progress = new LinkedHashMap<>();
+        Map<String, Map<TopicPartition, Long>> progress = new HashMap<>();
         for (Box box : Design.BOXES) {
-            progress.put(box, box.progress(admin));
+            progress.put(box.group(), box.progress(admin));
         }
         var ends = admin.listOffsets(partitions).all().get();
         for (var record : consumer.poll(Duration.ofMillis(200))) {
@@ -52,7 +51,7 @@ final class Monitor implements AutoCloseable {
                 return List.of("the records in " + end.getKey());
             }
         }
-        return progress.keySet().stream().filter(box -> isBehind(box, progress.get(box))).map(Box::group).toList();
+        return Design.BOXES.stream().filter(box -> isBehind(box, progress.get(box.group()))).map(Box::group).toList();
     }
 
     private boolean isBehind(Box box, Map<TopicPartition, Long> progress) {

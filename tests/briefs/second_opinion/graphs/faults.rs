@@ -33,11 +33,17 @@ pub(super) fn harms(graph: &Graph, programs: &Programs) -> BTreeMap<&'static str
     play("no fault".into(), &|_| {});
     for group in programs.groups().filter(|group| !group.ends_with("-retry")) {
         for phase in [Phase::Processing, Phase::Flushing] {
-            play(format!("{group} crashes in {phase:?}"), &|it| it.crash(group, phase));
+            play(format!("{group} crashes in {phase:?}"), &|it| it.crash(group, phase, 0));
+        }
+        if !programs.is_transactional(group) {
+            play(format!("{group} crashes in the middle of its work"), &|it| it.crash(group, Phase::Processing, 28));
         }
         play(format!("{group} falls behind"), &|it| it.fall_behind(group));
         if programs.commits_first(group) {
-            play(format!("{group} stalls"), &|it| it.stall(group));
+            play(format!("{group} stalls"), &|it| it.stall(group, false));
+            if programs.twin(group).is_some() {
+                play(format!("{group} stalls, and its twin finishes first"), &|it| it.stall(group, true));
+            }
         }
     }
     for source in programs.sources("events") {
@@ -102,10 +108,10 @@ impl Experiment<'_> {
     }
 
     /// Freezes a group and its twin, for long enough that their last fetches come back empty.
-    fn build_backlog(&mut self, group: &str) {
+    fn build_backlog(&mut self, group: &str, rounds: usize) {
         self.programs.twin(group).into_iter().chain([group]).for_each(|it| self.run.play(&format!("freeze {it}")));
         self.run.play("wait 600");
-        self.send(USERS, None);
+        self.send(rounds * USERS, None);
         self.settle();
         if self.programs.is_behind_windows(group) {
             self.close_windows();
@@ -126,13 +132,17 @@ impl Experiment<'_> {
         }
     }
 
-    fn crash(&mut self, group: &str, phase: Phase) {
-        self.build_backlog(group);
+    fn crash(&mut self, group: &str, phase: Phase, delay_ms: u32) {
+        // With one round, the first poll may only have one record.
+        self.build_backlog(group, if delay_ms > 0 { 4 } else { 1 });
         for group in self.programs.twin(group).into_iter().chain([group]) {
             self.run.play(&format!("thaw {group}"));
             // A record's copies can be in different partitions, and so in different polls.
             for _ in 0..if self.programs.commits_first(group) { 3 } else { 1 } {
                 self.catch(group, phase);
+                if delay_ms > 0 {
+                    self.run.play(&format!("wait {delay_ms}"));
+                }
                 self.run.play(&format!("restart {group}"));
             }
             self.run.play("wait 1s");
@@ -148,17 +158,23 @@ impl Experiment<'_> {
     }
 
     /// A replacement takes over, and then the old consumer wakes up. That can't change a total.
-    fn stall(&mut self, group: &str) {
+    fn stall(&mut self, group: &str, is_last: bool) {
         if !self.graph.intent.is_counted {
-            self.build_backlog(group);
+            self.build_backlog(group, 1);
             self.run.play(&format!("thaw {group}"));
             self.catch(group, Phase::Processing);
+            // A fenced lookup loses its table, so the record in hand has to be nearly done.
+            if self.programs.has_table(group) {
+                self.run.play("wait 9");
+            }
             self.run.play(&format!("freeze {group}\n{}wait 2s", self.programs.member(group, "replacement")));
             self.send(2 * USERS, None);
-            self.run.play(&format!("wait 2s\nthaw {group}"));
-            self.settle();
-            if let Some(twin) = self.programs.twin(group) {
-                self.run.play(&format!("thaw {twin}"));
+            self.run.play("wait 2s");
+            let mut frozen = Vec::from_iter([group].into_iter().chain(self.programs.twin(group)));
+            frozen.rotate_left(is_last.into());
+            for group in frozen {
+                self.run.play(&format!("thaw {group}"));
+                self.settle();
             }
         }
     }
@@ -171,6 +187,10 @@ impl Experiment<'_> {
         self.run.play(&each(if loses_request { "drop-next produce LINK" } else { "link LINK latency.ms=100" }));
         self.send(if loses_request { USERS + 2 } else { USERS }, Some(source));
         self.run.play(&(each("disconnect LINK") + "wait 2s"));
+        // A duplicate's result has its original's id, so a destination may only get the surplus with the next total.
+        if self.graph.intent.is_counted {
+            self.send(2 * USERS, Some(source));
+        }
     }
 
     fn rows(&self) -> Vec<Row> {

@@ -54,6 +54,14 @@ impl Programs {
         self.0[&format!("consumer-{group}.properties")].contains("right after poll()")
     }
 
+    pub(super) fn is_transactional(&self, group: &str) -> bool {
+        self.0.contains_key(&format!("transactional-producer-{group}.properties"))
+    }
+
+    pub(super) fn has_table(&self, group: &str) -> bool {
+        self.java(group).is_some_and(|it| it.contains(".join(rows"))
+    }
+
     /// Another group that reads the same topic.
     pub(super) fn twin(&self, group: &str) -> Option<&str> {
         let input = |group: &str| between(&self.0[&format!("consumer-{group}.properties")], "subscribe to ", "\n");
@@ -80,8 +88,7 @@ impl Programs {
         lines.extend(producer.map(|file| format!("producer {name}-out {}\n", options(file))));
         lines += &format!("process {name} commit={}", if self.commits_first(group) { "before" } else { "after" });
         lines.extend(producer.map(|_| format!(" producer={name}-out")));
-        let has_table = self.java(owner).is_some_and(|it| it.contains(".join(rows"));
-        lines.extend(inputs.filter(|_| !has_table).map(|topic| format!(" other.topics={topic}")));
+        lines.extend(inputs.filter(|_| !self.has_table(owner)).map(|topic| format!(" other.topics={topic}")));
         lines += &match producer {
             None => format!(" database=d write={}", if code.contains("upsert each row") { "upsert" } else { "insert" }),
             Some(_) if code.contains("idempotency key") => format!(

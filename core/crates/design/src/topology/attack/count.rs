@@ -6,6 +6,7 @@ use super::join::{Side, record_with, separating_value};
 use super::plan::{Plan, Task};
 use super::routing::{PARTITIONS_MAX, Routing};
 use super::trial::{Harm, QUIET_MS, Trial};
+use crate::application::Emit;
 use crate::command::Command;
 use crate::design::attack::{Failure, capacity};
 use crate::design::units::time;
@@ -37,9 +38,10 @@ fn task(route: &[NodeId], count: NodeId, fault: CountFault, explanation: Option<
 }
 
 impl Plan<'_> {
-    /// Whether each key of this aggregate has one total. The routes end at its output.
-    pub(super) fn one_total_per_key(&self, count: NodeId, routes: &[Vec<NodeId>]) -> Vec<Task> {
+    /// Whether each key of this aggregate has one total, at the end of `all` these routes. `routes` end at its output.
+    pub(super) fn one_total_per_key(&self, count: NodeId, routes: &[Vec<NodeId>], all: &[Vec<NodeId>]) -> Vec<Task> {
         let topology = &self.system.topology;
+        let is_merged = all.iter().filter(|it| it.contains(&count)).all(|it| self.merges_totals(count, it));
         let side = |route: &Vec<NodeId>| self.side(&topology.along(&[route]), topology.input(count)?);
         let Some((first, one)) = routes.first().and_then(|route| Some((route, side(route)?))) else {
             return Vec::new();
@@ -58,8 +60,18 @@ impl Plan<'_> {
             let fault = CountFault::Pair { second: second.clone(), partitions, value, from_gateway };
             task(first, count, fault, self.explain_split(count, [&one, &other]))
         };
-        let pairs = routes.iter().filter_map(|route| Some((route, side(route)?))).map(pair);
+        let matters = |other: &Side| !is_merged || one.routing.key.is_none() || other.routing.key != one.routing.key;
+        let pairs = routes.iter().filter_map(|route| Some((route, side(route).filter(matters)?))).map(pair);
         self.split_by_window(count).into_iter().chain(pairs).collect()
+    }
+
+    /// Whether the next aggregate on this route gets the same result if two partitions each count a part of a key.
+    fn merges_totals(&self, count: NodeId, route: &[NodeId]) -> bool {
+        let (topology, context) = (&self.system.topology, &self.system.context);
+        let is_final = topology.windows(count, context).is_some_and(|it| it.emit == Emit::Final);
+        let mut later = route.iter().skip_while(|it| **it != count).skip(1).filter_map(|it| topology.operation(*it));
+        let next = later.find(|it| !matches!(it, Operation::Forward | Operation::Lookup));
+        next == Some(if is_final { Operation::Sum } else { Operation::Count })
     }
 
     fn split_by_window(&self, count: NodeId) -> Option<Task> {

@@ -73,7 +73,7 @@ impl Plan<'_> {
             let mut routes = self.routes_through(count, &all);
             let too_high = routes.iter().find_map(|route| self.summed_updates(count, route));
             self.set_aside_unplayable(&mut routes);
-            tasks.extend(self.one_total_per_key(count, &routes));
+            tasks.extend(self.one_total_per_key(count, &routes, &all));
             tasks.extend(too_high.filter(|_| breaks.contains(&Harm::Duplicated)).into_iter().flatten());
             tasks.extend(counted.into_iter().flat_map(|counted| self.lateness(count, &routes, counted.late_ms)));
             tasks.extend((count != end).then(|| self.delivery(&routes, breaks)).into_iter().flatten());

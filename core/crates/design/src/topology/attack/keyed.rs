@@ -70,7 +70,7 @@ impl Plan<'_> {
         let mut tasks = self.set_aside_unplayable(&mut routes);
         let passed = self.passed(&routes);
         for &count in passed.iter().filter(|node| self.system.topology.is_aggregate(**node)) {
-            tasks.extend(self.one_total_per_key(count, &self.routes_through(count, &routes)));
+            tasks.extend(self.one_total_per_key(count, &self.routes_through(count, &routes), &routes));
         }
         tasks.extend(self.trials_along(&routes, &[Harm::Missing]));
         tasks.retain(
