@@ -33,7 +33,7 @@ pub(super) fn buttons(state: &ClusterState, layout: &Layout) -> Vec<Button> {
             let (bounds, is_tab_stop) = (bounds.moved(card.origin()), is_primary || is_first);
             buttons.push(Button { entity, card: card.entity, pin: None, name, status, bounds, is_tab_stop });
         };
-        add(node.entity, node.full_name(), node.status(), card.button, true);
+        add(node.entity, node.full_name(), node.status(), card.button_beside_pins(), true);
         let Some(broker) = state.brokers.iter().find(|broker| broker.node.entity == card.entity) else { continue };
         if let Some((zone, bounds)) = broker.zone.zip(card.zone_button) {
             let brokers = state.brokers.iter().filter(|other| other.zone == broker.zone);

@@ -3,7 +3,7 @@
 use kafka_lab_view::cluster::Entity;
 
 use super::card::{Card, PADDING};
-use super::{GAP, Layout, label, rect};
+use super::{GAP, Layout, grow, label, rect};
 use crate::kit::badge::{self, Badge};
 use crate::paint::shape::{Bounds, Line, TextStyle, point};
 use crate::paint::text::width_px;
@@ -43,6 +43,16 @@ impl Card {
         self.pins = place(pins, Some(self.entity), rect(GAP, top, self.bounds.width - 2.0 * GAP, 0.0), 0.0);
         self.bounds.height = self.pins.last().map_or(self.bounds.height, |(_, last)| last.bottom() + GAP);
         self
+    }
+
+    /// Its button stops short of any badge that has one of its own.
+    pub(crate) fn button_beside_pins(&self) -> Bounds {
+        let (button, first) = (self.button, self.pins.iter().find(|(pin, _)| pin.id.is_some()));
+        match first.map(|(_, bounds)| grow(*bounds, 1.0)).filter(|pin| pin.overlaps(button)) {
+            None => button,
+            Some(pin) if pin.y < self.nameplate.height => Bounds { width: pin.x - button.x, ..button },
+            Some(pin) => Bounds { height: pin.y - button.y, ..button },
+        }
     }
 
     /// Widens its band for its badges, if `width` has room for that.
