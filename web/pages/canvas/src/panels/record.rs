@@ -1,7 +1,7 @@
 //! The decision record: the trade-off, more questions, the page that the answers go on, and a reference design.
 
 use gloo_timers::callback::Timeout;
-use kafka_lab_design::design::TradeOff;
+use kafka_lab_design::design::{Knob, TradeOff};
 use kafka_lab_design::topology::DecisionRecord;
 use leptos::prelude::*;
 
@@ -24,7 +24,9 @@ pub(super) type Answers = Memo<Vec<(String, String)>>;
 pub(super) fn use_record(board: Board) -> (Memo<Vec<(TradeOff, String)>>, Answers) {
     board.keep_attacking();
     let questions = Memo::new(move |_| {
-        board.score().map(|_| board.system.get().trade_offs(&board.attacking.verdicts())).unwrap_or_default()
+        let is_answered = |knob| untrack(|| !board.written(&stored_as(knob)).trim().is_empty());
+        let ask = |_| board.system.get().trade_offs_keeping(&board.attacking.verdicts(), &is_answered);
+        board.score().map(ask).unwrap_or_default()
     });
     let answers = Memo::new(move |_| {
         let written = questions.get().into_iter().map(|(asked, _)| (asked.question.clone(), answer_to(board, &asked)));
@@ -59,16 +61,16 @@ pub(super) fn Record(board: Board) -> impl IntoView {
 }
 
 /// An answer goes with its knob, so it outlives a change to the numbers in its question.
-fn stored_as(asked: &TradeOff) -> String {
-    format!("answer.{}", asked.knob.name())
+fn stored_as(knob: Knob) -> String {
+    format!("answer.{}", knob.name())
 }
 
 fn answer_to(board: Board, asked: &TradeOff) -> String {
-    board.written(&stored_as(asked))
+    board.written(&stored_as(asked.knob))
 }
 
 fn question(board: Board, asked: TradeOff, model: String) -> AnyView {
-    let (name, scene) = (stored_as(&asked), asked.scene());
+    let (name, scene) = (stored_as(asked.knob), asked.scene());
     let card = board.text.read_value().cards.iter().find(|(slug, _)| slug == scene).map(|(_, card)| card.clone());
     let (id, question) = (format!("record-{name}"), asked.question.clone());
     let addition = board.opened.read_value().brief.model_answer(asked.knob).map(str::to_owned);

@@ -11,9 +11,20 @@ impl System {
     /// The three choices that hurt most, each with a model answer.
     #[must_use]
     pub fn trade_offs(&self, verdicts: &[(Promise, Verdict)]) -> Vec<(TradeOff, String)> {
+        self.trade_offs_keeping(verdicts, &|_| false)
+    }
+
+    /// The same, but a question that is no longer asked stays if it has a saved answer.
+    #[must_use]
+    pub fn trade_offs_keeping(
+        &self,
+        verdicts: &[(Promise, Verdict)],
+        is_answered: &dyn Fn(Knob) -> bool,
+    ) -> Vec<(TradeOff, String)> {
         let hops = || self.hops().filter(|(topic, _)| !self.topology.holds_failures(NodeId::Topic(*topic)));
-        let structural =
-            self.boxes().filter_map(|node| self.structural_trade_off(node).or_else(|| self.feature_trade_off(node)));
+        let structural = self
+            .boxes()
+            .filter_map(|node| self.structural_trade_off(node, is_answered).or_else(|| self.feature_trade_off(node)));
         answered_trade_offs(
             self.load(),
             |sizing| hops().any(|(_, hop)| hop == sizing),
@@ -55,8 +66,13 @@ impl System {
     }
 
     /// The knob only chooses the scene that the question belongs to.
-    fn structural_trade_off(&self, node: NodeId) -> Option<(Knob, String, &'static str)> {
+    fn structural_trade_off(
+        &self,
+        node: NodeId,
+        is_answered: &dyn Fn(Knob) -> bool,
+    ) -> Option<(Knob, String, &'static str)> {
         let (name, input) = (self.name(node), self.topology.input(node)?);
+        let forwards = self.topology.operation(node) == Some(Operation::Forward);
         Some(match (self.kind(node), node) {
             (NodeKind::DeadLetters, _) => (
                 Knob::Commit,
@@ -86,7 +102,7 @@ impl System {
                 "No transaction covers both the database and Kafka, so a dual write can lose a record without a \
                  trace. A reader can recognise a duplicate by its id, but can't recover a record that was never sent.",
             ),
-            (NodeKind::Processor, _) if self.topology.operation(node) == Some(Operation::Forward) => (
+            (NodeKind::Processor, _) if forwards || is_answered(Knob::Key) => (
                 Knob::Key,
                 format!("With {name}, each record is stored and replicated again. What would let you remove it?"),
                 "A source that sends valid records, with the key that the readers need. Until then, a short \
