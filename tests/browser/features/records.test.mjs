@@ -51,6 +51,18 @@ test("a record of the front page or of an incident has a card", async () => {
   await closeClean(page);
 });
 
+test("on a phone, a record's sheet leaves its copies in view", async () => {
+  const page = await lab.open("#/sandbox", { width: 390, reducedMotion: true });
+  await page.getByRole("button", { name: "+10 s" }).tap();
+  await page.locator('.cluster-button[data-entity^="partition"]').first().tap();
+  await page.waitForFunction(() => {
+    const { top } = document.querySelector(".live-popup").getBoundingClientRect();
+    const rings = [...document.querySelectorAll(".record-ring")].map((ring) => ring.getBoundingClientRect());
+    return top > 0 && rings.length === 3 && rings.every((ring) => ring.top > 0 && ring.bottom < top);
+  });
+  await closeClean(page);
+});
+
 test("on the canvas, a record is followed from box to box", async () => {
   const page = await openCanvas(lab, "#/09/payments");
   await typeDesign(page, SIX_TOPICS);
