@@ -230,3 +230,12 @@ fn a_follower_stripes_what_it_does_not_know_to_be_committed() {
     let stripes = |frame: &ClusterFrame| picture(frame, 1440.0, 600.0).matches("class=\"cell-box is-striped").count();
     assert_eq!(stripes(&frame) - stripes(&play(&[SHOP])), 2);
 }
+
+#[test]
+fn a_row_shows_that_its_log_has_older_records() {
+    let chevrons = |count: u8| {
+        let frame = play(&[SHOP, &format!("send checkout topic=orders partition=0 count={count}\nwait 1s")]);
+        picture(&frame, 1440.0, 600.0).matches("class=\"cv-older").count()
+    };
+    assert_eq!([2, 200].map(chevrons), [0, 3]);
+}

@@ -66,7 +66,7 @@ fn marks(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) 
     let leads = matches!(row.role, ReplicaRole::Leader | ReplicaRole::StaleLeader);
     let missing = (row.log_end.max(tile.window.start)..row.target_end).filter_map(|offset| tile.cell(offset));
     shape = missing.fold(shape, |shape, bounds| shape.rect(bounds, 2.0, "cv-missing"));
-    shape = removed(shape, row, tile);
+    shape = older(removed(shape, row, tile), row, tile);
     if let Some(bounds) = row.marked.filter(|offset| *offset < row.log_end).and_then(|offset| tile.cell(offset)) {
         shape = record::highlight(shape, bounds);
     }
@@ -105,6 +105,14 @@ fn removed(shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
         path += &format!("M{}h-4v{}h4", xy(point(x + 4.0, tile.chip.y - 1.0)), number(tile.chip.height + 2.0));
     }
     if path.is_empty() { shape } else { shape.path(path, "cv-removed") }
+}
+
+/// A chevron where the log goes on beyond the start of its row.
+fn older(shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
+    match tile.boundary(tile.window.start).filter(|_| row.log_start < tile.window.start.min(row.log_end)) {
+        Some(x) => shape.path(format!("M{}l-3 4l3 4", xy(point(x, tile.chip.center().y - 4.0))), "cv-older"),
+        None => shape,
+    }
 }
 
 fn lost(shape: Shape, bounds: Bounds) -> Shape {
