@@ -90,6 +90,7 @@ for (const [{ step, win, lose }, [input, press, width]] of everyNth(16, cases)) 
 
 test("Do it for me makes its moves one by one, and Undo hands over to the learner", async () => {
   const page = await openGoal("04/back");
+  assert.equal(await page.locator(".beat-controls .primary").count(), 0, "Next doesn't compete with the goal");
   await button(page, "Do it for me").click();
   await verdict(page, "That is one way");
   const { win } = goals.find(({ step }) => step === "04/back");

@@ -274,10 +274,12 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
         });
     }
     let (before, after) = steps.beside(Step::Beat(index));
-    // While a question is there, the first thing to press is its own button.
+    // While a question or a goal is there, the first thing to press is one of its own buttons.
     let playing = steps.lab.playback.playing;
     let leads_on = Memo::new(move |_| {
-        !steps.is_experimenting() && (!asking.get() || !playing.get() && !steps.is_at_question(index))
+        !steps.is_experimenting()
+            && !steps.is_at_goal(index)
+            && (!asking.get() || !playing.get() && !steps.is_at_question(index))
     });
     // The way to the next step leads through what is still to be read of this one.
     let go_on = move |event: MouseEvent| {
