@@ -153,9 +153,10 @@ test("a course embeds a scene from its own copy of the site, which can be update
 });
 
 test("an installation from Git builds the site, and packs it although Git ignores it", () => {
-  const user = userWith("node", "npm", "git", "sh", "bash", "basename", "mkdir", "sed", "uname");
+  const user = userWith("node", "npm", "git", "sh", "bash", "basename", "cp", "mkdir", "sed", "uname");
   const clone = join(user.home, "clone");
-  for (const path of [...files.filter((path) => path !== "dist"), "package.json", ".gitignore", "tools/release"]) {
+  const others = ["package.json", ".gitignore", "README.md", "tools/release"];
+  for (const path of [...files.filter((path) => path !== "dist"), ...others]) {
     cpSync(join(ROOT, path), join(clone, path), { recursive: true });
   }
   // Stands in for the build, which takes minutes. Like the build, it runs npm for a folder of tools.
@@ -170,6 +171,11 @@ test("an installation from Git builds the site, and packs it although Git ignore
   user.run("npm", "install", "--global", "--install-links", "--allow-git=root", `git+file://${clone}`);
   user.run(COMMAND, "--copy", "lab");
   assert.deepEqual(listing(join(user.home, "lab")), ["index.html"]);
+  const readme = (folder) => readFileSync(join(folder, "README.md"), "utf8");
+  const installed = ({ home }) => readme(join(home, "lib/node_modules", COMMAND));
+  assert.equal(installed(user), installed(nodeUser));
+  user.run("npm", "--prefix", clone, "run", "prepare");
+  assert.equal(readme(clone), readme(ROOT), "a contributor's clone keeps its README");
 });
 
 test("the unpacked archive opens the lab, and has the licences of the program's crates", async (t) => {
