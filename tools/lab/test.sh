@@ -67,7 +67,7 @@ tools_of() {
     lint) echo need_dev_tools need_rust_linters need_shellcheck need_ruff ;;
     rust) echo need_pip ;;
     site) echo need_dev_tools ;;
-    chromium) echo "$browser" need_kcat need_mkdocs ;;
+    chromium) echo "$browser" need_kcat need_curl need_mkdocs ;;
     browser) echo "$(tools_of chromium)" need_firefox want_webkit ;;
     features | */attached.test.mjs) echo "$browser" need_kcat ;;
     */embed_hosts.test.mjs) echo "$browser" need_mkdocs ;;

@@ -12,6 +12,7 @@ firefox        | firefox-esr             | -                       | firefox    
 webkit         | webkit2gtk-driver xvfb  | webkit2gtk-driver xvfb  | -           | -            | -
 shellcheck     | shellcheck              | shellcheck              | ShellCheck  | shellcheck   | shellcheck
 kcat           | kcat                    | kcat                    | kcat        | -            | kcat
+curl           | curl                    | curl                    | curl        | curl         | curl
 pip            | python3-pip             | python3-pip             | python3-pip | python-pip   | python
 venv           | python3-venv            | python3-venv            | python3     | python       | python
 jdk            | default-jdk-headless    | openjdk-17-jdk-headless | java-devel  | jdk-openjdk  | --cask temurin

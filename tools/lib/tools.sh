@@ -152,6 +152,8 @@ need_shellcheck() { command -v shellcheck >/dev/null || system_install ShellChec
 
 need_kcat() { command -v kcat >/dev/null || system_install kcat kcat; }
 
+need_curl() { command -v curl >/dev/null || system_install curl curl; }
+
 need_timeout() { command -v timeout >/dev/null || system_install "GNU timeout" timeout; }
 
 need_pip() { python3 -m pip --version >/dev/null 2>&1 || system_install "Python 3 with pip" pip; }
