@@ -22,6 +22,11 @@ const select = (page, name) => page.locator(`.cluster-button[data-entity="${name
 const settled = (page) => page.locator('.live[aria-busy="false"]').waitFor();
 const proceed = (scope) => scope.locator(".beat.open .continue").click();
 
+const isInItsStep = (controls) => controls.evaluate((element) => {
+  const [inner, outer] = [element, element.closest(".beat")].map((it) => it.getBoundingClientRect());
+  return inner.left >= outer.left && inner.right <= outer.right && inner.bottom <= outer.bottom;
+});
+
 async function actAndWait(page, entity, action) {
   await settled(page);
   await select(page, entity);
@@ -65,7 +70,11 @@ test("a lesson is made in the page, and completed in an embed on another origin"
   await field(page, "Task").fill("Get back to three copies.");
   await page.locator(".author-preview").getByText("Get back to three copies.").waitFor();
   await axeFindsNothing(page, "the editor");
+  assert.ok(await isInItsStep(page.locator(".author-preview .beat > .beat-body > .beat-controls")));
   const [link, html] = await share(page);
+  await page.goto(link);
+  await page.locator(".one-step .beat.open", { hasText: "All is well." }).waitFor();
+  assert.ok((await page.getByRole("heading", { name: "Failover" }).boundingBox()).width > 50, "the title is shown");
   await closeClean(page);
 
   const folder = scratchFolder();
@@ -78,6 +87,7 @@ test("a lesson is made in the page, and completed in an embed on another origin"
   const heard = (type) => host.waitForFunction((it) => window.heard.find((message) => message.type === it), type)
     .then((handle) => handle.jsonValue());
   await frame.getByText("All is well.").waitFor();
+  assert.ok(await isInItsStep(frame.locator(".beat > .beat-body > .beat-controls")));
   await proceed(frame);
   await frame.locator(".transport").getByText("13.000 s").first().waitFor();
   await proceed(frame);

@@ -52,6 +52,9 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     follow_address(lab, steps, route);
     steps.track_progress();
     let at_hook = Memo::new(move |_| steps.current.get() == Step::Hook);
+    // A teacher's lesson has no opener to show its title in.
+    let first = if hook.is_some() { Step::Hook } else { Step::Beat(0) };
+    let has_title = Memo::new(move |_| steps.current.get() == first);
     let at_shop = Memo::new(move |_| scene.offset().is_some() && steps.current_name().as_deref() == Some(RECAP));
     let inside = Inside::new();
     let stage = StageOverride::default();
@@ -67,7 +70,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     on_change(move || steps.current.get(), move |_| is_listing.set(false));
     view! {
         <div class="scene">
-            <article class="prose one-step" class:is-listing=is_listing class:is-at-opener=at_hook>
+            <article class="prose one-step" class:is-listing=is_listing class:has-title=has_title>
                 <button class="skip" type="button" on:click=|_| focus_picture()>{words::TO_PICTURE}</button>
                 <div class="scene-head">
                     <button class="kicker" type="button" aria-expanded=move || is_listing.get().to_string()
