@@ -54,6 +54,7 @@ pub(super) struct Player {
     pub watched: RwSignal<Option<Watched>>,
     pub inspection: Inspection,
     model: StoredValue<Option<LiveModel>>,
+    is_model_new: StoredValue<bool>,
     is_model_running: RwSignal<bool>,
     position_ms: RwSignal<u32>,
     /// Where the replay will pause, while it plays.
@@ -78,6 +79,7 @@ impl Player {
         let mut steps = 0;
         let is_still = !self.is_model_running.get_untracked();
         self.model.set_value(Some(LiveModel::new(system)));
+        self.is_model_new.set_value(true);
         self.show();
         self.slices.run(move || {
             if is_still {
@@ -100,6 +102,8 @@ impl Player {
         match self.until_ms.get_untracked() {
             Some(until_ms) if self.position_ms.get_untracked() + ms >= until_ms => return self.seek(until_ms as usize),
             Some(_) => *self.position_ms.write() += ms,
+            // The shortest step only sets a model up. Its groups take longer to join, so the edit is painted first.
+            None if self.is_model_new.try_update_value(std::mem::take) == Some(true) => self.advance_model(1),
             None => self.advance_model(ms),
         }
         self.show();

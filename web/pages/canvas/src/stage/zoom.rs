@@ -45,7 +45,8 @@ fn filling(system: &System, width: f64) -> f64 {
         grown.height * scale <= SMALL_HEIGHT_PX
             && boxes.all(|(it, was)| it.cell == was.cell && it.bounds.width >= BOX_WIDTH_MIN)
     };
-    scales(width).filter(|it| (1.1..=1.5).contains(it) && !plain.is_vertical).take_while(fits).last().unwrap_or(1.0)
+    let may_grow = !plain.is_vertical && plain.height <= SMALL_HEIGHT_PX;
+    scales(width).filter(|it| may_grow && (1.1..=1.5).contains(it)).take_while(fits).last().unwrap_or(1.0)
 }
 
 fn fitting(system: &System, width: f64, height: f64) -> f64 {
