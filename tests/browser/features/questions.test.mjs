@@ -50,7 +50,7 @@ describe("a question about brokers", () => {
     return { leader: words.match(/Broker (\d), leader/)?.[1], inSync: words.match(/ISR \{([^}]*)\}/)?.[1] };
   };
   const name = (page, id) => page.locator(`[data-key="name/b${id}"], [data-key="actor/${id}"]`)
-    .or(page.locator(".close-up .cluster-button").and(page.getByLabel(`broker ${id}`)));
+    .or(page.locator(".close-up .cluster-button").and(page.getByLabel(`broker ${id}`, { exact: true })));
   const choice = (page, id) => page.locator(".ask-controls").getByRole("button", { name: `broker ${id}` });
   const chosen = async (page) => {
     const pressed = page.locator('.ask-controls [aria-pressed="true"]');

@@ -53,7 +53,10 @@ test("a record of the front page or of an incident has a card", async () => {
 
 test("on a phone, a record's sheet leaves its copies in view", async () => {
   const page = await lab.open("#/sandbox", { width: 390, reducedMotion: true });
+  const settledAt = (time) => page.locator('.live[aria-busy="false"] .live-time', { hasText: time }).waitFor();
+  await settledAt("10.0 s");
   await page.getByRole("button", { name: "+10 s" }).tap();
+  await settledAt("20.0 s");
   await page.locator('.cluster-button[data-entity^="partition"]').first().tap();
   await page.waitForFunction(() => {
     const { top } = document.querySelector(".live-popup").getBoundingClientRect();
