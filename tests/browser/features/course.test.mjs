@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { SCENES, appRuns, closeClean, useLab } from "../harness.mjs";
+import { SCENES, appRuns, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { click, tabAndEnter, tap } from "../support/input.mjs";
 import { goToStep, readOn, showAnswer } from "../support/steps.mjs";
@@ -25,7 +25,7 @@ async function answer(page, offset) {
   return page.locator(".verdict").innerText();
 }
 
-for (const [press, width] of [[click, 1440], [tap, 390], [tabAndEnter, 820]]) {
+for (const [press, width] of everyNth(2, [[tap, 390], [click, 1440], [tabAndEnter, 820]])) {
   test(`a term opens its definition beside it and leads to its step: ${press.name}`, async () => {
     const page = await open("#/06/late-mark", { width });
     assert.deepEqual(page.diary.requests.filter((address) => address.includes("glossary")), []);

@@ -18,7 +18,9 @@ const open = (route, options) => lab.open(route, { inside: false, reducedMotion:
 const caption = (page, hasText) => page.locator("figcaption", { hasText }).waitFor();
 const inWords = (page) => page.locator(".stage-words").textContent();
 
-for (const [name, press, width] of [["mouse", click, 1440], ["keyboard", tabAndEnter, 1440], ["touch", tap, 390]]) {
+const INPUTS = [["keyboard", tabAndEnter, 1440], ["mouse", click, 1440], ["touch", tap, 390]];
+
+for (const [name, press, width] of everyNth(2, INPUTS)) {
   test(`by ${name}, the story goes on from the picture, is left and is returned to`, async () => {
     const page = await open("#/01/append", { width });
     const use = async (label) => {

@@ -33,7 +33,8 @@ async function assertFinished(page) {
   await closeClean(page);
 }
 
-testEveryLesson(lab, samples);
+// CI opens all of the next release's lessons.
+testEveryLesson(lab, samples, 4);
 
 test("a saved fork of a lesson plays as it did", async () => {
   const page = await open("#/glossary");

@@ -7,7 +7,7 @@ import { Scorm12API } from "scorm-again/scorm12";
 
 import { LearnerRecord } from "../../../web/package/record.mjs";
 import { Session } from "../../../web/package/scorm.mjs";
-import { closeClean } from "../harness.mjs";
+import { closeClean, everyNth } from "../harness.mjs";
 import { lastMessage, openEmbed } from "./embed.mjs";
 
 const share = ({ score, max }) => (max > 0 ? score / max : 0);
@@ -26,7 +26,8 @@ export async function comeBack(lab, saved) {
   return page;
 }
 
-export function testEveryLesson(lab, { addresses, storage, course, learners }) {
+/** Unless the run is full, it only opens every nth lesson. */
+export function testEveryLesson(lab, { addresses, storage, course, learners }, nth = 1) {
   for (const [name, { attempts, cmi, total }] of Object.entries(learners)) {
     test(`every lesson, ${name} and handed in, keeps its step, its score and its status`, async (t) => {
       const platform = new Scorm12API({ logLevel: 5, mastery_override: false });
@@ -34,7 +35,7 @@ export function testEveryLesson(lab, { addresses, storage, course, learners }) {
       const session = Session.start(platform);
       const record = LearnerRecord.restore(course, session);
       assert.deepEqual(record.total(), total);
-      for (const item of course.items) {
+      for (const item of everyNth(nth, course.items)) {
         const saved = attempts[item.id];
         const html = `<kafka-lab scene="${item.id}" panels="prose" attempt="${record.attempt(item)}">`;
         const { page } = await openEmbed(t, lab, html);
@@ -53,7 +54,7 @@ export function testEveryLesson(lab, { addresses, storage, course, learners }) {
   test("a browser with every lesson half done has its answers, and each link to a moment opens its step", async () => {
     const saved = storage["half done"];
     const page = await comeBack(lab, saved);
-    for (const [scene, address] of Object.entries(addresses.moments)) {
+    for (const [scene, address] of everyNth(nth, Object.entries(addresses.moments))) {
       await page.goto(lab.address + address);
       await page.locator(`.beat.open > h2 a[href$="${address.split("?")[0]}"]`).waitFor();
       for (const [, step] of saved[`kafka-lab.attempt.${scene}`]?.matchAll(/right:([\w-]+)/g) ?? []) {
