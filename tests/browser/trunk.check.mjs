@@ -23,6 +23,7 @@ test("the front page leads to a scene, which plays, with its drawer", async () =
   const page = await open("");
   await page.locator(".cluster .cv-chip").first().waitFor();
   await page.goto(`${site.address}#/04`);
+  await page.locator("button.kicker").click();
   await page.locator(".beat a").nth(1).click();
   await page.locator(".stage-svg .cell").first().waitFor();
   await page.getByRole("tab", { name: "Metrics" }).click();
