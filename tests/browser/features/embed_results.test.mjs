@@ -7,6 +7,7 @@ import { actInChallenge } from "../support/actions.mjs";
 import { attack, button, configure, readSetting, tab } from "../support/canvas.mjs";
 import { call, labFrame, lastMessage, messages, openEmbed, validStatements } from "../support/embed.mjs";
 import { readOn } from "../support/steps.mjs";
+import { clickAsSoonAs } from "../support/waiting.mjs";
 import { editor, solutionOf } from "../support/workshop.mjs";
 
 const lab = await useLab();
@@ -98,11 +99,13 @@ test("a brief has its own activity and score, and says “Sent.” only once the
   const { attempt } = await lastMessage(page, "attempt", { score, max });
   assert.ok(attempt.length < 1_000, attempt);
 
-  await tab(frame, "Decision record");
-  await button(frame, "Submit to the course page").click();
+  const submit = { selector: ".canvas-record > .canvas-row .primary:not([hidden] *)", text: /^Submit to the course/ };
+  await clickAsSoonAs(frame, submit, () => tab(frame, "Decision record"));
+  const { id, markdown } = await lastMessage(page, "decision");
+  assert.match(markdown, /^## Its price/m, "even the earliest submission has the trade-off");
   await frame.getByText("hasn't confirmed").waitFor();
   assert.deepEqual(await messages(page, "resize"), []);
-  await call(page, "acknowledge", (await lastMessage(page, "decision")).id);
+  await call(page, "acknowledge", id);
   await frame.getByText("Sent.", { exact: true }).waitFor();
   assert.match(await readSetting(await restore(page, attempt), "cluster", "brokers"), /9/);
   await lastMessage(page, "attempt", { score });

@@ -50,7 +50,7 @@ pub(super) fn Record(board: Board) -> impl IntoView {
         {move || is_waiting().then(|| view! { <p class="note">{words::NEEDS_ATTACK}</p> })}
         <div class="canvas-record" hidden=move || is_waiting()>
             {statement.view()}
-            <Taking board markdown=markdown(board, statement, answers)/>
+            <Taking board statement answers/>
             <Sheet board statement answers/>
             <p class="note">{words::QUESTIONS}</p>
             <For each=move || questions.get() key=|(asked, model)| format!("{}{model}", asked.question)
@@ -101,8 +101,10 @@ pub(super) fn markdown(board: Board, statement: Statement, answers: Answers) -> 
     })
 }
 
+/// Hidden during the search for a trade-off, because the record would lack it and the learner's reasons.
 #[component]
-fn Taking(board: Board, markdown: Signal<String>) -> impl IntoView {
+fn Taking(board: Board, statement: Statement, answers: Answers) -> impl IntoView {
+    let markdown = markdown(board, statement, answers);
     let sent = RwSignal::new(None::<String>);
     let status = RwSignal::new(words::SENDING);
     let timeout = StoredValue::new_local(None::<Timeout>);
@@ -128,7 +130,7 @@ fn Taking(board: Board, markdown: Signal<String>) -> impl IntoView {
     let label = if board.host.is_some() { words::HAND_IN } else { words::PRINT };
     let is_sent = move || sent.get().is_some_and(|sent| sent == markdown.get());
     view! {
-        <div class="canvas-row">
+        <div class="canvas-row" hidden=move || !statement.is_ready()>
             <button class="button primary" type="button" on:click=press>{label}</button>
             {save_link(words::SAVE_MARKDOWN.to_owned(), FILE.to_owned(), markdown)}
             {copy_button(words::COPY_MARKDOWN.to_owned(), markdown)}
