@@ -59,6 +59,7 @@ async function timeSearches(address) {
 }
 
 async function timeEdits(page) {
+  await page.locator("button.kicker").click();
   await page.locator(".beat a[href*='04/']").first().click();
   await time("CSS", async () => {
     edit("web/style/base.css", "", "body { tab-size: 13; }\n");
