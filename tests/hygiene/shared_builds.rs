@@ -34,6 +34,7 @@ fn the_program_and_the_page_renderer_reuse_the_tests_build() {
 #[test]
 fn the_quick_tests_and_a_plain_cargo_test_share_the_workspaces_build() {
     assert_reuses("--edges=normal,build,dev", "--workspace");
+    assert_reuses("-p kafka-lab-model -p kafka-lab -p kafka-lab-workspace-hack", "--workspace");
 }
 
 #[test]

@@ -89,13 +89,28 @@ test_lint() {
   check "Ruff" ruff check --quiet --no-cache tests tools web
 }
 
-# A crate's unit tests compile it a second time, so only the rules' own run here.
-# The skipped tests are exhaustive, so they can't take a sample.
+# These can't take a small sample: they are exhaustive, or need many random runs to reach their cases.
+left_to_ci=(
+  a_planted_cause_is_found_and_fixed
+  a_transaction_counts_each_record_once_and_the_summary_reports_other_overcounts
+  each_guard_is_for_something
+  random_runs_keep_every_promise_inside_its_premises
+  safe_designs_keep_every_record_and_the_summary_reports_the_harm_in_others
+  scripts_keep_their_events
+  skipped_and_played_idle_time_have_the_same_outcome
+  the_account_agrees_with_a_second_count
+  the_remedy_for_a_blamed_setting_shrinks_the_harm
+  the_watch_sees_what_the_whole_check_sees
+  without_leader_epochs_a_follower_cuts_what_is_committed
+)
+
+# A crate's unit tests compile it a second time, so only the rules' and the program's run here. These packages together
+# select the workspace's features.
 test_core() {
   run_tests "the core's tests" env LAB_QUICK=1 cargo test --quiet --locked --no-fail-fast --test '*' -- \
-    --skip without_leader_epochs_a_follower_cuts --skip each_guard_is_for_something --skip changing_a_blamed_setting
-  run_tests "Kafka's rules" cargo test --quiet --locked --lib --all-features \
-    -p kafka-lab-model -p kafka-lab-workspace-hack
+    "${left_to_ci[@]/#/--skip=}"
+  run_tests "Kafka's rules" cargo test --quiet --locked --lib \
+    -p kafka-lab-model -p kafka-lab -p kafka-lab-workspace-hack
 }
 
 test_rust() { run_tests "Rust tests" cargo test --quiet --locked --workspace --no-fail-fast; }
@@ -155,6 +170,7 @@ test_chromium() {
     if [[ -n ${LAB_FULL:-} ]] || ! is_left_to_release "$file"; then files+=("$file"); fi
   done
   need_build_tools
+  [[ -z ${test_site_job:-} ]] || wait "$test_site_job" || true
   check "the test site" build_test_site
   LAB_TEST_SITE=1 on_hosted_site "the test site in Chromium" "$test_site" "${files[@]}"
   on_dev_build "./lab itself" tests/browser/dev/*.test.mjs
@@ -203,6 +219,17 @@ build_dev_site_during_tests() {
   set +m
 }
 
+# The last steps of this build use only one core, so it has to finish while the other parts still keep both busy.
+build_test_site_during_tests() {
+  [[ -z ${test_site_job:-} ]] || return 0
+  need_build_tools
+  need_crates
+  set -m
+  build_test_site </dev/null >/dev/null 2>&1 &
+  test_site_job=$!
+  set +m
+}
+
 # Our crates mostly compile one after another, and a real Kafka mostly waits. So the later parts' builds fill the gaps.
 # Each part still runs its own build, which finds the work done or reports its errors.
 precompile() {
@@ -210,9 +237,7 @@ precompile() {
   if [[ $current == rust && $later == *" lint "* ]]; then in_background clippy_native clippy_wasm; fi
   if [[ $current == rust && $later == *" scenes "* ]]; then build_dev_site_during_tests; fi
   if [[ $current == core && $later == *" smoke "* ]]; then build_dev_site_during_tests; fi
-  if [[ $current == lint && $later == *" chromium "* ]] && ! test_site_is_fresh; then
-    in_background compile_test_site
-  fi
+  if [[ ($current == rust || $current == lint) && $later == *" chromium "* ]]; then build_test_site_during_tests; fi
   if [[ $current == lint && $later == *" site "* ]] && ! site_is_cached; then
     in_background compile_app
     in_background compile_worker

@@ -241,7 +241,7 @@ fn without_a_controller_a_follower_comes_back_as_it_was() {
 /// In worlds that chance has made: what is said to help can be done, and it happens then, or nothing helps.
 #[test]
 fn whatever_is_said_to_help_can_be_done_and_helps() {
-    for seed in 0..crate::sample_size(100, 400) {
+    for seed in 0..crate::quick_or(10, crate::sample_size(100, 400)) {
         let run = Run::play(&sample::script(seed, 80));
         let world = run.end();
         let brokers: Vec<BrokerId> = world.brokers.keys().copied().collect();

@@ -82,3 +82,10 @@ test("the scripts avoid what macOS's bash 3.2 lacks", () => {
     }
   }
 });
+
+// Cargo ignores a `--skip` that matches nothing, so a renamed test would silently slow the quick tier down.
+test("every test that ./lab test leaves to CI exists", () => {
+  const [, names] = /^left_to_ci=\(([^)]+)\)/m.exec(readFileSync(join(ROOT, "tools/lab/test.sh"), "utf8"));
+  const exists = (name) => spawnSync("grep", ["-rq", "--include=*.rs", `fn ${name}(`, join(ROOT, "core")]).status === 0;
+  assert.deepEqual(names.trim().split(/\s+/).filter((name) => !exists(name)), []);
+});

@@ -35,7 +35,7 @@ fn every_promise_holds_in_every_world_of_random_runs() {
 fn a_seek_shows_what_playing_shows() {
     for scenario in scenarios(40, 80) {
         let (run, mut world) = (scenario.play(), World::new(scenario.seed));
-        let stride = run.len() / crate::sample_size(2_000, usize::MAX) * 10 + 1;
+        let stride = run.len() / crate::sample_size(100, usize::MAX) + 1;
         for (moment, event) in run.events().iter().enumerate() {
             assert!(moment % stride != 0 || run.world_at(moment) == world, "moment {moment} of\n{scenario}");
             world.apply_event(event);

@@ -120,7 +120,9 @@ fn every_script_meets_its_expectations() {
     scripts.retain(|(path, _)| path.contains(&filter));
     assert!(!scripts.is_empty(), "no script matches `{filter}`");
     let mut failed = Vec::new();
-    for (path, script) in scripts {
+    // A plain `./lab test` sets `LAB_QUICK`.
+    let is_quick = std::env::var_os("LAB_QUICK").is_some() && std::env::var_os("LAB_FULL").is_none();
+    for (path, script) in scripts.into_iter().step_by(if is_quick { 5 } else { 1 }) {
         let run = play(&script);
         if !filter.is_empty() {
             println!("{path}\n{}", story_until(&run, run.len()));
