@@ -47,7 +47,7 @@ export const IS_FULL = "LAB_FULL" in process.env;
 export const IS_QUICK = "LAB_QUICK" in process.env && !IS_FULL;
 
 /** For a slow check that is repeated over scenes, sizes or input devices: every nth case, or all in a full run. */
-export const everyNth = (n, cases) => cases.filter((_, index) => IS_FULL || index % n === 0);
+export const everyNth = (n, cases, first = 0) => cases.filter((_, index) => IS_FULL || index % n === first);
 
 /** Serves the site on a free port, under `base`. Close it when done. */
 export function startSite({ base = "/" } = {}) {

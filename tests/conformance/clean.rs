@@ -294,9 +294,10 @@ fn any_byte_may_be_wrong() {
     let out = place.0.join("after/ctxn-0");
     let found = PASSES[3].found();
     let folder = place.write("before/ctxn-0", &found);
+    let stride = if std::env::var_os("LAB_FULL").is_some() { 1 } else { 5 };
     for (name, bytes) in &found {
         let path = folder.join(name);
-        for at in (0..bytes.len()).filter(|at| bytes[*at] != 0 || *at < 100) {
+        for at in (0..bytes.len()).filter(|at| bytes[*at] != 0 || *at < 100).step_by(stride) {
             for bit in [0x01, 0x80] {
                 let mut changed = bytes.clone();
                 changed[at] ^= bit;

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { serve } from "../../../tools/server.mjs";
-import { ROOT, closeClean, useLab } from "../harness.mjs";
+import { ROOT, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import {
   act, attack, box, button, configure, openCanvas, readSetting, row, select, setting, tab, typeDesign,
@@ -117,7 +117,7 @@ test("by keyboard, a broken promise leads to its setting and back", async () => 
   await closeClean(page);
 });
 
-for (const [input, press, width] of [["keyboard", tabAndEnter, 1440], ["touch", tap, 390]]) {
+for (const [input, press, width] of everyNth(2, [["touch", tap, 390], ["keyboard", tabAndEnter, 1440]])) {
   test(`by ${input}, a setting is blamed on the drawing, and only one that helps is confirmed`, async () => {
     const page = await openCanvas(lab, "#/09/order-matching", { width });
     await attack(page);

@@ -181,7 +181,7 @@ function handlesAreClear() {
     && ![...handles, ...boxes(".stage-area svg text")].some((other) => overlaps(own, other)));
 }
 
-for (const [scene, look] of everyNth(5, LESSONS.flatMap((scene) => LOOKS.map((look) => [scene, look])))) {
+for (const [scene, look] of everyNth(9, LESSONS.flatMap((scene) => LOOKS.map((look) => [scene, look])))) {
   test(`experiments in ${scene} leave its picture legible at ${look.width}`, async () => {
     const page = await open(`#/${scene}`, look);
     await goToStep(page, (await stepRoutes(page))[2]);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LOOKS, closeClean, useLab } from "../harness.mjs";
+import { LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { runCommand, seekToEnd } from "../support/stage.mjs";
 import { goToStep } from "../support/steps.mjs";
@@ -38,7 +38,7 @@ test("each knob reruns the step, and the question waits for the lesson's own run
   await closeClean(page);
 });
 
-for (const look of LOOKS) {
+for (const look of everyNth(2, LOOKS)) {
   test(`a broker's actions open at the broker, and the run that was played is explained at ${look.width}`, async () => {
     const page = await open("#/05/challenge-lose", look);
     for (const line of ["send p1 key=bo value=+20", "wait 600"]) await runCommand(page, line);

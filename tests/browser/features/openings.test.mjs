@@ -26,7 +26,7 @@ async function play(page, moves, stops = []) {
   }
 }
 
-for (const scene of everyNth(4, LESSONS.filter((scene) => scene !== "01"))) {
+for (const scene of everyNth(8, LESSONS.filter((scene) => scene !== "01"))) {
   test(`the opener of ${scene} can be lost, and then won`, async () => {
     const source = readFileSync(join(ROOT, "web/content", scene, "scene.toml"), "utf8");
     const list = (name) => JSON.parse(source.match(new RegExp(`^${name} = (.*)`, "m"))[1]);

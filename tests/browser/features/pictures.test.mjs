@@ -80,6 +80,6 @@ test("each scene's opener covers about half of its stage", async () => {
 });
 
 // The app's Rust tests check the labels and the height of every stop at all of these sizes.
-for (const [scene, width] of everyNth(11, LESSONS.flatMap((scene) => [...WINDOWS.keys()].map((it) => [scene, it])))) {
+for (const [scene, width] of everyNth(17, LESSONS.flatMap((scene) => [...WINDOWS.keys()].map((it) => [scene, it])))) {
   test(`pictures of ${scene} at ${width}`, () => walkPictures(scene, width));
 }

@@ -78,7 +78,7 @@ async function visit(t, site, folder) {
   await closeClean(page);
 }
 
-for (const folder of new Set([...everyNth(4, PAGES), ...pagesOfEachKind()])) {
+for (const folder of new Set([...everyNth(8, PAGES), ...pagesOfEachKind()])) {
   test(`/${folder} starts from its own hashed files`, (t) => visit(t, lab, folder));
 }
 

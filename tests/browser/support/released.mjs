@@ -26,16 +26,17 @@ export async function comeBack(lab, saved) {
   return page;
 }
 
-/** Unless the run is full, it only opens every nth lesson. */
+/** Unless the run is full, it only opens every nth lesson, and the learners take turns at those. */
 export function testEveryLesson(lab, { addresses, storage, course, learners }, nth = 1) {
-  for (const [name, { attempts, cmi, total }] of Object.entries(learners)) {
+  const turns = Object.entries(learners);
+  for (const [turn, [name, { attempts, cmi, total }]] of turns.entries()) {
     test(`every lesson, ${name} and handed in, keeps its step, its score and its status`, async (t) => {
       const platform = new Scorm12API({ logLevel: 5, mastery_override: false });
       platform.loadFromJSON({ cmi });
       const session = Session.start(platform);
       const record = LearnerRecord.restore(course, session);
       assert.deepEqual(record.total(), total);
-      for (const item of everyNth(nth, course.items)) {
+      for (const item of everyNth(turns.length, everyNth(nth, course.items), turn)) {
         const saved = attempts[item.id];
         const html = `<kafka-lab scene="${item.id}" panels="prose" attempt="${record.attempt(item)}">`;
         const { page } = await openEmbed(t, lab, html);

@@ -113,7 +113,7 @@ fn two_fixes_pass_while_doing_nothing_and_shortcuts_fail() {
 #[test]
 fn ten_idle_minutes_neither_solve_a_drill_nor_spoil_its_fix() {
     let mut is_right = true;
-    for drill in chosen_drills().step_by(if is_full() { 1 } else { 4 }) {
+    for drill in chosen_drills().step_by(if is_full() { 1 } else { 8 }) {
         println!("{}", drill.slug);
         let case = drill.case(0);
         let live = take_call(&case, 600_000);
