@@ -38,7 +38,7 @@ pub enum OfGroup {
     DoneTwice,
     /// How many records the group has committed, though no member has processed them.
     Missed,
-    /// The group's lag, as the cluster view shows it.
+    /// The group's lag, as a lesson's picture shows it.
     #[doc(hidden)]
     Lag(GroupIndex),
     /// The cluster view's counter of duplicated records.

@@ -289,7 +289,7 @@ quantities! {
         "duplicated", None(|| Quantity::OfGroup(OfGroup::Duplicated)),
             "Records that are in a log more than once, plus those that a group processed more than once.";
         "group-lag", Group(|id| Quantity::OfGroup(OfGroup::Lag(id))),
-            "Records that the group has yet to process, as in the cluster view. A partition without a reader counts \
+            "Records that the group has yet to process, as in a lesson's picture. A partition without a reader counts \
              from its committed offset. No value if that is missing too, or if every member has closed.";
         "missed", None(|| Quantity::OfGroup(OfGroup::Missed)),
             "Offsets before a group's committed offset that no consumer has processed.";
