@@ -47,3 +47,36 @@ test("every part changes during playback, and a pause on any frame shows the sam
   }
   await closeClean(page);
 });
+
+test("a record never fades in from the colour of the one that had its place", async () => {
+  const page = await lab.open("#/sandbox", { clock: "real" });
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  const before = await picture(page);
+  const faded = await page.evaluateHandle(() => {
+    const classes = [];
+    document.addEventListener("transitionrun", ({ target }) => {
+      if (target.matches(".cluster [class*=key-]")) classes.push(target.getAttribute("class"));
+    });
+    return classes;
+  });
+  await play(page, 100);
+  assert.notEqual((await picture(page))[0], before[0]);
+  assert.deepEqual(await faded.jsonValue(), []);
+  await closeClean(page);
+});
+
+test("a notice that appears above the cluster doesn't restyle its picture", async () => {
+  const page = await lab.open("#/sandbox", { reducedMotion: true, clock: "real" });
+  await picture(page);
+  const browser = page.context().browser();
+  await browser.startTracing(page, { categories: ["devtools.timeline"] });
+  await page.locator(".live").evaluate((live) => {
+    live.before(document.createElement("div"));
+    live.getBoundingClientRect();
+  });
+  const { traceEvents } = JSON.parse((await browser.stopTracing()).toString());
+  const restyled = traceEvents.filter(({ name }) => name === "UpdateLayoutTree").map(({ args }) => args.elementCount);
+  assert.ok(restyled.length > 0, "the trace has no style update");
+  assert.ok(Math.max(...restyled) < await page.locator(".cluster svg *").count(), `restyled ${restyled} elements`);
+  await closeClean(page);
+});
