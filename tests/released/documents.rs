@@ -84,3 +84,21 @@ fn systems_keep_every_box_connection_and_setting() {
         assert_has_lines(&system.to_string(), &file);
     }
 }
+
+#[test]
+fn a_design_of_version_5_keeps_its_sources_fan_out_grace_period_and_promises() {
+    let file = sample("b0d71e13/feeds.design.txt");
+    assert_has_lines(&linked("feeds", "design"), &file);
+    let system = Topology::parse(&file, &Brief::parse(Brief::OWN).unwrap().context(false)).unwrap();
+    assert_has_lines(&system.to_string(), &file);
+}
+
+#[test]
+fn a_link_to_opening_day_has_the_parts_that_survived_it() {
+    let file = linked("survived day", "parts");
+    let parts = [Part::ApplyRecord, Part::ChooseLeader, Part::KeepRecord];
+    assert_eq!(Code::compile(&file).unwrap().parts(), parts);
+    for (part, source) in split(&file).unwrap() {
+        assert!(source.contains("edited on opening day"), "{part:?}: {source}");
+    }
+}

@@ -31,7 +31,7 @@ fn rows<const COLUMNS: usize>(file: &str) -> Vec<[String; COLUMNS]> {
 
 /// Names are unique across the releases.
 fn address(name: &str) -> String {
-    let saved = ["43066f8", "62dffd37"].into_iter().find_map(|release| {
+    let saved = ["43066f8", "62dffd37", "b0d71e13"].into_iter().find_map(|release| {
         let addresses: Value = serde_json::from_str(&sample(&format!("{release}/addresses.json"))).expect("JSON");
         addresses[name].as_str().map(str::to_owned)
     });

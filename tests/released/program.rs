@@ -17,7 +17,8 @@ fn run(arguments: &str) -> (Exit, String, String) {
 
 #[test]
 fn every_flag_and_named_value_is_accepted() {
-    for [arguments] in ["62dffd37/flags.txt", "e5477b67/flags.txt", "81ff04e5/flags.txt"].into_iter().flat_map(rows) {
+    let files = ["62dffd37/flags.txt", "e5477b67/flags.txt", "81ff04e5/flags.txt", "b0d71e13/flags.txt"];
+    for [arguments] in files.into_iter().flat_map(rows) {
         // The arguments before `--help` are parsed, but nothing is run.
         let (exit, _, err) = run(&format!("{arguments} --help"));
         assert_eq!(exit, Exit::Fine, "kafka-lab {arguments}\n{err}");
@@ -51,7 +52,8 @@ fn fields(json: &str) -> BTreeSet<String> {
 
 #[test]
 fn json_has_every_field_that_it_had() {
-    for [arguments, saved] in ["62dffd37/json.txt", "81ff04e5/json.txt"].into_iter().flat_map(rows) {
+    let files = ["62dffd37/json.txt", "81ff04e5/json.txt", "b0d71e13/json.txt"];
+    for [arguments, saved] in files.into_iter().flat_map(rows) {
         let (_, out, err) = run(&arguments);
         let missing = &fields(&saved) - &fields(&out);
         assert!(missing.is_empty(), "kafka-lab {arguments} no longer prints {missing:#?}\n{err}");

@@ -10,7 +10,7 @@ use super::{linked, rows, sample};
 
 #[test]
 fn scripts_of_version_4_end_as_they_did() {
-    ["62dffd37", "e5477b67", "81ff04e5"].into_iter().for_each(check_scripts);
+    ["62dffd37", "e5477b67", "81ff04e5", "b0d71e13"].into_iter().for_each(check_scripts);
 }
 
 fn check_scripts(release: &str) {

@@ -2,10 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { closeClean, useLab } from "../harness.mjs";
+import { closeClean, everyNth, useLab } from "../harness.mjs";
 import { button, tab } from "../support/canvas.mjs";
 import { designs, hasTitle, partitions } from "../support/designs.mjs";
-import { comeBack, samplesOf, testEveryLesson } from "../support/released.mjs";
+import {
+  assertDesignText, assertExperiments, comeBack, loadProgress, readSample, samplesOf, testEveryLesson,
+} from "../support/released.mjs";
 import { isStill } from "../support/stage.mjs";
 import { goToStep } from "../support/steps.mjs";
 import { editor } from "../support/workshop.mjs";
@@ -14,11 +16,12 @@ const lab = await useLab();
 const samples = samplesOf("81ff04e5");
 const { sample, addresses, storage } = samples;
 
-testEveryLesson(lab, samples);
+// Release b0d71e13 saves the same. CI opens every other lesson here, and the challenges and experiments of the rest.
+testEveryLesson(lab, samples, 2);
 
 test("a half-done challenge in every scene has its move, and the goals that it had met", async () => {
   const page = await comeBack(lab, storage["half done"]);
-  for (const [address, met] of Object.entries(addresses.challenges)) {
+  for (const [address, met] of everyNth(2, Object.entries(addresses.challenges), 1)) {
     await goToStep(page, address);
     await button(page, "Undo").and(page.locator(":enabled")).waitFor();
     await isStill(page);
@@ -32,22 +35,13 @@ test("a half-done challenge in every scene has its move, and the goals that it h
 
 test("a link to an experiment in every lesson opens beside its story, at the same picture", async () => {
   const page = await comeBack(lab, {});
-  for (const address of Object.values(addresses.experiments)) {
-    await page.goto(lab.address + address);
-    await page.locator(`.beat.open > h2 a[href$="${address.split("?")[0]}"]`).waitFor();
-    await page.locator(".compare svg").first().waitFor();
-    assert.equal(await page.locator(".share-notes").count(), 0, address);
-  }
+  await assertExperiments(lab, page, everyNth(2, Object.values(addresses.experiments), 1));
   await closeClean(page);
 });
 
-/** Settings that were added since are ignored. */
 async function assertClickCounts(page) {
   await hasTitle(page, "Click counts");
-  await tab(page, "As text");
-  const shown = (await page.locator("#design-text").inputValue()).split("\n");
-  const saved = String(sample("click-counts.design.txt")).split("\n").slice(1);
-  assert.deepEqual(saved.slice(shown.reduce((count, line) => count + Number(line === saved[count]), 0)), []);
+  await assertDesignText(page, sample("click-counts.design.txt"));
 }
 
 async function assertLibrary(page) {
@@ -75,12 +69,11 @@ test("a browser with every lesson finished has its scenes, its code, and its des
 });
 
 test("a progress file has the same designs", async () => {
-  const page = await lab.open("#/contents", { reducedMotion: true });
-  await button(page, "Save or load my progress").click();
-  await page.getByLabel("Load a file").setInputFiles({ name: "a.json", mimeType: "", buffer: sample("progress.json") });
-  await page.getByText("Your progress is loaded").waitFor();
-  await button(page, "Close").click();
-  await assertLibrary(page);
+  await assertLibrary(await loadProgress(lab, sample("progress.json")));
+});
+
+test("so does that file in version 2, which has one entry for each design", async () => {
+  await assertLibrary(await loadProgress(lab, readSample("b0d71e13/progress-2.json")));
 });
 
 test("a link has a design of version 4 and its title", async () => {

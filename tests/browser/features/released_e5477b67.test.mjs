@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
-import { button, tab } from "../support/canvas.mjs";
-import { comeBack, samplesOf, testEveryLesson } from "../support/released.mjs";
+import {
+  assertDesignText, assertExperiments, comeBack, loadProgress, samplesOf, testEveryLesson,
+} from "../support/released.mjs";
 import { editor } from "../support/workshop.mjs";
 
 const lab = await useLab();
@@ -14,13 +15,9 @@ const { sample, addresses, storage } = samples;
 const open = (address) => lab.open(address, { reducedMotion: true, inside: false });
 const visit = (page, address) => page.goto(lab.address + address);
 
-/** Settings that were added since are ignored. */
 async function assertDesign(page) {
   await page.getByRole("button", { name: /^retry topic mail-retry/ }).waitFor();
-  await tab(page, "As text");
-  const shown = (await page.locator("#design-text").inputValue()).split("\n");
-  const saved = String(sample("fulfilment.design.txt")).split("\n").slice(1);
-  assert.deepEqual(saved.slice(shown.reduce((count, line) => count + Number(line === saved[count]), 0)), []);
+  await assertDesignText(page, sample("fulfilment.design.txt"));
 }
 
 async function assertFinished(page) {
@@ -33,17 +30,12 @@ async function assertFinished(page) {
   await closeClean(page);
 }
 
-// CI opens all of the next release's lessons.
-testEveryLesson(lab, samples, 4);
+// CI opens more of the next release's lessons.
+testEveryLesson(lab, samples, 8);
 
 test("a saved fork of a lesson plays as it did", async () => {
   const page = await open("#/glossary");
-  for (const address of Object.values(addresses.forks)) {
-    await visit(page, address);
-    await page.locator(`.beat.open > h2 a[href$="${address.split("?")[0]}"]`).waitFor();
-    await page.locator(".compare svg").first().waitFor();
-    assert.equal(await page.locator(".share-notes").count(), 0);
-  }
+  await assertExperiments(lab, page, Object.values(addresses.forks));
   await closeClean(page);
 });
 
@@ -52,12 +44,7 @@ test("a browser with every lesson finished has its scenes, levels, code and desi
 });
 
 test("so does its progress file", async () => {
-  const page = await open("#/contents");
-  await button(page, "Save or load my progress").click();
-  const file = { name: "progress.json", mimeType: "", buffer: sample("progress.json") };
-  await page.getByLabel("Load a file").setInputFiles(file);
-  await page.getByText("7 parts passed the attack again").waitFor();
-  await button(page, "Close").click();
+  const page = await loadProgress(lab, sample("progress.json"), "7 parts passed the attack again");
   await assertFinished(page);
 });
 

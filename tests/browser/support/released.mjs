@@ -8,12 +8,15 @@ import { Scorm12API } from "scorm-again/scorm12";
 import { LearnerRecord } from "../../../web/package/record.mjs";
 import { Session } from "../../../web/package/scorm.mjs";
 import { closeClean, everyNth } from "../harness.mjs";
+import { button, tab } from "./canvas.mjs";
 import { lastMessage, openEmbed } from "./embed.mjs";
 
 const share = ({ score, max }) => (max > 0 ? score / max : 0);
 
+export const readSample = (path) => readFileSync(new URL(`../../released/samples/${path}`, import.meta.url));
+
 export function samplesOf(release) {
-  const sample = (name) => readFileSync(new URL(`../../released/samples/${release}/${name}`, import.meta.url));
+  const sample = (name) => readSample(`${release}/${name}`);
   const [addresses, storage, scenes] = ["addresses", "storage", "scenes"].map((it) => JSON.parse(sample(`${it}.json`)));
   return { sample, addresses, storage, ...scenes };
 }
@@ -24,6 +27,34 @@ export async function comeBack(lab, saved) {
   await page.evaluate((entries) => void Object.assign(localStorage, entries), saved);
   await page.reload();
   return page;
+}
+
+/** Opens the lab in an empty browser, loads this progress file, and waits for the dialog to say `report`. */
+export async function loadProgress(lab, buffer, report = "Your progress is loaded") {
+  const page = await lab.open("#/contents", { reducedMotion: true, inside: false });
+  await button(page, "Save or load my progress").click();
+  await page.getByLabel("Load a file").setInputFiles({ name: "progress.json", mimeType: "", buffer });
+  await page.getByText(report).waitFor();
+  await button(page, "Close").click();
+  return page;
+}
+
+/** The open design has every line of this text. Settings that were added since are ignored. */
+export async function assertDesignText(page, text) {
+  await tab(page, "As text");
+  const shown = (await page.locator("#design-text").inputValue()).split("\n");
+  const saved = String(text).split("\n").slice(1);
+  assert.deepEqual(saved.slice(shown.reduce((count, line) => count + Number(line === saved[count]), 0)), []);
+}
+
+/** Each link opens its step, with the experiment beside the story and no note that the picture has changed. */
+export async function assertExperiments(lab, page, addresses) {
+  for (const address of addresses) {
+    await page.goto(lab.address + address);
+    await page.locator(`.beat.open > h2 a[href$="${address.split("?")[0]}"]`).waitFor();
+    await page.locator(".compare svg").first().waitFor();
+    assert.equal(await page.locator(".share-notes").count(), 0, address);
+  }
 }
 
 /** Unless the run is full, it only opens every nth lesson, and the learners take turns at those. */

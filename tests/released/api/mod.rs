@@ -14,11 +14,11 @@ impl<T> Same<T> for T {}
 /// Unlike a type annotation, this allows no coercion.
 fn exact<Released>(_: impl Same<Released>) {}
 
-mod release_81ff04e5 {
+mod release_b0d71e13 {
     use super::{Auto, exact};
     use kafka_lab::*;
 
-    include!("81ff04e5/all.rs.in");
+    include!("b0d71e13/all.rs.in");
 
     /// This field's type has no path, so a program can only use its traits.
     fn unnameable(parting: Parting) -> impl Auto + Copy + Eq + std::fmt::Debug + std::fmt::Display {
