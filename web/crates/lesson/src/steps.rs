@@ -11,7 +11,7 @@ mod knobs;
 mod missing;
 mod picture;
 mod program;
-mod reading;
+pub mod reading;
 mod standing;
 mod tools;
 
@@ -63,6 +63,8 @@ pub struct Steps {
     attempt: Memo<Attempt>,
     /// The open step's answer was given just now, not on an earlier visit.
     is_answer_new: StoredValue<bool>,
+    /// A link has opened the step at its question, so the page stays at the heading instead of scrolling to that.
+    stays_at_heading: StoredValue<bool>,
     /// Whether playing stops where a piece ends.
     reads_along: StoredValue<bool>,
     /// The run of a summary that has its own script.
@@ -95,6 +97,7 @@ impl Steps {
             progress,
             attempt: Memo::new(move |_| progress.attempt(scene)),
             is_answer_new: StoredValue::new(false),
+            stays_at_heading: StoredValue::new(true),
             reads_along: StoredValue::new(false),
             summary_branch: RwSignal::new(None),
             rerun_branch: RwSignal::new(None),
@@ -217,6 +220,7 @@ impl Steps {
     /// A link opens the beat at its question, or else on the picture that its first paragraph describes. An answered
     /// beat opens at its end, because its text describes the answer.
     fn open_beat(self, beat: usize, plays: bool) {
+        self.stays_at_heading.set_value(!plays);
         let asking = untrack(move || self.is_asking(beat));
         if self.asks(beat) && !asking {
             self.is_answer_new.set_value(false);
@@ -329,6 +333,7 @@ impl Steps {
             beat.replaces.iter().chain([&beat.id]).for_each(|id| self.progress.reopen(self.scene, id))
         });
         self.open(Step::Beat(beat), false);
+        self.stays_at_heading.set_value(false);
         request_animation_frame(focus_beat);
     }
 

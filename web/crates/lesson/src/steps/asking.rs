@@ -19,6 +19,9 @@ impl Steps {
         let judge = Callback::new(move |answer| self.judge(beat, Some(answer)));
         self.lab.playback.ask(question.clone(), at, judge);
         make_room();
+        if !self.stays_at_heading.get_value() {
+            look_at(".ask", ".ask");
+        }
         Some(question)
     }
 

@@ -15,8 +15,9 @@ use crate::practice::practice;
 use crate::prose::{spans, still};
 use crate::question::{AnswerControls, VerdictView};
 use web_platform::build::IS_PRERENDER;
+use web_platform::dom::find;
 use web_platform::events::use_window_event;
-use web_platform::focus::focus_soon;
+use web_platform::focus::focus_without_scrolling;
 use web_platform::late::{Late, chunk, prerendered};
 use web_platform::links::{Frame, href};
 use web_platform::signals::on_change;
@@ -217,9 +218,10 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
         was.copied().unwrap_or_default() || !asking.get() || steps.is_at_question(index)
     });
     let is_to_come = move || !is_there.get();
-    // Who pressed "Continue" is led back to it.
-    let is_led = || document().active_element().is_some_and(|element| element.matches(".beat-controls *") == Ok(true));
-    on_change(move || is_there.get(), move |_| _ = is_led().then(|| focus_soon("#ask-text")));
+    if !is_there.get_untracked() {
+        steps.stays_at_heading.set_value(false);
+    }
+    on_change(move || is_there.get(), |_| focus_question());
     // One answer replaces another when a presentation ends.
     let saved = Memo::new(move |_| steps.answer(index));
     // The question is about the lesson's run, so it can't be answered on a rerun.
@@ -238,6 +240,14 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
         }
         .into_any(),
     )
+}
+
+/// Moves the focus from "Continue" to the question. The browser would scroll that to the middle of the window, which on
+/// a phone is behind the picture, so [`Steps::ask`] does the scrolling.
+fn focus_question() {
+    if document().active_element().is_some_and(|element| element.matches(".beat-controls *") == Ok(true)) {
+        request_animation_frame(|| find("#ask-text").iter().for_each(focus_without_scrolling));
+    }
 }
 
 chunk! { panels:
