@@ -166,7 +166,13 @@ fn no_page_says_again_what_kafka_refutes() {
 /// Advice that is wrong or unsafe without its caveat: the page, the caveat, and its source.
 const CAVEATS: &[(&str, &str, &str)] = &[
     ("01a/practice.md", "`enable.auto.offset.store=false`", "librdkafka's CONFIGURATION.md"),
-    ("02a/prose.md", "In Java, committing automatically is safe", "ConsumerCoordinator.poll"),
+    ("01a/practice.md", "before it polls again or closes the consumer", "ConsumerCoordinator.close"),
+    ("01a/prose.md", "`send()` can block", "KafkaProducer.waitOnMetadata"),
+    ("02a/prose.md", "In Java, committing automatically is only safe", "ConsumerCoordinator.poll"),
+    ("02a/prose.md", "or closes the consumer, because `close()` commits too", "ConsumerCoordinator.close"),
+    ("03/prose.md", "clears its sign bit", "Utils.toPositive"),
+    ("04a/prose.md", "apply each record once it is committed", "KafkaRaftClient.tryCompleteFetchRequest"),
+    ("05/prose.md", "until you finalise an upgrade", "FeatureCommand"),
     ("03/practice.md", "`auto.offset.reset=earliest`", "ConsumerConfig"),
     ("04a/prose.md", "can't connect to broker 1", "Sender.sendProducerData"),
     ("04a/prose.md", "A new producer may have to wait", "RPCProducerIdManager"),

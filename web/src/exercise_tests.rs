@@ -18,7 +18,11 @@ const TAUGHT: [(Part, &str, &[&str]); 10] = [
         "segments.filter(|s| s.newest_age_ms > retention_ms).len()",
         &["If even the newest record in it is more than two days old, the file is deleted"],
     ),
-    (Part::PartitionForKey, "hash.abs() % partitions", &["drops the sign", "The remainder is the partition number"]),
+    (
+        Part::PartitionForKey,
+        "(hash & 0x7fffffff) % partitions",
+        &["clears its sign bit", "The remainder is the partition number"],
+    ),
     (
         Part::HighWatermark,
         "if isr_size < min_isr { return current; }

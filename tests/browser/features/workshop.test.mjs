@@ -196,7 +196,7 @@ test("on a phone, a part is built by choosing lines, with the harm in view", asy
   await axeFindsNothing(page, "the lines");
   await chooseRightLines(page, "03");
   await page.reload();
-  await page.getByRole("radio", { name: "It loses its sign", checked: true }).waitFor();
+  await page.getByRole("radio", { name: "Its sign bit is cleared", checked: true }).waitFor();
   assert.equal(await attack(page), PASSED);
   await button(page, "Show the solution").tap();
   await page.getByText("This is the lab's solution").waitFor();

@@ -123,7 +123,7 @@ fn right_partitioners_pass() {
     let part = Part::PartitionForKey;
     assert_agrees(part, describe(part).reference);
     assert_agrees(part, &function(part, "if hash < 0 { hash += 2147483648; } hash % partitions"));
-    assert_differs(part, start!("03", "absolute"), "different partition");
+    assert_differs(part, &function(part, "hash.abs() % partitions"), "different partition");
     assert_differs(part, &function(part, "((hash + 2147483648) * partitions) >> 32"), "different partition");
 }
 

@@ -1,3 +1,3 @@
 fn partition_for_key(hash, partitions) {
-  hash.abs() % partitions
+  (hash & 0x7fffffff) % partitions
 }
