@@ -36,8 +36,8 @@ pub const NEXT: &str = "Next: ";
 pub const NEXT_DRILL: &str = "Next, a drill: ";
 
 pub const PARTS_HEADING: &str = "Ten parts to build";
-pub const PARTS_LEAD: &str =
-    "You write ten of Kafka's rules, by typing code or choosing between lines. Then the lab tries to break each one.";
+pub const PARTS_LEAD: &str = "You write nine of Kafka's rules and one of an application's, by typing code or choosing \
+    between lines. Then the lab tries to break each one.";
 /// In the order of `Part::ALL`.
 pub const PARTS: [&str; 10] = [
     "Table",

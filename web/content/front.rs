@@ -5,7 +5,7 @@ use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::words::count;
 
 pub(super) const HEADING: [&str; 2] = ["This is Kafka. ", "Try to break it."];
-pub(super) const LEAD: &str = "This simulated cluster follows Kafka's rules. In the course, you build ten of them.";
+pub(super) const LEAD: &str = "This simulated cluster follows Kafka's rules. In the course, you build nine of them.";
 pub(super) const CRASH_ANY: &str = "Crash a broker";
 pub(super) const TO_COURSE: &str = "Learn by building it";
 pub(super) const TO_SANDBOX: &str = "Break more in the sandbox";

@@ -2,7 +2,8 @@
 
 pub const HEADING: &str = "My Kafka";
 pub const SHARED_HEADING: &str = "A shared Kafka";
-pub const EMPTY: &str = "Ten of Kafka's decisions are yours to write. Choose one to build it.";
+pub const EMPTY: &str =
+    "Nine of Kafka's decisions, and one of an application's, are yours to write. Choose one to build it.";
 const SHARED: &str = "These parts came from a link or a file. Your own are unchanged.";
 
 pub fn passed(parts: usize, all: usize) -> String {
@@ -64,7 +65,7 @@ pub fn unreadable(reason: &str) -> String {
 }
 
 pub fn left_out(function: &str, error: &str) -> String {
-    format!("Kafka's rule is running instead of {function}, which doesn't compile: {error}")
+    format!("The standard rule is running instead of {function}, which doesn't compile: {error}")
 }
 
 pub fn stopped(function: &str, error: &str) -> String {

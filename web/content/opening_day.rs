@@ -1,6 +1,7 @@
 //! The strings of opening day.
 
 use kafka_lab_model::seam::Part;
+use kafka_lab_parts::rule_owner;
 use kafka_lab_view::words::count;
 
 pub const LEAD: &str = "The shop runs on your code. Get it through the day.";
@@ -17,7 +18,6 @@ pub(crate) const FAILED: &str = "failed";
 pub(crate) const PENDING: &str = "to come";
 pub(crate) const PROMISE: &str = "The promise: ";
 pub(crate) const FIX: &str = "Fix this part";
-pub(crate) const USE_KAFKAS: &str = "Use Kafka's";
 pub(crate) const PARTS: &str = "Edit a part";
 pub(crate) const RETRY: &str = "Retry this chapter";
 pub(crate) const RESTORE: &str = "Undo today's edits";
@@ -42,7 +42,7 @@ pub(crate) fn ownership(own: usize, is_shared: bool) -> String {
 pub(crate) fn blame(labels: &[String]) -> String {
     match labels {
         [] => "Kafka's own rules fail here too. That is a fault in the lab.".to_owned(),
-        [one] => format!("{one} is to blame: it also fails with Kafka's other nine parts."),
+        [one] => format!("{one} is to blame: it also fails with the standard versions of the other nine parts."),
         _ => format!("{} each pass alone, but fail together.", labels.join(" and ")),
     }
 }
@@ -53,6 +53,10 @@ pub(crate) fn not_compiled(label: &str, error: &str) -> String {
 
 pub(crate) fn fix(part: Part) -> String {
     format!("Fix the {}", web_shop::words::name(part))
+}
+
+pub(crate) fn use_reference(part: Part) -> String {
+    format!("Use {}", rule_owner(part))
 }
 
 pub(crate) fn now_returns(answer: &str) -> String {

@@ -1,13 +1,13 @@
 //! The strings of the learner's shop.
 
 use kafka_lab_model::seam::Part;
+use kafka_lab_parts::rule_owner;
 
 use crate::lineup::Author;
 
 pub const STAGE: &str = "Your shop";
 pub(crate) const STARTING: &str = "Starting your shop\u{2026}";
 pub(crate) const NOT_CALLED: &str = "It hasn't been called yet.";
-pub(crate) const SKIPPED: &str = "Kafka's own rule is running here.";
 pub(crate) const CONTROLLER: &str = "controller";
 pub(crate) const BUILD: &str = "Build it";
 pub(crate) const EDIT: &str = "Edit";
@@ -32,7 +32,7 @@ pub fn name(part: Part) -> &'static str {
 
 pub fn label(part: Part, author: Author) -> String {
     let (before, after) = match author {
-        Author::Kafka => ("Kafka's", ""),
+        Author::Kafka => (rule_owner(part), ""),
         Author::Learner => ("your", ""),
         Author::LevelOne => ("your", " (level 1)"),
         Author::Lab => ("the lab's", ""),
@@ -54,7 +54,12 @@ pub(crate) fn called_by(caller: &str) -> String {
     format!("Called by {caller} with:")
 }
 
-pub(crate) fn returned(answer: &str, kafka: Option<String>) -> String {
-    let other = kafka.map(|answer| format!(" Kafka's rule returns `{answer}`.")).unwrap_or_default();
+pub(crate) fn skipped(part: Part) -> String {
+    capitalised(format!("{} own rule is running here.", rule_owner(part)))
+}
+
+pub(crate) fn returned(part: Part, answer: &str, reference: Option<String>) -> String {
+    let owner = capitalised(rule_owner(part).to_owned());
+    let other = reference.map(|answer| format!(" {owner} rule returns `{answer}`.")).unwrap_or_default();
     format!("It returned `{answer}`.{other}")
 }

@@ -1,5 +1,8 @@
 //! The strings of "Build it".
 
+use kafka_lab_parts::{Part, rule_owner};
+use kafka_lab_view::words::sentence_case;
+
 pub(super) const PROMISES: &str = "Your code must keep these promises";
 pub(super) const KEPT: &str = "Kept: ";
 pub(super) const BROKEN: &str = "Broken: ";
@@ -67,7 +70,6 @@ pub(super) const ENDING: &str = "By the end of this run: ";
 pub(super) const LEADING_UP: &str = "The run will stop at this decision.";
 pub(super) const AFTERWARDS: &str = "This is what the decision leads to.";
 pub(super) const EDITED: &str = "Your code has changed. Attack it again.";
-pub(super) const KAFKA_RETURNS: &str = " Kafka's rule returns ";
 pub(super) const TO_DECISION: &str = "Go to the decision";
 pub(super) const PLAY_ON: &str = "See what it leads to";
 pub(super) const REPLAY: &str = "Watch from the start";
@@ -92,11 +94,21 @@ pub(super) const PASSED: &str = "Your code kept every promise.";
 pub(super) const PASSED_WITH_WARNING: &str = "Your code passed, with a warning.";
 pub(super) const WARNING: &str = "Warning: ";
 pub(super) const TRIED: &str = "What the attack tried";
-pub(super) const KAFKAS_RULE: &str = "Kafka's rule";
-pub(super) const SAME: &str =
-    "In the runs that were compared, your code did the same as Kafka's rule. It could still differ in others.";
 pub(super) const DIFFERS: &str = "How yours differs";
 pub(super) const TO_MY_KAFKA: &str = "Open My Kafka";
+
+pub(super) fn reference(part: Part) -> String {
+    sentence_case(format!("{} rule", rule_owner(part)))
+}
+
+pub(super) fn reference_returns(part: Part) -> String {
+    format!(" {} returns ", reference(part))
+}
+
+pub(super) fn same(part: Part) -> String {
+    let owner = rule_owner(part);
+    format!("In the runs that were compared, your code did the same as {owner} rule. It could still differ in others.")
+}
 
 pub(super) const LANGUAGE: &str = "The language in one minute";
 pub(super) const LANGUAGE_LEAD: &str = "This is Rhai, which reads like Rust or JavaScript. A function returns its last \

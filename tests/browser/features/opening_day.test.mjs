@@ -31,7 +31,7 @@ test("a phone opens on the shop, and one press shows its trouble", async () => {
 
 test("a wrong part is blamed and repaired, and the day's link leaves a reader's parts alone", async () => {
   const page = await open("#/opening-day");
-  for (const name of ["Kafka's table", "Write your own", "Retry this chapter"]) await press(page, name);
+  for (const name of ["the application's table", "Write your own", "Retry this chapter"]) await press(page, name);
   await caption(page, "add up to 80, but the table says 30");
   await axeFindsNothing(page);
   await retryWith(page, "fn apply_record(balance, amount) { loop {} }");

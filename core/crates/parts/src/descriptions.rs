@@ -32,9 +32,15 @@ pub fn describe(part: Part) -> &'static Description {
     }
 }
 
+/// Whose rule a part replaces, as the start of a phrase such as “Kafka's rule”.
+#[must_use]
+pub fn rule_owner(part: Part) -> &'static str {
+    if part == Part::ApplyRecord { "the application's" } else { "Kafka's" }
+}
+
 const APPLY_RECORD: Description = Description {
     title: "Apply a record to a table",
-    when: "A consumer calls it for each record that it reads, to update the row for that record's key.",
+    when: "The application calls it for each record that it reads, to update the row for that record's key.",
     inputs: &[
         ("balance", "The key's balance so far, or `()` if the table has no row for it."),
         (

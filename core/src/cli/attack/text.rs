@@ -1,8 +1,9 @@
 //! The report for a terminal.
 
 use super::{Outcome, shown_call};
-use crate::parts::Question;
 use crate::parts::attack::{Verdict, promises};
+use crate::parts::{Question, rule_owner};
+use crate::words::sentence_case;
 use crate::world::Decision;
 use std::io::{self, Write};
 
@@ -82,6 +83,7 @@ fn input_lines(question: &Question) -> Vec<String> {
 fn call_lines(call: &Decision) -> Vec<String> {
     let mut lines = input_lines(&call.question);
     lines.extend(call.answer.iter().map(|answer| format!("    Your result: {answer}")));
-    lines.push(format!("    Kafka's result: {}", call.question.kafka_answer()));
+    let owner = sentence_case(rule_owner(call.question.part()).to_owned());
+    lines.push(format!("    {owner} result: {}", call.question.kafka_answer()));
     lines
 }

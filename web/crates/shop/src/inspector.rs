@@ -33,7 +33,7 @@ pub(crate) fn inspector(
     };
     let code = match source {
         Some(code) => view! { <CodeBlock code=code.to_owned() language=Language::Rhai/> }.into_any(),
-        None => view! { <p class="note">{words::SKIPPED}</p> }.into_any(),
+        None => view! { <p class="note">{words::skipped(part)}</p> }.into_any(),
     };
     let button = on_edit.map(|on_edit| {
         let edit = move |_| {
@@ -52,7 +52,8 @@ pub(crate) fn inspector(
 pub fn result_of(call: &Decision) -> String {
     match &call.answer {
         Ok(answer) => {
-            words::returned(&answer.to_string(), call.differs().then(|| call.question.kafka_answer().to_string()))
+            let reference = call.differs().then(|| call.question.kafka_answer().to_string());
+            words::returned(call.question.part(), &answer.to_string(), reference)
         }
         Err(error) => error.to_string(),
     }

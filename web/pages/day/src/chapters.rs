@@ -65,7 +65,7 @@ fn remedies(day: Day, part: Part) -> AnyView {
     view! {
         <p class="day-actions">
             <button class="button primary" type="button" on:click=move |_| day.edit(part)>{words::fix(part)}</button>
-            <button class="button" type="button" on:click=use_kafkas>{words::USE_KAFKAS}</button>
+            <button class="button" type="button" on:click=use_kafkas>{words::use_reference(part)}</button>
         </p>
     }
     .into_any()

@@ -41,7 +41,7 @@ pub(crate) fn editor(day: Day, part: Part) -> AnyView {
         day.editing.set(None);
         focus_soon(".shop-action");
     };
-    let plain = move |label: &'static str, source: Option<&'static str>| {
+    let plain = move |label: String, source: Option<&'static str>| {
         let retry = move |_| day.retry(part, source.map(str::to_owned));
         view! { <button class="button-plain" type="button" on:click=retry>{label}</button> }
     };
@@ -53,7 +53,7 @@ pub(crate) fn editor(day: Day, part: Part) -> AnyView {
             <p role="status">{move || now_returns()}</p>
             <p class="day-actions">
                 <button class="button primary" type="button" on:click=move |_| on_submit.run(())>{words::RETRY}</button>
-                {plain(words::USE_KAFKAS, Some(""))} {plain(words::RESTORE, None)}
+                {plain(words::use_reference(part), Some(""))} {plain(words::RESTORE.to_owned(), None)}
                 <button class="button-plain" type="button" hidden=is_edited on:click=close>{words::BACK}</button>
             </p>
             <p class="note">{note}" "{exercise_link(part, "", words::hints(part))}</p>

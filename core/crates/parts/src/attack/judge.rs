@@ -32,8 +32,8 @@ pub(crate) trait Judge: Sync {
     fn tried(&self) -> Vec<String>;
 
     /// Describes a decision that differs from Kafka's, unless the difference has no effect.
-    fn difference(&self, _example: &Decision) -> Option<String> {
-        Some("Your rule sometimes decides differently from Kafka's.".to_owned())
+    fn difference(&self, example: &Decision) -> Option<String> {
+        Some(format!("Your rule sometimes decides differently from {}.", crate::rule_owner(example.question.part())))
     }
 
     /// A search to run last. Creating it must be quick.

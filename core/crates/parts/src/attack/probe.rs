@@ -135,7 +135,8 @@ impl Probes {
             let inputs: Vec<_> = question.inputs().iter().map(|(name, value)| format!("{name} = {value}")).collect();
             let result = answer.as_ref().map_or("fails".to_owned(), |answer| format!("returns `{answer}`"));
             let (inputs, kafka) = (inputs.join(", "), question.kafka_answer());
-            format!("{reason}. With `{inputs}`, your code {result}, and Kafka's rule returns `{kafka}`.")
+            let owner = crate::rule_owner(question.part());
+            format!("{reason}. With `{inputs}`, your code {result}, and {owner} rule returns `{kafka}`.")
         });
         self.suspects += 1;
         // Neighbouring suspects are alike, so each harmless play skips more of them.

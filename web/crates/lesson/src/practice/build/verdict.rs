@@ -139,8 +139,8 @@ fn counterexample(shop: Workshop, refutation: &Refutation) -> AnyView {
 
 /// One call, with the learner's answer and Kafka's.
 fn comparison(shop: Workshop, call: &Decision) -> AnyView {
-    let kafka =
-        call.differs().then(|| view! { {words::KAFKA_RETURNS} {answer(&Ok(call.question.kafka_answer()))} "." });
+    let returns = words::reference_returns(shop.part);
+    let kafka = call.differs().then(|| view! { {returns} {answer(&Ok(call.question.kafka_answer()))} "." });
     view! {
         <div class="workshop-decision">
             {inputs(&call.question)}
@@ -174,9 +174,9 @@ fn report(shop: Workshop, pass: &Pass) -> AnyView {
             {comparison(shop, &difference.example)}
         }
         .into_any(),
-        None => view! { <p>{words::SAME}</p> }.into_any(),
+        None => view! { <p>{words::same(shop.part)}</p> }.into_any(),
     };
-    let listing = |caption: &'static str, code: String| {
+    let listing = |caption: String, code: String| {
         view! { <figure><figcaption>{caption}</figcaption><CodeBlock code language=Language::Rhai/></figure> }
     };
     let source = shop.source.get_untracked();
@@ -189,8 +189,8 @@ fn report(shop: Workshop, pass: &Pass) -> AnyView {
             {pass.warnings.iter().map(warning).collect_view()}
             {use_context::<Frame>().is_none().then(|| collection(shop))}
             <div class="workshop-listings">
-                {listing(caption, source)}
-                {listing(words::KAFKAS_RULE, description.reference.to_owned())}
+                {listing(caption.to_owned(), source)}
+                {listing(words::reference(shop.part), description.reference.to_owned())}
             </div>
             {difference}
             <h3>{words::TRIED}</h3>
