@@ -38,7 +38,7 @@ pub(super) fn damaged(reason: &str) -> String {
 }
 
 pub(super) fn other_version(version: u32) -> String {
-    format!("That file has version {version}, and this copy of the lab only reads 1 and 2. Use a newer copy.")
+    format!("That file has version {version}, and this copy of the lab only reads 1 to 3. Use a newer copy.")
 }
 
 pub fn kept(pieces: usize) -> String {
