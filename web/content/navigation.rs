@@ -7,6 +7,9 @@ pub(super) const MENU: &str = "Menu";
 /// A page's address, name and description.
 pub(super) type Page = [&'static str; 3];
 
+/// The manual isn't part of the app, so its address is a file's name.
+pub(super) const MANUAL: Page = ["index.html", "Manual", "Read the guides and the reference."];
+
 /// Each group's class, name and pages.
 pub(super) const GROUPS: [(&str, &str, &[Page]); 4] = [
     (
@@ -16,6 +19,7 @@ pub(super) const GROUPS: [(&str, &str, &[Page]); 4] = [
             ["#/contents", "Contents", "The course, and two shorter routes."],
             ["#/review", "My Kafka", "Run the parts that you have built."],
             ["#/opening-day", "Opening day", "Get your parts through a day of trouble."],
+            MANUAL,
             ["#/glossary", "Glossary", "Look up a Kafka term."],
             ["#/conformance", "Compared with real Kafka", "See how this simulator is checked."],
         ],

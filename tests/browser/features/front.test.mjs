@@ -55,7 +55,8 @@ test("the cluster is on the first screen at every width, and rests when it is ou
 for (const look of LOOKS) {
   test(`the header leads to every section and tool at ${look.width}`, async () => {
     const page = await lab.open("#/contents", look);
-    const [menus, links] = ["summary", "a"].map((tag) => page.locator(`.header-nav ${tag}:visible`));
+    // Only the hosted site has the manual, so release/manual.test.mjs follows that link.
+    const [menus, links] = ["summary", 'a[href^="#"]'].map((tag) => page.locator(`.header-nav ${tag}:visible`));
     assert.deepEqual(await menus.allInnerTexts(),
       look.width === 390 ? ["Menu"] : ["Learn", "Practise", "Check your cluster", "Teach"]);
     const pages = [];

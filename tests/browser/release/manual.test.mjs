@@ -104,6 +104,17 @@ test("the search finds the manual, which only loads then", async () => {
   await closeClean(page);
 });
 
+test("the front page links to the manual, also without scripts, and so does the menu", async () => {
+  const manual = `${site.address}manual/index.html`;
+  const still = await lab.open(site.address, { script: false });
+  await still.locator(".front-tools").getByRole("link", { name: "Manual" }).click();
+  await still.waitForURL(manual);
+  const page = await lab.open(`${site.address}glossary/`, { width: 390 });
+  await page.locator(".site-menu > summary").tap();
+  await page.locator(".site-menu").getByRole("link", { name: "Manual" }).tap();
+  await page.waitForURL(manual);
+});
+
 test("each tool's help links to its page of the manual", async () => {
   const source = readFileSync(join(ROOT, "web/src/shell/manual.rs"), "utf8");
   const targets = [...source.matchAll(/"([\w-]+\.html)#?([\w-]*)"/g)];

@@ -1,14 +1,7 @@
-//! Where the manual is, and which of its pages is about a route.
+//! Which page of the manual is about a route.
 
-use web_platform::build::IS_HOSTED;
 use web_platform::course::SceneId;
-use web_platform::links::{package, site_root};
 use web_platform::route::Route;
-
-/// `None` in the development build and in packages, which don't have the manual.
-pub(super) fn address(page: &str) -> Option<String> {
-    (IS_HOSTED && package().is_none()).then(|| format!("{}manual/{page}", site_root()))
-}
 
 pub(super) fn page_of(route: &Route) -> &'static str {
     match route {

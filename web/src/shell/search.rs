@@ -11,14 +11,13 @@ use leptos::task::spawn_local;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent, MouseEvent};
 
-use super::manual;
 use web_platform::content::with_file;
 use web_platform::dom::{find, find_all};
 use web_platform::events::{closest, has_modifier, use_window_event};
 use web_platform::fetch::fetch_address;
 use web_platform::focus::focus_element;
 use web_platform::late::{Late, chunk};
-use web_platform::links::href;
+use web_platform::links::{href, manual_address};
 use web_platform::route::Route;
 use web_widgets::overlay::{close_modal, modal};
 
@@ -113,7 +112,7 @@ fn results(index: Arc<Index>, query: RwSignal<String>) -> AnyView {
 /// The course is searched without it, if it doesn't load.
 fn use_manual_index() -> RwSignal<Option<Arc<Index>>> {
     let index = RwSignal::new(None);
-    if let Some(address) = manual::address(MANUAL_INDEX) {
+    if let Some(address) = manual_address(MANUAL_INDEX) {
         spawn_local(async move {
             if let Ok(lines) = fetch_address(MANUAL_INDEX, &address).await {
                 index.try_set(Some(Arc::new(Index::of_manual(&String::from_utf8_lossy(&lines)))));
@@ -131,7 +130,7 @@ fn result(document: Document, query: RwSignal<String>) -> AnyView {
         }
         _ => words::kind(document.kind).to_owned(),
     };
-    let address = if document.kind == Kind::Manual { manual::address(&document.address) } else { Some(href(&route)) };
+    let address = if document.kind == Kind::Manual { manual_address(&document.address) } else { Some(href(&route)) };
     let title = document.title.clone();
     view! {
         <li>

@@ -12,6 +12,13 @@ use leptos::prelude::*;
 #[derive(Clone, Copy, Debug)]
 pub struct Depth(pub usize);
 
+#[cfg(not(target_family = "wasm"))]
+impl Depth {
+    fn site_root(self) -> String {
+        if self.0 == 0 { "./".to_owned() } else { "../".repeat(self.0) }
+    }
+}
+
 /// Maps a frame's address and a link's target to the frame's next address, unless the link leads out of the embed.
 type FollowLink = fn(&Route, &Route) -> Option<Route>;
 
@@ -51,8 +58,8 @@ pub fn navigate(route: &Route) {
 #[must_use]
 pub fn href(route: &Route) -> String {
     #[cfg(not(target_family = "wasm"))]
-    if let Some(Depth(depth)) = use_context::<Depth>() {
-        return if depth == 0 { "./".to_owned() } else { "../".repeat(depth) } + &path_of(route);
+    if let Some(depth) = use_context::<Depth>() {
+        return depth.site_root() + &path_of(route);
     }
     use_context::<Frame>().and_then(|frame| frame.route_to(route)).as_ref().unwrap_or(route).to_string()
 }
@@ -65,6 +72,15 @@ pub fn whole_address(route: &Route) -> String {
     }
     let href = window().location().href().unwrap_or_default();
     format!("{}{route}", href.split('#').next().unwrap_or_default())
+}
+
+/// The address of a file of the manual. `None` in the development build and in packages, which don't have the manual.
+pub fn manual_address(file: &str) -> Option<String> {
+    #[cfg(not(target_family = "wasm"))]
+    if let Some(depth) = use_context::<Depth>() {
+        return Some(format!("{}manual/{file}", depth.site_root()));
+    }
+    (IS_HOSTED && package().is_none()).then(|| format!("{}manual/{file}", site_root()))
 }
 
 /// The address of the site's folder. Late files are in it, so theirs tells how far down this page is.
