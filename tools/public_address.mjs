@@ -1,4 +1,4 @@
-// Tells a built site its public address, which Open Graph needs for a link's preview. It may only use Node.
+// Tells a built site its public address, for link previews and the link on its 404 page. It may only use Node.
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, join, sep } from "node:path";
 import { brotliCompressSync, gzipSync } from "node:zlib";
@@ -23,7 +23,14 @@ export function parseAddress(text) {
   return url.origin + url.pathname.replace(/(\/index\.html|\/)?$/, "/");
 }
 
-/** @type {(site: string, address: string) => void} Replaces any earlier address, in the compressed copies too. */
+/** @type {(path: string, html: string) => void} Writes the compressed copies too. */
+function writePage(path, html) {
+  writeFileSync(path, html);
+  writeFileSync(`${path}.gz`, gzipSync(html));
+  writeFileSync(`${path}.br`, brotliCompressSync(html));
+}
+
+/** @type {(site: string, address: string) => void} Replaces any earlier address. */
 export function setAddress(site, address) {
   for (const page of pagesOf(site)) {
     const url = (address + page.replaceAll(sep, "/").replace("index.html", "")).replaceAll("&", "&amp;");
@@ -34,8 +41,9 @@ export function setAddress(site, address) {
     const html = readFileSync(path, "utf8")
       .replace(/<meta property="og:(url|image)[^>]*>/g, "")
       .replace('<meta property="og:title"', (title) => tags.join("") + title);
-    writeFileSync(path, html);
-    writeFileSync(`${path}.gz`, gzipSync(html));
-    writeFileSync(`${path}.br`, brotliCompressSync(html));
+    writePage(path, html);
   }
+  const notFound = join(site, "404.html");
+  const link = `<a href="${address.replaceAll("&", "&amp;")}"`;
+  writePage(notFound, readFileSync(notFound, "utf8").replace(/<a href="[^"]*"/, () => link));
 }

@@ -18,7 +18,7 @@ for (const [name, value] of new URLSearchParams(chosen)) {
 // The wasm only asks for the page's code once it runs. A fragment can name another page, which needs other code.
 const packs = !location.hash && document.currentScript?.dataset.packs;
 for (const href of packs ? packs.split(" ") : []) {
-  const attributes = { rel: "preload", as: "fetch", crossOrigin: "anonymous", fetchPriority: "low", href };
+  const attributes = { rel: "preload", as: "fetch", fetchPriority: "low", href };
   document.head.append(Object.assign(document.createElement("link"), attributes));
 }
 

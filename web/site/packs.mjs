@@ -8,7 +8,10 @@ async function compilePack(name) {
   // A pack is next to this script unless the page's file table says otherwise, as in the offline file.
   const table = document.querySelector("meta[name=kafka-lab-files]")?.getAttribute("content") ?? "";
   const listed = table.split(" ").find((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1);
-  const response = await fetch(listed ?? new URL(name, import.meta.url));
+  // These options match the page's preloads (src/page.rs).
+  const response = await (listed
+    ? fetch(listed)
+    : fetch(new URL(name, import.meta.url), { mode: "no-cors", credentials: "include" }));
   if (!response.ok) throw new Error(`Failed to fetch ${name}: HTTP ${response.status}`);
   return WebAssembly.compile(await response.arrayBuffer());
 }

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { createServer as createHttpServer, get } from "node:http";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
@@ -47,7 +48,7 @@ describe("in WebKit", () => {
     ask("POST", `${session}/execute/sync`, { script: `return (${code}).apply(null, arguments)`, args });
   /** Opens a page and waits until the app has taken it over. */
   const go = async (path) => {
-    await ask("POST", `${session}/url`, { url: site.address + path });
+    await ask("POST", `${session}/url`, { url: new URL(path, site.address).href });
     const state = await until(() => run(() => document.documentElement.dataset.app), "the app says how it is");
     assert.equal(state, "running");
   };
@@ -87,6 +88,22 @@ describe("in WebKit", () => {
       assert.ok((await run(() => document.querySelector("h1").textContent)).length > 3);
     });
   }
+
+  test("a scene downloads each of its preloaded files once", { skip }, async (t) => {
+    const requested = [];
+    const proxy = createHttpServer((request, response) => {
+      requested.push(request.url);
+      // Without a cache, only the preload itself can save a second download.
+      get(new URL(request.url, site.address), (file) =>
+        file.pipe(response.writeHead(file.statusCode, { ...file.headers, "cache-control": "no-cache" })));
+    }).listen(0, "127.0.0.1");
+    t.after(() => proxy.close().closeAllConnections());
+    await once(proxy, "listening");
+    await go(`http://127.0.0.1:${proxy.address().port}${new URL(site.address).pathname}04/`);
+    const files = requested.filter((path) => /\.(wasm|bin)$/.test(path));
+    assert.ok(files.length >= 3, files.join("\n"));
+    assert.deepEqual(files, [...new Set(files)]);
+  });
 
   test("scene 02 plays from its hook into its first step, and judges an answer", { skip }, async () => {
     // Only what is in view runs: both worlds are.

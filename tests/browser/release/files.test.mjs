@@ -42,6 +42,10 @@ test("a page names the loader, and of the packs only the few that it starts with
   }
 });
 
+test("the page for missing files loads nothing, and isn't taken for a new build", () => {
+  assert.doesNotMatch(readFileSync(join(SITE, "404.html"), "utf8"), /<link|<script|kafka-lab-page/);
+});
+
 test("every page is prerendered", () => {
   const incidents = builtPages().filter((folder) => folder.startsWith("incidents/"));
   assert.deepEqual(builtPages().filter((folder) => !incidents.includes(folder)), PAGES);

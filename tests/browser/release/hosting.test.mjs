@@ -52,6 +52,32 @@ for (const [kind, pattern] of Object.entries({ code: CODE, content: /\.bin$/ }))
   });
 }
 
+const ANSWERS_FOR_MISSING_FILES = {
+  "the front page": (folder) => readFileSync(join(folder, "index.html")),
+  "other bytes": () => Buffer.from("gone"),
+};
+for (const [answer, bodyIn] of Object.entries(ANSWERS_FOR_MISSING_FILES)) {
+  test(`it also moves if the host answers the old content's address with ${answer}`, async (t) => {
+    const site = await host(t);
+    const page = await lab.open(`${site.address}glossary/`, STILL);
+    const oldFile = readdirSync(site.folder).find((name) => /^07-\w{16}\.bin$/.test(name));
+    await page.route(`**/${oldFile}`, (route) => route.fulfill({ body: bodyIn(site.folder) }));
+    site.redeploy(/\.bin$/);
+    await page.locator(".course-cell", { hasText: "07" }).click();
+    await page.locator(".hook svg text").first().waitFor();
+  });
+}
+
+test("saving a picture whose fonts are gone offers a reload", async (t) => {
+  const site = await host(t);
+  const page = await lab.open(`${site.address}04/#/04/pull`, STILL);
+  site.redeploy(/^style-|\.woff2$/);
+  await page.route("**/*.woff2", (route) => route.fulfill({ status: 404 }));
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByRole("button", { name: /SVG/ }).click();
+  await page.getByRole("button", { name: "Reload" }).waitFor({ state: "attached" });
+});
+
 test("a reader in the middle of something is asked before the page reloads", async (t) => {
   const site = await host(t);
   const page = await lab.open(`${site.address}checker/`, STILL);

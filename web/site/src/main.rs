@@ -129,6 +129,9 @@ fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
     let early = minified(&early, Language::ClassicJs)?;
     let early = site.add("early.js", early.as_bytes())?;
     site.write(RECOVERY, include_bytes!("../recovery.js"))?;
+    // Without this page, some hosts answer every missing file with the front page. It is served at any depth, so it
+    // can't name other files.
+    site.write("404.html", include_bytes!("../404.html"))?;
     let icon = site.add("icon.svg", &files::bytes(Path::new("web/assets/icon.svg"))?)?;
 
     embed::write(&site, Path::new("web"))?;

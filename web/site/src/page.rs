@@ -74,8 +74,10 @@ fn head(page: &Page, parts: &Parts) -> String {
         let font = at(font);
         lines.push(format!(r#"<link rel="preload" href="{font}" as="font" type="font/woff2" crossorigin>"#));
     }
+    // WebKit downloads a file twice if its `as="fetch"` preload has `crossorigin`. Without that, a preload only matches
+    // a no-cors request with credentials, which is what boot.js, packs.mjs and the app's `fetch` module send.
     let wasm = at(&parts.app.wasm);
-    lines.push(format!(r#"<link rel="preload" href="{wasm}" as="fetch" type="application/wasm" crossorigin>"#));
+    lines.push(format!(r#"<link rel="preload" href="{wasm}" as="fetch" type="application/wasm">"#));
     for module in [&parts.app.glue, &parts.app.loader] {
         lines.push(format!(r#"<link rel="modulepreload" href="{}">"#, at(module)));
     }
@@ -83,7 +85,7 @@ fn head(page: &Page, parts: &Parts) -> String {
     // page begins too, and a browser complains of what was fetched in vain.
     let content = page.content.as_ref().filter(|_| !page.folder.is_empty());
     if let Some((hashed, _)) = parts.late_files.iter().find(|(_, name)| Some(name) == content) {
-        lines.push(format!(r#"<link rel="preload" href="{}" as="fetch" crossorigin>"#, at(hashed)));
+        lines.push(format!(r#"<link rel="preload" href="{}" as="fetch">"#, at(hashed)));
     }
     // Without an icon, browsers ask the host for /favicon.ico, outside the site's own folder.
     lines.push(format!(r#"<link rel="icon" href="{}" type="image/svg+xml">"#, at(&parts.icon)));

@@ -1,11 +1,11 @@
 //! The page's `@font-face` rules with their files inlined, so that a saved picture needs nothing else.
 
-use js_sys::{Array, Uint8Array};
+use js_sys::Array;
 use leptos::prelude::{document, window};
-use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
-use web_sys::{Response, Url};
+use wasm_bindgen::JsValue;
+use web_sys::Url;
 
+use web_platform::fetch::{NotFetched, fetch_address};
 use web_platform::worker::part;
 
 pub(super) async fn inlined() -> Result<String, JsValue> {
@@ -29,11 +29,7 @@ async fn data_url(address: &str) -> Result<String, JsValue> {
     if address.starts_with("data:") {
         return Ok(address.to_owned());
     }
-    let response: Response = JsFuture::from(window().fetch_with_str(address)).await?.unchecked_into();
-    if !response.ok() {
-        return Err(response.into());
-    }
-    let bytes = Uint8Array::new(&JsFuture::from(response.array_buffer()?).await?).to_vec();
+    let bytes = fetch_address("font", address).await.map_err(|NotFetched(reason)| reason)?;
     let latin1: String = bytes.into_iter().map(char::from).collect();
     Ok(format!("data:font/woff2;base64,{}", window().btoa(&latin1)?))
 }
