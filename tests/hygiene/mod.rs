@@ -57,6 +57,13 @@ fn no_test_is_ignored() {
 }
 
 #[test]
+fn no_test_is_in_a_crate_whose_unit_tests_are_off() {
+    let tree = Tree::of_this_repository();
+    let complaints = packages::unreachable_tests(&tree.texts);
+    expect_none("unit tests that never run; move them into another test program", complaints);
+}
+
+#[test]
 fn markup_has_no_style_attribute() {
     expect_clean("style attributes, which the content security policy forbids", text::style_attributes);
 }

@@ -28,6 +28,17 @@ pub(crate) fn check(files: &Files) -> Vec<String> {
     complaints
 }
 
+/// The files with unit tests in libraries that have `test = false`, which spares Cargo a second compilation.
+pub(crate) fn unreachable_tests(files: &Files) -> Vec<String> {
+    let is_off = regex(r"\[lib\]\n(.+\n)*test = false");
+    let is_unreachable = |path: &str| {
+        let manifest = path.split_once("/src/").and_then(|(package, _)| files.get(&join(package, "Cargo.toml")));
+        manifest.is_some_and(|manifest| is_off.is_match(manifest))
+    };
+    let with_tests = files.iter().filter(|(_, text)| text.contains("#[test]")).map(|(path, _)| path);
+    with_tests.filter(|path| is_unreachable(path)).cloned().collect()
+}
+
 /// The folder of the package that ships this file, if any does.
 fn package_of<'a>(files: &Files, path: &'a str) -> Option<&'a str> {
     let mut splits = path.rmatch_indices('/').map(|(index, _)| path.split_at(index));

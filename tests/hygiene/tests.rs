@@ -154,3 +154,13 @@ fn a_hashed_slice_of_usize_is_found() {
     assert_eq!(complaints("#[derive(Hash)]\nstruct A([isize; 2]);\n"), 1);
     assert_eq!(complaints("#[derive(Hash)]\nstruct A(usize);\nstruct B(Vec<usize>);\n"), 0);
 }
+
+#[test]
+fn a_unit_test_that_never_runs_is_found() {
+    let found = |manifest: &str| {
+        let files = [("a/Cargo.toml", manifest), ("a/src/lib.rs", "#[test]\nfn a() {}\n")];
+        super::packages::unreachable_tests(&files.map(|(path, text)| (path.to_owned(), text.to_owned())).into()).len()
+    };
+    assert_eq!(found("[lib]\ndoctest = false\ntest = false\n"), 1);
+    assert_eq!(found("[lib]\ndoctest = false\n\n[[bin]]\ntest = false\n"), 0);
+}

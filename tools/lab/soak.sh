@@ -47,7 +47,7 @@ if [[ " $* " =~ \ (--designs|--second-opinion)\  ]]; then
   export DESIGN_SEEDS=${BASH_REMATCH[1]}
   need_rust
   [[ $mode == --designs ]] || exec cargo test --quiet --locked --workspace --test repository -- --nocapture opinion::
-  exec cargo test --quiet --locked --lib -- --nocapture random_designs
+  exec cargo test --quiet --locked --test it -- --nocapture random_designs::the_verdicts
 fi
 if [[ $1 == --what-ifs ]]; then
   [[ $# == 1 || $* =~ ^--what-ifs\ --seeds\ [0-9]+\.\.[0-9]+$ ]] || wrong "--what-ifs only takes --seeds A..B"

@@ -1,8 +1,10 @@
 //! The design canvas: its numbers against formulas and runs, its attacks, and its texts.
 
+mod amounts;
 mod attacks;
 mod command;
 mod configuration;
+mod random_designs;
 mod sizing;
 mod text;
 

@@ -6,7 +6,7 @@ pub mod hook;
 pub mod loading;
 pub(crate) mod open_batch;
 pub mod picture_column;
-pub(crate) mod practice;
+pub mod practice;
 pub(crate) mod prose;
 pub mod question;
 pub mod score;

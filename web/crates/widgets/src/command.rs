@@ -35,19 +35,3 @@ pub fn copy_button(text: &str) -> AnyView {
     }
     .into_any()
 }
-
-#[cfg(test)]
-mod tests {
-    use kafka_lab_sim::event::EventKind;
-    use kafka_lab_sim::scenario::Scenario;
-
-    #[test]
-    fn no_line_of_a_practice_cluster_is_refused() {
-        for scene in ["01", "01a", "02", "02a", "03", "04", "04a", "05", "06"] {
-            let parsed = Scenario::parse(&super::words::cluster(scene));
-            assert_eq!(parsed.problems, [], "{scene}");
-            let run = parsed.scenario.play();
-            assert!(!run.events().iter().any(|event| matches!(event.kind, EventKind::Refused(_))), "{scene}");
-        }
-    }
-}

@@ -14,8 +14,10 @@ mod model;
 mod model_answer;
 mod placement;
 mod promise;
-pub(crate) mod quantity;
-pub(crate) mod rate;
+#[doc(hidden)]
+pub mod quantity;
+#[doc(hidden)]
+pub mod rate;
 pub(crate) mod sizing;
 pub(crate) mod text;
 pub mod units;

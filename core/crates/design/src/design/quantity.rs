@@ -7,7 +7,7 @@ use super::units::{HOUR_MS, MILLION};
 pub(crate) const WHOLE_PERCENT: u64 = 100_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Unit {
+pub enum Unit {
     Count,
     /// A [`Rate`]. A number without a unit is for a second.
     Rate,
@@ -31,7 +31,7 @@ impl Unit {
     }
 
     /// `None` unless it comes to a whole number of this unit.
-    pub(crate) fn parse(self, text: &str) -> Option<u64> {
+    pub fn parse(self, text: &str) -> Option<u64> {
         let text = text.trim().to_lowercase();
         let (number, suffix) =
             text.split_at(text.find(|it: char| it.is_alphabetic() || "/%".contains(it)).unwrap_or(text.len()));
@@ -80,31 +80,6 @@ impl Unit {
 }
 
 /// A number of thousandths, exactly: "0.25".
-pub(crate) fn thousandths(amount: u64) -> String {
+pub fn thousandths(amount: u64) -> String {
     format!("{}.{:03}", amount / 1_000, amount % 1_000).trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_amount_is_read_however_it_is_typed() {
-        for text in ["300000", "300,000", "300_000", "300 000", "300k", "300 K", "0.3m", "300k/s", "300,000 /s"] {
-            assert_eq!(Unit::Count.parse(text), Some(300_000), "{text}");
-        }
-        assert_eq!(["2kb", "2 KB", "2000"].map(|it| Unit::Bytes.parse(it)), [Some(2_000); 3]);
-        assert_eq!(["90s", "1.5 min", "90,000"].map(|it| Unit::Milliseconds.parse(it)), [Some(90_000); 3]);
-        assert_eq!(["0.25", ".25 ms", "250us"].map(|it| Unit::Microseconds.parse(it)), [Some(250); 3]);
-        assert_eq!([250, 10_000, 1].map(thousandths), ["0.25", "10", "0.001"]);
-    }
-
-    #[test]
-    fn an_unclear_amount_is_refused() {
-        for text in
-            ["", "k", "300.000", "1,5k", "3,00", "1.2345k", "-1", "+1", "1e3", "5 s", ",300", "99999999999999999m"]
-        {
-            assert_eq!(Unit::Count.parse(text), None, "{text}");
-        }
-    }
 }

@@ -8,11 +8,11 @@ use super::units::{MILLION, decimal, scaled};
 
 /// Records in a million hours, so that one record an hour can still be split among thousands of partitions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Rate(pub u64);
+pub struct Rate(pub u64);
 
 impl Rate {
     pub(crate) const ZERO: Rate = Rate(0);
-    pub(crate) const HOURLY: Rate = Rate(MILLION);
+    pub const HOURLY: Rate = Rate(MILLION);
     pub(crate) const EACH_SECOND: Rate = Rate(3_600 * MILLION);
 
     pub(crate) fn per_second(records: impl Into<u64>) -> Rate {
@@ -56,7 +56,7 @@ impl Rate {
     }
 
     /// Exactly, as `Unit::Rate` reads it.
-    pub(crate) fn print(self) -> String {
+    pub fn print(self) -> String {
         if self.is_whole() {
             return self.rounded().to_string();
         }
@@ -65,7 +65,7 @@ impl Rate {
     }
 
     /// With its unit: "1,200/s", "0.2/s", "30/h".
-    pub(crate) fn label(self) -> String {
+    pub fn label(self) -> String {
         if self.times(10) > 0 || self == Rate::ZERO {
             format!("{self}/s")
         } else {
@@ -96,23 +96,5 @@ impl Add for Rate {
 impl Sum for Rate {
     fn sum<I: Iterator<Item = Rate>>(rates: I) -> Rate {
         rates.fold(Rate::ZERO, Rate::add)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::design::quantity::Unit;
-
-    #[test]
-    fn a_rate_is_read_shown_and_printed_at_any_scale() {
-        for (typed, label) in
-            [("1/h", "1/h"), ("0.2", "0.2/s"), ("90 / MIN", "1.5/s"), ("48/day", "2/h"), ("1.25m", "1,250,000/s")]
-        {
-            let rate = Rate(Unit::Rate.parse(typed).unwrap());
-            assert_eq!((rate.label().as_str(), Unit::Rate.parse(&rate.print())), (label, Some(rate.0)));
-        }
-        assert_eq!(Rate::HOURLY.to_string(), "0.00028");
-        assert_eq!(Unit::Rate.parse("300.000"), None);
     }
 }

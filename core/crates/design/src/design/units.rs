@@ -56,15 +56,3 @@ pub(super) fn decimal(amount: u64, unit: u64) -> String {
         _ => counted(scaled(amount, 2, unit).div_ceil(2)),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn amounts_are_rounded_to_what_people_say() {
-        assert_eq!([200, 1_000, 4_460_000, 124_600_000].map(bytes), ["200 B", "1 KB", "4.5 MB", "125 MB"]);
-        assert_eq!([13, 9_000, 90_000, 30 * HOUR_MS].map(time), ["13 ms", "9 s", "1.5 min", "30 h"]);
-        assert_eq!([41_666, 1_304_000].map(percent), ["4.2%", "130%"]);
-    }
-}

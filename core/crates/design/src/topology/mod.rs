@@ -38,6 +38,9 @@ mod traffic;
 mod wiring;
 
 pub use crate::design::sizing::Hop;
+#[cfg(not(target_family = "wasm"))]
+#[doc(hidden)]
+pub use attack::soak;
 pub use attack::{Attack, AttackCache, Case, Diagnosis, Duel, Finding, Fix, MaskedCause, Replay};
 pub use compare::Difference;
 pub use context::Context;

@@ -6,8 +6,6 @@
 mod lanes;
 mod rollout;
 mod script;
-#[cfg(test)]
-mod tests;
 
 pub use lanes::Lanes;
 pub use rollout::{Restarts, RolledOut, Rollout};
@@ -310,6 +308,12 @@ impl Deployment {
     #[must_use]
     pub fn lanes(&self) -> &Lanes {
         &self.lanes
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn member(&self, at: usize) -> &Member {
+        &self.members[at].member
     }
 
     /// How much of their work members have lost that was not committed, in milliseconds of reading, added up over

@@ -10,7 +10,8 @@ use std::hash::{Hash, Hasher};
 
 impl Fingerprint {
     /// Feeds every field of `value`.
-    pub(crate) fn value(&mut self, value: &impl Hash) {
+    #[doc(hidden)]
+    pub fn value(&mut self, value: &impl Hash) {
         value.hash(&mut PortableHasher(self));
     }
 }
@@ -69,23 +70,5 @@ impl<T: Default + PartialEq + Hash> Hash for HashedIfSet<T> {
         if self.0 != T::default() {
             self.0.hash(state);
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn hash(value: impl Hash) -> u64 {
-        let mut into = Fingerprint::default();
-        into.value(&value);
-        into.finish()
-    }
-
-    #[test]
-    fn pointer_sized_integers_are_hashed_as_64_bits() {
-        assert_eq!(hash(7_usize), hash(7_u64));
-        assert_eq!(hash(-7_isize), hash(-7_i64));
-        assert_eq!(hash(vec![Some(true)]), hash((1_u64, 1_i64, true)), "a length and a discriminant");
     }
 }

@@ -6,12 +6,8 @@ mod ending;
 mod group_offsets;
 mod metadata;
 mod producer;
-#[cfg(test)]
-mod producer_tests;
 mod record;
 mod said;
-#[cfg(test)]
-mod tests;
 mod transaction;
 
 pub use crate::ids::ProducerIdAndEpoch;

@@ -3,7 +3,7 @@
 mod attempt;
 mod build;
 mod challenge;
-mod deployment;
+pub mod deployment;
 mod myths;
 mod pipeline;
 mod production;

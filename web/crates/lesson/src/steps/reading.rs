@@ -7,12 +7,12 @@ use web_playback::player::Moment;
 
 /// The part of the run that a beat plays, piece by piece.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Stretch {
-    pub(super) begins: Moment,
+pub struct Stretch {
+    pub begins: Moment,
     /// Where its pieces end. There is one at least.
-    stops: Vec<Moment>,
+    pub stops: Vec<Moment>,
     /// So many pieces are read before its question; without one, all of them.
-    pub(super) before: usize,
+    pub before: usize,
 }
 
 impl Stretch {
@@ -52,36 +52,21 @@ impl Stretch {
     }
 
     /// From where to where this piece plays.
-    pub(super) fn piece(&self, piece: usize) -> (Moment, Moment) {
+    pub fn piece(&self, piece: usize) -> (Moment, Moment) {
         (piece.checked_sub(1).map_or(self.begins, |before| self.stop(before)), self.stop(piece))
     }
 
     /// The piece that is played or read at this moment of the run.
-    pub(super) fn piece_at(&self, moment: Moment) -> usize {
+    pub fn piece_at(&self, moment: Moment) -> usize {
         self.stops.partition_point(|stop| *stop < moment).min(self.stops.len().saturating_sub(1))
     }
 
     /// Where it asks; without a question, where it ends.
-    pub(super) fn asks_at(&self) -> Moment {
+    pub fn asks_at(&self) -> Moment {
         self.stop(self.before.saturating_sub(1))
     }
 
     pub(super) fn stops(&self) -> impl Iterator<Item = Moment> {
         self.stops.iter().copied()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_moment_of_a_beat_belongs_to_one_piece() {
-        let stretch = Stretch { begins: Moment(10), stops: vec![Moment(14), Moment(14), Moment(20)], before: 2 };
-        let at = [10, 14, 15, 20, 99].map(|moment| stretch.piece_at(Moment(moment)));
-        assert_eq!(at, [0, 0, 2, 2, 2]);
-        assert_eq!(stretch.piece(0), (Moment(10), Moment(14)));
-        assert_eq!(stretch.piece(2), (Moment(14), Moment(20)));
-        assert_eq!(stretch.asks_at(), Moment(14));
     }
 }

@@ -15,11 +15,11 @@ pub enum Language {
 }
 
 const PLAIN: &str = "";
-const COMMENT: &str = "code-comment";
-const KEYWORD: &str = "code-word";
-const NAME: &str = "code-name";
-const NUMBER: &str = "code-number";
-const STRING: &str = "code-text";
+pub const COMMENT: &str = "code-comment";
+pub const KEYWORD: &str = "code-word";
+pub const NAME: &str = "code-name";
+pub const NUMBER: &str = "code-number";
+pub const STRING: &str = "code-text";
 
 const RHAI_KEYWORDS: &str = "break const continue do else fn for if in let loop return switch throw until while";
 const RUST_KEYWORDS: &str =
@@ -56,7 +56,7 @@ impl Language {
     }
 
     /// The whole line, as pairs of a CSS class and its text.
-    pub(crate) fn tokens(self, line: &str) -> Vec<(&'static str, &str)> {
+    pub fn tokens(self, line: &str) -> Vec<(&'static str, &str)> {
         let mut tokens: Vec<(&str, &str)> = Vec::new();
         let mut at = 0;
         while let Some(first) = line[at..].chars().next() {
@@ -101,34 +101,5 @@ impl Language {
             _ => PLAIN,
         };
         (class, length)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_comment_marker_in_a_string_is_part_of_the_string() {
-        let tokens = Language::Rhai.tokens("if f(\"//\") // 1");
-        let coloured: Vec<_> = tokens.into_iter().filter(|(class, _)| !class.is_empty()).collect();
-        assert_eq!(coloured, [(KEYWORD, "if"), (NAME, "f"), (STRING, "\"//\""), (COMMENT, "// 1")]);
-    }
-
-    #[test]
-    fn a_rule_s_keywords_calls_and_comments_are_coloured() {
-        let tokens = Language::Rust.tokens("pub fn lag(end: &'a Offset) -> i64 { 0 } // fn");
-        let coloured: Vec<_> = tokens.into_iter().filter(|(class, _)| !class.is_empty()).collect();
-        assert_eq!(coloured, [(KEYWORD, "pub"), (KEYWORD, "fn"), (NAME, "lag"), (NUMBER, "0"), (COMMENT, "// fn")]);
-    }
-
-    #[test]
-    fn tokens_add_up_to_any_fragment_of_a_line() {
-        let line = "  [é](x) `€` a.b=\"😀\" > 12 # // [";
-        for language in [Language::Rhai, Language::Rust, Language::Script, Language::Markdown, Language::Toml] {
-            for fragment in line.char_indices().flat_map(|(at, _)| [&line[..at], &line[at..]]) {
-                assert_eq!(language.tokens(fragment).iter().map(|(_, text)| *text).collect::<String>(), fragment);
-            }
-        }
     }
 }

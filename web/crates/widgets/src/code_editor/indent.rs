@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 #[derive(Debug)]
-pub(super) struct Edit {
+pub struct Edit {
     pub replaces: Range<usize>,
     pub text: String,
     /// The selection afterwards.
@@ -18,7 +18,7 @@ impl Edit {
 }
 
 /// The edit that a key makes, or `None` to leave the key to the browser.
-pub(super) fn on_key(text: &str, selection: Range<usize>, key: &str, shift: bool) -> Option<Edit> {
+pub fn on_key(text: &str, selection: Range<usize>, key: &str, shift: bool) -> Option<Edit> {
     let unit = if text.lines().any(|line| indentation(line).len() == 2) { "  " } else { "    " };
     let line_start = text.get(..selection.start)?.rfind('\n').map_or(0, |at| at + 1);
     let before = &text[line_start..selection.start];
@@ -50,33 +50,4 @@ pub(super) fn on_key(text: &str, selection: Range<usize>, key: &str, shift: bool
 
 fn indentation(line: &str) -> &str {
     &line[..line.len() - line.trim_start_matches([' ', '\t']).len()]
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// `<` and `>` mark the selection.
-    fn press(marked: &str, key: &str, shift: bool) -> String {
-        let mut text = marked.replace(['<', '>'], "");
-        let edit = on_key(&text, marked.find('<').unwrap()..marked.find('>').unwrap() - 1, key, shift).unwrap();
-        text.replace_range(edit.replaces, &edit.text);
-        text.insert(edit.selects.end, '>');
-        text.insert(edit.selects.start, '<');
-        text
-    }
-
-    #[test]
-    fn braces_open_and_close_a_level() {
-        assert_eq!(press("  if é {<>", "Enter", false), "  if é {\n    <>");
-        assert_eq!(press("    a;<>", "Enter", false), "    a;\n    <>");
-        assert_eq!(press("{\n    <>", "}", true), "{\n}<>");
-    }
-
-    #[test]
-    fn tab_shifts_the_selected_lines() {
-        assert_eq!(press("a<b\nc\n>d", "Tab", false), "<    ab\n    c>\nd");
-        assert_eq!(press("    a<>b", "Tab", true), "a<>b");
-        assert_eq!(press("a\n<> b", "Tab", true), "a\n<>b");
-    }
 }

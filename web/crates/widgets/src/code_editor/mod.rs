@@ -1,8 +1,8 @@
 //! A small code editor: a transparent text area on top of a highlighted copy of its text. Selection, undo, input
 //! methods and screen reader support are the browser's own.
 
-mod highlight;
-mod indent;
+pub mod highlight;
+pub mod indent;
 #[path = "../../../../content/code_editor.rs"]
 mod words;
 

@@ -20,8 +20,9 @@ mod overtake;
 mod plan;
 mod replay;
 mod routing;
-#[cfg(test)]
-mod soak;
+#[cfg(not(target_family = "wasm"))]
+#[doc(hidden)]
+pub mod soak;
 mod trial;
 
 pub use diagnosis::{Case, Diagnosis, Fix, MaskedCause};

@@ -75,18 +75,3 @@ pub enum OffsetReset {
     /// The first record that is no older than this, in milliseconds (KIP-1106).
     ByDuration(u64),
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::settings::Setting;
-
-    #[test]
-    fn defaults_match_kafka() {
-        let default = |path| Setting::named(path).expect("listed").default;
-        let consumer = ConsumerSettings::default();
-        assert_eq!(consumer.max_poll_records.to_string(), default("consumer/max.poll.records"));
-        let reset = format!("{:?}", consumer.auto_offset_reset).to_lowercase();
-        assert_eq!(reset, default("consumer/auto.offset.reset"));
-    }
-}

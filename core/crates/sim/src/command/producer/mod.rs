@@ -114,21 +114,3 @@ impl TransactionStep {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::settings::Setting;
-
-    #[test]
-    fn defaults_match_kafka() {
-        let default = |path| Setting::named(path).expect("listed").default;
-        let producer = ProducerSettings::default();
-        assert_eq!(producer.acks.to_string(), default("producer/acks"));
-        assert_eq!(producer.linger_ms.to_string(), default("producer/linger.ms"));
-        assert_eq!(producer.batch_size_bytes.to_string(), default("producer/batch.size"));
-        assert_eq!(producer.max_request_size_bytes.to_string(), default("producer/max.request.size"));
-        assert_eq!(producer.buffer_memory_bytes.to_string(), default("producer/buffer.memory"));
-        assert_eq!(producer.max_block_ms.to_string(), default("producer/max.block.ms"));
-    }
-}

@@ -14,7 +14,8 @@ use std::fmt;
 pub struct NewPartition {
     pub(crate) id: PartitionId,
     pub(crate) state: Registration,
-    pub(crate) settings: TopicChange,
+    #[doc(hidden)]
+    pub settings: TopicChange,
 }
 
 impl NewPartition {

@@ -12,18 +12,3 @@ impl fmt::Display for TopicChange {
         self.log.fmt(f)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::command::Script;
-
-    #[test]
-    fn a_setting_that_is_not_named_is_not_printed() {
-        for line in ["min.insync.replicas=2", "unclean.leader.election.enable=true"] {
-            let line = format!("config {line}");
-            let read = Script::parse(&line).script;
-            assert_eq!(read.commands().map(ToString::to_string).collect::<Vec<_>>(), [line]);
-        }
-        assert_eq!(Script::parse("config").problems.len(), 1);
-    }
-}

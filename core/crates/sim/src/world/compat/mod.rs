@@ -7,8 +7,6 @@
 
 mod queues;
 mod shown;
-#[cfg(test)]
-mod tests;
 
 pub(super) use shown::Shown;
 

@@ -2,7 +2,6 @@
 
 mod client_metadata;
 mod consumer;
-#[cfg(test)]
 mod oracle;
 mod producer;
 mod queue;
@@ -200,8 +199,9 @@ impl World {
             self.due_at_nodes(&mut soonest);
             self.due_offset_expiry(&mut soonest);
         }
-        #[cfg(test)]
-        assert_eq!(soonest.next, self.scan_next_due(default), "the queue disagrees with a scan");
+        if self.due_queue.is_checked {
+            debug_assert_eq!(soonest.next, self.scan_next_due(default), "the queue disagrees with a scan");
+        }
         // Within a tick, the features come last.
         let horizon = soonest.next.map_or(Tick(i64::MAX), |(at, ..)| at.plus_ms(-1));
         soonest.offer_if(self.next_task_at(horizon), Due::Feature);

@@ -1,16 +1,23 @@
-//! Finds what is due by scanning every partition. This crate's tests check each answer of the queue against it.
+//! Finds what is due by scanning every partition. Tests check each answer of the queue against it.
 
 use super::{Due, Soonest};
-use crate::command::{LogSettings, Script};
-use crate::event::EventKind;
-use crate::ids::{BrokerId, Endpoint, PartitionId, Tick};
+use crate::command::LogSettings;
+use crate::ids::{Endpoint, PartitionId, Tick};
 use crate::rules::unasked_election::next_election_check;
 use crate::state::{Asking, Broker, PartitionState, Process, Replica, Role};
-use crate::timeline::Run;
 use crate::world::World;
 use crate::world::partition_view::ControllerView;
 
 impl World {
+    /// Brings the queue up to date. From now on, a debug build panics if the queue ever disagrees with a scan.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_checked_queue(mut self) -> World {
+        self.due_queue.update(&self.partitions, self.fetchers());
+        self.due_queue.is_checked = true;
+        self
+    }
+
     pub(super) fn scan_next_due(&self, default: PartitionId) -> Option<(Tick, Due, PartitionId)> {
         let mut soonest = Soonest { now: self.tick, partition: default, next: None };
         self.due_messages(&mut soonest);
@@ -87,46 +94,4 @@ impl World {
             soonest.offer(at, Due::Elect(controller.id));
         }
     }
-}
-
-/// Plays the script, then checks a queue that is built from a snapshot and updated by replayed events.
-fn check(script: &Script) -> Run {
-    let run = Run::play(script);
-    let middle = run.len() / 2;
-    let mut world = run.world_at(middle);
-    for event in run.events().iter().skip(middle).take(100) {
-        world.due_queue.update(&world.partitions, world.fetchers());
-        world.apply_event(event);
-        assert_eq!(world.next_due(PartitionId::FIRST), world.scan_next_due(PartitionId::FIRST));
-    }
-    run
-}
-
-#[test]
-fn the_queue_agrees_with_a_scan_in_random_runs() {
-    for seed in 0..100 {
-        check(&crate::sample::script(seed, 60));
-        check(&crate::soak::soak(seed, 300).script);
-    }
-}
-
-#[test]
-fn the_queue_agrees_with_a_scan_on_periodic_checks() {
-    let happens = |script: &str, is_expected: fn(&EventKind) -> bool| {
-        let parsed = Script::parse(script);
-        assert_eq!(parsed.problems, []);
-        let run = check(&parsed.script);
-        let mut in_second = run.events().iter().filter(|event| event.partition.is_some_and(|id| id.index == 1));
-        assert!(in_second.any(|event| is_expected(&event.kind)), "{script}");
-    };
-    let sends = "send p1 partition=0 key=a value=1\nsend p1 partition=1 key=b value=1\nwait 2000\n".repeat(3);
-    let aged = |setting: &str| {
-        let cluster = format!("version 2\ncluster brokers=1 partitions=2 segment.ms=1000 {setting}");
-        format!("{cluster}\nproducer p1\n{sends}wait 90000000")
-    };
-    happens(&aged("retention.ms=60000"), |kind| matches!(kind, EventKind::SegmentsDeleted { .. }));
-    happens(&aged("cleanup.policy=compact"), |kind| matches!(kind, EventKind::LogCleaned { .. }));
-    happens(&aged(""), |kind| matches!(kind, EventKind::ProducersExpired { .. }));
-    let restart = "version 2\ncluster brokers=2 controllers=1 partitions=4\ncrash 2\nwait 15000\nstart 2\nwait 290000";
-    happens(restart, |kind| matches!(kind, EventKind::BecameLeader { broker: BrokerId(2), .. }));
 }

@@ -118,18 +118,22 @@ fn offer_candidates(entries: &Entries, next_check: Tick, world: &World, soonest:
 
 /// A world's queue, built on first use. It is derived from the partitions, so snapshots and comparisons leave it out.
 #[derive(Debug, Default)]
-pub(in crate::world) struct QueueCache(Option<DueQueue>);
+pub(in crate::world) struct QueueCache {
+    queue: Option<DueQueue>,
+    /// Whether tests compare each answer with `oracle`.
+    pub(super) is_checked: bool,
+}
 
 impl QueueCache {
     pub(in crate::world) fn invalidate(&mut self, index: usize) {
-        if let Some(queue) = &mut self.0 {
+        if let Some(queue) = &mut self.queue {
             insert_sorted(&mut queue.changed, index);
         }
     }
 
     /// Makes room for a new partition.
     pub(in crate::world) fn insert(&mut self, index: usize) {
-        let Some(queue) = &mut self.0 else { return };
+        let Some(queue) = &mut self.queue else { return };
         queue.by_partition.insert(index, Vec::new());
         let holders = queue.by_gate.iter_mut().flat_map(|(_, entries)| entries.iter_mut()).map(|(_, holders)| holders);
         for indices in holders.chain([&mut queue.changed]) {
@@ -138,12 +142,12 @@ impl QueueCache {
     }
 
     pub(in crate::world) fn update(&mut self, partitions: &PartitionMap, fetchers: Fetchers) {
-        self.0.get_or_insert_with(|| DueQueue::new(partitions, fetchers)).update(partitions);
+        self.queue.get_or_insert_with(|| DueQueue::new(partitions, fetchers)).update(partitions);
     }
 
     /// A snapshot or a replayed world has no current queue, so it gets a temporary one.
     pub(super) fn read(&self, world: &World, read: impl FnOnce(&DueQueue)) {
-        match &self.0 {
+        match &self.queue {
             Some(queue) if queue.changed.is_empty() => read(queue),
             _ => read(&DueQueue::new(&world.partitions, world.fetchers())),
         }
@@ -198,7 +202,7 @@ impl World {
         due: Due,
         extra: Option<usize>,
     ) -> impl Iterator<Item = PartitionView<'a>> + use<'a> {
-        let indices = match &self.due_queue.0 {
+        let indices = match &self.due_queue.queue {
             Some(queue) => {
                 let mut indices = queue.changed.clone();
                 for entries in gates.iter().filter_map(|gate| queue.by_gate.get(gate)) {
@@ -221,7 +225,7 @@ impl World {
 
 impl Clone for QueueCache {
     fn clone(&self) -> Self {
-        QueueCache(None)
+        QueueCache { queue: None, is_checked: self.is_checked }
     }
 }
 

@@ -1,7 +1,7 @@
 //! "Try your deployment": a group as large as the reader's own is restarted, with each way to share the partitions.
 
 mod picture;
-mod plan;
+pub mod plan;
 #[path = "../../../../../content/deployment.rs"]
 mod words;
 

@@ -9,21 +9,21 @@ use super::words;
 
 /// A number of the form, with its limits. Within them a deployment takes a moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Amount {
+pub struct Amount {
     pub label: &'static str,
     pub least: u32,
     pub most: u32,
 }
 
-pub(super) const CONSUMERS: Amount = Amount { label: words::CONSUMERS, least: 1, most: 40 };
-pub(super) const PARTITIONS: Amount = Amount { label: words::PARTITIONS, least: 1, most: 240 };
+pub const CONSUMERS: Amount = Amount { label: words::CONSUMERS, least: 1, most: 40 };
+pub const PARTITIONS: Amount = Amount { label: words::PARTITIONS, least: 1, most: 240 };
 pub(super) const AWAY: Amount = Amount { label: words::AWAY, least: 0, most: 600 };
 pub(super) const PAUSE: Amount = Amount { label: words::PAUSE, least: 0, most: 600 };
 pub(super) const WORK: Amount = Amount { label: words::WORK, least: 0, most: 120 };
 pub(super) const RATE: Amount = Amount { label: words::RATE, least: 0, most: 1_000_000 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Plan {
+pub struct Plan {
     pub consumers: u32,
     pub partitions: u32,
     pub away_s: u32,
@@ -53,7 +53,7 @@ impl Default for Plan {
 
 /// What came of the plan with one way to share the partitions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Outcome {
+pub struct Outcome {
     pub name: &'static str,
     pub rolled: RolledOut,
     pub repeated: i64,
@@ -63,7 +63,7 @@ pub(super) struct Outcome {
 
 impl Plan {
     /// The same deployment with each way.
-    pub(super) fn deploy(&self) -> Vec<Outcome> {
+    pub fn deploy(&self) -> Vec<Outcome> {
         let classic = |first| (GroupProtocol::Classic, Strategies { first, second: None });
         let ways = [
             (words::EAGER, classic(Assignor::Range)),
@@ -94,27 +94,5 @@ impl Plan {
             kills: self.kills,
             works_ms: ms(self.work_s),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn fixed_names_spare_a_group_its_rebalances() {
-        let plan = Plan::default();
-        let (random, fixed) = (plan.deploy(), Plan { has_names: true, ..plan }.deploy());
-        assert!(random.iter().all(|outcome| outcome.rolled.rebalances >= 3));
-        assert!(random.is_sorted_by(|older, newer| newer.rolled.stopped_ms < older.rolled.stopped_ms));
-        assert!(fixed.iter().all(|outcome| outcome.rolled.rebalances == 0));
-        assert!(random.iter().all(|outcome| outcome.script.is_some() && outcome.repeated == 0));
-    }
-
-    #[test]
-    fn the_largest_plan_is_played_but_not_watched() {
-        let plan = Plan { consumers: CONSUMERS.most, partitions: PARTITIONS.most, ..Plan::default() };
-        let outcomes = plan.deploy();
-        assert!(outcomes.iter().all(|outcome| outcome.script.is_none() && outcome.rolled.rebalances > 0));
     }
 }

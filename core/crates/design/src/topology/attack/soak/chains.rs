@@ -1,10 +1,11 @@
 //! One source with an outbox or a gateway, and a chain of processors.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::sync::Arc;
 
 use super::faults::{cut_power, inject_fault, is_durable, numbers, recover, starts};
-use super::{AttackCache, Rng, find, seeds, shows_harm};
+use super::{AttackCache, Rng, find, shows_harm};
 use crate::brief::Brief;
 use crate::command::Acks;
 use crate::design::Check;
@@ -126,8 +127,11 @@ fn outcome(run: &Miniature, users: &[(Sender, u64)]) -> [bool; 4] {
     [is_durable(run), missing.all(|it| is_unacknowledged && !stored.contains(&it)), is_exact, is_ordered]
 }
 
-#[test]
-fn the_verdicts_on_random_designs_hold_under_random_faults() {
+/// Attacks random chains of topics.
+///
+/// # Panics
+/// If random faults contradict a verdict.
+pub fn check_chains(seeds: Range<u64>) {
     let (mut cache, mut counts, mut wrong) = (AttackCache::default(), [[0; 3]; 4], Vec::new());
     let checks = [
         (Check::Durable { failures: 1 }, &[Mark::Missing][..]),
@@ -135,7 +139,7 @@ fn the_verdicts_on_random_designs_hold_under_random_faults() {
         (Check::ExactlyOnce { group: "end".into() }, &[Mark::Missing, Mark::Duplicate]),
         (Check::Ordered { by: "user".into() }, &[Mark::Late]),
     ];
-    for seed in seeds() {
+    for seed in seeds {
         let mut rng = Rng(seed, 0);
         let system = Arc::new(design(&mut rng));
         let findings = checks.each_ref().map(|(check, _)| find(&system, check, &mut cache));

@@ -1,13 +1,18 @@
 //! Random edits, most of which make no sense.
 
-use super::{Rng, chains, graphs, seeds};
+use std::ops::Range;
+
+use super::{Rng, chains, graphs};
 use crate::design::Knob;
 use crate::topology::miniature::Options;
 use crate::topology::{Edit, NodeKind, Setting, System, Topology};
 
-#[test]
-fn any_edits_leave_a_design_that_prints_runs_and_can_be_completed_by_hints() {
-    for seed in 0..60.max(seeds().end) {
+/// Makes random edits.
+///
+/// # Panics
+/// If they leave a design that doesn't print or run, or that hints can't complete.
+pub fn check_edits(seeds: Range<u64>) {
+    for seed in seeds {
         let mut rng = Rng(seed, 0);
         let context = if seed % 2 == 0 { chains::context(&mut rng) } else { graphs::context() };
         let mut system = System::new(Topology::empty(&context), context.clone());

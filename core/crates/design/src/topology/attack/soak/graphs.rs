@@ -1,10 +1,11 @@
 //! Several sources, joins, shared and read dead letters, and retry topics, at random rates.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::sync::Arc;
 
 use super::faults::{cut_power, inject_fault, is_durable, numbers, recover};
-use super::{AttackCache, Finding, Replay, Rng, ends_with, find, seeds, shows_harm};
+use super::{AttackCache, Finding, Replay, Rng, ends_with, find, shows_harm};
 use crate::brief::Brief;
 use crate::command::Acks;
 use crate::design::units::MILLION;
@@ -350,10 +351,13 @@ fn judge(system: &Arc<System>, rng: &mut Rng, cache: &mut AttackCache) -> Vec<(&
     ["fits", "keeps-up"].into_iter().zip(basics).map(judge_basic).chain(others).collect()
 }
 
-#[test]
-fn the_verdicts_on_random_designs_hold_under_random_faults() {
+/// Attacks random graphs.
+///
+/// # Panics
+/// If random faults contradict a verdict.
+pub fn check_graphs(seeds: Range<u64>) {
     let (mut cache, mut counts, mut wrong) = (AttackCache::default(), BTreeMap::<_, [u32; 3]>::new(), Vec::new());
-    for seed in seeds() {
+    for seed in seeds {
         let mut rng = Rng(seed, 0);
         let system = Arc::new(graph(&mut rng));
         let text = system.topology.to_string();

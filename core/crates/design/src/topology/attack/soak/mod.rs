@@ -6,7 +6,10 @@ mod edits;
 mod faults;
 mod graphs;
 
-use std::ops::Range;
+pub use chains::check_chains;
+pub use edits::check_edits;
+pub use graphs::check_graphs;
+
 use std::sync::Arc;
 
 use super::{Attack, AttackCache, Finding, Replay};
@@ -31,12 +34,6 @@ impl Rng {
         let parts = template.split(['{', '}']).map(|part| self.pick(&part.split('|').collect::<Vec<_>>()));
         parts.collect::<String>().replace(';', "\n")
     }
-}
-
-/// `./lab soak --designs` runs more.
-fn seeds() -> Range<u64> {
-    let (first, end) = option_env!("DESIGN_SEEDS").unwrap_or("0..4").split_once("..").expect("A..B");
-    first.parse().expect("a seed")..end.parse().expect("a seed")
 }
 
 fn find(system: &Arc<System>, check: &Check, cache: &mut AttackCache) -> Finding {

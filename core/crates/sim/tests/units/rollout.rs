@@ -1,7 +1,9 @@
-use super::{Deployment, Restarts, Rollout};
+//! A group's members are replaced one after another.
+
 use crate::assignors::Assignor;
 use crate::command::Script;
 use crate::command::{GroupProtocol, Membership, Strategies};
+use crate::deployment::{Deployment, Restarts, Rollout};
 use crate::groups::member::Step;
 use crate::ids::{GroupIndex, PartitionId, Tick, TopicName};
 use crate::timeline::Run;
@@ -24,7 +26,7 @@ fn consumer() -> Membership {
 }
 
 fn has(group: &Deployment, member: usize) -> Vec<u16> {
-    group.members[member].member.owned.iter().map(|partition| partition.index).collect()
+    group.member(member).owned.iter().map(|partition| partition.index).collect()
 }
 
 /// One member has all six partitions, and another one joins.
@@ -117,7 +119,7 @@ fn members_of_both_protocols_share_a_group() {
         group.add(second);
         group.run_until(Tick(40_000));
         assert_eq!([has(&group, 0).len(), has(&group, 1).len()], [1, 1], "{first:?}");
-        assert_eq!(group.members[1].member.step, Step::Member);
+        assert_eq!(group.member(1).step, Step::Member);
     }
 }
 

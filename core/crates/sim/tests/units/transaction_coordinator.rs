@@ -1,9 +1,9 @@
 //! Two producers, one transactional id, and a coordinator whose writes take time.
 
-use super::*;
 use crate::ids::{
     BrokerId, Endpoint, MessageId, MessageKind, PartitionId, ProducerEpoch, ProducerId, ProducerIndex, Tick,
 };
+use crate::transactions::*;
 
 pub(super) const NOW: Tick = Tick(1_000);
 const LATER: Tick = Tick(2_000);

@@ -1,8 +1,8 @@
 //! Transactional producers and their coordinator.
 
-use super::tests::{Desk, NOW, add};
-use super::*;
 use crate::ids::PartitionId;
+use crate::transaction_coordinator::{Desk, NOW, add};
+use crate::transactions::*;
 
 /// A producer that has asked the coordinator of this desk for its id.
 fn client(desk: &mut Desk, version: TransactionVersion) -> TransactionalProducer {

@@ -1,0 +1,22 @@
+//! This crate's unit tests. As an integration test, they don't make Cargo compile the crate a second time.
+
+mod classic_group;
+mod compat;
+mod completion;
+mod defaults;
+mod due_queue;
+mod group_offsets;
+mod hashing;
+mod lane;
+mod pair;
+mod printing;
+mod reference;
+mod rollout;
+mod transaction_checks;
+mod transaction_coordinator;
+mod transactional_producer;
+
+use kafka_lab_model::{assignors, ids, settings};
+use kafka_lab_sim::{
+    command, deployment, event, features, fingerprint, groups, sample, scenario, soak, timeline, transactions, world,
+};
