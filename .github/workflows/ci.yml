@@ -1,4 +1,4 @@
-# Runs all three test tiers. On main it then publishes the site, and for a tag it attaches a release's files.
+# Runs all three test tiers. For a tag, it then attaches a release's files.
 # It passes actionlint, but hasn't been run on GitHub. See docs/hosting.md.
 name: CI
 
@@ -45,39 +45,15 @@ jobs:
           export HOME=~root
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           export CARGO_INCREMENTAL=0
-          ./lab test
           ./lab test full
           if [[ $GITHUB_REF_TYPE == tag ]]; then ./lab release; fi
         shell: bash
-      # Link previews need the address at which the site is published.
-      - if: github.ref == 'refs/heads/main' && vars.SITE_URL
-        run: node tools/set_address.mjs "$SITE_URL" dist
-        env:
-          SITE_URL: ${{ vars.SITE_URL }}
-      - if: github.ref == 'refs/heads/main'
-        uses: actions/upload-pages-artifact@v5
-        with:
-          path: dist
       - if: github.ref_type == 'tag'
         uses: actions/upload-artifact@v7
         with:
           name: release
           path: release
           if-no-files-found: error
-
-  pages:
-    if: github.ref == 'refs/heads/main'
-    needs: test
-    runs-on: ubuntu-24.04
-    permissions:
-      pages: write
-      id-token: write
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
-    steps:
-      - id: deployment
-        uses: actions/deploy-pages@v5
 
   # A job of its own, so that nothing that builds or tests can write to the repository.
   release:

@@ -43,8 +43,6 @@ export const LOOKS = [{ width: 390, theme: "light" }, { width: 1440, theme: "dar
 
 /** `./lab test full` sets LAB_FULL. */
 export const IS_FULL = "LAB_FULL" in process.env;
-/** A plain `./lab test` sets LAB_QUICK. */
-export const IS_QUICK = "LAB_QUICK" in process.env && !IS_FULL;
 
 /** For a slow check that is repeated over scenes, sizes or input devices: every nth case, or all in a full run. */
 export const everyNth = (n, cases, first = 0) => cases.filter((_, index) => IS_FULL || index % n === first);
@@ -65,18 +63,24 @@ const DISABLED_FEATURES = [
   "NetworkTimeServiceQuerying", "OptimizationHints", "PreconnectToSearch",
 ];
 
+/** A test's page lives for seconds, so most optimising and garbage collection is wasted. Benchmarks omit these. */
+const SHORT_LIVED_PAGES = [
+  "--js-flags=--wasm-tiering-budget=300000000 --wasm-lazy-validation --min-semi-space-size=32",
+  "--in-process-gpu", "--enable-features=NetworkServiceInProcess2",
+];
+
 /**
  * A headless Chromium that asks nothing of the network by itself. With `headlessShell`, it prefers the build without
  * the browser's own interface, which opens a page with a quarter less CPU time.
  */
-export function launch({ headlessShell = false, ...options } = {}) {
+export function launch({ headlessShell = false, flags = [], ...options } = {}) {
   const executablePath = findChromium(...headlessShell ? ["chromium-headless-shell"] : []);
   if (!executablePath) throw new Error("the browser tests need Chromium or Google Chrome");
   return chromium.launch({
     executablePath,
     args: ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
       "--disable-component-update", "--disable-sync", "--font-render-hinting=slight",
-      `--disable-features=${DISABLED_FEATURES}`],
+      `--disable-features=${DISABLED_FEATURES}`, ...flags],
     ...options,
   });
 }
@@ -84,11 +88,12 @@ export function launch({ headlessShell = false, ...options } = {}) {
 /**
  * Starts a browser and a server for one test file. `open` is `openPage` with an address relative to the site and the
  * fast clock by default. Pages are closed after each test, so a failed test leaves nothing running. If one has
- * stalled, the failure comes with its stack.
+ * stalled, the failure says how. Set LAB_STACKS to get its stack too, which slows every page down.
  */
-export async function useLab({ stacks = true } = {}) {
+export async function useLab({ isBenchmark = false } = {}) {
   const site = await startSite();
-  const browser = await launch({ headlessShell: true }).catch(async (error) => {
+  const [flags, stacks] = [isBenchmark ? [] : SHORT_LIVED_PAGES, "LAB_STACKS" in process.env];
+  const browser = await launch({ headlessShell: true, flags }).catch(async (error) => {
     await site.close();
     throw error;
   });

@@ -37,6 +37,17 @@ fn the_quick_tests_and_a_plain_cargo_test_share_the_workspaces_build() {
     assert_reuses("-p kafka-lab-model -p kafka-lab -p kafka-lab-workspace-hack", "--workspace");
 }
 
+/// `./lab test app` leaves out the core's packages, whose tests CI has already run.
+#[test]
+fn the_tests_outside_the_core_share_the_workspaces_build() {
+    let crates = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../core/crates")).expect("a folder");
+    let mut arguments = "--workspace --exclude=kafka-lab".to_owned();
+    for entry in crates {
+        arguments += &format!(" --exclude=kafka-lab-{}", entry.expect("an entry").file_name().display());
+    }
+    assert_reuses(&arguments, "--workspace");
+}
+
 #[test]
 fn trunk_reuses_the_development_build() {
     assert_reuses(TRUNK, &format!("{TRUNK} -p kafka-lab-pack -p kafka-lab-worker"));

@@ -2,10 +2,11 @@
 # usage: ./lab test [PART…]
 #
 # Without a part, the quick checks:
-#   core       the core's integration tests, with small samples, and the unit tests of Kafka's rules
-#   smoke      in Chromium, on the development build: every scene opens, and two scenes and the guided brief are played
+#   core       the core's integration tests, with small samples, and the unit tests of Kafka's rules. With CI=true,
+#              every test of the core, with the usual samples
+#   smoke      in Chromium, on the development build: every scene opens, and two scenes and two briefs are played
 # 'ci' stands for what .ci/run adds to those:
-#   rust       every Rust test, including the release gates and Kafka's recordings
+#   app        the Rust tests outside the core: the app's, the release gates and Kafka's recordings
 #   lint       rustfmt, Clippy, ESLint, tsc, ShellCheck and Ruff
 #   chromium   every page, the release gates and the packages in Chromium, on a quick build of the hosted site, and
 #              the tests of ./lab itself
@@ -18,7 +19,9 @@
 #   all        rust, scenes and lint, then 'release'
 #   full       doesn't sample: slow tests try all of their seeds, scenes, sizes and input devices. It applies to the
 #              other parts that you name, or else to all. Run it before a release
+#   rust       every Rust test
 #   native     lint and rust
+#   pages      builds the optimised site, and opens its pages in Chromium. Run it before you publish the site
 #   scenes     every scene in Chromium, and live reload, on the development build
 #   features   the Chromium tests of single features, on the development build
 #   FILE       one tests/browser/…/*.test.mjs, on the development build
@@ -43,12 +46,12 @@ fi
 [[ $* != full ]] || set -- full all
 for word in "$@"; do
   case $word in
-    ci) parts+=(rust lint chromium) ;;
+    ci) parts+=(app lint chromium) ;;
     all) parts+=(rust scenes lint "${release[@]}") ;;
     full) export LAB_FULL=1 ;;
     release) parts+=("${release[@]}") ;;
     native) parts+=(rust lint) ;;
-    core | smoke | lint | rust | scenes | features | site | chromium | browser | trunk | interop | fuzz)
+    core | smoke | app | lint | rust | scenes | features | site | pages | chromium | browser | trunk | interop | fuzz)
       parts+=("$word")
       ;;
     *.test.mjs)
@@ -65,13 +68,13 @@ tools_of() {
   local browser="need_dev_tools need_chromium want_headless_shell need_browser_packages"
   case $1 in
     lint) echo need_dev_tools need_rust_linters need_shellcheck need_ruff ;;
-    rust) echo need_pip ;;
+    app | rust) echo need_pip ;;
     site) echo need_dev_tools ;;
     chromium) echo "$browser" need_kcat need_curl need_mkdocs ;;
     browser) echo "$(tools_of chromium)" need_firefox want_webkit ;;
     features | */attached.test.mjs) echo "$browser" need_kcat ;;
     */embed_hosts.test.mjs) echo "$browser" need_mkdocs ;;
-    smoke | scenes | trunk | /*) echo "$browser" ;;
+    smoke | scenes | pages | trunk | /*) echo "$browser" ;;
     interop) echo need_timeout want_java ;;
   esac
 }
@@ -105,23 +108,34 @@ left_to_ci=(
 )
 
 # A crate's unit tests compile it a second time, so only the rules' and the program's run here. These packages together
-# select the workspace's features.
+# select the workspace's features. CI runs all of the core's tests here instead, so that it needn't repeat any later.
 test_core() {
+  if [[ ${CI:-} == true ]]; then
+    run_tests "the core's tests" cargo test --quiet --locked --no-fail-fast
+    return
+  fi
   run_tests "the core's tests" env LAB_QUICK=1 cargo test --quiet --locked --no-fail-fast --test '*' -- \
     "${left_to_ci[@]/#/--skip=}"
   run_tests "Kafka's rules" cargo test --quiet --locked --lib \
     -p kafka-lab-model -p kafka-lab -p kafka-lab-workspace-hack
 }
 
+test_app() {
+  local folder excluded=(--exclude kafka-lab)
+  for folder in core/crates/*; do excluded+=(--exclude "kafka-lab-${folder##*/}"); done
+  run_tests "the other Rust tests" cargo test --quiet --locked --no-fail-fast --workspace "${excluded[@]}"
+}
+
 test_rust() { run_tests "Rust tests" cargo test --quiet --locked --workspace --no-fail-fast; }
 
-# browser_tests SITE FILE… — a test that fails before it closes its browser must not keep the run from ending.
+# browser_tests SITE FILE… — a test that fails before it closes its browser must not keep the run from ending. Tests
+# also wait for timers and frames, so it takes three files to keep two cores busy.
 browser_tests() {
   local file
   # Newer versions of Node ignore a name that matches nothing.
   for file in "${@:2}"; do [[ -f $file ]] || fail "there is no test file '$file'"; done
   LAB_TARGET=$target LAB_SITE=$1 \
-    node --test --test-concurrency=2 --test-force-exit --test-reporter=spec "${@:2}"
+    node --test --test-concurrency=3 --test-force-exit --test-reporter=spec "${@:2}"
 }
 
 # Some browser tests start a cluster for real clients.
@@ -136,13 +150,19 @@ on_dev_build() {
   if last_check_passed; then run_tests "$1" browser_tests "$dev_site" "${@:2}"; fi
 }
 
-test_smoke() { LAB_QUICK=1 on_dev_build "the course in Chromium" tests/browser/scenes/*.test.mjs; }
+test_smoke() { on_dev_build "the course in Chromium" tests/browser/scenes/{canvas,smoke}.test.mjs; }
 
 test_scenes() { on_dev_build "scenes in Chromium" tests/browser/{scenes,dev}/*.test.mjs; }
 
 test_features() { on_dev_build "features in Chromium" tests/browser/features/*.test.mjs; }
 
 test_site() { check "the hosted site" bash tools/lab/build.sh; }
+
+test_pages() {
+  test_site
+  last_check_passed || return 0
+  run_tests "its pages in Chromium" browser_tests "$PWD/dist" tests/browser/release/{files,pages}.test.mjs
+}
 
 # on_hosted_site WHAT SITE FILE… — follows the check that built the site.
 on_hosted_site() {
@@ -163,10 +183,10 @@ is_left_to_release() {
   return 1
 }
 
-# It doesn't repeat the files that `smoke` runs in full. Bash 3.2 garbles braces in a `local` array's initialiser.
+# It doesn't repeat the files that `smoke` runs. Bash 3.2 garbles braces in a `local` array's initialiser.
 test_chromium() {
   local file files=()
-  for file in tests/browser/scenes/{canvas,lessons_*}.test.mjs tests/browser/{features,release}/*.test.mjs; do
+  for file in tests/browser/scenes/lessons_*.test.mjs tests/browser/{features,release}/*.test.mjs; do
     if [[ -n ${LAB_FULL:-} ]] || ! is_left_to_release "$file"; then files+=("$file"); fi
   done
   need_build_tools
@@ -234,10 +254,9 @@ build_test_site_during_tests() {
 # Each part still runs its own build, which finds the work done or reports its errors.
 precompile() {
   local current=$1 later=" ${*:2} "
-  if [[ $current == rust && $later == *" lint "* ]]; then in_background clippy_native clippy_wasm; fi
   if [[ $current == rust && $later == *" scenes "* ]]; then build_dev_site_during_tests; fi
   if [[ $current == core && $later == *" smoke "* ]]; then build_dev_site_during_tests; fi
-  if [[ ($current == rust || $current == lint) && $later == *" chromium "* ]]; then build_test_site_during_tests; fi
+  if [[ $current =~ ^(app|rust|lint)$ && $later == *" chromium "* ]]; then build_test_site_during_tests; fi
   if [[ $current == lint && $later == *" site "* ]] && ! site_is_cached; then
     in_background compile_app
     in_background compile_worker

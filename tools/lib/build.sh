@@ -131,14 +131,16 @@ compile_worker() { cargo_wasm worker --package kafka-lab-worker; }
 
 compile_optimised_program() { cargo build --quiet --locked --profile native --package kafka-lab --bin kafka-lab; }
 
-# Clippy has a folder of its own, so that Cargo's lock lets it run while the tests compile.
 # Every Rust adds lints, so they only fail on the version that CI uses.
 clippy() {
   local level=--cap-lints=warn
   [[ $(rustc --version) != "rustc $(rust_version_min)."* ]] || level=-Dwarnings
-  cargo clippy --quiet --locked --target-dir "$target/clippy" "$@" -- $level
+  cargo clippy --quiet --locked "$@" -- $level
 }
-clippy_native() { clippy --workspace --all-targets --keep-going; }
+# This setting is the test profile's, so the macros that the tests compiled are used again.
+clippy_native() {
+  clippy --config profile.dev.build-override.debug-assertions=false --workspace --all-targets --keep-going
+}
 clippy_wasm() {
   clippy --target wasm32-unknown-unknown -p kafka-lab-web -p kafka-lab-pack --features kafka-lab-web/split
 }

@@ -7,7 +7,7 @@ import { SIX_TOPICS, button, dragWire, openCanvas, select, tab, typeDesign } fro
 import { buildFulfilment } from "../support/fulfilment.mjs";
 import { click } from "../support/input.mjs";
 
-const lab = await useLab({ stacks: false });
+const lab = await useLab({ isBenchmark: true });
 
 async function openSixTopics() {
   const page = await openCanvas(lab, "#/09/payments", { clock: "real", reducedMotion: false });

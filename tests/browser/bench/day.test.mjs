@@ -6,7 +6,7 @@ import { test } from "node:test";
 
 import { ROOT, closeClean, useLab } from "../harness.mjs";
 
-const lab = await useLab({ stacks: false });
+const lab = await useLab({ isBenchmark: true });
 
 /** Runs in the page. Tasks under 50 ms aren't reported. */
 async function timeRetry(button) {

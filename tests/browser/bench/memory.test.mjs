@@ -23,7 +23,7 @@ const LOADS = {
   ],
 };
 
-const lab = await useLab({ stacks: false });
+const lab = await useLab({ isBenchmark: true });
 
 for (const [name, commands] of Object.entries(LOADS)) {
   test(name, async (t) => {

@@ -10,7 +10,7 @@ import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
 import { animationFrames } from "../support/waiting.mjs";
 import { share } from "./trace.mjs";
 
-const lab = await useLab({ stacks: false });
+const lab = await useLab({ isBenchmark: true });
 
 /** The milliseconds between the frames drawn during `work`, in ascending order. */
 async function frameGaps(page, work) {

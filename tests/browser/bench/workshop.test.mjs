@@ -18,7 +18,7 @@ const solutions = readdirSync(SOLUTIONS)
   .filter((name) => name.endsWith(".rhai"))
   .map((name) => ({ name, passes: false, code: readFileSync(join(SOLUTIONS, name), "utf8") }));
 
-const lab = await useLab({ stacks: false });
+const lab = await useLab({ isBenchmark: true });
 
 /** Runs in the page. Tasks under 50 ms aren't reported. */
 async function timeAttack() {

@@ -8,7 +8,7 @@ import { diagnoseStall } from "../support/liveness.mjs";
 const lab = await useLab();
 
 test("an endless loop is reported with Chromium's version and its stack", async () => {
-  const page = await lab.open("#/glossary");
+  const page = await lab.open("#/glossary", { stacks: true });
   assert.equal(await diagnoseStall(page), undefined);
   const started = page.waitForEvent("console");
   await page.evaluate(() => void setTimeout(function spin() {

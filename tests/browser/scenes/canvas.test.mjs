@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { IS_QUICK, closeClean, everyNth, useLab } from "../harness.mjs";
+import { closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import {
   act, add, assertLegible, attack, button, configure, connect, dragWire, enter, openCanvas, row, select, setting,
@@ -98,7 +98,6 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     await closeClean(page);
   });
 
-  if (IS_QUICK) break;
   test(`scene 09 by ${name}: only a dead-letter topic gets past a bad record`, async () => {
     const page = await openCanvas(lab, "#/09/bad-records", look);
     await assemble(page, input);

@@ -1,4 +1,4 @@
-// Half of the lessons. There are two files so that the runner can use two cores.
+// Half of the lessons that smoke.test.mjs doesn't walk. There are two files so that the runner can use two cores.
 import { test } from "node:test";
 
 import { useLab } from "../harness.mjs";

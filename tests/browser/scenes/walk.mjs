@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { IS_QUICK, LESSONS, ROOT, closeClean, everyNth } from "../harness.mjs";
+import { LESSONS, ROOT, closeClean, everyNth } from "../harness.mjs";
 import { headline, search } from "../support/checker.mjs";
 import { click, tabAndEnter } from "../support/input.mjs";
 import { LAYOUT_SCENES, areInView, controlsAreInReach } from "../support/layout.mjs";
@@ -11,10 +11,12 @@ import { seekToEnd } from "../support/stage.mjs";
 import { readOn, walkSteps } from "../support/steps.mjs";
 import { attack } from "../support/workshop.mjs";
 
-const WALKED = IS_QUICK ? ["04", "05a"] : LESSONS;
+/** A plain `./lab test` walks these. */
+export const SMOKE_LESSONS = ["04", "05a"];
 
-/** Half of the scenes that have steps, dealt alternately so that both test files take about as long. */
-export const halfOfLessons = (half) => WALKED.filter((_, index) => index % 2 === half);
+/** Half of the other lessons, dealt alternately so that both test files take about as long. */
+export const halfOfLessons = (half) =>
+  LESSONS.filter((scene) => !SMOKE_LESSONS.includes(scene)).filter((_, index) => index % 2 === half);
 
 async function playOpening(page) {
   const before = await page.locator(".hook-outcome").allTextContents();

@@ -35,5 +35,5 @@ export async function diagnoseStall(page, timeoutMs = PROBE_TIMEOUT_MS) {
   const cause = isBlocked ? "the page's main thread is blocked" : "scripts run, but the browser draws no frames";
   const stack = profilers.has(page) && await within(PROBE_TIMEOUT_MS, lastStack(profilers.get(page)));
   const heading = `${page.url()} in Chromium ${page.context().browser().version()}: ${cause}`;
-  return [heading, ...Array.isArray(stack) ? stack : ["    (no stack was sampled)"]].join("\n");
+  return [heading, ...Array.isArray(stack) ? stack : ["    (no stack: LAB_STACKS=1 samples one)"]].join("\n");
 }

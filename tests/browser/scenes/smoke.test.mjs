@@ -1,8 +1,9 @@
-// Every lesson opens, and draws its opener and its first step.
+// Every lesson draws its opener and its first step, and two are played to the end.
 import { test } from "node:test";
 
 import { LESSONS, closeClean, useLab } from "../harness.mjs";
 import { goToStep, stepRoutes } from "../support/steps.mjs";
+import { SMOKE_LESSONS, walkScene } from "./walk.mjs";
 
 const lab = await useLab();
 
@@ -17,3 +18,5 @@ test("every lesson opens", async () => {
   }
   await closeClean(page);
 });
+
+for (const scene of SMOKE_LESSONS) test(`scene ${scene}, from its opening to its card`, () => walkScene(lab, scene));
