@@ -26,7 +26,7 @@ fn links(pages: &'static [words::Page], here: Signal<Route>) -> AnyView {
     let items = pages.iter().filter_map(|&page| {
         let [address, ..] = page;
         if page == words::MANUAL {
-            return Some(item(manual_address(address)?, page, false.into()));
+            return manual_address(address).map(|address| item(address, page, false.into()));
         }
         let to = Route::parse(address);
         Some(item(href(&to), page, Signal::derive(move || here.read().same_page(&to))))

@@ -1,5 +1,7 @@
 //! The copies agree with the state that they are copied from.
 
+#![cfg_attr(clippy, expect(deprecated, reason = "this module tests the deprecated accessors"))]
+
 use crate::command::Script;
 use crate::ids::{PartitionId, ProducerIndex};
 use crate::sample;
