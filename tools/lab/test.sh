@@ -81,15 +81,17 @@ tools_of() {
 
 want_java() { (need_jdk && need_kafka_jars) || say "the tests against a real Kafka are skipped"; }
 
+# The other linters use one core, so Clippy starts beside them.
 test_lint() {
+  in_background clippy_native
   check "rustfmt" cargo fmt --all --check
-  check "Clippy" clippy_native
-  check "Clippy, as the browser gets the app" clippy_wasm
   check "ESLint" tools/node_modules/.bin/eslint --config tools/eslint.config.mjs tools tests/{browser,limits} web
   check "tsc" tools/node_modules/.bin/tsc --project tools
   check "ShellCheck" shellcheck --shell=bash --external-sources lab .ci/run tools/lab/*.sh tools/lib/*.sh \
     tools/release/*.sh web/content/clients/*/*.sh
   check "Ruff" ruff check --quiet --no-cache tests tools web
+  check "Clippy" clippy_native
+  check "Clippy, as the browser gets the app" clippy_wasm
 }
 
 # These can't take a small sample: they are exhaustive, or need many random runs to reach their cases.
