@@ -52,7 +52,7 @@ fi
 if [[ $1 == --what-ifs ]]; then
   [[ $# == 1 || $* =~ ^--what-ifs\ --seeds\ [0-9]+\.\.[0-9]+$ ]] || wrong "--what-ifs only takes --seeds A..B"
   need_rust
-  WHAT_IFS=${3:-all} exec cargo test --quiet --locked --workspace --lib -- --nocapture every_what_if
+  WHAT_IFS=${3:-all} exec cargo test --quiet --locked --workspace --tests -- --nocapture every_what_if
 fi
 need_rust
 step "compiling an optimised program (minutes, once)" compile_optimised_program >&2
