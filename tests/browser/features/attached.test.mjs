@@ -56,7 +56,8 @@ async function readPopup(page, opener) {
 test("watch real clients, crash their leader, look back, and replay the recording without a server", async (t) => {
   const { server, sandbox, leader, command, kcat, produce } = await startCluster(t);
   const page = await lab.open(sandbox, { clock: "real", reducedMotion: true });
-  await produce(["ada:<b>1</b>", "bob:2"]);
+  // kcat may send two batches, and a consumer's panel only shows the last that it fetched.
+  await produce(["bob:2", "ada:<b>1</b>"]);
   await shows(page, /Producer checkout: .*acks=1, 2 sent/);
   kcat("invoices", "-X", "auto.offset.reset=earliest", "-G", "billing", "orders");
   await shows(page, /Group billing: stable, lag 0\.\sConsumer invoices: reads orders-0, 2 fetched, lag 0/);
