@@ -1,4 +1,4 @@
-# Runs all three test tiers. For a tag, it then attaches a release's files.
+# Runs every test without sampling. For a tag, it then attaches a release's files.
 # It passes actionlint, but hasn't been run on GitHub. See docs/hosting.md.
 name: CI
 

@@ -168,7 +168,8 @@ test("markup stays text in every field, and a damaged link says so", async () =>
       await page.locator(".beat.open .beat-controls button").click();
       await page.locator(".stage-caption", { hasText: markup }).waitFor();
     }
-    assert.equal(await page.locator("#app :is(img, script, a:not([href^='#'], .header-nav a))").count(), 0, step);
+    const manualLink = ".header-nav [href$='/manual/index.html']";
+    assert.equal(await page.locator(`#app :is(img, script, a:not([href^='#'], ${manualLink}))`).count(), 0, step);
   }
   assert.ok((await page.locator("h1").textContent()).startsWith(markup));
   assert.deepEqual(page.diary.requests.filter((url) => url.includes("/injected")), []);
