@@ -3,9 +3,9 @@
 use expect_test::expect;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_view::actions::menu::{Target, menu, parse_lines};
+use kafka_lab_view::actions::menu::{Menu, Target, menu, parse_lines, possible_menu};
 use kafka_lab_view::close_up::{CloseUp, Kind};
-use kafka_lab_view::cluster::{ClusterFrame, Series};
+use kafka_lab_view::cluster::{ClusterFrame, Entity, Series};
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::live::LiveCluster;
 
@@ -144,4 +144,22 @@ fn the_graphs_count_bytes_from_memory_and_from_disk() {
     };
     assert_eq!(rates(8_000), [true, false]);
     assert!(rates(9_000)[1]);
+}
+
+/// The page shows a menu before it has tried the items, so the usual ones must not vanish a moment later.
+#[test]
+fn a_process_is_only_offered_what_the_engine_accepts_in_its_state() {
+    let labels = |menu: Menu| menu.rows[0].items.iter().map(|item| item.label.clone()).collect::<Vec<_>>();
+    let (frame, mut checked) = (cluster(ZONES), 0);
+    for node in frame.state.nodes().filter(|node| !matches!(node.entity, Entity::Producer(_) | Entity::Group(_))) {
+        let [crashed, frozen] = ["Crash", "Freeze"].map(|fault| choose(ZONES, &node.name, fault));
+        for (script, first) in [(ZONES, "Crash"), (&crashed, "Start"), (&frozen, "Unfreeze")] {
+            let (run, target) = (play(script), Target::Entity(node.entity));
+            let offered = labels(menu(run.end(), target));
+            assert_eq!(offered, labels(possible_menu(&run.scenario(), run.end(), target)), "{}", node.name);
+            assert_eq!(offered[0], first, "{}", node.name);
+            checked += 1;
+        }
+    }
+    assert!(checked >= 15, "{checked}");
 }

@@ -213,7 +213,7 @@ fn writes(consumers: &[&Consumer]) -> Option<Row> {
 
 pub(super) fn consumer(world: &World, id: ConsumerIndex) -> Vec<Row> {
     let Some(consumer) = world.consumers.get(&id) else { return Vec::new() };
-    let actions = process(id.into()).chain([action(words::REMOVE_CONSUMER, remove(world, id))]);
+    let actions = process(world, id.into()).chain([action(words::REMOVE_CONSUMER, remove(world, id))]);
     [row("", actions), tiers::replay(world, id), work(&[consumer])]
         .into_iter()
         .chain(shares::by_hand(world, consumer))

@@ -82,7 +82,7 @@ impl From<Action> for Item {
     }
 }
 
-/// The menu of a target. It can include items that the engine would refuse, such as starting a running broker.
+/// The menu of a target. Its items haven't been tried, so the engine may still refuse one.
 pub fn menu(world: &World, target: Target) -> Menu {
     let (title, mut rows) = match target {
         Target::Cluster => (words::CLUSTER.to_owned(), servers::cluster(world)),

@@ -1,7 +1,8 @@
 //! Menus for brokers, controllers and the whole cluster, and the faults that clients share with them.
 
-use crate::actions::process;
+use crate::actions::{Action, process};
 use crate::cluster::misplaced_leaders;
+use crate::command::Command;
 use crate::ids::names::DYNAMIC;
 use crate::ids::{BrokerId, ControllerId, Endpoint, NameKind, ProducerIndex, Rack};
 use crate::world::{Process, World};
@@ -47,8 +48,11 @@ pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
         .collect();
     let drain = format!("spread-replicas brokers={}", others.join(","));
     let drain = (!others.is_empty()).then(|| action(words::DRAIN, drain));
-    let mut rows =
-        vec![row("", process(id.into())), row(words::DISK, [0, 400, 3_000].map(disk)), network(world, id.into())];
+    let mut rows = vec![
+        row("", process(world, id.into())),
+        row(words::DISK, [0, 400, 3_000].map(disk)),
+        network(world, id.into()),
+    ];
     rows.extend(speed::broker(world, id));
     rows.extend(broker.node.rack.map(|rack| zone(world, rack)));
     rows.push(row(words::REPLICAS, [spread()].into_iter().chain(drain)));
@@ -59,11 +63,19 @@ pub(super) fn broker(world: &World, id: BrokerId) -> Vec<Row> {
 }
 
 pub(super) fn controller(world: &World, id: ControllerId) -> Vec<Row> {
-    vec![row("", process(id.into())), network(world, id.into())]
+    vec![row("", process(world, id.into())), network(world, id.into())]
 }
 
-pub(super) fn process(at: Endpoint) -> impl Iterator<Item = Item> {
-    process::lifecycle(at).into_iter().map(Item::from)
+/// Leaves out what the process's state rules out, so that a menu can be shown before its items have been tried.
+pub(super) fn process(world: &World, at: Endpoint) -> impl Iterator<Item = Item> {
+    let state = world.process(at);
+    let applies = move |action: &Action| match action.command() {
+        Some(Command::Start { .. } | Command::Wipe { .. }) => matches!(state, Process::Down { .. }),
+        Some(Command::Thaw { .. }) => state == Process::Frozen,
+        Some(Command::Crash { .. }) => !matches!(state, Process::Down { .. }),
+        _ => state == Process::Up,
+    };
+    process::lifecycle(at).into_iter().filter(applies).map(Item::from)
 }
 
 pub(super) fn network(world: &World, at: Endpoint) -> Row {
