@@ -15,7 +15,7 @@ use kafka_lab_view::frame::{Frame, Terms};
 use kafka_lab_view::ideas::illustrate;
 
 use crate::content_tests::{file, scenes};
-use web_drawing::paint::shape::{Bounds, Plane, point};
+use web_drawing::paint::shape::{Bounds, Plane, Role, collisions, point};
 use web_drawing::pictures::stage::layers;
 use web_drawing::pictures::stage::layout::{Fit, Flanks, Layout, Stop, View, seen_texts};
 use web_drawing::pictures::stage::{Subject, still};
@@ -225,11 +225,8 @@ fn check_frames_on_the_way(slug: &str, panel: &Panel, events: &[Beat], problems:
 
 fn problems_in(frame: &Frame, layout: &Layout) -> Vec<String> {
     let shapes = layers::draw(layers::STANDARD, frame, layout);
-    let (texts, mut problems) = (seen_texts(&shapes, layout), Vec::new());
-    for (index, (first, area)) in texts.iter().enumerate() {
-        let covered = texts[index + 1..].iter().filter(|(_, other)| area.overlaps(*other));
-        problems.extend(covered.map(|(second, _)| format!("{first} overlaps {second}")));
-    }
+    let texts = seen_texts(&shapes, layout);
+    let mut problems = collisions(&texts);
     let is_at_end = layout.scroll_px + layout.width_px >= layout.content_width_px;
     for shape in &shapes {
         for (text, area) in shape.text_bounds() {
@@ -240,7 +237,7 @@ fn problems_in(frame: &Frame, layout: &Layout) -> Vec<String> {
                 _ => area.x < 0.0 || area.right() > layout.width_px,
             };
             // A record's key and value may be too long for it. Nothing else may lose its end.
-            let is_elided = text.ends_with('…') && shape.records.is_empty() && !shape.key.starts_with("cell/");
+            let is_elided = text.ends_with('…') && shape.records.is_empty() && shape.role != Role::Cell;
             if is_clipped || is_elided || area.y < 0.0 || area.bottom() > layout.height_px {
                 problems.push(format!("{}: {text} is clipped", shape.key));
             }

@@ -97,7 +97,7 @@ for (const [route, look] of [["#/04/shrink", { width: 1440 }], ["#/sandbox", { t
     const page = await open(route, look);
     await layoutSettled(page);
     // The picture is painted at the nearest pixel, but an element's screenshot starts at the one above.
-    const box = await page.locator(".stage-svg.fixed").boundingBox();
+    const box = await page.locator(".picture").boundingBox();
     const shot = await page.screenshot({ clip: { ...box, y: Math.round(box.y) } });
     await button(page, "Share").click();
     const svg = String(await save(page, "SVG"));

@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 import { ROOT, TIMEOUT_MS, everyNth, startSite } from "../harness.mjs";
 import { launchFirefox, skip } from "../support/firefox.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
+import { recordsCanBePressed } from "../support/picture.mjs";
 import { continueToQuestion } from "../support/steps.mjs";
 
 let browser, site;
@@ -44,6 +45,7 @@ test("scene 02 plays in Firefox, from its hook into its first step", { skip }, a
   await page.setViewport({ width: 1440, height: 900 });
   await page.goto(`${site.address}02/`, { waitUntil: "load" });
   await page.waitForFunction(() => document.documentElement.dataset.app === "running");
+  await page.waitForFunction(recordsCanBePressed);
   await page.locator(".hook-demo").click();
   const both = () => {
     const outcomes = [...document.querySelectorAll(".hook-outcome")].map((outcome) => outcome.textContent);

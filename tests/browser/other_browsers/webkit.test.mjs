@@ -11,6 +11,7 @@ import { after, before, describe, test } from "node:test";
 import { findProgram } from "../../../tools/browsers.mjs";
 import { ROOT, TIMEOUT_MS, everyNth, startSite } from "../harness.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
+import { recordsCanBePressed } from "../support/picture.mjs";
 import { continueToQuestion } from "../support/steps.mjs";
 import { until } from "../support/waiting.mjs";
 
@@ -109,6 +110,7 @@ describe("in WebKit", () => {
     // Only what is in view runs: both worlds are.
     await ask("POST", `${session}/window/rect`, { x: 0, y: 0, width: 1500, height: 1000 });
     await go("02/");
+    await until(() => run(recordsCanBePressed), "the records can be pressed");
     await click(".hook-demo");
     await until(() => run(() => {
       const outcomes = [...document.querySelectorAll(".hook-outcome")].map((outcome) => outcome.textContent);

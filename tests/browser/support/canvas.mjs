@@ -126,7 +126,7 @@ partitions=12\nreplication.factor=3\nmin.insync.replicas=2`),
 /** No label of the drawing overlaps another or leaves it, and the page doesn't scroll sideways. */
 export async function assertLegible(page) {
   const problems = await page.locator(".design-canvas .scrolled").evaluate((svg) => {
-    const whole = svg.getBoundingClientRect();
+    const whole = svg.closest(".picture").getBoundingClientRect();
     const labels = [...svg.querySelectorAll("text")].map((it) => [it.textContent, it.getBoundingClientRect()]);
     // A line's box is taller than its letters.
     const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top + 6 < b.bottom && b.top + 6 < a.bottom;

@@ -89,3 +89,12 @@ export const openerCoverage = (page) => page.evaluate(() => {
   const [column, controls] = [".hook", ".hook-controls"].map((selector) => box(document.querySelector(selector)));
   return span("left", "right") * span("top", "bottom") / (column.width * (column.bottom - controls.bottom));
 });
+
+/** Runs in the page. Records lie outside their SVG's own box, and a press on each must still reach it. */
+export function recordsCanBePressed() {
+  const records = [...document.querySelectorAll('.picture [data-key^="cell/"]')];
+  return records.length > 0 && records.every((record) => {
+    const { x, y, width, height } = record.getBoundingClientRect();
+    return width > 24 && record.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  });
+}

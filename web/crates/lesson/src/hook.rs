@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use self::toy::Toy;
 use super::prose::spans;
 use super::wires::Wires;
-use web_drawing::pictures::cluster::Origins;
+use web_drawing::host::stage_area;
 use web_platform::content::HookText;
 use web_platform::events::use_window_event;
 use web_platform::late::{Late, chunk};
@@ -92,6 +92,7 @@ fn compare_button(comparing: RwSignal<bool>) -> AnyView {
 fn world(toy: Toy, index: usize, lab: Lab) -> AnyView {
     let text = toy.text.read_value().worlds[index].clone();
     let outcome = move || view! { <Late class="hook-result" part=move || outcome::of_world(toy, index)/> };
+    let late = move |class, is_card| view! { <Late class part=move || acting(toy, lab, is_card)/> };
     view! {
         <div class="hook-world">
             <p class="hook-name">{text.name}</p>
@@ -101,8 +102,8 @@ fn world(toy: Toy, index: usize, lab: Lab) -> AnyView {
                 <p class="hook-room" aria-hidden="true">{spans(&text.told)}</p>
             </div>
             <div class="stage-area">
-                {stage_or_close_up(lab, Origins::default())}
-                <Late class="handles-late" part=move || handles(toy, lab)/>
+                {stage_area((move || late("handles-late", false)).into(), move || stage_or_close_up(lab))}
+                {late("hook-card", true)}
             </div>
         </div>
     }
@@ -110,10 +111,11 @@ fn world(toy: Toy, index: usize, lab: Lab) -> AnyView {
 }
 
 chunk! { panels:
-fn handles(toy: Toy, lab: Lab) -> AnyView {
+/// The buttons on the picture, or the card of what is selected. Both need code that a first picture shouldn't wait for.
+fn acting(toy: Toy, lab: Lab, is_card: bool) -> AnyView {
     let on_take = Some(Callback::new(move |action| toy.take(&action)));
     let handling = Handling { lab, mode: Signal::stored(Some(Mode::Experiment)), story: None, on_take };
-    view! { {handling.handles().run()} <Card lab inside=None handling/> }.into_any()
+    if is_card { view! { <Card lab inside=None handling/> }.into_any() } else { handling.handles().run() }
 }
 }
 

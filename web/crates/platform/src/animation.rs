@@ -1,6 +1,7 @@
 //! An animation loop that does no work while nobody can see it.
 
 use std::rc::Rc;
+use std::time::Duration;
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -48,6 +49,29 @@ fn schedule(is_running: Signal<bool>, is_scheduled: StoredValue<bool>, on_frame:
         let now_ms = wall_ms();
         on_frame((now_ms - previous_ms).min(FRAME_MS_MAX));
         schedule(is_running, is_scheduled, on_frame, now_ms);
+    });
+}
+
+/// Runs `work` once the next frame has been painted. A page that is hidden paints none.
+pub fn after_paint(work: impl FnOnce() + 'static) {
+    // Long enough for the browser to present that frame, and to handle what was waiting for it.
+    const PAUSE: Duration = Duration::from_millis(16);
+    request_animation_frame(move || set_timeout(work, PAUSE));
+}
+
+/// An effect that runs again only after the change that it reacts to has been painted.
+pub fn effect_after_paint(effect: impl Fn() + 'static) {
+    let (is_due, due) = (StoredValue::new(false), Trigger::new());
+    Effect::new(move |_| {
+        due.track();
+        if std::mem::take(&mut *is_due.write_value()) {
+            return effect();
+        }
+        after_paint(move || {
+            if is_due.try_set_value(true).is_none() {
+                due.notify();
+            }
+        });
     });
 }
 

@@ -51,9 +51,13 @@ pub fn observe_visibility(element: &Element, report: Box<dyn Fn(bool)>) {
     on_cleanup(move || observing.take().0.disconnect());
 }
 
-/// A page sets `--stage-fills: 1` where it gives the stage a definite height.
-pub fn height_to_fill(canvas: &Element) -> Option<f64> {
-    const SCROLLBAR_PX: f64 = 10.0;
-    let fills = window().get_computed_style(canvas).ok()??.get_property_value("--stage-fills").ok()?;
-    (fills.trim() == "1").then(|| f64::from(canvas.client_height()) - SCROLLBAR_PX)
+/// Reports which element has scrolled, if it is this one or inside it, until the current owner is gone.
+pub fn observe_scrolling(element: &Element, report: Box<dyn Fn(&Element)>) {
+    let callback = Closure::<dyn Fn(web_sys::Event)>::new(move |event| report(&event_target(&event)));
+    _ = element.add_event_listener_with_callback_and_bool("scroll", callback.as_ref().unchecked_ref(), true);
+    let listening = SendWrapper::new((element.clone(), callback));
+    on_cleanup(move || {
+        let (element, callback) = listening.take();
+        _ = element.remove_event_listener_with_callback_and_bool("scroll", callback.as_ref().unchecked_ref(), true);
+    });
 }

@@ -13,17 +13,16 @@ use leptos::prelude::*;
 use super::lesson_cluster::stage_subject;
 use super::stage::Stage;
 use web_drawing::pictures::close_up::{CloseUpView, Press};
-use web_drawing::pictures::cluster::Origins;
 use web_drawing::pictures::stage::Subject;
 use web_platform::late::{chunk, prerendered};
 use web_playback::run::lab::Lab;
 
 /// The stage, or the close-up that the lesson asks for instead.
-pub fn stage_or_close_up(lab: Lab, mut origins: Origins) -> AnyView {
+pub fn stage_or_close_up(lab: Lab) -> AnyView {
     let is_close_up = Memo::new(move |_| lab.playback.picture().is_some_and(|it| it.view.close_up().is_some()));
     let picture = move || match is_close_up.get() {
         true => prerendered(move || lesson_close_up(lab)),
-        false => view! { <Stage playback=lab.playback origins=std::mem::take(&mut origins)/> }.into_any(),
+        false => view! { <Stage playback=lab.playback/> }.into_any(),
     };
     picture.into_any()
 }
@@ -52,7 +51,6 @@ fn LessonCloseUp(lab: Lab) -> impl IntoView {
         }
         Arc::new(frame)
     });
-    Effect::new(move |_| frame.with(|_| now.get().is_none().then(|| playback.painted.notify())));
     let clicked = RwSignal::new(None);
     let selected = Signal::derive(move || clicked.get().filter(|_| playback.selected.with(Option::is_some)));
     let copies = Memo::new(move |_| playback.record.get().map(|it| it.copies(&lab.world())).unwrap_or_default());
@@ -69,7 +67,7 @@ fn LessonCloseUp(lab: Lab) -> impl IntoView {
         playback.selected.set(subject);
     });
     let playing = Signal::derive(move || now.get().is_some());
-    view! { <CloseUpView frame playing selected copies on_select slots_moved=Some(playback.painted)/> }
+    view! { <CloseUpView frame playing selected copies on_select/> }
 }
 
 fn subject_of(target: Target) -> Option<Subject> {

@@ -11,15 +11,16 @@ use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{TapeId, Terms};
 use leptos::prelude::*;
 
-use web_drawing::pictures::cluster::{ClusterView, Origins, Selection};
+use web_drawing::paint::subject::endpoint;
+use web_drawing::pictures::cluster::{ClusterView, Selection};
 use web_drawing::pictures::stage::Subject;
 use web_platform::content::PictureText;
 use web_platform::late::chunk;
 use web_playback::run::lab::Lab;
 
 chunk! { lesson_cluster:
-pub fn lesson_cluster(lab: Lab, origins: Origins) -> AnyView {
-    view! { <LessonCluster lab origins/> }.into_any()
+pub fn lesson_cluster(lab: Lab) -> AnyView {
+    view! { <LessonCluster lab/> }.into_any()
 }
 }
 
@@ -62,7 +63,7 @@ fn label(frame: &mut ClusterFrame, cast: &Cast, marks: &[(Endpoint, String)]) {
 }
 
 #[component]
-fn LessonCluster(lab: Lab, origins: Origins) -> impl IntoView {
+fn LessonCluster(lab: Lab) -> impl IntoView {
     let playback = lab.playback;
     playback.in_sight.set(true);
     let now = playback.use_clock();
@@ -78,7 +79,6 @@ fn LessonCluster(lab: Lab, origins: Origins) -> impl IntoView {
         playback.record.get().inspect(|record| frame.state.mark(&record.copies(folded.logs().0)));
         Arc::new(frame)
     });
-    Effect::new(move |_| frame.with(|_| now.get().is_none().then(|| playback.painted.notify())));
     let clicked = RwSignal::new(None);
     let selected = Signal::derive(move || clicked.get().filter(|_| playback.selected.with(Option::is_some)));
     let on_select = move |selection: Selection| {
@@ -86,19 +86,12 @@ fn LessonCluster(lab: Lab, origins: Origins) -> impl IntoView {
         playback.record.set(selection.record(&frame.read_untracked().state));
         playback.selected.set(stage_subject(selection.entity));
     };
-    view! {
-        <ClusterView frame selected on_select origins playing=playback.playing slots_moved=playback.painted
-            on:scroll:capture=move |_| playback.painted.notify()/>
-    }
+    view! { <ClusterView frame selected on_select playing=playback.playing/> }
 }
 
 pub(super) fn stage_subject(entity: Entity) -> Option<Subject> {
-    Some(match entity {
-        Entity::Broker(id) => Subject::Actor(id.into()),
-        Entity::Controller(id) => Subject::Actor(id.into()),
-        Entity::Producer(id) => Subject::Actor(id.into()),
-        Entity::Member(id) => Subject::Actor(id.into()),
-        Entity::Partition(id) => Subject::Tape(TapeId::Partition(id)),
-        _ => return None,
-    })
+    match entity {
+        Entity::Partition(id) => Some(Subject::Tape(TapeId::Partition(id))),
+        _ => endpoint(entity).map(Subject::Actor),
+    }
 }

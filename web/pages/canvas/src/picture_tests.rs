@@ -7,7 +7,7 @@ use kafka_lab_design::topology::{Edit, LiveModel, NodeKind, System};
 
 use super::diagram::{self, Contents, Layout};
 use web_drawing::animator::continuity::assert_glides;
-use web_drawing::paint::shape::{Bounds, Ink, Shape, grow, rect};
+use web_drawing::paint::shape::{Ink, Shape, collisions, grow, rect};
 use web_platform::content::{CanvasText, packed};
 
 /// In windows of 1440 × 900, 1280 × 640 and 390 × 664, and in an embed that is 720 px wide. The height follows.
@@ -27,22 +27,17 @@ fn systems() -> Vec<(String, Vec<System>)> {
     all.collect()
 }
 
-fn collisions(things: &[(&str, Bounds)]) -> Vec<String> {
-    assert!(things.len() > 1);
-    let hits = things.iter().enumerate().filter_map(|(index, (name, bounds))| {
-        things[..index].iter().find(|(_, it)| it.overlaps(*bounds)).map(|(other, _)| format!("{name} covers {other}"))
-    });
-    hits.collect()
-}
-
 fn problems(layout: &Layout, shapes: &[Shape]) -> Vec<String> {
     // A note has an opaque plate.
-    let labels = Vec::from_iter(shapes.iter().filter(|it| !it.key.starts_with("note-")).flat_map(Shape::text_bounds));
+    let labels =
+        Vec::from_iter(shapes.iter().filter(|it| !it.key.as_str().starts_with("note-")).flat_map(Shape::text_bounds));
     let (mut boxes, mut ports, mut problems) = (Vec::new(), Vec::new(), Vec::new());
     for placed in &layout.nodes {
         let (name, at) = (placed.node.name.as_str(), layout.port(placed));
-        let (machine, dot) =
-            (shapes.iter().find(|it| it.key == placed.node.id.to_string()).unwrap(), rect(at.x, at.y, 0.0, 0.0));
+        let (machine, dot) = (
+            shapes.iter().find(|it| it.key.as_str() == placed.node.id.to_string()).unwrap(),
+            rect(at.x, at.y, 0.0, 0.0),
+        );
         let Ink::Rect { bounds: body, class: "machine-body", .. } = machine.inks[1] else { panic!("{machine:?}") };
         let (body, port) = (body.moved(machine.at), grow(dot, PORT_RADIUS));
         problems.extend((body != placed.bounds).then(|| format!("{name}'s button isn't on its box")));
@@ -52,6 +47,7 @@ fn problems(layout: &Layout, shapes: &[Shape]) -> Vec<String> {
         boxes.push((name, body));
         ports.push((name, port));
     }
+    assert!(labels.len() > 1 && boxes.len() > 1 && ports.len() > 1);
     [problems, collisions(&labels), collisions(&boxes), collisions(&ports)].concat()
 }
 

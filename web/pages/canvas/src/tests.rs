@@ -40,7 +40,7 @@ fn assert_legible(system: &System, contents: &Contents) {
         assert_eq!((layout.nodes.len(), layout.wires.len()), (system.nodes().len(), system.edges().len()), "{design}");
         let shapes = diagram::shapes(&layout, contents);
         // A note has an opaque plate.
-        let plain = shapes.iter().filter(|shape| !shape.key.starts_with("note-"));
+        let plain = shapes.iter().filter(|shape| !shape.key.as_str().starts_with("note-"));
         let labels: Vec<_> = plain.flat_map(|shape| shape.text_bounds()).collect();
         let boxes: Vec<_> = layout.nodes.iter().map(|placed| (placed.node.name.as_str(), placed.bounds)).collect();
         let is_inside = |it: Bounds| it.x >= 0.0 && it.y >= 0.0 && it.right() <= width && it.bottom() <= layout.height;

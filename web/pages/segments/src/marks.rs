@@ -4,8 +4,8 @@
 use kafka_lab_inspect::inspect::{Outcome, Part, TransactionRow, Window, side_name};
 use kafka_lab_model::ids::Offset;
 
-use web_drawing::paint::element::number;
-use web_drawing::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
+use web_drawing::paint::path::Path;
+use web_drawing::paint::shape::{Bounds, Shape, TextStyle, label, point};
 use web_drawing::pictures::stage::Layout;
 use web_drawing::pictures::stage::layers::marks::{high_watermark, last_stable};
 use web_drawing::pictures::stage::layout::TapeRow;
@@ -25,13 +25,13 @@ pub(super) fn marks(window: &Window, layout: &Layout) -> Vec<Shape> {
         let side = part.side;
         let at = |offset: Offset| point(layout.x_from_offset(offset), row.epoch_top + layout.metrics.epoch_row);
         let [offsets, times] = &part.indexed;
-        let middle = number(layout.metrics.cell_width / 2.0);
+        let middle = layout.metrics.cell_width / 2.0;
         shapes.extend(offsets.iter().map(|offset| {
             let key = format!("offset-entry/{side}/{offset}");
-            Shape::new(key, at(*offset), "index-entry").path(format!("M{middle} 2V9"), "index-tick")
+            Shape::new(key, at(*offset), "index-entry").path(Path::at(middle, 2.0).vertical_to(9.0), "index-tick")
         }));
         shapes.extend(times.iter().map(|offset| {
-            let ring = format!("M{middle} 3a3 3 0 1 1 0 6a3 3 0 1 1 0 -6z");
+            let ring = Path::at(middle, 3.0).glyph("a3 3 0 1 1 0 6a3 3 0 1 1 0 -6z");
             let beside = point(at(*offset).x + 8.0, at(*offset).y);
             Shape::new(format!("time-entry/{side}/{offset}"), beside, "index-entry").path(ring, "index-ring")
         }));
@@ -82,7 +82,9 @@ pub(super) fn transactions(window: &Window, rows: &[TransactionRow], layout: &La
         };
         let width = layout.border_x(end) - from - 3.0;
         let key = format!("transaction/{}/{}", transaction.producer, transaction.first);
-        shapes.push(Shape::new(key, point(from, y), "transaction-line").path(format!("M0 2H{}", number(width)), class));
+        shapes.push(
+            Shape::new(key, point(from, y), "transaction-line").path(Path::at(0.0, 2.0).horizontal_to(width), class),
+        );
     }
     shapes
 }
@@ -90,12 +92,7 @@ pub(super) fn transactions(window: &Window, rows: &[TransactionRow], layout: &La
 /// Which of two logs it is, before its first cell.
 fn name(part: &Part, row: &TapeRow, layout: &Layout, first: Offset) -> Shape {
     let at = point(layout.x_from_offset(first), (row.cell_top + row.cell_bottom) / 2.0);
-    let line = Line {
-        at: point(-NAME_PX / 2.0, 5.0),
-        anchor: Anchor::Middle,
-        style: TextStyle::Bold,
-        class: "tape-name",
-        text: side_name(part.side).to_owned(),
-    };
+    let line =
+        label(-NAME_PX / 2.0, 5.0, side_name(part.side).to_owned(), "tape-name").styled(TextStyle::Bold).centred();
     Shape::new(format!("name/{}", part.side), at, "tape-name").text(line)
 }

@@ -15,7 +15,7 @@ use super::tape::range;
 use super::words;
 use web_drawing::paint::element::{self, number};
 use web_drawing::paint::shape::{Shape, Target};
-use web_drawing::paint::svg_text;
+use web_drawing::paint::svg_text::inside;
 use web_drawing::pictures::stage::layers::{self, Layer, batches, cells, epochs, ruler};
 use web_drawing::pictures::stage::{Layout, Subject, View};
 use web_platform::build::IS_PRERENDER;
@@ -34,8 +34,8 @@ pub(super) fn Picture(reading: Reading, window: Arc<Window>, transactions: Vec<T
     let things = shapes.iter().map(|shape| match &shape.target {
         Some(target) => thing(shape, target, &window, stop, reading),
         None => view! {
-            <g class=format!("shape {}", shape.class) data-key=shape.key.clone() transform=element::transform(shape.at)
-                aria-hidden="true" inner_html=inside(shape)></g>
+            <g class=format!("shape {}", shape.class) data-key=shape.key.to_string()
+                transform=element::transform(shape.at) aria-hidden="true" inner_html=inside(shape)></g>
         }
         .into_any(),
     });
@@ -65,7 +65,8 @@ struct Drawn {
 fn draw(window: &Window, transactions: &[TransactionRow]) -> Drawn {
     let tapes = window.parts.iter().map(|part| part.tape.clone()).collect();
     let frame = Frame { tapes, ..Frame::default() };
-    let width_px = if IS_PRERENDER { BUILT_WIDTH_PX } else { window_width_px() };
+    let root = if IS_PRERENDER { None } else { document().document_element() };
+    let width_px = root.map_or(BUILT_WIDTH_PX, |root| root.client_width().into());
     let view = View { scroll_px: Some(0.0), ..View::of_width(width_px) };
     let mut layout = Layout::of(&frame, &view);
     let (first, end) = (window.first, window.end);
@@ -83,10 +84,6 @@ fn draw(window: &Window, transactions: &[TransactionRow]) -> Drawn {
     Drawn { shapes, layout, left, width: right - left, height }
 }
 
-fn window_width_px() -> f64 {
-    document().document_element().map_or(BUILT_WIDTH_PX, |root| root.client_width().into())
-}
-
 /// The key of the thing that Tab reaches first: what was chosen, or what is next to it.
 fn first_stop(shapes: &[Shape], window: &Window, reading: Reading) -> String {
     let chosen = reading.chosen.get_untracked().unwrap_or(window.from);
@@ -94,7 +91,7 @@ fn first_stop(shapes: &[Shape], window: &Window, reading: Reading) -> String {
     let key_of = |offset: Offset| {
         let subject = Subject::Cell { tape: tape?.tape.id.clone(), offset };
         let has = |shape: &&Shape| shape.target.as_ref().is_some_and(|target| target.subject == subject);
-        shapes.iter().find(has).map(|shape| shape.key.clone())
+        shapes.iter().find(has).map(|shape| shape.key.to_string())
     };
     // What was chosen may stand behind the last batch.
     let near = if chosen.offset >= window.end { Offset(window.end.0 - 1) } else { window.first };
@@ -103,11 +100,6 @@ fn first_stop(shapes: &[Shape], window: &Window, reading: Reading) -> String {
 
 pub(super) fn part_of<'a>(window: &'a Window, tape: &TapeId) -> Option<&'a Part> {
     window.parts.iter().find(|part| part.tape.id == *tape)
-}
-
-/// Every picture of this page would have its own hatching, and none is hatched.
-fn inside(shape: &Shape) -> String {
-    svg_text::inside(shape, "")
 }
 
 /// What can be chosen.
@@ -125,10 +117,10 @@ fn thing(shape: &Shape, target: &Target, window: &Window, stop: RwSignal<String>
     // One attribute: the next window's things take the places of these.
     let name = shape.class;
     let class = move || format!("shape {name}{}", if is_chosen() { " is-selected" } else { "" });
-    let key = shape.key.clone();
+    let key = shape.key.to_string();
     let tab_index = move || if stop.with(|stop| *stop == key) { "0" } else { "-1" };
     view! {
-        <g class=move || class() data-key=shape.key.clone() transform=element::transform(shape.at) role="button"
+        <g class=move || class() data-key=shape.key.to_string() transform=element::transform(shape.at) role="button"
             aria-label=spoken tabindex=move || tab_index() inner_html=inside(shape)></g>
     }
     .into_any()

@@ -8,12 +8,12 @@ use web_sys::{KeyboardEvent, MouseEvent, SvgElement};
 
 use super::picture::part_of;
 use super::reading::Reading;
+use web_drawing::host::key_of;
 use web_drawing::paint::shape::Shape;
 use web_drawing::pictures::stage::focus::{Direction, neighbour};
 use web_drawing::pictures::stage::{Layout, Subject};
 use web_platform::events::{consume, has_modifier};
 use web_platform::focus::{focus, focus_element};
-use web_widgets::stage::key_of;
 
 /// What was drawn, for what is done on it.
 pub(super) struct Pointing {
@@ -33,10 +33,7 @@ impl Pointing {
     pub(super) fn key(&self, event: &KeyboardEvent) {
         let Some(key) = key_of(event).filter(|_| !has_modifier(event)) else { return };
         match event.key().as_str() {
-            "ArrowLeft" => self.step(&key, Direction::Left),
-            "ArrowRight" => self.step(&key, Direction::Right),
-            "ArrowUp" => self.step(&key, Direction::Up),
-            "ArrowDown" => self.step(&key, Direction::Down),
+            name if let Some(direction) = Direction::of_key(name) => self.step(&key, direction),
             "PageUp" => self.turn(Reading::earlier),
             "PageDown" => self.turn(Reading::later),
             "Enter" | " " => self.choose(&key),

@@ -1,8 +1,7 @@
 //! The check that tests apply to motion. It plays pictures forwards and backwards, and interrupts every third move.
 
-use super::glide::Glide;
 use super::{Animator, CHANGE_MS};
-use crate::paint::shape::{Ink, Shape};
+use crate::paint::shape::{Ink, Role, Shape};
 use crate::paint::viewport::Viewport;
 
 const FRAMES: u8 = 10;
@@ -11,24 +10,18 @@ const FRAMES: u8 = 10;
 fn geometry(shape: &Shape) -> Vec<f64> {
     let form = match shape.inks.first() {
         Some(Ink::Rect { bounds, .. }) => vec![bounds.width, bounds.height],
-        Some(Ink::Path { d, class }) if *class == "wire-line" || class.contains("cv-wire") => {
-            d.split(['M', 'L', 'Q', 'C', ' ']).flat_map(str::parse).collect()
-        }
+        Some(Ink::Path { path, .. }) if shape.role == Role::Wire => path.numbers().to_vec(),
         _ => Vec::new(),
     };
     [vec![shape.at.x, shape.at.y], form].concat()
-}
-
-fn is_machine_or_wire(shape: &Shape) -> bool {
-    shape.inks.iter().any(|ink| matches!(ink, Ink::Rect { class: "machine-body" | "wire-port", .. }))
 }
 
 fn distance(one: &Shape, other: &Shape) -> f64 {
     geometry(one).iter().zip(geometry(other)).map(|(a, b)| (a - b).abs()).fold(0.0, f64::max)
 }
 
-fn on_screen(animator: &Animator) -> Vec<Shape> {
-    animator.shapes().map(|(shape, _)| shape.clone()).collect()
+pub(super) fn on_screen(animator: &Animator) -> Vec<Shape> {
+    animator.shapes().map(|(shape, at, _)| Shape { at, ..shape.clone() }).collect()
 }
 
 /// How far the shape that moved most has moved.
@@ -57,7 +50,7 @@ fn follow(name: &str, animator: &mut Animator, [from, to]: [&[Shape]; 2], is_int
     }
     if !is_interrupted {
         assert_eq!(on_screen(animator), to, "{name}");
-        assert!(!animator.is_moving() && animator.shapes().all(|(_, opacity)| opacity == 1.0), "{name}");
+        assert!(!animator.is_moving() && animator.shapes().all(|(.., opacity)| opacity == 1.0), "{name}");
     }
     moving_frames
 }
@@ -68,36 +61,33 @@ pub fn assert_continuous(name: &str, pictures: &[(Vec<Shape>, Viewport)]) {
     let (mut animator, mut moving_frames) = (Animator::default(), 0);
     for (stop, is_interrupted) in turns(pictures.len()) {
         let ((picture, viewport), before) = (&pictures[stop], on_screen(&animator));
-        animator.retarget(picture, *viewport, CHANGE_MS);
+        animator.retarget(picture.clone(), *viewport, CHANGE_MS);
         moving_frames += follow(&format!("{name}, stop {stop}"), &mut animator, [&before, picture], is_interrupted);
         assert!(is_interrupted || animator.viewport() == *viewport, "{name}, stop {stop}");
     }
     assert!(moving_frames > 6 * pictures.len(), "{name}: {moving_frames}");
 }
 
-/// The same for a live picture, whose animator only exists during a move. `moves` is the view's decision to glide
-/// from one picture to another. Returns how many frames moved something.
+/// The same for a live picture. `moves` is the view's decision to glide from one picture to another.
+/// Returns how many frames moved something.
 ///
 /// # Panics
 /// Something jumps, or a picture isn't reached.
 #[must_use]
 pub fn assert_glides(name: &str, pictures: &[Vec<Shape>], moves: impl Fn([usize; 2]) -> bool) -> usize {
-    let (mut glide, mut moving_frames, mut last) = (Glide::default(), 0, None);
+    let (mut animator, mut moving_frames, mut last) = (Animator::default(), 0, None);
     for (stop, is_interrupted) in turns(pictures.len()) {
-        if let Some(last) = last.replace(stop).filter(|last| !moves([*last, stop])) {
-            let fixtures = Vec::from_iter(pictures[stop].iter().filter(|it| is_machine_or_wire(it)).cloned());
-            assert!(
-                fixtures.len() > 2 && largest_move(&pictures[last], &fixtures) < 0.02,
-                "{name}, stop {stop}: a cut"
-            );
-            glide.retarget(pictures[stop].clone(), false);
-            continue;
+        let (picture, before) = (&pictures[stop], on_screen(&animator));
+        let unmoved = last.replace(stop).filter(|last| !moves([*last, stop]));
+        animator.follow(picture.clone(), Viewport::scaled(1.0, 1.0, 1.0), unmoved.is_none());
+        if let Some(last) = unmoved {
+            let fixtures = picture.iter().filter(|shape| matches!(shape.role, Role::Machine(_) | Role::Wire));
+            let fixtures: Vec<_> = fixtures.cloned().collect();
+            let is_still = fixtures.len() > 2 && largest_move(&pictures[last], &fixtures) < 0.02;
+            assert!(is_still, "{name}, stop {stop}: a cut");
+        } else {
+            moving_frames += follow(&format!("{name}, stop {stop}"), &mut animator, [&before, picture], is_interrupted);
         }
-        let before = glide.animator.as_ref().map_or_else(|| glide.shapes.clone(), on_screen);
-        glide.retarget(pictures[stop].clone(), true);
-        let animator = glide.animator.as_mut().expect("a move");
-        moving_frames += follow(&format!("{name}, stop {stop}"), animator, [&before, &pictures[stop]], is_interrupted);
-        glide.animator.take_if(|it| !it.is_moving());
     }
     moving_frames
 }

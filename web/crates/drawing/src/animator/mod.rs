@@ -4,230 +4,194 @@
 //! Each shape has its own clock and starts from where it is, so a change can interrupt another. A moving frame only
 //! blends numbers.
 
-pub(crate) mod canvas;
 pub mod continuity;
-pub mod crowd;
-pub mod glide;
+pub mod diff;
 mod morph;
-pub mod motion;
 #[cfg(test)]
 mod tests;
+mod track;
 
 use std::mem::take;
 
-use kafka_lab_content::pacing::clock::ease;
 use wasm_bindgen::JsValue;
 
-use self::morph::Morph;
-use self::motion::{Fade, moves};
-use crate::paint::by_key::index;
+use self::diff::{Diff, Fate, Source};
+use self::track::{Clock, Track};
+use crate::paint::key::Key;
 use crate::paint::painter::Painter;
-use crate::paint::shape::{Point, Shape};
+use crate::paint::shape::{Plane, Point, Shape};
 use crate::paint::viewport::Viewport;
 
 /// How long a change takes at normal speed.
-pub const CHANGE_MS: f64 = 320.0;
+pub(crate) const CHANGE_MS: f64 = 320.0;
 const FADE_MS: f64 = 120.0;
 /// A fade doesn't start from nothing, so that a picture that has shifted doesn't blink.
 const FADE_FROM: f64 = 0.4;
 const HOP_MAX: f64 = 52.0;
 
 #[derive(Default)]
-pub struct Animator {
-    /// As they are on screen: the picture's, back to front, and then those that are fading out.
+pub(crate) struct Animator {
+    /// The goals: the picture's shapes, back to front, and then those that are fading out.
     shapes: Vec<Shape>,
     /// One for each shape.
     tracks: Vec<Track>,
     /// How many of the shapes are the picture's.
     staying: usize,
+    /// A live picture that came during a move.
+    waiting: Option<Vec<Shape>>,
     viewport: Viewport,
     camera: Option<(Viewport, Viewport, Clock)>,
-    /// Shapes have come or gone since the last paint.
-    is_recast: bool,
-    painted_viewport: Viewport,
-}
-
-#[derive(Default)]
-struct Track {
-    opacity: f64,
-    tween: Option<Tween>,
-    is_painted: bool,
-}
-
-struct Tween {
-    from: Point,
-    to: Shape,
-    opacities: [f64; 2],
-    /// How high it arcs on the way.
-    lift: f64,
-    morphs: Vec<Morph>,
-    clock: Clock,
-}
-
-#[derive(Clone, Copy, Default)]
-struct Clock {
-    elapsed_ms: f64,
-    duration_ms: f64,
-    /// It took over from another, so it doesn't ease in. Otherwise a goal that keeps changing would stall the shape.
-    is_under_way: bool,
-}
-
-impl Clock {
-    /// The eased share of the way, or `None` at its end.
-    fn advance(&mut self, delta_ms: f64) -> Option<f64> {
-        self.elapsed_ms += delta_ms;
-        let t = (self.elapsed_ms < self.duration_ms).then(|| self.elapsed_ms / self.duration_ms)?;
-        Some(if self.is_under_way { t * (2.0 - t) } else { ease(t) })
-    }
-}
-
-impl Track {
-    /// Leaves a shape alone if it is there already, or on its way.
-    fn aim(&mut self, shape: &mut Shape, to: &Shape, opacity: f64, clock: Clock) {
-        let goal = self.tween.as_ref().map_or((&*shape, self.opacity), |it| (&it.to, it.opacities[1]));
-        if goal != (to, opacity) || clock.duration_ms <= 0.0 && self.tween.is_some() {
-            let morphs = if clock.duration_ms > 0.0 { Morph::between(&shape.inks, &to.inks) } else { Vec::new() };
-            let from = std::mem::replace(shape, to.clone()).at;
-            let clock = Clock { is_under_way: self.tween.is_some(), ..clock };
-            self.tween =
-                Some(Tween { from, to: to.clone(), opacities: [self.opacity, opacity], lift: 0.0, morphs, clock });
-        }
-    }
-
-    fn advance(&mut self, shape: &mut Shape, delta_ms: f64) {
-        let Some(tween) = &mut self.tween else { return };
-        let [from, to] = tween.opacities;
-        self.is_painted = false;
-        let Some(t) = tween.clock.advance(delta_ms) else {
-            std::mem::swap(shape, &mut tween.to);
-            (self.opacity, self.tween) = (to, None);
-            return;
-        };
-        shape.at = tween.from.lerp(tween.to.at, t);
-        shape.at.y -= tween.lift * 4.0 * t * (1.0 - t);
-        // What goes makes room early, so that two labels in one place don't blur.
-        self.opacity = from + (to - from) * if to < from { (2.0 * t).min(1.0) } else { t };
-        tween.morphs.iter().for_each(|morph| morph.apply(&mut shape.inks, t));
-    }
+    /// For each plane, whether the painter has these shapes and no others, in their order.
+    is_arranged: [bool; 3],
 }
 
 impl Animator {
     /// Sets out for a picture. The first one, or one with a duration of 0, is there at once.
-    pub fn retarget(&mut self, picture: &[Shape], viewport: Viewport, duration_ms: f64) {
-        let clock = Clock { duration_ms: if self.shapes.is_empty() { 0.0 } else { duration_ms }, ..Clock::default() };
-        let (before, is_cut) = (take(&mut self.shapes), clock.duration_ms <= 0.0);
-        let moves = if is_cut { Vec::new() } else { moves(&before, picture, viewport.scroll / viewport.scale) };
-        let (moved, old) = (index(moves.iter().map(|it| &it.key)), index(before.iter().map(|it| &it.key)));
-        let move_of = |shape: &Shape| moved.get(shape.key.as_str()).map(|place| &moves[*place]);
-        let places = Vec::from_iter(picture.iter().map(|shape| old.get(shape.key.as_str()).copied()));
-        let mut before = Vec::from_iter(before.into_iter().zip(take(&mut self.tracks)).map(Some));
-        for (to, place) in picture.iter().zip(places) {
-            let (mut shape, mut track) = place.and_then(|place| before[place].take()).unwrap_or_else(|| {
-                let (at, opacity) = move_of(to).map_or((to.at, 1.0), |it| (it.from, it.opacity(0.0)));
-                (Shape { at, ..to.clone() }, Track { opacity, ..Track::default() })
-            });
-            track.aim(&mut shape, to, 1.0, clock);
-            // A record that enters or leaves a log hops over the others.
-            if let Some(tween) = track.tween.as_mut().filter(|_| place.is_none() && !to.records.is_empty()) {
-                tween.lift = ((to.at.x - tween.from.x).abs() / 3.0).min(HOP_MAX);
+    pub fn retarget(&mut self, picture: Vec<Shape>, viewport: Viewport, duration_ms: f64) {
+        let (before, mut tracks) = (take(&mut self.shapes), take(&mut self.tracks));
+        let duration_ms = if before.is_empty() { 0.0 } else { duration_ms };
+        let is_cut = duration_ms <= 0.0;
+        let Diff { sources, fates } = if is_cut {
+            Diff::by_key(&before, &picture)
+        } else {
+            Diff::new(&before, &|place| tracks[place].at, &picture, viewport.scroll / viewport.scale)
+        };
+        for (index, (goal, source)) in picture.iter().zip(sources).enumerate() {
+            let (old, mut track) = match source {
+                Source::Same(place) => (Some(&before[place]), take(&mut tracks[place])),
+                Source::From(at) => (None, Track::new(at, 1.0)),
+                Source::FadesIn => (None, Track::new(goal.at, 0.0)),
+            };
+            if source != Source::Same(index) || before[index].plane != goal.plane {
+                self.is_arranged = [false; 3];
             }
-            self.shapes.push(shape);
+            if old != Some(goal) || track.goal_opacity() < 1.0 || is_cut && track.is_moving() {
+                // A record that enters or leaves a log hops over the others.
+                let hops = old.is_none() && !goal.records.is_empty();
+                let lift = if hops { ((goal.at.x - track.at.x).abs() / 3.0).min(HOP_MAX) } else { 0.0 };
+                track.aim([old.unwrap_or(goal), goal], 1.0, duration_ms, lift);
+            }
             self.tracks.push(track);
         }
-        let fades = |(shape, _): &(Shape, Track)| move_of(shape).is_some_and(|it| it.fade == Fade::Out);
-        for (mut shape, mut track) in before.into_iter().flatten().filter(fades) {
-            let to = Shape { target: None, ..shape.clone() };
-            track.aim(&mut shape, &to, 0.0, clock);
-            self.shapes.push(shape);
-            self.tracks.push(track);
+        (self.staying, self.shapes, self.waiting) = (picture.len(), picture, None);
+        for ((shape, track), fate) in before.into_iter().zip(tracks).zip(fates) {
+            match fate {
+                Fate::Stays => {}
+                Fate::FadesOut if !is_cut => self.fade_out(shape, track, duration_ms),
+                Fate::FadesOut | Fate::Replaced => self.is_arranged[shape.plane as usize] = false,
+            }
         }
-        if is_cut || self.camera.map_or(self.viewport, |(_, to, _)| to) != viewport {
-            self.camera = Some((self.viewport, viewport, clock));
+        if is_cut || self.goal_viewport() != viewport {
+            self.camera = Some((self.viewport, viewport, Clock::new(duration_ms)));
         }
-        (self.staying, self.is_recast) = (picture.len(), true);
         self.advance(0.0);
     }
 
+    fn fade_out(&mut self, mut shape: Shape, mut track: Track, duration_ms: f64) {
+        if track.goal_opacity() > 0.0 {
+            shape = Shape { at: track.at, target: None, ..track.form(&shape).clone() };
+            track.aim([&shape, &shape], 0.0, duration_ms, 0.0);
+        }
+        self.shapes.push(shape);
+        self.tracks.push(track);
+    }
+
     /// For reduced motion: everything is in its place at once, and what is new or has moved fades in there.
-    pub fn fade_to(&mut self, picture: &[Shape], viewport: Viewport) {
-        let old = index(self.shapes.iter().map(|it| &it.key));
-        let stays = |shape: &Shape| old.get(shape.key.as_str()).is_some_and(|place| self.shapes[*place].at == shape.at);
-        let arrivals = Vec::from_iter((0..picture.len()).filter(|place| !stays(&picture[*place])));
+    pub fn fade_to(&mut self, picture: Vec<Shape>, viewport: Viewport) {
+        let sources = Diff::by_key(&self.shapes, &picture).sources;
+        let stays = |(shape, source): (&Shape, Source)| match source {
+            Source::Same(place) => self.tracks[place].at == shape.at,
+            Source::From(_) | Source::FadesIn => self.shapes.is_empty(),
+        };
+        let staying: Vec<bool> = picture.iter().zip(sources).map(stays).collect();
         self.retarget(picture, viewport, 0.0);
-        for place in arrivals {
-            self.tracks[place].opacity = FADE_FROM;
-            self.tracks[place].aim(
-                &mut self.shapes[place],
-                &picture[place],
-                1.0,
-                Clock { duration_ms: FADE_MS, ..Clock::default() },
-            );
+        for ((shape, track), _) in self.shapes.iter().zip(&mut self.tracks).zip(staying).filter(|(_, stays)| !stays) {
+            track.opacity = FADE_FROM;
+            track.aim([shape, shape], 1.0, FADE_MS, 0.0);
         }
     }
 
-    /// Moves a shape's goal, for one that follows a clock of its own. What is left of its transition moves with it.
-    pub fn steer(&mut self, key: &str, at: Point) {
-        let Some(place) = self.shapes[..self.staying].iter().rposition(|shape| shape.key == key) else { return };
-        let (shape, track) = (&mut self.shapes[place], &mut self.tracks[place]);
-        track.is_painted = false;
-        let Some(tween) = &mut track.tween else { return shape.at = at };
-        let by = at - tween.to.at;
-        (tween.from, tween.to.at, shape.at) = (tween.from + by, at, shape.at + by);
+    /// For a live picture, whose logs change too often to be animated. It only moves if `is_rearranged`. Otherwise it
+    /// waits for a move that is under way, because its records would slide into each other's places.
+    pub fn follow(&mut self, picture: Vec<Shape>, viewport: Viewport, is_rearranged: bool) {
+        (self.viewport, self.camera) = (viewport, None);
+        if !is_rearranged && self.is_moving() {
+            self.waiting = Some(picture);
+        } else {
+            self.retarget(picture, viewport, if is_rearranged { CHANGE_MS } else { 0.0 });
+        }
+    }
+
+    /// Moves a shape's goal, for one that follows a clock of its own.
+    pub fn steer(&mut self, key: &Key, at: Point) {
+        let Some(place) = self.shapes[..self.staying].iter().rposition(|shape| shape.key == *key) else { return };
+        self.tracks[place].shift(at - std::mem::replace(&mut self.shapes[place].at, at));
     }
 
     pub fn advance(&mut self, delta_ms: f64) {
-        self.tracks.iter_mut().zip(&mut self.shapes).for_each(|(track, shape)| track.advance(shape, delta_ms));
+        for (track, shape) in self.tracks.iter_mut().zip(&self.shapes) {
+            track.advance(shape, delta_ms);
+        }
         for place in (self.staying..self.shapes.len()).rev() {
             if self.tracks[place].opacity <= 0.0 {
                 self.tracks.remove(place);
-                self.shapes.remove(place);
-                self.is_recast = true;
+                self.is_arranged[self.shapes.remove(place).plane as usize] = false;
             }
         }
         if let Some((from, to, mut clock)) = self.camera {
             let t = clock.advance(delta_ms);
             (self.viewport, self.camera) = (t.map_or(to, |t| from.lerp(to, t)), t.map(|_| (from, to, clock)));
         }
+        if !self.is_moving()
+            && let Some(picture) = self.waiting.take()
+        {
+            self.retarget(picture, self.viewport, 0.0);
+        }
     }
 
     pub fn is_moving(&self) -> bool {
-        self.camera.is_some() || self.tracks.iter().any(|track| track.tween.is_some())
+        self.camera.is_some() || self.tracks.iter().any(Track::is_moving)
+    }
+
+    pub fn moving_count(&self) -> usize {
+        self.tracks.iter().filter(|track| track.is_moving()).count()
     }
 
     pub fn viewport(&self) -> Viewport {
         self.viewport
     }
 
-    /// What is on screen, with its opacity.
-    pub fn shapes(&self) -> impl Iterator<Item = (&Shape, f64)> {
-        self.shapes.iter().zip(self.tracks.iter().map(|track| track.opacity))
+    pub fn goal_viewport(&self) -> Viewport {
+        self.camera.map_or(self.viewport, |(_, to, _)| to)
     }
 
-    /// Whether the next paint will move a shape whose key starts like this. One that is fading doesn't count.
-    pub fn will_move(&self, prefix: &str) -> bool {
-        self.viewport != self.painted_viewport
-            || self
-                .shapes
-                .iter()
-                .zip(&self.tracks)
-                .any(|(it, track)| !track.is_painted && track.opacity >= 1.0 && it.key.starts_with(prefix))
+    /// What everything is on its way to.
+    pub fn picture(&self) -> &[Shape] {
+        self.waiting.as_deref().unwrap_or(&self.shapes[..self.staying])
     }
 
-    /// Writes what has changed since the last call.
-    pub fn paint(&mut self, painter: &mut Painter) -> Result<(), JsValue> {
-        if std::mem::replace(&mut self.painted_viewport, self.viewport) != self.viewport {
-            painter.resize(self.viewport)?;
+    /// Each shape with the form, the place and the opacity that it has reached.
+    pub fn shapes(&self) -> impl Iterator<Item = (&Shape, Point, f64)> {
+        self.shapes.iter().zip(&self.tracks).map(|(shape, track)| (track.form(shape), track.at, track.opacity))
+    }
+
+    /// Writes what has changed since the last call. What is on the `hidden` plane waits for a later call.
+    pub fn paint(&mut self, painter: &mut Painter, hidden: Option<Plane>) -> Result<(), JsValue> {
+        for plane in Plane::ALL.into_iter().filter(|plane| Some(*plane) != hidden) {
+            if !std::mem::replace(&mut self.is_arranged[plane as usize], true) {
+                painter.prune(plane, &self.shapes);
+                painter.arrange(plane, &self.shapes[..self.staying])?;
+            }
         }
-        if take(&mut self.is_recast) {
-            painter.add(&self.shapes[..self.staying])?;
-            painter.forget_others(&self.shapes);
+        for (shape, track) in self.shapes.iter().zip(&mut self.tracks).filter(|(shape, _)| Some(shape.plane) != hidden)
+        {
+            if !std::mem::replace(&mut track.is_formed, true) {
+                painter.form(track.form(shape))?;
+            }
+            if !std::mem::replace(&mut track.is_placed, true) {
+                painter.place(&shape.key, track.at, track.opacity)?;
+            }
         }
-        painter.form(self.shapes.iter().zip(&self.tracks).filter(|(_, it)| !it.is_painted).map(|(shape, _)| shape))?;
-        for (shape, track) in self.shapes.iter().zip(&mut self.tracks).filter(|(_, it)| !it.is_painted) {
-            painter.place(&shape.key, shape.at)?;
-            painter.fade(&shape.key, track.opacity)?;
-            track.is_painted = true;
-        }
-        Ok(())
+        painter.mark_selected()
     }
 }

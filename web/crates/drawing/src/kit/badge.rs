@@ -1,5 +1,6 @@
 //! A badge: a piece of code that a machine runs, or a value that it holds.
 
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
@@ -40,7 +41,7 @@ impl Badge {
         let shape = Shape::new(key, point(bounds.x, bounds.y), class)
             .rect(grow(area, -0.5), 6.0, if self.is_lit { "badge-box is-lit" } else { "badge-box" })
             .text(label(self.indent(), 15.0, text, "badge-text").styled(self.style()));
-        if self.has_icon() { shape.path(["M3 2", ICON.trim()].concat(), "badge-icon") } else { shape }
+        if self.has_icon() { shape.path(Path::at(3.0, 2.0).glyph(ICON.trim()), "badge-icon") } else { shape }
     }
 
     fn has_icon(&self) -> bool {

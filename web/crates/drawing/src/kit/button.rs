@@ -1,9 +1,10 @@
-//! A button's slot. A layout reserves it, and the page lays a real button over it, at its right end.
+//! A button's slot. A layout reserves it, and the host lays a real button over it, at its right end.
 
-use crate::paint::shape::{Bounds, Shape, TextStyle, point};
+use kafka_lab_view::actions::Target;
+
+use crate::paint::shape::{Bounds, Role, Shape, TextStyle, point};
 use crate::paint::text::width_px;
 
-pub const SLOT_PREFIX: &str = "slot/";
 /// Enough for one verb.
 pub const WIDTH: f64 = 70.0;
 pub const HEIGHT: f64 = 26.0;
@@ -14,14 +15,14 @@ const PADDING: f64 = 4.0;
 /// The class of a slot in a body or on a wire, which its button fills.
 pub(crate) const PLAIN: &str = "is-plain";
 
-/// `owner` is a process, or the two ends of a link. The button takes the class: in a band, that is the machine's.
-pub(crate) fn slot(owner: &str, area: Bounds, class: &'static str) -> Shape {
-    let shape = Shape::new([SLOT_PREFIX, owner].concat(), point(area.x, area.y), class).behind();
-    shape.rect(Bounds { x: 0.0, y: 0.0, ..area }, 0.0, "hit")
+/// The button takes the class: in a band, that is the machine's.
+pub(crate) fn slot(target: Target, area: Bounds, class: &'static str) -> Shape {
+    let shape = Shape::new(format!("slot/{target:?}"), point(area.x, area.y), class).with_role(Role::Slot(target));
+    shape.behind().rect(Bounds { x: 0.0, y: 0.0, ..area }, 0.0, "hit")
 }
 
 /// As much of a label as fits a slot: all of it, its verb, or nothing. The slot itself says whom the action is for.
-pub fn fitted_label(label: &str, slot_width: f64) -> String {
+pub(crate) fn fitted_label(label: &str, slot_width: f64) -> String {
     let mut words = label.split([' ', ',']);
     // "Let broker 2 fetch" is a fetch.
     let verb = match words.next() {

@@ -1,6 +1,6 @@
 //! A log: the track that its records lie on, and the offsets above it.
 
-use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point};
+use crate::paint::shape::{Bounds, Point, Role, Shape, TextStyle, grow, label, point};
 
 /// Between the records and the track's edge.
 pub(crate) const PADDING: f64 = 4.0;
@@ -8,7 +8,7 @@ pub(crate) const PADDING: f64 = 4.0;
 /// `records` is the area that records can take.
 pub(crate) fn track(key: String, records: Bounds) -> Shape {
     let area = grow(Bounds { x: 0.0, y: 0.0, ..records }, PADDING);
-    Shape::new(key, point(records.x, records.y), "log").behind().rect(area, 9.0, "log-track")
+    Shape::new(key, point(records.x, records.y), "log").with_role(Role::Track).behind().rect(area, 9.0, "log-track")
 }
 
 /// `at` is the middle of its baseline.
@@ -22,7 +22,6 @@ pub(crate) fn narrow_track(shape: Shape, records: Bounds) -> Shape {
 }
 
 /// Adds a track that is no larger than its records, where rows lie close together.
-#[must_use]
 pub fn slot(shape: Shape, records: Bounds) -> Shape {
     shape.rect(records, 5.0, "log-track")
 }

@@ -2,7 +2,7 @@
 
 use kafka_lab_view::cluster::{Entity, Health, Tone};
 
-use crate::paint::element::path_data;
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
@@ -86,7 +86,6 @@ pub(crate) fn note_class(tone: Tone) -> &'static str {
 }
 
 /// The empty machine. Its class gives the band's colour.
-#[must_use]
 pub fn chassis(key: String, bounds: Bounds, band: Band, class: &'static str) -> Shape {
     let area = rect(0.0, 0.0, bounds.width, bounds.height);
     let r = RADIUS;
@@ -104,17 +103,19 @@ pub fn chassis(key: String, bounds: Bounds, band: Band, class: &'static str) -> 
 }
 
 /// The radii go clockwise from the top left.
-fn rounded(width: f64, height: f64, [a, b, c, d]: [f64; 4]) -> String {
+fn rounded(width: f64, height: f64, [a, b, c, d]: [f64; 4]) -> Path {
     // How far from a corner the control points of a quarter circle are.
     const K: f64 = 0.448;
     let (w, h) = (width, height);
-    let corners = [
-        path_data("M0 #C0 # # 0 # 0", &[a, K * a, K * a, a]),
-        path_data("H#C# 0 # # # #", &[w - b, w - K * b, w, K * b, w, b]),
-        path_data("V#C# # # # # #", &[h - c, w, h - K * c, w - K * c, h, w - c, h]),
-        path_data("H#C# # 0 # 0 #z", &[d, K * d, h, h - K * d, h - d]),
-    ];
-    corners.concat()
+    Path::at(0.0, a)
+        .cubic_to([point(0.0, K * a), point(K * a, 0.0), point(a, 0.0)])
+        .horizontal_to(w - b)
+        .cubic_to([point(w - K * b, 0.0), point(w, K * b), point(w, b)])
+        .vertical_to(h - c)
+        .cubic_to([point(w, h - K * c), point(w - K * c, h), point(w - c, h)])
+        .horizontal_to(d)
+        .cubic_to([point(K * d, h), point(0.0, h - K * d), point(0.0, h - d)])
+        .close()
 }
 
 /// Without its first word, for which the icon stands.
@@ -123,7 +124,6 @@ pub(crate) fn short_name(name: &str) -> &str {
 }
 
 /// Adds the icon and as much of the name as fits to a band of this size, and returns where they end.
-#[must_use]
 pub fn nameplate(shape: Shape, icon: Icon, name: &str, (width, height): (f64, f64)) -> (Shape, f64) {
     let room = width - NAME_X;
     let short = short_name(name);
@@ -132,7 +132,7 @@ pub fn nameplate(shape: Shape, icon: Icon, name: &str, (width, height): (f64, f6
     let (name, style) = fitting.unwrap_or((short, TextStyle::Bold));
     let name = elide_name(name, style, room);
     let end = NAME_X + width_px(&name, style);
-    let icon = path_data("M10 #", &[height / 2.0 - 9.0]) + icon.path().trim_end();
+    let icon = Path::at(10.0, height / 2.0 - 9.0).glyph(icon.path().trim_end());
     (shape.path(icon, "machine-icon").text(label(NAME_X, height / 2.0 + 5.0, name, "on-band").styled(style)), end)
 }
 

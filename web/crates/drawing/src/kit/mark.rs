@@ -22,7 +22,6 @@ pub(crate) fn bar(shape: Shape, top: f64, bottom: f64) -> Shape {
 }
 
 /// Adds a bar that is `value / max` full.
-#[must_use]
 pub fn meter(shape: Shape, track: Bounds, (value, max): (i64, i64), class: &'static str) -> Shape {
     let width = track.width * (value as f64 / max.max(1) as f64).clamp(0.0, 1.0);
     shape.rect(track, track.height / 2.0, "cv-track").rect(Bounds { width, ..track }, track.height / 2.0, class)

@@ -5,8 +5,8 @@ use kafka_lab_view::frame::picture::{Parcel, ParcelState, Tone};
 
 use super::key_fill::Hue;
 use crate::kit::key_fill;
-use crate::paint::element::path_data;
-use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, rect};
+use crate::paint::path::Path;
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
 pub(crate) const RADIUS: f64 = 7.0;
@@ -34,12 +34,11 @@ pub(crate) fn face(shape: Shape, area: Bounds, key: Option<&str>, value: Option<
 }
 
 /// Adds a record's box alone.
-#[must_use]
 pub fn blank(shape: Shape, area: Bounds, hue: &Hue, is_striped: bool) -> Shape {
     let radius = RADIUS.min(area.width.min(area.height) / 4.0);
     let (top, fill, stripes) = match is_striped {
         true => (grow(area, -1.5), "cell-box is-striped", stripes(grow(area, -3.5))),
-        false => (Bounds { height: area.height - EDGE.min(area.height / 10.0), ..area }, hue.face, String::new()),
+        false => (Bounds { height: area.height - EDGE.min(area.height / 10.0), ..area }, hue.face, Path::default()),
     };
     shape.rect(area, radius, hue.edge).rect(top, (radius - 1.0).max(0.0), fill).path(stripes, hue.stripes)
 }
@@ -87,8 +86,8 @@ pub(crate) fn chip(shape: Shape, area: Bounds, key: Option<KeyHash>, is_striped:
 pub(crate) fn marker(shape: Shape, area: Bounds, aborts: bool) -> Shape {
     let (Point { x, y }, r) = (area.center(), area.width / 6.0);
     let sign = match aborts {
-        true => path_data("M# #L# #M# #L# #", &[x - r, y - r, x + r, y + r, x + r, y - r, x - r, y + r]),
-        false => path_data("M# #L# #L# #", &[x - 1.2 * r, y, x - 0.3 * r, y + r, x + 1.3 * r, y - r]),
+        true => Path::at(x - r, y - r).line_to(x + r, y + r).move_to(x + r, y - r).line_to(x - r, y + r),
+        false => Path::at(x - 1.2 * r, y).line_to(x - 0.3 * r, y + r).line_to(x + 1.3 * r, y - r),
     };
     shape.rect(area, area.width / 2.0, "cv-marker").path(sign, "cv-marker-sign")
 }
@@ -98,11 +97,13 @@ pub(crate) fn text_classes(is_striped: bool) -> [&'static str; 2] {
     if is_striped { ["cell-key on-stripes", "cell-value on-stripes"] } else { ["cell-key on-key", "cell-value on-key"] }
 }
 
-fn stripes(area: Bounds) -> String {
+fn stripes(area: Bounds) -> Path {
     let Bounds { x, y, width, height } = area;
     let diagonals = (0_u8..).map(|index| 7.0 + f64::from(index) * 11.0).take_while(|at| *at < width + height - 4.0);
-    let line = |at: f64| [x + at.min(width), y + (at - width).max(0.0), x + (at - height).max(0.0), y + at.min(height)];
-    diagonals.map(|at| path_data("M# #L# #", &line(at))).collect()
+    diagonals.fold(Path::default(), |path, at| {
+        path.move_to(x + at.min(width), y + (at - width).max(0.0))
+            .line_to(x + (at - height).max(0.0), y + at.min(height))
+    })
 }
 
 pub(crate) fn texts(
@@ -122,12 +123,12 @@ pub(crate) fn texts(
 }
 
 /// Adds a tombstone's outline.
-#[must_use]
 pub fn headstone(shape: Shape, area: Bounds, hue: &Hue) -> Shape {
     let (it, arch) = (grow(area, -1.25), (area.height / 2.0).min(18.0));
     let (shoulder, top) = (it.y + arch, it.y - arch / 3.0);
-    let outline = [it.x, it.bottom(), shoulder, it.x, top, it.right(), top, it.right(), shoulder, it.bottom()];
-    shape.path(path_data("M# #V#C# # # # # #V#z", &outline), hue.tombstone)
+    let arc = [point(it.x, top), point(it.right(), top), point(it.right(), shoulder)];
+    let outline = Path::at(it.x, it.bottom()).vertical_to(shoulder).cubic_to(arc).vertical_to(it.bottom());
+    shape.path(outline.close(), hue.tombstone)
 }
 
 pub(crate) fn tombstone(shape: Shape, area: Bounds, key: Option<&str>) -> Shape {
@@ -136,16 +137,14 @@ pub(crate) fn tombstone(shape: Shape, area: Bounds, key: Option<&str>) -> Shape 
 }
 
 /// Adds the ring around a selected record, and around each of its copies.
-#[must_use]
 pub fn highlight(shape: Shape, area: Bounds) -> Shape {
     shape.rect(grow(area, 1.0), RADIUS.min(area.width.min(area.height) / 4.0) + 1.0, "record-ring")
 }
 
 /// Adds a line through a record.
-#[must_use]
 pub fn strike(shape: Shape, area: Bounds, class: &'static str) -> Shape {
     let it = grow(area, -4.0);
-    shape.path(path_data("M# #L# #", &[it.x, it.bottom(), it.right(), it.y]), class)
+    shape.path(Path::at(it.x, it.bottom()).line_to(it.right(), it.y), class)
 }
 
 /// A record outside a log.

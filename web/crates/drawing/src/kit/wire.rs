@@ -1,7 +1,7 @@
 //! A wire: a line from port to port. Whatever is sent travels on one.
 
-use crate::paint::element::path_data;
-use crate::paint::shape::{Bounds, Point, Shape, grow, point, rect};
+use crate::paint::path::Path;
+use crate::paint::shape::{Bounds, Point, Role, Shape, grow, point, rect};
 
 /// Every wire's path has at least this many corners, so that any wire can turn into any other.
 const CORNERS: usize = 4;
@@ -67,18 +67,17 @@ impl Route {
         self.points.windows(2).any(|pair| spanned(pair[0], pair[1]).overlaps(area))
     }
 
-    #[must_use]
-    pub fn path(&self) -> String {
+    pub fn path(&self) -> Path {
         let [start, end] = self.ends();
         let corners =
             self.corners.iter().copied().chain(std::iter::repeat([end; 3])).take(CORNERS.max(self.corners.len()));
-        let corners = corners.map(|[a, b, c]| path_data("L# #Q# # # #", &[a.x, a.y, b.x, b.y, c.x, c.y]));
-        path_data("M# #", &[start.x, start.y]) + &String::from_iter(corners) + &path_data("L# #", &[end.x, end.y])
+        let path =
+            corners.fold(Path::at(start.x, start.y), |path, [a, b, c]| path.line_to(a.x, a.y).quadratic_to(b, c));
+        path.line_to(end.x, end.y)
     }
 
     /// An arrowhead at the end, or a barrier across it.
-    #[must_use]
-    pub fn tip(&self, is_barrier: bool) -> String {
+    pub fn tip(&self, is_barrier: bool) -> Path {
         let [tip, base] = [4.0, 14.0].map(|back| self.at(1.0 - back / self.length().max(1.0)));
         let across = |share: f64| point((tip.y - base.y) * share, (base.x - tip.x) * share);
         let middle = tip.lerp(base, 0.5);
@@ -86,7 +85,7 @@ impl Route {
             true => [tip + across(1.0), middle + across(1.0), middle - across(1.0), tip - across(1.0)],
             false => [tip, base + across(0.65), base - across(0.65), tip],
         };
-        path_data("M# #L# #L# #L# #z", corners.map(|at| [at.x, at.y]).as_flattened())
+        Path::through(&corners).close()
     }
 }
 
@@ -96,7 +95,7 @@ fn towards(from: Point, to: Point, by: f64) -> Point {
 }
 
 pub(crate) fn line(key: String, route: &Route, class: &'static str) -> Shape {
-    Shape::new(key, Point::default(), class).behind().path(route.path(), "wire-line")
+    Shape::new(key, Point::default(), class).with_role(Role::Wire).behind().path(route.path(), "wire-line")
 }
 
 /// They lie over the machines, while the line lies under them.
@@ -132,14 +131,15 @@ impl Curve {
         a.lerp(b, t).lerp(b.lerp(c, t), t)
     }
 
-    pub(crate) fn path(self) -> String {
-        path_data("M# #C# # # # # #", self.0.map(|at| [at.x, at.y]).as_flattened())
+    pub(crate) fn path(self) -> Path {
+        let [start, rest @ ..] = self.0;
+        Path::at(start.x, start.y).cubic_to(rest)
     }
 
     /// Its line and its ports.
     pub(crate) fn wire(self, key: String, class: &'static str) -> Shape {
         [self.0[0], self.0[3]]
             .into_iter()
-            .fold(Shape::new(key, Point::default(), class).path(self.path(), "wire-line"), port)
+            .fold(Shape::new(key, Point::default(), class).with_role(Role::Wire).path(self.path(), "wire-line"), port)
     }
 }

@@ -10,10 +10,10 @@ pub struct Element {
     pub text: Option<String>,
 }
 
-/// The elements inside a shape's group, back to front. `hatch_id` names the picture's hatching pattern.
+/// The elements inside a shape's group, back to front.
 #[must_use]
-pub fn inside(shape: &Shape, hatch_id: &str) -> Vec<Element> {
-    shape.target.iter().flat_map(of_target).chain(shape.inks.iter().map(|ink| of_ink(ink, hatch_id))).collect()
+pub fn inside(shape: &Shape) -> Vec<Element> {
+    shape.target.iter().flat_map(of_target).chain(shape.inks.iter().map(of_ink)).collect()
 }
 
 pub(super) fn of_target(target: &Target) -> [Element; 2] {
@@ -43,16 +43,11 @@ fn words(text: &str) -> Vec<&str> {
     words.filter(|word| !word.is_empty()).collect()
 }
 
-pub(crate) fn of_ink(ink: &Ink, hatch_id: &str) -> Element {
+pub(crate) fn of_ink(ink: &Ink) -> Element {
     match ink {
         Ink::Rect { bounds, radius, class } => rect(*bounds, *radius, class),
-        Ink::Hatch { bounds, radius } => {
-            let mut element = rect(*bounds, *radius, "hatch");
-            element.attributes.push(("fill", format!("url(#{hatch_id})")));
-            element
-        }
-        Ink::Path { d, class } => {
-            Element { tag: "path", attributes: vec![("class", (*class).to_owned()), ("d", d.clone())], text: None }
+        Ink::Path { path, class } => {
+            Element { tag: "path", attributes: vec![("class", (*class).to_owned()), ("d", path.data())], text: None }
         }
         Ink::Text(line) => Element {
             tag: "text",
@@ -87,19 +82,6 @@ pub fn transform(at: Point) -> String {
     format!("translate({} {})", number(at.x), number(at.y))
 }
 
-/// SVG path data: each `#` in the template is replaced by the next number.
-#[must_use]
-pub fn path_data(template: &str, numbers: &[f64]) -> String {
-    let (mut data, mut numbers) = (String::with_capacity(template.len() + 6 * numbers.len()), numbers.iter());
-    for letter in template.chars() {
-        match letter {
-            '#' => write_number(&mut data, numbers.next().copied().unwrap_or_default()),
-            _ => data.push(letter),
-        }
-    }
-    data
-}
-
 /// At most two decimals, none where none are needed.
 #[must_use]
 pub fn number(value: f64) -> String {
@@ -108,7 +90,7 @@ pub fn number(value: f64) -> String {
     text
 }
 
-fn write_number(out: &mut String, value: f64) {
+pub(super) fn write_number(out: &mut String, value: f64) {
     // By whole numbers: the wasm needs no printing of floats then.
     #[expect(clippy::cast_possible_truncation, reason = "a place on a screen; `as` saturates")]
     let hundredths = (value * 100.0).round() as i64;

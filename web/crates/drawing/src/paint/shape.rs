@@ -5,7 +5,11 @@
 //! thousand at a time without a reactive node for each.
 
 use kafka_lab_model::ids::{Names, RecordId};
+use kafka_lab_view::actions;
+use kafka_lab_view::cluster::Entity;
 
+use crate::paint::key::Key;
+use crate::paint::path::Path;
 use crate::paint::subject::Subject;
 
 /// A place on a plane, in CSS pixels; y grows downwards.
@@ -92,6 +96,16 @@ impl Bounds {
     pub fn moved(self, by: Point) -> Bounds {
         Bounds { x: self.x + by.x, y: self.y + by.y, ..self }
     }
+
+    pub(crate) fn scaled(self, by: f64) -> Bounds {
+        rect(self.x * by, self.y * by, self.width * by, self.height * by)
+    }
+
+    pub(crate) fn lerp(self, to: Bounds, t: f64) -> Bounds {
+        let corner = point(self.x, self.y).lerp(point(to.x, to.y), t);
+        let size = point(self.width, self.height).lerp(point(to.width, to.height), t);
+        rect(corner.x, corner.y, size.x, size.y)
+    }
 }
 
 /// What a shape is drawn on: the tapes scroll sideways, names and messages stay.
@@ -101,6 +115,10 @@ pub enum Plane {
     Fixed,
     /// Fixed, but behind the logs.
     Back,
+}
+
+impl Plane {
+    pub(crate) const ALL: [Plane; 3] = [Plane::Scrolled, Plane::Fixed, Plane::Back];
 }
 
 /// A line of text is set in one of these; the style sheet names the font, this names its measure.
@@ -194,6 +212,10 @@ impl Line {
         Line { style, ..self }
     }
 
+    pub fn anchored(self, anchor: Anchor) -> Line {
+        Line { anchor, ..self }
+    }
+
     pub fn centred(self) -> Line {
         Line { anchor: Anchor::Middle, ..self }
     }
@@ -206,29 +228,18 @@ impl Line {
 /// A drawn thing, relative to its shape's place. Colours come from the class alone.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Ink {
-    Rect {
-        bounds: Bounds,
-        radius: f64,
-        class: &'static str,
-    },
-    /// A box filled with the hatching of what is not committed.
-    Hatch {
-        bounds: Bounds,
-        radius: f64,
-    },
-    /// An SVG path.
-    Path {
-        d: String,
-        class: &'static str,
-    },
+    Rect { bounds: Bounds, radius: f64, class: &'static str },
+    Path { path: Path, class: &'static str },
     Text(Line),
 }
 
 /// One thing in the picture.
 #[derive(Clone, Debug, PartialEq)]
+#[must_use]
 pub struct Shape {
     /// Unique in a picture; the same thing has the same key in the next one.
-    pub key: String,
+    pub key: Key,
+    pub role: Role,
     pub plane: Plane,
     pub at: Point,
     pub class: &'static str,
@@ -243,13 +254,34 @@ pub struct Shape {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Origin {
     /// A shape of the previous picture, by its key.
-    Shape(String),
+    Shape(Key),
     /// A point relative to its own place.
     Offset(Point),
 }
 
-/// The key of the one shape that is dragged to give an answer. It is a slider, where other targets are buttons.
-pub const SLIDER_KEY: &str = "answer";
+/// What a shape is, for the code that treats some shapes differently. Its class only decides how it looks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    Plain,
+    /// The box of a machine.
+    Machine(Entity),
+    Wire,
+    /// What a log's records lie on.
+    Track,
+    /// A place in a log.
+    Cell,
+    /// A log's end, its high watermark, or a reader's position or committed offset.
+    Mark,
+    /// A record that is still in its producer.
+    Unsent,
+    Message,
+    Table,
+    TableRow,
+    /// The shape that is dragged to give an answer. Other targets are buttons.
+    Slider,
+    /// The place for an action's button. It isn't painted.
+    Slot(actions::Target),
+}
 
 /// What makes a shape clickable and focusable.
 #[derive(Clone, Debug, PartialEq)]
@@ -263,19 +295,20 @@ pub struct Target {
 
 impl Shape {
     /// An empty shape on the scrolled plane.
-    #[must_use]
     pub fn new(key: String, at: Point, class: &'static str) -> Self {
-        let (inks, records) = (Vec::new(), Vec::new());
-        Shape { key, plane: Plane::Scrolled, at, class, inks, records, origin: None, target: None }
+        let (key, inks, records) = (key.into(), Vec::new(), Vec::new());
+        Shape { key, role: Role::Plain, plane: Plane::Scrolled, at, class, inks, records, origin: None, target: None }
     }
 
-    #[must_use]
+    pub fn with_role(self, role: Role) -> Self {
+        Shape { role, ..self }
+    }
+
     pub fn fixed(mut self) -> Self {
         self.plane = Plane::Fixed;
         self
     }
 
-    #[must_use]
     pub fn behind(mut self) -> Self {
         self.plane = Plane::Back;
         self
@@ -287,7 +320,7 @@ impl Shape {
     }
 
     pub(crate) fn entering_from(mut self, origin: String) -> Self {
-        self.origin = Some(Origin::Shape(origin));
+        self.origin = Some(Origin::Shape(origin.into()));
         self
     }
 
@@ -304,33 +337,29 @@ impl Shape {
         self.inks.iter_mut().filter_map(|ink| if let Ink::Text(line) = ink { Some(line) } else { None })
     }
 
-    pub(crate) fn first_rect(&self) -> Option<Bounds> {
+    #[must_use]
+    pub fn first_rect(&self) -> Option<Bounds> {
         self.inks.iter().find_map(|ink| if let Ink::Rect { bounds, .. } = ink { Some(*bounds) } else { None })
     }
 
-    #[must_use]
-    pub fn ink(mut self, ink: Ink) -> Self {
+    fn ink(mut self, ink: Ink) -> Self {
         self.inks.push(ink);
         self
     }
 
-    #[must_use]
     pub fn rect(self, bounds: Bounds, radius: f64, class: &'static str) -> Self {
         self.ink(Ink::Rect { bounds, radius, class })
     }
 
-    #[must_use]
-    pub fn path(self, d: impl Into<String>, class: &'static str) -> Self {
-        self.ink(Ink::Path { d: d.into(), class })
+    pub fn path(self, path: impl Into<Path>, class: &'static str) -> Self {
+        self.ink(Ink::Path { path: path.into(), class })
     }
 
-    #[must_use]
     pub fn text(self, line: Line) -> Self {
         if line.text.is_empty() { self } else { self.ink(Ink::Text(line)) }
     }
 
     /// Makes it a thing that can be pointed at. The hit area grows to 24 px where it is smaller.
-    #[must_use]
     pub fn target(mut self, subject: Subject, label: String, hit: Bounds) -> Self {
         self.target = Some(Target { subject, label, hit: at_least_24_px(hit) });
         self
@@ -352,6 +381,16 @@ pub(crate) fn at_least_24_px(hit: Bounds) -> Bounds {
     let center = hit.center();
     let (width, height) = (hit.width.max(HIT_PX), hit.height.max(HIT_PX));
     Bounds { x: center.x - width / 2.0, y: center.y - height / 2.0, width, height }
+}
+
+/// For tests of pictures: each pair of named areas that overlap, in words.
+pub fn collisions(things: &[(impl std::fmt::Display, Bounds)]) -> Vec<String> {
+    let pairs =
+        things.iter().enumerate().flat_map(|(index, one)| things[..index].iter().map(move |other| (one, other)));
+    pairs
+        .filter(|(one, other)| one.1.overlaps(other.1))
+        .map(|(one, other)| format!("{} covers {}", one.0, other.0))
+        .collect()
 }
 
 pub fn rect(x: f64, y: f64, width: f64, height: f64) -> Bounds {

@@ -2,6 +2,7 @@
 
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint, MessageId, Offset};
 use kafka_lab_sim::command::Link;
+use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::frame::TapeId;
 use kafka_lab_view::frame::picture::Knob;
 
@@ -51,4 +52,16 @@ pub enum MarkName {
     Position(ConsumerIndex),
     /// What a consumer has committed.
     Committed(ConsumerIndex),
+}
+
+/// `None` for what isn't a process.
+#[must_use]
+pub fn endpoint(entity: Entity) -> Option<Endpoint> {
+    match entity {
+        Entity::Broker(id) => Some(id.into()),
+        Entity::Controller(id) => Some(id.into()),
+        Entity::Producer(id) => Some(id.into()),
+        Entity::Member(id) => Some(id.into()),
+        Entity::Zone(_) | Entity::Partition(_) | Entity::Group(_) => None,
+    }
 }

@@ -16,9 +16,7 @@ pub(crate) fn document(shapes: &[Shape], viewport: Bounds, window: Option<Bounds
          viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"{}\">",
         escape(label)
     );
-    let hatch_id = format!("hatch-{width}");
-    svg.push_str(&hatch_pattern(&hatch_id));
-    plane(&mut svg, shapes, Plane::Back, &hatch_id);
+    plane(&mut svg, shapes, Plane::Back);
     svg.push_str(&window.map_or_else(
         || "<g>".to_owned(),
         |window| {
@@ -29,46 +27,25 @@ pub(crate) fn document(shapes: &[Shape], viewport: Bounds, window: Option<Bounds
         },
     ));
     svg.push_str(&format!("<g transform=\"translate(-{} 0)\">", element::number(viewport.x)));
-    plane(&mut svg, shapes, Plane::Scrolled, &hatch_id);
+    plane(&mut svg, shapes, Plane::Scrolled);
     svg.push_str("</g></g><g>");
-    plane(&mut svg, shapes, Plane::Fixed, &hatch_id);
+    plane(&mut svg, shapes, Plane::Fixed);
     svg.push_str("</g></svg>");
     svg
 }
 
-/// A picture at three widths, of which the style sheet shows the one that fits.
-pub(crate) fn arrangements(draw: &dyn Fn(f64) -> String) -> String {
-    let arrangements = [("phone", 360.0), ("middle", 600.0), ("wide", 900.0)];
-    let mut html = String::new();
-    for (name, width_px) in arrangements {
-        let svg = draw(width_px);
-        html.push_str(&format!("<div class=\"first-picture {name}\">{svg}</div>"));
-    }
-    html
-}
-
-fn hatch_pattern(id: &str) -> String {
-    let mut svg = String::from("<defs>");
-    svg.push_str(&format!(
-        "<pattern id=\"{id}\" patternUnits=\"userSpaceOnUse\" width=\"8\" height=\"8\" \
-         patternTransform=\"rotate(45)\"><path class=\"hatch-line\" d=\"M1.5 0V8\"/></pattern>"
-    ));
-    svg.push_str("</defs>");
-    svg
-}
-
-fn plane(svg: &mut String, shapes: &[Shape], plane: Plane, hatch_id: &str) {
+fn plane(svg: &mut String, shapes: &[Shape], plane: Plane) {
     for shape in shapes.iter().filter(|shape| shape.plane == plane) {
         svg.push_str(&format!("<g class=\"{}\" transform=\"{}\">", shape.class, element::transform(shape.at)));
-        svg.push_str(&inside(shape, hatch_id));
+        svg.push_str(&inside(shape));
         svg.push_str("</g>");
     }
 }
 
-/// What is inside a shape's group. `hatch_id` names the picture's hatching pattern.
-pub fn inside(shape: &Shape, hatch_id: &str) -> String {
+/// What is inside a shape's group.
+pub fn inside(shape: &Shape) -> String {
     let mut svg = String::new();
-    element::inside(shape, hatch_id).iter().for_each(|element| write(&mut svg, element));
+    element::inside(shape).iter().for_each(|element| write(&mut svg, element));
     svg
 }
 
@@ -87,15 +64,5 @@ fn write(svg: &mut String, element: &Element) {
 
 /// For text and for attribute values in double quotes.
 pub fn escape(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            c => escaped.push(c),
-        }
-    }
-    escaped
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use crate::animator::canvas::{Canvas, Picture, Size};
+use crate::host::{Host, Picture};
 use crate::kit::machine::{self, Band, Icon};
 use crate::kit::wire::Curve;
 use crate::kit::{log, record};
@@ -20,11 +20,10 @@ pub struct Integration {
 }
 
 pub fn integration_view(label: &'static str, state: Signal<Integration>) -> AnyView {
-    Canvas { label, draw: Box::new(move |size| draw(state.get(), size)), slots_moved: None, overlay: ().into_any() }
-        .into_view()
+    Host::animated().derived_view(label, move |size| (draw(state.get(), size), None), None)
 }
 
-fn draw(Integration { writers, readers, log }: Integration, (width_px, height_px): Size) -> Picture {
+fn draw(Integration { writers, readers, log }: Integration, (width_px, height_px): (f64, Option<f64>)) -> Picture {
     let least = 9.0 * (BAND + 6.0);
     let scale = height_px.map_or(1.0, |height| (height / least).min(width_px / 720.0).max(1.0));
     let (width, height) = (width_px.max(320.0) / scale, height_px.map_or(least, |it| (it / scale - 1.0).max(least)));
@@ -63,7 +62,7 @@ fn draw(Integration { writers, readers, log }: Integration, (width_px, height_px
             .extend(pairs.map(|(a, b)| Curve::horizontal(from(a), to(b)).wire(format!("wire/{a}-{b}"), "wire unused")));
     }
     shapes.iter_mut().for_each(|shape| shape.plane = Plane::Scrolled);
-    Picture { shapes, viewport: Viewport::scaled(width, height, scale), focus: None }
+    Picture { shapes, viewport: Viewport::scaled(width, height, scale), ..Picture::default() }
 }
 
 fn program(name: &str, area: Bounds, class: &'static str, icon: Icon) -> Shape {

@@ -72,8 +72,6 @@ pub struct Playback {
     held_at: RwSignal<Moment>,
     /// Counts how often somebody would go on where an answer has to be given first.
     pub held: RwSignal<u32>,
-    /// Notifies when a picture has come to rest or has moved a slot, so that what lies over it can find its place.
-    pub painted: Trigger,
     /// While this is set, a consumer's position can be dragged to another offset.
     pub on_seek: StoredValue<Option<Callback<(ConsumerIndex, TapeId, Offset)>>>,
 }
@@ -108,7 +106,6 @@ impl Playback {
             storyboard: StoredValue::default(),
             held_at: RwSignal::new(NOWHERE),
             held: RwSignal::new(0),
-            painted: Trigger::new(),
             on_seek: StoredValue::new(None),
         };
         Playback { frame: Memo::new(move |_| Arc::new(playback.current_frame())), ..playback }

@@ -1,10 +1,9 @@
-//! Handling a picture: the `handles` that are always on it, the `card` of whatever is selected, and the `controls` for
+//! Handling a picture: the handles that are always on it, the `card` of whatever is selected, and the `controls` for
 //! what belongs to nothing in it. All three show the core's [`Offer`].
 
 mod card;
 mod controls;
 mod forked;
-mod handles;
 mod recorded;
 mod switches;
 mod targets;
@@ -18,9 +17,11 @@ pub use time::rewind;
 use kafka_lab_view::actions::{Action, Cue, Mode, Offer, Target};
 use leptos::prelude::*;
 
-use self::handles::{Handle, Handles};
+use web_drawing::host::{Handle, Handles};
 use web_drawing::pictures::stage::{MarkName, Subject};
+use web_platform::animation::effect_after_paint;
 use web_platform::late::{Late, chunk};
+use web_platform::signals::set_if_changed;
 use web_playback::run::lab::Lab;
 
 /// How a page lets its picture be handled.
@@ -139,22 +140,18 @@ fn PictureHandles(handling: Handling) -> impl IntoView {
     let is_busy = Memo::new(move |_| playback.playing.get() && !handling.lab.is_showing_act());
     // Offers are tried on a copy of the world, which is too slow for every event. They only follow faults and repairs.
     let faults = Memo::new(move |_| playback.frame.with(|it| (it.picture.unhealthy.clone(), it.wires.clone())));
-    // A stop is painted first, and gets its offers in the next frame.
-    let is_painted = RwSignal::new(true);
-    Effect::new(move |_| match is_busy.get() {
-        true => is_painted.set(false),
-        false => request_animation_frame(move || _ = is_painted.try_update(|is| *is = !is_busy.get_untracked())),
-    });
-    let is_settled = Memo::new(move |_| is_painted.get() && !is_busy.get() && !handling.lab.is_settling());
-    let offered = Memo::new(move |earlier: Option<&(_, Vec<Handle>)>| {
-        let state = (faults.get(), handling.mode.get());
-        match earlier {
-            _ if is_settled.get() => (state, handling.handle_list()),
-            Some(same) if same.0 == state => same.clone(),
-            _ => (state, untrack(|| handling.handle_list())),
+    let is_settled = Memo::new(move |_| !is_busy.get() && !handling.lab.is_settling());
+    let (offered, offered_for) = (RwSignal::new(Vec::new()), StoredValue::new(None));
+    effect_after_paint(move || {
+        let state = Some((faults.get(), handling.mode.get()));
+        let is_new = std::mem::replace(&mut *offered_for.write_value(), state.clone()) != state;
+        if is_settled.get() {
+            set_if_changed(offered, handling.handle_list());
+        } else if is_new {
+            set_if_changed(offered, untrack(|| handling.handle_list()));
         }
     });
-    let handles = Memo::new(move |_| handling.with_cue(offered.get().1));
+    let handles = Memo::new(move |_| handling.with_cue(handling.mode.get().map(|_| offered.get()).unwrap_or_default()));
     let take = move |action: Option<Option<Action>>| action.flatten().iter().for_each(|action| handling.take(action));
     let on_press = Callback::new(move |Handle { target, is_cue, .. }| match handling.story.filter(|_| is_cue) {
         Some((_, follow)) => follow.run(()),
@@ -166,5 +163,5 @@ fn PictureHandles(handling: Handling) -> impl IntoView {
     let seek =
         Callback::new(move |(consumer, tape, offset)| take(handling.offer(|it| it.seek(consumer, &tape, offset))));
     Effect::new(move |_| playback.on_seek.set_value(handling.mode.get().map(|_| seek)));
-    view! { <Handles playback handles is_busy on_press/> }
+    view! { <Handles handles is_busy on_press/> }
 }

@@ -18,7 +18,7 @@ use crate::lesson_cluster::lesson_cluster;
 use crate::report::report_links;
 use crate::transport::{Forking, Transport, asked_by};
 use web_drawing::caption::CaptionLinks;
-use web_drawing::pictures::cluster::Origins;
+use web_drawing::host::stage_area;
 use web_platform::events::use_window_event;
 use web_platform::late::{Late, chunk};
 use web_playback::player::KeyAction;
@@ -41,14 +41,11 @@ pub fn Picture(
     under: ViewFn,
 ) -> impl IntoView {
     let shows_cluster = Memo::new(move |_| lab.playback.shows_cluster());
-    let shown_before = StoredValue::new(None);
     let stage = move || {
         provide_context(CaptionLinks((move || report_links(lab)).into()));
-        let was_cluster = shown_before.write_value().replace(shows_cluster.get());
-        let origins = if was_cluster == Some(!shows_cluster.get()) { Origins::of_stage() } else { Origins::default() };
         match shows_cluster.get() {
-            true => view! { <Late class="cluster-late" part=move || lesson_cluster(lab, origins.clone())/> }.into_any(),
-            false => stage_or_close_up(lab, origins),
+            true => view! { <Late class="cluster-late" part=move || lesson_cluster(lab)/> }.into_any(),
+            false => stage_or_close_up(lab),
         }
     };
     let comparing = Memo::new(move |_| lab.is_comparing());
@@ -61,7 +58,7 @@ pub fn Picture(
             <div class="stage-top">
                 <OutcomeView lab/>
                 {move || above.run()}
-                <div class="stage-area">{move || beside.run()} {move || stage()} {move || over.run()}</div>
+                <div class="stage-area">{move || beside.run()} {stage_area(over, stage)}</div>
                 {move || under.run()}
                 {controls.then(|| view! { <Transport playback=lab.playback forking/> })}
             </div>

@@ -40,7 +40,7 @@ fn Presenter(clicker: Clicker, exit: Callback<()>) -> impl IntoView {
             return;
         }
         let is_typing = is_in("input, textarea, select, [contenteditable]");
-        let uses_arrows = is_typing || is_in(".stage-canvas, [role=tab], [role=slider]");
+        let uses_arrows = is_typing || is_in(".stage-svg, [role=tab], [role=slider]");
         let action: &dyn Fn() = match event.key().as_str() {
             _ if is_blank.get_untracked() => &|| is_blank.set(false),
             "PageDown" => &|| go(Direction::Next),

@@ -18,8 +18,7 @@ const HEADINGS: [&str; 2] = [".hook-outcome", ".hook-name, .player-title, .compa
 const CAPTIONS: &str = ".stage-caption, .cluster-caption";
 const DESCRIPTIONS: &str = ".stage-words, .cluster-description";
 
-const GEOMETRY: &str = "id x y dx dy x1 y1 x2 y2 cx cy r rx ry width height d points transform patternUnits \
-    patternTransform textLength lengthAdjust";
+const GEOMETRY: &str = "x y dx dy x1 y1 x2 y2 cx cy r rx ry width height d points transform textLength lengthAdjust";
 /// Inherited properties, which are only written where they differ from the parent's.
 const INHERITED: &str = "fill fill-opacity stroke stroke-width stroke-opacity stroke-dasharray stroke-linecap \
     stroke-linejoin paint-order font-family font-size font-style font-weight text-anchor dominant-baseline visibility \
@@ -93,8 +92,9 @@ impl Picture {
 impl Panel {
     fn capture(picture: &Element) -> Option<Panel> {
         let planes = if picture.tag_name() == "svg" { vec![picture.clone()] } else { find_all(picture, "svg") };
-        // The top plane has the whole picture's size, even where the page scrolls it.
-        let bounds = Some(planes.last()?.get_bounding_client_rect()).filter(|bounds| bounds.width() > 0.0)?;
+        // The whole picture, even where its box scrolls it.
+        let whole = picture.query_selector(".picture").ok()?.or_else(|| planes.last().cloned())?;
+        let bounds = Some(whole.get_bounding_client_rect()).filter(|bounds| bounds.width() > 0.0)?;
         let text = |ancestor, selector| {
             let element = picture.closest(ancestor).ok()??.query_selector(selector).ok()??;
             let is_shown = style(&element, "display") != "none" && style(&element, "visibility") == "visible";
@@ -113,12 +113,18 @@ impl Panel {
 /// The outer `<svg>` clips the plane as its parent does, and the inner one scrolls and scales it.
 fn copy_plane(plane: &Element, panel: &DomRect) -> Option<String> {
     let bounds = Some(plane.get_bounding_client_rect()).filter(|bounds| bounds.height() > 0.0)?;
-    let (left, right) = side_insets(&style(&plane.parent_element()?, "clip-path"));
-    let unscaled = || Some(format!("0 0 {} {}", plane.get_attribute("width")?, plane.get_attribute("height")?));
-    let view_box = plane.get_attribute("viewBox").or_else(unscaled)?;
+    let scroller = plane.closest(".stage-scroll").ok()?;
+    let (left, right) = scroller.map(|scroller| side_insets(&style(&scroller, "clip-path"))).unwrap_or_default();
+    let (view_box, width, height) = match plane.get_attribute("viewBox") {
+        Some(view_box) => (view_box, bounds.width(), bounds.height()),
+        // A host's plane is one unit wide, and its shapes overflow it.
+        None => {
+            let (width, height, scale) = (panel.right() - bounds.x(), panel.height(), bounds.width());
+            (format!("0 0 {} {}", number(width / scale), number(height / scale)), width, height)
+        }
+    };
     let [clip_x, clip_width, x, width, height] =
-        [left, panel.width() - left - right, bounds.x() - panel.x() - left, bounds.width(), bounds.height()]
-            .map(number);
+        [left, panel.width() - left - right, bounds.x() - panel.x() - left, width, height].map(number);
     let mut svg = format!(r#"<svg x="{clip_x}" width="{clip_width}" height="{height}">"#);
     svg += &format!(r#"<svg x="{x}" width="{width}" height="{height}" viewBox="{view_box}""#);
     copy_contents(&mut svg, plane, &[]);
@@ -133,7 +139,7 @@ fn copy_contents(svg: &mut String, element: &Element, inherited: &[String]) {
     for (index, (name, value)) in INHERITED.split(' ').zip(&values).enumerate() {
         // A whole plane is only hidden while a canvas stands in for it.
         if inherited.get(index) != Some(value) && !(inherited.is_empty() && name == "visibility") {
-            attribute(svg, name, &portable(value));
+            attribute(svg, name, portable(value));
         }
     }
     if value("opacity") != "1" {
@@ -155,13 +161,9 @@ fn copy_contents(svg: &mut String, element: &Element, inherited: &[String]) {
     }
 }
 
-/// A pattern's address must not name the page, and some programs paint transparent black as black.
-fn portable(value: &str) -> String {
-    match value.split_once('#') {
-        Some((_, id)) => format!("url(#{}", id.replace('"', "")),
-        None if value.ends_with("(0, 0, 0, 0)") => "none".to_owned(),
-        None => value.to_owned(),
-    }
+/// Some programs paint transparent black as black.
+fn portable(value: &str) -> &str {
+    if value.ends_with("(0, 0, 0, 0)") { "none" } else { value }
 }
 
 fn attribute(svg: &mut String, name: &str, value: &str) {

@@ -7,7 +7,7 @@ use crate::words;
 use web_drawing::kit::key_fill;
 use web_drawing::kit::machine::{PADDING, SPACE};
 use web_drawing::kit::{log, record};
-use web_drawing::paint::element::number;
+use web_drawing::paint::path::Path;
 use web_drawing::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use web_drawing::paint::text::{elide, width_px};
 
@@ -109,8 +109,8 @@ pub(super) fn held(
 /// The committed offset, in front of the last few of these cells.
 fn bookmark(shape: Shape, line: Bounds, cells: &[Bounds], beyond: usize) -> Shape {
     let committed = cells[..cells.len().saturating_sub(beyond)].last();
-    let [x, y] = [committed.map_or(line.x - GAP, |cell| cell.right()) + GAP / 2.0, line.y - 3.0].map(number);
-    shape.path(format!("M{x} {y}m-5 0h10l-3.5 6v19h-3v-19z"), "design-bookmark")
+    let x = committed.map_or(line.x - GAP, |cell| cell.right()) + GAP / 2.0;
+    shape.path(Path::at(x - 5.0, line.y - 3.0).glyph("h10l-3.5 6v19h-3v-19z"), "design-bookmark")
 }
 
 /// A name, the records that fit, and the number of those that don't.

@@ -5,7 +5,7 @@ use kafka_lab_design::topology::{NodeKind, Transfer};
 use super::layout::{Layout, Wire};
 use super::{boxes, records};
 use web_drawing::kit::wire::Route;
-use web_drawing::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
+use web_drawing::paint::shape::{Bounds, Point, Role, Shape, TextStyle, label, point, rect};
 use web_drawing::paint::text::elide;
 
 fn route(points: &[Point]) -> Option<Route> {
@@ -23,7 +23,7 @@ pub(super) fn wire(layout: &Layout, wire: &Wire) -> Shape {
     let (edge, end) = (wire.edge, wire.points[wire.points.len() - 1]);
     let from = layout.node(edge.from).filter(|_| !edge.carries_failures());
     let tone = from.map_or("tone-quiet", |from| boxes::tone(from.node.kind));
-    let shape = Shape::new(format!("{}-to-{}", edge.from, edge.to), point(0.0, 0.0), tone);
+    let shape = Shape::new(format!("{}-to-{}", edge.from, edge.to), point(0.0, 0.0), tone).with_role(Role::Wire);
     let room = layout.node(edge.to).map_or(0.0, |to| to.bounds.right() - end.x);
     let text = elide(wire.label.as_deref().unwrap_or_default(), TextStyle::Small, room);
     arrow(shape, &wire.points, if edge.carries_failures() { "tone-line verdict-path" } else { "wire-line" })

@@ -1,19 +1,15 @@
 //! Plays two designs side by side, on one clock.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU32, Ordering};
 
 use kafka_lab_design::topology::{Duel, Flow, Rival};
-use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::words;
 use crate::diagram::{self, Contents, Excerpt, brokers};
-use web_drawing::paint::painter::Painter;
-use web_drawing::paint::shape::Plane;
+use web_drawing::host::{Host, Picture, Transition};
+use web_drawing::paint::viewport::Viewport;
 use web_platform::animation::{use_animation_frames, wants_motion};
-use web_platform::dom::observe_size;
-use web_platform::signals::set_if_changed;
 use web_playback::cursor::Cursor;
 use web_widgets::transport::{play_button, scrubber};
 
@@ -79,39 +75,29 @@ fn pair(duel: &Duel, values: &[String; 2], is_revealed: bool) -> AnyView {
 }
 
 fn picture(excerpt: Excerpt, flow: Memo<Flow>) -> AnyView {
-    // The canvas's own painter has the number below these.
-    static NEXT_ID: AtomicU32 = AtomicU32::new(u32::MAX / 2 + 1);
-    let (canvas, ruler, width) = (NodeRef::<Div>::new(), NodeRef::<Div>::new(), RwSignal::new(0));
-    let (painter, loads, focus) = (StoredValue::new_local(None), excerpt.system.brokers(), excerpt.focus.clone());
-    let layout = Memo::new(move |_| (width.get() > 0).then(|| excerpt.layout(width.get().into())));
-    Effect::new(move |_| {
-        let Some((canvas, ruler)) = canvas.get().zip(ruler.get()) else { return };
-        painter.set_value(Painter::new(&canvas, NEXT_ID.fetch_add(1, Ordering::Relaxed)).ok());
-        observe_size(&ruler, Box::new(move || set_if_changed(width, canvas.client_width())));
-    });
+    let (host, loads, focus) = (Host::animated(), excerpt.system.brokers(), excerpt.focus.clone());
+    let width = Memo::new(move |_| host.size.get().map(|size| size.width));
+    let layout = Memo::new(move |_| width.get().map(|width| excerpt.layout(width)));
     Effect::new(move |_| {
         let (Flow { nodes, harm, survived, transfers, .. }, Some(layout)) = (flow.get(), &*layout.read()) else {
             return;
         };
         let contents = Contents { nodes, harm, survived, focus: Some(focus.clone()), ..Contents::default() };
-        let paint = |painter: &mut Painter| {
-            painter.set_size(layout.width, layout.height)?;
-            painter.show(Plane::Scrolled, &diagram::shapes(layout, &contents))?;
-            painter.show(Plane::Fixed, &diagram::transfers(layout, &transfers, true))
-        };
-        if let Some(Err(error)) = painter.write_value().as_mut().map(paint) {
-            web_sys::console::error_1(&error);
-        }
+        let (shapes, viewport) =
+            (diagram::shapes(layout, &contents), Viewport::scaled(layout.width, layout.height, 1.0));
+        host.update(|surface| {
+            surface.show(Picture { shapes, viewport, ..Picture::default() }, Transition::Cut);
+            surface.show_clocked(diagram::transfers(layout, &transfers, true));
+        });
     });
     let machines = Memo::new(move |_| {
-        let (flow, width) = (flow.read(), f64::from(width.get() - 32).max(100.0));
+        let (flow, width) = (flow.read(), (width.get().unwrap_or_default() - 32.0).max(100.0));
         let each = flow.brokers.iter().filter_map(|it| Some(brokers::replayed(loads.get(it.broker)?, it, width, None)));
         each.take(3).collect::<String>()
     });
     view! {
         <div class="rival-picture" aria-hidden="true">
-            <div node_ref=ruler></div>
-            <div node_ref=canvas></div>
+            <div node_ref=host.frame>{host.view(&|_| String::new(), None)}</div>
             <div class="rival-brokers" inner_html=move || machines.get()></div>
         </div>
     }

@@ -6,7 +6,7 @@ use kafka_lab_view::cluster::{ReadBytes, abbreviate};
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, shorten};
 use super::records::PlacedRecord;
 use crate::kit::wire::Curve;
-use crate::paint::element::number;
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
 const GAP: f64 = 6.0;
@@ -84,7 +84,7 @@ fn add_broker(drawing: &mut Drawing, cache: &Cache, bounds: Bounds, rows: Rows) 
 fn add_batches(drawing: &mut Drawing, cache: &Cache, rows: Rows) {
     let (cell, radius) = (rows.cell(), (rows.pitch / 6.0).min(2.0));
     let mut disk = Shape::new("disk".into(), point(0.0, rows.disk_y), "tone-quiet");
-    let (mut arrows, mut placed) = (String::new(), Vec::new());
+    let (mut arrows, mut placed) = (Path::default(), Vec::new());
     for (index, column) in cache.columns.iter().enumerate() {
         let x = rows.x(index);
         let count = cache.columns.get(index + 1).map_or(i64::MAX, |next| next.base - column.base);
@@ -94,7 +94,7 @@ fn add_batches(drawing: &mut Drawing, cache: &Cache, rows: Rows) {
         );
         disk = disk.rect(cell.moved(point(x, 0.0)), radius, if column.is_flushed { "load-bar" } else { "cell-gap" });
         if column.starts_segment && rows.pitch >= 4.0 {
-            disk = disk.path(format!("M{} -4v{}", number(x), number(rows.height + 8.0)), "tone-outline");
+            disk = disk.path(Path::at(x, -4.0).vertical_to(rows.height + 4.0), "tone-outline");
         }
         let (class, fill, origin) = match column.state {
             CacheState::Absent => continue,
@@ -103,8 +103,7 @@ fn add_batches(drawing: &mut Drawing, cache: &Cache, rows: Rows) {
             CacheState::Loaded => ("tone-danger", "tone-fill", Some(point(x, rows.disk_y))),
         };
         if column.state == CacheState::Loading {
-            let (x, y) = (number(x + rows.pitch / 2.0), number(rows.disk_y - 2.0));
-            arrows += &format!("M{x} {y}v-10m-2.5 3.5l2.5 -3.5l2.5 3.5");
+            arrows = arrows.move_to(x + rows.pitch / 2.0, rows.disk_y - 2.0).glyph("v-10m-2.5 3.5l2.5 -3.5l2.5 3.5");
         }
         let shape = Shape::new(format!("cache/{}/{fill}", column.base), point(x, rows.cache_y), class);
         drawing.add_from(origin, shape.rect(cell, radius, fill));

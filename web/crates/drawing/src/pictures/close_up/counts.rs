@@ -4,12 +4,13 @@
 use kafka_lab_model::ids::Tick;
 use kafka_lab_view::close_up::{Change, CountInput, Counts, Fate, StreamClock, Total, minutes};
 
-use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around, line};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around};
 use crate::kit::key_fill::hue_at;
 use crate::kit::machine::Icon;
 use crate::kit::mark;
 use crate::kit::record;
 use crate::kit::wire::Curve;
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
@@ -246,7 +247,7 @@ fn add_total(drawing: &mut Drawing, layout: &Layout<'_>, total: &Total) -> Optio
 fn add_clock(drawing: &mut Drawing, layout: &Layout<'_>, clock: StreamClock) -> Option<()> {
     let (stream_time, panes) = (clock.stream_time?, layout.panes);
     let [from, to] = [-i64::from(clock.windows.grace_ms), 0].map(|ms| layout.x_of(clock, stream_time.plus_ms(ms)));
-    let bar = format!("{}{}", line(point(from - to, 10.0), point(0.0, 10.0)), line(point(0.0, -4.0), point(0.0, 16.0)));
+    let bar = Path::at(from - to, 10.0).glyph("H0M0 -4V16");
     let marker = Shape::new("stream-time".into(), point(to, panes.bottom()), "tone-warning");
     drawing.add(marker.path(bar, "tone-bar"));
     let mut words = format!("{} \u{b7} stream time {}", clock.grace(), minutes(stream_time));
@@ -275,11 +276,11 @@ fn add_change(drawing: &mut Drawing, layout: &Layout<'_>, index: usize) -> Optio
         point(pane.filter(|_| is_open)?.center().x, layout.counter.bottom()),
     );
     let (key, tip) =
-        (format!("wire/change/{offset}"), |at: Point, dy: f64| format!("M{} {}l-5 {dy}h10z", at.x as i64, at.y as i64));
+        (format!("wire/change/{offset}"), |at: Point, head| Path::at(at.x.trunc(), at.y.trunc()).glyph(head));
     if counts.is_restored && *is_latest {
-        drawing.add(wire(key, low, high, "tone-good", "wire-line").path(tip(high, 8.0), "tone-fill"));
+        drawing.add(wire(key, low, high, "tone-good", "wire-line").path(tip(high, "l-5 8h10z"), "tone-fill"));
     } else if !counts.is_restored && index + 1 == counts.changelog.len() {
-        drawing.add(wire(key, high, low, "cv-producer", "wire-line").path(tip(low, -8.0), "tone-fill"));
+        drawing.add(wire(key, high, low, "cv-producer", "wire-line").path(tip(low, "l-5 -8h10z"), "tone-fill"));
     }
     Some(())
 }

@@ -1,18 +1,19 @@
 //! A close-up as shapes and buttons, and the parts that all kinds are drawn with.
 
 use kafka_lab_model::ids::{Endpoint, PartitionId};
-use kafka_lab_view::actions::menu::Target;
+use kafka_lab_view::actions::{self, menu::Target};
 use kafka_lab_view::cast::Cast;
 use kafka_lab_view::close_up::Body;
 use kafka_lab_view::cluster::{Entity, Health, Tone};
 
 use super::records::PlacedRecord;
+use crate::host::Button;
 use crate::kit::machine::{self, Band, Icon, NAME_X, SPACE};
 use crate::kit::{button, log};
-use crate::paint::element::number;
 use crate::paint::shape::{Bounds, Origin, Plane, Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::subject::endpoint;
 use crate::paint::text::{elide, width_px};
-use crate::pictures::cluster::{node_key, tone_class};
+use crate::pictures::cluster::tone_class;
 
 pub(super) const BAND: f64 = 32.0;
 /// The line of a status under a band.
@@ -39,21 +40,6 @@ pub(super) struct Drawing {
     pub marks: Vec<(Endpoint, String)>,
     /// A lesson lays a button over each process.
     pub has_slots: bool,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Button {
-    /// `None` if it only selects records.
-    pub target: Option<Target>,
-    /// Unique in a picture.
-    pub name: String,
-    pub bounds: Bounds,
-}
-
-impl Button {
-    pub(super) fn is_machine(&self) -> bool {
-        matches!(self.target, Some(Target::Entity(_)))
-    }
 }
 
 /// Where a body's status goes.
@@ -111,7 +97,7 @@ impl Drawing {
             _ => (Band::Top(BAND), bounds.width),
         };
         let has_foot = matches!(status, Status::Below) && width < NARROW;
-        let slot = (self.has_slots && !owner(it).is_empty()).then(|| match status {
+        let slot = (self.has_slots && owner(it).is_some()).then(|| match status {
             _ if has_foot => rect(6.0, bounds.height - button::HEIGHT - 6.0, width - 12.0, button::HEIGHT),
             Status::Side(_) => rect(width - button::WIDTH - 6.0, BAND - 3.0, button::WIDTH, button::HEIGHT),
             _ => {
@@ -135,9 +121,9 @@ impl Drawing {
         let note = if room > 30.0 { elide(&note, TextStyle::Small, room) } else { String::new() };
         let figure = label(right - 6.0, 21.0, figure.into(), "on-band").styled(TextStyle::Bold).right_aligned();
         self.add(shape.text(label(x, y, note, ink)).text(figure));
-        if let Some(area) = slot {
+        if let Some((area, node)) = slot.zip(owner(it)) {
             self.add(button::slot(
-                &owner(it),
+                node.into(),
                 area.moved(point(bounds.x, bounds.y)),
                 if has_foot { button::PLAIN } else { class },
             ));
@@ -153,13 +139,13 @@ impl Drawing {
     }
 
     pub(super) fn add_button(&mut self, it: &Body, bounds: Bounds) {
-        self.buttons.push(Button { target: Some(it.target), name: self.cast.label(it.full_name()), bounds });
+        self.buttons.push(Button::new(Some(it.target), self.cast.label(it.full_name()), bounds));
     }
 
     /// Adds a slot outside a band.
-    pub(super) fn add_slot(&mut self, owner: &str, at: Point, width: f64) {
+    pub(super) fn add_slot(&mut self, target: actions::Target, at: Point, width: f64) {
         if self.has_slots {
-            self.add(button::slot(owner, rect(at.x, at.y, width, button::HEIGHT), button::PLAIN));
+            self.add(button::slot(target, rect(at.x, at.y, width, button::HEIGHT), button::PLAIN));
         }
     }
 
@@ -192,9 +178,8 @@ impl Drawing {
     }
 }
 
-/// Empty for what isn't a process.
-pub(super) fn owner(it: &Body) -> String {
-    if let Target::Entity(entity) = it.target { node_key(entity) } else { String::new() }
+pub(super) fn owner(it: &Body) -> Option<Endpoint> {
+    if let Target::Entity(entity) = it.target { endpoint(entity) } else { None }
 }
 
 pub(super) fn style(it: &Body) -> (&'static str, Icon) {
@@ -219,10 +204,6 @@ pub(super) fn shorten(name: &str, style: TextStyle, width: f64) -> String {
 /// A square around the origin, which a corner radius makes a circle.
 pub(super) fn around(radius: f64) -> Bounds {
     rect(-radius, -radius, 2.0 * radius, 2.0 * radius)
-}
-
-pub(super) fn line(from: Point, to: Point) -> String {
-    format!("M{} {}L{} {}", number(from.x), number(from.y), number(to.x), number(to.y))
 }
 
 /// Adds the badge of a cut at the origin.

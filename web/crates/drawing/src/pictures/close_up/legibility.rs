@@ -4,10 +4,9 @@ use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::CloseUp;
 
 use super::fit;
-use crate::kit::button::SLOT_PREFIX;
-use crate::paint::shape::{Bounds, Shape, grow, point};
+use crate::paint::shape::{Bounds, Role, Shape, grow, point};
+use crate::paint::subject::endpoint;
 use crate::paint::viewport::Viewport;
-use crate::pictures::cluster::node_key;
 
 /// What a lesson draws on a stage of this size.
 #[must_use]
@@ -35,7 +34,7 @@ pub fn assert_legible(close_up: &CloseUp) {
         let is_inside =
             |it: Bounds| it.x >= 0.0 && it.y >= 0.0 && it.right() <= drawing.width && it.bottom() <= drawing.height;
         assert!(drawing.width * drawing.scale <= size.0 + 0.5, "too wide {context}");
-        let slots = drawing.shapes.iter().filter(|it| it.key.starts_with(SLOT_PREFIX));
+        let slots = drawing.shapes.iter().filter(|it| matches!(it.role, Role::Slot(_)));
         let slots = slots.filter_map(|it| Some((it.key.as_str(), it.first_rect()?.moved(it.at))));
         let texts: Vec<_> = drawing.shapes.iter().flat_map(Shape::text_bounds).chain(slots).collect();
         for (index, (text, bounds)) in texts.iter().enumerate() {
@@ -51,12 +50,12 @@ pub fn assert_legible(close_up: &CloseUp) {
         }
         for (target, bounds) in &drawing.machines {
             let Target::Entity(entity) = target else { continue };
-            let (owner, area) = (node_key(*entity), grow(*bounds, 0.1));
-            let slot = texts.iter().find(|(key, _)| key.strip_prefix(SLOT_PREFIX) == Some(&owner));
-            let is_on_it = slot.is_some_and(|(_, it)| {
-                area.contains(point(it.x, it.y)) && area.contains(point(it.right(), it.bottom()))
-            });
-            assert!(is_on_it || owner.is_empty() || !has_slots, "{owner} lacks its slot {context}");
+            let (Some(owner), area) = (endpoint(*entity), grow(*bounds, 0.1)) else { continue };
+            let slot = drawing.shapes.iter().find(|shape| shape.role == Role::Slot(owner.into()));
+            let is_on_it = slot
+                .and_then(|slot| Some(slot.first_rect()?.moved(slot.at)))
+                .is_some_and(|it| area.contains(point(it.x, it.y)) && area.contains(point(it.right(), it.bottom())));
+            assert!(is_on_it || !has_slots, "{owner} lacks its slot {context}");
         }
         for (index, shape) in drawing.shapes.iter().enumerate() {
             assert!(drawing.shapes[..index].iter().all(|it| it.key != shape.key), "two of {} {context}", shape.key);

@@ -12,7 +12,7 @@ use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, sho
 use crate::kit::mark::meter;
 use crate::kit::record::{RADIUS, face};
 use crate::kit::wire::Curve;
-use crate::paint::element::number;
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
@@ -91,7 +91,8 @@ fn record(job: &Job, cell: Bounds, is_before_gap: bool) -> Shape {
 /// What has become of a record, under one pip for each delivery that it may have.
 fn sign(job: &Job, cell: Bounds, cast: &Cast, limit: u16) -> Shape {
     let new = |class| Shape::new(format!("sign/{}", job.offset), point(cell.center().x, cell.bottom() + 26.0), class);
-    let badge = |class, d: &str| new(class).rect(around(RING - 1.0), RING, "tone-fill").path(d, "badge-sign");
+    let badge =
+        |class, sign: &'static str| new(class).rect(around(RING - 1.0), RING, "tone-fill").path(sign, "badge-sign");
     let cross = || badge("tone-danger loud", "M-4 -4l8 8m0 -8l-8 8");
     let (mut shape, words) = match &job.state {
         JobState::Locked(_, timer) => {
@@ -124,10 +125,9 @@ fn sign(job: &Job, cell: Bounds, cast: &Cast, limit: u16) -> Shape {
 fn padlock(shape: Shape, timer: Timer) -> Shape {
     let left = (timer.left_ms as f64 / timer.total_ms.max(1) as f64).min(0.995);
     let (sin, cos) = (left * TAU).sin_cos();
-    let [radius, x, y] = [RING, -RING * sin, -RING * cos].map(number);
     shape
         .rect(around(RING), RING, "guide-line")
-        .path(format!("M0 -{radius}A{radius} {radius} 0 {} 0 {x} {y}", u8::from(left > 0.5)), "tone-bar")
+        .path(Path::at(0.0, -RING).arc_to(RING, left > 0.5, point(-RING * sin, -RING * cos)), "tone-bar")
         .rect(rect(-5.0, -1.5, 10.0, 7.5), 1.5, "tone-fill")
         .path("M-3 -1v-2.5a3 3 0 0 1 6 0v2.5", "tone-line")
 }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::actions::menu::Target;
+use kafka_lab_view::actions::{self, menu::Target};
 use kafka_lab_view::close_up::{Observer, Quorum, Voter};
 use kafka_lab_view::cluster::{Entity, Health};
 use kafka_lab_view::record_card::{Log, RecordLocation};
@@ -138,7 +138,7 @@ fn add_uplink(drawing: &mut Drawing, broker: &Observer, area: Bounds) {
         let x = if drawing.has_slots { x - 48.0 } else { x };
         drawing.add(cross(Shape::new(format!("cut/{}", broker.id), point(x, area.center().y), "")));
     }
-    drawing.add_slot(&format!("uplink/{}", broker.id), point(x - 38.0, area.center().y - 13.0), 76.0);
+    drawing.add_slot(actions::Target::Uplink(broker.id), point(x - 38.0, area.center().y - 13.0), 76.0);
 }
 
 fn add_metadata(

@@ -3,17 +3,19 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::ConsumerIndex;
+use kafka_lab_view::actions::Target;
 use kafka_lab_view::close_up::{GroupLane, READ_SLOTS, Rebalance};
 use kafka_lab_view::cluster::Health;
 use kafka_lab_view::record_card::RecordLocation;
 
-use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, line};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around};
 use super::records::PlacedRecord;
 use crate::kit::key_fill::class_at;
 use crate::kit::machine::Icon;
 use crate::kit::wire::Curve;
 use crate::kit::wire::{self, Route};
 use crate::kit::{machine, record};
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
@@ -48,7 +50,7 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
         );
     }
     let next = slot(group.members.len());
-    drawing.add_slot("group", point(next.x, next.y), next.width);
+    drawing.add_slot(Target::Group, point(next.x, next.y), next.width);
     let left = (width - MARGIN - 290.0).max(sender.right() + GAP);
     add_coordinator(&mut drawing, group, rect(left, 3.0, width - MARGIN - left, BAND), slot);
     let pitch = (height - BAND - 8.0) / group.lanes.len().max(1) as f64;
@@ -166,11 +168,7 @@ fn add_wires(drawing: &mut Drawing, group: &Rebalance, lane: &GroupLane, from: P
     }
     if lane.reader.is_none() && lane.claimants.is_empty() {
         let end = Shape::new(format!("loose/{index}"), point(from.x + 22.0, from.y), "tone-danger");
-        drawing.add(end.path(line(point(-22.0, 0.0), point(-5.0, 0.0)), "tone-line").rect(
-            around(5.0),
-            5.0,
-            "tone-line",
-        ));
+        drawing.add(end.path("M-22 0H-5", "tone-line").rect(around(5.0), 5.0, "tone-line"));
     }
 }
 
@@ -215,7 +213,7 @@ fn add_chart(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
             let text = drawing.cast.label(text);
             let width = width_px(&text, TextStyle::Small);
             let left = (x(at) - width / 2.0).max(0.0);
-            chart = chart.path(line(point(x(at), -2.0), point(x(at), area.height + 2.0)), "now-line");
+            chart = chart.path(Path::at(x(at), -2.0).vertical_to(area.height + 2.0), "now-line");
             if left > free {
                 (chart, free) = (chart.text(label(left, baseline, text, "quiet")), left + width + 3.0);
             }

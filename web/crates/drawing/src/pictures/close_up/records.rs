@@ -1,9 +1,11 @@
 //! Where a close-up's records are, so that they can be selected and their copies can light up.
 
 use kafka_lab_model::ids::{BrokerId, PartitionId};
+use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::record_card::RecordLocation;
 
-use super::drawing::{Button, Drawing};
+use super::drawing::Drawing;
+use crate::host::Button;
 use crate::kit::record;
 use crate::paint::shape::{Bounds, Point, Shape, at_least_24_px, grow, point};
 
@@ -48,7 +50,7 @@ impl Drawing {
         let Some(id) = partition else { return };
         let name = format!("record at offset {offset} of {}: {text}", self.cast.label(id));
         self.add_copy(partition, offset, bounds);
-        self.buttons.push(Button { target: None, name, bounds });
+        self.buttons.push(Button::new(None, name, bounds));
     }
 
     /// Gives a row of records one button, for which their machine's button makes way.
@@ -61,14 +63,15 @@ impl Drawing {
                 _ => machine.width = bounds.x - machine.x,
             }
         }
-        self.buttons.push(Button { target: None, name: self.cast.label(name), bounds });
+        self.buttons.push(Button::new(None, self.cast.label(name), bounds));
         self.records.extend(records);
     }
 
     /// The record that a press on a button means. A key means the newest, and a machine has to be hit on a record.
     pub(super) fn pressed_record(&self, button: &Button, pointer: Option<Point>) -> Option<RecordLocation> {
         let inside = self.records.iter().filter(|it| button.bounds.contains(it.bounds.center()));
-        let candidates = inside.filter(|it| !button.is_machine() || pointer.is_some_and(|at| it.bounds.contains(at)));
+        let is_machine = matches!(button.target, Some(Target::Entity(_)));
+        let candidates = inside.filter(|it| !is_machine || pointer.is_some_and(|at| it.bounds.contains(at)));
         let distance =
             |it: &&PlacedRecord| pointer.map_or(-it.location.offset, |at| at.distance(it.bounds.center()) as i64);
         candidates.min_by_key(distance).map(|it| it.location)

@@ -7,10 +7,11 @@ use kafka_lab_view::close_up::{Body, Reader, Segment, Shelf, Tiers};
 use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::cluster::Health;
 
-use super::drawing::{BAND, Button, Drawing, MARGIN, PADDING, Status, around};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around};
+use crate::host::Button;
 use crate::kit::wire::{self, Route};
 use crate::kit::{key_fill, record};
-use crate::paint::element::number;
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
@@ -114,10 +115,12 @@ fn add_buttons(drawing: &mut Drawing, shelf: &Shelf, ruler: Ruler, y: f64) {
         return drawing.add_log_button(&format!("records on {}", shelf.body.name), placed);
     }
     drawing.records.extend(placed);
-    drawing.buttons.extend(spans.into_iter().map(|(base, it)| Button {
-        target: Some(Target::Segment { partition, broker, base }),
-        name: format!("segment {base}, {}", shelf.body.name),
-        bounds: rect(it.x, it.y, it.width.max(TARGET_PX_MIN), it.height.max(TARGET_PX_MIN)),
+    drawing.buttons.extend(spans.into_iter().map(|(base, it)| {
+        Button::new(
+            Some(Target::Segment { partition, broker, base }),
+            format!("segment {base}, {}", shelf.body.name),
+            rect(it.x, it.y, it.width.max(TARGET_PX_MIN), it.height.max(TARGET_PX_MIN)),
+        )
     }));
 }
 
@@ -180,7 +183,7 @@ fn add_reader(drawing: &mut Drawing, reader: &Reader, bounds: Bounds, ruler: Rul
     let (name, position, y) = (&reader.body.name, format!("at {}", reader.position), bounds.y + BAND + 10.0);
     drawing.add_body(&reader.body, bounds, Status::Beside, &position);
     let track = Shape::new(format!("track/{name}"), point(ruler.x(0), y), "")
-        .path(format!("M0 0h{}", number(bounds.width - 2.0 * PADDING)), "cv-slots");
+        .path(Path::at(0.0, 0.0).horizontal_to(bounds.width - 2.0 * PADDING), "cv-slots");
     drawing.add(track);
     let (at, class) =
         (point(ruler.x(reader.position.min(end)), y), if reader.is_remote { "tone-warning" } else { "tone-good" });

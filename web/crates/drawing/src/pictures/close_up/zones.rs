@@ -10,7 +10,7 @@ use crate::kit::log;
 use crate::kit::mark::meter;
 use crate::kit::record;
 use crate::kit::wire::Curve;
-use crate::paint::element::number;
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
 const COLUMN_MIN: f64 = 103.0;
@@ -119,7 +119,7 @@ fn wire(flow: &Flow, curve: Curve) -> Shape {
         Endpoint::Consumer(_) => "wire-line",
         _ => "wire-line cv-wire",
     };
-    let tip = format!("M{} {}m-5 -2h10l-5 8z", number(curve.0[3].x), number(curve.0[3].y));
+    let tip = Path::at(curve.0[3].x, curve.0[3].y).glyph("m-5 -2h10l-5 8z");
     Shape::new(format!("wire/{}", flow.link), Point::default(), tone(flow))
         .path(curve.path(), class)
         .path(tip, "tone-fill")

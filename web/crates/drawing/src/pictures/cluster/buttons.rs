@@ -1,23 +1,11 @@
 //! The buttons that lie over the picture, as plain data.
 
+use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::cluster::{ClusterState, Entity, ReplicaRole, zone_label};
 
 use super::layout::Layout;
+use crate::host::Button;
 use crate::paint::shape::{Bounds, grow};
-
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Button {
-    pub entity: Entity,
-    /// The card that it is on. Together with `entity`, this identifies it from frame to frame.
-    pub card: Entity,
-    /// The id of the badge that it selects instead of the entity.
-    pub pin: Option<usize>,
-    pub name: String,
-    pub status: String,
-    pub bounds: Bounds,
-    /// A zone or partition has a button on several brokers, but only one tab stop.
-    pub is_tab_stop: bool,
-}
 
 /// In reading order.
 pub(super) fn buttons(state: &ClusterState, layout: &Layout) -> Vec<Button> {
@@ -31,7 +19,8 @@ pub(super) fn buttons(state: &ClusterState, layout: &Layout) -> Vec<Button> {
             let is_first = !is_primary && !reachable.contains(&entity);
             reachable.extend(is_first.then_some(entity));
             let (bounds, is_tab_stop) = (bounds.moved(card.origin()), is_primary || is_first);
-            buttons.push(Button { entity, card: card.entity, pin: None, name, status, bounds, is_tab_stop });
+            let button = Button::new(Some(Target::Entity(entity)), name, bounds);
+            buttons.push(Button { machine: Some(card.entity), status, is_tab_stop, ..button });
         };
         add(node.entity, node.full_name(), node.status(), card.button_beside_pins(), true);
         let Some(broker) = state.brokers.iter().find(|broker| broker.node.entity == card.entity) else { continue };
@@ -47,8 +36,8 @@ pub(super) fn buttons(state: &ClusterState, layout: &Layout) -> Vec<Button> {
     }
     buttons.extend(layout.placed_pins().filter_map(|(pin, bounds)| {
         let entity = pin.host.or(state.brokers.first().map(|broker| broker.node.entity))?;
-        let (name, status, bounds) = (pin.badge.text.clone(), String::new(), grow(bounds, 1.0));
-        Some(Button { entity, card: entity, pin: Some(pin.id?), name, status, bounds, is_tab_stop: true })
+        let button = Button::new(Some(Target::Entity(entity)), pin.badge.text.clone(), grow(bounds, 1.0));
+        Some(Button { machine: Some(entity), pin: Some(pin.id?), ..button })
     }));
     buttons
 }

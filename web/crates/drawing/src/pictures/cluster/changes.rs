@@ -2,9 +2,8 @@
 
 use kafka_lab_view::cluster::{ClusterState, Entity, Health, Node, Tone};
 
-use super::layers::WIRE_PREFIX;
 use super::layout::Layout;
-use crate::paint::shape::{Bounds, Shape};
+use crate::paint::shape::{Bounds, Role, Shape};
 
 /// Whether a machine, a replica or a badge has come, gone or moved, or a wire has other ends.
 pub(super) fn is_rearranged([old, new]: [(&Layout, &[Shape]); 2]) -> bool {
@@ -13,7 +12,7 @@ pub(super) fn is_rearranged([old, new]: [(&Layout, &[Shape]); 2]) -> bool {
         let pins = layout.placed_pins().filter(|(pin, _)| pin.id.is_some()).map(|(_, bounds)| bounds);
         layout.cards.iter().map(|card| card.bounds).chain(tiles).chain(pins)
     });
-    let [old, new] = [old.1, new.1].map(|all| Vec::from_iter(all.iter().filter(|it| it.key.starts_with(WIRE_PREFIX))));
+    let [old, new] = [old.1, new.1].map(|all| Vec::from_iter(all.iter().filter(|it| it.role == Role::Wire)));
     let has_other_ports = |wire: &&Shape| old.iter().any(|it| it.key == wire.key && it.inks[1..] != wire.inks[1..]);
     before.ne(after) || old != new && new.iter().any(has_other_ports)
 }

@@ -7,7 +7,7 @@ use kafka_lab_view::cluster::{ClusterFrame, Entity};
 use super::buttons::buttons;
 use super::layers;
 use super::layout::{Layout, Pin, grow};
-use crate::paint::shape::{Bounds, Shape};
+use crate::paint::shape::{Bounds, Shape, collisions};
 
 pub(super) fn contains(outer: Bounds, inner: Bounds) -> bool {
     let outer = grow(outer, 0.01);
@@ -15,11 +15,8 @@ pub(super) fn contains(outer: Bounds, inner: Bounds) -> bool {
 }
 
 fn assert_apart(things: &[(&str, Bounds)], picture: Bounds) {
-    for (index, (name, bounds)) in things.iter().enumerate() {
-        assert!(contains(picture, *bounds), "{name} is clipped in {picture:?}");
-        let other = things[..index].iter().find(|(_, other)| other.overlaps(*bounds));
-        assert_eq!(other, None, "{name} is overlapped in {picture:?}");
-    }
+    assert_eq!(things.iter().find(|(_, bounds)| !contains(picture, *bounds)), None, "clipped in {picture:?}");
+    assert_eq!(collisions(things), [""; 0], "in {picture:?}");
 }
 
 /// # Panics
@@ -39,8 +36,8 @@ pub fn assert_legible_at(frame: &ClusterFrame, pins: &[Pin], sizes: &[(f64, f64)
         assert_apart(&buttons.iter().map(|at| (at.name.as_str(), at.bounds)).collect::<Vec<_>>(), layout.bounds);
         assert!(buttons.iter().all(|button| button.bounds.width >= 24.0 && button.bounds.height >= 24.0));
         let buttons = Vec::from_iter(buttons.iter().filter(|at| at.pin.is_none()));
-        let mut stops: Vec<Entity> = buttons.iter().filter(|at| at.is_tab_stop).map(|at| at.entity).collect();
+        let mut stops: Vec<Entity> = buttons.iter().filter(|at| at.is_tab_stop).filter_map(|at| at.entity()).collect();
         stops.sort();
-        assert_eq!(stops, Vec::from_iter(buttons.iter().map(|at| at.entity).collect::<BTreeSet<_>>()));
+        assert_eq!(stops, Vec::from_iter(buttons.iter().filter_map(|at| at.entity()).collect::<BTreeSet<_>>()));
     }
 }

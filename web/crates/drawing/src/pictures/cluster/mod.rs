@@ -1,26 +1,23 @@
 //! The cluster view: producers, brokers, controllers and groups, with records travelling between them.
 //!
-//! A `layout` places everything in a frame, and `layers` turn both into shapes for the stage's painter. Real `buttons`
-//! lie on top of the picture.
+//! A `layout` places everything in a frame, and `layers` turn both into shapes for the host, which lays real
+//! `buttons` over them.
 
 mod buttons;
 mod changes;
+mod controller;
 mod layers;
 mod layout;
 pub mod legibility;
-mod origins;
-mod surface;
 #[cfg(test)]
 mod tests;
 mod turns;
 mod view;
 
+pub use controller::Selection;
 pub use kafka_lab_view::cluster::Entity;
 pub use layout::Pin;
 pub(crate) use layout::tone_class;
-pub use origins::Origins;
-pub use surface::Selection;
-pub(crate) use surface::{node_key, place_button};
 pub use turns::{Turn, Turns};
 pub use view::ClusterView;
 

@@ -43,7 +43,7 @@ fn assert_legible(frame: &ClusterFrame) {
 fn check(script: &str, words: &str, class: &str, caption: &str) {
     let frame = play(&[SHOP, TRAFFIC, script]);
     let svg = picture(&frame, 1440.0, 600.0);
-    let (_, drawing) = svg.split_once("<defs>").unwrap();
+    let (_, drawing) = svg.split_once('>').unwrap();
     assert!(frame.describe().contains(words), "{}", frame.describe());
     assert!(drawing.contains(words) && drawing.contains(class), "{words} or {class} isn't drawn");
     assert!(frame.caption.contains(caption), "{}", frame.caption);

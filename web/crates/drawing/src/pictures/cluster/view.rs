@@ -3,22 +3,16 @@
 use kafka_lab_model::ids::Tick;
 use std::sync::Arc;
 
-use super::Origins;
-use crate::caption::caption_links;
-use crate::sentence::with_identifiers;
 use kafka_lab_view::cluster::{ClusterFrame, Entity, LABEL, REPLAY_NOTE};
-use leptos::html::Div;
 use leptos::prelude::*;
-use wasm_bindgen::prelude::*;
-use web_platform::animation::use_animation_frames;
-use web_platform::build::{IS_BROWSER, IS_PRERENDER};
-use web_platform::signals::set_if_changed;
-use web_sys::{HtmlElement, MouseEvent};
+use web_platform::build::IS_BROWSER;
 
-use super::layout::{Pin, rect};
-use super::surface::{Selection, Surface};
+use super::controller::{ClusterController, Selection};
+use super::layout::Pin;
 use super::turns::{Turn, Turns};
-use web_platform::dom::observe_size;
+use crate::caption::caption_links;
+use crate::host::Host;
+use crate::sentence::with_identifiers;
 
 const WIDTH_PX_MIN: f64 = 300.0;
 /// How often the description changes during playback, in real time.
@@ -42,51 +36,31 @@ pub fn ClusterView(
     /// A prerendered page gets a still picture in each of these sizes, narrowest first.
     #[prop(optional)]
     still_sizes: Option<[(f64, f64); 3]>,
-    /// With it, each process has a slot for a button.
-    #[prop(optional)]
-    slots_moved: Option<Trigger>,
-    #[prop(optional)] origins: Origins,
     #[prop(optional, into)] pins: Signal<Vec<Pin>>,
 ) -> impl IntoView {
-    let stills = if IS_PRERENDER { still_sizes.map(|sizes| stills(&frame.get_untracked(), sizes)) } else { None };
     let turns = if clock.is_some() { Turns::from_context() } else { Turns::default() };
-    let canvas: NodeRef<Div> = NodeRef::new();
-    let size = RwSignal::new(None::<(f64, f64)>);
-    let (mounted, is_gliding) = (StoredValue::new_local(None::<Surface>), RwSignal::new(false));
-    let update = move |change: &dyn Fn(&mut Surface) -> Result<(), wasm_bindgen::JsValue>| {
-        if let Some(surface) = mounted.write_value().as_mut() {
-            change(surface).unwrap_or_else(|error| web_sys::console::error_1(&error));
-            set_if_changed(is_gliding, surface.is_gliding());
-        }
+    let is_selectable: fn(Entity) -> bool = match on_select {
+        None => |_| false,
+        Some(_) if selects_records => |entity| matches!(entity, Entity::Partition(_)),
+        Some(_) => |_| true,
     };
-    use_animation_frames(is_gliding.into(), move |ms| update(&|surface| surface.advance(ms)));
+    let host = Host::animated();
+    let controller = StoredValue::new_local(ClusterController::new(host.has_slots, is_selectable));
     Effect::new(move |_| {
-        let Some(canvas) = canvas.get() else { return };
-        let is_selectable: fn(Entity) -> bool = match on_select {
-            None => |_| false,
-            Some(_) if selects_records => |entity| matches!(entity, Entity::Partition(_)),
-            Some(_) => |_| true,
-        };
-        let mut surface = Surface::new(&canvas, is_selectable, slots_moved).ok();
-        surface.iter_mut().for_each(|it| it.origins.clone_from(&origins));
-        mounted.set_value(surface);
-        observe_size(&canvas.clone(), Box::new(move || size.set(drawable_size(&canvas))));
+        let (frame, selected, Some(size)) = (frame.get(), selected.get(), host.size.get()) else { return };
+        let (now, mut controller) = (clock.map_or(frame.now, |clock| clock.get()), controller.write_value());
+        controller.selected = selected;
+        controller.prepare(&frame, &pins.read(), (size.width.max(WIDTH_PX_MIN), size.height), turns);
+        host.update(|surface| controller.draw(surface, now, turns));
     });
-    Effect::new(move |_| {
-        let (frame, selected, Some(size)) = (frame.get(), selected.get(), size.get()) else { return };
-        let now = clock.map_or(frame.now, |clock| clock.get());
-        let pins = pins.get();
-        update(&|surface| surface.draw(&frame, &pins, now, size, turns).and_then(|()| surface.select(selected)));
+    let on_press = Callback::new(move |press| {
+        let selection = controller.read_value().selection(press);
+        if let Some((on_select, selection)) = on_select.zip(selection) {
+            on_select.run(selection);
+        }
     });
-    let on_click = move |event: MouseEvent| {
-        let Some(on_select) = on_select else { return };
-        let Some(button) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else { return };
-        let at = button.get_bounding_client_rect();
-        let (anchor, px) = (rect(at.x(), at.y(), at.width(), at.height()), f64::from(event.client_x()) - at.x());
-        let Some(selection) = mounted.with_value(|it| it.as_ref()?.selection(&button, anchor, px)) else { return };
-        // Safari doesn't focus a button that is clicked.
-        _ = button.focus();
-        on_select.run(selection);
+    let stills = |index: usize| {
+        still_sizes.map(|sizes| super::picture(&frame.get(), sizes[index].0, sizes[index].1)).unwrap_or_default()
     };
     let caption = Memo::new(move |_| frame.get().caption.clone());
     let described_at = StoredValue::new(0.0);
@@ -101,8 +75,10 @@ pub fn ClusterView(
     });
     view! {
         <figure class="cluster">
-            <div class="cluster-canvas" role="group" aria-label=LABEL node_ref=canvas on:click=on_click
-                tabindex=(on_select.is_none() || selects_records).then_some("0")>{stills}</div>
+            <div class="cluster-canvas" role="group" aria-label=LABEL node_ref=host.frame
+                tabindex=(on_select.is_none() || selects_records).then_some("0")>
+                {host.view(&stills, Some(on_press))}
+            </div>
             <div class="unseen cluster-description">{move || with_identifiers(&description.read())}</div>
             <figcaption>
                 <p class="cluster-caption" aria-live="polite">
@@ -112,17 +88,4 @@ pub fn ClusterView(
             </figcaption>
         </figure>
     }
-}
-
-/// The style sheet shows the one that fits.
-fn stills(frame: &ClusterFrame, sizes: [(f64, f64); 3]) -> AnyView {
-    let pictures = ["phone", "middle", "wide"].into_iter().zip(sizes).map(|(name, (width, height))| {
-        view! { <div class=format!("first-picture {name}") inner_html=super::picture(frame, width, height)></div> }
-    });
-    pictures.collect_view().into_any()
-}
-
-fn drawable_size(canvas: &HtmlElement) -> Option<(f64, f64)> {
-    let (width, height) = (f64::from(canvas.client_width()), f64::from(canvas.client_height()));
-    (width > 0.0).then_some((width.max(WIDTH_PX_MIN), height))
 }

@@ -5,6 +5,7 @@ use kafka_lab_view::frame::picture::EpochTick;
 
 use super::instruments::Block;
 use super::layout::Metrics;
+use crate::paint::path::Path;
 use crate::paint::shape::{Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
@@ -56,7 +57,7 @@ pub(super) fn counter(ticks: &[EpochTick], width: f64) -> Block {
     let shown = (((width - 2.0 * CURRENT_PX - words_px) / step).max(0.0) as usize).min(past.len());
     let (mut block, mut x) = (Block::default(), 0.0);
     for tick in &past[past.len() - shown..] {
-        let arrow = format!("M{} 0h10m-4 -4l4 4l-4 4", PAST_PX + 4.0);
+        let arrow = Path::at(PAST_PX + 4.0, 0.0).glyph("h10m-4 -4l4 4l-4 4");
         let shape = disc(counter_key(tick.epoch), point(PAST_PX, CURRENT_PX), PAST_PX, tick.epoch, tick.has_records);
         block.add(Block::of(shape.path(arrow, "epoch-arrow"), step, 2.0 * CURRENT_PX), x, 0.0);
         x += step;

@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use super::layout::Layout;
-use crate::paint::shape::{Plane, Shape, Target};
+use crate::paint::shape::{Plane, Role, Shape, Target};
 use crate::paint::subject::Subject;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,6 +12,13 @@ pub enum Direction {
     Right,
     Up,
     Down,
+}
+
+impl Direction {
+    pub fn of_key(key: &str) -> Option<Direction> {
+        let arrow = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown"].into_iter().position(|arrow| arrow == key)?;
+        Some([Direction::Left, Direction::Right, Direction::Up, Direction::Down][arrow])
+    }
 }
 
 /// A thing that can have the focus.
@@ -46,7 +53,7 @@ pub fn neighbour<'a>(shapes: &'a [Shape], layout: &Layout, key: &str, direction:
 /// Where the Tab key enters: the newest record, else whatever comes first.
 #[must_use]
 pub fn entry<'a>(shapes: &'a [Shape], layout: &Layout) -> Option<&'a str> {
-    let cells = shapes.iter().filter(|shape| shape.key.starts_with("cell/"));
+    let cells = shapes.iter().filter(|shape| shape.role == Role::Cell);
     let newest = cells.max_by(|a, b| a.at.x.total_cmp(&b.at.x).then(b.at.y.total_cmp(&a.at.y)));
     newest.map(|shape| shape.key.as_str()).or_else(|| stops(shapes, layout).first().map(|stop| stop.key))
 }
@@ -63,7 +70,7 @@ fn stops<'a>(shapes: &'a [Shape], layout: &Layout) -> Vec<Stop<'a>> {
         // A log's name comes first in its row, however far it reaches over the records.
         let is_name = matches!(target.subject, Subject::Tape(_)) && shape.plane == Plane::Fixed;
         let x = shape.at.x + if is_name { 0.0 } else { target.hit.center().x } - scrolled;
-        Some(Stop { key: &shape.key, row: row(shape, target, layout), x })
+        Some(Stop { key: shape.key.as_str(), row: row(shape, target, layout), x })
     });
     stops.collect()
 }

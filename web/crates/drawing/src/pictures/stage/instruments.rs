@@ -4,12 +4,16 @@ use kafka_lab_view::frame::picture::{Chip, Counter, Instrument, Knob, Parcel, Ro
 
 use super::epoch_stamp;
 use super::layout::Metrics;
+use super::layout::host_key;
 use crate::kit::key_fill;
 use crate::kit::mark;
 use crate::kit::record::{self, tone_class};
-use crate::paint::shape::{Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::path::Path;
+use crate::paint::shape::{Point, Role, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::subject::Subject;
 use crate::paint::text::{elide, width_px, wrap};
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_view::frame::picture::Host;
 
 const LINE: f64 = 14.0;
 const COUNTER_PX: f64 = 38.0;
@@ -53,7 +57,7 @@ impl Block {
 }
 
 /// `host` keeps the shapes' keys apart from those of other bodies.
-pub(super) fn draw(host: &str, instruments: &[Instrument], width: f64, metrics: &Metrics) -> Block {
+pub(super) fn draw(host: &Host, instruments: &[Instrument], width: f64, metrics: &Metrics) -> Block {
     let blocks = instruments.iter().enumerate().map(|(index, instrument)| {
         let pen = Pen { host, index, width, metrics };
         match instrument {
@@ -73,9 +77,13 @@ pub(super) fn draw(host: &str, instruments: &[Instrument], width: f64, metrics: 
     Block::wrapped(blocks.collect(), width, 10.0)
 }
 
+pub(super) fn row_key(host: &Host, key: &str) -> String {
+    format!("table-row/{}/{key}", host_key(host))
+}
+
 /// Draws one instrument.
 struct Pen<'a> {
-    host: &'a str,
+    host: &'a Host,
     index: usize,
     width: f64,
     metrics: &'a Metrics,
@@ -83,7 +91,7 @@ struct Pen<'a> {
 
 impl Pen<'_> {
     fn shape(&self, part: &str, tone: Tone) -> Shape {
-        Shape::new(format!("{part}/{}/{}", self.host, self.index), Point::default(), tone_class(tone))
+        Shape::new(format!("{part}/{}/{}", host_key(self.host), self.index), Point::default(), tone_class(tone))
     }
 
     fn text(&self, text: &str, style: TextStyle, tone: Tone) -> Block {
@@ -128,7 +136,7 @@ impl Pen<'_> {
         let widest = if knob == Knob::Acks { "all/1" } else { "off" };
         let slot = self.counter(0, &Counter { value: widest.to_owned(), ..counter.clone() }).width.max(width);
         let clickable = |shape: Shape| {
-            let shape = shape.path(format!("M{} 31h8l-4 5z", (width / 2.0) as i32 - 4), "tone-fill");
+            let shape = shape.path(Path::at((width / 2.0).trunc() - 4.0, 31.0).glyph("h8l-4 5z"), "tone-fill");
             let name = format!("the setting {}", knob.setting());
             let shape = Shape { at: shape.at + point((slot - width) / 2.0, 0.0), ..shape };
             shape.target(Subject::Knob(knob), name, rect(0.0, 0.0, width, height))
@@ -177,10 +185,13 @@ impl Pen<'_> {
 
     fn parcel(&self, position: usize, parcel: &Parcel) -> Block {
         let name = parcel.record.map_or_else(|| position.to_string(), |record| record.to_string());
-        let key = format!("parcel/{}/{name}", self.host);
+        let key = format!("parcel/{}/{name}", host_key(self.host));
         let Metrics { cell_width, cell_height, .. } = *self.metrics;
         let width = width_px(&parcel.note, TextStyle::Small).min(52.0).max(cell_width);
-        let shape = record::parcel(key, point((width - cell_width) / 2.0, 0.0), parcel, self.metrics.cell());
+        let mut shape = record::parcel(key, point((width - cell_width) / 2.0, 0.0), parcel, self.metrics.cell());
+        if matches!(self.host, Host::Node(Endpoint::Producer(_))) {
+            shape.role = Role::Unsent;
+        }
         Block::of(shape, width, cell_height + if parcel.note.is_empty() { 0.0 } else { LINE + 1.0 })
     }
 
@@ -231,7 +242,8 @@ impl Pen<'_> {
             0 => String::new(),
             more => format!("{more} more"),
         };
-        let paper = Shape::new(format!("table/{}", self.host), Point::default(), "tone-quiet")
+        let paper = Shape::new(format!("table/{}", host_key(self.host)), Point::default(), "tone-quiet")
+            .with_role(Role::Table)
             .rect(rect(0.0, 0.0, width, height), 6.0, "tone-box")
             .text(label(6.0, shown as f64 * ROW_PX + 14.0, note, "quiet"));
         let mut block = Block::of(paper, width, height);
@@ -241,12 +253,12 @@ impl Pen<'_> {
             let style = if is_loud(&row) { TextStyle::Bold } else { TextStyle::Body };
             let value = elide(&row.value, style, width - 52.0);
             let key = elide(&row.key, style, width - 28.0 - width_px(&value, style));
-            let shape =
-                Shape::new(format!("table-row/{}/{}", self.host, row.key), Point::default(), tone_class(row.tone))
-                    .rect(rect(0.0, 0.0, width, ROW_PX), 6.0, "table-row")
-                    .rect(rect(4.0, 4.0, 12.0, 12.0), 3.0, key_fill::swatch(Some(&row.key)))
-                    .text(label(20.0, 14.5, key, "tone-fill").styled(style))
-                    .text(label(width - 6.0, 14.5, value, "tone-fill").styled(style).right_aligned());
+            let shape = Shape::new(row_key(self.host, &row.key), Point::default(), tone_class(row.tone))
+                .with_role(Role::TableRow)
+                .rect(rect(0.0, 0.0, width, ROW_PX), 6.0, "table-row")
+                .rect(rect(4.0, 4.0, 12.0, 12.0), 3.0, key_fill::swatch(Some(&row.key)))
+                .text(label(20.0, 14.5, key, "tone-fill").styled(style))
+                .text(label(width - 6.0, 14.5, value, "tone-fill").styled(style).right_aligned());
             block.add(Block::of(shape, width, ROW_PX), 0.0, line as f64 * ROW_PX);
         }
         block
@@ -257,7 +269,7 @@ impl Pen<'_> {
         blocks[0].add(self.text(title, TextStyle::Small, Tone::Quiet), 0.0, 2.0);
         for one in chips {
             // A solid chip has the same key in every body, so it moves when it is handed over.
-            let key = format!("chip/{}/{}", if one.solid { "" } else { self.host }, one.text);
+            let key = format!("chip/{}/{}", if one.solid { String::new() } else { host_key(self.host) }, one.text);
             blocks.push(chip(key, one, self.width));
         }
         let block = Block::wrapped(blocks, self.width, 4.0);

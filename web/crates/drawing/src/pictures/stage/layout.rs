@@ -69,7 +69,7 @@ impl TapeRow {
 }
 
 /// What a layout depends on besides the frame.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct View {
     /// Of the stage, in CSS pixels.
     pub width_px: f64,
@@ -91,16 +91,7 @@ impl View {
     /// A stage of this width that follows the live end.
     #[must_use]
     pub fn of_width(width_px: f64) -> Self {
-        View {
-            width_px,
-            height_px: None,
-            fit: None,
-            scroll_px: None,
-            answer: None,
-            flanks: Flanks::default(),
-            has_buttons: true,
-            heights: None,
-        }
+        View { width_px, has_buttons: true, ..View::default() }
     }
 
     /// One of a pair in a large window is drawn as on a phone and enlarged, because it is as upright as one.

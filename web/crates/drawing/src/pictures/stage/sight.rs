@@ -6,8 +6,8 @@ use kafka_lab_view::frame::{Frame, TapeId};
 
 use super::layout::{GroupPlace, Layout};
 use super::question::Place;
-use crate::paint::by_key::index;
-use crate::paint::shape::{Bounds, Shape, grow, rect};
+use crate::paint::key::index;
+use crate::paint::shape::{Bounds, Role, Shape, grow, rect};
 use crate::paint::subject::Subject;
 use crate::pictures::stage::naming::Naming;
 
@@ -104,13 +104,12 @@ pub fn of_subject(shapes: &[Shape], subject: &Subject) -> Option<Heights> {
 /// The rows in which a record, a mark or a table is another than before.
 #[must_use]
 pub fn changed(before: &[Shape], after: &[Shape], layout: &Layout) -> Option<Heights> {
-    const COUNT: [&str; 6] = ["cell/", "log-end/", "high-watermark/", "position/", "committed/", "table-row/"];
-    let old = index(before.iter().map(|shape| &shape.key));
+    let old = index(before);
     let is_same = |shape: &Shape| {
-        old.get(shape.key.as_str())
+        old.get(&shape.key)
             .is_some_and(|place| (&before[*place].inks, before[*place].at.x) == (&shape.inks, shape.at.x))
     };
-    let counts = |shape: &&Shape| COUNT.iter().any(|kind| shape.key.starts_with(kind)) && !is_same(shape);
+    let counts = |shape: &&Shape| matches!(shape.role, Role::Cell | Role::Mark | Role::TableRow) && !is_same(shape);
     let rows = after.iter().filter(counts).map(|shape| row_at(shape.at.y, layout));
     rows.reduce(union)
 }

@@ -5,7 +5,7 @@ use kafka_lab_view::frame::Frame;
 use super::layers::{self, Layer};
 use super::layout::{Layout, View};
 use crate::paint::shape::Bounds;
-use crate::paint::svg_text::{arrangements, document};
+use crate::paint::svg_text::document;
 
 /// The whole picture of a frame on a stage of the view's size.
 #[must_use]
@@ -14,13 +14,6 @@ pub fn picture(layers: &[Layer], frame: &Frame, view: &View, label: &str) -> Str
     let shapes = layers::draw(layers, frame, &layout);
     let viewport = Bounds { x: layout.scroll_px, y: 0.0, width: layout.width_px, height: layout.height_px };
     document(&shapes, viewport, Some(layout.log_window()), label)
-}
-
-/// The stage of a page before any script has run: one picture an arrangement, of which the style sheet
-/// shows the one that fits.
-#[must_use]
-pub fn first_picture(layers: &[Layer], frame: &Frame, label: &str) -> String {
-    arrangements(&|width_px| picture(layers, frame, &View::of_width(width_px), label))
 }
 
 #[cfg(test)]

@@ -1,7 +1,6 @@
 //! Forks that drop whatever was still to come.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use kafka_lab_sim::command::{Command, Schedule};
 use kafka_lab_sim::timeline::{BranchId, Run};
@@ -14,6 +13,7 @@ use leptos::prelude::*;
 
 use super::Lab;
 use crate::player::Moment;
+use web_platform::animation::after_paint;
 use web_platform::content::View;
 
 /// However much an action causes, it is shown within this time.
@@ -54,7 +54,7 @@ impl Lab {
         let branch = self.branch_off(Arc::clone(&experiment.run), Moment(experiment.forked_at));
         self.experiments.reports.write().push((branch, Report::default()));
         self.experiments.begun.set(Some((branch, experiment)));
-        request_animation_frame(move || set_timeout(move || _ = self.settle(), Duration::ZERO));
+        after_paint(move || _ = self.settle());
     }
 
     /// Plays the rest of an experiment that has begun, unless it was left meanwhile.

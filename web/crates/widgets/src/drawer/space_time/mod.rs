@@ -16,7 +16,7 @@ use web_sys::{HtmlElement, KeyboardEvent};
 use geometry::{At, Geometry, Time};
 use picture::{Thing, lanes, times};
 
-use crate::stage::key_of;
+use web_drawing::host::key_of;
 use web_drawing::paint::element::number;
 use web_drawing::sentence::sentence;
 use web_platform::events::{consume, has_modifier, use_window_event};

@@ -62,7 +62,9 @@ fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
     for (body, text, top) in [(writer, &writer.status, area.y + BAND), (reader, &reads, area.y + BAND + half)] {
         let text = label(0.0, 0.0, elide(&drawing.cast.label(text), TextStyle::Small, inner), tone_class(body.tone));
         drawing.add(Shape::new(format!("status/{}", body.name), point(area.x + PADDING, top + 15.0), "").text(text));
-        drawing.add_slot(&owner(body), point(area.x + PADDING, top + 21.0), inner);
+        if let Some(node) = owner(body) {
+            drawing.add_slot(node.into(), point(area.x + PADDING, top + 21.0), inner);
+        }
     }
     drawing.add_button(writer, Bounds { height: BAND + half, ..area });
     drawing.add_button(reader, Bounds { y: area.y + BAND + half, height: half, ..area });

@@ -2,9 +2,8 @@
 
 use kafka_lab_view::cluster::{Client, ClusterState, Health, KeyHash, RECORDS_MAX, TREND_SAMPLES};
 
-use super::xy;
 use crate::kit::{machine, record};
-use crate::paint::element::number;
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Shape, point};
 use crate::pictures::cluster::layout::{Card, Layout, TRAY_PITCH, rect};
 
@@ -33,12 +32,12 @@ fn tray(mut shape: Shape, bounds: Bounds, keys: &[Option<KeyHash>]) -> Shape {
     let rows = (bounds.height / TRAY_PITCH) as u8;
     let columns = (((bounds.width + 3.0) / TRAY_PITCH) as u8).min(RECORDS_MAX / rows);
     // One path has a dot for every slot.
-    let line = format!("h0m{} 0", number(TRAY_PITCH)).repeat(columns.into());
-    let start = |row| xy(point(bounds.x + 7.0, bounds.y + 7.0 + f64::from(row) * TRAY_PITCH));
-    shape = shape.path((0..rows).map(|row| format!("M{}{line}", start(row))).collect::<String>(), "cv-slots");
-    for (slot, key) in (0..rows * columns).zip(keys) {
-        let (x, y) = (f64::from(slot % columns) * TRAY_PITCH, f64::from(slot / columns) * TRAY_PITCH);
-        let cell = rect(bounds.x + x, bounds.y + y, TRAY_PITCH - 3.0, TRAY_PITCH - 3.0);
+    let corner = |slot| point(f64::from(slot % columns) * TRAY_PITCH, f64::from(slot / columns) * TRAY_PITCH);
+    let corners = (0..rows * columns).map(|slot| point(bounds.x, bounds.y) + corner(slot));
+    let dots = corners.clone().fold(Path::default(), |dots, at| dots.move_to(at.x + 7.0, at.y + 7.0).glyph("h0"));
+    shape = shape.path(dots, "cv-slots");
+    for (at, key) in corners.zip(keys) {
+        let cell = rect(at.x, at.y, TRAY_PITCH - 3.0, TRAY_PITCH - 3.0);
         shape = record::chip(shape, cell, *key, false);
     }
     shape
@@ -51,11 +50,11 @@ pub(super) fn trends(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         let card = layout.card(node.entity)?;
         let (area, samples) = (card.trend?, &backlog.trend);
         let x = |index| area.right() - (samples.len() - 1 - index) as f64 * area.width / f64::from(TREND_SAMPLES - 1);
-        let at = |index: usize| xy(point(x(index), area.bottom() - area.height * samples[index] as f64 / max as f64));
+        let at = |index: usize| point(x(index), area.bottom() - area.height * samples[index] as f64 / max as f64);
         let last = samples.len().checked_sub(1)?;
         let bends = (1..last).filter(|index| samples[index - 1..=index + 1] != [samples[*index]; 3]);
-        let line = bends.chain([last]).fold(format!("M{}", at(0)), |line, index| line + "L" + &at(index));
-        let fill = format!("{line}V{}H{}z", number(area.bottom()), number(x(0)));
+        let line = Path::through(&[0].into_iter().chain(bends).chain([last]).map(at).collect::<Vec<_>>());
+        let fill = line.clone().vertical_to(area.bottom()).horizontal_to(x(0)).close();
         let class = if backlog.delayed.is_empty() { machine::class(node.entity, node.health) } else { "cv-lagging" };
         let shape = Shape::new(
             format!("trend/{}", node.name),

@@ -2,9 +2,8 @@
 
 use kafka_lab_view::cluster::{ClusterState, Health};
 
-use super::xy;
-use crate::paint::element::number;
-use crate::paint::shape::{Bounds, Shape, point};
+use crate::paint::path::Path;
+use crate::paint::shape::{Bounds, Shape};
 use crate::pictures::cluster::layout::Layout;
 
 const PITCH_MAX: f64 = 24.0;
@@ -29,8 +28,8 @@ pub(super) fn bars(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
             shape = shape.rect(Bounds { x, width: count as f64 * pitch, ..bar }, 0.0, class);
             x += count as f64 * pitch;
         }
-        let gap = |index| format!("M{}v{}", xy(point(bar.x + index as f64 * pitch, bar.y)), number(bar.height));
-        Some(shape.path((1..counts.total()).filter(|_| pitch >= PITCH_MIN).map(gap).collect::<String>(), "cv-bar-gaps"))
+        let gap = |index| Path::at(bar.x + index as f64 * pitch, bar.y).vertical_to(bar.bottom());
+        Some(shape.path((1..counts.total()).filter(|_| pitch >= PITCH_MIN).map(gap).collect::<Path>(), "cv-bar-gaps"))
     });
     shapes.collect()
 }

@@ -4,9 +4,9 @@ use kafka_lab_view::cluster::{ClusterState, Entity, Health, Node, Note};
 
 use crate::kit::machine::{self, Band, Icon};
 use crate::kit::{button, mark};
-use crate::paint::shape::{Point, Shape, point};
+use crate::paint::shape::{Point, Role, Shape, point};
+use crate::paint::subject::endpoint;
 use crate::pictures::cluster::layout::{Card, Layout, rect};
-use crate::pictures::cluster::node_key;
 
 pub(super) fn background(_: &ClusterState, layout: &Layout) -> Vec<Shape> {
     let shape = Shape::new("background".into(), Point::default(), "cv-background");
@@ -35,6 +35,7 @@ fn node_shapes(node: &Node, card: &Card) -> Vec<Shape> {
         health => machine::class(node.entity, health),
     };
     let mut shape = machine::chassis(node.full_name(), card.bounds, Band::Top(card.nameplate.height), class);
+    shape.role = Role::Machine(node.entity);
     if let Some(session) = node.session {
         let left = card.nameplate.x + machine::PADDING;
         let track = rect(left, card.button.height - 5.0, card.bounds.width - left - machine::PADDING, 4.0);
@@ -44,12 +45,8 @@ fn node_shapes(node: &Node, card: &Card) -> Vec<Shape> {
     let name = Shape::new(format!("name/{}", node.full_name()), point(plate.x, plate.y), class);
     let (name, _) =
         machine::nameplate(name, Icon::of(node.entity, node.health), &node.name, (plate.width, plate.height));
-    let slot = card.slot.map(|area| {
-        button::slot(
-            &node_key(node.entity),
-            area.moved(card.origin()),
-            if area.y < plate.height { class } else { button::PLAIN },
-        )
+    let slot = card.slot.zip(endpoint(node.entity)).map(|(area, owner)| {
+        button::slot(owner.into(), area.moved(card.origin()), if area.y < plate.height { class } else { button::PLAIN })
     });
     [card.lines.iter().cloned().fold(shape, Shape::text), name].into_iter().chain(slot).collect()
 }

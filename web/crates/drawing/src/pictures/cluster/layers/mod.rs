@@ -10,12 +10,11 @@ mod wires;
 
 pub(super) use records::moving;
 pub(super) use subjects::subject_bounds;
-pub(super) use wires::WIRE_PREFIX;
 
 use kafka_lab_view::cluster::ClusterState;
 
 use super::layout::Layout;
-use crate::paint::element::number;
+use crate::paint::path::Path;
 use crate::paint::shape::{Plane, Point, Shape};
 
 /// Everything that doesn't move, back to front.
@@ -36,12 +35,7 @@ pub(super) fn still(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
     shapes.map(|shape| Shape { plane: Plane::Scrolled, ..shape }).collect()
 }
 
-/// A point in a path.
-fn xy(at: Point) -> String {
-    format!("{} {}", number(at.x), number(at.y))
-}
-
-fn cross(centre: Point, radius: u8) -> String {
-    let size = 2 * radius;
-    format!("M{}m-{radius} -{radius}l{size} {size}m0 -{size}l-{size} {size}", xy(centre))
+fn cross(Point { x, y }: Point, radius: f64) -> Path {
+    let [left, top, right, bottom] = [x - radius, y - radius, x + radius, y + radius];
+    Path::at(left, top).line_to(right, bottom).move_to(right, top).line_to(left, bottom)
 }

@@ -75,5 +75,5 @@ fn record(transfer: &Transfer, at: Point, size: f64) -> Shape {
         let top = -size / 2.0 - 3.0 * depth as f64;
         shape = chip(shape, rect(-size / 2.0, top, size, size), *key, false);
     }
-    if transfer.dropped { shape.path(cross(Point::default(), 4), "cv-cross") } else { shape }
+    if transfer.dropped { shape.path(cross(Point::default(), 4.0), "cv-cross") } else { shape }
 }

@@ -3,9 +3,9 @@
 use kafka_lab_view::cluster::{Cell, ClusterState, Health, Note, RecordKind, ReplicaRole, ReplicaRow, Tone};
 use kafka_lab_view::frame::Term;
 
-use super::{cross, xy};
+use super::cross;
 use crate::kit::{log, record};
-use crate::paint::element::number;
+use crate::paint::path::Path;
 use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::cluster::layout::{Layout, Tile, grow, label, rect, tone_class};
@@ -100,9 +100,9 @@ fn removed(shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
     let is_gone =
         |offset: &i64| *offset < row.log_end && row.tail.binary_search_by_key(offset, |cell| cell.offset).is_err();
     let gaps = tile.window.clone().filter(is_gone).filter_map(|offset| tile.cell(offset));
-    let mut path: String = gaps.map(|cell| format!("M{}m-2 0h4", xy(cell.center()))).collect();
+    let mut path: Path = gaps.map(|cell| Path::at(cell.center().x - 2.0, cell.center().y).glyph("h4")).collect();
     if let Some(x) = tile.boundary(row.log_start).filter(|_| row.log_start > 0) {
-        path += &format!("M{}h-4v{}h4", xy(point(x + 4.0, tile.chip.y - 1.0)), number(tile.chip.height + 2.0));
+        path = path.move_to(x + 4.0, tile.chip.y - 1.0).glyph("h-4").vertical_to(tile.chip.bottom() + 1.0).glyph("h4");
     }
     if path.is_empty() { shape } else { shape.path(path, "cv-removed") }
 }
@@ -110,13 +110,13 @@ fn removed(shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
 /// A chevron where the log goes on beyond the start of its row.
 fn older(shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
     match tile.boundary(tile.window.start).filter(|_| row.log_start < tile.window.start.min(row.log_end)) {
-        Some(x) => shape.path(format!("M{}l-3 4l3 4", xy(point(x, tile.chip.center().y - 4.0))), "cv-older"),
+        Some(x) => shape.path(Path::at(x, tile.chip.center().y - 4.0).glyph("l-3 4l3 4"), "cv-older"),
         None => shape,
     }
 }
 
 fn lost(shape: Shape, bounds: Bounds) -> Shape {
-    shape.rect(bounds, 2.0, "cv-lost").path(cross(bounds.center(), 3), "cv-cross")
+    shape.rect(bounds, 2.0, "cv-lost").path(cross(bounds.center(), 3.0), "cv-cross")
 }
 
 /// A tile without room for text gets a mark on its chip's corner instead.
@@ -138,8 +138,8 @@ fn note(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
     match (note, note.tone()) {
         (Note::Lost(_), _) => lost(shape, mark),
         (Note::Truncated { to, .. }, _) => {
-            let top = point(tile.boundary(*to).unwrap_or(mark.center().x) - 2.0, middle - 10.0);
-            shape.path(format!("M{}l4 4l-4 4l4 4l-4 4l4 4", xy(top)), "cv-tear")
+            let top = Path::at(tile.boundary(*to).unwrap_or(mark.center().x) - 2.0, middle - 10.0);
+            shape.path(top.glyph("l4 4l-4 4l4 4l-4 4l4 4"), "cv-tear")
         }
         (Note::Role(_), _) | (_, Tone::Quiet | Tone::Notice) => shape,
         (_, tone) if tile.note_px.is_none() => {

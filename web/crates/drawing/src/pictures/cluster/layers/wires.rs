@@ -3,14 +3,13 @@
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::cluster::{ClusterState, Entity, Health, ReplicaRole};
 
-use super::{cross, xy};
+use super::cross;
 use crate::kit::machine::PADDING;
 use crate::kit::wire::{Curve, port};
-use crate::paint::shape::{Point, Shape, point};
+use crate::paint::path::Path;
+use crate::paint::shape::{Point, Role, Shape, point};
+use crate::paint::subject::endpoint;
 use crate::pictures::cluster::layout::{Card, Layout, grow, rect};
-use crate::pictures::cluster::node_key;
-
-pub(crate) const WIRE_PREFIX: &str = "wire/";
 
 impl Curve {
     /// From the side of one card to the side of another. At a broker, it is level with the partition's replica.
@@ -44,7 +43,8 @@ pub(super) fn connections(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
             let curve = Curve::between(layout, card, target, Some(*partition));
             if add_once(&mut drawn, (curve, is_stalled)) {
                 let class = if is_producer { "cv-producer" } else { "cv-consumer" };
-                let line = Shape::new(format!("{WIRE_PREFIX}{name}/{partition}"), Point::default(), class)
+                let line = Shape::new(format!("wire/{name}/{partition}"), Point::default(), class)
+                    .with_role(Role::Wire)
                     .path(curve.path(), if is_stalled { "wire-line cv-wire cv-stalled" } else { "wire-line cv-wire" });
                 shapes.push([curve.0[0], curve.0[3]].into_iter().fold(line, port));
             }
@@ -82,7 +82,7 @@ pub(super) fn rails(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         }
         if add_once(&mut rails, (top, bottom)) {
             let shape = Shape::new(format!("rail/{}", leader.partition), Point::default(), "cv-copy");
-            shapes.push(shape.path(line(top, bottom), "cv-rail"));
+            shapes.push(shape.path(Path::through(&[top, bottom]), "cv-rail"));
         }
     }
     junctions.sort_by_key(|(broker, _, leads)| (*broker, *leads));
@@ -94,16 +94,12 @@ pub(super) fn rails(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
 fn junction_dots(junctions: &[(Entity, Point, bool)], layout: &Layout) -> Option<Shape> {
     let (card, chip_x) = (layout.card(junctions.first()?.0)?, layout.rails.width() + PADDING - 1.0);
     let dots = junctions.iter().map(|(_, at, leads)| (*at - card.origin(), *leads));
-    let stubs = dots.clone().map(|(at, leads)| line(if leads { point(0.0, at.y) } else { at }, point(chip_x, at.y)));
-    let shape = Shape::new(format!("junctions/{}", node_key(card.entity)), card.origin(), "cv-copy");
-    Some(dots.fold(shape.path(String::from_iter(stubs), "cv-stub"), |shape, (at, leads)| {
+    let stubs = dots.clone().map(|(at, leads)| Path::at(if leads { 0.0 } else { at.x }, at.y).horizontal_to(chip_x));
+    let shape = Shape::new(format!("junctions/{}", endpoint(card.entity)?), card.origin(), "cv-copy");
+    Some(dots.fold(shape.path(stubs.collect::<Path>(), "cv-stub"), |shape, (at, leads)| {
         let (radius, class) = if leads { (4.25, "cv-notice") } else { (2.75, "cv-junction") };
         shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), radius), radius, class)
     }))
-}
-
-fn line(from: Point, to: Point) -> String {
-    format!("M{}L{}", xy(from), xy(to))
 }
 
 fn is_cut(state: &ClusterState, a: Entity, b: Entity) -> bool {
@@ -120,7 +116,7 @@ pub(super) fn broken(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         if is_controller(from) || is_controller(to) {
             for card in [from, to].into_iter().filter(|card| !is_controller(card)) {
                 let start = point(card.bounds.right(), card.bounds.y + 14.0);
-                shape = shape.path(format!("M{}q16 0 16 -16", xy(start)), "cv-cut");
+                shape = shape.path(Path::at(start.x, start.y).glyph("q16 0 16 -16"), "cv-cut");
                 marks.push(point(start.x + 16.0, start.y - 16.0));
             }
         } else {
@@ -130,7 +126,7 @@ pub(super) fn broken(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         }
     }
     let mark = |shape: Shape, at: Point| {
-        shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), 7.5), 7.5, "cv-danger").path(cross(at, 3), "cv-cross")
+        shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), 7.5), 7.5, "cv-danger").path(cross(at, 3.0), "cv-cross")
     };
     vec![marks.into_iter().fold(shape, mark)]
 }

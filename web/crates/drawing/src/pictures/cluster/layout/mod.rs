@@ -92,11 +92,7 @@ impl Column {
 
 impl Layout {
     pub(super) fn new(state: &ClusterState, width: f64, height: f64) -> Self {
-        Layout::with_slots(state, (width, height), false)
-    }
-
-    pub(super) fn with_slots(state: &ClusterState, size: (f64, f64), has_slots: bool) -> Self {
-        Layout::with_pins(state, size, has_slots, &[])
+        Layout::with_pins(state, (width, height), false, &[])
     }
 
     pub(super) fn with_pins(state: &ClusterState, (width, height): (f64, f64), has_slots: bool, pins: &[Pin]) -> Self {

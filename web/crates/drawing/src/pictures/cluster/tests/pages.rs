@@ -44,10 +44,13 @@ fn frames(script: &str, changes: &[&str]) -> Vec<ClusterFrame> {
 /// Goes by the shapes that are drawn, not by the layout that both come from.
 fn assert_buttons_on_their_things(frame: &ClusterFrame, layout: &Layout, shapes: &[Shape]) {
     let (state, all) = (&frame.state, buttons(&frame.state, layout));
-    let shape = |key: String| shapes.iter().find(|it| it.key == key).unwrap_or_else(|| panic!("{key} isn't drawn"));
-    assert!(state.nodes().count() > 2 && state.nodes().all(|node| all.iter().any(|it| it.entity == node.entity)));
+    let shape =
+        |key: String| shapes.iter().find(|it| it.key.as_str() == key).unwrap_or_else(|| panic!("{key} isn't drawn"));
+    assert!(
+        state.nodes().count() > 2 && state.nodes().all(|node| all.iter().any(|it| it.entity() == Some(node.entity)))
+    );
     for button in &all {
-        let node = state.nodes().find(|it| it.entity == button.card).unwrap();
+        let node = state.nodes().find(|it| Some(it.entity) == button.machine).unwrap();
         let machine = shape(node.full_name());
         let Ink::Rect { bounds: body, class: "machine-body", .. } = machine.inks[1] else { panic!("{machine:?}") };
         assert!(
@@ -55,7 +58,7 @@ fn assert_buttons_on_their_things(frame: &ClusterFrame, layout: &Layout, shapes:
             "{button:?} leaves its machine in {:?}",
             layout.bounds
         );
-        let thing = match button.entity {
+        let thing = match button.entity().unwrap() {
             Entity::Partition(id) => shape(format!("{}/{id}", node.name)),
             Entity::Zone(_) => machine,
             _ => shape(format!("name/{}", node.full_name())),

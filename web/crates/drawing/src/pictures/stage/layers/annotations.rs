@@ -5,10 +5,10 @@ use kafka_lab_view::frame::picture::{Annotation, Tone};
 use kafka_lab_view::frame::{CellKind, CellState, Frame, Tape};
 
 use super::marks;
-use super::{n, tape_key};
+use super::tape_key;
 use crate::kit::key_fill;
 use crate::kit::record::{self, tone_class};
-use crate::paint::element::path_data;
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::stage::layout::{Layout, TapeRow};
@@ -121,8 +121,10 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
                 Annotation::Region { .. } => {
                     shape.rect(rect(0.0, -4.0, width, y + LABEL_ROW + 3.0), 9.0, "tone-region")
                 }
-                Annotation::Cut { .. } => shape.path(format!("M0 -4V{}", n(y + 8.0)), "tone-bar"),
-                _ => shape.path(format!("M1 {}v5H{}v-5", n(y + 2.0), n(width - 1.0)), "tone-line"),
+                Annotation::Cut { .. } => shape.path(Path::at(0.0, -4.0).vertical_to(y + 8.0), "tone-bar"),
+                _ => {
+                    shape.path(Path::at(1.0, y + 2.0).glyph("v5").horizontal_to(width - 1.0).glyph("v-5"), "tone-line")
+                }
             };
             shapes.push(shape.text(label(placed.text_x - placed.left, y + 19.5, placed.text, "tone-text haloed")));
         }
@@ -142,10 +144,10 @@ fn replacements(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> V
         let Annotation::Replacement { old, new, key } = annotation else { continue };
         let [from, to] = [old, new].map(|offset| layout.cell_bounds(row, *offset).center().x);
         let (width, depth) = (to - from, (18.0 + (to - from) / 10.0).min(40.0));
-        let arrow = path_data("M0 0C0 # # # # 0m-6 5l6 -5l3 7", &[depth, width - 4.0, depth, width]);
+        let arrow = Path::at(0.0, 0.0).cubic_to([point(0.0, depth), point(width - 4.0, depth), point(width, 0.0)]);
         let shape =
             Shape::new(format!("replacement/{}/{old}", tape_key(&tape.id)), point(from, row.notes_top + 3.0), "");
-        shapes.push(shape.path(arrow, key_fill::hue(Some(key)).arrow));
+        shapes.push(shape.path(arrow.glyph("m-6 5l6 -5l3 7"), key_fill::hue(Some(key)).arrow));
         middle = Some(from + width / 2.0);
     }
     // The cleaner's own line would cross the label.

@@ -6,16 +6,16 @@ use kafka_lab_view::frame::picture::Host;
 use kafka_lab_view::frame::{Frame, GroupLane, TapeId};
 use kafka_lab_view::goal::Fate;
 
-use super::{n, readers_over_time, tape_key};
+use super::{readers_over_time, tape_key};
 use crate::kit::mark;
-use crate::paint::shape::{Anchor, Bounds, Line, SLIDER_KEY, Shape, TextStyle, grow, point};
+use crate::paint::path::Path;
+use crate::paint::shape::{Bounds, Role, Shape, TextStyle, grow, label, point};
 use crate::paint::subject::Subject;
-use crate::pictures::stage::labels;
 use crate::pictures::stage::layout::{Answer, Layout, SizeClass, TapeRow};
 use crate::pictures::stage::question::{Asks, Place};
+use crate::pictures::stage::{instruments, labels};
 
-/// The key of the shape that is dragged.
-pub const KEY: &str = SLIDER_KEY;
+const KEY: &str = "answer";
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let Some(answer) = &layout.answer else { return Vec::new() };
@@ -37,16 +37,20 @@ fn on_tape(answer: &Answer, id: &TapeId, asks: Asks, frame: &Frame, layout: &Lay
         Asks::HighWatermark => flag(answer, row, layout),
         Asks::LogEnd | Asks::Border => bracket(answer, row, layout),
     };
-    Some(shape.target(Subject::Tape(id.clone()), labels::answer(answer), hit(asks, row, layout)))
+    Some(shape.with_role(Role::Slider).target(
+        Subject::Tape(id.clone()),
+        labels::answer(answer),
+        hit(asks, row, layout),
+    ))
 }
 
 /// A frame around the row; the number itself stands in it, beside what the row says now.
 fn in_table(answer: &Answer, consumer: ConsumerIndex, key: &str, layout: &Layout) -> Option<Shape> {
-    let key = format!("table-row/{consumer}/{key}");
-    let row = layout.contents.shapes.iter().find(|shape| shape.key == key)?;
+    let key = instruments::row_key(&consumer.into(), key);
+    let row = layout.contents.shapes.iter().find(|shape| shape.key == key.as_str())?;
     let area = row.first_rect()?;
     let shape = Shape::new(KEY.to_owned(), row.at, "answer").fixed().rect(area, 3.0, "answer-outline");
-    Some(shape.target(Subject::Table(consumer), labels::answer(answer), area))
+    Some(shape.with_role(Role::Slider).target(Subject::Table(consumer), labels::answer(answer), area))
 }
 
 /// A frame around the producer, once an answer is chosen.
@@ -117,25 +121,24 @@ fn around_cell(answer: &Answer, row: &TapeRow, layout: &Layout) -> Shape {
     if answer.is_chosen {
         return shape;
     }
-    shape.text(Line {
-        at: point(cell.width / 2.0, cell.height / 2.0 + 4.0),
-        anchor: Anchor::Middle,
-        style: TextStyle::Bold,
-        class: "answer-words",
-        text: answer.said(),
-    })
+    shape.text(
+        label(cell.width / 2.0, cell.height / 2.0 + 4.0, answer.said(), "answer-words")
+            .styled(TextStyle::Bold)
+            .centred(),
+    )
 }
 
 fn flag(answer: &Answer, row: &TapeRow, layout: &Layout) -> Shape {
-    tagged(format!("M0 -2V{}", n(layout.metrics.cell_height + 5.0)), answer, row, layout)
+    tagged(Path::at(0.0, -2.0).vertical_to(layout.metrics.cell_height + 5.0), answer, row, layout)
 }
 
 fn bracket(answer: &Answer, row: &TapeRow, layout: &Layout) -> Shape {
-    tagged(format!("M-4 -2H5V{}H-4", n(layout.metrics.cell_height + 4.0)), answer, row, layout)
+    let bar = Path::from("M-4 -2H5").vertical_to(layout.metrics.cell_height + 4.0).horizontal_to(-4.0);
+    tagged(bar, answer, row, layout)
 }
 
 /// Its tag is hollow and above the log, so that it is never taken for the mark itself.
-fn tagged(bar: String, answer: &Answer, row: &TapeRow, layout: &Layout) -> Shape {
+fn tagged(bar: Path, answer: &Answer, row: &TapeRow, layout: &Layout) -> Shape {
     let (text, x) = (layout.answer_words(&answer.said()), layout.border_x(Offset(answer.candidate)));
     let area = mark::tag_area(-1.0, -mark::TAG_HEIGHT, &text);
     mark::tag(Shape::new(KEY.to_owned(), point(x, row.cell_top), "answer").path(bar, "answer-bar"), area, text)

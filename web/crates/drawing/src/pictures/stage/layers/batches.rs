@@ -2,14 +2,15 @@
 
 use kafka_lab_view::frame::{Frame, Tape, TapeId};
 
-use super::{n, tape_key};
-use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
+use super::tape_key;
+use crate::paint::path::Path;
+use crate::paint::shape::{Bounds, Shape, label, point};
 use crate::paint::subject::Subject;
 use crate::pictures::stage::labels;
 use crate::pictures::stage::layout::{Layout, SizeClass, TapeRow};
 
 /// How far the bracket stands above the cells.
-const LIFT: u8 = 5;
+const LIFT: f64 = 5.0;
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let mut shapes = Vec::new();
@@ -28,7 +29,7 @@ fn brackets(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
         let key = format!("batch/{}/{}", tape_key(&tape.id), batch.base);
         let inner = width - 2.0;
         Shape::new(key, point(left + 1.0, row.cell_top), "batch")
-            .path(format!("M0 -2V-{LIFT}H{}V-2", n(inner)), "batch-bracket")
+            .path(Path::at(0.0, -2.0).vertical_to(-LIFT).horizontal_to(inner).vertical_to(-2.0), "batch-bracket")
             .target(
                 Subject::Batch { tape: tape.id.clone(), base: batch.base },
                 labels::batch(&tape.id, batch),
@@ -53,7 +54,7 @@ fn borders(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
             let mut shape = Shape::new(key, at, "segment");
             if index > 0 || is_file {
                 let up = if is_named && !is_file { NAME_LIFT } else { layout.metrics.flag_row };
-                shape = shape.path(format!("M0 -{}V{}", n(up), n(down)), "segment-border");
+                shape = shape.path(Path::at(0.0, -up).vertical_to(down), "segment-border");
             }
             if !is_file {
                 let name = format!("segment {} on {}", short_name(&segment.file_name), labels::tape(&tape.id));
@@ -63,13 +64,12 @@ fn borders(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
             if !is_named || !is_file && at.x + NAME_PX > layout.content_width_px - layout.metrics.log_inset {
                 return shape;
             }
-            shape.text(Line {
-                at: point(5.0, -9.0),
-                anchor: Anchor::Start,
-                style: TextStyle::Small,
-                class: "quiet",
-                text: if is_file { segment.file_name.clone() } else { short_name(&segment.file_name) },
-            })
+            shape.text(label(
+                5.0,
+                -9.0,
+                if is_file { segment.file_name.clone() } else { short_name(&segment.file_name) },
+                "quiet",
+            ))
         })
         .collect()
 }

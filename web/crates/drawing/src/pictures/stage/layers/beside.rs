@@ -5,8 +5,9 @@ use kafka_lab_model::ids::Offset;
 use kafka_lab_sim::timeline::Side;
 use kafka_lab_view::frame::{FrameDifference, ReaderMarkKind, TapeMark};
 
-use super::{n, tape_key};
-use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
+use super::tape_key;
+use crate::paint::path::Path;
+use crate::paint::shape::{Bounds, Shape, label, point};
 use crate::pictures::stage::layout::{Layout, TapeRow};
 
 /// What is marked on the stage of one side.
@@ -52,26 +53,22 @@ fn cell(key: String, is_here: bool, bounds: Bounds) -> Shape {
         return shape.rect(around, 4.0, "beside-here");
     }
     let inside = Bounds { x: 1.0, y: 1.0, width: bounds.width - 2.0, height: bounds.height - 2.0 };
-    shape.rect(inside, 2.5, "beside-missing").text(Line {
-        at: point(bounds.width / 2.0, bounds.height / 2.0 + 4.5),
-        anchor: Anchor::Middle,
-        style: TextStyle::Small,
-        class: "quiet",
-        text: "none".to_owned(),
-    })
+    shape
+        .rect(inside, 2.5, "beside-missing")
+        .text(label(bounds.width / 2.0, bounds.height / 2.0 + 4.5, "none".to_owned(), "quiet").centred())
 }
 
 /// A mark as it stands over there.
 fn ghost(key: String, mark: TapeMark, there: Offset, row: &TapeRow, layout: &Layout) -> Shape {
     let (height, at) = (row.cell_bottom - row.cell_top, point(layout.border_x(there), row.cell_top));
-    let (d, class) = match mark {
-        TapeMark::HighWatermark => (format!("M0 0V{}", n(height + 5.0)), "beside-mark high-watermark"),
-        TapeMark::LastStable => (format!("M0 -4V{}", n(height + 4.0)), "beside-mark last-stable"),
-        TapeMark::LogStart => (format!("M0 -4V{}", n(height + 4.0)), "beside-mark"),
-        TapeMark::LogEnd => (format!("M-5 -5H5V{}H-5", n(height + 5.0)), "beside-mark"),
-        TapeMark::Reader(..) => (format!("M0 {}v10", n(height)), "beside-mark reader"),
+    let (path, class) = match mark {
+        TapeMark::HighWatermark => (Path::at(0.0, 0.0).vertical_to(height + 5.0), "beside-mark high-watermark"),
+        TapeMark::LastStable => (Path::at(0.0, -4.0).vertical_to(height + 4.0), "beside-mark last-stable"),
+        TapeMark::LogStart => (Path::at(0.0, -4.0).vertical_to(height + 4.0), "beside-mark"),
+        TapeMark::LogEnd => (Path::from("M-5 -5H5").vertical_to(height + 5.0).glyph("H-5"), "beside-mark"),
+        TapeMark::Reader(..) => (Path::at(0.0, height).glyph("v10"), "beside-mark reader"),
     };
-    Shape::new(key, at, "beside").path(d, class)
+    Shape::new(key, at, "beside").path(path, class)
 }
 
 fn mark_key(mark: TapeMark) -> String {
@@ -110,7 +107,7 @@ mod tests {
         let (left, right, differences) = pair();
         let keys = |side, frame| -> Vec<(String, usize)> {
             let shapes = layer(&differences, side, &layout(frame));
-            shapes.into_iter().map(|shape| (shape.key, shape.inks.len())).collect()
+            shapes.into_iter().map(|shape| (shape.key.to_string(), shape.inks.len())).collect()
         };
         let of = |inks: usize| [("beside/b1/8".to_owned(), inks)];
         assert_eq!(keys(Side::Left, &left), of(1), "a ring");

@@ -6,7 +6,7 @@ use kafka_lab_view::frame::picture::{Focus, Host};
 
 use super::readers_over_time;
 use crate::kit::machine;
-use crate::paint::shape::{Point, Shape, grow, rect};
+use crate::paint::shape::{Point, Role, Shape, grow, rect};
 use crate::pictures::stage::layout::{Layout, host_key};
 use crate::pictures::stage::sight;
 
@@ -24,6 +24,9 @@ pub fn boxes(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let shapes = layout.bodies.iter().map(|placed| {
         let key = format!("body/{}", host_key(&placed.host));
         let mut shape = machine::chassis(key, placed.bounds, placed.heading, placed.class);
+        if let Host::Node(node) = placed.host {
+            shape.role = Role::Machine(node.into());
+        }
         if let (Host::Node(Endpoint::Consumer(member)), false) = (&placed.host, frame.groups.is_empty()) {
             let tab = rect(machine::PADDING, -5.0, 44.0, 9.0);
             shape = shape.rect(tab, 2.0, readers_over_time::member_fill(*member));
@@ -39,7 +42,7 @@ pub fn contents(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     for mut shape in layout.contents.shapes.iter().filter(|shape| !shape.inks.is_empty()).cloned() {
         // A tray may hold a record twice, and two bodies may claim one chip.
         while shapes.iter().any(|other| other.key == shape.key) {
-            shape.key.push('+');
+            shape.key = format!("{}+", shape.key).into();
         }
         shapes.push(shape.with_names(&frame.names));
     }

@@ -5,9 +5,10 @@ use std::ops::Range;
 use kafka_lab_model::ids::{Offset, PartitionId, TopicName};
 use kafka_lab_view::frame::{Cell, CellKind, CellState, Frame, Health, ReplicaRole, Tape, TapeId};
 
-use super::{annotations, n, tape_key};
+use super::{annotations, tape_key};
 use crate::kit::record::{self, RADIUS};
-use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, label, point};
+use crate::paint::path::Path;
+use crate::paint::shape::{Anchor, Bounds, Line, Role, Shape, TextStyle, label, point};
 use crate::paint::subject::Subject;
 use crate::paint::text;
 use crate::pictures::stage::labels;
@@ -50,6 +51,7 @@ fn folded_gaps(tape: &Tape, fold: &Range<Offset>, row: &TapeRow, layout: &Layout
         labels::tape(&tape.id)
     );
     Shape::new(key(tape, fold.start), point(bounds.x, bounds.y), "cell")
+        .with_role(Role::Cell)
         .rect(inset(area), RADIUS, "cell-gap")
         .text(line(-3.0, count))
         .text(line(11.0, "gone".to_owned()))
@@ -70,11 +72,14 @@ fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
         CellState::Lost => "cell is-lost",
     };
     let area = if cell.state == CellState::Lost && cell.offset >= tape.log_end { behind_end(bounds) } else { bounds };
-    let shape = Shape::new(key, point(area.x, area.y), class).holding(cell.record, point(0.0, 0.0)).target(
-        Subject::Cell { tape: tape.id.clone(), offset: cell.offset },
-        labels::cell(tape, cell),
-        Bounds { x: 0.0, y: 0.0, ..area },
-    );
+    let shape = Shape::new(key, point(area.x, area.y), class)
+        .with_role(Role::Cell)
+        .holding(cell.record, point(0.0, 0.0))
+        .target(
+            Subject::Cell { tape: tape.id.clone(), offset: cell.offset },
+            labels::cell(tape, cell),
+            Bounds { x: 0.0, y: 0.0, ..area },
+        );
     let area = Bounds { x: 0.0, y: 0.0, ..area };
     if cell.state == CellState::Lost {
         return lost(shape, area);
@@ -150,11 +155,9 @@ fn short_state<'a>(tape: &Tape, value: &'a str) -> &'a str {
 fn marker(shape: Shape, letter: &str, epoch: Option<&str>, area: Bounds) -> Shape {
     const EPOCH_PX: f64 = 13.0;
     let height = if epoch.is_some() { area.height - EPOCH_PX } else { area.height };
-    let (middle_x, half_width, half_height) = (area.width / 2.0, 14, n(height / 2.0 - 2.0));
-    let diamond = format!(
-        "M{} 2l{half_width} {half_height}l-{half_width} {half_height}l-{half_width} -{half_height}z",
-        n(middle_x)
-    );
+    let (middle_x, middle_y) = (area.width / 2.0, height / 2.0);
+    let diamond = Path::at(middle_x, 2.0).line_to(middle_x + 14.0, middle_y).line_to(middle_x, height - 2.0);
+    let diamond = diamond.line_to(middle_x - 14.0, middle_y).close();
     let line =
         |y, style, text| Line { at: point(middle_x, y), anchor: Anchor::Middle, style, class: "marker-letter", text };
     let epoch = epoch.map(|epoch| line(area.height - 2.0, TextStyle::Small, format!("ep.{epoch}")));
@@ -164,24 +167,22 @@ fn marker(shape: Shape, letter: &str, epoch: Option<&str>, area: Bounds) -> Shap
 
 fn lost(shape: Shape, area: Bounds) -> Shape {
     let outline = Bounds { x: 1.0, y: 1.0, width: area.width - 2.0, height: area.height - 2.0 };
-    shape.rect(outline, RADIUS, "cell-lost").text(Line {
-        at: point(area.width / 2.0, area.height / 2.0 + 4.5),
-        anchor: Anchor::Middle,
-        style: TextStyle::SmallBold,
-        class: "lost-word",
-        text: "lost".to_owned(),
-    })
+    shape.rect(outline, RADIUS, "cell-lost").text(
+        label(area.width / 2.0, area.height / 2.0 + 4.5, "lost".to_owned(), "lost-word")
+            .styled(TextStyle::SmallBold)
+            .centred(),
+    )
 }
 
 /// The log start: what lies left of it is torn off, though it may still be on disk.
 fn torn_edge(tape: &Tape, row: &TapeRow, layout: &Layout) -> Shape {
     const TEETH: u8 = 6;
-    let tooth = n((layout.metrics.cell_height + 8.0) / f64::from(TEETH));
-    let zigzag: String = (0..TEETH).map(|index| format!("l{} {tooth}", if index % 2 == 0 { 4 } else { -4 })).collect();
+    let tooth = (layout.metrics.cell_height + 8.0) / f64::from(TEETH);
+    let corner = |index| point(if index % 2 == 0 { -2.0 } else { 2.0 }, f64::from(index) * tooth - 4.0);
+    let zigzag = Path::through(&(0..=TEETH).map(corner).collect::<Vec<_>>());
     let key = format!("log-start/{}", tape_key(&tape.id));
     let at = point(layout.border_x(tape.log_start), row.cell_top);
-    let (shape, offset) =
-        (Shape::new(key, at, "log-start").path(format!("M-2 -4{zigzag}"), "torn-edge"), tape.log_start.plus(-1));
+    let (shape, offset) = (Shape::new(key, at, "log-start").path(zigzag, "torn-edge"), tape.log_start.plus(-1));
     if tape.cells.iter().any(|cell| cell.offset == offset && layout.shows(offset)) {
         return shape;
     }

@@ -5,9 +5,10 @@ use kafka_lab_model::ids::Offset;
 use kafka_lab_view::frame::{CompactionView, Frame, Tape};
 use kafka_lab_view::words::{clock, dirty_words};
 
-use super::{n, tape_key};
+use super::tape_key;
 use crate::kit::key_fill;
-use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
+use crate::paint::path::Path;
+use crate::paint::shape::{Bounds, Line, Shape, TextStyle, label, point};
 use crate::paint::text;
 use crate::pictures::stage::layout::{Layout, SizeClass, TapeRow};
 
@@ -56,7 +57,7 @@ fn parts(tape: &Tape, view: &CompactionView, row: &TapeRow, layout: &Layout) -> 
         };
         let key = format!("compaction/{}/{name}", tape_key(&tape.id));
         let shape = Shape::new(key, point(left, row.clean_top), "compaction")
-            .path(format!("M0 {}H{}", n(LINE_Y), n(right - left)), class);
+            .path(Path::at(0.0, LINE_Y).horizontal_to(right - left), class);
         // A part that begins out of sight has its words where they can be seen.
         let words_x = left.max(seen_from);
         let fits = |words: &String| words_x + text::width_px(words, TextStyle::Small) <= right + 4.0;
@@ -122,5 +123,5 @@ fn horizons(tape: &Tape, view: &CompactionView, row: &TapeRow, layout: &Layout) 
 }
 
 fn line(text: String, x: f64, y: f64) -> Line {
-    Line { at: point(x, y), anchor: Anchor::Start, style: TextStyle::Small, class: "quiet", text }
+    label(x, y, text, "quiet")
 }

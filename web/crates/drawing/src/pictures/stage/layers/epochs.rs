@@ -4,8 +4,9 @@
 use kafka_lab_model::ids::Offset;
 use kafka_lab_view::frame::{EpochBand, Frame, ReplicaRole, Tape, TapeId};
 
-use super::{n, readers, tape_key};
-use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
+use super::{readers, tape_key};
+use crate::paint::path::Path;
+use crate::paint::shape::{Bounds, Line, Shape, TextStyle, label, point};
 use crate::paint::text;
 use crate::pictures::stage::epoch_stamp;
 use crate::pictures::stage::layout::{Layout, SizeClass, TapeRow};
@@ -57,7 +58,7 @@ fn bands(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shap
         let class = if end > tape.log_end { "epoch-band epoch-empty" } else { "epoch-band" };
         let colour = if frame.picture.has_epoch_stamps { epoch_stamp::class(band.epoch) } else { "epoch" };
         let mut shape = Shape::new(key, point(left, row.epoch_top), colour)
-            .path(format!("M0 {}H{}", n(drop - 11.5), n(right - left)), class);
+            .path(Path::at(0.0, drop - 11.5).horizontal_to(right - left), class);
         // A band of one narrow cell has room for less.
         let right = if end < last_end { right - BETWEEN } else { right };
         let right = right.min(layout.content_width_px - layout.metrics.log_inset - 2.0);
@@ -89,7 +90,7 @@ fn baseline(layout: &Layout) -> f64 {
 }
 
 fn line(text: String, x: f64, y: f64) -> Line {
-    Line { at: point(x, y), anchor: Anchor::Start, style: TextStyle::Small, class: "epoch-number", text }
+    label(x, y, text, "epoch-number")
 }
 
 /// The first place in the band at which the words touch no reader's mark; `None` if there is none.
@@ -137,7 +138,10 @@ mod tests {
         }
         let layout = Layout::of(&frame, &View::of_width(928.0));
         let shapes = layer(&frame, &layout);
-        let drawn = shapes.iter().filter(|shape| shape.key.ends_with("/6")).map(|shape| (&*shape.key, shape.at.x));
+        let drawn = shapes
+            .iter()
+            .filter(|shape| shape.key.as_str().ends_with("/6"))
+            .map(|shape| (shape.key.as_str(), shape.at.x));
         assert_eq!(drawn.collect::<Vec<_>>(), [("epoch/b3/6", layout.x_from_offset(frame.tapes[2].log_end))]);
     }
 }

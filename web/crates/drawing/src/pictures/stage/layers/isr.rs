@@ -3,8 +3,8 @@
 use kafka_lab_view::frame::{Frame, Membership, TapeId};
 use kafka_lab_view::words::{in_sync_floor, in_sync_set};
 
-use super::n;
 use crate::kit::mark;
+use crate::paint::path::Path;
 use crate::paint::shape::{Shape, grow, point, rect};
 use crate::paint::subject::Subject;
 use crate::pictures::stage::labels;
@@ -28,7 +28,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         member.map(|row| row.top - 11.0).filter(is_free).unwrap_or(first.bounds.y - 8.0),
     );
     let mut shape = Shape::new("isr".into(), point(x, top), "isr").fixed();
-    let mut start = "M0 0".to_owned();
+    let mut start = 0.0;
     for tape in &frame.tapes {
         let (TapeId::Broker(id), Some(standing)) = (&tape.id, &tape.standing) else { continue };
         let Some(body) = layout.body((*id).into()) else { continue };
@@ -42,8 +42,8 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
             }
             Membership::Outside | Membership::NoReplica => continue,
         };
-        shape = shape.path(format!("{start}V{}H{}", n(y), n(-reach)), class);
-        start = format!("M0 {}", n(y));
+        shape = shape.path(Path::at(0.0, start).vertical_to(y).horizontal_to(-reach), class);
+        start = y;
     }
     let area = mark::tag_area(0.0, 4.0 - mark::TAG_HEIGHT, &words);
     let area = area.moved(point(1.5 - area.width, 0.0));

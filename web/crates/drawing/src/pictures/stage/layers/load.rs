@@ -5,7 +5,8 @@ use kafka_lab_view::frame::picture::Host;
 use kafka_lab_view::frame::{Frame, ReaderMarkKind, Tape, Term};
 
 use super::marks::is_kafkas_own;
-use super::{n, tape_key};
+use super::tape_key;
+use crate::paint::element::number;
 use crate::paint::shape::{Point, Shape, label, rect};
 use crate::pictures::stage::instruments::Block;
 
@@ -22,7 +23,7 @@ pub(in crate::pictures::stage) fn bar(frame: &Frame, tape: &Tape) -> Block {
     let shape = Shape::new(format!("load/{}", tape_key(&tape.id)), Point::default(), "load")
         .rect(rect(0.0, 3.0, all, 6.0), 0.0, "load-bar")
         .rect(rect(all - unread, 3.0, unread, 6.0), 0.0, "lag-bar")
-        .text(label(all + 5.0, 10.0, n(records(tape)), "quiet"));
+        .text(label(all + 5.0, 10.0, number(records(tape)), "quiet"));
     Block::of(shape, LENGTH + 28.0, 12.0)
 }
 

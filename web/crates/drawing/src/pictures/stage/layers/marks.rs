@@ -2,9 +2,10 @@
 
 use kafka_lab_view::frame::{Frame, Membership, ReplicaRole, Tape, TapeId, Term};
 
-use super::{annotations, n, tape_key};
+use super::{annotations, tape_key};
 use crate::kit::mark;
-use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
+use crate::paint::path::Path;
+use crate::paint::shape::{Anchor, Bounds, Role, Shape, TextStyle, label, point};
 use crate::paint::subject::{MarkName, Subject};
 use crate::paint::text;
 use crate::pictures::stage::labels;
@@ -69,12 +70,11 @@ pub(super) fn tag(tape: &Tape, top: f64, layout: &Layout) -> (String, Bounds) {
     (text, Bounds { x: (1.5 - area.width).max(-room).min(-1.5), ..area })
 }
 
-#[must_use]
 pub fn high_watermark(tape: &Tape, row: &TapeRow, layout: &Layout) -> Shape {
     let (at, height) = (point(layout.border_x(tape.high_watermark), row.cell_top), layout.metrics.cell_height);
     // Hollow, because this is what its disk has, not what a running broker knows.
     let class = if is_down(tape) { "high-watermark is-down" } else { "high-watermark" };
-    let shape = Shape::new(format!("high-watermark/{}", tape_key(&tape.id)), at, class);
+    let shape = Shape::new(format!("high-watermark/{}", tape_key(&tape.id)), at, class).with_role(Role::Mark);
     let (shape, hit) = match row.tag_top.map(|top| tag(tape, top - at.y, layout)) {
         Some((text, area)) => (mark::tag(mark::bar(shape, -6.0, area.y + 6.0), area, text), area),
         None => (mark::bar(shape, -6.0, height + 7.0), Bounds { x: -12.0, y: height - 6.0, width: 24.0, height: 24.0 }),
@@ -101,16 +101,11 @@ pub fn last_stable(tape: &Tape, row: &TapeRow, layout: &Layout) -> Option<Shape>
     let (anchor, shown) = places.next().unwrap_or((Anchor::Start, String::new()));
     let is_first = anchor == Anchor::Start;
     let (words_x, width) = (if is_first { 5.0 } else { -5.0 }, text::width_px(&shown, TextStyle::Small).max(17.0));
+    // Above the brackets of batches.
+    let baseline = if layout.size == SizeClass::Phone { -8.0 } else { -10.0 };
     let shape = Shape::new(format!("last-stable/{}", tape_key(&tape.id)), at, "last-stable")
-        .path(format!("M0 -{}V{}", n(FLAG_HEIGHT), n(layout.metrics.cell_height + 2.0)), "last-stable-bar")
-        .text(Line {
-            // Above the brackets of batches.
-            at: point(words_x, if layout.size == SizeClass::Phone { -8.0 } else { -10.0 }),
-            anchor,
-            style: TextStyle::Small,
-            class: "last-stable-words",
-            text: shown,
-        });
+        .path(Path::at(0.0, -FLAG_HEIGHT).vertical_to(layout.metrics.cell_height + 2.0), "last-stable-bar")
+        .text(label(words_x, baseline, shown, "last-stable-words").anchored(anchor));
     Some(shape.target(
         Subject::Mark { tape: tape.id.clone(), mark: MarkName::LastStable },
         format!("{words} of {}", labels::tape(&tape.id)),
@@ -128,8 +123,9 @@ fn log_end(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> Shape 
     let at = point(layout.border_x(tape.log_end), row.cell_top);
     // No higher than the cells: flags stand on them, and readers under them.
     let has_ghost = annotations::ghosts(frame, tape).any(|offset| offset == tape.log_end);
-    let bracket = format!("M{} 1h6V{}h-6", if has_ghost { -6 } else { 3 }, n(height - 1.0));
-    let shape = Shape::new(format!("log-end/{}", tape_key(&tape.id)), at, "log-end").path(bracket, "log-end-bracket");
+    let bracket = Path::at(if has_ghost { -6.0 } else { 3.0 }, 1.0).glyph("h6").vertical_to(height - 1.0).glyph("h-6");
+    let shape = Shape::new(format!("log-end/{}", tape_key(&tape.id)), at, "log-end");
+    let shape = shape.with_role(Role::Mark).path(bracket, "log-end-bracket");
     let has_words = tape.terms.contains(Term::LogEndOffset);
     let Some(gap_px) = layout.log_end_gap_px(frame, tape, width).filter(|_| has_words) else { return shape };
     let x = LOG_END_WORDS_X + gap_px;
@@ -138,27 +134,13 @@ fn log_end(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> Shape 
         Some(_) => height / 2.0 - 5.0,
         None => height / 2.0 + 4.0,
     };
-    let shape = shape
-        .text(Line {
-            at: point(x, baseline),
-            anchor: Anchor::Start,
-            style: TextStyle::Small,
-            class: "log-end-words",
-            text: words,
-        })
-        .target(
-            Subject::Mark { tape: tape.id.clone(), mark: MarkName::LogEnd },
-            labels::log_end(tape),
-            Bounds { x: x - 13.0, y: 0.0, width: width + 15.0, height },
-        );
+    let shape = shape.text(label(x, baseline, words, "log-end-words")).target(
+        Subject::Mark { tape: tape.id.clone(), mark: MarkName::LogEnd },
+        labels::log_end(tape),
+        Bounds { x: x - 13.0, y: 0.0, width: width + 15.0, height },
+    );
     match parted {
         None => shape,
-        Some(text) => shape.text(Line {
-            at: point(x, baseline + 17.0),
-            anchor: Anchor::Start,
-            style: TextStyle::SmallBold,
-            class: "danger-words",
-            text,
-        }),
+        Some(text) => shape.text(label(x, baseline + 17.0, text, "danger-words").styled(TextStyle::SmallBold)),
     }
 }

@@ -2,12 +2,14 @@
 
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::command::Link;
+use kafka_lab_view::actions::Target;
 use kafka_lab_view::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
 
-use crate::kit::button::{self, SLOT_PREFIX};
+use crate::kit::button;
 use crate::kit::wire::Route;
 use crate::kit::{key_fill, record};
-use crate::paint::shape::{Bounds, Plane, Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::key::Key;
+use crate::paint::shape::{Bounds, Plane, Point, Role, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::subject::Subject;
 use crate::paint::text;
 use crate::pictures::stage::labels;
@@ -26,7 +28,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
 
 /// A message's way along its wire. It is worked out once for each picture.
 pub struct Flight {
-    pub key: String,
+    pub key: Key,
     pub message: FlyingMessage,
     route: Route,
     /// The part of the route that it covers.
@@ -53,7 +55,7 @@ pub fn place(
     progress: &dyn Fn(&FlyingMessage) -> f64,
 ) -> Vec<Flight> {
     let flights = drawn(frame, layout).filter_map(|(message, route)| {
-        let key = key(message);
+        let key = Key::from(key(message));
         let shape = shapes.iter_mut().rfind(|shape| shape.key == key)?;
         let area = shape.target.as_ref()?.hit;
         let limits = rect(1.0 - area.x, -area.y, layout.width_px - area.width - 2.0, layout.height_px - area.height);
@@ -71,7 +73,7 @@ pub fn park(shapes: &mut Vec<Shape>, flights: &[Flight], layout: &Layout) {
     let mut taken = if flights.is_empty() { Vec::new() } else { obstacles(shapes, layout) };
     // A record that rested on a track would seem to be in that log.
     let tracks = Vec::from_iter(
-        shapes.iter().filter(|it| it.class == "log").filter_map(|it| Some(it.first_rect()?.moved(it.at))),
+        shapes.iter().filter(|it| it.role == Role::Track).filter_map(|it| Some(it.first_rect()?.moved(it.at))),
     );
     let mut waiting = Vec::new();
     for flight in flights {
@@ -99,7 +101,7 @@ pub fn park(shapes: &mut Vec<Shape>, flights: &[Flight], layout: &Layout) {
             .filter(is_inside)
             .find(|it| taken.iter().all(|other| !other.overlaps(*it)));
         taken.extend(area);
-        shapes.extend(area.map(|area| button::slot(&format!("{KEY}{id}"), area, button::PLAIN)));
+        shapes.extend(area.map(|area| button::slot(Target::Message(id), area, button::PLAIN)));
     }
 }
 
@@ -112,8 +114,8 @@ fn diamonds() -> impl Iterator<Item = Point> + Clone {
 
 fn obstacles(shapes: &[Shape], layout: &Layout) -> Vec<Bounds> {
     let mut areas = Vec::new();
-    for shape in shapes.iter().filter(|shape| !shape.key.starts_with(KEY)) {
-        let kept_free = shape.first_rect().filter(|_| shape.key.starts_with(SLOT_PREFIX));
+    for shape in shapes.iter().filter(|shape| shape.role != Role::Message) {
+        let kept_free = shape.first_rect().filter(|_| matches!(shape.role, Role::Slot(_)));
         areas.extend(kept_free.map(|area| area.moved(shape.at)));
         let texts = shape.text_bounds().map(|(_, area)| area);
         if shape.plane == Plane::Scrolled {
@@ -138,19 +140,10 @@ fn drawn<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item = (&'a 
     seen.filter_map(|message| Some((message, routing::between(message.id.from, message.id.to, layout)?)))
 }
 
-/// What the keys of capsules begin with.
-pub const KEY: &str = "message/";
-
-/// The key of a message's capsule: its place is written once an animation frame.
-#[must_use]
-pub fn key(message: &FlyingMessage) -> String {
-    format!("{KEY}{}", name(message))
-}
-
 /// One message may go to several lanes.
-fn name(message: &FlyingMessage) -> String {
+fn key(message: &FlyingMessage) -> String {
     let lane = message.lane.map_or_else(String::new, |lane| format!("/{lane}"));
-    format!("{}{lane}", message.id)
+    format!("message/{}{lane}", message.id)
 }
 
 /// A message wears the colour of its sender.
@@ -227,7 +220,7 @@ fn draw(message: &FlyingMessage, frame: &Frame, layout: &Layout) -> Shape {
         let line = label(capsule.center().x, capsule.y + 2.0 + f64::from(row) * LINE_PX, line, "message-words");
         shape = shape.text(line.styled(TextStyle::SmallBold).centred());
     }
-    shape.target(Subject::Message(message.id), labels::message(message), area)
+    shape.with_role(Role::Message).target(Subject::Message(message.id), labels::message(message), area)
 }
 
 /// How far a message has come by virtual time alone: what a picture without a player shows.

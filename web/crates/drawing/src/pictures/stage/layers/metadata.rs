@@ -5,7 +5,7 @@ use kafka_lab_view::frame::{Frame, MetadataCell, MetadataView};
 
 use crate::kit::machine::{self, Band, Icon};
 use crate::kit::record;
-use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point, rect};
+use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use crate::paint::subject::Subject;
 use crate::paint::text;
 use crate::pictures::stage::layout::Layout;
@@ -53,11 +53,11 @@ fn name(view: &MetadataView, area: Bounds, naming: Naming<'_>) -> Shape {
     let of = format!("of {}", naming.machine(view.of.into()));
     let said: Vec<String> =
         view.records.iter().map(|record| format!("{}: {} {}", record.offset, record.about, record.says)).collect();
-    let label = format!("metadata log {of}: {}", said.join(", "));
+    let name = format!("metadata log {of}: {}", said.join(", "));
     let shape = Shape::new("metadata/name".to_owned(), point(area.x, area.y), "cv-server").fixed();
     let (shape, end) = machine::nameplate(shape, Icon::Controller, "metadata log", (area.width, NAME_PX - 2.0));
-    let shape = shape.text(line(of, point(end + machine::SPACE, 19.0), TextStyle::Small, "on-band"));
-    shape.target(Subject::Actor(view.of.into()), label, rect(0.0, 0.0, area.width, area.height))
+    let shape = shape.text(label(end + machine::SPACE, 19.0, of, "on-band"));
+    shape.target(Subject::Actor(view.of.into()), name, rect(0.0, 0.0, area.width, area.height))
 }
 
 fn draw(record: &MetadataCell, x: f64, y: f64) -> Shape {
@@ -65,12 +65,7 @@ fn draw(record: &MetadataCell, x: f64, y: f64) -> Shape {
     let shape = Shape::new(format!("metadata/{}", record.offset), point(x, y), class).fixed();
     let shape =
         record::metadata(shape, rect(0.0, 0.0, WIDTH, HEIGHT), [&record.about, &record.says], !record.is_committed);
-    let offset = Line {
-        at: point(WIDTH / 2.0, -5.0),
-        anchor: Anchor::Middle,
-        ..line(record.offset.to_string(), point(0.0, 0.0), TextStyle::Small, "ruler-number")
-    };
-    shape.text(offset)
+    shape.text(label(WIDTH / 2.0, -5.0, record.offset.to_string(), "ruler-number").centred())
 }
 
 /// Under the last record that they have, who has come so far: brokers in the first line, controllers in the second.
@@ -99,13 +94,9 @@ fn readers(view: &MetadataView, names: Naming<'_>, shown: &[MetadataCell], left:
             let words = if has_room { words } else { short };
             free_from = at.x + 4.0;
             // They end under their record: what lies right of it they don't have.
-            let line = Line { anchor: Anchor::End, ..line(words, point(0.0, 0.0), TextStyle::Small, "follower-words") };
+            let line = label(0.0, 0.0, words, "follower-words").right_aligned();
             shapes.push(Shape::new(key, at, "reader").fixed().text(line));
         }
     }
     shapes
-}
-
-fn line(text: String, at: crate::paint::shape::Point, style: TextStyle, class: &'static str) -> Line {
-    Line { at, anchor: Anchor::Start, style, class, text }
 }

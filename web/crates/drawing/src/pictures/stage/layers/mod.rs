@@ -26,7 +26,6 @@ use std::sync::Arc;
 use kafka_lab_view::frame::{Frame, TapeId};
 
 use super::layout::Layout;
-use crate::paint::element;
 use crate::paint::shape::Shape;
 
 /// Draws one idea. Shapes of later layers lie over those of earlier ones.
@@ -101,9 +100,4 @@ pub(super) fn tape_key(id: &TapeId) -> String {
         TapeId::Partition(partition) => partition.to_string(),
         TapeId::File(name) => format!("file:{name}"),
     }
-}
-
-/// A number for path data.
-fn n(value: f64) -> String {
-    element::number(value)
 }

@@ -3,8 +3,9 @@
 use kafka_lab_model::ids::{ConsumerIndex, Offset};
 use kafka_lab_view::frame::{Frame, ReaderMarkKind, Tape};
 
-use super::{n, tape_key};
-use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
+use super::tape_key;
+use crate::paint::path::Path;
+use crate::paint::shape::{Anchor, Bounds, Line, Role, Shape, TextStyle, label, point};
 use crate::paint::subject::{MarkName, Subject};
 use crate::paint::text;
 use crate::pictures::stage::layout::{Layout, SizeClass, TapeRow};
@@ -135,13 +136,7 @@ fn free_line(place: &Place, row: &TapeRow, layout: &Layout, taken: &[Bounds]) ->
         let lines = sides.flat_map(|(x, anchor)| texts.iter().map(move |text| (x, anchor, text.clone())));
         let style = TextStyle::SmallBold;
         lines
-            .map(|(x, anchor, text)| Line {
-                at: point(x, baseline),
-                anchor,
-                style,
-                class: "consumer-words haloed",
-                text,
-            })
+            .map(|(x, anchor, text)| label(x, baseline, text, "consumer-words haloed").styled(style).anchored(anchor))
             .collect()
     };
     let wordings = wordings(place).iter().map(|text| layout.naming().resolve(text)).collect::<Vec<_>>();
@@ -180,11 +175,12 @@ fn names(consumers: &[ConsumerIndex]) -> String {
 /// A head that touches the cell, on a stem that leads to the words.
 fn pins(tape: &Tape, place: &Place, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
     let foot = foot(row, layout);
-    let head = format!("M0 .5L{half} {top}H-{half}z", half = n(PIN_HALF), top = n(PIN_HEAD));
+    let head = Path::at(0.0, 0.5).line_to(PIN_HALF, PIN_HEAD).horizontal_to(-PIN_HALF).close();
     let shapes = place.at.iter().map(|consumer| {
         let key = format!("position/{}/{consumer}", tape_key(&tape.id));
         Shape::new(key, point(pin_x(place.offset, layout), row.epoch_top), "reader")
-            .path(format!("M0 {}V{}", n(PIN_HEAD), n(foot)), "pin-stem")
+            .with_role(Role::Mark)
+            .path(Path::at(0.0, PIN_HEAD).vertical_to(foot), "pin-stem")
             .path(head.clone(), "pin-head")
             .target(
                 Subject::Mark { tape: tape.id.clone(), mark: MarkName::Position(*consumer) },
@@ -197,11 +193,12 @@ fn pins(tape: &Tape, place: &Place, row: &TapeRow, layout: &Layout) -> Vec<Shape
 
 fn ribbons(tape: &Tape, place: &Place, row: &TapeRow, layout: &Layout) -> Vec<Shape> {
     let foot = foot(row, layout);
-    let ribbon =
-        format!("M0 0H{}V{}L{} {}L0 {}z", n(RIBBON_WIDTH), n(foot), n(RIBBON_WIDTH / 2.0), n(foot - 5.0), n(foot));
+    let ribbon = Path::at(0.0, 0.0).horizontal_to(RIBBON_WIDTH).vertical_to(foot);
+    let ribbon = ribbon.line_to(RIBBON_WIDTH / 2.0, foot - 5.0).line_to(0.0, foot).close();
     let shapes = place.committed.iter().map(|consumer| {
         let key = format!("committed/{}/{consumer}", tape_key(&tape.id));
         Shape::new(key, point(ribbon_x(place.offset, layout), row.epoch_top), "reader")
+            .with_role(Role::Mark)
             .path(ribbon.clone(), "ribbon")
             .target(
                 Subject::Mark { tape: tape.id.clone(), mark: MarkName::Committed(*consumer) },

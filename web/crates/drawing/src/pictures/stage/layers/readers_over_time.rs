@@ -5,8 +5,9 @@ use kafka_lab_sim::groups::Span;
 use kafka_lab_view::frame::{Frame, GroupLane, GroupView, TapeId};
 use kafka_lab_view::words;
 
-use super::{n, tape_key};
-use crate::paint::shape::{Anchor, Bounds, Line, Point, Shape, TextStyle, point};
+use super::tape_key;
+use crate::paint::path::Path;
+use crate::paint::shape::{Anchor, Bounds, Shape, TextStyle, label, point};
 use crate::paint::subject::Subject;
 use crate::paint::text;
 use crate::pictures::stage::labels;
@@ -41,10 +42,6 @@ fn key(group: &GroupView, what: &str) -> String {
     format!("group/{}/{what}", group.group)
 }
 
-fn line(at: Point, anchor: Anchor, style: TextStyle, class: &'static str, text: String) -> Line {
-    Line { at, anchor, style, class, text }
-}
-
 /// A phone only has room for the number, or for two letters of the topic where a new one begins.
 fn name(group: &GroupView, lane: &GroupLane, top: f64, layout: &Layout) -> Shape {
     let id = TapeId::Partition(lane.partition);
@@ -60,11 +57,7 @@ fn name(group: &GroupView, lane: &GroupLane, top: f64, layout: &Layout) -> Shape
     let at = point(layout.metrics.margin, top + 15.0);
     let shape = Shape::new(format!("name/{}", tape_key(&id)), at, "name").fixed();
     let hit = name_bounds(lane, layout);
-    shape.text(line(point(0.0, 0.0), Anchor::Start, TextStyle::Small, "name-words", words)).target(
-        Subject::Tape(id),
-        labels::lane(lane),
-        hit,
-    )
+    shape.text(label(0.0, 0.0, words, "name-words")).target(Subject::Tape(id), labels::lane(lane), hit)
 }
 
 /// Around a partition's name, relative to it.
@@ -132,10 +125,11 @@ fn bar(shape: Shape, left: f64, right: f64, class: &'static str, labels: &[&str]
     }
     let area = Bounds { x: left + 0.5, y: 0.5, width: right - left - 1.0, height: HEIGHT - 1.0 };
     let shape = shape.rect(area, 2.0, class);
-    let Some(&label) = labels.iter().find(|label| text::width_px(label, TextStyle::Small) + 8.0 <= right - left) else {
+    let Some(&fitting) = labels.iter().find(|label| text::width_px(label, TextStyle::Small) + 8.0 <= right - left)
+    else {
         return shape;
     };
-    shape.text(line(point(left + 6.0, 15.0), Anchor::Start, TextStyle::Small, "cell-key", label.into()))
+    shape.text(label(left + 6.0, 15.0, fitting.into(), "cell-key"))
 }
 
 /// Members that are next to each other have different fills.
@@ -145,24 +139,18 @@ pub(super) fn member_fill(member: ConsumerIndex) -> &'static str {
 }
 
 /// Lines from the lower left to the upper right, cut at the box.
-fn hatching(area: Bounds) -> String {
+fn hatching(area: Bounds) -> Path {
     const STEP: f64 = 6.0;
-    let mut d = String::new();
+    let mut path = Path::default();
     let mut x = area.x - area.height + STEP;
     while x < area.right() {
         let (from, to) = (x.max(area.x), (x + area.height).min(area.right()));
         if to > from {
-            d.push_str(&format!(
-                "M{} {}L{} {}",
-                n(from),
-                n(area.bottom() - (from - x)),
-                n(to),
-                n(area.bottom() - (to - x))
-            ));
+            path = path.move_to(from, area.bottom() - (from - x)).line_to(to, area.bottom() - (to - x));
         }
         x += STEP;
     }
-    d
+    path
 }
 
 /// Every ten seconds, under the rows.
@@ -171,24 +159,18 @@ fn seconds(group: &GroupView, place: &GroupPlace, axis: &TimeAxis) -> Shape {
     let top = place.lanes.first().map_or(place.top, |(_, top)| *top);
     let bottom = place.bottom - top - GroupPlace::FOOT;
     let mut shape = Shape::new(key(group, "seconds"), point(0.0, top), "ruler").fixed();
-    let mut d = String::new();
+    let mut path = Path::default();
     let mut at = Tick((axis.from.0 + EVERY_MS - 1) / EVERY_MS * EVERY_MS);
     while at <= axis.until {
         let x = axis.x(at);
-        d.push_str(&format!("M{} 0V{}", n(x), n(bottom)));
+        path = path.move_to(x, 0.0).vertical_to(bottom);
         let words = format!("{} s", at.0 / 1_000);
         // The last one must not be cut off.
         let anchor = if x + 18.0 > axis.right { Anchor::End } else { Anchor::Middle };
-        shape = shape.text(line(point(x, bottom + 13.0), anchor, TextStyle::Small, "ruler-number", words));
+        shape = shape.text(label(x, bottom + 13.0, words, "ruler-number").anchored(anchor));
         at = at.plus_ms(EVERY_MS);
     }
-    shape.path(d, "column-line")
-}
-
-/// What is said of those who came and went together.
-struct Together {
-    at: Tick,
-    words: String,
+    shape.path(path, "column-line")
 }
 
 /// A dotted line for each time that members came or went, with words where there is room.
@@ -204,23 +186,22 @@ fn turns(group: &GroupView, place: &GroupPlace, axis: &TimeAxis, layout: &Layout
             _ => moments.push((*at, vec![*member], *turn)),
         }
     }
-    let said = moments
-        .into_iter()
-        .map(|(at, members, turn)| Together { at, words: layout.naming().resolve(words::turn_words(&members, turn)) });
+    let said =
+        moments.into_iter().map(|(at, members, turn)| (at, layout.naming().resolve(words::turn_words(&members, turn))));
     let top = place.lanes.first().map_or(place.top, |(_, top)| *top);
     let height = place.bottom - top - GroupPlace::FOOT;
     // The latest is said first; what would run into it is not said.
     let mut free_to = layout.width_px;
     let mut shapes: Vec<Shape> = Vec::new();
-    for Together { at, words } in said.collect::<Vec<_>>().into_iter().rev() {
+    for (at, words) in said.rev() {
         let x = axis.x(at);
         let width = text::width_px(&words, TextStyle::Small);
         let left = (x - 2.0).min(axis.right - width).max(axis.left);
         let shape = Shape::new(key(group, &format!("turn/{}", at.0)), point(x, top), "turn").fixed();
-        let shape = shape.path(format!("M0 -5V{}", n(height)), "turn-line");
+        let shape = shape.path(Path::at(0.0, -5.0).vertical_to(height), "turn-line");
         shapes.push(if left + width <= free_to {
             free_to = left - 8.0;
-            shape.text(line(point(left - x, -9.0), Anchor::Start, TextStyle::Small, "quiet", words))
+            shape.text(label(left - x, -9.0, words, "quiet"))
         } else {
             shape
         });
@@ -244,21 +225,21 @@ fn total(group: &GroupView, place: &GroupPlace, layout: &Layout, is_seen: bool) 
     let name =
         format!("group {}", text::elide(&layout.naming().resolve(group.group), TextStyle::Bold, layout.width_px / 5.0));
     let name_at = point(layout.metrics.margin, 15.0);
-    let shape = shape.text(line(name_at, Anchor::Start, TextStyle::Bold, "name-words", name));
+    let shape = shape.text(label(name_at.x, name_at.y, name, "name-words").styled(TextStyle::Bold));
     if !is_seen {
         return shape;
     }
     let (stopped, rest) = words::stopped_words(group.stopped_ms);
     let style = if layout.size == SizeClass::Phone { TextStyle::Bold } else { TextStyle::Large };
     let at = point(layout.width_px - layout.metrics.margin, 15.0);
-    let rest = line(at, Anchor::End, TextStyle::Small, "danger-words", format!("{rest} {TOTAL}"));
+    let rest = label(at.x, at.y, format!("{rest} {TOTAL}"), "danger-words").right_aligned();
     let at = point(text::bounds(&rest).x - 7.0, at.y);
-    shape.text(line(at, Anchor::End, style, "danger-words", stopped)).text(rest)
+    shape.text(label(at.x, at.y, stopped, "danger-words").styled(style).right_aligned()).text(rest)
 }
 
 fn now(group: &GroupView, place: &GroupPlace, x: f64) -> Shape {
     let top = place.lanes.first().map_or(place.top, |(_, top)| *top) - 5.0;
     // Drawn where it is, not moved there: what was read until now doesn't move either.
-    let d = format!("M{} 0V{}", n(x), n(place.bottom - top - GroupPlace::FOOT));
-    Shape::new(key(group, "now"), point(0.0, top), "now").fixed().path(d, "now-line")
+    let path = Path::at(x, 0.0).vertical_to(place.bottom - top - GroupPlace::FOOT);
+    Shape::new(key(group, "now"), point(0.0, top), "now").fixed().path(path, "now-line")
 }

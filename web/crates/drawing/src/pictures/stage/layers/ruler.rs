@@ -3,8 +3,9 @@
 use kafka_lab_model::ids::Offset;
 use kafka_lab_view::frame::Frame;
 
-use super::{n, tape_key};
+use super::tape_key;
 use crate::kit::log;
+use crate::paint::path::Path;
 use crate::paint::shape::{Shape, TextStyle, point, rect};
 use crate::paint::text;
 use crate::pictures::stage::layout::Layout;
@@ -77,7 +78,7 @@ pub fn margin(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let hides_start =
         layout.x_from_offset(Offset(layout.visible.start)) - layout.metrics.tape_x + 0.01 < layout.scroll_px;
     let rows = layout.rows(frame).filter(|(tape, _)| hides_start && !tape.cells.is_empty());
-    let d: String =
-        rows.map(|(_, row)| format!("M{} {}l5 -5v10z", n(layout.metrics.tape_x - 11.0), n(row.middle()))).collect();
-    vec![Shape::new(key(frame, layout, "earlier"), point(0.0, 0.0), "ruler").fixed().path(d, "ruler-number")]
+    let arrows: Path =
+        rows.map(|(_, row)| Path::at(layout.metrics.tape_x - 11.0, row.middle()).glyph("l5 -5v10z")).collect();
+    vec![Shape::new(key(frame, layout, "earlier"), point(0.0, 0.0), "ruler").fixed().path(arrows, "ruler-number")]
 }

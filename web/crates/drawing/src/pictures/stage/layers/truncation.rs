@@ -4,8 +4,9 @@ use kafka_lab_model::ids::Offset;
 use kafka_lab_view::frame::picture::{Annotation, Tone};
 use kafka_lab_view::frame::{Frame, Tape, Term};
 
-use super::{cells, epochs, n, tape_key};
+use super::{cells, epochs, tape_key};
 use crate::kit::record::{self, tone_class};
+use crate::paint::path::Path;
 use crate::paint::shape::{Shape, TextStyle, label, point};
 use crate::paint::text;
 use crate::pictures::stage::epoch_stamp;
@@ -52,7 +53,7 @@ fn truncation(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec
         let tone = if dropped.is_empty() { Tone::Accent } else { Tone::Danger };
         let mut cut = Shape::new(key("cut", *at), point(x, row.cell_top), tone_class(tone));
         if !dropped.is_empty() {
-            cut = cut.path(format!("M0 -6V{}", n(height + 6.0)), "tone-bar is-cut");
+            cut = cut.path(Path::at(0.0, -6.0).vertical_to(height + 6.0), "tone-bar is-cut");
         }
         // The words for the log end and for a divergence go in the same place.
         let is_free = !tape.terms.contains(Term::LogEndOffset);

@@ -2,13 +2,14 @@
 
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::command::Link;
+use kafka_lab_view::actions::Target;
 use kafka_lab_view::frame::{Direction, Frame, ReplicaRole, TapeId, Wire};
 use kafka_lab_view::words::wire_words;
 
 use super::{isr, verdicts};
 use crate::kit::button;
 use crate::kit::wire::{self, Route};
-use crate::paint::element::path_data;
+use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, grow, label, point, rect};
 use crate::paint::subject::Subject;
 use crate::paint::text;
@@ -142,7 +143,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         });
         let area = areas.find(|area| is_free(around(area.center(), area.width, button::TOUCH_HEIGHT), wire, &taken));
         taken.extend(area);
-        shapes.extend(area.map(|area| button::slot(&name(wire), area, button::PLAIN)));
+        shapes.extend(area.map(|area| button::slot(Target::Link(wire.link), area, button::PLAIN)));
     }
     shapes
 }
@@ -158,7 +159,7 @@ fn mark(wire: &Wire, route: &Route, at: Point, class: &'static str) -> Shape {
     // A bar stands where nothing arrives.
     if wire.there.cut != wire.back.cut {
         let end = route.ends()[usize::from(wire.there.cut)] - at;
-        shape = shape.path(path_data("M# #m-5 -7l10 14", &[end.x, end.y]), "tone-bar");
+        shape = shape.path(Path::at(end.x, end.y).glyph("m-5 -7l10 14"), "tone-bar");
     }
     shape.target(Subject::Link(wire.link), labels::wire(wire), disc(24.0))
 }

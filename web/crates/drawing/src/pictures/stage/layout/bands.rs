@@ -7,7 +7,7 @@ use kafka_lab_view::frame::picture::Instrument;
 use kafka_lab_view::words::in_sync_set;
 
 use super::Layout;
-use super::cast::{Member, host_key, instruments_of};
+use super::cast::{Member, instruments_of};
 use crate::kit::machine;
 use crate::paint::shape::{Bounds, rect};
 use crate::pictures::stage::instruments::{self, Block};
@@ -167,8 +167,7 @@ impl Layout {
     }
 
     fn stack_strip(&mut self, frame: &Frame, host: Host) {
-        let block =
-            instruments::draw(&host_key(&host), &instruments_of(frame, &host), self.inner_width(), &self.metrics);
+        let block = instruments::draw(&host, &instruments_of(frame, &host), self.inner_width(), &self.metrics);
         if block.height > 0.0 {
             let bounds =
                 Bounds { x: (self.width_px - block.width) / 2.0, width: block.width, ..self.take(block.height) };

@@ -6,7 +6,7 @@ use kafka_lab_view::frame::picture::{Chip, Host, Instrument, Tone};
 use kafka_lab_view::frame::{Frame, Membership, Tape, TapeId};
 use kafka_lab_view::words::in_sync_set;
 
-use super::cast::{Member, host_key, instruments_of};
+use super::cast::{Member, instruments_of};
 use super::fit::SIDE;
 use super::flanks::{self, Flanks};
 use super::{Layout, SizeClass, TapeRow};
@@ -51,7 +51,8 @@ impl Layout {
     }
 
     pub(super) fn log_instruments(&self, frame: &Frame, id: &TapeId, width: f64) -> Block {
-        instruments::draw(&tape_key(id), &instruments_of(frame, &Host::Log(id.clone())), width, &self.metrics)
+        let host = Host::Log(id.clone());
+        instruments::draw(&host, &instruments_of(frame, &host), width, &self.metrics)
     }
 
     pub(super) fn stack_broker(&mut self, frame: &Frame, member: &Member<'_>) {
@@ -66,7 +67,7 @@ impl Layout {
             true => self.contents_of(member, shown, inner),
             false => {
                 content.add(member.notes(shown, side - 1.5 * PADDING, true), PADDING, self.metrics.band - 5.0);
-                instruments::draw(&host_key(&member.host), &member.instruments, inner, &self.metrics)
+                instruments::draw(&member.host, &member.instruments, inner, &self.metrics)
             }
         };
         let mut side_bottom = content.height;
@@ -116,7 +117,7 @@ impl Layout {
         if !is_stacked {
             slot = slot.map(|_| rect(width - button::WIDTH - 8.0, 9.0, button::WIDTH, button::HEIGHT));
         }
-        content.shapes.extend(slot.map(|area| member.slot(area, is_stacked)));
+        content.shapes.extend(slot.and_then(|area| member.slot(area, is_stacked)));
         let heading = if is_stacked { Band::Top(self.metrics.band) } else { Band::Side(side) };
         self.add_body(member, rect(span.start, top, width, y), content).heading = heading;
         self.height_px += y;

@@ -181,8 +181,9 @@ impl<'a> Member<'a> {
         }
     }
 
-    pub(super) fn slot(&self, area: Bounds, is_in_band: bool) -> Shape {
-        button::slot(&host_key(&self.host), area, if is_in_band { self.class } else { button::PLAIN })
+    pub(super) fn slot(&self, area: Bounds, is_in_band: bool) -> Option<Shape> {
+        let Host::Node(node) = self.host else { return None };
+        Some(button::slot(node.into(), area, if is_in_band { self.class } else { button::PLAIN }))
     }
 
     /// The width of its icon and its whole name.

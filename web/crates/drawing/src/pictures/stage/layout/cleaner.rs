@@ -7,7 +7,7 @@ use super::Layout;
 use super::cast::instruments_of;
 use crate::kit::machine::{self, Icon, PADDING};
 use crate::kit::record;
-use crate::paint::shape::{Point, Shape, TextStyle, label, rect};
+use crate::paint::shape::{Point, Role, Shape, TextStyle, label, rect};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::stage::instruments::{self, Block};
 
@@ -27,7 +27,7 @@ impl Layout {
             [Instrument::Table { label, rows, .. }] => {
                 (label.as_str(), Block::wrapped(rows.iter().map(entry).collect(), inner, 16.0), PADDING, HEADING + 4.0)
             }
-            _ => ("", instruments::draw("cleaner", &all, inner - end, &self.metrics), end + 2.0 * PADDING, 4.0),
+            _ => ("", instruments::draw(&Host::Cleaner, &all, inner - end, &self.metrics), end + 2.0 * PADDING, 4.0),
         };
         let height = (y + content.height + 6.0).max(if self.fit.is_dense() { HEADING } else { HEADING + ENTRY + 14.0 });
         let mut panel =
@@ -43,7 +43,7 @@ impl Layout {
 fn entry(row: &Row) -> Block {
     let text = format!("{} → {}", elide(&row.key, TextStyle::Bold, 80.0), row.value);
     let width = ENTRY + 5.0 + width_px(&text, TextStyle::Bold);
-    let shape = Shape::new(format!("table-row/cleaner/{}", row.key), Point::default(), "");
+    let shape = Shape::new(format!("table-row/cleaner/{}", row.key), Point::default(), "").with_role(Role::TableRow);
     let shape = record::small(shape, rect(0.0, 0.0, ENTRY, ENTRY), Some(&row.key), false);
     Block::of(shape.text(label(ENTRY + 5.0, 14.5, text, "").styled(TextStyle::Bold)), width, ENTRY)
 }

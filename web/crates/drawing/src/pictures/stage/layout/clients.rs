@@ -8,7 +8,7 @@ use super::cast::{Member, host_key};
 use super::{Layout, SizeClass};
 use crate::kit::button;
 use crate::kit::machine::PADDING;
-use crate::paint::shape::{Bounds, Target, rect};
+use crate::paint::shape::{Bounds, Role, Target, rect};
 use crate::paint::subject::Subject;
 use crate::pictures::stage::instruments::{self, Block};
 use crate::pictures::stage::labels;
@@ -108,7 +108,7 @@ impl Layout {
 
     /// Its instruments, and its notes from `first_note` on.
     pub(super) fn contents_of(&self, member: &Member<'_>, first_note: usize, width: f64) -> Block {
-        let instruments = instruments::draw(&host_key(&member.host), &member.instruments, width, &self.metrics);
+        let instruments = instruments::draw(&member.host, &member.instruments, width, &self.metrics);
         Block::wrapped(vec![instruments, member.notes(first_note, width, false)], width, 12.0)
     }
 
@@ -134,7 +134,7 @@ impl Layout {
             content.height = slot.insert(rect(PADDING, band + INSET, inner, button::HEIGHT)).bottom();
         }
         content.add(self.contents_of(member, shown, inner), PADDING, content.height + INSET);
-        content.shapes.extend(slot.map(|area| member.slot(area, !is_narrow)));
+        content.shapes.extend(slot.and_then(|area| member.slot(area, !is_narrow)));
         make_table_selectable(frame, member, &mut content);
         let height = if content.height > band { content.height + INSET + 1.0 } else { band };
         Block { height: self.fit.reserve(format!("height {}", host_key(&member.host)), height), ..content }
@@ -144,7 +144,7 @@ impl Layout {
 fn make_table_selectable(frame: &Frame, member: &Member<'_>, content: &mut Block) -> Option<()> {
     let Host::Node(Endpoint::Consumer(id)) = member.host else { return None };
     let table = frame.actors.iter().find(|actor| actor.id == id.into())?.table.as_ref()?;
-    let paper = content.shapes.iter_mut().find(|shape| shape.key.starts_with("table/"))?;
+    let paper = content.shapes.iter_mut().find(|shape| shape.role == Role::Table)?;
     let area = paper.first_rect()?;
     let hit = rect(0.0, 0.0, area.width, area.height.max(24.0));
     paper.target = Some(Target { subject: Subject::Table(id), label: labels::table(id, table), hit });

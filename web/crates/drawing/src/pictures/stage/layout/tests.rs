@@ -1,5 +1,5 @@
 use super::*;
-use crate::paint::shape::{Plane, Shape, point};
+use crate::paint::shape::{Plane, Role, Shape, collisions, point};
 use crate::pictures::stage::question::{Asks, Place, Question};
 use crate::pictures::stage::{layers, sample};
 use kafka_lab_model::ids::ConsumerIndex;
@@ -160,7 +160,7 @@ fn no_text_is_under_12_px() {
 fn keys_are_unique() {
     each(|name, frame, layout| {
         let mut keys: Vec<String> =
-            layers::draw(layers::STANDARD, frame, layout).into_iter().map(|shape| shape.key).collect();
+            layers::draw(layers::STANDARD, frame, layout).into_iter().map(|shape| shape.key.to_string()).collect();
         keys.sort();
         let twice = keys.windows(2).find(|pair| pair[0] == pair[1]);
         assert_eq!(twice, None, "{name}");
@@ -182,11 +182,7 @@ fn what_can_be_hit_is_24_px_at_least() {
 fn no_two_labels_lie_on_each_other() {
     each(|name, frame, layout| {
         let texts = seen_texts(&layers::draw(layers::STANDARD, frame, layout), layout);
-        for (index, (first, first_bounds)) in texts.iter().enumerate() {
-            for (second, second_bounds) in &texts[index + 1..] {
-                assert!(!first_bounds.overlaps(*second_bounds), "{name}: {first} and {second}");
-            }
-        }
+        assert_eq!(collisions(&texts), [""; 0], "{name}");
     });
 }
 
@@ -209,7 +205,7 @@ fn no_label_is_cut_by_the_edge_of_the_stage() {
 fn a_text_fits_into_its_cell() {
     each(|name, frame, layout| {
         for shape in layers::draw(layers::STANDARD, frame, layout) {
-            if !shape.key.starts_with("cell/") {
+            if shape.role != Role::Cell {
                 continue;
             }
             for (words, bounds) in shape.text_bounds() {
@@ -252,7 +248,7 @@ fn the_words_at_a_log_end_keep_clear_of_an_answer() {
             let view = View { answer: Some(answer), ..View::of_width(width_px) };
             let layout = Layout::of(&frame, &view);
             let shapes = layers::draw(layers::STANDARD, &frame, &layout);
-            let of = |key: &str| shapes.iter().filter(|shape| shape.key.starts_with(key)).collect::<Vec<_>>();
+            let of = |key: &str| shapes.iter().filter(|shape| shape.key.as_str().starts_with(key)).collect::<Vec<_>>();
             let answer = of("answer")[0];
             let width = if asks == Asks::Cell { layout.metrics.cell_width } else { 5.0 };
             let drawn = Bounds { x: answer.at.x, y: answer.at.y, width, height: layout.metrics.cell_height };
@@ -279,7 +275,7 @@ fn the_words_of_an_answer_keep_clear_of_the_flag() {
             let answer = Some(Answer::of(question, Some(candidate), &frame));
             let layout = Layout::of(&frame, &View { answer, scroll_px: Some(0.0), ..View::of_width(width_px) });
             let shapes = layers::draw(layers::STANDARD, &frame, &layout);
-            let of = |key: &str| shapes.iter().filter(|shape| shape.key.starts_with(key)).collect::<Vec<_>>();
+            let of = |key: &str| shapes.iter().filter(|shape| shape.key.as_str().starts_with(key)).collect::<Vec<_>>();
             let words = |shape: &Shape| shape.text_bounds().next().expect("it has words").1;
             let (answer, mark) = (words(of("answer")[0]), words(of("high-watermark/")[place]));
             assert!(!answer.overlaps(mark), "{id:?}: {candidate} at {width_px}: {answer:?} and {mark:?}");
@@ -297,7 +293,7 @@ fn an_answer_that_waits_is_in_sight_and_no_message_lies_on_it() {
             let layout = Layout::of(&frame, &View { answer, ..View::of_width(width_px) });
             let shapes = layers::draw(layers::STANDARD, &frame, &layout);
             let words = |shape: &Shape| shape.text_bounds().next().expect("it has words").1;
-            let of = |key: &'static str| shapes.iter().filter(move |shape| shape.key.starts_with(key));
+            let of = |key: &'static str| shapes.iter().filter(move |shape| shape.key.as_str().starts_with(key));
             let waiting = words(of("answer").next().expect("it is drawn")).moved(point(-layout.scroll_px, 0.0));
             assert!(waiting.x >= 0.0 && waiting.right() <= width_px, "{:?} at {width_px}: {waiting:?}", tape.id);
             for message in of("message/") {
@@ -315,7 +311,7 @@ fn the_words_of_a_reader_are_seen_whole_or_not_at_all() {
             let view = View { scroll_px: Some(f64::from(scrolled) * 17.0), ..View::of_width(width_px) };
             let layout = Layout::of(&frame, &view);
             let shapes = layers::draw(layers::STANDARD, &frame, &layout);
-            for shape in shapes.iter().filter(|shape| shape.key.starts_with("reader-words/")) {
+            for shape in shapes.iter().filter(|shape| shape.key.as_str().starts_with("reader-words/")) {
                 let words = shape.text_bounds().next().expect("it has words").1.moved(point(-layout.scroll_px, 0.0));
                 assert!(words.x >= 0.0 && words.right() <= width_px, "{name} at {width_px}, {scrolled}: {words:?}");
                 seen += 1;
@@ -331,7 +327,7 @@ fn a_flag_keeps_clear_of_the_names() {
     const CLEAR: f64 = 2.0;
     each(|name, frame, layout| {
         let shapes = layers::draw(layers::STANDARD, frame, layout);
-        let of = |key: &'static str| shapes.iter().filter(move |shape| shape.key.starts_with(key));
+        let of = |key: &'static str| shapes.iter().filter(move |shape| shape.key.as_str().starts_with(key));
         let names: Vec<Bounds> = of("name/").chain(of("isr")).flat_map(Shape::text_bounds).map(|(_, at)| at).collect();
         for flag in of("high-watermark/").filter(|_| layout.size == SizeClass::Phone) {
             let words = flag.text_bounds().next().expect("it has words").1;
@@ -356,7 +352,7 @@ fn a_long_table_says_how_many_more_and_keeps_the_row_that_changed() {
     let mut frame = sample::folded();
     frame.actors[2].table.as_mut().unwrap().rows.insert(0, ("abe".into(), 1));
     let shapes = layers::draw(layers::STANDARD, &frame, &Layout::of(&frame, &View::of_width(390.0)));
-    let rows: Vec<&str> = shapes.iter().filter_map(|shape| shape.key.strip_prefix("table-row/c2/")).collect();
+    let rows: Vec<&str> = shapes.iter().filter_map(|shape| shape.key.as_str().strip_prefix("table-row/c2/")).collect();
     assert_eq!(rows[2..], ["ada", "bo", "eve"]);
     assert!(shapes.iter().flat_map(Shape::text_bounds).any(|(text, _)| text == "2 more"));
 }
@@ -386,11 +382,7 @@ fn the_answer_to_a_row_stands_in_the_row() {
         assert_eq!(words, ["ada", "45, then -30"], "at {width_px}");
         assert!(find("answer").target.is_some());
         let texts = seen_texts(&shapes, &layout);
-        for (index, (first, first_bounds)) in texts.iter().enumerate() {
-            for (second, second_bounds) in &texts[index + 1..] {
-                assert!(!first_bounds.overlaps(*second_bounds), "{width_px}: {first} and {second}");
-            }
-        }
+        assert_eq!(collisions(&texts), [""; 0], "at {width_px}");
     }
 }
 

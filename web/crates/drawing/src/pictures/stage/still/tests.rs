@@ -8,26 +8,8 @@ fn draw(frame: &Frame, width_px: f64) -> String {
     picture(layers::STANDARD, frame, &View::of_width(width_px), "a stage")
 }
 
-/// A reader of XML that knows elements, attributes and text: enough to refuse what is not well-formed.
-fn well_formed(svg: &str) -> Result<(), String> {
-    let mut open: Vec<String> = Vec::new();
-    let mut rest = svg;
-    while let Some(start) = rest.find('<') {
-        let end = rest[start..].find('>').ok_or("a tag that does not end")? + start;
-        let tag = &rest[start + 1..end];
-        if let Some(name) = tag.strip_prefix('/') {
-            if open.pop().as_deref() != Some(name) {
-                return Err(format!("</{name}> closes nothing"));
-            }
-        } else if !tag.ends_with('/') {
-            open.push(tag.split(' ').next().unwrap_or_default().to_owned());
-        }
-        if !tag.matches('"').count().is_multiple_of(2) {
-            return Err(format!("a quote is open in <{tag}>"));
-        }
-        rest = &rest[end + 1..];
-    }
-    if open.is_empty() { Ok(()) } else { Err(format!("still open: {open:?}")) }
+fn well_formed(svg: &str) -> Result<(), roxmltree::Error> {
+    roxmltree::Document::parse(svg).map(drop)
 }
 
 #[test]

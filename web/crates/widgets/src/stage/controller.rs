@@ -1,0 +1,218 @@
+//! Turns what the player shows into pictures for the host: once in each animation frame, outside the reactive graph.
+
+use std::sync::Arc;
+
+use kafka_lab_view::frame::{FlyingMessage, Frame};
+use leptos::prelude::*;
+use web_drawing::animator::diff::{Diff, Fate};
+use web_drawing::host::{BoxSize, Picture, Surface, Transition};
+use web_drawing::paint::key::Key;
+use web_drawing::paint::shape::{Role, Shape};
+use web_drawing::paint::subject::Subject;
+use web_drawing::pictures::stage::focus;
+use web_drawing::pictures::stage::layers::{self, More, messages};
+use web_drawing::pictures::stage::layout::{Answer, Layout, View};
+use web_drawing::pictures::stage::sight::{self, Heights};
+use web_platform::animation::wants_transitions;
+use web_playback::player::{Idle, Moment, Playback, Player};
+
+use super::fitting::Fitting;
+use super::pointing::Drag;
+
+pub(super) struct StageController {
+    pub(super) playback: Playback,
+    pub(super) drag: Option<Drag>,
+    /// Over the standard layers.
+    more: Option<More>,
+    pub(super) view: View,
+    pub(super) layout: Layout,
+    frame: Arc<Frame>,
+    moment: Moment,
+    /// Set when the picture has to be drawn again although its frame is the same.
+    pub(super) redraw: Option<Transition>,
+    flights: Vec<messages::Flight>,
+    /// The player was at rest in the last frame.
+    is_still: bool,
+    /// An event has been played, and its picture is left to the next frame.
+    pub(super) is_behind: bool,
+    fitting: Fitting,
+    /// Records that are between two places, such as one that has arrived but isn't appended yet.
+    in_transit: Vec<Key>,
+    /// What changed last.
+    changed: Option<Heights>,
+    /// What the reader has just selected.
+    selected: Option<Heights>,
+    /// The picture may have to scroll to what matters.
+    should_reveal: bool,
+}
+
+impl StageController {
+    pub(super) fn new(playback: Playback, more: Option<More>, view: View) -> Self {
+        let frame = Arc::new(Frame::default());
+        StageController {
+            playback,
+            drag: None,
+            more,
+            layout: Layout::of(&frame, &view),
+            view,
+            frame,
+            moment: Moment::START,
+            redraw: Some(Transition::Cut),
+            flights: Vec::new(),
+            is_still: true,
+            is_behind: false,
+            fitting: Fitting::default(),
+            in_transit: Vec::new(),
+            changed: None,
+            selected: None,
+            should_reveal: false,
+        }
+    }
+
+    /// Brings the picture up to date with the player. Returns the idle time that is passing.
+    pub(super) fn update(&mut self, surface: &mut Surface) -> Option<Idle> {
+        let (moment, shown, clock_ms, idle) = self.playback.with_player(|player| {
+            let (moment, clock_ms) = (player.moment, player.clock_ms);
+            let idle = player.schedule.idle_at(moment, clock_ms);
+            let clock_ms = if player.motion { clock_ms } else { player.schedule.rest_ms(moment) };
+            (moment, player.shown(), clock_ms, idle)
+        });
+        let (view, frame) = (self.wanted_view(), self.playback.frame.get_untracked());
+        let is_still = !self.playback.with_player(Player::is_moving);
+        let has_toggled = std::mem::replace(&mut self.is_still, is_still) != is_still;
+        let plays_on = moment > std::mem::replace(&mut self.moment, moment) && shown < 1.0;
+        let is_new = !Arc::ptr_eq(&frame, &self.frame) || view != self.view || self.redraw.is_some();
+        // These look different at rest.
+        let has_traffic = !self.flights.is_empty() || !self.in_transit.is_empty() || surface.crowd_heights().is_some();
+        // Reading an event and writing its caption is enough work for one frame.
+        let was_behind = self.is_behind;
+        self.is_behind = is_new && plays_on && !was_behind && !is_still && self.redraw.is_none();
+        if !self.is_behind && (is_new || has_toggled && has_traffic) {
+            let transition = self.transition(&frame, &view, plays_on || was_behind && !is_still);
+            self.show(surface, frame, view, transition, clock_ms);
+        } else if !is_still && self.playback.with_player(|player| player.motion) {
+            for flight in &self.flights {
+                surface.steer(&flight.key, flight.at(self.progress(&flight.message, clock_ms)));
+            }
+        }
+        if (is_still || self.frame.picture.subject.is_some()) && std::mem::take(&mut self.should_reveal) {
+            self.reveal(surface);
+        }
+        idle
+    }
+
+    fn wanted_view(&self) -> View {
+        let (question, chosen) = (self.playback.question().get_untracked(), self.playback.candidate.get_untracked());
+        let frame = self.playback.frame.get_untracked();
+        View { answer: question.map(|question| Answer::of(question, chosen, &frame)), ..self.view.clone() }
+    }
+
+    /// How far a message has come, by the presentation clock.
+    fn progress(&self, message: &FlyingMessage, clock_ms: f64) -> f64 {
+        let (id, held) = ((message.id, self.playback.side), message.due.is_none());
+        self.playback.with_player(|player| player.schedule.progress(id, held, clock_ms))
+    }
+
+    fn transition(&mut self, frame: &Frame, view: &View, plays_on: bool) -> Transition {
+        // An answer follows the pointer at once.
+        let is_answered = view.answer != self.view.answer && view.answer.as_ref().is_some_and(|it| it.is_chosen);
+        if self.redraw.take() == Some(Transition::Cut) || is_answered {
+            Transition::Cut
+        } else if plays_on && wants_transitions() {
+            let speed = self.playback.with_player(|player| player.speed);
+            if frame.picture.subject.is_none() { Transition::Crowd(speed) } else { Transition::Play(speed) }
+        } else {
+            Transition::Glide
+        }
+    }
+
+    fn show(&mut self, surface: &mut Surface, frame: Arc<Frame>, view: View, transition: Transition, clock_ms: f64) {
+        let is_playing = matches!(transition, Transition::Play(_) | Transition::Crowd(_));
+        let heights = surface.crowd_heights().filter(|_| is_playing);
+        let fitted = untrack(|| self.fitting.next(self.playback, [&self.frame, &frame], &view));
+        let layout = Layout::of(&frame, &View { heights, ..fitted });
+        self.fitting.fit = Some(layout.fit.clone());
+        let mut shapes = layers::shapes(layers::STANDARD, &frame, &layout);
+        shapes.extend(self.more.iter().flat_map(|more| more(&layout)));
+        self.flights = messages::place(&mut shapes, &frame, &layout, &|message| self.progress(message, clock_ms));
+        if self.is_still || transition == Transition::Cut || !is_playing && !wants_transitions() {
+            messages::park(&mut shapes, &self.flights, &layout);
+        }
+        let earlier = std::mem::take(&mut self.in_transit);
+        if is_playing {
+            let expired = if frame.tick == self.frame.tick { &[] } else { &earlier[..] };
+            let kept = in_transit(surface.shapes(), &shapes, expired, layout.scroll_px);
+            self.in_transit = kept.iter().map(|shape| shape.key.clone()).collect();
+            shapes.extend(kept);
+        }
+        if heights.is_none() {
+            self.changed = sight::changed(surface.shapes(), &shapes, &layout).or(self.changed);
+        }
+        self.should_reveal |= transition != Transition::Cut || !Arc::ptr_eq(&frame, &self.frame);
+        // Tab enters at the thing that had the focus last, or at the newest record.
+        if !shapes.iter().any(|shape| Some(&shape.key) == surface.painter.stop() && shape.target.is_some()) {
+            surface.painter.set_stop(focus::entry(&shapes, &layout).map(|key| key.to_owned().into()));
+        }
+        surface.show(Picture { shapes, viewport: layout.viewport(), ..Picture::default() }, transition);
+        (self.frame, self.view, self.layout) = (frame, view, layout);
+    }
+
+    pub(super) fn select(&mut self, surface: &mut Surface, subject: Option<Subject>) {
+        if surface.painter.select(subject.clone()) {
+            self.selected = subject.and_then(|subject| sight::of_subject(surface.shapes(), &subject));
+            self.should_reveal |= self.selected.is_some();
+        }
+    }
+
+    /// Scrolls a picture that is higher than its box to what matters now. Such a picture is never scaled.
+    fn reveal(&mut self, surface: &mut Surface) {
+        let (selected, (top, bottom)) = (self.selected.take(), surface.in_view());
+        let is_in_view = |(from, to): Heights| from >= top && to <= bottom;
+        if self.layout.viewport().height <= bottom - top || selected.is_some_and(is_in_view) {
+            return;
+        }
+        let priorities = sight::priorities(&self.frame, &self.layout);
+        let wanted: Vec<_> = selected.into_iter().chain(priorities).chain(self.changed).collect();
+        if let Some(scroll_px) = sight::scrolled_to(&wanted, bottom - top) {
+            surface.scroll_to(scroll_px.round());
+        }
+    }
+
+    /// The stage stays where the reader has scrolled it to, until they come back to the live end.
+    pub(super) fn scroll(&mut self, scroll_px: f64) {
+        let furthest_px = self.layout.content_width_px - self.layout.width_px;
+        let at_the_end =
+            self.frame.picture.scroll_to.is_none() && scroll_px >= furthest_px - self.layout.metrics.pitch / 2.0;
+        let scroll_px = Some(scroll_px).filter(|_| !at_the_end);
+        if std::mem::replace(&mut self.view.scroll_px, scroll_px) != scroll_px {
+            self.redraw = Some(Transition::Cut);
+        }
+    }
+
+    pub(super) fn resize(&mut self, BoxSize { width, height_to_fill, .. }: BoxSize) {
+        self.should_reveal = true;
+        if (self.view.width_px, self.view.height_px) != (width, height_to_fill) {
+            (self.view.width_px, self.view.height_px) = (width, height_to_fill);
+            self.fitting.resize();
+            self.redraw = Some(Transition::Cut);
+        }
+    }
+}
+
+/// A record leaves one place and enters the next in separate events of one tick. These shapes keep it in view between.
+fn in_transit(before: &[Shape], after: &[Shape], expired: &[Key], scroll_px: f64) -> Vec<Shape> {
+    let is_leaving = |shape: &Shape| {
+        let Some((record, _)) = shape.records.first() else { return false };
+        // A record in a producer is only on its way if nothing else has it yet.
+        let is_elsewhere = || after.iter().flat_map(|other| &other.records).any(|(other, _)| other == record);
+        (shape.role == Role::Message || shape.role == Role::Unsent && !is_elsewhere())
+            && !expired.contains(&shape.key)
+            && after.iter().all(|other| other.key != shape.key)
+    };
+    if !before.iter().any(is_leaving) {
+        return Vec::new();
+    }
+    let fates = Diff::new(before, &|place| before[place].at, after, scroll_px).fates;
+    let kept = before.iter().zip(fates).filter(|(shape, fate)| *fate == Fate::FadesOut && is_leaving(shape));
+    kept.map(|(shape, _)| shape.clone()).collect()
+}
