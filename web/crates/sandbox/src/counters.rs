@@ -5,7 +5,7 @@ use kafka_lab_view::words::{FindingText, describe_account, describe_counts};
 use leptos::prelude::*;
 use web_widgets::remedies::remedy_buttons;
 
-use super::dialog::with_anchor;
+use super::popover::with_anchor;
 use super::popup::Popup;
 use super::replay::Inspection;
 use super::state::Sandbox;

@@ -5,7 +5,7 @@ use kafka_lab_view::cluster::{SAMPLE_INTERVAL_MS, Sample, Series, abbreviate};
 use kafka_lab_view::words::duration;
 use leptos::prelude::*;
 
-use super::dialog::with_anchor;
+use super::popover::with_anchor;
 use super::popup::Popup;
 use super::state::Sandbox;
 use super::words::graphs as words;

@@ -7,7 +7,6 @@ mod clock;
 mod close_ups;
 mod counters;
 mod details;
-mod dialog;
 pub mod drill;
 mod forms;
 mod graphs;
@@ -15,6 +14,7 @@ mod inspector;
 #[cfg(test)]
 mod operator_tests;
 mod page;
+mod popover;
 mod popup;
 mod record;
 mod recorder;

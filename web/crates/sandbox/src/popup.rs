@@ -2,18 +2,20 @@
 
 use kafka_lab_shell::kafka_equivalent;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::menu::{Item, Row, Target, words as menu_words};
+use kafka_lab_view::actions::menu::{self, Item, Menu, Row, Target, words as menu_words};
 use kafka_lab_view::cluster::Series;
 use leptos::prelude::*;
 
 use super::close_ups::isolate_button;
 use super::counters::{Counter, explanation};
-use super::dialog::{popup_button, popup_dialog};
+use super::popover::{popover, popup_button};
 use super::record::record_viewer;
 use super::replay::Inspection;
 use super::state::Sandbox;
 use super::{RECORDING_VIEW, SCRIPT_VIEW, details, forms, words};
 use web_drawing::pictures::cluster::Entity;
+use web_platform::animation::after_paint;
+use web_platform::focus::catch_focus;
 use web_platform::links::href;
 use web_platform::route::{Query, Route};
 use web_widgets::dropdown::mirror_open;
@@ -34,7 +36,7 @@ pub(super) fn PopupButton(sandbox: Sandbox, popup: Popup, #[prop(into)] label: S
 
 #[component]
 pub(super) fn PopupDialog(sandbox: Sandbox) -> impl IntoView {
-    popup_dialog(sandbox.popup, move |popup| content(sandbox, popup))
+    popover(sandbox.popup, move |popup| content(sandbox, popup))
 }
 
 fn content(sandbox: Sandbox, popup: Popup) -> (String, AnyView) {
@@ -69,7 +71,22 @@ fn starts(sandbox: Sandbox) -> AnyView {
 
 fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
     let session = sandbox.session.read();
-    let (mut menu, world, on_call) = (session.menu(target), session.live().world(), sandbox.on_call.get());
+    let (world, on_call) = (session.live().world(), sandbox.on_call.get());
+    let Menu { title, rows } = menu::menu(world, target);
+    let rows = RwSignal::new(allowed_rows(sandbox, target, rows));
+    // Trying each item on a copy of the world takes longer than a frame, and seldom finds one that is refused.
+    after_paint(move || {
+        if rows.is_disposed() {
+            return;
+        }
+        let possible = untrack(|| allowed_rows(sandbox, target, sandbox.session.read().menu(target).rows));
+        let scripts =
+            |rows: &[Row]| rows.iter().flat_map(|row| &row.items).map(|it| it.script.clone()).collect::<Vec<_>>();
+        if scripts(&possible) != scripts(&rows.read_untracked()) {
+            rows.set(possible);
+            catch_focus(".live-popup button");
+        }
+    });
     let (mut above, below) = match target {
         Target::Entity(Entity::Partition(id)) => {
             (vec![record_viewer(sandbox), details::log(world, id)], Some(isolate_button(sandbox, id)))
@@ -83,10 +100,6 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
         _ => (Vec::new(), None),
     };
     if let (Some(on_call), Target::Entity(entity)) = (&on_call, target) {
-        let is_allowed =
-            |item: &Item| session.parse(&item.script).iter().flatten().all(|it| (on_call.policy)(world, it).is_none());
-        menu.rows.iter_mut().for_each(|row| row.items.retain(is_allowed));
-        menu.rows.retain(|row| row.items.iter().any(|item| item.is_current != Some(true)));
         above.push((on_call.client_form)(sandbox, entity));
     }
     let details = match target {
@@ -102,15 +115,33 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
         let open = move |_| sandbox.inspect(inspection);
         view! { <button class="button primary" type="button" on:click=open>{label}</button> }
     });
+    let has_form = below.is_some();
     let nothing =
-        (menu.rows.is_empty() && below.is_none()).then(|| view! { <p class="note">{menu_words::NOTHING}</p> });
+        move || (rows.read().is_empty() && !has_form).then(|| view! { <p class="note">{menu_words::NOTHING}</p> });
     let choose = move |item: &Item| match item.is_current {
         Some(true) => sandbox.popup.set(None),
         _ => sandbox.choose(&item.script),
     };
-    let commands = kafka_commands(world, &menu.rows);
-    let rows = menu.rows.into_iter().map(|row| menu_row(row, choose));
-    (menu.title, view! { {details} {above} {nothing} {rows.collect_view()} {below} {commands} }.into_any())
+    let commands = move || kafka_commands(sandbox.session.read_untracked().live().world(), &rows.read());
+    let rows = move || rows.get().into_iter().map(|row| menu_row(row, choose)).collect_view();
+    (title, view! { {details} {above} {nothing} {rows} {below} {commands} }.into_any())
+}
+
+/// A drill only offers what its rules allow.
+fn allowed_rows(sandbox: Sandbox, target: Target, mut rows: Vec<Row>) -> Vec<Row> {
+    let session = sandbox.session.read();
+    if let (Some(on_call), Target::Entity(_)) = (sandbox.on_call.get(), target) {
+        let is_allowed = |item: &Item| {
+            let statements = session.parse(&item.script).unwrap_or_default();
+            statements.iter().all(|statement| (on_call.policy)(session.live().world(), statement).is_none())
+        };
+        for row in &mut rows {
+            row.items.retain(is_allowed);
+        }
+        rows.retain(|row| row.items.iter().any(|item| item.is_current != Some(true)));
+    }
+    rows.retain(|row| !row.items.is_empty());
+    rows
 }
 
 fn kafka_commands(world: &World, rows: &[Row]) -> Option<AnyView> {

@@ -70,7 +70,7 @@ impl Recorder {
         self.forget_saved();
         self.base.set_value((script.to_owned(), draft));
         self.sandbox.start_saving(self.work());
-        self.sandbox.save();
+        self.sandbox.save_soon();
     }
 
     fn forget_saved(self) {

@@ -1,4 +1,4 @@
-//! Saves the sandbox after each change, when its clock stops and when it is left, but never in a running frame.
+//! Saves the sandbox once a change has been painted, when its clock stops, and when it is left.
 
 use kafka_lab_model::ids::Tick;
 use kafka_lab_parts::LINK_PARAMETER;
@@ -9,6 +9,8 @@ use leptos::prelude::*;
 use super::session::Session;
 use super::state::Sandbox;
 use super::words;
+use web_platform::animation::after_paint;
+use web_platform::build::IS_BROWSER;
 use web_platform::events::use_window_event;
 use web_platform::history;
 use web_platform::route::Query;
@@ -24,6 +26,7 @@ pub(super) struct Saving {
     /// The changes from an earlier visit to this link.
     offer: RwSignal<Option<Snapshot>>,
     saved_time: StoredValue<Tick>,
+    has_unsaved_change: StoredValue<bool>,
     /// In the lesson editor, how many of the script's actions are already part of the lesson.
     pub marked_actions: StoredValue<usize>,
 }
@@ -46,7 +49,7 @@ pub(super) fn use_saving(sandbox: Sandbox) {
         }
     });
     for name in ["pagehide", "visibilitychange"] {
-        use_window_event(leptos::ev::Custom::<web_sys::Event>::new(name), move |_| sandbox.save_time());
+        use_window_event(leptos::ev::Custom::<web_sys::Event>::new(name), move |_| sandbox.save_now());
     }
     on_cleanup(move || {
         sandbox.stop_saving();
@@ -62,7 +65,7 @@ pub(super) fn RestoreButton(sandbox: Sandbox) -> impl IntoView {
     let offer = sandbox.saving.offer;
     let restore = move |_| {
         if offer.get_untracked().is_some_and(|snapshot| sandbox.restore(&snapshot)) {
-            sandbox.save();
+            sandbox.save_soon();
             web_platform::focus::catch_focus(".live .transport-play");
         }
     };
@@ -132,21 +135,43 @@ impl Sandbox {
     }
 
     pub(super) fn stop_saving(self) {
-        self.save_time();
+        self.save_now();
         self.saving.work.set_value(None);
     }
 
-    /// Call it after every change.
-    pub(super) fn save(self) {
-        let Some(work) = self.saving.work.get_value() else { return };
-        self.saving.is_fresh_link.set_value(false);
-        self.saving.offer.set(None);
-        history::mark_edited();
-        work.save(&self.take_snapshot());
+    /// Call it after every change. Leaving the page doesn't wait for the paint.
+    pub(super) fn save_soon(self) {
+        if self.saving.work.read_value().is_some() {
+            self.saving.is_fresh_link.set_value(false);
+            self.saving.has_unsaved_change.set_value(true);
+            self.saving.offer.set(None);
+            history::mark_edited();
+        }
+        if IS_BROWSER {
+            after_paint(move || {
+                if !self.saving.work.is_disposed() {
+                    web_platform::panic::remember_route(Some(self.route()));
+                    self.save_change();
+                }
+            });
+        }
+    }
+
+    fn save_change(self) {
+        let is_unsaved = std::mem::take(&mut *self.saving.has_unsaved_change.write_value());
+        if let Some(work) = self.saving.work.get_value().filter(|_| is_unsaved) {
+            work.save(&self.take_snapshot());
+        }
+    }
+
+    fn save_now(self) {
+        self.save_change();
+        self.save_time();
     }
 
     fn save_time(self) {
         if let Some(work) = self.saving.work.get_value().filter(|_| !self.saving.is_fresh_link.get_value())
+            && !self.saving.has_unsaved_change.get_value()
             && self.target_time() != self.saving.saved_time.get_value()
         {
             work.update(&self.take_snapshot());

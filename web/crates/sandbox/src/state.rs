@@ -176,7 +176,7 @@ impl Sandbox {
         self.popup.set(None);
         self.excerpt.set(None);
         self.status.set(words::HINT.to_owned());
-        self.record_change();
+        self.save_soon();
     }
 
     /// The address of what is shown now.
@@ -185,11 +185,6 @@ impl Sandbox {
         let parameters =
             vec![(live::SCRIPT.to_owned(), script), (live::TIME.to_owned(), self.shown_time().0.to_string())];
         Route::Sandbox { query: with_rules(parameters, self.session.read_untracked().live().world()) }
-    }
-
-    fn record_change(self) {
-        web_platform::panic::remember_route(Some(self.route()));
-        self.save();
     }
 
     pub(super) fn now(self) -> Tick {
@@ -282,7 +277,7 @@ impl Sandbox {
         if self.now() < at {
             self.seek(at);
         }
-        self.record_change();
+        self.save_soon();
         Ok(())
     }
 
@@ -299,7 +294,7 @@ impl Sandbox {
         let Some(at) = self.session.write().undo() else { return };
         self.seek(at);
         self.status.set(words::UNDONE.to_owned());
-        self.record_change();
+        self.save_soon();
     }
 
     pub(super) fn try_fix(self, fix: Fix) {

@@ -19,9 +19,9 @@ use leptos::prelude::*;
 use self::popup::{Counter, Popup, select};
 use self::state::{Mode, Source, Viewer};
 use super::counters::counter_button;
-use super::dialog::{popup_button, popup_dialog};
 use super::graphs::graphs;
 use super::page::ADDITIONS;
+use super::popover::{popover, popup_button};
 use super::state::ROOM_FOR_GRAPHS;
 use super::transport::transport;
 use crate::page::status_line;
@@ -64,7 +64,7 @@ pub fn attached_page(is_live: bool) -> AnyView {
                 {untrack(|| controls(viewer, is_live))}
             </Show>
         </div>
-        {popup_dialog(viewer.popup, move |popup| popup::content(viewer, popup))}
+        {popover(viewer.popup, move |popup| popup::content(viewer, popup))}
     }
     .into_any()
 }

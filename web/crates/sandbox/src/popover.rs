@@ -1,16 +1,20 @@
 //! The panel that opens next to whatever was selected. On a phone, it is a sheet at the bottom.
+//!
+//! It isn't modal, because making the rest of the page inert would restyle all of it.
 
+use leptos::ev;
 use leptos::html::Dialog;
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlDialogElement, MouseEvent};
+use web_sys::{Element, HtmlDialogElement, KeyboardEvent, MouseEvent};
 
 use super::words;
 use web_drawing::paint::shape::Bounds;
-use web_platform::dom::set_style_px;
-use web_platform::events::closest;
+use web_platform::dom::{find, set_style_px};
+use web_platform::events::{closest, use_window_event};
+use web_platform::focus::{focus_element, focus_without_scrolling};
 
 const GAP_PX: f64 = 8.0;
+const CONTROLS: &str = ".live-popup :is(a, button, input, select, summary, [tabindex='0']):not(:disabled)";
 
 /// A click handler that passes on the bounds of its button, in the viewport.
 pub(super) fn with_anchor(open: impl Fn(Bounds)) -> impl Fn(MouseEvent) {
@@ -27,20 +31,46 @@ pub(super) fn popup_button(label: String, open: impl Fn(Bounds) + 'static) -> An
 }
 
 /// `content` gives the title and the body, once for each opening.
-pub(super) fn popup_dialog<P: Clone + Send + Sync + 'static>(
+pub(super) fn popover<P: Clone + Send + Sync + 'static>(
     open: RwSignal<Option<(P, Bounds)>>,
     content: impl Fn(P) -> (String, AnyView) + Send + 'static,
 ) -> impl IntoView {
-    let dialog = NodeRef::<Dialog>::new();
+    let (dialog, opener) = (NodeRef::<Dialog>::new(), StoredValue::new_local(None::<Element>));
     Effect::new(move |_| match (dialog.get(), open.get()) {
         // Its size is only known once the content has been rendered.
         (Some(dialog), Some(_)) => request_animation_frame(move || {
             if let Some((_, anchor)) = open.try_get_untracked().flatten() {
+                if !dialog.open() {
+                    opener.set_value(document().active_element());
+                }
                 show(&dialog, anchor);
             }
         }),
-        (Some(dialog), None) => dialog.close(),
-        (None, _) => {}
+        (Some(dialog), None) if dialog.open() => hide(&dialog, opener.write_value().take()),
+        _ => {}
+    });
+    let close = move || {
+        if open.read_untracked().is_some() {
+            open.set(None);
+        }
+    };
+    use_window_event(ev::keydown, move |event| match event.key().as_str() {
+        "Escape" => close(),
+        "Tab" => _ = keep_focus_inside(&event),
+        _ => {}
+    });
+    // A press on the button that opened it only closes it.
+    let is_toggling = StoredValue::new(false);
+    use_window_event(ev::pointerdown, move |event| {
+        is_toggling.set_value(closest(&event, "button").is_some_and(|button| Some(button) == opener.get_value()));
+        if closest(&event, ".live-popup").is_none() && !is_toggling.get_value() {
+            close();
+        }
+    });
+    use_window_event(ev::click, move |_| {
+        if std::mem::take(&mut *is_toggling.write_value()) {
+            close();
+        }
     });
     let content = move || {
         let (popup, _) = open.get()?;
@@ -55,14 +85,8 @@ pub(super) fn popup_dialog<P: Clone + Send + Sync + 'static>(
             </div>
         })
     };
-    let close_on_backdrop = move |event: MouseEvent| {
-        if event.target().is_some_and(|target| target.has_type::<HtmlDialogElement>()) {
-            open.set(None);
-        }
-    };
     view! {
-        <dialog class="live-popup" aria-labelledby="live-popup-title" node_ref=dialog on:click=close_on_backdrop
-            on:cancel=move |_: web_sys::Event| open.set(None)>
+        <dialog class="live-popup" aria-labelledby="live-popup-title" popover="manual" node_ref=dialog>
             {move || content()}
         </dialog>
     }
@@ -70,7 +94,9 @@ pub(super) fn popup_dialog<P: Clone + Send + Sync + 'static>(
 
 /// Opens below the anchor, or else above it, or else beside it.
 fn show(dialog: &HtmlDialogElement, anchor: Bounds) -> Option<()> {
-    dialog.show_modal().ok()?;
+    // This lifts it above everything else. Without it, an older browser still shows an open dialog.
+    _ = dialog.show_popover();
+    dialog.set_open(true);
     let (size, viewport) = (dialog.get_bounding_client_rect(), document().document_element()?);
     let left_max = f64::from(viewport.client_width()) - size.width() - GAP_PX;
     let top_max = f64::from(viewport.client_height()) - size.height() - GAP_PX;
@@ -81,5 +107,26 @@ fn show(dialog: &HtmlDialogElement, anchor: Bounds) -> Option<()> {
     set_style_px(dialog, "--popup-left", top.map_or(beside, |_| anchor.x.min(left_max)).max(GAP_PX));
     set_style_px(dialog, "--popup-top", top.unwrap_or(top_max).max(GAP_PX));
     dialog.set_scroll_top(0);
+    find(CONTROLS).map(|first| focus_without_scrolling(&first))
+}
+
+/// Returns the focus to what opened it, unless the reader has put it elsewhere.
+fn hide(dialog: &HtmlDialogElement, opener: Option<Element>) {
+    let is_elsewhere = find(":focus:not(.live-popup, .live-popup *)").is_some();
+    dialog.set_open(false);
+    _ = dialog.hide_popover();
+    if let Some(opener) = opener.filter(|_| !is_elsewhere) {
+        focus_without_scrolling(&opener);
+    }
+}
+
+/// Tab goes round, from "Close" to the first control.
+fn keep_focus_inside(event: &KeyboardEvent) -> Option<()> {
+    let ends = [find(".live-popup-close")?, find(CONTROLS)?];
+    let [from, to] = if event.shift_key() { [&ends[1], &ends[0]] } else { [&ends[0], &ends[1]] };
+    if document().active_element()? == *from {
+        event.prevent_default();
+        focus_element(to);
+    }
     Some(())
 }
