@@ -3,6 +3,7 @@
 #
 #   NAME     a file in core/benches, or 'browser' for loading, seeks, frames and searches (default: all of those).
 #            'loop' times ./lab serve in a fresh clone, and how long edits take to appear.
+#            'against' builds the site, and measures it in turn with the hosted build in the folder FILTER.
 #            'serve' compares kafka-lab serve with a real Kafka ('compare'), and follows its memory ('memory'). It
 #            needs a JDK and Maven
 #   FILTER   runs only the benchmarks whose names contain this
@@ -20,6 +21,15 @@ if [[ $name == loop ]]; then
   need_chromium
   exec node tests/browser/bench/loop.mjs
 fi
+if [[ $name == against ]]; then
+  other=${1:-}
+  [[ $other == /* ]] || other=$came_from/$other
+  [[ -n ${1:-} && -f $other/index.html ]] || wrong "'bench against' needs the folder of another hosted build"
+  need_browser_packages
+  need_chromium
+  site_is_fresh || build_site
+  exec node tests/browser/bench/against.mjs "$other" dist
+fi
 if [[ $name == serve ]]; then
   [[ compare == *"${1:-}"* || memory == *"${1:-}"* ]] || wrong "'bench serve' has 'compare' and 'memory', found '$1'"
   need_rust
@@ -35,7 +45,7 @@ if [[ $name == serve ]]; then
   exit
 fi
 if [[ -n $name && $name != browser ]]; then
-  names="$(basename -as .rs -- ./*/benches/*.rs | tr '\n' ' ')browser loop serve"
+  names="$(basename -as .rs -- ./*/benches/*.rs | tr '\n' ' ')against browser loop serve"
   compgen -G "*/benches/$name.rs" >/dev/null ||
     wrong "there is no benchmark '$name'; there are: $names"
 fi

@@ -3,12 +3,11 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { launch, openPage, startSite } from "../harness.mjs";
+import { launch, startSite } from "../harness.mjs";
 import { animationFrames } from "../support/waiting.mjs";
-import { share, watchFrames } from "./trace.mjs";
+import { pageOf, share, watchFrames, watchLongRun } from "./trace.mjs";
 
 const RECORDS = 1000;
-const EVENTS = 10_000;
 const COLUMNS = 20;
 const WARM_UP_FRAMES = 90;
 const SECONDS = 6;
@@ -32,22 +31,9 @@ async function emptyPage() {
   return page;
 }
 
-/** A page on which the app's function of this name was called. */
-async function pageOf(name, ...args) {
-  const page = await openPage(browser, `${site.address}#/`);
-  await page.setViewportSize(SIZE);
-  const glue = page.diary.requests.find((address) => /kafka-lab-web-[0-9a-f]+\.js$/.test(address));
-  assert.ok(glue, page.diary.requests.join("\n"));
-  await page.evaluate(async ([address, wanted, words]) => {
-    const lab = await import(address);
-    lab[wanted](...words);
-  }, [glue, name, args]);
-  return page;
-}
-
 /** The stage, with every record on its way. */
 async function movingPage() {
-  const page = await pageOf("measure_moving_records", RECORDS, COLUMNS);
+  const page = await pageOf(browser, site.address, "measure_moving_records", RECORDS, COLUMNS);
   await page.waitForSelector('[data-key^="cell/"]');
   await animationFrames(page, WARM_UP_FRAMES);
   const cells = await page.locator('[data-key^="cell/"]').count();
@@ -82,17 +68,9 @@ test(`${RECORDS} records moving`, async (t) => {
   assert.ok(moving.lateShare <= still.lateShare + LATE_MORE_MOST, `${moving.lateShare} against ${still.lateShare}`);
 });
 
-for (const [partitions, tape] of [[1, "b1"], [12, "t1-5"]]) {
-  test(`three brokers and ${partitions} partitions, in the middle of a run of ${EVENTS} events`, async (t) => {
-    const page = await pageOf("measure_long_run", EVENTS, partitions);
-    await page.waitForSelector(`[data-key="name/${tape}"]`);
-    await animationFrames(page, WARM_UP_FRAMES);
-    const picture = () => page.locator("[data-key]").evaluateAll((shapes) =>
-      shapes.map((shape) => `${shape.dataset.key} ${shape.getAttribute("aria-label")}`));
-    const before = await picture();
-    const playing = await watchFrames(browser, page, SECONDS);
-    assert.notDeepEqual(await picture(), before, "the run has advanced");
-    await page.context().close();
+for (const partitions of [1, 12]) {
+  test(`three brokers and ${partitions} partitions, in the middle of a long run`, async (t) => {
+    const playing = await watchLongRun(browser, site.address, partitions);
     const p99 = share(playing.workMs, 0.99);
     const median = share(playing.workMs, 0.5);
     t.diagnostic(`${playing.frames} frames, median ${median.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms, ` +

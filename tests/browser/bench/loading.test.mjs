@@ -13,20 +13,12 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { serve } from "../../../tools/server.mjs";
-import { PAGES, launch, openPage, startSite } from "../harness.mjs";
+import { PAGES, launch, startSite } from "../harness.mjs";
+import { load } from "./load.mjs";
 
 const FIRST_PICTURE_MS = 1000;
 const INTERACTIVE_MS = 2500;
 const ROUNDS = 3;
-const SLOWER = 4;
-// DevTools' preset of that name: 9 Mbit/s down and 1.5 up, of which a tenth goes to protocols, and 60 ms there and
-// back, which it counts 2.75 times, since it delays requests and not packets.
-const FAST_4G = {
-  offline: false,
-  downloadThroughput: (9_000_000 / 8) * 0.9,
-  uploadThroughput: (1_500_000 / 8) * 0.9,
-  latency: 60 * 2.75,
-};
 // The first picture of the empty page on two cores with nothing else to do: the way there and back, and to draw it.
 const EMPTY_MS = 300;
 
@@ -44,36 +36,12 @@ after(async () => {
 
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[(numbers.length - 1) / 2];
 
-/** Milliseconds from the first request: to the first picture, and until the app says that it runs. */
-async function load(address, hasApp) {
-  const page = await openPage(browser, "about:blank", { width: 390, waitForApp: false });
-  await page.addInitScript(() => {
-    const watcher = new MutationObserver(() => {
-      if (document.documentElement?.dataset.app !== "running") return;
-      performance.mark("app-runs");
-      watcher.disconnect();
-    });
-    watcher.observe(document, { attributes: true, attributeFilter: ["data-app"], subtree: true });
-  });
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send("Network.enable");
-  await devtools.send("Network.emulateNetworkConditions", FAST_4G);
-  await devtools.send("Emulation.setCPUThrottlingRate", { rate: SLOWER });
-  await page.goto(address, { waitUntil: "load" });
-  const names = ["first-contentful-paint", ...(hasApp ? ["app-runs"] : [])];
-  await page.waitForFunction((all) => all.every((name) => performance.getEntriesByName(name).length > 0), names,
-    { timeout: 30_000 });
-  const times = await page.evaluate((all) => all.map((name) => performance.getEntriesByName(name)[0].startTime), names);
-  await page.context().close();
-  return times;
-}
-
 /** Medians of three loads each, one after the other in turn. */
 async function round(address) {
   const nothing = [], picture = [], running = [];
   for (let turn = 0; turn < 3; turn += 1) {
-    nothing.push((await load(empty.address, false))[0]);
-    const [painted, answers] = await load(address, true);
+    nothing.push((await load(browser, empty.address, false))[0]);
+    const [painted, answers] = await load(browser, address, true);
     picture.push(painted);
     running.push(answers);
   }

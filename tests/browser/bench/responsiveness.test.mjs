@@ -2,12 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { SCENES, closeClean, useLab } from "../harness.mjs";
+import { SCENES, useLab } from "../harness.mjs";
 import { LONG_SEARCH, headline, search } from "../support/checker.mjs";
 import { bigFolder, chooseFolder, openSegments } from "../support/segments.mjs";
-import { isStill } from "../support/stage.mjs";
-import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
 import { animationFrames } from "../support/waiting.mjs";
+import { timePresses } from "./presses.mjs";
 import { share } from "./trace.mjs";
 
 const lab = await useLab({ isBenchmark: true });
@@ -53,34 +52,9 @@ test("while 200 MB are read", async (t) => {
   assert.ok(p98 < 250);
 });
 
-const PRACTICE = /\/(build|challenge-.*|deployment|search|pipeline|production|myths|card)$/;
-
-/** The milliseconds from a press until the next frame is painted. The fast clock only scales `performance.now`. */
-const pressLatency = (control) => control.evaluate(async (element) => {
-  const start = Date.now();
-  // Requested first, or it would also wait for the work that the press puts off until after that frame.
-  const painted = new Promise((resolve) => void requestAnimationFrame(() => setTimeout(resolve)));
-  element.click();
-  await painted;
-  return Date.now() - start;
-});
-
 test("after a press in each opener, and an experiment in each step", async (t) => {
-  const presses = [];
-  for (const scene of SCENES.filter((scene) => scene !== "09")) {
-    const page = await lab.open(`#/${scene}`, { inside: false, reducedMotion: true });
-    presses.push([await pressLatency(page.locator(".hook button").first()), scene]);
-    for (const route of (await stepRoutes(page)).filter((route) => !PRACTICE.test(route))) {
-      await goToStep(page, route);
-      await readOn(page);
-      await isStill(page);
-      await animationFrames(page, 5);
-      const handle = page.locator(".handle[data-placed]:not(.is-cue)").first();
-      if (await handle.count()) presses.push([await pressLatency(handle), route]);
-    }
-    await closeClean(page);
-  }
-  const times = presses.sort(([a], [b]) => a - b).map(([ms]) => ms);
+  const presses = await timePresses(lab.open, SCENES.filter((scene) => scene !== "09"));
+  const times = presses.map(([ms]) => ms);
   t.diagnostic(`${times.length} presses: median ${share(times, 0.5)} ms, p95 ${share(times, 0.95)} ms`);
   t.diagnostic(`${times.filter((ms) => ms > 100).length} presses over 100 ms, the slowest ${presses.at(-1)}`);
   assert.deepEqual(presses.filter(([ms]) => ms > 100), []);
