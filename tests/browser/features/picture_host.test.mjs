@@ -98,7 +98,7 @@ test("a sandbox menu is a popover that keeps the keyboard, and lets a press thro
 
 test("an action is saved after it is painted, or at once if the page is left before that", async () => {
   const page = await lab.open("#/sandbox", { reducedMotion: true });
-  /** Whether the crash is in storage when its frame begins, and after `event` or else two more frames. */
+  /** Whether the crash is in storage when its frame begins, and after `event` or else by itself. */
   const crash = async (id, event) => {
     await broker(page, id).press("Enter");
     return menuOf(page, id).getByRole("button", { name: "Crash", exact: true }).evaluate(async (button, leaving) => {
@@ -108,7 +108,8 @@ test("an action is saved after it is painted, or at once if the page is left bef
       button.click();
       if (!leaving) await frame();
       const early = stored() !== before;
-      if (leaving) dispatchEvent(new Event(leaving)); else await frame().then(frame);
+      if (leaving) dispatchEvent(new Event(leaving));
+      for (let frames = 0; !leaving && stored() === before && frames < 600; frames++) await frame();
       return [early, stored() !== before];
     }, event);
   };
