@@ -15,6 +15,7 @@ use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::picture::{Focus, Host};
 use kafka_lab_view::frame::{Frame, TapeId, of_group, on_stage};
 use kafka_lab_view::ideas::{OFF_STORY, carries_metadata, is_election, parse_subject};
+use kafka_lab_view::mentions::Mentions;
 use kafka_lab_view::outcome::Report;
 use serde::{Deserialize, Serialize};
 
@@ -93,6 +94,8 @@ pub struct PictureText {
     pub partition: Option<String>,
     /// Only known to be true at the end of `moments`.
     pub caption: Option<String>,
+    /// The step's question, where it is asked and where it is answered.
+    pub question: Option<String>,
     /// Replaces the label "Continue" while this picture is shown.
     pub button: Option<String>,
     /// Plays by the simulated clock instead of event by event.
@@ -154,16 +157,25 @@ impl PictureText {
             caption: cast.caption(&close_up.caption),
             cast,
             subject,
+            mentions: self.mentions(),
             marks: self.marks_at(moment).to_vec(),
             ..close_up
         })
+    }
+
+    /// What its caption and its question name.
+    #[must_use]
+    pub fn mentions(&self) -> Mentions {
+        let [caption, question] = [&self.caption, &self.question].map(|text| text.as_deref().unwrap_or_default());
+        Mentions::new(&self.cast.label(format!("{caption} {question}")))
     }
 
     /// The same picture for an experiment that ends at this moment.
     #[must_use]
     pub fn of_experiment(mut self, report: Report, end: usize) -> Self {
         self.ideas.push(OFF_STORY.to_owned());
-        PictureText { caption: Some(report.caption), marks: report.marks, moments: self.moments.start..end, ..self }
+        let (caption, moments) = (Some(report.caption), self.moments.start..end);
+        PictureText { caption, question: None, marks: report.marks, moments, ..self }
     }
 
     #[must_use]

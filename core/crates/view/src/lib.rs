@@ -22,6 +22,7 @@ pub mod ideas;
 #[cfg(feature = "link")]
 pub mod link;
 pub mod live;
+pub mod mentions;
 pub mod metrics;
 mod narration;
 pub mod outcome;

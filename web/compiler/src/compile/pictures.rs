@@ -52,6 +52,12 @@ pub(super) fn assign(
     for beat in text.beats.iter_mut().rev() {
         let pictures = of_step(beat, run, end, &mut tables)?;
         beat.pictures = pictures.iter().map(|(_, picture)| picture.clone()).collect();
+        if let Some(ask) = &beat.ask {
+            let question: String = ask.question.iter().map(Inline::text).collect();
+            for picture in beat.pictures.iter_mut().skip(beat.text.len().saturating_sub(1)).take(2) {
+                picture.question = Some(question.clone());
+            }
+        }
         by_name.extend(pictures);
         end = run.moment_of_mark(&beat.id).unwrap_or_default();
     }
@@ -200,6 +206,7 @@ impl Table {
     /// Takes whatever the table omits from `base`, except for the caption, the button and `follows`.
     fn over(&self, base: &PictureText) -> PictureText {
         PictureText {
+            question: None,
             cast: base.cast.clone(),
             marks: Vec::new(),
             view: self.view.unwrap_or(base.view),

@@ -39,6 +39,7 @@ use crate::cluster::{Entity, Fold, Health, Note, ReplicaRole, Source, Tone, meta
 use crate::command::Link;
 use crate::event::Event;
 use crate::ids::{BrokerId, Endpoint, GroupIndex, Offset, PartitionId, Tick};
+use crate::mentions::Mentions;
 use crate::narration::sentence_case;
 use crate::queries::{counter_of, has_page_cache, has_zoned_clients, is_leader_deposed};
 use crate::world::{Consumer, PartitionView, Replica, World};
@@ -105,6 +106,8 @@ pub struct CloseUp {
     pub partition: PartitionId,
     /// The machine that a lesson's step is about. By default, it is about the logs.
     pub subject: Option<Entity>,
+    /// What a lesson's caption and question name.
+    pub mentions: Mentions,
     /// Each replaces a client's status.
     pub marks: Vec<(Endpoint, String)>,
 }
@@ -298,6 +301,7 @@ impl CloseUp {
             cast: Cast::default(),
             partition: view.id,
             subject: None,
+            mentions: Mentions::default(),
             marks: Vec::new(),
         }
     }

@@ -1,10 +1,10 @@
-//! A machine: a band with its icon, name and state, and a body for what it holds.
+//! A machine: a band with its icon, name and state, and a body for what it holds. It has three densities.
 
 use kafka_lab_view::cluster::{Entity, Health, Tone};
 
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
-use crate::paint::text::{elide, width_px};
+use crate::paint::text::{elide, width_px, wrap};
 
 pub const RADIUS: f64 = 11.0;
 /// Left and right of what a body holds.
@@ -14,6 +14,26 @@ pub const SPACE: f64 = 8.0;
 pub const LINE: f64 = 16.0;
 /// Where the name starts, after the icon.
 pub const NAME_X: f64 = 35.0;
+
+const CHIP_NAME_X: f64 = 30.0;
+/// The class of an outlined chip.
+pub const FOLDED: &str = "is-folded";
+pub const CHIP_HEIGHT: f64 = 30.0;
+/// The width of a row's band, which has room for "broker 1" above "in the ISR".
+pub const ROW_BAND: f64 = 70.0;
+/// Left of the text in a row's band.
+pub const ROW_PADDING: f64 = 7.0;
+
+/// How much of a machine is drawn, from the least to the most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Density {
+    /// Only its band: see [`chip`].
+    Chip,
+    /// Its band is beside what it holds: see [`row_nameplate`].
+    Row,
+    /// Its band is above what it holds: see [`nameplate`].
+    Card,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Band {
@@ -134,6 +154,53 @@ pub fn nameplate(shape: Shape, icon: Icon, name: &str, (width, height): (f64, f6
     let end = NAME_X + width_px(&name, style);
     let icon = Path::at(10.0, height / 2.0 - 9.0).glyph(icon.path().trim_end());
     (shape.path(icon, "machine-icon").text(label(NAME_X, height / 2.0 + 5.0, name, "on-band").styled(style)), end)
+}
+
+/// Adds the name, and the notes that fit under it, to a row's band of this size. It has no room for an icon.
+pub fn row_nameplate(mut shape: Shape, name: &str, notes: &[String], (width, height): (f64, f64)) -> Shape {
+    const LINE: f64 = 14.0;
+    let room = width - ROW_PADDING - 2.0;
+    let lines = notes.iter().flat_map(|note| wrap(note, TextStyle::Small, room));
+    let lines: Vec<String> = lines.take((((height - 4.0) / LINE) as usize).saturating_sub(1)).collect();
+    let mut baseline = (height - LINE * lines.len() as f64) / 2.0 + 4.5;
+    let name = if width_px(name, TextStyle::Bold) <= room { name } else { short_name(name) };
+    let name = elide_name(name, TextStyle::Bold, room);
+    shape = shape.text(label(ROW_PADDING, baseline, name, "on-band").styled(TextStyle::Bold));
+    for line in lines {
+        baseline += LINE;
+        shape = shape.text(label(ROW_PADDING, baseline, line, "on-band"));
+    }
+    shape
+}
+
+/// The width of a chip that shows all of its name and its note.
+#[must_use]
+pub fn chip_width(name: &str, note: &str) -> f64 {
+    let note = if note.is_empty() { 0.0 } else { SPACE + width_px(note, TextStyle::Small) };
+    (CHIP_NAME_X + width_px(name, TextStyle::Bold) + note + SPACE).ceil()
+}
+
+/// Adds the icon, the name and a note at the right to a chip of this width. A narrow one drops its icon first, and
+/// then its note, so a fault also has to show in the chip's class.
+pub fn chip_nameplate(mut shape: Shape, icon: Icon, [name, note]: [&str; 2], width: f64) -> Shape {
+    const BASELINE: f64 = CHIP_HEIGHT / 2.0 + 4.5;
+    let fits = |note, saved: f64| chip_width(name, note) - saved <= width;
+    let note = if fits(note, CHIP_NAME_X - SPACE) { note } else { "" };
+    let mut x = SPACE;
+    if fits(note, 0.0) {
+        shape = shape.path(Path::at(7.0, CHIP_HEIGHT / 2.0 - 9.0).glyph(icon.path().trim_end()), "machine-icon");
+        x = CHIP_NAME_X;
+    }
+    let room = width - x - 3.0;
+    let name = if width_px(name, TextStyle::Bold) <= room { name } else { short_name(name) };
+    shape
+        .text(label(x, BASELINE, elide_name(name, TextStyle::Bold, room), "on-band").styled(TextStyle::Bold))
+        .text(label(width - SPACE, BASELINE, note.to_owned(), "on-band").right_aligned())
+}
+
+/// A machine that is only its band. One that the stop isn't about has the class [`FOLDED`], unless it has a fault.
+pub fn chip(key: String, bounds: Bounds, (class, icon): (&'static str, Icon), texts: [&str; 2]) -> Shape {
+    chip_nameplate(chassis(key, bounds, Band::Top(bounds.height), class), icon, texts, bounds.width)
 }
 
 /// Keeps a number at the end, because that is where the names of a group's members differ.
