@@ -3,10 +3,12 @@
 use kafka_lab_model::ids::{Endpoint, PartitionId};
 use kafka_lab_view::actions::{self, menu::Target};
 use kafka_lab_view::cast::Cast;
-use kafka_lab_view::close_up::Body;
+use kafka_lab_view::close_up::{Body, CloseUp};
 use kafka_lab_view::cluster::{Entity, Health, Tone};
+use kafka_lab_view::mentions::Mentions;
 
 use super::records::PlacedRecord;
+use super::tight::Tightness;
 use crate::host::Button;
 use crate::kit::machine::{self, Band, Icon, NAME_X, SPACE};
 use crate::kit::{button, log};
@@ -38,8 +40,15 @@ pub(super) struct Drawing {
     pub focus: Option<Bounds>,
     pub cast: Cast,
     pub marks: Vec<(Endpoint, String)>,
-    /// A lesson lays a button over each process.
+    pub subject: Option<Entity>,
+    pub mentions: Mentions,
+    /// A lesson shows its producer, and outlines its subject.
+    pub is_lesson: bool,
+    /// A lesson lays a button over each process, if it has the room.
     pub has_slots: bool,
+    pub tightness: Tightness,
+    /// The height of the box, which is infinite if the box grows with the picture.
+    pub room: f64,
 }
 
 /// Where a body's status goes.
@@ -54,6 +63,32 @@ pub(super) enum Status {
 }
 
 impl Drawing {
+    /// An empty picture for a box of this size.
+    pub(super) fn blank(close_up: &CloseUp, size: Point, tightness: Tightness, is_lesson: bool) -> Self {
+        Drawing {
+            width: size.x,
+            room: size.y,
+            scale: 1.0,
+            partition: Some(close_up.partition),
+            cast: close_up.cast.clone(),
+            marks: close_up.marks.clone(),
+            subject: close_up.subject,
+            mentions: close_up.mentions.clone(),
+            is_lesson,
+            has_slots: is_lesson && tightness == Tightness::Full,
+            tightness,
+            ..Drawing::default()
+        }
+    }
+
+    /// The machine with its mark of harm, if it has one, in place of its status.
+    pub(super) fn marked(&self, it: &Body) -> Body {
+        match self.marks.iter().find(|(client, _)| it.target == Target::Entity((*client).into())) {
+            Some((_, harm)) => Body { status: harm.clone(), tone: Tone::Danger, ..it.clone() },
+            None => it.clone(),
+        }
+    }
+
     pub(super) fn add(&mut self, shape: Shape) {
         self.shapes
             .push(Shape { plane: if shape.plane == Plane::Back { Plane::Scrolled } else { shape.plane }, ..shape });
@@ -88,9 +123,7 @@ impl Drawing {
 
     /// Adds a machine with its name, status and buttons. `figure` goes at the right of its band.
     pub(super) fn add_body(&mut self, it: &Body, bounds: Bounds, status: Status, figure: &str) {
-        let mark = self.marks.iter().find(|(client, _)| it.target == Target::Entity((*client).into()));
-        let marked = mark.map(|(_, harm)| Body { status: harm.clone(), tone: Tone::Danger, ..it.clone() });
-        let it = marked.as_ref().unwrap_or(it);
+        let it = &self.marked(it);
         let ((class, icon), name, note) = (style(it), self.cast.name(&it.name), self.cast.label(&it.status));
         let (band, width) = match status {
             Status::Side(width) => (Band::Side(width), width),
@@ -150,7 +183,8 @@ impl Drawing {
     }
 
     /// Outlines a step's subject. A machine that isn't drawn gets no shape, which the tests notice.
-    pub(super) fn with_subject(mut self, subject: Option<Entity>) -> Self {
+    pub(super) fn with_subject(mut self) -> Self {
+        let subject = self.subject;
         let machine = |entity| self.machines.iter().find(|it| it.0 == Target::Entity(entity)).map(|it| grow(it.1, 2.0));
         let Some(area) = subject.map_or(self.focus, machine) else { return self };
         let class = if subject.is_some() { "subject-glow" } else { "cv-whole" };

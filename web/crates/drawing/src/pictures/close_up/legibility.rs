@@ -4,6 +4,7 @@ use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::CloseUp;
 
 use super::fit;
+use super::tight::Tightness;
 use crate::paint::shape::{Bounds, Role, Shape, grow, point};
 use crate::paint::subject::endpoint;
 use crate::paint::viewport::Viewport;
@@ -11,7 +12,7 @@ use crate::paint::viewport::Viewport;
 /// What a lesson draws on a stage of this size.
 #[must_use]
 pub fn lesson_picture(close_up: &CloseUp, size: (f64, Option<f64>)) -> (Vec<Shape>, Viewport) {
-    let drawing = fit(close_up, size, true);
+    let drawing = fit(close_up, size, true, Tightness::Full);
     (drawing.shapes, Viewport::scaled(drawing.width, drawing.height, drawing.scale))
 }
 
@@ -29,8 +30,9 @@ pub fn assert_legible(close_up: &CloseUp) {
         (920.0, Some(620.0)),
         (1_440.0, Some(520.0)),
     ];
-    for (size, has_slots) in sizes.into_iter().flat_map(|size| [(size, false), (size, true)]) {
-        let (drawing, context) = (fit(close_up, size, has_slots), format!("at {size:?}:\n{}", close_up.describe()));
+    for (size, is_lesson) in sizes.into_iter().flat_map(|size| [(size, false), (size, true)]) {
+        let (drawing, context) =
+            (fit(close_up, size, is_lesson, Tightness::Full), format!("at {size:?}:\n{}", close_up.describe()));
         let is_inside =
             |it: Bounds| it.x >= 0.0 && it.y >= 0.0 && it.right() <= drawing.width && it.bottom() <= drawing.height;
         assert!(drawing.width * drawing.scale <= size.0 + 0.5, "too wide {context}");
@@ -55,7 +57,7 @@ pub fn assert_legible(close_up: &CloseUp) {
             let is_on_it = slot
                 .and_then(|slot| Some(slot.first_rect()?.moved(slot.at)))
                 .is_some_and(|it| area.contains(point(it.x, it.y)) && area.contains(point(it.right(), it.bottom())));
-            assert!(is_on_it || !has_slots, "{owner} lacks its slot {context}");
+            assert!(is_on_it || !drawing.has_slots, "{owner} lacks its slot {context}");
         }
         for (index, shape) in drawing.shapes.iter().enumerate() {
             assert!(drawing.shapes[..index].iter().all(|it| it.key != shape.key), "two of {} {context}", shape.key);

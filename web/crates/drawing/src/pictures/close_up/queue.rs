@@ -4,7 +4,7 @@ use std::f64::consts::TAU;
 
 use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::cast::Cast;
-use kafka_lab_view::close_up::{Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
+use kafka_lab_view::close_up::{Body, Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
 use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::cluster::abbreviate;
 
@@ -206,4 +206,17 @@ fn add_counters(drawing: &mut Drawing, queue: &Queue, baseline: f64) {
         drawing.add(shape.text(label(2.5, 0.0, name.into(), "quiet")));
         middle += pitch;
     }
+}
+
+/// Puts a producer above the picture.
+pub(super) fn with_writer(mut drawing: Drawing, writer: Option<&Body>) -> Drawing {
+    let Some(writer) = writer else { return drawing };
+    let (band, shift) = (rect(MARGIN, MARGIN, 270.0, BAND), BAND + 22.0);
+    drawing.move_by(point(0.0, shift));
+    drawing.add_body(writer, band, Status::Beside, "");
+    drawing.add(
+        Curve::vertical(point(52.0, band.bottom()), point(52.0, MARGIN + shift))
+            .wire("wire/writer".into(), "cv-producer"),
+    );
+    drawing
 }

@@ -1,6 +1,6 @@
 //! The component: the picture with its buttons, a caption and a text description.
 
-use std::mem::take;
+use std::mem::{discriminant, take};
 use std::sync::Arc;
 
 use crate::caption::caption_links;
@@ -12,6 +12,7 @@ use leptos::prelude::*;
 
 use super::drawing::Drawing;
 use super::fit;
+use super::tight::Tightness;
 use crate::host::{ButtonPress, Host, Picture};
 use crate::paint::shape::Bounds;
 use crate::paint::viewport::Viewport;
@@ -22,6 +23,13 @@ pub struct Press {
     pub record: Option<RecordLocation>,
     /// The button's bounds in the viewport.
     pub anchor: Bounds,
+}
+
+/// Whether both are on the way to the same stop, in this order.
+fn leads_to(earlier: &CloseUp, later: &CloseUp) -> bool {
+    earlier.now <= later.now
+        && discriminant(&earlier.content) == discriminant(&later.content)
+        && (earlier.subject, &earlier.mentions) == (later.subject, &later.mentions)
 }
 
 /// Takes a stage's place on the page.
@@ -35,8 +43,16 @@ pub fn CloseUpView(
     on_select: Callback<Press>,
 ) -> impl IntoView {
     let (host, drawn) = (Host::animated(), StoredValue::new(Drawing::default()));
+    let last = StoredValue::new(None::<(Arc<CloseUp>, (f64, Option<f64>))>);
     let draw = move |size| {
-        let mut drawing = fit(&frame.get(), size, host.has_slots);
+        let frame = frame.get();
+        // On the way to one stop, a layout only gets tighter, so that it doesn't flicker between two.
+        let richest = match &*last.read_value() {
+            Some((earlier, box_size)) if *box_size == size && leads_to(earlier, &frame) => drawn.read_value().tightness,
+            _ => Tightness::Full,
+        };
+        let mut drawing = fit(&frame, size, host.has_slots, richest);
+        last.set_value(Some((frame, size)));
         let (mut shapes, buttons) = (take(&mut drawing.shapes), take(&mut drawing.buttons));
         shapes.extend(drawing.highlights(&copies.read()));
         let (viewport, focus) = (Viewport::scaled(drawing.width, drawing.height, drawing.scale), drawing.focus);
