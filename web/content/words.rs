@@ -77,6 +77,7 @@ pub mod scene {
     pub const BEGIN: &str = "Begin";
     pub const CONTINUE: &str = "Continue";
     pub const BACK: &str = "Previous step";
+    pub const STOP_BACK: &str = "Back";
     pub const TO_DO: &str = "to do";
     pub const ANSWERED: &str = "done";
     pub const LEVEL_ONE_PASSED: &str = "level 1 done";
@@ -396,6 +397,8 @@ pub mod acting {
     pub const OWN_SCRIPT: &str = "This is a separate run. The lesson is unchanged.";
     pub const UNDO: &str = "Undo";
     pub const HINT: &str = "Select anything in the picture to see what you can do to it.";
+    /// A small picture has no buttons.
+    pub const TAP: &str = "Tap a machine to see what it can do.";
     pub const MORE: &str = "More\u{2026}";
     pub const CHOOSE: &str = "What do you want to change?";
     pub const NOTHING: &str = "Nothing can be changed here right now.";

@@ -10,7 +10,7 @@ use super::results::report_results;
 use super::session::{Session, Shown};
 use web_lesson::hook::hook_stage;
 use web_lesson::score::score;
-use web_lesson::steps::{Allowed, StepList, Steps};
+use web_lesson::steps::{Allowed, Position, StepList, Steps};
 use web_platform::content::SceneText;
 use web_platform::course::SceneId;
 use web_platform::late::{chunk, prerendered};
@@ -76,14 +76,23 @@ fn Lesson(session: Session, scene: SceneId, text: Arc<SceneText>) -> impl IntoVi
     report_results(session, scene, &text, lab, steps);
 
     let (title, lead) = (text.title.clone(), text.lead.clone());
+    if options.panels.prose {
+        steps.offer_replay();
+    }
     let column = stage_column(session, lab, Route::scene(scene), Some(steps));
     if !options.panels.prose {
         return view! { <div class="embed-stage"><h1 class="unseen">{title}</h1>{column}</div> }.into_any();
     }
-    let only = options.only;
+    let (only, is_listing) = (options.only, RwSignal::new(false));
+    // A wide frame has room for the whole list of steps.
+    let head = move || {
+        (steps.is_one_screen.get() && !only)
+            .then(|| view! { <div class="scene-head"><Position steps is_listing/></div> })
+    };
     view! {
-        <div class="scene" class:is-single-step=only>
-            <article class="prose">
+        <div class="scene one-screen" class:is-single-step=only>
+            <article class="prose" class:one-step=steps.is_one_screen class:is-listing=is_listing>
+                {head}
                 <h1 class:unseen=only>{title}</h1>
                 <p class="lead" hidden=only>{lead}</p>
                 <StepList steps/>
@@ -107,8 +116,10 @@ pub(super) fn stage_column(session: Session, lab: Lab, base: Route, steps: Optio
     let above = ViewFn::from(move || experiments.then(|| (score(lab), handling.switches().run())));
     let under = steps.map(|steps| steps.experiment_controls(handling)).unwrap_or_default();
     let route = Signal::stored(base.clone());
+    let is_card = steps.filter(|_| !has_drawer && session.options.read_untracked().panels.prose);
+    let is_simple = move || is_card.is_some_and(|steps| steps.is_one_screen.get());
     view! {
-        <section class="stage-column" aria-label=words::STAGE>
+        <section class="stage-column" class:is-simple=is_simple aria-label=words::STAGE>
             <Picture lab forking controls above over under/>
             {move || is_handled.get().then(|| view! { <Card lab inside=None handling/> })}
             {match has_drawer {

@@ -23,6 +23,7 @@ use web_platform::route::{EmbedTarget, Query, Route};
 use web_playback::player::Moment;
 use web_playback::run::lab::Lab;
 use web_widgets::compare::pause;
+use web_widgets::one_screen::{is_one_screen, rewind_text};
 use web_widgets::scroll::covered_px;
 use web_widgets::stage_column::sharing::said_of;
 
@@ -341,7 +342,9 @@ fn is_lesson(target: EmbedTarget) -> bool {
 fn show_step(takes_focus: bool) {
     const GAP_PX: f64 = 16.0;
     let Some(heading) = find(".beat.open h2") else { return };
-    if takes_focus || find(".beat h2").as_ref() != Some(&heading) {
+    if is_one_screen() {
+        rewind_text();
+    } else if takes_focus || find(".beat h2").as_ref() != Some(&heading) {
         window().scroll_by_with_x_and_y(0.0, heading.get_bounding_client_rect().top() - covered_px() - GAP_PX);
     } else {
         window().scroll_to_with_x_and_y(0.0, 0.0);

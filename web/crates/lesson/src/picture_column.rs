@@ -12,7 +12,7 @@ use web_playback::run::lab::Lab;
 use web_widgets::acting::Card;
 use web_widgets::compare::Picture;
 use web_widgets::inside::Inside;
-use web_widgets::scroll::{look_at, look_at_acts};
+use web_widgets::scroll::look_at_acts;
 use web_widgets::stage_column::{Panels, forking};
 use web_widgets::transport::Forking;
 
@@ -28,10 +28,11 @@ pub fn PictureColumn(lab: Lab, steps: Steps, inside: Inside, base: Route, route:
         forking.fork.run(());
     });
     on_change(move || lab.wanted.get(), move |_| inside.set_open(true));
-    // On a narrow screen the tools are above the prose, so the page scrolls there and back.
-    let scroll = |is_open| match is_open {
-        true => request_animation_frame(look_at_acts),
-        false => look_at(".beat.open h2", ".beat.open"),
+    // The tools are under the picture, in a column that may have to scroll to them.
+    let scroll = |is_open| {
+        if is_open {
+            request_animation_frame(look_at_acts);
+        }
     };
     on_change(move || inside.is_open(), scroll);
     let handling =

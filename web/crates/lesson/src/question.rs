@@ -203,11 +203,14 @@ pub(crate) fn AnswerControls(
         web_widgets::scroll::look_at(".ask", ".ask");
     };
     on_change(move || playback.held.get(), point_here);
+    // On one screen the button is in the bar, and may have to lead to choices that are out of view.
+    let is_one_screen = web_widgets::one_screen::use_one_screen();
+    let check = move |_| if untrack(nothing_chosen) { playback.point_to_question() } else { playback.commit_answer() };
     view! {
         <div class="ask-controls">
             {given}
-            <button class="button primary" type="button" disabled=nothing_chosen
-                on:click=move |_| playback.commit_answer()>
+            <button class="button primary" type="button" disabled=move || nothing_chosen() && !is_one_screen.get()
+                on:click=check>
                 {say::COMMIT}
             </button>
             <button class="button-plain" type="button" on:click=move |_| on_skip.run(())>{say::SHOW_ME}</button>

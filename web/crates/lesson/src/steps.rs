@@ -2,7 +2,9 @@
 //! run, played in pieces that belong to its sentences.
 
 mod along;
+mod announcing;
 mod asking;
+mod bar;
 mod column;
 mod demonstration;
 mod goal;
@@ -10,6 +12,7 @@ mod handling;
 mod knobs;
 mod missing;
 mod picture;
+mod position;
 mod program;
 pub mod reading;
 mod standing;
@@ -25,6 +28,7 @@ use leptos::prelude::*;
 
 pub use self::column::StepList;
 pub use self::handling::Allowed;
+pub use self::position::Position;
 use self::reading::Stretch;
 pub use self::tools::LessonTools;
 use web_platform::content::{BeatText, PartHead, SceneText};
@@ -35,6 +39,7 @@ use web_platform::route::Route;
 use web_platform::signals::set_if_changed;
 use web_playback::player::Moment;
 use web_playback::run::lab::Lab;
+use web_widgets::one_screen::use_one_screen;
 use web_widgets::scroll::{focus_beat, look_at, look_at_stage};
 
 /// A place in the column.
@@ -71,8 +76,11 @@ pub struct Steps {
     summary_branch: RwSignal<Option<BranchId>>,
     /// The latest run of a step with other settings.
     rerun_branch: RwSignal<Option<BranchId>>,
-    /// The client code is shown beside the picture instead of in the prose.
-    is_program_beside: RwSignal<bool>,
+    /// The page has room for the client code beside the picture, unless it is one screen.
+    has_program_place: RwSignal<bool>,
+    pub is_one_screen: Signal<bool>,
+    /// The reader is going back, so the next step to open starts at its last stop.
+    opens_at_end: StoredValue<bool>,
     /// The page has both the text that sets a goal and the handles to reach it.
     has_goals: RwSignal<bool>,
 }
@@ -101,7 +109,9 @@ impl Steps {
             reads_along: StoredValue::new(false),
             summary_branch: RwSignal::new(None),
             rerun_branch: RwSignal::new(None),
-            is_program_beside: RwSignal::new(false),
+            has_program_place: RwSignal::new(false),
+            is_one_screen: use_one_screen(),
+            opens_at_end: StoredValue::new(false),
             has_goals: RwSignal::new(false),
         };
         Effect::new(move |_| steps.update_picture());
@@ -213,6 +223,7 @@ impl Steps {
             Step::Hook => self.lab.playback.seek(self.border(0)),
             Step::Part(_) => self.show_summary(),
         }
+        self.opens_at_end.set_value(false);
         untrack(|| self.update_picture());
         set_if_changed(self.opened, step);
     }
@@ -222,7 +233,7 @@ impl Steps {
     fn open_beat(self, beat: usize, plays: bool) {
         self.stays_at_heading.set_value(!plays);
         let asking = untrack(move || self.is_asking(beat));
-        if self.asks(beat) && !asking {
+        if (self.asks(beat) || self.opens_at_end.get_value()) && !asking {
             self.is_answer_new.set_value(false);
             let end = self.stretch(beat, |stretch| stretch.stop(stretch.len()));
             return self.lab.playback.seek(end.unwrap_or_else(|| self.border(beat)));
@@ -295,7 +306,7 @@ impl Steps {
             return true;
         }
         let has_read_on = self.read_on(beat);
-        if has_read_on {
+        if has_read_on && !self.is_one_screen.get_untracked() {
             look_at(".beat.open .piece.being-read", ".beat.open");
         }
         has_read_on || self.point_to_question(beat)

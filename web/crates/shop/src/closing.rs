@@ -60,8 +60,6 @@ fn playing(shop: &Shop, run: Arc<Run>, lineup: Lineup, scope: Scope) -> AnyView 
     let blamed = Vec::from_iter(run.end().failed_decision().map(|call| call.question.part()));
     let judgement = Judgement { harm: Harm::of_cut_run(&run), run, blamed };
     let player = Player::new(Replay::new(&shop.script, judgement, lineup, scope));
-    // On a narrow screen, the step's heading has pulled the page past the shop.
-    request_animation_frame(|| window().scroll_to_with_x_and_y(0.0, 0.0));
     let trouble_ms = player.replay.read_value().trouble_ms;
     player.play_to(trouble_ms.map_or(player.clock.end_ms, |ms| ms as f64));
     let upcoming = Memo::new(move |_| trouble_ms.filter(|ms| player.now_ms() <= *ms));

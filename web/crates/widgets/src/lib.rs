@@ -25,6 +25,7 @@ pub mod menu;
 pub mod navigation;
 pub mod news;
 pub mod not_found;
+pub mod one_screen;
 pub mod overlay;
 pub mod popover;
 pub mod present;

@@ -5,7 +5,8 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::{Element, HtmlElement};
 
-use web_platform::dom::{find, find_all, observe_size, set_style_px};
+use crate::one_screen::text_area;
+use web_platform::dom::{bounds_of, find, find_all, observe_size, set_style_px};
 use web_platform::events::{on_leaving, use_window_event};
 use web_platform::focus::focus_without_scrolling;
 use web_playback::player::words::explanation::CLOSE;
@@ -73,9 +74,25 @@ pub fn close(anchor: Anchor) {
     anchor.set(None);
 }
 
+/// On one screen, the card of something in the picture takes the place of the text and the bar.
+fn docked_top(anchor: &Element) -> Option<f64> {
+    anchor.closest(".stage-top").ok()??;
+    let text = text_area()?.get_bounding_client_rect();
+    let picture = bounds_of(".stage-top :is(.stage-canvas, .cluster-canvas)")?;
+    Some(if picture.left() < text.right() - 1.0 { picture.bottom() } else { bounds_of(".one-screen")?.top() })
+}
+
 /// Below the anchor if there is room, otherwise above it, and always inside the window.
 fn place_at(popover: &HtmlElement, anchor: &Element, kind: Kind) {
+    let docked_top = docked_top(anchor).filter(|_| kind != Kind::Tooltip);
+    _ = popover.class_list().toggle_with_force("is-docked", docked_top.is_some());
     let Some(root) = document().document_element() else { return };
+    if let Some(top) = docked_top {
+        for (property, px) in [("left", 0.0), ("top", top), ("max-height", f64::from(root.client_height()))] {
+            set_style_px(popover, property, px);
+        }
+        return;
+    }
     let (own, at) = (popover.get_bounding_client_rect(), anchor.get_bounding_client_rect());
     let left_max = f64::from(root.client_width()) - own.width() - GAP_PX;
     let (to_left, mut below) = (at.left() - own.width() - 2.0 * GAP_PX, at.bottom() + GAP_PX);

@@ -6,8 +6,9 @@ use std::sync::atomic::{AtomicI32, Ordering};
 use leptos::prelude::*;
 use web_sys::Element;
 
-use crate::scroll::{covered_from_px, covered_px};
-use web_platform::dom::{find, observe_size};
+use crate::one_screen::text_area;
+use crate::scroll::{covered_from_px, covered_px, scroll_by};
+use web_platform::dom::{find, observe_scrolling, observe_size};
 use web_platform::events::use_window_event;
 use web_platform::signals::set_if_changed;
 
@@ -30,13 +31,14 @@ pub fn Shortcuts(to: &'static [Part]) -> impl IntoView {
     on_layout(move || set_if_changed(arrows, arrows_to(to)));
     // The browser doesn't know that the strip may cover what it has focused.
     use_window_event(leptos::ev::focusin, |_| {
-        find(".beat.open :is(input, button, a):focus-visible").iter().for_each(reveal);
+        let focused = find(".beat.open :is(input, button, a):focus-visible");
+        focused.filter(|_| text_area().is_none()).iter().for_each(reveal);
     });
     let buttons = to.iter().enumerate().map(|(place, (label, selector))| {
         let arrow = move || arrows.with(|arrows| arrows.get(place).copied().flatten());
         let go = move |_| {
             if let Some(part) = find(selector) {
-                window().scroll_by_with_x_and_y(0.0, distance_px(&part, STRIP_PX, GAP_PX));
+                scroll_by(distance_px(&part, STRIP_PX, GAP_PX));
             }
         };
         view! {
@@ -58,7 +60,7 @@ fn count_strips(change: i32) {
 
 /// Scrolls down to a part that is below the window or behind the strip.
 pub(crate) fn reveal(part: &Element) {
-    window().scroll_by_with_x_and_y(0.0, distance_px(part, STRIP_PX, GAP_PX).max(0.0));
+    scroll_by(distance_px(part, STRIP_PX, GAP_PX).max(0.0));
 }
 
 /// Which way each part is, if it is out of view. A part that is on its own and has been passed needs no way back.
@@ -84,9 +86,13 @@ fn distance_px(part: &Element, strip_px: f64, gap_px: f64) -> f64 {
     to_top.min(to_bottom).max(0.0).min(to_top.max(to_bottom))
 }
 
-/// Calls `measure` now and whenever the page scrolls or changes size, until the current component is gone.
+/// Calls `measure` now and whenever the page or its text scrolls or changes size, until the component is gone.
 fn on_layout(measure: impl Fn() + Copy + 'static) {
     use_window_event(leptos::ev::scroll, move |_| measure());
     use_window_event(leptos::ev::resize, move |_| measure());
-    Effect::new(move |_| document().body().map(|page| observe_size(&page, Box::new(measure))));
+    Effect::new(move |_| {
+        let boxes = ["body", ".prose", ".beat.open"].into_iter().filter_map(find);
+        boxes.for_each(|element| observe_size(&element, Box::new(measure)));
+        find(".prose").inspect(|text| observe_scrolling(text, Box::new(move |_| measure())));
+    });
 }

@@ -22,6 +22,7 @@ use web_platform::route::{Query, Route};
 use web_shop::lineup::Lineup;
 use web_shop::replay::{Replay, Scope};
 use web_shop::stage::{Player, stage};
+use web_widgets::one_screen::TextCues;
 use web_widgets::share::{ShareButton, ShareTarget};
 
 pub(crate) fn page(text: Arc<OpeningDay>, query: &Query) -> AnyView {
@@ -59,13 +60,14 @@ pub(crate) fn page(text: Arc<OpeningDay>, query: &Query) -> AnyView {
         view! { <span class="page-tools"><ShareButton targets/></span> }
     });
     view! {
-        <div class="scene day" class:is-editing=move || day.editing.read().is_some()>
+        <div class="scene one-screen day" class:is-editing=move || day.editing.read().is_some()>
             <article class="prose">
                 <div class="scene-head">
                     <p class="kicker">{move || words::ownership(own(), day.is_shared())}</p>{share}
                 </div>
                 <h1 tabindex="-1">{OPENING_DAY}</h1>
-                {move || column()}
+                <div class="day-text">{move || column()}</div>
+                <TextCues/>
             </article>
             <section class="stage-column shop-column is-simple" aria-label=web_shop::words::STAGE>
                 <div class="stage-top shop">

@@ -1,4 +1,4 @@
-//! The page of a scene: wide, prose at the left and the stage at the right; narrow, the stage on top.
+//! The page of a scene: wide, prose at the left and the stage at the right; narrow, one stop on one screen.
 #![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
@@ -10,13 +10,12 @@ use web_drawing::sentence::with_identifiers;
 use web_lesson::hook::hook_stage;
 use web_lesson::loading::loaded;
 use web_lesson::picture_column::{PictureColumn, StageOverride};
-use web_lesson::steps::{LessonTools, Step, StepList, Steps};
+use web_lesson::steps::{LessonTools, Position, Step, StepList, Steps};
 use web_platform::content::SceneText;
 use web_platform::course::SceneId;
 use web_platform::focus::focus;
 use web_platform::late::{chunk, prerendered};
 use web_platform::route::Route;
-use web_platform::signals::on_change;
 use web_platform::words::scene as words;
 use web_playback::run::lab::Lab;
 use web_shop::closing::closing_shop;
@@ -42,12 +41,12 @@ fn scene_page(scene: SceneId, route: Signal<Route>) -> AnyView {
 #[component]
 fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl IntoView {
     let lab = Lab::new(&text.script);
-    let minutes = text.minutes;
     let (title, lead) = (text.title.clone(), text.lead.clone());
     let hook = text.hook.clone();
     let terms = text.terms();
     let steps = Steps::new(lab, scene, text, route);
     steps.read_along();
+    steps.offer_replay();
     steps.open(steps.current.get_untracked(), false);
     follow_address(lab, steps, route);
     steps.track_progress();
@@ -67,16 +66,12 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
         None => prerendered(move || picture_column(lab, steps, inside, Route::scene(scene), route)),
     };
     let is_listing = RwSignal::new(false);
-    on_change(move || steps.current.get(), move |_| is_listing.set(false));
     view! {
-        <div class="scene">
+        <div class="scene one-screen">
             <article class="prose one-step" class:is-listing=is_listing class:has-title=has_title>
                 <button class="skip" type="button" on:click=|_| focus_picture()>{words::TO_PICTURE}</button>
                 <div class="scene-head">
-                    <button class="kicker" type="button" aria-expanded=move || is_listing.get().to_string()
-                        title=words::ALL_STEPS on:click=move |_| is_listing.update(|is| *is = !*is)>
-                        {move || position(scene, steps, &minutes.to_string())}
-                    </button>
+                    <Position steps is_listing/>
                     <LessonTools steps inside/>
                 </div>
                 <h1 tabindex="-1">{title}</h1>
@@ -121,21 +116,6 @@ chunk! { steps:
 fn picture_column(lab: Lab, steps: Steps, inside: Inside, base: Route, route: Signal<Route>) -> AnyView {
     view! { <PictureColumn lab steps inside base route/> }.into_any()
 }
-}
-
-/// Such as "Scene 04 · step 5 of 9".
-fn position(scene: SceneId, steps: Steps, minutes: &str) -> String {
-    let place = match steps.current.get() {
-        Step::Hook => format!("{minutes} {}", words::MINUTES),
-        Step::Beat(index) if index < steps.main_count() => words::step_of(index + 1, steps.main_count()),
-        Step::Beat(_) => words::DEEPER.to_owned(),
-        Step::Part(_) => words::PRACTICE.to_owned(),
-    };
-    match scene.offset() {
-        Some(_) => format!("{} {scene} \u{b7} {place}", words::SCENE),
-        None if scene.is_optional() => format!("{} \u{b7} {place}", words::OPTIONAL),
-        None => place,
-    }
 }
 
 fn focus_picture() {

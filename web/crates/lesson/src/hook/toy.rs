@@ -152,7 +152,6 @@ impl Toy {
         self.reset();
         self.labs.read_value().iter().for_each(|lab| lab.playback.play());
         self.enter(Phase::Demonstrating);
-        web_widgets::scroll::look_at(".hook-controls", ".hook-controls");
     }
 
     fn enter(self, phase: Phase) {

@@ -19,7 +19,7 @@ impl Steps {
         let judge = Callback::new(move |answer| self.judge(beat, Some(answer)));
         self.lab.playback.ask(question.clone(), at, judge);
         make_room();
-        if !self.stays_at_heading.get_value() {
+        if !self.stays_at_heading.get_value() && !self.is_one_screen.get_untracked() {
             look_at(".ask", ".ask");
         }
         Some(question)

@@ -6,6 +6,7 @@ use std::ops::Range;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
+use super::announcing::Announcer;
 use super::goal::goal_card;
 use super::knobs::knobs;
 use super::program::Program;
@@ -27,6 +28,8 @@ use web_platform::words::{
     step_goal::NEXT,
 };
 use web_widgets::contents::next_button;
+use web_widgets::one_screen::{TextCues, rewind_text};
+use web_widgets::report::report_links;
 use web_widgets::shortcut::Shortcuts;
 
 /// The steps as lists: the beats, then what there is to do.
@@ -55,6 +58,8 @@ pub fn StepList(steps: Steps) -> impl IntoView {
             {deeper}
             {practice}
         </div>
+        <Announcer steps/>
+        <TextCues/>
     }
 }
 
@@ -156,7 +161,8 @@ fn PartBody(steps: Steps, index: usize) -> impl IntoView {
             <div class="beat-controls">
                 {steps.link(after, "button continue", words::CONTINUE)}
                 {after.is_none().then(|| next_scene(steps))}
-                {steps.link(before, "button-plain", words::BACK)}
+                {steps.link(before, "button-plain step-back", words::BACK)}
+                {steps.back_button(Step::Part(index))}
             </div>
         </div>
     }
@@ -169,15 +175,22 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
     let pieces = move |range: Range<usize>| range.map(|piece| view! { <Piece steps beat=index piece/> }).collect_view();
     let after = move || (!asking.get()).then(|| pieces(before..all));
     let opens_batch = steps.beat(index, |beat| beat.opens_batch).unwrap_or_default();
-    let program = Memo::new(move |_| steps.program_of(index).filter(|_| !steps.is_program_beside.get()));
+    let program = Memo::new(move |_| steps.program_of(index).filter(|_| !steps.is_program_beside()));
     let batch = opens_batch.then(|| view! { <Late class="open-batch-place" part=move || open_batch(steps.lab)/> });
     let is_at_goal = Memo::new(move |_| steps.is_at_goal(index));
     let aside = move || match is_at_goal.get() {
         true => view! { <Late class="goal-late" part=move || goal_card(steps, index)/> }.into_any(),
         false => steps.is_experimenting().then(|| view! { <p class="note">{LEFT_STORY}</p> }).into_any(),
     };
+    let stop = Memo::new(move |_| (steps.reading(index), steps.is_experimenting()));
+    on_change(move || stop.get(), |_| rewind_text());
+    let told = move || {
+        let caption = steps.lab.experiment_caption().and_then(|_| steps.lab.playback.caption_override())?;
+        Some(view! { <p class="experiment-told">{caption} {report_links(steps.lab)}</p> })
+    };
     view! {
         <div class="beat-body" class:is-set-aside=move || steps.is_experimenting()>
+            {move || steps.is_one_screen.get().then_some(told)}
             {move || program.get().map(|program| view! { <Program steps program/> })}
             {batch}
             {pieces(0..before)}
@@ -220,6 +233,8 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
     let is_to_come = move || !is_there.get();
     if !is_there.get_untracked() {
         steps.stays_at_heading.set_value(false);
+    } else if asking.get_untracked() && !steps.stays_at_heading.get_value() {
+        focus_question();
     }
     on_change(move || is_there.get(), |_| focus_question());
     // One answer replaces another when a presentation ends.
@@ -242,12 +257,17 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
     )
 }
 
-/// Moves the focus from "Continue" to the question. The browser would scroll that to the middle of the window, which on
-/// a phone is behind the picture, so [`Steps::ask`] does the scrolling.
+/// Moves the focus to a new question, after a new step has given it to its heading. [`Steps::ask`] does the scrolling.
 fn focus_question() {
-    if document().active_element().is_some_and(|element| element.matches(".beat-controls *") == Ok(true)) {
-        request_animation_frame(|| find("#ask-text").iter().for_each(focus_without_scrolling));
-    }
+    // Whoever is scrubbing, typing or presenting keeps the focus, and so does an embed's host.
+    const BUSY: &str = ":is(.track, .transport-back, .transport-step, input, textarea, select):focus, \
+        :is(dialog, .explanation, .drawer, .transport-extra):focus-within, [data-presenting]";
+    let focus = || {
+        if document().has_focus() == Ok(true) && find(BUSY).is_none() {
+            find(".ask:has(.answer-place) #ask-text").iter().for_each(focus_without_scrolling);
+        }
+    };
+    request_animation_frame(move || request_animation_frame(focus));
 }
 
 chunk! { panels:
@@ -335,12 +355,11 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
             view! { {move || shown()} }.into_any()
         }
     };
-    let replay = move |_| steps.read(index, untrack(move || steps.reading(index)));
     // An embed is graded, so its first answer counts.
     let can_retry = steps.asks(index) && use_context::<Frame>().is_none();
     let again = move || {
         view! {
-            <button class="button-plain" type="button" on:click=move |_| steps.ask_again(index)>
+            <button class="button-plain step-retry" type="button" on:click=move |_| steps.ask_again(index)>
                 {words::ASK_AGAIN}
             </button>
         }
@@ -348,12 +367,14 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
     let answered = move || {
         (!asking.get()).then(|| {
             view! {
-                <button class="button-plain" type="button" on:click=replay>{words::REPLAY}</button>
+                <button class="button-plain step-replay" type="button" on:click=move |_| steps.replay(index)>
+                    {words::REPLAY}
+                </button>
                 {can_retry.then(again)}
             }
             .into_any()
         })
     };
-    let back = steps.link(before, "button-plain", words::BACK);
-    view! { <div class="beat-controls">{on} {back} {move || answered()}</div> }
+    let back = steps.link(before, "button-plain step-back", words::BACK);
+    view! { <div class="beat-controls">{on} {back} {steps.back_button(Step::Beat(index))} {move || answered()}</div> }
 }

@@ -9,8 +9,9 @@ use super::demonstration::Demonstration;
 use crate::prose::{inlines, spans};
 use web_platform::focus::focus;
 use web_platform::late::chunk;
-use web_platform::words::{hook, step_goal as words};
+use web_platform::words::{acting::TAP, hook, step_goal as words};
 use web_playback::run::lab::Lab;
+use web_widgets::one_screen::use_one_screen;
 use web_widgets::scroll::{look_ahead, look_at};
 use web_widgets::shortcut::Shortcuts;
 
@@ -45,10 +46,12 @@ fn GoalCard(lab: Lab, goal: StepGoal, start: Sight) -> impl IntoView {
         now.set(sight);
     });
     look_ahead(".beat.open :is(.verdict, .piece.being-read)", CARD);
+    let is_one_screen = use_one_screen();
     let status = move || match verdict.get() {
         Some(verdict) => verdict_text(&goal.read_value(), verdict, demonstration.is_shown()),
         None if lab.is_forked() => ().into_any(),
         None if is_won.get() => words::RETURNED.into_any(),
+        None if is_one_screen.get() => TAP.into_any(),
         None => words::HOW.into_any(),
     };
     let reset = move |_| {

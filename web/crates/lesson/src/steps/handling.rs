@@ -50,7 +50,7 @@ impl Steps {
             view! {
                 <div class="experiment-controls" aria-busy=move || self.lab.is_settling().to_string()>
                     {handling.time_controls()}
-                    <button class="button" type="button" on:click=undo>{UNDO}</button>
+                    <button class="button experiment-undo" type="button" on:click=undo>{UNDO}</button>
                     <button class="button primary" type="button" on:click=back>{words::BACK}</button>
                 </div>
             }

@@ -139,7 +139,13 @@ fn outcome(steps: Steps, beat: usize, turns: &Turns) -> Option<AnyView> {
     let known = run.end().default_partition().active_controller()?.known;
     let cap = if known.min_in_sync() < usize::from(known.topic.min_in_sync) { words::CAPPED } else { "" };
     let result = steps.lab.playback.is_at_end().then(|| fates(&run, start).join(" ") + cap);
-    Some(view! { <p class="rerun-settings">{heading}</p> <p class="rerun-result">{result}</p> }.into_any())
+    // One screen has no room for the step's text beside this, so it says what the lesson came to.
+    let in_lesson = result.as_ref().filter(|_| steps.is_one_screen.get()).map(|_| {
+        let lesson = steps.lab.lesson().scenario_to(steps.border(beat + 1).0).0.play();
+        format!("{}{}", words::IN_LESSON, fates(&lesson, steps.border(beat).0).join(" "))
+    });
+    let in_lesson = in_lesson.map(|said| view! { <p class="rerun-lesson">{said}</p> });
+    Some(view! { <p class="rerun-settings">{heading}</p> <p class="rerun-result">{result}</p> {in_lesson} }.into_any())
 }
 
 fn name(knob: Knob) -> String {

@@ -8,18 +8,21 @@ use web_platform::links::href;
 use web_platform::route::Route;
 use web_platform::words::program as words;
 use web_widgets::language_tabs::language_tabs;
-use web_widgets::scroll::track_two_columns;
 
 impl Steps {
     pub(super) fn program_of(self, beat: usize) -> Option<usize> {
         self.beat(beat, |beat| beat.program.filter(|_| !beat.opens_batch))?
     }
 
+    pub(super) fn is_program_beside(self) -> bool {
+        self.has_program_place.get() && !self.is_one_screen.get()
+    }
+
     /// Moves the open step's program out of the prose and into the returned view, while the window is wide.
     pub(crate) fn program_beside_picture(self) -> ViewFn {
-        track_two_columns(self.is_program_beside);
+        self.has_program_place.set(true);
         let program = Memo::new(move |_| match self.opened.get() {
-            Step::Beat(beat) if self.is_program_beside.get() => self.program_of(beat),
+            Step::Beat(beat) if self.is_program_beside() => self.program_of(beat),
             _ => None,
         });
         ViewFn::from(move || program.get().map(|program| view! { <Program steps=self program/> }))

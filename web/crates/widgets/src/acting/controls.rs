@@ -10,6 +10,7 @@ use leptos::prelude::*;
 use super::card::action_buttons;
 use super::forked::Forked;
 use super::{Handling, recorded};
+use crate::one_screen::use_one_screen;
 use crate::popover::{Anchor, Kind, popover};
 use crate::terminal::TerminalView;
 use web_platform::focus::{catch_focus, focus_without_scrolling};
@@ -103,8 +104,9 @@ fn General(lab: Lab) -> impl IntoView {
         focus_without_scrolling(&button);
         anchor.set(Some(button));
     };
+    let is_one_screen = use_one_screen();
     view! {
-        <p class="note">{words::HINT}</p>
+        <p class="note">{move || if is_one_screen.get() { words::TAP } else { words::HINT }}</p>
         <For each=move || actions.get() key=Action::name children=button/>
         <button class="button-plain" type="button" aria-haspopup="dialog" on:click=open>{words::MORE}</button>
         {move || anchor.get().map(|_| untrack(|| everything(handling, anchor)))}

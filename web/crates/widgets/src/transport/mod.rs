@@ -6,7 +6,7 @@ use leptos::ev::{KeyboardEvent, PointerEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
 
-pub use self::stepper::{Forking, Transport};
+pub use self::stepper::{Forking, StopReplay, Transport};
 use web_drawing::paint::element::number;
 use web_platform::events::{closest, consume, has_modifier};
 use web_playback::cursor::Cursor;
@@ -37,8 +37,19 @@ pub fn play_button(cursor: impl Cursor) -> AnyView {
         <button class="button primary transport-play" type="button" aria-keyshortcuts="Space"
             on:click=move |_| cursor.toggle()>
             <Icon d=Signal::derive(d)/>
+            {move || (label.get() == words::REPLAY).then(replay_icon)}
             {move || label.get()}
         </button>
+    }
+    .into_any()
+}
+
+/// Lucide's `rotate-ccw`, for where the button has no room for its word.
+fn replay_icon() -> AnyView {
+    view! {
+        <svg class="icon is-replay" viewBox="0 0 24 24" aria-hidden="true">
+            <path d="M3 12a9 9 0 1 0 9-9 9.75 9.75 0 0 0-6.74 2.74L3 8M3 3v5h5"></path>
+        </svg>
     }
     .into_any()
 }
@@ -58,7 +69,7 @@ pub fn speed_select(speeds: [(f64, &'static str); 5], speed: Signal<f64>, set: C
 
 /// A slider over the whole timeline. `marks` are SVG paths, in a box of [`TRACK_WIDTH`] by [`TRACK_HEIGHT`].
 pub fn scrubber(cursor: impl Cursor, marks: AnyView) -> AnyView {
-    let (track, thumb) = (NodeRef::<Div>::new(), NodeRef::<Div>::new());
+    let (track, played, thumb) = (NodeRef::<Div>::new(), NodeRef::<Div>::new(), NodeRef::<Div>::new());
     let drag = move |event: PointerEvent| {
         let Some(track) = track.get().filter(|track| track.has_pointer_capture(event.pointer_id())) else { return };
         let bounds = track.get_bounding_client_rect();
@@ -78,6 +89,7 @@ pub fn scrubber(cursor: impl Cursor, marks: AnyView) -> AnyView {
     Effect::new(move |_| {
         let left = format!("{}%", number(cursor.fraction() * 100.0));
         _ = thumb.get().map(|thumb| web_sys::HtmlElement::style(&thumb).set_property("left", &left));
+        _ = played.get().map(|played| web_sys::HtmlElement::style(&played).set_property("width", &left));
     });
     view! {
         <div class="track" role="slider" tabindex="0" node_ref=track aria-label=words::TRACK aria-valuemin="0"
@@ -89,6 +101,7 @@ pub fn scrubber(cursor: impl Cursor, marks: AnyView) -> AnyView {
                 <path class="track-line" d=format!("M0 {}H{TRACK_WIDTH}", TRACK_HEIGHT / 2)></path>
                 {marks}
             </svg>
+            <div class="track-played" node_ref=played></div>
             <div class="track-thumb" node_ref=thumb></div>
         </div>
     }

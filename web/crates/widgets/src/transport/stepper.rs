@@ -27,11 +27,19 @@ pub struct Forking {
     pub is_sandbox: bool,
 }
 
+/// In a lesson's context. While it is offered, the play button replays the stop instead of going on to the next.
+#[derive(Clone, Copy, Debug)]
+pub struct StopReplay {
+    pub is_offered: Signal<bool>,
+    pub replay: Callback<()>,
+}
+
 /// Positions are moments, and only the events on the track take up room.
 #[derive(Clone, Copy)]
 struct EventCursor {
     playback: Playback,
     track: Memo<Track>,
+    stop: Option<StopReplay>,
 }
 
 impl Cursor for EventCursor {
@@ -56,7 +64,14 @@ impl Cursor for EventCursor {
     }
 
     fn toggle(self) {
-        self.playback.command(PlayerCommand::Toggle);
+        match self.stop {
+            Some(stop) if stop.is_offered.get_untracked() => stop.replay.run(()),
+            _ => self.playback.command(PlayerCommand::Toggle),
+        }
+    }
+
+    fn offers_replay(self) -> bool {
+        self.stop.is_some_and(|stop| stop.is_offered.get())
     }
 
     fn seek(self, position: usize) {
@@ -90,7 +105,7 @@ pub fn Transport(playback: Playback, forking: Option<Forking>) -> impl IntoView 
     let kind = RwSignal::new(BeatKind::JUMPS[0]);
     let is_open = RwSignal::new(false);
     let track = Memo::new(move |_| playback.reel.with(|_| playback.with_player(|it| Track::of(&it.schedule))));
-    let cursor = EventCursor { playback, track };
+    let cursor = EventCursor { playback, track, stop: use_context() };
     use_window_event(ev::keydown, move |event| {
         match (asked_by(&event), forking) {
             (Some(KeyAction::Next), _) => playback.command(PlayerCommand::Next(kind.get_untracked())),

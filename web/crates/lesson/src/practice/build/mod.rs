@@ -29,7 +29,8 @@ use web_platform::parts::is_solution;
 use web_platform::route::Route;
 use web_playback::run::lab::Lab;
 use web_widgets::code_editor::{CodeBlock, CodeEditor, Diagnostic, Language};
-use web_widgets::scroll::{make_room, track_two_columns};
+use web_widgets::one_screen::use_one_screen;
+use web_widgets::scroll::make_room;
 use web_widgets::shortcut::Shortcuts;
 
 const CHOICES: &str = ".workshop .choices, .workshop-lines";
@@ -49,10 +50,12 @@ fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: Build
         shop.show_demo(true);
     }
     make_room();
-    let is_wide = RwSignal::new(false);
-    track_two_columns(is_wide);
+    let is_one_screen = use_one_screen();
     // The lab forgets its outcome when it opens another script.
-    let outcome = Callback::new(move |()| verdict::above_stage(shop, is_wide.get()));
+    let outcome = Callback::new(move |()| {
+        // The stage can outlive the step by a moment.
+        verdict::above_stage(shop, is_one_screen.try_get()?)
+    });
     Effect::new(move |_| {
         let _ = lab.branch();
         lab.outcome.set(Some(outcome));
@@ -83,8 +86,9 @@ fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: Build
             <Promises shop/>
             <ModeSwitch shop/>
             {move || if shop.is_choosing.get() { choices(shop) } else { editor() }}
+            {move || is_one_screen.get().then(|| verdict::failure_by_code(shop))}
             <Actions shop/>
-            {move || verdict::under_editor(shop, is_wide.get())}
+            {move || verdict::under_editor(shop, is_one_screen.get())}
             <Calls shop/>
             <details class="workshop-language">
                 <summary>{words::LANGUAGE}</summary>
@@ -161,19 +165,22 @@ fn Actions(shop: Workshop) -> impl IntoView {
             </div>
         })
     };
+    let has_passed = move || shop.is_current() && matches!(shop.verdict.get().as_deref(), Some(Verdict::Passed(_)));
     let hints = Hints::new(shop);
     let is_asking = RwSignal::new(false);
     let reveal =
         move |_| if untrack(|| shop.is_at_stake()) { is_asking.update(|it| *it = !*it) } else { shop.reveal() };
     view! {
         <div class="workshop-actions">
-            <button class="button primary" type="button" on:click=toggle>
+            <button class="button primary" class:is-next=move || !has_passed() type="button" on:click=toggle>
                 {move || if is_attacking.get() { words::CANCEL } else { words::ATTACK }}
             </button>
             {move || progress()}
             {hints.button(is_attacking)}
             <button class="button-plain" type="button" hidden=move || is_attacking.get() on:click=reveal
                 aria-expanded=move || is_asking.get().to_string()>{words::REVEAL}</button>
+            <button class="button-plain workshop-unfold" type="button" hidden=move || !shop.is_editing.get()
+                on:click=move |_| shop.is_editing.set(false)>{words::SHOW_PICTURE}</button>
             <span class="note" role="status">{move || shop.is_cancelled.get().then_some(words::CANCELLED)}</span>
         </div>
         <div class="workshop-reveal" role="status">{move || solution_note(shop, is_asking)}</div>

@@ -12,16 +12,23 @@ use kafka_lab_sim::timeline::{BranchId, Run};
 use kafka_lab_sim::world::{Decision, World};
 use leptos::prelude::*;
 
+use super::verdict::FAILURE;
 use web_platform::animation::wants_motion;
 use web_platform::content::{BuildText, LevelText, PracticeText};
 use web_platform::course::SceneId;
+use web_platform::dom::find;
 use web_platform::exercise::{self, ExerciseResult};
+use web_platform::focus::focus_without_scrolling;
 use web_platform::parts::{BUILD_STEP, LEVEL_ONE, SOLUTION_MARK, Standing, Store, is_solution};
 use web_platform::progress::{Answer, Progress};
 use web_platform::slices::Slices;
 use web_playback::player::Moment;
 use web_playback::run::lab::Lab;
+use web_widgets::one_screen::is_one_screen;
 use web_widgets::scroll::{look_at, look_at_stage};
+
+const ACTIONS: &str = ".workshop-actions";
+const PASS: &str = ".workshop .workshop-pass";
 
 /// The code runs after a pause in typing that is this long.
 const TYPING_PAUSE_MS: u32 = 600;
@@ -281,17 +288,18 @@ impl Workshop {
     fn conclude(self, mut verdict: Verdict) {
         match &mut verdict {
             Verdict::Refuted(refutation) => {
-                self.is_editing.set(false);
                 self.replay(refutation);
-                look_at(".workshop-actions", ".workshop-actions");
+                self.look_at_failure();
             }
             Verdict::Passed(_) => {
                 untrack(|| self.record_pass());
+                self.is_editing.set(false);
                 self.survive_counterexample().unwrap_or_else(|| self.show_demo(false));
-                look_at(".workshop-actions", ".workshop .workshop-pass");
+                look_at(if is_one_screen() { PASS } else { ACTIONS }, PASS);
             }
             Verdict::CannotRun(failure) => {
                 self.show_demo(false);
+                self.look_at_failure();
                 // If the same error happens on the stage, report the call that the learner can see.
                 let call = untrack(|| self.lab.run()).end().failed_decision();
                 if let Some(call) = call.filter(|call| call.answer.as_ref().err() == Some(&failure.error)) {
@@ -301,6 +309,20 @@ impl Workshop {
         }
         look_at_stage();
         self.verdict.set(Some(Arc::new(verdict)));
+    }
+
+    /// On one screen, the code and its failure take the picture's place.
+    fn look_at_failure(self) {
+        if !is_one_screen() {
+            return look_at(ACTIONS, ACTIONS);
+        }
+        self.is_editing.set(true);
+        // A picture that is folded away doesn't play.
+        if let Some(goal) = self.lab.playback.with_player(|player| player.goal) {
+            self.lab.playback.seek(goal);
+        }
+        request_animation_frame(|| find(FAILURE).iter().for_each(focus_without_scrolling));
+        look_at(FAILURE, FAILURE);
     }
 
     fn record_pass(self) {

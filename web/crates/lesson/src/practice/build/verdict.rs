@@ -22,25 +22,42 @@ use web_widgets::call_inputs::inputs;
 use web_widgets::code_editor::{CodeBlock, Language};
 use web_widgets::scroll::look_at;
 
-/// Its paragraphs are announced whenever the run stops.
-pub(super) fn above_stage(shop: Workshop, is_wide: bool) -> Option<AnyView> {
+pub(super) const FAILURE: &str = ".workshop-failure";
+
+/// Its paragraphs are announced whenever the run stops. On one screen, that is all that it is for.
+pub(super) fn above_stage(shop: Workshop, is_one_screen: bool) -> Option<AnyView> {
     let body = match shop.verdict.get().as_deref() {
-        Some(Verdict::Refuted(refutation)) if shop.is_on_stage() => counterexample(shop, refutation),
-        Some(Verdict::Passed(pass)) if is_wide => report(shop, pass),
-        Some(Verdict::Passed(pass)) => view! { <p class="unseen">{headline(shop, pass)}</p> }.into_any(),
-        Some(Verdict::CannotRun(failure)) => view! {
-            <p class="outcome-first broken">{words::CANNOT_RUN}</p>
-            <p class="outcome-more">{with_code(&failure.error.message)}</p>
-            {failure.question.as_ref().map(|question| failed_call(shop, question))}
-        }
-        .into_any(),
-        _ => latest_call(shop),
+        Some(Verdict::Passed(pass)) if is_one_screen => view! { <p>{headline(shop, pass)}</p> }.into_any(),
+        Some(Verdict::Passed(pass)) => report(shop, pass),
+        _ if is_one_screen => ().into_any(),
+        _ => failure(shop).unwrap_or_else(|| latest_call(shop)),
     };
     Some(view! { <div class="workshop-verdict">{body}</div> }.into_any())
 }
 
+/// On one screen, a failure is read together with the code that caused it.
+pub(super) fn failure_by_code(shop: Workshop) -> Option<AnyView> {
+    let body = failure(shop)?;
+    Some(view! { <div class="workshop-verdict workshop-failure" role="group" tabindex="-1">{body}</div> }.into_any())
+}
+
+fn failure(shop: Workshop) -> Option<AnyView> {
+    match shop.verdict.get().as_deref()? {
+        Verdict::Refuted(refutation) if shop.is_on_stage() => Some(counterexample(shop, refutation)),
+        Verdict::CannotRun(failure) => Some(
+            view! {
+                <p class="outcome-first broken">{words::CANNOT_RUN}</p>
+                <p class="outcome-more">{with_code(&failure.error.message)}</p>
+                {failure.question.as_ref().map(|question| failed_call(shop, question))}
+            }
+            .into_any(),
+        ),
+        _ => None,
+    }
+}
+
 /// What doesn't fit above the stage.
-pub(super) fn under_editor(shop: Workshop, is_wide: bool) -> Option<AnyView> {
+pub(super) fn under_editor(shop: Workshop, is_one_screen: bool) -> Option<AnyView> {
     let verdict = shop.verdict.get()?;
     let level = shop.with_level(Clone::clone);
     let mut starts = level.starts.iter().chain([&level.solution]);
@@ -48,7 +65,7 @@ pub(super) fn under_editor(shop: Workshop, is_wide: bool) -> Option<AnyView> {
     let why =
         start.filter(|_| shop.is_current()).map(|start| view! { <p class="workshop-why">{spans(&start.why)}</p> });
     let report = match &*verdict {
-        Verdict::Passed(pass) if !is_wide => Some(report(shop, pass)),
+        Verdict::Passed(pass) if is_one_screen => Some(report(shop, pass)),
         _ => None,
     };
     Some(view! { {report} {why} }.into_any())
@@ -117,7 +134,7 @@ fn counterexample(shop: Workshop, refutation: &Refutation) -> AnyView {
             shop.play(start, stop);
         }
         shop.is_editing.update(|is_editing| *is_editing = !*is_editing);
-        look_at(".workshop-actions", ".workshop-actions");
+        look_at(FAILURE, FAILURE);
     };
     view! {
         <p class="outcome-first broken">
