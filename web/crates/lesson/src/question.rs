@@ -196,15 +196,16 @@ pub(crate) fn AnswerControls(
     let candidate = playback.candidate;
     let nothing_chosen = move || candidate.get().is_none();
     // Who would go on from here is taken to what has to be answered first, and told so.
-    let is_told = RwSignal::new(false);
+    let (is_told, is_one_screen) = (RwSignal::new(false), web_widgets::one_screen::use_one_screen());
     let point_here = move |_| {
         is_told.set(true);
-        web_platform::focus::focus(".ask-controls :is(input, .ask-words button)");
+        // A field would bring up a phone's keyboard, which covers the question.
+        let first = if is_one_screen.get_untracked() { "button" } else { ":is(input, .ask-words button)" };
+        web_platform::focus::focus(&format!(".ask-controls {first}"));
         web_widgets::scroll::look_at(".ask", ".ask");
     };
     on_change(move || playback.held.get(), point_here);
     // On one screen the button is in the bar, and may have to lead to choices that are out of view.
-    let is_one_screen = web_widgets::one_screen::use_one_screen();
     let check = move |_| if untrack(nothing_chosen) { playback.point_to_question() } else { playback.commit_answer() };
     view! {
         <div class="ask-controls">

@@ -107,8 +107,9 @@ fn scroll_to(first: &'static str, last: &'static str, least_px: f64) {
         if first.bottom() < 0.0 && text_area().is_none() {
             return;
         }
-        let above = first.top() - covered_px() - HEADING_GAP_PX;
-        let below = last.bottom() - covered_from_px() + HEADING_GAP_PX;
+        let gap = if text_area().is_some() { TEXT_AREA_GAP_PX } else { HEADING_GAP_PX };
+        let above = first.top() - covered_px() - gap;
+        let below = last.bottom() - covered_from_px() + gap;
         let by = below.max(0.0).min(above).max(least_px);
         if by.abs() >= 1.0 {
             scroll_by(by);
@@ -124,3 +125,5 @@ const MOST_OF_THE_WINDOW: f64 = 0.5;
 
 /// What stays free above a heading that was scrolled to.
 const HEADING_GAP_PX: f64 = 16.0;
+/// Any more would show half of the line before.
+const TEXT_AREA_GAP_PX: f64 = 6.0;

@@ -36,6 +36,17 @@ const STEPS: [Step; 10] = {
 };
 
 impl Step {
+    /// What its instructions point at, first and last.
+    fn targets(self) -> Option<(&'static str, &'static str)> {
+        match self {
+            Step::Topic | Step::Consumer => Some((".canvas-palette", ".design")),
+            Step::Size | Step::Repair => Some((".design", ".design")),
+            Step::Watch => Some((".design .canvas-pin", ".design .canvas-pin")),
+            // These use the guide itself, or a bar that stays on screen.
+            Step::Estimate | Step::Attack | Step::Blame | Step::Defend | Step::Adapt => None,
+        }
+    }
+
     /// A learner who runs ahead isn't called back.
     fn is_done(self, board: Board) -> bool {
         let (system, score) = (board.system.get(), board.score());
@@ -87,6 +98,12 @@ fn use_step(board: Board) -> RwSignal<Step> {
 pub(super) fn Guide(board: Board) -> impl IntoView {
     let (step, rates) = (use_step(board), rates(&board.system.get_untracked()));
     let text = Memo::new(move |_| words::step(step.get(), rates));
+    // The press that finishes a step may scroll too, in the next frame.
+    let show = |(first, last): (&str, _)| {
+        let first = first.to_owned();
+        request_animation_frame(move || reveal_soon(first, last));
+    };
+    on_change(move || step.get(), move |step| step.targets().into_iter().for_each(show));
     let task = move || match step.get() {
         Step::Estimate => Some(estimate(step, rates)),
         Step::Size => uneven_split(&board.system.get(), rates).map(|says| view! { <p>{says}</p> }.into_any()),

@@ -13,7 +13,9 @@ fn visible_range() -> (f64, f64) {
     let prompt = bounds_of(".canvas-prompt.is-active").map_or(0.0, |prompt| prompt.height());
     let has_strip = bounds_of(".canvas-strip").is_some_and(|strip| strip.width() > 0.0);
     let bar = bounds_of(".is-watching .canvas-footer").or(bounds_of(".canvas-next").filter(|_| has_strip));
-    (header + prompt, window_height() - bar.map_or(0.0, |bar| bar.height()))
+    // A guide that is stuck to the top of a narrow window.
+    let guide = bounds_of(".canvas-guide").filter(|guide| guide.top().abs() < 1.0).map_or(0.0, |guide| guide.height());
+    (header + prompt.max(guide), window_height() - bar.map_or(0.0, |bar| bar.height()))
 }
 
 /// Scrolls to a drawing that starts low in the window.

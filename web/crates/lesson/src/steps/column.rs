@@ -29,7 +29,6 @@ use web_platform::words::{
 };
 use web_widgets::contents::next_button;
 use web_widgets::one_screen::{TextCues, rewind_text};
-use web_widgets::report::report_links;
 use web_widgets::shortcut::Shortcuts;
 
 /// The steps as lists: the beats, then what there is to do.
@@ -184,13 +183,8 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
     };
     let stop = Memo::new(move |_| (steps.reading(index), steps.is_experimenting()));
     on_change(move || stop.get(), |_| rewind_text());
-    let told = move || {
-        let caption = steps.lab.experiment_caption().and_then(|_| steps.lab.playback.caption_override())?;
-        Some(view! { <p class="experiment-told">{caption} {report_links(steps.lab)}</p> })
-    };
     view! {
         <div class="beat-body" class:is-set-aside=move || steps.is_experimenting()>
-            {move || steps.is_one_screen.get().then_some(told)}
             {move || program.get().map(|program| view! { <Program steps program/> })}
             {batch}
             {pieces(0..before)}
