@@ -37,6 +37,8 @@ export const SIZES = {
   820: { width: 820, height: 1180 },
   1440: { width: 1440, height: 900 },
 };
+/** What a phone's browser leaves of its screen. */
+export const SHORT_PHONE = { width: 390, height: 664 };
 export const THEMES = ["light", "dark"];
 /** Where every width in every theme would take too long: a phone in one theme, a desktop in the other. */
 export const LOOKS = [{ width: 390, theme: "light" }, { width: 1440, theme: "dark" }];
@@ -123,7 +125,8 @@ function openInside() {
 
 /**
  * Opens an address in a fresh context.
- * - width: 390, 820 or 1440; theme: what the system prefers, "light" or "dark"
+ * - width: 390, 820 or 1440, or viewport: any { width, height }
+ * - theme: what the system prefers, "light" or "dark"
  * - script: false switches JavaScript off; reducedMotion: true asks for it
  * - waitForApp: wait until the app runs (default: as `script`)
  * - inside: true opens "Look inside" in lessons (default); false leaves it as a newcomer finds it
@@ -135,13 +138,14 @@ function openInside() {
  */
 export async function openPage(browser, address, options = {}) {
   const { width = 1440, theme = "light", script = true, reducedMotion = false, waitForApp = script } = options;
+  const { viewport = SIZES[width] } = options;
   const context = await browser.newContext({
-    viewport: SIZES[width],
+    viewport,
     colorScheme: theme,
     reducedMotion: reducedMotion ? "reduce" : "no-preference",
     javaScriptEnabled: script,
-    hasTouch: width === 390,
-    isMobile: width === 390,
+    hasTouch: viewport.width <= 390,
+    isMobile: viewport.width <= 390,
     serviceWorkers: "block",
   });
   context.setDefaultTimeout(TIMEOUT_MS);

@@ -1,11 +1,9 @@
-// Puts a scene's opener and the end of each main step on one contact sheet, in tests/screenshots/.
+// Puts a scene's opener and every stop of its main steps on one contact sheet, in tests/screenshots/.
 // usage: node tests/browser/sheet.mjs SCENE… [WIDTH…]
 import { join } from "node:path";
 
-import { LESSONS, ROOT, SIZES, launch, openPage, startSite } from "./harness.mjs";
-import { isStill } from "./support/stage.mjs";
-import { goToStep, readOn, stepRoutes } from "./support/steps.mjs";
-import { layoutSettled } from "./support/waiting.mjs";
+import { LESSONS, ROOT, SHORT_PHONE, SIZES, launch, openPage, startSite } from "./harness.mjs";
+import { atRest, walkStops } from "./support/stops.mjs";
 
 const words = process.argv.slice(2);
 const [scenes, widths] = [words.filter((word) => !(word in SIZES)), words.filter((word) => word in SIZES)];
@@ -15,8 +13,6 @@ if (scenes.length === 0 || !scenes.every((scene) => LESSONS.includes(scene))) {
 }
 
 async function capture(page) {
-  await isStill(page);
-  await layoutSettled(page);
   return `<img width="100%" src="data:image/png;base64,${(await page.screenshot()).toString("base64")}">`;
 }
 
@@ -25,14 +21,12 @@ const browser = await launch({ headlessShell: true });
 const sheet = await browser.newPage({ viewport: { width: 2400, height: 400 } });
 for (const scene of scenes) {
   for (const width of widths.length > 0 ? widths.map(Number) : [1440, 390]) {
-    const options = { width, reducedMotion: true, clock: "fast", inside: false };
+    const viewport = width === SHORT_PHONE.width ? SHORT_PHONE : SIZES[width];
+    const options = { viewport, reducedMotion: true, clock: "fast", inside: false };
     const page = await openPage(browser, `${site.address}#/${scene}`, options);
+    await atRest(page);
     const images = [await capture(page)];
-    for (const route of await stepRoutes(page, ".beats:first-child")) {
-      await goToStep(page, route);
-      await readOn(page, (button) => button.dispatchEvent("click"));
-      images.push(await capture(page));
-    }
+    await walkStops(page, async () => images.push(await capture(page)));
     await page.context().close();
     const grid = `display: grid; grid: auto / repeat(${width > 1000 ? 3 : 6}, 1fr); gap: 8px; background: gray`;
     const path = `tests/screenshots/sheet-${scene}-${width}.png`;

@@ -8,7 +8,7 @@
 #   ROUTE      a page such as 02 or '#/02?beat=1' (default: every page)
 #   --full     captures the whole page instead of one screen
 #   --tour     captures every stop, question, solution and myth of a scene
-#   --sheet    puts a scene's opener and the end of each main step on one contact sheet, at 1440 and 390
+#   --sheet    puts a scene's opener and every stop of its main steps on one contact sheet, at 1440 and 390 x 664
 #   --readme   records the README's moving picture, docs/images/lab.gif
 #   --manual   takes the guides' pictures, such as 'sandbox' for docs/images/sandbox.png (default: all)
 #

@@ -10,8 +10,9 @@
   const OWN_SCRIPT = document.currentScript?.src ?? document.querySelector('script[src$="/embed.js"]')?.src;
   const FIRST_HEIGHT_PX = 420;
   const HEIGHT_MOST_PX = 20_000;
-  // A page that adapts to its frame leaves this much of the window for the host's header.
-  const WINDOW_MARGIN_PX = 96;
+  // A page that adapts to its frame leaves this much of the window for the host's header. A phone has
+  // little to spare.
+  const windowMargin = () => (innerWidth <= 640 ? 24 : 96);
   // How near the viewport an embed starts to load.
   const NEAR_VIEWPORT = { rootMargin: "400px", scrollMargin: "400px" };
   // A host that listens for these may be waiting for them.
@@ -170,7 +171,7 @@
     #resize() {
       if (!this.#frame) return;
       const { height, flexible } = this.#requested;
-      const room = Math.max(FIRST_HEIGHT_PX, innerHeight - WINDOW_MARGIN_PX);
+      const room = Math.max(FIRST_HEIGHT_PX, innerHeight - windowMargin());
       this.#frame.style.height = `${Math.min(height, flexible ? room : HEIGHT_MOST_PX)}px`;
       this.#sendFit();
     }

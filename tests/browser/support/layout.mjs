@@ -14,12 +14,12 @@ export async function areInView(page, ...selectors) {
   });
 }
 
-/** On a phone, all of this is between the stage and the transport, or one tap on the strip brings it there. */
+/** On a phone, all of this is in the text's area or fills it, or one tap on a shortcut brings it there. */
 export async function isOneTapAway(page, selector, label) {
   const isSeen = (wanted) => {
-    const [stage, part, strip] = [".stage-top", wanted, ".shortcuts"]
-      .map((one) => document.querySelector(one).getBoundingClientRect());
-    return part.top >= stage.bottom - 1 && part.bottom <= strip.top + 1;
+    const [text, part] = [".prose", wanted].map((one) => document.querySelector(one).getBoundingClientRect());
+    const seen = Math.min(part.bottom, text.bottom) - Math.max(part.top, text.top);
+    return seen >= Math.min(part.height, text.height - 40) - 1;
   };
   const shortcut = page.locator(".shortcut", { hasText: new RegExp(`^${label}`) });
   await page.locator(selector).waitFor();
@@ -46,7 +46,8 @@ export async function controlsAreInReach(page, step) {
   } else if (step === "build") {
     const parts = { Choices: ".workshop .choices", Attack: ".workshop-actions" };
     if (!isPhone) return areInView(page, ...Object.values(parts));
-    for (const [label, selector] of Object.entries(parts)) await isOneTapAway(page, selector, label);
+    await isOneTapAway(page, parts.Choices, "Choices");
+    await page.locator(".workshop-actions .primary").tap({ trial: true });
   } else if (isPhone && ["search", "pipeline"].includes(step)) {
     await isOneTapAway(page, ".beat.open :is(.checker-controls, .pipeline) > .primary", "Search");
   }

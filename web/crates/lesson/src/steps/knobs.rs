@@ -17,6 +17,7 @@ use web_platform::late::chunk;
 use web_platform::links::Frame;
 use web_playback::player::Moment;
 use web_playback::run::rerun::{Turns, rerun, value, values};
+use web_widgets::one_screen::rewind_text;
 use web_widgets::popover::{Anchor, Kind, close, focused_shape, popover};
 use web_widgets::scroll::{back_to_lesson, look_at_stage};
 
@@ -71,11 +72,21 @@ fn KnobControls(steps: Steps, beat: usize) -> impl IntoView {
         };
         view! { <button class="button" type="button" aria-haspopup="dialog" on:click=open>{knob.label()}</button> }
     });
+    let shows_both = Memo::new(move |_| steps.is_one_screen.get() && steps.shows_rerun());
+    let both = move || {
+        view! {
+            <div class="rerun-outcomes">
+                {move || outcome.run(())}
+                <p class="rerun-lesson"><b>{words::IN_LESSON}</b>{untrack(|| lesson_outcome(steps, beat))}</p>
+            </div>
+        }
+    };
     view! {
+        {move || shows_both.get().then(both)}
         <p class="note">{words::HINT}</p>
         <div class="choices">{buttons.collect_view()}</div>
         <p class="note" hidden=move || !steps.shows_rerun()>
-            {words::TEXT_DIFFERS} " "
+            <span class="rerun-differs">{words::TEXT_DIFFERS} " "</span>
             <button class="button-plain" type="button" on:click=move |_| back_to_lesson(lab)>{words::RESET}</button>
         </p>
         {move || anchor.get().map(|_| untrack(|| knobs.menu(chosen.get_value())))}
@@ -127,6 +138,7 @@ impl Knobs {
         lab.playback.play_out();
         lab.outcome.set(Some(self.outcome));
         look_at_stage();
+        rewind_text();
     }
 }
 
@@ -139,13 +151,13 @@ fn outcome(steps: Steps, beat: usize, turns: &Turns) -> Option<AnyView> {
     let known = run.end().default_partition().active_controller()?.known;
     let cap = if known.min_in_sync() < usize::from(known.topic.min_in_sync) { words::CAPPED } else { "" };
     let result = steps.lab.playback.is_at_end().then(|| fates(&run, start).join(" ") + cap);
-    // One screen has no room for the step's text beside this, so it says what the lesson came to.
-    let in_lesson = result.as_ref().filter(|_| steps.is_one_screen.get()).map(|_| {
-        let lesson = steps.lab.lesson().scenario_to(steps.border(beat + 1).0).0.play();
-        format!("{}{}", words::IN_LESSON, fates(&lesson, steps.border(beat).0).join(" "))
-    });
-    let in_lesson = in_lesson.map(|said| view! { <p class="rerun-lesson">{said}</p> });
-    Some(view! { <p class="rerun-settings">{heading}</p> <p class="rerun-result">{result}</p> {in_lesson} }.into_any())
+    Some(view! { <p class="rerun-settings">{heading}</p> <p class="rerun-result">{result}</p> }.into_any())
+}
+
+/// What became of the step's records with the lesson's own settings.
+fn lesson_outcome(steps: Steps, beat: usize) -> String {
+    let (script, _) = steps.lab.lesson().scenario_to(steps.border(beat + 1).0);
+    fates(&script.play(), steps.border(beat).0).join(" ")
 }
 
 fn name(knob: Knob) -> String {

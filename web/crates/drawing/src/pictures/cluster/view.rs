@@ -81,7 +81,7 @@ pub fn ClusterView(
             </div>
             <div class="unseen cluster-description">{move || with_identifiers(&description.read())}</div>
             <figcaption>
-                <p class="cluster-caption" aria-live="polite">
+                <p class="cluster-caption" aria-live=(!host.has_slots).then_some("polite")>
                     {move || with_identifiers(&caption.read())} {caption_links()}
                 </p>
                 <p class="cluster-note">{REPLAY_NOTE}</p>
