@@ -2,6 +2,7 @@
 
 mod buttons;
 mod close_ups;
+mod cluster;
 mod in_view;
 mod motion;
 

@@ -101,7 +101,7 @@ impl Replay {
         let snapshot = runs.snapshot(0, ms);
         let mut frame = Arc::unwrap_or_clone(snapshot.frame);
         let subjects = frame.state.lesson.take().map(|lesson| lesson.subjects).unwrap_or_default();
-        frame.adapt_to(Lesson { terms: self.scope.terms, subjects });
+        frame.adapt_to(Lesson::new(self.scope.terms, subjects));
         frame.state.controllers.retain(|_| self.has_arrived(Part::ChooseLeader, ms));
         if let [only] = frame.state.controllers.as_mut_slice() {
             words::CONTROLLER.clone_into(&mut only.name);

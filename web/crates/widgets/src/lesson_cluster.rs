@@ -39,7 +39,7 @@ pub fn lesson_frame(
     }
     let subjects =
         picture.subjects.iter().filter_map(|name| cluster_entities(name, folded.run().end())).flatten().collect();
-    frame.adapt_to(Lesson { terms, subjects });
+    frame.adapt_to(Lesson { terms, subjects, mentions: picture.mentions() });
     label(&mut frame, &picture.cast.for_run(folded.run()), picture.marks_at(moment));
     frame
 }

@@ -51,7 +51,7 @@ impl Demo {
 
     pub(super) fn frame(&self) -> ClusterFrame {
         let mut frame = self.cluster.frame();
-        frame.adapt_to(Lesson { terms: Terms::ALL, subjects: Vec::new() });
+        frame.adapt_to(Lesson::new(Terms::ALL, Vec::new()));
         ClusterFrame { caption: self.narrate(&frame.state).unwrap_or(frame.caption), ..frame }
     }
 

@@ -68,7 +68,7 @@ fn draw(page: &Route, content: Content) -> Option<String> {
     let mut run = play(script);
     run.seek(usize::MAX, |_| None);
     let mut frame = run.frame(Tick::ZERO, None);
-    frame.adapt_to(Lesson { terms: Terms::ALL, subjects: Vec::new() });
+    frame.adapt_to(Lesson::new(Terms::ALL, Vec::new()));
     Some(cluster::picture(&frame, WIDTH, HEIGHT))
 }
 

@@ -3,12 +3,27 @@
 use super::caption::IMBALANCE;
 use super::{ClusterFrame, ClusterState, Entity, LagCounter, Node, Note, ReplicaRole};
 use crate::frame::{Term, Terms};
+use crate::mentions::Mentions;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lesson {
     pub terms: Terms,
     /// Empty if it is about the whole cluster.
     pub subjects: Vec<Entity>,
+    pub mentions: Mentions,
+}
+
+impl Lesson {
+    #[must_use]
+    pub fn new(terms: Terms, subjects: Vec<Entity>) -> Self {
+        Lesson { terms, subjects, mentions: Mentions::default() }
+    }
+
+    /// Whether it is the subject, or the caption or the question names it.
+    #[must_use]
+    pub fn is_about(&self, entity: Entity, name: &str) -> bool {
+        self.subjects.contains(&entity) || self.mentions.includes(name)
+    }
 }
 
 impl ClusterState {

@@ -42,7 +42,7 @@ pub(crate) use records::records_from;
 pub use records::{RecordKind, Slot, log_size_bytes};
 pub use transfers::{HOP_MS, Transfer};
 pub(crate) use words::full_name;
-pub use words::{LABEL, Note, REPLAY_NOTE, TREND_LABEL, Tone, abbreviate, zone_label};
+pub use words::{LABEL, Note, REPLAY_NOTE, TREND_LABEL, Tone, abbreviate, controller_label, zone_label};
 
 use crate::bytes::Record;
 use crate::command::Link;

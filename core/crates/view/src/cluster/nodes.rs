@@ -1,6 +1,6 @@
 //! What any process can show: its health, its links and its session. Controllers show little else.
 
-use super::{Countdown, Health, Node, Note, Source};
+use super::{Countdown, Health, Node, Note, Source, controller_label};
 use crate::command::{Link, Schedule};
 use crate::ids::{Endpoint, Tick};
 
@@ -10,7 +10,7 @@ impl Source<'_> {
         let mut notes = Vec::new();
         if health == Health::Up {
             let blocked = self.blocked_links().filter(|link| link.from == endpoint);
-            let peers: Vec<_> = blocked.map(|link| self.name(link.to)).collect();
+            let peers: Vec<_> = blocked.map(|link| self.peer_name(link.to)).collect();
             notes.extend((!peers.is_empty()).then_some(Note::Unreachable(peers)));
             let network = &self.world.network;
             let slowest = network.links.iter().filter(|(link, _)| link.from == endpoint).map(|(_, ms)| *ms).max();
@@ -25,6 +25,13 @@ impl Source<'_> {
         match endpoint {
             Endpoint::Broker(id) => format!("broker {}", self.world.names().resolve(id)),
             _ => self.world.names().resolve(endpoint),
+        }
+    }
+
+    fn peer_name(self, peer: Endpoint) -> String {
+        match peer {
+            Endpoint::Controller(_) => controller_label(&self.name(peer), self.world.controllers.len()),
+            _ => self.name(peer),
         }
     }
 

@@ -233,6 +233,14 @@ fn size(bytes: u64) -> String {
     }
 }
 
+impl Countdown {
+    /// For where its meter says what is running out.
+    #[must_use]
+    pub fn short_label(self) -> String {
+        format!("{}s left", (self.remaining_ms + 999) / 1_000)
+    }
+}
+
 impl fmt::Display for Countdown {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.remaining_ms {
@@ -268,6 +276,16 @@ pub(crate) fn full_name(entity: Entity, name: &str) -> String {
         Entity::Producer(_) => format!("producer {name}"),
         Entity::Member(_) => format!("consumer {name}"),
         _ => name.to_owned(),
+    }
+}
+
+/// What the picture calls one of `count` controllers. An id such as `k1` means nothing to a newcomer.
+#[must_use]
+pub fn controller_label(name: &str, count: usize) -> String {
+    match name.strip_prefix('k').filter(|number| number.parse::<u8>().is_ok()) {
+        Some(_) if count == 1 => "controller".to_owned(),
+        Some(number) => format!("controller {number}"),
+        None => name.to_owned(),
     }
 }
 

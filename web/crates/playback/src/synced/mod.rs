@@ -149,7 +149,7 @@ impl Track {
         let subjects = frame.state.nodes().filter(is_harmed).map(|node| node.entity).collect();
         // Unlike a lesson, this shows the lag that monitoring would.
         let groups = std::mem::take(&mut frame.state.groups);
-        frame.adapt_to(Lesson { terms: Terms::ALL, subjects });
+        frame.adapt_to(Lesson::new(Terms::ALL, subjects));
         frame.state.groups = groups;
         let findings = summary.findings.iter().map(|finding| describe_finding(&run, finding)).collect();
         Snapshot { frame: Arc::new(frame), counts: summary.counts, findings }

@@ -96,6 +96,37 @@ fn no_text_is_smaller_than_12_px_with_12_brokers_and_24_partitions() {
 }
 
 #[test]
+fn a_controller_is_called_that() {
+    let drawn = |script| picture(&play(&[script]), 1440.0, 600.0).split_once('>').unwrap().1.to_owned();
+    let [one, three] = ["cluster brokers=1 controllers=1\ncut 1-k1", "cluster brokers=1 controllers=3"].map(drawn);
+    assert!(one.contains(">controller<") && one.contains("reach controller<") && !one.contains(">k1<"));
+    assert!(three.contains(">controller 3<"));
+}
+
+#[test]
+fn copies_travel_outside_the_cards() {
+    let mut frame = play(&[SHOP, TRAFFIC]);
+    frame.transfers.retain(|it| matches!((it.from, it.to), (Endpoint::Broker(_), Endpoint::Broker(_))));
+    for (width, height) in SIZES {
+        let layout = Layout::new(&frame.state, width, height);
+        let moving = layers::moving(&frame, frame.now, &layout, true);
+        let copies: Vec<_> = moving.iter().filter(|shape| shape.key.as_str().starts_with("record/")).collect();
+        let is_outside = |copy: &&Shape| layout.cards.iter().all(|card| !grow(card.bounds, -0.5).contains(copy.at));
+        assert!(!copies.is_empty() && copies.iter().all(is_outside), "at {width}");
+    }
+}
+
+#[test]
+fn a_client_only_opens_up_for_a_backlog() {
+    let member = |script| {
+        let state = play(&[SHOP, TRAFFIC, script]).state;
+        Layout::new(&state, 1440.0, 600.0).card(state.groups[0].members[0].node.entity).unwrap().clone()
+    };
+    let [calm, lagging] = ["wait 1s", "work mailer-1 ms=2000\nwait 5s"].map(member);
+    assert!(calm.trend.is_none() && lagging.trend.is_some() && calm.bounds.height < lagging.bounds.height);
+}
+
+#[test]
 fn a_healthy_cluster_says_so() {
     check("wait 8s", "3/3 in sync", "cv-leader", "every replica is in sync");
 }

@@ -2,7 +2,7 @@
 
 use kafka_lab_view::cluster::{Client, ClusterState, Health, KeyHash, RECORDS_MAX, TREND_SAMPLES};
 
-use crate::kit::{machine, record};
+use crate::kit::{log, machine, record};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Shape, point};
 use crate::pictures::cluster::layout::{Card, Layout, TRAY_PITCH, rect};
@@ -25,17 +25,16 @@ fn backlog(client: &Client, card: &Card) -> Shape {
         let bar = rect(10.0, card.bounds.height - 5.0, (card.bounds.width - 20.0) * share, 3.0);
         return shape.rect(bar, 1.5, "cv-warning");
     }
-    card.queues.iter().zip(&client.queues).fold(shape, |shape, ((_, bounds), (_, keys))| tray(shape, *bounds, keys))
+    card.queues.iter().zip(&client.queues).fold(shape, |shape, ((_, bounds), (_, keys))| {
+        tray(log::narrow_track(shape, Bounds { height: TRAY_PITCH - 3.0, ..*bounds }), *bounds, keys)
+    })
 }
 
 fn tray(mut shape: Shape, bounds: Bounds, keys: &[Option<KeyHash>]) -> Shape {
     let rows = (bounds.height / TRAY_PITCH) as u8;
     let columns = (((bounds.width + 3.0) / TRAY_PITCH) as u8).min(RECORDS_MAX / rows);
-    // One path has a dot for every slot.
     let corner = |slot| point(f64::from(slot % columns) * TRAY_PITCH, f64::from(slot / columns) * TRAY_PITCH);
     let corners = (0..rows * columns).map(|slot| point(bounds.x, bounds.y) + corner(slot));
-    let dots = corners.clone().fold(Path::default(), |dots, at| dots.move_to(at.x + 7.0, at.y + 7.0).glyph("h0"));
-    shape = shape.path(dots, "cv-slots");
     for (at, key) in corners.zip(keys) {
         let cell = rect(at.x, at.y, TRAY_PITCH - 3.0, TRAY_PITCH - 3.0);
         shape = record::chip(shape, cell, *key, false);

@@ -2,7 +2,7 @@
 
 use kafka_lab_view::cluster::{ClusterState, Entity, Health, Node, Note};
 
-use crate::kit::machine::{self, Band, Icon};
+use crate::kit::machine::{self, Band, Density, Icon};
 use crate::kit::{button, mark};
 use crate::paint::shape::{Point, Role, Shape, point};
 use crate::paint::subject::endpoint;
@@ -30,21 +30,27 @@ fn node_shapes(node: &Node, card: &Card) -> Vec<Shape> {
         Health::Up if matches!(node.entity, Entity::Group(_)) && node.notes.contains(&Note::Rebalancing) => {
             "cv-group cv-rebalancing"
         }
+        Health::Up if card.is_folded => machine::FOLDED,
         Health::Up if node.notes.contains(&Note::Standby) => "cv-standby",
         Health::Up if matches!(node.entity, Entity::Broker(_)) && node.notes.contains(&Note::Fenced) => "cv-fenced",
         health => machine::class(node.entity, health),
     };
-    let mut shape = machine::chassis(node.full_name(), card.bounds, Band::Top(card.nameplate.height), class);
+    let plate = card.nameplate.moved(card.origin());
+    let band = if card.density == Density::Row { Band::Side(plate.width) } else { Band::Top(plate.height) };
+    let mut shape = machine::chassis(node.full_name(), card.bounds, band, class);
     shape.role = Role::Machine(node.entity);
     if let Some(session) = node.session {
-        let left = card.nameplate.x + machine::PADDING;
-        let track = rect(left, card.button.height - 5.0, card.bounds.width - left - machine::PADDING, 4.0);
+        let width = if card.density == Density::Row { plate.width } else { card.bounds.width };
+        let track = rect(machine::PADDING, card.button.height - 5.0, width - 2.0 * machine::PADDING, 4.0);
         shape = mark::meter(shape, track, (session.remaining_ms, session.timeout_ms), "cv-warning");
     }
-    let plate = card.nameplate.moved(card.origin());
     let name = Shape::new(format!("name/{}", node.full_name()), point(plate.x, plate.y), class);
-    let (name, _) =
-        machine::nameplate(name, Icon::of(node.entity, node.health), &node.name, (plate.width, plate.height));
+    let (icon, size) = (Icon::of(node.entity, node.health), (plate.width, plate.height));
+    let name = match card.density {
+        Density::Card => machine::nameplate(name, icon, &card.name, size).0,
+        Density::Row => machine::row_nameplate(name, &card.name, &card.band_notes, size),
+        Density::Chip => machine::chip_nameplate(name, icon, [&card.name, &card.band_notes.concat()], plate.width),
+    };
     let slot = card.slot.zip(endpoint(node.entity)).map(|(area, owner)| {
         button::slot(owner.into(), area.moved(card.origin()), if area.y < plate.height { class } else { button::PLAIN })
     });

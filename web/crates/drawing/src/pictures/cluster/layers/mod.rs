@@ -22,10 +22,10 @@ pub(super) fn still(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
     let layers = [
         cards::background,
         cards::nodes,
+        wires::rails,
         wires::connections,
         backlogs::records,
         backlogs::trends,
-        wires::rails,
         replicas::rows,
         bars::bars,
         wires::broken,

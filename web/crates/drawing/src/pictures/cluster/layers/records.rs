@@ -4,13 +4,11 @@ use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_view::cluster::{ClusterFrame, HOP_MS, Transfer};
 
 use super::cross;
+use super::wires::Course;
 use crate::kit::record::chip;
-use crate::kit::wire::Curve;
 use crate::paint::shape::{Point, Shape};
 use crate::pictures::cluster::layout::{Card, Layout, rect};
 
-/// The share of a producer's hop that is spent on the wire. The rest is inside the broker.
-const ON_WIRE: f64 = 0.85;
 /// Half of it fits in a card's padding.
 const RECORD_PX_MAX: f64 = 19.0;
 
@@ -28,7 +26,7 @@ pub(crate) fn moving(frame: &ClusterFrame, now: Tick, layout: &Layout, motion: b
             continue;
         }
         let tile = from.tile(transfer.partition).or(to.tile(transfer.partition));
-        if tile.is_none() && from.bar.or(to.bar).is_none() {
+        if tile.is_none() && from.bar.or(to.bar).is_none() && !from.is_folded && !to.is_folded {
             continue;
         }
         let elapsed = if motion { (now.0 - transfer.start.0) as f64 / HOP_MS as f64 } else { 0.5 };
@@ -44,19 +42,19 @@ pub(crate) fn moving(frame: &ClusterFrame, now: Tick, layout: &Layout, motion: b
 
 /// A record keeps to wires and rails, where it covers no text.
 fn position(layout: &Layout, transfer: &Transfer, (from, to): (&Card, &Card), elapsed: f64) -> Point {
-    let junction = |broker| layout.rails.junction(broker, transfer.partition);
-    let wire = || Curve::between(layout, from, to, Some(transfer.partition));
+    let partition = transfer.partition;
     match (transfer.from, transfer.to) {
-        (Endpoint::Broker(_), Endpoint::Broker(_)) => junction(from).lerp(junction(to), elapsed),
-        (Endpoint::Broker(_), _) => wire().at(elapsed),
-        _ if elapsed < ON_WIRE => wire().at(elapsed / ON_WIRE),
-        _ => wire().at(1.0).lerp(junction(to), (elapsed - ON_WIRE) / (1.0 - ON_WIRE)),
+        (Endpoint::Broker(_), Endpoint::Broker(_)) => {
+            layout.rails.route(from.left_port(Some(partition)), to.left_port(Some(partition)), partition).at(elapsed)
+        }
+        (Endpoint::Broker(_), _) => Course::new(layout, to, from, partition).at(1.0 - elapsed),
+        _ => Course::new(layout, from, to, partition).at(elapsed),
     }
 }
 
 /// The records are already in the log, but in a full row they stay pale until their replay arrives.
 fn destination(transfer: &Transfer, card: &Card) -> Option<Shape> {
-    let tile = card.tile(transfer.partition).filter(|tile| tile.note_px.is_some())?;
+    let tile = card.tile(transfer.partition).filter(|tile| tile.has_full_name())?;
     let offsets = tile.window.clone().filter(|offset| transfer.offsets.contains(offset));
     let shape = Shape::new(format!("destination/{}", transfer.id), card.origin(), "cv-destination").fixed();
     let shape = offsets.filter_map(|at| tile.cell(at)).fold(shape, |shape, cell| shape.rect(cell, 2.0, "cv-cover"));

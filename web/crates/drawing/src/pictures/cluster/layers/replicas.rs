@@ -40,7 +40,7 @@ pub(super) fn rows(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
 
 fn chip(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
     let mut name = row.partition.index.to_string();
-    if tile.note_px.is_some() {
+    if tile.has_full_name() {
         let room = tile.chip.width - 10.0 - width_px(&name, TextStyle::Small);
         name = format!("{}-{name}", elide(row.partition.topic.as_str(), TextStyle::Small, room));
     }

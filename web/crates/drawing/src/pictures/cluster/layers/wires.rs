@@ -4,28 +4,74 @@ use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::cluster::{ClusterState, Entity, Health, ReplicaRole};
 
 use super::cross;
-use crate::kit::machine::PADDING;
-use crate::kit::wire::{Curve, port};
+use crate::kit::wire::{Curve, Route, port};
 use crate::paint::path::Path;
 use crate::paint::shape::{Point, Role, Shape, point};
 use crate::paint::subject::endpoint;
 use crate::pictures::cluster::layout::{Card, Layout, grow, rect};
 
-impl Curve {
-    /// From the side of one card to the side of another. At a broker, it is level with the partition's replica.
-    pub(super) fn between(layout: &Layout, from: &Card, to: &Card, partition: Option<PartitionId>) -> Curve {
-        let (a, b, y0, y1) = (from.bounds, to.bounds, from.level(partition), to.level(partition));
-        let curve = |x0, bend, x1| Curve([point(x0, y0), point(bend, y0), point(bend, y1), point(x1, y1)]);
-        let bulge = (14.0 + (y1 - y0).abs() / 16.0).min(if layout.is_stacked { 19.0 } else { 44.0 });
-        if a.right() < b.x {
-            curve(a.right(), a.right().midpoint(b.x), b.x)
-        } else if b.right() < a.x {
-            curve(a.x, a.x.midpoint(b.right()), b.right())
-        } else if [from, to].iter().any(|card| matches!(card.entity, Entity::Member(_))) {
-            curve(a.right(), a.right().max(b.right()) + bulge, b.right())
-        } else {
-            curve(a.x, a.x.min(b.x) - bulge, b.x)
+/// In a single column, clients' wires run this far from the picture's edges.
+const LANE_PX: f64 = 8.0;
+
+/// The way from a client to a broker's replica.
+pub(super) enum Course {
+    /// Between two columns. From the curve's end it goes straight across the rails, to this port.
+    Across(Curve, Point),
+    /// Along an edge of the picture: the left one for a producer, and the right one for a consumer.
+    Around(Route),
+}
+
+impl Course {
+    pub(super) fn new(layout: &Layout, client: &Card, broker: &Card, partition: PartitionId) -> Course {
+        let (left, right) = (
+            |card: &Card| card.left_port(Some(partition)),
+            |card: &Card| point(card.bounds.right(), card.level(Some(partition))),
+        );
+        let around = |from: Point, x, to: Point| Route::new(from, &[point(x, from.y), point(x, to.y)], to, 10.0);
+        match (matches!(client.entity, Entity::Producer(_)), layout.is_stacked) {
+            (true, true) => Course::Around(around(left(client), LANE_PX, left(broker))),
+            (false, true) => Course::Around(around(right(client), layout.bounds.width - LANE_PX, right(broker))),
+            (true, false) => {
+                let before_rails = left(broker) - point(layout.rails.width(), 0.0);
+                Course::Across(Curve::horizontal(right(client), before_rails), left(broker))
+            }
+            (false, false) => Course::Across(Curve::horizontal(left(client), right(broker)), right(broker)),
         }
+    }
+
+    /// The point at `t`, which is 0 at the client and 1 at the broker.
+    pub(super) fn at(&self, t: f64) -> Point {
+        match self {
+            Course::Around(route) => route.at(t),
+            Course::Across(curve, port) => {
+                let [start, .., end] = curve.0;
+                let on_curve = start.distance(end) / (start.distance(end) + end.distance(*port));
+                if t <= on_curve { curve.at(t / on_curve) } else { end.lerp(*port, (t - on_curve) / (1.0 - on_curve)) }
+            }
+        }
+    }
+
+    fn path_and_ends(&self) -> (Path, [Point; 2]) {
+        match self {
+            Course::Around(route) => (route.path(), route.ends()),
+            Course::Across(curve, port) => (curve.path().line_to(port.x, port.y), [curve.0[0], *port]),
+        }
+    }
+}
+
+/// From the side of one card to the side of another.
+fn between(layout: &Layout, from: &Card, to: &Card) -> Curve {
+    let (a, b, y0, y1) = (from.bounds, to.bounds, from.level(None), to.level(None));
+    let curve = |x0, bend, x1| Curve([point(x0, y0), point(bend, y0), point(bend, y1), point(x1, y1)]);
+    let bulge = (14.0 + (y1 - y0).abs() / 16.0).min(if layout.is_stacked { 19.0 } else { 44.0 });
+    if a.right() < b.x {
+        curve(a.right(), a.right().midpoint(b.x), b.x)
+    } else if b.right() < a.x {
+        curve(a.x, a.x.midpoint(b.right()), b.right())
+    } else if [from, to].iter().any(|card| matches!(card.entity, Entity::Member(_))) {
+        curve(a.right(), a.right().max(b.right()) + bulge, b.right())
+    } else {
+        curve(a.x, a.x.min(b.x) - bulge - layout.rails.width(), b.x)
     }
 }
 
@@ -40,13 +86,13 @@ pub(super) fn connections(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
             let Some((broker, target)) = broker.zip(layout.card(Entity::Broker(*leader))) else { continue };
             let is_stalled = [&broker.node, &client.node].iter().any(|node| node.health != Health::Up)
                 || is_producer && client.backlog.delayed.contains(partition);
-            let curve = Curve::between(layout, card, target, Some(*partition));
-            if add_once(&mut drawn, (curve, is_stalled)) {
+            let (path, ends) = Course::new(layout, card, target, *partition).path_and_ends();
+            if add_once(&mut drawn, (ends, is_stalled)) {
                 let class = if is_producer { "cv-producer" } else { "cv-consumer" };
                 let line = Shape::new(format!("wire/{name}/{partition}"), Point::default(), class)
                     .with_role(Role::Wire)
-                    .path(curve.path(), if is_stalled { "wire-line cv-wire cv-stalled" } else { "wire-line cv-wire" });
-                shapes.push([curve.0[0], curve.0[3]].into_iter().fold(line, port));
+                    .path(path, if is_stalled { "wire-line cv-wire cv-stalled" } else { "wire-line cv-wire" });
+                shapes.push(ends.into_iter().fold(line, port));
             }
         }
     }
@@ -60,45 +106,54 @@ fn add_once<T: PartialEq>(all: &mut Vec<T>, item: T) -> bool {
     is_new
 }
 
-/// A rail joins a partition's leader, which has a solid dot, to each running follower that can reach it.
+/// Where a replica's wire leaves its broker.
+#[derive(PartialEq)]
+struct Port {
+    broker: Entity,
+    at: Point,
+    leads: bool,
+    /// Where it joins a rail that passes by. The first and the last port are the rail's own ends.
+    junction: Option<Point>,
+}
+
+/// A rail joins a partition's leader, which has a solid port, to each running follower that can reach it.
 pub(super) fn rails(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
     let mut replicas = Vec::new();
     for broker in state.brokers.iter().filter(|broker| broker.node.health == Health::Up) {
         let Some(card) = layout.card(broker.node.entity).filter(|_| layout.rails.width() > 0.0) else { continue };
-        replicas.extend(broker.replicas.iter().map(|row| (row, layout.rails.junction(card, row.partition), card)));
+        replicas.extend(broker.replicas.iter().map(|row| (row, card.left_port(Some(row.partition)), card.entity)));
     }
-    let (mut shapes, mut rails, mut junctions) = (Vec::new(), Vec::new(), Vec::new());
-    for (leader, source, card) in replicas.iter().filter(|(row, ..)| row.role == ReplicaRole::Leader) {
-        let (mut top, mut bottom) = (*source, *source);
-        add_once(&mut junctions, (card.entity, *source, true));
-        for (row, junction, other) in &replicas {
-            if row.partition == leader.partition
-                && matches!(row.role, ReplicaRole::InSync | ReplicaRole::OutOfSync)
-                && !is_cut(state, card.entity, other.entity)
-            {
-                (top.y, bottom.y) = (top.y.min(junction.y), bottom.y.max(junction.y));
-                add_once(&mut junctions, (other.entity, *junction, false));
-            }
+    let (mut shapes, mut rails, mut ports) = (Vec::new(), Vec::new(), Vec::new());
+    for (leader, _, source) in replicas.iter().filter(|(row, ..)| row.role == ReplicaRole::Leader) {
+        let joined = replicas.iter().filter(|(row, _, broker)| {
+            let follows = matches!(row.role, ReplicaRole::InSync | ReplicaRole::OutOfSync);
+            row.partition == leader.partition && (broker == source || follows && !is_cut(state, *source, *broker))
+        });
+        let joined: Vec<_> = joined.collect();
+        let [(_, top, _), .., (_, bottom, _)] = joined[..] else { continue };
+        for (_, at, broker) in joined {
+            let junction = (at != top && at != bottom).then(|| layout.rails.junction(*at, leader.partition));
+            add_once(&mut ports, Port { broker: *broker, at: *at, leads: broker == source, junction });
         }
-        if add_once(&mut rails, (top, bottom)) {
+        if add_once(&mut rails, (layout.rails.junction(*top, leader.partition), bottom)) {
             let shape = Shape::new(format!("rail/{}", leader.partition), Point::default(), "cv-copy");
-            shapes.push(shape.path(Path::through(&[top, bottom]), "cv-rail"));
+            shapes.push(shape.path(layout.rails.route(*top, *bottom, leader.partition).path(), "cv-rail"));
         }
     }
-    junctions.sort_by_key(|(broker, _, leads)| (*broker, *leads));
-    shapes.extend(junctions.chunk_by(|a, b| a.0 == b.0).filter_map(|own| junction_dots(own, layout)));
+    ports.sort_by_key(|port| (port.broker, port.leads));
+    shapes.extend(ports.chunk_by(|a, b| a.broker == b.broker).filter_map(|own| port_dots(own, layout)));
     shapes
 }
 
-/// One broker's junctions, each with whether it leads there. They move with its card.
-fn junction_dots(junctions: &[(Entity, Point, bool)], layout: &Layout) -> Option<Shape> {
-    let (card, chip_x) = (layout.card(junctions.first()?.0)?, layout.rails.width() + PADDING - 1.0);
-    let dots = junctions.iter().map(|(_, at, leads)| (*at - card.origin(), *leads));
-    let stubs = dots.clone().map(|(at, leads)| Path::at(if leads { 0.0 } else { at.x }, at.y).horizontal_to(chip_x));
+/// One broker's ports. They move with its card.
+fn port_dots(ports: &[Port], layout: &Layout) -> Option<Shape> {
+    let card = layout.card(ports.first()?.broker)?;
+    let junctions = ports.iter().filter_map(|port| Some(port.junction? - card.origin()));
+    let stubs: Path = junctions.map(|at| Path::at(at.x, at.y).horizontal_to(0.0)).collect();
     let shape = Shape::new(format!("junctions/{}", endpoint(card.entity)?), card.origin(), "cv-copy");
-    Some(dots.fold(shape.path(stubs.collect::<Path>(), "cv-stub"), |shape, (at, leads)| {
-        let (radius, class) = if leads { (4.25, "cv-notice") } else { (2.75, "cv-junction") };
-        shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), radius), radius, class)
+    Some(ports.iter().fold(shape.path(stubs, "cv-rail"), |shape, port| {
+        let (radius, class) = if port.leads { (4.25, "cv-notice") } else { (3.0, "cv-junction") };
+        shape.rect(grow(rect(0.0, port.at.y - card.bounds.y, 0.0, 0.0), radius), radius, class)
     }))
 }
 
@@ -120,7 +175,7 @@ pub(super) fn broken(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
                 marks.push(point(start.x + 16.0, start.y - 16.0));
             }
         } else {
-            let curve = Curve::between(layout, from, to, None);
+            let curve = between(layout, from, to);
             shape = shape.path(curve.path(), "cv-cut");
             marks.push(curve.at(0.5));
         }

@@ -6,14 +6,15 @@ use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::cluster::{
     BrokerBox, ClusterState, Health, Node, Note, RECORDS_MAX, ReplicaRole, ReplicaRow, Tone, zone_label,
 };
+use kafka_lab_view::frame::Term;
 
 use super::card::{Card, PADDING, Room};
 use super::{label, rect};
-use crate::paint::shape::{Bounds, TextStyle};
+use crate::paint::shape::{Bounds, Point, TextStyle, point};
 use crate::paint::text::{elide, width_px};
 
 /// Each replica is a button, so no row is lower than this.
-const ROW_PX: f64 = 24.0;
+pub(super) const ROW_PX: f64 = 24.0;
 const CHIP_PX: f64 = 26.0;
 const NOTE_PX: f64 = 112.0;
 /// Records stop growing with their row where fewer than this would fit.
@@ -22,8 +23,8 @@ const COLUMN_GAP: f64 = 16.0;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Detail {
-    /// Each replica has its full name, the end of its log and a note.
-    Rows { columns: u8, height: f64, chip_px: f64 },
+    /// Each replica has its full name, the end of its log and perhaps a note.
+    Rows { columns: u8, height: f64, chip_px: f64, note_px: Option<f64> },
     /// Each topic is named once. A replica has its partition's number and a few records, or none.
     Chips { cells: u8, topic_px: f64 },
 }
@@ -31,21 +32,30 @@ pub(super) enum Detail {
 impl Detail {
     /// The levels that a broker of this width has room for, most detailed first.
     pub(super) fn levels(state: &ClusterState, width: f64, room: f64) -> impl Iterator<Item = Detail> {
-        let topics = state.brokers.iter().flat_map(|broker| &broker.replicas).map(|row| row.partition.topic);
-        let longest = topics.map(|topic| width_px(topic.as_str(), TextStyle::Small)).fold(0.0, f64::max);
-        let topic_px = (longest + 0.5).min(width / 4.5).ceil();
+        let topic_px = topic_px(state, width);
         let chip_px = topic_px + 32.0;
-        let fits = move |columns| column_width(width, columns) >= chip_px + NOTE_PX + 100.0;
         let heights = [76.0, 60.0, 50.0, 44.0, 41.0, 38.0, 36.0, 34.0, 31.0, 29.0, 26.0, ROW_PX];
-        let columns = (1..=3).filter(move |columns| fits(*columns));
+        // Until a lesson has explained leaders, replicas have so little to say that their notes go before their names.
+        let notes = [Some(NOTE_PX)].into_iter().chain((!state.shows(Term::Leader)).then_some(None));
+        let columns = notes.flat_map(move |note_px: Option<f64>| {
+            let fits = move |columns: &u8| column_width(width, *columns) >= chip_px + note_px.unwrap_or(0.0) + 100.0;
+            (1..=3).filter(fits).map(move |columns| (columns, note_px))
+        });
         // Most heights can be ruled out for a large cluster without laying it out.
         let replicas = state.brokers.iter().map(|broker| broker.replicas.len()).sum::<usize>() as f64;
-        let rows = columns.flat_map(move |columns| {
+        let rows = columns.flat_map(move |(columns, note_px)| {
             let may_fit = move |height: &f64| *height == ROW_PX || replicas * height <= room * f64::from(columns);
-            heights.into_iter().filter(may_fit).map(move |height| Detail::Rows { columns, height, chip_px })
+            heights.into_iter().filter(may_fit).map(move |height| Detail::Rows { columns, height, chip_px, note_px })
         });
         rows.chain([9, 7, 5, 4, 3, 2, 0].map(|cells| Detail::Chips { cells, topic_px }))
     }
+}
+
+/// The room for a topic's name in a broker of this width.
+pub(super) fn topic_px(state: &ClusterState, width: f64) -> f64 {
+    let topics = state.brokers.iter().flat_map(|broker| &broker.replicas).map(|row| row.partition.topic);
+    let longest = topics.map(|topic| width_px(topic.as_str(), TextStyle::Small)).fold(0.0, f64::max);
+    (longest + 0.5).min(width / 4.5).ceil()
 }
 
 fn column_width(broker_width: f64, columns: u8) -> f64 {
@@ -68,7 +78,7 @@ pub(crate) struct Tile {
 }
 
 impl Tile {
-    fn new(row: &ReplicaRow, bounds: Bounds, chip_px: f64, pitch: f64, note_px: Option<f64>) -> Tile {
+    pub(super) fn new(row: &ReplicaRow, bounds: Bounds, chip_px: f64, pitch: f64, note_px: Option<f64>) -> Tile {
         let room = bounds.width - chip_px - 5.0 - note_px.unwrap_or(0.0);
         let cells = ((room / pitch) as i64).clamp(0, RECORDS_MAX.into());
         // The window moves several cells at a time, so that a log is seen to grow instead of always being full.
@@ -78,6 +88,11 @@ impl Tile {
         let chip = rect(bounds.x, bounds.center().y - chip_height / 2.0, chip_px, chip_height);
         let leads = matches!(row.role, ReplicaRole::Leader | ReplicaRole::DeadLeader);
         Tile { partition: row.partition, leads, bounds, chip, note_px, window: start..start + cells, pitch }
+    }
+
+    /// Its chip has room for the topic as well as the partition's number.
+    pub(crate) fn has_full_name(&self) -> bool {
+        self.chip.width > CHIP_PX
     }
 
     /// Where the gap before this offset is, if it is in view.
@@ -148,57 +163,47 @@ impl Card {
     pub(super) fn with_replicas(mut self, replicas: &[ReplicaRow], detail: Detail) -> Card {
         self.tiles.reserve(replicas.len());
         match detail {
-            Detail::Rows { columns, height, chip_px } => self.add_rows(replicas, columns, height, chip_px),
-            Detail::Chips { cells, topic_px } => self.add_chips(replicas, cells, topic_px),
+            Detail::Rows { columns, height, chip_px, note_px } => {
+                self.add_rows(replicas, columns, height, chip_px, note_px)
+            }
+            Detail::Chips { cells, topic_px } => {
+                self.add_chips(replicas, point(0.0, self.button.height + 2.0), cells, topic_px)
+            }
         }
         self.bounds.height = self.tiles.last().map_or(self.button.height, |tile| tile.bounds.bottom() + 4.0);
         self
     }
 
-    /// Widens the card, leaving the new room free on its left.
-    pub(super) fn indent(&mut self, px: f64) {
-        self.bounds.width += px;
-        self.button.width += px;
-        self.lines.iter_mut().for_each(|line| line.at.x += px);
-        let tiles = self.tiles.iter_mut().flat_map(|tile| [&mut tile.bounds, &mut tile.chip]);
-        tiles
-            .chain(&mut self.zone_button)
-            .chain(self.pins.iter_mut().map(|(_, bounds)| bounds))
-            .chain(&mut self.bar)
-            .chain(&mut self.slot)
-            .chain([&mut self.nameplate])
-            .for_each(|bounds| bounds.x += px);
-    }
-
-    fn add_rows(&mut self, replicas: &[ReplicaRow], columns: u8, height: f64, chip_px: f64) {
+    fn add_rows(&mut self, replicas: &[ReplicaRow], columns: u8, height: f64, chip_px: f64, note_px: Option<f64>) {
         let width = column_width(self.bounds.width, columns);
-        let widest = ((width - chip_px - NOTE_PX) / CELLS_MIN).max(18.0);
+        let widest = ((width - chip_px - note_px.unwrap_or(0.0)) / CELLS_MIN).max(18.0);
         let pitch = if width > 400.0 { (height - 4.0).min(height * 0.4 + 13.0).min(widest).floor() } else { 18.0 };
         for (line, rows) in (0u16..).zip(replicas.chunks(columns.into())) {
             for (column, row) in (0u8..).zip(rows) {
                 let x = PADDING + f64::from(column) * (width + COLUMN_GAP);
                 let bounds = rect(x, self.button.height + 2.0 + f64::from(line) * height, width, height);
-                self.tiles.push(Tile::new(row, bounds, chip_px, pitch, Some(NOTE_PX)));
+                self.tiles.push(Tile::new(row, bounds, chip_px, pitch, note_px));
             }
         }
     }
 
-    fn add_chips(&mut self, replicas: &[ReplicaRow], cells: u8, topic_px: f64) {
+    /// The body starts at `corner`.
+    pub(super) fn add_chips(&mut self, replicas: &[ReplicaRow], corner: Point, cells: u8, topic_px: f64) {
         let pitch = if cells > 3 { 13.0 } else { 11.0 };
         let width = CHIP_PX + if cells == 0 { 0.0 } else { 6.0 + f64::from(cells) * pitch };
         let (indent, step, end) = (topic_px + 6.0, width + 3.0, self.bounds.width - 4.0);
-        let (mut x, mut y) = (0.0, self.button.height + 2.0);
+        let (mut x, mut y) = (corner.x, corner.y);
         for rows in replicas.chunk_by(|a, b| a.partition.topic == b.partition.topic) {
             // Topics only share a line if the later one fits on it whole.
-            if x > 0.0 && x + PADDING + indent + rows.len() as f64 * step > end {
-                (x, y) = (0.0, y + ROW_PX);
+            if x > corner.x && x + PADDING + indent + rows.len() as f64 * step > end {
+                (x, y) = (corner.x, y + ROW_PX);
             }
             let topic = elide(rows[0].partition.topic.as_str(), TextStyle::Small, topic_px);
             self.lines.push(label(x + PADDING, y + 16.0, topic, "quiet"));
             x += PADDING + indent;
             for row in rows {
                 if x + width > end {
-                    (x, y) = (PADDING + indent, y + ROW_PX);
+                    (x, y) = (corner.x + PADDING + indent, y + ROW_PX);
                 }
                 self.tiles.push(Tile::new(row, rect(x, y, width, ROW_PX), CHIP_PX, pitch, None));
                 x += step;

@@ -6,7 +6,7 @@ use kafka_lab_view::cluster::{Entity, Node, Tone};
 use super::{Pin, Tile, label, rect};
 use crate::kit::button;
 pub(super) use crate::kit::machine::PADDING;
-use crate::kit::machine::{LINE, NAME_X, SPACE, note_class};
+use crate::kit::machine::{Density, LINE, NAME_X, SPACE, note_class};
 use crate::paint::shape::{Bounds, Line, Point, TextStyle, point};
 use crate::paint::text::{width_px, wrap};
 
@@ -19,13 +19,19 @@ pub(super) struct Room {
 }
 
 /// A narrower card starts its notes below its name.
-const INLINE_PX: f64 = 300.0;
+pub(super) const INLINE_PX: f64 = 300.0;
 
 /// Everything except `bounds` is relative to the card's corner.
 #[derive(Clone, Debug)]
 pub(crate) struct Card {
     pub entity: Entity,
+    pub name: String,
     pub bounds: Bounds,
+    pub density: Density,
+    /// What the band of a row or a chip says, apart from the name.
+    pub band_notes: Vec<String>,
+    /// A chip of a machine that the stop isn't about.
+    pub is_folded: bool,
     /// The part of its band that the icon and the name have.
     pub nameplate: Bounds,
     pub slot: Option<Bounds>,
@@ -70,6 +76,35 @@ impl Card {
         self.bounds.y + rows.find(|(id, _)| Some(*id) == partition).map_or(self.button, |(_, row)| row).center().y
     }
 
+    /// Where a partition's wires meet its left side. A row has its band there, so they all share one port.
+    pub(crate) fn left_port(&self, partition: Option<PartitionId>) -> Point {
+        point(self.bounds.x, self.level(partition.filter(|_| self.density == Density::Card)))
+    }
+
+    /// A machine that is only a band of this size, so far.
+    pub(super) fn band(node: &Node, density: Density, bounds: Bounds) -> Card {
+        Card {
+            entity: node.entity,
+            name: node.name.clone(),
+            bounds,
+            density,
+            band_notes: Vec::new(),
+            is_folded: false,
+            nameplate: bounds,
+            slot: None,
+            lines: Vec::new(),
+            button: bounds,
+            zone_button: None,
+            tray: None,
+            queues: Vec::new(),
+            trend: None,
+            tiles: Vec::new(),
+            bar: None,
+            pins: Vec::new(),
+            overflow: 0.0,
+        }
+    }
+
     /// Leaves `reserved` pixels free at the end of the first line.
     pub(super) fn new(node: &Node, Room { width, has_slot }: Room, reserved: f64) -> Card {
         let is_inline = width >= INLINE_PX || matches!(node.entity, Entity::Controller(_) | Entity::Broker(_));
@@ -97,27 +132,15 @@ impl Card {
                 x += part_width + 2.0 * SPACE;
             }
         }
-        // A narrow card always has a line for notes.
-        let usual = if is_inline { usual } else { usual + LINE + 7.0 };
-        let height = usual.max(if bottom > band || node.session.is_some() { bottom + 7.0 } else { band });
-        let (bounds, overflow) = (rect(0.0, 0.0, width, height), height - usual);
-        let (entity, tiles) = (node.entity, Vec::new());
-        Card {
-            entity,
-            bounds,
-            nameplate,
-            slot,
-            lines,
-            button: bounds,
-            zone_button: None,
-            tray: None,
-            queues: Vec::new(),
-            trend: None,
-            tiles,
-            bar: None,
-            pins: Vec::new(),
-            overflow,
-        }
+        let usual = match (is_inline, lines.is_empty()) {
+            (false, false) => usual + LINE + 7.0,
+            (false, true) if has_slot => usual + 6.0,
+            _ => usual,
+        };
+        let has_body = bottom > band && !lines.is_empty() || node.session.is_some();
+        let height = usual.max(if has_body { bottom + 7.0 } else { band });
+        let card = Card::band(node, Density::Card, rect(0.0, 0.0, width, height));
+        Card { nameplate, slot, lines, overflow: height - usual, ..card }
     }
 
     pub(super) fn controller(node: &Node, room: Room) -> Card {

@@ -2,9 +2,10 @@
 
 use kafka_lab_view::cluster::{Backlog, Client, Entity, Health, LagCounter, Node, TREND_LABEL, Tone};
 
-use super::card::{Card, PADDING, Room};
+use super::card::{Card, INLINE_PX, PADDING, Room};
 use super::{label, rect, tone_class};
-use crate::paint::shape::TextStyle;
+use crate::kit::machine::NAME_X;
+use crate::paint::shape::{Line, TextStyle};
 use crate::paint::text::width_px;
 
 pub(crate) const TRAY_PITCH: f64 = 17.0;
@@ -14,12 +15,16 @@ const QUEUES_MAX: usize = 8;
 const LAG_PX: f64 = 62.0;
 const TO_DO_PX: f64 = 74.0;
 const BUFFER_PX: f64 = 84.0;
+/// How much wider a counter is in a body than in a band.
+const LARGE_COUNTER: f64 = 1.28;
+/// A client that has had this many records waiting has a backlog worth drawing.
+const BACKLOG_RECORDS_MIN: i64 = 6;
 
 #[derive(Clone, Copy)]
 pub(super) enum Size {
     /// The waiting records, their trend and a large counter, one below the other.
     Large { trend_px: f64 },
-    /// One line, with the counter and either a producer's records or a consumer's trend.
+    /// One line, with the counter and either the waiting records or a lagging consumer's trend.
     Medium,
     /// The counter is beside the name.
     Small,
@@ -27,6 +32,29 @@ pub(super) enum Size {
 
 fn backlog_tone(backlog: &Backlog) -> Tone {
     if backlog.delayed.is_empty() { Tone::Quiet } else { Tone::Warning }
+}
+
+fn counter(Client { node, backlog, .. }: &Client, x: f64, baseline: f64) -> Line {
+    let class = if backlog.delayed.is_empty() { "" } else { tone_class(Tone::Warning) };
+    label(x, baseline, backlog.label(node.entity), class).styled(TextStyle::Medium)
+}
+
+/// Its trend remembers a peak for a while, so that a card doesn't open and close with every batch.
+pub(super) fn is_backed_up(backlog: &Backlog) -> bool {
+    !backlog.delayed.is_empty() || backlog.trend.iter().any(|records| *records >= BACKLOG_RECORDS_MIN)
+}
+
+impl Size {
+    /// The most that a client has something to show in.
+    fn needed(self, client: &Client, width: f64, counter_px: f64) -> Size {
+        let fits_band = NAME_X + width_px(&client.node.name, TextStyle::Name) + counter_px + PADDING <= width;
+        match self {
+            _ if is_backed_up(&client.backlog) => self,
+            _ if fits_band && (client.node.notes.is_empty() || width >= INLINE_PX) => Size::Small,
+            Size::Large { .. } => Size::Medium,
+            Size::Medium | Size::Small => self,
+        }
+    }
 }
 
 impl Card {
@@ -41,9 +69,8 @@ impl Card {
     }
 
     pub(super) fn client(client: &Client, room: Room, size: Size, has_trends: bool) -> Card {
-        if !client.has_backlog() {
-            let card = Card::new(&client.node, room, 0.0);
-            return Card { button: card.bounds, ..card };
+        if !client.has_backlog() || client.node.health == Health::Crashed {
+            return Card::new(&client.node, room, 0.0);
         }
         let width = room.width;
         let is_producer = matches!(client.node.entity, Entity::Producer(_));
@@ -52,10 +79,11 @@ impl Card {
             LagCounter::ToDo => TO_DO_PX,
             _ => LAG_PX,
         };
-        let inline_trend_px = if has_trends && width >= 328.0 { 44.0 } else { 0.0 };
+        let size = size.needed(client, width, counter_px);
+        let inline_trend_px = if has_trends && !is_producer && width >= 328.0 { 44.0 } else { 0.0 };
         let reserved = if matches!(size, Size::Small) { counter_px + inline_trend_px } else { 0.0 };
         let mut card = Card::new(&client.node, room, reserved);
-        let (heading_lines, inner) = (card.lines.len(), width - 2.0 * PADDING);
+        let inner = width - 2.0 * PADDING;
         match size {
             Size::Small => {
                 card.trend = (inline_trend_px > 0.0).then(|| rect(card.band_end() + 6.0 - reserved, 6.0, 38.0, 13.0));
@@ -63,10 +91,12 @@ impl Card {
             }
             Size::Medium => {
                 card.bounds.height = card.bounds.height.max(card.nameplate.height + 5.0);
-                let area = Some(rect(PADDING, card.bounds.height, inner - counter_px, TRAY_PITCH));
-                *(if has_trends && !is_producer { &mut card.trend } else { &mut card.tray }) = area;
-                card.add_counter(&client.backlog, card.bounds.height + 11.0, TextStyle::Small);
-                card.bounds.height += 22.0;
+                let (top, indent) = (card.bounds.height, counter_px * LARGE_COUNTER);
+                let area = Some(rect(PADDING + indent, top + 2.0, inner - indent, TRAY_PITCH));
+                let shows_trend = has_trends && !is_producer && is_backed_up(&client.backlog);
+                *(if shows_trend { &mut card.trend } else { &mut card.tray }) = area;
+                card.lines.push(counter(client, PADDING, top + 14.0));
+                card.bounds.height += 25.0;
             }
             Size::Large { trend_px } => {
                 card.bounds.height = card.bounds.height.max(card.nameplate.height + 5.0);
@@ -76,18 +106,14 @@ impl Card {
                     card.bounds.height += trend_px + 8.0;
                 }
                 let baseline = card.bounds.height + 18.0;
-                if has_trends && inner > width_px(TREND_LABEL, TextStyle::Small) + counter_px * 1.28 {
+                if has_trends && inner > width_px(TREND_LABEL, TextStyle::Small) + counter_px * LARGE_COUNTER {
                     card.lines.push(label(PADDING, baseline, TREND_LABEL.into(), "quiet"));
                 }
-                card.add_counter(&client.backlog, baseline, TextStyle::Medium);
+                card.lines.push(counter(client, width - PADDING, baseline).right_aligned());
                 card.bounds.height = baseline + 12.0;
             }
         }
         card.button = card.bounds;
-        if client.node.health == Health::Crashed {
-            card.lines.truncate(heading_lines);
-            (card.tray, card.trend) = (None, None);
-        }
         card
     }
 
@@ -107,11 +133,5 @@ impl Card {
             self.queues.push((*partition, rect(PADDING + INDEX_PX, top, inner - INDEX_PX, TRAY_PITCH)));
             self.bounds.height += QUEUE_PX;
         }
-    }
-
-    fn add_counter(&mut self, backlog: &Backlog, baseline: f64, style: TextStyle) {
-        let class = tone_class(backlog_tone(backlog));
-        let line = label(self.bounds.width - PADDING, baseline, backlog.label(self.entity), class);
-        self.lines.push(line.right_aligned().styled(style));
     }
 }

@@ -1,13 +1,14 @@
 //! Where everything goes. Text never shrinks: when space runs out, replicas and clients show less detail instead.
 //!
 //! Brokers always form one column, so a wire can reach any of them without crossing another. Clients stand on either
-//! side of it, or above and below it on a phone.
+//! side of it, or above and below it on a phone. A lesson that is too high for its box like that gets the `tight` layout.
 
 mod broker;
 mod card;
 mod client;
 mod pins;
 mod rails;
+mod tight;
 
 pub(super) use broker::Tile;
 pub(super) use card::Card;
@@ -20,7 +21,7 @@ use pins::SharedPins;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use kafka_lab_view::cluster::{ClusterState, Entity};
+use kafka_lab_view::cluster::{BrokerBox, Client, ClusterState, Entity, Group, Node, controller_label};
 
 use crate::paint::shape::{Bounds, point};
 pub(super) use crate::paint::shape::{grow, label, rect};
@@ -32,7 +33,14 @@ use rails::Rails;
 const THREE_COLUMNS_PX: f64 = 700.0;
 const CONTENT_PX_MAX: f64 = 1_840.0;
 const MARGIN: f64 = 6.0;
+/// Inside a machine or a group.
 const GAP: f64 = 6.0;
+/// Between two machines.
+const CARD_GAP: f64 = 8.0;
+/// On either side of a single column, for the clients' wires.
+const GUTTER: f64 = 20.0;
+/// A lesson's logs show at least this many records, if any layout can.
+const LESSON_CELLS_MIN: i64 = 5;
 const ZONE_PADDING: f64 = 4.0;
 /// Up to this many brokers scroll if their replicas don't fit. More of them become bars, so that none is out of view.
 const SCROLLING_BROKERS_MAX: usize = 6;
@@ -96,35 +104,61 @@ impl Layout {
     }
 
     pub(super) fn with_pins(state: &ClusterState, (width, height): (f64, f64), has_slots: bool, pins: &[Pin]) -> Self {
-        let (bounds, is_stacked) = (rect(0.0, 0.0, width, 0.0), width < THREE_COLUMNS_PX);
-        let mut layout = Layout {
-            bounds,
-            is_stacked,
-            cards: Vec::new(),
-            zones: Vec::new(),
-            has_slots,
-            rails: Rails::default(),
-            pins: pins.to_vec(),
-            shared_pins: SharedPins::default(),
+        let with_cards = |room: f64| {
+            let mut layout = Layout { has_slots, pins: pins.to_vec(), ..Layout::empty(width) };
+            if layout.is_stacked {
+                layout.one_column(state, room);
+            } else {
+                layout.three_columns(state, room);
+            }
+            layout.enclose_cards();
+            layout
         };
-        if is_stacked {
-            layout.one_column(state, height);
-        } else {
-            layout.three_columns(state, height);
+        let mut layout = with_cards(height);
+        if state.lesson.is_some() && !layout.is_whole_in(height) {
+            // A live cluster lets a fault's extra lines scroll, but a lesson makes room for them.
+            let overflow: f64 = layout.cards.iter().map(|card| card.overflow).sum();
+            let shorter = (overflow > 0.0).then(|| with_cards(height - overflow)).filter(|it| it.is_whole_in(height));
+            let tight = || if pins.is_empty() { Layout::tight(state, width, height) } else { None };
+            layout = shorter.or_else(tight).unwrap_or(layout);
         }
-        layout.bounds.height = layout.cards.iter().map(|card| card.bounds.bottom() + MARGIN).fold(0.0, f64::max);
-        if state.lesson.is_some() || !is_stacked {
+        if state.lesson.is_some() || !layout.is_stacked {
             layout.centre_in(height);
         }
         layout.align_replicas();
         layout.share_ruler();
-        let zones = state.brokers.chunk_by(|a, b| a.zone == b.zone).filter_map(|brokers| {
-            let first = layout.card(brokers.first().filter(|broker| broker.zone.is_some())?.node.entity)?.bounds;
+        let zones = zones(state).filter(|brokers| has_outline(brokers)).filter_map(|brokers| {
+            let first = layout.card(brokers.first()?.node.entity)?.bounds;
             let last = layout.card(brokers.last()?.node.entity)?.bounds;
             Some(grow(Bounds { height: last.bottom() - first.y, ..first }, ZONE_PADDING))
         });
         layout.zones = zones.collect();
         layout
+    }
+
+    fn empty(width: f64) -> Self {
+        Layout {
+            bounds: rect(0.0, 0.0, width, 0.0),
+            is_stacked: width < THREE_COLUMNS_PX,
+            cards: Vec::new(),
+            zones: Vec::new(),
+            has_slots: false,
+            rails: Rails::default(),
+            pins: Vec::new(),
+            shared_pins: SharedPins::default(),
+        }
+    }
+
+    fn enclose_cards(&mut self) {
+        self.bounds.height = self.cards.iter().map(|card| card.bounds.bottom() + MARGIN).fold(0.0, f64::max);
+    }
+
+    /// It fits, with enough of each replica. In a single column, the tight layout has more to offer than bare numbers.
+    fn is_whole_in(&self, height: f64) -> bool {
+        let shows_enough = |tile: &Tile| {
+            tile.window.end - tile.window.start >= LESSON_CELLS_MIN && (tile.has_full_name() || !self.is_stacked)
+        };
+        self.bounds.height <= height && self.cards.iter().flat_map(|card| &card.tiles).all(shows_enough)
     }
 
     pub(super) fn card(&self, entity: Entity) -> Option<&Card> {
@@ -169,16 +203,22 @@ impl Layout {
         self.bounds.height += down;
     }
 
+    /// The left edge and the width of a single column, which has its rail on the left.
+    fn single_column(&mut self, state: &ClusterState) -> (f64, f64) {
+        self.rails = Rails::shared(state);
+        let x = GUTTER + self.rails.width();
+        (x, self.bounds.width - x - GUTTER)
+    }
+
     fn one_column(&mut self, state: &ClusterState, height: f64) {
-        const GUTTER: f64 = 21.0;
-        let width = self.bounds.width - 2.0 * GUTTER;
-        let top = self.place_controllers(state, MARGIN, self.bounds.width - 2.0 * MARGIN);
-        let top = self.place(producers(state, &self.pins, self.room(width), Size::Medium), GUTTER, top) + ZONE_PADDING;
-        let top = self.place_shared_pins(rect(GUTTER, top, width, 0.0), state.brokers.len());
+        let (x, width) = self.single_column(state);
+        let top = self.place_controllers(state, x, width);
+        let top = self.place(producers(state, &self.pins, self.room(width), Size::Medium), x, top);
+        let top = self.place_shared_pins(rect(x, top, width, 0.0), state.brokers.len());
         let groups = groups(state, &self.pins, self.room(width), Size::Small);
         let brokers = self.brokers(state, width, height - top - groups.usual_height());
-        let top = self.place(brokers, GUTTER, top);
-        self.place(groups, GUTTER, top);
+        let top = self.place(brokers, x, top);
+        self.place(groups, x, top);
     }
 
     fn three_columns(&mut self, state: &ClusterState, height: f64) {
@@ -189,12 +229,14 @@ impl Layout {
             ((content * 0.15).max(narrowest).floor(), (content * 0.18).max(212.0).floor());
         let gutter = ((content - 480.0) * 0.115).max(36.0).floor();
         // A lesson keeps no room for consumers that it doesn't have.
-        let group_width = if state.lesson.is_some() && state.groups.is_empty() { -gutter } else { group_width };
-        let (x, width) = (left + producer_width + gutter, content - producer_width - group_width - 2.0 * gutter);
-        let top = self.place_controllers(state, x, width) + ZONE_PADDING;
-        if let [only] = &mut self.cards[..] {
-            only.stretch(width);
-        }
+        let has_groups = state.lesson.is_none() || !state.groups.is_empty();
+        let between =
+            |gutter: f64| content - producer_width - gutter - if has_groups { gutter + group_width } else { 0.0 };
+        self.rails = Rails::new(state, between(gutter));
+        // The rails are in the left gutter. The right one is as wide, so that the brokers stay in the middle.
+        let gutter = (gutter + self.rails.width() / 2.0).max(self.rails.width() + 28.0).floor();
+        let (x, width) = (left + producer_width + gutter, between(gutter));
+        let top = self.place_controllers(state, x, width);
         let top = self.place_shared_pins(rect(x, top, width, 0.0), state.brokers.len());
         let brokers = self.brokers(state, width, height - top).spread(height - top);
         let bottom = (top + brokers.usual_height()).min(height);
@@ -224,44 +266,65 @@ impl Layout {
     /// Returns where the next thing can start.
     fn place_controllers(&mut self, state: &ClusterState, left: f64, width: f64) -> f64 {
         let (mut x, mut y, mut bottom) = (0.0, MARGIN, MARGIN);
-        for node in &state.controllers {
-            let mut card = Card::controller(node, self.room(width)).with_pins_in_band(&self.pins, width);
+        for node in controllers(state) {
+            let mut card = Card::controller(&node, self.room(width)).with_pins_in_band(&self.pins, width);
             if x + card.bounds.width > width {
                 (x, y) = (0.0, bottom);
             }
             card.bounds = card.bounds.moved(point(left + x, y));
-            (x, bottom) = (x + card.bounds.width + 4.0, bottom.max(card.bounds.bottom() + GAP));
+            (x, bottom) = (x + card.bounds.width + CARD_GAP, bottom.max(card.bounds.bottom() + CARD_GAP));
             self.cards.push(card);
+        }
+        if let [only] = &mut self.cards[..] {
+            only.stretch(width);
         }
         bottom
     }
 
-    fn brokers(&mut self, state: &ClusterState, width: f64, height: f64) -> Column {
-        self.rails = Rails::new(state, width);
-        let width = width - self.rails.width();
-        let stack = |gap: f64, card: &dyn Fn(usize) -> Card| {
-            let mut column = Column::default();
-            for (index, broker) in state.brokers.iter().enumerate() {
-                let shares_zone = state.brokers.get(index + 1).is_some_and(|next| next.zone == broker.zone);
-                column.push(card(index), 0.0, if shares_zone { gap } else { gap + GAP });
-            }
-            column
-        };
+    fn brokers(&self, state: &ClusterState, width: f64, height: f64) -> Column {
         let is_complete = state.brokers.iter().all(|broker| broker.counts.total() == broker.replicas.len());
         let is_large = state.brokers.len() > SCROLLING_BROKERS_MAX;
         let headings: Vec<_> = state.brokers.iter().map(|broker| Card::broker(broker, self.room(width))).collect();
         let details = Detail::levels(state, width, height).filter(|_| is_complete || !is_large).map(|detail| {
-            stack(GAP, &|index| {
-                headings[index].clone().with_replicas(&state.brokers[index].replicas, detail).with_pins(&self.pins)
-            })
+            let cards = headings.iter().zip(&state.brokers);
+            stack(
+                state,
+                CARD_GAP,
+                cards.map(|(it, broker)| it.clone().with_replicas(&broker.replicas, detail).with_pins(&self.pins)),
+            )
         });
         let bars = [22.0, 14.0, 8.0, 4.0].into_iter().filter(|_| is_large || !is_complete);
-        let bars =
-            bars.map(|bar_px| stack(3.0, &|index| Card::summary(&state.brokers[index], self.room(width), bar_px)));
-        let mut column = Column::fitting(details.chain(bars), height);
-        column.cards.iter_mut().for_each(|card| card.indent(self.rails.width()));
-        column
+        let bars = bars.map(|bar_px| {
+            stack(state, 3.0, state.brokers.iter().map(|it| Card::summary(it, self.room(width), bar_px)))
+        });
+        Column::fitting(details.chain(bars), height)
     }
+}
+
+fn zones(state: &ClusterState) -> impl Iterator<Item = &[BrokerBox]> {
+    state.brokers.chunk_by(|a, b| a.zone == b.zone)
+}
+
+/// A broker that is alone in its zone only names it.
+fn has_outline(zone: &[BrokerBox]) -> bool {
+    zone.len() > 1 && zone[0].zone.is_some()
+}
+
+/// `cards` has one for each broker. Zones are further apart if they have outlines.
+fn stack(state: &ClusterState, gap: f64, mut cards: impl Iterator<Item = Card>) -> Column {
+    let mut column = Column::default();
+    let between_zones = if zones(state).any(has_outline) { GAP } else { 0.0 };
+    for zone in zones(state) {
+        cards.by_ref().take(zone.len()).for_each(|card| column.push(card, 0.0, gap));
+        column.height += between_zones;
+    }
+    column
+}
+
+/// With the names that the picture gives them.
+fn controllers(state: &ClusterState) -> impl Iterator<Item = Node> {
+    let count = state.controllers.len();
+    state.controllers.iter().map(move |node| Node { name: controller_label(&node.name, count), ..node.clone() })
 }
 
 fn has_trends(state: &ClusterState) -> bool {
@@ -271,30 +334,38 @@ fn has_trends(state: &ClusterState) -> bool {
 fn producers(state: &ClusterState, pins: &[Pin], room: Room, size: Size) -> Column {
     let mut column = Column::default();
     state.producers.iter().for_each(|producer| {
-        column.push(Card::client(producer, room, size, has_trends(state)).with_pins(pins), 0.0, GAP)
+        column.push(Card::client(producer, room, size, has_trends(state)).with_pins(pins), 0.0, CARD_GAP)
     });
     column
 }
 
 fn groups(state: &ClusterState, pins: &[Pin], room: Room, size: Size) -> Column {
-    let (mut column, gap) = (Column::default(), if matches!(size, Size::Small) { 4.0 } else { GAP });
+    let gap = if matches!(size, Size::Small) { 4.0 } else { GAP };
+    let heading = |node: &Node, group: &Group| Card::group(node, &group.lag, room.width);
+    let room = Room { width: room.width - 2.0 * gap, ..room };
+    framed_groups(state, gap, heading, |member, _| Card::client(member, room, size, has_trends(state)).with_pins(pins))
+}
+
+/// Each group's heading becomes a frame, which is `gap` away from its members.
+fn framed_groups(
+    state: &ClusterState,
+    gap: f64,
+    heading: impl Fn(&Node, &Group) -> Card,
+    member: impl Fn(&Client, &Group) -> Card,
+) -> Column {
+    let mut column = Column::default();
     for group in &state.groups {
         let (first, top) = (column.cards.len(), column.height);
         if let Some(node) = &group.node {
-            column.push(Card::group(node, &group.lag, room.width), 0.0, 0.0);
+            column.push(heading(node, group), 0.0, 0.0);
         }
-        for member in &group.members {
-            column.push(
-                Card::client(member, Room { width: room.width - 2.0 * gap, ..room }, size, has_trends(state))
-                    .with_pins(pins),
-                gap,
-                gap,
-            );
-        }
+        group.members.iter().for_each(|client| column.push(member(client, group), gap, gap));
         if group.node.is_some() {
             column.cards[first].bounds.height = column.height - top;
+        } else {
+            column.height -= gap;
         }
-        column.height += 2.0 * gap;
+        column.height += CARD_GAP;
     }
     column
 }

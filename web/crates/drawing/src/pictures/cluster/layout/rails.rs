@@ -1,9 +1,9 @@
-//! The strip on the left of every broker, where copies travel from leaders to followers.
+//! The strip to the left of the brokers, where copies travel from leaders to followers.
 
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::cluster::ClusterState;
 
-use super::Card;
+use crate::kit::wire::Route;
 use crate::paint::shape::{Point, point};
 
 const PITCH: f64 = 11.0;
@@ -17,6 +17,7 @@ pub(crate) struct Rails {
 }
 
 impl Rails {
+    /// Beside brokers that have this width to share with it.
     pub(super) fn new(state: &ClusterState, broker_width: f64) -> Self {
         let (mut seen, mut partitions) = (Vec::new(), Vec::new());
         for row in state.brokers.iter().flat_map(|broker| &broker.replicas) {
@@ -32,13 +33,22 @@ impl Rails {
         Rails { partitions }
     }
 
-    pub(crate) fn width(&self) -> f64 {
-        if self.partitions.is_empty() { 0.0 } else { self.partitions.len() as f64 * PITCH + 3.0 }
+    /// One for all partitions.
+    pub(super) fn shared(state: &ClusterState) -> Self {
+        Rails::new(state, 0.0)
     }
 
-    /// Where a broker's replica joins its rail.
-    pub(crate) fn junction(&self, broker: &Card, partition: PartitionId) -> Point {
+    pub(crate) fn width(&self) -> f64 {
+        self.partitions.len() as f64 * PITCH
+    }
+
+    /// Where the stub from a replica's port joins its rail.
+    pub(crate) fn junction(&self, port: Point, partition: PartitionId) -> Point {
         let rail = self.partitions.binary_search(&partition).unwrap_or(0);
-        point(broker.bounds.x + (12.0 + rail as f64 * PITCH).min(self.width()), broker.level(Some(partition)))
+        point(port.x - (rail + 1) as f64 * PITCH, port.y)
+    }
+
+    pub(crate) fn route(&self, from: Point, to: Point, partition: PartitionId) -> Route {
+        Route::new(from, &[from, to].map(|port| self.junction(port, partition)), to, 8.0)
     }
 }

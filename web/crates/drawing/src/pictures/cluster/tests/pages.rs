@@ -112,6 +112,6 @@ fn every_drill_is_legible_and_moves_without_a_jump() {
 #[test]
 fn the_front_page_is_legible_and_moves_without_a_jump() {
     let mut frames = frames(&std::fs::read_to_string(content("sandbox-shop.lab")).unwrap(), &FAILOVER);
-    frames.iter_mut().for_each(|it| it.adapt_to(Lesson { terms: Terms::ALL, subjects: Vec::new() }));
+    frames.iter_mut().for_each(|it| it.adapt_to(Lesson::new(Terms::ALL, Vec::new())));
     check("the front page", &frames, &FRONT_PAGE);
 }
