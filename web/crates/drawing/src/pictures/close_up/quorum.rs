@@ -10,75 +10,175 @@ use kafka_lab_view::record_card::{Log, RecordLocation};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, cross};
 use super::records::PlacedRecord;
+use super::tight::{self, Tightness, share, stretch};
+use crate::kit::machine::CHIP_HEIGHT;
 use crate::kit::wire::Curve;
-use crate::kit::{machine, record};
+use crate::kit::{log, machine, record};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::elide;
 
 const GAP: f64 = 5.0;
 const CELL_MIN: f64 = 82.0;
+/// From a broker's row of squares to the next.
+const SQUARES: f64 = 24.0;
 
-pub(super) fn draw(quorum: &Quorum, mut drawing: Drawing, spare: f64) -> Drawing {
-    let width = drawing.width;
-    let (inner, extra) = (width - 2.0 * MARGIN, (spare / 8.0).min(14.0));
-    let head = if width < 500.0 { 114.0 } else { 184.0 };
-    let count = ((inner - head - PADDING) / CELL_MIN).floor();
-    // A wide picture keeps a slot free, so that the next record has somewhere to land.
-    let first = (quorum.end + i64::from(count > 4.0) - count as i64).max(0);
-    let ruler =
-        Ruler { offsets: first..first + count as i64, left: MARGIN + head, pitch: (inner - head - PADDING) / count };
-    let tone = if quorum.has_majority() { "tone-good loud" } else { "tone-danger loud" };
-    drawing.add(
-        Shape::new("title".into(), point(MARGIN, 16.0), "")
-            .text(label(0.0, 0.0, "metadata log".into(), "").styled(TextStyle::Bold))
-            .text(label(inner, 0.0, quorum.headline(), tone).styled(TextStyle::Medium).right_aligned()),
-    );
-    let row = |index: usize| rect(MARGIN, 25.0 + index as f64 * (60.0 + extra + GAP), inner, 60.0 + extra);
-    // A broker's wire leads to whichever controller is active, so it ends at a frame around them all.
-    let frame = grow(row(0).union(row(quorum.voters.len().saturating_sub(1))), 4.0);
-    let frame = Bounds { height: frame.height + GAP, ..frame };
-    drawing.add(Shape::new("controllers".into(), Point::default(), "tone-quiet").rect(frame, 14.0, "cv-zone").rect(
-        frame,
-        14.0,
-        "tone-outline",
-    ));
-    let active = quorum.voters.iter().position(|it| it.is_active).map(row);
-    for (index, voter) in quorum.voters.iter().enumerate() {
-        drawing.add_body(&voter.body, row(index), Status::Side(head - 10.0), "");
-        add_records(&mut drawing, quorum, voter, &ruler, (row(index), active));
-    }
-    let (top, channel) = (frame.bottom(), 40.0 + extra);
-    let pitch = (inner + GAP) / quorum.observers.len().max(1) as f64;
-    let height = BAND + STATUS + 54.0 + drawing.foot(pitch - GAP);
-    let column = |index: usize| rect(MARGIN + index as f64 * pitch, top + channel, pitch - GAP, height);
-    let sender = rect(width / 2.0 - inner.min(400.0) / 2.0, column(0).bottom() + 24.0 + extra, inner.min(400.0), BAND);
-    for (index, broker) in quorum.observers.iter().enumerate() {
-        drawing.add_body(&broker.body, column(index), Status::Below, "");
-        add_uplink(&mut drawing, broker, Bounds { y: top, height: channel, ..column(index) });
-        add_metadata(&mut drawing, quorum, broker, column(index), |offset| active.map(|row| ruler.corner(offset, row)));
-        add_orders(&mut drawing, broker, column(index), sender.center());
-    }
-    if let Some((body, leader)) = &quorum.producer {
-        drawing.add_body(body, sender, Status::Beside, "");
-        if let Some(index) = quorum.observers.iter().position(|it| Some(it.id) == *leader) {
-            let (from, to) =
-                (point(sender.center().x, sender.y), point(column(index).center().x, column(index).bottom()));
-            let class = if quorum.observers[index].body.health == Health::Up { "cv-producer" } else { "wire stalled" };
-            drawing.add(Curve::vertical(from, to).wire("connection".into(), class));
+struct Layout {
+    /// Of the controllers' bands.
+    head: f64,
+    /// The first controller's, and from there to the next.
+    row: Bounds,
+    row_pitch: f64,
+    /// Around the controllers.
+    frame: Bounds,
+    brokers: Vec<Bounds>,
+    /// The height of a broker's band, and from its top to the middle of each row of squares.
+    band: f64,
+    squares: [f64; 2],
+    sender: Bounds,
+    ruler: Ruler,
+}
+
+impl Layout {
+    fn full(quorum: &Quorum, drawing: &Drawing, spare: f64) -> Self {
+        let (inner, extra) = (drawing.width - 2.0 * MARGIN, (spare / 8.0).min(14.0));
+        let head = if drawing.width < 500.0 { 114.0 } else { 184.0 };
+        let row = rect(MARGIN, 25.0, inner, 60.0 + extra);
+        let frame = grow(Bounds { height: quorum.voters.len().max(1) as f64 * (row.height + GAP), ..row }, 4.0);
+        let width = (inner + GAP) / quorum.observers.len().max(1) as f64 - GAP;
+        let line = rect(MARGIN, frame.bottom() + 40.0 + extra, inner, BAND + STATUS + 54.0 + drawing.foot(width));
+        let sender_width = inner.min(400.0);
+        Layout {
+            head: head - 10.0,
+            row,
+            row_pitch: row.height + GAP,
+            frame,
+            brokers: share(line, &vec![0.0; quorum.observers.len()]),
+            band: BAND,
+            squares: [12.0, 37.0].map(|y| BAND + STATUS + y),
+            sender: rect((drawing.width - sender_width) / 2.0, line.bottom() + 24.0 + extra, sender_width, BAND),
+            ruler: Ruler::new(quorum, rect(MARGIN + head, 0.0, inner - head - PADDING, 46.0), CELL_MIN),
         }
     }
-    Drawing { focus: Some(rect(MARGIN, 0.0, inner, top)), height: sender.bottom() + 4.0, ..drawing }
+
+    /// The offsets are on one line above the logs, and the brokers are small cards.
+    fn tight(quorum: &Quorum, drawing: &Drawing) -> Self {
+        const EDGE: f64 = 6.0;
+        let (inner, count, head) = (drawing.width - 2.0 * EDGE, quorum.voters.len().max(1) as f64, 84.0);
+        let least = 181.0 + count * 38.0;
+        let [top, rows, channel, band, wire] = stretch(
+            drawing.room - least,
+            [(31.0, 42.0), (count * 38.0, count * 52.0), (24.0, 40.0), (20.0, 28.0), (8.0, 24.0)],
+        );
+        let row_pitch = (rows / count).floor();
+        let row = rect(EDGE, top, inner, row_pitch - 3.0);
+        let frame = rect(EDGE - 3.0, top - 16.0, inner + 6.0, count * row_pitch + 17.0);
+        let line = rect(EDGE, frame.bottom() + channel, inner, band + machine::LINE + 2.0 * SQUARES);
+        let sender_width = inner.min(300.0);
+        let cells = rect(EDGE + head + 4.0, 0.0, inner - head - 4.0, (row.height - 4.0).clamp(32.0, 38.0));
+        Layout {
+            head,
+            row,
+            row_pitch,
+            frame,
+            brokers: share(line, &vec![0.0; quorum.observers.len()]),
+            band,
+            squares: [0.5, 1.5].map(|row| band + machine::LINE + row * SQUARES - 1.0),
+            sender: rect((drawing.width - sender_width) / 2.0, line.bottom() + wire, sender_width, CHIP_HEIGHT),
+            ruler: Ruler::new(quorum, cells, 65.0),
+        }
+    }
+
+    fn row(&self, index: usize) -> Bounds {
+        self.row.moved(point(0.0, index as f64 * self.row_pitch))
+    }
+}
+
+pub(super) fn draw(quorum: &Quorum, mut drawing: Drawing, spare: f64) -> Drawing {
+    let is_tight = drawing.tightness > Tightness::Bare;
+    let layout = if is_tight { Layout::tight(quorum, &drawing) } else { Layout::full(quorum, &drawing, spare) };
+    let Layout { frame, sender, ruler, .. } = &layout;
+    add_heading(&mut drawing, quorum, &layout, is_tight);
+    let active = quorum.voters.iter().position(|it| it.is_active).map(|index| layout.row(index));
+    for (index, voter) in quorum.voters.iter().enumerate() {
+        if is_tight {
+            drawing.add_row(&voter.body, layout.row(index), layout.head);
+        } else {
+            drawing.add_body(&voter.body, layout.row(index), Status::Side(layout.head), "");
+        }
+        add_records(&mut drawing, quorum, voter, ruler, (layout.row(index), active));
+    }
+    for (broker, &area) in quorum.observers.iter().zip(&layout.brokers) {
+        if is_tight {
+            drawing.add_small_card(&broker.body, area, layout.band);
+        } else {
+            drawing.add_body(&broker.body, area, Status::Below, "");
+        }
+        add_uplink(&mut drawing, broker, Bounds { y: frame.bottom(), height: area.y - frame.bottom(), ..area });
+        let [metadata, orders] = layout.squares.map(|y| Bounds { y: area.y + y, height: 0.0, ..area });
+        add_metadata(&mut drawing, quorum, broker, metadata, |offset| active.map(|row| ruler.corner(offset, row)));
+        add_orders(&mut drawing, broker, orders, sender.center());
+    }
+    if let Some((body, leader)) = &quorum.producer {
+        if is_tight {
+            drawing.add_chip(body, *sender, false);
+        } else {
+            drawing.add_body(body, *sender, Status::Beside, "");
+        }
+        if let Some((broker, area)) = quorum.observers.iter().zip(&layout.brokers).find(|it| Some(it.0.id) == *leader) {
+            let to = point(area.center().x, area.bottom());
+            // A short wire has no room to bend.
+            let x = if is_tight { to.x.clamp(sender.x + 14.0, sender.right() - 14.0) } else { sender.center().x };
+            let class = if broker.body.health == Health::Up { "cv-producer" } else { "wire stalled" };
+            drawing.add(tight::wire("connection", Curve::vertical(point(x, sender.y), to), class));
+        }
+    }
+    let focus = Some(Bounds { y: 0.0, height: frame.bottom(), ..layout.row });
+    Drawing { focus, height: sender.bottom() + if is_tight { 3.0 } else { 4.0 }, ..drawing }
+}
+
+fn add_heading(drawing: &mut Drawing, quorum: &Quorum, layout: &Layout, is_tight: bool) {
+    let Layout { row, frame, ruler, .. } = layout;
+    let tone = if quorum.has_majority() { "tone-good loud" } else { "tone-danger loud" };
+    let (baseline, style) = if is_tight { (frame.y - 4.0, TextStyle::Bold) } else { (16.0, TextStyle::Medium) };
+    drawing.add(
+        Shape::new("title".into(), point(row.x, baseline), "")
+            .text(label(0.0, 0.0, "metadata log".into(), "").styled(TextStyle::Bold))
+            .text(label(row.width, 0.0, quorum.headline(), tone).styled(style).right_aligned()),
+    );
+    // A broker's wire leads to whichever controller is active, so it ends at a frame around them all.
+    let shape = Shape::new("controllers".into(), Point::default(), "tone-quiet");
+    // Rows that lie close together would merge with a fill.
+    let shape = if is_tight { shape } else { shape.rect(*frame, 14.0, "cv-zone") };
+    drawing.add(shape.rect(*frame, 14.0, "tone-outline"));
+    for offset in ruler.offsets.clone().filter(|_| !ruler.has_offsets_in_cells()) {
+        let at = point(ruler.corner(offset, *row).x + ruler.pitch / 2.0 - 2.0, row.y - 3.5);
+        drawing.add(log::offset(format!("ruler/{offset}"), at, offset.to_string()));
+    }
 }
 
 struct Ruler {
     offsets: Range<i64>,
     left: f64,
     pitch: f64,
+    /// Of a record.
+    height: f64,
 }
 
 impl Ruler {
+    /// The newest records that fit this area.
+    fn new(quorum: &Quorum, area: Bounds, pitch_min: f64) -> Self {
+        let count = (area.width / pitch_min).floor();
+        // A wide picture keeps a slot free, so that the next record has somewhere to land.
+        let first = (quorum.end + i64::from(count > 4.0) - count as i64).max(0);
+        Ruler { offsets: first..first + count as i64, left: area.x, pitch: area.width / count, height: area.height }
+    }
+
+    fn has_offsets_in_cells(&self) -> bool {
+        self.height >= 46.0
+    }
+
     fn corner(&self, offset: i64, row: Bounds) -> Point {
-        point(self.left + (offset - self.offsets.start).max(0) as f64 * self.pitch, row.center().y - 23.0)
+        point(self.left + (offset - self.offsets.start).max(0) as f64 * self.pitch, row.center().y - self.height / 2.0)
     }
 }
 
@@ -90,13 +190,17 @@ fn add_records(
     (row, active): (Bounds, Option<Bounds>),
 ) {
     let (cell, class) =
-        (rect(0.0, 0.0, ruler.pitch - 4.0, 46.0), if voter.body.health == Health::Up { "" } else { "asleep" });
+        (rect(0.0, 0.0, ruler.pitch - 4.0, ruler.height), if voter.body.health == Health::Up { "" } else { "asleep" });
     if voter.end <= ruler.offsets.start {
-        let note = label(4.0, 27.0, format!("only has records before {}", voter.end), "quiet");
+        let note = label(4.0, cell.center().y + 4.0, format!("only has records before {}", voter.end), "quiet");
         return drawing.add(Shape::new(format!("behind/{}", voter.body.name), ruler.corner(0, row), "").text(note));
     }
     let corner = ruler.corner(0, row);
-    drawing.add_track(&voter.body.name, rect(corner.x, corner.y, row.right() - PADDING - 4.0 - corner.x, cell.height));
+    // In a low row, the records fill the body.
+    if ruler.has_offsets_in_cells() {
+        let width = row.right() - PADDING - 4.0 - corner.x;
+        drawing.add_track(&voter.body.name, rect(corner.x, corner.y, width, cell.height));
+    }
     let holder = if let Target::Entity(Entity::Controller(id)) = voter.body.target { Some(id.into()) } else { None };
     let shown = voter.records.iter().map(|it| it.0).filter(|offset| ruler.offsets.contains(offset));
     let placed = shown.map(|offset| metadata_at(holder, offset, cell.moved(ruler.corner(offset, row))));
@@ -113,7 +217,9 @@ fn add_records(
             is_striped,
         );
         let number = label(cell.center().x, 12.5, offset.to_string(), record::text_classes(is_striped)[0]);
-        shape = shape.text(number.styled(TextStyle::Offset).centred());
+        if ruler.has_offsets_in_cells() {
+            shape = shape.text(number.styled(TextStyle::Offset).centred());
+        }
         if *offset >= quorum.new_from {
             shape = shape.rect(cell, record::RADIUS, "tone-accent tone-line");
         }
@@ -127,7 +233,7 @@ fn metadata_at(holder: Option<Endpoint>, offset: i64, bounds: Bounds) -> PlacedR
 }
 
 fn add_uplink(drawing: &mut Drawing, broker: &Observer, area: Bounds) {
-    let x = area.center().x;
+    let (x, width) = (area.center().x, 76.0);
     let class = match () {
         () if broker.is_cut_off => "wire cut",
         () if broker.body.health == Health::Up => "wire control",
@@ -135,10 +241,10 @@ fn add_uplink(drawing: &mut Drawing, broker: &Observer, area: Bounds) {
     };
     drawing.add(Curve::vertical(point(x, area.y), point(x, area.bottom())).wire(format!("wire/{}", broker.id), class));
     if broker.is_cut_off {
-        let x = if drawing.has_slots { x - 48.0 } else { x };
+        let x = if drawing.is_lesson { x - width / 2.0 - 10.0 } else { x };
         drawing.add(cross(Shape::new(format!("cut/{}", broker.id), point(x, area.center().y), "")));
     }
-    drawing.add_slot(actions::Target::Uplink(broker.id), point(x - 38.0, area.center().y - 13.0), 76.0);
+    drawing.add_slot(actions::Target::Uplink(broker.id), point(x - width / 2.0, area.center().y - 13.0), width);
 }
 
 fn add_metadata(
@@ -149,7 +255,7 @@ fn add_metadata(
     origin: impl Fn(i64) -> Option<Point>,
 ) {
     let name = if broker.fenced_in_s.is_none() && broker.read_to.is_some() { "has read" } else { "" };
-    let (left, y) = row_start(drawing, area, (format!("read/{}", broker.id), name), 0);
+    let (left, y) = row_start(drawing, area, (format!("read/{}", broker.id), name));
     if let Some(left_s) = broker.fenced_in_s {
         let text = elide(&format!("fenced in {left_s} s"), TextStyle::Small, area.right() - left);
         return drawing.add(Shape::new(format!("timer/{}", broker.id), point(left, y + 4.0), "").text(label(
@@ -179,7 +285,7 @@ fn add_metadata(
 }
 
 fn add_orders(drawing: &mut Drawing, broker: &Observer, area: Bounds, producer: Point) {
-    let (left, y) = row_start(drawing, area, (format!("orders/{}", broker.id), "orders"), 1);
+    let (left, y) = row_start(drawing, area, (format!("orders/{}", broker.id), "orders"));
     let hidden = broker.orders.len().saturating_sub(((area.right() - left - 2.0) / 22.0) as usize);
     let mut placed = Vec::new();
     for (index, (offset, key)) in broker.orders.iter().skip(hidden).enumerate() {
@@ -192,8 +298,8 @@ fn add_orders(drawing: &mut Drawing, broker: &Observer, area: Bounds, producer: 
 }
 
 /// Adds a row's label if there is room. Returns where its squares start, and their middle.
-fn row_start(drawing: &mut Drawing, area: Bounds, (key, text): (String, &str), row: u8) -> (f64, f64) {
-    let at = point(area.x + PADDING, area.y + BAND + STATUS + 12.0 + 25.0 * f64::from(row));
+fn row_start(drawing: &mut Drawing, area: Bounds, (key, text): (String, &str)) -> (f64, f64) {
+    let at = point(area.x + PADDING, area.y);
     if area.width < 190.0 {
         return (at.x, at.y);
     }

@@ -10,8 +10,9 @@ use kafka_lab_view::record_card::RecordLocation;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around};
 use super::records::PlacedRecord;
+use super::tight::{self, Tightness, share, stretch};
 use crate::kit::key_fill::class_at;
-use crate::kit::machine::Icon;
+use crate::kit::machine::{Band, CHIP_HEIGHT, Icon};
 use crate::kit::wire::Curve;
 use crate::kit::wire::{self, Route};
 use crate::kit::{machine, record};
@@ -27,81 +28,209 @@ const HEARTBEAT_MS: i64 = 600;
 const PERIOD_MS_MIN: i64 = 15_000;
 /// However short a gap was, it can be seen.
 const GAP_WIDTH_MIN: f64 = 5.0;
+/// The height of the figures with their names under them.
+const FIGURES: f64 = 40.0;
+
+struct Layout {
+    sender: Bounds,
+    coordinator: Bounds,
+    topic: Bounds,
+    /// The height of the topic's band, and of a member's.
+    band: f64,
+    /// The first member's, and from there to the next.
+    member: Bounds,
+    member_pitch: f64,
+    /// For the button that starts another member.
+    vacancy: Bounds,
+    chart: Option<Bounds>,
+    /// One line, or two if it is high enough.
+    figures: Bounds,
+    is_tight: bool,
+}
+
+impl Layout {
+    fn full(group: &Rebalance, drawing: &Drawing, spare: f64) -> Self {
+        let (width, inner) = (drawing.width, drawing.width - 2.0 * MARGIN);
+        let (slots, member_width) = (group.members.len().max(3) as f64, (inner * 0.3).max(118.0));
+        let least = slots * (BAND + STATUS + GAP + 2.0 + drawing.foot(member_width));
+        let vacancy = if drawing.is_lesson { 31.0 } else { 0.0 };
+        let height = (180.0 + spare.min(70.0)).max(least + vacancy).max(group.lanes.len() as f64 * 24.0 + BAND + 8.0);
+        let topic = rect(MARGIN, BAND + 22.0, inner * 0.9 - member_width - RAIL, height);
+        let member_pitch = (height - vacancy + GAP) / slots;
+        let member = rect(width - MARGIN - RAIL - member_width, topic.y, member_width, member_pitch - GAP);
+        let sender = rect(MARGIN, 3.0, (inner * 0.47).min(270.0), BAND);
+        let left = (width - MARGIN - 290.0).max(sender.right() + GAP);
+        let chart = rect(MARGIN + 16.0, topic.bottom() + 22.0, inner - 74.0, 14.0 * group.lanes.len() as f64);
+        Layout {
+            sender,
+            coordinator: rect(left, 3.0, width - MARGIN - left, BAND),
+            topic,
+            band: BAND,
+            member,
+            member_pitch,
+            vacancy: member.moved(point(0.0, group.members.len() as f64 * member_pitch)),
+            chart: Some(chart),
+            figures: rect(MARGIN, chart.bottom() + 18.0, inner, FIGURES),
+            is_tight: false,
+        }
+    }
+
+    /// The members are small cards, and the lanes are thin. The chart is the last thing to go.
+    fn tight(group: &Rebalance, drawing: &Drawing) -> Self {
+        const EDGE: f64 = 5.0;
+        let (inner, lanes) = (drawing.width - 2.0 * EDGE, group.lanes.len() as f64);
+        let (slots, has_chart) = (group.members.len().max(3) as f64, drawing.tightness < Tightness::Least);
+        let topic_min = (slots * 42.0 - 4.0).max(26.0 + lanes * 16.0);
+        let rows = if has_chart { lanes } else { 0.0 };
+        let around_chart = if has_chart { 33.0 } else { 6.0 };
+        let spare = drawing.room - (43.0 + topic_min + rows * 13.0 + around_chart + 18.0);
+        let figures = if spare >= 50.0 { FIGURES } else { 18.0 };
+        let [top, height, chart_height, air] = stretch(
+            spare - (figures - 18.0),
+            [(43.0, 52.0), (topic_min, topic_min + 70.0), (rows * 13.0, rows * 15.0), (0.0, 8.0)],
+        );
+        let (member_width, member_pitch) = ((inner * 0.28).clamp(110.0, 170.0), (height + 4.0) / slots);
+        let member = rect(EDGE + inner - 14.0 - member_width, top, member_width, (member_pitch - 4.0).min(52.0));
+        let topic = rect(EDGE, top, member.x - EDGE - (inner * 0.13).max(50.0), height);
+        let sender = rect(EDGE, 4.0, (topic.width / 2.0).clamp(98.0, 170.0), CHIP_HEIGHT);
+        let chart = rect(EDGE + 16.0, topic.bottom() + 19.0 + air, inner - 64.0, chart_height);
+        let vacancy_width = (member.x - sender.right() - 2.0 * GAP).min(130.0);
+        Layout {
+            sender,
+            coordinator: rect(member.x, 2.0, EDGE + inner - member.x, 34.0),
+            topic,
+            band: if member.height < 44.0 { 20.0 } else { 24.0 },
+            member,
+            member_pitch,
+            vacancy: rect(member.x - GAP - vacancy_width, 6.0, vacancy_width, 0.0),
+            chart: Some(chart).filter(|_| has_chart),
+            figures: rect(EDGE, topic.bottom() + air + chart_height + around_chart, inner, figures),
+            is_tight: true,
+        }
+    }
+
+    fn member(&self, index: usize) -> Bounds {
+        self.member.moved(point(0.0, index as f64 * self.member_pitch))
+    }
+
+    fn lane(&self, index: usize, count: usize) -> Bounds {
+        let padding = if self.is_tight { 3.0 } else { 4.0 };
+        let pitch = (self.topic.height - self.band - 2.0 * padding) / count as f64;
+        Bounds { y: self.topic.y + self.band + padding + index as f64 * pitch, height: pitch, ..self.topic }
+    }
+}
 
 pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawing {
-    let width = drawing.width;
-    let inner = width - 2.0 * MARGIN;
-    let (slots, member_width) = (group.members.len().max(3) as f64, (inner * 0.3).max(118.0));
-    let least = slots * (BAND + STATUS + GAP + 2.0 + drawing.foot(member_width));
-    let vacancy = if drawing.has_slots { 31.0 } else { 0.0 };
-    let height = (180.0 + spare.min(70.0)).max(least + vacancy).max(group.lanes.len() as f64 * 24.0 + BAND + 8.0);
-    let topic = rect(MARGIN, BAND + 22.0, inner * 0.9 - member_width - RAIL, height);
-    let slot = |index: usize| {
-        let pitch = (height - vacancy + GAP) / slots;
-        rect(width - MARGIN - RAIL - member_width, topic.y + index as f64 * pitch, member_width, pitch - GAP)
-    };
-    drawing.add_machine("topic", topic, ("cv-leading", Icon::Broker), ["partitions", ""]);
-    let sender = rect(MARGIN, 3.0, (inner * 0.47).min(270.0), BAND);
+    let is_tight = drawing.tightness > Tightness::Bare;
+    let layout = if is_tight { Layout::tight(group, &drawing) } else { Layout::full(group, &drawing, spare) };
+    let Layout { sender, topic, vacancy, .. } = layout;
+    if is_tight {
+        drawing.add_slim("topic", (topic, layout.band), "cv-leading", ["partitions", ""]);
+    } else {
+        drawing.add_machine("topic", topic, ("cv-leading", Icon::Broker), ["partitions", ""]);
+    }
     if let Some(body) = &group.producer {
-        drawing.add_body(body, sender, Status::Beside, "");
-        drawing.add(
-            Curve::vertical(point(52.0, sender.bottom()), point(52.0, topic.y))
-                .wire("wire/writer".into(), "cv-producer"),
-        );
-    }
-    let next = slot(group.members.len());
-    drawing.add_slot(Target::Group, point(next.x, next.y), next.width);
-    let left = (width - MARGIN - 290.0).max(sender.right() + GAP);
-    add_coordinator(&mut drawing, group, rect(left, 3.0, width - MARGIN - left, BAND), slot);
-    let pitch = (height - BAND - 8.0) / group.lanes.len().max(1) as f64;
-    let row = |index: usize| rect(topic.x, topic.y + BAND + 4.0 + index as f64 * pitch, topic.width, pitch);
-    for (index, lane) in group.lanes.iter().enumerate() {
-        add_lane(&mut drawing, lane, row(index), sender.center());
-        add_wires(&mut drawing, group, lane, point(topic.right(), row(index).center().y), slot);
-    }
-    for (index, member) in group.members.iter().enumerate() {
-        let area = slot(index);
-        drawing.add_body(&member.body, area, Status::Below, "");
-        let Some((partition, offset)) = member.latest else { continue };
-        let Some(lane) = group.lanes.iter().position(|it| it.partition == partition) else { continue };
-        let key = group.lanes[lane].records.iter().find(|(at, _)| *at == offset).map(|(_, key)| key.as_str());
-        let is_marked = drawing.marks.iter().any(|(client, _)| *client == member.id.into());
-        if is_marked || width_px(&member.body.status, TextStyle::Small) + 36.0 > area.width {
-            continue;
+        let is_folded = is_tight && drawing.is_idle(body);
+        if is_tight {
+            drawing.add_chip(body, sender, is_folded);
+        } else {
+            drawing.add_body(body, sender, Status::Beside, "");
         }
-        let at = point(area.right() - 16.0, area.y + BAND + 11.5);
-        let shape = record::small(
-            Shape::new(format!("taken/{}/{partition}/{offset}", member.id), at, ""),
-            around(9.0),
-            key,
-            false,
-        );
-        drawing.add_copy(Some(partition), offset, around(9.0).moved(at));
-        drawing.add_from(Some(point(topic.right(), row(lane).center().y)), shape);
+        let wire = Curve::vertical(point(52.0, sender.bottom()), point(52.0, topic.y));
+        if !is_folded {
+            drawing.add(tight::wire("wire/writer", wire, "cv-producer"));
+        }
     }
-    let chart = rect(MARGIN + 16.0, topic.bottom() + 22.0, inner - 74.0, 14.0 * group.lanes.len() as f64);
-    add_chart(&mut drawing, group, chart);
-    for (index, (value, name)) in group.figures().into_iter().enumerate() {
-        let at = point(MARGIN + inner * (index as f64 + 0.5) / 3.0, chart.bottom() + 36.0);
+    drawing.add_slot(Target::Group, point(vacancy.x, vacancy.y), vacancy.width);
+    add_coordinator(&mut drawing, group, &layout);
+    let mut all = Vec::new();
+    for (index, lane) in group.lanes.iter().enumerate() {
+        let row = layout.lane(index, group.lanes.len());
+        let placed = add_lane(&mut drawing, lane, row, sender.center());
+        // A thin lane is too low for a button of its own.
+        if row.height < 24.0 {
+            all.extend(placed);
+        } else {
+            drawing.add_log_button(&format!("records of {}", lane.partition), placed);
+        }
+        add_wires(&mut drawing, group, lane, point(topic.right(), row.center().y), &layout);
+    }
+    drawing.add_log_button("records of the partitions", all);
+    for index in 0..group.members.len() {
+        add_member(&mut drawing, group, index, &layout);
+    }
+    if let Some(chart) = layout.chart {
+        add_chart(&mut drawing, group, chart);
+    }
+    add_figures(&mut drawing, group, layout.figures);
+    Drawing { focus: Some(topic), height: layout.figures.bottom(), ..drawing }
+}
+
+/// With the record that it took last, if that fits beside its status.
+fn add_member(drawing: &mut Drawing, group: &Rebalance, index: usize, layout: &Layout) {
+    let (member, area) = (&group.members[index], layout.member(index));
+    if layout.is_tight {
+        drawing.add_small_card(&member.body, area, layout.band);
+    } else {
+        drawing.add_body(&member.body, area, Status::Below, "");
+    }
+    let Some((partition, offset)) = member.latest else { return };
+    let Some(lane) = group.lanes.iter().position(|it| it.partition == partition) else { return };
+    let key = group.lanes[lane].records.iter().find(|(at, _)| *at == offset).map(|(_, key)| key.as_str());
+    let is_marked = drawing.marks.iter().any(|(client, _)| *client == member.id.into());
+    if is_marked || width_px(&member.body.status, TextStyle::Small) + 36.0 > area.width {
+        return;
+    }
+    let (radius, below) = if layout.is_tight { (7.0, 9.0) } else { (9.0, 11.5) };
+    let at = point(area.right() - radius - 7.0, area.y + layout.band + below);
+    let shape = Shape::new(format!("taken/{}/{partition}/{offset}", member.id), at, "");
+    drawing.add_copy(Some(partition), offset, around(radius).moved(at));
+    let origin = point(layout.topic.right(), layout.lane(lane, group.lanes.len()).center().y);
+    drawing.add_from(Some(origin), record::small(shape, around(radius), key, false));
+}
+
+fn add_figures(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
+    let figures = group.figures();
+    let value_width = |value: &str| width_px(value, TextStyle::Bold) + 3.0;
+    let places =
+        share(area, &figures.each_ref().map(|(value, name)| value_width(value) + width_px(name, TextStyle::Small)));
+    for (index, (value, name)) in figures.into_iter().enumerate() {
         let is_zero = value == "0" || value.starts_with("0 ") || value.starts_with("0.0");
-        let value = label(0.0, 0.0, value, if is_zero { "tone-good loud" } else { "tone-danger loud" });
-        let shape = Shape::new(format!("figure/{name}"), at, "").text(value.styled(TextStyle::Large).centred());
-        drawing.add(shape.text(label(0.0, 17.0, name.into(), "quiet").centred()));
+        // On one line, the value ends where the name starts.
+        let joint = places[index].center().x + (value_width(&value) - width_px(name, TextStyle::Small)) / 2.0;
+        let (key, value) = (
+            format!("figure/{name}"),
+            label(0.0, 0.0, value, if is_zero { "tone-good loud" } else { "tone-danger loud" }),
+        );
+        drawing.add(if area.height < FIGURES {
+            Shape::new(key, point(joint - 3.0, area.y + 13.0), "")
+                .text(value.styled(TextStyle::Bold).right_aligned())
+                .text(label(3.0, 0.0, name.into(), "quiet"))
+        } else {
+            Shape::new(key, point(area.x + area.width * (index as f64 + 0.5) / 3.0, area.y + 18.0), "")
+                .text(value.styled(TextStyle::Large).centred())
+                .text(label(0.0, 17.0, name.into(), "quiet").centred())
+        });
     }
-    Drawing { focus: Some(topic), height: chart.bottom() + 58.0, ..drawing }
 }
 
 /// Each member's wire runs up the right edge. Its heartbeats are replayed on it in slow motion.
-fn add_coordinator(drawing: &mut Drawing, group: &Rebalance, area: Bounds, slot: impl Fn(usize) -> Bounds) {
+fn add_coordinator(drawing: &mut Drawing, group: &Rebalance, layout: &Layout) {
+    let (area, is_narrow) = (layout.coordinator, layout.coordinator.width < 230.0);
     let (class, state) =
         if group.is_rebalancing { ("cv-lagging", "rebalancing") } else { ("cv-server", group.state.as_str()) };
-    let is_narrow = area.width < 230.0;
-    drawing.add_machine("coordinator", area, (class, Icon::Group), ["coordinator", if is_narrow { "" } else { state }]);
-    let top = point(area.right() - 8.0, area.bottom());
-    let note = label(-10.0, 12.5, if is_narrow { state } else { "heartbeats" }.into(), "quiet").right_aligned();
-    drawing.add(Shape::new("heartbeats".into(), top, "").text(note));
+    let top = point(area.right() - if layout.is_tight { 6.0 } else { 8.0 }, area.bottom());
+    if layout.is_tight {
+        let chassis = machine::chassis("coordinator".into(), area, Band::Top(area.height), class);
+        drawing.add(machine::row_nameplate(chassis, "coordinator", &[state.to_owned()], (area.width, area.height)));
+    } else {
+        let note = if is_narrow { "" } else { state };
+        drawing.add_machine("coordinator", area, (class, Icon::Group), ["coordinator", note]);
+        let note = label(-10.0, 12.5, if is_narrow { state } else { "heartbeats" }.into(), "quiet").right_aligned();
+        drawing.add(Shape::new("heartbeats".into(), top, "").text(note));
+    }
     for (index, member) in group.members.iter().enumerate().rev() {
-        let start = point(slot(index).right(), slot(index).y + BAND / 2.0);
+        let start = point(layout.member.right(), layout.member(index).y + layout.band / 2.0);
         let route = Route::new(start, &[point(top.x, start.y)], top, 10.0);
         drawing.add(wire::line(
             format!("session/{}", member.id),
@@ -124,13 +253,13 @@ fn fill(member: ConsumerIndex) -> &'static str {
 }
 
 /// The position stays where it is, and the log moves past it.
-fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Point) {
+fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Point) -> Vec<PlacedRecord> {
     let (index, pitch) = (lane.partition.index, (row.width / 14.0).min(row.height).max(12.0));
-    let (bar, half) = (row.x + 22.0 + READ_SLOTS as f64 * pitch, (row.height / 2.0 - 3.0).min(13.0));
-    drawing.add_track(
-        &index.to_string(),
-        rect(row.x + 25.0, row.center().y - half + 2.0, row.width - 38.0, 2.0 * half - 4.0),
-    );
+    let half = (row.height / 2.0 - 3.0).clamp(row.height.min(16.0) / 2.0 - 2.0, 13.0);
+    let bar = row.x + 22.0 + READ_SLOTS as f64 * pitch;
+    // The tracks of thin lanes stay apart.
+    let track = (2.0 * half - 4.0).min(row.height - 10.0);
+    drawing.add_track(&index.to_string(), rect(row.x + 25.0, row.center().y - track / 2.0, row.width - 38.0, track));
     let shown_to = lane.waiting.start + ((row.right() - bar - 32.0) / pitch) as i64;
     let (cell, mut placed) = (rect(1.5, -half, pitch - 3.0, 2.0 * half), Vec::new());
     for (offset, key) in lane.records.iter().filter(|(offset, _)| *offset < shown_to) {
@@ -144,7 +273,6 @@ fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Poin
         drawing.add_from(origin, record::small(shape, cell, Some(key), false));
         placed.push(PlacedRecord::new(RecordLocation::new(lane.partition, None, *offset), cell.moved(at)));
     }
-    drawing.add_log_button(&format!("records of {}", lane.partition), placed);
     let more = Some(lane.waiting.end - shown_to).filter(|more| *more > 0).map(|more| format!("+{more}"));
     let tone = if lane.reader.is_some() { "tone-good" } else { "tone-danger" };
     drawing.add(
@@ -153,9 +281,10 @@ fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Poin
             .text(label(row.width - 9.0, 4.0, more.unwrap_or_default(), "cv-danger").right_aligned())
             .rect(rect(bar - row.x - 1.5, -half - 2.0, 3.0, 2.0 * half + 4.0), 0.0, "tone-fill"),
     );
+    placed
 }
 
-fn add_wires(drawing: &mut Drawing, group: &Rebalance, lane: &GroupLane, from: Point, slot: impl Fn(usize) -> Bounds) {
+fn add_wires(drawing: &mut Drawing, group: &Rebalance, lane: &GroupLane, from: Point, layout: &Layout) {
     let index = lane.partition.index;
     for (place, member) in group.members.iter().enumerate() {
         let class = match lane.reader == Some(member.id) {
@@ -163,7 +292,7 @@ fn add_wires(drawing: &mut Drawing, group: &Rebalance, lane: &GroupLane, from: P
             false if !lane.claimants.contains(&member.id) => continue,
             _ => "wire cut",
         };
-        let to = point(slot(place).x, slot(place).center().y);
+        let to = point(layout.member.x, layout.member(place).center().y);
         drawing.add(Curve::horizontal(from, to).wire(format!("wire/{index}/{}", member.id), class));
     }
     if lane.reader.is_none() && lane.claimants.is_empty() {
@@ -175,9 +304,10 @@ fn add_wires(drawing: &mut Drawing, group: &Rebalance, lane: &GroupLane, from: P
 fn add_chart(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
     let length_ms = (group.period.end - group.period.start).max(PERIOD_MS_MIN) as f64;
     let x = |ms: i64| (ms - group.period.start) as f64 / length_ms * area.width;
+    let (pitch, right) = (area.height / group.lanes.len() as f64, drawing.width - MARGIN - area.x);
     let mut chart = Shape::new("chart".into(), point(area.x, area.y), "tone-danger");
     for (row, lane) in group.lanes.iter().enumerate() {
-        let y = 14.0 * row as f64;
+        let y = pitch * (row as f64 + 0.5) - 7.0;
         let bar = |period: &Range<i64>| rect(x(period.start), y + 1.0, x(period.end) - x(period.start), 12.0);
         chart = chart.rect(rect(0.0, y + 1.0, area.width, 12.0), 3.0, "cv-track");
         for (id, period) in &lane.spans {
@@ -196,7 +326,7 @@ fn add_chart(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
         }
         chart = chart
             .text(label(-6.0, y + 11.0, lane.partition.index.to_string(), "quiet").right_aligned())
-            .text(label(area.width + 58.0, y + 11.0, lane.unread().unwrap_or_default(), "cv-danger").right_aligned());
+            .text(label(right, y + 11.0, lane.unread().unwrap_or_default(), "cv-danger").right_aligned());
     }
     let title = group.changes.is_empty().then(|| (group.period.start, "who was reading, over time".to_owned()));
     // Each change begins a new count.
@@ -212,7 +342,7 @@ fn add_chart(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
         for (at, text) in marks {
             let text = drawing.cast.label(text);
             let width = width_px(&text, TextStyle::Small);
-            let left = (x(at) - width / 2.0).max(0.0);
+            let left = (x(at) - width / 2.0).min(right - width).max(0.0);
             chart = chart.path(Path::at(x(at), -2.0).vertical_to(area.height + 2.0), "now-line");
             if left > free {
                 (chart, free) = (chart.text(label(left, baseline, text, "quiet")), left + width + 3.0);

@@ -9,9 +9,11 @@ use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::Body;
 use kafka_lab_view::cluster::{Health, Tone};
 
-use super::drawing::{Drawing, style};
+use super::drawing::{Drawing, shorten, style};
 use crate::kit::machine::{self, Band, FOLDED};
-use crate::paint::shape::{Bounds, rect};
+use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
+use crate::paint::text::{elide, width_px};
+use crate::pictures::cluster::tone_class;
 
 /// Between two chips, or two rows.
 pub(super) const GAP: f64 = 5.0;
@@ -73,6 +75,27 @@ impl Drawing {
         self.add_button(it, bounds);
     }
 
+    /// Adds a machine with a thin band, which has no icon. Its note is at the right, if it fits.
+    pub(super) fn add_slim(&mut self, key: &str, (bounds, band): (Bounds, f64), class: &'static str, texts: [&str; 2]) {
+        let ([name, note], baseline, room) = (texts, band / 2.0 + 4.5, bounds.width - 2.0 * machine::SPACE);
+        let fits = width_px(name, TextStyle::Bold) + machine::SPACE + width_px(note, TextStyle::Small) <= room;
+        let note = label(machine::SPACE + room, baseline, if fits { note } else { "" }.into(), "on-band");
+        let name = label(machine::SPACE, baseline, shorten(name, TextStyle::Bold, room), "on-band");
+        let chassis = machine::chassis(key.to_owned(), bounds, Band::Top(band), class);
+        self.add(chassis.text(name.styled(TextStyle::Bold)).text(note.right_aligned()));
+    }
+
+    /// Adds a selectable machine with a thin band, and its status in the first [`machine::LINE`] of its body.
+    pub(super) fn add_small_card(&mut self, it: &Body, bounds: Bounds, band: f64) {
+        let [name, note] = self.chip_texts(it, false);
+        self.add_slim(&it.full_name(), (bounds, band), style(it).0, [&name, ""]);
+        let note = elide(&note, TextStyle::Small, bounds.width - machine::SPACE - 2.0);
+        let note = label(machine::SPACE, band + 13.0, note, tone_class(self.marked(it).tone));
+        self.add(Shape::new(format!("status/{}", it.name), point(bounds.x, bounds.y), "").text(note));
+        self.machines.push((it.target, bounds));
+        self.add_button(it, bounds);
+    }
+
     /// Adds a selectable machine with its name and status in a band at its left, usually [`machine::ROW_BAND`] wide.
     /// Returns its body.
     pub(super) fn add_row(&mut self, it: &Body, bounds: Bounds, band_width: f64) -> Bounds {
@@ -96,4 +119,10 @@ pub(super) fn share(line: Bounds, widths: &[f64]) -> Vec<Bounds> {
         bounds
     };
     widths.iter().map(place).collect()
+}
+
+/// Stretches lengths from their least towards their most, all by the same share, until they have used up `spare`.
+pub(super) fn stretch<const N: usize>(spare: f64, lengths: [(f64, f64); N]) -> [f64; N] {
+    let share = (spare / lengths.iter().map(|(least, most)| most - least).sum::<f64>()).clamp(0.0, 1.0);
+    lengths.map(|(least, most)| (least + share * (most - least)).floor())
 }

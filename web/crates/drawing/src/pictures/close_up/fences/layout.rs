@@ -2,7 +2,7 @@
 
 use kafka_lab_view::close_up::{Fence, Fences};
 
-use super::super::drawing::{BAND, MARGIN};
+use super::super::drawing::{BAND, Drawing, MARGIN};
 use crate::paint::shape::{Bounds, Point, point, rect};
 
 pub(super) const CELL: f64 = 44.0;
@@ -12,6 +12,11 @@ const WALL_PITCH: f64 = 76.0;
 /// A picture that is this much narrower than it wants still has its programs at the left.
 const SLACK: f64 = 90.0;
 
+/// The height of a wide picture with a transaction, without its coordinator's lines.
+const FULL_HEIGHT: f64 = 512.0;
+/// The height of the input as a row.
+pub(super) const INPUT_ROW: f64 = CELL + 12.0;
+
 /// It is only enlarged for as long as it keeps this width.
 pub(crate) fn width_wanted(fences: &Fences) -> f64 {
     if fences.transactions.is_empty() { 700.0 } else { 870.0 }
@@ -19,6 +24,7 @@ pub(crate) fn width_wanted(fences: &Fences) -> f64 {
 
 pub(super) struct Layout {
     pub is_wide: bool,
+    pub is_low: bool,
     pub source: Bounds,
     pub input: Bounds,
     pub programs: Vec<Bounds>,
@@ -33,9 +39,13 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub(super) fn new(fences: &Fences, width: f64, has_slots: bool) -> Self {
+    pub(super) fn new(fences: &Fences, drawing: &Drawing) -> Self {
+        let Drawing { width, has_slots, room, .. } = *drawing;
         let (is_wide, has_transactions, count) =
             (width >= width_wanted(fences) - SLACK, !fences.transactions.is_empty(), fences.programs.len());
+        let lines = 16.0 * fences.transactions.len() as f64;
+        // On a small laptop, the input is a row and the transaction's coordinator a band.
+        let is_low = is_wide && has_transactions && room < FULL_HEIGHT + lines;
         let left = if is_wide { 326.0 } else { 34.0 };
         let right = width
             - MARGIN
@@ -45,18 +55,20 @@ impl Layout {
                 (true, false) => 10.0,
             };
         let row = |y, height| rect(left, y, right - left, height);
-        let input = row(if is_wide { 4.0 } else { BAND + 20.0 }, 96.0);
+        let input = row(if is_wide { 4.0 } else { BAND + 20.0 }, if is_low { INPUT_ROW } else { 96.0 });
         let program_height = if has_slots || has_transactions { 140.0 } else { 80.0 };
         let programs = Vec::from_iter((0..count).map(|index| match is_wide {
-            true => rect(24.0, 192.0 + 162.0 * index as f64, 158.0, program_height),
+            true => rect(24.0, if is_low { 104.0 } else { 192.0 } + 162.0 * index as f64, 158.0, program_height),
             false => {
                 let pitch = (width - 2.0 * MARGIN + 6.0) / count.max(2) as f64;
                 rect(MARGIN + pitch * index as f64, input.bottom() + 18.0, pitch - 6.0, program_height)
             }
         }));
         let output = row(input.bottom() + if is_wide { 14.0 } else { program_height + 104.0 }, 192.0);
-        let coordinator = row(output.bottom() + 28.0, BAND + 8.0 + 16.0 * fences.transactions.len() as f64);
-        let group = row(coordinator.bottom() + 12.0, 118.0);
+        let coordinator =
+            if is_low { row(output.bottom() + 20.0, 30.0) } else { row(output.bottom() + 28.0, BAND + 8.0 + lines) };
+        let group = row(coordinator.bottom() + if is_low { 6.0 } else { 12.0 }, 118.0);
+        let source_y = if is_low { input.center().y - BAND / 2.0 } else { input.y + 48.0 };
         let reader = match is_wide {
             true => rect(right + 20.0, output.y, 102.0, 232.0),
             false => row(group.bottom() + 12.0, 106.0),
@@ -64,8 +76,9 @@ impl Layout {
         let bottom = if has_transactions { group.bottom().max(reader.bottom()) } else { output.bottom() };
         Layout {
             is_wide,
-            source: if is_wide { rect(24.0, input.y + 48.0, 262.0, BAND) } else { rect(MARGIN, 2.0, 262.0, BAND) },
-            height: programs.iter().map(|it| it.bottom()).fold(bottom, f64::max) + MARGIN,
+            is_low,
+            source: if is_wide { rect(24.0, source_y, 262.0, BAND) } else { rect(MARGIN, 2.0, 262.0, BAND) },
+            height: programs.iter().map(|it| it.bottom()).fold(bottom, f64::max) + if is_low { 4.0 } else { MARGIN },
             has_epoch: fences.gates.iter().any(|it| it.fence == Fence::Epoch),
             input,
             programs,

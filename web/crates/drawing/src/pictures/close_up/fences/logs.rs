@@ -3,21 +3,36 @@
 use kafka_lab_view::close_up::{Entry, EntryState, Fences, Ledger};
 
 use super::super::drawing::{BAND, Drawing, PADDING, around};
-use super::layout::{CELL, Layout};
+use super::layout::{CELL, INPUT_ROW, Layout};
 use super::{TRANSACTION, add_route};
-use crate::kit::machine::Icon;
+use crate::kit::machine::{self, Band, Icon};
 use crate::kit::wire::{self, Route};
-use crate::kit::{mark, record};
+use crate::kit::{key_fill, log, mark, record};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::text::width_px;
 
-const PITCH: f64 = CELL + 6.0;
 const MARKER_PITCH: f64 = 24.0;
+/// A lower record only has its key.
+const LOW: f64 = 34.0;
 
-/// Where each offset starts, for as many of the newest as fit, and then where the log ends.
-fn columns(ledger: &Ledger, area: Bounds) -> Vec<(i64, f64)> {
+/// The face of a record on a log that is this high.
+fn cell(height: f64) -> Bounds {
+    rect(0.0, 0.0, height.max(LOW), height)
+}
+
+fn pitch(height: f64) -> f64 {
+    cell(height).width + 6.0
+}
+
+/// Where each offset starts, and then where the log ends.
+type Columns = Vec<(i64, f64)>;
+
+/// For as many of the newest as fit.
+pub(super) fn columns(ledger: &Ledger, area: Bounds) -> Columns {
     let markers = ledger.markers.iter().map(|(offset, _)| (*offset, MARKER_PITCH));
-    let mut all =
-        Vec::from_iter(ledger.entries.iter().map(|it| (it.offset, PITCH)).chain(markers).chain([(i64::MAX, 0.0)]));
+    let mut all = Vec::from_iter(
+        ledger.entries.iter().map(|it| (it.offset, pitch(area.height))).chain(markers).chain([(i64::MAX, 0.0)]),
+    );
     all.sort_by_key(|(offset, _)| *offset);
     let mut rest: f64 = all.iter().map(|(_, width)| width).sum();
     let mut x = area.x;
@@ -40,22 +55,34 @@ fn border(columns: &[(i64, f64)], offset: i64) -> f64 {
     columns.iter().find(|(at, _)| *at >= offset).map_or(0.0, |(_, x)| x - 3.0)
 }
 
-fn add_broker(drawing: &mut Drawing, ledger: &Ledger, area: Bounds) {
-    let (look, note) = match ledger.leader {
+/// How a topic's machine looks, and which broker that is.
+pub(super) fn broker(ledger: &Ledger) -> ((&'static str, Icon), String) {
+    match ledger.leader {
         Some(id) => (("cv-leading", Icon::Broker), format!("on broker {id}")),
         None => (("cv-crashed", Icon::Stopped), "no leader".to_owned()),
-    };
+    }
+}
+
+fn add_broker(drawing: &mut Drawing, ledger: &Ledger, area: Bounds) {
+    let (look, note) = broker(ledger);
     drawing.add_machine(&format!("topic/{}", ledger.name), area, look, [&ledger.name, &note]);
 }
 
-fn entry(key: String, at: Point, it: &Entry, size: f64) -> Shape {
-    let cell = rect(0.0, 0.0, size, size);
+pub(super) fn entry(key: String, at: Point, it: &Entry, cell: Bounds) -> Shape {
     let class = match it.state {
         EntryState::Aborted => "asleep tone-quiet",
         EntryState::Twice => "tone-danger loud",
         _ => TRANSACTION,
     };
-    let shape = record::face(Shape::new(key, at, class), cell, Some(&it.key), Some(&it.value), false);
+    let shape = Shape::new(key, at, class);
+    let shape = match () {
+        () if cell.height >= LOW => record::face(shape, cell, Some(&it.key), Some(&it.value), false),
+        () if cell.width < width_px(&it.key, TextStyle::Small) + 4.0 || cell.width < LOW => {
+            record::small(shape, cell, Some(&it.key), false)
+        }
+        () => record::blank(shape, cell, key_fill::hue(Some(&it.key)), false)
+            .text(label(cell.center().x, cell.center().y + 3.0, it.key.clone(), "cell-key on-key").centred()),
+    };
     match it.state {
         EntryState::Counts => shape,
         EntryState::Aborted => record::strike(shape, cell, "aborted-strike"),
@@ -63,24 +90,17 @@ fn entry(key: String, at: Point, it: &Entry, size: f64) -> Shape {
     }
 }
 
-fn add_log(drawing: &mut Drawing, ledger: &Ledger, area: Bounds, origin: Point) -> Vec<(i64, f64)> {
-    let columns = columns(ledger, area);
-    drawing.add_track(&ledger.name, area);
+/// Adds the records and markers that fit, without their track. With `has_words`, a record's state is named under it.
+pub(super) fn add_log(drawing: &mut Drawing, ledger: &Ledger, area: Bounds, origin: Point, has_words: bool) -> Columns {
+    let (columns, cell) = (columns(ledger, area), cell(area.height));
     for &(offset, x) in &columns {
-        let key = format!("record/{}/{offset}", ledger.name);
+        let (key, at) = (format!("record/{}/{offset}", ledger.name), point(x, area.y));
         if let Some(it) = ledger.entries.iter().find(|it| it.offset == offset) {
-            drawing.add_record_button(
-                ledger.partition,
-                offset,
-                format!("{} {} {}", it.key, it.value, it.state.word()).trim_end(),
-                rect(x, area.y, CELL, CELL),
-            );
-            let word = if it.state == EntryState::Open { "" } else { it.state.word() };
-            drawing.add_from(
-                Some(origin),
-                entry(key, point(x, area.y), it, CELL)
-                    .text(label(CELL / 2.0, CELL + 18.0, word.into(), "tone-text").centred()),
-            );
+            let name = format!("{} {} {}", it.key, it.value, it.state.word());
+            drawing.add_record_button(ledger.partition, offset, name.trim_end(), cell.moved(at));
+            let word = if it.state == EntryState::Open || !has_words { "" } else { it.state.word() };
+            let word = label(cell.center().x, cell.height + 18.0, word.into(), "tone-text").centred();
+            drawing.add_from(Some(origin), entry(key, at, it, cell).text(word));
         } else if let Some((_, aborts)) = ledger.markers.iter().find(|(at, _)| *at == offset) {
             let shape = record::marker(Shape::new(key, point(x + 9.0, area.center().y), ""), around(9.5), *aborts);
             drawing.add_record_button(ledger.partition, offset, "marker", around(12.0).moved(shape.at));
@@ -90,15 +110,55 @@ fn add_log(drawing: &mut Drawing, ledger: &Ledger, area: Bounds, origin: Point) 
     columns
 }
 
+/// How many records are too old to be shown.
+pub(super) fn hidden(ledger: &Ledger, columns: &Columns) -> usize {
+    ledger.entries.iter().filter(|it| it.offset < columns[0].0).count()
+}
+
+/// The input's records, and the bar at the committed offset, which sticks out by `overhang`.
+fn add_input_log(drawing: &mut Drawing, fences: &Fences, area: Bounds, origin: Point, overhang: f64) -> Columns {
+    let columns = add_log(drawing, &fences.input, area, origin, false);
+    let bar = Shape::new("committed".into(), point(border(&columns, fences.committed), area.y), "tone-good");
+    drawing.add(mark::bar(bar, -overhang, area.height + overhang));
+    columns
+}
+
+/// The input with its band at the left. Where records don't fit, their number takes the first one's place.
+pub(super) fn add_input_row(drawing: &mut Drawing, fences: &Fences, row: Bounds, origin: Point) {
+    const COUNT: f64 = 22.0;
+    let (ledger, ((class, _), note)) = (&fences.input, broker(&fences.input));
+    let is_low = row.height < INPUT_ROW;
+    let note = if ledger.leader.is_none() { note } else { format!("committed {}", fences.committed) };
+    let (band, notes) = if is_low && ledger.leader.is_some() { (72.0, vec![]) } else { (92.0, vec![note]) };
+    let chassis = machine::chassis(format!("topic/{}", ledger.name), row, Band::Side(band), class);
+    drawing.add(machine::row_nameplate(chassis, &ledger.name, &notes, (band, row.height)));
+    let height = if is_low { 24.0 } else { CELL };
+    let mut area = rect(row.x + band + 7.0, row.center().y - height / 2.0, row.width - band - 13.0, height);
+    drawing.add(log::narrow_track(Shape::new(format!("track/{}", ledger.name), Point::default(), "log"), area));
+    let at = point(area.x + COUNT / 2.0 - 2.0, area.center().y + 4.0);
+    if hidden(ledger, &columns(ledger, area)) > 0 {
+        area = Bounds { x: area.x + COUNT, width: area.width - COUNT, ..area };
+    }
+    let columns = add_input_log(drawing, fences, area, origin, 3.0);
+    add_count(drawing, "older/input", at, hidden(ledger, &columns));
+}
+
+/// Marks the records that are left out.
+pub(super) fn add_count(drawing: &mut Drawing, key: &str, at: Point, hidden: usize) {
+    if hidden > 0 {
+        drawing.add(Shape::new(key.into(), at, "").text(label(0.0, 0.0, format!("+{hidden}"), "quiet").centred()));
+    }
+}
+
 pub(super) fn add_input(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
+    let origin = point(layout.source.right() - CELL, layout.source.y);
+    if layout.is_low {
+        return add_input_row(drawing, fences, layout.input, origin);
+    }
     let area = rect(layout.input.x + 14.0, layout.input.y + BAND + 10.0, layout.input.width - 28.0, CELL);
     add_broker(drawing, &fences.input, layout.input);
-    let columns = add_log(drawing, &fences.input, area, point(layout.source.right() - CELL, layout.source.y));
-    drawing.add(mark::bar(
-        Shape::new("committed".into(), point(border(&columns, fences.committed), area.y), "tone-good"),
-        -7.0,
-        CELL + 7.0,
-    ));
+    drawing.add_track(&fences.input.name, area);
+    add_input_log(drawing, fences, area, origin, 7.0);
     let note = label(-PADDING, 21.0, format!("committed {}", fences.committed), "on-band").styled(TextStyle::SmallBold);
     if layout.input.width > 320.0 && fences.input.leader.is_some() {
         drawing.add(
@@ -108,7 +168,7 @@ pub(super) fn add_input(drawing: &mut Drawing, fences: &Fences, layout: &Layout)
     }
 }
 
-/// Returns where the newest open record is, of the transaction that has the pending offset if there is one.
+/// Returns where the open record is.
 pub(super) fn add_output(drawing: &mut Drawing, fences: &Fences, layout: &Layout) -> Option<Bounds> {
     let (ledger, area, entrance) = (&fences.output, layout.log(), layout.entrance(false));
     add_broker(drawing, ledger, layout.output);
@@ -117,31 +177,42 @@ pub(super) fn add_output(drawing: &mut Drawing, fences: &Fences, layout: &Layout
         &Route::new(entrance, &[], point(area.x, entrance.y), 0.0),
         "cv-producer",
     ));
-    let columns = add_log(drawing, ledger, area, point(entrance.x + 20.0, area.y));
-    let hidden = ledger.entries.iter().filter(|it| it.offset < columns[0].0).count();
+    drawing.add_track(&ledger.name, area);
+    let columns = add_log(drawing, ledger, area, point(entrance.x + 20.0, area.y), true);
+    let hidden = hidden(ledger, &columns);
     if hidden > 0 && layout.output.width >= 270.0 {
         let note = label(-PADDING, 21.0, format!("+{hidden} older"), "on-band").right_aligned();
-        drawing.add(
-            Shape::new(
-                "older".into(),
-                point(layout.output.right(), layout.output.y),
-                if ledger.leader.is_some() { "cv-leading" } else { "cv-crashed" },
-            )
-            .text(note),
-        );
+        let ((class, _), _) = broker(ledger);
+        drawing.add(Shape::new("older".into(), point(layout.output.right(), layout.output.y), class).text(note));
     }
     if layout.has_transactions {
-        let (x, words) = (border(&columns, ledger.last_stable_offset), "last stable offset");
-        let tag = mark::tag_area(0.0, -7.0 - mark::TAG_HEIGHT, words);
-        let tag = Bounds { x: (1.5 - tag.width).max(area.x - 4.5 - x), ..tag };
-        let shape = mark::bar(Shape::new("last-stable".into(), point(x, area.y), TRANSACTION), -10.0, CELL + 6.0);
-        drawing.add(mark::tag(shape, tag, words.into()));
+        add_last_stable(drawing, ledger, (area, &columns), 6.0);
     }
+    open_record(fences, area, &columns)
+}
+
+/// Its bar sticks out of the log by `overhang`.
+pub(super) fn add_last_stable(
+    drawing: &mut Drawing,
+    ledger: &Ledger,
+    (area, columns): (Bounds, &Columns),
+    overhang: f64,
+) {
+    let (x, words) = (border(columns, ledger.last_stable_offset), "last stable offset");
+    let tag = mark::tag_area(0.0, -1.0 - overhang - mark::TAG_HEIGHT, words);
+    let tag = Bounds { x: (1.5 - tag.width).max(area.x - 4.5 - x), ..tag };
+    let shape = Shape::new("last-stable".into(), point(x, area.y), TRANSACTION);
+    drawing.add(mark::tag(mark::bar(shape, -10.0, area.height + overhang), tag, words.into()));
+}
+
+/// Where the newest open record is, of the transaction that has the pending offset if there is one.
+pub(super) fn open_record(fences: &Fences, area: Bounds, columns: &Columns) -> Option<Bounds> {
     let is_tied = |it: &&Entry| {
         it.state == EntryState::Open && fences.pending.is_none_or(|offset| offset.producer == it.producer)
     };
-    let open = ledger.entries.iter().rfind(is_tied)?;
-    columns.iter().find(|(at, _)| *at == open.offset).map(|(_, x)| rect(*x, area.y, CELL, CELL + 2.0))
+    let open = fences.output.entries.iter().rfind(is_tied)?;
+    let (_, x) = columns.iter().find(|(at, _)| *at == open.offset)?;
+    Some(rect(*x, area.y, area.height, area.height + 2.0))
 }
 
 pub(super) fn add_reader(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
@@ -171,7 +242,7 @@ pub(super) fn add_reader(drawing: &mut Drawing, fences: &Fences, layout: &Layout
         );
         drawing.add_copy(fences.output.partition, it.offset, rect(at.x, at.y, STEP - 3.0, STEP - 3.0));
         drawing.add(
-            entry(format!("read/{}", it.offset), at, it, STEP - 3.0)
+            entry(format!("read/{}", it.offset), at, it, cell(STEP - 3.0))
                 .entering_from(format!("record/{}/{}", fences.output.name, it.offset)),
         );
     }

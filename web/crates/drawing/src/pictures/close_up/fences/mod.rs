@@ -1,26 +1,32 @@
 //! Exactly-once: stamped requests that pass or stop at walls, and the transaction that ties a record to an offset.
 
+mod compact;
 mod layout;
 mod logs;
 mod requests;
 
-use kafka_lab_view::close_up::{Fences, Program, Progress};
+use kafka_lab_view::close_up::{Fences, Program, Progress, Transaction};
 use kafka_lab_view::cluster::Health;
 
 use self::layout::Layout;
 pub(super) use self::layout::width_wanted;
 use super::drawing::{BAND, Drawing, PADDING, Status, owner, style};
-use crate::kit::machine::Icon;
+use super::tight::Tightness;
+use crate::kit::machine::{Icon, SPACE};
 use crate::kit::record;
 use crate::kit::wire::{self, Curve, Route};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
-use crate::paint::text::elide;
+use crate::paint::text::{elide, width_px};
 use crate::pictures::cluster::tone_class;
 
 const TRANSACTION: &str = "cv-transaction";
+const TIE: &str = "both count, or neither";
 
 pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
-    let layout = Layout::new(fences, drawing.width, drawing.has_slots);
+    if drawing.tightness > Tightness::Full {
+        return compact::draw(fences, drawing);
+    }
+    let layout = Layout::new(fences, &drawing);
     logs::add_input(&mut drawing, fences, &layout);
     let open = logs::add_output(&mut drawing, fences, &layout);
     if let Some(source) = &fences.source {
@@ -51,12 +57,33 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
     Drawing { height: layout.height, focus: Some(rect(0.0, top, drawing.width, bottom + 4.0 - top)), ..drawing }
 }
 
+fn look(program: &Program) -> (&'static str, Icon) {
+    if program.is_zombie { ("cv-fenced", Icon::Frozen) } else { style(&program.writer) }
+}
+
+/// The class of one of a program's wires, which is `usual` unless something is wrong with it or it is idle.
+fn wire_class(program: &Program, carries_records: bool, usual: &'static str) -> &'static str {
+    match () {
+        () if program.writer.health != Health::Up => "wire stalled",
+        () if program.is_cut_off && carries_records => "wire cut",
+        // With two programs, the wires that matter stand out.
+        () if !program.is_reading && program.requests.iter().all(|it| it.progress == Progress::Handled) => {
+            "wire unused"
+        }
+        () => usual,
+    }
+}
+
 /// Its producer's state and button, and then its consumer's.
 fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
     let Program { writer, reader, .. } = program;
-    let look = if program.is_zombie { ("cv-fenced", Icon::Frozen) } else { style(writer) };
     let name = drawing.cast.name(&writer.name);
-    drawing.add_machine(&writer.full_name(), area, look, [&name, if program.is_zombie { "zombie" } else { "" }]);
+    drawing.add_machine(
+        &writer.full_name(),
+        area,
+        look(program),
+        [&name, if program.is_zombie { "zombie" } else { "" }],
+    );
     let (half, inner) = ((area.height - BAND) / 2.0, area.width - 2.0 * PADDING);
     let reads = format!("{}: {}", reader.name, reader.status);
     for (body, text, top) in [(writer, &writer.status, area.y + BAND), (reader, &reads, area.y + BAND + half)] {
@@ -99,30 +126,39 @@ fn add_wires(drawing: &mut Drawing, program: &Program, area: Bounds, layout: &La
             true => vec![point(x, from.y), point(x, to.y)],
             false => vec![point(from.x, y), point(x, y), point(x, to.y)],
         };
-        let class = match () {
-            () if program.writer.health != Health::Up => "wire stalled",
-            () if program.is_cut_off && lane == 1 => "wire cut",
-            // With two programs, the wires that matter stand out.
-            () if !program.is_reading && program.requests.iter().all(|it| it.progress == Progress::Handled) => {
-                "wire unused"
-            }
-            () => class,
-        };
+        let class = wire_class(program, lane == 1, class);
         add_route(drawing, format!("{name}/{id}"), &Route::new(from, &via, to, 12.0), class);
     }
 }
 
+/// The transaction's coordinator as only a band, with as much of its transactions as fits.
+fn add_coordinator_band(drawing: &mut Drawing, fences: &Fences, area: Bounds, class: &'static str) {
+    let list = |text: fn(&Transaction) -> String| fences.transactions.iter().map(text).collect::<Vec<_>>().join(" · ");
+    let open = fences.transactions.iter().max_by_key(|it| (it.state == "open", it.name == fences.writer));
+    let notes = [
+        list(Transaction::describe),
+        list(|it| format!("{} {}", it.name, it.state)),
+        open.map(Transaction::describe).unwrap_or_default(),
+    ];
+    let notes = notes.map(|note| drawing.cast.label(note));
+    let mut choices = notes.iter().flat_map(|note| ["transaction coordinator", "transaction"].map(|name| [name, note]));
+    let fits = |[name, note]: &[&str; 2]| {
+        width_px(name, TextStyle::Bold) + width_px(note, TextStyle::Small) + 3.0 * SPACE <= area.width
+    };
+    drawing.add_slim("coordinator", (area, area.height), class, choices.find(fits).unwrap_or(["transaction", ""]));
+}
+
 fn add_coordinators(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
-    drawing.add_machine(
-        "coordinator",
-        layout.coordinator,
-        (TRANSACTION, Icon::Transaction),
-        ["transaction coordinator", ""],
-    );
-    for (row, it) in (1_u8..).zip(&fences.transactions) {
-        let at = point(layout.coordinator.x + PADDING, layout.coordinator.y + BAND + 16.0 * f64::from(row));
-        let text = label(0.0, 0.0, drawing.cast.label(it.describe()), "tone-fill").styled(TextStyle::Bold);
-        drawing.add(Shape::new(format!("transactional-id/{}", it.name), at, TRANSACTION).text(text));
+    if layout.is_low {
+        add_coordinator_band(drawing, fences, layout.coordinator, TRANSACTION);
+    } else {
+        let look = (TRANSACTION, Icon::Transaction);
+        drawing.add_machine("coordinator", layout.coordinator, look, ["transaction coordinator", ""]);
+        for (row, it) in (1_u8..).zip(&fences.transactions) {
+            let at = point(layout.coordinator.x + PADDING, layout.coordinator.y + BAND + 16.0 * f64::from(row));
+            let text = label(0.0, 0.0, drawing.cast.label(it.describe()), "tone-fill").styled(TextStyle::Bold);
+            drawing.add(Shape::new(format!("transactional-id/{}", it.name), at, TRANSACTION).text(text));
+        }
     }
     drawing.add_machine("group", layout.group, ("cv-server", Icon::Group), ["group coordinator", ""]);
     let (pending, entrance) = (layout.pending(), layout.entrance(true));
@@ -142,19 +178,22 @@ fn add_coordinators(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
                 .text(label(0.0, 0.0, name.into(), "quiet").centred()),
         );
     }
+    add_offsets(drawing, fences, [committed, pending], ["offset"; 2], entrance);
+}
+
+/// The committed offset, and the pending one, which comes in through `entrance`.
+fn add_offsets(drawing: &mut Drawing, fences: &Fences, areas: [Bounds; 2], names: [&str; 2], entrance: Point) {
+    let face = |place: usize| areas[place].moved(Point::default() - areas[place].center());
     // A pending offset that commits keeps its key, and so slides over.
-    let offset = |number: i64, suffix: &str, area: Bounds, class| {
-        requests::offset_face(Shape::new(format!("offset/{number}{suffix}"), area.center(), class), number)
+    let offset = |number: i64, suffix: &str, place: usize, class| {
+        let shape = Shape::new(format!("offset/{number}{suffix}"), areas[place].center(), class);
+        requests::offset_face(shape, face(place), names[place], number)
     };
-    drawing.add(offset(fences.committed, "", committed, "tone-good loud"));
-    if let Some(it) = fences.pending {
-        let suffix = if it.offset == fences.committed { "/again" } else { "" };
-        let shape = offset(it.offset, suffix, pending, if is_aborted { "tone-quiet" } else { "tone-transaction loud" });
-        drawing.add_from(
-            Some(entrance),
-            if is_aborted { record::strike(shape, requests::face(), "tone-line") } else { shape },
-        );
-    }
+    drawing.add(offset(fences.committed, "", 0, "tone-good loud"));
+    let Some(it) = fences.pending else { return };
+    let suffix = if it.offset == fences.committed { "/again" } else { "" };
+    let shape = offset(it.offset, suffix, 1, if it.is_aborted { "tone-quiet" } else { "tone-transaction loud" });
+    drawing.add_from(Some(entrance), if it.is_aborted { record::strike(shape, face(1), "tone-line") } else { shape });
 }
 
 /// One line from the open record, through the coordinator, to the pending offset.
@@ -177,9 +216,14 @@ fn add_ties(drawing: &mut Drawing, fences: &Fences, layout: &Layout, open: Optio
     let route = Route::new(from, &[point(from.x + 9.0, from.y), point(from.x + 9.0, to.y)], to, 9.0);
     add_route(drawing, "tie/offset".into(), &route, TRANSACTION);
     let words = open.map(|record| {
-        label(record.center().x - 10.0, coordinator.y - 9.0, "both count, or neither".into(), "tone-fill")
-            .styled(TextStyle::Bold)
-            .right_aligned()
+        label(
+            record.center().x - 10.0,
+            (coordinator.y - 9.0).max(layout.output.bottom() + 15.0),
+            TIE.into(),
+            "tone-fill",
+        )
+        .styled(TextStyle::Bold)
+        .right_aligned()
     });
     drawing.add(
         words

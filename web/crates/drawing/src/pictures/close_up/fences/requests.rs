@@ -5,41 +5,54 @@ use kafka_lab_view::close_up::{Cargo, Fence, Fences, Gate, Progress, Request};
 use super::super::drawing::{Drawing, around};
 use super::layout::{CELL, Layout};
 use crate::kit::{mark, record};
-use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
 /// From a wall to the centre of a request in front of it.
 const STANDOFF: f64 = CELL / 2.0 + 6.0;
 
-pub(super) fn face() -> Bounds {
-    around(CELL / 2.0)
+/// `face` is around the shape's place.
+pub(super) fn offset_face(shape: Shape, face: Bounds, name: &str, offset: i64) -> Shape {
+    let (above, below) = if face.height < CELL { (-5.0, 14.0) } else { (-7.0, 14.0) };
+    shape
+        .rect(face, record::RADIUS, "tone-box")
+        .text(label(0.0, above, name.into(), "quiet").centred())
+        .text(label(0.0, below, offset.to_string(), "tone-fill").styled(TextStyle::Large).centred())
 }
 
-pub(super) fn offset_face(shape: Shape, offset: i64) -> Shape {
-    shape
-        .rect(face(), record::RADIUS, "tone-box")
-        .text(label(0.0, -7.0, "offset".into(), "quiet").centred())
-        .text(label(0.0, 14.0, offset.to_string(), "tone-fill").styled(TextStyle::Large).centred())
+/// Whether a request is stopped at this wall.
+pub(super) fn is_hit(fences: &Fences, gate: &Gate) -> bool {
+    fences.programs.iter().flat_map(|it| &it.requests).any(|it| it.progress == Progress::Stopped(gate.fence))
+}
+
+/// A wall of this height, and the number that it shows.
+pub(super) fn wall(fences: &Fences, gate: &Gate, at: Point, height: f64) -> (Shape, String) {
+    let class = match () {
+        () if !gate.is_on => "tone-quiet",
+        () if is_hit(fences, gate) => "tone-danger",
+        () => "tone-accent",
+    };
+    let number = if gate.is_on { gate.counter.map_or("–".into(), |it| it.to_string()) } else { "off".into() };
+    (mark::wall(Shape::new(format!("gate/{}", gate.fence.name()), at, class), height, gate.is_on), number)
+}
+
+/// The two numbers of a wall's latest check, what came of it, and whether that is the point now.
+pub(super) fn verdict(fences: &Fences, gate: &Gate) -> Option<([String; 2], bool)> {
+    let check = gate.check.as_ref()?;
+    let is_loud = is_hit(fences, gate) || check.has_passed;
+    // Under a counter that has moved on since, the comparison would look wrong.
+    let is_old = !is_loud && gate.counter != Some(check.known);
+    Some(([check.comparison(), if is_old { "earlier" } else { check.outcome(gate.fence) }.to_owned()], is_loud))
 }
 
 pub(super) fn add_gate(drawing: &mut Drawing, fences: &Fences, gate: &Gate, layout: &Layout) {
     let (name, at, is_low) = (gate.fence.name(), layout.wall(gate.fence), gate.fence == Fence::Generation);
-    let requests = fences.programs.iter().flat_map(|it| &it.requests);
-    let is_hit = { requests }.any(|it| it.progress == Progress::Stopped(gate.fence));
-    let class = match () {
-        () if !gate.is_on => "tone-quiet",
-        () if is_hit => "tone-danger",
-        () => "tone-accent",
-    };
-    let number = if gate.is_on { gate.counter.map_or("–".into(), |it| it.to_string()) } else { "off".into() };
+    let (shape, number) = wall(fences, gate, at, if is_low { 54.0 } else { 64.0 });
     let (title, number) = match is_low {
         true => (label(2.0, -38.0, name.into(), "quiet"), label(10.0, -14.0, number, "tone-fill")),
         false => (label(0.0, -73.0, name.into(), "quiet").centred(), label(0.0, -52.0, number, "tone-fill").centred()),
     };
-    let mut shape =
-        mark::wall(Shape::new(format!("gate/{name}"), at, class), if is_low { 54.0 } else { 64.0 }, gate.is_on)
-            .text(title)
-            .text(number.styled(TextStyle::Large));
+    let mut shape = shape.text(title).text(number.styled(TextStyle::Large));
     if gate.fence == Fence::Sequence && !fences.writer.is_empty() {
         let whose = elide(
             &format!("last seen from {}", drawing.cast.label(&fences.writer)),
@@ -49,12 +62,8 @@ pub(super) fn add_gate(drawing: &mut Drawing, fences: &Fences, gate: &Gate, layo
         shape = shape.text(label(30.0, -55.0, whose, "cv-notice"));
     }
     drawing.add(shape);
-    let Some(check) = &gate.check else { return };
-    // Under a counter that has moved on since, the comparison would look wrong.
-    let is_old = !is_hit && !check.has_passed && gate.counter != Some(check.known);
-    let [comparison, outcome] =
-        [check.comparison(), if is_old { "earlier" } else { check.outcome(gate.fence) }.to_owned()];
-    let lines = match is_low {
+    let Some(([comparison, outcome], is_loud)) = verdict(fences, gate) else { return };
+    let [comparison, outcome] = match is_low {
         true => [
             label(10.0, 24.0, comparison, "tone-fill"),
             label(64.0, 22.0, if layout.group.width > 340.0 { outcome } else { String::new() }, "tone-text"),
@@ -64,7 +73,6 @@ pub(super) fn add_gate(drawing: &mut Drawing, fences: &Fences, gate: &Gate, layo
             label(-STANDOFF - 4.0, 63.0, outcome, "tone-text").centred(),
         ],
     };
-    let ([comparison, outcome], is_loud) = (lines, is_hit || check.has_passed);
     let shape = Shape::new(format!("check/{name}"), at, if is_loud { "tone-danger loud" } else { "tone-quiet" });
     drawing.add(shape.text(comparison.styled(TextStyle::Large)).text(outcome));
 }
@@ -87,7 +95,7 @@ pub(super) fn add_requests(drawing: &mut Drawing, fences: &Fences, layout: &Layo
             if let Some(at) = at {
                 drawing.add_from(
                     Some(layout.port(*area, is_offset)),
-                    Shape { at, ..parcel(request, fences, layout.is_wide) },
+                    Shape { at, ..stamped(request, fences, layout.is_wide) },
                 );
             }
             let reply = reply(request).filter(|_| has_room).map(|shape| Shape { at: spot, ..shape });
@@ -99,8 +107,8 @@ pub(super) fn add_requests(drawing: &mut Drawing, fences: &Fences, layout: &Layo
     has_offset
 }
 
-/// It is only stamped with the numbers that a wall checks. Once it is stopped, only the number that stopped it is left.
-fn parcel(request: &Request, fences: &Fences, is_wide: bool) -> Shape {
+/// A request's record or offset, with `face` around its place, and the word for its trouble.
+pub(super) fn parcel(request: &Request, face: Bounds) -> (Shape, &'static str) {
     let (class, note) = match request.progress {
         Progress::Stopped(_) => ("tone-danger loud", ""),
         Progress::Lost => ("tone-danger loud missing", "lost"),
@@ -108,35 +116,41 @@ fn parcel(request: &Request, fences: &Fences, is_wide: bool) -> Shape {
         _ => ("cv-producer loud", ""),
     };
     let shape = Shape::new(format!("request/{}", request.id), point(0.0, 0.0), class);
-    let (mut shape, mut stamps) = match &request.cargo {
-        Cargo::Record { key, value, epoch, sequence } => (
-            record::face(shape, face(), Some(key), Some(value), false),
-            vec![(Fence::Epoch, "epoch", *epoch), (Fence::Sequence, "seq", *sequence)],
-        ),
-        Cargo::Offset { offset, generation } => {
-            (offset_face(shape, *offset), vec![(Fence::Generation, "gen", *generation)])
+    match &request.cargo {
+        Cargo::Record { key, value, .. } => (record::face(shape, face, Some(key), Some(value), false), note),
+        Cargo::Offset { offset, .. } => (offset_face(shape, face, "offset", *offset), note),
+    }
+}
+
+/// It is only stamped with the numbers that a wall checks. Once it is stopped, only the number that stopped it is left.
+pub(super) fn stamps(request: &Request, fences: &Fences) -> Vec<String> {
+    let mut stamps = match request.cargo {
+        Cargo::Record { epoch, sequence, .. } => {
+            vec![(Fence::Epoch, "epoch", epoch), (Fence::Sequence, "seq", sequence)]
         }
+        Cargo::Offset { generation, .. } => vec![(Fence::Generation, "gen", generation)],
     };
     stamps.retain(|(fence, _, number)| match request.progress {
         Progress::Stopped(by) => by == *fence,
         _ => *number >= 0 && fences.gates.iter().any(|it| it.fence == *fence),
     });
-    let words = Vec::from_iter(stamps.iter().map(|(_, name, number)| format!("{name} {number}"))).join(", ");
+    stamps.iter().map(|(_, name, number)| format!("{name} {number}")).collect()
+}
+
+fn stamped(request: &Request, fences: &Fences, is_wide: bool) -> Shape {
+    let ((mut shape, note), words) = (parcel(request, around(CELL / 2.0)), stamps(request, fences).join(", "));
     if !words.is_empty() {
         let tag = mark::tag_area(0.0, -CELL / 2.0 - mark::TAG_HEIGHT - 2.0, &words);
         let is_at_wall = matches!(request.progress, Progress::Arrived | Progress::Stopped(_));
-        shape = mark::tag(
-            shape,
-            Bounds { x: if is_at_wall { CELL / 2.0 - tag.width } else { -tag.width / 2.0 }, ..tag },
-            words,
-        );
+        let x = if is_at_wall { CELL / 2.0 - tag.width } else { -tag.width / 2.0 };
+        shape = mark::tag(shape, Bounds { x, ..tag }, words);
     }
     let note = |x, y| label(x, y, note.into(), "wire-words");
     shape.text(if is_wide { note(0.0, CELL / 2.0 + 13.0).centred() } else { note(CELL / 2.0 + 4.0, 4.0) })
 }
 
 /// The reply to a request that was stopped stays in view, because it is the point.
-fn reply(request: &Request) -> Option<Shape> {
+pub(super) fn reply(request: &Request) -> Option<Shape> {
     let (words, class) = match (request.reply?, request.progress) {
         ((_, Progress::Lost), _) => ("reply lost", "tone-danger"),
         ((true, Progress::Arrived), Progress::Handled) => return None,
