@@ -25,7 +25,7 @@ mod view;
 mod zones;
 
 #[cfg(not(target_family = "wasm"))]
-pub use legibility::{assert_legible, lesson_picture};
+pub use legibility::{assert_legible, lesson_picture, problems_in_box};
 pub use view::{CloseUpView, Press};
 
 use kafka_lab_view::close_up::{CloseUp, Content};

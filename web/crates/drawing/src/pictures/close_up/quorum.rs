@@ -15,7 +15,7 @@ use crate::kit::machine::CHIP_HEIGHT;
 use crate::kit::wire::Curve;
 use crate::kit::{log, machine, record};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
-use crate::paint::text::elide;
+use crate::paint::text::{elide, width_px};
 
 const GAP: f64 = 5.0;
 const CELL_MIN: f64 = 82.0;
@@ -73,7 +73,8 @@ impl Layout {
         let row = rect(EDGE, top, inner, row_pitch - 3.0);
         let frame = rect(EDGE - 3.0, top - 16.0, inner + 6.0, count * row_pitch + 17.0);
         let line = rect(EDGE, frame.bottom() + channel, inner, band + machine::LINE + 2.0 * SQUARES);
-        let sender_width = inner.min(300.0);
+        // It reaches under the middle of every broker, so that its short wire is straight.
+        let sender_width = (inner + 48.0 - inner / quorum.observers.len().max(1) as f64).clamp(240.0, inner);
         let cells = rect(EDGE + head + 4.0, 0.0, inner - head - 4.0, (row.height - 4.0).clamp(32.0, 38.0));
         Layout {
             head,
@@ -126,8 +127,7 @@ pub(super) fn draw(quorum: &Quorum, mut drawing: Drawing, spare: f64) -> Drawing
         }
         if let Some((broker, area)) = quorum.observers.iter().zip(&layout.brokers).find(|it| Some(it.0.id) == *leader) {
             let to = point(area.center().x, area.bottom());
-            // A short wire has no room to bend.
-            let x = if is_tight { to.x.clamp(sender.x + 14.0, sender.right() - 14.0) } else { sender.center().x };
+            let x = if is_tight { to.x } else { sender.center().x };
             let class = if broker.body.health == Health::Up { "cv-producer" } else { "wire stalled" };
             drawing.add(tight::wire("connection", Curve::vertical(point(x, sender.y), to), class));
         }
@@ -210,12 +210,11 @@ fn add_records(
         let is_striped = *offset >= voter.committed;
         // The line above already says "controller".
         let says = drawing.cast.label_of(says).map_or(says.as_str(), machine::short_name);
-        let mut shape = record::metadata(
-            Shape::new(key, ruler.corner(*offset, row), class),
-            cell,
-            [&drawing.cast.label(about), says],
-            is_striped,
-        );
+        let about = drawing.cast.label(about);
+        let about =
+            if width_px(&about, TextStyle::Small) <= cell.width - 2.0 { &about } else { machine::short_name(&about) };
+        let mut shape =
+            record::metadata(Shape::new(key, ruler.corner(*offset, row), class), cell, [about, says], is_striped);
         let number = label(cell.center().x, 12.5, offset.to_string(), record::text_classes(is_striped)[0]);
         if ruler.has_offsets_in_cells() {
             shape = shape.text(number.styled(TextStyle::Offset).centred());

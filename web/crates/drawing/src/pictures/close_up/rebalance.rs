@@ -305,6 +305,9 @@ fn add_chart(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
     let length_ms = (group.period.end - group.period.start).max(PERIOD_MS_MIN) as f64;
     let x = |ms: i64| (ms - group.period.start) as f64 / length_ms * area.width;
     let (pitch, right) = (area.height / group.lanes.len() as f64, drawing.width - MARGIN - area.x);
+    // In a tight box, the lines lie so close together that they would strike out the names.
+    let lines = group.changes.iter().map(|(at, _)| *at).chain(group.rounds.iter().copied());
+    let lines: Vec<i64> = lines.filter(|_| drawing.tightness > Tightness::Bare).collect();
     let mut chart = Shape::new("chart".into(), point(area.x, area.y), "tone-danger");
     for (row, lane) in group.lanes.iter().enumerate() {
         let y = pitch * (row as f64 + 0.5) - 7.0;
@@ -316,6 +319,7 @@ fn add_chart(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
             let busy = busy.map(|it| it.start.max(period.start)..it.end.min(period.end)).filter(|it| !it.is_empty());
             chart = busy.fold(chart, |chart, it| chart.rect(bar(&it), 0.0, "lane-busy"));
             let later = lane.spans.iter().map(|(_, other)| x(other.start) - x(period.start)).filter(|px| *px > 0.0);
+            let later = later.chain(lines.iter().map(|at| x(*at) - x(period.start)).filter(|px| *px > 16.0));
             let (room, name) = (later.fold(bar(period).width, f64::min) - 9.0, drawing.cast.name(&id.to_string()));
             let name =
                 [&name, machine::short_name(&name)].into_iter().find(|it| width_px(it, TextStyle::Small) <= room);

@@ -11,6 +11,7 @@ use kafka_lab_view::cluster::{Health, Tone};
 
 use super::drawing::{Drawing, shorten, style};
 use crate::kit::machine::{self, Band, FOLDED};
+use crate::kit::wire::Curve;
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::cluster::tone_class;
@@ -59,6 +60,14 @@ impl Drawing {
         [self.cast.name(&it.name), note]
     }
 
+    /// Makes a worrying status in a band stand out.
+    fn with_alert(&self, it: &Body, mut band: Shape) -> Shape {
+        for note in band.lines_mut().filter(|line| line.style == TextStyle::Small) {
+            note.class = machine::note_class(self.marked(it).tone);
+        }
+        band
+    }
+
     /// The width at which [`Drawing::add_chip`] leaves nothing out.
     pub(super) fn chip_width(&self, it: &Body, is_folded: bool) -> f64 {
         let [name, note] = self.chip_texts(it, is_folded);
@@ -70,7 +79,7 @@ impl Drawing {
     pub(super) fn add_chip(&mut self, it: &Body, bounds: Bounds, is_folded: bool) {
         let ((class, icon), [name, note]) = (style(it), self.chip_texts(it, is_folded));
         let class = if is_folded { FOLDED } else { class };
-        self.add(machine::chip(it.full_name(), bounds, (class, icon), [&name, &note]));
+        self.add(self.with_alert(it, machine::chip(it.full_name(), bounds, (class, icon), [&name, &note])));
         self.machines.push((it.target, bounds));
         self.add_button(it, bounds);
     }
@@ -101,11 +110,20 @@ impl Drawing {
     pub(super) fn add_row(&mut self, it: &Body, bounds: Bounds, band_width: f64) -> Bounds {
         let [name, note] = self.chip_texts(it, false);
         let chassis = machine::chassis(it.full_name(), bounds, Band::Side(band_width), style(it).0);
-        self.add(machine::row_nameplate(chassis, &name, &[note], (band_width, bounds.height)));
+        self.add(self.with_alert(it, machine::row_nameplate(chassis, &name, &[note], (band_width, bounds.height))));
         self.machines.push((it.target, bounds));
         self.add_button(it, bounds);
         Bounds { x: bounds.x + band_width, width: bounds.width - band_width, ..bounds }
     }
+}
+
+/// A wire that is too short for its two ports is only a line.
+pub(super) fn wire(key: &str, curve: Curve, class: &'static str) -> Shape {
+    let mut shape = curve.wire(key.to_owned(), class);
+    if curve.0[0].distance(curve.0[3]) < 16.0 {
+        shape.inks.truncate(1);
+    }
+    shape
 }
 
 /// Divides a line among chips that want these widths. Each gains or loses the same, so that together they fill it.

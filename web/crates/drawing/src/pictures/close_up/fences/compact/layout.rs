@@ -14,8 +14,8 @@ const EDGE: f64 = 5.0;
 const WIDTH_MAX: f64 = 620.0;
 /// From the output's band to its records: the walls' names and numbers.
 const COUNTERS: f64 = 39.0;
-/// The group coordinator's body.
-const OFFSETS: f64 = 44.0;
+/// The least height of the group coordinator's body.
+const OFFSETS: f64 = 42.0;
 /// What a picture with nothing folded needs beyond its least height, so that it isn't crowded.
 const AIR: f64 = 56.0;
 
@@ -70,9 +70,9 @@ impl Layout {
             if has_group { (6.0, 16.0) } else { (21.0, 21.0) },
             when(has_transactions, (24.0, CHIP_HEIGHT)),
             when(has_group, (5.0, 10.0)),
-            when(has_group, (22.0, 30.0)),
+            when(has_group, (OFFSETS + 22.0, OFFSETS + 44.0)),
         ];
-        let fixed = 2.0 + 32.0 + COUNTERS + (CELL - 4.0) + if has_group { OFFSETS - 2.0 } else { 0.0 } + 3.0;
+        let fixed = 2.0 + 32.0 + COUNTERS + (CELL - 4.0) + 3.0;
         let mut spare = drawing.room - fixed - lengths.iter().map(|(least, _)| least).sum::<f64>();
         if drawing.tightness == Tightness::Bare {
             spare = spare.max(AIR);
@@ -83,18 +83,18 @@ impl Layout {
             spare -= taken;
             taken
         };
-        let (tie, larger) = (take(11.0, has_group && fences.programs.len() == 1), take(6.0, width >= 375.0));
+        let (tie, larger) = (take(11.0, has_group && fences.programs.len() == 1), take(8.0, width >= 375.0));
         let taller = take(INPUT_ROW - 32.0, !has_transactions || drawing.room > 400.0);
-        let [gap, program, channel, band, foot, tie_gap, coordinator, group_gap, group_band] = stretch(spare, lengths);
+        let [gap, program, channel, band, foot, tie_gap, coordinator, group_gap, group] = stretch(spare, lengths);
         let cell = if larger > 0.0 { CELL } else { CELL - 4.0 };
         let top = line(2.0, 32.0 + taller);
         let places = share(line(top.bottom() + gap, program), &vec![0.0; fences.programs.len().max(2)]);
-        let gutter = (width * 0.27).clamp(102.0, 150.0);
+        let gutter = (width * 0.27).clamp(cell + 62.0, 150.0);
         let column = |y, height| rect(top.x + gutter, y, width - gutter, height);
         let output = column(places[0].bottom() + channel, band + COUNTERS + cell + foot);
         let coordinator = column(output.bottom() + tie_gap + tie, coordinator);
         let group = match has_group {
-            true => column(coordinator.bottom() + group_gap, group_band + cell + 2.0),
+            true => column(coordinator.bottom() + group_gap, group + cell - (CELL - 4.0)),
             false => Bounds { x: top.x, width: gutter - GAP, ..coordinator },
         };
         // The readers take the place of a second program.
