@@ -3,7 +3,7 @@
 mod buttons;
 mod close_ups;
 mod cluster;
-mod in_view;
+mod fitting;
 mod motion;
 
 use std::collections::BTreeMap;
@@ -28,9 +28,11 @@ use web_playback::player::{Beat, Moment};
 
 /// The stage in windows of 1366 × 768, 1440 × 900 and 1920 × 1080.
 const DESKTOPS: [(f64, f64); 3] = [(893.0, 574.0), (967.0, 682.0), (1_447.0, 845.0)];
-/// The stage in a window of 1280 × 640, where the fullest pictures scroll.
-const SMALL_LAPTOP: (f64, f64) = (863.0, 444.0);
-/// A phone, an embed and a tablet. Their pictures may be higher than the stage, which then scrolls to the subject.
+/// The least that the page gives a picture in windows of 390 × 664, 360 × 640, 844 × 390, 720 × 450, 1280 × 640 and
+/// 1440 × 900. A browser test holds the page to these.
+pub(super) const BOXES: [(f64, f64); 6] =
+    [(390.0, 316.0), (360.0, 296.0), (500.0, 310.0), (430.0, 360.0), (863.0, 444.0), (967.0, 682.0)];
+/// Stages that are as high as their picture, as in a growing embed.
 const NARROW_WIDTHS: [f64; 3] = [390.0, 720.0, 820.0];
 
 /// Each problem, with the first place where it was seen.
@@ -45,7 +47,7 @@ fn desktop((width_px, height_px): (f64, f64)) -> View {
 }
 
 fn views() -> impl Iterator<Item = View> {
-    NARROW_WIDTHS.map(View::of_width).into_iter().chain(DESKTOPS.map(desktop)).chain([desktop(SMALL_LAPTOP)])
+    NARROW_WIDTHS.map(View::of_width).into_iter().chain(DESKTOPS.map(desktop))
 }
 
 fn stops_of(panels: &[Panel]) -> Vec<Stop> {
@@ -56,9 +58,8 @@ fn stops_of(panels: &[Panel]) -> Vec<Stop> {
 fn layouts(stops: &[Stop], view: &View) -> Vec<Layout> {
     let view = &View { flanks: Flanks::of_stops(stops, view), ..view.clone() };
     let fits = Fit::of_stops(stops, view);
-    let layout = |((frame, answer), fit): (&Stop, Fit)| {
-        let fit = view.height_px.map(|_| fit);
-        Layout::of(frame, &View { answer: answer.clone(), fit, ..view.clone() })
+    let layout = |(stop, fit): (&Stop, Fit)| {
+        Layout::of(&stop.frame, &View { fit: view.height_px.map(|_| fit), ..view.at(stop) })
     };
     stops.iter().zip(fits).map(layout).collect()
 }
@@ -77,13 +78,8 @@ fn no_label_overlaps_another_or_is_clipped() {
         let stops = stops_of(&panels);
         checked += stops.len();
         for view in views() {
-            for (((frame, _), layout), panel) in stops.iter().zip(layouts(&stops, &view)).zip(&panels) {
-                let is_too_high = view
-                    .height_px
-                    .filter(|it| *it > SMALL_LAPTOP.1)
-                    .is_some_and(|it| layout.height_px * layout.fit.scale() > it + 0.5);
-                let too_high = is_too_high.then(|| format!("{} {:?} is too high", scene.slug, panel.moment));
-                for problem in problems_in(frame, &layout).into_iter().chain(too_high) {
+            for ((Stop { frame, .. }, layout), panel) in stops.iter().zip(layouts(&stops, &view)).zip(&panels) {
+                for problem in problems_in(frame, &layout).into_iter().chain(overflow(&layout, &view)) {
                     let place = || format!("{}, {:?}, {} px", scene.slug, panel.moment, view.width_px);
                     problems.entry(problem).or_insert_with(place);
                 }
@@ -163,7 +159,7 @@ fn logs_stay_in_place_from_stop_to_stop() {
 fn a_knob_keeps_its_place_from_stop_to_stop() {
     let scene: SceneText = file("05.bin");
     let stops = stops_of(&storyboard::of_steps(&scene, &play(&scene.script)));
-    let rows = stops.iter().zip(layouts(&stops, &desktop(DESKTOPS[1]))).map(|((frame, _), layout)| {
+    let rows = stops.iter().zip(layouts(&stops, &desktop(DESKTOPS[1]))).map(|(Stop { frame, .. }, layout)| {
         let middles = layers::draw(layers::STANDARD, frame, &layout).into_iter().filter_map(|shape| {
             let hit = shape.target.filter(|it| matches!(it.subject, Subject::Knob(_)))?.hit.moved(shape.at);
             Some([hit.center().x, hit.y].map(|px| (px * layout.fit.scale()).round()))
@@ -213,15 +209,22 @@ fn summary_panel(scene: &SceneText, lesson: &Arc<Run>) -> Option<Panel> {
 /// Checks the frames that lead up to a stop, on a phone and on a desktop.
 fn check_frames_on_the_way(slug: &str, panel: &Panel, events: &[Beat], problems: &mut Problems) {
     let mut last = Frame::default();
+    let phone = View { answer: None, ..desktop(BOXES[1]).at(&panel.stop(Some(illustrate))) };
     for event in panel.picture.moments.clone().filter(|event| !events[*event].routine) {
-        let (frame, _) = Panel { moment: Moment(event + 1), question: None, ..panel.clone() }.stop(Some(illustrate));
-        for view in [View::of_width(NARROW_WIDTHS[0]), desktop(DESKTOPS[1])].iter().filter(|_| frame != last) {
-            for problem in problems_in(&frame, &Layout::of(&frame, view)) {
+        let frame = Panel { moment: Moment(event + 1), question: None, ..panel.clone() }.stop(Some(illustrate)).frame;
+        for view in [&phone, &desktop(DESKTOPS[1])].into_iter().filter(|_| frame != last) {
+            let layout = Layout::of(&frame, view);
+            for problem in problems_in(&frame, &layout).into_iter().chain(overflow(&layout, view)) {
                 problems.entry(problem).or_insert_with(|| format!("{slug}, event {event}, {} px", view.width_px));
             }
         }
         last = frame;
     }
+}
+
+fn overflow(layout: &Layout, view: &View) -> Option<String> {
+    let height = layout.viewport().height;
+    view.height_px.filter(|room| height > room + 0.5).map(|room| format!("{height} px don't fit into {room}"))
 }
 
 fn problems_in(frame: &Frame, layout: &Layout) -> Vec<String> {

@@ -1,4 +1,4 @@
-//! Every machine has a slot for its button. A slot lies on the thing that it acts on, and on nothing else.
+//! Every machine has a slot for its button, where there is room for slots. A slot lies on the thing that it acts on, and on nothing else.
 
 use kafka_lab_view::actions::Target;
 use kafka_lab_view::frame::Frame;
@@ -20,7 +20,7 @@ fn touch_target(slot: Bounds) -> Bounds {
 pub(super) fn problems(shapes: &[Shape], texts: &[(String, Bounds)], frame: &Frame, layout: &Layout) -> Vec<String> {
     let (slots, mut problems) = (Vec::from_iter(shapes.iter().filter_map(slot)), Vec::new());
     let slot_of = |target: Target| slots.iter().find(|(owner, _)| *owner == target).map(|(_, area)| *area);
-    for body in &layout.bodies {
+    for body in layout.bodies.iter().filter(|_| layout.has_buttons) {
         let (Host::Node(node), outer) = (&body.host, body.bounds) else { continue };
         let is_inside = |it: Bounds| {
             outer.x <= it.x && it.right() <= outer.right() && outer.y <= it.y && it.bottom() <= outer.bottom()

@@ -84,7 +84,7 @@ fn summary(scene: &SceneText) -> Option<String> {
     }
     let source = Arc::new(Source::new(run.run()));
     let panel = Panel { source, picture, moment: Moment(end), terms, asking: false, question: None };
-    Some(still::picture(layers::STANDARD, &panel.stop(Some(illustrate)).0, &layout::View::of_width(WIDTH), ""))
+    Some(still::picture(layers::STANDARD, &panel.stop(Some(illustrate)).frame, &layout::View::of_width(WIDTH), ""))
 }
 
 fn play(script: &str) -> FoldedRun {

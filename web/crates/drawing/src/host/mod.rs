@@ -55,7 +55,9 @@ impl BoxSize {
         const SCROLLBAR_PX: f64 = 10.0;
         let (width, height) = (f64::from(frame.client_width()), f64::from(frame.client_height()));
         let fills = window().get_computed_style(frame).ok()??.get_property_value("--stage-fills").ok()?;
-        let height_to_fill = Some(height - SCROLLBAR_PX).filter(|_| fills.trim() == "1");
+        // A small box has no height to spare, and on a phone a scrollbar takes none.
+        let scrollbar = if width < 560.0 || height < 400.0 { 0.0 } else { SCROLLBAR_PX };
+        let height_to_fill = Some(height - scrollbar).filter(|_| fills.trim() == "1");
         Some(BoxSize { width, height, height_to_fill }).filter(|_| width > 0.0)
     }
 }

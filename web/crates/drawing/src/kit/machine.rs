@@ -15,7 +15,9 @@ pub const LINE: f64 = 16.0;
 /// Where the name starts, after the icon.
 pub const NAME_X: f64 = 35.0;
 
-const CHIP_NAME_X: f64 = 30.0;
+/// What a chip saves by dropping its icon.
+pub const CHIP_ICON: f64 = 22.0;
+const CHIP_NAME_X: f64 = SPACE + CHIP_ICON;
 /// The class of an outlined chip.
 pub const FOLDED: &str = "is-folded";
 pub const CHIP_HEIGHT: f64 = 30.0;
@@ -180,22 +182,41 @@ pub fn chip_width(name: &str, note: &str) -> f64 {
     (CHIP_NAME_X + width_px(name, TextStyle::Bold) + note + SPACE).ceil()
 }
 
-/// Adds the icon, the name and a note at the right to a chip of this width. A narrow one drops its icon first, and
-/// then its note, so a fault also has to show in the chip's class.
-pub fn chip_nameplate(mut shape: Shape, icon: Icon, [name, note]: [&str; 2], width: f64) -> Shape {
-    const BASELINE: f64 = CHIP_HEIGHT / 2.0 + 4.5;
+/// The width of a chip that only has its icon, and the number that its name ends in.
+#[must_use]
+pub fn icon_chip_width(name: &str) -> f64 {
+    let number = width_px(split_number(name).1, TextStyle::Bold);
+    (CHIP_NAME_X + 2.0 + if number > 0.0 { number + 4.0 } else { 0.0 }).ceil()
+}
+
+/// [`band_nameplate`] for a chip of this width.
+pub fn chip_nameplate(shape: Shape, icon: Icon, texts: [&str; 2], width: f64) -> Shape {
+    band_nameplate(shape, icon, texts, (width, CHIP_HEIGHT))
+}
+
+/// Adds the icon, the name and a note at the right to a low band of this size. A narrow one drops its icon first, and
+/// then its note, so a fault also has to show in its class. With no room for the name, the icon stands for that.
+pub fn band_nameplate(shape: Shape, icon: Icon, [name, note]: [&str; 2], (width, height): (f64, f64)) -> Shape {
+    let line = |x, text: String| label(x, height / 2.0 + 4.5, text, "on-band");
+    let with_icon =
+        |shape: Shape| shape.path(Path::at(7.0, height / 2.0 - 9.0).glyph(icon.path().trim_end()), "machine-icon");
     let fits = |note, saved: f64| chip_width(name, note) - saved <= width;
-    let note = if fits(note, CHIP_NAME_X - SPACE) { note } else { "" };
-    let mut x = SPACE;
-    if fits(note, 0.0) {
-        shape = shape.path(Path::at(7.0, CHIP_HEIGHT / 2.0 - 9.0).glyph(icon.path().trim_end()), "machine-icon");
-        x = CHIP_NAME_X;
-    }
-    let room = width - x - 3.0;
-    let name = if width_px(name, TextStyle::Bold) <= room { name } else { short_name(name) };
-    shape
-        .text(label(x, BASELINE, elide_name(name, TextStyle::Bold, room), "on-band").styled(TextStyle::Bold))
-        .text(label(width - SPACE, BASELINE, note.to_owned(), "on-band").right_aligned())
+    let note = if fits(note, CHIP_ICON) { note } else { "" };
+    let room = width - SPACE - 3.0;
+    let (shape, x, name) = if fits(note, 0.0) {
+        (with_icon(shape), CHIP_NAME_X, name.to_owned())
+    } else if width_px(name, TextStyle::Bold) <= room {
+        (shape, SPACE, name.to_owned())
+    } else if width < 80.0 {
+        (with_icon(shape), CHIP_NAME_X - 1.0, split_number(name).1.to_owned())
+    } else {
+        (shape, SPACE, elide_name(short_name(name), TextStyle::Bold, room))
+    };
+    shape.text(line(x, name).styled(TextStyle::Bold)).text(line(width - SPACE, note.to_owned()).right_aligned())
+}
+
+fn split_number(name: &str) -> (&str, &str) {
+    name.split_at(name.trim_end_matches(|it: char| it.is_ascii_digit()).len())
 }
 
 /// A machine that is only its band. One that the stop isn't about has the class [`FOLDED`], unless it has a fault.
@@ -205,7 +226,7 @@ pub fn chip(key: String, bounds: Bounds, (class, icon): (&'static str, Icon), te
 
 /// Keeps a number at the end, because that is where the names of a group's members differ.
 fn elide_name(name: &str, style: TextStyle, room: f64) -> String {
-    let (stem, number) = name.split_at(name.trim_end_matches(|it: char| it.is_ascii_digit()).len());
+    let (stem, number) = split_number(name);
     let rest = room - width_px(number, style);
     if rest < 16.0 { elide(name, style, room) } else { elide(stem, style, rest) + number }
 }

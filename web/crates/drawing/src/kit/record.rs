@@ -12,6 +12,8 @@ use crate::paint::text::{elide, width_px};
 pub(crate) const RADIUS: f64 = 7.0;
 /// The darker edge under a record.
 const EDGE: f64 = 3.0;
+/// A lower record only has its key.
+const TWO_LINES: f64 = 30.0;
 /// From this width on, a record has room for a letter.
 const CHIP_PX_MAX: f64 = 19.0;
 
@@ -113,12 +115,28 @@ pub(crate) fn texts(
     value: Option<&str>,
     classes: [&'static str; 2],
 ) -> Shape {
-    let (Point { x, y }, room, value) = (area.center(), area.width - 4.0, value.unwrap_or("null"));
-    let is_large = area.height >= 44.0 && width_px(value, TextStyle::Value) <= room;
-    let style = if is_large { TextStyle::Value } else { TextStyle::SmallValue };
-    let baseline = if key.is_some() { style.size_px() - 2.0 } else { 3.5 };
+    let room = area.width - if area.height < 40.0 { 2.0 } else { 4.0 };
+    let (Point { x, y }, value) = (area.center(), value.unwrap_or("null"));
+    if let Some(key) = key.filter(|_| area.height < TWO_LINES) {
+        return shape.text(label(x, y + 3.0, elide(key, TextStyle::Small, room), classes[0]).centred());
+    }
+    let fits = |style| width_px(value, style) <= room;
+    let style = match () {
+        () if area.height >= 44.0 && fits(TextStyle::Value) => TextStyle::Value,
+        () if !fits(TextStyle::SmallValue) && fits(TextStyle::SmallBold) => TextStyle::SmallBold,
+        () => TextStyle::SmallValue,
+    };
+    let baseline = if key.is_some() { (style.size_px() - 2.0).min(area.height / 2.0 - 6.0) } else { 3.5 };
     shape
-        .text(label(x, y - 4.5, elide(key.unwrap_or_default(), TextStyle::Small, room), classes[0]).centred())
+        .text(
+            label(
+                x,
+                y - if area.height < 36.0 { 3.5 } else { 4.5 },
+                elide(key.unwrap_or_default(), TextStyle::Small, room),
+                classes[0],
+            )
+            .centred(),
+        )
         .text(label(x, y + baseline, elide(value, style, room), classes[1]).styled(style).centred())
 }
 
@@ -133,7 +151,8 @@ pub fn headstone(shape: Shape, area: Bounds, hue: &Hue) -> Shape {
 
 pub(crate) fn tombstone(shape: Shape, area: Bounds, key: Option<&str>) -> Shape {
     let shape = headstone(shape, area, key_fill::hue(key));
-    texts(shape, Bounds { y: area.y + 6.0, height: area.height - 6.0, ..area }, key, None, ["cell-key", "cell-value"])
+    let arch = (area.height - 32.0).clamp(0.0, 6.0);
+    texts(shape, Bounds { y: area.y + arch, height: area.height - arch, ..area }, key, None, ["cell-key", "cell-value"])
 }
 
 /// Adds the ring around a selected record, and around each of its copies.
@@ -159,12 +178,19 @@ pub(crate) fn parcel(key: String, at: Point, parcel: &Parcel, area: Bounds) -> S
     };
     let shape = Shape::new(key, at, class).holding(parcel.record, Point::default());
     let shape = face(shape, area, parcel.key.as_deref(), parcel.value.as_deref(), parcel.state == ParcelState::Waiting);
-    let badge = rect(area.width - 11.0, -6.0, 20.0, 15.0);
+    let badge = if area.height < 40.0 {
+        rect(area.width - 9.0, -4.0, 20.0, 15.0)
+    } else {
+        rect(area.width - 11.0, -6.0, 20.0, 15.0)
+    };
     let shape = match parcel.state {
+        // A small one has no room for the badge.
+        ParcelState::Doubled if area.width < 34.0 => shape.rect(grow(area, 1.0), RADIUS + 1.0, "tone-line"),
         ParcelState::Highlighted(_) => shape.rect(grow(area, 1.0), RADIUS + 1.0, "tone-line"),
         ParcelState::Refused => strike(shape.rect(area, RADIUS, "tone-line"), area, "tone-line"),
         ParcelState::Doubled => {
-            let times = label(badge.center().x, 5.5, "×2".to_owned(), "tag-text").styled(TextStyle::SmallBold);
+            let times =
+                label(badge.center().x, badge.y + 11.5, "×2".to_owned(), "tag-text").styled(TextStyle::SmallBold);
             shape.rect(badge, 8.0, "tag").text(times.centred())
         }
         _ => shape,

@@ -5,6 +5,8 @@ use crate::paint::shape::{Bounds, Point, Role, Shape, grow, point, rect};
 
 /// Every wire's path has at least this many corners, so that any wire can turn into any other.
 const CORNERS: usize = 4;
+/// A port's usual radius.
+pub(crate) const PORT: f64 = 4.0;
 const SAMPLES_PER_CORNER: u8 = 6;
 
 /// A line of horizontal and vertical legs with rounded corners.
@@ -99,12 +101,17 @@ pub(crate) fn line(key: String, route: &Route, class: &'static str) -> Shape {
 }
 
 /// They lie over the machines, while the line lies under them.
-pub(crate) fn ports(key: String, route: &Route, class: &'static str) -> Shape {
-    route.ends().into_iter().fold(Shape::new(key, Point::default(), class).behind(), port)
+pub(crate) fn ports(key: String, route: &Route, class: &'static str, radius: f64) -> Shape {
+    let shape = Shape::new(key, Point::default(), class).behind();
+    route.ends().into_iter().fold(shape, |shape, at| sized_port(shape, at, radius))
 }
 
 pub(crate) fn port(shape: Shape, at: Point) -> Shape {
-    shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), 4.0), 4.0, "wire-port")
+    sized_port(shape, at, PORT)
+}
+
+fn sized_port(shape: Shape, at: Point, radius: f64) -> Shape {
+    shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), radius), radius, "wire-port")
 }
 
 /// A cubic Bézier curve, for wires that fan out.

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::frame::Terms;
+use kafka_lab_view::frame::{Frame, Terms};
 use kafka_lab_view::ideas::Illustrate;
+use kafka_lab_view::mentions::Mentions;
 
 use super::beat::Moment;
 use super::reel::{Direction, Source};
@@ -31,8 +32,16 @@ impl Panel {
         let direction = Direction { picture, unfolded, terms: *terms, asking: *asking, illustrate };
         let frame = source.lesson_frame(*moment, direction);
         let answer = question.clone().map(|question| Answer::of(question, None, &frame));
-        (frame, answer)
+        Stop { mentions: mentions(picture, &frame), frame, answer }
     }
+}
+
+/// What is named at a picture's stop, which has this frame. Without a caption of its own, the frame's is shown.
+#[must_use]
+pub fn mentions(picture: &PictureText, stop: &Frame) -> Mentions {
+    let caption = picture.caption.clone().or_else(|| Some(stop.caption.to_string()));
+    PictureText { caption, question: picture.question.clone(), cast: picture.cast.clone(), ..PictureText::default() }
+        .mentions()
 }
 
 impl std::fmt::Debug for Panel {

@@ -181,8 +181,7 @@ impl StageController {
     /// The stage stays where the reader has scrolled it to, until they come back to the live end.
     pub(super) fn scroll(&mut self, scroll_px: f64) {
         let furthest_px = self.layout.content_width_px - self.layout.width_px;
-        let at_the_end =
-            self.frame.picture.scroll_to.is_none() && scroll_px >= furthest_px - self.layout.metrics.pitch / 2.0;
+        let at_the_end = self.layout.follows_end && scroll_px >= furthest_px - self.layout.metrics.pitch / 2.0;
         let scroll_px = Some(scroll_px).filter(|_| !at_the_end);
         if std::mem::replace(&mut self.view.scroll_px, scroll_px) != scroll_px {
             self.redraw = Some(Transition::Cut);

@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use kafka_lab_view::frame::Frame;
+use kafka_lab_view::mentions::Mentions;
 use leptos::prelude::*;
 
 use web_drawing::pictures::stage::layout::{Fit, Flanks, Layout, Stop, View};
 use web_platform::content::PictureText;
-use web_playback::player::Playback;
+use web_playback::player::{Playback, storyboard};
 
 #[derive(Default)]
 pub(super) struct Fitting {
@@ -20,6 +21,8 @@ pub(super) struct Fitting {
     planned: Vec<Fit>,
     /// Chosen once for the whole storyboard.
     flanks: Flanks,
+    /// What the current picture's stop names.
+    mentions: Mentions,
 }
 
 impl Fitting {
@@ -36,7 +39,8 @@ impl Fitting {
             self.plan(playback, view);
         }
         let view = View { flanks: if is_of_step { self.flanks } else { Flanks::default() }, ..view.clone() };
-        View { fit: self.next_fit(playback, frames, &view), ..view }
+        let fit = self.next_fit(playback, frames, &view);
+        View { fit, mentions: self.mentions.clone(), ..view }
     }
 
     /// Keeps the proportions for as long as a step shows the same things, and makes room for its next stop in advance.
@@ -52,9 +56,14 @@ impl Fitting {
         if fit.is_some() && earlier == self.picture && !(is_at_stop && self.picture.1.is_some()) {
             return fit;
         }
+        // What a compact picture had to leave out may have room again.
+        let fit = fit.filter(|fit| fit.detail().is_none());
         let fit = self.picture.1.and_then(|index| self.planned.get(index).cloned()).or(fit);
-        let Some(stop) = playback.frame_at_stop() else { return fit.filter(|_| self.picture.1.is_some()) };
-        Some(Layout::of(&stop, &View { fit, ..view.clone() }).fit)
+        let stop = playback.frame_at_stop();
+        let mentions = |picture: &Arc<PictureText>| storyboard::mentions(picture, stop.as_ref().unwrap_or(frame));
+        self.mentions = self.picture.0.as_ref().map(mentions).unwrap_or_default();
+        let Some(stop) = stop else { return fit.filter(|_| self.picture.1.is_some()) };
+        Some(Layout::of(&stop, &View { fit, mentions: self.mentions.clone(), ..view.clone() }).fit)
     }
 
     fn plan(&mut self, playback: Playback, view: &View) {

@@ -11,7 +11,6 @@ use crate::paint::text::width_px;
 
 const ON_RECORD_PX: f64 = 8.0;
 const PAST_PX: f64 = 11.0;
-const CURRENT_PX: f64 = 21.0;
 const ARROW_PX: f64 = 18.0;
 
 /// Neighbouring epochs get different colours.
@@ -30,7 +29,8 @@ fn disc(key: String, centre: Point, radius: f64, epoch: LeaderEpoch, is_solid: b
 
 /// The stamp of the record whose top left corner is at `cell`.
 pub(super) fn on_record(key: String, cell: Point, epoch: LeaderEpoch, metrics: &Metrics) -> Shape {
-    disc(key, point(cell.x + metrics.cell_width - 5.0, cell.y - 1.0), ON_RECORD_PX, epoch, true)
+    let corner = metrics.pick(point(-5.0, -1.0), point(-7.0, -4.0)) + point(cell.x + metrics.cell_width, cell.y);
+    disc(key, corner, metrics.pick(ON_RECORD_PX, 7.0), epoch, true)
 }
 
 fn counter_key(epoch: LeaderEpoch) -> String {
@@ -49,27 +49,28 @@ pub(super) fn of_leader(epoch: LeaderEpoch) -> Block {
 }
 
 /// The latest ticks that fit, from left to right. A past epoch without records is hollow.
-pub(super) fn counter(ticks: &[EpochTick], width: f64) -> Block {
+pub(super) fn counter(ticks: &[EpochTick], width: f64, metrics: &Metrics) -> Block {
+    let radius = metrics.pick(21.0, 14.0);
     let Some((current, past)) = ticks.split_last() else { return Block::default() };
     let leader = current.leader.map_or("no leader".to_owned(), |id| format!("broker {id} leads"));
     let words_px = width_px("broker 1 leads", TextStyle::Bold) + 8.0;
     let step = 2.0 * PAST_PX + ARROW_PX;
-    let shown = (((width - 2.0 * CURRENT_PX - words_px) / step).max(0.0) as usize).min(past.len());
+    let shown = (((width - 2.0 * radius - words_px) / step).max(0.0) as usize).min(past.len());
     let (mut block, mut x) = (Block::default(), 0.0);
     for tick in &past[past.len() - shown..] {
         let arrow = Path::at(PAST_PX + 4.0, 0.0).glyph("h10m-4 -4l4 4l-4 4");
-        let shape = disc(counter_key(tick.epoch), point(PAST_PX, CURRENT_PX), PAST_PX, tick.epoch, tick.has_records);
-        block.add(Block::of(shape.path(arrow, "epoch-arrow"), step, 2.0 * CURRENT_PX), x, 0.0);
+        let shape = disc(counter_key(tick.epoch), point(PAST_PX, radius), PAST_PX, tick.epoch, tick.has_records);
+        block.add(Block::of(shape.path(arrow, "epoch-arrow"), step, 2.0 * radius), x, 0.0);
         x += step;
     }
-    let mut shape = disc(counter_key(current.epoch), point(CURRENT_PX, CURRENT_PX), CURRENT_PX, current.epoch, true);
+    let mut shape = disc(counter_key(current.epoch), point(radius, radius), radius, current.epoch, true);
     if let Some(previous) = past.last() {
         shape = shape.entering_from(counter_key(previous.epoch));
     }
-    block.add(Block::of(shape, 2.0 * CURRENT_PX, 2.0 * CURRENT_PX), x, 0.0);
-    let words = Shape::new("epoch-counter".to_owned(), point(8.0, CURRENT_PX), class(current.epoch))
+    block.add(Block::of(shape, 2.0 * radius, 2.0 * radius), x, 0.0);
+    let words = Shape::new("epoch-counter".to_owned(), point(8.0, radius), class(current.epoch))
         .text(label(0.0, -3.0, "leader epoch".to_owned(), "quiet"))
-        .text(label(0.0, 13.0, leader, "tone-fill").styled(TextStyle::Bold));
-    block.add(Block::of(words, words_px, 2.0 * CURRENT_PX), block.width, 0.0);
+        .text(label(0.0, metrics.pick(13.0, 11.0), leader, "tone-fill").styled(TextStyle::Bold));
+    block.add(Block::of(words, words_px, 2.0 * radius), block.width, 0.0);
     block
 }

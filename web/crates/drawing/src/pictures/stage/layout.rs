@@ -1,7 +1,8 @@
 //! Where everything goes, given a frame and the box that there is for it.
 //!
 //! A picture is laid out in its own pixels and then scaled to fill the box. It is never scaled down, but
-//! laid out again, so that cells keep at least 40 px and text 12 px. All logs share one sideways scroll.
+//! laid out again, so that text keeps 12 px. One that is still too high becomes compact, and gives up `detail` until it
+//! fits. All logs share one sideways scroll.
 
 mod answer;
 mod bands;
@@ -10,12 +11,15 @@ mod cast;
 mod cleaner;
 mod clients;
 mod columns;
+mod compact;
+mod detail;
 mod fit;
 mod flanks;
 mod group;
 mod metrics;
 mod rulers;
 mod spacing;
+mod window;
 
 use std::ops::Range;
 
@@ -23,10 +27,12 @@ use kafka_lab_model::ids::{Endpoint, Names, Offset, Tick};
 use kafka_lab_view::cast::Cast;
 use kafka_lab_view::frame::picture::Host;
 use kafka_lab_view::frame::{Frame, Tape, TapeId, Term};
+use kafka_lab_view::mentions::Mentions;
 
 pub use self::answer::Answer;
 pub use self::bands::{Body, VerdictPlace};
 pub(super) use self::cast::host_key;
+pub use self::detail::{Detail, Relevance};
 pub use self::fit::{Fit, Stop};
 pub use self::flanks::Flanks;
 pub use self::group::{GroupPlace, TimeAxis};
@@ -57,10 +63,32 @@ pub struct TapeRow {
     pub notes_top: f64,
     /// Top of the high watermark's tag, if it has one.
     pub tag_top: Option<f64>,
+    /// It has the rows that only add to its records: its epochs, and its annotations' labels.
+    pub has_details: bool,
     pub bottom: f64,
 }
 
 impl TapeRow {
+    /// A row without a height, for measuring what goes into one.
+    pub(super) fn at_top(id: TapeId, has_details: bool) -> Self {
+        let [top, flag_top, cell_top, cell_bottom, epoch_top, reader_top, clean_top, notes_top, bottom] = [0.0; 9];
+        let tag_top = None;
+        TapeRow {
+            id,
+            top,
+            flag_top,
+            cell_top,
+            cell_bottom,
+            epoch_top,
+            reader_top,
+            clean_top,
+            notes_top,
+            tag_top,
+            has_details,
+            bottom,
+        }
+    }
+
     /// The middle of its cells, where messages leave and arrive.
     #[must_use]
     pub fn middle(&self) -> f64 {
@@ -80,6 +108,8 @@ pub struct View {
     /// How far the tapes are scrolled; `None` follows the live end.
     pub scroll_px: Option<f64>,
     pub answer: Option<Answer>,
+    /// What the stop's caption and question name.
+    pub mentions: Mentions,
     pub flanks: Flanks,
     /// Machines keep a slot for a button.
     pub has_buttons: bool,
@@ -92,6 +122,12 @@ impl View {
     #[must_use]
     pub fn of_width(width_px: f64) -> Self {
         View { width_px, has_buttons: true, ..View::default() }
+    }
+
+    /// The same stage at a stop.
+    #[must_use]
+    pub fn at(&self, stop: &Stop) -> Self {
+        View { answer: stop.answer.clone(), mentions: stop.mentions.clone(), ..self.clone() }
     }
 
     /// One of a pair in a large window is drawn as on a phone and enlarged, because it is as upright as one.
@@ -115,6 +151,8 @@ pub struct Layout {
     /// Of the scrolled plane; at least `width_px`.
     pub content_width_px: f64,
     pub scroll_px: f64,
+    /// Unless the reader scrolls it, it shows the end of its logs.
+    pub follows_end: bool,
     /// The first offset on the ruler.
     pub origin: Offset,
     /// The largest end of what is drawn of all tapes.
@@ -141,7 +179,7 @@ pub struct Layout {
     pub(super) contents: Block,
     pub answer: Option<Answer>,
     heights: Option<(f64, f64)>,
-    pub(super) has_buttons: bool,
+    pub has_buttons: bool,
     /// How many producers there are. With several, a verdict says whose it is.
     pub(super) writers: usize,
     /// The frame's virtual time.
@@ -152,16 +190,14 @@ pub struct Layout {
 pub const LOG_END_WORDS_X: f64 = 15.0;
 const LOG_END_BRACKET_PX: f64 = 14.0;
 
-/// Columns that stay on the ruler before a log that does not begin at 0, where not all have room: where something was,
-/// one sees that it was.
-const RUINS: i64 = 4;
-
-/// Columns that are drawn outside of what can be seen, at each side.
-const MARGIN_COLUMNS: i64 = 24;
-
 impl Layout {
     fn with(frame: &Frame, view: &View, fit: Fit, spacing: Spacing) -> Self {
-        let size = view.size_class();
+        let size = if fit.detail().is_some() { SizeClass::Phone } else { view.size_class() };
+        let metrics = match fit.detail() {
+            Some(detail) => Metrics::compact(detail, view.width_px),
+            None if fit.is_dense() => Metrics::dense(),
+            None => Metrics::of(size),
+        };
         let first = frame.tapes.iter().map(|tape| first_offset(frame, tape)).min().unwrap_or_default();
         let live_end = frame.tapes.iter().map(|tape| drawn_end(frame, tape)).max().unwrap_or_default();
         let (first, live_end) = frame.ruler.map_or((first, live_end), |(first, end)| (first, end.max(live_end)));
@@ -169,12 +205,14 @@ impl Layout {
             names: frame.names.clone(),
             cast: frame.picture.cast.clone(),
             size,
-            metrics: if fit.is_dense() { Metrics::dense() } else { Metrics::of(size) }.fitted(frame),
+            metrics: metrics.fitted(frame),
+            has_buttons: view.has_buttons && (metrics.detail.is_none() || view.width_px >= Metrics::SLOTS_MIN_PX),
             width_px: view.width_px / fit.scale(),
             fit,
             height_px: 0.0,
             content_width_px: 0.0,
             scroll_px: 0.0,
+            follows_end: true,
             origin: Offset::ZERO.min(first),
             live_end,
             is_beside: frame.ruler.is_some(),
@@ -192,61 +230,59 @@ impl Layout {
             contents: Block::default(),
             answer: view.answer.clone(),
             heights: view.heights,
-            has_buttons: view.has_buttons,
             writers: frame.actors.iter().filter(|actor| matches!(actor.id, Endpoint::Producer(_))).count(),
             tick: frame.tick,
         };
-        if view.height_px.is_some() && layout.fit.is_tight() {
-            layout.metrics.channel = Metrics::of(SizeClass::Phone).channel;
+        layout.arrange(frame, view, first);
+        layout
+    }
+
+    /// `first` is the least offset that is drawn.
+    fn arrange(&mut self, frame: &Frame, view: &View, first: Offset) {
+        let is_compact = self.metrics.detail.is_some();
+        if view.height_px.is_some() && self.fit.is_tight() && !is_compact {
+            self.metrics.channel = Metrics::of(SizeClass::Phone).channel;
         }
-        let mut members = cast::members(frame, view.answer.as_ref());
+        let mut members = cast::members(frame, view, self.metrics.detail);
         // A dimmed client that holds nothing is only there for its button.
-        members.retain(|it| view.has_buttons || !it.is_quiet || it.column() == 1 || !it.instruments.is_empty());
+        members.retain(|it| {
+            let is_named = is_compact && it.relevance > Relevance::Other;
+            view.has_buttons || is_named || !it.is_quiet || it.column() == 1 || !it.instruments.is_empty()
+        });
         let are_files = frame.tapes.iter().any(|tape| matches!(tape.id, TapeId::File(_)));
         if !are_files {
-            layout.divide_width(frame, &members, view.flanks);
+            self.divide_width(frame, &members, if is_compact { Flanks::default() } else { view.flanks });
         }
         // An answer may be dragged to any offset, and other rulers have no room for another's folds.
         let is_asked = view.answer.as_ref().is_some_and(|answer| answer.question.on_tape().is_some());
-        if !is_asked && !layout.is_beside && layout.own_rulers.is_none() && layout.overhang_px(frame) > 0.0 {
-            layout.folds = columns::folds(frame);
+        if !is_asked && !self.is_beside && self.own_rulers.is_none() && self.overhang_px(frame) > 0.0 {
+            self.folds = columns::folds(frame);
         }
-        layout.scroll(frame, view, first);
+        if is_compact {
+            self.narrow_cells(frame, first);
+            // Logs that are whole can share a ruler, which saves its height.
+            if self.overhang_px(frame) <= 0.0 {
+                self.own_rulers = None;
+            }
+        }
+        self.scroll(frame, view, first);
         if are_files {
             for tape in &frame.tapes {
-                layout.height_px = layout.stack_log(frame, tape, layout.height_px + 14.0);
+                self.height_px = self.stack_log(frame, tape, self.height_px + 14.0, Relevance::Subject);
             }
         } else {
-            layout.stack(frame, &members);
+            self.stack(frame, &members);
         }
-        layout.split_rulers(frame);
-        layout
+        self.split_rulers(frame);
+    }
+
+    /// Whether a machine keeps its instruments, and the rows under its logs.
+    fn spares(&self, relevance: Relevance) -> bool {
+        self.metrics.detail.is_none_or(|detail| detail.spares(relevance))
     }
 
     pub(super) fn naming(&self) -> Naming<'_> {
         Naming { names: &self.names, cast: &self.cast }
-    }
-
-    fn scroll(&mut self, frame: &Frame, view: &View, first: Offset) {
-        // Two frames beside each other have one ruler.
-        if self.is_beside || self.overhang_px(frame) > 0.0 {
-            self.origin = Offset(first.0.saturating_sub(RUINS).max(0)).min(first);
-        }
-        // Whole columns: at the live end no cell is cut at the left.
-        let furthest_px = (self.overhang_px(frame).max(0.0) / self.metrics.pitch).ceil() * self.metrics.pitch;
-        let is_asked = self.answer.as_ref().is_some_and(|answer| answer.question.on_tape().is_some());
-        let wanted = frame.picture.scroll_to.filter(|_| !is_asked);
-        let wanted_px = wanted.map(|offset| self.x_from_offset(offset.plus(-1)) - self.metrics.tape_x);
-        self.content_width_px = self.width_px + furthest_px;
-        self.scroll_px = view.scroll_px.or(wanted_px).unwrap_or(furthest_px).min(furthest_px).max(0.0);
-        let first = self.offset_from_x(self.scroll_px).0 - MARGIN_COLUMNS;
-        let last = self.offset_from_x(self.scroll_px + self.width_px).0 + MARGIN_COLUMNS;
-        self.visible = first.max(self.origin.0)..last;
-    }
-
-    /// How far the logs reach beyond the stage.
-    fn overhang_px(&self, frame: &Frame) -> f64 {
-        self.x_from_offset(self.live_end) + self.tail_px(frame) - self.width_px
     }
 
     pub fn viewport(&self) -> Viewport {

@@ -29,10 +29,12 @@ pub(super) fn between_bodies(from: &Body, to: &Body, layout: &Layout) -> Route {
 
 /// An arc. The further apart its ends are, the further out it swings.
 fn replication(upper: &Body, lower: &Body, layout: &Layout) -> Route {
+    let scale = layout.metrics.pick(1.0, 0.7);
     let distance = (lower.band - upper.band).min(4) as f64;
     let (share, leaves, arrives) = if distance < 2.0 { (0.3, 18.0, -3.0) } else { (0.52 + 0.08 * distance, 6.0, 6.0) };
     let x = upper.bounds.x - layout.metrics.gutters[0] * share;
-    let [start, end] = [(upper, leaves), (lower, arrives)].map(|(body, by)| point(body.bounds.x, body.port_y + by));
+    let [start, end] =
+        [(upper, leaves), (lower, arrives)].map(|(body, by)| point(body.bounds.x, body.port_y + by * scale));
     Route::new(start, &[point(x, start.y), point(x, end.y)], end, 110.0)
 }
 
@@ -43,8 +45,12 @@ fn is_writer(body: &Body) -> bool {
 /// Where a wire leaves a client's top or bottom.
 fn port_x(client: &Body, layout: &Layout) -> f64 {
     let (area, brokers) = (client.bounds, layout.broker_span());
-    let wanted = if is_writer(client) { area.x + 44.0 } else { area.center().x.min(brokers.end - 130.0) };
-    wanted.max(brokers.start + 24.0).min(area.right() - 18.0).max(area.x + 18.0)
+    let wanted = if is_writer(client) { area.x + 44.0 } else { area.center().x };
+    // The ISR's tag is at the right.
+    let is_near_tag = !is_writer(client) || layout.metrics.detail.is_some();
+    let wanted = if is_near_tag { wanted.min(brokers.end - 130.0) } else { wanted };
+    let inset = layout.metrics.pick(18.0, 12.0);
+    wanted.max(brokers.start + 24.0).min(area.right() - inset).max(area.x + inset)
 }
 
 /// From a client to a port in a broker's side.
@@ -54,9 +60,19 @@ fn to_side(client: &Body, broker: &Body, layout: &Layout) -> Route {
     let [left, right] = [left, right].map(|it| if client.is_in_flank && it < 60.0 { it * 0.65 } else { it });
     let is_controller = matches!(client.host, Host::Node(Endpoint::Controller(_)));
     let (side, x, rise) = match () {
-        () if is_writer(client) => (broker.bounds.x, broker.bounds.x - left * 0.86, 14.0),
-        () if is_controller => (broker.bounds.right(), broker.bounds.right() + right * 0.58, -8.0),
-        () => (broker.bounds.right(), broker.bounds.right() + right * 0.8, 14.0),
+        () if is_writer(client) => {
+            (broker.bounds.x, broker.bounds.x - left * layout.metrics.pick(0.86, 1.0), layout.metrics.pick(14.0, 10.0))
+        }
+        () if is_controller => (
+            broker.bounds.right(),
+            broker.bounds.right() + right * layout.metrics.pick(0.58, 0.72),
+            layout.metrics.pick(-8.0, -9.0),
+        ),
+        () => (
+            broker.bounds.right(),
+            broker.bounds.right() + right * layout.metrics.pick(0.8, 0.95),
+            layout.metrics.pick(14.0, -1.0),
+        ),
     };
     // In a column, each client has a port of its own, in the same order.
     let is_below =

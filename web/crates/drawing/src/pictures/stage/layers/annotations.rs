@@ -15,9 +15,15 @@ use crate::pictures::stage::layout::{Layout, TapeRow};
 use crate::pictures::stage::naming::Naming;
 
 const STAMP_LINE: f64 = 13.0;
-const LABEL_ROW: f64 = 26.0;
+
+fn label_row_px(layout: &Layout) -> f64 {
+    layout.metrics.pick(26.0, 20.0)
+}
+
 /// For the arrows from replaced records, and their label.
-const ARROW_ROW: f64 = 48.0;
+fn arrow_row_px(layout: &Layout) -> f64 {
+    layout.metrics.pick(48.0, 36.0)
+}
 
 /// An annotation with a label under the log.
 struct Labelled<'a> {
@@ -57,9 +63,18 @@ fn labelled<'a>(frame: &'a Frame, tape: &'a Tape, layout: &Layout) -> Vec<Labell
         let start = if left < right { left + 6.0 } else { f64::MIN };
         let text_x = (middle - width / 2.0).max(start).min(window.right() - width).max(window.x + 2.0);
         let x = left.min(text_x - 2.0);
-        let mut area = rect(x, 0.0, right.max(text_x + width + 2.0) - x, LABEL_ROW);
+        let mut area = rect(x, 0.0, right.max(text_x + width + 2.0) - x, label_row_px(layout));
+        // In a compact picture, a bracket fits between the records and the tag, so only its label has to make way.
+        let is_span = matches!(annotation, Annotation::Span { .. }) && layout.metrics.detail.is_some();
+        let beside_tag = tag.filter(|tag| is_span && tag.overlaps(area)).and_then(|tag| {
+            let is_near =
+                |x: &f64| *x >= window.x && x + width <= window.right() && *x < right + 24.0 && x + width > left - 24.0;
+            [tag.right() + 5.0, tag.x - 5.0 - width].into_iter().find(is_near)
+        });
+        let (text_x, tag) = beside_tag.map_or((text_x, tag), |x| (x, None));
+        area = area.union(Bounds { x: text_x - 2.0, width: width + 4.0, ..area });
         while placed.iter().map(|other| other.area).chain(tag).any(|other| other.overlaps(area)) {
-            area.y += LABEL_ROW;
+            area.y += layout.metrics.pick(26.0, 25.0);
         }
         placed.push(Labelled { annotation, tone, left, right, text, text_x, area });
     }
@@ -75,20 +90,21 @@ pub(in crate::pictures::stage) fn stamps_px(frame: &Frame, tape: &Tape) -> f64 {
     heights.fold(0.0, f64::max)
 }
 
-/// The height of the ghosts and labels under everything else.
-pub(in crate::pictures::stage) fn notes_px(frame: &Frame, tape: &Tape, layout: &Layout) -> f64 {
-    let labels = labelled(frame, tape, layout).iter().map(|placed| placed.area.bottom()).fold(0.0, f64::max);
-    ghosts_px(frame, tape, layout) + labels
+/// The height of the labels under everything else.
+pub(in crate::pictures::stage) fn labels_px(frame: &Frame, tape: &Tape, layout: &Layout) -> f64 {
+    labelled(frame, tape, layout).iter().map(|placed| placed.area.bottom()).fold(0.0, f64::max)
 }
 
 /// The height of the ghosts and arrows above the labels.
 pub(in crate::pictures::stage) fn ghosts_px(frame: &Frame, tape: &Tape, layout: &Layout) -> f64 {
     let heights = frame.picture.annotations_of(&tape.id).map(|annotation| match annotation {
-        Annotation::Replacement { .. } => ARROW_ROW,
+        Annotation::Replacement { .. } => arrow_row_px(layout),
         Annotation::Ghost { at, record } => {
             let note = if record.note.is_empty() { 0.0 } else { STAMP_LINE + 2.0 };
             note + if is_taken(tape, *at) { layout.metrics.cell_height + 6.0 } else { 0.0 }
         }
+        // A bracket keeps clear of the readers' words.
+        Annotation::Span { .. } if !tape.marks.is_empty() => layout.metrics.pick(0.0, 4.0),
         _ => 0.0,
     });
     heights.fold(0.0, f64::max)
@@ -110,7 +126,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for (tape, row) in layout.rows(frame) {
         let top = row.notes_top + ghosts_px(frame, tape, layout) - row.cell_top;
-        for (index, placed) in labelled(frame, tape, layout).into_iter().enumerate() {
+        for (index, placed) in labelled(frame, tape, layout).into_iter().filter(|_| row.has_details).enumerate() {
             let key = format!("annotation/{}/{index}", tape_key(&tape.id));
             let shape = Shape::new(key, point(placed.left, row.cell_top), tone_class(placed.tone));
             let (y, width) = (top + placed.area.y, placed.right - placed.left);
@@ -118,15 +134,24 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
                 Annotation::Region { .. } if width_px(&placed.text, TextStyle::Small) + 4.0 > width => {
                     shape.rect(rect(0.0, -4.0, width, y + 9.0), 9.0, "tone-region")
                 }
-                Annotation::Region { .. } => {
-                    shape.rect(rect(0.0, -4.0, width, y + LABEL_ROW + 3.0), 9.0, "tone-region")
-                }
+                Annotation::Region { .. } => shape.rect(
+                    rect(0.0, -4.0, width, y + label_row_px(layout) + layout.metrics.pick(3.0, 4.0)),
+                    9.0,
+                    "tone-region",
+                ),
                 Annotation::Cut { .. } => shape.path(Path::at(0.0, -4.0).vertical_to(y + 8.0), "tone-bar"),
                 _ => {
-                    shape.path(Path::at(1.0, y + 2.0).glyph("v5").horizontal_to(width - 1.0).glyph("v-5"), "tone-line")
+                    let (top, bottom) = layout.metrics.pick((y + 2.0, y + 7.0), (y - 2.0, y + 1.0));
+                    let bracket = Path::at(1.0, top).vertical_to(bottom).horizontal_to(width - 1.0).vertical_to(top);
+                    shape.path(bracket, "tone-line")
                 }
             };
-            shapes.push(shape.text(label(placed.text_x - placed.left, y + 19.5, placed.text, "tone-text haloed")));
+            shapes.push(shape.text(label(
+                placed.text_x - placed.left,
+                y + layout.metrics.pick(19.5, 15.5),
+                placed.text,
+                "tone-text haloed",
+            )));
         }
         shapes.extend(replacements(frame, tape, row, layout));
         for shape in frame.picture.annotations_of(&tape.id).filter_map(|one| on_cell(one, tape, row, layout)) {
@@ -143,7 +168,10 @@ fn replacements(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> V
     for annotation in frame.picture.annotations_of(&tape.id) {
         let Annotation::Replacement { old, new, key } = annotation else { continue };
         let [from, to] = [old, new].map(|offset| layout.cell_bounds(row, *offset).center().x);
-        let (width, depth) = (to - from, (18.0 + (to - from) / 10.0).min(40.0));
+        let (width, depth) = (
+            to - from,
+            (18.0 + (to - from) / 10.0).min(arrow_row_px(layout) * 5.0 / 6.0 - layout.metrics.pick(0.0, 10.0)),
+        );
         let arrow = Path::at(0.0, 0.0).cubic_to([point(0.0, depth), point(width - 4.0, depth), point(width, 0.0)]);
         let shape =
             Shape::new(format!("replacement/{}/{old}", tape_key(&tape.id)), point(from, row.notes_top + 3.0), "");
@@ -159,7 +187,9 @@ fn replacements(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> V
     }
     let text = label(0.0, 0.0, "replaced by".to_owned(), "haloed").styled(TextStyle::SmallBold).centred();
     let key = format!("replacement/{}", tape_key(&tape.id));
-    shapes.extend(middle.map(|x| Shape::new(key, point(x, row.notes_top + ARROW_ROW - 3.0), "").text(text)));
+    shapes.extend(middle.map(|x| {
+        Shape::new(key, point(x, row.notes_top + arrow_row_px(layout) - layout.metrics.pick(3.0, 6.0)), "").text(text)
+    }));
     shapes
 }
 

@@ -123,7 +123,7 @@ fn is_asleep(tape: &Tape) -> bool {
 fn behind_end(cell: Bounds) -> Bounds {
     const BRACKET: f64 = 10.5;
     const LEAST: f64 = 36.0;
-    Bounds { x: cell.x + BRACKET, width: (cell.width - BRACKET).max(LEAST), ..cell }
+    Bounds { x: cell.x + BRACKET, width: (cell.width - BRACKET).max(LEAST.min(cell.width - 5.0).max(26.0)), ..cell }
 }
 
 /// Half a pixel in, so that a hairline lies on whole pixels.
@@ -154,6 +154,7 @@ fn short_state<'a>(tape: &Tape, value: &'a str) -> &'a str {
 /// A diamond with a letter: a transaction's end, not a record. Its producer epoch is under it, where that is known.
 fn marker(shape: Shape, letter: &str, epoch: Option<&str>, area: Bounds) -> Shape {
     const EPOCH_PX: f64 = 13.0;
+    let epoch = epoch.filter(|_| area.height >= 32.0);
     let height = if epoch.is_some() { area.height - EPOCH_PX } else { area.height };
     let (middle_x, middle_y) = (area.width / 2.0, height / 2.0);
     let diamond = Path::at(middle_x, 2.0).line_to(middle_x + 14.0, middle_y).line_to(middle_x, height - 2.0);

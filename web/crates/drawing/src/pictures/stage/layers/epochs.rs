@@ -15,7 +15,13 @@ use crate::pictures::stage::layout::{Layout, SizeClass, TapeRow};
 const BETWEEN: f64 = 4.5;
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    layout.rows(frame).flat_map(|(tape, row)| bands(frame, tape, row, layout)).collect()
+    let rows = layout.rows(frame).filter(|(tape, row)| has_bands(frame, tape, row.has_details, layout));
+    rows.flat_map(|(tape, row)| bands(frame, tape, row, layout)).collect()
+}
+
+/// A brief picture leaves them out where the records' stamps say the same.
+pub(in crate::pictures::stage) fn has_bands(frame: &Frame, tape: &Tape, has_details: bool, layout: &Layout) -> bool {
+    !tape.epochs.is_empty() && has_details && !(layout.metrics.is_brief() && frame.picture.has_epoch_stamps)
 }
 
 pub(super) fn stamp_key(tape: &Tape, offset: Offset) -> String {

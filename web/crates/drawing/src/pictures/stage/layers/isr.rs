@@ -3,6 +3,7 @@
 use kafka_lab_view::frame::{Frame, Membership, TapeId};
 use kafka_lab_view::words::{in_sync_floor, in_sync_set};
 
+use super::wires;
 use crate::kit::mark;
 use crate::paint::path::Path;
 use crate::paint::shape::{Shape, grow, point, rect};
@@ -11,12 +12,22 @@ use crate::pictures::stage::labels;
 use crate::pictures::stage::layout::Layout;
 use crate::pictures::stage::naming::Naming;
 
+/// The bracket stops this far from a wire that passes it.
+const BRIDGE: f64 = 4.5;
+
+fn words(frame: &Frame) -> Option<String> {
+    let set = in_sync_set(frame)?;
+    Some(Naming::of(frame).resolve(in_sync_floor(frame).map_or_else(|| set.clone(), |floor| format!("{set}, {floor}"))))
+}
+
+pub(in crate::pictures::stage) fn tag_width(frame: &Frame) -> f64 {
+    words(frame).map_or(0.0, |words| mark::tag_area(0.0, 0.0, &words).width)
+}
+
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let first = layout.bodies.iter().find(|body| body.has_logs).filter(|_| !frame.has_lanes());
-    let (Some(set), Some(first)) = (in_sync_set(frame), first) else { return Vec::new() };
-    let words = in_sync_floor(frame).map_or_else(|| set.clone(), |floor| format!("{set}, {floor}"));
-    let words = Naming::of(frame).resolve(words);
-    let reach = (layout.metrics.gutters[1] * 0.32).clamp(8.0, 14.0);
+    let (Some(words), Some(first)) = (words(frame), first) else { return Vec::new() };
+    let reach = (layout.metrics.gutters[1] * 0.32).clamp(layout.metrics.pick(8.0, 5.0), 14.0);
     // The tag goes above the first member, unless something else is there.
     let member = frame.tapes.iter().find(|tape| tape.in_sync).and_then(|tape| layout.tape_row(&tape.id));
     let is_free = |top: &f64| {
@@ -25,14 +36,20 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     };
     let (x, top) = (
         first.bounds.right() + reach,
-        member.map(|row| row.top - 11.0).filter(is_free).unwrap_or(first.bounds.y - 8.0),
+        layout.metrics.pick(
+            member.map(|row| row.top - 11.0).filter(is_free).unwrap_or(first.bounds.y - 8.0),
+            first.bounds.y - 6.0,
+        ),
     );
     let mut shape = Shape::new("isr".into(), point(x, top), "isr").fixed();
-    let mut start = 0.0;
+    let ports = wires::drawn(frame, layout).into_iter().flat_map(|(_, route)| route.ends());
+    let ports = ports.filter(|port| (port.x - first.bounds.right()).abs() < 0.5);
+    let (mut crossings, mut start): (Vec<f64>, _) = (ports.map(|port| port.y - top).collect(), 0.0);
+    crossings.sort_by(f64::total_cmp);
     for tape in &frame.tapes {
         let (TapeId::Broker(id), Some(standing)) = (&tape.id, &tape.standing) else { continue };
         let Some(body) = layout.body((*id).into()) else { continue };
-        let y = body.bounds.y + layout.metrics.band / 2.0 - top;
+        let y = body.bounds.y + layout.metrics.pick(layout.metrics.band / 2.0, 7.0) - top;
         let class = match standing.membership {
             Membership::InSync => "isr-bracket",
             Membership::Joining | Membership::Leaving => "isr-bracket changing",
@@ -42,7 +59,11 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
             }
             Membership::Outside | Membership::NoReplica => continue,
         };
-        shape = shape.path(Path::at(0.0, start).vertical_to(y).horizontal_to(-reach), class);
+        let mut path = Path::at(0.0, start);
+        for crossing in crossings.iter().filter(|at| start + BRIDGE < **at && **at < y - BRIDGE) {
+            path = path.vertical_to(crossing - BRIDGE).move_to(0.0, crossing + BRIDGE);
+        }
+        shape = shape.path(path.vertical_to(y).horizontal_to(-reach), class);
         start = y;
     }
     let area = mark::tag_area(0.0, 4.0 - mark::TAG_HEIGHT, &words);

@@ -9,7 +9,7 @@ use crate::paint::shape::{Anchor, Bounds, Role, Shape, TextStyle, label, point};
 use crate::paint::subject::{MarkName, Subject};
 use crate::paint::text;
 use crate::pictures::stage::labels;
-use crate::pictures::stage::layout::{LOG_END_WORDS_X, Layout, SizeClass, TapeRow};
+use crate::pictures::stage::layout::{LOG_END_WORDS_X, Layout, TapeRow};
 use kafka_lab_view::frame::picture::{Annotation, Focus, Host};
 
 const FLAG_HEIGHT: f64 = 16.0;
@@ -30,7 +30,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
 }
 
 /// Whether it is a log that Kafka keeps for itself. Nobody reads it, so how far one could is no matter.
-pub(super) fn is_kafkas_own(tape: &Tape) -> bool {
+pub(in crate::pictures::stage) fn is_kafkas_own(tape: &Tape) -> bool {
     matches!(tape.id, TapeId::Partition(partition) if partition.topic.is_internal())
 }
 
@@ -56,9 +56,7 @@ pub(in crate::pictures::stage) fn has_tag(frame: &Frame, tape: &Tape, layout: &L
     has_high_watermark(tape)
         && (is_first
             || is_subject
-            || is_annotated
-            || is_down(tape)
-            || frame.picture.subject.is_none()
+            || !layout.metrics.is_brief() && (is_annotated || is_down(tape) || frame.picture.subject.is_none())
             || layout.answer_span(&tape.id).is_some())
 }
 
@@ -102,7 +100,7 @@ pub fn last_stable(tape: &Tape, row: &TapeRow, layout: &Layout) -> Option<Shape>
     let is_first = anchor == Anchor::Start;
     let (words_x, width) = (if is_first { 5.0 } else { -5.0 }, text::width_px(&shown, TextStyle::Small).max(17.0));
     // Above the brackets of batches.
-    let baseline = if layout.size == SizeClass::Phone { -8.0 } else { -10.0 };
+    let baseline = if layout.metrics.flag_row < 20.0 { -7.5 } else { -10.0 };
     let shape = Shape::new(format!("last-stable/{}", tape_key(&tape.id)), at, "last-stable")
         .path(Path::at(0.0, -FLAG_HEIGHT).vertical_to(layout.metrics.cell_height + 2.0), "last-stable-bar")
         .text(label(words_x, baseline, shown, "last-stable-words").anchored(anchor));

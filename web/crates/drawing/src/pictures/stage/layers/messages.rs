@@ -165,6 +165,7 @@ fn role_class(frame: &Frame, from: Endpoint) -> &'static str {
 /// Records travel side by side in a channel, and as a stack in a gutter. The shape's origin is its centre.
 fn draw(message: &FlyingMessage, frame: &Frame, layout: &Layout) -> Shape {
     let metrics = layout.metrics;
+    let cell_height = if metrics.is_brief() { metrics.cell_height.min(24.0) } else { metrics.cell_height };
     let ends = layout.body(message.id.from).zip(layout.body(message.id.to));
     let in_gutter = ends.is_some_and(|(a, b)| {
         a.is_in_flank || b.is_in_flank || a.has_logs && b.has_logs || a.band.abs_diff(b.band) > 1
@@ -173,8 +174,8 @@ fn draw(message: &FlyingMessage, frame: &Frame, layout: &Layout) -> Shape {
     let faces = if in_gutter || count > 4 { count.min(1) } else { count };
     // Between brokers, the label also says which high watermark comes with the records.
     let is_copy = matches!((message.id.from, message.id.to), (Endpoint::Broker(_), Endpoint::Broker(_)));
-    let words =
-        if count == 0 || faces < count || is_copy && message.label.contains('+') { message.label.as_str() } else { "" };
+    let has_words = count == 0 || faces < count || is_copy && message.label.contains('+') && !metrics.is_brief();
+    let words = if has_words { message.label.as_str() } else { "" };
     let words = &layout.naming().resolve(words);
     let lines = if in_gutter {
         let longest = words.split(' ').map(|word| text::width_px(word, TextStyle::SmallBold)).fold(0.0, f64::max);
@@ -182,7 +183,7 @@ fn draw(message: &FlyingMessage, frame: &Frame, layout: &Layout) -> Shape {
         text::wrap(
             words,
             TextStyle::SmallBold,
-            longest.max(third).max(metrics.gutters[0] - 3.0 * PADDING).clamp(58.0, 130.0),
+            longest.max(third).max(metrics.gutters[0] - 3.0 * PADDING).clamp(metrics.pick(58.0, 92.0), 130.0),
         )
     } else {
         text::wrap(words, TextStyle::SmallBold, (layout.width_px / 4.0).max(102.0))
@@ -191,7 +192,7 @@ fn draw(message: &FlyingMessage, frame: &Frame, layout: &Layout) -> Shape {
         lines.iter().map(|line| text::width_px(line, TextStyle::SmallBold) + 2.0 * PADDING).fold(0.0, f64::max);
     let text_height = if lines.is_empty() { 0.0 } else { lines.len() as f64 * LINE_PX + 9.0 };
     let cells_width = faces as f64 * metrics.pitch;
-    let cells_height = if faces == 0 { 0.0 } else { metrics.cell_height };
+    let cells_height = if faces == 0 { 0.0 } else { cell_height };
     let (width, height) = match in_gutter {
         true => (cells_width.max(text_width), cells_height + text_height),
         false => (cells_width + text_width, cells_height.max(text_height)),
@@ -204,7 +205,7 @@ fn draw(message: &FlyingMessage, frame: &Frame, layout: &Layout) -> Shape {
     let mut shape = Shape::new(key(message), Point::default(), role_class(frame, message.id.from)).fixed();
     for (index, carried) in message.records.iter().enumerate().rev() {
         let x = left + 1.5 + index.min(faces - 1) as f64 * metrics.pitch;
-        let (cell, key) = (rect(x, area.y, metrics.cell_width, metrics.cell_height), carried.key.as_deref());
+        let (cell, key) = (rect(x, area.y, metrics.cell_width, cell_height), carried.key.as_deref());
         shape = shape.holding(Some(carried.record), point(cell.x, cell.y));
         if index < faces {
             shape = record::face(shape, cell, key, carried.value.as_deref(), false);

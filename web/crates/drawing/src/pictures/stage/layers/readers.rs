@@ -1,7 +1,7 @@
 //! Readers: a pin where a consumer reads next, a bookmark ribbon where it has committed.
 
 use kafka_lab_model::ids::{ConsumerIndex, Offset};
-use kafka_lab_view::frame::{Frame, ReaderMarkKind, Tape};
+use kafka_lab_view::frame::{Frame, ReaderMarkKind, Tape, TapeId};
 
 use super::tape_key;
 use crate::paint::path::Path;
@@ -32,6 +32,18 @@ pub(super) fn taken(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Bounds> 
     boxes
 }
 
+/// The height that their marks and words take. In a compact picture, words that have no room get a second line.
+pub(in crate::pictures::stage) fn height_px(tape: &Tape, has_details: bool, layout: &Layout) -> f64 {
+    if tape.marks.is_empty() && !matches!(tape.id, TapeId::File(_)) {
+        return 0.0;
+    }
+    if layout.metrics.detail.is_none() {
+        return ROW;
+    }
+    let places = places(tape, &TapeRow::at_top(tape.id.clone(), has_details), layout);
+    places.iter().filter_map(|place| Some(place.line.as_ref()?.at.y + 2.0)).fold(15.0, f64::max)
+}
+
 /// The readers that stand at one offset, and where their words stand.
 #[derive(Debug)]
 struct Place {
@@ -58,6 +70,8 @@ impl Place {
     }
 }
 
+const ROW: f64 = 18.0;
+const SECOND_LINE: f64 = 14.0;
 /// Words keep this clear of the stage's edge, of their own marks, and of others.
 const EDGE: f64 = 4.0;
 const BESIDE: f64 = 5.0;
@@ -143,7 +157,19 @@ fn free_line(place: &Place, row: &TapeRow, layout: &Layout, taken: &[Bounds]) ->
     // A name alone is the last resort.
     let (name, whole) = wordings.split_last()?;
     let (whole, name) = (said(whole), said(std::slice::from_ref(name)));
-    whole.into_iter().chain(name).find(|line| fits(line, layout.log_window().right() - EDGE))
+    // On the second line, they begin or end under their marks.
+    let has_second = layout.metrics.detail.is_some() && row.has_details;
+    let below = whole.iter().filter(|_| has_second).map(|line| {
+        let x = if line.anchor == Anchor::Start { left + BESIDE } else { right - BESIDE };
+        Line { at: point(x, baseline + SECOND_LINE), ..line.clone() }
+    });
+    let mut lines: Vec<Line> = below.collect();
+    if layout.metrics.is_brief() {
+        lines.splice(..0, name);
+    } else {
+        lines.extend(name);
+    }
+    whole.into_iter().chain(lines).find(|line| fits(line, layout.log_window().right() - EDGE))
 }
 
 /// What can be said at one offset, longest first.

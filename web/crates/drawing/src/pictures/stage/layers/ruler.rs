@@ -1,7 +1,7 @@
 //! The ruler: an axis of offsets for a layout's tapes, and the track of each.
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::Frame;
+use kafka_lab_view::frame::{Frame, Tape};
 
 use super::tape_key;
 use crate::kit::log;
@@ -49,7 +49,8 @@ fn tracks(frame: &Frame, layout: &Layout) -> Vec<Shape> {
 /// Every offset has its number, or every second, fifth, tenth when they are too long for a column.
 fn numbers(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let every = label_step(layout);
-    let baseline = layout.tapes.first().map_or(0.0, |row| row.flag_top) - BASELINE_UP;
+    let Some(row) = layout.tapes.first().filter(|row| row.flag_top > row.top) else { return Vec::new() };
+    let baseline = row.flag_top - BASELINE_UP;
     drawn_offsets(layout)
         .filter(|offset| offset.0.rem_euclid(every) == 0)
         .map(|offset| {
@@ -73,12 +74,16 @@ fn label_step(layout: &Layout) -> i64 {
         .map_or(100, i64::from)
 }
 
-/// An arrow beside each log that continues to the left.
+/// An arrow at each end of a log that continues out of view.
 pub fn margin(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let hides_start =
         layout.x_from_offset(Offset(layout.visible.start)) - layout.metrics.tape_x + 0.01 < layout.scroll_px;
-    let rows = layout.rows(frame).filter(|(tape, _)| hides_start && !tape.cells.is_empty());
-    let arrows: Path =
-        rows.map(|(_, row)| Path::at(layout.metrics.tape_x - 11.0, row.middle()).glyph("l5 -5v10z")).collect();
+    let (left, right) = (layout.metrics.tape_x - layout.metrics.pick(11.0, 8.5), layout.log_window().right());
+    let hides_end = |tape: &Tape| layout.border_x(tape.log_end) - layout.scroll_px > right + 1.0;
+    let rows = || layout.rows(frame).filter(|(tape, _)| !tape.cells.is_empty());
+    let earlier = rows().filter(|_| hides_start).map(|(_, row)| Path::at(left, row.middle()).glyph("l5 -5v10z"));
+    let later = rows().filter(|(tape, _)| hides_end(tape));
+    let later = later.map(|(_, row)| Path::at(right + 4.5, row.middle()).glyph("l-4 -5v10z"));
+    let arrows: Path = earlier.chain(later).collect();
     vec![Shape::new(key(frame, layout, "earlier"), point(0.0, 0.0), "ruler").fixed().path(arrows, "ruler-number")]
 }

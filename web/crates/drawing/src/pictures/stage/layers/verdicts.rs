@@ -2,7 +2,7 @@
 
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_view::frame::Frame;
-use kafka_lab_view::frame::picture::Verdict;
+use kafka_lab_view::frame::picture::{Parcel, Verdict};
 
 use crate::kit::record::{self, tone_class};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
@@ -31,6 +31,9 @@ pub(in crate::pictures::stage) fn card(verdict: &Verdict, index: usize, layout: 
         }
         _ => headline,
     };
+    if layout.metrics.detail.is_some() {
+        return compact_card(verdict, index, [headline, detail], layout);
+    }
     let mut styles = [TextStyle::Large, TextStyle::Medium]
         .into_iter()
         .skip(usize::from(layout.size == SizeClass::Phone || layout.fit.is_dense()));
@@ -55,6 +58,39 @@ pub(in crate::pictures::stage) fn card(verdict: &Verdict, index: usize, layout: 
     block
 }
 
+/// Its headline, and under that its detail unless the picture is brief. Its record only has a key.
+fn compact_card(verdict: &Verdict, index: usize, [headline, detail]: [String; 2], layout: &Layout) -> Block {
+    const LINE: f64 = 14.0;
+    let (span, cell) = (layout.broker_span(), rect(0.0, 0.0, 28.0, 18.0));
+    let left = if verdict.record.is_some() { cell.width + 10.0 } else { 9.0 };
+    let room = span.end - span.start - left - 9.0;
+    // With several writers, the detail says whose it is.
+    let detail = match detail.split_once(": ") {
+        _ if !layout.metrics.is_brief() => &detail,
+        Some((writer, _)) if layout.writers > 1 => writer,
+        _ => "",
+    };
+    let (mut lines, mut at, mut width) = (Vec::new(), point(left, 2.0), 0.0_f64);
+    for (text, style, class) in [(&headline[..], TextStyle::Bold, "tone-fill"), (detail, TextStyle::Small, "quiet")] {
+        for line in wrap(text, style, room) {
+            let is_beside =
+                layout.metrics.is_brief() && lines.len() == 1 && width + 6.0 + width_px(&line, style) <= left + room;
+            at = if is_beside { point(width + 6.0, at.y) } else { point(left, at.y + LINE) };
+            width = width.max(at.x + width_px(&line, style));
+            lines.push(label(at.x, at.y, line, class).styled(style));
+        }
+    }
+    let (width, height) = (width + 9.0, at.y + 8.0);
+    let shape = Shape::new(format!("verdict/{index}"), Point::default(), tone_class(verdict.tone));
+    let shape = shape.rect(rect(0.0, 0.0, width, height), 10.0, "verdict-card");
+    let mut block = Block::of(lines.into_iter().fold(shape, Shape::text), width, height);
+    if let Some(record) = &verdict.record {
+        let (record, at) = (Parcel { note: String::new(), ..record.clone() }, point(6.0, (height - cell.height) / 2.0));
+        block.shapes.push(record::parcel(format!("verdict-record/{index}"), at, &record, cell).fixed());
+    }
+    block
+}
+
 #[must_use]
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let (mut all, span) = (Block::default(), layout.broker_span());
@@ -66,6 +102,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
             [verdict.to].into_iter().chain(verdict.from).filter_map(|it| layout.body(it)).find(|it| !it.has_logs);
         let wire_x = route.as_ref().map(|route| route.at(0.5).x).or(client.map(|it| it.bounds.center().x));
         let x = match wire_x {
+            _ if layout.metrics.detail.is_some() => place.bounds.x,
             Some(_) if let Some(client) = client.filter(|it| it.is_in_flank) => {
                 client.bounds.x.min(place.bounds.right() - card.width)
             }
@@ -93,7 +130,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
             all.shapes
                 .push(arrow.behind().path(route.path(), "wire-line").path(route.tip(verdict.blocked), "tone-fill"));
         }
-        all.add(card, x, place.bounds.y + 2.0);
+        all.add(card, x, place.bounds.y + layout.metrics.pick(2.0, 0.0));
     }
     all.shapes
 }

@@ -28,7 +28,9 @@ pub fn drawn(frame: &Frame, layout: &Layout) -> Vec<(Wire, Route)> {
     let links = frame.wires.iter().filter(|wire| !is_whole(wire) || replicates(wire.link)).map(|wire| wire.link);
     let busy = frame.messages.iter().filter(|it| !it.routine).map(|it| Link { from: it.id.from, to: it.id.to });
     let mut all: Vec<(Wire, Route)> = Vec::new();
-    for link in frame.picture.connections.iter().copied().chain(links).chain(busy).map(|link| link.min(link.back())) {
+    let is_folded = |node| layout.body(node).is_some_and(|body| body.is_folded);
+    let connections = frame.picture.connections.iter().filter(|link| !is_folded(link.from) && !is_folded(link.to));
+    for link in connections.copied().chain(links).chain(busy).map(|link| link.min(link.back())) {
         if all.iter().all(|(wire, _)| wire.link != link) {
             let whole = Wire { link, there: Direction::default(), back: Direction::default() };
             let wire = frame.wires.iter().copied().find(|wire| wire.link == link).unwrap_or(whole);
@@ -83,9 +85,13 @@ fn class_of(wire: &Wire, frame: &Frame) -> &'static str {
 }
 
 pub(super) fn lines_and_ports(frame: &Frame, layout: &Layout) -> (Vec<Shape>, Vec<Shape>) {
+    let radius = layout.metrics.pick(wire::PORT, 2.75);
     let parts = drawn(frame, layout).into_iter().map(|(it, route)| {
         let (name, class) = (name(&it), class_of(&it, frame));
-        (wire::line(format!("wire-line/{name}"), &route, class), wire::ports(format!("ports/{name}"), &route, class))
+        (
+            wire::line(format!("wire-line/{name}"), &route, class),
+            wire::ports(format!("ports/{name}"), &route, class, radius),
+        )
     });
     parts.unzip()
 }

@@ -3,15 +3,15 @@
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_view::frame::Frame;
 use kafka_lab_view::frame::picture::Host;
-use kafka_lab_view::frame::picture::Instrument;
+use kafka_lab_view::frame::picture::{Focus, Instrument, Verdict};
 use kafka_lab_view::words::in_sync_set;
 
-use super::Layout;
 use super::cast::{Member, instruments_of};
-use crate::kit::machine;
+use super::{Detail, Layout, Relevance};
+use crate::kit::{machine, mark};
 use crate::paint::shape::{Bounds, rect};
 use crate::pictures::stage::instruments::{self, Block};
-use crate::pictures::stage::layers::{metadata, verdicts};
+use crate::pictures::stage::layers::{isr, metadata, verdicts};
 
 /// Above the first broker, for the list of in-sync replicas.
 const ISR_ROW: f64 = 24.0;
@@ -27,6 +27,8 @@ pub struct Body {
     pub has_logs: bool,
     /// It is beside the brokers, and counts as in the first one's row.
     pub is_in_flank: bool,
+    /// It only has a wire if that carries something, or is amiss.
+    pub is_folded: bool,
     /// The height at which wires meet its sides.
     pub port_y: f64,
     pub(in crate::pictures::stage) heading: machine::Band,
@@ -53,7 +55,10 @@ impl Layout {
         self.height_px = gap + above_px;
         self.stack_strip(frame, Host::Top);
         self.height_px += self.spacing.top_px - above_px;
-        if frame.metadata.is_some() {
+        let is_about_metadata = frame.picture.subject == Some(Focus::Metadata) || frame.tapes.is_empty();
+        if frame.metadata.is_some()
+            && self.spares(if is_about_metadata { Relevance::Subject } else { Relevance::Other })
+        {
             self.metadata = Some(self.take(metadata::HEIGHT_PX));
             self.height_px += gap;
         }
@@ -74,7 +79,11 @@ impl Layout {
                     if self.tapes.is_empty() && in_sync_set(frame).is_some() {
                         self.height_px += self.isr_row_px(frame, index > 0);
                     }
-                    self.stack_broker(frame, broker);
+                    if self.metrics.detail.is_some() && !self.fit.is_stacked {
+                        self.stack_broker_row(frame, broker);
+                    } else {
+                        self.stack_broker(frame, broker);
+                    }
                 }
                 Some(clients) => self.stack_clients(frame, clients),
                 None => self.height_px += gap,
@@ -87,6 +96,17 @@ impl Layout {
     /// The ISR's tag is at the right. It shares the height of a channel, or of a verdict that ends before it.
     fn isr_row_px(&self, frame: &Frame, has_channel: bool) -> f64 {
         const TAG_WIDTH_MAX: f64 = 170.0;
+        if self.metrics.detail.is_some() {
+            let (tag, bottom) = (isr::tag_width(frame), self.height_px);
+            let is_in_way = |area: &Bounds| area.right() + 4.0 > self.broker_span().end + 8.0 - tag;
+            let above = self.bodies.iter().map(|body| body.bounds).chain(self.verdicts.iter().map(|it| it.bounds));
+            let free_from = above.filter(is_in_way).map(|area| area.bottom()).fold(0.0, f64::max);
+            // A wire to another broker runs along the channel first.
+            let has_wire =
+                self.bodies.iter().any(|it| !it.is_folded && !matches!(it.host, Host::Node(Endpoint::Producer(_))));
+            let free_from = free_from.max(self.channels.last().filter(|_| has_wire).map_or(0.0, |y| y + 1.0));
+            return (free_from + mark::TAG_HEIGHT + 3.0 - bottom).max(0.0);
+        }
         let Some(place) = self.verdicts.last() else { return if has_channel { ISR_ROW / 3.0 } else { ISR_ROW } };
         let verdict = &frame.picture.verdicts[place.index];
         let is_of_writer = [verdict.to].into_iter().chain(verdict.from).any(|it| matches!(it, Endpoint::Producer(_)));
@@ -110,9 +130,12 @@ impl Layout {
         above.sort_by_key(|member| member.column());
         // What the step isn't about makes room first.
         for column in [2, 0] {
-            if !self.fits_one_row(&above) {
-                above.retain(|member| !member.is_quiet || member.column() != column);
+            if !self.has_room_for_idle(&above) {
+                above.retain(|member| !self.is_idle(member) || member.column() != column);
             }
+        }
+        if self.metrics.detail >= Some(Detail::NoIdleRow) && above.iter().all(|member| member.is_folded) {
+            above.clear();
         }
         // Wires from a second row would have to cross the first, so what doesn't fit goes below the logs.
         for column in [2, 1] {
@@ -140,13 +163,19 @@ impl Layout {
             },
         };
         let is_drawn = |node| band_of(node).is_some() || frame.actors.iter().any(|actor| actor.id == node);
+        let is_here = |(_, it): &(usize, &Verdict)| {
+            is_drawn(it.to) && channel_of([band_of(it.from.unwrap_or(it.to)), band_of(it.to)]) == channel
+        };
+        let here = frame.picture.verdicts.iter().enumerate().filter(is_here);
+        if self.metrics.detail.is_some() {
+            let cards = here.map(|(index, verdict)| (index, verdicts::card(verdict, index, self))).collect();
+            return self.stack_compact_channel(frame, cards, height);
+        }
         self.height_px += height.min(if self.tapes.is_empty() { 14.0 } else { self.metrics.gap });
         let start = self.height_px;
-        for (index, verdict) in frame.picture.verdicts.iter().enumerate().filter(|(_, it)| is_drawn(it.to)) {
-            if channel_of([band_of(verdict.from.unwrap_or(verdict.to)), band_of(verdict.to)]) == channel {
-                let bounds = self.take(verdicts::card(verdict, index, self).height + 6.0);
-                self.verdicts.push(VerdictPlace { index, channel, bounds });
-            }
+        for (index, verdict) in here {
+            let bounds = self.take(verdicts::card(verdict, index, self).height + 6.0);
+            self.verdicts.push(VerdictPlace { index, channel, bounds });
         }
         let has_verdicts = self.height_px > start;
         let base = height.min(if self.tapes.is_empty() { self.metrics.channel } else { self.metrics.gap });
@@ -166,9 +195,41 @@ impl Layout {
         self.channels.push(top + if has_verdicts { 9.0 } else { (height * 0.4).min(18.0) });
     }
 
+    /// Verdicts stand side by side where they can, and a reader's is under it. Each place is as large as its card.
+    fn stack_compact_channel(&mut self, frame: &Frame, cards: Vec<(usize, Block)>, height: f64) {
+        let (channel, top, span) = (self.channels.len(), self.height_px, self.broker_span());
+        let is_first = self.tapes.is_empty() && channel > 0;
+        let start = top + if is_first { 7.0 } else { 3.0 };
+        let (mut x, mut y, mut bottom) = (None, start, top);
+        for (index, card) in cards {
+            let beside = x.filter(|x| x + card.width <= span.end);
+            if beside.is_none() && x.is_some() {
+                y = bottom + 2.0;
+            }
+            let verdict = &frame.picture.verdicts[index];
+            let mut ends = [verdict.to].into_iter().chain(verdict.from);
+            let reader = ends.find(|node| matches!(node, Endpoint::Consumer(_))).and_then(|node| self.body(node));
+            let indented = span.start + if is_first { 14.0 } else { 8.0 };
+            let wanted = reader.map_or(indented, |body| body.bounds.center().x - card.width / 2.0);
+            let left = beside.unwrap_or(wanted.min(span.end - card.width).max(span.start));
+            self.verdicts.push(VerdictPlace { index, channel, bounds: rect(left, y, card.width, card.height) });
+            (x, bottom) = (Some(left + card.width + 4.0), bottom.max(y + card.height));
+        }
+        let base = height.min(if is_first { self.metrics.channel } else { self.metrics.gap });
+        let needed = if x.is_some() { bottom + 3.0 - top - base } else { 0.0 };
+        let height = height + self.fit.reserve(format!("channel {channel}"), needed);
+        for place in self.verdicts.iter_mut().filter(|place| place.channel == channel) {
+            place.bounds.y += ((height - base - needed) / 2.0).floor();
+        }
+        self.height_px = top + height;
+        self.channels.push(top + if x.is_some() { 4.0 } else { (height * 0.4).min(18.0) });
+    }
+
     fn stack_strip(&mut self, frame: &Frame, host: Host) {
         let block = instruments::draw(&host, &instruments_of(frame, &host), self.inner_width(), &self.metrics);
-        if block.height > 0.0 {
+        let is_kept =
+            self.metrics.detail < Some(Detail::NoStrips) || frame.picture.subject == Some(Focus::Host(host.clone()));
+        if block.height > 0.0 && is_kept {
             let bounds =
                 Bounds { x: (self.width_px - block.width) / 2.0, width: block.width, ..self.take(block.height) };
             self.contents.add(block, bounds.x, bounds.y);
@@ -193,8 +254,11 @@ impl Layout {
         }
         let (band, has_logs) = (self.channels.len() - 1, !member.logs.is_empty());
         let first_log = member.logs.first().and_then(|tape| self.tape_row(&tape.id));
-        let port_y = first_log.map_or(bounds.center().y, |row| row.middle()).min(bounds.bottom() - 26.0);
+        let port_y = first_log
+            .map_or(bounds.center().y, |row| row.middle())
+            .min(bounds.bottom() - self.metrics.pick(26.0, 20.0));
         let (host, class, heading) = (member.host.clone(), member.class, machine::Band::Top(self.metrics.band));
-        self.bodies.push_mut(Body { host, bounds, class, band, has_logs, is_in_flank: false, port_y, heading })
+        let (is_in_flank, is_folded) = (false, member.is_folded);
+        self.bodies.push_mut(Body { host, bounds, class, band, has_logs, is_in_flank, is_folded, port_y, heading })
     }
 }

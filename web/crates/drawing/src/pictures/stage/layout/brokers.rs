@@ -9,7 +9,7 @@ use kafka_lab_view::words::in_sync_set;
 use super::cast::{Member, instruments_of};
 use super::fit::SIDE;
 use super::flanks::{self, Flanks};
-use super::{Layout, SizeClass, TapeRow};
+use super::{Layout, Relevance, SizeClass, TapeRow};
 use crate::kit::machine::Band;
 use crate::kit::machine::PADDING;
 use crate::kit::{button, mark};
@@ -18,11 +18,8 @@ use crate::paint::subject::Subject;
 use crate::pictures::stage::instruments::{self, Block};
 use crate::pictures::stage::labels;
 use crate::pictures::stage::layers::marks;
-use crate::pictures::stage::layers::{annotations, load, tape_key};
+use crate::pictures::stage::layers::{annotations, epochs, load, readers, tape_key};
 
-const READER_ROW: f64 = 18.0;
-/// From the edge of a body to its first record.
-const LOG_INSET: f64 = 14.0;
 const COMPACTION_ROW: f64 = 46.0;
 
 impl Layout {
@@ -32,18 +29,25 @@ impl Layout {
         let (count, [wide, narrow]) = (brokers().count(), self.metrics.gutters);
         let flanks = flanks.map(|has| has && count > 0 && frame.groups.is_empty() && frame.metadata.is_none());
         let has_replicas = count > 1 && !frame.has_lanes();
+        let has_right_wires = members.iter().any(|it| it.logs.is_empty() && it.column() > 0 && !it.is_folded);
         self.metrics.flanks = flanks.map(|has| if has { flanks::WIDTH } else { 0.0 });
         self.metrics.gutters = [0, 1].map(|side| match () {
             () if side == 0 && has_replicas => wide,
             () if flanks[side] => narrow + 12.0,
+            // Wires pass outside the ISR's bracket.
+            () if side == 1 && has_replicas && self.metrics.detail.is_some() && has_right_wires => narrow + 8.0,
             () if count > 1 || in_sync_set(frame).is_some() && side == 1 => narrow,
             () => 0.0,
         });
         let span = self.broker_span();
-        (self.metrics.tape_x, self.metrics.log_inset) = (span.start + LOG_INSET, self.width_px - span.end + 8.0);
-        if !self.fit.is_stacked {
+        (self.metrics.tape_x, self.metrics.log_inset) =
+            (span.start + self.metrics.body_inset, self.width_px - span.end + self.metrics.pick(8.0, 4.0));
+        if !self.fit.is_stacked && self.metrics.detail.is_some() {
+            self.metrics.tape_x += self.row_band_px(frame);
+            self.metrics.log_inset += if self.has_buttons { button::WIDTH + 6.0 } else { 0.0 };
+        } else if !self.fit.is_stacked {
             self.metrics.gap = 8.0;
-            let names = frame.tapes.iter().map(|tape| log_name(frame, tape, 130.0).width + 2.0 * PADDING);
+            let names = frame.tapes.iter().map(|tape| log_name(frame, tape, 130.0, true).width + 2.0 * PADDING);
             let side = brokers().map(|it| it.name_width() + 8.0).chain(names).fold(0.0, f64::max).min(164.0);
             self.metrics.tape_x += self.fit.reserve(SIDE.into(), side.ceil());
             self.metrics.log_inset += if self.has_buttons { button::WIDTH + 6.0 } else { 0.0 };
@@ -57,7 +61,7 @@ impl Layout {
 
     pub(super) fn stack_broker(&mut self, frame: &Frame, member: &Member<'_>) {
         let (span, top, is_stacked) = (self.broker_span(), self.height_px, self.fit.is_stacked);
-        let (width, side) = (span.end - span.start, self.metrics.tape_x - LOG_INSET - span.start);
+        let (width, side) = (span.end - span.start, self.metrics.tape_x - self.metrics.body_inset - span.start);
         let inner = self.log_window().right() - self.metrics.tape_x;
         let mut slot = self.band_slot(member, width);
         let band_end = if is_stacked { slot.map_or(width, |slot| slot.x) } else { side } - 5.0;
@@ -87,7 +91,7 @@ impl Layout {
             y += if index > 0 { self.next_log_pad_px() } else { 0.0 };
             let (row_top, name) = (
                 if index > 0 { y } else { 3.0 },
-                log_name(frame, tape, if is_stacked { inner } else { side - 1.5 * PADDING }),
+                log_name(frame, tape, if is_stacked { inner } else { side - 1.5 * PADDING }, true),
             );
             if !is_stacked {
                 let at = side_bottom.max(y + 8.0);
@@ -100,19 +104,11 @@ impl Layout {
                 content.add(name, PADDING, y + 5.0);
                 y += height + 3.0;
             }
-            y = self.stack_log(frame, tape, top + y) - top;
-            let cleaner = if self.tapes.len() == 1 { self.cleaner(frame, inner) } else { Block::default() };
-            let below = Block::wrapped(
-                vec![self.log_instruments(frame, &tape.id, inner), take(&mut own), cleaner],
-                inner,
-                14.0,
-            );
-            let bottom = (y + if below.height > 0.0 { below.height + 7.0 } else { 0.0 }).max(side_bottom + 6.0);
-            content.add(below, side + LOG_INSET - 2.0, y);
-            y = row_top + self.fit.reserve(format!("log {}", tape_key(&tape.id)), bottom - row_top);
-            if let Some(row) = self.tapes.last_mut() {
-                (row.top, row.bottom) = (top + row_top, top + y);
-            }
+            y = self.stack_log(frame, tape, top + y, member.relevance) - top;
+            let below = self.under_log(frame, member, tape, take(&mut own), inner);
+            let below_px = if below.height > 0.0 { below.height + self.metrics.pick(7.0, 4.0) } else { 0.0 };
+            content.add(below, side + self.metrics.body_inset - 2.0, y);
+            y = self.close_log(tape, top + row_top, (y + below_px).max(side_bottom + 6.0) - row_top) - top;
         }
         if !is_stacked {
             slot = slot.map(|_| rect(width - button::WIDTH - 8.0, 9.0, button::WIDTH, button::HEIGHT));
@@ -123,32 +119,59 @@ impl Layout {
         self.height_px += y;
     }
 
+    /// A log's instruments, those of its broker, and the cleaner.
+    pub(super) fn under_log(&self, frame: &Frame, member: &Member<'_>, tape: &Tape, own: Block, width: f64) -> Block {
+        if !self.spares(member.relevance) {
+            return Block::default();
+        }
+        let cleaner = if self.tapes.len() == 1 { self.cleaner(frame, width) } else { Block::default() };
+        Block::wrapped(vec![self.log_instruments(frame, &tape.id, width), own, cleaner], width, 14.0)
+    }
+
+    /// Gives the last log's row its final extent, which never shrinks within a fit, and returns its bottom.
+    pub(super) fn close_log(&mut self, tape: &Tape, top: f64, height: f64) -> f64 {
+        let bottom = top + self.fit.reserve(format!("log {}", tape_key(&tape.id)), height);
+        if let Some(row) = self.tapes.last_mut() {
+            (row.top, row.bottom) = (top, bottom);
+        }
+        bottom
+    }
+
     /// Gives a log only the rows that it needs, and returns its bottom. The first log has the shared ruler.
-    pub(super) fn stack_log(&mut self, frame: &Frame, tape: &Tape, top: f64) -> f64 {
-        let metrics = self.metrics;
+    pub(super) fn stack_log(&mut self, frame: &Frame, tape: &Tape, top: f64, relevance: Relevance) -> f64 {
+        let (metrics, has_details) = (self.metrics, self.spares(relevance));
         let is_file = matches!(tape.id, TapeId::File(_));
         let when = |is_needed: bool, height: f64| if is_needed || is_file { height } else { 0.0 };
         let mut flag_top = top;
-        if self.tapes.is_empty() || self.own_rulers.is_some() {
+        let has_ruler = match self.own_rulers {
+            Some(_) => has_details && metrics.pick(true, !tape.cells.is_empty()),
+            None => self.tapes.is_empty(),
+        };
+        if has_ruler {
             flag_top += metrics.ruler + 3.0;
         }
         let is_elsewhere = tape.standing.as_ref().is_some_and(|at| at.membership == Membership::NoReplica);
         let has_log = !is_elsewhere || !tape.cells.is_empty();
-        let has_flags = tape.last_stable.is_some()
-            || tape.segments.len() > 1
+        let has_flags = tape.last_stable.is_some_and(|offset| metrics.pick(true, offset < tape.high_watermark))
+            || tape.segments.len() > 1 && metrics.detail.is_none()
             || self.answer_span(&tape.id).is_some_and(|(from, to)| from == to);
-        let cell_top =
-            flag_top + when(has_log, when(has_flags, metrics.flag_row).max(if flag_top > top { 6.0 } else { 11.0 }));
+        let above = match (flag_top > top, frame.picture.has_epoch_stamps) {
+            (true, has_stamps) => metrics.pick(6.0, if has_stamps { 9.0 } else { 4.0 }),
+            (false, has_stamps) => metrics.pick(11.0, if has_stamps { 12.0 } else { 7.0 }),
+        };
+        let cell_top = flag_top + when(has_log, when(has_flags, metrics.flag_row).max(above));
         let cell_bottom = cell_top + when(has_log, metrics.cell_height);
         let epoch_top = cell_bottom + 3.0 + annotations::stamps_px(frame, tape);
-        let epoch_bottom = epoch_top + when(!tape.epochs.is_empty(), metrics.epoch_row);
+        let epoch_bottom = epoch_top + when(epochs::has_bands(frame, tape, has_details, self), metrics.epoch_row);
         let reader_top = if self.size == SizeClass::Phone { epoch_top } else { epoch_bottom };
-        let clean_top = epoch_bottom.max(reader_top + when(!tape.marks.is_empty(), READER_ROW));
+        let clean_top = epoch_bottom.max(reader_top + readers::height_px(tape, has_details, self));
         let notes_top = clean_top + if tape.compaction.is_some() { COMPACTION_ROW } else { 0.0 };
-        let has_tag = is_file || marks::has_tag(frame, tape, self);
-        let tag_top = has_tag.then(|| notes_top + annotations::ghosts_px(frame, tape, self) + 4.0);
-        let bottom = (notes_top + annotations::notes_px(frame, tape, self) + 3.0).max(cell_bottom + 11.0);
-        let bottom = bottom.max(tag_top.map_or(0.0, |top| top + mark::TAG_HEIGHT + 6.0));
+        let has_tag = is_file || has_details && marks::has_tag(frame, tape, self);
+        let labels_top = notes_top + annotations::ghosts_px(frame, tape, self);
+        let tag_top = has_tag.then(|| labels_top + metrics.pick(4.0, 3.0));
+        let labels_px = when(has_details, annotations::labels_px(frame, tape, self));
+        let bottom = (labels_top + labels_px + metrics.pick(3.0, 2.0)).max(cell_bottom + metrics.pick(11.0, 7.0));
+        let bottom = bottom.max(tag_top.map_or(0.0, |top| top + mark::TAG_HEIGHT + metrics.pick(6.0, 2.0)));
         let id = tape.id.clone();
         self.tapes.push(TapeRow {
             id,
@@ -161,6 +184,7 @@ impl Layout {
             clean_top,
             notes_top,
             tag_top,
+            has_details,
             bottom,
         });
         bottom
@@ -176,20 +200,20 @@ fn on_band(mut name: Block, member: &Member<'_>) -> Block {
     name
 }
 
-/// A partition's chip and load. A replica needs neither, because its broker's name is its own.
-fn log_name(frame: &Frame, tape: &Tape, width: f64) -> Block {
+/// A partition's chip, and its load if the picture `is_roomy`. A replica needs neither, because its broker's name is its own.
+pub(super) fn log_name(frame: &Frame, tape: &Tape, width: f64, is_roomy: bool) -> Block {
     let TapeId::Partition(partition) = tape.id else { return Block::default() };
     let chip = Chip {
         text: frame.picture.cast.label(labels::tape(&tape.id)),
-        solid: !partition.topic.is_internal(),
-        tone: Tone::Accent,
+        solid: !partition.topic.is_internal() || !is_roomy,
+        tone: if partition.topic.is_internal() && !is_roomy { Tone::Quiet } else { Tone::Accent },
     };
     let mut block = instruments::chip(format!("name/{partition}"), &chip, width);
     let hit = rect(0.0, 0.0, block.width, block.height);
     let button =
         block.shapes.pop().map(|chip| chip.target(Subject::Tape(tape.id.clone()), labels::standing(tape), hit));
     block.shapes.extend(button);
-    let bar = load::bar(frame, tape);
+    let bar = if is_roomy { load::bar(frame, tape) } else { Block::default() };
     let (x, y) = if block.width + 8.0 + bar.width <= width { (block.width + 8.0, 4.0) } else { (0.0, 24.0) };
     block.add(bar, x, y);
     block

@@ -6,9 +6,9 @@ use kafka_lab_view::frame::picture::{Host, Instrument, Parcel, Row, Tone};
 use kafka_lab_view::frame::{Actor, Frame, Membership, ReplicaRole, TableView, Tape, TapeId, Term};
 use kafka_lab_view::words::{Noun, Sentence, standing_lines};
 
-use super::Answer;
+use super::{Answer, Detail, Relevance, View};
 use crate::kit::button;
-use crate::kit::machine::{self, Icon};
+use crate::kit::machine::{self, Density, Icon};
 use crate::kit::record::tone_class;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, rect};
 use crate::paint::subject::Subject;
@@ -28,6 +28,11 @@ pub(super) struct Member<'a> {
     pub is_plain: bool,
     /// The step is not about it, so it is only a dimmed band.
     pub is_quiet: bool,
+    pub relevance: Relevance,
+    /// The most that is drawn of it.
+    pub density: Density,
+    /// It is an outlined chip, without wires.
+    pub is_folded: bool,
     icon: Icon,
     name: String,
     notes: Vec<(String, &'static str)>,
@@ -62,14 +67,18 @@ fn holder(tape: &Tape) -> Host {
     }
 }
 
-pub(super) fn members<'a>(frame: &'a Frame, answer: Option<&Answer>) -> Vec<Member<'a>> {
+pub(super) fn members<'a>(frame: &'a Frame, view: &View, detail: Option<Detail>) -> Vec<Member<'a>> {
     let equipped = frame.picture.instruments.iter().map(|(host, _)| host.clone());
     let equipped = equipped.filter(|host| matches!(host, Host::Node(_)));
     let actors = frame.actors.iter().map(|actor| Host::Node(actor.id));
     let mut members: Vec<Member<'a>> = Vec::new();
     for host in frame.tapes.iter().map(holder).chain(actors).chain(equipped) {
         if members.iter().all(|member| member.host != host) {
-            members.push(Member::new(frame, host, answer));
+            let member = members.push_mut(Member::new(frame, host, view.answer.as_ref()));
+            if let Some(detail) = detail {
+                member.relevance = view.relevance(frame, &member.host, &member.logs);
+                member.reduce_to(detail);
+            }
         }
     }
     members
@@ -90,6 +99,9 @@ impl<'a> Member<'a> {
             logs,
             is_plain,
             is_quiet: false,
+            relevance: Relevance::Subject,
+            density: Density::Card,
+            is_folded: false,
             icon: Icon::Stopped,
             name,
             notes: Vec::new(),
@@ -104,6 +116,31 @@ impl<'a> Member<'a> {
             actor.into_iter().for_each(|actor| member.equip(actor, answer));
         }
         member
+    }
+
+    /// Leaves out what a compact picture has no room for. A fault always stays.
+    fn reduce_to(&mut self, detail: Detail) {
+        let is_other = self.relevance == Relevance::Other;
+        if is_other && detail >= Detail::BrokerChips {
+            self.logs.clear();
+        }
+        let is_spared = detail.spares(self.relevance) && !(self.is_quiet && is_other && detail >= Detail::ClientRows);
+        if !is_spared {
+            self.instruments.clear();
+        }
+        let is_empty = self.instruments.is_empty() && (self.is_quiet || self.notes.is_empty());
+        if self.logs.is_empty() && (is_empty || !is_spared) {
+            self.density = Density::Chip;
+            self.notes.sort_by_key(|(_, class)| !is_fault(class));
+            self.is_folded = self.is_quiet && is_other && !self.has_fault();
+        }
+        if self.is_folded {
+            self.class = machine::FOLDED;
+        }
+    }
+
+    pub(super) fn has_fault(&self) -> bool {
+        self.notes.iter().any(|(_, class)| is_fault(class))
     }
 
     /// Its log, if it is a broker among a partition's replicas.
@@ -203,7 +240,8 @@ impl<'a> Member<'a> {
 
     /// Its name, and the notes that fit beside that in a band of this size. Also returns how many do.
     pub(super) fn heading(&self, (width, height): (f64, f64)) -> (Block, usize) {
-        let (mut shape, mut end) = machine::nameplate(self.selector(), self.icon, &self.name, (width, height));
+        let (mut shape, mut end) =
+            machine::nameplate(self.selector((width, height)), self.icon, &self.name, (width, height));
         let mut shown = 0;
         for (note, _) in &self.notes {
             let right = end + 10.0 + text::width_px(note, TextStyle::Small);
@@ -235,8 +273,60 @@ impl<'a> Member<'a> {
         Block::of(shape, widest, bottom)
     }
 
-    /// The empty shape that selects this body.
-    fn selector(&self) -> Shape {
+    pub(super) fn note_count(&self) -> usize {
+        self.notes.len()
+    }
+
+    /// The widths of its chip with only an icon, with only its name, and with both and a note.
+    pub(super) fn chip_widths(&self) -> [f64; 3] {
+        let note = self.notes.first().map_or("", |(note, _)| note);
+        let whole = machine::chip_width(&self.name, note);
+        let name = machine::chip_width(&self.name, if self.has_fault() { note } else { "" }).min(190.0);
+        let name = if self.density == Density::Chip { name } else { machine::chip_width(&self.name, "") };
+        [machine::icon_chip_width(&self.name), name - machine::CHIP_ICON, whole]
+    }
+
+    /// Its name in a compact band of this size, and how many of its notes are beside that.
+    pub(super) fn chip_heading(&self, size @ (width, height): (f64, f64)) -> (Block, usize) {
+        let note = self.notes.first().map_or("", |(note, _)| note);
+        let shape = machine::band_nameplate(self.selector(size), self.icon, [&self.name, note], size);
+        let shown = usize::from(shape.texts().any(|text| text == note));
+        (Block::of(shape, width, height), shown)
+    }
+
+    /// The lines under a broker's name in a row, the most important first.
+    pub(super) fn row_notes(&self, width: f64) -> Vec<String> {
+        let own = self.instruments.iter().filter_map(|instrument| match instrument {
+            Instrument::Note { text, .. } => Some((1, text.as_str())),
+            _ => None,
+        });
+        let rank = |note: &str, class| match class {
+            _ if is_fault(class) => 0,
+            "cv-notice" => 1,
+            "follower-words" if note == "follower" => 3,
+            _ => 2,
+        };
+        let mut notes: Vec<_> =
+            self.notes.iter().map(|(note, class)| (rank(note, class), note.as_str())).chain(own).collect();
+        notes.sort_by_key(|(rank, _)| *rank);
+        // That it follows goes without saying if there is anything else.
+        if notes.len() > 1 {
+            notes.pop_if(|(rank, _)| *rank == 3);
+        }
+        let parts = notes.into_iter().flat_map(|(_, note)| match text::width_px(note, TextStyle::Small) <= width {
+            true => vec![note],
+            false => note.split(", ").collect(),
+        });
+        parts.flat_map(|part| text::wrap(part, TextStyle::Small, width)).collect()
+    }
+
+    /// Its name, and as many of these lines as fit, in a row's band of this size.
+    pub(super) fn row_heading(&self, notes: &[String], size @ (width, height): (f64, f64)) -> Block {
+        Block::of(machine::row_nameplate(self.selector(size), &self.name, notes, size), width, height)
+    }
+
+    /// The empty shape that selects this body, from its corner to this size.
+    fn selector(&self, (width, height): (f64, f64)) -> Shape {
         let (key, subject) = match (self.replica(), &self.host) {
             (Some(tape), _) => (format!("name/{}", tape_key(&tape.id)), Some(Subject::Tape(tape.id.clone()))),
             (None, Host::Node(node)) => (format!("actor/{node}"), Some(Subject::Actor(*node))),
@@ -244,10 +334,14 @@ impl<'a> Member<'a> {
         };
         let shape = Shape::new(key, Point::default(), self.class);
         match subject {
-            Some(subject) => shape.target(subject, self.label.clone(), Bounds::default()),
+            Some(subject) => shape.target(subject, self.label.clone(), rect(0.0, 0.0, width, height)),
             None => shape,
         }
     }
+}
+
+fn is_fault(class: &str) -> bool {
+    class == "cv-danger" || class == tone_class(Tone::Danger)
 }
 
 fn role_class(tape: &Tape) -> Option<&'static str> {

@@ -19,6 +19,9 @@ impl Layout {
         let (all, inner) = (instruments_of(frame, &Host::Cleaner), width - 2.0 * PADDING);
         let shape = |key: &str| Shape::new(key.into(), Point::default(), "cv-cleaner");
         let (name, end) = machine::nameplate(shape("actor/cleaner"), Icon::Cleaner, "log cleaner", (width, HEADING));
+        if self.metrics.detail.is_some() && !all.is_empty() {
+            return self.compact_cleaner(&all, width);
+        }
         let (note, content, x, y) = match &all[..] {
             [] => return Block::default(),
             [Instrument::Table { rows, .. }] if self.fit.is_dense() => {
@@ -35,6 +38,23 @@ impl Layout {
         let note = label(end + PADDING, 21.0, elide(note, TextStyle::Small, inner - end), "quiet");
         panel.shapes.push(name.text(note).fixed());
         panel.add(content, x, y);
+        panel
+    }
+
+    /// Its name and what it holds run on like words.
+    fn compact_cleaner(&self, all: &[Instrument], width: f64) -> Block {
+        let shape = |key: &str| Shape::new(key.into(), Point::default(), "cv-cleaner");
+        let name = label(2.0, 15.5, "log cleaner".into(), "on-band").styled(TextStyle::Bold);
+        let name_px = width_px(&name.text, name.style) + 2.0;
+        let mut blocks = vec![Block::of(shape("actor/cleaner").text(name), name_px, ENTRY)];
+        match all {
+            [Instrument::Table { rows, .. }] => blocks.extend(rows.iter().map(entry)),
+            _ => blocks.push(instruments::draw(&Host::Cleaner, all, width - name_px - 20.0, &self.metrics)),
+        }
+        let content = Block::wrapped(blocks, width - 10.0, 10.0);
+        let area = rect(0.0, 0.0, width, content.height + 6.0);
+        let mut panel = Block::of(shape("body/cleaner").rect(area, 9.0, "log-track"), width, area.height);
+        panel.add(content, 5.0, 3.0);
         panel
     }
 }

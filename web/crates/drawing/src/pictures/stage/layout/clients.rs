@@ -5,7 +5,7 @@ use kafka_lab_view::frame::Frame;
 use kafka_lab_view::frame::picture::Host;
 
 use super::cast::{Member, host_key};
-use super::{Layout, SizeClass};
+use super::{Detail, Layout, SizeClass};
 use crate::kit::button;
 use crate::kit::machine::PADDING;
 use crate::paint::shape::{Bounds, Role, Target, rect};
@@ -25,6 +25,20 @@ impl Layout {
         row.iter().map(|member| self.width_min(member) + gap).sum::<f64>() <= self.inner_width() + gap
     }
 
+    /// Whether it is the first to give up room.
+    pub(super) fn is_idle(&self, member: &Member<'_>) -> bool {
+        self.metrics.pick(member.is_quiet, member.is_folded)
+    }
+
+    /// Whether a row keeps its idle machines. A lean picture would rather have the others as low as they can be.
+    pub(super) fn has_room_for_idle(&self, row: &[&Member<'_>]) -> bool {
+        if self.metrics.detail < Some(Detail::NamedOnly) {
+            return self.fits_one_row(row);
+        }
+        let widths = row.iter().map(|member| self.compact_widths(member)[if member.is_folded { 0 } else { 2 }]);
+        widths.map(|width| width + self.metrics.gap).sum::<f64>() <= self.inner_width() + 60.0 && self.fits_one_row(row)
+    }
+
     pub(super) fn stack_clients(&mut self, frame: &Frame, members: &[&Member<'_>]) {
         let split = |rows: usize| members.chunks(members.len().div_ceil(rows));
         let rows = (1..members.len()).find(|rows| split(*rows).all(|row| self.fits_one_row(row)));
@@ -36,6 +50,9 @@ impl Layout {
     }
 
     fn width_min(&self, member: &Member<'_>) -> f64 {
+        if self.metrics.detail.is_some() {
+            return self.compact_widths(member)[0];
+        }
         // Peers that come in threes are easier to compare in one row.
         let is_peer = matches!(member.host, Host::Node(Endpoint::Broker(_)))
             || !self.groups.is_empty()
@@ -56,6 +73,10 @@ impl Layout {
     /// The widths at which a body's band is whole, and at which its contents also fit on one line.
     fn widths_wanted(&mut self, member: &Member<'_>) -> [f64; 2] {
         let key = host_key(&member.host);
+        if self.metrics.detail.is_some() {
+            let [_, named, whole] = self.compact_widths(member);
+            return [named, self.fit.reserve(format!("width {key}"), whole)];
+        }
         let content = self.contents_of(member, 0, self.inner_width() - 2.0 * PADDING).width.ceil() + 2.0 * PADDING;
         let slot = match self.size {
             _ if !self.has_buttons => 0.0,
@@ -81,12 +102,24 @@ impl Layout {
         let mut widths: Vec<f64> = row.iter().map(|member| self.width_min(member)).collect();
         let wanted: Vec<[f64; 2]> = row.iter().map(|member| self.widths_wanted(member)).collect();
         let mut spare = (self.inner_width() - gap * (count - 1.0) - widths.iter().sum::<f64>()).max(0.0);
-        for (level, is_quiet) in [(0, false), (1, false), (1, true)] {
+        let rounds: &[_] = match self.metrics.detail {
+            None => &[(0, false), (1, false), (1, true)],
+            Some(Detail::Full) => &[(0, false), (0, true), (1, false), (1, true)],
+            Some(_) => &[(0, false), (1, false), (0, true), (1, true)],
+        };
+        for &(level, is_idle) in rounds {
             // The narrowest body that wants more gets it first.
             while spare >= 1.0 {
-                let is_hungry = |at: &usize| row[*at].is_quiet == is_quiet && widths[*at] < wanted[*at][level];
+                let is_hungry = |at: &usize| self.is_idle(row[*at]) == is_idle && widths[*at] < wanted[*at][level];
                 let Some(at) = (0..row.len()).filter(is_hungry).min_by_key(|at| widths[*at] as i64) else { break };
                 (widths[at], spare) = (widths[at] + 1.0, spare - 1.0);
+            }
+        }
+        // A chip that has no room for its name is no wider than its icon.
+        for (index, member) in row.iter().enumerate().filter(|(_, member)| member.is_folded) {
+            if widths[index] < wanted[index][0] {
+                spare += widths[index] - self.width_min(member);
+                widths[index] = self.width_min(member);
             }
         }
         // The row lines up with the brokers if it has the room.
@@ -96,11 +129,15 @@ impl Layout {
             (x, spare) = (self.broker_span().start, spare - gutters);
         }
         for (member, width) in row.iter().zip(widths) {
-            let content =
-                self.fill_client(frame, member, width, width < member.short_name_width() + 12.0 + button::WIDTH);
-            let left = x + (spare * f64::from(member.column()) / 2.0).floor();
-            height = height.max(content.height);
-            self.add_body(member, rect(left, self.height_px, width, content.height), content);
+            let area = rect(x + (spare * f64::from(member.column()) / 2.0).floor(), self.height_px, width, 0.0);
+            let body = if self.metrics.detail.is_some() {
+                self.add_compact_client(frame, member, area)
+            } else {
+                let is_narrow = width < member.short_name_width() + 12.0 + button::WIDTH;
+                let content = self.fill_client(frame, member, width, is_narrow);
+                self.add_body(member, Bounds { height: content.height, ..area }, content)
+            };
+            height = height.max(body.bounds.height);
             x += width + gap;
         }
         self.height_px += height;
@@ -109,7 +146,7 @@ impl Layout {
     /// Its instruments, and its notes from `first_note` on.
     pub(super) fn contents_of(&self, member: &Member<'_>, first_note: usize, width: f64) -> Block {
         let instruments = instruments::draw(&member.host, &member.instruments, width, &self.metrics);
-        Block::wrapped(vec![instruments, member.notes(first_note, width, false)], width, 12.0)
+        Block::wrapped(vec![instruments, member.notes(first_note, width, false)], width, self.metrics.pick(12.0, 8.0))
     }
 
     /// The slot at the right of a band that is this wide.
@@ -141,7 +178,7 @@ impl Layout {
     }
 }
 
-fn make_table_selectable(frame: &Frame, member: &Member<'_>, content: &mut Block) -> Option<()> {
+pub(super) fn make_table_selectable(frame: &Frame, member: &Member<'_>, content: &mut Block) -> Option<()> {
     let Host::Node(Endpoint::Consumer(id)) = member.host else { return None };
     let table = frame.actors.iter().find(|actor| actor.id == id.into())?.table.as_ref()?;
     let paper = content.shapes.iter_mut().find(|shape| shape.role == Role::Table)?;

@@ -4,14 +4,17 @@
 //! can't hold them all.
 
 use kafka_lab_view::frame::Frame;
+use kafka_lab_view::mentions::Mentions;
 
 use super::spacing::{Clearances, Spacing};
-use super::{Answer, Layout, SizeClass, View};
+use super::{Answer, Detail, Layout, Metrics, SizeClass, View};
 
 /// A narrower picture has no room for compact rows, without and with buttons.
 const COMPACT_MIN_PX: [f64; 2] = [380.0, 600.0];
 /// Instead of shrinking, a wide picture gets smaller records and bands.
 const ZOOM_DENSE: i8 = -1;
+/// A narrow box that is lower than this is always compact, so that its buttons don't come and go from stop to stop.
+const SMALL_PX: f64 = 480.0;
 const LARGE_PX: f64 = 640.0;
 /// Keeping logs in place may make them this much smaller than the fullest stop alone would.
 const SHARING_COST_MAX: i8 = 2;
@@ -25,7 +28,7 @@ pub(super) const SIDE: &str = "side";
 /// grow and the scale may drop, but neither goes back.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Fit {
-    /// The scale is 1 plus this many tenths.
+    /// The scale is 1 plus this many tenths. Below [`ZOOM_DENSE`] come the levels of [`Detail`].
     zoom: i8,
     /// Brokers have their bands above their logs instead of beside them.
     pub(super) is_stacked: bool,
@@ -33,13 +36,29 @@ pub struct Fit {
     pub(super) clearances: Clearances,
 }
 
-/// A picture at which a lesson waits, with the question that it asks there.
-pub type Stop = (Frame, Option<Answer>);
+/// A picture at which a lesson waits.
+#[derive(Clone, Debug)]
+pub struct Stop {
+    pub frame: Frame,
+    /// To the question that is asked there.
+    pub answer: Option<Answer>,
+    pub mentions: Mentions,
+}
 
 impl Fit {
     #[must_use]
     pub fn scale(&self) -> f64 {
         1.0 + f64::from(self.zoom.max(0)) / 10.0
+    }
+
+    /// `None` unless the picture is compact.
+    #[must_use]
+    pub fn detail(&self) -> Option<Detail> {
+        Detail::ALL.get(usize::try_from(ZOOM_DENSE - 1 - self.zoom).ok()?).copied()
+    }
+
+    fn compact(detail: Detail, is_stacked: bool) -> Fit {
+        Fit::new(ZOOM_DENSE - 1 - detail as i8, is_stacked)
     }
 
     /// The largest size that has been asked for under this name.
@@ -60,11 +79,11 @@ impl Fit {
         // The stops that share the latest fit, and the lowest zoom that one of them has on its own.
         let (mut first, mut own_zoom) = (0, i8::MAX);
         let readable_zoom = view.readable_zoom();
-        for (index, (frame, answer)) in stops.iter().enumerate() {
-            let alone = Layout::of(frame, &View { answer: answer.clone(), fit: None, ..view.clone() }).fit.for_logs();
+        for (index, stop @ Stop { frame, .. }) in stops.iter().enumerate() {
+            let alone = Layout::of(frame, &View { fit: None, ..view.at(stop) }).fit.for_logs();
             own_zoom = own_zoom.min(alone.zoom);
             let ids = |frame: &Frame| frame.tapes.iter().map(|tape| tape.id.clone()).collect::<Vec<_>>();
-            let has_same_logs = !frame.tapes.is_empty() && ids(frame) == ids(&stops[first].0);
+            let has_same_logs = !frame.tapes.is_empty() && ids(frame) == ids(&stops[first].frame);
             let zoom_min = (own_zoom - SHARING_COST_MAX).max(own_zoom.min(readable_zoom));
             // On a large stage, one full stop doesn't make those before it dense.
             let is_large = view.height_px.is_some_and(|height| height > LARGE_PX);
@@ -82,11 +101,16 @@ impl Fit {
 
     /// A fit for all of these stops. `self` is one for all but the last, and `alone` one for the last.
     fn extended(&self, stops: &[Stop], alone: &Fit, zoom_min: i8, view: &View) -> Option<Fit> {
-        let add = |fit: Fit, (frame, answer): &Stop| {
-            let layout = Layout::unspaced(frame, &View { answer: answer.clone(), ..view.clone() }, fit);
+        let add = |fit: Fit, stop: &Stop| {
+            let layout = Layout::unspaced(&stop.frame, &view.at(stop), fit);
             layout.fits(view).then(|| layout.fit.for_logs())
         };
         let last = stops.last()?;
+        // A compact picture has nothing to spare for its neighbours.
+        if self.detail().or(alone.detail()).is_some() {
+            let is_alike = (self.zoom, self.is_stacked) == (alone.zoom, alone.is_stacked);
+            return if is_alike { add(self.clone(), last) } else { None };
+        }
         let unchanged = (self.zoom <= alone.zoom).then(|| add(self.clone(), last)).flatten();
         unchanged.or_else(|| {
             let zooms = (zoom_min..=self.zoom.min(alone.zoom)).rev();
@@ -122,8 +146,23 @@ impl View {
         READABLE_ZOOMS.iter().find(|(width, _)| self.width_px >= *width).map_or(0, |it| it.1)
     }
 
-    /// The proportions to try, the best first. Compact rows come before labels that are too small.
-    fn candidates(&self) -> impl Iterator<Item = Fit> {
+    /// The proportions to try, the best first.
+    fn candidates(&self, frame: &Frame) -> impl Iterator<Item = Fit> {
+        let is_small = self.width_px < Metrics::SLOTS_MIN_PX && self.height_px.is_some_and(|height| height < SMALL_PX);
+        // Replicas are compared, which is easier in rows. A lone log needs the width.
+        let has_cards = frame.tapes.len() == 1 || frame.tapes.len() == 2 && frame.has_lanes();
+        let levels = Detail::ALL.into_iter().filter(|_| self.height_px.is_some());
+        let compact = levels.flat_map(|detail| [Fit::compact(detail, true), Fit::compact(detail, false)]);
+        let rows_from = if frame.tapes.len() == 1 { Detail::NamedOnly } else { Detail::ClientRows };
+        let compact = compact.filter(move |fit| match fit.is_stacked {
+            true => has_cards,
+            false => !has_cards || fit.detail() >= Some(rows_from),
+        });
+        self.roomy_candidates().filter(move |_| !is_small).chain(compact)
+    }
+
+    /// Rows come before labels that are too small.
+    fn roomy_candidates(&self) -> impl Iterator<Item = Fit> {
         let (width, is_phone) = (self.width_px, self.size_class() == SizeClass::Phone);
         let flanks = self.flanks.0.iter().filter(|has| **has).count() as f64 * 130.0;
         let narrowest = if is_phone { 390.0 } else { 640.0 + flanks };
@@ -158,13 +197,13 @@ impl Layout {
         // Giving up the reserved room moves less than changing the scale does.
         let kept =
             view.fit.iter().flat_map(|fit| [fit.clone(), Fit { clearances: Clearances::default(), ..fit.clone() }]);
-        let fresh = view.candidates().filter(|fit| view.fit.as_ref().is_none_or(|kept| fit.zoom <= kept.zoom));
+        let fresh = view.candidates(frame).filter(|fit| view.fit.as_ref().is_none_or(|kept| fit.zoom <= kept.zoom));
         let mut tried = kept.chain(fresh).map(|fit| Layout::unspaced(frame, view, fit));
         let is_hopeless =
-            |it: &Layout| it.fit.zoom == 0 && view.height_px.is_some_and(|height| it.height_px > 2.2 * height);
+            |it: &Layout| it.fit.zoom <= 0 && view.height_px.is_some_and(|height| it.height_px > 3.0 * height);
         let layout = tried.find(|layout| layout.fits(view) || is_hopeless(layout)).unwrap_or_else(|| {
-            // It scrolls, as little as it can.
-            let lowest = view.candidates().last();
+            // It scrolls, as little as it can without leaving anything out.
+            let lowest = view.candidates(frame).take_while(|fit| fit.detail() < Some(Detail::Brief)).last();
             Layout::unspaced(frame, view, lowest.unwrap_or_default())
         });
         match view.height_px.filter(|_| layout.is_low_enough(view)) {

@@ -26,7 +26,7 @@ impl Flanks {
     /// One choice for a whole scene. Columns only pay beside three logs or more, and must leave the logs whole.
     /// Without buttons, clients are too small to fill one, but a projector needs the height.
     pub fn of_stops(stops: &[Stop], view: &View) -> Flanks {
-        let is_tall = 2 * stops.iter().filter(|(frame, _)| frame.tapes.len() > 2).count() > stops.len();
+        let is_tall = 2 * stops.iter().filter(|stop| stop.frame.tapes.len() > 2).count() > stops.len();
         if !is_tall
             || !view.has_buttons && view.readable_zoom() == 0
             || view.height_px.is_none()
@@ -36,13 +36,13 @@ impl Flanks {
         }
         let is_drawn = |frame: &Frame, node| view.has_buttons || !frame.picture.quiet.contains(&node);
         let has = |side| {
-            stops
-                .iter()
-                .any(|(frame, _)| frame.actors.iter().any(|it| side_of(it.id) == Some(side) && is_drawn(frame, it.id)))
+            stops.iter().any(|Stop { frame, .. }| {
+                frame.actors.iter().any(|it| side_of(it.id) == Some(side) && is_drawn(frame, it.id))
+            })
         };
         let suits = |flanks: &Flanks| {
             let (view, zoom) = (View { flanks: *flanks, answer: None, ..view.clone() }, view.readable_zoom());
-            let is_cramped = |(frame, _): &&Stop| {
+            let is_cramped = |Stop { frame, .. }: &&Stop| {
                 let layout = Layout::unspaced(frame, &view, Fit::new(zoom, true));
                 layout.content_width_px > layout.width_px
             };

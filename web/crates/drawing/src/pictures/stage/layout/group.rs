@@ -72,7 +72,10 @@ impl Layout {
                 // The first lane's instrument may have a title, which serves as the column's heading.
                 let lift =
                     if placed.is_empty() { (block.height - GroupPlace::LANE_HEIGHT).clamp(0.0, 20.0) } else { 0.0 };
-                let pitch = GroupPlace::LANE_PITCH.max(block.height - lift + 4.0);
+                let pitch = self
+                    .metrics
+                    .pick(GroupPlace::LANE_PITCH, GroupPlace::LANE_HEIGHT + 1.0)
+                    .max(block.height - lift + 4.0);
                 self.contents.add(block, edge - side, y - lift);
                 placed.push((lane.partition, y));
                 y += pitch + self.spacing.row_gap_px;

@@ -2,6 +2,7 @@
 
 use kafka_lab_view::frame::{Frame, TapeId};
 
+use super::Detail;
 use crate::paint::shape::{Bounds, TextStyle, rect};
 use crate::paint::text::width_px;
 
@@ -22,6 +23,8 @@ impl SizeClass {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Metrics {
+    /// Only a compact picture has one.
+    pub detail: Option<Detail>,
     pub cell_width: f64,
     pub cell_height: f64,
     /// From one offset's column to the next.
@@ -36,6 +39,8 @@ pub struct Metrics {
     pub gutters: [f64; 2],
     /// From the logs' right end to the picture's edge.
     pub log_inset: f64,
+    /// From the edge of a body, or of its band, to its first record.
+    pub body_inset: f64,
     /// The height of a machine's band.
     pub band: f64,
     /// The space between two rows of bodies that send each other messages.
@@ -49,6 +54,41 @@ pub struct Metrics {
 }
 
 impl Metrics {
+    /// A compact picture that is narrower has no slots. A machine's buttons appear when it is selected.
+    pub(super) const SLOTS_MIN_PX: f64 = 600.0;
+
+    /// The first value in a roomy picture, and the second in a compact one.
+    pub(crate) fn pick<T>(&self, roomy: T, compact: T) -> T {
+        if self.detail.is_some() { compact } else { roomy }
+    }
+
+    pub(crate) fn is_brief(&self) -> bool {
+        self.detail >= Some(Detail::Brief)
+    }
+
+    pub(super) fn compact(detail: Detail, width_px: f64) -> Self {
+        let is_wide = width_px >= Self::SLOTS_MIN_PX;
+        let (cell_width, cell_height) = match detail {
+            Detail::Full => (40.0, 38.0),
+            _ if detail >= Detail::SmallRecords => (34.0, 24.0),
+            _ => (if is_wide { 40.0 } else { 34.0 }, 32.0),
+        };
+        Metrics {
+            detail: Some(detail),
+            cell_width,
+            cell_height,
+            pitch: cell_width + 3.0,
+            margin: if is_wide { 18.0 } else { 5.0 },
+            gutters: if is_wide { [64.0, 30.0] } else { [23.0, 11.0] },
+            body_inset: 9.0,
+            band: if is_wide { 30.0 } else { 26.0 },
+            channel: 16.0,
+            gap: 5.0,
+            ruler: 12.0,
+            ..Metrics::of(SizeClass::Phone)
+        }
+    }
+
     /// A record at the origin.
     pub(crate) fn cell(&self) -> Bounds {
         rect(0.0, 0.0, self.cell_width, self.cell_height)
@@ -83,6 +123,8 @@ impl Metrics {
     pub(super) fn of(size: SizeClass) -> Self {
         match size {
             SizeClass::Wide => Metrics {
+                detail: None,
+                body_inset: 14.0,
                 cell_width: 50.0,
                 cell_height: 48.0,
                 pitch: 55.0,
@@ -99,6 +141,8 @@ impl Metrics {
                 epoch_row: 20.0,
             },
             SizeClass::Phone => Metrics {
+                detail: None,
+                body_inset: 14.0,
                 cell_width: 41.0,
                 cell_height: 40.0,
                 pitch: 44.0,

@@ -68,11 +68,12 @@ impl Layout {
         let stretch_px = wanted.min(spare / (above + below + 1.0)).floor();
         let stretched = stretch_px * (above + below);
         let rows = self.tapes.len().saturating_sub(1) + self.groups.iter().map(|it| it.lanes.len()).sum::<usize>();
-        let row_gap_px =
-            ((FILL * available_px - needed - stretched) / rows.max(1) as f64).clamp(0.0, ROW_GAP_MAX_PX).floor();
+        let row_gap_px = ((FILL * available_px - needed - stretched) / rows.max(1) as f64)
+            .clamp(0.0, self.metrics.pick(ROW_GAP_MAX_PX, 8.0))
+            .floor();
         // Narrow pictures usually come in pairs, which are easier to compare if they start level.
         let left = spare - stretched - row_gap_px * rows as f64;
-        let centring = if self.size == SizeClass::Phone { 0.0 } else { left / 2.0 };
+        let centring = if self.size == SizeClass::Phone && self.metrics.detail.is_none() { 0.0 } else { left / 2.0 };
         let mut log_pads_px: Vec<f64> = reserved.heights_px.iter().zip(own.heights_px).map(|(a, b)| a - b).collect();
         log_pads_px.pop();
         let first_pad = log_pads_px.first_mut().map_or(0.0, std::mem::take);
