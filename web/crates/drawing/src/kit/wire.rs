@@ -64,6 +64,16 @@ impl Route {
         self.ends()[1]
     }
 
+    /// From the nearest point of the line.
+    pub fn distance(&self, from: Point) -> f64 {
+        let to_piece = |pair: &[Point]| {
+            let (along, offset) = (pair[1] - pair[0], from - pair[0]);
+            let t = (offset.x * along.x + offset.y * along.y) / (along.x.powi(2) + along.y.powi(2)).max(0.001);
+            from.distance(pair[0].lerp(pair[1], t.clamp(0.0, 1.0)))
+        };
+        self.points.windows(2).map(to_piece).fold(f64::MAX, f64::min)
+    }
+
     pub fn crosses(&self, area: Bounds) -> bool {
         let spanned = |a: Point, b: Point| rect(a.x.min(b.x), a.y.min(b.y), (a.x - b.x).abs(), (a.y - b.y).abs());
         self.points.windows(2).any(|pair| spanned(pair[0], pair[1]).overlaps(area))

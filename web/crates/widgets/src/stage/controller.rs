@@ -26,7 +26,7 @@ pub(super) struct StageController {
     more: Option<More>,
     pub(super) view: View,
     pub(super) layout: Layout,
-    frame: Arc<Frame>,
+    pub(super) frame: Arc<Frame>,
     moment: Moment,
     /// Set when the picture has to be drawn again although its frame is the same.
     pub(super) redraw: Option<Transition>,

@@ -5,8 +5,9 @@ use kafka_lab_view::frame::TapeId;
 use leptos::prelude::*;
 use web_drawing::host::{Surface, Transition};
 use web_drawing::paint::key::Key;
-use web_drawing::paint::shape::{Plane, Role, Shape, point, rect};
+use web_drawing::paint::shape::{Plane, Role, Shape, point};
 use web_drawing::paint::subject::{MarkName, Subject};
+use web_drawing::pictures::stage::aim;
 use web_drawing::pictures::stage::focus::{self, Direction};
 use web_drawing::pictures::stage::question::Asks;
 use web_platform::events::{closest, consume, has_modifier};
@@ -41,20 +42,18 @@ impl StageController {
         if let Some(Drag::Position { offset: Some(_), .. }) = self.drag.take() {
             return;
         }
-        match surface.shape_at(event).or_else(|| self.focus_body(surface, event)).cloned() {
+        match surface.shape_at(event).or_else(|| self.focus_nearest(surface, event)).cloned() {
             Some(shape) if shape.role == Role::Slider => {}
             Some(shape) => self.choose(surface, &shape),
             None => self.playback.selected.set(None),
         }
     }
 
-    /// A click anywhere in a machine's box stands for one on its name, which it returns.
-    fn focus_body<'a>(&self, surface: &'a Surface, event: &MouseEvent) -> Option<&'a Shape> {
+    /// A click in a machine's box, or near a wire, stands for one on its name or its mark, which it returns.
+    fn focus_nearest<'a>(&self, surface: &'a Surface, event: &MouseEvent) -> Option<&'a Shape> {
         self.playback.on_seek.get_value()?;
         let at = surface.locate(event, Plane::Fixed);
-        let body = self.layout.bodies.iter().find(|body| body.bounds.overlaps(rect(at.x, at.y, 1.0, 1.0)))?;
-        let corner = point(body.bounds.x, body.bounds.y);
-        let name = surface.shapes().iter().find(|shape| shape.target.is_some() && shape.at == corner)?;
+        let name = aim::nearest_target(at, surface.shapes(), &self.frame, &self.layout)?;
         focus_without_scrolling(surface.painter.group(&name.key)?);
         Some(name)
     }

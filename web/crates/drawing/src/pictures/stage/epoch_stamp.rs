@@ -29,8 +29,8 @@ fn disc(key: String, centre: Point, radius: f64, epoch: LeaderEpoch, is_solid: b
 
 /// The stamp of the record whose top left corner is at `cell`.
 pub(super) fn on_record(key: String, cell: Point, epoch: LeaderEpoch, metrics: &Metrics) -> Shape {
-    let corner = metrics.pick(point(-5.0, -1.0), point(-7.0, -4.0)) + point(cell.x + metrics.cell_width, cell.y);
-    disc(key, corner, metrics.pick(ON_RECORD_PX, 7.0), epoch, true)
+    let corner = metrics.pick(point(-5.0, -1.0), point(-7.5, -4.0)) + point(cell.x + metrics.cell_width, cell.y);
+    disc(key, corner, metrics.pick(ON_RECORD_PX, 7.5), epoch, true)
 }
 
 fn counter_key(epoch: LeaderEpoch) -> String {

@@ -320,7 +320,7 @@ impl Layout {
         let knows = |term| move |tape: &&Tape| tape.terms.contains(term);
         let says_end = frame.tapes.iter().any(|tape| knows(Term::LogEndOffset)(&tape));
         let end = if says_end { text::width_px(&self.log_end_words(self.live_end), TextStyle::Small) } else { 0.0 };
-        let words = end.max(parted);
+        let words = if says_end { end.max(parted) } else { 0.0 };
         let label = if words > 0.0 { words + LOG_END_WORDS_X + 5.0 } else { LOG_END_BRACKET_PX };
         let tail = label.max(self.reader_tail_px(frame));
         (tail + self.metrics.log_inset).max(self.answer_tail_px(frame))

@@ -5,6 +5,7 @@
 //! moves, a thousand things move without a reactive node for each, and the same shapes are written into
 //! a page at build time ([`still`]) and into the document's SVG (`painter`).
 
+pub mod aim;
 mod epoch_stamp;
 pub mod focus;
 mod instruments;

@@ -66,11 +66,8 @@ fn labelled<'a>(frame: &'a Frame, tape: &'a Tape, layout: &Layout) -> Vec<Labell
         let mut area = rect(x, 0.0, right.max(text_x + width + 2.0) - x, label_row_px(layout));
         // In a compact picture, a bracket fits between the records and the tag, so only its label has to make way.
         let is_span = matches!(annotation, Annotation::Span { .. }) && layout.metrics.detail.is_some();
-        let beside_tag = tag.filter(|tag| is_span && tag.overlaps(area)).and_then(|tag| {
-            let is_near =
-                |x: &f64| *x >= window.x && x + width <= window.right() && *x < right + 24.0 && x + width > left - 24.0;
-            [tag.right() + 5.0, tag.x - 5.0 - width].into_iter().find(is_near)
-        });
+        let beside_tag = tag.filter(|tag| is_span && tag.overlaps(area)).map(|tag| tag.right() + 5.0);
+        let beside_tag = beside_tag.filter(|x| *x < right + 24.0 && x + width <= window.right());
         let (text_x, tag) = beside_tag.map_or((text_x, tag), |x| (x, None));
         area = area.union(Bounds { x: text_x - 2.0, width: width + 4.0, ..area });
         while placed.iter().map(|other| other.area).chain(tag).any(|other| other.overlaps(area)) {

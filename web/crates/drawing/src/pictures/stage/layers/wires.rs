@@ -44,7 +44,7 @@ pub fn drawn(frame: &Frame, layout: &Layout) -> Vec<(Wire, Route)> {
     all
 }
 
-fn is_between_brokers(link: Link) -> bool {
+pub(in crate::pictures::stage) fn is_between_brokers(link: Link) -> bool {
     matches!((link.from, link.to), (Endpoint::Broker(_), Endpoint::Broker(_)))
 }
 

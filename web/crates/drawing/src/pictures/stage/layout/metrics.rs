@@ -85,6 +85,7 @@ impl Metrics {
             channel: 16.0,
             gap: 5.0,
             ruler: 12.0,
+            epoch_row: 17.0,
             ..Metrics::of(SizeClass::Phone)
         }
     }
