@@ -232,7 +232,11 @@ fn metadata_at(holder: Option<Endpoint>, offset: i64, bounds: Bounds) -> PlacedR
 }
 
 fn add_uplink(drawing: &mut Drawing, broker: &Observer, area: Bounds) {
-    let (x, width) = (area.center().x, 76.0);
+    const SLOT: f64 = 76.0;
+    // The button would hide all of a short wire, so there the two are side by side.
+    let is_beside = drawing.is_lesson && drawing.tightness > Tightness::Bare;
+    let slot = area.center() - point(SLOT / 2.0 - if is_beside { 10.0 } else { 0.0 }, 13.0);
+    let x = if is_beside { slot.x - 12.0 } else { area.center().x };
     let class = match () {
         () if broker.is_cut_off => "wire cut",
         () if broker.body.health == Health::Up => "wire control",
@@ -240,10 +244,10 @@ fn add_uplink(drawing: &mut Drawing, broker: &Observer, area: Bounds) {
     };
     drawing.add(Curve::vertical(point(x, area.y), point(x, area.bottom())).wire(format!("wire/{}", broker.id), class));
     if broker.is_cut_off {
-        let x = if drawing.is_lesson { x - width / 2.0 - 10.0 } else { x };
+        let x = if drawing.is_lesson { x.min(slot.x - 10.0) } else { x };
         drawing.add(cross(Shape::new(format!("cut/{}", broker.id), point(x, area.center().y), "")));
     }
-    drawing.add_slot(actions::Target::Uplink(broker.id), point(x - width / 2.0, area.center().y - 13.0), width);
+    drawing.add_slot(actions::Target::Uplink(broker.id), slot, SLOT);
 }
 
 fn add_metadata(
