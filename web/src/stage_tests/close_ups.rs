@@ -8,10 +8,7 @@ use web_drawing::paint::shape::{Ink, Shape};
 use web_drawing::pictures::close_up::{assert_legible, lesson_picture, problems_in_box};
 use web_platform::content::{ChallengeText, PictureText, PracticeText, View};
 
-use super::{Problems, SceneText, file, play, scenes};
-
-const BOXES: [(f64, f64); 6] =
-    [(390.0, 316.0), (360.0, 296.0), (500.0, 310.0), (430.0, 360.0), (863.0, 444.0), (967.0, 682.0)];
+use super::{BOXES, Problems, SceneText, file, play, scenes};
 
 /// Each with its step's address.
 pub(super) fn of_steps(scene: &SceneText) -> Vec<(String, CloseUp)> {
@@ -93,8 +90,8 @@ fn every_close_up_is_whole_in_every_box_at_its_stop_and_on_the_way() {
             }
         }
     }
-    assert!(problems.is_empty(), "{problems:#?}");
     assert!(checked > 700, "only {checked} close-ups were found");
+    assert!(problems.is_empty(), "{problems:#?}");
 }
 
 #[test]
@@ -117,8 +114,8 @@ fn every_exercises_close_up_is_whole_in_every_box() {
             checked += check_way(&name, &mut FoldedRun::new(run), (&picture, moments), &mut problems);
         }
     }
-    assert!(problems.is_empty(), "{problems:#?}");
     assert!(checked > 15, "only {checked} close-ups were found");
+    assert!(problems.is_empty(), "{problems:#?}");
 }
 
 /// The second record may be long gone from the end of the log.
