@@ -5,13 +5,16 @@ use kafka_lab_view::close_up::{Batches, Sender};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
 use super::records::PlacedRecord;
+use super::tight::{self, Tightness};
 use crate::kit::record;
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
 const GAP: f64 = 8.0;
 const HEADING: f64 = BAND + 10.0;
+/// The height of the figures above their names, and beside them.
 const FIGURES: f64 = 44.0;
+const FIGURES_INLINE: f64 = 25.0;
 /// The scale starts here and doubles, so that it rarely changes while batches arrive.
 const SCALE_BYTES_MIN: u64 = 10_000;
 /// The shape's class and its box's, for each entry of the legend.
@@ -21,18 +24,21 @@ const STYLES: [(&str, &str); 3] =
 pub(super) fn draw(batches: &Batches, mut drawing: Drawing, spare: f64) -> Drawing {
     let width = drawing.width;
     let inner = width - 2.0 * MARGIN;
-    let strip_height = 22.0 + (spare / (batches.senders.len() + 1) as f64).min(26.0);
+    let is_tight = drawing.tightness >= Tightness::Rows;
+    let (margin, gap, heading, figures) =
+        if is_tight { (3.0, tight::GAP, BAND + 7.0, FIGURES_INLINE) } else { (MARGIN, GAP, HEADING, FIGURES) };
+    let strip_height = if is_tight { 20.0 } else { 22.0 } + (spare / (batches.senders.len() + 1) as f64).min(26.0);
     let longest = batches.senders.iter().map(|it| it.total.bytes.max(it.total.uncompressed_bytes)).max().unwrap_or(0);
     let scale_bytes = longest.div_ceil(SCALE_BYTES_MIN).next_power_of_two() * SCALE_BYTES_MIN;
-    let mut top = MARGIN;
+    let mut top = margin;
     for sender in &batches.senders {
-        let bounds = rect(MARGIN, top, inner, HEADING + strip_height + FIGURES);
-        let strip = rect(MARGIN + PADDING, top + HEADING, inner - 2.0 * PADDING, strip_height);
+        let bounds = rect(MARGIN, top, inner, heading + strip_height + figures);
+        let strip = rect(MARGIN + PADDING, top + heading, inner - 2.0 * PADDING, strip_height);
         drawing.add_body(&sender.body, bounds, Status::Beside, "");
         drawing.add_track(&sender.body.name, strip);
         add_strip(&mut drawing, sender, strip, strip.width / scale_bytes as f64);
-        add_figures(&mut drawing, sender, strip);
-        top = bounds.bottom() + GAP;
+        add_figures(&mut drawing, sender, strip, is_tight);
+        top = bounds.bottom() + gap;
     }
     let (mut x, entries) = (MARGIN + PADDING, 2 + usize::from(batches.senders.iter().any(|it| it.is_compressed)));
     for (name, (class, fill)) in Batches::LEGEND.into_iter().zip(STYLES).take(entries) {
@@ -41,8 +47,8 @@ pub(super) fn draw(batches: &Batches, mut drawing: Drawing, spare: f64) -> Drawi
         x += 28.0 + width_px(name, TextStyle::Small);
     }
     Drawing {
-        focus: Some(rect(MARGIN, MARGIN, inner, (top - MARGIN - GAP).max(BAND))),
-        height: top + 18.0 + MARGIN,
+        focus: Some(rect(MARGIN, margin, inner, (top - margin - gap).max(BAND))),
+        height: top + 18.0 + margin,
         ..drawing
     }
 }
@@ -72,9 +78,16 @@ fn add_strip(drawing: &mut Drawing, sender: &Sender, strip: Bounds, px_per_byte:
     }
 }
 
-fn add_figures(drawing: &mut Drawing, sender: &Sender, strip: Bounds) {
+fn add_figures(drawing: &mut Drawing, sender: &Sender, strip: Bounds, is_inline: bool) {
     let mut shape = Shape::new(format!("figures/{}", sender.body.name), point(strip.x, strip.bottom()), "");
     for (index, (value, name)) in sender.figures().into_iter().enumerate() {
+        if is_inline {
+            // The last name is the longest.
+            let x = index as f64 * strip.width * 0.29;
+            let name = label(x + width_px(&value, TextStyle::Bold) + 4.0, 19.0, name.into(), "quiet");
+            shape = shape.text(label(x, 19.0, value, "").styled(TextStyle::Bold)).text(name);
+            continue;
+        }
         let x = index as f64 * strip.width / 3.0;
         shape = shape.text(label(x, 21.0, value, "").styled(TextStyle::Medium));
         shape = shape.text(label(x, 37.0, name.into(), "quiet"));

@@ -5,6 +5,7 @@ use kafka_lab_view::cluster::{ReadBytes, abbreviate};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, shorten};
 use super::records::PlacedRecord;
+use super::tight::Tightness;
 use crate::kit::wire::Curve;
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
@@ -12,12 +13,47 @@ use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 const GAP: f64 = 6.0;
 const READER_HEIGHT: f64 = BAND + STATUS + 17.0;
 const READER_WIDTH_MIN: f64 = 96.0;
-const WIRES_HEIGHT: f64 = 26.0;
-const LABEL_HEIGHT: f64 = 22.0;
-const METER_HEIGHT: f64 = 30.0;
 const NAME_WIDTH: f64 = 72.0;
 /// Room for this many batches is added at a time, so that the others rarely move.
 const SLOTS_STEP: usize = 16;
+
+/// The heights of the picture's parts, from the top.
+struct Spacing {
+    margin: f64,
+    wires: f64,
+    batch: f64,
+    /// From the cache's batches to the disk's, and from those to the broker's lower edge.
+    below_cache: f64,
+    below_disk: f64,
+    /// Down to the baseline of the meters' heading, and from there to the first meter's.
+    heading: f64,
+    first_meter: f64,
+    meter: f64,
+    bar: f64,
+}
+
+const ROOMY: Spacing = Spacing {
+    margin: MARGIN,
+    wires: 26.0,
+    batch: 22.0,
+    below_cache: 36.0,
+    below_disk: 26.0,
+    heading: 20.0,
+    first_meter: 19.0,
+    meter: 30.0,
+    bar: 7.0,
+};
+const TIGHT: Spacing = Spacing {
+    margin: 2.0,
+    wires: 14.0,
+    batch: 14.0,
+    below_cache: 33.0,
+    below_disk: 21.0,
+    heading: 15.0,
+    first_meter: 14.0,
+    meter: 20.0,
+    bar: 4.0,
+};
 
 /// Where the batches are drawn.
 #[derive(Clone, Copy)]
@@ -46,21 +82,23 @@ pub(super) fn draw(cache: &Cache, mut drawing: Drawing, spare: f64) -> Drawing {
     let readers = &cache.readers[..cache.readers.len().min((inner / READER_WIDTH_MIN) as usize)];
     let pitch = (inner + GAP) / readers.len().max(2) as f64;
     let reader_height = READER_HEIGHT + drawing.foot(pitch - GAP);
-    let (extra, top) = ((spare / 5.0).min(14.0), MARGIN + reader_height + WIRES_HEIGHT);
+    let spacing = if drawing.tightness >= Tightness::Rows { &TIGHT } else { &ROOMY };
+    let (extra, margin) = ((spare / 5.0).min(14.0), spacing.margin);
+    let top = margin + reader_height + (spacing.wires + extra).min(ROOMY.wires);
     let slots = (cache.columns.len() + 1).next_multiple_of(SLOTS_STEP).max(3 * SLOTS_STEP);
-    let (height, cache_y) = (22.0 + extra, top + BAND + 16.0);
-    let disk_y = cache_y + height + LABEL_HEIGHT + 14.0 + extra;
+    let (height, cache_y) = (spacing.batch + extra, top + BAND + 16.0);
+    let disk_y = cache_y + height + spacing.below_cache + extra;
     let rows = Rows { left: MARGIN + PADDING, pitch: (inner - 2.0 * PADDING) / slots as f64, height, cache_y, disk_y };
-    let broker = rect(MARGIN, top, inner, disk_y + height + LABEL_HEIGHT + 4.0 - top);
+    let broker = rect(MARGIN, top, inner, disk_y + height + spacing.below_disk - top);
     add_broker(&mut drawing, cache, broker, rows);
     add_batches(&mut drawing, cache, rows);
     for (index, reader) in readers.iter().enumerate() {
-        add_reader(&mut drawing, reader, rect(MARGIN + index as f64 * pitch, MARGIN, pitch - GAP, reader_height), rows);
+        add_reader(&mut drawing, reader, rect(MARGIN + index as f64 * pitch, margin, pitch - GAP, reader_height), rows);
     }
-    let bottom = add_meters(&mut drawing, readers, broker.bottom() + 20.0 + extra);
+    let bottom = add_meters(&mut drawing, readers, broker.bottom() + spacing.heading + extra, spacing);
     Drawing {
-        focus: Some(Bounds { y: MARGIN, height: broker.bottom() - MARGIN, ..broker }),
-        height: bottom + MARGIN,
+        focus: Some(Bounds { y: margin, height: broker.bottom() - margin, ..broker }),
+        height: bottom + margin,
         ..drawing
     }
 }
@@ -131,7 +169,7 @@ fn add_reader(drawing: &mut Drawing, reader: &CacheReader, bounds: Bounds, rows:
 }
 
 /// Returns where they end.
-fn add_meters(drawing: &mut Drawing, readers: &[CacheReader], top: f64) -> f64 {
+fn add_meters(drawing: &mut Drawing, readers: &[CacheReader], top: f64, spacing: &Spacing) -> f64 {
     let (left, has_before) = (MARGIN + PADDING, readers.iter().any(|it| it.before_seek.is_some()));
     let names = if has_before { &Cache::METER_COLUMNS[..] } else { &[Cache::METERS_LABEL] };
     let pitch = (drawing.width - MARGIN - left - NAME_WIDTH) / names.len() as f64;
@@ -144,12 +182,12 @@ fn add_meters(drawing: &mut Drawing, readers: &[CacheReader], top: f64) -> f64 {
     let values = |it: &CacheReader| it.before_seek.into_iter().chain([it.recent]);
     let max_bytes = readers.iter().flat_map(values).map(ReadBytes::total).max().unwrap_or(0).max(1);
     for (index, reader) in readers.iter().enumerate() {
-        let (name, y) = (&reader.body.name, top + 19.0 + index as f64 * METER_HEIGHT);
+        let (name, y) = (&reader.body.name, top + spacing.first_meter + index as f64 * spacing.meter);
         let short = label(0.0, 6.0, shorten(&drawing.cast.name(name), TextStyle::SmallBold, NAME_WIDTH - GAP), "");
         drawing.add(Shape::new(format!("meter/{name}"), point(left, y), "").text(short.styled(TextStyle::SmallBold)));
         for (column, bytes) in values(reader).enumerate() {
             let new = |part, class| Shape::new(format!("{part}/{column}/{name}"), point(left + x(column), y), class);
-            let track = rect(0.0, 5.0, pitch - GAP, 7.0);
+            let track = rect(0.0, (spacing.bar - 2.0).max(3.5), pitch - GAP, spacing.bar);
             let [memory, disk] = [bytes.memory, bytes.disk].map(|it| track.width * it as f64 / max_bytes as f64);
             let bar = new("memory", "tone-good").rect(track, 2.0, "cv-track");
             drawing.add(bar.rect(Bounds { width: memory, ..track }, 0.0, "tone-fill"));
@@ -158,5 +196,5 @@ fn add_meters(drawing: &mut Drawing, readers: &[CacheReader], top: f64) -> f64 {
             drawing.add(bar.rect(Bounds { x: memory, width: disk, ..track }, 0.0, "tone-fill").text(words));
         }
     }
-    top + 4.0 + readers.len() as f64 * METER_HEIGHT
+    top + spacing.first_meter + (readers.len() as f64 - 0.5) * spacing.meter
 }

@@ -5,8 +5,9 @@ use kafka_lab_model::ids::Tick;
 use kafka_lab_view::close_up::{Change, CountInput, Counts, Fate, StreamClock, Total, minutes};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around};
+use super::tight::Tightness;
 use crate::kit::key_fill::hue_at;
-use crate::kit::machine::Icon;
+use crate::kit::machine::{self, Band, CHIP_HEIGHT, FOLDED, Icon, ROW_PADDING};
 use crate::kit::mark;
 use crate::kit::record;
 use crate::kit::wire::Curve;
@@ -20,37 +21,124 @@ const CELL_HEIGHT: f64 = 40.0;
 const PANE_HEIGHT: f64 = 84.0;
 const CLOCK_HEIGHT: f64 = 42.0;
 const DOT: f64 = 7.0;
+/// Around the records in a topic's row.
+const INSET: f64 = 6.0;
+/// Two topics share a line as rows if each has room for this many records.
+const CELLS_MIN: f64 = 2.0;
+const PITCH_MIN: f64 = 42.0;
 
 /// A log's newest records, as far as they fit.
 #[derive(Clone, Copy)]
 struct Row {
+    /// Of the topic.
+    bounds: Bounds,
+    /// Of its records.
     area: Bounds,
     pitch: f64,
     hidden: usize,
 }
 
 impl Row {
-    fn new(area: Bounds, records: usize) -> Row {
-        let pitch = (area.width / records.max(1) as f64).clamp(42.0, 56.0);
-        Row { area, pitch, hidden: records.saturating_sub((area.width / pitch + 0.01) as usize) }
+    /// In a card, with the band above the records.
+    fn in_card(bounds: Bounds, records: usize) -> Row {
+        let area = rect(bounds.x + PADDING, bounds.y + HEADING, bounds.width - 2.0 * PADDING, CELL_HEIGHT);
+        Row::new(bounds, area, PITCH_MIN, records)
+    }
+
+    /// Beside a band with the topic's name.
+    fn beside(name: &str, bounds: Bounds, records: usize) -> Row {
+        let left = band_width(name).min(bounds.width / 2.0) + INSET + 2.0;
+        let area = rect(bounds.x + left, bounds.y + INSET, bounds.width - left - INSET, bounds.height - 2.0 * INSET);
+        Row::new(bounds, area, PITCH_MIN - GAP / 2.0, records)
+    }
+
+    fn new(bounds: Bounds, area: Bounds, pitch_min: f64, records: usize) -> Row {
+        let pitch = (area.width / records.max(1) as f64).max(pitch_min).min(56.0);
+        Row { bounds, area, pitch, hidden: records.saturating_sub((area.width / pitch + 0.01) as usize) }
     }
 
     fn cell(self, index: usize) -> Option<Bounds> {
         let x = self.area.x + index.checked_sub(self.hidden)? as f64 * self.pitch;
-        Some(rect(x, self.area.y, self.pitch - GAP, CELL_HEIGHT))
+        Some(rect(x, self.area.y, self.pitch - GAP, self.area.height))
     }
+}
+
+fn band_width(name: &str) -> f64 {
+    (width_px(name, TextStyle::Bold) + 2.0 * ROW_PADDING).ceil()
 }
 
 struct Layout<'a> {
     counts: &'a Counts,
+    has_rows: bool,
+    source: Bounds,
     inputs: Row,
     counter: Bounds,
     /// Of all totals together.
     panes: Bounds,
     changelog: Row,
+    /// The changelog is only a chip, to leave its line to the results.
+    is_changelog_folded: bool,
+    results: Option<Row>,
 }
 
-impl Layout<'_> {
+impl<'a> Layout<'a> {
+    fn with_cards(counts: &'a Counts, drawing: &Drawing, spare: f64) -> Self {
+        let inner = drawing.width - 2.0 * MARGIN;
+        let (gap, channel) = if drawing.tightness >= Tightness::Folded { (12.0, 22.0) } else { (18.0, 30.0) };
+        let channel = channel + (spare / 2.0).min(30.0);
+        let source = rect(MARGIN, 2.0, inner.min(260.0), BAND);
+        let topic = rect(MARGIN, source.bottom() + gap, inner, HEADING + CELL_HEIGHT + PADDING);
+        let height = HEADING + PANE_HEIGHT + counts.clock.map_or(PADDING, |_| CLOCK_HEIGHT);
+        let counter = rect(MARGIN, topic.bottom() + channel, inner, height);
+        let panes = rect(counter.x + PADDING, counter.y + HEADING, inner - 2.0 * PADDING, PANE_HEIGHT);
+        // The results, if there are any, share a line with the changelog.
+        let results_px = counts.results.as_ref().map_or(0.0, |_| (inner * 0.35).max(136.0));
+        let line = Bounds { y: counter.bottom() + channel, ..topic };
+        let right = Bounds { x: line.right() - results_px + 6.0, width: results_px - 6.0, ..line };
+        Layout {
+            counts,
+            has_rows: false,
+            source,
+            inputs: Row::in_card(topic, counts.inputs.len()),
+            counter,
+            panes,
+            changelog: Row::in_card(Bounds { width: inner - results_px, ..line }, counts.changelog.len()),
+            is_changelog_folded: false,
+            results: counts.results.as_ref().map(|(_, results)| Row::in_card(right, results.len())),
+        }
+    }
+
+    fn with_rows(counts: &'a Counts, drawing: &Drawing, spare: f64) -> Self {
+        let (inner, extra) = (drawing.width - 2.0 * MARGIN, (spare / 3.0).min(20.0).floor());
+        let source = rect(MARGIN, 1.0, inner.min(260.0), CHIP_HEIGHT);
+        let topic = rect(MARGIN, source.bottom() + 8.0 + extra / 2.0, inner, 24.0 + 2.0 * INSET);
+        let panes = rect(MARGIN + INSET, topic.bottom() + 22.0 + extra + BAND + GAP, inner - 2.0 * INSET, 63.0);
+        let height = BAND + GAP + panes.height + counts.clock.map_or(INSET, |_| 35.0);
+        let counter = rect(MARGIN, panes.y - BAND - GAP, inner, height);
+        let line = rect(MARGIN, counter.bottom() + 14.0 + extra, inner, 35.0 + 2.0 * INSET);
+        let needed = |name: &str| band_width(name) + 2.0 * INSET + 2.0 + CELLS_MIN * PITCH_MIN;
+        let results = counts.results.as_ref().map(|(partition, results)| (partition.topic.as_str(), results.len()));
+        let results_px = results.map_or(0.0, |(name, _)| (needed(name) + INSET).min(inner * 0.6));
+        let is_folded =
+            results_px + needed(Counts::CHANGELOG_LABEL) > inner && !drawing.mentions.includes(Counts::CHANGELOG_LABEL);
+        let left = match is_folded {
+            true => Bounds { width: machine::chip_width(Counts::CHANGELOG_LABEL, ""), height: CHIP_HEIGHT, ..line },
+            false => Bounds { width: inner - results_px, ..line },
+        };
+        let right = Bounds { x: left.right() + INSET, width: inner - left.width - INSET, ..line };
+        Layout {
+            counts,
+            has_rows: true,
+            source,
+            inputs: Row::beside(counts.partition.topic.as_str(), topic, counts.inputs.len()),
+            counter,
+            panes,
+            changelog: Row::beside(Counts::CHANGELOG_LABEL, left, counts.changelog.len()),
+            is_changelog_folded: is_folded,
+            results: results.map(|(name, records)| Row::beside(name, right, records)),
+        }
+    }
+
     fn pane(&self, id: usize) -> Option<Bounds> {
         let totals = &self.counts.totals;
         let (index, pitch) = (totals.iter().position(|it| it.id == id)?, self.panes.width / totals.len().max(3) as f64);
@@ -73,35 +161,35 @@ impl Layout<'_> {
         let (pane, before) = (self.pane(input.total)?, &self.counts.inputs[..index]);
         let turn = before.iter().filter(|other| other.total == input.total).count() as f64;
         let x = self.counts.clock.map_or(pane.x + 14.0 + 16.0 * turn, |clock| self.x_of(clock, input.timestamp));
-        Some(point(x.max(pane.x + DOT + 3.0).min(pane.right() - DOT - 3.0), pane.y + 14.0))
+        Some(point(
+            x.max(pane.x + DOT + 3.0).min(pane.right() - DOT - 3.0),
+            pane.y + if self.has_rows { 11.0 } else { 14.0 },
+        ))
     }
 }
 
 pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing {
-    let width = drawing.width;
-    let (inner, channel) = (width - 2.0 * MARGIN, 30.0 + (spare / 2.0).min(30.0));
-    let source = rect(MARGIN, 2.0, inner.min(260.0), BAND);
-    let topic = rect(MARGIN, source.bottom() + 18.0, inner, HEADING + CELL_HEIGHT + PADDING);
-    let inputs =
-        Row::new(rect(MARGIN + PADDING, topic.y + HEADING, inner - 2.0 * PADDING, CELL_HEIGHT), counts.inputs.len());
-    let height = HEADING + PANE_HEIGHT + counts.clock.map_or(PADDING, |_| CLOCK_HEIGHT);
-    let counter = rect(MARGIN, topic.bottom() + channel, inner, height);
-    let panes = rect(counter.x + PADDING, counter.y + HEADING, inner - 2.0 * PADDING, PANE_HEIGHT);
-    // The results, if there are any, share a row with the changelog.
-    let results_px = counts.results.as_ref().map_or(0.0, |_| (inner * 0.35).max(136.0));
-    let lower = Bounds { y: counter.bottom() + channel + HEADING, ..inputs.area };
-    let changelog = Row::new(Bounds { width: lower.width - results_px, ..lower }, counts.changelog.len());
-    let layout = Layout { counts, inputs, counter, panes, changelog };
-
-    add_topic(&mut drawing, counts.partition.topic.as_str(), inputs);
-    add_topic(&mut drawing, Counts::CHANGELOG_LABEL, changelog);
-    add_results(
-        &mut drawing,
-        &layout,
-        Bounds { x: lower.right() - results_px + 24.0, width: results_px - 24.0, ..lower },
-    );
+    let layout = match drawing.tightness >= Tightness::Rows {
+        true => Layout::with_rows(counts, &drawing, spare),
+        false => Layout::with_cards(counts, &drawing, spare),
+    };
+    let Layout { source, inputs: Row { bounds: topic, .. }, counter, changelog, .. } = layout;
+    add_topic(&mut drawing, &layout, counts.partition.topic.as_str(), layout.inputs);
+    if layout.is_changelog_folded {
+        let (name, bounds) = (Counts::CHANGELOG_LABEL, changelog.bounds);
+        drawing.add(machine::chip(format!("topic/{name}"), bounds, (FOLDED, Icon::Broker), [name, ""]));
+        let [from, to] = [counter.bottom(), bounds.y].map(|y| point(bounds.center().x, y));
+        drawing.add(Curve::vertical(from, to).wire("wire/changelog".into(), "cv-producer"));
+    } else {
+        add_topic(&mut drawing, &layout, Counts::CHANGELOG_LABEL, changelog);
+    }
+    add_results(&mut drawing, &layout);
     if let Some(body) = &counts.source {
-        drawing.add_body(body, source, Status::Beside, "");
+        if layout.has_rows {
+            drawing.add_chip(body, source, false);
+        } else {
+            drawing.add_body(body, source, Status::Beside, "");
+        }
         drawing.add(
             Curve::vertical(point(52.0, source.bottom()), point(52.0, topic.y))
                 .wire("wire/writer".into(), "cv-producer"),
@@ -114,16 +202,26 @@ pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing
     (0..counts.changelog.len()).for_each(|index| _ = add_change(&mut drawing, &layout, index));
     add_committed(&mut drawing, &layout);
     Drawing {
-        height: changelog.area.bottom() + PADDING + GAP,
+        height: layout.results.unwrap_or(changelog).bounds.bottom() + if layout.has_rows { 2.0 } else { GAP },
         focus: Some(Bounds { height: counter.bottom() - topic.y, ..topic }),
         ..drawing
     }
 }
 
-fn add_topic(drawing: &mut Drawing, name: &str, Row { area, .. }: Row) {
-    let bounds = rect(area.x - PADDING, area.y - HEADING, area.width + 2.0 * PADDING, HEADING + area.height + PADDING);
-    drawing.add_machine(&format!("topic/{name}"), bounds, ("cv-leading", Icon::Broker), [name, ""]);
+fn add_topic(drawing: &mut Drawing, layout: &Layout<'_>, name: &str, Row { bounds, area, hidden, .. }: Row) {
+    let key = format!("topic/{name}");
+    if layout.has_rows {
+        let band = area.x - bounds.x - INSET - 2.0;
+        let chassis = machine::chassis(key, bounds, Band::Side(band), "cv-leading");
+        drawing.add(machine::row_nameplate(chassis, name, &[], (band, bounds.height)));
+    } else {
+        drawing.add_machine(&key, bounds, ("cv-leading", Icon::Broker), [name, ""]);
+    }
     drawing.add_track(name, area);
+    if hidden > 0 {
+        let older = Shape::new(format!("older/{name}"), point(area.x - 2.0, area.center().y), "");
+        drawing.add(older.path("M0 -4l-3 4l3 4", "cv-older"));
+    }
 }
 
 fn add_committed(drawing: &mut Drawing, Layout { counts, inputs, .. }: &Layout<'_>) -> Option<()> {
@@ -132,9 +230,9 @@ fn add_committed(drawing: &mut Drawing, Layout { counts, inputs, .. }: &Layout<'
     let shape = mark::bar(
         Shape::new("committed".into(), point(cell.x - GAP / 2.0, cell.y), "tone-good"),
         -5.0,
-        CELL_HEIGHT + 8.0,
+        cell.height + 8.0,
     );
-    let tag = mark::tag_area(-1.5, CELL_HEIGHT + 5.0, &words);
+    let tag = mark::tag_area(-1.5, cell.height + 5.0, &words);
     drawing.add(mark::tag(
         shape,
         Bounds { x: tag.x.min(inputs.area.right() + GAP - cell.x - tag.width), ..tag },
@@ -144,12 +242,13 @@ fn add_committed(drawing: &mut Drawing, Layout { counts, inputs, .. }: &Layout<'
 }
 
 /// A closed window's total leaves its pane for the output topic.
-fn add_results(drawing: &mut Drawing, layout: &Layout<'_>, area: Bounds) -> Option<()> {
+fn add_results(drawing: &mut Drawing, layout: &Layout<'_>) -> Option<()> {
     let (partition, results) = layout.counts.results.as_ref()?;
-    let (row, x) = (Row::new(area, results.len()), area.center().x);
-    add_topic(drawing, partition.topic.as_str(), row);
+    let row = layout.results?;
+    let x = row.area.center().x;
+    add_topic(drawing, layout, partition.topic.as_str(), row);
     drawing.add(
-        Curve::vertical(point(x, layout.counter.bottom()), point(x, area.y - HEADING))
+        Curve::vertical(point(x, layout.counter.bottom()), point(x, row.bounds.y))
             .wire("wire/results".into(), "cv-producer"),
     );
     for (cell, it) in results.iter().enumerate().filter_map(|(index, it)| Some((row.cell(index)?, it))) {
@@ -187,7 +286,12 @@ fn add_input(drawing: &mut Drawing, layout: &Layout<'_>, index: usize, source: P
     if let Some(cell) = cell {
         drawing.add_record_button(Some(counts.partition), *offset, text, cell);
         let face = rect(0.0, 0.0, cell.width, cell.height);
-        let text = label(face.center().x, 23.0, elide(text, TextStyle::SmallBold, cell.width), "cell-key on-key");
+        let text = label(
+            face.center().x,
+            face.center().y + 3.0,
+            elide(text, TextStyle::SmallBold, cell.width),
+            "cell-key on-key",
+        );
         let shape = record::blank(Shape::new(format!("input/{offset}"), corner(cell), ""), face, hue_at(*total), false);
         let shape = if is_wrong { shape.rect(face, record::RADIUS, "tone-danger tone-bar") } else { shape };
         drawing.add_from(Some(source), shape.text(text.styled(TextStyle::SmallBold).centred()));
@@ -210,7 +314,7 @@ fn add_input(drawing: &mut Drawing, layout: &Layout<'_>, index: usize, source: P
         let word = if *fate == Fate::Dropped { "dropped" } else { "twice" };
         let (pane, half) = (layout.pane(*total)?, width_px(word, TextStyle::Small) / 2.0 + GAP);
         let x = at.x.max(pane.x + half).min(pane.right() - half) - at.x;
-        dot = dot.text(label(x, 20.0, word.into(), "tone-danger loud").centred());
+        dot = dot.text(label(x, if layout.has_rows { 18.0 } else { 20.0 }, word.into(), "tone-danger loud").centred());
     }
     drawing.add_from(cell.map(Bounds::center), dot);
     Some(())
@@ -225,19 +329,22 @@ fn add_total(drawing: &mut Drawing, layout: &Layout<'_>, total: &Total) -> Optio
     };
     let value = total.value.map(|value| value.to_string()).unwrap_or_default();
     let room = pane.width - 2.0 * GAP;
-    let name = elide(&total.label, TextStyle::Small, room);
     let beside_value = room - width_px(&value, TextStyle::Large) - GAP;
+    // A low pane has its value beside its name, and a high one beside its state.
+    let (name_px, state_px) = if layout.has_rows { (beside_value, room) } else { (room, beside_value) };
+    let [name_y, state_y, value_y] = if layout.has_rows { [6.0, 21.0, 6.0] } else { [8.0, 25.0, 25.0] };
+    let name = elide(&total.label, TextStyle::Small, name_px);
     let mut states = counts.clock.into_iter().flat_map(|clock| clock.state_of(total));
-    let state = states.find(|state| width_px(state, TextStyle::Small) <= beside_value).unwrap_or_default();
+    let state = states.find(|state| width_px(state, TextStyle::Small) <= state_px).unwrap_or_default();
     drawing.add(
         Shape::new(format!("total/{}", total.id), corner(pane), tone)
             .rect(rect(0.0, 0.0, pane.width, pane.height), 5.0, class)
-            .text(label(GAP, pane.height - 8.0, name, "tone-text"))
-            .text(label(GAP, pane.height - 25.0, state, "tone-text")),
+            .text(label(GAP, pane.height - name_y, name, "tone-text"))
+            .text(label(GAP, pane.height - state_y, state, "tone-text")),
     );
     let latest = counts.changelog.iter().rposition(|change| change.total == total.id).filter(|_| counts.is_restored);
     let origin = latest.and_then(|index| layout.changelog.cell(index)).map(Bounds::center);
-    let at = point(pane.right() - GAP - 2.0, pane.bottom() - 25.0);
+    let at = point(pane.right() - GAP - 2.0, pane.bottom() - value_y);
     let text = label(0.0, 0.0, elide(&value, TextStyle::Large, room), "").styled(TextStyle::Large).right_aligned();
     drawing.add_from(origin, Shape::new(format!("value/{}/{value}", total.id), at, "").text(text));
     Some(())
@@ -257,7 +364,10 @@ fn add_clock(drawing: &mut Drawing, layout: &Layout<'_>, clock: StreamClock) -> 
         words = format!("stream time {}", minutes(stream_time));
     }
     let half = width_px(&words, TextStyle::Small) / 2.0;
-    let at = point(to.min(panes.x + room - half).max(panes.x + half), panes.bottom() + 32.0);
+    let at = point(
+        to.min(panes.x + room - half).max(panes.x + half),
+        layout.counter.bottom() - if layout.has_rows { 6.0 } else { 10.0 },
+    );
     drawing.add(Shape::new("clock".into(), at, "").text(label(0.0, 0.0, words, "tone-warning loud").centred()));
     let idle = label(0.0, 0.0, idle?, "quiet").right_aligned();
     drawing.add(Shape::new("wall-clock".into(), point(panes.right(), at.y), "").text(idle));
@@ -265,14 +375,14 @@ fn add_clock(drawing: &mut Drawing, layout: &Layout<'_>, clock: StreamClock) -> 
 }
 
 fn add_change(drawing: &mut Drawing, layout: &Layout<'_>, index: usize) -> Option<()> {
-    let (counts, cell) = (layout.counts, layout.changelog.cell(index)?);
+    let (counts, cell) = (layout.counts, layout.changelog.cell(index).filter(|_| !layout.is_changelog_folded)?);
     let Change { offset, label: key, total, value, is_latest } = &counts.changelog[index];
     let pane = layout.pane(*total);
     drawing.add_record_button(counts.changelog_partition, *offset, &format!("{key} {value}"), cell);
     drawing.add_from(pane.map(Bounds::center), total_record("change", &counts.changelog[index], cell));
     let is_open = counts.totals.iter().any(|it| it.id == *total && it.value.is_some() && !it.is_closed);
     let (low, high) = (
-        point(cell.center().x, cell.y - HEADING),
+        point(cell.center().x, layout.changelog.bounds.y),
         point(pane.filter(|_| is_open)?.center().x, layout.counter.bottom()),
     );
     let (key, tip) =

@@ -43,7 +43,7 @@ const WIDTH_MAX: f64 = 900.0;
 fn draw(close_up: &CloseUp, blank: Drawing, spare: f64) -> Drawing {
     let writer = close_up.writer.as_ref().filter(|_| blank.is_lesson);
     let drawing = match &close_up.content {
-        Content::Queue(queue) => queue::with_writer(queue::draw(queue, blank, spare), writer),
+        Content::Queue(queue) => queue::draw(queue, writer, blank, spare),
         Content::Tiers(tiers) => tiers::draw(tiers, writer, blank, spare),
         Content::Zones(zones) => zones::draw(zones, close_up.now, blank, spare),
         Content::Batches(batches) => batches::draw(batches, blank, spare),

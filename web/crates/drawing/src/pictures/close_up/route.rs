@@ -4,6 +4,7 @@ use kafka_lab_view::close_up::{Route, Stamp};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
 use super::records::PlacedRecord;
+use super::tight::Tightness;
 use crate::kit::{key_fill, record};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
@@ -12,18 +13,25 @@ const HEADING: f64 = BAND + 6.0;
 const LOG_HEIGHT: f64 = 32.0;
 /// Of the offset and of the epoch.
 const FIELD_WIDTH: f64 = 56.0;
+/// What the size and the checksum need, for which the other two make way.
+const CHECKSUM_WIDTH: f64 = 116.0;
+/// Wider than usual, because a machine says what it does with the batch.
+const ROW_BAND: f64 = 100.0;
 
 /// The boxes of a batch's three parts.
 fn fields(Bounds { width, height, .. }: Bounds) -> [Bounds; 3] {
-    let field = |index: f64, width| rect(index * (FIELD_WIDTH + 2.0), 0.0, width, height);
-    [field(0.0, FIELD_WIDTH), field(1.0, FIELD_WIDTH), field(2.0, width - 2.0 * (FIELD_WIDTH + 2.0))]
+    let short = ((width - CHECKSUM_WIDTH) / 2.0 - 2.0).min(FIELD_WIDTH);
+    let field = |index: f64, width| rect(index * (short + 2.0), 0.0, width, height);
+    [field(0.0, short), field(1.0, short), field(2.0, width - 2.0 * (short + 2.0))]
 }
 
 pub(super) fn draw(route: &Route, mut drawing: Drawing, spare: f64) -> Drawing {
     let width = drawing.width;
     let inner = width - 2.0 * MARGIN;
     let extra = (spare / (route.hops.len() + 1) as f64).min(10.0);
-    let strip = rect(MARGIN + PADDING, 0.0, inner - 2.0 * PADDING, 22.0 + extra);
+    let has_rows = drawing.tightness >= Tightness::Rows;
+    let (left, heading_px) = if has_rows { (ROW_BAND + GAP, GAP) } else { (PADDING, HEADING) };
+    let strip = rect(MARGIN + left, 0.0, inner - left - PADDING, 22.0 + extra);
     let mut heading = Shape::new("heading".into(), point(strip.x, 17.0), "");
     for (field, name) in fields(strip).into_iter().zip(Stamp::LABELS) {
         heading = heading.text(label(field.center().x, 0.0, name.into(), "quiet").centred());
@@ -32,11 +40,15 @@ pub(super) fn draw(route: &Route, mut drawing: Drawing, spare: f64) -> Drawing {
     let (mut top, mut places) = (24.0, Vec::new());
     for (index, hop) in route.hops.iter().enumerate() {
         let log_height = if Some(index) == route.leader { LOG_HEIGHT } else { 0.0 };
-        let bounds = rect(MARGIN, top, inner, HEADING + strip.height + log_height + GAP);
-        drawing.add_body(&hop.body, bounds, Status::Beside, "");
-        places.push(point(strip.x, top + HEADING));
+        let bounds = rect(MARGIN, top, inner, heading_px + strip.height + log_height + GAP);
+        if has_rows {
+            drawing.add_row(&hop.body, bounds, ROW_BAND);
+        } else {
+            drawing.add_body(&hop.body, bounds, Status::Beside, "");
+        }
+        places.push(point(strip.x, top + heading_px));
         if Some(index) == route.leader {
-            let area = Bounds { y: top + HEADING + strip.height + 8.0, height: LOG_HEIGHT - 8.0, ..strip };
+            let area = Bounds { y: top + heading_px + strip.height + 8.0, height: LOG_HEIGHT - 8.0, ..strip };
             drawing.focus = Some(bounds);
             add_log(&mut drawing, route, hop.batch, area);
         }

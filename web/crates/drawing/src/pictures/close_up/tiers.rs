@@ -8,7 +8,9 @@ use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::cluster::Health;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around};
+use super::tight::{self, Tightness};
 use crate::host::Button;
+use crate::kit::machine::{CHIP_HEIGHT, ROW_BAND};
 use crate::kit::wire::{self, Route};
 use crate::kit::{key_fill, record};
 use crate::paint::path::Path;
@@ -18,18 +20,37 @@ use crate::paint::text::{elide, width_px};
 const HEADING: f64 = BAND + 7.0;
 const TARGET_PX_MIN: f64 = 24.0;
 const GAP: f64 = 6.0;
+/// At the right of a row, for its bytes or its position.
+const FIGURE_PX: f64 = 50.0;
+/// Enough for a name above two lines of status.
+const READER_ROW_PX: f64 = 46.0;
 
 /// Where offsets are drawn, and how high a segment is.
 #[derive(Clone, Copy)]
 struct Ruler {
     first: i64,
+    left: f64,
+    width: f64,
     pitch: f64,
     height: f64,
+    /// From the top of a machine to its segments.
+    top: f64,
+    /// Machines are rows, not cards.
+    has_rows: bool,
 }
 
 impl Ruler {
+    /// A segment is `extra` higher than it has to be.
+    fn new(tiers: &Tiers, drawing: &Drawing, extra: f64) -> Ruler {
+        let has_rows = drawing.tightness >= Tightness::Rows;
+        let (left, right, top) = if has_rows { (ROW_BAND + 6.0, FIGURE_PX, 6.0) } else { (PADDING, PADDING, HEADING) };
+        let width = drawing.width - 2.0 * MARGIN - left - right;
+        let pitch = width / (tiers.ruler.end - tiers.ruler.start) as f64;
+        Ruler { first: tiers.ruler.start, left: MARGIN + left, width, pitch, height: 22.0 + extra, top, has_rows }
+    }
+
     fn x(self, offset: i64) -> f64 {
-        MARGIN + PADDING + (offset - self.first).max(0) as f64 * self.pitch
+        self.left + (offset - self.first).max(0) as f64 * self.pitch
     }
 
     /// Leaves a little room to its neighbours.
@@ -43,19 +64,24 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
     let width = drawing.width;
     let inner = width - 2.0 * MARGIN;
     let extra = (spare / (tiers.brokers.len() + 2) as f64).min(26.0);
-    let pitch = (inner - 2.0 * PADDING) / (tiers.ruler.end - tiers.ruler.start) as f64;
-    let ruler = Ruler { first: tiers.ruler.start, pitch, height: 22.0 + extra };
-    let height = HEADING + ruler.height + 8.0;
-    let row = |index: usize| rect(MARGIN, 44.0 + index as f64 * (height + GAP), inner, height);
-    add_ruler(&mut drawing, tiers, ruler);
+    let extra = if drawing.tightness >= Tightness::Rows { (extra / 2.0).floor() } else { extra };
+    let ruler = Ruler::new(tiers, &drawing, extra);
+    // Above rows, the producer shares a line with the partition's name.
+    let (top, gap, height, reader_px) = match ruler.has_rows {
+        true => (54.0, tight::GAP, 2.0 * ruler.top + ruler.height, READER_ROW_PX),
+        false => (44.0, GAP, ruler.top + ruler.height + 8.0, BAND + 20.0),
+    };
+    let row = |index: usize| rect(MARGIN, top + index as f64 * (height + gap), inner, height);
+    add_name(&mut drawing, tiers, ruler);
+    add_ruler(&mut drawing, tiers, ruler, top - 6.0);
     let mut shelves: Vec<_> = tiers.brokers.iter().enumerate().map(|(index, shelf)| (shelf, row(index))).collect();
-    let store = row(shelves.len()).moved(point(0.0, GAP + extra));
+    let store = row(shelves.len()).moved(point(0.0, gap + extra));
     shelves.extend(tiers.store.as_ref().map(|shelf| (shelf, store)));
-    let mut bottom = shelves.last().map_or(44.0, |(_, bounds)| bounds.bottom());
+    let mut bottom = shelves.last().map_or(top, |(_, bounds)| bounds.bottom());
     shelves.iter().for_each(|(shelf, bounds)| add_shelf(&mut drawing, shelf, *bounds, ruler));
     drawing.focus = shelves.iter().map(|(_, bounds)| *bounds).reduce(Bounds::union);
     for reader in &tiers.readers {
-        let area = rect(MARGIN, bottom + GAP, inner, BAND + 20.0);
+        let area = rect(MARGIN, bottom + gap, inner, reader_px);
         add_reader(&mut drawing, reader, area, ruler, tiers.ruler.end);
         // A consumer only ever talks to a broker, which reads from the store for it.
         if let Some(leader) = tiers.leader.map(row) {
@@ -63,12 +89,12 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
             let route = Route::new(from, &[point(width - 2.0, from.y), point(width - 2.0, to.y)], to, 6.0);
             drawing.add(wire::line(format!("wire/{}", reader.body.name), &route, "cv-consumer"));
         }
-        bottom += GAP + BAND + 20.0;
+        bottom = area.bottom();
     }
     // Last, so that a segment passes over the boxes on its way from the leader.
     for (index, (shelf, bounds)) in shelves.into_iter().enumerate() {
         let is_store = index == tiers.brokers.len();
-        add_buttons(&mut drawing, shelf, ruler, bounds.y + HEADING);
+        add_buttons(&mut drawing, shelf, ruler, bounds.y + ruler.top);
         for it in &shelf.segments {
             let is_read = tiers.readers.iter().any(|reader| reader.is_remote && it.offsets.contains(&reader.position));
             let class = match () {
@@ -77,24 +103,31 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
                 () if is_store => "tone-transaction",
                 () => "tone-quiet",
             };
-            let area = ruler.span(&it.offsets, bounds.y + HEADING);
+            let area = ruler.span(&it.offsets, bounds.y + ruler.top);
             let shape = Shape::new(format!("{}/{}", shelf.body.name, it.offsets.start), point(area.x, area.y), class);
-            let origin = tiers.leader.filter(|leader| *leader != index).map(|it| point(area.x, row(it).y + HEADING));
+            let origin = tiers.leader.filter(|leader| *leader != index).map(|it| point(area.x, row(it).y + ruler.top));
             drawing.add_from(origin, segment(shape, it, area, is_store));
         }
     }
     drawing.height = bottom + MARGIN;
     if let Some(writer) = writer {
-        add_writer(&mut drawing, writer, tiers.leader.map(row));
+        add_writer(&mut drawing, writer, tiers.leader.map(row), ruler.has_rows);
     }
     drawing
 }
 
-/// Makes room above everything else. Its wire runs down the left edge to the leader.
-fn add_writer(drawing: &mut Drawing, writer: &Body, leader: Option<Bounds>) {
-    let (band, shift) = (rect(MARGIN, 2.0, 270.0, BAND), BAND + 6.0);
+/// Makes room above cards. Its wire runs down the left edge to the leader.
+fn add_writer(drawing: &mut Drawing, writer: &Body, leader: Option<Bounds>, has_rows: bool) {
+    let (band, shift) = match has_rows {
+        true => (rect(MARGIN, 2.0, drawing.width / 2.0 - MARGIN - GAP, CHIP_HEIGHT), 0.0),
+        false => (rect(MARGIN, 2.0, 270.0, BAND), BAND + 6.0),
+    };
     drawing.move_by(point(0.0, shift));
-    drawing.add_body(writer, band, Status::Beside, "");
+    if has_rows {
+        drawing.add_chip(writer, band, false);
+    } else {
+        drawing.add_body(writer, band, Status::Beside, "");
+    }
     let Some(leader) = leader else { return };
     let [from, to] = [band.y, leader.y + shift].map(|y| point(MARGIN, y + BAND / 2.0));
     let route = Route::new(from, &[point(2.0, from.y), point(2.0, to.y)], to, 6.0);
@@ -124,36 +157,57 @@ fn add_buttons(drawing: &mut Drawing, shelf: &Shelf, ruler: Ruler, y: f64) {
     }));
 }
 
-fn add_ruler(drawing: &mut Drawing, tiers: &Tiers, ruler: Ruler) {
+fn add_name(drawing: &mut Drawing, tiers: &Tiers, ruler: Ruler) {
+    let room = if ruler.has_rows { drawing.width / 2.0 } else { drawing.width - MARGIN - PADDING } - MARGIN - PADDING;
+    let name = elide(&tiers.log.full_name(), TextStyle::Bold, room);
+    let width = width_px(&name, TextStyle::Bold) + 2.0 * PADDING;
+    let (x, y) = if ruler.has_rows { (drawing.width - MARGIN - width, 4.0) } else { (MARGIN, 1.0) };
+    drawing.add_button(&tiers.log, rect(x, y, width, 24.0));
+    let shape = Shape::new("name".into(), point(x + PADDING, y + 17.0), "");
+    drawing.add(shape.text(label(0.0, 0.0, name, "").styled(TextStyle::Bold)));
+}
+
+fn add_ruler(drawing: &mut Drawing, tiers: &Tiers, ruler: Ruler, baseline: f64) {
     let room = width_px(&tiers.ruler.end.to_string(), TextStyle::Small) + 6.0;
     let step = [4, 8, 20].into_iter().find(|step| *step as f64 * ruler.pitch >= 1.5 * room).unwrap_or(40);
-    let name = elide(&tiers.log.full_name(), TextStyle::Bold, drawing.width - 2.0 * ruler.x(0));
-    drawing.add_button(&tiers.log, rect(MARGIN, 1.0, width_px(&name, TextStyle::Bold) + 2.0 * PADDING, 24.0));
-    drawing.add(
-        Shape::new("name".into(), point(ruler.x(0), 18.0), "").text(label(0.0, 0.0, name, "").styled(TextStyle::Bold)),
-    );
     let end = drawing.width - room;
     for offset in tiers.ruler.clone().filter(|offset| offset % step == 0 && ruler.x(*offset) <= end) {
-        let tick = Shape::new(format!("offset/{offset}"), point(ruler.x(offset), 38.0), "");
+        let tick = Shape::new(format!("offset/{offset}"), point(ruler.x(offset), baseline), "");
         drawing.add(tick.path("M0 -9V4", "batch-bracket").text(label(4.0, 0.0, offset.to_string(), "quiet")));
     }
 }
 
+/// `figure` goes at the right, in a card's band or a row's body.
+fn add_machine(drawing: &mut Drawing, it: &Body, bounds: Bounds, ruler: Ruler, figure: &str) {
+    if !ruler.has_rows {
+        return drawing.add_body(it, bounds, Status::Beside, figure);
+    }
+    drawing.add_row(it, bounds, ROW_BAND);
+    let shape = Shape::new(format!("figure/{}", it.name), point(bounds.right() - 5.0, bounds.center().y + 4.0), "");
+    drawing.add(shape.text(label(0.0, 0.0, figure.into(), "").styled(TextStyle::SmallBold).right_aligned()));
+}
+
 fn add_shelf(drawing: &mut Drawing, shelf: &Shelf, bounds: Bounds, ruler: Ruler) {
-    drawing.add_body(&shelf.body, bounds, Status::Beside, &shelf.usage);
+    add_machine(drawing, &shelf.body, bounds, ruler, &shelf.usage);
     // Its segments have buttons of their own.
-    drawing.buttons.last_mut().into_iter().for_each(|button| button.bounds.height = HEADING);
+    if let Some(button) = drawing.buttons.last_mut() {
+        button.bounds = if ruler.has_rows {
+            Bounds { width: ROW_BAND - 6.0, ..bounds }
+        } else {
+            Bounds { height: HEADING, ..bounds }
+        };
+    }
     let new = |part: &str, class| Shape::new(format!("{}/{part}", shelf.body.name), Point::default(), class);
     drawing.add_track(
         &shelf.body.name,
-        rect(ruler.x(0) + 2.0, bounds.y + HEADING + 1.0, bounds.width - 2.0 * PADDING - 4.0, ruler.height - 2.0),
+        rect(ruler.x(0) + 2.0, bounds.y + ruler.top + 1.0, ruler.width - 4.0, ruler.height - 2.0),
     );
     let spans = [
         (&shelf.offloaded, "in the store", "tone-quiet", "cell-gap"),
         (&shelf.missing, "to copy", "tone-warning loud", "tone-region verdict-path"),
     ];
     for (offsets, words, class, outline) in spans.into_iter().filter(|(offsets, ..)| !offsets.is_empty()) {
-        let area = ruler.span(offsets, bounds.y + HEADING);
+        let area = ruler.span(offsets, bounds.y + ruler.top);
         let text = if width_px(words, TextStyle::Small) + 4.0 <= area.width { words } else { "" };
         let text = label(area.center().x, area.center().y + 4.0, text.into(), "tone-text").centred();
         drawing.add(new(words, class).rect(area, 3.0, outline).text(text));
@@ -180,10 +234,10 @@ fn segment(shape: Shape, it: &Segment, Bounds { width, height, .. }: Bounds, is_
 }
 
 fn add_reader(drawing: &mut Drawing, reader: &Reader, bounds: Bounds, ruler: Ruler, end: i64) {
-    let (name, position, y) = (&reader.body.name, format!("at {}", reader.position), bounds.y + BAND + 10.0);
-    drawing.add_body(&reader.body, bounds, Status::Beside, &position);
+    let (name, y) = (&reader.body.name, if ruler.has_rows { bounds.center().y } else { bounds.y + BAND + 10.0 });
+    add_machine(drawing, &reader.body, bounds, ruler, &format!("at {}", reader.position));
     let track = Shape::new(format!("track/{name}"), point(ruler.x(0), y), "")
-        .path(Path::at(0.0, 0.0).horizontal_to(bounds.width - 2.0 * PADDING), "cv-slots");
+        .path(Path::at(0.0, 0.0).horizontal_to(ruler.width), "cv-slots");
     drawing.add(track);
     let (at, class) =
         (point(ruler.x(reader.position.min(end)), y), if reader.is_remote { "tone-warning" } else { "tone-good" });

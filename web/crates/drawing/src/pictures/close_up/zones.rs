@@ -3,20 +3,56 @@
 use kafka_lab_content::pacing::clock::ease;
 use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_view::close_up::{Flow, Resident, Tail, Zones, size};
-use kafka_lab_view::cluster::{HOP_MS, REPLAY_NOTE, abbreviate};
+use kafka_lab_view::cluster::{HOP_MS, Health, REPLAY_NOTE, Tone, abbreviate};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around};
+use super::tight::Tightness;
 use crate::kit::log;
 use crate::kit::mark::meter;
 use crate::kit::record;
 use crate::kit::wire::Curve;
-use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
 const COLUMN_MIN: f64 = 103.0;
 const GAP: f64 = 6.0;
-/// Of producers, brokers and consumers.
-const HEIGHTS: [f64; 3] = [BAND, BAND + STATUS + 41.0, BAND + STATUS + 27.0];
+/// Between a band and its records, where the status is left out.
+const NO_STATUS: f64 = 4.0;
+
+/// The heights of the picture's parts.
+struct Spacing {
+    margin: f64,
+    heading: f64,
+    /// Of producers, brokers and consumers.
+    machines: [f64; 3],
+    /// Between two of those, for the wires.
+    channel: f64,
+    /// Below the consumers, in their zone.
+    foot: f64,
+}
+
+impl Spacing {
+    fn of(tightness: Tightness) -> Spacing {
+        let tight = |consumer_px| Spacing {
+            margin: 2.0,
+            heading: 18.0,
+            machines: [BAND, BAND + STATUS + 39.0, consumer_px],
+            channel: 22.0,
+            foot: 3.0,
+        };
+        match tightness {
+            Tightness::Full | Tightness::Bare => Spacing {
+                margin: MARGIN,
+                heading: 24.0,
+                machines: [BAND, BAND + STATUS + 41.0, BAND + STATUS + 27.0],
+                channel: 40.0,
+                foot: GAP,
+            },
+            Tightness::Folded => tight(BAND + STATUS + 25.0),
+            // A consumer's wire already shows whether it crosses a border.
+            Tightness::Rows | Tightness::Least => tight(BAND + NO_STATUS + 25.0),
+        }
+    }
+}
 
 fn rank(id: Endpoint) -> usize {
     match id {
@@ -33,25 +69,30 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
     let count = zones.zones.len().max(1) as f64;
     let pitch = ((width - 2.0 * MARGIN + GAP) / count).max(COLUMN_MIN);
     drawing.width = pitch * count + 2.0 * MARGIN - GAP;
-    let channel = 40.0 + (spare / 2.0).min(40.0);
-    let (places, bottom) = place(zones, &drawing, pitch, channel);
+    let spacing = Spacing::of(drawing.tightness);
+    let (margin, channel) = (spacing.margin, spacing.channel + (spare / 2.0).min(40.0));
+    let (places, bottom) = place(zones, &drawing, pitch, &Spacing { channel, ..spacing });
     for (index, zone) in zones.zones.iter().enumerate() {
-        let column = Shape::new(zone.name(), point(MARGIN + index as f64 * pitch, MARGIN), "").rect(
-            rect(0.0, 0.0, pitch - GAP, bottom - MARGIN),
+        let column = Shape::new(zone.name(), point(MARGIN + index as f64 * pitch, margin), "").rect(
+            rect(0.0, 0.0, pitch - GAP, bottom - margin),
             8.0,
             "cv-zone",
         );
-        drawing
-            .add(column.text(label((pitch - GAP) / 2.0, 16.0, zone.name(), "").styled(TextStyle::SmallBold).centred()));
+        drawing.add(
+            column.text(
+                label((pitch - GAP) / 2.0, spacing.heading / 2.0 + 4.0, zone.name(), "")
+                    .styled(TextStyle::SmallBold)
+                    .centred(),
+            ),
+        );
     }
-    for flow in &zones.flows {
-        drawing.shapes.extend(route(&places, (flow.link.from, flow.link.to), channel).map(|curve| wire(flow, curve)));
-    }
+    let curve = |flow: &Flow| route(&places, (flow.link.from, flow.link.to), channel);
+    drawing.shapes.extend(zones.flows.iter().filter_map(|flow| Some(wire(flow, curve(flow)?))));
     for (resident, bounds) in &places {
-        let status = if bounds.height <= BAND { Status::Beside } else { Status::Below };
-        drawing.add_body(&resident.body, *bounds, status, "");
-        resident.tail.iter().for_each(|it| add_tail(&mut drawing, resident, it, *bounds));
+        add_resident(&mut drawing, resident, *bounds);
     }
+    // After the machines, so that the subject's outline doesn't hide them.
+    drawing.shapes.extend(zones.flows.iter().filter_map(|flow| Some(tip(flow, curve(flow)?))));
     for transfer in zones.transfers.iter().filter(|it| it.start <= now) {
         let ends = (transfer.from, transfer.to);
         let flow = zones.flows.iter().find(|flow| (flow.link.from, flow.link.to) == ends);
@@ -60,15 +101,18 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
         let shape = Shape::new(format!("transfer/{}", transfer.id), at, tone(flow)).fixed();
         drawing.add(record::chip(shape, around(8.0), transfer.keys.first().copied().flatten(), false));
     }
-    add_meters(&mut drawing, zones, bottom + 20.0);
+    let height = match drawing.tightness {
+        Tightness::Full | Tightness::Bare => add_meters(&mut drawing, zones, bottom + 20.0),
+        _ => add_meters_abreast(&mut drawing, zones, bottom + 14.0),
+    };
     let brokers = places.iter().filter(|(it, _)| matches!(it.id, Endpoint::Broker(_))).map(|(_, bounds)| *bounds);
-    Drawing { focus: brokers.reduce(Bounds::union), height: bottom + 86.0, ..drawing }
+    Drawing { focus: brokers.reduce(Bounds::union), height, ..drawing }
 }
 
 /// Each machine's box, and the bottom of the columns.
-fn place<'a>(zones: &'a Zones, drawing: &Drawing, pitch: f64, channel: f64) -> (Places<'a>, f64) {
-    let (mut places, mut top) = (Vec::new(), MARGIN + 24.0);
-    for (level, height) in HEIGHTS.into_iter().enumerate() {
+fn place<'a>(zones: &'a Zones, drawing: &Drawing, pitch: f64, spacing: &Spacing) -> (Places<'a>, f64) {
+    let (mut places, mut top) = (Vec::new(), spacing.margin + spacing.heading);
+    for (level, height) in spacing.machines.into_iter().enumerate() {
         let mut bottom = top;
         for (column, zone) in zones.zones.iter().enumerate() {
             let here: Vec<_> = zone.residents.iter().filter(|it| rank(it.id) == level).collect();
@@ -83,9 +127,9 @@ fn place<'a>(zones: &'a Zones, drawing: &Drawing, pitch: f64, channel: f64) -> (
                 bottom = bottom.max(y + height);
             }
         }
-        top = bottom + channel;
+        top = bottom + spacing.channel;
     }
-    (places, top - channel + GAP)
+    (places, top - spacing.channel + spacing.foot)
 }
 
 /// Copies arch over the brokers, and everything else flows down.
@@ -119,18 +163,31 @@ fn wire(flow: &Flow, curve: Curve) -> Shape {
         Endpoint::Consumer(_) => "wire-line",
         _ => "wire-line cv-wire",
     };
-    let tip = Path::at(curve.0[3].x, curve.0[3].y).glyph("m-5 -2h10l-5 8z");
-    Shape::new(format!("wire/{}", flow.link), Point::default(), tone(flow))
-        .path(curve.path(), class)
-        .path(tip, "tone-fill")
+    Shape::new(format!("wire/{}", flow.link), Point::default(), tone(flow)).path(curve.path(), class)
 }
 
+fn tip(flow: &Flow, curve: Curve) -> Shape {
+    Shape::new(format!("tip/{}", flow.link), curve.0[3], tone(flow)).path("M-5 -2h10l-5 8z", "tone-fill")
+}
+
+/// Where there is only room for one of them, a fault takes the place of the records.
+fn add_resident(drawing: &mut Drawing, resident: &Resident, bounds: Bounds) {
+    let body = &resident.body;
+    let has_both = bounds.height >= BAND + STATUS + 20.0;
+    let has_fault = body.health != Health::Up || drawing.marked(body).tone == Tone::Danger;
+    let shows_status = bounds.height > BAND && (has_both || has_fault || resident.tail.is_none());
+    drawing.add_body(body, bounds, if shows_status { Status::Below } else { Status::Beside }, "");
+    if let Some(tail) = resident.tail.as_ref().filter(|_| has_both || !shows_status) {
+        add_tail(drawing, resident, tail, bounds.moved(point(0.0, if has_both { STATUS } else { NO_STATUS })));
+    }
+}
+
+/// The records go a band's height below the top of `bounds`.
 fn add_tail(drawing: &mut Drawing, owner: &Resident, tail: &Tail, bounds: Bounds) {
     let (broker, mut placed) = (if let Endpoint::Broker(id) = owner.id { Some(id) } else { None }, Vec::new());
     let pitch = (bounds.width - 2.0 * PADDING) / Tail::SLOTS as f64;
     let x = |offset: i64| (offset - tail.first).clamp(0, Tail::SLOTS) as f64 * pitch;
-    let mut shape =
-        Shape::new(format!("tail/{}", owner.id), point(bounds.x + PADDING, bounds.y + BAND + STATUS + 2.0), "");
+    let mut shape = Shape::new(format!("tail/{}", owner.id), point(bounds.x + PADDING, bounds.y + BAND + 2.0), "");
     shape = log::narrow_track(shape, rect(1.0, 0.0, bounds.width - 2.0 * PADDING - 2.0, 17.0));
     for (offset, key) in tail.records.iter().filter(|it| (tail.first..tail.first + Tail::SLOTS).contains(&it.0)) {
         let cell = rect(x(*offset) + 1.0, 0.0, pitch - 2.0, 17.0);
@@ -145,11 +202,9 @@ fn add_tail(drawing: &mut Drawing, owner: &Resident, tail: &Tail, bounds: Bounds
     drawing.add(shape.rect(rect(x(tail.mark) - 1.0, -3.0, 3.0, 23.0), 0.0, "high-watermark-fill").text(words));
 }
 
-fn add_meters(drawing: &mut Drawing, zones: &Zones, top: f64) {
-    let (width, meters) = (drawing.width - 2.0 * (MARGIN + GAP), zones.meters());
-    // Replication is the same with and without follower reads, so two pictures get the same scale.
-    let longest = meters.iter().map(|(_, bytes)| *bytes).fold(2 * zones.crossed.replication, u64::max);
-    let max = (longest + 1_000) as i64;
+/// Adds the meters' title, and returns their width and the bytes that fill one.
+fn add_meters_title(drawing: &mut Drawing, zones: &Zones, top: f64) -> (f64, i64) {
+    let width = drawing.width - 2.0 * (MARGIN + GAP);
     let title = label(0.0, 0.0, Zones::METERS_LABEL.into(), "").styled(TextStyle::SmallBold);
     let note = if width >= 540.0 { REPLAY_NOTE } else { "" };
     drawing.add(
@@ -157,16 +212,47 @@ fn add_meters(drawing: &mut Drawing, zones: &Zones, top: f64) {
             .text(title)
             .text(label(width, 0.0, note.into(), "quiet").right_aligned()),
     );
-    for (index, (name, bytes)) in meters.into_iter().enumerate() {
-        let (class, style, height) = match (index, bytes) {
-            (0, 0) => ("tone-good loud", TextStyle::Medium, 14.0),
-            (0, _) => ("tone-warning loud", TextStyle::Medium, 14.0),
-            _ => ("tone-warning", TextStyle::Small, 4.0),
-        };
+    // Replication is the same with and without follower reads, so two pictures get the same scale.
+    let longest = zones.meters().iter().map(|(_, bytes)| *bytes).fold(2 * zones.crossed.replication, u64::max);
+    (width, (longest + 1_000) as i64)
+}
+
+/// The first meter, of reads, is the point of the picture.
+fn meter_class(index: usize, bytes: u64) -> &'static str {
+    match (index, bytes) {
+        (0, 0) => "tone-good loud",
+        (0, _) => "tone-warning loud",
+        _ => "tone-warning",
+    }
+}
+
+/// Returns where the picture ends.
+fn add_meters(drawing: &mut Drawing, zones: &Zones, top: f64) -> f64 {
+    let (width, max) = add_meters_title(drawing, zones, top);
+    for (index, (name, bytes)) in zones.meters().into_iter().enumerate() {
+        let (style, height) = if index == 0 { (TextStyle::Medium, 14.0) } else { (TextStyle::Small, 4.0) };
+        let class = meter_class(index, bytes);
         let shape = Shape::new(format!("meter/{name}"), point(MARGIN + GAP, top + 21.0 + 18.0 * index as f64), class)
             .text(label(0.0, 0.0, name.into(), "tone-text"))
             .text(label(width, 1.0, size(bytes), "tone-text").styled(style).right_aligned());
         let track = rect(88.0, -4.0 - height / 2.0, width - 170.0, height);
         drawing.add(meter(shape, track, (bytes as i64, max), "tone-fill"));
     }
+    top + 66.0
+}
+
+/// Returns where the picture ends.
+fn add_meters_abreast(drawing: &mut Drawing, zones: &Zones, top: f64) -> f64 {
+    const SPACE: f64 = 10.0;
+    let ((width, max), meters) = (add_meters_title(drawing, zones, top), zones.meters());
+    let pitch = (width + SPACE) / meters.len() as f64;
+    for (index, (name, bytes)) in meters.into_iter().enumerate() {
+        let style = if index == 0 { TextStyle::Medium } else { TextStyle::Small };
+        let at = point(MARGIN + GAP + index as f64 * pitch, top + 17.0);
+        let shape = Shape::new(format!("meter/{name}"), at, meter_class(index, bytes))
+            .text(label(0.0, 0.0, name.into(), "tone-text"))
+            .text(label(pitch - SPACE, 0.0, size(bytes), "tone-text").styled(style).right_aligned());
+        drawing.add(meter(shape, rect(0.0, 5.0, pitch - SPACE, 5.0), (bytes as i64, max), "tone-fill"));
+    }
+    top + 29.0
 }
