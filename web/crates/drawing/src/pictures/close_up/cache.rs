@@ -45,11 +45,11 @@ const ROOMY: Spacing = Spacing {
 };
 const TIGHT: Spacing = Spacing {
     margin: 2.0,
-    wires: 14.0,
+    wires: 13.0,
     batch: 14.0,
     below_cache: 33.0,
     below_disk: 21.0,
-    heading: 15.0,
+    heading: 14.0,
     first_meter: 14.0,
     meter: 20.0,
     bar: 4.0,

@@ -5,7 +5,7 @@ use kafka_lab_model::ids::Tick;
 use kafka_lab_view::close_up::{Change, CountInput, Counts, Fate, StreamClock, Total, minutes};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around};
-use super::tight::Tightness;
+use super::tight::{self, Tightness};
 use crate::kit::key_fill::hue_at;
 use crate::kit::machine::{self, Band, CHIP_HEIGHT, FOLDED, Icon, ROW_PADDING};
 use crate::kit::mark;
@@ -179,7 +179,7 @@ pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing
         let (name, bounds) = (Counts::CHANGELOG_LABEL, changelog.bounds);
         drawing.add(machine::chip(format!("topic/{name}"), bounds, (FOLDED, Icon::Broker), [name, ""]));
         let [from, to] = [counter.bottom(), bounds.y].map(|y| point(bounds.center().x, y));
-        drawing.add(Curve::vertical(from, to).wire("wire/changelog".into(), "cv-producer"));
+        drawing.add(tight::wire("wire/changelog", Curve::vertical(from, to), "cv-producer"));
     } else {
         add_topic(&mut drawing, &layout, Counts::CHANGELOG_LABEL, changelog);
     }
@@ -190,10 +190,11 @@ pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing
         } else {
             drawing.add_body(body, source, Status::Beside, "");
         }
-        drawing.add(
-            Curve::vertical(point(52.0, source.bottom()), point(52.0, topic.y))
-                .wire("wire/writer".into(), "cv-producer"),
-        );
+        drawing.add(tight::wire(
+            "wire/writer",
+            Curve::vertical(point(52.0, source.bottom()), point(52.0, topic.y)),
+            "cv-producer",
+        ));
     }
     counts.counter.iter().for_each(|body| drawing.add_body(body, counter, Status::Beside, ""));
     counts.totals.iter().for_each(|total| _ = add_total(&mut drawing, &layout, total));
@@ -247,10 +248,11 @@ fn add_results(drawing: &mut Drawing, layout: &Layout<'_>) -> Option<()> {
     let row = layout.results?;
     let x = row.area.center().x;
     add_topic(drawing, layout, partition.topic.as_str(), row);
-    drawing.add(
-        Curve::vertical(point(x, layout.counter.bottom()), point(x, row.bounds.y))
-            .wire("wire/results".into(), "cv-producer"),
-    );
+    drawing.add(tight::wire(
+        "wire/results",
+        Curve::vertical(point(x, layout.counter.bottom()), point(x, row.bounds.y)),
+        "cv-producer",
+    ));
     for (cell, it) in results.iter().enumerate().filter_map(|(index, it)| Some((row.cell(index)?, it))) {
         drawing.add_record_button(Some(*partition), it.offset, &format!("{} {}", it.label, it.value), cell);
         drawing.add_from(layout.pane(it.total).map(Bounds::center), total_record("result", it, cell));

@@ -9,7 +9,7 @@ use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::cluster::abbreviate;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, shorten};
-use super::tight::Tightness;
+use super::tight::{self, Tightness};
 use crate::kit::key_fill;
 use crate::kit::machine::{CHIP_HEIGHT, ROW_BAND};
 use crate::kit::mark::meter;
@@ -69,7 +69,7 @@ pub(super) fn draw(queue: &Queue, writer: Option<&Body>, mut drawing: Drawing, s
 }
 
 fn writers_wire(top: f64, bottom: f64) -> Shape {
-    Curve::vertical(point(52.0, top), point(52.0, bottom)).wire("wire/writer".into(), "cv-producer")
+    tight::wire("wire/writer", Curve::vertical(point(52.0, top), point(52.0, bottom)), "cv-producer")
 }
 
 /// Where the log and its records are.
@@ -227,7 +227,11 @@ fn add_workers(drawing: &mut Drawing, queue: &Queue, log: &Log, top: f64) -> f64
     queue.group.iter().for_each(|body| drawing.add_body(body, group, Status::Beside, ""));
     // Under a narrow record, the wire's port would touch the words of its sign.
     let x = if drawing.tightness >= Tightness::Folded { group.center().x } else { left + 19.0 };
-    drawing.add(Curve::vertical(point(x, log.bounds.bottom()), point(x, top)).wire("wire/group".into(), "cv-consumer"));
+    drawing.add(tight::wire(
+        "wire/group",
+        Curve::vertical(point(x, log.bounds.bottom()), point(x, top)),
+        "cv-consumer",
+    ));
     let left = group.center().x - (pitch * columns as f64 - GAP) / 2.0;
     let mut held = Vec::new();
     for (index, worker) in queue.workers.iter().enumerate() {

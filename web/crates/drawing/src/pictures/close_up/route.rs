@@ -1,12 +1,14 @@
 //! Draws one batch at each machine that it passes, in columns, so that what changes on the way stands out.
 
-use kafka_lab_view::close_up::{Route, Stamp};
+use kafka_lab_view::close_up::{Body, Route, Stamp};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
 use super::records::PlacedRecord;
 use super::tight::Tightness;
-use crate::kit::{key_fill, record};
+use crate::kit::machine::{NAME_X, SPACE};
+use crate::kit::{button, key_fill, record};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
+use crate::paint::text::width_px;
 
 const GAP: f64 = 7.0;
 const HEADING: f64 = BAND + 6.0;
@@ -29,6 +31,12 @@ pub(super) fn draw(route: &Route, mut drawing: Drawing, spare: f64) -> Drawing {
     let width = drawing.width;
     let inner = width - 2.0 * MARGIN;
     let extra = (spare / (route.hops.len() + 1) as f64).min(10.0);
+    // What a machine does with the batch matters more than its button.
+    let band_px = |it: &Body| {
+        let name_px = width_px(&drawing.cast.name(&it.name), TextStyle::Name);
+        NAME_X + name_px + width_px(&it.status, TextStyle::Small) + button::WIDTH + 3.0 * SPACE
+    };
+    drawing.has_slots &= route.hops.iter().all(|hop| band_px(&hop.body) <= inner);
     let has_rows = drawing.tightness >= Tightness::Rows;
     let (left, heading_px) = if has_rows { (ROW_BAND + GAP, GAP) } else { (PADDING, HEADING) };
     let strip = rect(MARGIN + left, 0.0, inner - left - PADDING, 22.0 + extra);

@@ -64,7 +64,7 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
     let width = drawing.width;
     let inner = width - 2.0 * MARGIN;
     let extra = (spare / (tiers.brokers.len() + 2) as f64).min(26.0);
-    let extra = if drawing.tightness >= Tightness::Rows { (extra / 2.0).floor() } else { extra };
+    let extra = if drawing.tightness >= Tightness::Rows { extra.min(18.0) } else { extra };
     let ruler = Ruler::new(tiers, &drawing, extra);
     // Above rows, the producer shares a line with the partition's name.
     let (top, gap, height, reader_px) = match ruler.has_rows {

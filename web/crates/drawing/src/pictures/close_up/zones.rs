@@ -3,11 +3,12 @@
 use kafka_lab_content::pacing::clock::ease;
 use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_view::close_up::{Flow, Resident, Tail, Zones, size};
-use kafka_lab_view::cluster::{HOP_MS, Health, REPLAY_NOTE, Tone, abbreviate};
+use kafka_lab_view::cluster::{HOP_MS, REPLAY_NOTE, abbreviate};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around};
 use super::tight::Tightness;
 use crate::kit::log;
+use crate::kit::machine::CHIP_HEIGHT;
 use crate::kit::mark::meter;
 use crate::kit::record;
 use crate::kit::wire::Curve;
@@ -15,44 +16,25 @@ use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
 const COLUMN_MIN: f64 = 103.0;
 const GAP: f64 = 6.0;
-/// Between a band and its records, where the status is left out.
-const NO_STATUS: f64 = 4.0;
+const SLIM_BAND: f64 = 24.0;
 
 /// The heights of the picture's parts.
 struct Spacing {
     margin: f64,
     heading: f64,
-    /// Of producers, brokers and consumers.
-    machines: [f64; 3],
-    /// Between two of those, for the wires.
+    producer: f64,
+    /// From the top of a broker or a consumer to its records.
+    tail: f64,
+    /// Between two levels of machines, for the wires.
     channel: f64,
     /// Below the consumers, in their zone.
     foot: f64,
 }
 
-impl Spacing {
-    fn of(tightness: Tightness) -> Spacing {
-        let tight = |consumer_px| Spacing {
-            margin: 2.0,
-            heading: 18.0,
-            machines: [BAND, BAND + STATUS + 39.0, consumer_px],
-            channel: 22.0,
-            foot: 3.0,
-        };
-        match tightness {
-            Tightness::Full | Tightness::Bare => Spacing {
-                margin: MARGIN,
-                heading: 24.0,
-                machines: [BAND, BAND + STATUS + 41.0, BAND + STATUS + 27.0],
-                channel: 40.0,
-                foot: GAP,
-            },
-            Tightness::Folded => tight(BAND + STATUS + 25.0),
-            // A consumer's wire already shows whether it crosses a border.
-            Tightness::Rows | Tightness::Least => tight(BAND + NO_STATUS + 25.0),
-        }
-    }
-}
+const ROOMY: Spacing =
+    Spacing { margin: MARGIN, heading: 24.0, producer: BAND, tail: BAND + STATUS + 2.0, channel: 40.0, foot: GAP };
+const TIGHT: Spacing =
+    Spacing { margin: 2.0, heading: 19.0, producer: CHIP_HEIGHT, tail: SLIM_BAND + 20.0, channel: 22.0, foot: 4.0 };
 
 fn rank(id: Endpoint) -> usize {
     match id {
@@ -69,7 +51,8 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
     let count = zones.zones.len().max(1) as f64;
     let pitch = ((width - 2.0 * MARGIN + GAP) / count).max(COLUMN_MIN);
     drawing.width = pitch * count + 2.0 * MARGIN - GAP;
-    let spacing = Spacing::of(drawing.tightness);
+    let is_tight = drawing.tightness >= Tightness::Folded;
+    let spacing = if is_tight { TIGHT } else { ROOMY };
     let (margin, channel) = (spacing.margin, spacing.channel + (spare / 2.0).min(40.0));
     let (places, bottom) = place(zones, &drawing, pitch, &Spacing { channel, ..spacing });
     for (index, zone) in zones.zones.iter().enumerate() {
@@ -89,7 +72,13 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
     let curve = |flow: &Flow| route(&places, (flow.link.from, flow.link.to), channel);
     drawing.shapes.extend(zones.flows.iter().filter_map(|flow| Some(wire(flow, curve(flow)?))));
     for (resident, bounds) in &places {
-        add_resident(&mut drawing, resident, *bounds);
+        match (is_tight, bounds.height <= BAND) {
+            (true, true) => drawing.add_chip(&resident.body, *bounds, false),
+            (true, false) => drawing.add_small_card(&resident.body, *bounds, SLIM_BAND),
+            (false, true) => drawing.add_body(&resident.body, *bounds, Status::Beside, ""),
+            (false, false) => drawing.add_body(&resident.body, *bounds, Status::Below, ""),
+        }
+        resident.tail.iter().for_each(|it| add_tail(&mut drawing, resident, it, *bounds, spacing.tail));
     }
     // After the machines, so that the subject's outline doesn't hide them.
     drawing.shapes.extend(zones.flows.iter().filter_map(|flow| Some(tip(flow, curve(flow)?))));
@@ -101,9 +90,9 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
         let shape = Shape::new(format!("transfer/{}", transfer.id), at, tone(flow)).fixed();
         drawing.add(record::chip(shape, around(8.0), transfer.keys.first().copied().flatten(), false));
     }
-    let height = match drawing.tightness {
-        Tightness::Full | Tightness::Bare => add_meters(&mut drawing, zones, bottom + 20.0),
-        _ => add_meters_abreast(&mut drawing, zones, bottom + 14.0),
+    let height = match is_tight {
+        false => add_meters(&mut drawing, zones, bottom + 20.0),
+        true => add_meters_abreast(&mut drawing, zones, bottom + 14.0),
     };
     let brokers = places.iter().filter(|(it, _)| matches!(it.id, Endpoint::Broker(_))).map(|(_, bounds)| *bounds);
     Drawing { focus: brokers.reduce(Bounds::union), height, ..drawing }
@@ -112,7 +101,7 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
 /// Each machine's box, and the bottom of the columns.
 fn place<'a>(zones: &'a Zones, drawing: &Drawing, pitch: f64, spacing: &Spacing) -> (Places<'a>, f64) {
     let (mut places, mut top) = (Vec::new(), spacing.margin + spacing.heading);
-    for (level, height) in spacing.machines.into_iter().enumerate() {
+    for (level, height) in [spacing.producer, spacing.tail + 39.0, spacing.tail + 25.0].into_iter().enumerate() {
         let mut bottom = top;
         for (column, zone) in zones.zones.iter().enumerate() {
             let here: Vec<_> = zone.residents.iter().filter(|it| rank(it.id) == level).collect();
@@ -170,24 +159,12 @@ fn tip(flow: &Flow, curve: Curve) -> Shape {
     Shape::new(format!("tip/{}", flow.link), curve.0[3], tone(flow)).path("M-5 -2h10l-5 8z", "tone-fill")
 }
 
-/// Where there is only room for one of them, a fault takes the place of the records.
-fn add_resident(drawing: &mut Drawing, resident: &Resident, bounds: Bounds) {
-    let body = &resident.body;
-    let has_both = bounds.height >= BAND + STATUS + 20.0;
-    let has_fault = body.health != Health::Up || drawing.marked(body).tone == Tone::Danger;
-    let shows_status = bounds.height > BAND && (has_both || has_fault || resident.tail.is_none());
-    drawing.add_body(body, bounds, if shows_status { Status::Below } else { Status::Beside }, "");
-    if let Some(tail) = resident.tail.as_ref().filter(|_| has_both || !shows_status) {
-        add_tail(drawing, resident, tail, bounds.moved(point(0.0, if has_both { STATUS } else { NO_STATUS })));
-    }
-}
-
-/// The records go a band's height below the top of `bounds`.
-fn add_tail(drawing: &mut Drawing, owner: &Resident, tail: &Tail, bounds: Bounds) {
+/// Its records are `top` below the top of `bounds`.
+fn add_tail(drawing: &mut Drawing, owner: &Resident, tail: &Tail, bounds: Bounds, top: f64) {
     let (broker, mut placed) = (if let Endpoint::Broker(id) = owner.id { Some(id) } else { None }, Vec::new());
     let pitch = (bounds.width - 2.0 * PADDING) / Tail::SLOTS as f64;
     let x = |offset: i64| (offset - tail.first).clamp(0, Tail::SLOTS) as f64 * pitch;
-    let mut shape = Shape::new(format!("tail/{}", owner.id), point(bounds.x + PADDING, bounds.y + BAND + 2.0), "");
+    let mut shape = Shape::new(format!("tail/{}", owner.id), point(bounds.x + PADDING, bounds.y + top), "");
     shape = log::narrow_track(shape, rect(1.0, 0.0, bounds.width - 2.0 * PADDING - 2.0, 17.0));
     for (offset, key) in tail.records.iter().filter(|it| (tail.first..tail.first + Tail::SLOTS).contains(&it.0)) {
         let cell = rect(x(*offset) + 1.0, 0.0, pitch - 2.0, 17.0);
@@ -254,5 +231,5 @@ fn add_meters_abreast(drawing: &mut Drawing, zones: &Zones, top: f64) -> f64 {
             .text(label(pitch - SPACE, 0.0, size(bytes), "tone-text").styled(style).right_aligned());
         drawing.add(meter(shape, rect(0.0, 5.0, pitch - SPACE, 5.0), (bytes as i64, max), "tone-fill"));
     }
-    top + 29.0
+    top + 30.0
 }
