@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { IS_FULL, LESSONS, closeClean, useLab } from "../harness.mjs";
+import { LESSONS, closeClean, everyNth, useLab } from "../harness.mjs";
 import { readStop, walkStops } from "../support/stops.mjs";
 
 const lab = await useLab();
@@ -10,10 +10,10 @@ const lab = await useLab();
 /** A window, and the least box that it gives a picture. The native tests lay pictures out for the same boxes. */
 const WINDOWS = [
   { window: [390, 664], box: [390, 316], sample: "04" },
-  { window: [360, 640], box: [360, 296], sample: "08" },
-  { window: [844, 390], box: [500, 310], sample: "07" },
+  { window: [360, 640], box: [360, 296] },
+  { window: [844, 390], box: [500, 310], sample: "08" },
   { window: [720, 450], box: [430, 360] },
-  { window: [1280, 640], box: [863, 444], sample: "06" },
+  { window: [1280, 640], box: [863, 444] },
   { window: [1440, 900], box: [967, 682] },
 ];
 const ONE_SCREEN_WIDTH_MAX = 1088;
@@ -38,7 +38,7 @@ function problemsOf(stop, first, { window, box }) {
 
 for (const size of WINDOWS) {
   const [width, height] = size.window;
-  for (const lesson of LESSONS.filter((lesson) => IS_FULL || lesson === size.sample)) {
+  for (const lesson of everyNth(LESSONS.length, LESSONS, LESSONS.indexOf(size.sample))) {
     test(`every stop of ${lesson} at ${width} x ${height}`, async () => {
       const page = await lab.open(`#/${lesson}`, { viewport: { width, height }, reducedMotion: true, inside: false });
       const [stops, problems] = [[], []];

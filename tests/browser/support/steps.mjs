@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 
 import { partsLoaded } from "../harness.mjs";
 import { click } from "./input.mjs";
+import { isStill } from "./stage.mjs";
 import { animationFrames } from "./waiting.mjs";
 
 /** The routes of the scene's steps, in the order in which the page lists them. */
@@ -34,6 +35,8 @@ export const showAnswer = (page, press) => press(page.locator(".ask-controls but
 export async function readOn(page, press = click, answer = showAnswer) {
   let wasAsked = false;
   for (;;) {
+    // On one screen, a question that arrives takes the place of "Continue".
+    if (await page.evaluate(() => document.querySelector(".bar-back")?.checkVisibility())) await isStill(page);
     const { unread, isAsking } = await page.evaluate(() => ({
       unread: document.querySelectorAll(".beat.open .piece.to-come").length,
       isAsking: document.querySelector(".beat.open .answer-place") !== null,
