@@ -26,12 +26,14 @@ function goalsOf(scene) {
 }
 
 const verdict = (page, hasText) => page.locator(".step-goal-verdict", { hasText }).waitFor();
-const next = (page) => page.locator(".beat-controls .continue");
+const howToAct = (page) => page.viewportSize().width === 390 ? "Tap a machine" : "Use the buttons";
+/** On a phone, an experiment's own way back has the place of "Continue". */
+const next = (page) => page.locator(".beat-controls .continue:visible, .experiment-controls .primary").first();
 
 async function openGoal(step, options) {
   const page = await lab.open(`#/${step}`, { inside: false, reducedMotion: true, ...options });
   await readOn(page);
-  await verdict(page, "Use the buttons");
+  await verdict(page, howToAct(page));
   return page;
 }
 
@@ -75,7 +77,7 @@ for (const [{ step, win, lose }, [input, press, width]] of everyNth(16, cases)) 
     for (const name of lose) await makeMove(page, name, press);
     await verdict(page, /^Not/);
     await press(button(page, "Start over"));
-    await verdict(page, "Use the buttons");
+    await verdict(page, howToAct(page));
     for (const name of win) await makeMove(page, name, press);
     await verdict(page, "You did it");
     await page.waitForFunction(isAllInView);

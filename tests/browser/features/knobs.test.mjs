@@ -45,7 +45,10 @@ for (const look of everyNth(2, LOOKS)) {
     for (const id of [1, 2, 3]) {
       await seekToEnd(page);
       await page.locator(`[data-key="name/b${id}"]`).click();
-      const [own, body] = [await menu(page).boundingBox(), await page.locator(`[data-key="body/${id}"]`).boundingBox()];
+      // On a phone they open right below the picture.
+      const near = page.locator(look.width === 390 ? ".stage-canvas" : `[data-key="body/${id}"]`);
+      await page.locator(".explanation:focus").waitFor();
+      const [own, body] = [await menu(page).boundingBox(), await near.boundingBox()];
       const gap = Math.max(body.x - own.x - own.width, own.y - body.y - body.height, body.y - own.y - own.height);
       assert.ok(gap > -8 && gap < 30, `it is ${gap} px from broker ${id}`);
       assert.ok(own.y + own.height <= page.viewportSize().height);

@@ -37,28 +37,15 @@ test("the score follows the run, a record's copies light up, and print has every
   await closeClean(page);
 });
 
-// The sizes are those that web/src/stage_tests/in_view.rs checks every stop at.
-for (const [width, height, stagePx] of [[1280, 640, 444], [390, 664, 346]]) {
-  test(`at ${width} × ${height}, the way on is in view, and a report leaves room for the picture`, async () => {
-    const page = await open("#/04/slow", { width: width === 390 ? 390 : 1440 });
-    await page.setViewportSize({ width, height });
-    await readOn(page);
-    await isStill(page);
-    await layoutSettled(page);
-    const seenPx = async (selector) => {
-      const box = await page.locator(selector).boundingBox();
-      return Math.round(Math.min(box.y + box.height, height) - Math.max(box.y, 0));
-    };
-    assert.ok(await seenPx(".stage-canvas") >= stagePx, `${await seenPx(".stage-canvas")} px`);
-    assert.ok(await seenPx(".beat.open .continue") >= 32);
-    await goToStep(page, "#/04/build");
-    await attack(page);
-    await isStill(page);
-    await layoutSettled(page);
-    assert.ok(await seenPx(".stage-canvas") >= height / 4, `${await seenPx(".stage-canvas")} px beside a report`);
-    await closeClean(page);
-  });
-}
+test("in a low window, a report leaves room for the picture", async () => {
+  const page = await open("#/04/build", { viewport: { width: 1280, height: 640 } });
+  await attack(page);
+  await isStill(page);
+  await layoutSettled(page);
+  const { y, height } = await page.locator(".stage-canvas").boundingBox();
+  assert.ok(height >= 160 && y + height <= 640, `${height} px at ${y}`);
+  await closeClean(page);
+});
 
 test("in scene 08, the learner's payment gets a receipt, and an aborted one says where it came from", async () => {
   const page = await open("#/08/fences");

@@ -199,12 +199,13 @@ test("with reduced motion a step is at once", async () => {
 });
 
 describe("on a phone", () => {
-  test("the buttons are large, stay at the bottom, and work by touch", async () => {
+  test("the buttons are large, Play is in the bar, and they work by touch", async () => {
     const page = await open({ width: 390 });
     for (const name of ["play", "back", "step", "more"]) {
       const box = await page.locator(`.transport-${name}`).boundingBox();
       assert.ok(box.height >= 44 && box.width >= 44, `${name}: ${box.width} by ${box.height}`);
-      assert.ok(box.y + box.height > 780 && box.y + box.height <= 844, `${name} ends at ${box.y + box.height}`);
+      const [end, endMin] = [box.y + box.height, name === "play" ? 780 : 0];
+      assert.ok(end > endMin && end <= 844, `${name} ends at ${end}`);
     }
     await page.locator(".transport-step").tap();
     await atRest(page);

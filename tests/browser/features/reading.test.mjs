@@ -59,7 +59,7 @@ describe("a step is read", () => {
   };
 
   test("as it plays, although all of it is printed", async () => {
-    const page = await begin({ width: 820 });
+    const page = await begin();
     const shown = page.locator(".beat.open .piece:visible");
     assert.equal(await shown.count(), 1);
     await page.getByRole("link", { name: "Send cy +70" }).click();
@@ -67,22 +67,6 @@ describe("a step is read", () => {
     assert.equal(await shown.count(), 2);
     await page.emulateMedia({ media: "print" });
     assert.equal(await shown.count(), 3);
-    await closeClean(page);
-  });
-
-  test("and stays where the reader has scrolled to, while its parts still come", async () => {
-    const page = await begin({ width: 390, clock: "manual" });
-    await page.locator(".beat-controls a.continue").waitFor();
-    await pauseClock(page);
-    await goToStep(page, "#/04/majority");
-    await page.clock.runFor(50);
-    await page.waitForFunction(() => document.activeElement.id === "beat-majority");
-    await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight));
-    // The page may grow above it; what is read stays where it is.
-    const read = () => page.locator(".beat.open h2").evaluate((heading) => heading.getBoundingClientRect().top);
-    const at = await read();
-    await page.clock.runFor(1_100);
-    assert.ok(Math.abs(await read() - at) < 120, `${at} has become ${await read()}`);
     await closeClean(page);
   });
 

@@ -190,9 +190,9 @@ test("on a phone, a part is built by choosing lines, with the harm in view", asy
   await button(page, "Choose the lines").tap();
   assert.notEqual(await attack(page), PASSED);
   await page.locator(".is-now > .workshop-decision").waitFor();
+  await button(page, "Watch it happen").tap();
   await button(page, "Hide the picture").tap();
-  await button(page, "Watch it happen").waitFor();
-  assert.ok((await page.locator(".stage-top").boundingBox()).height < 250, "the lines keep most of the screen");
+  assert.ok((await page.locator(".prose").boundingBox()).height > 600, "the lines keep most of the screen");
   await axeFindsNothing(page, "the lines");
   await chooseRightLines(page, "03");
   await page.reload();

@@ -1,5 +1,5 @@
-//! What a screen reader says by itself once a run stands still. At a lesson's stop, that is the caption. Elsewhere it is
-//! what happened last, and before that, that the run plays if it does so for long.
+//! What a screen reader says by itself once a run stands still. At a lesson's stop, that is the caption. Elsewhere
+//! it is what happened last, and before that, that the run plays if it does so for long.
 
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;

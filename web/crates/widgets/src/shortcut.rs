@@ -81,7 +81,7 @@ fn arrows_to(parts: &[Part]) -> Vec<Option<&'static str>> {
 /// How far the page has to scroll to show as much of the part as there is room for. Negative is up.
 fn distance_px(part: &Element, strip_px: f64, gap_px: f64) -> f64 {
     let bounds = part.get_bounding_client_rect();
-    let to_top = bounds.top() - covered_px() - gap_px;
+    let to_top = bounds.top() - covered_px() - GAP_PX;
     let to_bottom = bounds.bottom() - covered_from_px() + strip_px + gap_px;
     to_top.min(to_bottom).max(0.0).min(to_top.max(to_bottom))
 }
