@@ -11,21 +11,11 @@ use web_drawing::pictures::cluster::legibility::assert_whole;
 use web_platform::content::{PictureText, PracticeText, SceneText, View};
 use web_widgets::lesson_cluster::lesson_frame;
 
-use super::{play, scenes};
+use super::{BOXES, play, scenes};
 use crate::content_tests::practices;
 
-/// The picture's box in windows of 390 × 664, 360 × 640, 844 × 390, 720 × 450, 1280 × 640 and 1440 × 900, and in two
-/// sizes between those.
-const BOXES: [(f64, f64); 8] = [
-    (390.0, 316.0),
-    (360.0, 296.0),
-    (500.0, 310.0),
-    (430.0, 360.0),
-    (863.0, 444.0),
-    (967.0, 682.0),
-    (390.0, 480.0),
-    (720.0, 340.0),
-];
+/// Two sizes between those of [`BOXES`], and what the figure's own caption and magnification leave of the two largest.
+const MORE_BOXES: [(f64, f64); 4] = [(390.0, 480.0), (720.0, 340.0), (853.0, 441.0), (832.0, 608.0)];
 /// How many moments are checked on the way to a stop.
 const SAMPLES: usize = 12;
 
@@ -37,7 +27,9 @@ fn check(place: &str, run: &Arc<Run>, picture: &PictureText, terms: Terms) -> bo
     let (mut folded, moments) = (FoldedRun::new(Arc::clone(run)), &picture.moments);
     for moment in moments.clone().step_by(moments.len() / SAMPLES + 1).chain([moments.end]) {
         let frame = lesson_frame(&mut folded, (moment, None), picture, terms);
-        BOXES.into_iter().for_each(|size| assert_whole(&frame, size, &format!("{place} at {moment}")));
+        for size in BOXES.into_iter().chain(MORE_BOXES) {
+            assert_whole(&frame, size, &format!("{place} at {moment}"));
+        }
     }
     true
 }

@@ -282,7 +282,8 @@ pub(crate) fn full_name(entity: Entity, name: &str) -> String {
 /// What the picture calls one of `count` controllers. An id such as `k1` means nothing to a newcomer.
 #[must_use]
 pub fn controller_label(name: &str, count: usize) -> String {
-    match name.strip_prefix('k').filter(|number| number.parse::<u8>().is_ok()) {
+    let number = name.strip_prefix('k').or(name.strip_prefix("controller "));
+    match number.filter(|number| number.parse::<u8>().is_ok()) {
         Some(_) if count == 1 => "controller".to_owned(),
         Some(number) => format!("controller {number}"),
         None => name.to_owned(),

@@ -153,10 +153,11 @@ impl Layout {
         self.bounds.height = self.cards.iter().map(|card| card.bounds.bottom() + MARGIN).fold(0.0, f64::max);
     }
 
-    /// It fits, with enough of each replica. In a single column, the tight layout has more to offer than bare numbers.
+    /// It fits, with enough of each replica. A step, which has slots, gives them up for its replicas' names and notes.
     fn is_whole_in(&self, height: f64) -> bool {
+        let needs_names = self.is_stacked && self.has_slots;
         let shows_enough = |tile: &Tile| {
-            tile.window.end - tile.window.start >= LESSON_CELLS_MIN && (tile.has_full_name() || !self.is_stacked)
+            tile.window.end - tile.window.start >= LESSON_CELLS_MIN && (tile.has_full_name() || !needs_names)
         };
         self.bounds.height <= height && self.cards.iter().flat_map(|card| &card.tiles).all(shows_enough)
     }
