@@ -34,7 +34,8 @@ impl Fitting {
 
     /// The view to lay out the second frame with.
     pub(super) fn next(&mut self, playback: Playback, frames: [&Frame; 2], view: &View) -> View {
-        let is_of_step = view.height_px.is_some() && playback.is_on_storyboard();
+        // In a small box, stops share nothing.
+        let is_of_step = view.height_px.is_some() && !view.is_small() && playback.is_on_storyboard();
         if is_of_step && self.planned.is_empty() {
             self.plan(playback, view);
         }

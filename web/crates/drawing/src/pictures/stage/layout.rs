@@ -276,9 +276,9 @@ impl Layout {
         self.split_rulers(frame);
     }
 
-    /// Whether a machine keeps its instruments, and the rows under its logs.
+    /// Whether a machine with logs keeps its instruments, and the rows under those.
     fn spares(&self, relevance: Relevance) -> bool {
-        self.metrics.detail.is_none_or(|detail| detail.spares(relevance))
+        self.metrics.detail.is_none_or(|detail| detail.spares(relevance, true))
     }
 
     pub(super) fn naming(&self) -> Naming<'_> {

@@ -60,12 +60,13 @@ pub(in crate::pictures::stage) fn has_tag(frame: &Frame, tape: &Tape, layout: &L
             || layout.answer_span(&tape.id).is_some())
 }
 
-/// The tag's text, and its area beside the bar at x = 0. It lies under the committed records, as far as there are any.
+/// The tag's text, and its area beside the bar at x = 0. It lies under the committed records, as far as there are any,
+/// and stays in view when the bar is scrolled away.
 pub(super) fn tag(tape: &Tape, top: f64, layout: &Layout) -> (String, Bounds) {
     let text = format!("high watermark {}", tape.high_watermark);
     let area = mark::tag_area(0.0, top, &text);
     let room = layout.border_x(tape.high_watermark) - layout.scroll_px - layout.metrics.tape_x + 2.0;
-    (text, Bounds { x: (1.5 - area.width).max(-room).min(-1.5), ..area })
+    (text, Bounds { x: (1.5 - area.width).max(if room < -4.0 { -room } else { (-room).min(-1.5) }), ..area })
 }
 
 pub fn high_watermark(tape: &Tape, row: &TapeRow, layout: &Layout) -> Shape {

@@ -55,8 +55,9 @@ fn truncation(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec
         if !dropped.is_empty() {
             cut = cut.path(Path::at(0.0, -6.0).vertical_to(height + 6.0), "tone-bar is-cut");
         }
-        // The words for the log end, for a divergence and an answer go in the same place.
-        let is_free = !tape.terms.contains(Term::LogEndOffset) && layout.answer_span(&tape.id).is_none();
+        // The words for the log end and for a divergence go in the same place, as does a compact picture's answer.
+        let is_asked = layout.metrics.detail.is_some() && layout.answer_span(&tape.id).is_some();
+        let is_free = !tape.terms.contains(Term::LogEndOffset) && !is_asked;
         let words_x = layout.x_from_offset(end) + 14.0;
         let lines = text::wrap(words, TextStyle::Small, 110.0);
         let width = lines.iter().map(|line| text::width_px(line, TextStyle::Small)).fold(0.0, f64::max);

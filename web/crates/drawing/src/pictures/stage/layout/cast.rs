@@ -18,6 +18,8 @@ use crate::pictures::stage::labels;
 use crate::pictures::stage::layers::tape_key;
 use crate::pictures::stage::naming::Naming;
 
+const CHIP_MAX_PX: f64 = 210.0;
+
 /// A body before it is laid out.
 pub(super) struct Member<'a> {
     pub host: Host,
@@ -124,14 +126,17 @@ impl<'a> Member<'a> {
         if is_other && detail >= Detail::BrokerChips {
             self.logs.clear();
         }
-        let is_spared = detail.spares(self.relevance) && !(self.is_quiet && is_other && detail >= Detail::ClientRows);
+        let is_spared = detail.spares(self.relevance, !self.logs.is_empty());
         if !is_spared {
             self.instruments.clear();
         }
         let is_empty = self.instruments.is_empty() && (self.is_quiet || self.notes.is_empty());
         if self.logs.is_empty() && (is_empty || !is_spared) {
-            self.density = Density::Chip;
             self.notes.sort_by_key(|(_, class)| !is_fault(class));
+            self.notes.truncate(1);
+            // A long fault needs a body.
+            let is_long = self.has_fault() && machine::chip_width(&self.name, &self.notes[0].0) > CHIP_MAX_PX;
+            self.density = if is_long { Density::Card } else { Density::Chip };
             self.is_folded = self.is_quiet && is_other && !self.has_fault();
         }
         if self.is_folded {
@@ -281,7 +286,7 @@ impl<'a> Member<'a> {
     pub(super) fn chip_widths(&self) -> [f64; 3] {
         let note = self.notes.first().map_or("", |(note, _)| note);
         let whole = machine::chip_width(&self.name, note);
-        let name = machine::chip_width(&self.name, if self.has_fault() { note } else { "" }).min(190.0);
+        let name = machine::chip_width(&self.name, if self.has_fault() { note } else { "" });
         let name = if self.density == Density::Chip { name } else { machine::chip_width(&self.name, "") };
         [machine::icon_chip_width(&self.name), name - machine::CHIP_ICON, whole]
     }

@@ -25,7 +25,9 @@ pub enum Detail {
     NoIdleRow,
     /// A record only has its key.
     SmallRecords,
-    /// Only the subject has instruments and rows under its log.
+    /// Only the subject has rows under its log.
+    BareLogs,
+    /// Only the subject has instruments.
     SubjectOnly,
     /// Brokers that the stop doesn't name are chips.
     BrokerChips,
@@ -34,7 +36,7 @@ pub enum Detail {
 }
 
 impl Detail {
-    pub(super) const ALL: [Detail; 10] = [
+    pub(super) const ALL: [Detail; 11] = [
         Detail::Full,
         Detail::LowRecords,
         Detail::ClientRows,
@@ -42,15 +44,17 @@ impl Detail {
         Detail::NamedOnly,
         Detail::NoIdleRow,
         Detail::SmallRecords,
+        Detail::BareLogs,
         Detail::SubjectOnly,
         Detail::BrokerChips,
         Detail::NoStrips,
     ];
 
-    /// Whether a machine keeps its instruments, and the rows under its logs.
-    pub(super) fn spares(self, relevance: Relevance) -> bool {
+    /// Whether a machine keeps its instruments, and the rows under its logs if it has any.
+    pub(super) fn spares(self, relevance: Relevance, has_logs: bool) -> bool {
         match relevance {
             Relevance::Subject => true,
+            Relevance::Named if has_logs => self < Detail::BareLogs,
             Relevance::Named => self < Detail::SubjectOnly,
             Relevance::Other => self < Detail::NamedOnly,
         }

@@ -13,7 +13,6 @@ use super::{Answer, Detail, Layout, Metrics, SizeClass, View};
 const COMPACT_MIN_PX: [f64; 2] = [380.0, 600.0];
 /// Instead of shrinking, a wide picture gets smaller records and bands.
 const ZOOM_DENSE: i8 = -1;
-/// A narrow box that is lower than this is always compact, so that its buttons don't come and go from stop to stop.
 const SMALL_PX: f64 = 480.0;
 const LARGE_PX: f64 = 640.0;
 /// Keeping logs in place may make them this much smaller than the fullest stop alone would.
@@ -86,8 +85,8 @@ impl Fit {
             let has_same_logs = !frame.tapes.is_empty() && ids(frame) == ids(&stops[first].frame);
             let zoom_min = (own_zoom - SHARING_COST_MAX).max(own_zoom.min(readable_zoom));
             // On a large stage, one full stop doesn't make those before it dense.
-            let is_large = view.height_px.is_some_and(|height| height > LARGE_PX);
-            let zoom_min = if is_large && !fits.last().is_some_and(Fit::is_dense) { zoom_min.max(0) } else { zoom_min };
+            let zoom_min =
+                if view.is_large() && !fits.last().is_some_and(Fit::is_dense) { zoom_min.max(0) } else { zoom_min };
             let shared = fits.last().filter(|_| has_same_logs);
             let shared = shared.and_then(|fit| fit.extended(&stops[first..=index], &alone, zoom_min, view));
             if shared.is_none() {
@@ -106,10 +105,9 @@ impl Fit {
             layout.fits(view).then(|| layout.fit.for_logs())
         };
         let last = stops.last()?;
-        // A compact picture has nothing to spare for its neighbours.
+        // A compact picture has no room to spare for its neighbours.
         if self.detail().or(alone.detail()).is_some() {
-            let is_alike = (self.zoom, self.is_stacked) == (alone.zoom, alone.is_stacked);
-            return if is_alike { add(self.clone(), last) } else { None };
+            return None;
         }
         let unchanged = (self.zoom <= alone.zoom).then(|| add(self.clone(), last)).flatten();
         unchanged.or_else(|| {
@@ -142,13 +140,23 @@ impl Fit {
 }
 
 impl View {
+    /// Every picture in such a box is compact, so that its buttons don't come and go from stop to stop.
+    #[must_use]
+    pub fn is_small(&self) -> bool {
+        self.width_px < Metrics::SLOTS_MIN_PX && self.height_px.is_some_and(|height| height < SMALL_PX)
+    }
+
+    pub(super) fn is_large(&self) -> bool {
+        self.height_px.is_some_and(|height| height > LARGE_PX)
+    }
+
     pub(super) fn readable_zoom(&self) -> i8 {
         READABLE_ZOOMS.iter().find(|(width, _)| self.width_px >= *width).map_or(0, |it| it.1)
     }
 
     /// The proportions to try, the best first.
     fn candidates(&self, frame: &Frame) -> impl Iterator<Item = Fit> {
-        let is_small = self.width_px < Metrics::SLOTS_MIN_PX && self.height_px.is_some_and(|height| height < SMALL_PX);
+        let is_small = self.is_small();
         // Replicas are compared, which is easier in rows. A lone log needs the width.
         let has_cards = frame.tapes.len() == 1 || frame.tapes.len() == 2 && frame.has_lanes();
         let levels = Detail::ALL.into_iter().filter(|_| self.height_px.is_some());
@@ -231,7 +239,8 @@ impl Layout {
         let columns_enough = if self.fit.zoom <= view.readable_zoom() { 7.0 } else { 13.0 };
         let shows_enough = self.content_width_px <= self.width_px
             || self.log_window().width >= columns_enough * self.metrics.pitch
-            || self.fit.is_tight();
+            || self.fit.detail().is_some()
+            || view.height_px.is_none();
         shows_enough && self.is_low_enough(view)
     }
 }

@@ -46,8 +46,12 @@ impl Flanks {
                 let layout = Layout::unspaced(frame, &view, Fit::new(zoom, true));
                 layout.content_width_px > layout.width_px
             };
+            // A compact picture has no columns, and the clients shouldn't move from stop to stop.
+            let is_compact =
+                |stop: &Stop| Layout::of(&stop.frame, &View { fit: None, ..view.at(stop) }).fit.detail().is_some();
             // A few stops may scroll to the end of their logs.
             stops.iter().filter(is_cramped).nth(stops.len() / 3).is_none()
+                && (view.is_large() || !stops.iter().any(is_compact))
         };
         [has(1), false].map(|readers| Flanks([has(0), readers])).into_iter().find(suits).unwrap_or_default()
     }

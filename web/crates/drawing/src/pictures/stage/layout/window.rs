@@ -63,7 +63,9 @@ impl Layout {
         let marked = frame.tapes.iter().flat_map(|tape| marked_offsets(frame, tape));
         let replicas = frame.tapes.iter().filter(|_| !frame.has_lanes() && frame.tapes.len() > 1);
         let ends = replicas.map(|tape| tape.parts_at.unwrap_or(tape.log_end).plus(-1)..tape.log_end);
-        marked.chain(ends).reduce(|a, b| a.start.min(b.start)..a.end.max(b.end))
+        let named = frame.tapes.iter().filter(|tape| marks::has_tag(frame, tape, self));
+        let high_watermarks = named.map(|tape| tape.high_watermark.plus(-1)..tape.high_watermark);
+        marked.chain(ends).chain(high_watermarks).reduce(|a, b| a.start.min(b.start)..a.end.max(b.end))
     }
 
     /// Narrows a compact picture's records until its logs are whole, or else until what is of interest is in view.
