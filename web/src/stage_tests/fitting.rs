@@ -54,7 +54,7 @@ fn exercise_panels(scene: &SceneText) -> Vec<Panel> {
 }
 
 /// What the stop is about, or names, and isn't drawn in enough detail.
-fn missing(Stop { frame, .. }: &Stop, view: &View, layout: &Layout, shapes: &[Shape]) -> Vec<String> {
+fn missing(Stop { frame, .. }: &Stop, view: &View, layout: &Layout, shapes: &[Shape], is_step: bool) -> Vec<String> {
     let mut missing = Vec::new();
     for tape in &frame.tapes {
         let host = tape.led_by.map_or(Host::Log(tape.id.clone()), Host::from);
@@ -79,7 +79,8 @@ fn missing(Stop { frame, .. }: &Stop, view: &View, layout: &Layout, shapes: &[Sh
     let has_named_instruments = frame.picture.instruments.iter().any(|(host, _)| {
         matches!(host, Host::Node(node) if view.mentions.includes(&frame.picture.cast.name(&node.to_string())))
     });
-    if layout.fit.detail() >= Some(Detail::SubjectOnly) && has_named_instruments {
+    // An exercise's caption only tells of its latest event.
+    if is_step && layout.fit.detail() >= Some(Detail::SubjectOnly) && has_named_instruments {
         missing.push("what is named has lost its instruments".to_owned());
     }
     if frame.picture.subject == Some(Focus::Metadata) && layout.metadata.is_none() {
@@ -102,7 +103,7 @@ fn misplaced(layout: &Layout, shapes: &[Shape]) -> Vec<String> {
     let outside = boxes.iter().filter(|(_, area)| area.x < 0.0 || area.right() > layout.width_px);
     problems.extend(outside.map(|(name, _)| format!("{name} leaves the picture")));
     let texts = shapes.iter().filter(|shape| shape.plane == Plane::Scrolled).flat_map(Shape::text_bounds);
-    let edges = [layout.log_window().x, layout.log_window().right()].map(|x| x + layout.scroll_px);
+    let edges = [layout.clip_window().x, layout.clip_window().right()].map(|x| x + layout.scroll_px);
     let is_cut = |area: &Bounds| edges.iter().any(|edge| area.x + 1.0 < *edge && *edge < area.right() - 1.0);
     let cut = texts.filter(|(_, area)| layout.content_width_px > layout.width_px && is_cut(area));
     problems.extend(cut.map(|(text, _)| format!("{text} is cut by the end of its log")));
@@ -118,13 +119,15 @@ fn misplaced(layout: &Layout, shapes: &[Shape]) -> Vec<String> {
 fn every_picture_is_whole_in_every_box_and_shows_what_is_named() {
     let (mut problems, mut checked) = (Problems::new(), 0);
     for scene in scenes() {
-        for panels in [storyboard::of_steps(&scene, &play(&scene.script)), exercise_panels(&scene)] {
+        for (panels, is_step) in
+            [(storyboard::of_steps(&scene, &play(&scene.script)), true), (exercise_panels(&scene), false)]
+        {
             let stops = stops_of(&panels);
             for view in BOXES.into_iter().chain(BETWEEN).map(desktop) {
                 for ((stop, layout), panel) in stops.iter().zip(layouts(&stops, &view)).zip(&panels) {
                     let shapes = layers::draw(layers::STANDARD, &stop.frame, &layout);
                     // A roomy picture leaves out a dimmed client that it has no room for, whatever is said.
-                    let missing = layout.fit.detail().map(|_| missing(stop, &view.at(stop), &layout, &shapes));
+                    let missing = layout.fit.detail().map(|_| missing(stop, &view.at(stop), &layout, &shapes, is_step));
                     let all =
                         [problems_in(&stop.frame, &layout), misplaced(&layout, &shapes)].into_iter().chain(missing);
                     for problem in all.flatten().chain(overflow(&layout, &view)) {

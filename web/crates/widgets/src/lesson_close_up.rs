@@ -52,14 +52,20 @@ fn LessonCloseUp(lab: Lab) -> impl IntoView {
         Arc::new(frame)
     });
     let clicked = RwSignal::new(None);
-    let selected = Signal::derive(move || clicked.get().filter(|_| playback.selected.with(Option::is_some)));
+    // What was pressed as an answer is marked for as long as that is the answer.
+    let selected = Signal::derive(move || match clicked.get()? {
+        (target, Some(answer)) => {
+            (playback.question().read().is_some() && playback.candidate.get() == Some(answer)).then_some(target)
+        }
+        (target, None) => playback.selected.read().is_some().then_some(target),
+    });
     let copies = Memo::new(move |_| playback.record.get().map(|it| it.copies(&lab.world())).unwrap_or_default());
     let on_select = Callback::new(move |Press { target, record, .. }| {
         let (subject, question) = (target.and_then(subject_of), playback.question().get_untracked());
         let pointed_at = subject.clone().or_else(|| cell_of(record?));
         let answer =
             question.and_then(|it| it.with(playback.candidate.get_untracked().unwrap_or(it.start), &pointed_at?));
-        clicked.set(target);
+        clicked.set(target.map(|target| (target, answer)));
         if let Some(number) = answer {
             return playback.set_candidate(number);
         }

@@ -153,6 +153,8 @@ pub struct Layout {
     pub scroll_px: f64,
     /// Unless the reader scrolls it, it shows the end of its logs.
     pub follows_end: bool,
+    /// What can be seen of the last column, where logs go on to the right.
+    partial_column_px: f64,
     /// The first offset on the ruler.
     pub origin: Offset,
     /// The largest end of what is drawn of all tapes.
@@ -213,6 +215,7 @@ impl Layout {
             content_width_px: 0.0,
             scroll_px: 0.0,
             follows_end: true,
+            partial_column_px: 0.0,
             origin: Offset::ZERO.min(first),
             live_end,
             is_beside: frame.ruler.is_some(),
@@ -286,7 +289,7 @@ impl Layout {
     }
 
     pub fn viewport(&self) -> Viewport {
-        let (scale, window) = (self.fit.scale(), self.log_window());
+        let (scale, window) = (self.fit.scale(), self.clip_window());
         // At either end of the logs there is nothing to hide, and a record may come in from outside.
         let left = if self.content_width_px > self.width_px { window.x } else { 0.0 };
         let right =
@@ -310,6 +313,13 @@ impl Layout {
     pub fn log_window(&self) -> Bounds {
         let left = self.metrics.tape_x - if self.scroll_px > 0.0 { 3.0 } else { 6.0 };
         rect(left, 0.0, self.width_px - self.metrics.log_inset - 1.0 - left, self.height_px)
+    }
+
+    /// The same without a record that is only partly in it.
+    #[must_use]
+    pub fn clip_window(&self) -> Bounds {
+        let window = self.log_window();
+        Bounds { width: window.width - self.partial_column_px, ..window }
     }
 
     /// What stands right of the last log end: its label, a reader, an answer. What the reader has not

@@ -4,7 +4,7 @@ use kafka_lab_model::ids::Endpoint;
 use kafka_lab_view::frame::picture::{Focus, Host};
 use kafka_lab_view::frame::{Frame, TapeId};
 
-use super::layout::{GroupPlace, Layout};
+use super::layout::Layout;
 use super::question::Place;
 use crate::paint::key::index;
 use crate::paint::shape::{Bounds, Role, Shape, grow, rect};
@@ -48,7 +48,7 @@ pub fn subject(frame: &Frame, layout: &Layout) -> Vec<Bounds> {
             areas.extend(layout.tape_row(id).map(|row| layout.log_bounds(row)));
             let lanes = layout.groups.iter().flat_map(|group| &group.lanes);
             let lanes = lanes.filter(|(partition, _)| TapeId::Partition(*partition) == *id);
-            areas.extend(lanes.map(|(_, top)| across(*top, GroupPlace::LANE_HEIGHT)));
+            areas.extend(lanes.map(|(_, top)| across(*top, layout.lane_height())));
         }
         Some(Focus::Host(host)) => {
             areas.extend(layout.bodies.iter().find(|body| body.host == *host).map(|body| body.bounds));

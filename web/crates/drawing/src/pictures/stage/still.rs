@@ -13,7 +13,7 @@ pub fn picture(layers: &[Layer], frame: &Frame, view: &View, label: &str) -> Str
     let layout = Layout::of(frame, view);
     let shapes = layers::draw(layers, frame, &layout);
     let viewport = Bounds { x: layout.scroll_px, y: 0.0, width: layout.width_px, height: layout.height_px };
-    document(&shapes, viewport, Some(layout.log_window()), label)
+    document(&shapes, viewport, Some(layout.clip_window()), label)
 }
 
 #[cfg(test)]

@@ -92,7 +92,7 @@ fn at_brokers(answer: &Answer, frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let lanes = frame.groups.iter().flat_map(|group| &group.lanes).zip(layout.groups.iter().flat_map(|at| &at.lanes));
     let lanes = lanes.filter(|(lane, _)| answer.question.names_partition(answer.candidate, lane.partition));
     let around_lane = |(lane, (_, top)): (&GroupLane, &(PartitionId, f64))| {
-        let at = point(layout.metrics.margin, top + 15.0);
+        let at = point(layout.metrics.margin, top + layout.lane_height() / 2.0 + 4.0);
         let shape = Shape::new(format!("{KEY}/{}", lane.partition), at, "answer-name").fixed();
         shape.rect(readers_over_time::name_bounds(lane, layout), 4.0, "answer-outline")
     };

@@ -1,5 +1,7 @@
 //! A consumer group over time: who reads each partition, when nobody does, and who came and went.
 
+use std::ops::Range;
+
 use kafka_lab_model::ids::{ConsumerIndex, Tick};
 use kafka_lab_sim::groups::Span;
 use kafka_lab_view::frame::{Frame, GroupLane, GroupView, TapeId};
@@ -14,7 +16,6 @@ use crate::pictures::stage::labels;
 use crate::pictures::stage::layout::{GroupPlace, Layout, SizeClass, TimeAxis};
 use crate::pictures::stage::naming::Naming;
 
-const HEIGHT: f64 = GroupPlace::LANE_HEIGHT;
 /// The total includes gaps that have scrolled out of view.
 const TOTAL: &str = "in all";
 
@@ -54,7 +55,7 @@ fn name(group: &GroupView, lane: &GroupLane, top: f64, layout: &Layout) -> Shape
         _ if has_others => lane.partition.to_string(),
         _ => labels::tape(&id),
     };
-    let at = point(layout.metrics.margin, top + 15.0);
+    let at = point(layout.metrics.margin, top + layout.lane_height() / 2.0 + 4.0);
     let shape = Shape::new(format!("name/{}", tape_key(&id)), at, "name").fixed();
     let hit = name_bounds(lane, layout);
     shape.text(label(0.0, 0.0, words, "name-words")).target(Subject::Tape(id), labels::lane(lane), hit)
@@ -84,7 +85,7 @@ fn reads(group: &GroupView, lane: &GroupLane, top: f64, axis: &TimeAxis, frame: 
         for (from, until) in lane.lane.gaps(from, until) {
             let (left, right) = (axis.x(from), axis.x(until));
             if right - left > 0.5 {
-                let area = Bounds { x: left, y: 1.0, width: right - left, height: HEIGHT - 2.0 };
+                let area = Bounds { x: left, y: 1.0, width: right - left, height: axis.lane_height - 2.0 };
                 shape = shape.rect(area, 0.0, classes[0]).path(hatching(area), classes[1]);
             }
         }
@@ -96,7 +97,7 @@ fn reads(group: &GroupView, lane: &GroupLane, top: f64, axis: &TimeAxis, frame: 
         shape = reader(shape, span, axis, next, frame);
         let (left, right) = (axis.x(next), axis.x(ends));
         if right - left > 0.5 {
-            let strip = Bounds { x: left, y: HEIGHT - 6.0, width: right - left, height: 6.0 };
+            let strip = Bounds { x: left, y: axis.lane_height - 6.0, width: right - left, height: 6.0 };
             shape = shape.rect(strip, 0.0, "lane-behind");
         }
     }
@@ -110,26 +111,27 @@ fn reader(mut shape: Shape, span: &Span, axis: &TimeAxis, until: Tick, frame: &F
     for (_, busy) in frame.picture.busy.iter().filter(|(member, _)| *member == span.member) {
         let (start, end) = (busy.start.max(from), busy.end.min(until));
         if start < end {
-            shape = bar(shape, axis.x(from), axis.x(start), fill, &[&name]);
-            shape = bar(shape, axis.x(start), axis.x(end), "lane-busy", &[&format!("{name} busy"), "busy"]);
+            shape = bar(shape, axis, from..start, fill, &[&name]);
+            shape = bar(shape, axis, start..end, "lane-busy", &[&format!("{name} busy"), "busy"]);
             from = end;
         }
     }
-    bar(shape, axis.x(from), axis.x(until), fill, &[&name])
+    bar(shape, axis, from..until, fill, &[&name])
 }
 
 /// A box with the first of `labels` that fits.
-fn bar(shape: Shape, left: f64, right: f64, class: &'static str, labels: &[&str]) -> Shape {
+fn bar(shape: Shape, axis: &TimeAxis, time: Range<Tick>, class: &'static str, labels: &[&str]) -> Shape {
+    let (left, right) = (axis.x(time.start), axis.x(time.end));
     if right - left < 1.0 {
         return shape;
     }
-    let area = Bounds { x: left + 0.5, y: 0.5, width: right - left - 1.0, height: HEIGHT - 1.0 };
+    let area = Bounds { x: left + 0.5, y: 0.5, width: right - left - 1.0, height: axis.lane_height - 1.0 };
     let shape = shape.rect(area, 2.0, class);
     let Some(&fitting) = labels.iter().find(|label| text::width_px(label, TextStyle::Small) + 8.0 <= right - left)
     else {
         return shape;
     };
-    shape.text(label(left + 6.0, 15.0, fitting.into(), "cell-key"))
+    shape.text(label(left + 6.0, axis.lane_height / 2.0 + 4.0, fitting.into(), "cell-key"))
 }
 
 /// Members that are next to each other have different fills.

@@ -7,7 +7,7 @@ use kafka_lab_view::frame::picture::Host;
 use super::cast::{Member, host_key};
 use super::{Detail, Layout, SizeClass};
 use crate::kit::button;
-use crate::kit::machine::PADDING;
+use crate::kit::machine::{Density, PADDING};
 use crate::paint::shape::{Bounds, Role, Target, rect};
 use crate::paint::subject::Subject;
 use crate::pictures::stage::instruments::{self, Block};
@@ -58,7 +58,7 @@ impl Layout {
             || !self.groups.is_empty()
             || member.column() == 0 && self.writers > 2;
         // On a phone, a dimmed writer leaves the width to the client that the step is about.
-        if member.is_quiet && member.column() == 0 && self.size == SizeClass::Phone {
+        if member.is_quiet && member.is_plain && member.column() == 0 && self.size == SizeClass::Phone {
             return member.short_name_width() + 6.0;
         }
         let least = match () {
@@ -116,7 +116,7 @@ impl Layout {
             }
         }
         // A chip that has no room for its name is no wider than its icon.
-        for (index, member) in row.iter().enumerate().filter(|(_, member)| member.is_folded) {
+        for (index, member) in row.iter().enumerate().filter(|(_, member)| member.density == Density::Chip) {
             if widths[index] < wanted[index][0] {
                 spare += widths[index] - self.width_min(member);
                 widths[index] = self.width_min(member);

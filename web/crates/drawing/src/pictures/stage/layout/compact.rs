@@ -19,8 +19,9 @@ use crate::pictures::stage::instruments::{self, Block};
 pub(super) const INSET: f64 = 5.0;
 /// A line of text in a row's band.
 const LINE: f64 = 14.0;
-/// The narrowest that a client with instruments gets.
+/// The narrowest that a client with instruments gets, and one with a chain of counters.
 const EQUIPPED_PX: f64 = 96.0;
+const FLOW_PX: f64 = 124.0;
 const SLOT_PX: f64 = button::WIDTH + INSET;
 
 impl Layout {
@@ -47,6 +48,8 @@ impl Layout {
             _ => 2,
         };
         let heading_px = if frame.has_lanes() { 9.0 } else { 4.0 } + LINE * (1 + notes.len().min(lines_min)) as f64;
+        let slot = rect(width - SLOT_PX, 4.0, button::WIDTH, button::HEIGHT);
+        let slot_bottom = if self.has_slot(member) { slot.bottom() + 4.0 } else { 0.0 };
         let (mut content, mut y) = (Block::default(), 0.0);
         for (index, tape) in member.logs.iter().enumerate() {
             y += if index > 0 { self.next_log_pad_px() } else { 0.0 };
@@ -58,11 +61,10 @@ impl Layout {
             let below = self.under_log(frame, member, tape, take(&mut own), inner);
             let bottom = y + if below.height > 0.0 { below.height + 2.0 } else { 0.0 };
             content.add(below, side + self.metrics.body_inset - 2.0, y - 2.0);
-            y = self.close_log(tape, top + row_top, bottom.max(name_bottom) - row_top) - top;
+            y = self.close_log(tape, top + row_top, bottom.max(name_bottom).max(slot_bottom) - row_top) - top;
         }
         let heading = member.row_heading(&notes, (side, if frame.has_lanes() { heading_px } else { y }));
         content.shapes.splice(..0, heading.shapes);
-        let slot = rect(width - SLOT_PX, 6.0, button::WIDTH, button::HEIGHT);
         content.shapes.extend(member.slot(slot, false).filter(|_| self.has_slot(member)));
         self.add_body(member, rect(span.start, top, width, y), content).heading = Band::Side(side);
         self.height_px += y;
@@ -77,11 +79,13 @@ impl Layout {
     pub(super) fn compact_widths(&self, member: &Member<'_>) -> [f64; 3] {
         let [icon, name, whole] = member.chip_widths().map(|width| width + self.slot_px(member));
         if member.density == Density::Chip {
-            return [if member.is_folded { icon } else { name }, name, whole];
+            let is_lean = self.metrics.detail >= Some(Detail::SubjectOnly) && !member.has_fault();
+            return [if member.is_folded || is_lean { icon } else { name }, name, whole];
         }
         let contents = self.contents_of(member, 0, self.inner_width() - 2.0 * INSET).width.ceil() + 2.0 * INSET + 2.0;
         let beside = if self.metrics.detail >= Some(Detail::ClientRows) { name } else { 0.0 };
-        let least = name.max(contents.min(EQUIPPED_PX));
+        let has_flow = member.instruments.iter().any(|it| matches!(it, Instrument::Flow { .. }));
+        let least = name.max(contents.min(if has_flow { FLOW_PX } else { EQUIPPED_PX }));
         [least, least.max(contents.min(150.0)), whole.max(contents + beside)]
     }
 

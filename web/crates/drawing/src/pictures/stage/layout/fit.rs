@@ -240,7 +240,8 @@ impl Layout {
         let shows_enough = self.content_width_px <= self.width_px
             || self.log_window().width >= columns_enough * self.metrics.pitch
             || self.fit.detail().is_some()
-            || view.height_px.is_none();
+            || view.height_px.is_none()
+            || self.fit.is_tight() && self.size == SizeClass::Phone;
         shows_enough && self.is_low_enough(view)
     }
 }

@@ -21,8 +21,6 @@ pub struct GroupPlace {
 }
 
 impl GroupPlace {
-    pub const LANE_HEIGHT: f64 = 22.0;
-    const LANE_PITCH: f64 = 26.0;
     /// One row for the group, and one for who comes and goes.
     const HEAD: f64 = 42.0;
     /// For the seconds under the rows.
@@ -36,6 +34,7 @@ pub struct TimeAxis {
     pub until: Tick,
     pub left: f64,
     pub right: f64,
+    pub lane_height: f64,
 }
 
 impl TimeAxis {
@@ -59,6 +58,11 @@ fn f64_of(ms: i64) -> f64 {
 }
 
 impl Layout {
+    #[must_use]
+    pub fn lane_height(&self) -> f64 {
+        if self.metrics.is_brief() { 16.0 } else { 22.0 }
+    }
+
     pub(super) fn stack_groups(&mut self, frame: &Frame) {
         let side = (self.width_px * 0.2).floor();
         for GroupView { group, lanes, .. } in &frame.groups {
@@ -70,12 +74,8 @@ impl Layout {
                     right = edge - side - 6.0;
                 }
                 // The first lane's instrument may have a title, which serves as the column's heading.
-                let lift =
-                    if placed.is_empty() { (block.height - GroupPlace::LANE_HEIGHT).clamp(0.0, 20.0) } else { 0.0 };
-                let pitch = self
-                    .metrics
-                    .pick(GroupPlace::LANE_PITCH, GroupPlace::LANE_HEIGHT + 1.0)
-                    .max(block.height - lift + 4.0);
+                let lift = if placed.is_empty() { (block.height - self.lane_height()).clamp(0.0, 20.0) } else { 0.0 };
+                let pitch = (self.lane_height() + self.metrics.pick(4.0, 1.0)).max(block.height - lift + 4.0);
                 self.contents.add(block, edge - side, y - lift);
                 placed.push((lane.partition, y));
                 y += pitch + self.spacing.row_gap_px;
@@ -98,11 +98,11 @@ impl Layout {
         };
         let right = self.groups.iter().map(|group| group.right).fold(self.width_px, f64::min);
         if let Some(window) = self.groups.first().and_then(|group| group.window.as_ref()) {
-            return TimeAxis { from: window.start, until: window.end, left, right };
+            return TimeAxis { from: window.start, until: window.end, left, right, lane_height: self.lane_height() };
         }
         let step_ms = shown_ms / STEPS;
         let is_over_ms = (self.tick.0 - shown_ms + step_ms / 2).max(0);
         let from = Tick((is_over_ms + step_ms - 1) / step_ms * step_ms);
-        TimeAxis { from, until: from.plus_ms(shown_ms), left, right }
+        TimeAxis { from, until: from.plus_ms(shown_ms), left, right, lane_height: self.lane_height() }
     }
 }

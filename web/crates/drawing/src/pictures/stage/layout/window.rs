@@ -115,6 +115,10 @@ impl Layout {
         self.content_width_px = self.width_px + furthest_px;
         self.follows_end = wanted_px.is_none_or(|px| px >= furthest_px);
         self.scroll_px = view.scroll_px.or(wanted_px).unwrap_or(furthest_px).min(furthest_px).max(0.0);
+        let right = self.scroll_px + self.log_window().right();
+        if !self.follows_end && view.scroll_px.is_none() && self.offset_from_x(right) < self.live_end {
+            self.partial_column_px = right - self.border_x(self.offset_from_x(right));
+        }
         let first = self.offset_from_x(self.scroll_px).0 - MARGIN_COLUMNS;
         let last = self.offset_from_x(self.scroll_px + self.width_px).0 + MARGIN_COLUMNS;
         self.visible = first.max(self.origin.0)..last;
