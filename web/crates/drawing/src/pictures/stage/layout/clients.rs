@@ -5,7 +5,7 @@ use kafka_lab_view::frame::Frame;
 use kafka_lab_view::frame::picture::Host;
 
 use super::cast::{Member, host_key};
-use super::{Detail, Layout, SizeClass};
+use super::{Detail, Layout, Metrics, SizeClass};
 use crate::kit::button;
 use crate::kit::machine::{Density, PADDING};
 use crate::paint::shape::{Bounds, Role, Target, rect};
@@ -145,7 +145,8 @@ impl Layout {
 
     /// Its instruments, and its notes from `first_note` on.
     pub(super) fn contents_of(&self, member: &Member<'_>, first_note: usize, width: f64) -> Block {
-        let instruments = instruments::draw(&member.host, &member.instruments, width, &self.metrics);
+        let metrics = Metrics { detail: self.detail_of(member), ..self.metrics };
+        let instruments = instruments::draw(&member.host, &member.instruments, width, &metrics);
         Block::wrapped(vec![instruments, member.notes(first_note, width, false)], width, self.metrics.pick(12.0, 8.0))
     }
 

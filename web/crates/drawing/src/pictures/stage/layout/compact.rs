@@ -70,6 +70,12 @@ impl Layout {
         self.height_px += y;
     }
 
+    /// Records that only pass through a producer are small, so that it is no higher with them than without.
+    pub(super) fn detail_of(&self, member: &Member<'_>) -> Option<Detail> {
+        let is_passing = member.is_plain && !member.instruments.is_empty();
+        self.metrics.detail.map(|detail| if is_passing { detail.max(Detail::Brief) } else { detail })
+    }
+
     fn slot_px(&self, member: &Member<'_>) -> f64 {
         if self.has_slot(member) { SLOT_PX } else { 0.0 }
     }
@@ -83,7 +89,7 @@ impl Layout {
             return [if member.is_folded || is_lean { icon } else { name }, name, whole];
         }
         let contents = self.contents_of(member, 0, self.inner_width() - 2.0 * INSET).width.ceil() + 2.0 * INSET + 2.0;
-        let beside = if self.metrics.detail >= Some(Detail::ClientRows) { name } else { 0.0 };
+        let beside = if self.detail_of(member) >= Some(Detail::ClientRows) { name } else { 0.0 };
         let has_flow = member.instruments.iter().any(|it| matches!(it, Instrument::Flow { .. }));
         let least = name.max(contents.min(if has_flow { FLOW_PX } else { EQUIPPED_PX }));
         [least, least.max(contents.min(150.0)), whole.max(contents + beside)]
@@ -112,7 +118,8 @@ impl Layout {
         card.height += INSET;
         let side = member.chip_widths()[1];
         let room = width - side - slot_px - 2.0 * INSET;
-        if self.metrics.detail < Some(Detail::ClientRows) || room < 60.0 {
+        let room_min = if member.is_plain && member.note_count() == 0 { 26.0 } else { 60.0 };
+        if self.detail_of(member) < Some(Detail::ClientRows) || room < room_min {
             return (Band::Top(band), card);
         }
         let contents = self.contents_of(member, 0, room);
