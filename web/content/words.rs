@@ -78,6 +78,8 @@ pub mod scene {
     pub const CONTINUE: &str = "Continue";
     pub const BACK: &str = "Previous step";
     pub const STOP_BACK: &str = "Back";
+    pub const MORE_ROOM: &str = "More room";
+    pub const SHOW_PICTURE: &str = "Show the picture";
     pub const TO_DO: &str = "to do";
     pub const ANSWERED: &str = "done";
     pub const LEVEL_ONE_PASSED: &str = "level 1 done";

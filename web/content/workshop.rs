@@ -21,7 +21,6 @@ pub(super) const MODE: &str = "How to build it";
 pub(super) const WRITE: &str = "Write the code";
 pub(super) const CHOOSE: &str = "Choose the lines";
 pub(super) const FOLD: &str = "Hide the picture";
-pub(super) const SHOW_PICTURE: &str = "Show the picture";
 pub(super) const UNFOLD: &str = "Watch it happen";
 
 pub(super) const NO_HINT: &str = "No hint applies to this version. Attack it to see whether anything is left.";

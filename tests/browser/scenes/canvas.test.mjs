@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { closeClean, everyNth, useLab } from "../harness.mjs";
+import { SHORT_PHONE, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import {
   act, add, assertLegible, attack, button, configure, connect, dragWire, enter, openCanvas, row, select, setting,
@@ -14,17 +14,25 @@ const lab = await useLab();
 const INPUTS = {
   mouse: { press: click, join: dragWire, look: { theme: "dark" } },
   keyboard: { press: tabAndEnter, join: connect, look: {} },
-  touch: { press: tap, join: connect, look: { width: 390 } },
+  touch: { press: tap, join: connect, look: { viewport: SHORT_PHONE } },
 };
 
-/** Builds source, topic, consumer group, destination. */
-async function assemble(page, { press, join }) {
+/** Builds source, topic, consumer group, destination. `halfway` is called before the consumer is added. */
+async function assemble(page, { press, join }, halfway = () => {}) {
   await add(page, "Topic", "topic-0", press);
   await join(page, "source", "topic-0", press);
+  await halfway();
   await add(page, "Consumer", "worker-0", press);
   await join(page, "topic-0", "worker-0", press);
   await join(page, "worker-0", "destination-0", press);
 }
+
+/** Neither the guide nor a bar lies over it. */
+const isUncovered = (page, selector) => page.waitForFunction((selector) => {
+  const element = document.querySelector(selector);
+  const { left, top, height } = element?.getBoundingClientRect() ?? {};
+  return element?.contains(document.elementFromPoint(left + 10, top + height / 2));
+}, selector);
 
 /** Each of these is wholly in the window. */
 const areInView = (page, ...selectors) => page.waitForFunction((all) => all.every((selector) => {
@@ -41,8 +49,9 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     const page = await openCanvas(lab, "#/09", look);
     const guide = page.getByRole("group", { name: "Guide" });
     const reaches = (text) => guide.getByText(text).waitFor();
-    await areInView(page, ".canvas-guide", ".canvas-palette", "#box-source");
-    await assemble(page, input);
+    await areInView(page, ".canvas-guide", ".canvas-palette");
+    await isUncovered(page, "#box-source");
+    await assemble(page, input, () => isUncovered(page, ".canvas-palette"));
     for (const [answer, reply] of [["4", "the lag would grow by 600"], ["5", "Make it keep up"]]) {
       await guide.getByRole("textbox").fill(answer);
       await press(button(guide, "Check"));
@@ -58,6 +67,7 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     await audit(page, "pins");
 
     await reaches("Watch a promise break");
+    await isUncovered(page, ".design .canvas-pin");
     await press(page.locator(".design").getByRole("button", { name: /^Promise 4/ }));
     await areInView(page, ".design-harm", "#box-destination-0", ".canvas-caption");
     await audit(page, "a replay");

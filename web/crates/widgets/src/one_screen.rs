@@ -7,11 +7,14 @@ use web_sys::Element;
 use web_platform::dom::{find, find_all, matches_media, observe_scrolling, observe_size};
 use web_platform::events::use_window_event;
 use web_platform::signals::set_if_changed;
+use web_platform::words::scene as words;
 
 /// As in the style sheet.
 const NARROW: &str = "(max-width: 68rem)";
 /// The text's own margin doesn't count as more text.
 const SLACK_PX: i32 = 10;
+/// A text that fills its area this many times can have the picture's room.
+const LONG_TEXT_PAGES: i32 = 4;
 /// A page of text starts with the last lines of the one before.
 const OVERLAP_PX: i32 = 48;
 
@@ -44,12 +47,14 @@ pub fn rewind_text() {
 }
 
 /// Goes at the end of the text. It shows that there is more, and turns the page for those who can't scroll it.
+/// `is_expanded` is set while a long text has taken the picture's room.
 #[component]
-pub fn TextCues() -> impl IntoView {
+pub fn TextCues(#[prop(optional)] is_expanded: RwSignal<bool>) -> impl IntoView {
     let node = NodeRef::<Div>::new();
-    let (has_earlier, has_more) = (RwSignal::new(false), RwSignal::new(false));
+    let [has_earlier, has_more, is_long] = [false; 3].map(RwSignal::new);
     let measure = move || {
         let Some(text) = text_area() else { return };
+        set_if_changed(is_long, text.scroll_height() > LONG_TEXT_PAGES * text.client_height());
         set_if_changed(has_earlier, text.scroll_top() > SLACK_PX);
         set_if_changed(has_more, text.scroll_height() - text.client_height() - text.scroll_top() > SLACK_PX);
     };
@@ -66,7 +71,12 @@ pub fn TextCues() -> impl IntoView {
     };
     // The Tab key and screen readers scroll the text by themselves.
     view! {
-        <div class="text-cues" class:has-more=has_more aria-hidden="true" node_ref=node>
+        <div class="text-cues" class:has-more=has_more class:is-expanded=is_expanded aria-hidden="true" node_ref=node>
+            <button class="text-cue is-room" type="button" tabindex="-1"
+                hidden=move || !is_long.get() && !is_expanded.get()
+                on:click=move |_| is_expanded.update(|is| *is = !*is)>
+                {move || if is_expanded.get() { words::SHOW_PICTURE } else { words::MORE_ROOM }}
+            </button>
             <button class="text-cue is-up" type="button" tabindex="-1" hidden=move || !has_earlier.get()
                 on:click=move |_| turn(-1)>"\u{2191}"</button>
             <button class="text-cue" type="button" tabindex="-1" hidden=move || !has_more.get()

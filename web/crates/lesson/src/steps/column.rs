@@ -50,6 +50,12 @@ pub fn StepList(steps: Steps) -> impl IntoView {
             <ol class="beats" aria-label=words::PRACTICE>{items.collect_view()}</ol>
         }
     });
+    // The picture comes back when it has something new to show.
+    let is_expanded = RwSignal::new(false);
+    on_change(
+        move || (steps.opened.get(), steps.lab.branch(), steps.lab.playback.playing.get()),
+        move |_| is_expanded.set(false),
+    );
     view! {
         <HookControls steps/>
         <div>
@@ -58,7 +64,7 @@ pub fn StepList(steps: Steps) -> impl IntoView {
             {practice}
         </div>
         <Announcer steps/>
-        <TextCues/>
+        <TextCues is_expanded/>
     }
 }
 

@@ -27,6 +27,7 @@ use web_platform::focus::focus;
 use web_platform::late::chunk;
 use web_platform::parts::is_solution;
 use web_platform::route::Route;
+use web_platform::words::scene::SHOW_PICTURE;
 use web_playback::run::lab::Lab;
 use web_widgets::code_editor::{CodeBlock, CodeEditor, Diagnostic, Language};
 use web_widgets::one_screen::use_one_screen;
@@ -180,7 +181,7 @@ fn Actions(shop: Workshop) -> impl IntoView {
             <button class="button-plain" type="button" hidden=move || is_attacking.get() on:click=reveal
                 aria-expanded=move || is_asking.get().to_string()>{words::REVEAL}</button>
             <button class="button-plain workshop-unfold" type="button" hidden=move || !shop.is_editing.get()
-                on:click=move |_| shop.is_editing.set(false)>{words::SHOW_PICTURE}</button>
+                on:click=move |_| shop.is_editing.set(false)>{SHOW_PICTURE}</button>
             <span class="note" role="status">{move || shop.is_cancelled.get().then_some(words::CANCELLED)}</span>
         </div>
         <div class="workshop-reveal" role="status">{move || solution_note(shop, is_asking)}</div>
