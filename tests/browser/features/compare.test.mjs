@@ -177,16 +177,17 @@ test("a hook's two worlds are compared, and left again", async () => {
   await closeClean(page);
 });
 
-test("on a phone it is A, B or the difference, one at a time, by touch", async () => {
+test("on a phone both captions stay, over A, B or the difference", async () => {
   const page = await openFork(lab, { width: 390 });
   await page.getByRole("button", { name: "Compare the two runs" }).tap();
   await page.waitForFunction(() => document.querySelectorAll(".compare-side").length === 2);
-  const seen = () => page.evaluate(() => [...document.querySelectorAll(".compare-side, .compare-now")]
+  const seen = () => page.evaluate(() => [...document.querySelectorAll(".compare-side .stage-canvas, .compare-now")]
     .map((part) => part.getBoundingClientRect().height > 40));
   assert.deepEqual(await seen(), [false, true, false]);
   for (const [name, expected] of [["A", [true, false, false]], ["Difference", [false, false, true]]]) {
     await page.locator(".compare-choice").getByRole("button", { name, exact: true }).tap();
     assert.deepEqual(await seen(), expected, name);
+    assert.equal(await page.locator(".compare-side .stage-caption:visible").count(), 2);
   }
   await page.locator(".compare-choice").getByRole("button", { name: "A", exact: true }).tap();
   await page.waitForFunction(() => document.querySelector('.compare-side.shown [data-key^="cell/"]'));

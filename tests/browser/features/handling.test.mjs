@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { LESSONS, LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
-import { actOn, handle } from "../support/actions.mjs";
+import { actOn, handle, onCard } from "../support/actions.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { lastMessage, openEmbed } from "../support/embed.mjs";
 import { click, tabAndEnter, tap } from "../support/input.mjs";
@@ -18,24 +18,30 @@ const open = (route, options) => lab.open(route, { inside: false, reducedMotion:
 const caption = (page, hasText) => page.locator("figcaption", { hasText }).waitFor();
 const inWords = (page) => page.locator(".stage-words").textContent();
 
+const [BROKER, CHECKOUT] = [/^broker 1($|[,:.])/i, /^(producer )?checkout($|[,:.])/i];
 const INPUTS = [["keyboard", tabAndEnter, 1440], ["mouse", click, 1440], ["touch", tap, 390]];
 
 for (const [name, press, width] of everyNth(2, INPUTS)) {
   test(`by ${name}, the story goes on from the picture, is left and is returned to`, async () => {
     const page = await open("#/01/append", { width });
-    const use = async (label) => {
-      await handle(page, label).waitFor();
-      await press(handle(page, label));
+    // A phone's picture has no buttons: the story's action is in the bar, and the others are on a machine's card.
+    const use = async (label, machine) => {
+      const inBar = page.locator(".continue", { hasText: label });
+      const shapes = page.locator(".stage").getByRole("button", { name: machine });
+      if (width === 390 && machine) await press(shapes.first());
+      const control = width !== 390 ? handle(page, label) : machine ? onCard(page, label) : inBar;
+      await control.waitFor();
+      await press(control);
     };
     await use("Send bo's order");
     await caption(page, "Your order is the first record");
     await isStill(page);
     const story = await inWords(page);
-    await use("Crash (broker 1)");
-    await use(/^Send .*checkout/);
+    await use("Crash (broker 1)", BROKER);
+    await use(/^Send .*checkout/, CHECKOUT);
     await caption(page, /(no answer for|yet to send) 1 record: broker 1/);
     await page.locator(".is-set-aside").waitFor();
-    await use("Start (broker 1)");
+    await use("Start (broker 1)", BROKER);
     await caption(page, "stored at offset 1");
     if (name !== "keyboard") await axeFindsNothing(page, "an experiment");
     await press(button(page, "Undo"));
@@ -181,6 +187,20 @@ function handlesAreClear() {
     && ![...handles, ...boxes(".stage-area svg text")].some((other) => overlaps(own, other)));
 }
 
+/** Acts on the first machine whose card allows it. A small picture has no buttons of its own. */
+async function crashOrStartOnCard(page) {
+  await isStill(page);
+  const machines = page.locator('.stage-area :is([data-key^="name/"], [data-key^="actor/"])[role], .cluster-button');
+  for (const machine of await machines.all()) {
+    await machine.press("Enter");
+    await page.locator(".explanation:focus").waitFor();
+    const action = onCard(page, /^(Crash|Start)/);
+    if (await action.count() > 0) return action.tap();
+    await button(page, "Close").tap();
+  }
+  assert.fail("no machine can be crashed or started");
+}
+
 for (const [scene, look] of everyNth(9, LESSONS.flatMap((scene) => LOOKS.map((look) => [scene, look])))) {
   test(`experiments in ${scene} leave its picture legible at ${look.width}`, async () => {
     const page = await open(`#/${scene}`, look);
@@ -189,11 +209,15 @@ for (const [scene, look] of everyNth(9, LESSONS.flatMap((scene) => LOOKS.map((lo
     await isStill(page);
     const offered = page.locator(".handle[data-placed]:not(.is-cue)");
     for (const turn of [1, 0]) {
-      await offered.first().waitFor();
-      await offered.nth(turn % await offered.count()).click();
+      if (look.width === 390) {
+        await crashOrStartOnCard(page);
+      } else {
+        await offered.first().waitFor();
+        await offered.nth(turn % await offered.count()).click();
+      }
       await button(page, "Undo").waitFor();
       assert.deepEqual(await pictureProblems(page, { needsSubject: false }), []);
-      await page.waitForFunction(handlesAreClear);
+      if (await offered.count() > 0 || look.width !== 390) await page.waitForFunction(handlesAreClear);
     }
     await closeClean(page);
   });

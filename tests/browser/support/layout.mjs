@@ -25,7 +25,7 @@ export async function isOneTapAway(page, selector, label) {
   await page.locator(selector).waitFor();
   // The page first scrolls by itself, as far as it can without hiding what has to be read.
   await layoutSettled(page);
-  if (!await page.evaluate(isSeen, selector)) await shortcut.tap();
+  if (await shortcut.isVisible()) await shortcut.tap();
   await page.waitForFunction(isSeen, selector);
   await shortcut.waitFor({ state: "hidden" });
 }
