@@ -13,8 +13,8 @@ use web_platform::words::scene as words;
 const NARROW: &str = "(max-width: 68rem)";
 /// The text's own margin doesn't count as more text.
 const SLACK_PX: i32 = 10;
-/// A text that fills its area this many times can have the picture's room.
-const LONG_TEXT_PAGES: i32 = 4;
+/// A text that overflows its area by this much can have the picture's room.
+const LONG_TEXT_PX: i32 = 500;
 /// A page of text starts with the last lines of the one before.
 const OVERLAP_PX: i32 = 48;
 
@@ -54,7 +54,7 @@ pub fn TextCues(#[prop(optional)] is_expanded: RwSignal<bool>) -> impl IntoView 
     let [has_earlier, has_more, is_long] = [false; 3].map(RwSignal::new);
     let measure = move || {
         let Some(text) = text_area() else { return };
-        set_if_changed(is_long, text.scroll_height() > LONG_TEXT_PAGES * text.client_height());
+        set_if_changed(is_long, text.scroll_height() - text.client_height() > LONG_TEXT_PX);
         set_if_changed(has_earlier, text.scroll_top() > SLACK_PX);
         set_if_changed(has_more, text.scroll_height() - text.client_height() - text.scroll_top() > SLACK_PX);
     };

@@ -38,7 +38,7 @@ pub fn Shortcuts(to: &'static [Part]) -> impl IntoView {
         let arrow = move || arrows.with(|arrows| arrows.get(place).copied().flatten());
         let go = move |_| {
             if let Some(part) = find(selector) {
-                scroll_by(distance_px(&part, STRIP_PX, GAP_PX));
+                scroll_by(distance_px(&part, STRIP_PX));
             }
         };
         view! {
@@ -60,15 +60,16 @@ fn count_strips(change: i32) {
 
 /// Scrolls down to a part that is below the window or behind the strip.
 pub(crate) fn reveal(part: &Element) {
-    scroll_by(distance_px(part, STRIP_PX, GAP_PX).max(0.0));
+    scroll_by(distance_px(part, STRIP_PX).max(0.0));
 }
 
 /// Which way each part is, if it is out of view. A part that is on its own and has been passed needs no way back.
 fn arrows_to(parts: &[Part]) -> Vec<Option<&'static str>> {
     let with_strip = |strip_px: f64| -> Vec<_> {
-        let arrow = |(_, selector): &Part| match distance_px(&find(selector)?, strip_px, 0.0) {
-            by if by > 1.0 => Some(" \u{2193}"),
-            by if by < -1.0 && parts.len() > 1 => Some(" \u{2191}"),
+        let arrow = |(_, selector): &Part| match distance_px(&find(selector)?, strip_px) {
+            // A part that only lacks its gap is in view.
+            by if by > GAP_PX + 1.0 => Some(" \u{2193}"),
+            by if by < -GAP_PX - 1.0 && parts.len() > 1 => Some(" \u{2191}"),
             _ => None,
         };
         parts.iter().map(arrow).collect()
@@ -79,10 +80,10 @@ fn arrows_to(parts: &[Part]) -> Vec<Option<&'static str>> {
 }
 
 /// How far the page has to scroll to show as much of the part as there is room for. Negative is up.
-fn distance_px(part: &Element, strip_px: f64, gap_px: f64) -> f64 {
+fn distance_px(part: &Element, strip_px: f64) -> f64 {
     let bounds = part.get_bounding_client_rect();
     let to_top = bounds.top() - covered_px() - GAP_PX;
-    let to_bottom = bounds.bottom() - covered_from_px() + strip_px + gap_px;
+    let to_bottom = bounds.bottom() - covered_from_px() + strip_px + GAP_PX;
     to_top.min(to_bottom).max(0.0).min(to_top.max(to_bottom))
 }
 
