@@ -98,7 +98,7 @@ test("a narrow embed is the same card, and leaves the wheel to its host", async 
   await page.mouse.wheel(0, 50);
   await page.waitForFunction(() => scrollY > 0);
   assert.equal(await text.evaluate((text) => text.scrollTop), 0);
-  await frame.locator(".text-cue:not(.is-up)").click();
+  await frame.locator(".text-cue:last-child").click();
   await frame.locator(".text-cue.is-up").waitFor();
 });
 
