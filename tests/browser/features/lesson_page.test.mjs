@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { closeClean, useLab } from "../harness.mjs";
 import { handle } from "../support/actions.mjs";
 import { isStill, runCommand } from "../support/stage.mjs";
-import { goToStep, readOn } from "../support/steps.mjs";
+import { readOn } from "../support/steps.mjs";
 import { layoutSettled } from "../support/waiting.mjs";
 import { attack, button } from "../support/workshop.mjs";
 

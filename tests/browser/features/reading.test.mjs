@@ -5,8 +5,7 @@ import { describe, test } from "node:test";
 import { appRuns, closeClean, useLab } from "../harness.mjs";
 import { areInView } from "../support/layout.mjs";
 import { isStill, moment } from "../support/stage.mjs";
-import { goToStep, readOn } from "../support/steps.mjs";
-import { pauseClock } from "../support/waiting.mjs";
+import { readOn } from "../support/steps.mjs";
 
 const lab = await useLab();
 

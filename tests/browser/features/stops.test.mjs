@@ -14,7 +14,7 @@ const WINDOWS = [
   { window: [844, 390], box: [500, 310], sample: "08" },
   { window: [720, 450], box: [430, 360] },
   { window: [1280, 640], box: [863, 444] },
-  { window: [1440, 900], box: [967, 682] },
+  { window: [1440, 900], box: [967, 680] },
 ];
 const ONE_SCREEN_WIDTH_MAX = 1088;
 

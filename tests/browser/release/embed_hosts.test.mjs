@@ -56,7 +56,7 @@ async function finishScene(page, frame) {
     await frame.locator(".beat.open .continue").waitFor();
     await partsLoaded(frame);
     await readOn(frame);
-    await assertInView(frame, ".stage-area", ".transport", ".beat.open .continue");
+    await assertInView(frame, ".stage-area", ".track", ".transport-play", ".beat.open .continue");
     await frame.locator(".beat.open .continue").click();
   }
   await lastMessage(page, "completed", { scene: "04", restored: false });

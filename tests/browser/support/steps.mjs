@@ -36,7 +36,7 @@ export async function readOn(page, press = click, answer = showAnswer) {
   let wasAsked = false;
   for (;;) {
     // On one screen, a question that arrives takes the place of "Continue".
-    if (await page.evaluate(() => document.querySelector(".bar-back")?.checkVisibility())) await isStill(page);
+    if (await page.evaluate(() => document.querySelector(".bar-back") !== null)) await isStill(page);
     const { unread, isAsking } = await page.evaluate(() => ({
       unread: document.querySelectorAll(".beat.open .piece.to-come").length,
       isAsking: document.querySelector(".beat.open .answer-place") !== null,

@@ -47,6 +47,7 @@ impl Steps {
             }
         };
         let is_enabled = move || earlier_stop().is_some() || earlier_step().is_some();
-        guarded_button("button bar-back", words::STOP_BACK, is_enabled, go_back)
+        let button = move || guarded_button("button bar-back", words::STOP_BACK, is_enabled, go_back);
+        (move || self.is_one_screen.get().then(button)).into_any()
     }
 }
