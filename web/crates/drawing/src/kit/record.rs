@@ -13,7 +13,7 @@ pub(crate) const RADIUS: f64 = 7.0;
 /// The darker edge under a record.
 const EDGE: f64 = 3.0;
 /// A lower record only has its key.
-const TWO_LINES: f64 = 30.0;
+pub(crate) const TWO_LINES: f64 = 30.0;
 /// From this width on, a record has room for a letter.
 const CHIP_PX_MAX: f64 = 19.0;
 

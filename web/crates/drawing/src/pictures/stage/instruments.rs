@@ -283,7 +283,12 @@ impl Pen<'_> {
                 self.shape(&format!("slot-{slot}"), Tone::Quiet).rect(grow(area, -0.5), record::RADIUS, "log-track");
             blocks.push(Block::of(empty, area.width, area.height));
         }
-        Block::wrapped(blocks, self.width, gap)
+        let mut tray = Block::wrapped(blocks, self.width, gap);
+        // A badge reaches over the next record.
+        if self.metrics.detail.is_some() {
+            tray.shapes.reverse();
+        }
+        tray
     }
 
     fn pile(&self, keys: &[Option<String>], count: i64, tone: Tone) -> Block {

@@ -215,6 +215,8 @@ fn on_cell(annotation: &Annotation, tape: &Tape, row: &TapeRow, layout: &Layout)
             // Epochs and readers are directly under the cells, so the note goes below them.
             if let Some(note) = shape.lines_mut().last().filter(|_| !record.note.is_empty()) {
                 note.at.y = note.at.y.max(row.notes_top + 12.0 - y);
+                // Under a narrow cell, it would reach across a bar at its left.
+                note.at.x = layout.metrics.pick(note.at.x, note.at.x.max(width_px(&note.text, note.style) / 2.0 + 2.0));
             }
             shape
         }

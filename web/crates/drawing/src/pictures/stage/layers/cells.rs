@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::{Offset, PartitionId, TopicName};
+use kafka_lab_view::frame::picture::Annotation;
 use kafka_lab_view::frame::{Cell, CellKind, CellState, Frame, Health, ReplicaRole, Tape, TapeId};
 
 use super::{annotations, tape_key};
@@ -23,6 +24,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         let seen = seen.filter(|cell| cell.state != CellState::Lost || !has_ghost(cell));
         shapes.extend(seen.filter_map(|cell| match layout.fold_at(cell.offset) {
             Some(fold) => (fold.start == cell.offset).then(|| folded_gaps(tape, fold, row, layout)),
+            None if is_known_by_value(frame, tape, cell, layout) => Some(draw_value(tape, cell, row, layout)),
             None => Some(draw(tape, cell, row, layout)),
         }));
         // Where a file's log begins is not known.
@@ -32,6 +34,27 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         }
     }
     shapes
+}
+
+/// A small record has one line. If a verdict tells it from others by its value, that is the one to show.
+fn is_known_by_value(frame: &Frame, tape: &Tape, cell: &Cell, layout: &Layout) -> bool {
+    let is_ringed = |it: &Annotation| matches!(it, Annotation::Ring { at, .. } if *at == cell.offset);
+    let is_told = |value: &String| frame.picture.verdicts.iter().any(|verdict| verdict.headline.contains(value));
+    layout.metrics.cell_height < record::TWO_LINES
+        && cell.kind == CellKind::Record
+        && cell.value.as_ref().is_some_and(is_told)
+        && frame.picture.annotations_of(&tape.id).any(is_ringed)
+}
+
+fn draw_value(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
+    let mut shape = draw(tape, cell, row, layout);
+    let value =
+        text::elide(cell.value.as_deref().unwrap_or_default(), TextStyle::Small, layout.metrics.cell_width - 2.0);
+    shape
+        .lines_mut()
+        .filter(|line| Some(&line.text) == cell.key.as_ref())
+        .for_each(|line| line.text.clone_from(&value));
+    shape
 }
 
 pub(super) fn key(tape: &Tape, offset: Offset) -> String {

@@ -101,7 +101,10 @@ impl Metrics {
         let is_internal = |id: &TapeId| matches!(id, TapeId::Partition(partition) if partition.topic.is_internal());
         let tapes = frame.tapes.iter().filter(|tape| frame.picture.fits_records && !is_internal(&tape.id));
         let keys = tapes.flat_map(|tape| &tape.cells).filter_map(|cell| cell.key.as_deref());
-        let needed = keys.map(|key| width_px(key, TextStyle::Small).ceil() + PADDING).fold(self.cell_width, f64::max);
+        // Kafka's own records have longer keys than a compact cell holds.
+        let has_internal = frame.tapes.iter().any(|tape| is_internal(&tape.id));
+        let least = if has_internal { self.pick(self.cell_width, 50.0) } else { self.cell_width };
+        let needed = keys.map(|key| width_px(key, TextStyle::Small).ceil() + PADDING).fold(least, f64::max);
         let cell_width = needed.min(3.0 * self.cell_width);
         Metrics { cell_width, pitch: self.pitch - self.cell_width + cell_width, ..self }
     }
