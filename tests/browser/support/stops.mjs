@@ -57,7 +57,8 @@ export function readStop() {
     && getComputedStyle(button).backgroundColor === ink && Math.abs(button.getBoundingClientRect().top - bar.top) < 20);
   const { left, top, right, bottom } = picture.getBoundingClientRect();
   return {
-    box: [picture.clientWidth, picture.clientHeight],
+    // In a large window, a step's client code has half of the picture's side.
+    box: [(one(".stage-area:has(> .program)") ?? picture).clientWidth, picture.clientHeight],
     overflow: picture.scrollHeight - picture.clientHeight,
     showsPicture: left >= 0 && right <= innerWidth + 1 && isUncovered(picture, { left, top, right, bottom }),
     showsFirstLine: isUncovered(text, line.getClientRects()[0]),

@@ -76,8 +76,8 @@ pub struct Steps {
     summary_branch: RwSignal<Option<BranchId>>,
     /// The latest run of a step with other settings.
     rerun_branch: RwSignal<Option<BranchId>>,
-    /// The page has room for the client code beside the picture, unless it is one screen.
-    has_program_place: RwSignal<bool>,
+    /// The client code is shown beside the picture instead of in the prose.
+    is_program_beside: RwSignal<bool>,
     pub is_one_screen: Signal<bool>,
     /// The reader is going back, so the next step to open starts at its last stop.
     opens_at_end: StoredValue<bool>,
@@ -109,7 +109,7 @@ impl Steps {
             reads_along: StoredValue::new(false),
             summary_branch: RwSignal::new(None),
             rerun_branch: RwSignal::new(None),
-            has_program_place: RwSignal::new(false),
+            is_program_beside: RwSignal::new(false),
             is_one_screen: use_one_screen(),
             opens_at_end: StoredValue::new(false),
             has_goals: RwSignal::new(false),

@@ -29,7 +29,10 @@ use web_platform::words::{
 };
 use web_widgets::contents::next_button;
 use web_widgets::one_screen::{TextCues, rewind_text};
+use web_widgets::scroll::look_ahead;
 use web_widgets::shortcut::Shortcuts;
+
+const BEING_READ: &str = ".beat.open .piece.being-read";
 
 /// The steps as lists: the beats, then what there is to do.
 #[component]
@@ -180,7 +183,7 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
     let pieces = move |range: Range<usize>| range.map(|piece| view! { <Piece steps beat=index piece/> }).collect_view();
     let after = move || (!asking.get()).then(|| pieces(before..all));
     let opens_batch = steps.beat(index, |beat| beat.opens_batch).unwrap_or_default();
-    let program = Memo::new(move |_| steps.program_of(index).filter(|_| !steps.is_program_beside()));
+    let program = Memo::new(move |_| steps.program_of(index).filter(|_| !steps.is_program_beside.get()));
     let batch = opens_batch.then(|| view! { <Late class="open-batch-place" part=move || open_batch(steps.lab)/> });
     let is_at_goal = Memo::new(move |_| steps.is_at_goal(index));
     let aside = move || match is_at_goal.get() {
@@ -188,7 +191,15 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
         false => steps.is_experimenting().then(|| view! { <p class="note">{LEFT_STORY}</p> }).into_any(),
     };
     let stop = Memo::new(move |_| (steps.reading(index), steps.is_experimenting()));
-    on_change(move || stop.get(), |_| rewind_text());
+    on_change(
+        move || stop.get(),
+        |(_, is_experimenting)| {
+            rewind_text();
+            if !is_experimenting {
+                look_ahead(BEING_READ, BEING_READ);
+            }
+        },
+    );
     view! {
         <div class="beat-body" class:is-set-aside=move || steps.is_experimenting()>
             {move || program.get().map(|program| view! { <Program steps program/> })}

@@ -4,25 +4,29 @@ use leptos::prelude::*;
 
 use super::{Step, Steps};
 use web_platform::content::LineText;
+use web_platform::dom::matches_media;
+use web_platform::events::use_window_event;
 use web_platform::links::href;
 use web_platform::route::Route;
+use web_platform::signals::set_if_changed;
 use web_platform::words::program as words;
 use web_widgets::language_tabs::language_tabs;
+
+/// Wide enough to have it beside the picture, or high enough to have it above.
+const ROOM_FOR_PROGRAM: &str = "(min-width: 85rem), (min-width: 68.01rem) and (min-height: 50.01rem)";
 
 impl Steps {
     pub(super) fn program_of(self, beat: usize) -> Option<usize> {
         self.beat(beat, |beat| beat.program.filter(|_| !beat.opens_batch))?
     }
 
-    pub(super) fn is_program_beside(self) -> bool {
-        self.has_program_place.get() && !self.is_one_screen.get()
-    }
-
-    /// Moves the open step's program out of the prose and into the returned view, while the window is wide.
+    /// Moves the open step's program out of the prose and into the returned view, while the window has room.
     pub(crate) fn program_beside_picture(self) -> ViewFn {
-        self.has_program_place.set(true);
+        let measure = move || set_if_changed(self.is_program_beside, matches_media(ROOM_FOR_PROGRAM));
+        measure();
+        use_window_event(leptos::ev::resize, move |_| measure());
         let program = Memo::new(move |_| match self.opened.get() {
-            Step::Beat(beat) if self.is_program_beside() => self.program_of(beat),
+            Step::Beat(beat) if self.is_program_beside.get() => self.program_of(beat),
             _ => None,
         });
         ViewFn::from(move || program.get().map(|program| view! { <Program steps=self program/> }))
