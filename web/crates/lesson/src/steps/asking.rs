@@ -20,7 +20,7 @@ impl Steps {
         self.lab.playback.ask(question.clone(), at, judge);
         make_room();
         if !self.stays_at_heading.get_value() && !self.is_one_screen.get_untracked() {
-            look_at(".ask", ".ask");
+            look_at(".beat.open .being-read", ".ask");
         }
         Some(question)
     }
