@@ -377,7 +377,7 @@ pub mod handling {
     pub const BACK: &str = "Back to the story";
     pub const RESUME: &str = "End the experiment";
     pub const LEFT_STORY: &str =
-        "You're experimenting, so the text above may no longer match the picture. Each action plays for up to 20 s.";
+        "You're experimenting, so the story may no longer match the picture. Each action plays for up to 20 s.";
     pub const PREDICT_FIRST: &str = "Answer the question first. Then you can experiment.";
 }
 

@@ -205,8 +205,14 @@ pub(crate) fn AnswerControls(
         web_widgets::scroll::look_at(".ask", ".ask");
     };
     on_change(move || playback.held.get(), point_here);
-    // On one screen the button is in the bar, and may have to lead to choices that are out of view.
-    let check = move |_| if untrack(nothing_chosen) { playback.point_to_question() } else { playback.commit_answer() };
+    // On one screen the button is in view before the question is, and mustn't skip the text between them.
+    let check = move |_| {
+        if !untrack(nothing_chosen) {
+            playback.commit_answer();
+        } else if !web_widgets::one_screen::read_towards(".ask") {
+            playback.point_to_question();
+        }
+    };
     view! {
         <div class="ask-controls">
             {given}

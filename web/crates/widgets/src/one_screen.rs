@@ -4,7 +4,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::Element;
 
-use web_platform::dom::{find, find_all, matches_media, observe_scrolling, observe_size};
+use web_platform::dom::{bounds_of, find, find_all, matches_media, observe_scrolling, observe_size};
 use web_platform::events::use_window_event;
 use web_platform::signals::set_if_changed;
 use web_platform::words::scene as words;
@@ -46,6 +46,25 @@ pub fn rewind_text() {
     text_area().inspect(|text| text.set_scroll_top(0));
 }
 
+fn turn_page(pages: i32) {
+    if let Some(text) = text_area() {
+        let page_px = (text.client_height() - OVERLAP_PX).max(OVERLAP_PX / 2);
+        text.set_scroll_top(text.scroll_top() + pages * page_px);
+    }
+}
+
+/// Turns the page if there is unread text before this element, and returns whether there was.
+#[must_use]
+pub fn read_towards(selector: &str) -> bool {
+    let is_further = text_area()
+        .zip(bounds_of(selector))
+        .is_some_and(|(text, target)| target.top() > text.get_bounding_client_rect().bottom());
+    if is_further {
+        turn_page(1);
+    }
+    is_further
+}
+
 /// Goes at the end of the text. It shows that there is more, and turns the page for those who can't scroll it.
 /// `is_expanded` is set while a long text has taken the picture's room.
 #[component]
@@ -63,12 +82,6 @@ pub fn TextCues(#[prop(optional)] is_expanded: RwSignal<bool>) -> impl IntoView 
         observe_scrolling(&text, Box::new(move |_| measure()));
         find_all(&text, ":scope > *").iter().chain([&text]).for_each(|part| observe_size(part, Box::new(measure)));
     });
-    let turn = |pages: i32| {
-        if let Some(text) = text_area() {
-            let page_px = (text.client_height() - OVERLAP_PX).max(OVERLAP_PX / 2);
-            text.set_scroll_top(text.scroll_top() + pages * page_px);
-        }
-    };
     // The Tab key and screen readers scroll the text by themselves.
     view! {
         <div class="text-cues" class:has-more=has_more class:is-expanded=is_expanded aria-hidden="true" node_ref=node>
@@ -78,9 +91,9 @@ pub fn TextCues(#[prop(optional)] is_expanded: RwSignal<bool>) -> impl IntoView 
                 {move || if is_expanded.get() { words::SHOW_PICTURE } else { words::MORE_ROOM }}
             </button>
             <button class="text-cue is-up" type="button" tabindex="-1" hidden=move || !has_earlier.get()
-                on:click=move |_| turn(-1)>"\u{2191}"</button>
+                on:click=move |_| turn_page(-1)>"\u{2191}"</button>
             <button class="text-cue" type="button" tabindex="-1" hidden=move || !has_more.get()
-                on:click=move |_| turn(1)>"\u{2193}"</button>
+                on:click=move |_| turn_page(1)>"\u{2193}"</button>
         </div>
     }
 }

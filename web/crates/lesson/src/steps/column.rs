@@ -211,7 +211,7 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
             <BeatControls steps index asking/>
             {steps.has_knobs(index).then(|| view! { <Late class="knobs-late" part=move || knobs(steps, index)/> })}
             {(index + 1 == steps.main_count()).then(|| {
-                let is_to_come = move || asking.get() || steps.is_to_come(index);
+                let is_to_come = move || asking.get() || steps.is_to_come(index) || steps.is_experimenting();
                 let next = (index + 1 < steps.count()).then_some(Step::Beat(index + 1));
                 let deeper = steps.link(next, "", words::DEEPER_FIRST);
                 let is_end = steps.scene.is_authored() && steps.beside(Step::Beat(index)).1.is_none();

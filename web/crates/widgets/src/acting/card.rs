@@ -30,7 +30,8 @@ pub fn Card(lab: Lab, inside: Option<Inside>, #[prop(optional)] handling: Option
             // It opens its own popover.
             Some(Subject::Knob(_)) if find(".knobs-late").is_some() => return anchor.set(None),
             Some(_) => ".stage g[role=button]:focus, .cluster-button:focus",
-            None => ".cluster-button:focus",
+            // A machine's button only has the focus because its card has just closed.
+            None => ".cluster-button:not([data-node]):focus",
         };
         anchor.set(find(selector));
     });
