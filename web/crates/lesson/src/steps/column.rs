@@ -304,6 +304,22 @@ fn next_scene(steps: Steps) -> Option<AnyView> {
     (!steps.scene.is_authored()).then(|| untrack(|| next_button(steps.progress, steps.scene.entry().slug)))?
 }
 
+/// The story's next action, if it has a name.
+fn continue_label(steps: Steps, index: usize, is_asking: bool) -> String {
+    if steps.is_experimenting() {
+        return RESUME.to_owned();
+    }
+    // Only an answer gets past a question.
+    let is_readable = !is_asking || Some(steps.next_piece(index)) < steps.stretch(index, |stretch| stretch.before);
+    let cue = || steps.cue(index).filter(|_| is_readable).map(|cue| cue.label);
+    let button = steps.picture_in(index).and_then(|picture| picture.button);
+    match button.or_else(cue) {
+        // On its own, the story's next action would look like a move towards the goal.
+        Some(action) if steps.is_at_goal(index) => format!("{NEXT}{action}"),
+        action => action.unwrap_or_else(|| words::CONTINUE.to_owned()),
+    }
+}
+
 #[component]
 fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView {
     if index + 1 == steps.main_count() {
@@ -329,21 +345,7 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
             event.prevent_default();
         }
     };
-    let label = Memo::new(move |_| {
-        if steps.is_experimenting() {
-            return RESUME.to_owned();
-        }
-        // Only an answer gets past a question.
-        let is_readable =
-            !asking.get() || Some(steps.next_piece(index)) < steps.stretch(index, |stretch| stretch.before);
-        let cue = || steps.cue(index).filter(|_| is_readable).map(|cue| cue.label);
-        let button = steps.picture_in(index).and_then(|picture| picture.button);
-        match button.or_else(cue) {
-            // On its own, the story's next action would look like a move towards the goal.
-            Some(action) if steps.is_at_goal(index) => format!("{NEXT}{action}"),
-            action => action.unwrap_or_else(|| words::CONTINUE.to_owned()),
-        }
-    });
+    let label = Memo::new(move |_| continue_label(steps, index, asking.get()));
     let route = after.and_then(|after| steps.route_of(after));
     let on = match route {
         Some(route) => view! {
