@@ -6,6 +6,7 @@ import { LESSONS, LOOKS, OPTIONAL_LESSONS, PAGES, closeClean, everyNth, useLab }
 import { axeFindsNothing } from "../support/axe.mjs";
 import { assertInView } from "../support/embed.mjs";
 import { LAYOUT_SCENES } from "../support/layout.mjs";
+import { isStill } from "../support/stage.mjs";
 import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
 import { layoutSettled } from "../support/waiting.mjs";
 
@@ -40,6 +41,8 @@ for (const scene of everyNth(8, WITH_STEPS.filter((scene) => !LAYOUT_SCENES.incl
       await axeFindsNothing(page, page.url());
       for (const route of routes.filter((_, index) => index % LOOKS.length === turn)) {
         await goToStep(page, route);
+        // While the step plays, something may begin to fade in under axe's eyes.
+        await isStill(page);
         await axeFindsNothing(page, route);
       }
       await closeClean(page);
@@ -60,7 +63,8 @@ test("at 200% zoom the picture stays in view beside the open step, and no name r
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
   }
   const names = await page.locator(".shape[role]").evaluateAll((shapes) => shapes.map((shape) => shape.ariaLabel));
-  for (const name of ["broker 1, leader, in sync", "ada +50, record at offset 0 on broker 1, committed"]) {
+  // A record this small has no value drawn on it, so its name has to give that.
+  for (const name of ["broker 1, leader, in sync", "record at offset 0 on broker 1: key ada, value +50, committed"]) {
     assert.ok(names.includes(name), names.join("\n"));
   }
   assert.deepEqual(names.filter((name) => /\b(\w+ \w+)\b.*\b\1\b/.test(name)), []);
