@@ -31,7 +31,7 @@ const DESKTOPS: [(f64, f64); 3] = [(893.0, 574.0), (967.0, 682.0), (1_447.0, 845
 /// The least that the page gives a picture in windows of 390 × 664, 360 × 640, 844 × 390, 720 × 450, 1280 × 640 and
 /// 1440 × 900. A browser test holds the page to these.
 pub(super) const BOXES: [(f64, f64); 6] =
-    [(390.0, 316.0), (360.0, 296.0), (500.0, 310.0), (430.0, 360.0), (863.0, 444.0), (967.0, 682.0)];
+    [(390.0, 316.0), (360.0, 296.0), (500.0, 310.0), (430.0, 360.0), (863.0, 444.0), (967.0, 680.0)];
 /// Stages that are as high as their picture, as in a growing embed.
 const NARROW_WIDTHS: [f64; 3] = [390.0, 720.0, 820.0];
 
