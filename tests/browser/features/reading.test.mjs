@@ -20,8 +20,9 @@ test("the steps are walked through with Continue, and every step is reached by i
     if (await on.count() === 0) break;
     await on.click();
     await page.waitForFunction((hash) => location.hash !== hash, ends.at(-1)[0]);
-    // The step's heading has the focus, so that who reads with the ears hears where they are.
-    await page.waitForFunction(() => document.activeElement.matches(".beat.open h2"));
+    // For a screen reader, the focus goes to the step's heading, or to its question if it opens with that.
+    await page.waitForFunction(() =>
+      document.activeElement.matches(document.querySelector(".answer-place") ? "#ask-text" : ".beat.open h2"));
   }
   assert.equal(ends.length, 7);
   assert.deepEqual(ends.map(([, at]) => at), ends.map(([, at]) => at).toSorted((a, b) => a - b));
