@@ -58,7 +58,7 @@ export function readStop() {
   const { left, top, right, bottom } = picture.getBoundingClientRect();
   return {
     // In a large window, a step's client code has half of the picture's side.
-    box: [(one(".stage-area:has(> .program)") ?? picture).clientWidth, picture.clientHeight],
+    box: [one(".stage-area:has(> .program)")?.clientWidth ?? right - left, bottom - top].map(Math.round),
     overflow: picture.scrollHeight - picture.clientHeight,
     showsPicture: left >= 0 && right <= innerWidth + 1 && isUncovered(picture, { left, top, right, bottom }),
     showsFirstLine: isUncovered(text, line.getClientRects()[0]),

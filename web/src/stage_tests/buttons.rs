@@ -1,4 +1,5 @@
-//! Every machine has a slot for its button, where there is room for slots. A slot lies on the thing that it acts on, and on nothing else.
+//! Every machine has a slot for its button, where there is room for slots. A slot lies on the thing that it acts
+//! on, and on nothing else.
 
 use kafka_lab_view::actions::Target;
 use kafka_lab_view::frame::Frame;

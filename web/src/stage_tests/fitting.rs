@@ -94,7 +94,8 @@ fn is_in_frame(frame: &Frame, node: Endpoint) -> bool {
         || frame.tapes.iter().any(|tape| matches!(tape.id, TapeId::Broker(id) if node == id.into()))
 }
 
-/// Machines and verdicts keep apart and inside the picture, no text is half scrolled away, and an answer that waits to be dragged is in view.
+/// Machines and verdicts keep apart and inside the picture, no text is half scrolled away, and an answer that waits
+/// to be dragged is in view.
 fn misplaced(layout: &Layout, shapes: &[Shape]) -> Vec<String> {
     let bodies = layout.bodies.iter().map(|body| (format!("{:?}", body.host), body.bounds));
     let verdicts = layout.verdicts.iter().filter(|_| layout.fit.detail().is_some());

@@ -18,8 +18,8 @@ impl Mentions {
         Mentions(words(text).collect())
     }
 
-    /// `name` is a label or a role, such as "checkout", "broker 3" or "leader". "Brokers 2 and 3" includes broker 3, and
-    /// so does "the brokers".
+    /// `name` is a label or a role, such as "checkout", "broker 3" or "leader". "Brokers 2 and 3" includes broker 3,
+    /// and so does "the brokers".
     #[must_use]
     pub fn includes(&self, name: &str) -> bool {
         let mut stem: Vec<String> = words(name).collect();

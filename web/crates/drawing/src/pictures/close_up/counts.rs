@@ -332,8 +332,9 @@ fn add_total(drawing: &mut Drawing, layout: &Layout<'_>, total: &Total) -> Optio
     let value = total.value.map(|value| value.to_string()).unwrap_or_default();
     let room = pane.width - 2.0 * GAP;
     let beside_value = room - width_px(&value, TextStyle::Large) - GAP;
-    // A low pane has its value beside its name, and a high one beside its state.
-    let (name_px, state_px) = if layout.has_rows { (beside_value, room) } else { (room, beside_value) };
+    // In a low pane the value reaches both lines, and in a high one only the state.
+    let (name_px, state_px) =
+        if layout.has_rows { (beside_value, beside_value + GAP - 2.0) } else { (room, beside_value) };
     let [name_y, state_y, value_y] = if layout.has_rows { [6.0, 21.0, 6.0] } else { [8.0, 25.0, 25.0] };
     let name = elide(&total.label, TextStyle::Small, name_px);
     let mut states = counts.clock.into_iter().flat_map(|clock| clock.state_of(total));

@@ -175,7 +175,8 @@ impl Drawing {
         self.buttons.push(Button::new(Some(it.target), self.cast.label(it.full_name()), bounds));
     }
 
-    /// Adds a slot outside a band. What isn't a machine has no card with its actions, so it keeps its slot in a tight box.
+    /// Adds a slot outside a band. What isn't a machine has no card with its actions, so it keeps its slot in a tight
+    /// box.
     pub(super) fn add_slot(&mut self, target: actions::Target, at: Point, width: f64) {
         if self.has_slots || self.is_lesson && target.node().is_none() {
             self.add(button::slot(target, rect(at.x, at.y, width, button::HEIGHT), button::PLAIN));

@@ -1,7 +1,8 @@
 //! Where everything goes. Text never shrinks: when space runs out, replicas and clients show less detail instead.
 //!
 //! Brokers always form one column, so a wire can reach any of them without crossing another. Clients stand on either
-//! side of it, or above and below it on a phone. A lesson that is too high for its box like that gets the `tight` layout.
+//! side of it, or above and below it on a phone. A lesson that is too high for its box like that gets the `tight`
+//! layout.
 
 mod broker;
 mod card;

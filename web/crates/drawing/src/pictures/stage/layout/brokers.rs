@@ -200,7 +200,8 @@ fn on_band(mut name: Block, member: &Member<'_>) -> Block {
     name
 }
 
-/// A partition's chip, and its load if the picture `is_roomy`. A replica needs neither, because its broker's name is its own.
+/// A partition's chip, and its load if the picture `is_roomy`. A replica needs neither, because its broker's name is
+/// its own.
 pub(super) fn log_name(frame: &Frame, tape: &Tape, width: f64, is_roomy: bool) -> Block {
     let TapeId::Partition(partition) = tape.id else { return Block::default() };
     let chip = Chip {

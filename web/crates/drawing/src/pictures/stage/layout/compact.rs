@@ -32,7 +32,7 @@ impl Layout {
         self.fit.reserve(SIDE.into(), names.fold(least, f64::max).ceil())
     }
 
-    /// A broker's name and state are to the left of its logs. Those of its instruments that are only words go there too.
+    /// A broker's name and state are to the left of its logs. Instruments that are only words go there too.
     pub(super) fn stack_broker_row(&mut self, frame: &Frame, member: &Member<'_>) {
         let (span, top) = (self.broker_span(), self.height_px);
         let (width, side) = (span.end - span.start, self.metrics.tape_x - self.metrics.body_inset - span.start);
