@@ -9,6 +9,7 @@ use crate::timeline::Run;
 
 /// A label already says what kind of thing it names.
 const KINDS: [&str; 3] = ["producer ", "consumer ", "controller "];
+const BROKER: &str = "broker ";
 /// The options whose value is an id.
 const ID_OPTIONS: [&str; 7] = ["topic", "partition", "consumer", "producer", "group", "group.id", "transactional.id"];
 
@@ -21,6 +22,7 @@ pub struct Cast {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 struct Member {
+    /// An id, or any other name that has been replaced, such as "broker 1".
     id: String,
     label: String,
     /// A record's key or value reads like this id, so running text is left alone.
@@ -51,6 +53,17 @@ impl Cast {
         Ok(Cast { members: labels.iter().map(member).collect::<Result<_, _>>()? })
     }
 
+    /// Replaces a name wherever it is read. It may be an id, a label, a script's own name or a broker, as in
+    /// "broker 1".
+    pub fn rename(&mut self, old: &str, new: &str) {
+        for member in self.members.iter_mut().filter(|member| member.label == old || member.id == old) {
+            new.clone_into(&mut member.label);
+        }
+        if self.label_of(old).is_none() {
+            self.members.push(Member { id: old.to_owned(), label: new.to_owned(), is_ambiguous: false });
+        }
+    }
+
     /// Gives way to a run's own names, keys and values.
     #[must_use]
     pub fn for_run(&self, run: &Run) -> Cast {
@@ -72,6 +85,11 @@ impl Cast {
     #[must_use]
     pub fn label_of(&self, id: &str) -> Option<&str> {
         self.members.iter().find(|member| member.id == id).map(|member| member.label.as_str())
+    }
+
+    #[must_use]
+    pub fn names_brokers(&self) -> bool {
+        self.members.iter().any(|member| member.id.starts_with(BROKER))
     }
 
     /// A machine's name, which is never a record's text.
@@ -103,11 +121,13 @@ impl Cast {
         if self.members.is_empty() {
             return text;
         }
-        let mut out = String::with_capacity(text.len());
-        for piece in text.split_inclusive(is_separator) {
-            let (word, separator) = piece.split_at(piece.trim_end_matches(is_separator).len());
-            let Some(member) = self.members.iter().find(|it| !it.is_ambiguous && it.id.eq_ignore_ascii_case(word))
-            else {
+        let text = if self.names_brokers() { one_by_one(&text) } else { text };
+        let (mut out, mut rest) = (String::with_capacity(text.len()), text.as_str());
+        while let Some(piece) = rest.split_inclusive(is_separator).next() {
+            let member = self.member_at(rest);
+            let (word, after) = rest.split_at(member.map_or(piece.len(), |member| member.id.len()));
+            rest = after;
+            let Some(member) = member else {
                 out += piece;
                 continue;
             };
@@ -120,9 +140,17 @@ impl Cast {
                 || starts_sentence(&out)
                 || is_sentence && out.is_empty();
             out += &if is_capital { sentence_case(member.label.clone()) } else { member.label.clone() };
-            out += separator;
         }
         out
+    }
+
+    /// The member whose id the text starts with. A label that extends its id, as "billing team" does, has already been
+    /// replaced.
+    fn member_at(&self, text: &str) -> Option<&Member> {
+        let named = self.members.iter().filter(|it| !it.is_ambiguous && starts_with_words(text, &it.id));
+        named
+            .max_by_key(|it| it.id.len())
+            .filter(|it| it.label.len() <= it.id.len() || !starts_with_words(text, &it.label))
     }
 
     /// A command line with ids for its labels. "packing 1" may also be typed as `packing-1`. Keys and values stay.
@@ -136,8 +164,9 @@ impl Cast {
                 None => !before.is_empty() && (word.is_empty() || word.ends_with('-')),
             };
             let matches = self.members.iter().filter(|it| takes_id && !is_quoted && starts_with_label(rest, &it.label));
-            if let Some(member) = matches.max_by_key(|it| it.label.len()) {
-                out += &member.id;
+            // An id comes before the names that it had.
+            if let Some(member) = matches.rev().max_by_key(|it| it.label.len()) {
+                out += member.id.trim_start_matches(BROKER);
                 rest = &rest[member.label.len()..];
             } else {
                 is_quoted ^= letter == '"' && !out.ends_with('\\');
@@ -147,6 +176,32 @@ impl Cast {
         }
         out
     }
+}
+
+fn starts_with_words(text: &str, words: &str) -> bool {
+    text.split_at_checked(words.len())
+        .is_some_and(|(head, tail)| head.eq_ignore_ascii_case(words) && tail.chars().next().is_none_or(is_separator))
+}
+
+/// "Brokers 2 and 3" becomes "Broker 2 and broker 3", so that each can get its name.
+fn one_by_one(text: &str) -> String {
+    let is_number = |word: &str| word.starts_with(|letter: char| letter.is_ascii_digit());
+    let (mut words, mut out, mut is_in_list) = (text.split(' ').peekable(), Vec::new(), false);
+    while let Some(word) = words.next() {
+        let leads_to_number = words.peek().is_some_and(|next| is_number(next));
+        if word.eq_ignore_ascii_case("brokers") && leads_to_number {
+            out.push(&word[..word.len() - 1]);
+            is_in_list = true;
+            continue;
+        }
+        out.push(word);
+        let is_joining = word == "and" || word == "or" || is_number(word) && word.ends_with(',');
+        if is_in_list && is_joining && leads_to_number {
+            out.push(BROKER.trim_end());
+        }
+        is_in_list &= is_joining || word.bytes().all(|byte| byte.is_ascii_digit());
+    }
+    out.join(" ")
 }
 
 fn starts_with_label(text: &str, label: &str) -> bool {
@@ -213,6 +268,22 @@ mod tests {
         let cast = shop().for_run(&Scenario::parse(script).scenario.play());
         assert_eq!(cast.label("p1 sends c1 to t1"), "checkout sends c1 to t1");
         assert_eq!(cast.name("c1"), "packing 1");
+    }
+
+    #[test]
+    fn an_author_renames_brokers_and_labels_in_text_and_in_commands() {
+        let mut cast = shop();
+        for (old, new) in [("broker 1", "London"), ("broker 3", "Paris"), ("checkout", "checkout app")] {
+            cast.rename(old, new);
+        }
+        let once = cast.caption("Brokers 1, 2 and 3 wait for 2 records. Broker 10 and broker 3's p1. Checkout fails.");
+        assert_eq!(
+            once,
+            "London, broker 2 and Paris wait for 2 records. Broker 10 and Paris's checkout app. Checkout app fails."
+        );
+        assert_eq!(cast.caption(&once), once);
+        assert_eq!(cast.to_ids("cut London-paris"), "cut 1-3");
+        assert_eq!(cast.to_ids("send checkout app key=London"), "send p1 key=London");
     }
 
     #[test]

@@ -64,6 +64,9 @@ pub type Illustrate = fn(&Context<'_>, &str, &[String], &mut Frame);
 /// Among a picture's ideas during an experiment, which the others weren't chosen for.
 pub const OFF_STORY: &str = "off-story";
 
+/// Like `hide`, but nothing brings a process back, not even dimmed.
+pub const OMIT: &str = "omit";
+
 const GENERAL: &[(&str, Idea)] = &[
     ("hide", hide),
     ("quiet", quiet),
@@ -89,6 +92,9 @@ pub fn illustrate(context: &Context<'_>, subject: &str, ideas: &[String], frame:
         replication::off_story(context, frame);
     }
     replication::keep_stripes(context, frame);
+    for names in ideas.iter().filter_map(|line| line.strip_prefix(OMIT)) {
+        omit(context, &names.split_whitespace().collect::<Vec<_>>(), frame);
+    }
     frame.picture.step = context.step_start;
     frame.caption = std::mem::take(&mut frame.caption).with_names(&frame.names);
 }
@@ -165,6 +171,15 @@ fn hide(_: &Context<'_>, names: &[&str], frame: &mut Frame) {
     for tape in &mut frame.tapes {
         tape.marks.retain(|mark| !is_hidden(mark.consumer.into()));
     }
+}
+
+fn omit(context: &Context<'_>, names: &[&str], frame: &mut Frame) {
+    hide(context, names, frame);
+    let is_shown = |node: Endpoint| names.iter().all(|name| parse_node(name) != Some(node));
+    frame.wires.retain(|wire| is_shown(wire.link.from) && is_shown(wire.link.to));
+    frame.picture.connections.retain(|link| is_shown(link.from) && is_shown(link.to));
+    frame.picture.verdicts.retain(|verdict| is_shown(verdict.to) && verdict.from.is_none_or(is_shown));
+    frame.metadata.take_if(|log| !is_shown(log.of.into()));
 }
 
 fn quiet(_: &Context<'_>, names: &[&str], frame: &mut Frame) {
