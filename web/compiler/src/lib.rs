@@ -10,6 +10,7 @@ mod compile;
 pub mod conformance;
 pub mod drills;
 pub mod examples;
+pub mod figure;
 pub mod glossary;
 pub mod incidents;
 pub mod lesson;

@@ -54,6 +54,18 @@ pub enum View {
 }
 
 impl View {
+    /// Whether it plays by the simulated clock, unless a lesson says otherwise.
+    #[must_use]
+    pub fn is_real_time(self) -> bool {
+        self == View::Cluster || self.close_up().is_some() && self != View::Fences
+    }
+
+    /// The subject of a picture that is about nothing in particular.
+    #[must_use]
+    pub fn whole_subject(self) -> Vec<String> {
+        vec![if self == View::Cluster { PictureText::WHOLE_CLUSTER } else { "logs" }.to_owned()]
+    }
+
     /// The things with a button that only this view draws.
     #[must_use]
     pub fn own_targets(self, world: &World) -> Vec<Target> {
@@ -129,6 +141,11 @@ pub struct SummaryText {
 impl PictureText {
     /// The subject that means the whole cluster, including its controllers.
     pub const WHOLE_CLUSTER: &'static str = "cluster";
+
+    #[must_use]
+    pub fn needs_ideas(&self) -> bool {
+        !self.ideas.is_empty() || !self.subjects.is_empty()
+    }
 
     #[must_use]
     pub fn partition_in(&self, world: &World) -> Option<PartitionId> {
@@ -252,11 +269,16 @@ pub struct Pacing {
 impl Pacing {
     #[must_use]
     pub fn of(steps: &[BeatText]) -> Self {
+        Pacing::of_pictures(steps.iter().flat_map(|step| &step.pictures))
+    }
+
+    #[must_use]
+    pub fn of_pictures<'a>(pictures: impl Iterator<Item = &'a PictureText> + Clone) -> Self {
         // A recorded lesson's setup has traffic too, and would otherwise take up most of the scrubber.
-        let recorded = steps.first().and_then(|step| step.pictures.first()).filter(|first| first.is_recorded);
+        let recorded = pictures.clone().next().filter(|first| first.is_recorded);
         let mut pacing =
             recorded.map_or_else(Pacing::default, |first| Pacing::real_time_until(first.step_start, first));
-        for picture in steps.iter().flat_map(|step| &step.pictures) {
+        for picture in pictures {
             pacing.real_time.extend(picture.real_time.then(|| picture.moments.clone()));
             pacing.counted.extend(picture.ideas.iter().any(|idea| idea == "epochs").then(|| picture.moments.clone()));
             pacing.fenced.extend(picture.fenced_partition().map(|name| (picture.moments.clone(), name)));

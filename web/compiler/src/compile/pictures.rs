@@ -84,13 +84,12 @@ pub(super) fn assign_with_defaults(
     if let Some((name, _)) = tables.iter().find(|(_, table)| table.shows.is_some()) {
         return Err(located(name, "`shows` is only for the course's own scenes"));
     }
-    let subjects = |view| vec![if view == View::Cluster { PictureText::WHOLE_CLUSTER } else { "logs" }.to_owned()];
     for part in &text.parts {
         let picture = if tables.contains_key(&part.id) {
             of_other_run(&part.id, &PictureText::default(), &mut tables)?
         } else {
             let view = View::Cluster;
-            PictureText { view, subjects: subjects(view), is_recorded: true, ..PictureText::default() }
+            PictureText { view, subjects: view.whole_subject(), is_recorded: true, ..PictureText::default() }
         };
         text.exercise_pictures.push((part.id.clone(), picture));
     }
@@ -98,8 +97,8 @@ pub(super) fn assign_with_defaults(
     for beat in text.beats.iter().rev() {
         let (table, start) = (tables.entry(beat.id.clone()).or_default(), run.moment_of_mark(&beat.id).unwrap_or(0));
         let view = *table.view.get_or_insert(View::Cluster);
-        table.subject.get_or_insert_with(|| subjects(view));
-        table.real_time.get_or_insert(is_real_time(view) || end > start + SLOW_MOTION_EVENTS_MAX);
+        table.subject.get_or_insert_with(|| view.whole_subject());
+        table.real_time.get_or_insert(view.is_real_time() || end > start + SLOW_MOTION_EVENTS_MAX);
         end = start;
     }
     assign(text, None, run, sources, (tables, None))?;
@@ -112,11 +111,6 @@ pub(super) fn set_cast(text: &mut SceneText, cast: &Cast) {
     let exercises = text.exercise_pictures.iter_mut().map(|(_, picture)| picture);
     let ends = [text.hook.as_mut().map(|it| &mut it.picture), text.summary.as_mut().map(|it| &mut it.picture)];
     steps.chain(exercises).chain(ends.into_iter().flatten()).for_each(|picture| picture.cast.clone_from(cast));
-}
-
-/// Whether a view plays by the simulated clock, unless its table says otherwise.
-fn is_real_time(view: View) -> bool {
-    view == View::Cluster || view.close_up().is_some() && view != View::Fences
 }
 
 fn located(name: &str, problem: &str) -> String {
@@ -213,7 +207,7 @@ impl Table {
             subjects: self.subject.clone().unwrap_or_else(|| base.subjects.clone()),
             ideas: self.shows.clone().unwrap_or_else(|| base.ideas.clone()),
             partition: self.partition.clone().or_else(|| base.partition.clone()).filter(|name| !name.is_empty()),
-            real_time: self.real_time.or(self.view.map(is_real_time)).unwrap_or(base.real_time),
+            real_time: self.real_time.or(self.view.map(View::is_real_time)).unwrap_or(base.real_time),
             is_recorded: base.is_recorded,
             follows: self.follows.clone(),
             since: self.since.clone().or_else(|| base.since.clone()),

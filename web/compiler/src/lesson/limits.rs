@@ -110,17 +110,28 @@ fn parse(text: &str) -> Result<Scenario, String> {
     if let Some(problem) = parsed.problems.first() {
         return Err(problem.to_string());
     }
-    if let Some(line) = parsed.scenario.lines.get(COMMANDS_MAX) {
+    check_commands(&parsed.scenario)?;
+    Ok(parsed.scenario)
+}
+
+/// Plays a script that has been read already. Unlike [`Runs::play`], it lets the cluster refuse commands.
+pub(crate) fn play_at_most(script: &Scenario) -> Result<Run, String> {
+    check_commands(script)?;
+    let run = script.play_at_most(SCRIPT_EVENTS_MAX);
+    check_length(&run)?;
+    Ok(run)
+}
+
+fn check_commands(script: &Scenario) -> Result<(), String> {
+    if let Some(line) = script.lines.get(COMMANDS_MAX) {
         return Err(format!("line {}: a lesson's script can have at most {COMMANDS_MAX} commands", line.number));
     }
-    if let Some(line) =
-        parsed.scenario.lines.iter().find(|line| line.statement.unscoped().is_some_and(has_large_values))
-    {
+    if let Some(line) = script.lines.iter().find(|line| line.statement.unscoped().is_some_and(has_large_values)) {
         return Err(format!("line {}: a lesson's records can have at most {VALUE_BYTES_MAX} bytes", line.number));
     }
     // Events cost more in a large cluster, so its size is checked before anything is played.
     let (mut topics, mut default) = (BTreeMap::new(), 1);
-    for line in &parsed.scenario.lines {
+    for line in &script.lines {
         let Some(command) = line.statement.as_command() else { continue };
         let (topic, partitions) = match command {
             Command::Cluster(cluster) => {
@@ -138,8 +149,7 @@ fn parse(text: &str) -> Result<Scenario, String> {
         *count = usize::from(partitions).max(*count);
         check_partitions(topics.values().sum(), line.number)?;
     }
-    check_traffic(&parsed.scenario)?;
-    Ok(parsed.scenario)
+    check_traffic(script)
 }
 
 /// Reaching the limit on events takes seconds, so its usual cause is refused before anything is played.
@@ -181,19 +191,27 @@ fn check_partitions(count: usize, line: u32) -> Result<(), String> {
     Ok(())
 }
 
-fn check_run(run: &Run) -> Result<(), String> {
-    let line = |moment| run.executed_at(moment).map_or(1, |executed| executed.line.number);
+fn line_at(run: &Run, moment: usize) -> u32 {
+    run.executed_at(moment).map_or(1, |executed| executed.line.number)
+}
+
+fn check_length(run: &Run) -> Result<(), String> {
     if run.is_cut() {
-        let (line, seconds) = (line(run.len()), run.end().tick.0 / 1_000);
+        let (line, seconds) = (line_at(run, run.len()), run.end().tick.0 / 1_000);
         return Err(format!(
             "line {line}: this runs too long for a lesson. It reaches the limit at {seconds} s of simulated time, so \
              wait less or send fewer records"
         ));
     }
+    Ok(())
+}
+
+fn check_run(run: &Run) -> Result<(), String> {
+    check_length(run)?;
     for (event, moment) in run.events().iter().zip(1..) {
         if let EventKind::Refused(refusal) = event.kind {
             let reason = run.end().names().resolve(words::refused(refusal));
-            return Err(format!("line {}: the cluster refuses this command. {reason}", line(moment)));
+            return Err(format!("line {}: the cluster refuses this command. {reason}", line_at(run, moment)));
         }
     }
     if run.end().brokers.is_empty() {

@@ -8,7 +8,7 @@
 
 mod document;
 mod edit;
-mod limits;
+pub(crate) mod limits;
 mod markdown;
 mod problem;
 #[cfg(test)]

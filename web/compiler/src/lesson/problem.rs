@@ -36,17 +36,25 @@ impl Problem {
             let (name, heading) = place.split_once(", ").unwrap_or((place, ""));
             let file = document.files().into_iter().find(|file| file.name == name)?;
             let (line, message) = split_line(message).unwrap_or_else(|| (search(file.text, heading, message), message));
-            let message = without_command_list(message);
-            let stop = if message.ends_with(['.', '?']) { "" } else { "." };
-            Some(Problem::at(file.line + line, sentence_case(format!("{message}{stop}"))))
+            Some(Problem::at(file.line + line, as_sentence(message)))
         };
         located().unwrap_or_else(|| Problem::new(error))
     }
+
+    /// Reads `line N: MESSAGE`, about a script that stands alone.
+    pub(crate) fn in_script(error: &str) -> Self {
+        match split_line(error) {
+            Some((line, message)) => Problem::at(line, as_sentence(message)),
+            None => Problem::new(as_sentence(error)),
+        }
+    }
 }
 
-/// The list of all commands would bury the suggestion that follows it.
-fn without_command_list(message: &str) -> String {
-    message.replace(&Expected::CommandWord.to_string(), "a command")
+/// It leaves out the list of all commands, which would bury the suggestion that follows it.
+fn as_sentence(message: &str) -> String {
+    let message = message.replace(&Expected::CommandWord.to_string(), "a command");
+    let stop = if message.ends_with(['.', '?']) { "" } else { "." };
+    sentence_case(format!("{message}{stop}"))
 }
 
 fn split_line(message: &str) -> Option<(usize, &str)> {

@@ -1,0 +1,186 @@
+//! An author's own script: its limits, and the picture that shows what it is about.
+
+use std::sync::Arc;
+
+use kafka_lab_model::ids::{PartitionId, TopicName};
+use kafka_lab_sim::command::Command;
+use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::scenario::Statement;
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_sim::world::World;
+use kafka_lab_view::cast::Cast;
+use kafka_lab_view::frame::{Term, Terms};
+use kafka_lab_view::ideas::{OMIT, is_election};
+use kafka_lab_view::refusal::describe_refusal;
+
+use super::{Figure, FigureError, Staging, between, marks};
+use crate::lesson::{BYTES_MAX, Problem, Runs, limits};
+use crate::pacing::beat::Beat;
+use crate::picture::{PictureText, View};
+
+const TITLE: &str = "A Kafka scenario";
+/// More would take minutes to show one by one.
+const SLOW_MOTION_EVENTS_MAX: usize = 150;
+
+/// Plays a script within the limits of a teacher's lesson.
+///
+/// # Errors
+/// The first line that is invalid, is refused or exceeds a limit.
+pub fn play_script(text: &str) -> Result<Arc<Run>, FigureError> {
+    if text.len() > BYTES_MAX {
+        return Err(FigureError::new("script", format!("A script can have at most {} KiB.", BYTES_MAX >> 10)));
+    }
+    Runs::default().play(text).map_err(|error| {
+        let Problem { line, message } = Problem::in_script(&error);
+        let line = line.map(|number| {
+            let written = text.lines().nth(number.saturating_sub(1)).unwrap_or_default();
+            (number as u32, written.trim().chars().take(200).collect())
+        });
+        FigureError { attribute: "script", line, message: for_figure(&message) }
+    })
+}
+
+fn for_figure(message: &str) -> String {
+    message.replace("a lesson", "a figure").replace("A lesson", "A figure")
+}
+
+/// Reads the commands of a link in the author's prose, and tries them at this moment.
+///
+/// # Errors
+/// Why they can't be carried out, in words for the reader.
+pub fn read_commands(text: &str, run: &Run, moment: usize, cast: &Cast) -> Result<Vec<Statement>, String> {
+    let (mut scenario, moment) = run.scenario_to(moment);
+    let world = run.world_at(moment);
+    let parse = |line: &dyn Fn(&str) -> String| {
+        let lines: Vec<String> = split_commands(text).into_iter().map(line).collect();
+        let parsed = scenario.parse_insertion(world.names(), &lines.join("\n"));
+        match parsed.problems.iter().find(|problem| !problem.is_warning()) {
+            Some(problem) => Err(Problem::in_script(&problem.to_string()).message),
+            None => Ok(parsed.scenario),
+        }
+    };
+    // A name may also be a word of the language.
+    let added = parse(&|line| cast.to_ids(line)).or_else(|error| parse(&str::to_owned).map_err(|_| error))?;
+    let statements: Vec<Statement> = added.statements().cloned().collect();
+    if statements.is_empty() {
+        return Err("There is no command to run.".to_owned());
+    }
+    scenario.lines.extend(added.lines);
+    let played = limits::play_at_most(&scenario).map_err(|error| for_figure(&Problem::in_script(&error).message))?;
+    let refusal = played.events().iter().skip(moment).find_map(|event| match event.kind {
+        EventKind::Refused(refusal) => Some(refusal),
+        _ => None,
+    });
+    match refusal {
+        Some(refusal) => Err(cast.caption(describe_refusal(&world, &statements, refusal))),
+        None => Ok(statements),
+    }
+}
+
+/// At new lines, and at semicolons outside quotes.
+fn split_commands(text: &str) -> Vec<&str> {
+    let (mut is_quoted, mut is_escaped) = (false, false);
+    let is_end = |letter: char| {
+        is_quoted ^= letter == '"' && !is_escaped;
+        is_escaped = letter == '\\' && !is_escaped;
+        letter == '\n' || letter == ';' && !is_quoted
+    };
+    text.split(is_end).map(str::trim).collect()
+}
+
+impl Figure {
+    /// # Errors
+    /// The first attribute that names something that the run doesn't have.
+    pub fn of_script(run: &Arc<Run>, staging: &Staging) -> Result<Figure, FigureError> {
+        let (world, whole) = (run.end(), 0..run.len());
+        let end = staging.stretch(run, whole.clone(), 0)?.end;
+        let first_mark = marks(run, &whole).first().map(|(_, moment)| *moment).filter(|moment| *moment < end);
+        let moments = staging.stretch(run, whole, first_mark.unwrap_or_else(|| setup_end(run)))?;
+        let (view, partition) = subject(world);
+        let view = if staging.partition.trim().is_empty() { view } else { View::Logs };
+        staging.check_hiding([view].into_iter())?;
+        let shown = Beat::all(run).into_iter().take(moments.end).skip(moments.start).filter(|beat| !beat.routine);
+        let mut picture = PictureText {
+            view,
+            subjects: view.whole_subject(),
+            partition: partition.map(|id| id.to_string()),
+            real_time: view.is_real_time() || shown.count() > SLOW_MOTION_EVENTS_MAX,
+            is_recorded: true,
+            step_start: moments.start,
+            moments: moments.clone(),
+            cast: controller_names(world),
+            ..PictureText::default()
+        };
+        staging.apply(&mut picture, run)?;
+        picture.ideas.push(format!("{OMIT} {} {}", TopicName::OFFSETS, TopicName::TRANSACTIONS));
+        Ok(Figure {
+            title: TITLE.to_owned(),
+            run: Arc::clone(run),
+            terms: staging.terms(relevant_terms(run, moments.start)),
+            stops: between(&moments, marks(run, &moments).into_iter().map(|(_, moment)| moment)),
+            moments,
+            pictures: vec![picture],
+        })
+    }
+}
+
+/// Just before the first command that does more than declare something or wait.
+fn setup_end(run: &Run) -> usize {
+    let is_setup = |statement: &Statement| match statement.unscoped() {
+        Some(command) => matches!(
+            command,
+            Command::Cluster(_)
+                | Command::Topic { .. }
+                | Command::Name { .. }
+                | Command::Producer { .. }
+                | Command::Consumer { .. }
+                | Command::Config { .. }
+                | Command::Network { .. }
+                | Command::Schedule(_)
+                | Command::Mark { .. }
+                | Command::Wait { .. }
+        ),
+        None => matches!(statement, Statement::NodeIds(_)),
+    };
+    run.executed().iter().find(|executed| !is_setup(&executed.line.statement)).map_or(run.len(), |first| first.from)
+}
+
+/// The replicas of the one partition that is written to, the cluster for several, or else the partitions side by side.
+fn subject(world: &World) -> (View, Option<PartitionId>) {
+    let all = world.partitions_of_users();
+    let has_records = |id: &PartitionId| world.partition(*id).brokers().any(|replica| replica.log.log_end().0 > 0);
+    let is_replicated =
+        |id: &PartitionId| world.partition(*id).brokers().any(|it| it.known.partition.replicas.len() > 1);
+    let written: Vec<PartitionId> = all.iter().copied().filter(has_records).collect();
+    match (all.as_slice(), written.as_slice()) {
+        ([only], _) => (View::Logs, Some(*only)),
+        (_, [only]) if is_replicated(only) && world.groups().is_empty() => (View::Logs, Some(*only)),
+        _ if all.iter().any(is_replicated) => (View::Cluster, None),
+        _ => (View::Logs, None),
+    }
+}
+
+/// Leaves out what plays no part after `start`.
+fn relevant_terms(run: &Run, start: usize) -> Terms {
+    let mut terms = Terms::ALL.after_scene().without(Term::Batch).without(Term::LogEndOffset);
+    terms = terms.without(Term::TransactionLog);
+    if !run.events().iter().any(|event| matches!(event.kind, EventKind::SegmentRolled { .. })) {
+        terms = terms.without(Term::Segment);
+    }
+    if !run.events().iter().any(|event| is_election(&event.kind)) {
+        terms = terms.without(Term::LeaderEpoch);
+    }
+    let is_about_controllers = run.events().iter().skip(start).any(|event| is_election(&event.kind));
+    if !is_about_controllers && run.end().controllers.len() <= 1 {
+        terms = terms.without(Term::Controller);
+    }
+    terms
+}
+
+fn controller_names(world: &World) -> Cast {
+    let mut cast = Cast::default();
+    for id in world.controllers.keys() {
+        cast.rename(&id.to_string(), &format!("controller {}", id.0));
+    }
+    cast
+}
