@@ -16,5 +16,5 @@ pub use clock::{Idle, Schedule};
 pub use kafka_lab_content::pacing::{beat, clock};
 pub use keys::{KEYS, KeyAction};
 pub use playback::Playback;
-pub use player::Player;
+pub use player::{Excerpt, Player};
 pub use reel::Reel;

@@ -4,6 +4,7 @@
 //! call its commands. What moves on the stage does not pass through here: the stage asks the player
 //! once an animation frame.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{ConsumerIndex, Offset, PartitionId, Tick};
@@ -16,7 +17,7 @@ use kafka_lab_view::words::Sentence;
 use leptos::prelude::*;
 
 use super::beat::Moment;
-use super::player::{Player, PlayerCommand};
+use super::player::{Excerpt, Player, PlayerCommand};
 use super::reel::{Direction, Reel};
 use super::storyboard::Panel;
 use web_drawing::pictures::stage::layout::Stop;
@@ -124,8 +125,26 @@ impl Playback {
         Signal::derive(move || self.reel.with(Reel::end))
     }
 
+    /// The first and the last moment that can be shown.
+    pub fn bounds(self) -> Range<Moment> {
+        self.reel.track();
+        self.with_player(Player::bounds)
+    }
+
     pub fn is_at_end(self) -> bool {
-        self.moment.get() >= self.reel.read().end()
+        self.moment.get() >= self.bounds().end
+    }
+
+    /// Stays within the excerpt until another run is loaded.
+    pub(crate) fn confine(self, excerpt: Excerpt) {
+        self.player.update_value(|player| player.confine(excerpt));
+        self.reel.notify();
+        self.tell();
+    }
+
+    /// Whether the code that its picture needs has arrived.
+    pub fn is_illustrated(self) -> bool {
+        self.illustrate.get().is_some() || !self.picture().is_some_and(|picture| picture.needs_ideas())
     }
 
     /// Carries out a command and tells the signals.
@@ -217,8 +236,7 @@ impl Playback {
         if self.picture.get_untracked().as_deref() == picture.as_ref() {
             return;
         }
-        let needs_ideas = picture.as_ref().is_some_and(|new| !new.ideas.is_empty() || !new.subjects.is_empty());
-        if needs_ideas && self.illustrate.get_untracked().is_none() {
+        if picture.as_ref().is_some_and(PictureText::needs_ideas) && self.illustrate.get_untracked().is_none() {
             super::ideas::load(self.illustrate);
         }
         let partition = |picture: Option<&PictureText>| {

@@ -1,6 +1,7 @@
 //! The player: a plain struct with commands, moved on by a delta. It knows no window and no clock,
 //! so it is tested without either.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use super::beat::{Beat, BeatKind, Moment};
@@ -9,6 +10,18 @@ use super::clock::Schedule;
 /// The speeds that the transport offers, slowest first, and how they are shown.
 pub const SPEEDS: [(f64, &str); 5] =
     [(0.25, "0.25\u{d7}"), (0.5, "0.5\u{d7}"), (1.0, "1\u{d7}"), (2.0, "2\u{d7}"), (4.0, "4\u{d7}")];
+
+/// Long enough to read a caption.
+const LINGER_MS: f64 = 2_000.0;
+
+/// The part of a run that a player stays within.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Excerpt {
+    /// Both ends can be shown.
+    pub moments: Range<Moment>,
+    /// Playing waits a little at each of these, ascending, and then continues by itself.
+    pub lingers_at: Vec<Moment>,
+}
 
 /// What the learner can ask of a player.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -50,6 +63,9 @@ pub struct Player {
     pub stops: Arc<[Moment]>,
     /// A question is open here: playing ends there, but a seek may go past it.
     pub held_at: Option<Moment>,
+    excerpt: Option<Excerpt>,
+    /// How much longer it lingers where it is.
+    linger_ms: f64,
 }
 
 impl Player {
@@ -66,14 +82,70 @@ impl Player {
             motion: true,
             stops: Arc::default(),
             held_at: None,
+            excerpt: None,
+            linger_ms: 0.0,
         }
     }
 
     /// Puts another run in place and stands at `moment`, paused.
     pub fn load(&mut self, beats: Arc<[Beat]>, moment: Moment) {
         self.schedule = Schedule::of(beats, false);
-        (self.stops, self.held_at, self.haste) = (Arc::default(), None, 1.0);
+        (self.stops, self.held_at, self.haste, self.excerpt) = (Arc::default(), None, 1.0, None);
         self.seek(moment);
+    }
+
+    /// Pauses at the nearest moment of the excerpt, and never leaves it until another run is loaded.
+    pub fn confine(&mut self, excerpt: Excerpt) {
+        self.excerpt = Some(excerpt);
+        self.seek(self.moment);
+    }
+
+    /// The first and the last moment that it can show.
+    #[must_use]
+    pub fn bounds(&self) -> Range<Moment> {
+        let end = self.schedule.end();
+        self.excerpt.as_ref().map_or(Moment::START..end, |it| it.moments.start.min(end)..it.moments.end.min(end))
+    }
+
+    fn clamp(&self, moment: Moment) -> Moment {
+        let bounds = self.bounds();
+        moment.clamp(bounds.start, bounds.end)
+    }
+
+    /// How long it takes to play from the start of its bounds to here, and to their end, at the usual speed.
+    #[must_use]
+    pub fn elapsed_and_total_ms(&self) -> (f64, f64) {
+        let (bounds, lingers) = (self.bounds(), self.lingers());
+        let start_ms = self.schedule.rest_ms(bounds.start);
+        let passed = lingers.iter().filter(|moment| self.has_shown(**moment)).count();
+        let elapsed_ms = self.clock_ms - start_ms + passed as f64 * LINGER_MS - self.linger_ms;
+        (elapsed_ms, self.schedule.rest_ms(bounds.end) - start_ms + lingers.len() as f64 * LINGER_MS)
+    }
+
+    /// The moment that is shown after this share of the playing time, from 0 to 1.
+    #[must_use]
+    pub fn moment_at(&self, fraction: f64) -> Moment {
+        let bounds = self.bounds();
+        if fraction <= 0.0 || fraction >= 1.0 {
+            return if fraction <= 0.0 { bounds.start } else { bounds.end };
+        }
+        let mut clock_ms = self.schedule.rest_ms(bounds.start) + fraction * self.elapsed_and_total_ms().1;
+        for moment in self.lingers() {
+            match clock_ms - self.schedule.rest_ms(*moment) {
+                ..0.0 => break,
+                ..LINGER_MS => return *moment,
+                _ => clock_ms -= LINGER_MS,
+            }
+        }
+        self.clamp(self.schedule.moment_at(clock_ms))
+    }
+
+    fn lingers(&self) -> &[Moment] {
+        self.excerpt.as_ref().map_or(&[], |excerpt| &excerpt.lingers_at)
+    }
+
+    fn has_shown(&self, moment: Moment) -> bool {
+        moment < self.moment || moment == self.moment && self.clock_ms >= self.schedule.rest_ms(moment)
     }
 
     /// The way to `goal` plays in ten seconds, if twice as fast is enough for that.
@@ -85,6 +157,12 @@ impl Player {
     /// The way to `goal` takes no longer than this, however fast that is.
     pub(super) fn limit_duration(&mut self, goal: Moment, duration_ms: f64) {
         self.haste = ((self.schedule.rest_ms(goal) - self.schedule.rest_ms(self.moment)) / duration_ms).max(1.0);
+    }
+
+    /// How many times faster than usual it plays.
+    #[must_use]
+    pub fn pace(&self) -> f64 {
+        self.speed * self.haste
     }
 
     /// True while [`Player::advance`] would change something.
@@ -132,17 +210,24 @@ impl Player {
     /// Lets `delta_ms` of the learner's time pass.
     pub fn advance(&mut self, delta_ms: f64) {
         let Some(goal) = self.goal else { return };
-        let goal_ms = self.schedule.rest_ms(goal);
-        self.clock_ms = (self.clock_ms + delta_ms.max(0.0) * self.speed * self.haste).min(goal_ms);
-        self.moment = self.schedule.moment_at(self.clock_ms).clamp(self.moment, goal);
-        if self.clock_ms >= goal_ms {
-            self.moment = goal;
-            self.pause();
+        let delta_ms = delta_ms.max(0.0) * self.pace();
+        if self.linger_ms > 0.0 {
+            self.linger_ms = (self.linger_ms - delta_ms).max(0.0);
+            return;
+        }
+        let next =
+            self.lingers().iter().copied().find(|moment| !self.has_shown(*moment)).map_or(goal, |it| it.min(goal));
+        let next_ms = self.schedule.rest_ms(next);
+        self.clock_ms = (self.clock_ms + delta_ms).min(next_ms);
+        self.moment = self.schedule.moment_at(self.clock_ms).clamp(self.moment, next);
+        if self.clock_ms >= next_ms {
+            self.moment = next;
+            if next == goal { self.pause() } else { self.linger_ms = LINGER_MS }
         }
     }
 
     fn play(&mut self) {
-        if self.moment >= self.schedule.end() {
+        if self.moment >= self.bounds().end {
             self.seek(Moment::START);
         }
         let next = self.stops.iter().copied().find(|stop| *stop > self.moment);
@@ -151,7 +236,7 @@ impl Player {
 
     fn play_until(&mut self, moment: Moment) {
         let held_at = self.held_at.filter(|held_at| self.moment <= *held_at);
-        let moment = moment.min(self.schedule.end()).min(held_at.unwrap_or(self.schedule.end()));
+        let moment = self.clamp(moment).min(held_at.unwrap_or(self.schedule.end()));
         if moment <= self.moment {
             return self.seek(moment);
         }
@@ -161,8 +246,7 @@ impl Player {
 
     /// Stops where it is; a half-shown event is finished at once, so that what is paused can be read.
     fn pause(&mut self) {
-        self.goal = None;
-        self.playing = false;
+        (self.goal, self.playing, self.linger_ms) = (None, false, 0.0);
         if self.schedule.shown(self.moment, self.clock_ms) < 1.0 {
             self.clock_ms = self.schedule.rest_ms(self.moment);
         }
@@ -170,7 +254,7 @@ impl Player {
 
     fn step(&mut self) {
         let from = self.goal.filter(|_| !self.playing).unwrap_or(self.moment);
-        let next = self.schedule.step_after(from);
+        let next = self.clamp(self.schedule.step_after(from));
         if !self.motion {
             return self.seek(next);
         }
@@ -183,10 +267,9 @@ impl Player {
     }
 
     fn seek(&mut self, moment: Moment) {
-        self.moment = moment.min(self.schedule.end());
+        self.moment = self.clamp(moment);
         self.clock_ms = self.schedule.rest_ms(self.moment);
-        self.goal = None;
-        self.playing = false;
+        (self.goal, self.playing, self.linger_ms) = (None, false, 0.0);
     }
 
     fn seek_if(&mut self, moment: Option<Moment>) {

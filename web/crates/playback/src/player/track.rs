@@ -1,5 +1,7 @@
 //! The scrub track: the run as ticks, one an event, long and coloured for those that changed a mark.
 
+use std::ops::Range;
+
 use crate::player::beat::{BeatKind, Moment};
 use crate::player::clock::Schedule;
 use web_drawing::paint::element::number;
@@ -13,7 +15,7 @@ pub struct Track {
     /// The events that are drawn, ascending: what the eye follows, or all.
     events: Vec<usize>,
     kinds: Vec<BeatKind>,
-    end: Moment,
+    bounds: Range<Moment>,
 }
 
 /// How a tick looks.
@@ -76,10 +78,15 @@ pub const TRACK_HEIGHT: u16 = 24;
 impl Track {
     #[must_use]
     pub fn of(schedule: &Schedule) -> Self {
+        Track::within(schedule, Moment::START..schedule.end())
+    }
+
+    #[must_use]
+    pub fn within(schedule: &Schedule, bounds: Range<Moment>) -> Self {
         let beats = schedule.beats();
-        let events: Vec<usize> = (0..beats.len()).filter(|event| schedule.is_eye(*event)).collect();
+        let events: Vec<usize> = (bounds.start.0..bounds.end.0).filter(|event| schedule.is_eye(*event)).collect();
         let kinds = events.iter().map(|event| beats[*event].kind).collect();
-        Track { events, kinds, end: schedule.end() }
+        Track { events, kinds, bounds }
     }
 
     /// Where a moment stands: at the tick of the last event that has happened.
@@ -96,9 +103,9 @@ impl Track {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "between 0 and the events' number")]
         let happened = places.round() as usize;
         if happened == self.events.len() {
-            return self.end;
+            return self.bounds.end;
         }
-        happened.checked_sub(1).map_or(Moment::START, |last| Moment(self.events[last] + 1))
+        happened.checked_sub(1).map_or(self.bounds.start, |last| Moment(self.events[last] + 1))
     }
 
     fn share(&self, happened: usize) -> Share {

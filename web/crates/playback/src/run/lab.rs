@@ -4,6 +4,7 @@ mod experiments;
 mod links;
 mod recorded;
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{EventId, GroupIndex};
@@ -20,7 +21,7 @@ use kafka_lab_view::words::{self, Sentence};
 
 use super::moves::moves;
 use super::reel::reel_of;
-use crate::player::{Moment, Playback};
+use crate::player::{Excerpt, Moment, Playback};
 use kafka_lab_content::picture::Pacing;
 use leptos::prelude::*;
 use web_platform::content::{ChallengeText, PracticeText};
@@ -53,6 +54,8 @@ pub struct Lab {
     left_at: StoredValue<Moment>,
     /// Where playing the lesson stops to let the learner read.
     stops: StoredValue<Arc<[Moment]>>,
+    /// The only part of the lesson that is shown, if it isn't all of it.
+    excerpt: StoredValue<Option<Excerpt>>,
     /// Where the last act ends: another act comes after it, also while it is still being shown.
     act_ends: StoredValue<Option<Moment>>,
     /// An event that the drawer speaks of, as long as this moment is shown.
@@ -89,7 +92,12 @@ impl Lab {
     /// Plays a script, and stands at its start.
     #[must_use]
     pub fn new(script: &str) -> Self {
-        let timeline = Timeline::of_runs(Arc::new(Scenario::parse(script).scenario.play()), None);
+        Lab::of_run(Arc::new(Scenario::parse(script).scenario.play()))
+    }
+
+    #[must_use]
+    pub fn of_run(run: Arc<Run>) -> Self {
+        let timeline = Timeline::of_runs(run, None);
         let playback = Playback::new(reel_of(timeline.run(Timeline::TRUNK), None));
         let lab = Lab {
             playback,
@@ -98,6 +106,7 @@ impl Lab {
             beside: RwSignal::new(Timeline::TRUNK),
             left_at: StoredValue::new(Moment::START),
             stops: StoredValue::new(Arc::default()),
+            excerpt: StoredValue::new(None),
             act_ends: StoredValue::new(None),
             chosen: RwSignal::new(None),
             comparing: RwSignal::new(false),
@@ -397,9 +406,27 @@ impl Lab {
             reel.beats = Pacing::real_time_until(run.len(), &picture).apply(&reel.beats, run);
         }
         self.playback.load(reel, moment);
+        let excerpt = self.excerpt.get_value().filter(|_| untrack(|| self.root()) == Timeline::TRUNK);
         if branch == Timeline::TRUNK {
+            excerpt.into_iter().for_each(|excerpt| self.playback.confine(excerpt));
             self.playback.stop_at(self.stops.get_value());
+        } else if let Some(Excerpt { moments, .. }) = excerpt {
+            // A fork starts where the excerpt does, and has its own end.
+            self.playback.confine(Excerpt { moments: moments.start..Moment(run.len()), lingers_at: Vec::new() });
         }
+    }
+
+    /// Shows only this part of the lesson. Moments keep their numbers. Call it before anything is played.
+    pub fn confine(self, excerpt: Excerpt) {
+        self.excerpt.set_value(Some(excerpt.clone()));
+        self.playback.confine(excerpt);
+    }
+
+    /// The first and the last moment of the lesson that can be shown.
+    #[must_use]
+    pub fn lesson_bounds(self) -> Range<Moment> {
+        let excerpt = self.excerpt.read_value().as_ref().map(|excerpt| excerpt.moments.clone());
+        excerpt.unwrap_or_else(|| Moment::START..Moment(self.lesson().len()))
     }
 
     /// Sets the lesson's pacing. Call it before anything is played.

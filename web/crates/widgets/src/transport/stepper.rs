@@ -34,12 +34,18 @@ pub struct StopReplay {
     pub replay: Callback<()>,
 }
 
-/// Positions are moments, and only the events on the track take up room.
+/// Positions count moments from the first that can be shown, and only the events on the track take up room.
 #[derive(Clone, Copy)]
 struct EventCursor {
     playback: Playback,
     track: Memo<Track>,
     stop: Option<StopReplay>,
+}
+
+impl EventCursor {
+    fn first(self) -> usize {
+        self.playback.bounds().start.0
+    }
 }
 
 impl Cursor for EventCursor {
@@ -48,16 +54,16 @@ impl Cursor for EventCursor {
     }
 
     fn position(self) -> usize {
-        self.playback.moment.get().0
+        self.playback.moment.get().0.saturating_sub(self.first())
     }
 
     fn length(self) -> usize {
-        self.playback.reel.read().end().0
+        self.playback.bounds().end.0 - self.first()
     }
 
     fn label(self) -> String {
         if let Some(place_at) = self.playback.reel.with(|reel| reel.place_at.clone()) {
-            return place_at(Moment(self.position()));
+            return place_at(self.playback.moment.get());
         }
         let at = clock(self.playback.frame.get().tick);
         format!("{at} \u{b7} {} {} {} {}", words::EVENT, self.position(), words::OF, self.length())
@@ -71,11 +77,12 @@ impl Cursor for EventCursor {
     }
 
     fn offers_replay(self) -> bool {
-        self.stop.is_some_and(|stop| stop.is_offered.get())
+        let is_excerpt = self.playback.bounds() != (Moment::START..self.playback.end().get());
+        self.stop.map_or_else(|| is_excerpt && self.playback.is_at_end(), |stop| stop.is_offered.get())
     }
 
     fn seek(self, position: usize) {
-        self.playback.seek(Moment(position));
+        self.playback.seek(Moment(untrack(|| self.first()) + position));
     }
 
     fn step(self) {
@@ -91,11 +98,11 @@ impl Cursor for EventCursor {
     }
 
     fn fraction(self) -> f64 {
-        self.track.read().share_of(Moment(self.position()))
+        self.track.read().share_of(self.playback.moment.get())
     }
 
     fn position_at(self, fraction: f64) -> usize {
-        self.track.read().moment_at(fraction).0
+        self.track.read().moment_at(fraction).0 - self.first()
     }
 }
 
@@ -104,7 +111,7 @@ impl Cursor for EventCursor {
 pub fn Transport(playback: Playback, forking: Option<Forking>) -> impl IntoView {
     let kind = RwSignal::new(BeatKind::JUMPS[0]);
     let is_open = RwSignal::new(false);
-    let track = Memo::new(move |_| playback.reel.with(|_| playback.with_player(|it| Track::of(&it.schedule))));
+    let track = Memo::new(move |_| playback.with_player(|it| Track::within(&it.schedule, playback.bounds())));
     let cursor = EventCursor { playback, track, stop: use_context() };
     use_window_event(ev::keydown, move |event| {
         match (asked_by(&event), forking) {

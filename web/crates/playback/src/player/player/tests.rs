@@ -160,3 +160,45 @@ fn an_empty_run_can_be_commanded() {
         assert_eq!((player.moment, player.is_moving()), (Moment(0), false));
     }
 }
+
+#[test]
+fn an_excerpt_is_never_left_and_is_played_again_from_its_start() {
+    let mut player = player();
+    player.confine(Excerpt { moments: Moment(1)..Moment(3), lingers_at: Vec::new() });
+    for _ in 0..2 {
+        player.command(PlayerCommand::Play);
+        let seen = run(&mut player);
+        assert_eq!((seen[0], player.moment), (Moment(1), Moment(3)));
+    }
+    for (command, moment) in [
+        (PlayerCommand::Step, 3),
+        (PlayerCommand::Next(BeatKind::Append), 3),
+        (PlayerCommand::Seek(Moment(0)), 1),
+        (PlayerCommand::Back, 1),
+        (PlayerCommand::PlayUntil(Moment(4)), 3),
+    ] {
+        player.command(command);
+        run(&mut player);
+        assert_eq!(player.moment, Moment(moment), "{command:?}");
+    }
+}
+
+#[test]
+fn lingering_is_part_of_the_playing_time() {
+    let mut player = player();
+    player.confine(Excerpt { moments: Moment(0)..Moment(4), lingers_at: vec![Moment(3)] });
+    let (_, total_ms) = player.elapsed_and_total_ms();
+    assert_eq!(total_ms, player.schedule.total_ms() + LINGER_MS);
+    player.command(PlayerCommand::Play);
+    let (mut played_ms, mut lingered_ms) = (0.0, 0.0);
+    while player.playing {
+        player.advance(1.0);
+        played_ms += 1.0;
+        assert!((player.elapsed_and_total_ms().0 - played_ms).abs() < 3.0, "at {played_ms} ms");
+        if player.linger_ms > 0.0 {
+            assert_eq!((player.moment, player.moment_at(played_ms / total_ms)), (Moment(3), Moment(3)));
+            lingered_ms += 1.0;
+        }
+    }
+    assert_eq!((lingered_ms, player.moment), (LINGER_MS, Moment(4)));
+}
