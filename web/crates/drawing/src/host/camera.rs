@@ -14,6 +14,11 @@ use crate::paint::viewport::Viewport;
 pub(super) struct Camera {
     /// The box, which scrolls up and down if the picture is higher.
     frame: HtmlElement,
+    /// Has everything else in it.
+    picture: HtmlElement,
+    /// The height that the picture is scaled down to, if it must be.
+    pub height_max: Option<f64>,
+    shrinkage: f64,
     pub scroller: HtmlElement,
     /// Has the size of the scrolled plane.
     extent: HtmlElement,
@@ -34,6 +39,9 @@ impl Camera {
         let plane = |name| child(frame, name);
         Some(Camera {
             frame: frame.clone(),
+            picture: child(frame, ".picture")?,
+            height_max: None,
+            shrinkage: 1.0,
             scroller: child(frame, ".stage-scroll")?,
             extent: child(frame, ".stage-extent")?,
             planes: [plane(".plane.is-back")?, plane(".plane.is-scrolled")?, plane(".plane.is-front")?],
@@ -64,6 +72,10 @@ impl Camera {
             }
             set(&self.buttons, "transform", states.map(|(now, goal)| transform(0.0, now.scale / goal.scale)))?;
         }
+        let shrinkage = self.height_max.map_or(1.0, |height| (height / now.height.max(1.0)).min(1.0));
+        if std::mem::replace(&mut self.shrinkage, shrinkage) != shrinkage {
+            self.picture.style().set_property("transform", &transform(0.0, shrinkage))?;
+        }
         self.expects_scroll &= now != goal;
         if (goal.scroll - self.scroll_left).abs() > 0.5 && goal != old_goal {
             (self.scroll_left, self.expects_scroll) = (goal.scroll.round(), now != goal);
@@ -93,7 +105,7 @@ impl Camera {
 
     /// From the window's coordinates to those of the planes that don't scroll.
     pub(super) fn locate(&self, client: Point) -> Point {
-        let (bounds, scale) = (self.scroller.get_bounding_client_rect(), self.written[0].scale);
+        let (bounds, scale) = (self.scroller.get_bounding_client_rect(), self.written[0].scale * self.shrinkage);
         point((client.x - bounds.left()) / scale, (client.y - bounds.top()) / scale)
     }
 }

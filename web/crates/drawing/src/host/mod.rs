@@ -47,6 +47,8 @@ pub struct BoxSize {
     /// The height that a picture should have, where the page sets `--stage-fills: 1`. Elsewhere the box's height
     /// follows the picture's.
     pub height_to_fill: Option<f64>,
+    /// The page sets `--stage-shrinks: 1`, so a picture that fits at no level of detail is scaled instead of scrolled.
+    pub shrinks: bool,
 }
 
 impl BoxSize {
@@ -54,11 +56,13 @@ impl BoxSize {
     fn of(frame: &Element) -> Option<BoxSize> {
         const SCROLLBAR_PX: f64 = 10.0;
         let (width, height) = (f64::from(frame.client_width()), f64::from(frame.client_height()));
-        let fills = window().get_computed_style(frame).ok()??.get_property_value("--stage-fills").ok()?;
+        let style = window().get_computed_style(frame).ok()??;
+        let is_set = |property| style.get_property_value(property).is_ok_and(|value| value.trim() == "1");
+        let shrinks = is_set("--stage-shrinks");
         // A small box has no height to spare, and on a phone a scrollbar takes none.
-        let scrollbar = if width < 560.0 || height < 400.0 { 0.0 } else { SCROLLBAR_PX };
-        let height_to_fill = Some(height - scrollbar).filter(|_| fills.trim() == "1");
-        Some(BoxSize { width, height, height_to_fill }).filter(|_| width > 0.0)
+        let scrollbar = if width < 560.0 || height < 400.0 || shrinks { 0.0 } else { SCROLLBAR_PX };
+        let height_to_fill = Some(height - scrollbar).filter(|_| is_set("--stage-fills"));
+        Some(BoxSize { width, height, height_to_fill, shrinks }).filter(|_| width > 0.0)
     }
 }
 
@@ -74,6 +78,8 @@ pub struct Host {
     pub reader_scroll: RwSignal<Option<f64>>,
     /// The picture should reserve slots for the buttons of its [`stage_area`].
     pub has_slots: bool,
+    /// Its area will never have buttons, so a picture may leave their slots out.
+    pub is_buttonless: bool,
     surface: StoredValue<Option<Surface>, LocalStorage>,
     slots: RwSignal<Vec<Slot>>,
     is_measuring: StoredValue<bool>,
@@ -98,6 +104,7 @@ impl Host {
             is_moving: RwSignal::new(false),
             reader_scroll: RwSignal::new(None),
             has_slots: area.is_some(),
+            is_buttonless: use_context::<Buttonless>().is_some(),
             surface: StoredValue::new_local(None),
             slots: RwSignal::default(),
             is_measuring: StoredValue::new(false),
@@ -202,6 +209,10 @@ impl Host {
         .into_any()
     }
 }
+
+/// In the context of a picture that is only watched.
+#[derive(Clone, Copy, Debug)]
+pub struct Buttonless;
 
 #[derive(Clone)]
 struct StageArea {

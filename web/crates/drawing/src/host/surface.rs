@@ -163,6 +163,7 @@ impl Surface {
 
     pub(super) fn resize(&mut self, size: BoxSize) {
         (self.size, self.is_size_stale) = (size, self.is_resizing_box());
+        self.camera.height_max = Some(size.height).filter(|_| size.shrinks);
     }
 
     /// The box has followed the picture to a new height.

@@ -2,7 +2,7 @@
 
 use kafka_lab_view::words;
 use leptos::prelude::*;
-use web_drawing::caption::caption_links;
+use web_drawing::caption::{caption_links, publish_caption};
 use web_drawing::host::{Host, STILL_WIDTHS, Surface};
 use web_drawing::pictures::stage::layers::{self, More};
 use web_drawing::pictures::stage::{View, still};
@@ -22,6 +22,7 @@ use super::controller::StageController;
 pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl IntoView {
     let (host, idle) = (Host::without_clock(), RwSignal::new(None::<Idle>));
     let view = View { has_buttons: host.has_slots, ..View::of_width(STILL_WIDTHS[0]) };
+    let view = if host.is_buttonless { view.without_buttons() } else { view };
     let controller = StoredValue::new_local(StageController::new(playback, more, view));
     let update = move |change: &dyn Fn(&mut StageController, &mut Surface)| {
         host.update(|surface| controller.try_update_value(|controller| change(controller, surface)));
@@ -62,6 +63,7 @@ pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl I
             update(handle);
         }
     };
+    publish_caption(move || playback.frame.read().caption.to_string());
     let said = |idle: Idle| format!("{} {}", words::duration(idle.passes_ms), stage_words::PASSES);
     let stills = |index: usize| {
         let (frame, view) = (playback.frame.get(), View::of_width(STILL_WIDTHS[index]));

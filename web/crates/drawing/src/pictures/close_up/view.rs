@@ -3,7 +3,7 @@
 use std::mem::{discriminant, take};
 use std::sync::Arc;
 
-use crate::caption::caption_links;
+use crate::caption::{caption_links, publish_caption};
 use crate::sentence::with_identifiers;
 use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::CloseUp;
@@ -68,6 +68,7 @@ pub fn CloseUpView(
         on_select.run(Press { target: button.target, record, anchor });
     });
     let caption = Memo::new(move |_| frame.read().caption.clone());
+    publish_caption(move || caption.get());
     let second = Memo::new(move |_| frame.read().now.0 / 1_000);
     let description = Memo::new(move |_| {
         second.track();

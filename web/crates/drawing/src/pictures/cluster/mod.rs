@@ -33,3 +33,9 @@ pub fn picture(frame: &ClusterFrame, width_px: f64, height_px: f64) -> String {
     shapes.extend(layers::moving(frame, frame.now, &layout, true));
     svg_text::of_shapes(&shapes, layout.bounds, &frame.describe())
 }
+
+/// Whether some layout is no higher than this.
+#[must_use]
+pub fn fits(frame: &ClusterFrame, width_px: f64, height_px: f64) -> bool {
+    layout::Layout::new(&frame.state, width_px, height_px).bounds.height <= height_px
+}

@@ -10,7 +10,7 @@ use web_platform::build::IS_BROWSER;
 use super::controller::{ClusterController, Selection};
 use super::layout::Pin;
 use super::turns::{Turn, Turns};
-use crate::caption::caption_links;
+use crate::caption::{caption_links, publish_caption};
 use crate::host::Host;
 use crate::sentence::with_identifiers;
 
@@ -45,7 +45,8 @@ pub fn ClusterView(
         Some(_) => |_| true,
     };
     let host = Host::animated();
-    let controller = StoredValue::new_local(ClusterController::new(host.has_slots, is_selectable));
+    let has_slots = host.has_slots && !host.is_buttonless;
+    let controller = StoredValue::new_local(ClusterController::new(has_slots, is_selectable));
     Effect::new(move |_| {
         let (frame, selected, Some(size)) = (frame.get(), selected.get(), host.size.get()) else { return };
         let (now, mut controller) = (clock.map_or(frame.now, |clock| clock.get()), controller.write_value());
@@ -63,6 +64,7 @@ pub fn ClusterView(
         still_sizes.map(|sizes| super::picture(&frame.get(), sizes[index].0, sizes[index].1)).unwrap_or_default()
     };
     let caption = Memo::new(move |_| frame.get().caption.clone());
+    publish_caption(move || caption.get());
     let described_at = StoredValue::new(0.0);
     let description = Memo::new(move |last: Option<&String>| {
         let (frame, playing) = (frame.get(), playing.get());

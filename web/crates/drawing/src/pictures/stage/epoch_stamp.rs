@@ -1,6 +1,7 @@
 //! A leader epoch as a coloured disc, which looks the same in the controller, in a leader and on a record.
 
 use kafka_lab_model::ids::LeaderEpoch;
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::frame::picture::EpochTick;
 
 use super::instruments::Block;
@@ -49,11 +50,11 @@ pub(super) fn of_leader(epoch: LeaderEpoch) -> Block {
 }
 
 /// The latest ticks that fit, from left to right. A past epoch without records is hollow.
-pub(super) fn counter(ticks: &[EpochTick], width: f64, metrics: &Metrics) -> Block {
+pub(super) fn counter(ticks: &[EpochTick], width: f64, metrics: &Metrics, cast: &Cast) -> Block {
     let radius = metrics.pick(21.0, 14.0);
     let Some((current, past)) = ticks.split_last() else { return Block::default() };
-    let leader = current.leader.map_or("no leader".to_owned(), |id| format!("broker {id} leads"));
-    let words_px = width_px("broker 1 leads", TextStyle::Bold) + 8.0;
+    let leader = current.leader.map_or("no leader".to_owned(), |id| cast.label(format!("broker {id} leads")));
+    let words_px = width_px("broker 1 leads", TextStyle::Bold).max(width_px(&leader, TextStyle::Bold)) + 8.0;
     let step = 2.0 * PAST_PX + ARROW_PX;
     let shown = (((width - 2.0 * radius - words_px) / step).max(0.0) as usize).min(past.len());
     let (mut block, mut x) = (Block::default(), 0.0);

@@ -1,5 +1,6 @@
 //! Draws instruments side by side, wrapped to a width.
 
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::frame::picture::{Chip, Counter, Instrument, Knob, Parcel, Row, Tone};
 
 use super::epoch_stamp;
@@ -61,7 +62,7 @@ impl Block {
 }
 
 /// `host` keeps the shapes' keys apart from those of other bodies.
-pub(super) fn draw(host: &Host, instruments: &[Instrument], width: f64, metrics: &Metrics) -> Block {
+pub(super) fn draw(host: &Host, instruments: &[Instrument], width: f64, metrics: &Metrics, cast: &Cast) -> Block {
     let blocks = instruments.iter().enumerate().map(|(index, instrument)| {
         let pen = Pen { host, index, width, metrics };
         match instrument {
@@ -76,7 +77,7 @@ pub(super) fn draw(host: &Host, instruments: &[Instrument], width: f64, metrics:
             Instrument::Table { label, rows, slots } => pen.titled(label, Tone::Quiet, pen.table(rows, *slots)),
             Instrument::Chips { label, chips } => pen.chips(label, chips),
             Instrument::Note { text, tone } => pen.text(text, TextStyle::Bold, *tone),
-            Instrument::EpochCounter(ticks) => epoch_stamp::counter(ticks, width, metrics),
+            Instrument::EpochCounter(ticks) => epoch_stamp::counter(ticks, width, metrics, cast),
             Instrument::EpochStamp(epoch) => epoch_stamp::of_leader(*epoch),
         }
     });

@@ -113,6 +113,8 @@ pub struct View {
     pub flanks: Flanks,
     /// Machines keep a slot for a button.
     pub has_buttons: bool,
+    /// Dimmed clients are drawn even without buttons, so that they don't come and go while it plays.
+    pub keeps_idle_clients: bool,
     /// Only tapes that reach into these heights are drawn: for when very much moves.
     pub heights: Option<(f64, f64)>,
 }
@@ -122,6 +124,16 @@ impl View {
     #[must_use]
     pub fn of_width(width_px: f64) -> Self {
         View { width_px, has_buttons: true, ..View::default() }
+    }
+
+    /// A stage that is only watched.
+    #[must_use]
+    pub fn without_buttons(self) -> Self {
+        View { has_buttons: false, keeps_idle_clients: true, ..self }
+    }
+
+    fn draws_idle_clients(&self) -> bool {
+        self.has_buttons || self.keeps_idle_clients
     }
 
     /// The same stage at a stop.
@@ -250,7 +262,7 @@ impl Layout {
         // A dimmed client that holds nothing is only there for its button.
         members.retain(|it| {
             let is_named = is_compact && it.relevance > Relevance::Other;
-            view.has_buttons || is_named || !it.is_quiet || it.column() == 1 || !it.instruments.is_empty()
+            view.draws_idle_clients() || is_named || !it.is_quiet || it.column() == 1 || !it.instruments.is_empty()
         });
         let are_files = frame.tapes.iter().any(|tape| matches!(tape.id, TapeId::File(_)));
         if !are_files {

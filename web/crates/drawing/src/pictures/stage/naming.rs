@@ -29,8 +29,8 @@ impl<'a> Naming<'a> {
         match self.cast.label_of(&id) {
             Some(label) => label.to_owned(),
             // Beside labels, a script's own name needs no kind either.
-            None if name != id && *self.cast != Cast::default() => name,
-            None => self.names.resolve(labels::endpoint(node)),
+            None if name != id && *self.cast != Cast::default() => self.cast.name(&name),
+            None => self.resolve(labels::endpoint(node)),
         }
     }
 

@@ -10,8 +10,13 @@ use crate::paint::svg_text::document;
 /// The whole picture of a frame on a stage of the view's size.
 #[must_use]
 pub fn picture(layers: &[Layer], frame: &Frame, view: &View, label: &str) -> String {
-    let layout = Layout::of(frame, view);
-    let shapes = layers::draw(layers, frame, &layout);
+    of_layout(layers, frame, &Layout::of(frame, view), label)
+}
+
+/// In the layout's own units, so it isn't enlarged.
+#[must_use]
+pub fn of_layout(layers: &[Layer], frame: &Frame, layout: &Layout, label: &str) -> String {
+    let shapes = layers::draw(layers, frame, layout);
     let viewport = Bounds { x: layout.scroll_px, y: 0.0, width: layout.width_px, height: layout.height_px };
     document(&shapes, viewport, Some(layout.clip_window()), label)
 }

@@ -1,5 +1,6 @@
 //! The input, the output with its markers, and what a `read_committed` reader gets of it.
 
+use kafka_lab_view::cast::Cast;
 use kafka_lab_view::close_up::{Entry, EntryState, Fences, Ledger};
 
 use super::super::drawing::{BAND, Drawing, PADDING, around};
@@ -56,15 +57,15 @@ fn border(columns: &[(i64, f64)], offset: i64) -> f64 {
 }
 
 /// How a topic's machine looks, and which broker that is.
-pub(super) fn broker(ledger: &Ledger) -> ((&'static str, Icon), String) {
+pub(super) fn broker(ledger: &Ledger, cast: &Cast) -> ((&'static str, Icon), String) {
     match ledger.leader {
-        Some(id) => (("cv-leading", Icon::Broker), format!("on broker {id}")),
+        Some(id) => (("cv-leading", Icon::Broker), cast.label(format!("on broker {id}"))),
         None => (("cv-crashed", Icon::Stopped), "no leader".to_owned()),
     }
 }
 
 fn add_broker(drawing: &mut Drawing, ledger: &Ledger, area: Bounds) {
-    let (look, note) = broker(ledger);
+    let (look, note) = broker(ledger, &drawing.cast);
     drawing.add_machine(&format!("topic/{}", ledger.name), area, look, [&ledger.name, &note]);
 }
 
@@ -126,7 +127,7 @@ fn add_input_log(drawing: &mut Drawing, fences: &Fences, area: Bounds, origin: P
 /// The input with its band at the left. Where records don't fit, their number takes the first one's place.
 pub(super) fn add_input_row(drawing: &mut Drawing, fences: &Fences, row: Bounds, origin: Point) {
     const COUNT: f64 = 22.0;
-    let (ledger, ((class, _), note)) = (&fences.input, broker(&fences.input));
+    let (ledger, ((class, _), note)) = (&fences.input, broker(&fences.input, &drawing.cast));
     let is_low = row.height < INPUT_ROW;
     let note = if ledger.leader.is_none() { note } else { format!("committed {}", fences.committed) };
     let (band, notes) = if is_low && ledger.leader.is_some() { (72.0, vec![]) } else { (92.0, vec![note]) };
@@ -182,7 +183,7 @@ pub(super) fn add_output(drawing: &mut Drawing, fences: &Fences, layout: &Layout
     let hidden = hidden(ledger, &columns);
     if hidden > 0 && layout.output.width >= 270.0 {
         let note = label(-PADDING, 21.0, format!("+{hidden} older"), "on-band").right_aligned();
-        let ((class, _), _) = broker(ledger);
+        let ((class, _), _) = broker(ledger, &drawing.cast);
         drawing.add(Shape::new("older".into(), point(layout.output.right(), layout.output.y), class).text(note));
     }
     if layout.has_transactions {

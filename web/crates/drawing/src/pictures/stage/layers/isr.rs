@@ -16,7 +16,14 @@ use crate::pictures::stage::naming::Naming;
 const BRIDGE: f64 = 4.5;
 
 fn words(frame: &Frame) -> Option<String> {
-    let set = in_sync_set(frame)?;
+    let mut set = in_sync_set(frame)?;
+    // A broker with a name has no number in the picture. The bracket shows which ones these are.
+    if frame.picture.cast.names_brokers() {
+        let replicas =
+            || frame.tapes.iter().chain(&frame.picture.hidden_logs).filter_map(|tape| tape.standing.as_ref());
+        let in_sync = replicas().filter(|standing| standing.membership.is_in()).count();
+        set = format!("ISR: {in_sync} of {}", replicas().count());
+    }
     Some(Naming::of(frame).resolve(in_sync_floor(frame).map_or_else(|| set.clone(), |floor| format!("{set}, {floor}"))))
 }
 

@@ -30,7 +30,12 @@ impl Layout {
             [Instrument::Table { label, rows, .. }] => {
                 (label.as_str(), Block::wrapped(rows.iter().map(entry).collect(), inner, 16.0), PADDING, HEADING + 4.0)
             }
-            _ => ("", instruments::draw(&Host::Cleaner, &all, inner - end, &self.metrics), end + 2.0 * PADDING, 4.0),
+            _ => (
+                "",
+                instruments::draw(&Host::Cleaner, &all, inner - end, &self.metrics, &self.cast),
+                end + 2.0 * PADDING,
+                4.0,
+            ),
         };
         let height = (y + content.height + 6.0).max(if self.fit.is_dense() { HEADING } else { HEADING + ENTRY + 14.0 });
         let mut panel =
@@ -49,7 +54,7 @@ impl Layout {
         let mut blocks = vec![Block::of(shape("actor/cleaner").text(name), name_px, ENTRY)];
         match all {
             [Instrument::Table { rows, .. }] => blocks.extend(rows.iter().map(entry)),
-            _ => blocks.push(instruments::draw(&Host::Cleaner, all, width - name_px - 20.0, &self.metrics)),
+            _ => blocks.push(instruments::draw(&Host::Cleaner, all, width - name_px - 20.0, &self.metrics, &self.cast)),
         }
         let content = Block::wrapped(blocks, width - 10.0, 10.0);
         let area = rect(0.0, 0.0, width, content.height + 6.0);

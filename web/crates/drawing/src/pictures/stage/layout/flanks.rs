@@ -34,7 +34,7 @@ impl Flanks {
         {
             return Flanks::default();
         }
-        let is_drawn = |frame: &Frame, node| view.has_buttons || !frame.picture.quiet.contains(&node);
+        let is_drawn = |frame: &Frame, node| view.draws_idle_clients() || !frame.picture.quiet.contains(&node);
         let has = |side| {
             stops.iter().any(|Stop { frame, .. }| {
                 frame.actors.iter().any(|it| side_of(it.id) == Some(side) && is_drawn(frame, it.id))

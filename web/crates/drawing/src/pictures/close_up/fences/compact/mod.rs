@@ -48,7 +48,7 @@ fn add_head(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
         drawing.add_chip(source, area, drawing.is_idle(source));
     }
     if layout.is_input_folded {
-        let ((class, icon), note) = logs::broker(ledger);
+        let ((class, icon), note) = logs::broker(ledger, &drawing.cast);
         let (class, note) = if ledger.leader.is_some() { (FOLDED, "") } else { (class, note.as_str()) };
         drawing.add(machine::chip(format!("topic/{}", ledger.name), input, (class, icon), [&ledger.name, note]));
     } else {
@@ -88,7 +88,7 @@ fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
 /// Returns where the open record is.
 fn add_output(drawing: &mut Drawing, fences: &Fences, layout: &Layout) -> Option<Bounds> {
     let (ledger, area, entrance) = (&fences.output, layout.log(), layout.entrance(false));
-    let ((class, _), mut note) = logs::broker(ledger);
+    let ((class, _), mut note) = logs::broker(ledger, &drawing.cast);
     let hidden = logs::hidden(ledger, &logs::columns(ledger, area));
     if hidden > 0 && ledger.leader.is_some() {
         note = format!("+{hidden} older");
