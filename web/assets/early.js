@@ -9,6 +9,7 @@ try {
 }
 if (embed) {
   document.documentElement.dataset.embed = "";
+  if (new URLSearchParams(embed[1]).get("figure") === "1") document.documentElement.dataset.figure = "";
   chosen += `&theme=auto&text=&${embed[1]}`;
 }
 for (const [name, value] of new URLSearchParams(chosen)) {

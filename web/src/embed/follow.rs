@@ -4,6 +4,7 @@ use std::cell::RefCell;
 
 use leptos::prelude::*;
 
+use super::figure;
 use super::gradebook::Gradebook;
 use super::host::Host;
 use super::report::{Progress, Report, State};
@@ -11,6 +12,7 @@ use super::seen::Seen;
 use super::session::Shown;
 use super::statement::{Activity, Grade};
 use web_platform::animation::wall_ms;
+use web_playback::player::Moment;
 use web_playback::run::lab::Lab;
 
 /// While a run plays, its state is told this often.
@@ -19,9 +21,14 @@ const STATE_EVERY_MS: f64 = 250.0;
 pub(super) fn tell_state(host: Host, shown: Shown) {
     let Shown { lab, steps, has_prose, .. } = shown;
     let (ready, seen) = (shown.ready.get_value(), Seen::none_of(shown.borders.get_value()));
+    let bounds = untrack(|| lab.playback.bounds());
+    let is_single_step = steps.is_some() && bounds.end.0 < ready.end && bounds.start < bounds.end;
+    let last_own = Moment(if is_single_step { bounds.end.0 - 1 } else { usize::MAX });
     let last = RefCell::new(None::<(f64, State)>);
     Effect::new(move |_| {
-        let by_moment = || seen.at(lab.lesson_moment().0).and_then(|at| ready.beats.get(at).cloned());
+        // A single step ends where the next begins, and is still itself there.
+        let moment = lab.lesson_moment().min(last_own).0;
+        let by_moment = || seen.at(moment).and_then(|at| ready.beats.get(at).cloned());
         let state = State {
             scene: ready.scene.clone(),
             beat: steps.filter(|_| has_prose).map_or_else(by_moment, |steps| steps.current_name()),
@@ -29,11 +36,12 @@ pub(super) fn tell_state(host: Host, shown: Shown) {
             end: lab.playback.end().get().0,
             playing: lab.playback.playing.get(),
             forked: lab.is_forked(),
+            figure: shown.caption.map(|caption| figure::state(lab, caption)),
         };
         let now_ms = wall_ms();
         let goes_on = |(at_ms, before): &(f64, State)| {
-            let moved_on = State { moment: state.moment, ..before.clone() };
-            *before == state || state.playing && moved_on == state && now_ms - at_ms < STATE_EVERY_MS
+            let has_only_moved = before.without_progress() == state.without_progress();
+            *before == state || state.playing && has_only_moved && now_ms - at_ms < STATE_EVERY_MS
         };
         if !last.borrow().as_ref().is_some_and(goes_on) {
             host.tell(&Report::State(state.clone()));

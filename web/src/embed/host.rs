@@ -126,7 +126,22 @@ impl Host {
 
     /// Tells of a problem, once. `answers` is the id of the message that it is about.
     pub(super) fn report(self, problem: &Problem, answers: &Value) {
-        let said = Misunderstanding::of(problem, answers);
+        self.report_once(Misunderstanding::of(problem, answers));
+    }
+
+    /// Answers a reader's press, which needs an answer each time.
+    pub(super) fn refuse(self, problem: &Problem, answers: &Value) {
+        self.tell(&Report::Error(Misunderstanding::of(problem, answers)));
+    }
+
+    /// Tells of a problem that the frame shows instead of what was asked for.
+    pub(super) fn report_fatal(self, problem: &Problem) {
+        let mut said = Misunderstanding::of(problem, &Value::Nothing);
+        said.fatal = true;
+        self.report_once(said);
+    }
+
+    fn report_once(self, said: Misunderstanding) {
         let is_new = self.0.try_update_value(|inside| {
             let is_new =
                 inside.reported.len() < PROBLEMS_MOST && !inside.reported.iter().any(|other| other.is_as(&said));

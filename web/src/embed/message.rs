@@ -8,13 +8,18 @@ use web_drawing::paint::element::number;
 use web_platform::route::EmbedTarget;
 
 /// What the page around the frame can ask for.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Order {
     Load(Load),
     Play,
+    /// To a mark.
+    PlayTo(String),
+    /// Runs these commands at the moment that is shown.
+    Do(String),
     Pause,
     Seek(Place),
-    Theme(Theme),
+    /// With the author's colours, if they change too.
+    Theme(Theme, Option<String>),
     /// Whether to fill the frame's height instead of asking for one.
     Fit(bool),
     /// The host has received the message with this id.
@@ -38,9 +43,11 @@ pub(super) enum Given {
     Run(String),
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Place {
     Moment(usize),
+    /// Of the playing time, from 0 to 1.
+    Fraction(f64),
     /// The beginning of a step.
     Beat(String),
 }
@@ -54,7 +61,7 @@ pub(super) struct Heard {
     pub(super) problems: Vec<Problem>,
 }
 
-const TYPES: &[&str] = &["load", "play", "pause", "seek", "theme", "fit", "ack"];
+const TYPES: &[&str] = &["load", "play", "pause", "seek", "theme", "fit", "ack", "do"];
 const IN_ALL: [&str; 4] = ["ns", "v", "id", "type"];
 
 /// Whether a message means this lab at all.
@@ -78,10 +85,11 @@ fn version_of(message: &Received) -> Result<(), Problem> {
 fn order_of(message: &Received, problems: &mut Vec<Problem>) -> Option<Order> {
     let kind = message.field("type");
     let (order, known): (Option<Order>, &'static [&'static str]) = match kind.text() {
-        Some("play") => (Some(Order::Play), &[]),
+        Some("play") => (kept(optional_text("play.to", message.field("to")), problems).map(play), &["to"]),
+        Some("do") => (kept(text("do.commands", message.field("commands")), problems).map(Order::Do), &["commands"]),
         Some("pause") => (Some(Order::Pause), &[]),
-        Some("seek") => (kept(seek(message), problems).map(Order::Seek), &["moment", "beat"]),
-        Some("theme") => (kept(theme(message), problems).map(Order::Theme), &["theme"]),
+        Some("seek") => (kept(seek(message), problems).map(Order::Seek), &["moment", "beat", "fraction"]),
+        Some("theme") => (kept(theme(message), problems), &["theme", "colors"]),
         Some("fit") => (kept(fit(message), problems).map(Order::Fit), &["fit"]),
         Some("ack") => (kept(count("ack.answers", message.field("answers")), problems).map(Order::Ack), &["answers"]),
         Some("load") => (load(message, problems).map(Order::Load), &["scene", "beat", "script", "run"]),
@@ -101,7 +109,16 @@ fn kept<T>(result: Result<T, Problem>, problems: &mut Vec<Problem>) -> Option<T>
     result.map_err(|problem| problems.push(problem)).ok()
 }
 
+fn play(to: Option<String>) -> Order {
+    to.map_or(Order::Play, Order::PlayTo)
+}
+
 fn seek(message: &Received) -> Result<Place, Problem> {
+    match message.field("fraction") {
+        Value::Nothing => {}
+        Value::Number(fraction) if (0.0..=1.0).contains(fraction) => return Ok(Place::Fraction(*fraction)),
+        other => return Err(Problem::value("seek.fraction", shown(other), Expected::Size { least: "0", most: "1" })),
+    }
     match (message.field("moment"), message.field("beat")) {
         (moment, Value::Nothing) if *moment != Value::Nothing => count("seek.moment", moment).map(Place::Moment),
         (Value::Nothing, beat) if *beat != Value::Nothing => text("seek.beat", beat).map(Place::Beat),
@@ -120,10 +137,11 @@ fn fit(message: &Received) -> Result<bool, Problem> {
     }
 }
 
-fn theme(message: &Received) -> Result<Theme, Problem> {
+fn theme(message: &Received) -> Result<Order, Problem> {
     let value = message.field("theme");
     let theme = value.text().and_then(Theme::parse);
-    theme.ok_or_else(|| Problem::value("theme.theme", shown(value), Expected::OneOf(Theme::NAMES)))
+    let theme = theme.ok_or_else(|| Problem::value("theme.theme", shown(value), Expected::OneOf(Theme::NAMES)))?;
+    Ok(Order::Theme(theme, optional_text("theme.colors", message.field("colors"))?))
 }
 
 /// `None` if nothing of it is left to be done.
@@ -151,6 +169,10 @@ fn load(message: &Received, problems: &mut Vec<Problem>) -> Option<Load> {
 
 fn text(place: &str, value: &Value) -> Result<String, Problem> {
     value.text().map(str::to_owned).ok_or_else(|| Problem::value(place, shown(value), Expected::Text))
+}
+
+fn optional_text(place: &str, value: &Value) -> Result<Option<String>, Problem> {
+    if *value == Value::Nothing { Ok(None) } else { text(place, value).map(Some) }
 }
 
 fn written_scene(place: &str, value: &Value) -> Result<EmbedTarget, Problem> {

@@ -1,8 +1,10 @@
 //! What the address of a frame asks for: `?beat=fold&theme=dark&panels=prose,drawer`.
 
+use kafka_lab_content::figure::Staging;
 use kafka_lab_view::link::Place;
 
 use super::address::VISIT;
+use super::colors::Colors;
 use super::problem::{Expected, Problem};
 use web_platform::query::PARAMS;
 use web_platform::route::Query;
@@ -41,6 +43,12 @@ pub(super) struct Options {
     pub(super) pass_percent: u32,
     /// The start of every xAPI activity id.
     pub(super) activity: String,
+    /// Only the picture of one step or stretch, on the host's background. The host draws the controls.
+    pub(super) figure: bool,
+    /// The author's own script, as text.
+    pub(super) script: Option<String>,
+    pub(super) staging: Staging,
+    pub(super) colors: Colors,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -83,6 +91,15 @@ const NAMES: &[&str] = &[
     "pass",
     "activity",
     "experiments",
+    "figure",
+    "script",
+    "view",
+    "partition",
+    "hide",
+    "names",
+    "from",
+    "to",
+    "colors",
 ];
 pub(super) const CHALLENGE_PREFIX: &str = "challenge-";
 const PANELS: &[&str] = &["prose", "drawer"];
@@ -127,6 +144,10 @@ impl Default for Options {
             attempt: None,
             pass_percent: 70,
             activity: "urn:kafka-lab:".to_owned(),
+            figure: false,
+            script: None,
+            staging: Staging::default(),
+            colors: Colors::default(),
         }
     }
 }
@@ -138,6 +159,11 @@ impl Options {
         let mut problems = Vec::new();
         for (name, value) in &query.0 {
             problems.extend(options.read(name, value).err());
+        }
+        if options.figure {
+            let (panels, attempt) = (Panels::default(), None);
+            let quiet = Options { panels, attempt, controls: false, autoplay: false, storage: false, ..options };
+            return (Options { only: true, fit: true, ..quiet }, problems);
         }
         // An exercise can't be done without its text.
         let is_exercise = |beat: &str| beat == "build" || beat.starts_with(CHALLENGE_PREFIX);
@@ -178,6 +204,15 @@ impl Options {
             }
             "activity" if is_iri(value) => value.clone_into(&mut self.activity),
             "activity" => return Err(not(Expected::Iri)),
+            "figure" => self.figure = switch(value).ok_or_else(|| not(Expected::OneOf(SWITCH)))?,
+            "script" => self.script = Some(value.to_owned()),
+            "view" => value.clone_into(&mut self.staging.view),
+            "partition" => value.clone_into(&mut self.staging.partition),
+            "hide" => value.clone_into(&mut self.staging.hide),
+            "names" => value.clone_into(&mut self.staging.names),
+            "from" => value.clone_into(&mut self.staging.from),
+            "to" => value.clone_into(&mut self.staging.to),
+            "colors" => self.colors = Colors::parse(value).ok_or_else(|| not(Expected::Colors))?,
             // The embedded page reads these itself.
             PARAMS | VISIT => {}
             _ if web_platform::query::IN_LINKS.contains(&name) => {}

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use kafka_lab_content::figure::FigureError;
 use kafka_lab_sim::command;
 
 /// One thing that was not understood. What was understood beside it holds.
@@ -20,8 +21,10 @@ pub(super) enum Wrong {
     Value { found: String, expected: Expected },
     /// A line of a script.
     Line(command::Problem),
-    /// Of a link to a run, in words.
+    /// Of a link to a run, or of an author's commands, in words.
     Link(String),
+    /// An author's mistake, which the frame shows instead of a picture.
+    Figure(FigureError),
     /// A saved attempt that can't be restored.
     Attempt,
     /// From the window that may speak, and not in this lab's words.
@@ -47,6 +50,8 @@ pub(super) enum Expected {
     Origin,
     /// The start of an xAPI activity id.
     Iri,
+    /// A list of colours.
+    Colors,
     /// One of two fields, not both and not none.
     OneField(&'static str, &'static str),
 }
@@ -64,6 +69,7 @@ impl Problem {
     pub(super) fn line_and_column(&self) -> Option<(u32, u32)> {
         match &self.wrong {
             Wrong::Line(problem) => Some((problem.line, problem.column)),
+            Wrong::Figure(FigureError { line: Some((line, _)), .. }) => Some((*line, 1)),
             _ => None,
         }
     }
@@ -78,6 +84,7 @@ impl fmt::Display for Problem {
             Wrong::Value { found, expected } => write!(f, "found `{found}`; expected {expected}"),
             Wrong::Line(problem) => problem.fmt(f),
             Wrong::Link(said) => f.write_str(said),
+            Wrong::Figure(error) => f.write_str(&error.message),
             Wrong::Attempt => f.write_str("the attempt is damaged or belongs to another scene; starting a new one"),
             Wrong::NotOurs => {
                 f.write_str("a message without ns: \"kafka-lab\"; it was ignored, and so are others like it")
@@ -96,6 +103,7 @@ impl fmt::Display for Expected {
             Expected::Size { least, most } => write!(f, "a number from {least} to {most}"),
             Expected::Origin => f.write_str("an origin, such as https://course.example"),
             Expected::Iri => f.write_str("an absolute IRI, such as https://course.example/kafka/"),
+            Expected::Colors => f.write_str("a list such as leader=RRGGBB, with a number sign before each colour"),
             Expected::OneField(one, other) => write!(f, "either {one} or {other}"),
         }
     }

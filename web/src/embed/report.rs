@@ -108,10 +108,34 @@ pub(super) struct Ready {
     pub(super) practice: Vec<String>,
     pub(super) opener: bool,
     pub(super) end: usize,
+    #[serde(flatten)]
+    pub(super) figure: Option<FigureInfo>,
+}
+
+/// What `ready` adds for a figure.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub(super) struct FigureInfo {
+    pub(super) marks: Vec<String>,
+    /// The route that opens it in the lab.
+    pub(super) link: String,
+}
+
+/// What `state` adds for a figure, whose controls the host draws.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct FigureState {
+    /// Of its playing time, from 0 to 1.
+    pub(super) fraction: f64,
+    pub(super) remaining_ms: f64,
+    pub(super) ended: bool,
+    pub(super) caption: String,
+    /// The last one that was passed.
+    pub(super) mark: Option<String>,
+    pub(super) drawn: bool,
 }
 
 /// How the stage stands.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
 pub(super) struct State {
     pub(super) scene: String,
     /// The step that it stands in, by name; none before the first begins.
@@ -121,6 +145,16 @@ pub(super) struct State {
     pub(super) playing: bool,
     /// Whether another run than the lesson's is shown.
     pub(super) forked: bool,
+    #[serde(flatten)]
+    pub(super) figure: Option<FigureState>,
+}
+
+impl State {
+    /// What is left if time has merely passed.
+    pub(super) fn without_progress(&self) -> State {
+        let figure = self.figure.clone().map(|figure| FigureState { fraction: 0.0, remaining_ms: 0.0, ..figure });
+        State { moment: 0, figure, ..self.clone() }
+    }
 }
 
 /// How far the reader has come.
@@ -147,6 +181,9 @@ pub(super) struct Misunderstanding {
     line: Option<u32>,
     #[serde(skip_serializing_if = "Option::is_none")]
     column: Option<u32>,
+    /// There is nothing to show but this, so no `ready` follows.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) fatal: bool,
 }
 
 impl Ready {
@@ -167,7 +204,7 @@ impl Misunderstanding {
     pub(super) fn of(problem: &Problem, answers: &Value) -> Self {
         let (line, column) = problem.line_and_column().unzip();
         let (message, place) = (problem.to_string(), problem.place.clone());
-        Misunderstanding { message, place, answers: answers.clone(), line, column }
+        Misunderstanding { message, place, answers: answers.clone(), line, column, fatal: false }
     }
 
     /// Whether it says the same, whatever it answers.

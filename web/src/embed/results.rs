@@ -30,14 +30,17 @@ pub(super) fn report_results(session: Session, scene: SceneId, text: &Arc<SceneT
     if let Some(part) = text.parts.iter().find(|part| Some(&part.id) == single.as_ref()) {
         return grade_exercise(&book, scene, part);
     }
+    let mut borders = None;
     let (counted, activity) = match text.beats.iter().enumerate().find(|(_, beat)| Some(&beat.id) == single.as_ref()) {
         Some((index, beat)) => {
-            lab.stop_at(Arc::new([steps.border(index + 1)]));
+            let bounds = lab.lesson_bounds();
+            borders = Some(vec![bounds.start.0, bounds.end.0]);
             (index..index + 1, book.activity.child(Kind::Step, &beat.id, &plain(&beat.title)))
         }
         None => (0..steps.main_count(), book.activity.clone()),
     };
-    let seen = use_seen(lab, Seen::none_of((counted.start..=counted.end).map(|beat| steps.border(beat).0).collect()));
+    let borders = borders.unwrap_or_else(|| (counted.start..=counted.end).map(|beat| steps.border(beat).0).collect());
+    let seen = use_seen(lab, Seen::none_of(borders));
     if has_prose {
         count_steps_read(steps, seen, counted.start);
         keep_bookmark(

@@ -5,6 +5,7 @@ use std::cell::Cell;
 use leptos::prelude::*;
 
 use super::address::{VISIT, at_beat, page_route, replace};
+use super::figure;
 use super::follow;
 use super::host::Host;
 use super::message::{self, Given, Load, Order, Place};
@@ -13,6 +14,7 @@ use super::problem::{Expected, Problem, Wrong};
 use super::received::{Received, Value};
 use super::report::{Ready, Report};
 use super::scenario::standalone_run;
+use web_drawing::caption::CaptionText;
 use web_lesson::steps::Steps;
 use web_platform::animation::wants_motion;
 use web_platform::course::SceneId;
@@ -59,12 +61,14 @@ pub(super) struct Shown {
     pub(super) has_prose: bool,
     /// Where a scenario opens if no step is named.
     pub(super) start: Moment,
+    /// A figure's caption, once its picture is on the page.
+    pub(super) caption: Option<CaptionText>,
 }
 
 impl Shown {
     pub(super) fn new(lab: Lab, ready: Ready, borders: Vec<usize>) -> Self {
         let (ready, borders) = (StoredValue::new(ready), StoredValue::new(borders));
-        Shown { lab, ready, borders, steps: None, has_prose: false, start: Moment::START }
+        Shown { lab, ready, borders, steps: None, has_prose: false, start: Moment::START, caption: use_context() }
     }
 
     fn start_of(self, beat: &str) -> Option<Moment> {
@@ -126,7 +130,11 @@ impl Session {
 
     fn carry_out(self, id: Value, order: Order) {
         match (order, self.shown.get_value()) {
-            (Order::Theme(theme), _) => self.set_option("theme", Some(theme.name())),
+            (Order::Theme(theme, colors), _) => {
+                let query = with(&self.query(), "theme", Some(theme.name()));
+                let query = colors.iter().fold(query, |query, colors| with(&query, "colors", Some(colors)));
+                replace(&self.address().with_query(query));
+            }
             (Order::Fit(fit), _) => self.set_option("fit", fit.then_some("1")),
             (Order::Ack(id), _) => self.host.acknowledge(id),
             (Order::Load(Load { scene: Some(target), beat, given }), _) if Some(target) != self.target() => {
@@ -156,8 +164,17 @@ impl Session {
             }),
             (Order::Load(load), Some(shown)) => self.load(shown, id, load),
             (Order::Seek(place), Some(shown)) => self.seek(shown, &id, place),
+            (Order::Play, Some(shown)) if self.options.read_untracked().figure => figure::play(shown.lab),
+            (Order::PlayTo(mark), Some(shown)) => self.answer(&id, figure::play_to(shown.lab, &mark)),
+            (Order::Do(commands), Some(shown)) => self.answer(&id, figure::run_commands(shown.lab, &commands)),
             (Order::Play, Some(shown)) => shown.lab.playback.play(),
             (Order::Pause, Some(shown)) => pause(shown.lab),
+        }
+    }
+
+    fn answer(self, id: &Value, outcome: Result<(), Problem>) {
+        if let Err(problem) = outcome {
+            self.host.refuse(&problem, id);
         }
     }
 
@@ -199,6 +216,10 @@ impl Session {
                     self.host.report(&Problem::value("seek.moment", moment.to_string(), expected), id);
                 }
                 playback.seek(Moment(moment));
+            }
+            Place::Fraction(fraction) => playback.seek(playback.with_player(|player| player.moment_at(fraction))),
+            Place::Beat(mark) if self.options.read_untracked().figure => {
+                self.answer(id, figure::seek_mark(shown.lab, &mark));
             }
             Place::Beat(beat) => {
                 // A script that the host has loaded may have marks of its own.

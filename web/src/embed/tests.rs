@@ -47,8 +47,17 @@ fn an_address_says_what_is_shown_and_how() {
         attempt: Some(String::new()),
         pass_percent: 50,
         activity: "urn:course:".to_owned(),
+        ..Options::default()
     };
     assert_eq!((options, problems), (all, Vec::new()));
+}
+
+#[test]
+fn a_figure_is_one_step_without_panels_controls_or_storage() {
+    let (figure, problems) = options("?figure=1&beat=build&panels=prose&autoplay=1&attempt=x&names=p1%3Dtaxi");
+    assert_eq!((figure.panels, figure.staging.names.as_str(), problems), (Panels::default(), "p1=taxi", Vec::new()));
+    assert!(figure.only && figure.fit && !figure.controls && !figure.autoplay && !figure.storage);
+    assert_eq!(figure.attempt, None);
 }
 
 #[test]
@@ -67,7 +76,8 @@ fn what_an_address_does_not_mean_is_a_problem_and_the_rest_holds() {
             "?at: found `x`; expected a whole number from 0 to 4294967295",
             "?colour: no such name; \
              expected one of beat, theme, panels, controls, autoplay, lang, text, origin, run, at, \
-             brief, design, surprise, params, only, fit, storage, attempt, pass, activity, experiments",
+             brief, design, surprise, params, only, fit, storage, attempt, pass, activity, experiments, \
+             figure, script, view, partition, hide, names, from, to, colors",
         ]
     );
 }
@@ -111,7 +121,7 @@ fn every_order_is_understood() {
     let seek = heard(json!({ "type": "seek", "beat": "pull" }));
     assert_eq!(seek, (Some(Order::Seek(Place::Beat("pull".into()))), vec![]));
     let theme = heard(json!({ "type": "theme", "theme": "dark" }));
-    assert_eq!(theme, (Some(Order::Theme(Theme::Dark)), vec![]));
+    assert_eq!(theme, (Some(Order::Theme(Theme::Dark, None)), vec![]));
     let load = heard(json!({ "type": "load", "scene": "tracer", "script": "send p1 a=1" }));
     let given = Some(Given::Script("send p1 a=1".into()));
     assert_eq!(
@@ -126,8 +136,8 @@ fn what_is_not_understood_is_named_and_what_is_left_is_done() {
     assert_eq!(order, Some(Order::Load(Load { beat: Some("pull".into()), ..Load::default() })));
     assert_eq!(problems, ["load.colour: no such name; expected one of scene, beat, script, run"]);
     let cases = [
-        (json!({ "type": "jump" }), "type: found `jump`; expected one of load, play, pause, seek, theme, fit, ack"),
-        (json!({}), "type: found nothing; expected one of load, play, pause, seek, theme, fit, ack"),
+        (json!({ "type": "jump" }), "type: found `jump`; expected one of load, play, pause, seek, theme, fit, ack, do"),
+        (json!({}), "type: found nothing; expected one of load, play, pause, seek, theme, fit, ack, do"),
         (
             json!({ "type": "seek", "moment": 1.5 }),
             "seek.moment: found `1.5`; expected a whole number from 0 to 4294967295",
@@ -200,7 +210,7 @@ fn every_embeddable_page_survives_the_trip_through_a_frame_address() {
         assert_eq!((page_route(&frame), Options::of(frame.query().unwrap()).1), (page, Vec::new()));
     }
     assert_eq!(EmbedSpec::of(&Route::Front), None);
-    assert!(include_str!("../../embed/embed.js").contains(EmbedSpec::SANDBOX));
+    assert!(include_str!("../../embed/frame.js").contains(EmbedSpec::SANDBOX));
 }
 
 #[test]
@@ -235,7 +245,7 @@ fn a_version_1_attempt_round_trips_and_damage_is_refused() {
 fn what_is_told_has_the_shape_of_version_1() {
     let sent = |report| serde_json::to_value(Message::new(3, &report)).expect("a message is data");
     let scene = "tracer".to_owned();
-    let state = State { scene, beat: None, moment: 2, end: 9, playing: true, forked: false };
+    let state = State { scene, beat: None, moment: 2, end: 9, playing: true, forked: false, figure: None };
     assert_eq!(
         sent(Report::State(state)),
         json!({
