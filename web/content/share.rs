@@ -22,9 +22,17 @@ pub(super) const EMBED: &str = "Embed in a page";
 pub(super) const HTML: &str = "HTML";
 pub(super) const COPY_HTML: &str = "Copy HTML";
 pub(super) const FORMAT: &str = "Kind of HTML";
-pub(super) const FORMATS: [&str; 2] = ["Element", "Plain iframe"];
+pub(super) const FORMATS: [&str; 3] = ["Element", "Plain iframe", "Figure"];
 pub(super) const ELEMENT_NOTE: &str = "Follows your page's theme and reports results to it.";
 pub(super) const IFRAME_NOTE: &str = "For editors that remove scripts, such as Canvas's. It sends no grade.";
+pub(super) const FIGURE_NOTE: &str = "Only the picture, with one play button, for the middle of an article.";
+pub(super) const GALLERY: &str = "See the gallery.";
+/// Each field's label and example.
+pub(super) const NAMES: [&str; 2] = ["Names", "broker 1=London, broker 2=Dublin"];
+pub(super) const HIDE: [&str; 2] = ["Hide", "consumers, high-watermark"];
+pub(super) const CAPTION: [&str; 2] = ["Caption", "the lab's own, which changes"];
+pub(super) const LOOP: &str = "Loop";
+pub(super) const EXPERIMENTS: &str = "Buttons for experiments";
 pub(super) const HEIGHT: &str = "Height in pixels";
 pub(super) const AUTOMATIC: &str = "auto";
 pub(super) const WITH_TEXT: &str = "Text and questions";

@@ -19,8 +19,10 @@ pub(super) const OPEN_SCENE: &str = "Open the first scene";
 pub(super) const EMBED: [&str; 2] = [
     "In a page or on a slide",
     "Press Share on a scene, a step, a challenge or any other experiment. You get a link, and HTML to paste into \
-     your page, with a preview. You can also save the picture as SVG or PNG.",
+     your page, with a preview. A figure is only the picture, with your own names and colours. You can also save \
+     the picture as SVG or PNG.",
 ];
+pub(super) const GALLERY: &str = "Browse the figures";
 pub(super) const EXAMPLE: &str = "See an example course page";
 pub(super) const AUTHOR: [&str; 2] = [
     "Your own lesson",

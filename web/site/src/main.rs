@@ -11,7 +11,7 @@
 //!
 //! How the parts find each other, under any sub-path and from nested pages as `02/index.html`:
 //! - Every file but the pages carries a hash of its content in its name, so hosts may cache it for ever. What other
-//!   people's pages link to has a name that stays: `embed.js`, `example-course/`.
+//!   people's pages link to has a name that stays: `embed.js`, `example-course/`, `figures/`.
 //! - A page names its files relative to its own folder (`../boot-….js` in `02/index.html`).
 //! - `<meta name="kafka-lab-page" content="02">` tells the wasm which page it is on when the address has no fragment.
 //! - `<meta name="kafka-lab-files" content="02.json=../02-1f….json worker.wasm=../worker-8c….wasm">` tells the wasm
@@ -134,7 +134,8 @@ fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
     site.write("404.html", include_bytes!("../404.html"))?;
     let icon = site.add("icon.svg", &files::bytes(Path::new("web/assets/icon.svg"))?)?;
 
-    embed::write(&site, Path::new("web"))?;
+    embed::write_example(&site, Path::new("web"))?;
+    embed::write_gallery(&site, Path::new("web"), &[("{style}", &style), ("{early}", &early), ("{icon}", &icon)])?;
 
     let mut late_files = Vec::new();
     for (name, bytes) in styles::gather_late(Path::new("web"))?.into_iter().chain(content).chain(files::all_of(late)?) {

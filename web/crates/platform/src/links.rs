@@ -76,11 +76,20 @@ pub fn whole_address(route: &Route) -> String {
 
 /// The address of a file of the manual. `None` in the development build and in packages, which don't have the manual.
 pub fn manual_address(file: &str) -> Option<String> {
+    hosted_address(&format!("manual/{file}"))
+}
+
+/// The address of the gallery of figures, which only the hosted site has.
+pub fn gallery_address() -> Option<String> {
+    hosted_address("figures/")
+}
+
+fn hosted_address(path: &str) -> Option<String> {
     #[cfg(not(target_family = "wasm"))]
     if let Some(depth) = use_context::<Depth>() {
-        return Some(format!("{}manual/{file}", depth.site_root()));
+        return Some(format!("{}{path}", depth.site_root()));
     }
-    (IS_HOSTED && package().is_none()).then(|| format!("{}manual/{file}", site_root()))
+    (IS_HOSTED && package().is_none()).then(|| format!("{}{path}", site_root()))
 }
 
 /// The address of the site's folder. Late files are in it, so theirs tells how far down this page is.

@@ -16,6 +16,7 @@ pub mod controls;
 pub mod definition;
 pub mod drawer;
 pub mod dropdown;
+pub mod figure;
 pub mod glossary;
 pub mod inside;
 pub mod language_tabs;

@@ -70,11 +70,13 @@ fn sections(root: Option<&str>, is_hosted: bool) -> AnyView {
     };
     let guide = hosted("teaching-guide.html").map(|address| link(Some(address), words::READ_GUIDE));
     let gradebook = root.map(|_| packages(hosted("downloads/kafka-lab-scorm.zip")));
+    let example = link(root.map(|root| format!("{root}example-course/")), words::EXAMPLE);
+    let examples = (link(hosted("figures/"), words::GALLERY), example);
     let sections = [
         (words::GUIDE, guide.unwrap_or_else(|| note(words::NO_GUIDE))),
         (words::GRADEBOOK, gradebook.unwrap_or_else(|| note(words::NO_DOWNLOAD))),
         (words::PRESENT, link(SceneId::course().next().map(|scene| href(&Route::scene(scene))), words::OPEN_SCENE)),
-        (words::EMBED, link(root.map(|root| format!("{root}example-course/")), words::EXAMPLE)),
+        (words::EMBED, view! { <div class="teachers-actions">{examples}</div> }.into_any()),
         (words::OFFLINE, download("downloads/kafka-lab-offline.html", words::GET_OFFLINE)),
         (words::AUTHOR, link(Some(href(&Route::Author { query: Query::default() })), words::WRITE_LESSON)),
     ]

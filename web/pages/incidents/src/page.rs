@@ -70,6 +70,7 @@ pub(super) fn page(incident: &Incident) -> AnyView {
 
 fn tools(incident: &Incident, remote: RwSignal<Option<CueCommand>>) -> AnyView {
     let target = ShareTarget::new(share::words::INCIDENT, &incident.title, super::route(incident));
+    let target = target.with_script(incident.broken.script.clone());
     let clicker = Callback::new(move |direction| {
         remote.set(Some(if direction == Direction::Next { CueCommand::Next } else { CueCommand::Previous }));
         None

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 
 use super::embed_code::{EmbedCode, EmbedOptions, HEIGHT_PX_MAX, HEIGHT_PX_MIN, IFRAME_HEIGHT_PX};
+use super::figure::figure_section;
 use super::picture::Picture;
 use super::save::SaveButtons;
 use super::{ShareTarget, copy, words};
@@ -60,7 +61,12 @@ fn radio_group(name: &'static str, labels: &[&'static str], selected: RwSignal<u
 }
 
 #[component]
-fn CopyField(class: &'static str, label: &'static str, button: &'static str, text: Signal<String>) -> impl IntoView {
+pub(super) fn CopyField(
+    class: &'static str,
+    label: &'static str,
+    button: &'static str,
+    text: Signal<String>,
+) -> impl IntoView {
     let field = NodeRef::<Textarea>::new();
     // The text that was last copied, and the outcome.
     let attempt = RwSignal::new(None::<(String, &'static str)>);
@@ -86,10 +92,51 @@ fn CopyField(class: &'static str, label: &'static str, button: &'static str, tex
     }
 }
 
+/// The places of the kinds of HTML in [`words::FORMATS`].
+const IFRAME: usize = 1;
+const FIGURE: usize = 2;
+
 #[component]
 fn EmbedSection(target: Signal<ShareTarget>) -> impl IntoView {
-    let (format, height_px, with_text) = (RwSignal::new(0), RwSignal::new(None::<u32>), RwSignal::new(true));
-    let is_iframe = move || format.get() == 1;
+    let (format, frame, figure) = (RwSignal::new(0), FrameChoices::new(), RwSignal::default());
+    let source = Memo::new(move |_| target.read().figure_source());
+    let has_figure = Memo::new(move |_| source.read().is_some());
+    let formats = move || {
+        let offered = &words::FORMATS[..if has_figure.get() { FIGURE + 1 } else { FIGURE }];
+        if format.get_untracked() >= offered.len() {
+            format.set(0);
+        }
+        radio_group(words::FORMAT, offered, format)
+    };
+    let chosen_figure = Memo::new(move |_| source.get().filter(|_| format.get() == FIGURE));
+    let details = move || match chosen_figure.get() {
+        Some(source) => figure_section(source, figure),
+        None => frame_section(target, format, frame),
+    };
+    view! {
+        <Show when=move || target.read().is_embeddable()>
+            <section class="share-formats"><h3>{words::EMBED}</h3>{move || formats()}</section>
+            {move || details()}
+        </Show>
+    }
+}
+
+/// They stay while the author looks at a figure.
+#[derive(Clone, Copy)]
+struct FrameChoices {
+    height_px: RwSignal<Option<u32>>,
+    with_text: RwSignal<bool>,
+}
+
+impl FrameChoices {
+    fn new() -> Self {
+        FrameChoices { height_px: RwSignal::new(None), with_text: RwSignal::new(true) }
+    }
+}
+
+fn frame_section(target: Signal<ShareTarget>, format: RwSignal<usize>, choices: FrameChoices) -> AnyView {
+    let FrameChoices { height_px, with_text } = choices;
+    let is_iframe = move || format.get() == IFRAME;
     let default_px = move || (is_iframe() || target.read().needs_height()).then_some(IFRAME_HEIGHT_PX);
     let code = Memo::new(move |_| {
         let height_px = height_px.get().or(default_px());
@@ -107,28 +154,25 @@ fn EmbedSection(target: Signal<ShareTarget>) -> impl IntoView {
     };
     let placeholder = move || default_px().map_or(words::AUTOMATIC.to_owned(), |px| px.to_string());
     view! {
-        <Show when=move || code.read().is_some()>
-            <section>
-                <h3>{words::EMBED}</h3>
-                {radio_group(words::FORMAT, &words::FORMATS, format)}
-                <p class="note">{move || if is_iframe() { words::IFRAME_NOTE } else { words::ELEMENT_NOTE }}</p>
-                <div class="share-row">
-                    <label>
-                        {words::HEIGHT}
-                        <input type="number" min=HEIGHT_PX_MIN max=HEIGHT_PX_MAX placeholder=move || placeholder()
-                            value=height_px.get_untracked() on:change=set_height/>
-                    </label>
-                    <label hidden=move || !target.get().has_optional_text()>
-                        <input type="checkbox" prop:checked=move || with_text.get()
-                            on:change=move |event| with_text.set(event_target_checked(&event))/>
-                        {words::WITH_TEXT}
-                    </label>
-                </div>
-                <CopyField class="share-html" label=words::HTML button=words::COPY_HTML text=html/>
-            </section>
-            <Preview code/>
-        </Show>
+        <section>
+            <p class="note">{move || if is_iframe() { words::IFRAME_NOTE } else { words::ELEMENT_NOTE }}</p>
+            <div class="share-row">
+                <label>
+                    {words::HEIGHT}
+                    <input type="number" min=HEIGHT_PX_MIN max=HEIGHT_PX_MAX placeholder=move || placeholder()
+                        value=height_px.get_untracked() on:change=set_height/>
+                </label>
+                <label hidden=move || !target.get().has_optional_text()>
+                    <input type="checkbox" prop:checked=move || with_text.get()
+                        on:change=move |event| with_text.set(event_target_checked(&event))/>
+                    {words::WITH_TEXT}
+                </label>
+            </div>
+            <CopyField class="share-html" label=words::HTML button=words::COPY_HTML text=html/>
+        </section>
+        <Preview code/>
     }
+    .into_any()
 }
 
 /// Each address gets a new frame, because navigating a frame would add to the page's history.

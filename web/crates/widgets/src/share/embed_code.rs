@@ -27,6 +27,10 @@ pub(super) struct EmbedCode {
 }
 
 impl ShareTarget {
+    pub(super) fn is_embeddable(&self) -> bool {
+        self.embedding != Embedding::Unavailable && EmbedSpec::of(&self.route).is_some()
+    }
+
     /// With its panels, the canvas would grow to several screens.
     pub(super) fn needs_height(&self) -> bool {
         matches!(self.route, Route::Scene { scene: SceneId::CANVAS, .. })

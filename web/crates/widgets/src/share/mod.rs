@@ -3,6 +3,7 @@
 mod dialog;
 mod embed_code;
 pub mod embed_spec;
+mod figure;
 mod fonts;
 mod picture;
 mod save;
@@ -27,6 +28,8 @@ pub struct ShareTarget {
     title: String,
     route: Route,
     embedding: Embedding,
+    /// What it plays, if its route doesn't say.
+    script: Option<String>,
     /// A further way to share it, which needs the hosted site.
     section: Option<fn(&Route) -> AnyView>,
 }
@@ -46,7 +49,11 @@ impl ShareTarget {
         // An embed can't run a link's code.
         let has_code = route.query().is_some_and(|query| query.get(kafka_lab_parts::LINK_PARAMETER).is_some());
         let embedding = if has_code { Embedding::Unavailable } else { Embedding::Page };
-        ShareTarget { label, title: title.into(), route, embedding, section: None }
+        ShareTarget { label, title: title.into(), route, embedding, script: None, section: None }
+    }
+
+    pub fn with_script(self, script: String) -> Self {
+        ShareTarget { script: Some(script), ..self }
     }
 
     pub fn with_section(self, section: fn(&Route) -> AnyView) -> Self {

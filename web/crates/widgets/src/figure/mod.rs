@@ -1,0 +1,125 @@
+//! The HTML of a figure, which Share and the gallery offer: its attributes, its size and its still picture.
+
+mod still;
+mod style;
+
+use std::sync::Arc;
+
+use kafka_lab_content::figure::{Figure, FigureError, Staging, play_script};
+use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_view::link::{self, RUN};
+
+pub use self::still::Still;
+use web_drawing::paint::svg_text::escape;
+use web_platform::content::SceneText;
+use web_platform::course::SceneId;
+use web_platform::route::{Query, Route};
+
+/// The widths that a figure is sized for: an article's column, and a phone's.
+const WIDTHS_PX: [u32; 2] = [680, 358];
+/// The row that `embed.js` draws under the picture, at those widths.
+const ROW_PX: [u32; 2] = [60, 76];
+/// The heights that a picture may get at those widths.
+const HEIGHTS_PX: [&[u32]; 2] = [&[200, 240, 280, 320, 360, 400, 440], &[200, 240, 280, 320]];
+/// A figure grows with its column, up to this.
+const HEIGHT_PX_MAX: u32 = 640;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum FigureSource {
+    Step { scene: SceneId, text: Arc<SceneText>, step: String },
+    Script(String),
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct FigureOptions {
+    pub staging: Staging,
+    pub caption: String,
+    pub loops: bool,
+    pub has_experiments: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct FigureCode {
+    pub title: String,
+    /// Of the element, not escaped. A switch has no value.
+    pub attributes: Vec<(&'static str, String)>,
+    /// The text of its `script` child.
+    pub script: Option<String>,
+    /// Gives it its size before any script has run.
+    pub style: String,
+    pub page: Route,
+    pub still: Still,
+}
+
+impl FigureCode {
+    /// # Errors
+    /// What the figure itself would show instead of its picture.
+    pub fn new(source: &FigureSource, options: &FigureOptions) -> Result<FigureCode, FigureError> {
+        let (mut attributes, mut inline_script) = (vec![("figure", String::new())], None);
+        let (figure, page) = match source {
+            FigureSource::Step { scene, text, step } => {
+                let run = Arc::new(Scenario::parse(&text.script).scenario.play());
+                attributes.extend([("scene", scene.to_string()), ("beat", step.clone())]);
+                let figure = Figure::of_step(&mut SceneText::clone(text), &run, Some(step), &options.staging)?;
+                (figure, Route::beat(*scene, step))
+            }
+            FigureSource::Script(script) => {
+                let figure = Figure::of_script(&play_script(script)?, &options.staging)?;
+                let link = link::write(&figure.run, figure.moments.end);
+                // Either would keep the element's text from ending where it should.
+                if ["</script", "<!--"].iter().any(|tag| script.to_ascii_lowercase().contains(tag)) {
+                    attributes.extend([("scene", "sandbox".to_owned()), (RUN, link.clone())]);
+                } else {
+                    inline_script = Some(script.trim().to_owned());
+                }
+                (figure, Route::Sandbox { query: Query(vec![(RUN.to_owned(), link)]) })
+            }
+        };
+        attributes.extend(options.attributes());
+        let [wide_px, narrow_px] =
+            [0, 1].map(|size| still::height_px(&figure, WIDTHS_PX[size], HEIGHTS_PX[size], options));
+        let style = format!(
+            "display:block;width:100%;aspect-ratio:{}/{};min-height:{}px;max-height:{HEIGHT_PX_MAX}px",
+            WIDTHS_PX[0],
+            wide_px + ROW_PX[0],
+            narrow_px + ROW_PX[1],
+        );
+        let still = Still::of(&figure, (WIDTHS_PX[0], wide_px), options);
+        Ok(FigureCode { title: figure.title, attributes, script: inline_script, style, page, still })
+    }
+
+    /// The element, without blank lines, which would end it in Markdown. `root` is the site's address.
+    #[must_use]
+    pub fn element(&self, root: &str, still_address: &str) -> String {
+        let attribute = |(name, value): &(&str, String)| match value.as_str() {
+            "" => format!(" {name}"),
+            value => format!(" {name}=\"{}\"", escape(value)),
+        };
+        let attributes: String = self.attributes.iter().map(attribute).collect();
+        let script = self.script.iter().map(|text| format!("<script type=\"text/plain\">\n{text}\n</script>\n"));
+        format!(
+            "<kafka-lab{attributes} style=\"{}\">\n{}<a href=\"{}\">{}</a>\n</kafka-lab>",
+            self.style,
+            script.collect::<String>(),
+            escape(&format!("{root}{}", self.page)),
+            self.still.image(still_address),
+        )
+    }
+
+    /// All that an author pastes.
+    #[must_use]
+    pub fn html(&self, root: &str, still_address: &str) -> String {
+        format!("<script src=\"{}embed.js\" defer></script>\n{}", escape(root), self.element(root, still_address))
+    }
+}
+
+impl FigureOptions {
+    fn attributes(&self) -> Vec<(&'static str, String)> {
+        let Staging { view, partition, hide, names, from, to } = &self.staging;
+        let texts = [("view", view), ("partition", partition), ("hide", hide), ("names", names)];
+        let texts = texts.into_iter().chain([("from", from), ("to", to), ("caption", &self.caption)]);
+        let chosen = texts.filter(|(_, value)| !value.trim().is_empty()).map(|(name, value)| (name, value.clone()));
+        let switches = [("loop", self.loops), ("experiments", self.has_experiments)];
+        chosen.chain(switches.into_iter().filter(|(_, is_on)| *is_on).map(|(name, _)| (name, String::new()))).collect()
+    }
+}
