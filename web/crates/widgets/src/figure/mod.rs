@@ -70,7 +70,8 @@ impl FigureCode {
                 if ["</script", "<!--"].iter().any(|tag| script.to_ascii_lowercase().contains(tag)) {
                     attributes.extend([("scene", "sandbox".to_owned()), (RUN, link.clone())]);
                 } else {
-                    inline_script = Some(script.trim().to_owned());
+                    let lines: Vec<&str> = script.lines().filter(|line| !line.trim().is_empty()).collect();
+                    inline_script = Some(lines.join("\n"));
                 }
                 (figure, Route::Sandbox { query: Query(vec![(RUN.to_owned(), link)]) })
             }
@@ -88,7 +89,7 @@ impl FigureCode {
         Ok(FigureCode { title: figure.title, attributes, script: inline_script, style, page, still })
     }
 
-    /// The element, without blank lines, which would end it in Markdown. `root` is the site's address.
+    /// `root` is the site's address.
     #[must_use]
     pub fn element(&self, root: &str, still_address: &str) -> String {
         let attribute = |(name, value): &(&str, String)| match value.as_str() {
@@ -106,10 +107,10 @@ impl FigureCode {
         )
     }
 
-    /// All that an author pastes.
+    /// All that an author pastes. Markdown only leaves it whole inside a known block, and without blank lines.
     #[must_use]
     pub fn html(&self, root: &str, still_address: &str) -> String {
-        format!("<script src=\"{}embed.js\" defer></script>\n{}", escape(root), self.element(root, still_address))
+        format!("<script src=\"{}embed.js\" defer></script>\n<div>{}</div>", escape(root), self.element(root, still_address))
     }
 }
 

@@ -47,7 +47,8 @@ impl Still {
         let Drawn { svg, caption, description, .. } = draw(figure, figure.moments.end, size_px, options);
         let caption = if options.caption.trim().is_empty() { &caption } else { &options.caption };
         let mut text = format!("{}. {}", figure.title.trim_end_matches('.'), caption.trim());
-        for line in description.lines().map(str::trim) {
+        // Single records are indented.
+        for line in description.lines().filter(|line| !line.starts_with(' ')) {
             if text.chars().count() + line.chars().count() >= DESCRIPTION_CHARS_MAX {
                 break;
             }
