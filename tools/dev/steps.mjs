@@ -1,6 +1,7 @@
 // The steps of the development build, and the sources that each depends on.
 import { statSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 
 import { run } from "./command.mjs";
 import { Packer } from "./packer.mjs";
@@ -34,6 +35,11 @@ const PACKER = /^web\/pack\//;
 const WORKER = /^web\/worker\//;
 const APP = /^web\/(src|crates|pages)\/|^web\/content\/[^/]+\.(rs|lab|rhai)$/;
 const CONTENT = /^web\/content\/|^tests\//;
+const EMBED = /^web\/embed\/(?!example-course\/)/;
+const EXAMPLE = /^web\/embed\/example-course\//;
+
+/** Where these tools are. A test may build from a copy of the sources that lacks them. */
+const REPOSITORY = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Every wasm is built with the features that these packages select together, so the core is compiled once. */
 const WASM = "--target wasm32-unknown-unknown --features kafka-lab-web/dev " +
@@ -89,6 +95,13 @@ export function createSteps({ root, target, site }) {
     return (await bind("kafka-lab-worker", site, "dev-worker")) && existed ? "page" : undefined;
   }
 
+  /** @type {Step["run"]} */
+  async function bundleEmbed() {
+    const script = 'for name in common tools build; do source "tools/lib/$name.sh"; done; bundle_embed "$@"';
+    await run(REPOSITORY, ["bash", "-c", script, "bash", join(root, "web/embed/embed.js"), site]);
+    return "page";
+  }
+
   /** @param {"page" | "style"} reload */
   const copyAssets = (reload) => async () => {
     writePage(root, site);
@@ -98,7 +111,8 @@ export function createSteps({ root, target, site }) {
   const tools = ["bindings tool", "content compiler"];
   return [
     { name: "styles", inputs: [/^web\/style\//], run: copyAssets("style") },
-    { name: "page", inputs: [/^index\.html$|^web\/(assets\/|embed\/|site\/boot\.js$)/], run: copyAssets("page") },
+    { name: "page", inputs: [/^index\.html$|^web\/(assets\/|site\/boot\.js$)/, EXAMPLE], run: copyAssets("page") },
+    { name: "embed.js", inputs: [EMBED], run: bundleEmbed },
     {
       name: "bindings tool",
       inputs: [MANIFESTS, /^web\/bindgen\//],

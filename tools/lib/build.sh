@@ -82,12 +82,19 @@ make_site() {
 assemble_site() {
   say "bundling the wasm, rendering the pages"
   "$target/debug/kafka-lab-site" make "$(wasm_of kafka-lab-web "$1")" "$2.late" "$2"
+  bundle_embed web/embed/embed.js "$2" --minify
   node tools/licences.mjs >"$2/licences.txt"
   node tools/package/teachers.mjs "$2"
   node tools/manual/main.mjs "$2"
   node tools/package/previews.mjs "$2"
   node tools/sizes.mjs --compress "$2"
   step "packaging the downloads" write_downloads "$2"
+}
+
+# bundle_embed SOURCE SITE [OPTION…] — every build writes embed.js this way. Trunk's may not have esbuild yet.
+bundle_embed() {
+  need_esbuild
+  esbuild "$1" --bundle --format=iife --loader:.css=text --log-level=error --outfile="$2/embed.js" "${@:3}"
 }
 
 test_site_is_fresh() { [[ -d $test_site && $(cat "$test_site.stamp" 2>/dev/null) == "$(sources_stamp)" ]]; }

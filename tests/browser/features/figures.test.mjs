@@ -1,0 +1,261 @@
+// Figures in somebody else's page: their size, when they load and play, their look, and the prose that drives them.
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { closeClean, useLab } from "../harness.mjs";
+import { axeFindsNothing } from "../support/axe.mjs";
+import { call, lastMessage, messages, openHost } from "../support/embed.mjs";
+import { scratchFolder } from "../support/scratch.mjs";
+import { animationFrames } from "../support/waiting.mjs";
+
+const lab = await useLab();
+
+const SCRIPT = `version 4
+cluster brokers=3
+topic rides partitions=1 replication.factor=3
+producer taxi
+wait 200
+mark first
+send taxi key=zoë value=+50
+wait 100
+mark second
+wait 10
+mark last
+`;
+const CHILD = `<script type="text/plain">\n${SCRIPT}</script>`;
+const STILL = '<a href="still.svg"><img src="still.svg" alt="Three logs."></a>';
+const GAP = '<div class="gap"></div>';
+const STYLE = "main { max-width: 680px; margin: auto; } .gap { height: 3000px; }";
+
+/** Opens an article that loads embed.js in its head, under a policy that allows nothing inline. */
+function openArticle(t, html, { files, style = "", ...options } = {}) {
+  const folder = scratchFolder();
+  const all = {
+    "index.html": `<!doctype html><html lang="en"><meta charset="utf-8"><title>Rides</title>
+      <meta name="viewport" content="width=device-width"><link rel="icon" href="still.svg">
+      <link rel="stylesheet" href="page.css"><script src="${lab.address}embed.js"></script>
+      <main><h1>Rides</h1>${html}</main>`,
+    "page.css": STYLE + style,
+    "still.svg": '<svg xmlns="http://www.w3.org/2000/svg" width="50" height="900"/>',
+    ...files,
+  };
+  for (const [name, content] of Object.entries(all)) writeFileSync(join(folder, name), content);
+  const policy = `default-src 'self'; script-src ${lab.address}; frame-src ${lab.address}`;
+  return openHost(t, lab, folder, { policy, reducedMotion: false, ...options });
+}
+
+const stateIs = (page, fields) => lastMessage(page, "state", fields);
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const captionIs = (page, text) => page.locator(".caption", { hasText: text }).waitFor();
+const scrollTo = (page, top) => page.evaluate((top) => window.scrollTo(0, top), top);
+const frameOf = async (page) => (await page.waitForSelector(".is-live iframe")).contentFrame();
+const forget = (page) => page.evaluate(() => { window.heard = []; });
+
+test("a step plays to its end at one size, offers Replay, and leaves the wheel and Tab to the page", async (t) => {
+  const html = `<kafka-lab figure scene="04" beat="pull" label="Fetching">${STILL}</kafka-lab><a href="#">On</a>${GAP}`;
+  const page = await openArticle(t, html);
+  await button(page, "Replay").waitFor();
+  assert.deepEqual(await page.locator("kafka-lab").evaluate((it) => [it.offsetWidth, it.offsetHeight]), [680, 400]);
+  const shifts = await page.evaluate(() => {
+    const observer = new PerformanceObserver(() => {});
+    observer.observe({ type: "layout-shift", buffered: true });
+    return observer.takeRecords().reduce((sum, shift) => sum + shift.value, 0);
+  });
+  assert.ok(shifts < 0.005, `the layout shifted by ${shifts}`);
+  assert.deepEqual(new Set((await messages(page, "state")).map(({ beat }) => beat)), new Set(["pull"]));
+  assert.ok(await page.getByRole("figure", { name: "Fetching" }).isVisible());
+  assert.equal(await page.locator("[role=figure] > #description").textContent(), "Three logs.");
+  const link = page.getByRole("link", { name: "Open in the lab" });
+  assert.equal(await link.getAttribute("href"), `${lab.address}#/04/pull`);
+  await axeFindsNothing(page, "a figure");
+
+  for (const next of [button(page, "Replay"), page.getByRole("slider")]) {
+    await page.keyboard.press("Tab");
+    assert.ok(await next.evaluate((element) => element.matches(":focus")));
+  }
+  await page.keyboard.press("Home");
+  await stateIs(page, { fraction: 0, playing: false });
+  const line = await page.getByRole("slider").boundingBox();
+  await page.mouse.click(line.x + line.width / 2, line.y + line.height / 2);
+  await page.waitForFunction(() => Math.abs(window.heard.at(-1).fraction - 0.5) < 0.3);
+
+  await page.mouse.move(line.x + 300, line.y - 150);
+  await page.mouse.wheel(0, 100);
+  await page.waitForFunction(() => scrollY === 100);
+
+  assert.ok(await page.locator("img").isHidden());
+  await page.emulateMedia({ media: "print" });
+  assert.deepEqual([await page.locator("img").isVisible(), await page.locator("iframe").isVisible()], [true, false]);
+  await closeClean(page);
+});
+
+test("a figure holds a frame only near the viewport, pauses out of view, and returns to its place", async (t) => {
+  const hidden = '<details><kafka-lab figure></kafka-lab></details><div hidden><kafka-lab figure></kafka-lab></div>';
+  const html = `${hidden}${GAP}<kafka-lab figure id="far" scene="04" beat="slow">${STILL}</kafka-lab>${GAP}`;
+  const page = await openArticle(t, html);
+  const [figure, iframe] = [page.locator("#far"), page.locator("iframe")];
+  await figure.evaluate((element) => element.pause());
+  await animationFrames(page, 20);
+  assert.deepEqual([await iframe.count(), page.diary.requests.filter((url) => url.endsWith(".wasm"))], [0, []]);
+  const { y: top, height } = await figure.boundingBox();
+  assert.deepEqual(await page.locator("img").boundingBox(), { x: 380, y: top, width: 680, height: height - 60 });
+
+  // A call loads it where it is, but it only plays where it can be seen.
+  await figure.evaluate((element) => element.play());
+  await page.waitForFunction(() => window.heard.some(({ playing }) => playing));
+  await scrollTo(page, top + height + 50);
+  await stateIs(page, { playing: false, ended: false });
+  // The page does the scrolling, so that the step can't be over by then.
+  await page.evaluate((top) => new Promise((resolve) => {
+    document.addEventListener("kafka-lab-state", ({ detail }) => {
+      if (detail.playing && !window.hasLeft) resolve(window.scrollTo(0, top + 450), window.hasLeft = true);
+    });
+    window.scrollTo(0, top);
+  }), top);
+  const { moment } = await stateIs(page, { playing: false, ended: false });
+
+  await scrollTo(page, 0);
+  await iframe.waitFor({ state: "detached" });
+  assert.ok(await page.locator("img").isVisible());
+  await forget(page);
+  await scrollTo(page, top + height + 50);
+  await stateIs(page, { moment, playing: false });
+  await page.evaluate((top) => {
+    const press = ({ target, detail }) => detail.playing && target.shadowRoot.querySelector("[title=Pause]").click();
+    document.addEventListener("kafka-lab-state", press);
+    window.scrollTo(0, top);
+  }, top);
+  await page.waitForFunction(() => window.heard.some(({ playing }) => playing));
+  await stateIs(page, { playing: false, ended: false });
+
+  // This time the reader has paused it.
+  await forget(page);
+  for (const place of [top + height + 50, top]) {
+    await scrollTo(page, place);
+    await animationFrames(page, 10);
+  }
+  assert.deepEqual(await messages(page, "state"), []);
+  await closeClean(page);
+});
+
+test("a loop starts again by itself, but under reduced motion a figure waits on its last picture", async (t) => {
+  const html = `<kafka-lab figure loop from="second">${CHILD}</kafka-lab>`;
+  const page = await openArticle(t, html, { reducedMotion: true, width: 390 });
+  await frameOf(page);
+  await stateIs(page, { ended: true, mark: "last" });
+  assert.deepEqual((await messages(page, "state")).filter(({ playing }) => playing), []);
+  await button(page, "Play").click();
+  await button(page, "Replay").waitFor();
+
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await forget(page);
+  await button(page, "Replay").click();
+  await page.waitForFunction(() => {
+    const ended = window.heard.findIndex((state) => state.ended);
+    return ended >= 0 && window.heard.slice(ended).some(({ playing }) => playing);
+  });
+  await closeClean(page);
+});
+
+test("a figure follows the page's real background and the author's colours, however they change", async (t) => {
+  const style = `:root { color-scheme: light; --brand: rebeccapurple; --kafka-lab-leader: var(--brand); }
+    .night { background: oklch(0 0 0); --kafka-lab-leader: light-dark(red, lime); }
+    :checked ~ section { background: rgb(0 0 0 / 80%); transition: background 50ms; }
+    .photo section { background: linear-gradient(navy, black); color: white; }`;
+  const html = '<input type="checkbox"><section><kafka-lab figure autoplay="0" scene="04"></kafka-lab></section>';
+  const files = { "other.css": "body { background: navy }" };
+  const page = await openArticle(t, html, { style, files, theme: "dark" });
+  const frame = await frameOf(page);
+  const looks = (...expected) => frame.waitForFunction((expected) => {
+    const { dataset, style } = document.documentElement;
+    const found = [dataset.theme, style.getPropertyValue("--stage"), style.getPropertyValue("--band-leader")];
+    return expected.every((value, index) => value === found[index]);
+  }, expected);
+  const setClass = (name) => page.evaluate((name) => { document.body.className = name; }, name);
+  await looks("light", "#ffffff", "#663399");
+  await setClass("night");
+  await looks("dark", "#000000", "#00ff00");
+  assert.equal(await page.locator("iframe").evaluate((iframe) => getComputedStyle(iframe).colorScheme), "dark");
+  await setClass("");
+  await page.getByRole("checkbox").check();
+  await looks("dark", "#333333");
+  await page.getByRole("checkbox").uncheck();
+  await looks("light", "#ffffff");
+  await setClass("photo");
+  await looks("dark");
+  await page.locator("link[rel=stylesheet]").evaluate((link) => { link.href = "other.css"; });
+  await looks("dark", "#000080", "");
+  assert.equal((await stateIs(page, { playing: false })).fraction, 0);
+  await closeClean(page);
+});
+
+test("links and buttons in the prose drive a figure, whose names and captions stay text", async (t) => {
+  const html = `<p><a href="#ride" data-kafka-play="second">Send</a>
+    <button aria-controls="ride" data-kafka-from="second" data-kafka-do="cut 1-Paris both=true; wait 100">Cut</button>
+    <button data-kafka-do="crash 7">Break</button></p>${GAP}
+    <kafka-lab figure id="ride" autoplay="0" names="broker 1=<b>L</b>, broker 3=Paris" caption="<i>Rides</i>"
+      caption-second="<img src=x> is sent">${CHILD}</kafka-lab>`;
+  const page = await openArticle(t, html, { reducedMotion: true });
+  const isLeftAlone = await page.getByText("Send", { exact: true }).evaluate((link) => new Promise((resolve) => {
+    addEventListener("click", (event) => resolve(!event.defaultPrevented, event.preventDefault()), { once: true });
+    link.dispatchEvent(new MouseEvent("click", { ctrlKey: true, bubbles: true, cancelable: true }));
+  }));
+  assert.ok(isLeftAlone);
+  await captionIs(page, "<i>Rides</i>");
+
+  await page.getByText("Send", { exact: true }).click();
+  await stateIs(page, { mark: "second", playing: false });
+  await captionIs(page, "<img src=x> is sent");
+  const { y, height } = await page.locator("#ride").boundingBox();
+  assert.ok(y >= 0 && y + height <= 900 && !page.url().includes("#"), `${y} in ${page.url()}`);
+  const frame = await frameOf(page);
+  await frame.locator(".stage-svg text", { hasText: "<b>L</b>" }).first().waitFor();
+
+  await button(page, "Break").click();
+  await captionIs(page, /no broker 7/);
+  await button(page, "Cut").click();
+  await stateIs(page, { forked: true, ended: true });
+  await captionIs(page, "<i>Rides</i>");
+  await button(page, "Replay").click();
+  await stateIs(page, { forked: false, ended: true, mark: "last" });
+  await captionIs(page, "<img src=x> is sent");
+  await call(page, "seek", { beat: "first" });
+  await stateIs(page, { fraction: 0 });
+  await scrollTo(page, 0);
+  await page.locator("iframe").waitFor({ state: "detached" });
+  await closeClean(page);
+});
+
+test("a script can be a file in any usual encoding, and what is wrong with one is said in the figure", async (t) => {
+  const windows = `\ufeff${SCRIPT.replaceAll("\n", "\r\n")}`;
+  const files = {
+    "utf-8.lab": windows,
+    "utf-16be.lab": Buffer.from(windows, "utf16le").swap16(),
+    "utf-16le.lab": Buffer.from(windows, "utf16le"),
+    "large.lab": "# A comment.\n".repeat(50_000),
+  };
+  const child = '<script type="text/plain">\nversion 4\nclustre brokers=3\n</script>';
+  const page = await openArticle(t, `<kafka-lab figure script="large.lab">${child}</kafka-lab>`, { files });
+  const figure = page.locator("kafka-lab");
+  const use = (file) => figure.evaluate((element, file) => element.setAttribute("script", file), file);
+  await page.getByRole("alert").filter({ hasText: /large\.lab.*64 KiB\. Shorten it/ }).waitFor();
+  await use("missing.lab");
+  await page.getByRole("alert").filter({ hasText: /missing\.lab.*404\. Check the name/ }).waitFor();
+  assert.match(page.diary.errors.pop(), /404/);
+
+  for (const file of ["utf-8.lab", "utf-16be.lab", "utf-16le.lab"]) {
+    await use(file);
+    const address = await page.locator("iframe").getAttribute("src");
+    assert.equal(new URLSearchParams(address.split("?")[1]).get("script"), SCRIPT, file);
+  }
+  assert.deepEqual((await lastMessage(page, "ready")).marks, ["first", "second", "last"]);
+
+  await figure.evaluate((element) => element.removeAttribute("script"));
+  await lastMessage(page, "error", { fatal: true, line: 2 });
+  assert.match(await (await frameOf(page)).getByRole("alert").textContent(), /line 2.*clustre brokers=3/is);
+  assert.ok(await page.locator("kafka-lab button").isDisabled());
+  assert.equal((await figure.boundingBox()).height, 400);
+  await closeClean(page);
+});

@@ -1,0 +1,90 @@
+// Reads an author's script, from a child of the element or from a file.
+
+/** The same limit as the frame's, which would only see the script after it has been put into an address. */
+const SCRIPT_BYTES_MAX = 64 * 1024;
+/** UTF-16 takes up to twice as much, after its byte order mark. */
+const FILE_BYTES_MAX = 2 * SCRIPT_BYTES_MAX + 2;
+const TOO_LARGE = "is larger than 64 KiB. Shorten it, or split it into several figures.";
+
+/** Its message tells the author what to do. */
+export class ScriptError extends Error {}
+
+/** @param {Element} element */
+const scriptChild = (element) => element.querySelector(':scope > script[type="text/plain" i]');
+
+/** @param {Element} element */
+export const hasScript = (element) => element.hasAttribute("script") || scriptChild(element) !== null;
+
+/**
+ * Line 1 is the first line under the tag.
+ * @param {Element} element
+ */
+export function inlineScript(element) {
+  const text = scriptChild(element)?.textContent;
+  return typeof text === "string" ? normalized(text, "The script").replace(/^[ \t]*\n/, "") : undefined;
+}
+
+/**
+ * @param {string} file
+ * @param {AbortSignal} signal
+ */
+export async function fetchScript(file, signal) {
+  const subject = `The script “${file}”`;
+  try {
+    const response = await fetch(file, { signal });
+    // Some servers answer with a page of their own, and status 200, for a file that they don't have.
+    if (!response.ok || response.headers.get("content-type")?.startsWith("text/html")) {
+      const answer = response.ok ? "a web page" : `status ${response.status}`;
+      throw new ScriptError(`${subject} wasn't found: ${response.url} answered with ${answer}. ` +
+        "Check the name, which is relative to this page, and publish the file with the page.");
+    }
+    return normalized(decode(await readBytes(response, subject)), subject);
+  } catch (error) {
+    if (error instanceof ScriptError) throw error;
+    const advice = location.protocol === "file:"
+      ? "Open this page from a web server"
+      : "Check the connection, and that this page's content security policy lets it fetch the file";
+    throw new ScriptError(`${subject} couldn't be loaded. ${advice}, ` +
+      'or put the script inside the element, in <script type="text/plain">.');
+  }
+}
+
+/**
+ * Stops as soon as there is too much.
+ * @param {Response} response
+ * @param {string} subject
+ */
+async function readBytes(response, subject) {
+  const bytes = new Uint8Array(FILE_BYTES_MAX);
+  const reader = response.body?.getReader();
+  let length = 0;
+  for (let chunk; (chunk = (await reader?.read())?.value); length += chunk.length) {
+    if (length + chunk.length > FILE_BYTES_MAX) {
+      await reader?.cancel();
+      throw new ScriptError(`${subject} ${TOO_LARGE}`);
+    }
+    bytes.set(chunk, length);
+  }
+  return bytes.subarray(0, length);
+}
+
+/**
+ * Windows' editors and shells often save UTF-16. Without a byte order mark, the first letter has a zero byte.
+ * @param {Uint8Array} bytes
+ */
+function decode(bytes) {
+  const [first, second] = bytes;
+  if ((first === 0xff && second === 0xfe) || second === 0) return new TextDecoder("utf-16le").decode(bytes);
+  if ((first === 0xfe && second === 0xff) || first === 0) return new TextDecoder("utf-16be").decode(bytes);
+  return new TextDecoder().decode(bytes);
+}
+
+/**
+ * @param {string} text
+ * @param {string} subject
+ */
+function normalized(text, subject) {
+  const script = text.replace(/\r\n?/g, "\n");
+  if (new Blob([script]).size > SCRIPT_BYTES_MAX) throw new ScriptError(`${subject} ${TOO_LARGE}`);
+  return script;
+}
