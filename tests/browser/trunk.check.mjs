@@ -44,10 +44,11 @@ test("a search finds the shortest run that loses a record", async () => {
   await close(page);
 });
 
-test("a course page shows two stages in frames", async () => {
+test("the example course page shows its figures", async () => {
   const page = await openPage(browser, `${site.address}example-course/`, { waitForApp: false });
-  for (const frame of [0, 1]) {
-    await page.locator("kafka-lab iframe").nth(frame).contentFrame().locator(".stage-svg").first().waitFor();
+  for (const id of ["stored", "lost"]) {
+    await page.locator(`#${id}`).scrollIntoViewIfNeeded();
+    await page.locator(`#${id} iframe`).contentFrame().locator(".stage-svg").first().waitFor();
   }
   await close(page);
 });

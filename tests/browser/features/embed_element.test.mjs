@@ -1,4 +1,4 @@
-// The <kafka-lab> element on the example course page.
+// The <kafka-lab> element on a course's page.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 
@@ -16,6 +16,11 @@ async function host(options = {}) {
   const page = await lab.open("about:blank", { ...options, waitForApp: false });
   await page.addInitScript(() => {
     window.heard = [];
+    window.heights = new Set();
+    const sizes = new ResizeObserver((entries) => entries.forEach((it) => window.heights.add(it.contentRect.height)));
+    addEventListener("DOMContentLoaded", () => {
+      for (const element of document.querySelectorAll("kafka-lab")) sizes.observe(element);
+    });
     for (const type of ["ready", "resize", "state", "progress", "completed", "error"]) {
       document.addEventListener(`kafka-lab-${type}`, ({ target, detail }) => window.heard.push([target.id, detail]));
     }
@@ -31,24 +36,19 @@ const call = (page, id, method, ...words) =>
   page.evaluate(([id, method, words]) => document.getElementById(id)[method](...words), [id, method, words]);
 const lastState = async (page, id) => (await heard(page, id, "state")).at(-1);
 
-describe("the example course page", () => {
-  test("two stages load from the other origin, one as high as its content and the lesson fitted", async () => {
+describe("a course's page", () => {
+  test("two stages load from the other origin, each into the place that was kept for it", async () => {
     for (const width of [390, 1440]) {
       const page = await host({ width });
       for (const id of ["first", "second"]) {
         const frame = await frameOf(page, id);
         assert.ok(frame.url().startsWith(lab.address), frame.url());
-        await page.waitForFunction((id) => {
-          const element = document.getElementById(id).shadowRoot.querySelector("iframe");
-          return element.clientHeight !== 420;
-        }, id);
-        await frame.waitForFunction((id) => {
-          const content = Math.ceil(document.querySelector(".embed").getBoundingClientRect().height);
-          return Math.abs(innerHeight - (id === "first" ? content : 700)) <= 1;
-        }, id);
+        await until(page, id, "resize");
+        await frame.waitForFunction(() => innerHeight === 700);
         const wide = await frame.evaluate(() => document.documentElement.scrollWidth > innerWidth);
         assert.ok(!wide, `${id} at ${width} scrolls sideways`);
       }
+      assert.deepEqual(await page.evaluate(() => [...window.heights]), [700]);
       await closeClean(page);
     }
   });
@@ -72,6 +72,7 @@ describe("the example course page", () => {
 
     await call(page, "first", "seek", 0);
     // As fast as it goes.
+    await frame.locator(".transport-more").click();
     await frame.locator(".transport select").first().selectOption({ index: 4 });
     // Only what is in view runs.
     await page.evaluate(() => scrollTo(0, 0));
@@ -126,6 +127,11 @@ describe("the example course page", () => {
     assert.equal(await theme(frame), "dark");
     await page.emulateMedia({ colorScheme: "light" });
     await frame.waitForFunction(() => document.documentElement.dataset.theme === "light");
+    // A host that states no scheme, but paints its background.
+    await page.evaluate(() => { document.body.style.background = "navy"; });
+    await frame.waitForFunction(() => document.documentElement.dataset.theme === "dark");
+    await page.evaluate(() => { document.documentElement.style.colorScheme = "light"; });
+    await frame.waitForFunction(() => document.documentElement.dataset.theme === "light");
     // A host with a switch of its own.
     await page.evaluate(() => { document.documentElement.style.colorScheme = "dark"; });
     await frame.waitForFunction(() => document.documentElement.dataset.theme === "dark");
@@ -142,6 +148,38 @@ describe("the example course page", () => {
     assert.equal(await page.locator("#far iframe").count(), 0);
     await call(page, "far", "seek", 20);
     await page.waitForFunction(() => window.heard.some(([id, { moment }]) => id === "far" && moment === 20));
+    await closeClean(page);
+  });
+
+  test("`only` stays within its step at one height, ends on Replay, and counts moments as the scene does", async () => {
+    const page = await host();
+    await page.evaluate(() => document.body.insertAdjacentHTML("afterbegin",
+      '<kafka-lab id="step" scene="04" beat="majority" only></kafka-lab>'));
+    const frame = await frameOf(page, "step");
+    const stateIs = (fields) => page.waitForFunction((fields) => {
+      const [, state] = window.heard.findLast(([id, { type }]) => id === "step" && type === "state") ?? [];
+      return state && Object.entries(fields).every(([name, value]) => state[name] === value);
+    }, fields);
+    await stateIs({ playing: false });
+    const { moment: start, end } = await lastState(page, "step");
+    assert.ok(start > 0 && end > 1_000, `${start} of ${end}`);
+    await call(page, "step", "seek", start + 1);
+    await stateIs({ moment: start + 1 });
+    await call(page, "step", "seek", 0);
+    await stateIs({ moment: start });
+    await call(page, "step", "seek", end);
+    await frame.getByRole("button", { name: "Replay" }).waitFor();
+    await page.waitForFunction((start) => window.heard.findLast(([id, { type }]) =>
+      id === "step" && type === "state")[1].moment > start, start);
+    const { moment: last } = await lastState(page, "step");
+    assert.ok(last < end, `${last} of ${end}`);
+    const earlier = (await heard(page, "step", "state")).length;
+    await frame.getByRole("button", { name: "Replay" }).click();
+    await until(page, "step", "state", earlier + 2);
+    await stateIs({ moment: last, playing: false });
+    const states = await heard(page, "step", "state");
+    assert.deepEqual(states.filter((state) => state.beat !== "majority" || state.end !== end), []);
+    assert.deepEqual((await heard(page, "step", "resize")).map(({ height }) => height), [700]);
     await closeClean(page);
   });
 
