@@ -121,7 +121,8 @@ test("a figure holds a frame only near the viewport, pauses out of view, and ret
   assert.ok(await page.locator("img").isVisible());
   await forget(page);
   await scrollTo(page, top + height + 50);
-  await stateIs(page, { moment, playing: false });
+  await stateIs(page, { moment, playing: false, drawn: true });
+  assert.ok(await page.locator("img").isVisible(), "the still stays until the frame has been on screen");
   await page.evaluate((top) => {
     const press = ({ target, detail }) => detail.playing && target.shadowRoot.querySelector("[title=Pause]").click();
     document.addEventListener("kafka-lab-state", press);

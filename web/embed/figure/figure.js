@@ -58,7 +58,10 @@ export class Figure {
     });
     this.#viewport = new Viewport(element, {
       onDistance: () => this.#loadOrRelease(),
-      onSight: () => this.#playback.followViewport(),
+      onSight: () => {
+        this.#playback.followViewport();
+        this.#render();
+      },
     });
     this.#playback = this.#createPlayback();
   }
@@ -197,7 +200,10 @@ export class Figure {
   /** @param {string} name */
   #renderPicture(name) {
     const { iframe } = this.#frame;
-    const isLive = this.#hasFailed ? this.#picture.childElementCount > 1 : Boolean(this.#playback.state?.drawn);
+    // A frame paints nothing until it has been on screen, and a screenshot of the whole page would show the gap.
+    const hasBeenSeen = this.#box.classList.contains("is-live") || !this.#viewport.isOffScreen;
+    const hasPicture = hasBeenSeen && this.#playback.state?.drawn === true;
+    const isLive = this.#hasFailed ? this.#picture.childElementCount > 1 : hasPicture;
     const root = /** @type {Document | ShadowRoot} */ (this.#element.getRootNode());
     // The link that stands in is about to be hidden.
     if (isLive && root.activeElement !== this.#element && this.#element.contains(root.activeElement)) this.#row.focus();
