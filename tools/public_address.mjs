@@ -1,5 +1,5 @@
 // Tells a built site its public address, for link previews and the link on its 404 page. It may only use Node.
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, join, sep } from "node:path";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 
@@ -23,11 +23,11 @@ export function parseAddress(text) {
   return url.origin + url.pathname.replace(/(\/index\.html|\/)?$/, "/");
 }
 
-/** @type {(path: string, html: string) => void} Writes the compressed copies too. */
+/** @type {(path: string, html: string) => void} Updates its compressed copies too, if it has any. */
 function writePage(path, html) {
   writeFileSync(path, html);
-  writeFileSync(`${path}.gz`, gzipSync(html));
-  writeFileSync(`${path}.br`, brotliCompressSync(html));
+  if (existsSync(`${path}.gz`)) writeFileSync(`${path}.gz`, gzipSync(html));
+  if (existsSync(`${path}.br`)) writeFileSync(`${path}.br`, brotliCompressSync(html));
 }
 
 /** @type {(site: string, address: string) => void} Replaces any earlier address. */

@@ -6,10 +6,11 @@ import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, symlinkSync, 
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
+import { brotliDecompressSync } from "node:zlib";
 
 import { serve } from "../../../tools/server.mjs";
 import { findProgram } from "../../../tools/browsers.mjs";
-import { ROOT, SITE, closeClean, useLab } from "../harness.mjs";
+import { PAGES, ROOT, SITE, appRuns, closeClean, useLab } from "../harness.mjs";
 import { attack, openCanvas } from "../support/canvas.mjs";
 import { labFrame, openHost } from "../support/embed.mjs";
 import { TARGET } from "../support/measures.mjs";
@@ -125,6 +126,7 @@ test("its command says what to do about mistakes and a taken port", async (t) =>
     [["--port", "65536"], 2, /from 0 to 65535/],
     [["--prot", "0"], 2, /--prot.*usage:/s],
     [["--copy", "lab", "--open"], 2, /no other option/],
+    [["--embeds-only"], 2, /needs --copy/],
     [["--copy", "."], 1, /has other files.*such as lab/],
     [["--copy", "bin/open"], 1, /Name a folder/],
   ]) {
@@ -134,22 +136,50 @@ test("its command says what to do about mistakes and a taken port", async (t) =>
   }
 });
 
-test("a course embeds a scene from its own copy of the site, which can be updated", async (t) => {
-  const course = scratchFolder();
-  const copy = join(course, "static/lab");
-  nodeUser.run(COMMAND, "--copy", copy);
+test("a copy of the site can be updated, given an address, and cut down to what embeds need", () => {
+  const copy = join(scratchFolder(), "static/lab");
+  const read = (path) => readFileSync(join(copy, path));
+  nodeUser.run(COMMAND, "--copy", copy, "--embeds-only");
+  const small = listing(copy);
+  assert.deepEqual(small.filter((path) => /\.(br|gz|zip|png|gif)$|^downloads/.test(path)), []);
   writeFileSync(join(copy, "embed.js"), "// An earlier version.");
-  nodeUser.run(COMMAND, "--copy", copy);
+  nodeUser.run(COMMAND, "--copy", copy, "--url", "https://example.org/lab/");
   assert.deepEqual(listing(copy), listing(SITE));
-  const host = await serve(copy);
+  for (const path of ["embed.js", "manual/index.html"]) assert.ok(read(path).equals(readFileSync(join(SITE, path))));
+  assert.match(read("04/index.html").toString(), /og:image/);
+  assert.ok(brotliDecompressSync(read("04/index.html.br")).equals(read("04/index.html")));
+
+  const kept = ["boot-0123456789abcdef.js", "downloads/own.pdf"];
+  for (const path of [...kept, `${kept[0]}.gz`]) writeFileSync(join(copy, path), "");
+  assert.match(nodeUser.run(COMMAND, "--copy", copy, "--embeds-only"), /\(\d+\.\d MB\)/);
+  assert.deepEqual(listing(copy), [...small, ...kept, "downloads"].sort());
+  assert.doesNotMatch(read("04/index.html").toString(), /og:image/);
+});
+
+test("a course shows a figure from its own small copy, whose links all lead somewhere", async (t) => {
+  const [course, copy] = [scratchFolder(), scratchFolder()];
+  nodeUser.run(COMMAND, "--copy", copy, "--embeds-only");
+  const host = await serve(copy, { base: "/static/lab/" });
   t.after(() => host.close());
+  const wanted = [...PAGES.map((page) => page && `${page}/`), "licences.txt", "figures/",
+    ...listing(join(SITE, "figures")).filter((name) => name.endsWith(".svg")).map((name) => `figures/${name}`)];
+  for (const path of wanted) {
+    const original = readFileSync(join(SITE, path.replace(/(^|\/)$/, "$1index.html")), "utf8");
+    assert.ok(await (await fetch(host.address + path)).text() === original, path);
+  }
   writeFileSync(join(course, "index.html"), `<!doctype html><link rel="icon" href="data:,">
-    <script src="${host.address}embed.js" defer></script><kafka-lab scene="04"></kafka-lab>`);
+    <script src="${host.address}embed.js" defer></script><kafka-lab figure scene="04" beat="pull"></kafka-lab>`);
   const page = await openHost(t, { ...lab, address: host.address }, course);
   const frame = await labFrame(page);
   assert.ok(frame.url().startsWith(host.address), frame.url());
   await frame.waitForFunction(() => document.querySelectorAll(".stage svg *").length >= 10);
-  await closeClean(page);
+  await page.goto(await page.locator("kafka-lab a").getAttribute("href"));
+  await appRuns(page);
+  await page.locator(".beat.open #beat-pull").waitFor();
+  await page.getByRole("button", { name: "Keyboard shortcuts" }).click();
+  await page.getByRole("link", { name: "in the manual" }).click();
+  await page.getByRole("heading", { name: "Not in this copy" }).waitFor();
+  assert.equal(await page.getByRole("link").evaluate((link) => link.href), host.address);
 });
 
 test("an installation from Git builds the site, and packs it although Git ignores it", () => {
