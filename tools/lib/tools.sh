@@ -328,14 +328,22 @@ need_mdbook() {
   rm -rf "$cache/building"
 }
 
-# MkDocs Material, for the test that embeds the lab in a real course site. Sets LAB_MKDOCS to its packages' folder.
-need_mkdocs() {
-  local requirements=tests/browser/support/mkdocs-requirements.txt
+# need_site_generator NAME WHAT — for the tests that embed the lab in a real course site. Sets packages to its folder.
+need_site_generator() {
+  local requirements=tests/browser/support/$1-requirements.txt
   need_pip
-  LAB_MKDOCS=$cache/mkdocs-$(python3 --version | cat - $requirements | digest)
-  export LAB_MKDOCS
-  [[ ! -e $LAB_MKDOCS/done ]] || return 0
-  step "installing MkDocs Material (seconds, once)" \
-    python3 -m pip install -U --no-compile --only-binary :all: --target "$LAB_MKDOCS" --requirement $requirements
-  touch "$LAB_MKDOCS/done"
+  packages=$cache/$1-$(python3 --version | cat - "$requirements" | digest)
+  [[ ! -e $packages/done ]] || return 0
+  step "installing $2 (seconds, once)" \
+    python3 -m pip install -U --no-compile --only-binary :all: --target "$packages" --requirement "$requirements"
+  touch "$packages/done"
+}
+
+# Sets LAB_MKDOCS and LAB_SPHINX to their packages' folders.
+need_site_generators() {
+  local packages
+  need_site_generator mkdocs "MkDocs Material"
+  export LAB_MKDOCS=$packages
+  need_site_generator sphinx "Sphinx and Furo"
+  export LAB_SPHINX=$packages
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { ROOT, TIMEOUT_MS, everyNth, startSite } from "../harness.mjs";
+import { figureFollowsPage, serveManualPage } from "../support/figure_hosts.mjs";
 import { launchFirefox, skip } from "../support/firefox.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { recordsCanBePressed } from "../support/picture.mjs";
@@ -83,5 +84,13 @@ test("the page about segments reads a file in Firefox, and goes to a place of it
   await page.locator(".segments-findings button").click();
   await page.waitForFunction(() => /At byte 366/.test(document.querySelector("main").innerText));
   assert.deepEqual(errors, []);
+  await page.close();
+});
+
+test("the manual's figure plays in Firefox, and is transparent on a light page and a dark one", { skip }, async (t) => {
+  const page = await newPage();
+  await page.goto(await serveManualPage(t, site.address), { waitUntil: "load" });
+  const toggle = () => page.click("#switch");
+  await figureFollowsPage(page, { toDark: toggle, toLight: toggle });
   await page.close();
 });

@@ -10,6 +10,7 @@ import { after, before, describe, test } from "node:test";
 
 import { findProgram } from "../../../tools/browsers.mjs";
 import { ROOT, TIMEOUT_MS, everyNth, startSite } from "../harness.mjs";
+import { figureFollowsPage, serveManualPage } from "../support/figure_hosts.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { recordsCanBePressed } from "../support/picture.mjs";
 import { continueToQuestion } from "../support/steps.mjs";
@@ -159,5 +160,12 @@ describe("in WebKit", () => {
     await says("stored CRC is 245a4dcf");
     await click(".segments-findings button");
     await says("At byte 366");
+  });
+
+  test("the manual's figure plays, and is transparent on a light page and a dark one", { skip }, async (t) => {
+    await ask("POST", `${session}/url`, { url: await serveManualPage(t, site.address) });
+    const screenshot = async () => Buffer.from(await ask("GET", `${session}/screenshot`), "base64");
+    const toggle = () => click("#switch");
+    await figureFollowsPage({ evaluate: run, click, screenshot }, { toDark: toggle, toLight: toggle });
   });
 });

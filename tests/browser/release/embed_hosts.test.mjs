@@ -1,4 +1,5 @@
-// A student finishes a scene inside a real MkDocs Material site and a real reveal.js deck.
+// A student finishes a scene inside a real MkDocs Material site and a real reveal.js deck. The manual's figure
+// follows the dark switches of MkDocs Material and of Sphinx with Furo.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
@@ -7,6 +8,7 @@ import { test } from "node:test";
 
 import { ROOT, closeClean, everyNth, partsLoaded, useLab } from "../harness.mjs";
 import { assertInView, labFrame, lastMessage, messages, openHost, validStatements } from "../support/embed.mjs";
+import { MANUAL_FIGURE, figureFollowsPage } from "../support/figure_hosts.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 import { readOn } from "../support/steps.mjs";
 
@@ -14,8 +16,12 @@ const lab = await useLab();
 
 const script = `<script src="${lab.address}embed.js" defer></script>`;
 
+function runPython(packages, cwd, ...words) {
+  assert.ok(packages, "run this file with ./lab test, which installs MkDocs and Sphinx");
+  execFileSync("python3", ["-m", ...words], { cwd, env: { ...process.env, PYTHONPATH: packages }, stdio: "pipe" });
+}
+
 function buildMkDocs() {
-  assert.ok(process.env.LAB_MKDOCS, "run this file with ./lab test, which installs MkDocs");
   const folder = scratchFolder();
   const palette = ["default", "slate"]
     .map((scheme) => ({ scheme, toggle: { icon: "material/brightness-4", name: `Leave ${scheme}` } }));
@@ -24,8 +30,17 @@ function buildMkDocs() {
   mkdirSync(join(folder, "docs"));
   writeFileSync(join(folder, "docs/index.md"),
     `# Week 5\n\n${script}\n<kafka-lab scene="04" panels="prose"></kafka-lab>\n\n${"Further reading.\n\n".repeat(30)}`);
-  const env = { ...process.env, PYTHONPATH: process.env.LAB_MKDOCS };
-  execFileSync("python3", ["-m", "mkdocs", "build", "--quiet"], { cwd: folder, env, stdio: "pipe" });
+  writeFileSync(join(folder, "docs/figure.md"), `# Week 6\n\n${script}\n\n${MANUAL_FIGURE}\n`);
+  runPython(process.env.LAB_MKDOCS, folder, "mkdocs", "build", "--quiet");
+  return join(folder, "site");
+}
+
+function buildSphinx() {
+  const folder = scratchFolder();
+  const html = `${script}\n${MANUAL_FIGURE}`.replace(/^/gm, "   ");
+  writeFileSync(join(folder, "conf.py"), 'html_theme = "furo"\n');
+  writeFileSync(join(folder, "index.rst"), `Week 6\n======\n\n.. raw:: html\n\n${html}\n`);
+  runPython(process.env.LAB_SPHINX, folder, "sphinx", "--quiet", ".", "site");
   return join(folder, "site");
 }
 
@@ -101,3 +116,17 @@ for (const reducedMotion of everyNth(2, [false, true])) {
     await closeClean(page);
   });
 }
+
+test("the manual's figure plays in MkDocs, and follows its dark switch", async (t) => {
+  const page = await openHost(t, lab, site, { path: "figure/", reducedMotion: false });
+  const leave = (scheme) => () => page.getByTitle(`Leave ${scheme}`).click();
+  await figureFollowsPage(page, { toDark: leave("default"), toLight: leave("slate") });
+  await closeClean(page);
+});
+
+test("the manual's figure plays in Sphinx, and follows Furo's dark switch", async (t) => {
+  const page = await openHost(t, lab, buildSphinx(), { reducedMotion: false });
+  const toggle = () => page.locator(".theme-toggle:visible").click();
+  await figureFollowsPage(page, { toDark: toggle, toLight: toggle });
+  await closeClean(page);
+});

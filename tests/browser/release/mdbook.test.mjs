@@ -1,16 +1,16 @@
-// The manual's mdBook recipe, with five embeds in a real book. It also publishes the copy under an address.
+// The manual's mdBook recipe, with five embeds and a figure in a real book. It also gives the copy an address.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { brotliDecompressSync } from "node:zlib";
 
 import { PNG } from "pngjs";
 
 import { ROOT, SITE, appRuns, useLab } from "../harness.mjs";
 import { box } from "../support/canvas.mjs";
 import { assertInView, messages, openHost } from "../support/embed.mjs";
+import { MANUAL_FIGURE, figureFollowsPage } from "../support/figure_hosts.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 import { animationFrames, until } from "../support/waiting.mjs";
 
@@ -40,6 +40,7 @@ function buildBook() {
   const files = {
     "book.toml": '[book]\ntitle = "Course"\n',
     "src/SUMMARY.md": "- [One](one.md)\n- [Two](two.md)\n- [Three](three.md)\n",
+    "src/three.md": `# Three\n\n${snippet.split("\n")[0]}\n\n${MANUAL_FIGURE}\n`,
     "src/two.md": ["# Two", snippet, ...others.flatMap((it) => ["Further reading.\n\n".repeat(40), it])].join("\n\n"),
   };
   mkdirSync(join(folder, "src"));
@@ -59,7 +60,7 @@ test("a page that knows its public address has Open Graph tags and a picture of 
   const address = `${/--url (\S+)/.exec(commands)[1]}04/`;
   assert.deepEqual([tags.url, tags.image], [address, `${address}preview.png`]);
   assert.match(`${tags.title} ${tags.description}`, /^Replication.*write/);
-  assert.equal(brotliDecompressSync(read("04/index.html.br")).toString(), html);
+  assert.ok(!existsSync(join(book, "lab/04/index.html.br")), "a copy for embeds gains no compressed files");
   const png = read("04/preview.png");
   assert.deepEqual([16, 20].map((at) => String(png.readUInt32BE(at))), [tags["image:width"], tags["image:height"]]);
   assert.ok(!png.equals(read("05/preview.png")));
@@ -105,4 +106,16 @@ test("only embeds near the viewport load or run, and their arrow keys stay in th
   await pressArrows((await visit("#checker")).getByRole("button", { name: "Search", exact: true }));
   await animationFrames(page, 5);
   assert.deepEqual([page.url(), await messages(page, "key"), await messages(page, "error")], [chapter, [], []]);
+});
+
+test("the manual's figure plays in a chapter, and follows the book's theme", async (t) => {
+  const page = await openHost(t, lab, book, { path: "three.html", reducedMotion: false, policy: "" });
+  const choose = (name) => async () => {
+    const menu = page.getByRole("button", { name: "Change theme" });
+    await menu.click();
+    await page.getByRole("menuitem", { name }).click();
+    await menu.click();
+  };
+  await figureFollowsPage(page, { toDark: choose("Navy"), toLight: choose("Rust") });
+  assert.deepEqual(await messages(page, "error"), []);
 });
