@@ -70,7 +70,7 @@ tools_of() {
     lint) echo need_dev_tools need_rust_linters need_shellcheck need_ruff ;;
     app | rust) echo need_pip ;;
     site) echo need_dev_tools ;;
-    chromium) echo "$browser" need_kcat need_curl ${LAB_FULL:+need_site_generators} ;;
+    chromium) echo "$browser" need_kcat need_curl need_pip ${LAB_FULL:+need_site_generators} ;;
     browser) echo "$(tools_of chromium)" need_site_generators need_firefox want_webkit ;;
     features | */attached.test.mjs) echo "$browser" need_kcat ;;
     */embed_hosts.test.mjs) echo "$browser" need_site_generators ;;
