@@ -2,7 +2,7 @@
 
 /// Each lesson's best steps.
 pub(super) const FIGURES: [(&str, &[&str]); 17] = [
-    ("01", &["append", "cluster"]),
+    ("01", &["second", "cluster"]),
     ("01a", &["more"]),
     ("02", &["two-readers", "fold"]),
     ("02a", &["crash", "files"]),

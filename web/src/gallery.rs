@@ -58,14 +58,8 @@ fn entry(id: &str, code: &FigureCode, file: &str) -> String {
         "<article id=\"{id}\">\n<header><h3>{title}</h3><button class=\"button\" type=\"button\" hidden \
          aria-label=\"{copy}: {title}\">{copy}</button></header>\n{}\n<details><summary>{show}</summary>\
          <textarea readonly rows=\"8\" aria-label=\"{label}: {title}\">{html}</textarea></details>\n</article>\n",
-        without_styles(&code.element("../", file)),
+        code.element("../", file),
     )
-}
-
-fn without_styles(html: &str) -> String {
-    let mut pieces = html.split(" style=\"");
-    let first = pieces.next().unwrap_or_default().to_owned();
-    pieces.fold(first, |kept, piece| kept + piece.split_once('"').map_or("", |(_, after)| after))
 }
 
 /// Puts a still in place of the text of each figure's link. It reads only the plain HTML of our own pages. `read`
@@ -98,7 +92,7 @@ pub fn with_stills(page: &str, read: &dyn Fn(&str) -> Option<String>) -> Result<
         let link = piece.rfind("<a ").filter(|start| *start > piece.len() - element.len());
         let text = link.and_then(|start| Some((start + piece[start..].find('>')? + 1, piece.rfind("</a>")?)));
         let (start, end) = text.ok_or_else(|| format!("{tag}> needs a link inside"))?;
-        illustrated.html.extend([&piece[..start], &without_styles(&still.image(&file)), &piece[end..]]);
+        illustrated.html.extend([&piece[..start], &still.image(&file), &piece[end..]]);
         illustrated.stills.push((file, still.svg));
     }
     Ok(illustrated)

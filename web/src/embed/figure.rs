@@ -21,7 +21,8 @@ pub(super) fn begin(lab: Lab, figure: &Figure, page: &Route) -> FigureInfo {
     FigureInfo { marks: marks.collect(), link: page.to_string() }
 }
 
-pub(super) fn state(lab: Lab, CaptionText(caption): CaptionText) -> FigureState {
+/// `title` stands in where the picture has nothing to say.
+pub(super) fn state(lab: Lab, CaptionText(caption): CaptionText, title: &str) -> FigureState {
     let playback = lab.playback;
     let (elapsed_ms, total_ms) = playback.with_player(Player::elapsed_and_total_ms);
     let ended = playback.is_at_end() && !playback.playing.get();
@@ -30,7 +31,7 @@ pub(super) fn state(lab: Lab, CaptionText(caption): CaptionText) -> FigureState 
         fraction: if ended || total_ms <= 0.0 { 1.0 } else { (elapsed_ms / total_ms).clamp(0.0, 1.0) },
         remaining_ms: (total_ms - elapsed_ms).max(0.0) / playback.with_player(Player::pace),
         ended,
-        caption: caption.get().unwrap_or_default(),
+        caption: caption.get().filter(|text| !text.is_empty()).unwrap_or_else(|| title.to_owned()),
         // The author's captions are about the story.
         mark: passed.filter(|_| !lab.is_forked()).map(|(name, _)| name),
         drawn: caption.read().is_some() && playback.is_illustrated(),

@@ -189,7 +189,8 @@ fn one_by_one(text: &str) -> String {
     let (mut words, mut out, mut is_in_list) = (text.split(' ').peekable(), Vec::new(), false);
     while let Some(word) = words.next() {
         let leads_to_number = words.peek().is_some_and(|next| is_number(next));
-        if word.eq_ignore_ascii_case("brokers") && leads_to_number {
+        // "Brokers 1 to 3" is about their numbers.
+        if word.eq_ignore_ascii_case("brokers") && leads_to_number && words.clone().nth(1) != Some("to") {
             out.push(&word[..word.len() - 1]);
             is_in_list = true;
             continue;
@@ -282,6 +283,7 @@ mod tests {
             "London, broker 2 and Paris wait for 2 records. Broker 10 and Paris's checkout app. Checkout app fails."
         );
         assert_eq!(cast.caption(&once), once);
+        assert_eq!(cast.label("it has brokers 1 to 3"), "it has brokers 1 to 3");
         assert_eq!(cast.to_ids("cut London-paris"), "cut 1-3");
         assert_eq!(cast.to_ids("send checkout app key=London"), "send p1 key=London");
     }

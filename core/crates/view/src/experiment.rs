@@ -50,9 +50,12 @@ impl Experiment {
         Experiment { run: Arc::new(run), forked_at, action: action.clone() }
     }
 
-    /// Plays on until the last effect. If there is none, it keeps its run.
+    /// Plays on until the last effect. If there is none, or its commands end with their own wait, it keeps its run.
     #[must_use]
     pub fn settle(self) -> Self {
+        if !self.action.is_wait() && self.action.statements.last().is_some_and(|last| last.wait_ms().is_some()) {
+            return self;
+        }
         let mut run = Run::clone(&self.run);
         if let Some(ms) = self.action.statements.first().and_then(Statement::wait_ms).filter(|_| self.action.is_wait())
         {
@@ -149,6 +152,12 @@ mod tests {
         assert!(caption.starts_with("1 acknowledged record from producer p1 is missing"), "{caption}");
         assert!(caption.ends_with("Here acks is 1, not Kafka's all."), "{caption}");
         assert!((9_000..13_000).contains(&run.end().tick.0), "{}", run.end().tick);
+    }
+
+    #[test]
+    fn commands_that_end_with_a_wait_play_no_further() {
+        let (run, _) = try_out("wait 100; mark here", "crash 1\nwait 1s");
+        assert_eq!(run.end().tick.0, 1_100 + i64::from(FIRST_MS));
     }
 
     #[test]

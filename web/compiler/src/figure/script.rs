@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab_model::ids::{PartitionId, TopicName};
+use kafka_lab_model::ids::{Endpoint, PartitionId, TopicName};
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::scenario::Statement;
@@ -96,7 +96,7 @@ impl Figure {
         let end = staging.stretch(run, whole.clone(), 0)?.end;
         let first_mark = marks(run, &whole).first().map(|(_, moment)| *moment).filter(|moment| *moment < end);
         let moments = staging.stretch(run, whole, first_mark.unwrap_or_else(|| setup_end(run)))?;
-        let (view, partition) = subject(world);
+        let (view, partition) = if is_about_members(run, moments.start) { (View::Time, None) } else { subject(world) };
         let view = if staging.partition.trim().is_empty() { view } else { View::Logs };
         staging.check_hiding([view].into_iter())?;
         let shown = Beat::all(run).into_iter().take(moments.end).skip(moments.start).filter(|beat| !beat.routine);
@@ -145,6 +145,24 @@ fn setup_end(run: &Run) -> usize {
     run.executed().iter().find(|executed| !is_setup(&executed.line.statement)).map_or(run.len(), |first| first.from)
 }
 
+/// Whether members of a group come or go after `start`, while no broker fails.
+fn is_about_members(run: &Run, start: usize) -> bool {
+    let later = run.executed().iter().filter(|executed| executed.from >= start);
+    let (mut changes_members, mut has_broker_fault) = (false, false);
+    for command in later.filter_map(|executed| executed.line.statement.unscoped()) {
+        match command {
+            Command::Consumer { .. } | Command::Close { .. } | Command::Restart { .. } => changes_members = true,
+            Command::Crash { at, .. } | Command::Freeze { at } => {
+                changes_members |= matches!(at, Endpoint::Consumer(_));
+                has_broker_fault |= matches!(at, Endpoint::Broker(_));
+            }
+            _ => {}
+        }
+    }
+    let world = run.end();
+    changes_members && !has_broker_fault && world.groups().len() == 1 && world.consumers.len() > 1
+}
+
 /// The replicas of the one partition that is written to, the cluster for several, or else the partitions side by side.
 fn subject(world: &World) -> (View, Option<PartitionId>) {
     let all = world.partitions_of_users();
@@ -169,6 +187,11 @@ fn relevant_terms(run: &Run, start: usize) -> Terms {
     }
     if !run.events().iter().any(|event| is_election(&event.kind)) {
         terms = terms.without(Term::LeaderEpoch);
+    }
+    let is_about_producer_ids =
+        |kind: &EventKind| matches!(kind, EventKind::TransactionTurned { .. } | EventKind::DuplicateFound { .. });
+    if !run.events().iter().any(|event| is_about_producer_ids(&event.kind)) {
+        terms = terms.without(Term::ProducerId).without(Term::ProducerEpoch);
     }
     let is_about_controllers = run.events().iter().skip(start).any(|event| is_election(&event.kind));
     if !is_about_controllers && run.end().controllers.len() <= 1 {

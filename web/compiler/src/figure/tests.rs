@@ -38,6 +38,8 @@ fn a_script_is_drawn_as_what_it_is_about() {
     assert_eq!(subject("partitions=2 replication.factor=3", one), (View::Logs, Some("t-1".to_owned())));
     assert_eq!(subject("partitions=2 replication.factor=3", many), (View::Cluster, None));
     assert_eq!(subject("partitions=2 replication.factor=1", many), (View::Logs, None));
+    let group = "consumer a group.id=g topic=t\nconsumer b group.id=g topic=t\nwait 6s\nmark go\ncrash b";
+    assert_eq!(subject("partitions=2 replication.factor=3", group), (View::Time, None));
 }
 
 #[test]

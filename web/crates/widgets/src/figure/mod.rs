@@ -23,6 +23,10 @@ const ROW_PX: [u32; 2] = [60, 76];
 const HEIGHTS_PX: [&[u32]; 2] = [&[200, 240, 280, 320, 360, 400, 440], &[200, 240, 280, 320]];
 /// A figure grows with its column, up to this.
 const HEIGHT_PX_MAX: u32 = 640;
+const STILL_STYLE: &str = "width:100%;height:100%;object-fit:contain";
+
+/// A name and a value that isn't escaped. A switch has no value.
+type Attribute = (&'static str, String);
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum FigureSource {
@@ -41,8 +45,7 @@ pub struct FigureOptions {
 #[derive(Clone, Debug, PartialEq)]
 pub struct FigureCode {
     pub title: String,
-    /// Of the element, not escaped. A switch has no value.
-    pub attributes: Vec<(&'static str, String)>,
+    pub attributes: Vec<Attribute>,
     /// The text of its `script` child.
     pub script: Option<String>,
     /// Gives it its size before any script has run.
@@ -89,33 +92,40 @@ impl FigureCode {
         Ok(FigureCode { title: figure.title, attributes, script: inline_script, style, page, still })
     }
 
-    /// `root` is the site's address.
+    /// For our own pages, whose style sheets size it. `root` is the site's address.
     #[must_use]
     pub fn element(&self, root: &str, still_address: &str) -> String {
-        let attribute = |(name, value): &(&str, String)| match value.as_str() {
-            "" => format!(" {name}"),
-            value => format!(" {name}=\"{}\"", escape(value)),
-        };
-        let attributes: String = self.attributes.iter().map(attribute).collect();
-        let script = self.script.iter().map(|text| format!("<script type=\"text/plain\">\n{text}\n</script>\n"));
-        format!(
-            "<kafka-lab{attributes} style=\"{}\">\n{}<a href=\"{}\">{}</a>\n</kafka-lab>",
-            self.style,
-            script.collect::<String>(),
-            escape(&format!("{root}{}", self.page)),
-            self.still.image(still_address),
-        )
+        self.markup(root, &self.attributes, &self.still.attributes(still_address))
     }
 
-    /// All that an author pastes. Markdown only leaves it whole inside a known block, and without blank lines.
+    /// All that an author pastes. It has its own size, because their page has no style sheet of ours. Markdown only
+    /// leaves it whole inside a known block, and without blank lines.
     #[must_use]
     pub fn html(&self, root: &str, still_address: &str) -> String {
-        format!("<script src=\"{}embed.js\" defer></script>\n<div>{}</div>", escape(root), self.element(root, still_address))
+        let (mut own, mut image) = (self.attributes.clone(), self.still.attributes(still_address));
+        own.push(("style", self.style.clone()));
+        image.insert(0, ("style", STILL_STYLE.to_owned()));
+        let element = self.markup(root, &own, &image);
+        format!("<script src=\"{}embed.js\" defer></script>\n<div>{element}</div>", escape(root))
+    }
+
+    fn markup(&self, root: &str, own: &[Attribute], image: &[Attribute]) -> String {
+        let script = self.script.iter().map(|text| format!("<script type=\"text/plain\">\n{text}\n</script>\n"));
+        let (script, link) = (script.collect::<String>(), start_tag("a", &[("href", format!("{root}{}", self.page))]));
+        format!("{}\n{script}{link}{}</a>\n</kafka-lab>", start_tag("kafka-lab", own), start_tag("img", image))
     }
 }
 
+fn start_tag(name: &str, attributes: &[Attribute]) -> String {
+    let written = attributes.iter().map(|(name, value)| match value.as_str() {
+        "" => format!(" {name}"),
+        value => format!(" {name}=\"{}\"", escape(value)),
+    });
+    format!("<{name}{}>", written.collect::<String>())
+}
+
 impl FigureOptions {
-    fn attributes(&self) -> Vec<(&'static str, String)> {
+    fn attributes(&self) -> Vec<Attribute> {
         let Staging { view, partition, hide, names, from, to } = &self.staging;
         let texts = [("view", view), ("partition", partition), ("hide", hide), ("names", names)];
         let texts = texts.into_iter().chain([("from", from), ("to", to), ("caption", &self.caption)]);

@@ -7,9 +7,8 @@ use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::ideas::illustrate;
 use kafka_lab_view::words;
 
-use super::{FigureOptions, style};
+use super::{Attribute, FigureOptions, start_tag, style};
 use crate::lesson_cluster::lesson_frame;
-use web_drawing::paint::svg_text::escape;
 use web_drawing::pictures::stage::layout::{Detail, Layout, View as StageView};
 use web_drawing::pictures::stage::{layers, still};
 use web_drawing::pictures::{close_up, cluster};
@@ -21,7 +20,7 @@ use web_playback::player::storyboard::Panel;
 /// Besides its stops, a figure is measured at this many moments.
 const SAMPLES: usize = 6;
 /// In less, the cluster has no room for its wires.
-const CLUSTER_PX_MIN: f64 = 320.0;
+const CLUSTER_PX_MIN: f64 = 400.0;
 const DESCRIPTION_CHARS_MAX: usize = 400;
 
 /// What stands in for a figure before it loads, without scripts and in print.
@@ -46,7 +45,8 @@ impl Still {
     pub(super) fn of(figure: &Figure, size_px: (u32, u32), options: &FigureOptions) -> Still {
         let Drawn { svg, caption, description, .. } = draw(figure, figure.moments.end, size_px, options);
         let caption = if options.caption.trim().is_empty() { &caption } else { &options.caption };
-        let mut text = format!("{}. {}", figure.title.trim_end_matches('.'), caption.trim());
+        let stop = if figure.title.ends_with(['.', '?', '!']) { "" } else { "." };
+        let mut text = format!("{}{stop} {}", figure.title, caption.trim());
         // Single records are indented.
         for line in description.lines().filter(|line| !line.starts_with(' ')) {
             if text.chars().count() + line.chars().count() >= DESCRIPTION_CHARS_MAX {
@@ -57,16 +57,15 @@ impl Still {
         Still { svg: style::standalone(&svg), description: text, size_px }
     }
 
-    /// An `img` element that fits the figure's box.
+    /// Its `img` element.
     #[must_use]
     pub fn image(&self, address: &str) -> String {
-        let (width, height) = self.size_px;
-        format!(
-            "<img alt=\"{}\" width=\"{width}\" height=\"{height}\" style=\"width:100%;height:100%;object-fit:contain\" \
-             src=\"{}\">",
-            escape(&self.description),
-            escape(address)
-        )
+        start_tag("img", &self.attributes(address))
+    }
+
+    pub(super) fn attributes(&self, address: &str) -> Vec<Attribute> {
+        let (width, height) = (self.size_px.0.to_string(), self.size_px.1.to_string());
+        vec![("alt", self.description.clone()), ("width", width), ("height", height), ("src", address.to_owned())]
     }
 
     /// The file as a `data:` URL, which stays short by escaping only what it must.

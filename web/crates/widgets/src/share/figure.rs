@@ -12,6 +12,7 @@ use super::{Embedding, ShareTarget, words};
 use crate::figure::{FigureCode, FigureOptions, FigureSource};
 use web_drawing::sentence::with_code;
 use web_platform::content::Content;
+use web_platform::course::SceneId;
 use web_platform::links::{gallery_address, site_root};
 use web_platform::route::Route;
 
@@ -27,7 +28,7 @@ impl ShareTarget {
                 let time = query.get(live::TIME).unwrap_or_default();
                 shared_run::read_live(&format!("{}={}&{}={time}", live::SCRIPT, query.get(live::SCRIPT)?, live::TIME))?
             }
-            Route::Scene { scene, beat: Some(step), .. } => {
+            Route::Scene { scene, beat: Some(step), .. } if *scene != SceneId::CANVAS => {
                 let text = untrack(|| Content::use_context().scene(*scene))?.ok()?;
                 let is_step = text.beats.iter().any(|beat| beat.id == *step);
                 return is_step.then(|| FigureSource::Step { scene: *scene, text, step: step.clone() });

@@ -104,6 +104,6 @@ pub fn picture(close_up: &CloseUp, size_px: (f64, Option<f64>)) -> String {
 #[must_use]
 pub fn figure_picture(close_up: &CloseUp, width_px: f64, height_px: f64) -> (String, bool) {
     let drawing = fit(close_up, (width_px, Some(height_px)), true, Tightness::Full);
-    let has_room = drawing.tightness <= Tightness::Folded && drawing.height * drawing.scale <= height_px + 1.0;
+    let has_room = drawing.tightness <= Tightness::Bare && drawing.height * drawing.scale <= height_px + 1.0;
     (svg_text::of_shapes(&drawing.shapes, rect(0.0, 0.0, drawing.width, drawing.height), ""), has_room)
 }
