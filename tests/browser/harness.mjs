@@ -113,7 +113,7 @@ export async function useLab({ isBenchmark = false } = {}) {
 }
 
 /** Runs in the page. The stage advances by the time since its last frame, but never by more than 100 ms. */
-function speedUpPlayback() {
+export function speedUpPlayback() {
   const now = performance.now.bind(performance);
   performance.now = () => now() * 10;
 }
