@@ -4,6 +4,7 @@ import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
 import { handle } from "../support/actions.mjs";
+import { isStill } from "../support/stage.mjs";
 import { button } from "../support/workshop.mjs";
 
 const lab = await useLab();
@@ -68,5 +69,20 @@ test("an opener is rewound in both of its worlds, and a move from there replaces
   await button(page, "Write a record").click();
   await outcome.waitFor();
   assert.deepEqual([await pictures(), await slider.getAttribute("max")], [written, stop]);
+  await closeClean(page);
+});
+
+test("a crash happens at the moment shown, while the record is still on its way", async () => {
+  const page = await open("#/04/told");
+  await handle(page, "Crash (broker 1)").waitFor();
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 1000);
+  await handle(page, /^Send/).dispatchEvent("click");
+  await page.clock.runFor(100);
+  await handle(page, "Crash (broker 1)").dispatchEvent("click");
+  await page.clock.resume();
+  await isStill(page);
+  const words = await page.locator(".stage-words").innerText();
+  assert.match(words, /Broker 1, down[^:]*: offsets 0 to 2/, "the old leader never got the record");
   await closeClean(page);
 });

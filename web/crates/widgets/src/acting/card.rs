@@ -64,8 +64,8 @@ fn Popover(lab: Lab, inside: Option<Inside>, handling: Option<Handling>, anchor:
     let is_predicting = is_dialog && handling.is_some() && lab.playback.question().read_untracked().is_some();
     let actions = actions.or_else(|| is_predicting.then(|| view! { <p class="note">{PREDICT_FIRST}</p> }.into_any()));
     if is_dialog && handling.is_some() {
-        lab.finish_act();
-        lab.playback.pause();
+        lab.settle();
+        lab.pause_for_action();
     }
     on_change(move || lab.playback.moment.get(), move |_| close(anchor));
 

@@ -35,10 +35,29 @@ impl Lab {
         (untrack(|| self.world()).schedule == Schedule::Automatic).then_some(WHAT_COMES)
     }
 
-    /// Where the next action is taken: after the last one, even while that is still playing.
+    /// Where the next action is taken: at the moment shown, also while a record is in flight. Only the commands of an
+    /// experiment that is playing come first, so that none of them is lost. A challenge's move comes after all of the
+    /// last one, which its score counts on.
     pub fn action_moment(self) -> Moment {
-        let pending = self.act_ends.get_value().filter(|_| self.playback.playing.get());
-        pending.unwrap_or_else(|| Moment(self.run().next_boundary(self.playback.moment.get().0)))
+        let run = self.run();
+        let shown = Moment(run.next_boundary(self.playback.moment.get().0));
+        match self.act_ends.get_value().filter(|_| self.playback.playing.get()) {
+            Some(_) if self.report().is_some() => {
+                let last = run.executed().iter().rfind(|executed| executed.line.statement.wait_ms().is_none());
+                shown.max(Moment(last.map_or(0, |executed| executed.to)))
+            }
+            pending => pending.unwrap_or(shown),
+        }
+    }
+
+    /// Pauses where the next action will be taken.
+    pub fn pause_for_action(self) {
+        if self.playback.playing.get_untracked() && self.act_ends.get_value().is_some() {
+            self.playback.seek(untrack(|| self.action_moment()));
+        } else {
+            self.finish_act();
+        }
+        self.playback.pause();
     }
 
     /// Leaves the story with this action, and plays what comes of it.
