@@ -1,5 +1,6 @@
 //! What a learner can do at each stop of each lesson, and what they are told about it.
 
+mod annotations;
 mod close_ups;
 mod counterfactual;
 mod findings;

@@ -15,7 +15,7 @@ use super::trial::{Stop, Trial};
 use crate::content_tests::{file, scenes};
 
 /// Starts at a step's stop, and presses the buttons whose names start like these. After a `*` comes how one ends.
-fn press(step: &str, stop: usize, presses: &str) -> Vec<Trial> {
+pub(super) fn press(step: &str, stop: usize, presses: &str) -> Vec<Trial> {
     let scene = file(&format!("{}.bin", step.split('/').next().unwrap()));
     let mut at = Stop::all(&scene).into_iter().filter(|it| it.name == step).take(stop + 1).last().unwrap();
     let mut folded = FoldedRun::new(Arc::clone(&at.run));

@@ -265,6 +265,8 @@ pub enum Annotation {
     Ghost { at: Offset, record: Parcel },
     /// An arrow from a record that the cleaner removes to the later one with its key.
     Replacement { old: Offset, new: Offset, key: String },
+    /// Where a leader says that an epoch ended. One line runs through all logs that know it.
+    EpochEnd { at: Offset },
     /// A log was truncated to `at`. The records that it dropped, if any, lie beyond its end.
     Truncation { at: Offset, dropped: Vec<(Parcel, LeaderEpoch)>, label: String },
 }

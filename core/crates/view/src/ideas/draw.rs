@@ -93,7 +93,7 @@ pub(super) fn annotate(frame: &mut Frame, log: &TapeId, annotation: Annotation) 
             format!("offset {at}, {label}{}", records.collect::<String>())
         }
         Annotation::Replacement { old, new, key } => format!("{key} at offset {old} is replaced by offset {new}"),
-        Annotation::Ring { .. } => return frame.picture.annotate(log, annotation),
+        Annotation::Ring { .. } | Annotation::EpochEnd { .. } => return frame.picture.annotate(log, annotation),
     };
     speak(frame, &Host::Log(log.clone()), &text);
     frame.picture.annotate(log, annotation);

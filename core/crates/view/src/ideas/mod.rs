@@ -42,6 +42,14 @@ impl<'a> Context<'a> {
         self.world.default_partition()
     }
 
+    /// The same, as if the step had begun with the latest action. An action is the commands between two waits.
+    fn since_last_action(&self) -> Context<'a> {
+        let begun = self.run.executed().iter().rev().skip_while(|executed| executed.from >= self.moment);
+        let lines = begun.map(|executed| (executed.from, executed.line.statement.wait_ms().is_some()));
+        let action = lines.skip_while(|(_, is_wait)| *is_wait).take_while(|(_, is_wait)| !is_wait).last();
+        Context { step_start: action.map_or(0, |(from, _)| from).max(self.step_start), ..*self }
+    }
+
     /// Every event so far.
     #[must_use]
     pub fn events(&self) -> &'a [Arc<Event>] {
@@ -67,6 +75,22 @@ pub const OFF_STORY: &str = "off-story";
 /// Like `hide`, but nothing brings a process back, not even dimmed.
 pub const OMIT: &str = "omit";
 
+/// Ideas that tell the latest of something. Off the story, they tell what has come of the learner's last action, to
+/// whomever it happened.
+const NEWS: [&str; 11] = [
+    "reply",
+    "last-fetch",
+    "uncommitted",
+    "isr-change",
+    "election",
+    "quorum",
+    "cuts",
+    "epoch-question",
+    "epoch-check",
+    "generations",
+    "refused-commit",
+];
+
 const GENERAL: &[(&str, Idea)] = &[
     ("hide", hide),
     ("quiet", quiet),
@@ -80,16 +104,20 @@ const GENERAL: &[(&str, Idea)] = &[
 pub fn illustrate(context: &Context<'_>, subject: &str, ideas: &[String], frame: &mut Frame) {
     frame.picture.subject = parse_subject(subject);
     let messages = frame.messages.clone();
+    let since_action = ideas.iter().any(|idea| idea == OFF_STORY).then(|| context.since_last_action());
     for line in ideas {
-        if let Some(idea) = find(line) {
-            idea(context, &line.split_whitespace().skip(1).collect::<Vec<_>>(), frame);
+        let words: Vec<&str> = line.split_whitespace().collect();
+        match (find(line), &since_action) {
+            (Some(idea), Some(since_action)) if NEWS.contains(&words[0]) => idea(since_action, &[], frame),
+            (Some(idea), _) => idea(context, &words[1..], frame),
+            (None, _) => {}
         }
     }
     clients::show_buffers(context, frame);
     clients::keep_writer(context, messages, frame);
     clients::keep_readers(context.world, frame);
-    if ideas.iter().any(|idea| idea == OFF_STORY) {
-        replication::off_story(context, frame);
+    if let Some(since_action) = &since_action {
+        replication::off_story(since_action, frame);
     }
     replication::keep_stripes(context, frame);
     for names in ideas.iter().filter_map(|line| line.strip_prefix(OMIT)) {

@@ -6,7 +6,7 @@ use super::{Context, caption_if_current, draw, holds, is_selected, parcels, rece
 use crate::event::EventKind;
 use crate::frame::picture::{Annotation, Parcel, ParcelState, Tone, Verdict};
 use crate::frame::{CellState, Frame, TapeId};
-use crate::ids::{BrokerId, Endpoint, Offset};
+use crate::ids::{BrokerId, Endpoint, MessageId, Offset};
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
 use crate::rules::truncation::TruncationPoint;
 use crate::words::sentence_case;
@@ -53,7 +53,11 @@ pub(super) fn cuts(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
             .flat_map(|batch| parcels(batch).map(|(offset, record)| (offset, record, batch.leader_epoch())))
             .collect();
         dropped.retain(|(_, parcel, _)| parcel.record.is_some_and(|id| !holds(&broker.log, id)));
-        let Some(first) = dropped.first().map(|(_, record, _)| draw::record_name(record)) else { continue };
+        let first = match dropped.as_slice() {
+            [] => continue,
+            [(_, record, _)] => draw::record_name(record),
+            several => format!("{} records", several.len()),
+        };
         let log = TapeId::Broker(broker.id);
         let Some(point) = point else {
             caption_if_current(context, frame, moment, format!("Broker {} no longer has {first}.", broker.id));
@@ -133,9 +137,25 @@ pub(super) fn epoch_question(context: &Context<'_>, args: &[&str], frame: &mut F
         Err(error) => error.name().into(),
     };
     caption_if_current(context, frame, answered_at, format!("{} answers: {headline}.", sentence_case(leader)));
-    let answer = draw::headline(id.from, headline, String::new(), Tone::Accent);
-    draw::uncaptioned_verdict(frame, Verdict { from: Some(id.to), ..answer });
+    let reply = draw::headline(id.from, headline, String::new(), Tone::Accent);
+    draw::uncaptioned_verdict(frame, Verdict { from: Some(id.to), ..reply });
+    if let Ok(LeaderAnswer::EndsAt(at) | LeaderAnswer::Ends { end: at, .. }) = answer {
+        mark_epoch_end(context, id, at, frame);
+    }
     consequence(context, id.from, frame);
+}
+
+/// In the leader's log, and in the follower's once the answer to `question` has arrived.
+fn mark_epoch_end(context: &Context<'_>, question: MessageId, at: Offset, frame: &mut Frame) {
+    let has_arrived = recent(context).any(|(_, event)| {
+        let EventKind::MessageDelivered { message } = event else { return false };
+        matches!(message.body, Body::OffsetForLeaderEpochResponse { request, .. } if request == question)
+    });
+    for node in [Some(question.to), has_arrived.then_some(question.from)].into_iter().flatten() {
+        if let Endpoint::Broker(broker) = node {
+            draw::annotate(frame, &TapeId::Broker(broker), Annotation::EpochEnd { at });
+        }
+    }
 }
 
 /// Marks a replica that had nothing to cut, or a consumer that had to go back. [`cuts`] shows the remaining case.

@@ -22,12 +22,17 @@ pub(super) struct Write<'a> {
     sent: Tick,
     is_duplicate: bool,
     has_given_up: bool,
+    /// The moment at which the leader sent its acknowledgement, which may never have arrived.
+    replied_at: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
     InFlight,
     Appended,
+    /// The acknowledgement is on its way.
+    Replied,
+    /// It has arrived.
     Acknowledged,
     ReplyLost,
     /// The broker replied with an error, and appended nothing.
@@ -48,9 +53,14 @@ impl<'a> Write<'a> {
         for (moment, event) in events.iter().enumerate().skip(write.changed_at) {
             if let Some(outcome) = write.observe(&event.kind) {
                 (write.outcome, write.changed_at) = (outcome, moment);
+                if outcome == Outcome::Replied {
+                    write.replied_at = Some(moment);
+                }
             }
         }
-        let is_waiting = write.outcome == Outcome::Appended && write.acks != Acks::None && !write.has_given_up;
+        let is_waiting = matches!(write.outcome, Outcome::Appended | Outcome::Replied)
+            && write.acks != Acks::None
+            && !write.has_given_up;
         (is_waiting || write.changed_at >= context.step_start).then_some(write)
     }
 
@@ -67,6 +77,7 @@ impl<'a> Write<'a> {
             sent,
             is_duplicate: false,
             has_given_up: false,
+            replied_at: None,
         })
     }
 
@@ -88,12 +99,15 @@ impl<'a> Write<'a> {
             // A reply that comes after the producer's timeout tells it nothing.
             EventKind::MessageSent { message, .. } if !matches!(self.outcome, Outcome::Failed(_)) => {
                 Some(match self.answer_in(message)? {
-                    Ok(()) => Outcome::Acknowledged,
+                    Ok(()) => Outcome::Replied,
                     Err(error) if self.outcome == Outcome::InFlight => Outcome::Refused(error),
                     Err(error) => Outcome::Failed(error),
                 })
             }
-            EventKind::MessageDropped { message } if self.outcome == Outcome::Acknowledged => {
+            EventKind::MessageDelivered { message } if self.outcome == Outcome::Replied && !self.has_given_up => {
+                self.answer_in(message).map(|_| Outcome::Acknowledged)
+            }
+            EventKind::MessageDropped { message } if self.outcome == Outcome::Replied => {
                 self.answer_in(message).map(|_| Outcome::ReplyLost)
             }
             EventKind::SendWillBeRetried { again, error, .. } if again.batch.names.contains(&self.record) => {
@@ -116,10 +130,8 @@ impl<'a> Write<'a> {
 
     /// How many brokers had the record when the leader acknowledged it.
     fn copies(&self, context: &Context<'_>) -> Option<usize> {
-        (self.outcome == Outcome::Acknowledged).then(|| {
-            let world = context.run.world_at(self.changed_at);
-            world.partition(self.partition).brokers().filter(|broker| holds(&broker.log, self.record)).count()
-        })
+        let world = context.run.world_at(self.replied_at.filter(|_| self.outcome == Outcome::Acknowledged)?);
+        Some(world.partition(self.partition).brokers().filter(|broker| holds(&broker.log, self.record)).count())
     }
 
     /// An arrow from the producer to the broker, with the batch's last record on it.
@@ -137,8 +149,11 @@ impl<'a> Write<'a> {
             (draw::name(frame, self.request.from), sentence_case(draw::name(frame, self.request.to)));
         let caption = match self.outcome {
             Outcome::InFlight | Outcome::Appended => format!("{producer} has sent {record}, and has had no reply."),
-            Outcome::Acknowledged if self.is_duplicate => format!("{broker} recognised the retry of {record}."),
-            Outcome::Acknowledged => format!("{broker} has acknowledged {record}."),
+            Outcome::Replied if !self.is_duplicate => format!("{broker}'s reply about {record} is on its way."),
+            Outcome::Replied | Outcome::Acknowledged if self.is_duplicate => {
+                format!("{broker} recognised the retry of {record}.")
+            }
+            Outcome::Replied | Outcome::Acknowledged => format!("{broker} has acknowledged {record}."),
             Outcome::ReplyLost | Outcome::Failed(_) => format!("{producer} can't know whether {record} was stored."),
             Outcome::Refused(_) => format!("{broker} refused {producer}'s latest attempt to write {record}."),
         };
@@ -155,20 +170,24 @@ impl<'a> Write<'a> {
         let (headline, detail, tone) = match self.outcome {
             Outcome::InFlight => return None,
             Outcome::Appended if self.acks == Acks::None => ("sent, no reply wanted".into(), acks, Tone::Normal),
-            Outcome::Appended if self.has_given_up => return None,
+            Outcome::Appended | Outcome::Replied if self.has_given_up => return None,
             Outcome::Appended => {
                 let waited = duration(context.world.tick.0 - self.sent.0);
                 ("not acknowledged yet".into(), format!("waiting for {waited}"), Tone::Warning)
             }
-            Outcome::Acknowledged if self.is_duplicate => {
+            Outcome::Replied | Outcome::Acknowledged if self.is_duplicate => {
                 let (id, sequence) = (self.batch.batch.producer_id, self.batch.batch.base_sequence);
                 ("retry: not stored again".into(), format!("already has id {id}, sequence {sequence}"), Tone::Good)
             }
+            Outcome::Replied => ("the reply is on its way".into(), acks, Tone::Normal),
             Outcome::Acknowledged => match self.copies(context)? {
                 1 => ("acknowledged with 1 copy".into(), acks, Tone::Warning),
                 copies => (format!("acknowledged with {copies} copies"), acks, Tone::Good),
             },
             Outcome::ReplyLost => ("stored, but the reply is lost".into(), String::new(), Tone::Warning),
+            Outcome::Failed(error) if self.replied_at.is_some() && is_committed() => {
+                ("stored, but the reply was lost".into(), error.name().into(), Tone::Danger)
+            }
             Outcome::Refused(error) | Outcome::Failed(error) if self.has_given_up && is_committed() => {
                 ("failed, but stored anyway".into(), error.name().into(), Tone::Danger)
             }
@@ -215,18 +234,24 @@ pub(super) fn reply(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     }
 }
 
-/// Removes the arrows of processes that have stopped since, and shows a refused write whatever the step is about.
+/// Removes the arrows of processes that have stopped since. Whatever the step is about, it shows a write that was
+/// refused, or whose reply was lost.
 pub(in crate::ideas) fn off_story(context: &Context<'_>, frame: &mut Frame) {
     let is_up = |node| context.world.process(node) == crate::world::Process::Up;
     frame.picture.verdicts.retain(|it| it.from.is_none_or(|from| is_up(from) && is_up(it.to)));
     let write = Write::latest(context, &|node| draw::is_drawn(frame, node));
-    let refused =
-        write.filter(|it| matches!(it.outcome, Outcome::Refused(_)) && is_up(it.request.from) && is_up(it.request.to));
-    if let Some(verdict) = refused.and_then(|it| it.explain(context))
-        && frame.picture.verdicts.iter().all(|other| other.from != verdict.from)
+    let Some(write) = write.filter(|write| is_up(write.request.from)) else { return };
+    let (producer, is_broker_up) = (write.request.from, is_up(write.request.to));
+    let is_shown = match write.outcome {
+        Outcome::Refused(_) => is_broker_up,
+        Outcome::ReplyLost | Outcome::Failed(_) => write.replied_at.is_some(),
+        _ => false,
+    };
+    if let Some(verdict) = write.explain(context).filter(|_| is_shown)
+        && frame.picture.verdicts.iter().all(|other| other.from != Some(producer))
     {
-        frame.picture.quiet.retain(|node| Some(*node) != verdict.from);
-        draw::verdict(frame, verdict);
+        frame.picture.quiet.retain(|node| *node != producer);
+        draw::verdict(frame, if is_broker_up { verdict } else { Verdict { from: None, to: producer, ..verdict } });
     }
 }
 
@@ -243,6 +268,7 @@ pub(super) fn acks(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         draw::clear_notes(frame, producer.id);
         draw::counter(frame, producer.id, "acks", Some(producer.settings.acks), tone);
         let text = match copies {
+            None if write.is_some_and(|write| write.outcome == Outcome::Replied) => "reply on its way".into(),
             None => "no reply yet".into(),
             Some(0) => "wants no reply".into(),
             Some(1) => "waited for 1 copy".into(),

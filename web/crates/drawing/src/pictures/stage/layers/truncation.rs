@@ -12,7 +12,7 @@ use crate::paint::text;
 use crate::pictures::stage::epoch_stamp;
 use crate::pictures::stage::layout::{Layout, TapeRow};
 
-/// The caption and the spoken text name the first record, so a long run of them needn't widen the picture.
+/// The caption counts them and the spoken text names them, so a long run of them needn't widen the picture.
 const DROPPED_MAX: usize = 3;
 /// How far the dropped records sink below the log.
 const SINK_PX: f64 = 7.0;
@@ -29,7 +29,23 @@ pub(in crate::pictures::stage) fn columns(frame: &Frame, tape: &Tape) -> impl It
 }
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    layout.rows(frame).flat_map(|(tape, row)| truncation(frame, tape, row, layout)).collect()
+    let cuts = layout.rows(frame).flat_map(|(tape, row)| truncation(frame, tape, row, layout));
+    epoch_end(frame, layout).into_iter().chain(cuts).collect()
+}
+
+/// It starts in the leader's log, and grows through the follower's when the answer arrives there.
+fn epoch_end(frame: &Frame, layout: &Layout) -> Option<Shape> {
+    let end_in = |tape: &Tape| {
+        frame.picture.annotations_of(&tape.id).find_map(|annotation| match annotation {
+            Annotation::EpochEnd { at } => Some(*at),
+            _ => None,
+        })
+    };
+    let rows: Vec<_> = layout.rows(frame).filter_map(|(tape, row)| Some((end_in(tape)?, row))).collect();
+    let ((at, top), (_, bottom)) = (rows.first()?, rows.last()?);
+    let line = Path::at(0.0, top.cell_top - 6.0).vertical_to(bottom.cell_bottom + 6.0);
+    let shape = Shape::new(format!("epoch-end/{at}"), point(layout.border_x(*at), 0.0), tone_class(Tone::Accent));
+    Some(shape.path(line, "tone-bar"))
 }
 
 fn truncation(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Shape> {

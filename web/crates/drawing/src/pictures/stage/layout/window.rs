@@ -33,6 +33,7 @@ fn marked_offsets<'a>(frame: &'a Frame, tape: &'a Tape) -> impl Iterator<Item = 
         Annotation::Cut { at, .. }
         | Annotation::Stamp { at, .. }
         | Annotation::Ring { at, .. }
+        | Annotation::EpochEnd { at }
         | Annotation::Ghost { at, .. } => *at..at.plus(1),
     });
     let readers = tape.marks.iter().filter(|mark| !frame.picture.quiet.contains(&mark.consumer.into()));
