@@ -5,6 +5,7 @@ mod close_ups;
 mod counterfactual;
 mod findings;
 mod picture;
+mod programs;
 mod second_opinion;
 mod soak;
 mod trial;

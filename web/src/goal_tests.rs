@@ -4,11 +4,10 @@ use std::sync::Arc;
 
 use kafka_lab_content::step_goal::{StepGoal, Verdict, offered_move};
 use kafka_lab_sim::scenario::Scenario;
-use kafka_lab_view::close_up::with_receipts;
 use kafka_lab_view::experiment::Experiment;
 use kafka_lab_view::goal::{Measure, Sight};
 use kafka_lab_view::outcome::untaught_term;
-use web_platform::content::{BeatText, Inline, SceneText, View};
+use web_platform::content::{BeatText, Inline, SceneText};
 
 use crate::content_tests::scenes;
 
@@ -34,8 +33,6 @@ fn play(scene: &SceneText, step: &BeatText, moves: &[String]) -> Vec<Sight> {
         let world = &sights[index].world;
         let action = offered_move(name, world, picture, step.terms).unwrap_or_else(|| panic!("{name} isn't offered"));
         assert!(index > 0 || !action.is_wait(), "only an experiment has a button to wait");
-        let output = picture.partition_in(world).filter(|_| picture.view == View::Fences);
-        let action = output.and_then(|output| with_receipts(&action, world, output)).unwrap_or(action);
         let experiment = Experiment::begin(&run, moment, &action).settle();
         assert_eq!(experiment.forked_at, moment, "Undo returns to where {name} was pressed");
         (moment, run) = (experiment.run.len(), experiment.run);

@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 
+use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
+use kafka_lab_sim::world::{Consumer, Process};
 use kafka_lab_view::actions::Action;
-use kafka_lab_view::close_up::{CloseUp, Content, EntryState, Fence, Progress, Switch, with_receipts};
+use kafka_lab_view::close_up::{CloseUp, Content, EntryState, Fence, Progress, Switch};
 use kafka_lab_view::experiment::Experiment;
 use kafka_lab_view::fold::FoldedRun;
 
@@ -81,8 +83,16 @@ fn the_learners_own_payment_gets_one_receipt_wherever_billing_can_work() {
     let pay = Action { statements: typed.scenario.statements().cloned().collect(), ..Action::on("", "", Vec::new()) };
     for picture in scene.beats.iter().filter(|it| !it.is_deeper).flat_map(|it| &it.pictures) {
         let world = story.world_at(picture.moments.end);
-        let Some(action) = with_receipts(&pay, &world, picture.partition_in(&world).unwrap()) else { continue };
-        let run = Experiment::begin(&story, picture.moments.end, &action).settle().run;
+        let can_work = |reader: &Consumer| {
+            let writer = reader.handler().and_then(|it| it.settings.producer).map(Endpoint::from);
+            world.process(reader.id.into()) == Process::Up
+                && world.places(reader.id).next().is_some()
+                && world.network.held.keys().all(|link| Some(link.from) != writer)
+        };
+        if !world.consumers.values().any(can_work) {
+            continue;
+        }
+        let run = Experiment::begin(&story, picture.moments.end, &pay).settle().run;
         let close_up = picture.close_up(&mut FoldedRun::new(run), usize::MAX, None).unwrap();
         let Content::Fences(fences) = &close_up.content else { panic!("{picture:?} has another view") };
         let receipts = fences.output.entries.iter().filter(|it| it.state == EntryState::Counts).map(|it| &it.key);
@@ -101,8 +111,7 @@ fn a_payment_during_the_storys_own_write_repeats_no_receipt() {
     let pay = Action { statements: typed.scenario.statements().cloned().collect(), ..Action::on("", "", Vec::new()) };
     let mut lines = story.executed().iter().filter(|line| picture.moments.contains(&line.to));
     let sent = lines.find(|line| matches!(line.line.statement.unscoped(), Some(Command::Send { .. }))).unwrap().to;
-    let action = with_receipts(&pay, &story.world_at(sent), picture.partition_in(story.end()).unwrap()).unwrap();
-    let run = Experiment::begin(&story, sent, &action).settle().run;
+    let run = Experiment::begin(&story, sent, &pay).settle().run;
     let shown = picture.close_up(&mut FoldedRun::new(run), usize::MAX, None).unwrap().describe();
     assert!(shown.ends_with("can get: tom, ada, bo, zoe."), "{shown}");
 }

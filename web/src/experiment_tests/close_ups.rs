@@ -60,7 +60,7 @@ fn keys(log: Option<&ReplicaLog>, is_wanted: impl Fn(i64) -> bool) -> Vec<(i64, 
 
 fn position(view: PartitionView<'_>, client: Endpoint) -> Option<i64> {
     let Endpoint::Consumer(id) = client else { return None };
-    view.place(id).filter(|it| it.assigned).map(|it| it.position.0)
+    view.place(id).filter(|it| it.assigned && !super::programs::is_down(view.world, client)).map(|it| it.position.0)
 }
 
 /// Each batch that a producer has sent to the partition, with the time.
@@ -94,7 +94,7 @@ pub(super) fn tiers(tiers: &Tiers, view: PartitionView<'_>) -> Check {
         same("store's records", Vec::from_iter(finished), keys(main_log(view), is_copied))?;
         same("store's health", Some(store.body.health == Health::Up), view.world.features().map(|it| it.store.is_up))?;
     }
-    tiers.readers.iter().try_for_each(|it| same("position", Some(it.position), position(view, owner(&it.body, view)?)))
+    tiers.readers.iter().try_for_each(|it| same("position", it.position, position(view, owner(&it.body, view)?)))
 }
 
 pub(super) fn zones(zones: &Zones, view: PartitionView<'_>) -> Check {
@@ -161,6 +161,7 @@ pub(super) fn route(route: &Route, view: PartitionView<'_>, run: &Run) -> Check 
     for hop in &route.hops {
         let copy = match owner(&hop.body, view)? {
             Endpoint::Broker(id) => batches_in(log_on(view, id)).find(is_newest),
+            client if super::programs::is_down(view.world, client) => None,
             Endpoint::Consumer(id) => run.events().iter().find_map(|event| match &event.kind {
                 EventKind::RecordsFetched { consumer, batches } if *consumer == id => batches.iter().find(is_newest),
                 _ => None,
@@ -192,9 +193,9 @@ pub(super) fn cache(cache: &Cache, view: PartitionView<'_>, run: &Run) -> Check 
     let recent = run.events().iter().rev().take_while(|it| it.tick.plus_ms(READ_WINDOW_MS) > view.world.tick);
     for reader in &cache.readers {
         let id = owner(&reader.body, view)?;
-        let at = position(view, id).ok_or("position: there is none")?;
-        same("lag", reader.lag, (leader.high_watermark.0 - at).max(0))?;
-        same("position", reader.column, shown.iter().filter(|it| it.last_offset().0 < at).count())?;
+        let at = position(view, id);
+        same("lag", reader.lag, at.map(|at| (leader.high_watermark.0 - at).max(0)))?;
+        same("position", reader.column, at.map(|at| shown.iter().filter(|it| it.last_offset().0 < at).count()))?;
         let mut bytes = [0, 0];
         for event in recent.clone() {
             if let Some(FeatureEvent::Cache(_, CacheEvent::Read { client, batches })) = event.kind.feature()

@@ -72,7 +72,15 @@ impl Stop {
     }
 
     pub(super) fn take(&self, action: &Action, folded: &mut FoldedRun) -> Trial {
-        let experiment = Experiment::begin(&self.run, self.picture.moments.end, action).settle();
+        self.trial(action, Experiment::begin(&self.run, self.picture.moments.end, action).settle(), folded)
+    }
+
+    /// Only the action's first moments.
+    pub(super) fn glance(&self, action: &Action, folded: &mut FoldedRun) -> Trial {
+        self.trial(action, Experiment::begin(&self.run, self.picture.moments.end, action), folded)
+    }
+
+    fn trial(&self, action: &Action, experiment: Experiment, folded: &mut FoldedRun) -> Trial {
         let (outcome, run) = (experiment.outcome(folded), Arc::clone(&experiment.run));
         let (report, before) = (experiment.report(&outcome, self.terms), self.run.world_at(experiment.forked_at));
         let (name, picture) = (

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use crate::actions::{Action, Kind, can_tell};
+use crate::actions::{Action, Kind, can_tell, take_overs};
 use crate::command::{Command, Schedule};
 use crate::event::{Event, EventKind};
 use crate::fold::FoldedRun;
@@ -46,6 +46,8 @@ impl Experiment {
         if run.end().schedule == Schedule::ByHand {
             run.extend(Line::unnumbered(Command::Schedule(Schedule::Automatic)));
         }
+        // Nor does it make its programs' calls.
+        take_overs(run.end()).into_iter().for_each(|statement| run.extend(Line::unnumbered(statement)));
         run.extend(wait(FIRST_MS));
         Experiment { run: Arc::new(run), forked_at, action: action.clone() }
     }
@@ -71,7 +73,14 @@ impl Experiment {
             run.extend(wait(ms));
             ends.push((run.end().tick, run.executed().len()));
         }
-        let effects = run.events()[self.forked_at..].iter().filter(|event| is_effect(event, is_busy));
+        // Automatic commits never stop either.
+        let is_routine = |event: &Event| match event.kind {
+            EventKind::CommitConfirmed { consumer, .. } => {
+                run.end().consumers.get(&consumer).is_some_and(|it| it.settings.auto_commit_ms.is_some())
+            }
+            _ => false,
+        };
+        let effects = run.events()[self.forked_at..].iter().filter(|it| is_effect(it, is_busy) && !is_routine(it));
         let last = effects.map(end_of).fold(ends[0].0, Ord::max).plus_ms(if is_busy { TRAFFIC_MS } else { 0 });
         let mut scenario = run.scenario();
         scenario.lines.truncate(ends.iter().find(|(tick, _)| last <= *tick).map_or(usize::MAX, |(_, lines)| *lines));

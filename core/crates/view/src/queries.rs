@@ -4,7 +4,7 @@ use crate::rules::producer_state::Content;
 use kafka_lab_sim::application::{Aggregate, Store};
 use kafka_lab_sim::features::ShareConsumer;
 
-use crate::ids::{BrokerId, Endpoint, PartitionId, ProducerIndex, Tick};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex, Tick};
 use crate::state::Replica;
 use crate::world::{Consumer, PartitionView, Process, Producer, ReplicaLog, StoredBatch, World};
 
@@ -30,6 +30,16 @@ impl Health {
             Process::Down { clean: false } => Health::Crashed,
         }
     }
+}
+
+/// Whether its process has ended, and its memory with it.
+pub(crate) fn is_down(world: &World, endpoint: impl Into<Endpoint>) -> bool {
+    matches!(Health::of(world, endpoint.into()), Health::Crashed | Health::Stopped)
+}
+
+/// A consumer's position, if it has one in memory. The world keeps a dead one's, to say how far a restart goes back.
+pub(crate) fn live_position(view: PartitionView<'_>, id: ConsumerIndex) -> Option<Offset> {
+    view.place(id).filter(|place| place.assigned && !is_down(view.world, id)).map(|place| place.position)
 }
 
 /// The leader, or else the replica with the most committed records.
@@ -113,6 +123,12 @@ pub(crate) fn counter_of(view: PartitionView<'_>) -> Option<(&Consumer, Aggregat
         (aggregate.repartition.unwrap_or(consumer.topic()) == view.id.topic).then_some((consumer, aggregate))
     });
     counters.min_by_key(|(consumer, _)| store_of(consumer, view.id).is_none())
+}
+
+/// Whether it only writes for a count, whose pictures don't have a box for it.
+pub(crate) fn writes_changelog(world: &World, producer: ProducerIndex) -> bool {
+    let handler = world.handler_with(producer).and_then(|id| world.consumers.get(&id)?.handler());
+    handler.is_some_and(|handler| handler.settings.operator.has_changelog())
 }
 
 pub(crate) fn store_of(consumer: &Consumer, partition: PartitionId) -> Option<&Store> {

@@ -51,6 +51,7 @@ pub(super) enum EventSelector {
     AbortPrepared { coordinator: BrokerId },
 
     ConsumerAdded { consumer: ConsumerIndex, partition: u16 },
+    ConsumerCrashed { consumer: ConsumerIndex },
     ConsumerRestarted { consumer: ConsumerIndex },
     RecordsRead { consumer: ConsumerIndex, offset: Offset },
     RowChanged { consumer: ConsumerIndex, offset: Offset },
@@ -98,6 +99,7 @@ impl EventSelector {
     fn of(event: &Event) -> Option<Self> {
         Some(match event.kind {
             EventKind::Crashed { at: Endpoint::Broker(broker), .. } => Self::Crashed { broker },
+            EventKind::Crashed { at: Endpoint::Consumer(consumer), .. } => Self::ConsumerCrashed { consumer },
             EventKind::BecameLeader { broker, .. } => Self::BecameLeader { broker },
             EventKind::IsrCommitted { isr, .. } => Self::IsrCommitted { isr: isr.iter().collect() },
             EventKind::FollowerNoted { follower, log_end, .. } => Self::FollowerNoted { follower, log_end },

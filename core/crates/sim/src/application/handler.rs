@@ -30,6 +30,8 @@ pub struct HandlerSettings {
     pub retry_topic: Option<RetryTopic>,
     /// How old a record must be before it is handled.
     pub delay_ms: u32,
+    /// The script makes its calls, and it only keeps track of the records that are left.
+    pub is_manual: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -61,6 +63,7 @@ impl Default for HandlerSettings {
             service: None,
             retry_topic: None,
             delay_ms: 0,
+            is_manual: false,
         }
     }
 }
@@ -240,7 +243,9 @@ impl Handler {
     }
 
     pub(crate) fn enqueue(&mut self, task: Task) {
-        self.phase = Phase::Polled;
+        if !self.settings.is_manual {
+            self.phase = Phase::Polled;
+        }
         self.offsets.entry(task.partition).or_insert((task.offset, task.offset));
         self.tasks.enqueue_mut(task);
     }

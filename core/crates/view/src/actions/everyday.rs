@@ -130,7 +130,7 @@ pub(super) fn record(frame: &Frame, world: &World, producer: ProducerIndex, entr
 fn send(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Action> {
     let sent: usize = frame.tapes.first().map_or(0, |tape| tape.cells.len());
     // Each producer offers another one, so that they can be told apart.
-    let place = usize::from(producer.0).saturating_sub(1);
+    let place = world.producers.keys().take_while(|id| **id != producer).count();
     let in_turn = (sent..sent + RECORDS.len()).map(|turn| turn % RECORDS.len());
     // For the same reason, keys that are in no log yet come first.
     let cells = || frame.tapes.iter().flat_map(|tape| &tape.cells);

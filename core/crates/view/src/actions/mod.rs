@@ -9,6 +9,7 @@ mod members;
 pub mod menu;
 mod offer;
 mod process;
+mod program;
 mod target;
 mod transactions;
 mod words;
@@ -18,6 +19,7 @@ pub use everyday::WHAT_COMES;
 pub(crate) use members::has_left;
 pub(crate) use offer::idle_wait_ms;
 pub use offer::{Mode, Offer};
+pub(crate) use program::take_overs;
 pub use target::Target;
 
 use crate::command::{Command, ElectionType, TopicChange};

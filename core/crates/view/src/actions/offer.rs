@@ -1,10 +1,10 @@
 //! The actions that are offered on each thing: those that have been explained, and that the engine would accept.
 
-use super::{Action, Kind, Target, counted, everyday, faults, members, process, transactions};
+use super::{Action, Kind, Target, counted, everyday, faults, members, process, program, transactions};
 use crate::command::{Command, Link, Polls, Schedule};
 use crate::frame::{CellKind, Frame, TapeId, Term, Terms};
 use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex};
-use crate::queries::has_traffic;
+use crate::queries::{has_traffic, is_down};
 use crate::words::sentence_case;
 use crate::world::{Process, World};
 
@@ -187,6 +187,9 @@ impl Offer<'_> {
             _ => Vec::new(),
         };
         actions.extend(faults::acts(target, self.frame, self.world));
+        if let Target::Producer(id) = target {
+            actions = program::as_one_process(id, actions, self.world);
+        }
         let network = |node| process::network(node, &process::peers(node, self.world), self.world);
         actions.extend(target.node().into_iter().flat_map(network));
         // Before replication, a link is only ever whole or cut.
@@ -246,6 +249,14 @@ impl Offer<'_> {
                 | Command::Fetch { .. }
                 | Command::Deliver { .. },
             ) => self.mode == Mode::Move,
+            Some(
+                Command::Send { producer, .. }
+                | Command::SendMany { producer, .. }
+                | Command::Transaction { producer, .. },
+            ) if !program::is_free((*producer).into(), self.world) => false,
+            Some(Command::Commit { consumer }) if !program::is_free((*consumer).into(), self.world) => false,
+            // The engine lets a producer end twice.
+            Some(Command::Crash { at, .. }) if action.kind == Kind::Command && is_down(self.world, *at) => false,
             // Whatever has been ended can be started again.
             Some(Command::Producer { id, .. }) if self.world.producers.contains_key(id) => true,
             _ => action.is_explained(self.terms),

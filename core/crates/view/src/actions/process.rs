@@ -1,6 +1,6 @@
 //! What can be done to any process and to its links, in a lesson, a challenge or the sandbox.
 
-use super::{Action, Kind, words};
+use super::{Action, Kind, program, words};
 use crate::command::{Command, Link};
 use crate::ids::Endpoint;
 use crate::words::endpoint_name;
@@ -42,7 +42,9 @@ pub(super) fn is_server(node: Endpoint) -> bool {
 
 /// Cuts it off from these peers, or reconnects it.
 pub(super) fn network(at: Endpoint, peers: &[Endpoint], world: &World) -> Vec<Action> {
-    let mut all = vec![(Kind::CutOff, words::CUT_OFF, cuts(at, peers.iter().copied(), world))];
+    let parts = program::parts(at, world);
+    let cut_off = parts.iter().flat_map(|part| cuts(*part, peers.iter().copied(), world)).collect();
+    let mut all = vec![(Kind::CutOff, words::CUT_OFF, cut_off)];
     if matches!(at, Endpoint::Broker(_)) {
         all.push((
             Kind::CutFromCluster,
@@ -50,7 +52,7 @@ pub(super) fn network(at: Endpoint, peers: &[Endpoint], world: &World) -> Vec<Ac
             cuts(at, peers.iter().copied().filter(|peer| is_server(*peer)), world),
         ));
     }
-    let broken = world.network.cut.keys().filter(|link| link.from == at || link.to == at);
+    let broken = world.network.cut.keys().filter(|link| parts.contains(&link.from) || parts.contains(&link.to));
     all.push((
         Kind::Reconnect,
         words::CONNECT,

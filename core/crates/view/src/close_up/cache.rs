@@ -5,6 +5,7 @@ use crate::cluster::byte_flow::RecentReads;
 use crate::cluster::{READ_WINDOW_MS, ReadBytes, Tone};
 use crate::ids::{Endpoint, Offset};
 use crate::narration::count;
+use crate::queries::live_position;
 use crate::world::{BrokerView, Consumer};
 
 /// Older batches are left out.
@@ -40,10 +41,10 @@ pub enum CacheState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CacheReader {
     pub body: Body,
-    /// The column of its position, which may be one past the last.
-    pub column: usize,
+    /// The column of its position, which may be one past the last. `None` while it is down.
+    pub column: Option<usize>,
     /// From its position to the high watermark.
-    pub lag: i64,
+    pub lag: Option<i64>,
     /// Its last fetch did, or its current one does.
     pub needs_disk: bool,
     pub recent: ReadBytes,
@@ -88,7 +89,8 @@ impl Scene<'_> {
         leader: BrokerView<'_>,
         column_of: &dyn Fn(Offset) -> usize,
     ) -> Option<CacheReader> {
-        let position = self.view.place(consumer.id).filter(|it| it.assigned && !it.awaits_reset())?.position;
+        self.view.place(consumer.id).filter(|it| it.assigned && !it.awaits_reset())?;
+        let position = live_position(self.view, consumer.id);
         let (client, flow) = (Endpoint::from(consumer.id), &self.fold.bytes);
         let sum = |reads: &RecentReads, after_ms| {
             let recent = reads.of(self.view.id, client).filter(|(at, _)| at.0 > after_ms);
@@ -103,9 +105,9 @@ impl Scene<'_> {
         };
         Some(CacheReader {
             body: self.body(consumer.id).saying(status, tone),
-            column: column_of(position),
-            needs_disk: tone == Tone::Danger,
-            lag: (leader.high_watermark.0 - position.0).max(0),
+            column: position.map(column_of),
+            needs_disk: tone == Tone::Danger && position.is_some(),
+            lag: position.map(|at| (leader.high_watermark.0 - at.0).max(0)),
             recent: sum(&flow.reads, self.now.0 - READ_WINDOW_MS),
             before_seek: flow.reads_before_seek.get(&self.view.id).map(|reads| sum(reads, i64::MIN)),
         })
@@ -153,7 +155,8 @@ impl Cache {
         ]);
         let readers = self.readers.iter().map(|CacheReader { body, lag, recent, before_seek, .. }| {
             let before = before_seek.map(|it| format!("before the rewind {}", it.source())).unwrap_or_default();
-            body.describe([format!("{} behind", count(*lag, "record")), format!("lately {}", recent.source()), before])
+            let behind = lag.map(|lag| format!("{} behind", count(lag, "record"))).unwrap_or_default();
+            body.describe([behind, format!("lately {}", recent.source()), before])
         });
         [broker].into_iter().chain(readers).collect()
     }

@@ -23,7 +23,7 @@ pub use cache::{Cache, CacheReader, CacheState, Column};
 pub use counts::{Change, CountInput, Counts, Fate, StreamClock, Total};
 pub use fences::{
     Cargo, Check, Entry, EntryState, Fence, Fences, Gate, Ledger, PendingOffset, Program, Progress, Request,
-    Transaction, is_fence_event, with_receipts,
+    Transaction, is_fence_event,
 };
 pub use queue::{Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
 pub use quorum::{Observer, Quorum, Voter};

@@ -4,6 +4,7 @@ use super::{Body, Scene, consumers, size};
 use crate::bytes::BatchHeader;
 use crate::cluster::Tone;
 use crate::ids::Endpoint;
+use crate::queries::is_down;
 
 /// How many of a log's batches are shown.
 const LOG_BATCHES: usize = 8;
@@ -52,6 +53,7 @@ impl Scene<'_> {
                 let (_, sent) = copies.first()?;
                 self.view.state.replicas.get(&id)?.log.batches().find(|it| it.names.first() == sent.names.first())
             }
+            _ if is_down(self.world, id) => None,
             _ => copies.iter().find(|(holder, _)| *holder == id).map(|(_, batch)| batch),
         };
         let hop = |id: Endpoint, role: &str, tone| {

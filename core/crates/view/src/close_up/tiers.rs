@@ -8,6 +8,7 @@ use crate::cluster::features::read_source;
 use crate::cluster::{Health, KeyHash, Note, Tone, log_size_bytes, readable_replica, records_from};
 use crate::ids::{BrokerId, Offset};
 use crate::narration::count;
+use crate::queries::live_position;
 use crate::summary::TierCounts;
 use crate::world::{Consumer, ReplicaLog};
 
@@ -49,7 +50,8 @@ pub struct Segment {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reader {
     pub body: Body,
-    pub position: i64,
+    /// `None` while it is down.
+    pub position: Option<i64>,
     /// Its next record comes from the store.
     pub is_remote: bool,
 }
@@ -120,15 +122,16 @@ impl Scene<'_> {
     }
 
     fn reader(self, consumer: &Consumer) -> Option<Reader> {
-        let position = self.view.place(consumer.id).filter(|it| it.assigned && !it.awaits_reset())?.position;
+        self.view.place(consumer.id).filter(|it| it.assigned && !it.awaits_reset())?;
+        let position = live_position(self.view, consumer.id);
         let log = read_source(self.view, consumer.id).and_then(|id| Some(&self.view.state.replicas.get(&id)?.log));
-        let is_remote = log.is_some_and(|log| (log.log_start..log.local_start()).contains(&position));
+        let is_remote = log.zip(position).is_some_and(|(log, at)| (log.log_start..log.local_start()).contains(&at));
         let (status, tone) = match (is_remote, self.world.features().is_none_or(|it| it.store.is_up)) {
             (true, true) => ("needs the store", Tone::Warning),
             (true, false) => ("needs the store", Tone::Danger),
             (false, _) => ("reads from disk", Tone::Quiet),
         };
-        Some(Reader { body: self.body(consumer.id).saying(status, tone), position: position.0, is_remote })
+        Some(Reader { body: self.body(consumer.id).saying(status, tone), position: position.map(|at| at.0), is_remote })
     }
 
     pub(super) fn tiers_caption(self) -> String {
@@ -170,6 +173,8 @@ impl Tiers {
                     span(missing, "still to copy"),
                 ])
             });
-        shelves.chain(self.readers.iter().map(|it| it.body.describe([format!("position {}", it.position)]))).collect()
+        shelves
+            .chain(self.readers.iter().map(|it| it.body.describe(it.position.map(|at| format!("position {at}")))))
+            .collect()
     }
 }

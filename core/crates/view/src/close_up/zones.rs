@@ -7,6 +7,7 @@ use crate::cluster::features::read_source;
 use crate::cluster::{KeyHash, Tone, Transfer, records_from, zone_label};
 use crate::command::Link;
 use crate::ids::{BrokerId, Endpoint, Offset, Rack};
+use crate::queries::live_position;
 use crate::world::Process;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,7 +89,7 @@ impl Scene<'_> {
                 Some(None) => ("reads", Tone::Quiet),
                 None => ("not reading", Tone::Quiet),
             };
-            let position = view.place(id).filter(|place| place.assigned).map(|place| place.position);
+            let position = live_position(view, id);
             let tail = position.and_then(|_| self.tail(self.leader().or(source)?, position));
             residents.push(Resident { id: id.into(), body: self.body(id).saying(status, tone), tail });
             flows.extend(flow);

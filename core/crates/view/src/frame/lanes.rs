@@ -7,6 +7,7 @@ use super::{FlyingMessage, ReaderMark, ReaderMarkKind, ReplicaRole, Tape, TapeId
 use crate::ids::{Endpoint, MessageId, Offset, PartitionId, TopicName};
 use crate::narration;
 use crate::pairs::insertion_sort_by_key;
+use crate::queries::live_position;
 use crate::world::{Body, OnTheWay, PartitionView, World};
 
 pub(super) fn tapes(world: &World, window: Window) -> Vec<Tape> {
@@ -55,7 +56,7 @@ fn marks(view: PartitionView<'_>) -> Vec<ReaderMark> {
     let mut marks = Vec::new();
     for consumer in view.consumers().filter(|consumer| consumer.assigned) {
         let mark = |kind, offset| ReaderMark { consumer: consumer.id, kind, offset };
-        marks.push(mark(ReaderMarkKind::Position, consumer.position));
+        marks.extend(live_position(view, consumer.id).map(|offset| mark(ReaderMarkKind::Position, offset)));
         let committed = view.committed(consumer.id);
         marks.extend(committed.map(|offset| mark(ReaderMarkKind::Committed, offset)));
     }

@@ -12,6 +12,7 @@ use crate::command::Schedule;
 use crate::format::readable;
 use crate::ids::{BrokerId, Endpoint, Offset, PartitionId, RecordId, TopicName};
 use crate::narration;
+use crate::queries::is_down;
 use crate::records::OffsetCommit;
 use crate::world::{
     Body, BrokerView, Consumer, ControllerView, Message, OnTheWay, PartitionView, Process, Producer, ProducerView,
@@ -264,7 +265,9 @@ fn reader_marks(view: PartitionView<'_>, broker: BrokerId, reference: Option<Bro
             continue;
         }
         let mark = |kind, offset| ReaderMark { consumer: consumer.id, kind, offset };
-        marks.push(mark(ReaderMarkKind::Position, consumer.position));
+        if !is_down(view.world, consumer.id) {
+            marks.push(mark(ReaderMarkKind::Position, consumer.position));
+        }
         if let Some(offset) = view.committed(consumer.id) {
             marks.push(mark(ReaderMarkKind::Committed, offset));
         }
@@ -282,7 +285,8 @@ fn writer(view: PartitionView<'_>, producer: &Producer) -> Actor {
 }
 
 fn reader(view: PartitionView<'_>, consumer: &Consumer) -> Actor {
-    let rows = || consumer.table.iter().map(|(key, row)| (key.clone(), *row)).collect();
+    let has_memory = !is_down(view.world, consumer.id);
+    let rows = || consumer.table.iter().filter(|_| has_memory).map(|(key, row)| (key.clone(), *row)).collect();
     Actor {
         id: Endpoint::Consumer(consumer.id),
         lines: narration::consumer_lines_in(view, consumer),
@@ -290,7 +294,7 @@ fn reader(view: PartitionView<'_>, consumer: &Consumer) -> Actor {
         table: consumer.settings.program.map(|program| TableView {
             program,
             rows: rows(),
-            folded: consumer.folded.clone(),
+            folded: consumer.folded.clone().filter(|_| has_memory),
         }),
     }
 }

@@ -35,10 +35,14 @@ fn work(account: &Summarizer, consumer: ConsumerIndex) -> BTreeMap<Place, Work> 
 /// How often each record was processed, by whichever consumers.
 pub(super) fn of_all(sight: &Sight) -> BTreeMap<Place, u32> {
     let mut all: BTreeMap<Place, u32> = BTreeMap::new();
-    for consumer in sight.world.consumers.keys() {
-        let done = work(sight.summarizer(), *consumer).into_iter().filter(|(_, work)| work.done > 0);
-        done.for_each(|(place, work)| *all.entry(place).or_default() += work.done);
+    for consumer in sight.world.consumers.values() {
+        // Where the script does the work, a record counts once it is polled, as it does without a handler.
+        let is_manual = consumer.handler().is_some_and(|handler| handler.settings.is_manual);
+        for (place, work) in work(sight.summarizer(), consumer.id) {
+            *all.entry(place).or_default() += work.done + u32::from(is_manual && work.in_hand);
+        }
     }
+    all.retain(|_, done| *done > 0);
     all
 }
 

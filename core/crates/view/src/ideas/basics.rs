@@ -7,6 +7,7 @@ use crate::event::{Event, EventKind};
 use crate::frame::Frame;
 use crate::frame::picture::{Annotation, Instrument, Parcel, ParcelState, Tone};
 use crate::ids::{ConsumerIndex, Endpoint, ProducerIndex};
+use crate::queries::is_down;
 use crate::words::{Sentence, count};
 
 /// Replaces the clients' notes with their records, and rings the record that this step wrote last.
@@ -15,7 +16,9 @@ pub(super) fn records_only(context: &Context<'_>, _: &[&str], frame: &mut Frame)
     frame.picture.fits_records = true;
     frame.actors.iter_mut().for_each(|actor| actor.lines.clear());
     for id in frame.actors.iter().map(|actor| actor.id).collect::<Vec<_>>() {
-        if let Endpoint::Consumer(consumer) = id {
+        if let Endpoint::Consumer(consumer) = id
+            && !is_down(context.world, consumer)
+        {
             show_received(context.events(), "has read", consumer, frame);
         }
     }
@@ -32,7 +35,7 @@ pub(super) fn records_only(context: &Context<'_>, _: &[&str], frame: &mut Frame)
 
 /// The records that each consumer has read in this step.
 pub(super) fn received(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    for id in context.world.consumers.keys().copied() {
+    for id in context.world.consumers.keys().copied().filter(|id| !is_down(context.world, *id)) {
         draw::clear_notes(frame, id);
         show_received(context.step_events(), "just read", id, frame);
     }
@@ -71,6 +74,10 @@ fn sent_by(context: &Context<'_>, id: ProducerIndex) -> Vec<Parcel> {
             EventKind::RecordAccumulated { producer, record } if *producer == id => {
                 let (key, value, state) = (record.key.clone(), record.value.clone(), ParcelState::Waiting);
                 parcels.push(Parcel { record: Some(record.name), key, value, state, note: "waiting".into() });
+                continue;
+            }
+            EventKind::ProducerEnded { producer, .. } if *producer == id => {
+                parcels.clear();
                 continue;
             }
             EventKind::Acknowledged { records, .. } => (records, ParcelState::Highlighted(Tone::Good), "stored"),

@@ -3,9 +3,10 @@
 use super::{Context, draw, parcels};
 use crate::event::EventKind;
 use crate::frame::picture::{Host, Instrument, Parcel, ParcelState, Tone};
-use crate::frame::{Actor, FlyingMessage, Frame};
+use crate::frame::{Actor, FlyingMessage, Frame, TapeId};
 use crate::ids::{ConsumerIndex, Endpoint, ProducerIndex};
-use crate::world::World;
+use crate::queries::is_down;
+use crate::world::{Consumer, World};
 
 /// A producer's unanswered records, and those that a consumer has fetched but not yet returned from `poll()`.
 pub(super) fn show_buffers(context: &Context<'_>, frame: &mut Frame) {
@@ -15,6 +16,7 @@ pub(super) fn show_buffers(context: &Context<'_>, frame: &mut Frame) {
         let is_drawn = |(at, it): &(Host, Instrument)| *at == host && !matches!(it, Instrument::Note { .. });
         let (label, records) = match node {
             _ if frame.picture.quiet.contains(&node) || frame.tapes.is_empty() => continue,
+            _ if is_down(context.world, node) => continue,
             Endpoint::Producer(id) if !frame.picture.instruments.iter().any(is_drawn) => {
                 ("waits for a reply", unanswered(context.world, id))
             }
@@ -30,6 +32,15 @@ pub(super) fn show_buffers(context: &Context<'_>, frame: &mut Frame) {
                 draw::speak(frame, &host, &format!("{label}, {names}"));
             }
             frame.picture.add(host, Instrument::Tray { label: label.into(), records, slots: 0, tone: Tone::Quiet });
+        }
+    }
+}
+
+/// The call that each consumer's program is waiting in.
+pub(super) fn show_blocking_calls(world: &World, frame: &mut Frame) {
+    for id in world.consumers.keys().copied() {
+        if let Some(call) = world.blocking_call(id).filter(|_| draw::is_drawn(frame, id)) {
+            draw::note(frame, id, format!("waits in {call}"), Tone::Warning);
         }
     }
 }
@@ -62,9 +73,14 @@ pub(super) fn keep_writer(context: &Context<'_>, messages: Vec<FlyingMessage>, f
     frame.messages.extend(messages.into_iter().filter(|it| it.id.from == id && !it.records.is_empty()));
 }
 
-/// So does each consumer that has read something, unless it is one of a group.
+/// So does each consumer that has read something, unless its group reads another topic.
 pub(super) fn keep_readers(world: &World, frame: &mut Frame) {
-    for consumer in world.consumers.values().filter(|it| it.read > 0 && it.membership.is_none()) {
+    let is_about_logs = |consumer: &&Consumer| {
+        let mut tapes = frame.tapes.iter();
+        consumer.membership.is_none()
+            || tapes.any(|tape| matches!(tape.id, TapeId::Partition(id) if consumer.subscribes_to(id.topic)))
+    };
+    for consumer in Vec::from_iter(world.consumers.values().filter(|it| it.read > 0).filter(is_about_logs)) {
         if !frame.tapes.is_empty() && !draw::is_drawn(frame, consumer.id) {
             add_dimmed(consumer.id.into(), frame);
         }

@@ -117,6 +117,7 @@ pub fn illustrate(context: &Context<'_>, subject: &str, ideas: &[String], frame:
     clients::keep_writer(context, messages, frame);
     clients::keep_readers(context.world, frame);
     if let Some(since_action) = &since_action {
+        clients::show_blocking_calls(context.world, frame);
         replication::off_story(since_action, frame);
     }
     replication::keep_stripes(context, frame);

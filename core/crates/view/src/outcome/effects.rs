@@ -10,7 +10,7 @@ use crate::command::Polls;
 use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::groups::GroupPhase;
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, GroupIndex, Offset, PartitionId, ProducerIndex};
-use crate::queries::{has_traffic, is_abort_marker, readable_replica};
+use crate::queries::{has_traffic, is_abort_marker, readable_replica, writes_changelog};
 use crate::rules::retention::Verdict;
 use crate::world::{PartitionView, Process, World};
 
@@ -289,7 +289,7 @@ fn of_event(event: &Event, before: &World, after: &World) -> Option<Effect> {
         EventKind::MetadataTruncated { controller, from, to } => {
             Effect::MetadataDropped { controller, records: (from.0 - to.0) as usize }
         }
-        EventKind::Acknowledged { producer, ref records, base } if after.handler_with(producer).is_none() => {
+        EventKind::Acknowledged { producer, ref records, base } if !writes_changelog(after, producer) => {
             let has_it = |log| {
                 records_from(log, base).next().is_some_and(|(batch, _)| batch.name_at(base) == records.first().copied())
             };

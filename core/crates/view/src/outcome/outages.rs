@@ -4,7 +4,7 @@ use crate::cluster::features::read_source;
 use crate::cluster::{metadata, records_from};
 use crate::command::{Acks, Link};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, ProducerIndex};
-use crate::queries::is_leader_deposed;
+use crate::queries::{is_leader_deposed, writes_changelog};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::last_stable_offset::Unstable;
 use crate::rules::quorum_election::majority;
@@ -129,11 +129,10 @@ pub(super) fn all(world: &World) -> Vec<Outage> {
         }
     };
     add(Service::Electing, None, no_majority(world));
-    // A handler's producer is part of its consumer's process.
     world
         .producers
         .keys()
-        .filter(|id| world.handler_with(**id).is_none())
+        .filter(|id| !writes_changelog(world, **id))
         .for_each(|id| add(Service::Writing(*id), None, why_absent(world, *id)));
     world.consumers.keys().for_each(|id| add(Service::Reading(*id), None, why_absent(world, *id)));
     for view in world.partitions_of_users().into_iter().map(|id| world.partition(id)) {

@@ -73,6 +73,11 @@ pub(crate) const PROCESS_OUTPUT: OptionSet = OptionSet {
     requires: "output.topic=out producer=p1",
     ..untitled(&[
         option(
+            "calls",
+            Value(|| "auto".into()),
+            "With `hand`, the script sends and commits for it. A later `process` without that finishes what is left.",
+        ),
+        option(
             "key.field",
             Described("the input's key"),
             "Takes the output's key from this comma-separated field of the value.",

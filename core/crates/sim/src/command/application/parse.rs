@@ -33,10 +33,15 @@ pub(in crate::command) fn process(rest: &mut Arguments) -> Read<Statement> {
         service: service(rest)?,
         retry_topic: retry_topic(rest)?,
         delay_ms: rest.number("delay.ms", 0, DAY_MS)?.unwrap_or(default.delay_ms),
+        is_manual: output.is_some() && choice(rest, "calls", &["auto", "hand"], &[false, true])?.unwrap_or(false),
         operator: operator::parse(rest, output, rekey.is_some())?,
     };
     if let Some(rule) = operator::broken_rule(&settings) {
         return Err(rest.problem_at_verb(Expected::Rule(rule)));
+    }
+    let plain = HandlerSettings { producer: settings.producer, output, is_manual: true, ..HandlerSettings::default() };
+    if settings.is_manual && settings != plain {
+        return Err(rest.problem_at_verb(Expected::Rule("only `producer` and `output.topic` with `calls=hand`")));
     }
     let writes = settings.output.is_some()
         || settings.retry_topic.is_some()

@@ -37,6 +37,9 @@ impl fmt::Display for HandlerSettings {
         if let Some(topic) = self.output {
             write!(f, " output.topic={topic}")?;
         }
+        if self.is_manual {
+            f.write_str(" calls=hand")?;
+        }
         match self.rekey {
             Some(Rekey::Field(field)) => write!(f, " key.field={field}")?,
             Some(Rekey::Hashed(keys)) => write!(f, " keys={keys}")?,

@@ -34,7 +34,7 @@ enum Step {
 
 impl World {
     /// The producer that runs in a consumer's process.
-    fn handler_producer(&self, id: ConsumerIndex) -> Option<&Producer> {
+    pub(super) fn handler_producer(&self, id: ConsumerIndex) -> Option<&Producer> {
         self.producers.get(&self.handler(id)?.settings.producer?)
     }
 
@@ -109,7 +109,7 @@ impl Acting<'_> {
         self.emit_then(EventKind::Consumer(id, ConsumerEvent::Handler(Box::new(event))));
     }
 
-    fn enter(&mut self, id: ConsumerIndex, phase: Phase) {
+    pub(super) fn enter(&mut self, id: ConsumerIndex, phase: Phase) {
         self.emit_handler(id, HandlerEvent::PhaseEntered(phase));
     }
 
@@ -133,7 +133,7 @@ impl Acting<'_> {
         let is_transactional = settings.producer.is_some_and(|it| self.world.transacting(it).is_some());
         if settings.on_error == OnError::Release && !share.is_some_and(|it| it.is_explicit) {
             return Err(FeatureRefusal::Consumer(id, ShareProblem::CannotRelease).into());
-        } else if share.is_some() && (is_transactional || settings.offset_store().is_some()) {
+        } else if share.is_some() && (is_transactional || settings.is_manual || settings.offset_store().is_some()) {
             return Err(FeatureRefusal::Consumer(id, ShareProblem::NoOffsets).into());
         }
         let consumer = self.world.consumer(id)?.clone();
@@ -141,7 +141,7 @@ impl Acting<'_> {
         let is_disrupted = |old: &HandlerSettings| {
             let swaps_store = old.operator != settings.operator
                 && (old.operator.has_changelog() || settings.operator.has_changelog());
-            swaps_store || old.producer.is_some_and(|old| Some(old) != settings.producer)
+            swaps_store || settings.is_manual || old.producer.is_some_and(|old| Some(old) != settings.producer)
         };
         if running.is_some_and(|it| is_disrupted(&it.settings)) {
             return Err(ApplicationRefusal::Busy(id).into());
@@ -150,6 +150,9 @@ impl Acting<'_> {
             self.create_topics_of(&consumer, aggregate)?;
         }
         self.emit_handler(id, HandlerEvent::Configured(Arc::clone(settings)));
+        if !settings.is_manual && consumer.handler().is_some_and(|old| old.settings.is_manual) {
+            self.take_over(id);
+        }
         Ok(())
     }
 
@@ -219,7 +222,7 @@ impl Acting<'_> {
         self.world.place(id, partition).filter(|place| place.assigned).map(|place| place.position)
     }
 
-    fn attempt_task(&mut self, id: ConsumerIndex, handler: &Handler, task: &Task) {
+    pub(super) fn attempt_task(&mut self, id: ConsumerIndex, handler: &Handler, task: &Task) {
         let (settings, offset, origin) = (&handler.settings, task.offset, task.row.origin);
         let next_record = self.world.handler_producer(id).map(Producer::current_record);
         if settings.fails_on(&task.row) {

@@ -3,15 +3,16 @@
 mod database;
 mod handler;
 mod inputs;
+mod manual;
 mod restore;
 mod topics;
 
-use crate::application::{ApplicationRefusal, Database, DatabaseName, Handler, Row};
+use crate::application::{ApplicationRefusal, Database, DatabaseName, Handler, Phase, Row};
 use crate::bytes::Record;
-use crate::command::{Keys, RecordTemplate, Timestamp, Values};
+use crate::command::{Keys, Polls, RecordTemplate, Timestamp, Values};
 use crate::event::{ClusterRefusal, Refusal};
 use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, ProducerIndex, RecordId, Tick};
-use crate::state::{Call, Destination, SendCall};
+use crate::state::{BlockingCall, Call, CommitKind, Destination, Process, SendCall};
 use crate::world::{Acting, World};
 use litemap::LiteMap;
 use rpds::RedBlackTreeMapSync;
@@ -53,6 +54,25 @@ impl World {
     pub(super) fn row_of(&self, id: RecordId, record: &Record) -> Row {
         let text = |bytes: Option<&[u8]>| bytes.map(|bytes| String::from_utf8_lossy(bytes).into_owned());
         Row { origin: self.origin_of(id), key: text(record.key.as_deref()), value: text(record.value.as_deref()) }
+    }
+
+    /// The call that a consumer's program is waiting in. An idle poll loop doesn't count.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn blocking_call(&self, id: ConsumerIndex) -> Option<&'static str> {
+        let consumer = self.consumers.get(&id).filter(|it| it.process() == Process::Up)?;
+        let producer = self.handler_producer(id);
+        Some(match producer.and_then(|it| it.transacting.as_ref()?.blocking_call()) {
+            Some(BlockingCall::InitTransactions) => "initTransactions()",
+            Some(BlockingCall::Commit) => "commitTransaction()",
+            Some(BlockingCall::Abort) => "abortTransaction()",
+            Some(BlockingCall::SendOffsets) => "sendOffsets()",
+            None if producer.is_some_and(|it| it.blocked_send().is_some()) => "send()",
+            None if consumer.handler().is_some_and(|it| it.phase == Phase::Flushing) => "flush()",
+            None if consumer.commits.pending.iter().any(|it| it.kind == CommitKind::Sync) => "commitSync()",
+            None if consumer.settings.polls == Polls::ByHand && !consumer.fetcher.in_flight.is_empty() => "poll()",
+            None => return None,
+        })
     }
 
     /// The consumer whose handler writes with this producer.

@@ -20,7 +20,7 @@ impl World {
         self.stores.0.databases.entry(name).or_default()
     }
 
-    /// Gives a poll's records to the consumer's handler. Returns whether it has one.
+    /// Gives a poll's records to the consumer's handler. Returns whether that will work on them by itself.
     pub(super) fn enqueue_tasks(
         &mut self,
         partition: PartitionId,
@@ -42,7 +42,7 @@ impl World {
         });
         let tasks: Vec<_> = tasks.collect();
         self.at_handler(id, |handler| tasks.into_iter().for_each(|task| handler.enqueue(task)));
-        true
+        self.handler(id).is_some_and(|handler| !handler.settings.is_manual)
     }
 
     pub(super) fn apply_to_handler(&mut self, partition: PartitionId, id: ConsumerIndex, event: &HandlerEvent) {
@@ -116,6 +116,7 @@ impl World {
         if self.handler(id).is_some_and(|handler| handler.settings.operator != settings.operator) {
             self.drop_stores(id);
         }
+        self.forget_scripted_commits(id);
         self.at_consumer(id, |consumer| {
             let handler = consumer.handler.0.get_or_insert_with(|| Arc::new(Handler::new(Arc::default())));
             let handler = Arc::make_mut(handler);
@@ -128,6 +129,16 @@ impl World {
             }
         });
         self.subscribe_for_handler(id);
+    }
+
+    /// A manual handler never finishes a poll, so it still lists records that its script has committed.
+    fn forget_scripted_commits(&mut self, id: ConsumerIndex) {
+        let Some(handler) = self.handler(id).filter(|it| it.settings.is_manual) else { return };
+        let uncommitted = handler.offsets.iter().map(|(partition, &(first, next))| {
+            (*partition, (self.partition(*partition).committed(id).unwrap_or(first).clamp(first, next), next))
+        });
+        let offsets = uncommitted.collect();
+        self.at_handler(id, |handler| handler.offsets = offsets);
     }
 
     pub(super) fn subscribe_for_handler(&mut self, id: ConsumerIndex) {

@@ -95,6 +95,9 @@ impl Acting<'_> {
             _ => return Ok(()),
         };
         self.restart_if_crashed(id)?;
+        if self.world.producer(id)?.check_can_send().is_ok() && self.send_as_handler(command, to.topic) {
+            return Ok(());
+        }
         self.call_producer(id, Call::Send(SendCall { to, records: Arc::new(records), count }))
     }
 

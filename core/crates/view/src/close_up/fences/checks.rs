@@ -186,10 +186,15 @@ impl Checks {
     pub(super) fn counter(&self, fence: Fence) -> Option<i64> {
         match fence {
             Fence::Sequence => self.stored.get(&self.writer?)?.1,
-            Fence::Epoch => Some(self.stored.get(&self.writer?)?.0),
+            Fence::Epoch => self.epoch_of(self.writer?),
             Fence::Generation => self.generation,
         }
         .filter(|number| *number >= 0)
+    }
+
+    /// The latest that the output's log has.
+    pub(super) fn epoch_of(&self, producer: ProducerId) -> Option<i64> {
+        Some(self.stored.get(&producer)?.0)
     }
 
     fn append(&mut self, stored: &StoredBatch) {

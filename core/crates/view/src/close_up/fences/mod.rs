@@ -1,14 +1,12 @@
 //! Programs that read one topic and write another, and the three counters that their requests have to pass.
 //!
-//! A consumer and a producer with the same number are one program. The close-up's partition is their output.
+//! A program is a group's member and its handler's producer. The close-up's partition is their output.
 
 mod checks;
 mod ledger;
-mod receipts;
 
 pub use checks::{Cargo, Check, Fence, PendingOffset, Progress, Request, is_fence_event};
 pub use ledger::{Entry, EntryState, Ledger};
-pub use receipts::with_receipts;
 
 use self::checks::Checks;
 use super::{Body, Scene};
@@ -47,6 +45,7 @@ pub struct Program {
     pub is_transactional: bool,
     /// From the output's leader.
     pub is_cut_off: bool,
+    pub blocking_call: Option<&'static str>,
     pub reader: Body,
     pub writer: Body,
     pub requests: Vec<Request>,
@@ -57,8 +56,22 @@ pub struct Gate {
     pub fence: Fence,
     pub is_on: bool,
     pub counter: Option<i64>,
+    /// The epoch of each transactional id, in place of `counter`, once there are several.
+    pub epochs: Vec<(String, Option<i64>)>,
     /// The step's latest request whose number was too old.
     pub check: Option<Check>,
+}
+
+impl Gate {
+    /// Its number, or one for each name. `unknown` stands for a number that the broker hasn't seen.
+    #[must_use]
+    pub fn readings(&self, unknown: &str) -> Vec<String> {
+        let text = |number: Option<i64>| number.map_or_else(|| unknown.to_owned(), |it| it.to_string());
+        match self.epochs.is_empty() {
+            true => vec![text(self.counter)],
+            false => self.epochs.iter().map(|(name, epoch)| format!("{name} {}", text(*epoch))).collect(),
+        }
+    }
 }
 
 /// A transactional id, as its coordinator has it.
@@ -79,7 +92,7 @@ impl Transaction {
 
 fn programs(world: &World) -> impl Iterator<Item = (&Consumer, &Producer)> {
     let members = world.consumers.values().filter(|it| it.membership.is_some());
-    members.filter_map(|it| Some((it, world.producers.get(&ProducerIndex(it.id.0))?)))
+    members.filter_map(|it| Some((it, world.producers.get(&it.handler()?.settings.producer?)?)))
 }
 
 fn transactions(world: &World) -> Vec<Transaction> {
@@ -114,11 +127,19 @@ impl Scene<'_> {
             fence,
             is_on: *fence.switch(&mut { world.topic.fences }),
             counter: checks.counter(fence),
+            epochs: match fence {
+                Fence::Epoch if transactions.len() > 1 => {
+                    transactions.iter().map(|it| (it.name.clone(), checks.epoch_of(it.producer))).collect()
+                }
+                _ => Vec::new(),
+            },
             check: checks.latest[fence as usize].clone().filter(|check| !is_undecided(check)),
         };
         let is_in_play = |fence: &Fence| match fence {
             Fence::Sequence => true,
             Fence::Epoch => transactions.iter().any(|it| it.epoch > 0) || checks.counter(Fence::Epoch) > Some(0),
+            // The group's coordinator is only drawn beside the transaction's.
+            Fence::Generation if transactions.is_empty() => false,
             Fence::Generation => {
                 checks.has_seen_old_generation
                     || requests().any(|it| it.is_offset() && it.progress == Progress::Delayed)
@@ -160,13 +181,18 @@ impl Scene<'_> {
                 self.now.0 - it.sent_at.0 > DELAY_MS || world.network.held.contains_key(&Link { from, to: it.id.to });
             if it.progress == Progress::Sent && is_late { Request { progress: Progress::Delayed, ..it } } else { it }
         });
+        let blocking_call = world.blocking_call(consumer.id);
         Program {
             id: producer.id,
             is_zombie,
             is_reading: has_partition && reader.health == Health::Up,
             is_transactional: !name.is_empty(),
             is_cut_off: self.leader().is_some_and(|leader| self.is_cut(from, leader.into())),
-            reader: reader.saying(if has_partition { "reads" } else { "idle" }, Tone::Quiet),
+            blocking_call,
+            reader: match blocking_call {
+                Some(_) => reader.saying("waiting", Tone::Warning),
+                None => reader.saying(if has_partition { "reads" } else { "idle" }, Tone::Quiet),
+            },
             writer: self.body(producer.id).saying(writes, tone),
             requests: requests.collect(),
         }
@@ -203,15 +229,18 @@ impl Fences {
         let program = |it: &Program| {
             let states = [(it.is_zombie, "zombie"), (it.is_cut_off, "cut off")].into_iter().filter(|(is, _)| *is);
             let notes = it.requests.iter().filter_map(trouble).chain(states.map(|(_, word)| word.to_owned()));
-            format!("{} {}", it.writer.describe(notes), it.reader.describe([]))
+            format!(
+                "{} {}",
+                it.writer.describe(notes),
+                it.reader.describe(it.blocking_call.map(|call| format!("in {call}")))
+            )
         };
         let gate = |it: &Gate| {
             let check = it
                 .check
                 .as_ref()
                 .map(|check| format!(" {}: {}, {}.", check.subject, check.comparison(), check.outcome(it.fence)));
-            let (counter, state) =
-                (it.counter.map_or("none".into(), |it| it.to_string()), if it.is_on { "" } else { ", not checked" });
+            let (counter, state) = (it.readings("none").join(", "), if it.is_on { "" } else { ", not checked" });
             sentence_case(format!("{}: {counter}{state}.{}", it.fence.name(), check.unwrap_or_default()))
         };
         let mut lines = vec![format!("{} Committed offset: {}.", self.input.describe(), self.committed)];

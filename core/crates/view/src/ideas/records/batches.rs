@@ -34,7 +34,8 @@ pub(super) fn batches(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         clear_pending(frame, id);
         let (mut lost, mut unsorted) = (0, Vec::new());
         for partition in context.world.partitions_of_users() {
-            let records = latest_records(context, id, partition);
+            let mut records = latest_records(context, id, partition);
+            records.retain(|record| !producer.ended || record.state == ParcelState::Missing);
             lost += records.iter().filter(|record| record.state == ParcelState::Missing).count();
             match context.asking {
                 true => unsorted.extend(records),

@@ -17,6 +17,7 @@ use crate::event::{Event, EventKind, PendingSend};
 use crate::frame::picture::{Annotation, Counter, Host, Instrument, Parcel, ParcelState, Tone};
 use crate::frame::{Frame, Tape, TapeId};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex};
+use crate::queries::is_down;
 
 pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("bootstrap", batches::bootstrap),
@@ -95,8 +96,13 @@ impl Log {
 }
 
 /// The consumers on the stage that `args` select.
-fn consumers(context: &Context<'_>, args: &[&str], frame: &Frame) -> Vec<ConsumerIndex> {
+fn drawn_consumers(context: &Context<'_>, args: &[&str], frame: &Frame) -> Vec<ConsumerIndex> {
     context.world.consumers.keys().copied().filter(|id| is_selected(args, *id) && draw::is_drawn(frame, *id)).collect()
+}
+
+/// Those of them that have anything in memory.
+fn consumers(context: &Context<'_>, args: &[&str], frame: &Frame) -> Vec<ConsumerIndex> {
+    drawn_consumers(context, args, frame).into_iter().filter(|id| !is_down(context.world, *id)).collect()
 }
 
 fn partition_of(event: &Event) -> PartitionId {

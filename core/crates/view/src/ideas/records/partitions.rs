@@ -5,6 +5,7 @@ use crate::command::Link;
 use crate::frame::picture::{Annotation, Counter, Parcel, Tone};
 use crate::frame::{Cell, Frame, ReaderMark, ReaderMarkKind};
 use crate::ids::{PartitionId, ProducerIndex};
+use crate::queries::is_down;
 use crate::rules::librdkafka_partition::librdkafka_partition;
 use crate::rules::partition_for_key::{murmur2, partition_for_key, to_positive};
 use crate::seam::{Part, Question};
@@ -19,12 +20,14 @@ struct Choice {
     partitions: u32,
 }
 
+/// The step's latest, while its producer is running.
 fn last_choice(context: &Context<'_>) -> Option<Choice> {
-    context.events().iter().enumerate().skip(context.step_start).rev().find_map(|(moment, event)| {
+    let choice = context.events().iter().enumerate().skip(context.step_start).rev().find_map(|(moment, event)| {
         let ((producer, record), partition) = (sent(event)?, partition_of(event));
         let known = context.run.world_at(moment).known_partitions(producer, partition.topic);
         Some(Choice { producer, record, partition, partitions: known.len().try_into().ok()? })
-    })
+    });
+    choice.filter(|choice| !is_down(context.world, choice.producer))
 }
 
 /// Custom code gets the signed hash, and may do anything with it.
@@ -160,7 +163,10 @@ pub(super) fn backlog(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     /// Fewer records than this aren't worth a headline.
     const HOT: usize = 3;
     for log in logs(context, frame) {
-        let (Some(reader), (_, unread)) = (log.slowest_reader(), log.read_and_unread()) else { continue };
+        let (Some(reader), (_, unread)) = (log.slowest_reader(), log.read_and_unread()) else {
+            abandoned(context, &log, frame);
+            continue;
+        };
         let keys: Vec<_> = unread.iter().map(|cell| cell.key.as_deref()).collect();
         if keys.len() >= HOT {
             let shared = keys[0].filter(|_| keys.iter().all(|key| *key == keys[0]));
@@ -171,4 +177,12 @@ pub(super) fn backlog(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         let (offsets, label) = (reader.offset..log.tape.log_end, format!("{} waiting", keys.len()));
         draw::annotate(frame, &log.tape.id, Annotation::Region { offsets, label, tone: Tone::Danger });
     }
+}
+
+/// The records that wait for whoever reads this partition next, starting at its committed offset.
+fn abandoned(context: &Context<'_>, log: &Log, frame: &mut Frame) {
+    let Some(&from) = context.world.partition(log.partition).state.committed.values().min() else { return };
+    let offsets = from..log.tape.log_end;
+    let label = format!("{} waiting, no reader", offsets.end.0 - from.0);
+    draw::annotate(frame, &log.tape.id, Annotation::Region { offsets, label, tone: Tone::Danger });
 }

@@ -1,21 +1,23 @@
 //! Inside a consumer: its two offsets, what its polls returned, and what its program did with that.
 
-use super::{Context, announce, consumers, draw, logs, marked, partition_of, tray, written};
+use super::{Context, announce, consumers, draw, drawn_consumers, logs, marked, partition_of, tray, written};
 use crate::event::EventKind;
 use crate::frame::Frame;
 use crate::frame::picture::{Parcel, ParcelState, Tone};
 use crate::goal::work::progress;
 use crate::ids::{ConsumerIndex, Endpoint, Offset};
+use crate::queries::live_position;
 use crate::state::Place;
 use crate::words::count;
 
 /// The position and the committed offset of consumers that read a single partition.
 pub(super) fn offsets(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    for id in consumers(context, args, frame) {
-        let [(partition, place)] = context.world.places(id).collect::<Vec<_>>()[..] else { continue };
+    for id in drawn_consumers(context, args, frame) {
+        let [(partition, _)] = context.world.places(id).collect::<Vec<_>>()[..] else { continue };
+        let view = context.world.partition(partition);
         draw::clear_notes(frame, id);
-        draw::counter(frame, id, "position", Some(place.position), Tone::Normal);
-        draw::counter(frame, id, "committed", context.world.partition(partition).committed(id), Tone::Good);
+        draw::counter(frame, id, "position", live_position(view, id), Tone::Normal);
+        draw::counter(frame, id, "committed", view.committed(id), Tone::Good);
     }
 }
 
@@ -105,7 +107,7 @@ pub(super) fn late_start(context: &Context<'_>, args: &[&str], frame: &mut Frame
 /// The work that consumers have done, repeated and skipped. The first argument names the work: `work packed c1`.
 pub(super) fn work(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     let (verb, args) = args.split_first().unwrap_or((&"done", &[]));
-    for id in consumers(context, args, frame) {
+    for id in drawn_consumers(context, args, frame) {
         let records = work_of(context, id);
         let names = |state| {
             let found: Vec<_> = records.iter().filter(|record| record.state == state).collect();
@@ -134,12 +136,15 @@ pub(super) fn work(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
 fn work_of(context: &Context<'_>, id: ConsumerIndex) -> Vec<Parcel> {
     let progress = progress(context.events(), context.world, id);
     let mut records = Vec::new();
-    for (partition, place) in context.world.places(id) {
+    for view in context.world.assigned_partitions(id).map(|partition| context.world.partition(partition)) {
+        let (partition, next) = (view.id, live_position(view, id).or(view.committed(id)));
         for (offset, record) in written(context, partition, Offset::ZERO..Offset(i64::MAX)) {
             records.extend(progress.get(&(partition, offset)).and_then(|work| match work.done {
-                0 if work.is_skipped => Some(marked(record, ParcelState::Missing, "never")),
+                0 if work.is_skipped && next.is_some_and(|next| offset < next) => {
+                    Some(marked(record, ParcelState::Missing, "never"))
+                }
                 0 => work.in_hand.then(|| marked(record, ParcelState::Waiting, "to do")),
-                1 if work.in_hand || offset >= place.position => {
+                1 if work.in_hand || next.is_some_and(|next| offset >= next) => {
                     Some(marked(record, ParcelState::Highlighted(Tone::Warning), "again"))
                 }
                 1 => Some(marked(record, ParcelState::Normal, "done")),
@@ -154,14 +159,19 @@ fn work_of(context: &Context<'_>, id: ConsumerIndex) -> Vec<Parcel> {
 /// Why the consumer skipped or repeated records. Empty if there is more than one possible reason.
 fn cause_of(context: &Context<'_>, id: ConsumerIndex, is_skip: bool) -> String {
     let (mut causes, mut busy_until) = (Vec::new(), None);
+    let mut crashed_at = None;
     for event in context.events() {
         causes.push(match &event.kind {
             EventKind::RecordsRead { consumer, busy_until: until, .. } if *consumer == id => {
                 busy_until = Some(*until);
                 continue;
             }
+            EventKind::Crashed { at, .. } if *at == id.into() => {
+                crashed_at = Some(event.tick);
+                continue;
+            }
             EventKind::ConsumerRestarted { consumer, from, to } if *consumer == id => {
-                let was_busy = busy_until.take() > Some(event.tick);
+                let was_busy = busy_until.take() > crashed_at.take().or(Some(event.tick));
                 match is_skip {
                     false if to < from => "crashed before it committed",
                     true if to == from && was_busy => "committed first, then crashed",

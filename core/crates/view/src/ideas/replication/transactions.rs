@@ -6,7 +6,7 @@ use crate::event::EventKind;
 use crate::frame::picture::{Instrument, Parcel, ParcelState, Tone};
 use crate::frame::{Frame, TapeId, Window, lane};
 use crate::ids::{Offset, ProducerId, TopicName};
-use crate::queries::is_abort_marker;
+use crate::queries::{is_abort_marker, is_down};
 
 /// A bracket from each transaction's first record to its marker. The arguments may limit this to some topics.
 pub(super) fn transactions(context: &Context<'_>, topics: &[&str], frame: &mut Frame) {
@@ -57,6 +57,9 @@ pub(super) fn isolation(context: &Context<'_>, args: &[&str], frame: &mut Frame)
             {
                 read.extend(records.iter().map(|(_, record)| Some(*record)));
             }
+        }
+        if is_down(world, consumer.id) {
+            read.clear();
         }
         let mut records = Vec::new();
         for replica in &replicas {

@@ -154,14 +154,9 @@ fn add_batches(drawing: &mut Drawing, cache: &Cache, rows: Rows) {
 fn add_reader(drawing: &mut Drawing, reader: &CacheReader, bounds: Bounds, rows: Rows) {
     let (name, class) = (&reader.body.name, if reader.needs_disk { "tone-danger" } else { "tone-good" });
     drawing.add_body(&reader.body, bounds, Status::Below, "");
-    let (from, to) =
-        (point(bounds.center().x, bounds.bottom()), point(rows.x(reader.column), rows.cache_y - BAND - 16.0));
-    let lag = label(
-        bounds.x + PADDING,
-        bounds.y + READER_HEIGHT - 7.0,
-        format!("{} behind", abbreviate(reader.lag)),
-        "quiet",
-    );
+    let Some((column, lag)) = reader.column.zip(reader.lag) else { return };
+    let (from, to) = (point(bounds.center().x, bounds.bottom()), point(rows.x(column), rows.cache_y - BAND - 16.0));
+    let lag = label(bounds.x + PADDING, bounds.y + READER_HEIGHT - 7.0, format!("{} behind", abbreviate(lag)), "quiet");
     drawing.add(Curve::vertical(from, to).wire(format!("wire/{name}"), class).text(lag));
     drawing.add(
         Shape::new(format!("pin/{name}"), point(to.x, rows.cache_y - 2.0), class).path("M0 0l-6 -11h12z", "tone-fill"),

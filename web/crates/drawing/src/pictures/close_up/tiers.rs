@@ -96,7 +96,10 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
         let is_store = index == tiers.brokers.len();
         add_buttons(&mut drawing, shelf, ruler, bounds.y + ruler.top);
         for it in &shelf.segments {
-            let is_read = tiers.readers.iter().any(|reader| reader.is_remote && it.offsets.contains(&reader.position));
+            let is_read = tiers
+                .readers
+                .iter()
+                .any(|reader| reader.is_remote && reader.position.is_some_and(|at| it.offsets.contains(&at)));
             let class = match () {
                 () if shelf.body.health != Health::Up => "tone-quiet goes",
                 () if is_store && is_read => "tone-warning",
@@ -235,11 +238,18 @@ fn segment(shape: Shape, it: &Segment, Bounds { width, height, .. }: Bounds, is_
 
 fn add_reader(drawing: &mut Drawing, reader: &Reader, bounds: Bounds, ruler: Ruler, end: i64) {
     let (name, y) = (&reader.body.name, if ruler.has_rows { bounds.center().y } else { bounds.y + BAND + 10.0 });
-    add_machine(drawing, &reader.body, bounds, ruler, &format!("at {}", reader.position));
+    add_machine(
+        drawing,
+        &reader.body,
+        bounds,
+        ruler,
+        &reader.position.map(|at| format!("at {at}")).unwrap_or_default(),
+    );
     let track = Shape::new(format!("track/{name}"), point(ruler.x(0), y), "")
         .path(Path::at(0.0, 0.0).horizontal_to(ruler.width), "cv-slots");
     drawing.add(track);
+    let Some(position) = reader.position else { return };
     let (at, class) =
-        (point(ruler.x(reader.position.min(end)), y), if reader.is_remote { "tone-warning" } else { "tone-good" });
+        (point(ruler.x(position.min(end)), y), if reader.is_remote { "tone-warning" } else { "tone-good" });
     drawing.add(Shape::new(format!("pin/{name}"), at, class).rect(around(5.5), 5.5, "tone-fill"));
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kafka_lab_sim::command::{Command, Schedule};
 use kafka_lab_sim::timeline::{BranchId, Run};
 use kafka_lab_view::actions::{Action, WHAT_COMES};
-use kafka_lab_view::close_up::{Switch, with_receipts};
+use kafka_lab_view::close_up::Switch;
 use kafka_lab_view::experiment::Experiment;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::outcome::Report;
@@ -14,7 +14,6 @@ use leptos::prelude::*;
 use super::Lab;
 use crate::player::Moment;
 use web_platform::animation::after_paint;
-use web_platform::content::View;
 
 /// However much an action causes, it is shown within this time.
 const PLAYBACK_MS_MAX: f64 = 6_000.0;
@@ -63,12 +62,6 @@ impl Lab {
     /// Leaves the story with this action, and plays what comes of it.
     pub fn experiment(self, action: &Action) {
         untrack(|| self.settle());
-        let completed = untrack(|| {
-            let picture = self.playback.picture().filter(|it| it.view == View::Fences)?;
-            let world = self.run().world_at(self.action_moment().0);
-            with_receipts(action, &world, picture.partition_in(&world)?)
-        });
-        let action = completed.as_ref().unwrap_or(action);
         let experiment = untrack(|| Experiment::begin(&self.run(), self.action_moment().0, action));
         let branch = self.branch_off(Arc::clone(&experiment.run), Moment(experiment.forked_at));
         self.experiments.reports.write().push((branch, Report::default()));

@@ -78,14 +78,17 @@ fn wire_class(program: &Program, carries_records: bool, usual: &'static str) -> 
 fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
     let Program { writer, reader, .. } = program;
     let name = drawing.cast.name(&writer.name);
-    drawing.add_machine(
-        &writer.full_name(),
-        area,
-        look(program),
-        [&name, if program.is_zombie { "zombie" } else { "" }],
-    );
+    let note = match program.blocking_call {
+        _ if program.is_zombie => "zombie",
+        Some(_) => "waiting",
+        None => "",
+    };
+    drawing.add_machine(&writer.full_name(), area, look(program), [&name, note]);
     let (half, inner) = ((area.height - BAND) / 2.0, area.width - 2.0 * PADDING);
-    let reads = format!("{}: {}", reader.name, reader.status);
+    let reads = match program.blocking_call {
+        Some(call) => format!("in {call}"),
+        None => format!("{}: {}", reader.name, reader.status),
+    };
     for (body, text, top) in [(writer, &writer.status, area.y + BAND), (reader, &reads, area.y + BAND + half)] {
         let text = label(0.0, 0.0, elide(&drawing.cast.label(text), TextStyle::Small, inner), tone_class(body.tone));
         drawing.add(Shape::new(format!("status/{}", body.name), point(area.x + PADDING, top + 15.0), "").text(text));

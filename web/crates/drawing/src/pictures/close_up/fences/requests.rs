@@ -5,11 +5,13 @@ use kafka_lab_view::close_up::{Cargo, Fence, Fences, Gate, Progress, Request};
 use super::super::drawing::{Drawing, around};
 use super::layout::{CELL, Layout};
 use crate::kit::{mark, record};
-use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
+use crate::paint::shape::{Bounds, Line, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
 /// From a wall to the centre of a request in front of it.
 const STANDOFF: f64 = CELL / 2.0 + 6.0;
+/// From one name's epoch to the next.
+const READING_PITCH: f64 = 12.0;
 
 /// `face` is around the shape's place.
 pub(super) fn offset_face(shape: Shape, face: Bounds, name: &str, offset: i64) -> Shape {
@@ -25,15 +27,31 @@ pub(super) fn is_hit(fences: &Fences, gate: &Gate) -> bool {
     fences.programs.iter().flat_map(|it| &it.requests).any(|it| it.progress == Progress::Stopped(gate.fence))
 }
 
-/// A wall of this height, and the number that it shows.
-pub(super) fn wall(fences: &Fences, gate: &Gate, at: Point, height: f64) -> (Shape, String) {
+/// A wall of this height.
+pub(super) fn wall(fences: &Fences, gate: &Gate, at: Point, height: f64) -> Shape {
     let class = match () {
         () if !gate.is_on => "tone-quiet",
         () if is_hit(fences, gate) => "tone-danger",
         () => "tone-accent",
     };
-    let number = if gate.is_on { gate.counter.map_or("–".into(), |it| it.to_string()) } else { "off".into() };
-    (mark::wall(Shape::new(format!("gate/{}", gate.fence.name()), at, class), height, gate.is_on), number)
+    mark::wall(Shape::new(format!("gate/{}", gate.fence.name()), at, class), height, gate.is_on)
+}
+
+/// Adds a wall's number, as `place` sets it. Several names get a small line each, the last one at `bottom`.
+pub(super) fn with_readings(
+    wall: Shape,
+    (gate, drawing): (&Gate, &Drawing),
+    bottom: f64,
+    place: impl Fn(String) -> Line,
+) -> Shape {
+    let readings = if gate.is_on { gate.readings("–") } else { vec!["off".into()] };
+    if let [number] = &readings[..] {
+        return wall.text(place(number.clone()));
+    }
+    readings.iter().rev().zip(0_u8..).fold(wall, |wall, (text, row)| {
+        let line = label(0.0, bottom - READING_PITCH * f64::from(row), drawing.cast.label(text), "tone-fill");
+        wall.text(line.styled(TextStyle::SmallBold).centred())
+    })
 }
 
 /// The two numbers of a wall's latest check, what came of it, and whether that is the point now.
@@ -47,12 +65,14 @@ pub(super) fn verdict(fences: &Fences, gate: &Gate) -> Option<([String; 2], bool
 
 pub(super) fn add_gate(drawing: &mut Drawing, fences: &Fences, gate: &Gate, layout: &Layout) {
     let (name, at, is_low) = (gate.fence.name(), layout.wall(gate.fence), gate.fence == Fence::Generation);
-    let (shape, number) = wall(fences, gate, at, if is_low { 54.0 } else { 64.0 });
-    let (title, number) = match is_low {
-        true => (label(2.0, -38.0, name.into(), "quiet"), label(10.0, -14.0, number, "tone-fill")),
-        false => (label(0.0, -73.0, name.into(), "quiet").centred(), label(0.0, -52.0, number, "tone-fill").centred()),
-    };
-    let mut shape = shape.text(title).text(number.styled(TextStyle::Large));
+    let shape = wall(fences, gate, at, if is_low { 54.0 } else { 64.0 }).text(match is_low {
+        true => label(2.0, -38.0, name.into(), "quiet"),
+        false => label(0.0, -73.0, name.into(), "quiet").centred(),
+    });
+    let mut shape = with_readings(shape, (gate, drawing), -48.0, |number| match is_low {
+        true => label(10.0, -14.0, number, "tone-fill").styled(TextStyle::Large),
+        false => label(0.0, -52.0, number, "tone-fill").styled(TextStyle::Large).centred(),
+    });
     if gate.fence == Fence::Sequence && !fences.writer.is_empty() {
         let whose = elide(
             &format!("last seen from {}", drawing.cast.label(&fences.writer)),

@@ -44,17 +44,18 @@ pub(super) fn add_gates(drawing: &mut Drawing, fences: &Fences, layout: &Layout)
     for gate in &fences.gates {
         let (at, name, half) = (layout.wall(gate.fence), gate.fence.name().to_owned(), layout.cell / 2.0);
         let is_low = gate.fence == Fence::Generation;
-        let (wall, number) = requests::wall(fences, gate, at, layout.cell - if is_low { 4.0 } else { 0.0 });
+        let wall = requests::wall(fences, gate, at, layout.cell - if is_low { 4.0 } else { 0.0 });
         // The last stable offset's tag starts just after the last wall.
         let style = if gate.is_on { TextStyle::Large } else { TextStyle::Medium };
-        let [name, number] = match is_low {
-            true => [label(9.0, 15.0, name, "quiet"), label(9.0, -5.0, number, "tone-fill").styled(TextStyle::Medium)],
-            false => [
-                label(0.0, -half - 27.0, name, "quiet").centred(),
-                label(0.0, -half - 6.0, number, "tone-fill").styled(style).centred(),
-            ],
-        };
-        drawing.add(wall.text(name).text(number));
+        let wall = wall.text(match is_low {
+            true => label(9.0, 15.0, name, "quiet"),
+            false => label(0.0, -half - 27.0, name, "quiet").centred(),
+        });
+        let wall = requests::with_readings(wall, (gate, drawing), -half - 3.0, |number| match is_low {
+            true => label(9.0, -5.0, number, "tone-fill").styled(TextStyle::Medium),
+            false => label(0.0, -half - 6.0, number, "tone-fill").styled(style).centred(),
+        });
+        drawing.add(wall);
     }
 }
 
