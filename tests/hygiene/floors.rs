@@ -14,9 +14,9 @@ const LAYERS: [(&str, &str); 10] = [
     ),
     (
         "view",
-        "mentions queries batch_bytes metrics explain narration cast refusal cleanup summary frame cluster external \
-         goal words actions record_card close_up fold outcome experiment live remedy drill ideas link shared_run \
-         served",
+        "mentions queries waits batch_bytes metrics explain narration cast refusal cleanup summary frame cluster \
+         external goal words actions record_card close_up fold outcome experiment live remedy drill ideas link \
+         shared_run served",
     ),
     ("checker", "checker worst_case"),
     ("inspect", "inspect cleanup"),

@@ -113,7 +113,7 @@ pub(super) const QUANTITIES: [(&str, &str); 20] = [
     ("owned CONSUMER", "how many partitions will CONSUMER be reading?"),
     ("reader PARTITION", "which consumer will be reading PARTITION?"),
     ("failed", "how many records will producers have given up on?"),
-    ("group-lag GROUP", "what will the lag of group GROUP be?"),
+    ("group-lag GROUP", "how many records will group GROUP have to do?"),
     ("duplicated", "how many records will have been duplicated?"),
     ("senders", "how many producers will be sending?"),
     ("rebalances", "how many rebalances will the group have started in total?"),

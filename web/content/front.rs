@@ -78,6 +78,6 @@ pub(super) fn explain(entity: Entity) -> &'static str {
         }
         Entity::Producer(_) => "A producer writes records, and keeps each one until Kafka acknowledges it.",
         Entity::Group(_) => "The consumers in a group divide the partitions between them.",
-        Entity::Member(_) => "A consumer reads records. Its lag is how many it has yet to process.",
+        Entity::Member(_) => "A consumer reads records. “To do” counts those that it has yet to process.",
     }
 }

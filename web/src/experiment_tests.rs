@@ -3,9 +3,11 @@
 mod annotations;
 mod close_ups;
 mod counterfactual;
+mod danger;
 mod findings;
 mod picture;
 mod programs;
+mod quantities;
 mod second_opinion;
 mod soak;
 mod trial;

@@ -9,6 +9,7 @@ use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_shell::{Input, Status};
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::actions::menu::parse_lines;
+use kafka_lab_view::cluster::metadata;
 use kafka_lab_view::drill::Verdict;
 use kafka_lab_view::live::LiveCluster;
 use kafka_lab_view::summary::FindingKind;
@@ -72,20 +73,42 @@ fn attempt(case: &Case, live: &LiveCluster, input: &str) -> (Verdict, String, Li
     (verdict, rows.join("\n"), live)
 }
 
+fn lacks_spare_copy(live: &LiveCluster) -> bool {
+    let world = live.world();
+    let mut all = world.partitions_of_users().into_iter().filter_map(|id| metadata(world.partition(id)));
+    all.any(|known| {
+        known.partition.isr.len() < known.partition.replicas.len() && known.partition.isr.len() == known.min_in_sync()
+    })
+}
+
 /// Prints the outcome, and the screen too if that is a surprise.
 fn is_judged(passes: bool, case: &Case, live: &LiveCluster, (label, input): (&str, &str)) -> bool {
-    let (verdict, screen, _) = attempt(case, live, input);
+    let (verdict, screen, end) = attempt(case, live, input);
     let failed: Vec<_> = verdict.checks.iter().filter(|it| !it.passed).map(|it| &it.evidence).collect();
     let warnings: Vec<_> = verdict.trials.iter().filter(|it| it.is_harmful).collect();
     println!("  {label}: {failed:?}, costs {:?}, warnings {warnings:?}", verdict.costs);
     // A shortcut must fail by its outcome, not by a typing mistake.
     let is_mistake =
         |line: &str| line.contains("Error") || line.starts_with("kafka-lab:") && !line.contains("listening");
-    let is_right = verdict.passed == passes && warnings.is_empty() && !screen.lines().any(is_mistake);
+    // A good fix only warns of a spare copy that is gone with a dead broker, and then it must.
+    let is_about_spare: Vec<_> = warnings.iter().map(|it| it.evidence.starts_with("No spare copy is left")).collect();
+    let expected = vec![true; usize::from(passes && lacks_spare_copy(&end))];
+    let is_right = verdict.passed == passes && is_about_spare == expected && !screen.lines().any(is_mistake);
     if !is_right {
         println!("UNEXPECTED\n{screen}");
     }
     is_right
+}
+
+#[test]
+fn a_fix_that_leaves_no_spare_copy_is_not_told_that_restarts_are_safe() {
+    let drill = drills().into_iter().find(|drill| drill.slug == "failing-writes").expect("the drill");
+    let lowers_minimum = |case: &Case| case.fixes[0].input.ends_with("min.insync.replicas=2");
+    let case = (1..).map(|seed| drill.case(seed)).find(lowers_minimum).expect("a seed");
+    let (verdict, ..) = attempt(&case, &take_call(&case, 0), &case.fixes[0].input);
+    let restarts = verdict.trials.iter().find(|trial| trial.label.contains("restart")).expect("the trial");
+    assert!(verdict.passed && restarts.is_harmful, "{verdict:?}");
+    assert!(restarts.evidence.starts_with("No spare copy is left"), "{}", restarts.evidence);
 }
 
 #[test]

@@ -9,8 +9,9 @@ use kafka_lab_sim::features::{FeatureEvent, ShareCause, ShareEvent};
 use kafka_lab_sim::scenario::{Line, Scenario};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::outcome::{Change, Deadline, Obstacle, Outcome, kafka_default};
+use kafka_lab_view::outcome::{Change, Deadline, Outcome, kafka_default};
 use kafka_lab_view::summary::{Cause, FindingKind, Summary};
+use kafka_lab_view::waits::Wait;
 
 use super::trial::Trial;
 
@@ -25,13 +26,12 @@ pub(super) fn needs_the_action(trial: &Trial, folded: &mut FoldedRun) -> Option<
             );
             is_fault
                 && matches!(
-                    outage.obstacle,
-                    Obstacle::NotRunning(..)
-                        | Obstacle::LinkDown { .. }
-                        | Obstacle::NoReplicaRunning(_)
-                        | Obstacle::NoMajority { .. }
-                        | Obstacle::LeaderNotReplaced { .. }
-                        | Obstacle::AwaitedFollower { .. }
+                    outage.wait,
+                    Wait::Blocked(_)
+                        | Wait::NoReplicaRunning(_)
+                        | Wait::NoMajority { .. }
+                        | Wait::LeaderNotReplaced { .. }
+                        | Wait::Follower { .. }
                 )
         }
         Change::Harm(finding) => {

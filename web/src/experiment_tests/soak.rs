@@ -14,7 +14,7 @@ use kafka_lab_view::outcome::{Change, untaught_term};
 use kafka_lab_view::summary::FindingKind;
 
 use super::trial::{Stop, Trial};
-use super::{annotations, counterfactual, picture, programs, second_opinion};
+use super::{annotations, counterfactual, danger, picture, programs, quantities, second_opinion};
 use crate::content_tests::scenes;
 
 #[derive(Default)]
@@ -31,6 +31,7 @@ impl Tally {
         let mut problems = [second_opinion::disagreements(trial), picture::disagreements(next, folded)].concat();
         problems.extend(annotations::disagreements(trial));
         problems.extend(programs::signs_of_life(trial, folded));
+        problems.extend([quantities::disagreements(trial, folded), danger::disagreements(trial)].concat());
         let is_refused = run.events()[experiment.forked_at..].iter().any(|it| matches!(it.kind, EventKind::Refused(_)));
         let harms = trial
             .outcome

@@ -9,10 +9,12 @@ use crate::command::{Command, Schedule};
 use crate::event::{Event, EventKind};
 use crate::fold::FoldedRun;
 use crate::frame::Terms;
-use crate::outcome::{Outcome, Report, is_effect, untaught_term};
-use crate::queries::has_traffic;
+use crate::ids::ConsumerIndex;
+use crate::outcome::{Outcome, Report, is_effect, untaught_term, why_nothing_came};
+use crate::queries::{has_traffic, left_to_read};
 use crate::scenario::{Line, Statement};
 use crate::timeline::{Moment, Run};
+use crate::waits::{Wait, at_coordinator, in_partition};
 use crate::words::{sentence_case, story_in};
 
 /// Long enough for a request and its reply.
@@ -98,14 +100,15 @@ impl Experiment {
 
     #[must_use]
     pub fn report(&self, outcome: &Outcome, terms: Terms) -> Report {
-        outcome.report(&self.run, terms, &self.sentence(terms))
+        outcome.report(&self.run, terms, &self.sentence(outcome, terms))
     }
 
     /// What was done: its first event's sentence, unless that only tells a part of it.
-    fn sentence(&self, terms: Terms) -> String {
+    fn sentence(&self, outcome: &Outcome, terms: Terms) -> String {
         let Action { owner, label, kind, .. } = &self.action;
         let events = || self.run.events()[self.forked_at..].iter();
         let verb = match (kind, self.action.command()) {
+            (Kind::Wait | Kind::WaitForTimer, _) if outcome.danger().is_some() => return String::new(),
             (Kind::Wait | Kind::WaitForTimer, _) => return "No record was lost meanwhile.".to_owned(),
             (Kind::CutOff, _) => "is cut off from everyone",
             (Kind::CutFromCluster, _) => "can only reach clients",
@@ -114,11 +117,15 @@ impl Experiment {
             (Kind::CutUplink, _) | (_, Some(Command::Cut { both_ways: true, .. })) => "is cut",
             (Kind::RestoreUplink, _) | (_, Some(Command::Heal { both_ways: true, .. })) => "is restored",
             (_, Some(Command::Send { .. } | Command::SendMany { count: 1, .. })) => "sends a record",
-            (_, Some(Command::Poll { .. })) => "polls, and gets nothing new",
-            (_, Some(Command::Commit { .. })) => {
+            (_, Some(Command::Poll { consumer })) => {
+                &format!("polls, and gets nothing new: {}", self.why_nothing_read(*consumer, terms))
+            }
+            (_, Some(Command::Commit { consumer })) => {
                 match events().any(|it| matches!(it.kind, EventKind::CommitConfirmed { .. })) {
                     true => "has committed its position, and would resume there",
-                    false => "asks to commit, and has no confirmation",
+                    false => {
+                        &format!("asks to commit, and has no confirmation: {}", self.why_unconfirmed(*consumer, terms))
+                    }
                 }
             }
             _ => {
@@ -129,6 +136,28 @@ impl Experiment {
             }
         };
         sentence_case(format!("{owner} {verb}."))
+    }
+
+    fn first_wait(&self, consumer: ConsumerIndex) -> Option<Wait> {
+        let world = self.run.end();
+        world.places(consumer).flat_map(|(id, _)| in_partition(world.partition(id), consumer.into())).next()
+    }
+
+    fn why_nothing_read(&self, consumer: ConsumerIndex, terms: Terms) -> String {
+        match self.first_wait(consumer) {
+            Some(wait) => why_nothing_came(&wait, &self.run, terms),
+            None if self.run.end().places(consumer).next().is_none() => "it has no partition".to_owned(),
+            None if left_to_read(self.run.end(), consumer) == 0 => "it has read all that there is".to_owned(),
+            None => "its request hasn't been answered yet".to_owned(),
+        }
+    }
+
+    fn why_unconfirmed(&self, consumer: ConsumerIndex, terms: Terms) -> String {
+        let wait = at_coordinator(self.run.end(), consumer.into()).into_iter().next();
+        match wait.or_else(|| self.first_wait(consumer)) {
+            Some(wait) => why_nothing_came(&wait, &self.run, terms),
+            None => "its request hasn't been answered yet".to_owned(),
+        }
     }
 }
 
@@ -159,7 +188,7 @@ mod tests {
     fn it_plays_until_the_failover_and_reports_the_loss_with_its_setting() {
         let (run, caption) = try_out("cut 1-2; send p1; wait 100; mark here", "crash 1");
         assert!(caption.starts_with("1 acknowledged record from producer p1 is missing"), "{caption}");
-        assert!(caption.ends_with("Here acks is 1, not Kafka's all."), "{caption}");
+        assert!(caption.ends_with("not Kafka's all. Broker 2 took over. No spare copy is left."), "{caption}");
         assert!((9_000..13_000).contains(&run.end().tick.0), "{}", run.end().tick);
     }
 

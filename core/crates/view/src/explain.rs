@@ -6,17 +6,18 @@
 mod decided;
 mod fitting;
 mod mark;
-mod path;
+mod obstacle;
 mod reader;
 mod reason;
 mod record;
+mod remedy;
 mod replica;
 mod roles;
 mod transaction;
 
 pub use decided::{Decided, decided, deciding_event};
 pub use fitting::{About, questions, questions_in};
-pub(crate) use path::is_lost;
+pub(crate) use obstacle::is_lost;
 pub use reason::{Explanation, Fate, Held, Obstacle, Question, Reason, Remedy};
 
 use crate::event::Subject;

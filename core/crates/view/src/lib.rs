@@ -35,6 +35,7 @@ pub mod served;
 #[cfg(feature = "link")]
 pub mod shared_run;
 pub mod summary;
+pub mod waits;
 pub mod words;
 
 use kafka_lab_model::{bytes, format, ids, pairs, records, rules, seam};

@@ -4,8 +4,9 @@ use crate::rules::producer_state::Content;
 use kafka_lab_sim::application::{Aggregate, Store};
 use kafka_lab_sim::features::ShareConsumer;
 
+use crate::bytes::Record;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex, Tick};
-use crate::state::Replica;
+use crate::state::{Known, Replica};
 use crate::world::{Consumer, PartitionView, Process, Producer, ReplicaLog, StoredBatch, World};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +48,51 @@ pub(crate) fn live_position(view: PartitionView<'_>, id: ConsumerIndex) -> Optio
 pub fn readable_replica(view: PartitionView<'_>) -> Option<(BrokerId, &Replica)> {
     let furthest = || view.state.replicas.iter().map(|(id, it)| (*id, it)).max_by_key(|(_, it)| it.high_watermark);
     view.leader().map(|(leader, _)| (leader.id, leader.replica)).or_else(furthest)
+}
+
+/// The active controller's metadata for a partition, or else the newest that anyone has.
+#[must_use]
+pub fn metadata(view: PartitionView<'_>) -> Option<&Known> {
+    match view.world.active_controller() {
+        Some(controller) => view.state.known.get(&controller.id.into()),
+        None => view.state.known.values().max_by_key(|known| known.partition.partition_epoch),
+    }
+}
+
+pub(crate) fn records_from(log: &ReplicaLog, from: Offset) -> impl Iterator<Item = (&StoredBatch, &Record)> {
+    let from = from.max(log.log_start);
+    log.batches_from(from).flat_map(move |stored| {
+        let records = &stored.batch.records;
+        let first = records.partition_point(|record| record.offset < from);
+        records[first..].iter().map(|record| (&**stored, record))
+    })
+}
+
+pub(crate) fn share_assignment<'a>(world: &'a World, share: &ShareConsumer) -> &'a [PartitionId] {
+    let group = world.features().and_then(|it| it.share_groups.get(&share.group));
+    group.and_then(|it| it.members.iter().find(|member| member.id == share.member)).map_or(&[], |it| &it.assignment)
+}
+
+/// The broker that a consumer gets this partition's records from.
+pub(crate) fn read_source(view: PartitionView<'_>, id: ConsumerIndex) -> Option<BrokerId> {
+    match view.world.share_consumer(id) {
+        Some(share) => share_assignment(view.world, share).contains(&view.id).then_some(view.leader()?.0.id),
+        None => view.place(id).filter(|place| place.assigned).and_then(|it| it.fetch_target().or(it.leader.leader)),
+    }
+}
+
+/// The readable records after a position. Markers and the gaps that compaction leaves don't count.
+pub(crate) fn records_to_read(view: PartitionView<'_>, position: Offset) -> usize {
+    let Some((_, replica)) = readable_replica(view) else { return 0 };
+    let readable =
+        records_from(&replica.log, position).take_while(|(_, record)| record.offset < replica.high_watermark);
+    readable.filter(|(stored, _)| !stored.batch.attributes.is_control()).count()
+}
+
+/// What a consumer has left to read in all of its partitions.
+pub(crate) fn left_to_read(world: &World, consumer: ConsumerIndex) -> usize {
+    let assigned = world.places(consumer).filter(|(_, place)| place.assigned);
+    assigned.map(|(id, place)| records_to_read(world.partition(id), place.position)).sum()
 }
 
 /// A producer's batches in a partition, each with the log that it is in.

@@ -155,8 +155,8 @@ impl Cache {
         ]);
         let readers = self.readers.iter().map(|CacheReader { body, lag, recent, before_seek, .. }| {
             let before = before_seek.map(|it| format!("before the rewind {}", it.source())).unwrap_or_default();
-            let behind = lag.map(|lag| format!("{} behind", count(lag, "record"))).unwrap_or_default();
-            body.describe([behind, format!("lately {}", recent.source()), before])
+            let to_read = lag.map(|lag| format!("{} to read", count(lag, "record"))).unwrap_or_default();
+            body.describe([to_read, format!("lately {}", recent.source()), before])
         });
         [broker].into_iter().chain(readers).collect()
     }

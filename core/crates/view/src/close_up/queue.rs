@@ -7,11 +7,12 @@ use kafka_lab_sim::features::{ArchiveReason, RecordState, ShareLimits, ShareProg
 use super::{Body, Scene, consumers};
 use crate::actions::menu::Target;
 use crate::bytes::Record;
-use crate::cluster::features::{ShareLag, read_source};
+use crate::cluster::features::ShareLag;
 use crate::cluster::{Entity, Tone, readable_replica, records_from};
 use crate::format::readable;
 use crate::ids::{GroupIndex, Offset, Tick};
 use crate::narration::count;
+use crate::queries::read_source;
 use crate::world::{Consumer, PartitionView, Process, World};
 
 /// The most records that are shown. They move on by half of this at a time.

@@ -206,7 +206,7 @@ impl Rebalance {
     pub fn figures(&self) -> [(String, &'static str); 3] {
         let lanes = || self.lanes.iter();
         [
-            (lanes().map(|it| it.waiting.end - it.waiting.start).sum::<i64>().to_string(), "waiting now"),
+            (lanes().map(|it| it.waiting.end - it.waiting.start).sum::<i64>().to_string(), "to read"),
             (format!("{} of {}", lanes().filter(|it| !it.gaps.is_empty()).count(), self.lanes.len()), "lost a reader"),
             (seconds(lanes().map(GroupLane::unread_tenths).sum()), "unread in all"),
         ]
@@ -230,7 +230,7 @@ impl Rebalance {
             let claims: String = it.claimants.iter().map(|id| format!(", claimed by {id}")).collect();
             let unread = it.unread().map(|time| format!(", unread for {time}")).unwrap_or_default();
             format!(
-                "Partition {}: {reader}{claims}, {} waiting{unread}.",
+                "Partition {}: {reader}{claims}, {} to read{unread}.",
                 it.partition.index,
                 it.waiting.clone().count()
             )

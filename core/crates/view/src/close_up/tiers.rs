@@ -4,11 +4,10 @@ use std::ops::Range;
 
 use super::{Body, Scene, consumers, size};
 use crate::actions::menu::Target;
-use crate::cluster::features::read_source;
 use crate::cluster::{Health, KeyHash, Note, Tone, log_size_bytes, readable_replica, records_from};
 use crate::ids::{BrokerId, Offset};
 use crate::narration::count;
-use crate::queries::live_position;
+use crate::queries::{live_position, read_source};
 use crate::summary::TierCounts;
 use crate::world::{Consumer, ReplicaLog};
 

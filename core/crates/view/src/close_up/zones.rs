@@ -3,11 +3,10 @@
 use kafka_lab_sim::features::ZoneBytes;
 
 use super::{Body, Scene, consumers, size};
-use crate::cluster::features::read_source;
 use crate::cluster::{KeyHash, Tone, Transfer, records_from, zone_label};
 use crate::command::Link;
 use crate::ids::{BrokerId, Endpoint, Offset, Rack};
-use crate::queries::live_position;
+use crate::queries::{live_position, read_source};
 use crate::world::Process;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::activity::Change;
-use super::records::{log_size_bytes, records_from};
+use super::records::log_size_bytes;
 use super::{
     BrokerBox, Cell, Health, Note, PARTITIONS_MAX, RECORDS_MAX, ReplicaCounts, ReplicaRole, ReplicaRow, Source,
 };
+use super::{metadata, records_from};
 use crate::command::CleanupPolicy;
 use crate::ids::{BrokerId, PartitionId};
 use crate::state::Known;
@@ -34,15 +35,6 @@ impl PartitionHealth {
             }
             _ => PartitionHealth::Healthy,
         }
-    }
-}
-
-/// The active controller's metadata for a partition, or else the newest that anyone has.
-#[must_use]
-pub fn metadata(view: PartitionView<'_>) -> Option<&Known> {
-    match view.world.active_controller() {
-        Some(controller) => view.state.known.get(&controller.id.into()),
-        None => view.state.known.values().max_by_key(|known| known.partition.partition_epoch),
     }
 }
 

@@ -1,11 +1,14 @@
-//! The caption: the latest change, or else the worst thing that is still wrong.
+//! The caption: the latest change or else a problem, and then the worst danger.
 
 use super::activity::{Change, Transition};
 use super::words::{full_name, partition_list};
-use super::{Client, ClusterState, Entity, Health, Node, Note, ReplicaRole, Source};
+use super::{Census, Client, ClusterState, Entity, Health, Node, Note, ReplicaRole, Source};
 use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId};
+use crate::narration::waits::{NO_SPARE_CONTROLLER, NO_SPARE_COPY, Wording, broker_list, wait_clause};
 use crate::narration::{count, sentence_case};
 use crate::rules::last_stable_offset::Unstable;
+use crate::waits::{Wait, has_bare_majority, waiting_for};
+use crate::world::World;
 
 pub(super) const IMBALANCE: &str = " A preferred election would move some leaders back.";
 
@@ -14,11 +17,15 @@ impl Source<'_> {
         let latest = self.activity.recent(self.now).next().map(|change| self.describe_change(change, state));
         let routine =
             self.activity.log_changes.caption(self.now).filter(|(at, _)| !self.activity.has_changed_since(*at));
-        let text = match routine {
-            Some((_, text)) => self.problem(state).unwrap_or(text),
-            None => latest.or_else(|| self.problem(state)).unwrap_or_else(|| self.overview(state)),
+        let danger = danger(self.world, self.census);
+        let news = match routine {
+            Some((_, text)) => self.problem(state).or(Some(text).filter(|_| danger.is_none())),
+            None => latest.or_else(|| self.problem(state)),
         };
-        let text = sentence_case(self.world.names().resolve(text));
+        let sentences: Vec<_> = news.into_iter().chain(danger).collect();
+        let sentences = if sentences.is_empty() { vec![self.overview(state)] } else { sentences };
+        let sentences = sentences.into_iter().map(|text| sentence_case(self.world.names().resolve(text)));
+        let text = sentences.collect::<Vec<_>>().join(" ");
         if lost == 0 { text } else { format!("{text} Records lost so far: {lost}.") }
     }
 
@@ -63,11 +70,33 @@ impl Source<'_> {
         }
     }
 
-    /// Why a `read_committed` consumer has stopped, if an open transaction is the reason.
+    /// What a client with a backlog is waiting for.
+    fn describe_backlog(self, client: &Client) -> Option<String> {
+        let (name, delayed) = (client.node.full_name(), &client.backlog.delayed);
+        let (endpoint, what) = match client.node.entity {
+            Entity::Producer(id) => {
+                (id.into(), format!("{name} can't yet deliver records to {}", partition_list(delayed)))
+            }
+            Entity::Member(id) => (id.into(), format!("{name} is falling behind")),
+            _ => return None,
+        };
+        let mut waits = delayed.iter().flat_map(|id| waiting_for(self.world.partition(*id), endpoint));
+        // A consumer's backlog is committed, so neither followers nor its coordinator hold it up.
+        let holds_up = |wait: &Wait| {
+            matches!(endpoint, Endpoint::Producer(_))
+                || !wait.is_for_replication() && !matches!(wait, Wait::Coordinator(..))
+        };
+        Some(match waits.find(holds_up) {
+            Some(Wait::OpenTransaction(_)) => self.open_transaction(client).unwrap_or(what + "."),
+            Some(wait) => format!("{what}: {}.", wait_clause(&wait, Wording::Exact)),
+            None => what + ".",
+        })
+    }
+
+    /// `None` until the consumer has reached the transaction.
     fn open_transaction(self, client: &Client) -> Option<String> {
         let Entity::Member(id) = client.node.entity else { return None };
-        let mut delayed = client.backlog.delayed.iter().filter(|_| client.node.notes.contains(&Note::ReadsCommitted));
-        delayed.find_map(|partition| {
+        client.backlog.delayed.iter().find_map(|partition| {
             let (first, Unstable::Open(_)) = self.world.leader_of(*partition)?.1.first_unstable? else { return None };
             let name = client.node.full_name();
             (self.world.partition(*partition).place(id)?.position >= first)
@@ -83,6 +112,7 @@ impl Source<'_> {
         }
     }
 
+    /// What is going wrong for one machine or client.
     fn problem(self, state: &ClusterState) -> Option<String> {
         if let Some(node) = state.nodes().find(|node| node.session.is_some()) {
             if let Entity::Group(id) = node.entity {
@@ -90,16 +120,10 @@ impl Source<'_> {
             }
             return Some(format!("no heartbeats are arriving from {}.{}", node.full_name(), outlook(node)));
         }
-        if !state.controllers.is_empty() && self.world.active_controller().is_none() {
-            return Some("there is no active controller, so no partition can get a new leader.".into());
-        }
-        let leaderless = &self.census.totals.leaderless;
-        if !leaderless.is_empty() {
-            return Some(format!("there is no leader for {}, so reads and writes wait.", partition_list(leaderless)));
-        }
         let replicas = || state.brokers.iter().flat_map(|broker| &broker.replicas);
-        if let Some(row) = replicas().find(|row| row.notes.contains(&Note::BelowMinIsr)) {
-            return Some(format!("too few replicas of {} are in sync to accept acks=all writes.", row.partition));
+        // The danger then explains everything else.
+        if !self.census.totals.leaderless.is_empty() || !self.census.totals.below_min_isr.is_empty() {
+            return faults(state);
         }
         for row in replicas() {
             if let Some(Note::WaitingFor(id)) = row.notes.last() {
@@ -109,26 +133,15 @@ impl Source<'_> {
         if let Some(node) = state.nodes().find(|node| node.notes.contains(&Note::NoCoordinator)) {
             return Some(format!("{} has no coordinator, so it can't rebalance or commit.", node.name));
         }
-        if let Some(client) = state.clients().find(|client| !client.backlog.delayed.is_empty()) {
-            let (name, partitions) = (client.node.full_name(), partition_list(&client.backlog.delayed));
-            return Some(match client.node.entity {
-                Entity::Producer(_) => format!("{name} is still waiting to deliver records to {partitions}."),
-                _ => self.open_transaction(client).unwrap_or_else(|| format!("{name} is lagging behind.")),
-            });
+        if let Some(client) =
+            state.clients().find(|client| client.node.health == Health::Up && !client.backlog.delayed.is_empty())
+        {
+            return self.describe_backlog(client);
         }
-        let fault = state.nodes().find_map(|node| {
-            node.notes.iter().find_map(|note| match note {
-                Note::Health(Health::Crashed) => Some(format!("{} is down", node.full_name())),
-                Note::Health(_) | Note::Rebalancing => Some(format!("{} is {note}", node.full_name())),
-                Note::Unreachable(_) => Some(format!("{} {note}", node.full_name())),
-                _ => None,
-            })
-        });
-        let fault = fault.or_else(|| {
+        faults(state).or_else(|| {
             let row = replicas().find(|row| row.role == ReplicaRole::OutOfSync)?;
-            Some(format!("a replica of {} is out of sync", row.partition))
-        });
-        fault.map(|fault| format!("{fault}. Every partition has a leader."))
+            Some(format!("a replica of {} is out of sync.", row.partition))
+        })
     }
 
     fn overview(self, state: &ClusterState) -> String {
@@ -144,6 +157,47 @@ impl Source<'_> {
         };
         text.to_owned() + if totals.has_misplaced_leader { IMBALANCE } else { "" }
     }
+}
+
+/// The worst thing that is wrong with the cluster as a whole. Every caption of a running cluster ends with it.
+pub(super) fn danger(world: &World, census: &Census) -> Option<String> {
+    let totals = &census.totals;
+    let text = if !totals.leaderless.is_empty() {
+        format!("there is no leader for {}, so reads and writes wait.", partition_list(&totals.leaderless))
+    } else if let Some(partition) = totals.below_min_isr.first() {
+        format!("too few replicas of {partition} are in sync to accept acks=all writes.")
+    } else if !world.controllers.is_empty() && world.active_controller().is_none() {
+        "there is no active controller, so no partition can get a new leader.".to_owned()
+    } else if !totals.without_spare.is_empty() {
+        let is_all = totals.without_spare.len() == totals.partitions.len();
+        let place = if is_all { String::new() } else { format!(" of {}", partition_list(&totals.without_spare)) };
+        format!("{NO_SPARE_COPY}{place}.")
+    } else if has_bare_majority(world) {
+        format!("{NO_SPARE_CONTROLLER}.")
+    } else {
+        return None;
+    };
+    Some(sentence_case(world.names().resolve(text)))
+}
+
+/// The brokers that are down, or else the first other fault. The picture shows the rest.
+fn faults(state: &ClusterState) -> Option<String> {
+    let down = state.brokers.iter().filter_map(|broker| match (broker.node.entity, broker.node.health) {
+        (Entity::Broker(id), Health::Crashed | Health::Stopped) => Some(id),
+        _ => None,
+    });
+    let down: Vec<_> = down.collect();
+    if down.len() > 1 {
+        return Some(format!("{} are down.", broker_list(&down)));
+    }
+    state.nodes().find_map(|node| {
+        node.notes.iter().find_map(|note| match note {
+            Note::Health(Health::Crashed) => Some(format!("{} is down.", node.full_name())),
+            Note::Health(_) | Note::Rebalancing => Some(format!("{} is {note}.", node.full_name())),
+            Note::Unreachable(_) => Some(format!("{} {note}.", node.full_name())),
+            _ => None,
+        })
+    })
 }
 
 fn outlook(node: &Node) -> &'static str {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::records::records_from;
+use super::records_from;
 use super::{
     Activity, Backlog, Census, Client, Countdown, Entity, Group, Health, KeyHash, LagCounter, Node, Note, RECORDS_MAX,
     Source, readable_replica,
@@ -59,7 +59,7 @@ impl Backlog {
     }
 }
 
-/// The lag on a group's card in a lesson. `None` without a card, or a position in each partition with records.
+/// The "to do" on a group's card in a lesson. `None` without a card, or a position in each partition with records.
 pub(crate) fn group_lag(world: &World, summarizer: &Summarizer, id: GroupIndex) -> Option<i64> {
     let (activity, census) = (&Activity::default(), &Census::new(world));
     let source = Source { world, activity, records: summarizer, now: world.tick, census };

@@ -4,26 +4,13 @@ use std::collections::BTreeSet;
 
 use kafka_lab_sim::features::{ShareConsumer, ShareProgress};
 
-use super::records::records_from;
 use super::{
     Backlog, Census, Client, ClusterState, Entity, Group, Health, KeyHash, LagCounter, Node, Note, RECORDS_MAX,
     ReplicaRole, ReplicaRow, Source, abbreviate, readable_replica, zone_label,
 };
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, PartitionId};
-use crate::world::{PartitionView, World};
-
-pub(crate) fn share_assignment<'a>(world: &'a World, share: &ShareConsumer) -> &'a [PartitionId] {
-    let group = world.features().and_then(|it| it.share_groups.get(&share.group));
-    group.and_then(|it| it.members.iter().find(|member| member.id == share.member)).map_or(&[], |it| &it.assignment)
-}
-
-/// The broker that a consumer gets this partition's records from.
-pub(crate) fn read_source(view: PartitionView<'_>, id: ConsumerIndex) -> Option<BrokerId> {
-    match view.world.share_consumer(id) {
-        Some(share) => share_assignment(view.world, share).contains(&view.id).then_some(view.leader()?.0.id),
-        None => view.place(id).filter(|place| place.assigned).and_then(|it| it.fetch_target().or(it.leader.leader)),
-    }
-}
+use crate::queries::{records_from, share_assignment};
+use crate::world::World;
 
 /// How far a share group is in one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -23,6 +23,10 @@ impl Fold {
         self.logs.push(event, &self.summarizer);
     }
 
+    pub(crate) fn danger(&self, world: &World) -> Option<String> {
+        super::caption::danger(world, &self.activity.census.updated(world))
+    }
+
     pub(crate) fn frame(&self, world: &World, now: Tick) -> ClusterFrame {
         ClusterFrame::new(world, &self.activity, &self.summarizer, now)
     }

@@ -62,8 +62,10 @@ impl ClusterFrame {
         state.producers.iter_mut().for_each(|producer| simplify(&mut producer.node));
         for group in &mut state.groups {
             group.node.iter_mut().chain(group.members.iter_mut().map(|member| &mut member.node)).for_each(simplify);
-            let backlogs = group.members.iter_mut().map(|member| &mut member.backlog).chain([&mut group.lag]);
-            backlogs.for_each(|backlog| backlog.counter = LagCounter::Lag);
+            // Lag only falls with a commit, which a lesson's cluster doesn't show.
+            if let LagCounter::Committed(_) = group.lag.counter {
+                group.lag.counter = LagCounter::ToDo;
+            }
         }
         self.caption = self.caption.replace(IMBALANCE, "");
         // Computed captions speak of leaders and in-sync replicas.

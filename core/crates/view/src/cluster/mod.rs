@@ -24,10 +24,11 @@ mod records;
 mod transfers;
 mod words;
 
-pub use crate::queries::{Health, readable_replica};
+pub(crate) use crate::queries::records_from;
+pub use crate::queries::{Health, metadata, readable_replica};
 pub use activity::Activity;
 pub(crate) use brokers::LAGGING_MS;
-pub use brokers::{metadata, misplaced_leaders};
+pub use brokers::misplaced_leaders;
 pub use byte_flow::{READ_WINDOW_MS, ReadBytes};
 pub(crate) use census::Census;
 pub use clients::RebalanceProtocol;
@@ -38,7 +39,6 @@ pub use history::{History, SAMPLE_INTERVAL_MS, Sample, Series};
 pub use lesson::Lesson;
 pub use offsets::{PartitionLag, committed_lag, groups_with_offsets};
 pub use process_logs::{Level, LogLine, Logger, ProcessLogs};
-pub(crate) use records::records_from;
 pub use records::{RecordKind, Slot, log_size_bytes};
 pub use transfers::{HOP_MS, Transfer};
 pub(crate) use words::full_name;
@@ -266,7 +266,7 @@ pub enum LagCounter {
     /// The backlog's size.
     #[default]
     ToDo,
-    /// The same number under the name that lessons give it.
+    /// The same number, where that is Kafka's lag: for a share group, and for a real consumer.
     Lag,
     /// See [`committed_lag`].
     Committed(Option<i64>),

@@ -3,7 +3,7 @@
 use super::{Cell, KeyHash};
 use crate::bytes::Record;
 use crate::ids::Offset;
-use crate::queries::is_abort_marker;
+use crate::queries::{is_abort_marker, records_from};
 use crate::world::{ReplicaLog, StoredBatch};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,13 +66,4 @@ impl Cell {
 #[must_use]
 pub fn log_size_bytes(log: &ReplicaLog) -> u64 {
     log.segments.iter().map(|segment| segment.size_bytes).sum()
-}
-
-pub(crate) fn records_from(log: &ReplicaLog, from: Offset) -> impl Iterator<Item = (&StoredBatch, &Record)> {
-    let from = from.max(log.log_start);
-    log.batches_from(from).flat_map(move |stored| {
-        let records = &stored.batch.records;
-        let first = records.partition_point(|record| record.offset < from);
-        records[first..].iter().map(|record| (&**stored, record))
-    })
 }

@@ -9,7 +9,9 @@ use crate::groups::GroupPhase;
 use crate::ids::{GroupIndex, Tick};
 use crate::live::LiveCluster;
 use crate::narration::duration;
+use crate::narration::waits::NO_SPARE_COPY;
 use crate::summary::FindingKind;
+use crate::waits::{Risk, risks};
 use crate::world::{Consumer, Process};
 
 /// About as long as a slow deployment takes.
@@ -137,8 +139,12 @@ impl Trials {
             Trouble::Restarts => {
                 use FindingKind::{Duplicated, Failed, FailedButStored, Lost, LostSilently};
                 (
-                    harm(&[Lost, LostSilently, Failed, FailedButStored, Duplicated]),
-                    "No write would fail, and no record would be lost.".to_owned(),
+                    harm(&[Lost, LostSilently, Failed, FailedButStored, Duplicated]).or_else(|| no_spare(&self.before)),
+                    format!(
+                        "With each down for {}, no write would fail, and no record would be lost. Longer stops \
+                         weren't tried.",
+                        duration(RESTART_MS)
+                    ),
                     "min.insync.replicas retries delivery.timeout.ms request.timeout.ms max.block.ms buffer.memory",
                 )
             }
@@ -147,6 +153,18 @@ impl Trials {
         let evidence = problem.map_or(otherwise, |problem| with_changes(problem, &self.changes, settings));
         Trial { label: plan.label.clone(), is_harmful, evidence, script: Some(plan.script.clone()) }
     }
+}
+
+/// The producers' retries can outlast a short restart, and hide that it takes a partition out of service.
+fn no_spare(now: &Reading) -> Option<String> {
+    let topic = risks(&now.world).into_iter().find_map(|risk| match risk {
+        Risk::NoSpareCopy { partitions, .. } => Some(partitions.first()?.topic),
+        Risk::NoSpareController => None,
+    })?;
+    Some(format!(
+        "{NO_SPARE_COPY} of {}. Writes would stall during a restart, and fail if it outlasted `delivery.timeout.ms`.",
+        now.name(topic)
+    ))
 }
 
 fn with_changes(problem: String, changes: &[Change], settings: &str) -> String {
@@ -197,12 +215,12 @@ fn restarts(now: &Reading) -> Plan {
 
 /// Harm that depends on the moment at which the trouble comes, so that one trial can miss it.
 fn calculated_risks(call: &Reading, now: &Reading, changes: &[Change]) -> Vec<Trial> {
-    let mut risks = Vec::new();
+    let mut trials = Vec::new();
     for (id, known) in now.partitions().filter(|(id, _)| id.index == 0) {
         let Some((old, log)) = call.metadata(id).zip(known.log) else { continue };
         let mut warn = |label: &str, problem: String, settings| {
             let evidence = with_changes(problem, changes, settings);
-            risks.push(Trial { label: label.to_owned(), is_harmful: true, evidence, script: None });
+            trials.push(Trial { label: label.to_owned(), is_harmful: true, evidence, script: None });
         };
         let outlasts = (0..OUTAGE_MS + RECOVERY_MS).contains(&log.retention_ms)
             || u64::try_from(log.retention_bytes).is_ok_and(|it| it < now.bytes_per_partition(id.topic, OUTAGE_MS));
@@ -217,5 +235,5 @@ fn calculated_risks(call: &Reading, now: &Reading, changes: &[Change]) -> Vec<Tr
             warn("A broker is down", problem, "min.insync.replicas");
         }
     }
-    risks
+    trials
 }

@@ -1,7 +1,8 @@
 //! What keeps the high watermark where it is.
 
-use super::path::{blocked, fetches, session_ends, stopped, until};
+use super::obstacle::{fetches, stopped};
 use super::reason::{Explanation, Held, Reason, Remedy};
+use super::remedy::{blocked, session_ends, until};
 use super::{replica, roles};
 use crate::command::{Command, Schedule, TopicChange};
 use crate::ids::{BrokerId, Offset};

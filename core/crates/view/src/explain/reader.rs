@@ -1,7 +1,8 @@
 //! A consumer that gets nothing, and a client that does not know whom to ask.
 
-use super::path::{asked, between, blocked, hears_metadata, stopped};
+use super::obstacle::{asked, between, hears_metadata, stopped};
 use super::reason::{Explanation, Obstacle, Reason, Remedy};
+use super::remedy::blocked;
 use super::{mark, record, roles, transaction};
 use crate::command::{Command, Polls, Schedule};
 use crate::ids::{ConsumerIndex, Endpoint, MessageKind, Offset};

@@ -1,7 +1,8 @@
 //! A record that its producer has not heard of, or that nobody can read.
 
-use super::path::{asked, blocked, hears_metadata, no_controller, queued_behind, under_way};
+use super::obstacle::{asked, hears_metadata, no_controller, queued_behind, under_way};
 use super::reason::{Explanation, Fate, Obstacle, Reason, Remedy};
+use super::remedy::blocked;
 use super::{mark, reader, roles};
 use crate::command::Command;
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, Offset, PartitionId, RecordId};
@@ -191,7 +192,7 @@ pub(super) fn not_readable(view: PartitionView<'_>, at: BrokerId, offset: Offset
     let there = view.broker(at).and_then(has);
     if at != leader.id && there.is_some() && there != has(leader) && offset >= leader.log.log_start {
         let reason = Reason::NotInLeadersLog { broker: at, leader: leader.id };
-        return blocked(view.world, reason, super::path::fetches(view, at, leader.id, leading));
+        return blocked(view.world, reason, super::obstacle::fetches(view, at, leader.id, leading));
     }
     if offset < leader.log.log_start {
         Explanation::of(Reason::BelowLogStart(leader.log.log_start))

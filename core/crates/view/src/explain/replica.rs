@@ -1,7 +1,8 @@
 //! A replica that is not in the ISR.
 
-use super::path::{blocked, fetches, hears_metadata, no_controller, to_controller};
+use super::obstacle::{fetches, hears_metadata, no_controller, to_controller};
 use super::reason::{Explanation, Reason, Remedy};
+use super::remedy::blocked;
 use super::roles;
 use crate::command::Command;
 use crate::ids::{BrokerId, MessageKind, Offset};
@@ -42,7 +43,7 @@ fn no_replica(view: PartitionView<'_>, leader: BrokerView<'_>, id: BrokerId) -> 
         return blocked(view.world, reason, hears_metadata(view, leader.id));
     }
     if !controller.image.brokers.contains_key(&id) {
-        return blocked(view.world, Reason::NoReplica(id), super::path::takes_part(view, id));
+        return blocked(view.world, Reason::NoReplica(id), super::obstacle::takes_part(view, id));
     }
     replicas.retain(|replica| controller.image.brokers.contains_key(replica));
     replicas.push(id);

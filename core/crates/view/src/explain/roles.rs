@@ -1,9 +1,8 @@
 //! A partition without a leader, and a broker that counts as dead.
 
-use super::path::{
-    blocked, hears_metadata, latest, no_controller, registers, session_ends, stopped, takes_part, to_controller,
-};
+use super::obstacle::{hears_metadata, latest, no_controller, registers, stopped, takes_part, to_controller};
 use super::reason::{Explanation, Obstacle, Reason, Remedy};
+use super::remedy::{blocked, session_ends};
 use crate::command::{Command, ElectionType};
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageKind, Offset};
 use crate::rules::election::Registration;

@@ -1,7 +1,8 @@
 //! A transaction whose end keeps committed reads back.
 
-use super::path::{asked, blocked, until};
+use super::obstacle::asked;
 use super::reason::{Explanation, Obstacle, Reason, Remedy};
+use super::remedy::{blocked, until};
 use super::{mark, roles};
 use crate::command::{Command, Schedule, TransactionStep};
 use crate::ids::{ConsumerIndex, Endpoint, ProducerId, TransactionalId};

@@ -6,11 +6,11 @@ use kafka_lab_sim::features::{FeatureEvent, TierEvent};
 
 use super::{Sight, reference};
 use crate::cluster::byte_flow::{ReadBytes, Waits, produced};
-use crate::cluster::features::{ShareLag, read_source};
+use crate::cluster::features::ShareLag;
 use crate::event::EventKind;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, Offset, ProducerIndex};
 use crate::narration::Sentence;
-use crate::queries::BatchSize;
+use crate::queries::{BatchSize, read_source};
 use crate::summary::TierCounts;
 use crate::world::Role;
 

@@ -38,7 +38,7 @@ pub enum OfGroup {
     DoneTwice,
     /// How many records the group has committed, though no member has processed them.
     Missed,
-    /// The group's lag, as a lesson's picture shows it.
+    /// What the group has to do, as a lesson's picture shows it. Despite the name, commits don't matter.
     #[doc(hidden)]
     Lag(GroupIndex),
     /// The cluster view's counter of duplicated records.
@@ -120,7 +120,7 @@ impl OfGroup {
             OfGroup::Assigner => say("member that worked out who gets what"),
             OfGroup::Refused => say("refused commits"),
             OfGroup::DoneTwice => say("records that were processed more than once"),
-            OfGroup::Lag(group) => say("lag of group ").noun(Noun::Consumer, group),
+            OfGroup::Lag(group) => say("records that group ").noun(Noun::Consumer, group).say(" has to do"),
             OfGroup::Duplicated => say("duplicated records"),
             OfGroup::Missed => say("committed records that nobody has processed"),
         }

@@ -96,7 +96,7 @@ fn of_cluster(quantity: &Quantity) -> Sentence {
         Quantity::Partition(id) => say("partition of ").span(writer(*id)).say("'s last record"),
         Quantity::End(id) => say("log end offset of partition ").noun(Noun::Data, id),
         Quantity::Newest(id) => say("latest offset in partition ").noun(Noun::Data, id),
-        Quantity::Lag(id) => say("records that ").span(reader(*id)).say(" still has to read"),
+        Quantity::Lag(id) => say("offsets that ").span(reader(*id)).say(" has to read"),
         Quantity::Homes(key) => say("partitions with ").noun(Noun::Data, key).say("'s records"),
         Quantity::Partitions => say("partitions"),
         Quantity::Directed => say("records sent with an explicit partition number"),

@@ -127,7 +127,11 @@ impl LiveCluster {
 
     #[must_use]
     pub fn close_up(&self, focus: Focus) -> CloseUp {
-        CloseUp::new(focus, self.world(), &self.state.fold, self.now(), (&[], 0))
+        let mut close_up = CloseUp::new(focus, self.world(), &self.state.fold, self.now(), (&[], 0));
+        if let Some(danger) = self.state.fold.danger(self.world()) {
+            close_up.caption = format!("{} {danger}", close_up.caption);
+        }
+        close_up
     }
 
     /// Returns to time 0, and keeps the logs of its processes from there on.

@@ -3,8 +3,8 @@
 use super::members::member_lines;
 use super::names::{broker, endpoint, offset, partition_name, records};
 use super::{Noun, Sentence, Term};
-use crate::ids::{Endpoint, PartitionId};
-use crate::state::Place;
+use crate::ids::Endpoint;
+use crate::queries::left_to_read;
 use crate::world::{Consumer, Controller, PartitionView, Process, Producer, ProducerView, World};
 
 /// What a producer holds and waits for.
@@ -127,18 +127,15 @@ pub(crate) fn consumer_lines_in(view: PartitionView<'_>, consumer: &Consumer) ->
 /// Which partitions it reads, and how many records lie ahead of it there.
 fn reader_of_partitions(world: &World, consumer: &Consumer) -> Vec<Sentence> {
     let places: Vec<_> = world.places(consumer.id).collect();
-    let ahead = |(partition, place): &(PartitionId, &Place)| {
-        let leader = world.partition(*partition).leader();
-        leader.map_or(0, |(leader, _)| (leader.high_watermark.0 - place.position.0).max(0))
-    };
-    let lag: i64 = places.iter().map(ahead).sum();
+    let left = left_to_read(world, consumer.id);
     let reads = match places.as_slice() {
         [] => String::from("reads nothing"),
         [(partition, _)] => format!("reads {}", partition_name(*partition)),
         all => format!("reads {} partitions", all.len()),
     };
-    let behind = (lag > 0).then(|| Sentence::new().noun(Noun::Danger, format!("{lag} behind")).requiring(Term::Lag));
-    isolation(consumer).into_iter().chain([Sentence::new().say(reads)]).chain(behind).collect()
+    let backlog =
+        (left > 0).then(|| Sentence::new().noun(Noun::Danger, format!("{left} to read")).requiring(Term::Lag));
+    isolation(consumer).into_iter().chain([Sentence::new().say(reads)]).chain(backlog).collect()
 }
 
 fn isolation(consumer: &Consumer) -> Option<Sentence> {

@@ -30,6 +30,7 @@ mod story;
 pub(crate) mod terms;
 pub(crate) mod time;
 mod transactions;
+pub(crate) mod waits;
 
 pub use actors::{consumer_lines, producer_lines};
 pub(crate) use actors::{consumer_lines_in, controller_lines_in, producer_lines_in};

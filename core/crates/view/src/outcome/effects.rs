@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use kafka_lab_sim::application::{HandlerEvent, Outcome};
 
-use super::outages::running_leader;
 use crate::cluster::{metadata, records_from};
 use crate::command::Polls;
 use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::groups::GroupPhase;
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, GroupIndex, Offset, PartitionId, ProducerIndex};
-use crate::queries::{has_traffic, is_abort_marker, readable_replica, writes_changelog};
+use crate::queries::{has_traffic, is_abort_marker, left_to_read, readable_replica, writes_changelog};
 use crate::rules::retention::Verdict;
+use crate::waits::running_leader;
 use crate::world::{PartitionView, Process, World};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,10 +78,10 @@ pub enum Effect {
         buffered: usize,
         last: Offset,
     },
-    /// A consumer is further behind the readable end than it was.
+    /// A consumer has more left to read than it had.
     Behind {
         consumer: ConsumerIndex,
-        lag: usize,
+        records: usize,
     },
 }
 
@@ -134,11 +134,13 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
     let told = [is_restore, speaks_for_itself].map(|is_it| events.iter().rfind(|event| is_it(event)));
     all.extend(told.into_iter().flatten().map(|event| Effect::Event(Arc::clone(event))));
     all.extend(events.iter().filter_map(|event| of_event(event, before, after)));
-    for consumer in
-        after.consumers.values().filter(|it| !is_busy || it.settings.polls == Polls::InALoop).map(|it| it.id)
-    {
-        let (was, lag) = (lag(before, consumer), lag(after, consumer));
-        all.extend((lag > was + usize::from(is_busy)).then_some(Effect::Behind { consumer, lag }));
+    for consumer in after.consumers.values().filter(|it| !is_busy || it.settings.polls == Polls::InALoop) {
+        let records = left_to_read(after, consumer.id);
+        // A position is gone with its process.
+        let is_alive = !matches!(consumer.process(), Process::Down { .. });
+        if is_alive && records > left_to_read(before, consumer.id) + usize::from(is_busy) {
+            all.push(Effect::Behind { consumer: consumer.id, records });
+        }
     }
     all.into_iter().fold(Vec::new(), |mut merged: Vec<Effect>, effect| {
         if !merged.iter_mut().any(|known| known.absorb(&effect)) {
@@ -181,16 +183,6 @@ impl Effect {
         }
         true
     }
-}
-
-fn lag(world: &World, consumer: ConsumerIndex) -> usize {
-    let behind = world.places(consumer).filter(|(_, place)| place.assigned).filter_map(|(id, place)| {
-        let (_, replica) = readable_replica(world.partition(id))?;
-        let unread =
-            records_from(&replica.log, place.position).take_while(|(_, it)| it.offset < replica.high_watermark);
-        Some(unread.filter(|(batch, _)| !batch.batch.attributes.is_control()).count())
-    });
-    behind.sum()
 }
 
 fn removed(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event]) -> Option<Effect> {

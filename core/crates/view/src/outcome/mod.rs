@@ -5,24 +5,26 @@
 //! An experiment's caption, its list of changes and the marks in its picture are all made from this one value.
 
 mod effects;
-mod outages;
+mod services;
 mod timers;
 mod words;
 
 pub use effects::Effect;
 pub(crate) use effects::is_effect;
-pub use outages::{Obstacle, Outage, Service};
+pub use services::{Outage, Service};
 pub use timers::{Deadline, Timer};
+pub(crate) use words::why_nothing_came;
 pub use words::{Report, kafka_default, untaught_term};
 
 use std::mem::discriminant;
 
 use crate::fold::FoldedRun;
-use crate::ids::{ConsumerIndex, ProducerIndex};
+use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex};
 use crate::queries::has_traffic;
 use crate::summary::{Cause, Client, Finding, FindingKind, Summary};
 use crate::timeline::Moment;
-use crate::world::{Process, World};
+use crate::waits::{Risk, Wait, risks, waiting_for};
+use crate::world::{Consumer, Process, World};
 
 /// With steady traffic, a younger record is just on its way.
 const IN_FLIGHT_MS: i64 = 1_000;
@@ -38,15 +40,13 @@ pub enum Change {
     Waiting {
         producer: ProducerIndex,
         records: usize,
-        obstacle: Option<Obstacle>,
+        wait: Option<Wait>,
         /// Otherwise they have never left its buffer.
         is_sent: bool,
     },
-    /// None of a group's consumers is running. This is one of them.
-    Unattended {
-        consumer: ConsumerIndex,
-        records: usize,
-    },
+    /// It has failed, and no running member of its group has taken over.
+    Unattended(ConsumerIndex),
+    AtRisk(Risk),
     Effect(Effect),
 }
 
@@ -56,6 +56,8 @@ pub struct Outcome {
     pub changes: Vec<Change>,
     /// The next that will run out if nobody does anything.
     pub timer: Option<Timer>,
+    /// What had been found before.
+    earlier: Vec<Finding>,
 }
 
 impl Outcome {
@@ -63,10 +65,11 @@ impl Outcome {
     pub fn since(folded: &mut FoldedRun, from: Moment) -> Self {
         let [(before, earlier), (after, summary)] =
             [from, usize::MAX].map(|moment| (folded.seek(moment, |_| None).clone(), folded.summary()));
-        let (were, are) = (outages::all(&before), outages::all(&after));
+        let (were, are) = (services::outages(&before), services::outages(&after));
         let mut changes = Vec::from_iter(new_harm(&earlier, &summary).into_iter().map(Box::new).map(Change::Harm));
-        changes.extend(waiting(&after, &summary, &are));
+        changes.extend(waiting(&after, &summary));
         changes.extend(unattended(&after, &summary));
+        changes.extend(risks(&after).into_iter().map(Change::AtRisk));
         changes.extend(were.iter().filter_map(|old| old.recovered(&are, &after)).map(Change::Recovered));
         changes.extend(
             are.into_iter().map(|it| if were.contains(&it) { Change::StillBroken(it) } else { Change::Broke(it) }),
@@ -74,7 +77,11 @@ impl Outcome {
         changes
             .extend(effects::between(&before, &after, &folded.run().events()[from..]).into_iter().map(Change::Effect));
         changes.sort_by_key(Change::rank);
-        Outcome { changes, timer: timers::next(&after, &folded.frame(after.tick, None).state) }
+        Outcome {
+            changes,
+            timer: timers::next(&after, &folded.frame(after.tick, None).state),
+            earlier: earlier.findings,
+        }
     }
 
     /// How many more records have come to these kinds of harm.
@@ -85,6 +92,12 @@ impl Outcome {
             _ => 0,
         };
         self.changes.iter().map(records).sum()
+    }
+
+    /// The worst thing that is still wrong at the end, whether or not it is new.
+    #[must_use]
+    pub fn danger(&self) -> Option<&Change> {
+        self.changes.iter().filter(|change| change.severity().is_some()).min_by_key(|change| change.severity())
     }
 
     /// What doesn't work at the end.
@@ -109,6 +122,22 @@ impl Change {
         self.rank() < 9
     }
 
+    /// The lowest is the worst. `None` if it isn't a danger.
+    fn severity(&self) -> Option<u8> {
+        match self {
+            Change::Broke(outage) | Change::StillBroken(outage) => match outage.service {
+                _ if outage.is_stopped_client() => None,
+                Service::Partition => Some(0),
+                Service::Committing => Some(1),
+                Service::Writing(_) | Service::Reading(_) => Some(2),
+                Service::Electing | Service::Coordinating(_) => Some(3),
+            },
+            Change::Unattended(_) => Some(4),
+            Change::AtRisk(_) => Some(5),
+            _ => None,
+        }
+    }
+
     fn rank(&self) -> u8 {
         match self {
             Change::Effect(Effect::Erased { .. }) => 0,
@@ -123,9 +152,9 @@ impl Change {
             Change::Recovered(_) => 4,
             Change::Effect(Effect::Elected { .. } | Effect::Activated(_) | Effect::Reassigned { .. }) => 5,
             Change::Waiting { .. } => 6,
-            Change::Effect(Effect::Behind { .. }) | Change::Unattended { .. } => 9,
+            Change::Effect(Effect::Behind { .. }) | Change::Unattended(_) => 9,
             Change::Effect(_) => 8,
-            Change::StillBroken(_) => 10,
+            Change::StillBroken(_) | Change::AtRisk(_) => 10,
             Change::Harm(_) => 11,
         }
     }
@@ -153,9 +182,12 @@ fn is_told_otherwise(finding: &Finding) -> bool {
     }
 }
 
+/// A failed record can turn up in the log later, or leave it.
+fn family(finding: &Finding) -> FindingKind {
+    if finding.kind == FindingKind::FailedButStored { FindingKind::Failed } else { finding.kind }
+}
+
 fn new_harm(before: &Summary, after: &Summary) -> Vec<Finding> {
-    // A failed record can turn up in the log later, or leave it.
-    let family = |it: &Finding| if it.kind == FindingKind::FailedButStored { FindingKind::Failed } else { it.kind };
     let mut all: Vec<Finding> = Vec::new();
     for finding in after.findings.iter().rev().filter(|it| !is_told_otherwise(it)) {
         let is_alike = |other: &&Finding| (family(other), other.client) == (family(finding), finding.client);
@@ -177,7 +209,7 @@ fn new_harm(before: &Summary, after: &Summary) -> Vec<Finding> {
     all
 }
 
-fn waiting(world: &World, summary: &Summary, outages: &[Outage]) -> Vec<Change> {
+fn waiting(world: &World, summary: &Summary) -> Vec<Change> {
     let pending = summary.account.producers.iter().filter(|(_, counts)| counts.pending > 0);
     let changes = pending.filter_map(|&(producer, counts)| {
         let queues = world.partition_views().filter_map(|it| Some((it.producer(producer)?.incomplete_since()?, it.id)));
@@ -185,25 +217,25 @@ fn waiting(world: &World, summary: &Summary, outages: &[Outage]) -> Vec<Change> 
         if has_traffic(world) && oldest.is_none_or(|(since, _)| world.tick < since.plus_ms(IN_FLIGHT_MS)) {
             return None;
         }
-        let outage = oldest.and_then(|(_, partition)| outages.iter().find(|it| it.blocks(producer, partition, world)));
+        let wait = oldest.and_then(|(_, id)| waiting_for(world.partition(id), producer.into()).into_iter().next());
         let is_sent = world.producer_views(producer).any(|it| it.drained_records().next().is_some());
-        Some(Change::Waiting {
-            producer,
-            is_sent,
-            records: counts.pending,
-            obstacle: outage.map(|it| it.obstacle.clone()),
-        })
+        Some(Change::Waiting { producer, is_sent, records: counts.pending, wait })
     });
     changes.collect()
 }
 
 fn unattended(world: &World, summary: &Summary) -> Vec<Change> {
-    let changes = summary.account.groups.iter().filter_map(|(group, counts)| {
+    let changes = summary.account.groups.iter().filter_map(|(group, _)| {
         let members = || world.consumers.values().filter(|it| it.group() == *group);
         let failed = members().find(|it| matches!(it.process(), Process::Frozen | Process::Down { clean: false }))?;
-        members()
-            .all(|it| it.process() != Process::Up)
-            .then_some(Change::Unattended { consumer: failed.id, records: counts.waiting })
+        let has_reader = |id: &PartitionId| {
+            let is_assigned = |member: &Consumer| world.partition(*id).place(member.id).is_some_and(|it| it.assigned);
+            members().any(|member| member.process() == Process::Up && is_assigned(member))
+        };
+        // The others only take over once its session has expired.
+        let mut subscribed = world.partitions_of_users().into_iter().filter(|id| failed.subscribes_to(id.topic));
+        let is_awaited = failed.membership.is_some() && !subscribed.all(|id| has_reader(&id));
+        (is_awaited || members().all(|it| it.process() != Process::Up)).then_some(Change::Unattended(failed.id))
     });
     changes.collect()
 }

@@ -1,8 +1,5 @@
 //! The timers that are about to change things.
 
-use super::outages::{
-    Elections, Obstacle, elections, fault_between, reaches_controller, running_leader, why_uncommitted,
-};
 use crate::actions::idle_wait_ms;
 use crate::cleanup::ReplicaCleanup;
 use crate::cluster::{ClusterState, Entity, records_from};
@@ -12,6 +9,9 @@ use crate::queries::has_traffic;
 use crate::rules::last_stable_offset::Unstable;
 use crate::rules::retention::{RETENTION_CHECK_INTERVAL_MS, segments_to_delete};
 use crate::seam::Part;
+use crate::waits::{
+    Blocker, Elections, Wait, elections, fault_between, of_partition, reaches_controller, running_leader,
+};
 use crate::world::{CLEANING_MS, PartitionView, Process, World};
 
 /// A request or a follower that is less late than this is just on its way.
@@ -65,7 +65,7 @@ pub(super) fn next(world: &World, cluster: &ClusterState) -> Option<Timer> {
 /// A broker that only misses the replies keeps its session, because it tries again in time.
 fn is_unheard(world: &World, broker: BrokerId) -> bool {
     match world.active_controller().and_then(|active| fault_between(world, broker, active.id)) {
-        Some(Obstacle::LinkDown { link, .. }) => link.from == Endpoint::Broker(broker),
+        Some(Blocker::LinkDown { link, .. }) => link.from == Endpoint::Broker(broker),
         fault => fault.is_some(),
     }
 }
@@ -74,7 +74,7 @@ fn is_unheard(world: &World, broker: BrokerId) -> bool {
 fn is_replicating(view: PartitionView<'_>, producer: ProducerIndex) -> bool {
     running_leader(view).and_then(|id| view.broker(id)).is_some_and(|leader| {
         leader.high_watermark < leader.log.log_end()
-            && why_uncommitted(view, leader.id).is_none()
+            && of_partition(view).iter().all(Wait::is_delay)
             && fault_between(view.world, producer, leader.id).is_none()
     })
 }

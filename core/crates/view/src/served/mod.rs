@@ -7,7 +7,6 @@ mod status;
 #[cfg(test)]
 mod tests;
 mod traffic;
-mod unsettled;
 mod warnings;
 
 pub use self::refetches::{OffsetSet, Refetched};

@@ -1,9 +1,13 @@
-//! The present state of a served cluster's brokers, groups and transactions.
+//! The present state of a served cluster's brokers, groups and transactions, and whether they have settled.
 
+use super::report::printable;
 use super::{Observer, Refetched};
 use crate::ids::{BrokerId, PartitionId};
+use crate::waits::settling;
 use crate::world::{Process, World};
+use kafka_lab_sim::client::ApiKey;
 use kafka_lab_sim::client::admin::PartitionName;
+use kafka_lab_sim::features::{FaultAction, Interception, InterceptionState};
 use kafka_lab_sim::groups::GroupPhase;
 use kafka_lab_sim::transactions::TransactionState;
 
@@ -104,5 +108,61 @@ impl Observer {
         }
         all.sort_by(|a, b| a.name.cmp(&b.name));
         all
+    }
+}
+
+/// A consumer fetches and heartbeats forever, so a rule that delays all of those would never be done.
+fn is_delayed(taken: &Interception) -> bool {
+    use ApiKey::{ConsumerGroupHeartbeat, Fetch, Heartbeat, ShareFetch, ShareGroupHeartbeat};
+    let is_periodic =
+        matches!(taken.api, Fetch | ShareFetch | Heartbeat | ConsumerGroupHeartbeat | ShareGroupHeartbeat);
+    matches!(taken.rule.action, FaultAction::Delay { .. })
+        && taken.state != InterceptionState::Pending
+        && !(is_periodic && taken.rule.nth.is_none())
+}
+
+impl Observer {
+    /// One sentence for each thing that is still changing. There are none once the cluster has settled.
+    #[must_use]
+    pub fn unsettled(&self, world: &World) -> Vec<String> {
+        let mut reasons = Vec::new();
+        let running = world.controllers.values().filter(|controller| controller.process == Process::Up).count();
+        if 2 * running > world.controllers.len() && world.active_controller().is_none() {
+            reasons.push("no controller is active".to_owned());
+        }
+        reasons.extend(
+            world
+                .brokers
+                .values()
+                .filter_map(|it| Some(format!("broker {} {}", it.id, settling::of_broker(world, it)?))),
+        );
+        let delayed = world.faults().interceptions.values().filter(|taken| is_delayed(taken));
+        reasons
+            .extend(delayed.map(|taken| format!("rule {} is delaying a {:?}", printable(&taken.rule.name), taken.api)));
+        let mut partitions = world.partitions();
+        partitions.sort_by_key(|id| id.topic.is_internal());
+        reasons.extend(
+            partitions.into_iter().filter_map(|id| Some(format!("{id} {}", settling::of_partition(world, id)?))),
+        );
+        reasons.iter_mut().for_each(|reason| world.names().resolve_in(reason));
+        for group in self.groups(world) {
+            let name = printable(&group.name);
+            let state = group.coordinator.map(|(_, state)| state);
+            if let Some(state) = state.filter(|it| !matches!(it, GroupPhase::Stable | GroupPhase::Empty)) {
+                reasons.push(format!("group {name} is in state {state:?}"));
+            }
+            let is_gone = |id: &str| self.traffic.clients.get(id).is_some_and(|client| client.gone.is_some());
+            reasons.extend(group.members.iter().filter(|it| is_gone(&it.client_id)).map(|member| {
+                format!(
+                    "group {name} still has a member from client {}, which is disconnected",
+                    printable(&member.client_id)
+                )
+            }));
+        }
+        let ending = transactions(world).into_iter().filter(|it| it.state.is_prepared());
+        reasons.extend(
+            ending.map(|it| format!("transaction {} is in state {}", printable(&it.transactional_id), it.state.name())),
+        );
+        reasons
     }
 }

@@ -8,7 +8,7 @@ use rpds::ListSync;
 
 use super::finding::{Reason, Stamp};
 use super::log::EntryId;
-use super::obstacles::GRACE_MS;
+use super::overdue::GRACE_MS;
 use super::{Cause, GroupCause, partition_of};
 use crate::command::{ConsumerSettings, GroupProtocol};
 use crate::event::{ConsumerEvent, Event, EventKind};

@@ -80,6 +80,11 @@ impl Summarizer {
     pub(super) fn fold_features(&mut self, event: &Event) {
         let (partition, at, features) = (partition_of(event), Stamp::from(event), &mut self.features);
         match &event.kind {
+            EventKind::PositionSought { consumer, from, to, .. } if to < from => {
+                if let Some(reader @ CacheReader::Cached(_)) = features.cache_readers.get_mut(&(*consumer, partition)) {
+                    *reader = CacheReader::Replaying;
+                }
+            }
             kind if let Some(event) = kind.feature() => match event {
                 FeatureEvent::Share(group, event) => self.fold_share(group, event, partition, at),
                 FeatureEvent::Tier(event) => self.fold_tier(event, at),

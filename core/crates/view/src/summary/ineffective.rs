@@ -1,7 +1,7 @@
 //! Settings that do nothing, because another setting that they depend on is missing.
 
 use super::finding::{Findings, Stamp};
-use super::obstacles::metadata;
+use super::overdue::metadata;
 use super::{Cause, Client, Summarizer};
 use crate::command::{CleanupPolicy, LogSettings};
 use crate::ids::{Endpoint, EventId, Tick};

@@ -4,7 +4,7 @@ use super::application::Application;
 use super::finding::{Findings, Stamp};
 use super::group::{Backlog, Group};
 use super::log::{OFFSET_MAX, ids};
-use super::obstacles::{GRACE_MS, is_overdue};
+use super::overdue::{GRACE_MS, is_overdue};
 use super::{Cause, FindingKind, GroupCause, Summarizer};
 use crate::ids::{PartitionId, Tick};
 use crate::world::World;

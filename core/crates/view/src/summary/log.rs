@@ -12,7 +12,7 @@ use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 
 use super::Cause;
 use super::finding::{Reason, Stamp};
-use super::obstacles::GRACE_MS;
+use super::overdue::GRACE_MS;
 use crate::ids::{BrokerId, LeaderEpoch, Offset, ProducerId, ProducerIndex, RecordId, Tick};
 use crate::queries::is_abort_marker;
 use crate::world::StoredBatch;

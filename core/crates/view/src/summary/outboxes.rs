@@ -8,7 +8,7 @@ use litemap::LiteMap;
 use rpds::RedBlackTreeSetSync;
 
 use super::finding::{Findings, Stamp};
-use super::obstacles::is_overdue;
+use super::overdue::is_overdue;
 use super::producers::Producers;
 use super::{Cause, Client, FindingKind, partition_of};
 use crate::event::{Event, EventKind, ProducerEvent};

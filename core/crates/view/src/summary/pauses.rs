@@ -7,8 +7,8 @@ use rpds::RedBlackTreeMapSync;
 
 use super::application::Application;
 use super::finding::{Findings, Origin, Stamp};
-use super::log::EntryId;
-use super::obstacles::GRACE_MS;
+use super::log::{EntryId, OFFSET_MAX, ids};
+use super::overdue::GRACE_MS;
 use super::{Cause, Client, FindingKind, Summarizer, partition_of};
 use crate::command::Polls;
 use crate::event::{ConsumerEvent, Event, EventKind};
@@ -116,7 +116,13 @@ impl Summarizer {
         let since = Some(progress.advanced.tick.max(progress.worked_until)).filter(is_long)?;
         // A consumer that is busy with its other partitions is only lagging.
         let busy_until = reader.last_done.filter(|_| reader.assigned.tick <= since).map_or(since, |done| done.tick);
-        let written = self.cluster.log(partition).written_at(record.0.max(progress.frontier))?;
+        let log = self.cluster.log(partition);
+        // Records that it reads again on purpose weren't waiting for it.
+        let is_replay = progress.deliveries.get(record).is_some_and(|delivery| delivery.expects_replay);
+        if is_replay && log.entries.range(ids(progress.frontier..OFFSET_MAX)).next().is_none() {
+            return None;
+        }
+        let written = log.written_at(record.0.max(progress.frontier))?;
         let window = Some(since.max(busy_until).max(written.tick)).filter(is_long)?..event.tick;
         let origin = self.why_paused(reader, partition, &window);
         let was_closed = origin.is_none() && reader.started.tick > window.start;

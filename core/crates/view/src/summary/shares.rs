@@ -11,7 +11,7 @@ use rpds::RedBlackTreeMapSync;
 use super::account::ShareCounts;
 use super::finding::{Findings, Reason, Stamp};
 use super::log::{Cleanup, Log, OFFSET_MAX, ids};
-use super::obstacles::is_overdue;
+use super::overdue::is_overdue;
 use super::progress::Repeats;
 use super::{Cause, Client, FindingKind, Summarizer};
 use crate::command::Polls;

@@ -6,7 +6,7 @@ use super::finding::{Findings, Reason, Stamp};
 use super::group::{Backlog, Group};
 use super::journeys::Obstacle;
 use super::log::{fingerprint, ids};
-use super::obstacles::{is_overdue, metadata};
+use super::overdue::{is_overdue, metadata};
 use super::progress::Progress;
 use super::{Cause, Client, FindingKind, GroupCause, Summarizer};
 use crate::command::{Acks, Polls};

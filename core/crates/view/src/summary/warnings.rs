@@ -2,7 +2,7 @@
 
 use super::finding::{Findings, Reason};
 use super::log::{OFFSET_MAX, ids};
-use super::obstacles::{is_overdue, metadata};
+use super::overdue::{is_overdue, metadata};
 use super::stuck::live_members;
 use super::{Cause, Client, FindingKind, GroupCause, Summarizer};
 use crate::command::{GroupProtocol, RemoteAssignor};

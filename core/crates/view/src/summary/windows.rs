@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use kafka_lab_sim::application::{Emit, HandlerSettings, Outcome};
 
 use super::finding::{Findings, Reason, Stamp};
-use super::obstacles::is_overdue;
 use super::operators::Tally;
+use super::overdue::is_overdue;
 use super::stuck::live_members;
 use super::{Cause, FindingKind, StreamCause};
 use crate::ids::{GroupId, PartitionId, Tick};

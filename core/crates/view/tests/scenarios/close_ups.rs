@@ -128,7 +128,7 @@ fn the_menus_compress_slow_the_disk_and_replay() {
     .assert_eq(&close_up(Kind::Batches, &script));
     expect![[r#"
         Broker 1: leader, page cache, 8.0 kB, 5 of 63 batches cached since they were written, 4 read from disk.
-        Consumer audit: waits for disk, 295 records behind, lately all from disk, before the rewind all from memory.
+        Consumer audit: waits for disk, 295 records to read, lately all from disk, before the rewind all from memory.
         One consumer's latest read came from the disk."#]]
     .assert_eq(&close_up(Kind::Cache, &choose(&script, "audit", "Read again from the start")));
 }

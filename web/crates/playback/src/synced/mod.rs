@@ -147,7 +147,7 @@ impl Track {
         frame.state.add_findings(&summary.findings);
         let is_harmed = |node: &&Node| node.notes.iter().any(|note| matches!(note, Note::Finding(_)));
         let subjects = frame.state.nodes().filter(is_harmed).map(|node| node.entity).collect();
-        // Unlike a lesson, this shows the lag that monitoring would.
+        // Unlike a lesson, this shows each group's lag, as monitoring would.
         let groups = std::mem::take(&mut frame.state.groups);
         frame.adapt_to(Lesson::new(Terms::ALL, subjects));
         frame.state.groups = groups;

@@ -8,11 +8,13 @@ use std::sync::{Arc, OnceLock};
 
 use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 
-use super::brokers::{PartitionHealth, has_misplaced_leader, metadata};
+use super::brokers::{PartitionHealth, has_misplaced_leader};
+use super::metadata;
 use super::offsets::{PartitionLag, total_lag};
 use super::{PARTITIONS_MAX, ReplicaCounts, ReplicaRow, readable_replica};
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, GroupId, GroupIndex, Offset, PartitionId, TopicName};
 use crate::state::Known;
+use crate::waits::spare_copies;
 use crate::world::{PartitionView, Process, Role, World};
 
 /// Clones share their contents.
@@ -62,6 +64,9 @@ pub(super) struct Totals {
     pub partitions: Vec<PartitionId>,
     pub holdings: BTreeMap<BrokerId, Holdings>,
     pub leaderless: Vec<PartitionId>,
+    pub below_min_isr: Vec<PartitionId>,
+    /// One more failure would stop their writes.
+    pub without_spare: Vec<PartitionId>,
     pub under_replicated: i64,
     pub offline: i64,
     pub has_replica_out_of_sync: bool,
@@ -188,6 +193,11 @@ impl Totals {
             PartitionHealth::Healthy => {}
             PartitionHealth::UnderReplicated => self.under_replicated += 1,
             PartitionHealth::Offline => self.offline += 1,
+        }
+        if known.partition.leader.is_some() && known.partition.isr.len() < known.min_in_sync() {
+            self.below_min_isr.push(id);
+        } else if spare_copies(known, |_| true) == Some(0) {
+            self.without_spare.push(id);
         }
         self.has_replica_out_of_sync |= known.partition.isr.len() != known.partition.replicas.len();
         self.has_misplaced_leader |= has_misplaced_leader(known);

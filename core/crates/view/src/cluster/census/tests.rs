@@ -3,9 +3,9 @@ use std::sync::Arc;
 use kafka_lab_sim::soak;
 
 use super::{Census, Entry};
-use crate::cluster::features::read_source;
 use crate::cluster::{Entity, Fold, committed_lag, groups_with_offsets};
 use crate::ids::{Offset, Tick};
+use crate::queries::read_source;
 use crate::scenario::Scenario;
 use crate::timeline::LiveRun;
 use crate::world::World;

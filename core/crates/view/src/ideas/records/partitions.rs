@@ -171,10 +171,10 @@ pub(super) fn backlog(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         if keys.len() >= HOT {
             let shared = keys[0].filter(|_| keys.iter().all(|key| *key == keys[0]));
             let detail = shared.map(|key| format!("all of them have the key {key}")).unwrap_or_default();
-            let headline = format!("{} is {} behind", reader.consumer, count(keys.len(), "order"));
+            let headline = format!("{} has {} to read", reader.consumer, count(keys.len(), "order"));
             announce(frame, log.leader, headline, detail, Tone::Danger);
         }
-        let (offsets, label) = (reader.offset..log.tape.log_end, format!("{} waiting", keys.len()));
+        let (offsets, label) = (reader.offset..log.tape.log_end, format!("{} to read", keys.len()));
         draw::annotate(frame, &log.tape.id, Annotation::Region { offsets, label, tone: Tone::Danger });
     }
 }
@@ -183,6 +183,6 @@ pub(super) fn backlog(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 fn abandoned(context: &Context<'_>, log: &Log, frame: &mut Frame) {
     let Some(&from) = context.world.partition(log.partition).state.committed.values().min() else { return };
     let offsets = from..log.tape.log_end;
-    let label = format!("{} waiting, no reader", offsets.end.0 - from.0);
+    let label = format!("{} to read, no reader", offsets.end.0 - from.0);
     draw::annotate(frame, &log.tape.id, Annotation::Region { offsets, label, tone: Tone::Danger });
 }

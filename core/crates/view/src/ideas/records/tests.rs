@@ -115,9 +115,9 @@ fn a_slow_partition_piles_up_and_is_overtaken() {
         "{PARTITIONS}; consumer c1 partition=t1-1 max.poll.records=1 work.ms=1000; consumer c2 partition=t1-2; \
         send p1 key=cy value=1 count=4"
     );
-    let facts = ["c1 is 3 orders behind: all of them have the key cy", "ada 2 overtook cy 1"];
+    let facts = ["c1 has 3 orders to read: all of them have the key cy", "ada 2 overtook cy 1"];
     check(&setup, "send p1 key=ada value=2; wait 200", "backlog, overtaking", &facts);
-    check(&setup, "send p1 key=ada value=2; wait 5000", "backlog, overtaking", &["!waiting"]);
+    check(&setup, "send p1 key=ada value=2; wait 5000", "backlog, overtaking", &["!waiting", "!to read"]);
 }
 
 #[test]

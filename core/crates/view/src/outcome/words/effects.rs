@@ -81,8 +81,8 @@ impl Writer<'_> {
                     if buffered == records { ", which it had already fetched" } else { "" }
                 )
             }
-            Effect::Behind { consumer, lag } => {
-                format!("Consumer {consumer} has {} still to read.", count(lag, "record"))
+            Effect::Behind { consumer, records } => {
+                format!("Consumer {consumer} has {} to read.", count(records, "record"))
             }
         }
     }

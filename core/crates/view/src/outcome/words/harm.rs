@@ -3,7 +3,7 @@
 use super::Writer;
 use crate::ids::{Endpoint, GroupId};
 use crate::narration::duration;
-use crate::outcome::Change;
+use crate::outcome::{Change, Outcome, family};
 use crate::summary::{Cause, Client, Fault, Finding, FindingKind};
 use crate::words::{endpoint_name, explain_cause, finding_headline, sentence_case};
 use crate::world::{Process, World};
@@ -111,8 +111,26 @@ fn plain(cause: Cause) -> String {
     }
 }
 
-pub(super) fn mark(change: &Change, world: &World) -> Option<(Endpoint, String)> {
-    let Change::Harm(finding) = change else { return None };
+/// One for each client and kind of harm. Where the score has earlier harm too, a mark says that it only adds to that.
+pub(super) fn marks(outcome: &Outcome, world: &World) -> Vec<(Endpoint, String)> {
+    let mut sums: Vec<(&Finding, usize)> = Vec::new();
+    let is_alike = |one: &Finding, other: &Finding| (family(one), one.client) == (family(other), other.client);
+    for change in &outcome.changes {
+        let Change::Harm(finding) = change else { continue };
+        match sums.iter_mut().find(|(first, _)| is_alike(first, finding)) {
+            Some((_, records)) => *records += finding.records,
+            None => sums.push((finding, finding.records)),
+        }
+    }
+    let marks = sums.into_iter().filter_map(|(finding, records)| {
+        let (client, what) = mark(finding, world)?;
+        let more = if outcome.earlier.iter().any(|old| is_alike(old, finding)) { " more" } else { "" };
+        Some((client, format!("{records}{more} {what}")))
+    });
+    marks.collect()
+}
+
+fn mark(finding: &Finding, world: &World) -> Option<(Endpoint, &'static str)> {
     let what = match finding.kind {
         FindingKind::Lost | FindingKind::LostSilently => "lost",
         FindingKind::Skipped => "skipped",
@@ -133,5 +151,5 @@ pub(super) fn mark(change: &Change, world: &World) -> Option<(Endpoint, String)>
                 .into()
         }
     };
-    Some((client, format!("{} {what}", finding.records)))
+    Some((client, what))
 }

@@ -10,12 +10,13 @@ pub use vocabulary::untaught_term;
 
 use std::cell::Cell;
 
-use super::{Change, Deadline, Outcome, Service, Timer};
+use super::{Change, Deadline, Effect, Outcome, Timer};
 use crate::frame::{Term, Terms};
-use crate::ids::{BrokerId, Endpoint, PartitionId};
+use crate::ids::{Endpoint, PartitionId};
 use crate::narration::partitions::partition_list;
 use crate::narration::{count, duration, endpoint_name, sentence_case};
 use crate::timeline::Run;
+use crate::waits::Wait;
 
 /// A caption takes further changes while it stays this short.
 const CAPTION_CHARS: usize = 165;
@@ -33,6 +34,13 @@ pub struct Report {
     pub wait_ms: Option<u32>,
 }
 
+/// A change, and its full sentence.
+struct Told<'a> {
+    change: &'a Change,
+    text: String,
+    later: Option<Term>,
+}
+
 struct Writer<'a> {
     run: &'a Run,
     terms: Terms,
@@ -47,42 +55,78 @@ impl Outcome {
     pub fn report(&self, run: &Run, terms: Terms, action: &str) -> Report {
         let writer =
             Writer { run, terms, later: Cell::new(None), has_retention: self.changes.iter().any(Change::is_retention) };
-        let told =
-            self.changes.iter().map(|change| (change, writer.named(&writer.change(change)), writer.later.take()));
-        let mut told = Vec::from_iter(told.filter(|(change, text, _)| !text.is_empty() && !is_idle_client(change)));
-        told.dedup_by(|one, other| one.1 == other.1);
-        let is_news = told.first().is_some_and(|(change, ..)| change.is_news());
-        let mut sentences = Vec::from_iter((!is_news).then(|| action.to_owned()));
-        let timer = self.timer.map(|timer| writer.timer(timer)).unwrap_or_default();
-        let (mut later, mut shown) = (None, 0);
-        for (_, text, term) in &told {
-            if shown > 0 && sentences.concat().len() + text.len() + timer.len() > CAPTION_CHARS {
-                break;
+        let mut told = Vec::new();
+        for change in self.changes.iter().filter(|change| !is_idle_client(change)) {
+            let (text, later) = (writer.named(&writer.change(change)), writer.later.take());
+            if !text.is_empty() && told.iter().all(|other: &Told<'_>| other.text != text) {
+                told.push(Told { change, text, later });
             }
-            sentences.push(text.clone());
-            (later, shown) = (later.or(*term), shown + 1);
         }
-        sentences.extend([self.all_clear().unwrap_or_default().to_owned(), timer]);
-        sentences.retain(|it| !it.is_empty());
+        let action = if told.first().is_some_and(|first| first.change.is_news()) { "" } else { action };
+        let timer = self.timer.map(|timer| writer.timer(timer)).unwrap_or_default();
+        let chosen = self.choose_sentences(&told, action, CAPTION_CHARS.saturating_sub(timer.len()));
+        let is_whole = chosen.len() == told.len() && chosen.iter().all(|(told, sentence)| told.text == *sentence);
+        let mut sentences = vec![action];
+        sentences.extend(chosen.iter().map(|(_, sentence)| sentence.as_str()));
+        sentences.extend([self.all_clear().unwrap_or_default(), &timer]);
+        sentences.retain(|sentence| !sentence.is_empty());
         Report {
             caption: writer.named(&sentences.join(" ")),
-            later,
-            list: told.iter().filter(|_| shown < told.len()).map(|(_, text, _)| text.clone()).collect(),
-            marks: self.changes.iter().filter_map(|change| harm::mark(change, run.end())).collect(),
+            later: chosen.iter().find_map(|(told, _)| told.later),
+            list: told.iter().filter(|_| !is_whole).map(|told| told.text.clone()).collect(),
+            marks: harm::marks(self, run.end()),
             wait_ms: self.timer.and_then(|timer| u32::try_from(rounded_up(timer.remaining_ms)).ok()),
         }
     }
 
+    /// The first change, a new leader and the worst danger are always told. Others follow while there is room, except
+    /// for lesser dangers that aren't new, which the picture shows.
+    fn choose_sentences<'a>(&self, told: &'a [Told<'a>], action: &str, room: usize) -> Vec<(&'a Told<'a>, String)> {
+        let election = told.iter().position(|told| matches!(told.change, Change::Effect(Effect::Elected { .. })));
+        let danger = told.iter().position(|told| Some(told.change) == self.danger());
+        let is_essential = |index: usize| index == 0 || [election, danger].contains(&Some(index));
+        let essentials = told.iter().enumerate().filter(|(index, _)| is_essential(*index));
+        let mut length = action.len() + essentials.map(|(_, told)| told.text.len()).sum::<usize>();
+        let is_tight = length > room;
+        let mut chosen: Vec<(&Told<'_>, String)> = Vec::new();
+        for (index, next) in told.iter().enumerate() {
+            if !is_essential(index) {
+                let is_lesser_danger = next.change.severity().is_some() && !next.change.is_news();
+                length += if is_lesser_danger { 0 } else { next.text.len() };
+                if is_lesser_danger || length > room {
+                    continue;
+                }
+            }
+            let is_said = |why: &str| action.contains(why) || chosen.iter().any(|(_, said)| said.contains(why));
+            let is_brief = is_tight && index > 0;
+            let sentence = match (next.change, next.text.split_once(": ").filter(|_| danger == Some(index))) {
+                (Change::Effect(Effect::Elected { leader, old: Some(_), .. }), _) if is_brief => {
+                    format!("Broker {leader} took over.")
+                }
+                (_, Some((_, why))) if is_brief && is_said(why) => continue,
+                (_, Some((what, why))) if is_brief || is_said(why) => format!("{what}."),
+                _ => next.text.clone(),
+            };
+            chosen.push((next, sentence));
+        }
+        chosen
+    }
+
     /// Only if every check of the cluster and its running clients has passed, and no record shows that anyway.
     fn all_clear(&self) -> Option<&'static str> {
-        use super::Effect::{Activated, Elected, Isr};
+        use Effect::{Activated, Elected, Isr};
         let allows = |change: &Change| match change {
             Change::Effect(Activated(_) | Elected { .. } | Isr { .. }) => true,
-            Change::Broke(outage) | Change::StillBroken(outage) if outage.service == Service::Electing => true,
             _ => is_idle_client(change),
         };
         self.changes.iter().all(allows).then_some("Records can still be written and read.")
     }
+}
+
+/// A clause about what a client waits for, in the terms that have been taught.
+pub(crate) fn why_nothing_came(wait: &Wait, run: &Run, terms: Terms) -> String {
+    let writer = Writer { run, terms, later: Cell::new(None), has_retention: false };
+    writer.named(&writer.clause(wait))
 }
 
 /// A client that had already ended. The picture says so.
@@ -135,16 +179,13 @@ impl Writer<'_> {
             Change::Broke(outage) => self.outage(outage, ""),
             Change::StillBroken(outage) => self.outage(outage, " still"),
             Change::Recovered(outage) => self.recovery(outage),
-            Change::Waiting { producer, records, obstacle, is_sent } => {
-                let why = obstacle.as_ref().map(|it| format!(": {}", self.obstacle(it))).unwrap_or_default();
+            Change::Waiting { producer, records, wait, is_sent } => {
+                let why = wait.as_ref().map(|wait| format!(": {}", self.clause(wait))).unwrap_or_default();
                 let state = if *is_sent { "has no answer for" } else { "has yet to send" };
                 format!("Producer {producer} {state} {}{why}.", count(*records, "record"))
             }
-            Change::Unattended { consumer, records: 0 } => format!("Nobody reads in consumer {consumer}'s place."),
-            Change::Unattended { consumer, records } => format!(
-                "Nobody reads in consumer {consumer}'s place, which leaves {} waiting.",
-                count(*records, "record")
-            ),
+            Change::Unattended(consumer) => format!("Nobody reads in consumer {consumer}'s place."),
+            Change::AtRisk(risk) => self.risk(risk),
             Change::Effect(effect) => self.effect(effect),
         }
     }
@@ -165,14 +206,5 @@ impl Writer<'_> {
             Deadline::Lock(id, offset) => format!("consumer {id}'s lock on offset {offset} expires"),
         };
         format!("In {}, {what}.", duration(rounded_up(remaining_ms)))
-    }
-}
-
-/// "broker 2", or "brokers 2 and 3".
-fn brokers(ids: &[BrokerId]) -> String {
-    match &Vec::from_iter(ids.iter().map(ToString::to_string))[..] {
-        [] => "no broker".to_owned(),
-        [only] => format!("broker {only}"),
-        [rest @ .., last] => format!("brokers {} and {last}", rest.join(", ")),
     }
 }

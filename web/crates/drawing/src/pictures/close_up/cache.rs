@@ -156,7 +156,8 @@ fn add_reader(drawing: &mut Drawing, reader: &CacheReader, bounds: Bounds, rows:
     drawing.add_body(&reader.body, bounds, Status::Below, "");
     let Some((column, lag)) = reader.column.zip(reader.lag) else { return };
     let (from, to) = (point(bounds.center().x, bounds.bottom()), point(rows.x(column), rows.cache_y - BAND - 16.0));
-    let lag = label(bounds.x + PADDING, bounds.y + READER_HEIGHT - 7.0, format!("{} behind", abbreviate(lag)), "quiet");
+    let lag =
+        label(bounds.x + PADDING, bounds.y + READER_HEIGHT - 7.0, format!("{} to read", abbreviate(lag)), "quiet");
     drawing.add(Curve::vertical(from, to).wire(format!("wire/{name}"), class).text(lag));
     drawing.add(
         Shape::new(format!("pin/{name}"), point(to.x, rows.cache_y - 2.0), class).path("M0 0l-6 -11h12z", "tone-fill"),

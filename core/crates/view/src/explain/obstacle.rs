@@ -1,29 +1,29 @@
-//! What a request and its answer have to pass on their way, and what they meet there.
+//! Adapts `waits` to the released [`Obstacle`], which also says where a request is while nothing blocks it.
 
-use super::reason::{Explanation, Obstacle, Reason, Remedy};
-use crate::command::{Command, Link, Polls, Schedule};
-use crate::ids::{BrokerId, ControllerId, Endpoint, MessageId, MessageKind, Tick};
-use crate::rules::broker_session::expiry_seen_at;
+use super::reason::Obstacle;
+use crate::command::Schedule;
+use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, Tick};
+use crate::waits::{self, Blocker};
 use crate::world::{Asked, Asking, ControllerView, Leading, MetadataWants, PartitionView, Process, Role, World};
 
-/// An end that does not work.
-pub(super) fn stopped(world: &World, end: Endpoint) -> Option<Obstacle> {
-    match world.process(end) {
-        Process::Up => None,
-        Process::Frozen => Some(Obstacle::Frozen(end)),
-        Process::Down { .. } => Some(Obstacle::Down(end)),
+/// A producer's end is a `Reason`, and a script that delivers by hand can still use a held link.
+fn adapt(world: &World, blocker: &Blocker) -> Option<Obstacle> {
+    match *blocker {
+        Blocker::NotRunning(Endpoint::Producer(_), _) => None,
+        Blocker::NotRunning(end, Process::Frozen) => Some(Obstacle::Frozen(end)),
+        Blocker::NotRunning(end, _) => Some(Obstacle::Down(end)),
+        Blocker::LinkDown { link, is_cut: true } => Some(Obstacle::Cut(link)),
+        Blocker::LinkDown { link, .. } if world.schedule == Schedule::Automatic => Some(Obstacle::Held(link)),
+        _ => None,
     }
 }
 
-/// What lies between two ends: one of them, or the link there or back.
+pub(super) fn stopped(world: &World, end: Endpoint) -> Option<Obstacle> {
+    adapt(world, &waits::not_running(world, end)?)
+}
+
 pub(super) fn between(world: &World, from: Endpoint, to: Endpoint) -> Option<Obstacle> {
-    let there = Link { from, to };
-    let link = |link: Link| {
-        let held = world.schedule == Schedule::Automatic && world.network.held.contains_key(&link);
-        let cut = world.network.cut.contains_key(&link).then_some(Obstacle::Cut(link));
-        cut.or(held.then_some(Obstacle::Held(link)))
-    };
-    stopped(world, from).or_else(|| stopped(world, to)).or_else(|| link(there)).or_else(|| link(there.back()))
+    waits::between(world, from, to).find_map(|blocker| adapt(world, &blocker))
 }
 
 /// Where a request is whose answer is waited for.
@@ -180,113 +180,19 @@ pub(super) fn no_controller(world: &World) -> Option<Obstacle> {
     if world.controllers.is_empty() {
         return Some(Obstacle::NoController);
     }
+    let no_majority = |from| waits::missing_voters(world, from).iter().find_map(|blocker| adapt(world, blocker));
     match world.active_controller() {
-        None => Some(no_majority(world, None).unwrap_or(Obstacle::Electing)),
+        None => Some(no_majority(None).unwrap_or(Obstacle::Electing)),
         Some(active) if active.committed < active.log_end() => {
             let by_hand = world.schedule == Schedule::ByHand && world.controllers.len() > 1;
-            no_majority(world, Some(active.id)).or(by_hand.then_some(Obstacle::Committing))
+            no_majority(Some(active.id)).or(by_hand.then_some(Obstacle::Committing))
         }
         Some(_) => None,
     }
-}
-
-/// What keeps a majority of the controllers from hearing of each other, or of the one that leads them.
-fn no_majority(world: &World, leader: Option<ControllerId>) -> Option<Obstacle> {
-    let ids = || world.controllers.keys().copied().map(Endpoint::Controller);
-    let from = leader.map(Endpoint::Controller).or_else(|| ids().find(|id| stopped(world, *id).is_none()));
-    let apart = |id: Endpoint| match from {
-        Some(from) if from != id => between(world, from, id),
-        _ => stopped(world, id),
-    };
-    let together = ids().filter(|id| apart(*id).is_none()).count();
-    if together * 2 > world.controllers.len() { None } else { ids().find_map(apart) }
 }
 
 /// The metadata of who knows most of it, and the session table, if a controller works.
 pub(super) fn latest(view: PartitionView<'_>) -> Option<ControllerView<'_>> {
     let all = view.controllers();
     view.active_controller().or_else(|| all.max_by_key(|controller| (controller.voter.epoch, controller.image.end)))
-}
-
-/// When the controller will take a broker for dead of which it hears nothing any more.
-pub(super) fn session_ends(world: &World, id: BrokerId) -> Option<Remedy> {
-    let active = world.active_controller()?;
-    let alive = active.image.brokers.get(&id).is_some_and(|known| !known.fenced);
-    let session = active.sessions.get(&id).filter(|_| alive)?;
-    let seen_at = expiry_seen_at(session.heard, active.active_since, world.broker_session_ms());
-    Some(match world.schedule {
-        Schedule::Automatic => until(world, seen_at),
-        Schedule::ByHand => Remedy::Do(Command::Fence { broker: id }),
-    })
-}
-
-/// An explanation with what stands in the way, and what would clear it.
-pub(super) fn blocked(world: &World, reason: Reason, obstacle: Obstacle) -> Explanation {
-    let remedy = remedy(world, obstacle);
-    Explanation { obstacle: Some(obstacle), ..Explanation::of(reason) }.or(remedy)
-}
-
-/// What clears an obstacle.
-fn remedy(world: &World, obstacle: Obstacle) -> Option<Remedy> {
-    let by_itself = world.schedule == Schedule::Automatic;
-    Some(match obstacle {
-        Obstacle::Down(Endpoint::Broker(broker)) if world.is_disk_full(broker) => {
-            Remedy::Do(Command::FreeDisk { broker })
-        }
-        Obstacle::Down(Endpoint::Broker(broker)) if !world.brokers.contains_key(&broker) => {
-            Remedy::Do(Command::AddBroker { broker: Some(broker), rack: None })
-        }
-        Obstacle::Down(at) => Remedy::Do(Command::Start { at }),
-        Obstacle::Frozen(at) => Remedy::Do(Command::Thaw { at }),
-        Obstacle::Cut(link) => Remedy::Do(Command::Heal { link, both_ways: false }),
-        Obstacle::Held(link) => Remedy::Do(Command::Release { link }),
-        Obstacle::OnTheWay(message) if by_itself => {
-            until(world, world.network.on_the_way.get(&message).map_or(world.tick, |travel| travel.due))
-        }
-        Obstacle::OnTheWay(message) => Remedy::Do(Command::Deliver { message }),
-        Obstacle::Parked { until: tick, .. }
-        | Obstacle::AwaitsAnswer { until: tick, .. }
-        | Obstacle::Pauses { until: tick, .. }
-        | Obstacle::Busy { until: tick, .. }
-        | Obstacle::FormerStart { until: tick, .. } => until(world, tick),
-        Obstacle::NotAsked { who, .. } if by_itself && !polls_by_hand(world, who) => until(world, world.tick),
-        Obstacle::NotAsked { who, kind } => Remedy::Do(by_hand(who, kind)?),
-        Obstacle::Electing if by_itself => until(world, election_over(world)?),
-        // A quorum has no commands of its own: it elects and copies by itself alone.
-        Obstacle::Electing | Obstacle::Committing => Remedy::Do(Command::Schedule(Schedule::Automatic)),
-        Obstacle::NoController | Obstacle::AwaitsNews(_) => return None,
-    })
-}
-
-/// What was due while somebody stood still happens at once.
-pub(super) fn until(world: &World, tick: Tick) -> Remedy {
-    Remedy::Until(tick.max(world.tick))
-}
-
-/// When the patience of the next controller ends, which has a round of the election behind it or before it.
-fn election_over(world: &World) -> Option<Tick> {
-    let voters = world.controllers.values().filter(|controller| controller.process == Process::Up);
-    voters.filter_map(|controller| controller.voter.due()).filter(|due| *due > world.tick).min()
-}
-
-/// A consumer that polls only when it is told to.
-fn polls_by_hand(world: &World, who: Endpoint) -> bool {
-    match who {
-        Endpoint::Consumer(id) => world.consumers.get(&id).is_some_and(|at| at.settings.polls == Polls::ByHand),
-        _ => false,
-    }
-}
-
-/// The command that lets somebody send a request of this kind.
-fn by_hand(who: Endpoint, kind: MessageKind) -> Option<Command> {
-    match (who, kind) {
-        (Endpoint::Broker(broker), MessageKind::Fetch) => Some(Command::Fetch { broker }),
-        (Endpoint::Broker(broker), MessageKind::BrokerRegistration) => Some(Command::Register { broker }),
-        (Endpoint::Broker(broker), MessageKind::BrokerHeartbeat) => Some(Command::Heartbeat { broker }),
-        (Endpoint::Broker(broker), MessageKind::FetchMetadata) => Some(Command::Learn { broker }),
-        // What a leader has asked for once it asks for again by itself alone.
-        (Endpoint::Broker(_), MessageKind::AlterPartition) => Some(Command::Schedule(Schedule::Automatic)),
-        (Endpoint::Consumer(consumer), MessageKind::Fetch) => Some(Command::Poll { consumer }),
-        _ => None,
-    }
 }

@@ -1,10 +1,11 @@
-//! What in the cluster can keep a client from making progress.
+//! Turns what `waits` finds into causes: each gets the event at which it began, and counts once it has lasted.
 
 use super::finding::{Reason, Stamp};
 use super::{Cause, Summarizer};
 use crate::command::Link;
 use crate::ids::{BrokerId, Endpoint, Offset, PartitionId, TopicName};
 use crate::state::Known;
+use crate::waits::{self, Blocker, Wait};
 use crate::world::{PartitionView, Process, World};
 
 /// How long a fault or an open transaction may hold records up before they are stuck. A failover takes less.
@@ -75,7 +76,7 @@ impl Summarizer {
         }
     }
 
-    /// What keeps a client from the leader or, if it `needs_replication`, the leader from its in-sync followers.
+    /// The first fault behind a client's waits that has lasted. Followers only count if it `needs_replication`.
     pub(super) fn partition_blocker(
         &self,
         partition: PartitionView<'_>,
@@ -87,47 +88,39 @@ impl Summarizer {
         if let Some(reason) = self.unavailability(partition).filter(blocks) {
             return Some(reason);
         }
-        let (world, registration) = (partition.world, &metadata(partition)?.partition);
-        let leader = registration.leader?.into();
-        let followers = registration.isr.iter().filter(|_| needs_replication).map(|id| Endpoint::from(*id));
-        let mut faults =
-            [client].into_iter().chain(followers).flat_map(|peer| self.faults_between(world, peer, leader));
-        let fault = faults.find(|reason| is_overdue(world, reason.at.max(waiting_since)))?;
+        let fault = waits::in_partition(partition, client)
+            .into_iter()
+            .filter(|wait| needs_replication || !wait.is_for_replication())
+            .flat_map(|wait| wait.blockers(partition))
+            .filter_map(|blocker| self.dated(&blocker))
+            .find(|reason| is_overdue(partition.world, reason.at.max(waiting_since)))?;
         Some(self.or_lost_quorum(partition, fault))
+    }
+
+    /// A blocker, with the event that brought it about. The summary has no cause for the other kinds.
+    fn dated(&self, blocker: &Blocker) -> Option<Reason> {
+        match *blocker {
+            Blocker::NotRunning(process, _) => self.process_fault(process),
+            Blocker::LinkDown { link, .. } => Some(Cause::LinkDown(link).at(*self.cluster.link_faults.get(&link)?)),
+            _ => None,
+        }
     }
 
     pub(super) fn process_fault(&self, process: Endpoint) -> Option<Reason> {
         self.cluster.not_running.get(&process).map(|at| Cause::NotRunning(process).at(*at))
     }
 
-    pub(super) fn link_fault(&self, world: &World, link: Link) -> Option<Reason> {
-        let is_down = world.network.cut.contains_key(&link) || world.network.held.contains_key(&link);
-        self.cluster.link_faults.get(&link).filter(|_| is_down).map(|at| Cause::LinkDown(link).at(*at))
-    }
-
-    /// A fault of either process, or of the links between them.
     pub(super) fn faults_between(&self, world: &World, from: Endpoint, to: Endpoint) -> impl Iterator<Item = Reason> {
-        let link = Link { from, to };
-        [
-            self.process_fault(to),
-            self.process_fault(from),
-            self.link_fault(world, link),
-            self.link_fault(world, link.back()),
-        ]
-        .into_iter()
-        .flatten()
+        waits::between(world, from, to).filter_map(|blocker| self.dated(&blocker))
     }
 
-    /// Whether the controllers can't elect an active one.
+    /// Controllers that only can't reach each other get the grace period.
     pub(super) fn lost_quorum(&self, world: &World) -> Option<Reason> {
-        let is_controller = |node: &Endpoint| matches!(node, Endpoint::Controller(_));
-        let processes = self.cluster.not_running.iter().filter(|(node, _)| is_controller(node)).map(|(_, at)| *at);
-        let links = self.cluster.link_faults.keys().filter(|link| is_controller(&link.from) && is_controller(&link.to));
-        let at = processes.chain(links.filter_map(|link| Some(self.link_fault(world, *link)?.at))).max()?;
-        let (voters, running) =
-            (world.controllers.len(), world.controllers.values().filter(|it| it.process == Process::Up).count());
-        let is_lost = running <= voters / 2 || world.active_controller().is_none() && is_overdue(world, at);
-        is_lost.then(|| Cause::QuorumLost { running, voters }.at(at))
+        let Wait::NoMajority { running, voters } = waits::no_majority(world)? else { return None };
+        let ids = || world.controllers.keys().copied().map(Endpoint::from);
+        let faults = ids().flat_map(|from| ids().flat_map(move |to| self.faults_between(world, from, to)));
+        let at = faults.map(|reason| reason.at).max()?;
+        (running <= voters / 2 || is_overdue(world, at)).then(|| Cause::QuorumLost { running, voters }.at(at))
     }
 
     /// A fault at one of several in-sync replicas only lasts because no controller can replace it.
@@ -147,9 +140,7 @@ pub(super) fn is_overdue(world: &World, since: Stamp) -> bool {
     since.tick.plus_ms(GRACE_MS) <= world.tick
 }
 
-/// The newest metadata that any broker or controller has about a partition.
+/// `None` until the partition has been created.
 pub(super) fn metadata(partition: PartitionView<'_>) -> Option<&Known> {
-    let active = partition.world.active_controller().and_then(|active| partition.state.known.get(&active.id.into()));
-    let newest = || partition.state.known.values().max_by_key(|known| known.partition.partition_epoch);
-    active.or_else(newest).filter(|known| known.partition.is_known())
+    crate::queries::metadata(partition).filter(|known| known.partition.is_known())
 }

@@ -1,0 +1,44 @@
+//! What still works, but wouldn't after one more failure.
+
+use std::collections::BTreeMap;
+
+use super::{fault_between, has_bare_majority, running_leader};
+use crate::ids::{BrokerId, PartitionId};
+use crate::queries::metadata;
+use crate::state::Known;
+use crate::world::World;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Risk {
+    /// These partitions have lost replicas, and only have as many in sync as they need.
+    NoSpareCopy { partitions: Vec<PartitionId>, in_sync: usize },
+    /// The quorum has lost voters, and only has a bare majority.
+    NoSpareController,
+}
+
+/// How many in-sync replicas can fail before writes stop. `None` if it has all that it should, or already too few.
+pub(crate) fn spare_copies(known: &Known, can_follow: impl Fn(BrokerId) -> bool) -> Option<usize> {
+    let partition = Some(&known.partition).filter(|partition| partition.leader.is_some())?;
+    let in_sync = partition.isr.iter().filter(|id| can_follow(**id)).count();
+    let is_degraded = in_sync + partition.adding.len() < partition.replicas.len();
+    in_sync.checked_sub(known.min_in_sync().max(1)).filter(|_| is_degraded)
+}
+
+/// The worst comes first.
+#[must_use]
+pub fn risks(world: &World) -> Vec<Risk> {
+    let mut at_minimum = BTreeMap::<usize, Vec<PartitionId>>::new();
+    for view in world.partitions_of_users().into_iter().map(|id| world.partition(id)) {
+        if let (Some(leader), Some(known)) = (running_leader(view), metadata(view))
+            && spare_copies(known, |id| fault_between(world, id, leader).is_none()) == Some(0)
+        {
+            at_minimum.entry(known.min_in_sync().max(1)).or_default().push(view.id);
+        }
+    }
+    let mut risks: Vec<_> =
+        at_minimum.into_iter().map(|(in_sync, partitions)| Risk::NoSpareCopy { partitions, in_sync }).collect();
+    if has_bare_majority(world) {
+        risks.push(Risk::NoSpareController);
+    }
+    risks
+}
