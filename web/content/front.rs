@@ -33,12 +33,15 @@ pub(super) const REVIEW_IDEA: &str = "Your Kafka, and the course on one sheet.";
 pub(super) const HEALTHY: &str =
     "Each square is an order. Checkout writes it, every broker keeps a copy, and billing reads it.";
 
-pub(super) fn crash(broker: BrokerId) -> String {
-    format!("Crash broker {broker}")
+pub(super) const CONTROLLER: &str = "the controller";
+pub(super) const CRASH_IT: &str = " Crash it with the button above.";
+
+pub(super) fn crash(machine: &str) -> String {
+    format!("Crash {machine}")
 }
 
-pub(super) fn restart(broker: BrokerId) -> String {
-    format!("Bring broker {broker} back")
+pub(super) fn restart(machine: &str) -> String {
+    format!("Bring {machine} back")
 }
 
 pub(super) fn undetected(broker: BrokerId) -> String {

@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{Endpoint, MessageKind, PartitionId, Tick};
+use kafka_lab_model::rules::quorum_voting::QuorumTurn;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
@@ -238,16 +239,20 @@ pub fn cluster_entities(subject: &str, world: &World) -> Option<Vec<Entity>> {
 pub enum Traffic {
     Heartbeats,
     Metadata,
+    /// The controllers' votes.
+    Votes,
 }
 
 impl Traffic {
     fn includes(self, event: &EventKind) -> bool {
         let (EventKind::MessageSent { message, .. } | EventKind::MessageDelivered { message }) = event else {
-            return false;
+            return self == Traffic::Votes
+                && matches!(event, EventKind::QuorumTurned { turn: QuorumTurn::BecameProspective, .. });
         };
         match self {
             Traffic::Heartbeats => message.id.kind == MessageKind::BrokerHeartbeat,
             Traffic::Metadata => carries_metadata(message),
+            Traffic::Votes => message.id.kind == MessageKind::VoteResponse,
         }
     }
 }

@@ -174,13 +174,18 @@ pub(super) fn route(route: &Route, view: PartitionView<'_>, run: &Run) -> Check 
         });
         same(&hop.body.name, hop.batch.map(|it| (it.base_offset, it.leader_epoch, it.crc, it.size_bytes)), stamp)?;
     }
-    let bases = Vec::from_iter(batches_in(view.leader().and(main_log(view))).map(|it| it.base_offset().0));
+    let host = route.leader.map(|index| owner(&route.hops[index].body, view)).transpose()?;
+    let Some(Endpoint::Broker(host)) = host else { return Err("leader: there is none".into()) };
+    same("leader", host, view.leader().map_or(host, |(leader, _)| leader.id))?;
+    let bases = Vec::from_iter(batches_in(log_on(view, host)).map(|it| it.base_offset().0));
     same("log", &route.log[..], &bases[bases.len().saturating_sub(Route::LOG_SLOTS)..])
 }
 
 pub(super) fn cache(cache: &Cache, view: PartitionView<'_>, run: &Run) -> Check {
-    let Some((leader, _)) = view.leader() else { return same("columns", cache.columns.len(), 0) };
-    same("broker", owner(&cache.broker, view)?, leader.id.into())?;
+    let Endpoint::Broker(id) = owner(&cache.broker, view)? else { return Err("broker: there is none".into()) };
+    let leader = view.broker(id).filter(|_| log_on(view, id).is_some()).ok_or("broker: it has no replica")?;
+    same("broker", id, view.leader().map_or(id, |(leader, _)| leader.id))?;
+    let end = if view.leader().is_some() { leader.high_watermark } else { leader.log.log_end() };
     let (all, pages) = (Vec::from_iter(leader.log.batches()), view.world.page_cache(leader.id));
     same("columns", cache.columns.len(), all.len().min(240))?;
     let shown = &all[all.len() - cache.columns.len()..];
@@ -194,7 +199,7 @@ pub(super) fn cache(cache: &Cache, view: PartitionView<'_>, run: &Run) -> Check 
     for reader in &cache.readers {
         let id = owner(&reader.body, view)?;
         let at = position(view, id);
-        same("lag", reader.lag, at.map(|at| (leader.high_watermark.0 - at).max(0)))?;
+        same("lag", reader.lag, at.map(|at| (end.0 - at).max(0)))?;
         same("position", reader.column, at.map(|at| shown.iter().filter(|it| it.last_offset().0 < at).count()))?;
         let mut bytes = [0, 0];
         for event in recent.clone() {

@@ -16,10 +16,14 @@ use web_playback::player::reel::{Direction, Source};
 use super::close_ups;
 use super::trial::Stop;
 
-pub(super) fn frame(Stop { run, picture, terms, .. }: &Stop) -> Frame {
+pub(super) fn frame(stop: &Stop) -> Frame {
+    frame_at(stop, stop.run.len())
+}
+
+pub(super) fn frame_at(Stop { run, picture, terms, .. }: &Stop, moment: usize) -> Frame {
     let unfolded = picture.partition_in(run.end());
     let direction = Direction { picture, unfolded, terms: *terms, asking: false, illustrate: Some(illustrate) };
-    Source::new(run).lesson_frame(Moment(run.len()), direction)
+    Source::new(run).lesson_frame(Moment(moment), direction)
 }
 
 pub(super) fn assert_drawable(stop: &Stop, folded: &mut FoldedRun) {

@@ -14,7 +14,7 @@ use kafka_lab_view::outcome::{Change, untaught_term};
 use kafka_lab_view::summary::FindingKind;
 
 use super::trial::{Stop, Trial};
-use super::{annotations, counterfactual, danger, picture, programs, quantities, second_opinion};
+use super::{annotations, counterfactual, danger, looks, picture, programs, quantities, second_opinion};
 use crate::content_tests::scenes;
 
 #[derive(Default)]
@@ -32,6 +32,10 @@ impl Tally {
         problems.extend(annotations::disagreements(trial));
         problems.extend(programs::signs_of_life(trial, folded));
         problems.extend([quantities::disagreements(trial, folded), danger::disagreements(trial)].concat());
+        if let Some(unseen) = looks::unseen(&trial.action, next, folded) {
+            *self.checked.entry("looks").or_default() += 1;
+            problems.extend(unseen);
+        }
         let is_refused = run.events()[experiment.forked_at..].iter().any(|it| matches!(it.kind, EventKind::Refused(_)));
         let harms = trial
             .outcome

@@ -20,7 +20,7 @@ pub(super) struct Stop {
     pub picture: PictureText,
     pub terms: Terms,
     pub is_main: bool,
-    wait_ms: Option<u32>,
+    pub wait_ms: Option<u32>,
 }
 
 pub(super) struct Trial {

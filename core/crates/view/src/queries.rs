@@ -43,6 +43,10 @@ pub(crate) fn live_position(view: PartitionView<'_>, id: ConsumerIndex) -> Optio
     view.place(id).filter(|place| place.assigned && !is_down(view.world, id)).map(|place| place.position)
 }
 
+pub(crate) fn slow_disks(view: PartitionView<'_>) -> Vec<BrokerId> {
+    view.brokers().filter(|broker| broker.disk.slow_ms > 0).map(|broker| broker.id).collect()
+}
+
 /// The leader, or else the replica with the most committed records.
 #[must_use]
 pub fn readable_replica(view: PartitionView<'_>) -> Option<(BrokerId, &Replica)> {

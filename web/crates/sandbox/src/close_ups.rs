@@ -112,14 +112,15 @@ fn LiveCloseUp(sandbox: Sandbox, focus: Focus) -> impl IntoView {
         _ => sandbox.shell.pointed.get().map(Target::Entity),
     });
     let copies = Memo::new(move |_| sandbox.copies());
-    let on_select = Callback::new(move |Press { target, record, anchor }| match (target, record.map(|it| it.log)) {
-        (Some(Target::Entity(Entity::Partition(partition)) | Target::Segment { partition, .. }), _)
-        | (None, Some(Log::Partition(partition))) => {
-            sandbox.open_partition(partition, None, anchor);
-            sandbox.record.update(|newest| *newest = record.or(*newest));
-        }
-        _ => sandbox.popup.set(target.map(|target| (Popup::Menu(target), anchor))),
-    });
+    let on_select =
+        Callback::new(move |Press { target, record, anchor, .. }| match (target, record.map(|it| it.log)) {
+            (Some(Target::Entity(Entity::Partition(partition)) | Target::Segment { partition, .. }), _)
+            | (None, Some(Log::Partition(partition))) => {
+                sandbox.open_partition(partition, None, anchor);
+                sandbox.record.update(|newest| *newest = record.or(*newest));
+            }
+            _ => sandbox.popup.set(target.map(|target| (Popup::Menu(target), anchor))),
+        });
     let playing = Signal::derive(move || sandbox.playing.get() && sandbox.seeking.get().is_none());
     view! { <CloseUpView frame playing selected copies on_select/> }
 }

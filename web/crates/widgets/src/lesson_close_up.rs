@@ -60,7 +60,7 @@ fn LessonCloseUp(lab: Lab) -> impl IntoView {
         (target, None) => playback.selected.read().is_some().then_some(target),
     });
     let copies = Memo::new(move |_| playback.record.get().map(|it| it.copies(&lab.world())).unwrap_or_default());
-    let on_select = Callback::new(move |Press { target, record, .. }| {
+    let on_select = Callback::new(move |Press { target, record, link, .. }| {
         let (subject, question) = (target.and_then(subject_of), playback.question().get_untracked());
         let pointed_at = subject.clone().or_else(|| cell_of(record?));
         let answer =
@@ -70,7 +70,7 @@ fn LessonCloseUp(lab: Lab) -> impl IntoView {
             return playback.set_candidate(number);
         }
         playback.record.set(record);
-        playback.selected.set(subject);
+        playback.selected.set(subject.or(link.map(Subject::Link)));
     });
     let playing = Signal::derive(move || now.get().is_some());
     view! { <CloseUpView frame playing selected copies on_select/> }

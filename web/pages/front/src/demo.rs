@@ -1,11 +1,13 @@
-//! The front page's cluster, in which one broker at a time can be crashed. Nothing here depends on the browser.
+//! The front page's cluster, in which every machine can be crashed. Nothing here depends on the browser.
 
-use kafka_lab_model::ids::{BrokerId, Tick};
+use kafka_lab_model::ids::{BrokerId, Endpoint, Tick};
 use kafka_lab_sim::command::Command;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_sim::world::Role;
-use kafka_lab_view::cluster::{BrokerBox, ClusterFrame, ClusterState, Entity, Health, Lesson, Note, ReplicaRole};
-use kafka_lab_view::frame::Terms;
+use kafka_lab_view::cluster::{
+    BrokerBox, ClusterFrame, ClusterState, Entity, Health, Lesson, Note, ReplicaRole, controller_label,
+};
+use kafka_lab_view::frame::{Term, Terms};
 use kafka_lab_view::live::LiveCluster;
 
 use super::words;
@@ -15,9 +17,10 @@ const SCRIPT: &str = include_str!("../../../content/sandbox-shop.lab");
 
 pub(super) struct Demo {
     pub cluster: LiveCluster,
-    /// The broker that was crashed last.
-    victim: Option<BrokerId>,
-    is_down: bool,
+    /// The machine that was crashed or restarted last.
+    victim: Option<Endpoint>,
+    /// In the order in which they were crashed.
+    down: Vec<Endpoint>,
 }
 
 impl Demo {
@@ -25,7 +28,7 @@ impl Demo {
         let script = Scenario::parse(SCRIPT).scenario;
         let mut cluster = LiveCluster::start(&script, None);
         cluster.seek(Tick(script.duration_ms()));
-        Demo { cluster, victim: None, is_down: false }
+        Demo { cluster, victim: None, down: Vec::new() }
     }
 
     pub(super) fn advance(&mut self, ms: i64) {
@@ -35,29 +38,53 @@ impl Demo {
         }
     }
 
-    pub(super) fn crashed(&self) -> Option<BrokerId> {
-        self.victim.filter(|_| self.is_down)
+    /// What the button is for: the `chosen` machine, or else the last one that was crashed. Also says whether it is down.
+    pub(super) fn target(&self, chosen: Option<Endpoint>) -> Option<(Endpoint, bool)> {
+        chosen.or(self.down.last().copied()).map(|node| (node, self.down.contains(&node)))
     }
 
-    /// Restarts the crashed broker. If there is none, crashes the `chosen` one, or else a leader.
-    pub(super) fn toggle_broker(&mut self, chosen: Option<BrokerId>) {
+    pub(super) fn name(&self, node: Endpoint) -> String {
+        let name = self.cluster.world().names().resolve(node);
+        match node {
+            Endpoint::Broker(_) => format!("broker {name}"),
+            Endpoint::Controller(_) => words::CONTROLLER.to_owned(),
+            Endpoint::Producer(_) | Endpoint::Consumer(_) => name,
+        }
+    }
+
+    /// Crashes or restarts the [`Demo::target`]. If there is none, crashes a leader.
+    pub(super) fn toggle(&mut self, chosen: Option<Endpoint>) {
         let world = self.cluster.world();
         let leader = world.partitions_of_users().into_iter().find_map(|id| Some(world.leader_of(id)?.0));
-        let Some(broker) = self.crashed().or(chosen).or(leader) else { return };
-        let at = broker.into();
-        self.cluster.insert(&[if self.is_down { Command::Start { at } } else { Command::Crash { at, keep: None } }]);
-        (self.victim, self.is_down) = (Some(broker), !self.is_down);
+        let Some((at, is_down)) = self.target(chosen).or(leader.map(|id| (id.into(), false))) else { return };
+        if is_down {
+            self.cluster.execute(&restart(at));
+            self.down.retain(|other| *other != at);
+        } else {
+            self.cluster.execute(&[Command::Crash { at, keep: None }.into()]);
+            self.down.push(at);
+        }
+        self.victim = Some(at);
     }
 
+    /// Without the terms that a newcomer couldn't guess.
     pub(super) fn frame(&self) -> ClusterFrame {
         let mut frame = self.cluster.frame();
-        frame.adapt_to(Lesson::new(Terms::ALL, Vec::new()));
-        ClusterFrame { caption: self.narrate(&frame.state).unwrap_or(frame.caption), ..frame }
+        let narration = self.narrate(&frame.state);
+        frame.adapt_to(Lesson::new(Terms::ALL.without(Term::Acks), Vec::new()));
+        frame.state.brokers.iter_mut().for_each(|broker| broker.node.notes.retain(|note| *note != Note::Fenced));
+        let count = frame.state.controllers.len();
+        frame.state.controllers.iter_mut().for_each(|node| node.name = controller_label(&node.name, count));
+        ClusterFrame { caption: narration.unwrap_or(frame.caption), ..frame }
     }
 
-    /// A caption for a newcomer. Overlapping failures get the usual caption instead.
+    /// A caption for a newcomer, about one broker. Other failures get the usual caption instead.
     fn narrate(&self, state: &ClusterState) -> Option<String> {
-        let Some(id) = self.victim else { return Some(words::HEALTHY.to_owned()) };
+        let id = match self.victim {
+            None => return Some(words::HEALTHY.to_owned()),
+            Some(at @ Endpoint::Broker(id)) if self.down.iter().all(|other| *other == at) => id,
+            Some(_) => return None,
+        };
         let (victim, others): (Vec<_>, Vec<_>) =
             state.brokers.iter().partition(|broker| broker.node.entity == Entity::Broker(id));
         let is_in_sync = |broker: &&BrokerBox| {
@@ -86,8 +113,21 @@ impl Demo {
     }
 }
 
+/// A producer is a new process with the script's settings, which takes up the script's last traffic.
+fn restart(at: Endpoint) -> Vec<Statement> {
+    if !matches!(at, Endpoint::Producer(_)) {
+        return vec![Command::Start { at }.into()];
+    }
+    let script = Scenario::parse(SCRIPT).scenario;
+    let start = script.statements().find(|it| matches!(it.unscoped(), Some(Command::Producer { .. })));
+    let traffic = script.statements().filter(|it| matches!(it.unscoped(), Some(Command::Traffic { .. }))).last();
+    start.into_iter().chain(traffic).cloned().collect()
+}
+
 #[cfg(test)]
 mod tests {
+    use web_drawing::paint::subject::endpoint;
+
     use super::*;
 
     /// The distinct captions of the next 15 seconds.
@@ -105,18 +145,38 @@ mod tests {
     fn the_caption_follows_a_crash_and_a_recovery() {
         let mut demo = Demo::new();
         assert_eq!(demo.frame().caption, words::HEALTHY);
-        demo.toggle_broker(None);
-        let id = demo.crashed().unwrap();
+        demo.toggle(None);
+        let Some((Endpoint::Broker(id), true)) = demo.target(None) else { panic!("no broker is down") };
         assert_eq!(captions(&mut demo), [words::undetected(id), words::failing_over(id), words::failed_over(id, 0)]);
-        demo.toggle_broker(None);
+        demo.toggle(None);
         assert_eq!(captions(&mut demo), [words::catching_up(id), words::recovered(id, 0)]);
+    }
+
+    #[test]
+    fn every_machine_can_be_crashed_while_another_is_down_and_the_shop_recovers() {
+        let nodes = Vec::from_iter(Demo::new().frame().state.nodes().filter_map(|node| endpoint(node.entity)));
+        assert_eq!(nodes.len(), 7);
+        let down = |demo: &Demo| demo.frame().state.nodes().filter(|node| node.health == Health::Crashed).count();
+        for &node in &nodes[1..] {
+            let mut demo = Demo::new();
+            demo.toggle(Some(nodes[0]));
+            demo.toggle(Some(node));
+            demo.advance(1_000);
+            assert_eq!((down(&demo), demo.target(None)), (2, Some((node, true))), "{node}");
+            demo.toggle(None);
+            demo.toggle(None);
+            demo.advance(15_000);
+            let acknowledged = demo.cluster.summarizer().counts().acknowledged;
+            demo.advance(2_000);
+            assert!(down(&demo) == 0 && demo.cluster.summarizer().counts().acknowledged > acknowledged, "{node}");
+        }
     }
 
     #[test]
     fn an_instant_restart_is_not_an_instant_recovery() {
         let (mut demo, id) = (Demo::new(), BrokerId(2));
-        demo.toggle_broker(Some(id));
-        demo.toggle_broker(None);
+        demo.toggle(Some(id.into()));
+        demo.toggle(None);
         assert_eq!(captions(&mut demo), [words::catching_up(id), words::recovered(id, 0)]);
     }
 }

@@ -6,7 +6,8 @@ use leptos::prelude::*;
 
 use super::demo::Demo;
 use super::words;
-use web_drawing::pictures::cluster::{ClusterView, Entity, Selection};
+use web_drawing::paint::subject::endpoint;
+use web_drawing::pictures::cluster::{ClusterView, Selection};
 use web_platform::animation::{use_animation_frames, use_is_on_screen, wants_motion};
 use web_platform::build::IS_BROWSER;
 use web_platform::course::SceneId;
@@ -38,29 +39,40 @@ pub(super) fn RunningCluster() -> impl IntoView {
     let frame = Memo::new(move |_| {
         let mut frame = demo.read().frame();
         if let Some(entity) = selected.get() {
-            frame.caption = words::explain(entity).to_owned();
+            let is_running = endpoint(entity).is_some_and(|node| demo.read().target(Some(node)) == Some((node, false)));
+            frame.caption = [words::explain(entity), if is_running { words::CRASH_IT } else { "" }].concat();
         }
         record.get().inspect(|it| frame.state.mark(&it.copies(demo.read().cluster.world())));
         Arc::new(frame)
     });
     let counts = Memo::new(move |_| demo.read().cluster.summarizer().counts());
-    let crashed = Memo::new(move |_| demo.read().crashed());
-    let chosen = move || if let Some(Entity::Broker(id)) = selected.get() { Some(id) } else { None };
-    let label =
-        move || crashed.get().map(words::restart).or(chosen().map(words::crash)).unwrap_or(words::CRASH_ANY.into());
-    let toggle_broker = move |_| {
-        demo.write().toggle_broker(untrack(chosen));
+    // A log is most of its broker's box, so pressing it chooses that broker.
+    let chosen = RwSignal::new(None);
+    let target = Memo::new(move |_| {
+        let demo = demo.read();
+        demo.target(chosen.get()).map(|(node, is_down)| (demo.name(node), is_down))
+    });
+    let label = move || match target.get() {
+        Some((name, true)) => words::restart(&name),
+        Some((name, false)) => words::crash(&name),
+        None => words::CRASH_ANY.to_owned(),
+    };
+    let toggle = move |_| {
+        demo.write().toggle(chosen.get_untracked());
         selected.set(None);
+        chosen.set(None);
         playing.set(true);
     };
-    let on_select = move |selection @ Selection { entity, .. }: Selection| {
+    let on_select = move |selection @ Selection { entity, replica, .. }: Selection| {
         record.set(selection.record(&frame.get_untracked().state));
-        selected.update(|selected| *selected = (*selected != Some(entity)).then_some(entity));
+        let is_new = selected.get_untracked() != Some(entity);
+        selected.set(is_new.then_some(entity));
+        chosen.set(replica.map(|(broker, _)| broker.into()).or(endpoint(entity).filter(|_| is_new)));
     };
     view! {
         <div class="hero-controls">
-            <button class="button hero-action" class:is-restart=move || crashed.get().is_some() type="button"
-                on:click=toggle_broker>{move || label()}</button>
+            <button class="button hero-action" class:is-restart=move || target.get().is_some_and(|it| it.1) type="button"
+                on:click=toggle>{move || label()}</button>
             <button class="button hero-pause" type="button" on:click=move |_| playing.update(|it| *it = !*it)>
                 {move || if playing.get() { PAUSE } else { PLAY }}
             </button>

@@ -118,7 +118,6 @@ impl Action {
 
 fn required_term(command: &Command) -> Option<Term> {
     Some(match command {
-        Command::Crash { at: Endpoint::Producer(_), .. } => Term::Batch,
         Command::Commit { .. } => Term::CommittedOffset,
         Command::Seek { .. } => Term::Position,
         Command::Topic { .. } => Term::AddedPartitions,

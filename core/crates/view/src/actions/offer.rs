@@ -38,7 +38,8 @@ impl Offer<'_> {
     pub fn targets(self) -> Vec<Target> {
         let broken =
             self.frame.wires.iter().filter(|wire| [&wire.there, &wire.back].iter().any(|way| way.cut || way.held));
-        let broken = broken.filter(|wire| !self.is_isolated(wire.link.from) && !self.is_isolated(wire.link.to));
+        let has_lost_several = |node| self.is_isolated(node) && process::peers(node, self.world).len() > 1;
+        let broken = broken.filter(|wire| !has_lost_several(wire.link.from) && !has_lost_several(wire.link.to));
         let nodes = process::all(self.world).map(Target::from);
         let messages = self.messages().filter(|_| self.is_manual());
         unique(nodes.chain(broken.map(|wire| Target::Link(wire.link))).chain(messages))

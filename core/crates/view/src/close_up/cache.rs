@@ -54,7 +54,7 @@ pub struct CacheReader {
 
 impl Scene<'_> {
     pub(super) fn cache(self) -> Cache {
-        let Some((leader, _)) = self.view.leader() else {
+        let Some(leader) = self.host(self.view.id).and_then(|id| self.view.broker(id)) else {
             let (cache_label, columns, readers) = Default::default();
             return Cache { broker: self.log(), cache_label, columns, readers };
         };
@@ -103,11 +103,13 @@ impl Scene<'_> {
             Some(_) => ("from memory", Tone::Quiet),
             None => ("no reads", Tone::Quiet),
         };
+        // A broker that is down has forgotten its high watermark.
+        let end = if self.leader().is_some() { leader.high_watermark } else { leader.log.log_end() };
         Some(CacheReader {
             body: self.body(consumer.id).saying(status, tone),
             column: position.map(column_of),
             needs_disk: tone == Tone::Danger && position.is_some(),
-            lag: position.map(|at| (leader.high_watermark.0 - at.0).max(0)),
+            lag: position.map(|at| (end.0 - at.0).max(0)),
             recent: sum(&flow.reads, self.now.0 - READ_WINDOW_MS),
             before_seek: flow.reads_before_seek.get(&self.view.id).map(|reads| sum(reads, i64::MIN)),
         })

@@ -7,6 +7,7 @@
 mod batches;
 mod cache;
 mod counts;
+mod election;
 mod fences;
 mod queue;
 mod quorum;
@@ -14,6 +15,7 @@ mod rebalance;
 mod route;
 mod switch;
 mod tiers;
+mod wiring;
 mod zones;
 
 pub use crate::narration::size;
@@ -21,6 +23,7 @@ pub use crate::queries::{BatchSize, minutes};
 pub use batches::{Batches, Sender};
 pub use cache::{Cache, CacheReader, CacheState, Column};
 pub use counts::{Change, CountInput, Counts, Fate, StreamClock, Total};
+pub use election::Election;
 pub use fences::{
     Cargo, Check, Entry, EntryState, Fence, Fences, Gate, Ledger, PendingOffset, Program, Progress, Request,
     Transaction, is_fence_event,
@@ -31,6 +34,7 @@ pub use rebalance::{GroupLane, GroupMember, READ_SLOTS, Rebalance};
 pub use route::{Hop, Route, Stamp};
 pub use switch::Switch;
 pub use tiers::{Reader, Segment, Shelf, Tiers};
+pub use wiring::Wiring;
 pub use zones::{Flow, Resident, Tail, Zone, Zones};
 
 use crate::actions::menu::Target;
@@ -110,6 +114,7 @@ pub struct CloseUp {
     pub mentions: Mentions,
     /// Each replaces a client's status.
     pub marks: Vec<(Endpoint, String)>,
+    pub wiring: Wiring,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -295,6 +300,7 @@ impl CloseUp {
         let writer = world.producers.keys().next().map(|id| scene.body(*id));
         CloseUp {
             now,
+            wiring: scene.wiring(&content),
             content,
             caption,
             writer,

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{Body, Scene};
+use super::{Body, Election, Scene};
 use crate::cluster::{Health, Tone, metadata};
 use crate::event::EventKind;
 use crate::ids::{BrokerId, Offset};
@@ -26,6 +26,7 @@ pub struct Quorum {
     /// The first offset that the step has added.
     pub new_from: i64,
     pub running: usize,
+    pub election: Option<Election>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,11 +71,12 @@ impl Scene<'_> {
             let problems: String = problems.collect();
             let tone = if problems.is_empty() { Tone::Quiet } else { Tone::Danger };
             let leader = self.view.leader_known((*id).into()).and_then(|known| known.leader);
-            let reachable = leader.filter(|leader| !self.is_cut((*id).into(), (*leader).into()));
-            (self.body(*id).saying(format!("{} stored{problems}", counts.acknowledged), tone), reachable)
+            (self.body(*id).saying(format!("{} stored{problems}", counts.acknowledged), tone), leader)
         });
+        let election = self.election();
         Quorum {
-            voters: controllers().map(|it| self.voter(it, end)).collect(),
+            voters: controllers().map(|it| self.voter(it, end, election.as_ref())).collect(),
+            election,
             observers: self.shown_brokers().filter_map(|id| self.observer(id)).collect(),
             producer,
             end,
@@ -89,11 +91,12 @@ impl Scene<'_> {
         others.peek().is_some() && others.all(|id| self.is_cut(controller.id.into(), (*id).into()))
     }
 
-    fn voter(self, controller: &Controller, end: i64) -> Voter {
+    fn voter(self, controller: &Controller, end: i64, election: Option<&Election>) -> Voter {
         let is_active = self.world.active_controller().is_some_and(|it| it.id == controller.id);
         let (status, tone) = match () {
             () if self.is_alone(controller) => ("cut off", Tone::Danger),
             () if is_active => ("active", Tone::Notice),
+            () if election.is_some_and(|it| it.candidate == controller.id) => ("candidate", Tone::Quiet),
             () => ("standby", Tone::Quiet),
         };
         let has_one_partition = self.world.partitions().len() == 1;
@@ -193,6 +196,7 @@ impl Quorum {
         let first = format!("Controllers, {}. Committed metadata records: {}.", self.headline(), self.committed);
         [first]
             .into_iter()
+            .chain(self.election.iter().map(Election::describe))
             .chain(self.voters.iter().map(voter))
             .chain(self.observers.iter().map(observer))
             .chain(producer)

@@ -2,12 +2,14 @@
 
 use std::ops::Range;
 
+use kafka_lab_model::assignors::Assignor;
+
 use super::{Body, Scene};
 use crate::cluster::{Health, Tone};
-use crate::command::{GroupProtocol, OffsetReset};
-use crate::event::EventKind;
+use crate::command::{GroupProtocol, Membership, OffsetReset};
+use crate::event::{ConsumerEvent, EventKind};
 use crate::groups::GroupPhase;
-use crate::groups::member::Step;
+use crate::groups::member::{MemberTurn, Step};
 use crate::ids::{ConsumerIndex, GroupId, GroupIndex, MessageKind, PartitionId, Tick};
 use crate::narration::count;
 use crate::world::{Consumer, Process, Turn};
@@ -46,6 +48,8 @@ pub struct GroupLane {
     pub records: Vec<(i64, String)>,
     pub spans: Vec<(ConsumerIndex, Range<i64>)>,
     pub gaps: Vec<Range<i64>>,
+    /// Those of the gaps in which it was given up after one cooperative round, and waited for a second.
+    pub second_rounds: Vec<Range<i64>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,6 +92,7 @@ impl Scene<'_> {
             };
             (at.0, self.world.names().resolve(format!("{id} {verb}")))
         });
+        let handovers = self.handovers(&members);
         Rebalance {
             producer: self.world.producers.keys().next().map(|id| self.body(*id)),
             state: format!("{} {generation}", if is_classic { "generation" } else { "group epoch" }),
@@ -96,7 +101,7 @@ impl Scene<'_> {
                 .world
                 .partitions_of_users()
                 .into_iter()
-                .map(|id| self.lane(group, id, &members, start))
+                .map(|id| self.lane(group, id, &members, start).with_handovers(&handovers))
                 .collect(),
             members: members.iter().map(|it| self.member(it, start)).collect(),
             period: start.0..self.now.0,
@@ -107,6 +112,43 @@ impl Scene<'_> {
                 .map(|(at, _)| at.0)
                 .collect(),
         }
+    }
+
+    /// When cooperative members gave up a partition because a round told them to, and not because they left.
+    fn handovers(self, members: &[&Consumer]) -> Vec<(PartitionId, i64)> {
+        let is_cooperative = |it: &&&Consumer| {
+            let is_it = |it: Membership| {
+                it.protocol == GroupProtocol::Classic && it.strategies.first == Assignor::CooperativeSticky
+            };
+            it.settings.member.is_some_and(is_it)
+        };
+        let mut all = Vec::new();
+        for id in members.iter().filter(is_cooperative).map(|it| it.id) {
+            // They only count once the member joins again.
+            let (mut is_out, mut given_up) = (false, Vec::new());
+            for event in self.step_events() {
+                let has_left = match event.kind {
+                    EventKind::PartitionRevoked { consumer, .. } if consumer == id && !is_out => {
+                        given_up.extend(event.partition.map(|partition| (partition, event.tick.0)));
+                        false
+                    }
+                    EventKind::MemberTurned { consumer, turn: MemberTurn::Joins, .. } if consumer == id => {
+                        all.append(&mut given_up);
+                        is_out = false;
+                        false
+                    }
+                    EventKind::MemberTurned { consumer, turn: MemberTurn::FellOut | MemberTurn::Ended, .. }
+                    | EventKind::Consumer(consumer, ConsumerEvent::Closed) => consumer == id,
+                    EventKind::Crashed { at, .. } => at == id.into(),
+                    _ => false,
+                };
+                if has_left {
+                    given_up.clear();
+                    is_out = true;
+                }
+            }
+        }
+        all
     }
 
     fn lane(self, group: GroupIndex, partition: PartitionId, members: &[&Consumer], start: Tick) -> GroupLane {
@@ -128,6 +170,7 @@ impl Scene<'_> {
             reader,
             claimants: members.iter().filter(claims).map(|it| it.id).filter(|id| Some(*id) != reader).collect(),
             waiting: position..end,
+            second_rounds: Vec::new(),
             records: replica
                 .into_iter()
                 .flat_map(|it| super::keys(it, position - READ_SLOTS))
@@ -185,15 +228,24 @@ impl Scene<'_> {
 }
 
 impl GroupLane {
-    /// Its time without a reader, rounded up to tenths of a second.
+    fn with_handovers(self, handovers: &[(PartitionId, i64)]) -> Self {
+        let second_rounds = self.gaps.iter().filter(|gap| handovers.contains(&(self.partition, gap.start)));
+        GroupLane { second_rounds: second_rounds.cloned().collect(), ..self }
+    }
+
     fn unread_tenths(&self) -> i64 {
-        (self.gaps.iter().map(|gap| gap.end - gap.start).sum::<i64>() + 99) / 100
+        tenths(&self.gaps)
     }
 
     #[must_use]
     pub fn unread(&self) -> Option<String> {
         (!self.gaps.is_empty()).then(|| seconds(self.unread_tenths()))
     }
+}
+
+/// Their time in all, rounded up to tenths of a second.
+fn tenths(periods: &[Range<i64>]) -> i64 {
+    (periods.iter().map(|period| period.end - period.start).sum::<i64>() + 99) / 100
 }
 
 fn seconds(tenths: i64) -> String {
@@ -212,6 +264,12 @@ impl Rebalance {
         ]
     }
 
+    /// How much of the unread time was spent waiting for a second round, if any.
+    #[must_use]
+    pub fn second_round(&self) -> Option<String> {
+        Some(self.lanes.iter().map(|it| tenths(&it.second_rounds)).sum()).filter(|sum| *sum > 0).map(seconds)
+    }
+
     pub(super) fn caption(&self) -> String {
         let [_, (paused, _), (time, _)] = self.figures();
         match self.lanes.iter().filter(|it| it.reader.is_none()).count() {
@@ -219,6 +277,9 @@ impl Rebalance {
                 "The coordinator has refused a commit.".into()
             }
             0 if self.lanes.iter().all(|it| it.gaps.is_empty()) => "Each partition has one reader.".into(),
+            0 if let Some(second) = self.second_round() => {
+                format!("{paused} partitions went without a reader for {time}, {second} of it waiting for round 2.")
+            }
             0 => format!("{paused} partitions went without a reader, for {time} in all."),
             unread => format!("Nobody is reading {unread} of the {} partitions.", self.lanes.len()),
         }
@@ -236,7 +297,8 @@ impl Rebalance {
             )
         };
         let figures = self.figures().map(|(value, label)| format!("{value} {label}")).join(", ");
-        let group = format!("Group: {}, {}, {figures}.", self.state, count(self.rounds.len(), "round"));
+        let second = self.second_round().map(|time| format!(", {time} of it waiting for round 2")).unwrap_or_default();
+        let group = format!("Group: {}, {}, {figures}{second}.", self.state, count(self.rounds.len(), "round"));
         self.lanes.iter().map(lane).chain(self.members.iter().map(|it| it.body.describe([]))).chain([group]).collect()
     }
 }

@@ -66,12 +66,13 @@ impl Scene<'_> {
             Hop { body: self.body(id).saying(role, tone), batch }
         };
         let mut hops = Vec::from_iter(copies.first().map(|(producer, _)| hop(*producer, "packs it", Tone::Quiet)));
-        let leader = self.leader().map(|_| hops.len());
-        hops.extend(self.leader().map(|id| hop(id.into(), "checks, stamps and appends it", Tone::Notice)));
-        let followers = self.replicas().iter().filter(|id| Some(**id) != self.leader());
+        let host = self.host(self.view.id);
+        let leader = host.map(|_| hops.len());
+        hops.extend(host.map(|id| hop(id.into(), "checks, stamps and appends it", Tone::Notice)));
+        let followers = self.replicas().iter().filter(|id| Some(**id) != host);
         hops.extend(followers.map(|id| hop((*id).into(), "copies it", Tone::Quiet)));
         hops.extend(consumers(self.view).map(|it| hop(it.id.into(), "unpacks it", Tone::Quiet)));
-        let batches = self.view.leader().into_iter().flat_map(|(leader, _)| leader.replica.log.batches());
+        let batches = host.and_then(|id| self.view.broker(id)).into_iter().flat_map(|it| it.replica.log.batches());
         let mut log: Vec<_> = batches.map(|batch| batch.base_offset().0).collect();
         log.drain(..log.len().saturating_sub(LOG_BATCHES));
         Route { hops, leader, log }

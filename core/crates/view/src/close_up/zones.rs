@@ -38,7 +38,8 @@ pub struct Resident {
     pub tail: Option<Tail>,
 }
 
-/// The newest records that a broker has, or that a consumer has read. All tails start at the same offset.
+/// The newest records that a broker has, or that a consumer has read. All tails start at the same offset,
+/// except that a dead broker's stays as it was.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tail {
     pub first: i64,
@@ -116,8 +117,10 @@ impl Scene<'_> {
 
     fn tail(self, broker: BrokerId, position: Option<Offset>) -> Option<Tail> {
         let replicas = &self.view.state.replicas;
-        let first = (replicas.values().map(|it| it.log.log_end().0).max()? - Tail::SLOTS).max(0);
         let replica = replicas.get(&broker)?;
+        let is_down = position.is_none() && matches!(self.world.process(broker.into()), Process::Down { .. });
+        let end = if is_down { replica.log.log_end() } else { replicas.values().map(|it| it.log.log_end()).max()? };
+        let first = (end.0 - Tail::SLOTS).max(0);
         let records = records_from(&replica.log, Offset(first)).map(|(_, it)| (it.offset.0, KeyHash::of(it)));
         let records = records.filter(|(offset, _)| position.is_none_or(|end| *offset < end.0)).collect();
         Some(Tail { first, records, mark: position.unwrap_or(replica.high_watermark).0 })

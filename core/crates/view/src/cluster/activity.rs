@@ -5,6 +5,7 @@ use super::transfers::Transfers;
 use super::{Census, Client, Entity, History, Sample, Source, TREND_SAMPLES};
 use crate::command::Link;
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent};
+use crate::frame::FirstKeys;
 use crate::groups::{GroupPhase, GroupTurn};
 use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId, Tick};
 use crate::state::first_partitions;
@@ -28,6 +29,7 @@ pub struct Activity {
     changes: Vec<(Tick, Change)>,
     pub(crate) leaders: BTreeMap<PartitionId, BrokerId>,
     trends: Vec<(Entity, Vec<i64>)>,
+    pub(super) first_keys: FirstKeys,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -59,6 +61,7 @@ impl Activity {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         self.transfers.push(event, partition);
         self.history.push(event);
+        self.first_keys.push(event);
         // In a finished run, every record is sent by a command, so none of them stands out.
         if !(self.history.is_empty() && matches!(event.kind, EventKind::Commanded(_))) {
             self.log_changes.push(event, partition, |broker| self.leaders.get(&partition) == Some(&broker));

@@ -24,6 +24,7 @@ mod records;
 mod transfers;
 mod words;
 
+pub use crate::frame::picture::{KeyColours, KeyHash};
 pub(crate) use crate::queries::records_from;
 pub use crate::queries::{Health, metadata, readable_replica};
 pub use activity::Activity;
@@ -44,7 +45,6 @@ pub use transfers::{HOP_MS, Transfer};
 pub(crate) use words::full_name;
 pub use words::{LABEL, Note, REPLAY_NOTE, TREND_LABEL, Tone, abbreviate, controller_label, zone_label};
 
-use crate::bytes::Record;
 use crate::command::Link;
 use crate::ids::names::DYNAMIC;
 use crate::ids::{
@@ -119,6 +119,8 @@ pub struct ClusterState {
     pub broken_links: Vec<Link>,
     #[cfg_attr(feature = "serde", serde(skip))]
     pub lesson: Option<Lesson>,
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub key_colours: KeyColours,
 }
 
 /// What brokers, controllers, clients and groups have in common.
@@ -208,23 +210,6 @@ pub struct Cell {
     pub kind: RecordKind,
     /// The current leader was elected without this record.
     pub diverged: bool,
-}
-
-/// Stands in for a record's key, so that a frame copies no keys.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct KeyHash(pub u32);
-
-impl KeyHash {
-    /// FNV-1a.
-    #[must_use]
-    pub fn new(key: &[u8]) -> Self {
-        KeyHash(key.iter().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193)))
-    }
-
-    pub(crate) fn of(record: &Record) -> Option<Self> {
-        record.key.as_deref().map(KeyHash::new)
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -334,6 +319,10 @@ impl Source<'_> {
             groups: self.groups(),
             broken_links: self.broken_links(),
             lesson: None,
+            key_colours: self
+                .activity
+                .first_keys
+                .colours(self.world, self.census.totals.partitions.iter().take(PARTITIONS_MAX).copied()),
         };
         if self.world.features().is_some() {
             features::annotate(self, &mut state);

@@ -272,7 +272,7 @@ pub(super) fn partition_list(partitions: &[PartitionId]) -> String {
 
 pub(crate) fn full_name(entity: Entity, name: &str) -> String {
     match entity {
-        Entity::Controller(_) if !name.starts_with("controller ") => format!("controller {name}"),
+        Entity::Controller(_) if !name.starts_with("controller") => format!("controller {name}"),
         Entity::Producer(_) => format!("producer {name}"),
         Entity::Member(_) => format!("consumer {name}"),
         _ => name.to_owned(),

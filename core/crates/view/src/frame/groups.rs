@@ -92,6 +92,7 @@ fn frame_of(view: PartitionView<'_>, groups: Vec<GroupIndex>) -> Frame {
         messages: travels.iter().filter(is_drawn).filter_map(|travel| flying(view, travel)).collect(),
         groups,
         actors,
+        wires: super::links::faulty_wires(view.world),
         metadata: metadata::view(view.world),
         ..Frame::default()
     }

@@ -37,11 +37,17 @@ impl Direction {
 
 /// Links between brokers in order, then the others on which something is amiss.
 pub(super) fn wires(world: &World) -> Vec<Wire> {
-    let mut links: Vec<Link> = Vec::new();
     let ids = || world.brokers.keys().copied().map(Endpoint::Broker);
-    for from in ids() {
-        links.extend(ids().filter(|to| from < *to).map(|to| Link { from, to }));
-    }
+    let links = ids().flat_map(|from| ids().filter(move |to| from < *to).map(move |to| Link { from, to }));
+    with_faulty(links.collect(), world)
+}
+
+/// Only the links on which something is amiss.
+pub(crate) fn faulty_wires(world: &World) -> Vec<Wire> {
+    with_faulty(Vec::new(), world)
+}
+
+fn with_faulty(mut links: Vec<Link>, world: &World) -> Vec<Wire> {
     let network = &world.network;
     let amiss = network.cut.keys().chain(network.held.keys()).chain(network.links.keys()).copied();
     let loses = network.drop_next.keys().map(|(_, from, to)| Link { from: *from, to: *to });

@@ -8,6 +8,7 @@ mod compaction;
 mod features;
 pub(crate) mod group_records;
 mod groups;
+mod key_colours;
 mod lanes;
 mod links;
 mod metadata;
@@ -25,7 +26,9 @@ pub use compaction::CompactionView;
 pub use groups::{GroupLane, GroupView, of_group, shows_groups};
 #[doc(inline)]
 pub use kafka_lab_model::format::readable;
+pub(crate) use key_colours::FirstKeys;
 pub(crate) use lanes::lane;
+pub(crate) use links::faulty_wires;
 pub use links::{Direction, Wire};
 pub use metadata::{MetadataCell, MetadataView};
 pub use of_world::{Window, of_partition, of_world, on_stage};
@@ -77,6 +80,7 @@ impl Frame {
         let nodes = brokers.chain(self.actors.iter().map(|actor| actor.id));
         let health = nodes.map(|node| (node, queries::Health::of(view.world, node)));
         self.picture.unhealthy = health.filter(|(_, health)| *health != queries::Health::Up).collect();
+        self.picture.slow_disks = queries::slow_disks(view);
         self.picture.connections = links::connections(view, &self);
         if view.world.features().is_some() {
             features::annotate(view, &mut self);

@@ -1,6 +1,6 @@
 //! A world as a frame.
 
-use super::links::wires;
+use super::links::{faulty_wires, wires};
 use super::standing::Current;
 use super::{
     Actor, BatchSpan, Cell, CellKind, CellState, EpochBand, FlyingMessage, Frame, PendingRecord, ReaderMark,
@@ -55,7 +55,7 @@ pub fn of_world(world: &World, window: Window) -> Frame {
         tapes,
         groups: Vec::new(),
         actors: actors(world.default_partition()),
-        wires: Vec::new(),
+        wires: faulty_wires(world),
         metadata: metadata::view(world),
         topic: None,
         messages,

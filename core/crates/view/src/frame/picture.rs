@@ -4,6 +4,7 @@
 
 use std::ops::Range;
 
+pub use super::key_colours::{KeyColours, KeyHash};
 use super::{Cell, PendingRecord, Tape, TapeId};
 use crate::cast::Cast;
 use crate::command::Link;
@@ -33,6 +34,7 @@ pub struct Picture {
     pub spoken: Vec<String>,
     /// Processes that aren't running.
     pub unhealthy: Vec<(Endpoint, Health)>,
+    pub slow_disks: Vec<BrokerId>,
     /// From each client to the brokers that it believes lead these logs, and from each broker to the active controller.
     pub connections: Vec<Link>,
     /// Logs that the step leaves out. They still count as replicas.
@@ -44,6 +46,7 @@ pub struct Picture {
     /// The wire that a producer has picked. Its others are dimmed.
     pub chosen_link: Option<Link>,
     pub cast: Cast,
+    pub key_colours: KeyColours,
 }
 
 impl Picture {

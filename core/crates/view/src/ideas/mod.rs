@@ -17,7 +17,7 @@ use std::sync::Arc;
 use crate::event::Event;
 use crate::format::readable;
 use crate::frame::picture::{Focus, Host, Parcel};
-use crate::frame::{Frame, TapeId, Term, Terms};
+use crate::frame::{FirstKeys, Frame, TapeId, Term, Terms};
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, Endpoint, Offset, PartitionId, ProducerIndex, TopicName};
 use crate::timeline::Run;
 use crate::world::{PartitionView, StoredBatch, World};
@@ -124,6 +124,9 @@ pub fn illustrate(context: &Context<'_>, subject: &str, ideas: &[String], frame:
     for names in ideas.iter().filter_map(|line| line.strip_prefix(OMIT)) {
         omit(context, &names.split_whitespace().collect::<Vec<_>>(), frame);
     }
+    let mut first_keys = FirstKeys::default();
+    context.events().iter().for_each(|event| first_keys.push(event));
+    frame.picture.key_colours = first_keys.colours(context.world, context.world.partitions_of_users().into_iter());
     frame.picture.step = context.step_start;
     frame.caption = std::mem::take(&mut frame.caption).with_names(&frame.names);
 }

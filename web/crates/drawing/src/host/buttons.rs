@@ -1,5 +1,6 @@
 //! Transparent buttons over the things in a picture, for selecting them.
 
+use kafka_lab_sim::command::Link;
 use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::cluster::Entity;
 use leptos::prelude::document;
@@ -18,6 +19,8 @@ pub struct Button {
     pub machine: Option<Entity>,
     /// The id of the badge that it selects instead of the target.
     pub pin: Option<usize>,
+    /// The wire that it selects instead of a target.
+    pub link: Option<Link>,
     pub name: String,
     pub status: String,
     pub bounds: Bounds,
@@ -27,7 +30,7 @@ pub struct Button {
 
 impl Button {
     pub(crate) fn new(target: Option<Target>, name: String, bounds: Bounds) -> Button {
-        Button { target, machine: None, pin: None, name, status: String::new(), bounds, is_tab_stop: true }
+        Button { target, machine: None, pin: None, link: None, name, status: String::new(), bounds, is_tab_stop: true }
     }
 
     pub(crate) fn entity(&self) -> Option<Entity> {

@@ -1,20 +1,12 @@
-//! The colour of a key: one of five pastel fills, the same key the same fill in every picture.
+//! The colour of a key: one of five pastel fills. [`KeyColours`] chooses which.
 
 use std::sync::LazyLock;
 
-use kafka_lab_view::cluster::KeyHash;
+use kafka_lab_view::cluster::{KeyColours, KeyHash};
 
-/// Chosen by a hash of the key's text, FNV-1a and a mixing of its bits: neither the order of arrival nor
-/// the picture matters. The last factor tells the customers of the course apart where they meet.
 #[must_use]
 pub fn index(key: &str) -> usize {
-    index_of_hash(KeyHash::new(key.as_bytes()))
-}
-
-fn index_of_hash(KeyHash(mut hash): KeyHash) -> usize {
-    hash = (hash ^ (hash >> 15)).wrapping_mul(0xb243_fd3f);
-    hash ^= hash >> 12;
-    hash as usize % HUES.len()
+    KeyColours::USUAL.of(KeyHash::new(key.as_bytes()))
 }
 
 /// The classes that paint each part of a record in one key's colour.
@@ -41,24 +33,23 @@ macro_rules! hue {
     };
 }
 
-static HUES: [Hue; 5] = [hue!("key-1"), hue!("key-2"), hue!("key-3"), hue!("key-4"), hue!("key-5")];
+static HUES: [Hue; KeyColours::COUNT] = [hue!("key-1"), hue!("key-2"), hue!("key-3"), hue!("key-4"), hue!("key-5")];
 
 /// A null key is grey.
 #[must_use]
 pub fn hue(key: Option<&str>) -> &'static Hue {
-    key.map_or(&hue!("key-none"), |key| &HUES[index(key)])
+    hue_in(KeyColours::USUAL, key)
+}
+
+/// In a picture that may have a compacted log.
+pub(crate) fn hue_in(colours: &KeyColours, key: Option<&str>) -> &'static Hue {
+    hue_of_hash(colours, key.map(|key| KeyHash::new(key.as_bytes())))
 }
 
 /// For keys that a picture has numbered, such as windows.
 #[must_use]
 pub fn hue_at(index: usize) -> &'static Hue {
     &HUES[index % HUES.len()]
-}
-
-/// The classes of a cell's box.
-#[must_use]
-pub fn class(key: Option<&str>) -> &'static str {
-    hue(key).face
 }
 
 /// A pale box under ordinary text, for a picture that numbers things itself.
@@ -68,14 +59,8 @@ pub fn class_at(index: Option<usize>) -> &'static str {
     index.map_or("tinted", |index| TINTS[index % TINTS.len()])
 }
 
-/// The classes of a small square that stands for a record on its way.
-#[must_use]
-pub fn swatch(key: Option<&str>) -> &'static str {
-    hue(key).swatch
-}
-
-pub(crate) fn hue_of_hash(key: Option<KeyHash>) -> &'static Hue {
-    key.map_or(hue(None), |key| &HUES[index_of_hash(key)])
+pub(crate) fn hue_of_hash(colours: &KeyColours, key: Option<KeyHash>) -> &'static Hue {
+    key.map_or(&hue!("key-none"), |key| &HUES[colours.of(key)])
 }
 
 /// A cluster's frame only has hashes, so only the course's own customers are known by name there.

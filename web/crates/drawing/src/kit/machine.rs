@@ -3,7 +3,7 @@
 use kafka_lab_view::cluster::{Entity, Health, Tone};
 
 use crate::paint::path::Path;
-use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
+use crate::paint::shape::{Bounds, Ink, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px, wrap};
 
 pub const RADIUS: f64 = 11.0;
@@ -122,6 +122,24 @@ pub fn chassis(key: String, bounds: Bounds, band: Band, class: &'static str) -> 
         .rect(area, r, "machine-body")
         .path(band, "machine-band")
         .rect(area, r, "machine-outline")
+}
+
+/// The box of a shape that [`chassis`] has made.
+pub(crate) fn area(shape: &Shape) -> Option<Bounds> {
+    match shape.inks.get(1)? {
+        Ink::Rect { bounds, class: "machine-body", .. } => Some(bounds.moved(shape.at)),
+        _ => None,
+    }
+}
+
+pub(crate) fn replace_icon(shape: &mut Shape, icon: Icon) {
+    for ink in &mut shape.inks {
+        if let Ink::Path { path, class: "machine-icon" } = ink
+            && let &[x, y] = path.numbers()
+        {
+            *path = Path::at(x, y).glyph(icon.path().trim_end());
+        }
+    }
 }
 
 /// The radii go clockwise from the top left.

@@ -1,6 +1,6 @@
 //! A record, which looks the same in a producer, in flight, in a log and in a consumer.
 
-use kafka_lab_view::cluster::KeyHash;
+use kafka_lab_view::cluster::{KeyColours, KeyHash};
 use kafka_lab_view::frame::picture::{Parcel, ParcelState, Tone};
 
 use super::key_fill::Hue;
@@ -32,7 +32,18 @@ pub(crate) fn tone_class(tone: Tone) -> &'static str {
 
 /// Adds a record's box, key and value. A striped one isn't committed, or isn't acknowledged.
 pub(crate) fn face(shape: Shape, area: Bounds, key: Option<&str>, value: Option<&str>, is_striped: bool) -> Shape {
-    texts(blank(shape, area, key_fill::hue(key), is_striped), area, key, value, text_classes(is_striped))
+    face_in(KeyColours::USUAL, shape, area, [key, value], is_striped)
+}
+
+/// The same in a picture that may have a compacted log.
+pub(crate) fn face_in(
+    colours: &KeyColours,
+    shape: Shape,
+    area: Bounds,
+    [key, value]: [Option<&str>; 2],
+    is_striped: bool,
+) -> Shape {
+    texts(blank(shape, area, key_fill::hue_in(colours, key), is_striped), area, key, value, text_classes(is_striped))
 }
 
 /// Adds a record's box alone.
@@ -47,6 +58,10 @@ pub fn blank(shape: Shape, area: Bounds, hue: &Hue, is_striped: bool) -> Shape {
 
 /// Adds a record that has room for its key's initial at most.
 pub(crate) fn small(shape: Shape, area: Bounds, key: Option<&str>, is_striped: bool) -> Shape {
+    small_in(KeyColours::USUAL, shape, area, key, is_striped)
+}
+
+pub(crate) fn small_in(colours: &KeyColours, shape: Shape, area: Bounds, key: Option<&str>, is_striped: bool) -> Shape {
     // Generated keys, such as k7, all have the same initial.
     let name = key.filter(|key| key.strip_prefix('k').is_none_or(|rest| rest.parse::<u64>().is_err()));
     let initial: String = name.unwrap_or_default().chars().take(1).collect();
@@ -57,7 +72,7 @@ pub(crate) fn small(shape: Shape, area: Bounds, key: Option<&str>, is_striped: b
         if fits { initial } else { String::new() },
         text_classes(is_striped)[0],
     );
-    blank(shape, area, key_fill::hue(key), is_striped).text(text.centred())
+    blank(shape, area, key_fill::hue_in(colours, key), is_striped).text(text.centred())
 }
 
 /// Adds a record of the metadata log: what it is about, and what it says. It has no key, and so no colour.
@@ -76,9 +91,19 @@ pub(crate) fn metadata(shape: Shape, area: Bounds, [about, says]: [&str; 2], is_
 
 /// Adds a record that is known by its key's hash. A tiny one is a single element, as a picture can have hundreds.
 pub(crate) fn chip(shape: Shape, area: Bounds, key: Option<KeyHash>, is_striped: bool) -> Shape {
-    let hue = key_fill::hue_of_hash(key);
+    chip_in(KeyColours::USUAL, shape, area, key, is_striped)
+}
+
+pub(crate) fn chip_in(
+    colours: &KeyColours,
+    shape: Shape,
+    area: Bounds,
+    key: Option<KeyHash>,
+    is_striped: bool,
+) -> Shape {
+    let hue = key_fill::hue_of_hash(colours, key);
     match key.and_then(key_fill::name_of_hash) {
-        Some(name) if area.width >= CHIP_PX_MAX => small(shape, area, Some(name), is_striped),
+        Some(name) if area.width >= CHIP_PX_MAX => small_in(colours, shape, area, Some(name), is_striped),
         _ if is_striped => blank(shape, area, hue, true),
         _ => shape.rect(area, RADIUS.min(area.width / 5.0), hue.swatch),
     }
@@ -149,8 +174,8 @@ pub fn headstone(shape: Shape, area: Bounds, hue: &Hue) -> Shape {
     shape.path(outline.close(), hue.tombstone)
 }
 
-pub(crate) fn tombstone(shape: Shape, area: Bounds, key: Option<&str>) -> Shape {
-    let shape = headstone(shape, area, key_fill::hue(key));
+pub(crate) fn tombstone(colours: &KeyColours, shape: Shape, area: Bounds, key: Option<&str>) -> Shape {
+    let shape = headstone(shape, area, key_fill::hue_in(colours, key));
     let arch = (area.height - 32.0).clamp(0.0, 6.0);
     texts(shape, Bounds { y: area.y + arch, height: area.height - arch, ..area }, key, None, ["cell-key", "cell-value"])
 }
@@ -167,7 +192,7 @@ pub fn strike(shape: Shape, area: Bounds, class: &'static str) -> Shape {
 }
 
 /// A record outside a log.
-pub(crate) fn parcel(key: String, at: Point, parcel: &Parcel, area: Bounds) -> Shape {
+pub(crate) fn parcel(colours: &KeyColours, key: String, at: Point, parcel: &Parcel, area: Bounds) -> Shape {
     let class = match parcel.state {
         ParcelState::Normal => "tone-quiet",
         ParcelState::Highlighted(tone) => tone_class(tone),
@@ -177,7 +202,13 @@ pub(crate) fn parcel(key: String, at: Point, parcel: &Parcel, area: Bounds) -> S
         ParcelState::Removed => "tone-quiet missing",
     };
     let shape = Shape::new(key, at, class).holding(parcel.record, Point::default());
-    let shape = face(shape, area, parcel.key.as_deref(), parcel.value.as_deref(), parcel.state == ParcelState::Waiting);
+    let shape = face_in(
+        colours,
+        shape,
+        area,
+        [parcel.key.as_deref(), parcel.value.as_deref()],
+        parcel.state == ParcelState::Waiting,
+    );
     let badge = if area.height < 40.0 {
         rect(area.width - 9.0, -4.0, 20.0, 15.0)
     } else {

@@ -80,7 +80,8 @@ impl Path {
         self.verbs.is_empty()
     }
 
-    pub(crate) fn numbers(&self) -> &[f64] {
+    #[must_use]
+    pub fn numbers(&self) -> &[f64] {
         &self.numbers
     }
 

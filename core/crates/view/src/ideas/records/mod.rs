@@ -38,6 +38,8 @@ pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("segments", retention::segments),
     ("hash", partitions::hash),
     ("librdkafka", partitions::librdkafka),
+    ("keys", partitions::keys),
+    ("moved-share", partitions::moved_share),
     ("overtaking", partitions::overtaking),
     ("backlog", partitions::backlog),
     ("outdated", compaction::outdated),

@@ -1,15 +1,19 @@
 //! How a key chooses a partition, and what follows for ordering and for load.
 
+use std::collections::BTreeSet;
+
 use super::{Context, Log, announce, clear_pending, draw, flow, logs, next_sent, only, partition_of, sent};
 use crate::command::Link;
-use crate::frame::picture::{Annotation, Counter, Parcel, Tone};
+use crate::frame::picture::{Annotation, Chip, Counter, Focus, Host, Instrument, Parcel, Tone};
 use crate::frame::{Cell, Frame, ReaderMark, ReaderMarkKind};
+use crate::ideas::parse_subject;
 use crate::ids::{PartitionId, ProducerIndex};
 use crate::queries::is_down;
 use crate::rules::librdkafka_partition::librdkafka_partition;
 use crate::rules::partition_for_key::{murmur2, partition_for_key, to_positive};
 use crate::seam::{Part, Question};
 use crate::words::{count, counted, partition_name};
+use crate::world::World;
 
 /// A record, and the partition that it went to.
 struct Choice {
@@ -102,6 +106,47 @@ pub(super) fn hash(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         let detail = format!("the older records stay in {}", partition_name(earlier));
         announce(frame, producer, format!("{key} moved to {}", partition_name(partition)), detail, Tone::Warning);
     }
+}
+
+/// The number of partitions that the first keyed record's producer knew of then, and knows of now.
+fn partition_counts(context: &Context<'_>) -> Option<[u32; 2]> {
+    let mut sends = context.events().iter().enumerate().filter_map(|(moment, event)| Some((moment, sent(event)?)));
+    let (moment, (producer, _)) = sends.find(|(_, (_, record))| record.key.is_some())?;
+    let known = |world: &World| world.known_partitions(producer, context.partition().id.topic).len() as u32;
+    let counts = [known(&context.run.world_at(moment)), known(context.world)];
+    (!context.world.replaces(Part::PartitionForKey)).then_some(counts)
+}
+
+/// The subject that the arguments name, or else the bottom of the picture.
+fn host_named(args: &[&str]) -> Host {
+    if let Some(Focus::Host(host)) = parse_subject(&args.join(" ")) { host } else { Host::Bottom }
+}
+
+/// The keys so far, by the partition that they would now be sent to. Those that have moved stand out.
+pub(super) fn keys(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
+    let (Some([before, now]), host) = (partition_counts(context), host_named(args)) else { return };
+    let all = BTreeSet::from_iter(context.events().iter().filter_map(|event| sent(event)?.1.key));
+    for index in 0..now {
+        let mut chips = Vec::new();
+        for key in all.iter().filter(|key| partition_for_key(key.as_bytes(), now) == Some(index)) {
+            let home = partition_for_key(key.as_bytes(), before).filter(|home| *home != index);
+            if let Some(home) = home {
+                draw::speak(frame, &host, &format!("The key {key} has moved from partition {home} to {index}"));
+            }
+            chips.push(Chip { text: key.clone(), solid: true, tone: home.map_or(Tone::Quiet, |_| Tone::Warning) });
+        }
+        let label = if index == 0 { "keys for partition 0:".to_owned() } else { format!("for {index}:") };
+        frame.picture.add(host.clone(), Instrument::Chips { label, chips });
+    }
+}
+
+/// How many of the keys `key-0` to `key-999` the added partitions move.
+pub(super) fn moved_share(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
+    const SAMPLE: i64 = 1_000;
+    let Some([before, now]) = partition_counts(context).filter(|[before, now]| before != now) else { return };
+    let moves = |key: &String| partition_for_key(key.as_bytes(), before) != partition_for_key(key.as_bytes(), now);
+    let moved = (0..SAMPLE).map(|number| format!("key-{number}")).filter(moves).count() as i64;
+    draw::gauge(frame, host_named(args), "", format!("{moved} of 1,000 keys move"), (moved, SAMPLE), Tone::Warning);
 }
 
 /// Where the Java client and librdkafka send the step's latest key.

@@ -3,7 +3,7 @@
 use kafka_lab_view::close_up::{Cache, CacheReader, CacheState};
 use kafka_lab_view::cluster::{ReadBytes, abbreviate};
 
-use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, shorten};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, owner, shorten};
 use super::records::PlacedRecord;
 use super::tight::Tightness;
 use crate::kit::wire::Curve;
@@ -158,7 +158,8 @@ fn add_reader(drawing: &mut Drawing, reader: &CacheReader, bounds: Bounds, rows:
     let (from, to) = (point(bounds.center().x, bounds.bottom()), point(rows.x(column), rows.cache_y - BAND - 16.0));
     let lag =
         label(bounds.x + PADDING, bounds.y + READER_HEIGHT - 7.0, format!("{} to read", abbreviate(lag)), "quiet");
-    drawing.add(Curve::vertical(from, to).wire(format!("wire/{name}"), class).text(lag));
+    let (curve, ends) = (Curve::vertical(from, to), (owner(&reader.body), drawing.host()));
+    drawing.add_wire(curve.wire(format!("wire/{name}"), class).text(lag), |t| curve.at(t), ends);
     drawing.add(
         Shape::new(format!("pin/{name}"), point(to.x, rows.cache_y - 2.0), class).path("M0 0l-6 -11h12z", "tone-fill"),
     );

@@ -1,11 +1,11 @@
 //! Draws, from top to bottom: a partition's records, the counter with its totals, and its changelog. Wires show where
 //! the totals came from.
 
-use kafka_lab_model::ids::Tick;
+use kafka_lab_model::ids::{PartitionId, Tick};
 use kafka_lab_view::close_up::{Change, CountInput, Counts, Fate, StreamClock, Total, minutes};
 
-use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around};
-use super::tight::{self, Tightness};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around, owner};
+use super::tight::Tightness;
 use crate::kit::key_fill::hue_at;
 use crate::kit::machine::{self, Band, CHIP_HEIGHT, FOLDED, Icon, ROW_PADDING};
 use crate::kit::mark;
@@ -174,14 +174,17 @@ pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing
         false => Layout::with_cards(counts, &drawing, spare),
     };
     let Layout { source, inputs: Row { bounds: topic, .. }, counter, changelog, .. } = layout;
-    add_topic(&mut drawing, &layout, counts.partition.topic.as_str(), layout.inputs);
+    add_topic(&mut drawing, &layout, (counts.partition.topic.as_str(), Some(counts.partition)), layout.inputs);
     if layout.is_changelog_folded {
         let (name, bounds) = (Counts::CHANGELOG_LABEL, changelog.bounds);
         drawing.add(machine::chip(format!("topic/{name}"), bounds, (FOLDED, Icon::Broker), [name, ""]));
         let [from, to] = [counter.bottom(), bounds.y].map(|y| point(bounds.center().x, y));
-        drawing.add(tight::wire("wire/changelog", Curve::vertical(from, to), "cv-producer"));
+        let host = drawing.wiring.host(counts.changelog_partition).or(drawing.host());
+        drawing.stand_for(&format!("topic/{name}"), host);
+        let ends = (counts.counter.as_ref().and_then(owner), host);
+        drawing.add_curve("wire/changelog", Curve::vertical(from, to), "cv-producer", ends);
     } else {
-        add_topic(&mut drawing, &layout, Counts::CHANGELOG_LABEL, changelog);
+        add_topic(&mut drawing, &layout, (Counts::CHANGELOG_LABEL, counts.changelog_partition), changelog);
     }
     add_results(&mut drawing, &layout);
     if let Some(body) = &counts.source {
@@ -190,11 +193,8 @@ pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing
         } else {
             drawing.add_body(body, source, Status::Beside, "");
         }
-        drawing.add(tight::wire(
-            "wire/writer",
-            Curve::vertical(point(52.0, source.bottom()), point(52.0, topic.y)),
-            "cv-producer",
-        ));
+        let curve = Curve::vertical(point(52.0, source.bottom()), point(52.0, topic.y));
+        drawing.add_curve("wire/writer", curve, "cv-producer", (owner(body), drawing.host()));
     }
     counts.counter.iter().for_each(|body| drawing.add_body(body, counter, Status::Beside, ""));
     counts.totals.iter().for_each(|total| _ = add_total(&mut drawing, &layout, total));
@@ -209,8 +209,9 @@ pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing
     }
 }
 
-fn add_topic(drawing: &mut Drawing, layout: &Layout<'_>, name: &str, Row { bounds, area, hidden, .. }: Row) {
-    let key = format!("topic/{name}");
+fn add_topic(drawing: &mut Drawing, layout: &Layout<'_>, (name, partition): (&str, Option<PartitionId>), row: Row) {
+    let (key, Row { bounds, area, hidden, .. }) = (format!("topic/{name}"), row);
+    drawing.stand_for(&key, drawing.wiring.host(partition).or(drawing.host()));
     if layout.has_rows {
         let band = area.x - bounds.x - INSET - 2.0;
         let chassis = machine::chassis(key, bounds, Band::Side(band), "cv-leading");
@@ -247,12 +248,10 @@ fn add_results(drawing: &mut Drawing, layout: &Layout<'_>) -> Option<()> {
     let (partition, results) = layout.counts.results.as_ref()?;
     let row = layout.results?;
     let x = row.area.center().x;
-    add_topic(drawing, layout, partition.topic.as_str(), row);
-    drawing.add(tight::wire(
-        "wire/results",
-        Curve::vertical(point(x, layout.counter.bottom()), point(x, row.bounds.y)),
-        "cv-producer",
-    ));
+    add_topic(drawing, layout, (partition.topic.as_str(), Some(*partition)), row);
+    let curve = Curve::vertical(point(x, layout.counter.bottom()), point(x, row.bounds.y));
+    let ends = (layout.counts.counter.as_ref().and_then(owner), drawing.wiring.host(*partition));
+    drawing.add_curve("wire/results", curve, "cv-producer", ends);
     for (cell, it) in results.iter().enumerate().filter_map(|(index, it)| Some((row.cell(index)?, it))) {
         drawing.add_record_button(Some(*partition), it.offset, &format!("{} {}", it.label, it.value), cell);
         drawing.add_from(layout.pane(it.total).map(Bounds::center), total_record("result", it, cell));

@@ -1,18 +1,19 @@
 //! A close-up as shapes and buttons, and the parts that all kinds are drawn with.
 
-use kafka_lab_model::ids::{Endpoint, PartitionId};
+use kafka_lab_model::ids::{BrokerId, Endpoint, PartitionId};
 use kafka_lab_view::actions::{self, menu::Target};
 use kafka_lab_view::cast::Cast;
-use kafka_lab_view::close_up::{Body, CloseUp};
+use kafka_lab_view::close_up::{Body, CloseUp, Wiring};
 use kafka_lab_view::cluster::{Entity, Health, Tone};
 use kafka_lab_view::mentions::Mentions;
 
+use super::faults::PlacedWire;
 use super::records::PlacedRecord;
 use super::tight::Tightness;
 use crate::host::Button;
 use crate::kit::machine::{self, Band, Icon, NAME_X, SPACE};
 use crate::kit::{button, log};
-use crate::paint::shape::{Bounds, Origin, Plane, Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::shape::{Bounds, Origin, Plane, Point, Role, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::subject::endpoint;
 use crate::paint::text::{elide, width_px};
 use crate::pictures::cluster::tone_class;
@@ -35,6 +36,10 @@ pub(super) struct Drawing {
     pub buttons: Vec<Button>,
     pub records: Vec<PlacedRecord>,
     pub machines: Vec<(Target, Bounds)>,
+    pub wiring: Wiring,
+    pub wires: Vec<PlacedWire>,
+    /// The keys of the boxes that are parts of a broker.
+    pub parts: Vec<(String, BrokerId)>,
     pub partition: Option<PartitionId>,
     /// What has to be in view: the logs, unless a step names a machine.
     pub focus: Option<Bounds>,
@@ -70,6 +75,7 @@ impl Drawing {
             room: size.y,
             scale: 1.0,
             partition: Some(close_up.partition),
+            wiring: close_up.wiring.clone(),
             cast: close_up.cast.clone(),
             marks: close_up.marks.clone(),
             subject: close_up.subject,
@@ -107,7 +113,7 @@ impl Drawing {
         self.add(Shape { origin: origin.map(|at| Origin::Offset(at - shape.at)), ..shape });
     }
 
-    /// Adds a machine that can't be acted on. Its note is left out if it doesn't fit.
+    /// Adds a box that is no process of its own. Its note is left out if it doesn't fit.
     pub(super) fn add_machine(
         &mut self,
         key: &str,
@@ -172,7 +178,11 @@ impl Drawing {
     }
 
     pub(super) fn add_button(&mut self, it: &Body, bounds: Bounds) {
-        self.buttons.push(Button::new(Some(it.target), self.cast.label(it.full_name()), bounds));
+        let name = it.full_name();
+        if let Some((shape, node)) = self.shapes.iter_mut().rfind(|shape| shape.key == name.as_str()).zip(owner(it)) {
+            shape.role = Role::Machine(node.into());
+        }
+        self.buttons.push(Button::new(Some(it.target), self.cast.label(name), bounds));
     }
 
     /// Adds a slot outside a band. What isn't a machine has no card with its actions, so it keeps its slot in a tight
@@ -239,9 +249,4 @@ pub(super) fn shorten(name: &str, style: TextStyle, width: f64) -> String {
 /// A square around the origin, which a corner radius makes a circle.
 pub(super) fn around(radius: f64) -> Bounds {
     rect(-radius, -radius, 2.0 * radius, 2.0 * radius)
-}
-
-/// Adds the badge of a cut at the origin.
-pub(super) fn cross(shape: Shape) -> Shape {
-    shape.rect(around(8.0), 8.0, "danger-words").path("M-3 -3l6 6m0 -6l-6 6", "badge-sign")
 }

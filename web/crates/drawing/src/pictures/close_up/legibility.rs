@@ -1,6 +1,6 @@
 //! The checks that tests apply to a close-up.
 
-use kafka_lab_view::actions::menu::Target;
+use kafka_lab_view::actions::{self, menu::Target};
 use kafka_lab_view::close_up::CloseUp;
 
 use super::drawing::Drawing;
@@ -67,8 +67,9 @@ pub fn problems_in_box(close_up: &CloseUp, (width, height): (f64, f64)) -> Vec<S
             problems.push(format!("{name} is named, but folded"));
         }
     }
-    // What isn't a machine has no card, so its button has to stay.
-    for slot in full.shapes.iter().filter(|it| matches!(it.role, Role::Slot(target) if target.node().is_none())) {
+    // What is neither a machine nor a wire has no card, so its button has to stay.
+    let has_card = |target: actions::Target| target.node().is_some() || matches!(target, actions::Target::Link(_));
+    for slot in full.shapes.iter().filter(|it| matches!(it.role, Role::Slot(target) if !has_card(target))) {
         if drawing.shapes.iter().all(|it| it.role != slot.role) {
             problems.push(format!("{} is missing", slot.key));
         }

@@ -9,6 +9,8 @@ mod batches;
 mod cache;
 mod counts;
 mod drawing;
+mod election;
+mod faults;
 mod fences;
 #[cfg(not(target_family = "wasm"))]
 mod legibility;
@@ -54,6 +56,7 @@ fn draw(close_up: &CloseUp, blank: Drawing, spare: f64) -> Drawing {
         Content::Fences(fences) => fences::draw(fences, blank),
         Content::Counts(counts) => counts::draw(counts, blank, spare),
     };
+    let drawing = drawing.with_faults();
     if drawing.is_lesson { drawing.with_subject() } else { drawing }
 }
 

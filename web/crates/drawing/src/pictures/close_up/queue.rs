@@ -8,7 +8,7 @@ use kafka_lab_view::close_up::{Body, Job, JobState, QUEUE_SLOTS, Queue, Timer, W
 use kafka_lab_view::cluster::Entity;
 use kafka_lab_view::cluster::abbreviate;
 
-use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, shorten};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, owner, shorten};
 use super::tight::{self, Tightness};
 use crate::kit::key_fill;
 use crate::kit::machine::{CHIP_HEIGHT, ROW_BAND};
@@ -49,7 +49,7 @@ pub(super) fn draw(queue: &Queue, writer: Option<&Body>, mut drawing: Drawing, s
         let indent = writer.map_or(0.0, |_| inner * 0.34);
         if let Some(writer) = writer {
             drawing.add_chip(writer, Bounds { width: indent, ..line }, false);
-            drawing.add(writers_wire(line.bottom(), log.bounds.y));
+            add_writers_wire(&mut drawing, writer, [line.bottom(), log.bounds.y]);
         }
         add_counters(&mut drawing, queue, Bounds { x: line.x + indent, width: inner - indent, ..line });
         return Drawing { focus: Some(log.bounds), height, ..drawing };
@@ -63,13 +63,14 @@ pub(super) fn draw(queue: &Queue, writer: Option<&Body>, mut drawing: Drawing, s
     add_counters(&mut drawing, queue, rect(MARGIN, bottom + 4.0, inner, CHIP_HEIGHT));
     if let Some(writer) = writer {
         drawing.add_body(writer, rect(MARGIN, MARGIN, 270.0, BAND), Status::Beside, "");
-        drawing.add(writers_wire(MARGIN + BAND, log.bounds.y));
+        add_writers_wire(&mut drawing, writer, [MARGIN + BAND, log.bounds.y]);
     }
     Drawing { focus: Some(log.bounds), height: bottom + 34.0, ..drawing }
 }
 
-fn writers_wire(top: f64, bottom: f64) -> Shape {
-    tight::wire("wire/writer", Curve::vertical(point(52.0, top), point(52.0, bottom)), "cv-producer")
+fn add_writers_wire(drawing: &mut Drawing, writer: &Body, [top, bottom]: [f64; 2]) {
+    let curve = Curve::vertical(point(52.0, top), point(52.0, bottom));
+    drawing.add_curve("wire/writer", curve, "cv-producer", (owner(writer), drawing.host()));
 }
 
 /// Where the log and its records are.
@@ -109,6 +110,7 @@ fn add_log(drawing: &mut Drawing, queue: &Queue, top: f64, [columns, rows]: [usi
     };
     let start = queue.start_offset.map(|offset| format!("start offset {offset}")).unwrap_or_default();
     drawing.add_body(&queue.log, log, Status::Beside, &start);
+    drawing.stand_for(&queue.log.full_name(), drawing.host());
     for first in (0..rows).map(|row| row * columns) {
         drawing.add_track(&first.to_string(), Bounds { width: log.width - 2.0 * PADDING, ..cell(first) });
     }
@@ -250,10 +252,8 @@ fn add_workers(drawing: &mut Drawing, queue: &Queue, log: &Log, top: f64) -> f64
             let (from, x) = (point(cell.center().x, log.bounds.bottom()), slot.x + area.width / 2.0);
             let title = queue.group.as_ref().map_or(0.0, |it| width_px(&drawing.cast.label(&it.name), TextStyle::Name));
             let to = point(x, if x < group.x + title + 5.0 * PADDING { top } else { card.y });
-            drawing.add(
-                Curve::via(from, f64::midpoint(from.y, top), to)
-                    .wire(format!("wire/{name}/{}", job.offset), "cv-consumer"),
-            );
+            let (key, curve) = (format!("wire/{name}/{}", job.offset), Curve::via(from, from.y.midpoint(top), to));
+            drawing.add_curve(&key, curve, "cv-consumer", (owner(&worker.body), drawing.host()));
         }
     }
     held.into_iter().for_each(|(origin, shape)| drawing.add_from(origin, shape));

@@ -8,9 +8,10 @@ use kafka_lab_view::close_up::{Observer, Quorum, Voter};
 use kafka_lab_view::cluster::{Entity, Health};
 use kafka_lab_view::record_card::{Log, RecordLocation};
 
-use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, cross};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, owner};
+use super::election;
 use super::records::PlacedRecord;
-use super::tight::{self, Tightness, share, stretch};
+use super::tight::{Tightness, share, stretch};
 use crate::kit::machine::CHIP_HEIGHT;
 use crate::kit::wire::Curve;
 use crate::kit::{log, machine, record};
@@ -47,6 +48,8 @@ impl Layout {
         let width = (inner + GAP) / quorum.observers.len().max(1) as f64 - GAP;
         let line = rect(MARGIN, frame.bottom() + 40.0 + extra, inner, BAND + STATUS + 54.0 + drawing.foot(width));
         let sender_width = inner.min(400.0);
+        // The logs stay in place when an election starts.
+        let votes = election::width(false) - 6.0;
         Layout {
             head: head - 10.0,
             row,
@@ -56,7 +59,7 @@ impl Layout {
             band: BAND,
             squares: [12.0, 37.0].map(|y| BAND + STATUS + y),
             sender: rect((drawing.width - sender_width) / 2.0, line.bottom() + 24.0 + extra, sender_width, BAND),
-            ruler: Ruler::new(quorum, rect(MARGIN + head, 0.0, inner - head - PADDING, 46.0), CELL_MIN),
+            ruler: Ruler::new(quorum, rect(MARGIN + head + votes, 0.0, inner - head - votes - PADDING, 46.0), CELL_MIN),
         }
     }
 
@@ -75,7 +78,8 @@ impl Layout {
         let line = rect(EDGE, frame.bottom() + channel, inner, band + machine::LINE + 2.0 * SQUARES);
         // It reaches under the middle of every broker, so that its short wire is straight.
         let sender_width = (inner + 48.0 - inner / quorum.observers.len().max(1) as f64).clamp(240.0, inner);
-        let cells = rect(EDGE + head + 4.0, 0.0, inner - head - 4.0, (row.height - 4.0).clamp(32.0, 38.0));
+        let left = head + if quorum.election.is_some() { election::width(true) } else { 4.0 };
+        let cells = rect(EDGE + left, 0.0, inner - left, (row.height - 4.0).clamp(32.0, 38.0));
         Layout {
             head,
             row,
@@ -108,6 +112,12 @@ pub(super) fn draw(quorum: &Quorum, mut drawing: Drawing, spare: f64) -> Drawing
         }
         add_records(&mut drawing, quorum, voter, ruler, (layout.row(index), active));
     }
+    if let Some(it) = &quorum.election {
+        election::add(&mut drawing, it, |id| {
+            let row = layout.row(quorum.voters.iter().position(|voter| owner(&voter.body) == Some(id.into()))?);
+            Some(Bounds { x: row.x + layout.head, width: election::width(is_tight), ..row })
+        });
+    }
     for (broker, &area) in quorum.observers.iter().zip(&layout.brokers) {
         if is_tight {
             drawing.add_small_card(&broker.body, area, layout.band);
@@ -128,8 +138,8 @@ pub(super) fn draw(quorum: &Quorum, mut drawing: Drawing, spare: f64) -> Drawing
         if let Some((broker, area)) = quorum.observers.iter().zip(&layout.brokers).find(|it| Some(it.0.id) == *leader) {
             let to = point(area.center().x, area.bottom());
             let x = if is_tight { to.x } else { sender.center().x };
-            let class = if broker.body.health == Health::Up { "cv-producer" } else { "wire stalled" };
-            drawing.add(tight::wire("connection", Curve::vertical(point(x, sender.y), to), class));
+            let curve = Curve::vertical(point(x, sender.y), to);
+            drawing.add_curve("connection", curve, "cv-producer", (owner(body), Some(broker.id)));
         }
     }
     let focus = Some(Bounds { y: 0.0, height: frame.bottom(), ..layout.row });
@@ -237,16 +247,11 @@ fn add_uplink(drawing: &mut Drawing, broker: &Observer, area: Bounds) {
     let is_beside = drawing.is_lesson && drawing.tightness > Tightness::Bare;
     let slot = area.center() - point(SLOT / 2.0 - if is_beside { 10.0 } else { 0.0 }, 13.0);
     let x = if is_beside { slot.x - 12.0 } else { area.center().x };
-    let class = match () {
-        () if broker.is_cut_off => "wire cut",
-        () if broker.body.health == Health::Up => "wire control",
-        () => "wire stalled",
-    };
-    drawing.add(Curve::vertical(point(x, area.y), point(x, area.bottom())).wire(format!("wire/{}", broker.id), class));
-    if broker.is_cut_off {
-        let x = if drawing.is_lesson { x.min(slot.x - 10.0) } else { x };
-        drawing.add(cross(Shape::new(format!("cut/{}", broker.id), point(x, area.center().y), "")));
-    }
+    let curve = Curve::vertical(point(x, area.y), point(x, area.bottom()));
+    // The sign of a cut stays clear of the button.
+    let sign = point(if drawing.is_lesson { x.min(slot.x - 10.0) } else { x }, area.center().y);
+    let ends = (drawing.wiring.controller, Some(broker.id));
+    drawing.add_wire(curve.wire(format!("wire/{}", broker.id), "wire control"), |_| sign, ends);
     drawing.add_slot(actions::Target::Uplink(broker.id), slot, SLOT);
 }
 

@@ -8,13 +8,12 @@ use kafka_lab_view::close_up::{GroupLane, READ_SLOTS, Rebalance};
 use kafka_lab_view::cluster::Health;
 use kafka_lab_view::record_card::RecordLocation;
 
-use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, owner};
 use super::records::PlacedRecord;
-use super::tight::{self, Tightness, share, stretch};
+use super::tight::{Tightness, share, stretch};
 use crate::kit::key_fill::class_at;
 use crate::kit::machine::{Band, CHIP_HEIGHT, Icon};
-use crate::kit::wire::Curve;
-use crate::kit::wire::{self, Route};
+use crate::kit::wire::{Curve, Route};
 use crate::kit::{machine, record};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
@@ -30,6 +29,7 @@ const PERIOD_MS_MIN: i64 = 15_000;
 const GAP_WIDTH_MIN: f64 = 5.0;
 /// The height of the figures with their names under them.
 const FIGURES: f64 = 40.0;
+const SECOND_ROUND: &str = "for round 2";
 
 struct Layout {
     sender: Bounds,
@@ -129,6 +129,7 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
     } else {
         drawing.add_machine("topic", topic, ("cv-leading", Icon::Broker), ["partitions", ""]);
     }
+    drawing.stand_for("topic", drawing.host());
     if let Some(body) = &group.producer {
         let is_folded = is_tight && drawing.is_idle(body);
         if is_tight {
@@ -138,7 +139,7 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
         }
         let wire = Curve::vertical(point(52.0, sender.bottom()), point(52.0, topic.y));
         if !is_folded {
-            drawing.add(tight::wire("wire/writer", wire, "cv-producer"));
+            drawing.add_curve("wire/writer", wire, "cv-producer", (owner(body), drawing.host()));
         }
     }
     drawing.add_slot(Target::Group, point(vacancy.x, vacancy.y), vacancy.width);
@@ -190,24 +191,30 @@ fn add_member(drawing: &mut Drawing, group: &Rebalance, index: usize, layout: &L
 }
 
 fn add_figures(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
-    let figures = group.figures();
+    let mut figures = group.figures().to_vec();
+    // One line only has room for it in a wide picture.
+    let has_room = area.height >= FIGURES || area.width >= 480.0;
+    figures.extend(group.second_round().filter(|_| has_room).map(|time| (time, SECOND_ROUND)));
+    let count = figures.len() as f64;
     let value_width = |value: &str| width_px(value, TextStyle::Bold) + 3.0;
-    let places =
-        share(area, &figures.each_ref().map(|(value, name)| value_width(value) + width_px(name, TextStyle::Small)));
+    let widths = figures.iter().map(|(value, name)| value_width(value) + width_px(name, TextStyle::Small));
+    let places = share(area, &Vec::from_iter(widths));
     for (index, (value, name)) in figures.into_iter().enumerate() {
         let is_zero = value == "0" || value.starts_with("0 ") || value.starts_with("0.0");
         // On one line, the value ends where the name starts.
         let joint = places[index].center().x + (value_width(&value) - width_px(name, TextStyle::Small)) / 2.0;
-        let (key, value) = (
-            format!("figure/{name}"),
-            label(0.0, 0.0, value, if is_zero { "tone-good loud" } else { "tone-danger loud" }),
-        );
+        let tone = match () {
+            () if name == SECOND_ROUND => "tone-transaction loud",
+            () if is_zero => "tone-good loud",
+            () => "tone-danger loud",
+        };
+        let (key, value) = (format!("figure/{name}"), label(0.0, 0.0, value, tone));
         drawing.add(if area.height < FIGURES {
             Shape::new(key, point(joint - 3.0, area.y + 13.0), "")
                 .text(value.styled(TextStyle::Bold).right_aligned())
                 .text(label(3.0, 0.0, name.into(), "quiet"))
         } else {
-            Shape::new(key, point(area.x + area.width * (index as f64 + 0.5) / 3.0, area.y + 18.0), "")
+            Shape::new(key, point(area.x + area.width * (index as f64 + 0.5) / count, area.y + 18.0), "")
                 .text(value.styled(TextStyle::Large).centred())
                 .text(label(0.0, 17.0, name.into(), "quiet").centred())
         });
@@ -229,14 +236,13 @@ fn add_coordinator(drawing: &mut Drawing, group: &Rebalance, layout: &Layout) {
         let note = label(-10.0, 12.5, if is_narrow { state } else { "heartbeats" }.into(), "quiet").right_aligned();
         drawing.add(Shape::new("heartbeats".into(), top, "").text(note));
     }
+    let broker = drawing.wiring.group_coordinator;
+    drawing.stand_for("coordinator", broker);
     for (index, member) in group.members.iter().enumerate().rev() {
         let start = point(layout.member.right(), layout.member(index).y + layout.band / 2.0);
         let route = Route::new(start, &[point(top.x, start.y)], top, 10.0);
-        drawing.add(wire::line(
-            format!("session/{}", member.id),
-            &route,
-            if member.is_silent { "wire cut" } else { "wire control" },
-        ));
+        let class = if member.is_silent { "wire cut" } else { "wire control" };
+        drawing.add_route(&format!("session/{}", member.id), &route, class, (Some(member.id.into()), broker));
         if let Some(at) = member.heard_at.filter(|at| group.period.end - at < HEARTBEAT_MS) {
             let place = route.at((group.period.end - at) as f64 / HEARTBEAT_MS as f64);
             drawing.add(
@@ -293,7 +299,8 @@ fn add_wires(drawing: &mut Drawing, group: &Rebalance, lane: &GroupLane, from: P
             _ => "wire cut",
         };
         let to = point(layout.member.x, layout.member(place).center().y);
-        drawing.add(Curve::horizontal(from, to).wire(format!("wire/{index}/{}", member.id), class));
+        let ends = (Some(member.id.into()), drawing.wiring.host(lane.partition));
+        drawing.add_curve(&format!("wire/{index}/{}", member.id), Curve::horizontal(from, to), class, ends);
     }
     if lane.reader.is_none() && lane.claimants.is_empty() {
         let end = Shape::new(format!("loose/{index}"), point(from.x + 22.0, from.y), "tone-danger");
@@ -325,8 +332,13 @@ fn add_chart(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
                 [&name, machine::short_name(&name)].into_iter().find(|it| width_px(it, TextStyle::Small) <= room);
             chart = chart.text(label(x(period.start) + 7.0, y + 11.0, name.unwrap_or_default().into(), "cell-key"));
         }
-        for gap in lane.gaps.iter().map(bar) {
-            chart = chart.rect(Bounds { width: gap.width.max(GAP_WIDTH_MIN), ..gap }, 0.0, "tone-fill");
+        for gap in &lane.gaps {
+            let (area, is_second) = (bar(gap), lane.second_rounds.contains(gap));
+            let fill = if is_second { "tone-transaction tone-fill" } else { "tone-fill" };
+            chart = chart.rect(Bounds { width: area.width.max(GAP_WIDTH_MIN), ..area }, 0.0, fill);
+            let fits = |text: &&str| is_second && width_px(text, TextStyle::Small) + 6.0 <= area.width;
+            let words = ["waits for round 2", SECOND_ROUND].into_iter().find(fits).unwrap_or_default();
+            chart = chart.text(label(area.center().x, y + 11.0, words.into(), "tag-text").centred());
         }
         chart = chart
             .text(label(-6.0, y + 11.0, lane.partition.index.to_string(), "quiet").right_aligned())

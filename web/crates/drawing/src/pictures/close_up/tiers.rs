@@ -4,14 +4,13 @@ use std::ops::Range;
 
 use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::{Body, Reader, Segment, Shelf, Tiers};
-use kafka_lab_view::cluster::Entity;
-use kafka_lab_view::cluster::Health;
+use kafka_lab_view::cluster::{Entity, Health, KeyColours};
 
-use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around};
+use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around, owner};
 use super::tight::{self, Tightness};
 use crate::host::Button;
 use crate::kit::machine::{CHIP_HEIGHT, ROW_BAND};
-use crate::kit::wire::{self, Route};
+use crate::kit::wire::Route;
 use crate::kit::{key_fill, record};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
@@ -87,7 +86,8 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
         if let Some(leader) = tiers.leader.map(row) {
             let [from, to] = [leader, area].map(|it| point(it.right(), it.y + BAND / 2.0));
             let route = Route::new(from, &[point(width - 2.0, from.y), point(width - 2.0, to.y)], to, 6.0);
-            drawing.add(wire::line(format!("wire/{}", reader.body.name), &route, "cv-consumer"));
+            let ends = (owner(&reader.body), drawing.host());
+            drawing.add_route(&format!("wire/{}", reader.body.name), &route, "cv-consumer", ends);
         }
         bottom = area.bottom();
     }
@@ -134,7 +134,7 @@ fn add_writer(drawing: &mut Drawing, writer: &Body, leader: Option<Bounds>, has_
     let Some(leader) = leader else { return };
     let [from, to] = [band.y, leader.y + shift].map(|y| point(MARGIN, y + BAND / 2.0));
     let route = Route::new(from, &[point(2.0, from.y), point(2.0, to.y)], to, 6.0);
-    drawing.add(wire::line("wire/writer".into(), &route, "cv-producer"));
+    drawing.add_route("wire/writer", &route, "cv-producer", (owner(writer), drawing.host()));
 }
 
 /// One for each segment if all are wide enough, or else one for the row.
@@ -225,7 +225,9 @@ fn segment(shape: Shape, it: &Segment, Bounds { width, height, .. }: Bounds, is_
         let x = inset + (offset - it.offsets.start) as f64 * pitch;
         shape = match pitch {
             5.0.. => record::chip(shape, rect(x + 0.75, 3.0, pitch - 1.5, height - 6.0), *key, false),
-            _ => shape.rect(rect(x, 3.0, pitch, height - 6.0), 0.0, key_fill::hue_of_hash(*key).face),
+            _ => {
+                shape.rect(rect(x, 3.0, pitch, height - 6.0), 0.0, key_fill::hue_of_hash(KeyColours::USUAL, *key).face)
+            }
         };
     }
     let outline = match (it.is_open, is_remote) {

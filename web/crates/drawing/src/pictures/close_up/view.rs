@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use crate::caption::{caption_links, publish_caption};
 use crate::sentence::with_identifiers;
+use kafka_lab_sim::command::Link;
 use kafka_lab_view::actions::menu::Target;
 use kafka_lab_view::close_up::CloseUp;
 use kafka_lab_view::record_card::RecordLocation;
@@ -21,6 +22,7 @@ use crate::paint::viewport::Viewport;
 pub struct Press {
     pub target: Option<Target>,
     pub record: Option<RecordLocation>,
+    pub link: Option<Link>,
     /// The button's bounds in the viewport.
     pub anchor: Bounds,
 }
@@ -65,7 +67,7 @@ pub fn CloseUpView(
     });
     let on_press = Callback::new(move |ButtonPress { button, at, anchor }| {
         let record = drawn.read_value().pressed_record(&button, at);
-        on_select.run(Press { target: button.target, record, anchor });
+        on_select.run(Press { target: button.target, record, link: button.link, anchor });
     });
     let caption = Memo::new(move |_| frame.read().caption.clone());
     publish_caption(move || caption.get());

@@ -70,7 +70,13 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
         );
     }
     let curve = |flow: &Flow| route(&places, (flow.link.from, flow.link.to), channel);
-    drawing.shapes.extend(zones.flows.iter().filter_map(|flow| Some(wire(flow, curve(flow)?))));
+    for (flow, curve) in zones.flows.iter().filter_map(|flow| Some((flow, curve(flow)?))) {
+        let ends = match (flow.link.from, flow.link.to) {
+            (other, Endpoint::Broker(broker)) | (Endpoint::Broker(broker), other) => (Some(other), Some(broker)),
+            _ => (None, None),
+        };
+        drawing.add_wire(wire(flow, curve), |t| curve.at(t), ends);
+    }
     for (resident, bounds) in &places {
         match (is_tight, bounds.height <= BAND) {
             (true, true) => drawing.add_chip(&resident.body, *bounds, false),

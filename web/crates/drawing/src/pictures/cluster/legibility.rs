@@ -19,6 +19,12 @@ fn assert_apart(things: &[(&str, Bounds)], picture: Bounds) {
     assert_eq!(collisions(things), [""; 0], "in {picture:?}");
 }
 
+/// What a lesson draws in a box of this size, without the records that are on their way.
+#[must_use]
+pub fn lesson_picture(frame: &ClusterFrame, size: (f64, f64)) -> Vec<Shape> {
+    layers::still(&frame.state, &Layout::with_pins(&frame.state, size, true, &[]))
+}
+
 /// # Panics
 /// At one of these sizes, texts or buttons collide, or leave their boxes.
 pub fn assert_legible_at(frame: &ClusterFrame, pins: &[Pin], sizes: &[(f64, f64)]) {

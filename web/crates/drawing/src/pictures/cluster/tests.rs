@@ -144,7 +144,7 @@ fn a_frozen_leader_does_not_know_that_it_was_replaced() {
 
 #[test]
 fn a_cut_link_leaves_followers_behind() {
-    check("cut 1-2\nwait 4s", "behind", "cv-cut", "Broker 1 can no longer reach broker 2.");
+    check("cut 1-2\nwait 4s", "behind", "wire cut", "Broker 1 can no longer reach broker 2.");
     check("cut 1-2\nwait 9s", "needs broker 2", "cv-missing", "can't commit until broker 2 catches up");
 }
 
@@ -245,8 +245,22 @@ fn a_small_window_turns_to_what_has_failed_or_arrived() {
 }
 
 #[test]
-fn a_dead_replica_lines_up_with_its_leader() {
-    let frame = play(&[SHOP, "traffic checkout topic=orders rate=40 keys=20\nwait 5s\ncrash 1\nwait 15s"]);
+fn a_dead_brokers_logs_stay_as_they_were() {
+    let records = |wait: &str| {
+        let frame = play(&[SHOP, "traffic checkout topic=orders rate=40 keys=20\nwait 5s\ncrash 1", wait]);
+        let (layout, broker) = (Layout::new(&frame.state, 1440.0, 600.0), &frame.state.brokers[0]);
+        let rows = broker.replicas.iter().zip(&layout.card(broker.node.entity).unwrap().tiles);
+        Vec::from_iter(
+            rows.map(|(row, tile)| row.tail.iter().rfind(|it| tile.cell(it.offset).is_some()).map(|it| it.offset)),
+        )
+    };
+    assert!(records("wait 1").iter().all(Option::is_some));
+    assert_eq!(records("wait 20s"), records("wait 1"));
+}
+
+#[test]
+fn a_frozen_replica_lines_up_with_its_leader() {
+    let frame = play(&[SHOP, "traffic checkout topic=orders rate=40 keys=20\nwait 5s\nfreeze 1\nwait 15s"]);
     let layout = Layout::new(&frame.state, 1440.0, 600.0);
     let tiles = Vec::from_iter(layout.cards.iter().flat_map(|card| &card.tiles));
     assert_eq!((tiles.len(), tiles.iter().filter(|tile| tile.leads && tile.window.start > 0).count()), (9, 3));

@@ -1,10 +1,10 @@
 //! Draws instruments side by side, wrapped to a width.
 
-use kafka_lab_view::cast::Cast;
+use kafka_lab_view::cluster::KeyColours;
 use kafka_lab_view::frame::picture::{Chip, Counter, Instrument, Knob, Parcel, Row, Tone};
 
 use super::epoch_stamp;
-use super::layout::{Detail, Metrics, host_key};
+use super::layout::{Detail, Layout, Metrics, host_key};
 use crate::kit::key_fill;
 use crate::kit::mark;
 use crate::kit::record::{self, tone_class};
@@ -62,9 +62,9 @@ impl Block {
 }
 
 /// `host` keeps the shapes' keys apart from those of other bodies.
-pub(super) fn draw(host: &Host, instruments: &[Instrument], width: f64, metrics: &Metrics, cast: &Cast) -> Block {
+pub(super) fn draw(host: &Host, instruments: &[Instrument], width: f64, metrics: &Metrics, layout: &Layout) -> Block {
     let blocks = instruments.iter().enumerate().map(|(index, instrument)| {
-        let pen = Pen { host, index, width, metrics };
+        let pen = Pen { host, index, width, metrics, colours: &layout.key_colours };
         match instrument {
             Instrument::Counter(counter) if metrics.detail.is_some() => pen.inline_counter(counter),
             Instrument::Counter(counter) => pen.counter(0, counter),
@@ -77,7 +77,7 @@ pub(super) fn draw(host: &Host, instruments: &[Instrument], width: f64, metrics:
             Instrument::Table { label, rows, slots } => pen.titled(label, Tone::Quiet, pen.table(rows, *slots)),
             Instrument::Chips { label, chips } => pen.chips(label, chips),
             Instrument::Note { text, tone } => pen.text(text, TextStyle::Bold, *tone),
-            Instrument::EpochCounter(ticks) => epoch_stamp::counter(ticks, width, metrics, cast),
+            Instrument::EpochCounter(ticks) => epoch_stamp::counter(ticks, width, metrics, layout.naming().cast),
             Instrument::EpochStamp(epoch) => epoch_stamp::of_leader(*epoch),
         }
     });
@@ -95,6 +95,7 @@ struct Pen<'a> {
     index: usize,
     width: f64,
     metrics: &'a Metrics,
+    colours: &'a KeyColours,
 }
 
 impl Pen<'_> {
@@ -245,7 +246,7 @@ impl Pen<'_> {
         let key = format!("parcel/{}/{name}", host_key(self.host));
         let (cell_width, cell_height) = (area.width, area.height);
         let width = width_px(&parcel.note, TextStyle::Small).min(52.0).max(cell_width);
-        let mut shape = record::parcel(key, point((width - cell_width) / 2.0, 0.0), parcel, area);
+        let mut shape = record::parcel(self.colours, key, point((width - cell_width) / 2.0, 0.0), parcel, area);
         if matches!(self.host, Host::Node(Endpoint::Producer(_))) {
             shape.role = Role::Unsent;
         }
@@ -300,8 +301,11 @@ impl Pen<'_> {
         let mut shape = self.shape("pile", tone).text(number);
         for index in 0..(count.max(0) as usize).min(2 * ((width - left - 5.0) / PITCH) as usize) {
             let square = rect(left + 6.0 + (index / 2) as f64 * PITCH, (1 - index % 2) as f64 * PITCH, 9.5, 9.5);
-            shape =
-                shape.rect(square, 1.5, keys.get(index).map_or("tone-fill", |key| key_fill::swatch(key.as_deref())));
+            shape = shape.rect(
+                square,
+                1.5,
+                keys.get(index).map_or("tone-fill", |key| key_fill::hue_in(self.colours, key.as_deref()).swatch),
+            );
         }
         Block::of(shape, width, 22.0)
     }
@@ -334,7 +338,11 @@ impl Pen<'_> {
             let shape = Shape::new(row_key(self.host, &row.key), Point::default(), tone_class(row.tone))
                 .with_role(Role::TableRow)
                 .rect(rect(0.0, 0.0, width, row_px), 6.0, "table-row")
-                .rect(rect(4.0, row_px / 2.0 - 6.0, 12.0, 12.0), 3.0, key_fill::swatch(Some(&row.key)))
+                .rect(
+                    rect(4.0, row_px / 2.0 - 6.0, 12.0, 12.0),
+                    3.0,
+                    key_fill::hue_in(self.colours, Some(&row.key)).swatch,
+                )
                 .text(label(20.0, baseline, key, "tone-fill").styled(style))
                 .text(label(width - 6.0, baseline, value, "tone-fill").styled(style).right_aligned());
             block.add(Block::of(shape, width, row_px), 0.0, line as f64 * row_px);

@@ -25,6 +25,7 @@ use std::ops::Range;
 
 use kafka_lab_model::ids::{Endpoint, Names, Offset, Tick};
 use kafka_lab_view::cast::Cast;
+use kafka_lab_view::cluster::KeyColours;
 use kafka_lab_view::frame::picture::Host;
 use kafka_lab_view::frame::{Frame, Tape, TapeId, Term};
 use kafka_lab_view::mentions::Mentions;
@@ -155,6 +156,7 @@ pub struct Layout {
     /// The frame's names, which text needs before it can be measured.
     pub names: Names,
     cast: Cast,
+    pub(super) key_colours: KeyColours,
     pub size: SizeClass,
     pub metrics: Metrics,
     pub fit: Fit,
@@ -218,6 +220,7 @@ impl Layout {
         let mut layout = Layout {
             names: frame.names.clone(),
             cast: frame.picture.cast.clone(),
+            key_colours: frame.picture.key_colours.clone(),
             size,
             metrics: metrics.fitted(frame),
             has_buttons: view.has_buttons && (metrics.detail.is_none() || view.width_px >= Metrics::SLOTS_MIN_PX),

@@ -23,6 +23,11 @@ const TRANSACTION: &str = "cv-transaction";
 const TIE: &str = "both count, or neither";
 
 pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
+    for ledger in [&fences.input, &fences.output] {
+        drawing.stand_for(&format!("topic/{}", ledger.name), drawing.wiring.host(ledger.partition));
+    }
+    drawing.stand_for("coordinator", drawing.wiring.transaction_coordinator);
+    drawing.stand_for("group", drawing.wiring.group_coordinator);
     if drawing.tightness > Tightness::Full {
         return compact::draw(fences, drawing);
     }
@@ -36,7 +41,8 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
             true => Curve::horizontal(point(area.right(), area.center().y), point(input.x, area.center().y)),
             false => Curve::vertical(point(60.0, area.bottom()), point(60.0, input.y)),
         };
-        drawing.add(curve.wire("wire/source".into(), "cv-producer"));
+        let ends = (owner(source), drawing.wiring.host(fences.input.partition));
+        drawing.add_curve("wire/source", curve, "cv-producer", ends);
     }
     if layout.has_transactions {
         add_coordinators(&mut drawing, fences, &layout);
@@ -45,7 +51,7 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
     }
     for (program, area) in fences.programs.iter().zip(&layout.programs) {
         add_program(&mut drawing, program, *area);
-        add_wires(&mut drawing, program, *area, &layout);
+        add_wires(&mut drawing, fences, program, *area, &layout);
     }
     fences.gates.iter().for_each(|gate| requests::add_gate(&mut drawing, fences, gate, &layout));
     let is_about_offset = requests::add_requests(&mut drawing, fences, &layout) || fences.pending.is_some();
@@ -61,17 +67,11 @@ fn look(program: &Program) -> (&'static str, Icon) {
     if program.is_zombie { ("cv-fenced", Icon::Frozen) } else { style(&program.writer) }
 }
 
-/// The class of one of a program's wires, which is `usual` unless something is wrong with it or it is idle.
-fn wire_class(program: &Program, carries_records: bool, usual: &'static str) -> &'static str {
-    match () {
-        () if program.writer.health != Health::Up => "wire stalled",
-        () if program.is_cut_off && carries_records => "wire cut",
-        // With two programs, the wires that matter stand out.
-        () if !program.is_reading && program.requests.iter().all(|it| it.progress == Progress::Handled) => {
-            "wire unused"
-        }
-        () => usual,
-    }
+/// The class of one of a program's wires, which is `usual` unless it is idle.
+fn wire_class(program: &Program, usual: &'static str) -> &'static str {
+    // With two programs, the wires that matter stand out.
+    let is_idle = !program.is_reading && program.requests.iter().all(|it| it.progress == Progress::Handled);
+    if is_idle || program.writer.health != Health::Up { "wire unused" } else { usual }
 }
 
 /// Its producer's state and button, and then its consumer's.
@@ -100,11 +100,16 @@ fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
     drawing.add_button(reader, Bounds { y: area.y + BAND + half, height: half, ..area });
 }
 
-fn add_route(drawing: &mut Drawing, key: String, route: &Route, class: &'static str) {
-    drawing.add(route.ends().into_iter().fold(wire::line(key, route, class), wire::port));
+fn with_ports(key: String, route: &Route, class: &'static str) -> Shape {
+    route.ends().into_iter().fold(wire::line(key, route, class), wire::port)
 }
 
-fn add_wires(drawing: &mut Drawing, program: &Program, area: Bounds, layout: &Layout) {
+/// A line that is no link between two processes.
+fn add_route(drawing: &mut Drawing, key: String, route: &Route, class: &'static str) {
+    drawing.add(with_ports(key, route, class));
+}
+
+fn add_wires(drawing: &mut Drawing, fences: &Fences, program: &Program, area: Bounds, layout: &Layout) {
     let (input, id) = (layout.input, program.id);
     let reads = match layout.is_wide {
         true => {
@@ -114,23 +119,33 @@ fn add_wires(drawing: &mut Drawing, program: &Program, area: Bounds, layout: &La
         false => Route::new(point(area.center().x, input.bottom()), &[], point(area.center().x, area.y), 0.0),
     };
     if program.is_reading {
-        add_route(drawing, format!("reads/{id}"), &reads, "cv-consumer");
+        let ends = (owner(&program.reader), drawing.wiring.host(fences.input.partition));
+        drawing.add_wire(with_ports(format!("reads/{id}"), &reads, "cv-consumer"), |t| reads.at(t), ends);
     }
     let [records, offsets] = [false, true].map(|is_offset| layout.port(area, is_offset));
     let coordinator = point(layout.coordinator.x, layout.coordinator.y + BAND / 2.0);
     let wires = [
-        ("records", records, layout.entrance(false), "cv-producer"),
-        ("transaction", records.lerp(offsets, 0.5), coordinator, "cv-transaction is-thin"),
-        ("offsets", offsets, layout.entrance(true), "cv-producer"),
+        ("records", records, layout.entrance(false), "cv-producer", drawing.host()),
+        (
+            "transaction",
+            records.lerp(offsets, 0.5),
+            coordinator,
+            "cv-transaction is-thin",
+            drawing.wiring.transaction_coordinator,
+        ),
+        ("offsets", offsets, layout.entrance(true), "cv-producer", drawing.wiring.group_coordinator),
     ];
-    for (lane, (name, from, to, class)) in (1_u8..).zip(wires).take(if program.is_transactional { 3 } else { 1 }) {
+    for (lane, (name, from, to, class, broker)) in
+        (1_u8..).zip(wires).take(if program.is_transactional { 3 } else { 1 })
+    {
         let (x, y) = (to.x - 2.0 - 8.0 * f64::from(lane), layout.output.y - 5.0 * f64::from(lane));
         let via = match layout.is_wide {
             true => vec![point(x, from.y), point(x, to.y)],
             false => vec![point(from.x, y), point(x, y), point(x, to.y)],
         };
-        let class = wire_class(program, lane == 1, class);
-        add_route(drawing, format!("{name}/{id}"), &Route::new(from, &via, to, 12.0), class);
+        let route = Route::new(from, &via, to, 12.0);
+        let shape = with_ports(format!("{name}/{id}"), &route, wire_class(program, class));
+        drawing.add_wire(shape, |t| route.at(t), (Some(id.into()), broker));
     }
 }
 

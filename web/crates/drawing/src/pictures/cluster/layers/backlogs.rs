@@ -1,6 +1,6 @@
 //! The records that wait at each client, and how their number has changed.
 
-use kafka_lab_view::cluster::{Client, ClusterState, Health, KeyHash, RECORDS_MAX, TREND_SAMPLES};
+use kafka_lab_view::cluster::{Client, ClusterState, Health, KeyColours, KeyHash, RECORDS_MAX, TREND_SAMPLES};
 
 use crate::kit::{log, machine, record};
 use crate::paint::path::Path;
@@ -11,14 +11,17 @@ use crate::pictures::cluster::layout::{Card, Layout, TRAY_PITCH, rect};
 const TREND_RECORDS_MIN: i64 = 20;
 
 pub(super) fn records(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
-    state.clients().filter_map(|client| Some(backlog(client, layout.card(client.node.entity)?))).collect()
+    state
+        .clients()
+        .filter_map(|client| Some(backlog(client, layout.card(client.node.entity)?, &state.key_colours)))
+        .collect()
 }
 
 /// Trays that fill with records, or a bar if there is no room for one.
-fn backlog(client: &Client, card: &Card) -> Shape {
+fn backlog(client: &Client, card: &Card, colours: &KeyColours) -> Shape {
     let shape = Shape::new(format!("backlog/{}", client.node.full_name()), card.origin(), "cv-backlog");
     if let Some(bounds) = card.tray {
-        return tray(shape, bounds, &client.backlog.keys);
+        return tray(shape, bounds, &client.backlog.keys, colours);
     }
     if card.queues.is_empty() && !client.backlog.delayed.is_empty() && client.node.session.is_none() {
         let share = client.backlog.keys.len() as f64 / f64::from(RECORDS_MAX);
@@ -26,18 +29,18 @@ fn backlog(client: &Client, card: &Card) -> Shape {
         return shape.rect(bar, 1.5, "cv-warning");
     }
     card.queues.iter().zip(&client.queues).fold(shape, |shape, ((_, bounds), (_, keys))| {
-        tray(log::narrow_track(shape, Bounds { height: TRAY_PITCH - 3.0, ..*bounds }), *bounds, keys)
+        tray(log::narrow_track(shape, Bounds { height: TRAY_PITCH - 3.0, ..*bounds }), *bounds, keys, colours)
     })
 }
 
-fn tray(mut shape: Shape, bounds: Bounds, keys: &[Option<KeyHash>]) -> Shape {
+fn tray(mut shape: Shape, bounds: Bounds, keys: &[Option<KeyHash>], colours: &KeyColours) -> Shape {
     let rows = (bounds.height / TRAY_PITCH) as u8;
     let columns = (((bounds.width + 3.0) / TRAY_PITCH) as u8).min(RECORDS_MAX / rows);
     let corner = |slot| point(f64::from(slot % columns) * TRAY_PITCH, f64::from(slot / columns) * TRAY_PITCH);
     let corners = (0..rows * columns).map(|slot| point(bounds.x, bounds.y) + corner(slot));
     for (at, key) in corners.zip(keys) {
         let cell = rect(at.x, at.y, TRAY_PITCH - 3.0, TRAY_PITCH - 3.0);
-        shape = record::chip(shape, cell, *key, false);
+        shape = record::chip_in(colours, shape, cell, *key, false);
     }
     shape
 }

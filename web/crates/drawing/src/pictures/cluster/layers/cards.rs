@@ -3,7 +3,7 @@
 use kafka_lab_view::cluster::{ClusterState, Entity, Health, Node, Note};
 
 use crate::kit::machine::{self, Band, Density, Icon};
-use crate::kit::{button, mark};
+use crate::kit::{button, fault, mark};
 use crate::paint::shape::{Point, Role, Shape, point};
 use crate::paint::subject::endpoint;
 use crate::pictures::cluster::layout::{Card, Layout, rect};
@@ -54,5 +54,7 @@ fn node_shapes(node: &Node, card: &Card) -> Vec<Shape> {
     let slot = card.slot.zip(endpoint(node.entity)).map(|(area, owner)| {
         button::slot(owner.into(), area.moved(card.origin()), if area.y < plate.height { class } else { button::PLAIN })
     });
-    [card.lines.iter().cloned().fold(shape, Shape::text), name].into_iter().chain(slot).collect()
+    let is_slow = node.notes.iter().any(|note| matches!(note, Note::SlowDisk(_) | Note::SlowLink(_)));
+    let badge = is_slow.then(|| fault::slow_badge(&node.full_name(), card.bounds));
+    [card.lines.iter().cloned().fold(shape, Shape::text), name].into_iter().chain(slot).chain(badge).collect()
 }

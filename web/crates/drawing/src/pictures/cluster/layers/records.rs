@@ -1,11 +1,11 @@
 //! Records on the move. Their positions depend only on the time, so they pause and rewind with the run.
 
 use kafka_lab_model::ids::{Endpoint, Tick};
-use kafka_lab_view::cluster::{ClusterFrame, HOP_MS, Transfer};
+use kafka_lab_view::cluster::{ClusterFrame, HOP_MS, KeyColours, Transfer};
 
 use super::cross;
 use super::wires::Course;
-use crate::kit::record::chip;
+use crate::kit::record::chip_in;
 use crate::paint::shape::{Point, Shape};
 use crate::pictures::cluster::layout::{Card, Layout, rect};
 
@@ -34,7 +34,7 @@ pub(crate) fn moving(frame: &ClusterFrame, now: Tick, layout: &Layout, motion: b
         let size_max = if layout.is_stacked { 12.0 } else { RECORD_PX_MAX };
         let size =
             tile.and_then(|tile| tile.cell(tile.window.start)).map_or(10.0, |cell| cell.width.clamp(10.0, size_max));
-        records.push(record(transfer, at, size));
+        records.push(record(transfer, at, size, &frame.state.key_colours));
     }
     shapes.append(&mut records);
     shapes
@@ -62,7 +62,7 @@ fn destination(transfer: &Transfer, card: &Card) -> Option<Shape> {
 }
 
 /// Several records travel as a small stack.
-fn record(transfer: &Transfer, at: Point, size: f64) -> Shape {
+fn record(transfer: &Transfer, at: Point, size: f64, colours: &KeyColours) -> Shape {
     let class = match (transfer.from, transfer.to) {
         (Endpoint::Producer(_), _) => "cv-record cv-producer",
         (_, Endpoint::Consumer(_)) => "cv-record cv-consumer",
@@ -71,7 +71,7 @@ fn record(transfer: &Transfer, at: Point, size: f64) -> Shape {
     let mut shape = Shape::new(format!("record/{}", transfer.id), at, class).fixed();
     for (depth, key) in transfer.keys.iter().enumerate().rev() {
         let top = -size / 2.0 - 3.0 * depth as f64;
-        shape = chip(shape, rect(-size / 2.0, top, size, size), *key, false);
+        shape = chip_in(colours, shape, rect(-size / 2.0, top, size, size), *key, false);
     }
     if transfer.dropped { shape.path(cross(Point::default(), 4.0), "cv-cross") } else { shape }
 }

@@ -1,6 +1,8 @@
 //! Each replica: a chip that shows its role, the end of its log, and its most important note.
 
-use kafka_lab_view::cluster::{Cell, ClusterState, Health, Note, RecordKind, ReplicaRole, ReplicaRow, Tone};
+use kafka_lab_view::cluster::{
+    Cell, ClusterState, Health, KeyColours, Note, RecordKind, ReplicaRole, ReplicaRow, Tone,
+};
 use kafka_lab_view::frame::Term;
 
 use super::cross;
@@ -31,7 +33,13 @@ pub(super) fn rows(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
                 let (key, at) = (format!("offset/{}/{offset}", broker.node.name), point(cell.center().x, cell.y - 4.0));
                 shapes.extend((offset % step == 0).then(|| log::offset(key, at + card.origin(), offset.to_string())));
             }
-            let shape = records(chip(shape, row, tile), row, tile, !is_down && state.shows(Term::Committed));
+            let shape = records(
+                chip(shape, row, tile),
+                row,
+                tile,
+                !is_down && state.shows(Term::Committed),
+                &state.key_colours,
+            );
             shapes.push(note(marks(shape, row, tile, state), row, tile));
         }
     }
@@ -53,11 +61,11 @@ fn chip(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
 }
 
 /// With `has_stripes`, a record is striped until this replica knows that it is committed.
-fn records(mut shape: Shape, row: &ReplicaRow, tile: &Tile, has_stripes: bool) -> Shape {
+fn records(mut shape: Shape, row: &ReplicaRow, tile: &Tile, has_stripes: bool, colours: &KeyColours) -> Shape {
     shape = tile.records().into_iter().fold(shape, log::narrow_track);
     for cell in &row.tail {
         let Some(bounds) = tile.cell(cell.offset) else { continue };
-        shape = record(shape, cell, bounds, has_stripes && cell.offset >= row.high_watermark);
+        shape = record(shape, cell, bounds, has_stripes && cell.offset >= row.high_watermark, colours);
     }
     shape
 }
@@ -81,8 +89,8 @@ fn marks(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) 
     }
 }
 
-fn record(shape: Shape, cell: &Cell, bounds: Bounds, is_striped: bool) -> Shape {
-    let chip = |shape| record::chip(shape, bounds, cell.key, is_striped);
+fn record(shape: Shape, cell: &Cell, bounds: Bounds, is_striped: bool, colours: &KeyColours) -> Shape {
+    let chip = |shape| record::chip_in(colours, shape, bounds, cell.key, is_striped);
     match cell.kind {
         // A copy that the leader lacks isn't necessarily lost: its producer may send it again.
         _ if cell.diverged => shape.rect(bounds, 3.0, "cv-diverged"),

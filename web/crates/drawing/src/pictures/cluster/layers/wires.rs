@@ -3,7 +3,7 @@
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_view::cluster::{ClusterState, Entity, Health, ReplicaRole};
 
-use super::cross;
+use crate::kit::fault;
 use crate::kit::wire::{Curve, Route, port};
 use crate::paint::path::Path;
 use crate::paint::shape::{Point, Role, Shape, point};
@@ -86,13 +86,22 @@ pub(super) fn connections(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
             let Some((broker, target)) = broker.zip(layout.card(Entity::Broker(*leader))) else { continue };
             let is_stalled = [&broker.node, &client.node].iter().any(|node| node.health != Health::Up)
                 || is_producer && client.backlog.delayed.contains(partition);
-            let (path, ends) = Course::new(layout, card, target, *partition).path_and_ends();
+            let course = Course::new(layout, card, target, *partition);
+            let (path, ends) = course.path_and_ends();
             if add_once(&mut drawn, (ends, is_stalled)) {
-                let class = if is_producer { "cv-producer" } else { "cv-consumer" };
+                let is_cut = is_cut(state, card.entity, target.entity);
+                let (class, is_stalled) = match () {
+                    () if is_cut => (fault::CUT, false),
+                    () if is_producer => ("cv-producer", is_stalled),
+                    () => ("cv-consumer", is_stalled),
+                };
                 let line = Shape::new(format!("wire/{name}/{partition}"), Point::default(), class)
                     .with_role(Role::Wire)
                     .path(path, if is_stalled { "wire-line cv-wire cv-stalled" } else { "wire-line cv-wire" });
                 shapes.push(ends.into_iter().fold(line, port));
+                if is_cut {
+                    shapes.push(fault::sign(format!("sign/{name}/{partition}"), course.at(0.5), fault::CUT));
+                }
             }
         }
     }
@@ -161,27 +170,27 @@ fn is_cut(state: &ClusterState, a: Entity, b: Entity) -> bool {
     state.broken_links.iter().any(|link| [(a, b), (b, a)].contains(&(link.from.into(), link.to.into())))
 }
 
-/// Links to controllers would run across other boxes, so they are only drawn as a severed stub.
+/// The cut links that aren't a client's connection. Those to controllers would run across other boxes, so they are
+/// only drawn as a badge on the machine that has lost them.
 pub(super) fn broken(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
-    let is_controller = |card: &Card| matches!(card.entity, Entity::Controller(_));
-    let mut shape = Shape::new("broken-links".into(), Point::default(), "cv-broken");
-    let mut marks = Vec::new();
+    let connects = |client: Entity, broker: Entity| {
+        let mut connections = state.clients().filter(|it| it.node.entity == client).flat_map(|it| &it.connections);
+        connections.any(|(_, leader)| broker == Entity::Broker(*leader))
+    };
+    let (mut shapes, mut badged) = (Vec::new(), Vec::new());
     for link in &state.broken_links {
         let (Some(from), Some(to)) = (layout.card(link.from.into()), layout.card(link.to.into())) else { continue };
-        if is_controller(from) || is_controller(to) {
-            for card in [from, to].into_iter().filter(|card| !is_controller(card)) {
-                let start = point(card.bounds.right(), card.bounds.y + 14.0);
-                shape = shape.path(Path::at(start.x, start.y).glyph("q16 0 16 -16"), "cv-cut");
-                marks.push(point(start.x + 16.0, start.y - 16.0));
+        if [from, to].iter().any(|card| matches!(card.entity, Entity::Controller(_))) {
+            let count = |end| state.broken_links.iter().filter(|it| it.from == end || it.to == end).count();
+            let (end, card) = if count(link.from) >= count(link.to) { (link.from, from) } else { (link.to, to) };
+            if add_once(&mut badged, end) {
+                shapes.push(fault::cut_off_badge(&end.to_string(), card.bounds));
             }
-        } else {
+        } else if !connects(from.entity, to.entity) && !connects(to.entity, from.entity) {
             let curve = between(layout, from, to);
-            shape = shape.path(curve.path(), "cv-cut");
-            marks.push(curve.at(0.5));
+            shapes.push(curve.wire(format!("cut/{link}"), fault::CUT));
+            shapes.push(fault::sign(format!("sign/{link}"), curve.at(0.5), fault::CUT));
         }
     }
-    let mark = |shape: Shape, at: Point| {
-        shape.rect(grow(rect(at.x, at.y, 0.0, 0.0), 7.5), 7.5, "cv-danger").path(cross(at, 3.0), "cv-cross")
-    };
-    vec![marks.into_iter().fold(shape, mark)]
+    shapes
 }

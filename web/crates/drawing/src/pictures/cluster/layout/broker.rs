@@ -68,6 +68,8 @@ pub(crate) struct Tile {
     pub partition: PartitionId,
     /// The metadata names it as the leader.
     pub leads: bool,
+    /// Its broker is down, so its window stays where it was.
+    pub is_dead: bool,
     pub bounds: Bounds,
     pub chip: Bounds,
     /// The room for a note, in a full row.
@@ -87,7 +89,16 @@ impl Tile {
         let chip_height = (bounds.height - 5.0).min(24.0);
         let chip = rect(bounds.x, bounds.center().y - chip_height / 2.0, chip_px, chip_height);
         let leads = matches!(row.role, ReplicaRole::Leader | ReplicaRole::DeadLeader);
-        Tile { partition: row.partition, leads, bounds, chip, note_px, window: start..start + cells, pitch }
+        Tile {
+            partition: row.partition,
+            leads,
+            is_dead: false,
+            bounds,
+            chip,
+            note_px,
+            window: start..start + cells,
+            pitch,
+        }
     }
 
     /// Its chip has room for the topic as well as the partition's number.

@@ -22,7 +22,7 @@ use pins::SharedPins;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use kafka_lab_view::cluster::{BrokerBox, Client, ClusterState, Entity, Group, Node, controller_label};
+use kafka_lab_view::cluster::{BrokerBox, Client, ClusterState, Entity, Group, Health, Node, controller_label};
 
 use crate::paint::shape::{Bounds, point};
 pub(super) use crate::paint::shape::{grow, label, rect};
@@ -126,7 +126,7 @@ impl Layout {
         if state.lesson.is_some() || !layout.is_stacked {
             layout.centre_in(height);
         }
-        layout.align_replicas();
+        layout.align_replicas(state);
         layout.share_ruler();
         let zones = zones(state).filter(|brokers| has_outline(brokers)).filter_map(|brokers| {
             let first = layout.card(brokers.first()?.node.entity)?.bounds;
@@ -178,11 +178,17 @@ impl Layout {
         tiles.all(|tile| Some(tile.partition) == first && tile.bounds.height >= 60.0)
     }
 
-    /// A replica that has stopped copying keeps to its leader's offsets, or it would look just as long.
-    fn align_replicas(&mut self) {
+    /// A replica that has stopped copying keeps to its leader's offsets, or it would look just as long. A dead one
+    /// doesn't, or its disk would seem to empty.
+    fn align_replicas(&mut self, state: &ClusterState) {
+        let is_dead = |node: &&Node| matches!(node.health, Health::Crashed | Health::Stopped);
+        for node in state.brokers.iter().map(|broker| &broker.node).filter(is_dead) {
+            let own = self.cards.iter_mut().filter(|card| card.entity == node.entity);
+            own.flat_map(|card| &mut card.tiles).for_each(|tile| tile.is_dead = true);
+        }
         let leaders = self.cards.iter().flat_map(|card| &card.tiles).filter(|tile| tile.leads);
         let windows = BTreeMap::from_iter(leaders.map(|tile| (tile.partition, tile.window.clone())));
-        for tile in self.cards.iter_mut().flat_map(|card| &mut card.tiles) {
+        for tile in self.cards.iter_mut().flat_map(|card| &mut card.tiles).filter(|tile| !tile.is_dead) {
             let is_behind = |it: &&Range<i64>| it.start > tile.window.start && it.end > tile.window.end;
             if let Some(leaders) = windows.get(&tile.partition).filter(is_behind) {
                 tile.window = leaders.end - (tile.window.end - tile.window.start)..leaders.end;
@@ -190,11 +196,12 @@ impl Layout {
         }
     }
 
-    /// All replicas of a lone partition show the same offsets, even if their logs have diverged.
+    /// All running replicas of a lone partition show the same offsets, even if their logs have diverged.
     fn share_ruler(&mut self) {
         let windows = self.cards.iter().flat_map(|card| &card.tiles).map(|tile| tile.window.clone());
         if let Some(window) = windows.max_by_key(|it| it.start).filter(|_| self.has_ruler()) {
-            self.cards.iter_mut().flat_map(|card| &mut card.tiles).for_each(|tile| tile.window = window.clone());
+            let tiles = self.cards.iter_mut().flat_map(|card| &mut card.tiles);
+            tiles.filter(|tile| !tile.is_dead).for_each(|tile| tile.window = window.clone());
         }
     }
 

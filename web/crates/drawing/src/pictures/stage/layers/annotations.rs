@@ -172,7 +172,7 @@ fn replacements(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> V
         let arrow = Path::at(0.0, 0.0).cubic_to([point(0.0, depth), point(width - 4.0, depth), point(width, 0.0)]);
         let shape =
             Shape::new(format!("replacement/{}/{old}", tape_key(&tape.id)), point(from, row.notes_top + 3.0), "");
-        shapes.push(shape.path(arrow.glyph("m-6 5l6 -5l3 7"), key_fill::hue(Some(key)).arrow));
+        shapes.push(shape.path(arrow.glyph("m-6 5l6 -5l3 7"), key_fill::hue_in(&layout.key_colours, Some(key)).arrow));
         middle = Some(from + width / 2.0);
     }
     // The cleaner's own line would cross the label.
@@ -211,7 +211,8 @@ fn on_cell(annotation: &Annotation, tape: &Tape, row: &TapeRow, layout: &Layout)
         ),
         Annotation::Ghost { record, .. } => {
             let y = if is_taken(tape, *at) { row.notes_top + 4.0 } else { cell.y };
-            let mut shape = record::parcel(key("ghost"), point(cell.x, y), record, layout.metrics.cell());
+            let mut shape =
+                record::parcel(&layout.key_colours, key("ghost"), point(cell.x, y), record, layout.metrics.cell());
             // Epochs and readers are directly under the cells, so the note goes below them.
             if let Some(note) = shape.lines_mut().last().filter(|_| !record.note.is_empty()) {
                 note.at.y = note.at.y.max(row.notes_top + 12.0 - y);

@@ -114,10 +114,11 @@ fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
             tape,
             &Cell { key: cell.key.as_ref().map(|key| labelled_key(key, area, layout)), ..cell.clone() },
             area,
+            layout,
         ),
-        CellKind::Record => record(shape, tape, cell, area),
-        CellKind::Tombstone => record::tombstone(shape, area, cell.key.as_deref()),
-        CellKind::Aborted => record::strike(record(shape, tape, cell, area), area, "aborted-strike"),
+        CellKind::Record => record(shape, tape, cell, area, layout),
+        CellKind::Tombstone => record::tombstone(&layout.key_colours, shape, area, cell.key.as_deref()),
+        CellKind::Aborted => record::strike(record(shape, tape, cell, area, layout), area, "aborted-strike"),
         CellKind::CommitMarker => marker(shape, "C", cell.value.as_deref(), area),
         CellKind::AbortMarker => marker(shape, "A", cell.value.as_deref(), area),
         CellKind::OtherControl => marker(shape, "·", None, area),
@@ -154,9 +155,15 @@ fn inset(area: Bounds) -> Bounds {
     Bounds { x: 0.5, y: 0.5, width: area.width - 1.0, height: area.height - 1.0 }
 }
 
-fn record(shape: Shape, tape: &Tape, cell: &Cell, area: Bounds) -> Shape {
+fn record(shape: Shape, tape: &Tape, cell: &Cell, area: Bounds, layout: &Layout) -> Shape {
     let value = cell.value.as_deref().map(|value| short_state(tape, value));
-    record::face(shape, area, cell.key.as_deref(), value, cell.state == CellState::NotCommitted)
+    record::face_in(
+        &layout.key_colours,
+        shape,
+        area,
+        [cell.key.as_deref(), value],
+        cell.state == CellState::NotCommitted,
+    )
 }
 
 /// Kafka's names of a transaction's states are too long for a cell, and begin alike.

@@ -94,7 +94,7 @@ fn offset_map(tape: &Tape, latest: &[Offset], row: &TapeRow, layout: &Layout) ->
         let shape = Shape::new(name, point(x, row.clean_top + BELOW_Y), "compaction").fixed();
         shapes.push(
             shape
-                .rect(box_, 2.5, key_fill::class(key))
+                .rect(box_, 2.5, key_fill::hue_in(&layout.key_colours, key).face)
                 .text(Line { class: "cell-key on-key", ..line(words, PADDING, CHIP_HEIGHT - 5.0) }),
         );
         x += width + GAP;

@@ -208,10 +208,14 @@ fn draw(message: &FlyingMessage, frame: &Frame, layout: &Layout) -> Shape {
         let (cell, key) = (rect(x, area.y, metrics.cell_width, cell_height), carried.key.as_deref());
         shape = shape.holding(Some(carried.record), point(cell.x, cell.y));
         if index < faces {
-            shape = record::face(shape, cell, key, carried.value.as_deref(), false);
+            shape = record::face_in(&layout.key_colours, shape, cell, [key, carried.value.as_deref()], false);
         } else if index < 3 {
             let depth = -3.0 * index as f64;
-            shape = shape.rect(cell.moved(point(depth, depth)), record::RADIUS, key_fill::class(key));
+            shape = shape.rect(
+                cell.moved(point(depth, depth)),
+                record::RADIUS,
+                key_fill::hue_in(&layout.key_colours, key).face,
+            );
         }
     }
     if !lines.is_empty() {

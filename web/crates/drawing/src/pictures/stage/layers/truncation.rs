@@ -56,7 +56,8 @@ fn truncation(frame: &Frame, tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec
         let mut end = tape.drawn_end();
         for (index, ((record, epoch), column)) in (0..).zip(dropped.iter().zip(columns(frame, tape))) {
             let (offset, corner) = (at.plus(index), point(layout.x_from_offset(column), row.cell_top + SINK_PX));
-            let shape = record::parcel(key("dropped", offset), corner, record, layout.metrics.cell());
+            let shape =
+                record::parcel(&layout.key_colours, key("dropped", offset), corner, record, layout.metrics.cell());
             let shape = record::strike(shape, layout.metrics.cell(), "tone-line");
             shapes.push(Shape { class: "tone-danger dropped", ..shape }.entering_from(cells::key(tape, offset)));
             if frame.picture.has_epoch_stamps {

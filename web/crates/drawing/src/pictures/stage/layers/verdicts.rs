@@ -53,7 +53,10 @@ pub(in crate::pictures::stage) fn card(verdict: &Verdict, index: usize, layout: 
     let mut block = Block::of(lines.into_iter().fold(shape, Shape::text), width, height);
     let at = point(7.0, (height - record_px) / 2.0 + 1.0);
     block.shapes.extend(
-        verdict.record.iter().map(|it| record::parcel(format!("verdict-record/{index}"), at, it, cell).fixed()),
+        verdict
+            .record
+            .iter()
+            .map(|it| record::parcel(&layout.key_colours, format!("verdict-record/{index}"), at, it, cell).fixed()),
     );
     block
 }
@@ -86,7 +89,9 @@ fn compact_card(verdict: &Verdict, index: usize, [headline, detail]: [String; 2]
     let mut block = Block::of(lines.into_iter().fold(shape, Shape::text), width, height);
     if let Some(record) = &verdict.record {
         let (record, at) = (Parcel { note: String::new(), ..record.clone() }, point(6.0, (height - cell.height) / 2.0));
-        block.shapes.push(record::parcel(format!("verdict-record/{index}"), at, &record, cell).fixed());
+        block
+            .shapes
+            .push(record::parcel(&layout.key_colours, format!("verdict-record/{index}"), at, &record, cell).fixed());
     }
     block
 }

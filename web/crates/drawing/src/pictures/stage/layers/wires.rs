@@ -3,12 +3,13 @@
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::command::Link;
 use kafka_lab_view::actions::Target;
+use kafka_lab_view::frame::picture::Host;
 use kafka_lab_view::frame::{Direction, Frame, ReplicaRole, TapeId, Wire};
 use kafka_lab_view::words::wire_words;
 
 use super::{isr, verdicts};
-use crate::kit::button;
 use crate::kit::wire::{self, Route};
+use crate::kit::{button, fault};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, grow, label, point, rect};
 use crate::paint::subject::Subject;
@@ -49,11 +50,7 @@ pub(in crate::pictures::stage) fn is_between_brokers(link: Link) -> bool {
 }
 
 fn is_whole(wire: &Wire) -> bool {
-    wire.there.is_whole() && wire.back.is_whole()
-}
-
-fn is_cut(wire: &Wire) -> bool {
-    wire.there.cut || wire.back.cut
+    fault::class(wire).is_none()
 }
 
 fn has_end(wire: &Wire, is: impl Fn(Endpoint) -> bool) -> bool {
@@ -73,9 +70,8 @@ fn name(wire: &Wire) -> String {
 
 fn class_of(wire: &Wire, frame: &Frame) -> &'static str {
     match () {
-        () if is_cut(wire) => "wire cut",
-        () if !is_whole(wire) => "wire amiss",
-        () if has_end(wire, |end| frame.picture.unhealthy.iter().any(|(node, _)| *node == end)) => "wire stalled",
+        () if let Some(class) = fault::class(wire) => class,
+        () if has_end(wire, |end| frame.picture.unhealthy.iter().any(|(node, _)| *node == end)) => fault::STALLED,
         () if is_passed_over(wire, frame) => "wire unused",
         () if has_end(wire, |end| matches!(end, Endpoint::Producer(_))) => "wire cv-producer",
         () if has_end(wire, |end| matches!(end, Endpoint::Consumer(_))) => "wire cv-consumer",
@@ -118,9 +114,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for (wire, route) in &wires {
         let spot = SPOTS.iter().map(|t| route.at(*t)).find(|at| is_free(around(*at, 20.0, 24.0), wire, &taken));
-        let Some(at) = spot.or((!is_whole(wire) || is_between_brokers(wire.link)).then(|| route.at(0.5))) else {
-            continue;
-        };
+        let at = spot.unwrap_or_else(|| route.at(0.5));
         let words = if wire.there.cut == wire.back.cut { wire_words(wire) } else { "cut one way".to_owned() };
         let words = layout.naming().resolve(words);
         let short = words.split(' ').next().unwrap_or_default();
@@ -148,19 +142,45 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
             shifts.flat_map(move |by| spots.map(|at| around(point((at.x + by).max(width / 2.0), at.y), width, height)))
         });
         let area = areas.find(|area| is_free(around(area.center(), area.width, button::TOUCH_HEIGHT), wire, &taken));
+        // A short wire only has room for its sign, so the button that restores it goes beside that.
+        let area = area.or_else(|| {
+            let (width, height) = sizes[0];
+            let shifts = [13.0, 40.0].into_iter().flat_map(|gap| [-gap - width / 2.0, gap + width / 2.0]);
+            let mut beside = shifts.map(|by| around(route.at(0.5) + point(by, 0.0), width, height));
+            beside.find(|area| {
+                let touch = around(area.center(), width, button::TOUCH_HEIGHT);
+                fault::is_cut(wire) && is_free(*area, wire, &taken) && is_free(touch, wire, &[])
+            })
+        });
         taken.extend(area);
         shapes.extend(area.map(|area| button::slot(Target::Link(wire.link), area, button::PLAIN)));
+    }
+    shapes.extend(badges(frame, layout, &wires));
+    shapes
+}
+
+/// The faults that no wire shows.
+fn badges(frame: &Frame, layout: &Layout, drawn: &[(Wire, Route)]) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for body in &layout.bodies {
+        let Host::Node(node) = body.host else { continue };
+        let is_shown = drawn.iter().any(|(wire, _)| fault::is_cut(wire) && has_end(wire, |end| end == node));
+        if !is_shown && fault::is_cut_off(node, &frame.wires) {
+            shapes.push(fault::cut_off_badge(&node.to_string(), body.bounds).fixed());
+        }
+        if frame.picture.slow_disks.iter().any(|id| node == Endpoint::Broker(*id)) {
+            shapes.push(fault::slow_badge(&node.to_string(), body.bounds).fixed());
+        }
     }
     shapes
 }
 
 fn mark(wire: &Wire, route: &Route, at: Point, class: &'static str) -> Shape {
     let disc = |size| around(Point::default(), size, size);
-    let shape = Shape::new(format!("wire/{}", name(wire)), at, class).fixed();
-    let mut shape = match () {
-        () if is_cut(wire) => shape.rect(disc(16.0), 8.0, "tone-fill").path("M-3 -3l6 6m0 -6l-6 6", "badge-sign"),
-        () if !is_whole(wire) => shape.rect(disc(16.0), 8.0, "tone-fill").path("M-2 -3v6m4 0v-6", "badge-sign"),
-        () => shape.rect(disc(12.0), 6.0, "wire-port wire-grip"),
+    let key = format!("wire/{}", name(wire));
+    let mut shape = match fault::class(wire) {
+        Some(class) => fault::sign(key, at, class).fixed(),
+        None => Shape::new(key, at, class).fixed().rect(disc(12.0), 6.0, "wire-port wire-grip"),
     };
     // A bar stands where nothing arrives.
     if wire.there.cut != wire.back.cut {

@@ -226,8 +226,7 @@ impl Layout {
     }
 
     fn stack_strip(&mut self, frame: &Frame, host: Host) {
-        let block =
-            instruments::draw(&host, &instruments_of(frame, &host), self.inner_width(), &self.metrics, &self.cast);
+        let block = instruments::draw(&host, &instruments_of(frame, &host), self.inner_width(), &self.metrics, self);
         let is_kept =
             self.metrics.detail < Some(Detail::NoStrips) || frame.picture.subject == Some(Focus::Host(host.clone()));
         if block.height > 0.0 && is_kept {

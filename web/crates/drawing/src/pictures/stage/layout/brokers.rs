@@ -56,7 +56,7 @@ impl Layout {
 
     pub(super) fn log_instruments(&self, frame: &Frame, id: &TapeId, width: f64) -> Block {
         let host = Host::Log(id.clone());
-        instruments::draw(&host, &instruments_of(frame, &host), width, &self.metrics, &self.cast)
+        instruments::draw(&host, &instruments_of(frame, &host), width, &self.metrics, self)
     }
 
     pub(super) fn stack_broker(&mut self, frame: &Frame, member: &Member<'_>) {
@@ -71,7 +71,7 @@ impl Layout {
             true => self.contents_of(member, shown, inner),
             false => {
                 content.add(member.notes(shown, side - 1.5 * PADDING, true), PADDING, self.metrics.band - 5.0);
-                instruments::draw(&member.host, &member.instruments, inner, &self.metrics, &self.cast)
+                instruments::draw(&member.host, &member.instruments, inner, &self.metrics, self)
             }
         };
         let mut side_bottom = content.height;

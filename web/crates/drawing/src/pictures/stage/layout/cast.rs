@@ -168,6 +168,10 @@ impl<'a> Member<'a> {
         if let Some(state) = state.filter(is_new) {
             self.notes.insert(0, (state.into(), "cv-danger"));
         }
+        // A replica's own lines say how slow.
+        if self.replica().is_none() && frame.picture.slow_disks.iter().any(|id| node == Endpoint::Broker(*id)) {
+            self.notes.push(("slow disk".into(), "cv-warning"));
+        }
         if let Some(tape) = self.replica() {
             self.label = labels::standing(tape);
         } else if !self.notes.is_empty() {

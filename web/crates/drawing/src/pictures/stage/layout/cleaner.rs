@@ -24,15 +24,21 @@ impl Layout {
         }
         let (note, content, x, y) = match &all[..] {
             [] => return Block::default(),
-            [Instrument::Table { rows, .. }] if self.fit.is_dense() => {
-                ("", Block::wrapped(rows.iter().map(entry).collect(), inner - end, 12.0), end + PADDING, 6.0)
-            }
-            [Instrument::Table { label, rows, .. }] => {
-                (label.as_str(), Block::wrapped(rows.iter().map(entry).collect(), inner, 16.0), PADDING, HEADING + 4.0)
-            }
+            [Instrument::Table { rows, .. }] if self.fit.is_dense() => (
+                "",
+                Block::wrapped(rows.iter().map(|row| entry(row, self)).collect(), inner - end, 12.0),
+                end + PADDING,
+                6.0,
+            ),
+            [Instrument::Table { label, rows, .. }] => (
+                label.as_str(),
+                Block::wrapped(rows.iter().map(|row| entry(row, self)).collect(), inner, 16.0),
+                PADDING,
+                HEADING + 4.0,
+            ),
             _ => (
                 "",
-                instruments::draw(&Host::Cleaner, &all, inner - end, &self.metrics, &self.cast),
+                instruments::draw(&Host::Cleaner, &all, inner - end, &self.metrics, self),
                 end + 2.0 * PADDING,
                 4.0,
             ),
@@ -53,8 +59,8 @@ impl Layout {
         let name_px = width_px(&name.text, name.style) + 2.0;
         let mut blocks = vec![Block::of(shape("actor/cleaner").text(name), name_px, ENTRY)];
         match all {
-            [Instrument::Table { rows, .. }] => blocks.extend(rows.iter().map(entry)),
-            _ => blocks.push(instruments::draw(&Host::Cleaner, all, width - name_px - 20.0, &self.metrics, &self.cast)),
+            [Instrument::Table { rows, .. }] => blocks.extend(rows.iter().map(|row| entry(row, self))),
+            _ => blocks.push(instruments::draw(&Host::Cleaner, all, width - name_px - 20.0, &self.metrics, self)),
         }
         let content = Block::wrapped(blocks, width - 10.0, 10.0);
         let area = rect(0.0, 0.0, width, content.height + 6.0);
@@ -65,10 +71,10 @@ impl Layout {
 }
 
 /// One key of the offset map.
-fn entry(row: &Row) -> Block {
+fn entry(row: &Row, layout: &Layout) -> Block {
     let text = format!("{} → {}", elide(&row.key, TextStyle::Bold, 80.0), row.value);
     let width = ENTRY + 5.0 + width_px(&text, TextStyle::Bold);
     let shape = Shape::new(format!("table-row/cleaner/{}", row.key), Point::default(), "").with_role(Role::TableRow);
-    let shape = record::small(shape, rect(0.0, 0.0, ENTRY, ENTRY), Some(&row.key), false);
+    let shape = record::small_in(&layout.key_colours, shape, rect(0.0, 0.0, ENTRY, ENTRY), Some(&row.key), false);
     Block::of(shape.text(label(ENTRY + 5.0, 14.5, text, "").styled(TextStyle::Bold)), width, ENTRY)
 }

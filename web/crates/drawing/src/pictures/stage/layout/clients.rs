@@ -146,7 +146,7 @@ impl Layout {
     /// Its instruments, and its notes from `first_note` on.
     pub(super) fn contents_of(&self, member: &Member<'_>, first_note: usize, width: f64) -> Block {
         let metrics = Metrics { detail: self.detail_of(member), ..self.metrics };
-        let instruments = instruments::draw(&member.host, &member.instruments, width, &metrics, &self.cast);
+        let instruments = instruments::draw(&member.host, &member.instruments, width, &metrics, self);
         Block::wrapped(vec![instruments, member.notes(first_note, width, false)], width, self.metrics.pick(12.0, 8.0))
     }
 

@@ -39,7 +39,7 @@ impl Layout {
         let inner = self.log_window().right() - self.metrics.tape_x;
         let is_drawn = |it: &&Instrument| !matches!(it, Instrument::Note { .. } | Instrument::EpochStamp(_));
         let own: Vec<Instrument> = member.instruments.iter().filter(is_drawn).cloned().collect();
-        let mut own = instruments::draw(&member.host, &own, inner, &self.metrics, &self.cast);
+        let mut own = instruments::draw(&member.host, &own, inner, &self.metrics, self);
         let notes = member.row_notes(side - ROW_PADDING - 2.0);
         let lines_min = match member.relevance {
             _ if frame.has_lanes() => usize::from(member.has_fault()),

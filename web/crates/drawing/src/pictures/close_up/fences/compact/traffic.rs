@@ -7,8 +7,9 @@ use super::super::{requests, wire_class};
 use super::layout::Layout;
 use super::{READER_WIDTH, add_line};
 use crate::kit::mark;
-use crate::kit::wire::{self, Route};
+use crate::kit::wire::Route;
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
+use crate::pictures::close_up::drawing::owner;
 
 const VERDICT_HEIGHT: f64 = 38.0;
 
@@ -16,7 +17,7 @@ const VERDICT_HEIGHT: f64 = 38.0;
 pub(super) fn add_wires(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
     let mut programs: Vec<_> = fences.programs.iter().zip(&layout.programs).collect();
     // Where they share the trunk, a wire that is in use lies on top.
-    programs.sort_by_key(|(program, _)| wire_class(program, false, "").is_empty());
+    programs.sort_by_key(|(program, _)| wire_class(program, "").is_empty());
     for (program, area) in programs {
         let from = point(area.x + layout.trunk_x - layout.programs[0].x, area.bottom());
         let y = from.y.midpoint(layout.output.y) + 1.0;
@@ -25,13 +26,15 @@ pub(super) fn add_wires(drawing: &mut Drawing, fences: &Fences, layout: &Layout)
             let to = layout.entrance(is_offset);
             let route =
                 Route::new(from, &[point(from.x, y), point(layout.trunk_x, y), point(layout.trunk_x, to.y)], to, 9.0);
-            let class = wire_class(program, !is_offset, "cv-producer");
-            drawing.add(wire::line(format!("{name}/{}", program.id), &route, class));
+            let broker = if is_offset { drawing.wiring.group_coordinator } else { drawing.host() };
+            let (key, ends) = (format!("{name}/{}", program.id), (Some(program.id.into()), broker));
+            drawing.add_route(&key, &route, wire_class(program, "cv-producer"), ends);
         }
         let x = (area.right() - READER_WIDTH / 2.0).min(layout.input.right() - 16.0).max(layout.input.x + 16.0);
         if program.is_reading && (area.x + 8.0..area.right() - 8.0).contains(&x) {
-            let ends = [point(x, layout.input.bottom()), point(x, area.y)];
-            add_line(drawing, &format!("reads/{}", program.id), ends, "cv-consumer");
+            let route = Route::new(point(x, layout.input.bottom()), &[], point(x, area.y), 0.0);
+            let ends = (owner(&program.reader), drawing.wiring.host(fences.input.partition));
+            drawing.add_route(&format!("reads/{}", program.id), &route, "cv-consumer", ends);
         }
     }
     if !fences.transactions.is_empty() && layout.readers.y > layout.input.bottom() {

@@ -1,0 +1,55 @@
+//! How a fault of a link or a disk looks, in every picture. A process that is down or frozen shows in its machine's
+//! class and icon.
+
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_view::frame::Wire;
+
+use crate::paint::shape::{Bounds, Point, Shape, grow, point, rect};
+
+pub(crate) const CUT: &str = "wire cut";
+/// Held or slow, or about to lose a message.
+pub(crate) const AMISS: &str = "wire amiss";
+/// An end isn't running.
+pub(crate) const STALLED: &str = "wire stalled";
+
+pub(crate) fn is_cut(wire: &Wire) -> bool {
+    wire.there.cut || wire.back.cut
+}
+
+/// `None` if nothing is wrong with it.
+pub(crate) fn class(wire: &Wire) -> Option<&'static str> {
+    match () {
+        () if is_cut(wire) => Some(CUT),
+        () if wire.there.is_whole() && wire.back.is_whole() => None,
+        () => Some(AMISS),
+    }
+}
+
+fn disc(shape: Shape, glyph: &'static str) -> Shape {
+    shape.rect(grow(rect(0.0, 0.0, 0.0, 0.0), 8.0), 8.0, "tone-fill").path(glyph, "badge-sign")
+}
+
+/// The sign on a wire of the class [`CUT`] or [`AMISS`].
+pub(crate) fn sign(key: String, at: Point, class: &'static str) -> Shape {
+    disc(Shape::new(key, at, class), if class == CUT { "M-3 -3l6 6m0 -6l-6 6" } else { "M-2 -3v6m4 0v-6" })
+}
+
+/// Whether a machine is to blame for a cut link: it has at least as many as the other end. So when a client is cut
+/// off from every broker, that doesn't mark the brokers.
+pub(crate) fn is_cut_off(node: Endpoint, wires: &[Wire]) -> bool {
+    let peers = |node: Endpoint| {
+        let links = wires.iter().filter(|wire| is_cut(wire)).flat_map(|wire| [wire.link, wire.link.back()]);
+        links.filter(move |link| link.from == node).map(|link| link.to)
+    };
+    peers(node).any(|peer| peers(peer).count() <= peers(node).count())
+}
+
+/// For a machine whose cut links aren't drawn. `name` is its part in the key.
+pub(crate) fn cut_off_badge(name: &str, machine: Bounds) -> Shape {
+    sign(format!("cut-off/{name}"), point(machine.x + 2.0, machine.y + 6.0), CUT)
+}
+
+/// A clock, for a machine whose disk or link is slow.
+pub(crate) fn slow_badge(name: &str, machine: Bounds) -> Shape {
+    disc(Shape::new(format!("slow/{name}"), point(machine.x + 2.0, machine.y + 23.0), AMISS), "M0 -4v4l3 2")
+}
