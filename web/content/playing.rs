@@ -25,6 +25,7 @@ pub mod score {
     pub const WAITING: &str = "waiting";
     pub const READ: &str = "read";
     pub const FAILED: &str = "failed";
+    pub const MORE_FAILED: &str = "more failed";
     pub const LOST: &str = "lost";
     pub const TWICE: &str = "twice";
     pub const SKIPPED: &str = "skipped";

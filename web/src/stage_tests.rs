@@ -138,7 +138,7 @@ fn logs_stay_in_place_from_stop_to_stop() {
         01a: [0, 0, 0] moves in 16 stops
         02: [0, 0, 0] moves in 19 stops
         02a: [0, 0, 0] moves in 20 stops
-        03: [2, 1, 1] moves in 16 stops
+        03: [1, 1, 1] moves in 16 stops
         04: [5, 1, 6] moves in 22 stops
         04a: [0, 0, 0] moves in 24 stops
         05: [2, 2, 2] moves in 27 stops

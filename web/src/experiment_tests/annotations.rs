@@ -5,25 +5,17 @@ use std::sync::Arc;
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::event::{Event, EventKind};
 use kafka_lab_sim::world::{Body, Message};
+use kafka_lab_view::frame::TapeId;
 use kafka_lab_view::frame::picture::{Annotation, Verdict};
-use kafka_lab_view::frame::{Frame, TapeId};
-use kafka_lab_view::ideas::illustrate;
 use web_platform::content::View;
-use web_playback::player::Moment;
-use web_playback::player::reel::{Direction, Source};
 
 use super::findings::press;
+use super::picture::frame_at;
 use super::trial::{Stop, Trial};
 use crate::content_tests::file;
 
 /// The moments of an experiment at which its picture is checked, besides the last.
 const SAMPLES: usize = 3;
-
-pub(super) fn frame_at(Stop { run, picture, terms, .. }: &Stop, moment: usize) -> Frame {
-    let unfolded = picture.partition_in(run.end());
-    let direction = Direction { picture, unfolded, terms: *terms, asking: false, illustrate: Some(illustrate) };
-    Source::new(run).lesson_frame(Moment(moment), direction)
-}
 
 /// Close-ups and the cluster have no annotations of a step's: they are drawn from the run alone.
 pub(super) fn disagreements(Trial { next, experiment, .. }: &Trial) -> Vec<String> {

@@ -10,7 +10,7 @@ use kafka_lab_sim::scenario::{Line, Scenario};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::outcome::{Change, Deadline, Outcome, kafka_default};
-use kafka_lab_view::summary::{Cause, FindingKind, Summary};
+use kafka_lab_view::summary::{Cause, Client, FindingKind, Summary};
 use kafka_lab_view::waits::Wait;
 
 use super::trial::Trial;
@@ -58,7 +58,14 @@ pub(super) fn needs_the_setting(trial: &Trial) -> Option<bool> {
     let named =
         finding.settings().into_iter().find(|it| trial.report.caption.contains(&format!("Here {} ", it.name)))?;
     let (script, default) = (run.scenario().to_string(), format!(" {}={}", named.name, kafka_default(named.name)?));
-    let changed = Some(script.replace(&format!(" {named}"), &default))
+    // Another consumer's line doesn't count as spelling it out.
+    let bystanders = run.end().consumers.values().filter(|it| finding.client != Some(Client::Group(it.group())));
+    let others: Vec<_> = bystanders.map(|it| format!("consumer {} ", run.end().names().resolve(it.id))).collect();
+    let change = |line: &str| match others.iter().any(|start| line.starts_with(start)) {
+        true => line.to_owned(),
+        false => line.replace(&format!(" {named}"), &default),
+    };
+    let changed = Some(script.split_inclusive('\n').map(change).collect::<String>())
         .filter(|it| *it != script && finding.kind < FindingKind::Stuck)?;
     let harm = |run: &Run| -> usize {
         let same = Summary::of(run, run.len())

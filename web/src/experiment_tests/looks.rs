@@ -215,5 +215,5 @@ fn whatever_is_drawn_can_be_broken_and_then_looks_broken() {
         views.append(&mut seen);
     }
     assert!(problems.is_empty(), "{} problems: {problems:#?}", problems.len());
-    assert_eq!(views.len(), 13, "{views:?}");
+    assert_eq!(views.len(), 12, "{views:?}");
 }

@@ -237,6 +237,18 @@ fn billing_that_is_crashed_and_started_at_any_stop_gives_each_payment_one_receip
 }
 
 #[test]
+fn the_coordinators_stay_in_the_picture_while_their_broker_is_down() {
+    let (Fences { transactions, .. }, shown) = fences(&press("08/transaction", 9, "Crash (broker 2)")[0].next);
+    assert_eq!(Vec::from_iter(transactions.iter().map(|it| it.state)), ["unknown"], "{shown}");
+}
+
+#[test]
+fn a_zombies_refused_write_is_the_news_when_its_link_is_released() {
+    let caption = press("08/zombie", 2, "Release").pop().unwrap().caption();
+    assert!(caption.contains("INVALID_PRODUCER_EPOCH"), "{caption}");
+}
+
+#[test]
 fn a_blocked_program_is_shown_waiting_in_its_call() {
     let trial = press("08/zombie", 0, "Wait").pop().unwrap();
     assert_eq!(fences(&trial.next).0.programs[0].blocking_call, Some("flush()"));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{ConsumerIndex, Offset};
-use kafka_lab_sim::world::{PartitionView, World};
+use kafka_lab_sim::world::{PartitionView, Process, World};
 use kafka_lab_view::close_up::Content;
 use kafka_lab_view::cluster::{Lesson, committed_lag, readable_replica};
 use kafka_lab_view::fold::FoldedRun;
@@ -79,7 +79,8 @@ fn values(texts: &[String], name: &str) -> BTreeSet<usize> {
 
 fn records_after(view: PartitionView<'_>, position: Offset) -> usize {
     let Some((_, replica)) = readable_replica(view) else { return 0 };
-    let readable = position.max(replica.log.log_start)..replica.high_watermark;
+    let end = view.leader().map_or(replica.log.log_end(), |(leader, _)| leader.high_watermark);
+    let readable = position.max(replica.log.log_start)..end;
     let batches = replica.log.batches().filter(|stored| !stored.batch.attributes.is_control());
     batches.flat_map(|stored| &stored.batch.records).filter(|record| readable.contains(&record.offset)).count()
 }
@@ -94,6 +95,7 @@ fn to_read(world: &World) -> BTreeSet<usize> {
     for consumer in world.consumers.values() {
         let of_group = |view: PartitionView<'_>| {
             let members = world.consumers.values().filter(|other| other.group() == consumer.group());
+            let members = members.filter(|member| member.process() == Process::Up);
             let furthest = members.filter_map(|member| position(view, member.id)).max();
             furthest.or(view.state.committed.get(&consumer.group()).copied()).unwrap_or(Offset::ZERO)
         };

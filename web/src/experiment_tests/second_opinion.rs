@@ -54,8 +54,9 @@ fn stored_twice(world: &World) -> BTreeSet<RecordId> {
     views(world).filter_map(reference).flat_map(records).map(|(_, id)| id).filter(|id| !seen.insert(*id)).collect()
 }
 
+/// A handler reads its input again instead of giving up on it.
 fn failed(world: &World) -> usize {
-    world.producers.values().map(|it| it.given_up).sum()
+    world.producers.values().filter(|it| world.handler_with(it.id).is_none()).map(|it| it.given_up).sum()
 }
 
 fn is_served(view: PartitionView<'_>) -> bool {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint, GroupId, Offset, PartitionId, RecordId, Tick};
+use kafka_lab_model::rules::producer_state::Content;
 use kafka_lab_sim::application::{HandlerEvent, Outcome};
 use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind};
 use kafka_lab_sim::timeline::Run;
@@ -25,6 +26,9 @@ pub(super) struct Work {
     wanted_again: BTreeSet<Entry>,
     /// The records that each total in a changelog is made of.
     totals: BTreeMap<RecordId, BTreeSet<Entry>>,
+    standing: BTreeSet<RecordId>,
+    /// A handler has an output for each of them that counts.
+    forwarded: BTreeSet<Entry>,
     queues: BTreeMap<ConsumerIndex, VecDeque<Task>>,
     frozen_since: BTreeMap<ConsumerIndex, Tick>,
 }
@@ -36,10 +40,28 @@ struct Task {
     is_wanted: bool,
 }
 
+/// The records in the logs that no transaction holds back, or has taken back.
+fn standing(world: &World) -> BTreeSet<RecordId> {
+    let mut standing = BTreeSet::new();
+    for replica in world.partition_views().flat_map(|view| view.state.replicas.values()) {
+        let mut open = BTreeMap::<_, Vec<RecordId>>::new();
+        for stored in replica.log.batches() {
+            let records = open.entry(stored.batch.producer_id).or_default();
+            match stored.logged().map(|logged| logged.content) {
+                Some(Content::Marker { aborts: true, .. }) => records.clear(),
+                Some(Content::Marker { .. }) => standing.extend(records.drain(..)),
+                _ if stored.batch.attributes.is_transactional() => records.extend(&stored.names),
+                _ => standing.extend(&stored.names),
+            }
+        }
+    }
+    standing
+}
+
 impl Work {
     /// `world` is the one at that moment.
     pub(super) fn until(run: &Run, moment: usize, world: &World) -> Work {
-        let mut work = Work::default();
+        let mut work = Work { standing: standing(run.end()), ..Work::default() };
         for event in &run.events()[..moment] {
             work.advance(event.tick);
             work.push(event, world);
@@ -96,18 +118,27 @@ impl Work {
                 self.queues.remove(&id);
                 self.frozen_since.remove(&id);
             }
-            EventKind::Consumer(id, ConsumerEvent::Handler(ref event)) => _ = self.handle(id, partition, event),
+            EventKind::Consumer(id, ConsumerEvent::Handler(ref event)) => {
+                _ = self.handle((id, partition), event, world)
+            }
             _ => {}
         }
     }
 
-    fn handle(&mut self, id: ConsumerIndex, partition: PartitionId, event: &HandlerEvent) -> Option<()> {
+    fn handle(
+        &mut self,
+        (id, partition): (ConsumerIndex, PartitionId),
+        event: &HandlerEvent,
+        world: &World,
+    ) -> Option<()> {
         let HandlerEvent::Processed { offset, outcome, output, .. } = *event else { return None };
         let queue = self.queues.get_mut(&id)?;
         let place = queue.iter().rposition(|task| (task.entry.1, task.entry.2) == (partition, offset))?;
         let Task { entry, is_wanted, .. } = queue.drain(..=place).next_back()?;
-        let is_again = !self.handled.insert(entry);
+        self.handled.insert(entry);
         self.outcomes.insert(entry, outcome);
+        let is_transactional = |id| world.producers[&id].settings.transactional_id.is_some();
+        let is_undone = |output: RecordId| is_transactional(output.producer) && !self.standing.contains(&output);
         let is_repeated = match outcome {
             Outcome::Counted { previous, .. } => {
                 let mut total = previous.and_then(|it| self.totals.get(&it)).cloned().unwrap_or_default();
@@ -115,7 +146,8 @@ impl Work {
                 self.totals.insert(output?.0, total);
                 had_it
             }
-            Outcome::Forwarded => is_again && !is_wanted,
+            Outcome::Forwarded if output.is_some_and(|output| is_undone(output.0)) => false,
+            Outcome::Forwarded => !self.forwarded.insert(entry) && !is_wanted,
             _ => false,
         };
         self.repeated.extend(is_repeated.then_some(entry));

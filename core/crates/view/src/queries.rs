@@ -88,8 +88,9 @@ pub(crate) fn read_source(view: PartitionView<'_>, id: ConsumerIndex) -> Option<
 /// The readable records after a position. Markers and the gaps that compaction leaves don't count.
 pub(crate) fn records_to_read(view: PartitionView<'_>, position: Offset) -> usize {
     let Some((_, replica)) = readable_replica(view) else { return 0 };
-    let readable =
-        records_from(&replica.log, position).take_while(|(_, record)| record.offset < replica.high_watermark);
+    // A broker that is down has forgotten its high watermark.
+    let end = if view.leader().is_some() { replica.high_watermark } else { replica.log.log_end() };
+    let readable = records_from(&replica.log, position).take_while(|(_, record)| record.offset < end);
     readable.filter(|(stored, _)| !stored.batch.attributes.is_control()).count()
 }
 

@@ -35,7 +35,8 @@ pub fn figures(counts: Counts, before: Counts, terms: Terms) -> impl Iterator<It
         (words::ACKNOWLEDGED, has_replicas.then_some(counts.acknowledged), ""),
         (words::WAITING, has_replicas.then_some(counts.pending), "is-warning"),
         (words::READ, when_any(counts.read), ""),
-        (words::FAILED, harm(|it| it.failed), "is-harm"),
+        // A producer's card counts all of its failures.
+        (if before.failed > 0 { words::MORE_FAILED } else { words::FAILED }, harm(|it| it.failed), "is-harm"),
         (words::LOST, harm(|it| it.lost), "is-harm"),
         (words::TWICE, harm(|it| it.duplicated), "is-harm"),
         (words::SKIPPED, harm(|it| it.skipped), "is-harm"),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kafka_lab_sim::application::{HandlerEvent, Outcome};
 
 use crate::cluster::{metadata, records_from};
-use crate::command::Polls;
+use crate::command::{Command, Polls};
 use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::groups::GroupPhase;
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, GroupIndex, Offset, PartitionId, ProducerIndex};
@@ -100,7 +100,8 @@ fn partition_of(event: &Event) -> PartitionId {
 pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> Vec<Effect> {
     let is_busy = has_traffic(after);
     // Among steady traffic, only the record that was sent by hand is news.
-    let own = events.iter().take(3).find_map(|it| {
+    let is_wait = |event: &Arc<Event>| matches!(event.kind, EventKind::Commanded(Command::Wait { .. }));
+    let own = events.iter().take_while(|event| !is_wait(event)).find_map(|it| {
         if let EventKind::RecordAccumulated { record, .. } = &it.kind { Some(record.name) } else { None }
     });
     let is_own = |event: &Event| match &event.kind {
@@ -131,14 +132,16 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
         EventKind::Consumer(_, ConsumerEvent::Handler(it)) => matches!(**it, HandlerEvent::RestoreFinished { .. }),
         _ => false,
     };
-    let told = [is_restore, speaks_for_itself].map(|is_it| events.iter().rfind(|event| is_it(event)));
+    // The summary follows a handler's input, so it doesn't count an output that fails.
+    let is_failed_output = |it: &Event| matches!(it.kind, EventKind::SendFailed { producer, .. } if after.handler_with(producer).is_some());
+    let told: [&dyn Fn(&Event) -> bool; 3] = [&is_failed_output, &is_restore, &speaks_for_itself];
+    let told = told.map(|is_it| events.iter().rfind(|event| is_it(event)));
     all.extend(told.into_iter().flatten().map(|event| Effect::Event(Arc::clone(event))));
     all.extend(events.iter().filter_map(|event| of_event(event, before, after)));
     for consumer in after.consumers.values().filter(|it| !is_busy || it.settings.polls == Polls::InALoop) {
         let records = left_to_read(after, consumer.id);
-        // A position is gone with its process.
-        let is_alive = !matches!(consumer.process(), Process::Down { .. });
-        if is_alive && records > left_to_read(before, consumer.id) + usize::from(is_busy) {
+        // A position is gone with its process, and a frozen member's may no longer be its group's.
+        if consumer.process() == Process::Up && records > left_to_read(before, consumer.id) + usize::from(is_busy) {
             all.push(Effect::Behind { consumer: consumer.id, records });
         }
     }

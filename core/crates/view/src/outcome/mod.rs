@@ -18,6 +18,7 @@ pub use words::{Report, kafka_default, untaught_term};
 
 use std::mem::discriminant;
 
+use crate::event::EventKind;
 use crate::fold::FoldedRun;
 use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex};
 use crate::queries::has_traffic;
@@ -141,6 +142,7 @@ impl Change {
     fn rank(&self) -> u8 {
         match self {
             Change::Effect(Effect::Erased { .. }) => 0,
+            Change::Effect(Effect::Event(event)) if matches!(event.kind, EventKind::SendFailed { .. }) => 2,
             _ if self.is_retention() => 0,
             Change::Harm(finding) if finding.kind < FindingKind::Stuck => 1,
             // The learner has just done that, and can see it.

@@ -3,7 +3,7 @@
 use crate::ids::{ConsumerIndex, Endpoint, PartitionId, ProducerIndex};
 use crate::queries::{read_source, writes_changelog};
 use crate::waits::{self, Blocker, Wait};
-use crate::world::World;
+use crate::world::{PartitionView, World};
 
 /// The widest comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -68,6 +68,23 @@ fn coordinator_outage(world: &World, client: Endpoint) -> Option<Wait> {
     }
 }
 
+/// A producer that hasn't written anything yet might write anywhere.
+fn uses(client: Endpoint, view: PartitionView<'_>) -> bool {
+    match client {
+        Endpoint::Consumer(id) => read_source(view, id).is_some(),
+        Endpoint::Producer(id) => {
+            let has_written = |other: &PartitionView<'_>| {
+                let mut batches = other.state.replicas.values().flat_map(|replica| replica.log.batches());
+                batches.any(|batch| batch.names.first().is_some_and(|record| record.producer == id))
+                    || other.producer(id).is_some_and(|own| own.incomplete_since().is_some())
+            };
+            let mut written = view.world.partition_views().filter(has_written).peekable();
+            written.peek().is_none() || written.any(|other| other.id.topic == view.id.topic)
+        }
+        Endpoint::Broker(_) | Endpoint::Controller(_) => false,
+    }
+}
+
 /// The widest first. A client's are only listed for partitions that have a leader.
 pub(super) fn outages(world: &World) -> Vec<Outage> {
     let mut all: Vec<Outage> = Vec::new();
@@ -93,7 +110,7 @@ pub(super) fn outages(world: &World) -> Vec<Outage> {
     for view in world.partitions_of_users().into_iter().map(|id| world.partition(id)) {
         let (shared, has_leader) = (waits::of_partition(view), waits::running_leader(view).is_some());
         for &(service, client) in &present {
-            if matches!(client, Endpoint::Consumer(id) if read_source(view, id).is_none()) {
+            if !uses(client, view) {
                 continue;
             }
             let mut own = waits::in_partition(view, client);

@@ -118,11 +118,12 @@ impl Summarizer {
         let busy_until = reader.last_done.filter(|_| reader.assigned.tick <= since).map_or(since, |done| done.tick);
         let log = self.cluster.log(partition);
         // Records that it reads again on purpose weren't waiting for it.
-        let is_replay = progress.deliveries.get(record).is_some_and(|delivery| delivery.expects_replay);
-        if is_replay && log.entries.range(ids(progress.frontier..OFFSET_MAX)).next().is_none() {
-            return None;
-        }
-        let written = log.written_at(record.0.max(progress.frontier))?;
+        let is_replay = |id: &EntryId| progress.deliveries.get(id).is_some_and(|delivery| delivery.expects_replay);
+        let first_new = match is_replay(record) {
+            true => log.entries.range(ids(record.0..OFFSET_MAX)).find(|(id, _)| !is_replay(id))?.0,
+            false => record,
+        };
+        let written = log.written_at(first_new.0.max(progress.frontier))?;
         let window = Some(since.max(busy_until).max(written.tick)).filter(is_long)?..event.tick;
         let origin = self.why_paused(reader, partition, &window);
         let was_closed = origin.is_none() && reader.started.tick > window.start;

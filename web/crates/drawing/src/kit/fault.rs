@@ -34,14 +34,15 @@ pub(crate) fn sign(key: String, at: Point, class: &'static str) -> Shape {
     disc(Shape::new(key, at, class), if class == CUT { "M-3 -3l6 6m0 -6l-6 6" } else { "M-2 -3v6m4 0v-6" })
 }
 
-/// Whether a machine is to blame for a cut link: it has at least as many as the other end. So when a client is cut
-/// off from every broker, that doesn't mark the brokers.
+/// Whether a machine is to blame for a cut link: it is a client, or has at least as many as the other end. So when a
+/// client is cut off from every broker, that doesn't mark the brokers.
 pub(crate) fn is_cut_off(node: Endpoint, wires: &[Wire]) -> bool {
     let peers = |node: Endpoint| {
         let links = wires.iter().filter(|wire| is_cut(wire)).flat_map(|wire| [wire.link, wire.link.back()]);
         links.filter(move |link| link.from == node).map(|link| link.to)
     };
-    peers(node).any(|peer| peers(peer).count() <= peers(node).count())
+    let is_client = matches!(node, Endpoint::Producer(_) | Endpoint::Consumer(_));
+    peers(node).any(|peer| is_client || peers(peer).count() <= peers(node).count())
 }
 
 /// For a machine whose cut links aren't drawn. `name` is its part in the key.

@@ -79,14 +79,16 @@ impl Gate {
 pub struct Transaction {
     pub name: String,
     pub producer: ProducerId,
-    pub epoch: i64,
+    /// `None` while no broker coordinates it.
+    pub epoch: Option<i64>,
     pub state: &'static str,
 }
 
 impl Transaction {
     #[must_use]
     pub fn describe(&self) -> String {
-        format!("{}: epoch {}, {}", self.name, self.epoch, self.state)
+        let epoch = self.epoch.map(|epoch| format!("epoch {epoch}, ")).unwrap_or_default();
+        format!("{}: {epoch}{}", self.name, self.state)
     }
 }
 
@@ -104,10 +106,17 @@ fn transactions(world: &World) -> Vec<Transaction> {
             TransactionState::PrepareCommit | TransactionState::CompleteCommit => "committed",
             TransactionState::PrepareAbort | TransactionState::CompleteAbort => "aborted",
         };
-        let (producer, epoch) = (metadata.producer.id, metadata.producer.epoch.0.into());
+        let (producer, epoch) = (metadata.producer.id, Some(metadata.producer.epoch.0.into()));
         Transaction { name: world.names().resolve(id), producer, epoch, state }
     });
-    let mut all = Vec::from_iter(all.filter(|it| it.epoch >= 0));
+    let mut all = Vec::from_iter(all.filter(|it| it.epoch >= Some(0)));
+    // A coordinator that is down has forgotten its transactions, but they haven't ended.
+    for producer in world.producers.values().filter(|producer| producer.had.id != ProducerId::NONE) {
+        let Some(name) = producer.settings.transactional_id.map(|id| world.names().resolve(id)) else { continue };
+        if all.iter().all(|known| known.name != name) {
+            all.push(Transaction { name, producer: producer.had.id, epoch: None, state: "unknown" });
+        }
+    }
     all.sort_by(|a, b| a.name.cmp(&b.name));
     all
 }
@@ -137,7 +146,7 @@ impl Scene<'_> {
         };
         let is_in_play = |fence: &Fence| match fence {
             Fence::Sequence => true,
-            Fence::Epoch => transactions.iter().any(|it| it.epoch > 0) || checks.counter(Fence::Epoch) > Some(0),
+            Fence::Epoch => transactions.iter().any(|it| it.epoch > Some(0)) || checks.counter(Fence::Epoch) > Some(0),
             // The group's coordinator is only drawn beside the transaction's.
             Fence::Generation if transactions.is_empty() => false,
             Fence::Generation => {
@@ -190,7 +199,7 @@ impl Scene<'_> {
             is_cut_off: self.leader().is_some_and(|leader| self.is_cut(from, leader.into())),
             blocking_call,
             reader: match blocking_call {
-                Some(_) => reader.saying("waiting", Tone::Warning),
+                Some(_) => reader.saying("blocked", Tone::Warning),
                 None => reader.saying(if has_partition { "reads" } else { "idle" }, Tone::Quiet),
             },
             writer: self.body(producer.id).saying(writes, tone),

@@ -15,7 +15,7 @@ use super::tight::Tightness;
 use crate::kit::machine::{Icon, SPACE};
 use crate::kit::record;
 use crate::kit::wire::{self, Curve, Route};
-use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::shape::{Bounds, Point, Role, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::cluster::tone_class;
 
@@ -80,7 +80,7 @@ fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
     let name = drawing.cast.name(&writer.name);
     let note = match program.blocking_call {
         _ if program.is_zombie => "zombie",
-        Some(_) => "waiting",
+        Some(_) => "blocked",
         None => "",
     };
     drawing.add_machine(&writer.full_name(), area, look(program), [&name, note]);
@@ -106,7 +106,7 @@ fn with_ports(key: String, route: &Route, class: &'static str) -> Shape {
 
 /// A line that is no link between two processes.
 fn add_route(drawing: &mut Drawing, key: String, route: &Route, class: &'static str) {
-    drawing.add(with_ports(key, route, class));
+    drawing.add(with_ports(key, route, class).with_role(Role::Plain));
 }
 
 fn add_wires(drawing: &mut Drawing, fences: &Fences, program: &Program, area: Bounds, layout: &Layout) {

@@ -11,7 +11,7 @@ use super::super::drawing::Drawing;
 use super::{TIE, TRANSACTION, add_coordinator_band, add_offsets, logs, look};
 use crate::kit::machine::{self, Band, FOLDED, Icon, ROW_PADDING};
 use crate::kit::wire::{self, Route};
-use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::shape::{Bounds, Point, Role, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::cluster::tone_class;
 
@@ -38,8 +38,9 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
     Drawing { height: layout.height, focus: Some(layout.output), ..drawing }
 }
 
+/// A line that is no link between two processes.
 fn add_line(drawing: &mut Drawing, key: &str, [from, to]: [Point; 2], class: &'static str) {
-    drawing.add(wire::line(key.into(), &Route::new(from, &[], to, 0.0), class));
+    drawing.add(wire::line(key.into(), &Route::new(from, &[], to, 0.0), class).with_role(Role::Plain));
 }
 
 fn add_head(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
