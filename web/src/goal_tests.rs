@@ -42,10 +42,15 @@ fn play(scene: &SceneText, step: &BeatText, moves: &[String]) -> Vec<Sight> {
 }
 
 #[test]
-fn every_scene_has_a_goal_in_its_main_steps_and_four_have_two() {
+fn every_scene_has_a_goal_in_its_main_steps_unless_its_toy_has_the_same() {
     for scene in course() {
         let goals = scene.beats.iter().filter(|step| !step.is_deeper && step.goal.is_some()).count();
-        assert_eq!(goals, 1 + usize::from(["01a", "02", "04", "05"].contains(&&*scene.slug)), "{}", scene.slug);
+        let expected = match &*scene.slug {
+            "03" | "04a" => 0,
+            "04" | "05" => 2,
+            _ => 1,
+        };
+        assert_eq!(goals, expected, "{}", scene.slug);
     }
 }
 
@@ -53,6 +58,12 @@ fn every_scene_has_a_goal_in_its_main_steps_and_four_have_two() {
 fn no_scene_takes_over_eight_minutes_with_its_goals() {
     let longer = course().filter(|scene| scene.seconds > 8 * 60).map(|scene| (scene.slug, scene.seconds));
     assert_eq!(Vec::from_iter(longer), []);
+}
+
+#[test]
+fn the_toys_steps_and_endings_take_at_most_77_minutes() {
+    let seconds: u32 = course().map(|scene| scene.seconds).sum();
+    assert!(seconds <= 77 * 60, "{seconds} s");
 }
 
 #[test]

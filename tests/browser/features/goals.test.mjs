@@ -1,6 +1,6 @@
 // The goals at the end of steps: missed, won, shown and skipped.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -18,7 +18,8 @@ const lab = await useLab();
 const INPUTS = [["mouse", click, 1440], ["touch", tap, 390], ["keyboard", tabAndEnter, 1440]];
 
 function goalsOf(scene) {
-  const tables = readFileSync(join(ROOT, "web/content", scene, "goals.toml"), "utf8").split(/^\[/m).slice(1);
+  const file = join(ROOT, "web/content", scene, "goals.toml");
+  const tables = existsSync(file) ? readFileSync(file, "utf8").split(/^\[/m).slice(1) : [];
   return tables.map((table) => {
     const moves = (key) => JSON.parse(table.match(new RegExp(`^${key} = (.*)`, "m"))[1]);
     return { step: `${scene}/${table.split("]")[0]}`, win: moves("win"), lose: moves("lose") };

@@ -134,7 +134,7 @@ describe("a question about what comes of a record", () => {
   const chosen = (page) => page.locator('.ask-controls [aria-pressed="true"]').allTextContents();
 
   test("is answered by clicks on the producer's name", async () => {
-    const page = await lab.open("#/05/everybody", { reducedMotion: true });
+    const page = await lab.open("#/05/cost", { reducedMotion: true });
     await page.locator(".ask-controls").waitFor();
     assert.deepEqual(await chosen(page), [], "nothing is chosen yet");
     const name = page.locator('[data-key="actor/p1"]');
@@ -150,9 +150,9 @@ describe("a question about what comes of a record", () => {
     await verdict(page).waitFor();
     const { said, right } = await told(page);
     assert.ok(!right);
-    assert.match(said, /^No, it is acknowledged/);
+    assert.match(said, /^No, it fails/);
     // This is what a screen reader announces.
-    await page.getByRole("group", { name: "No, it is acknowledged." }).and(page.locator(":focus")).waitFor();
+    await page.getByRole("group", { name: "No, it fails." }).and(page.locator(":focus")).waitFor();
     assert.match(said, /See where that is decided/);
     await closeClean(page);
   });
