@@ -56,6 +56,8 @@ pub struct Replay {
     /// At the harm, if there is one.
     pub end_ms: i64,
     pub trouble_ms: Option<i64>,
+    /// As [`Shop::phone_omits`].
+    pub phone_omits: Vec<String>,
     arrival_ms: i64,
     scope: Scope,
     captions: Vec<(i64, String)>,
@@ -81,7 +83,20 @@ impl Replay {
         let calls = calls.map(|call| (runs.time_after(call.moment).unwrap_or(-LIT_MS), call)).collect();
         let (trouble_ms, arrival_ms) = (time_of(Shop::TROUBLE).map(|ms| ms - 1), time_of(Shop::ARRIVAL).unwrap_or(0));
         let writes = writes(&judgement.run);
-        (Replay { writes, judgement, lineup, end_ms, trouble_ms, arrival_ms, scope, captions, calls, mistake }, runs)
+        let replay = Replay {
+            writes,
+            judgement,
+            lineup,
+            end_ms,
+            trouble_ms,
+            phone_omits: Vec::new(),
+            arrival_ms,
+            scope,
+            captions,
+            calls,
+            mistake,
+        };
+        (replay, runs)
     }
 
     /// Playback time per real time.
@@ -123,6 +138,23 @@ impl Replay {
             producer.connections = wires.collect();
         }
         Picture { frame: Arc::new(frame), pins, counts: snapshot.counts }
+    }
+
+    /// A phone has no room for a whole closing shop. It only gets the badges that the scene adds.
+    pub fn for_phone(&self, mut picture: Picture) -> Picture {
+        if self.scope.scene == Scope::WHOLE.scene {
+            return picture;
+        }
+        picture.pins.retain(|pin| {
+            let part = pin.id.map_or(Part::ApplyRecord, |id| Part::ALL[id]);
+            part.scene() == self.scope.scene.name() || pin.badge.kind == Kind::Faulty
+        });
+        let state = &mut Arc::make_mut(&mut picture.frame).state;
+        for name in &self.phone_omits {
+            state.controllers.retain(|_| name != Shop::CONTROLLERS);
+            state.groups.retain(|group| !group.members.iter().any(|member| member.node.name.starts_with(name)));
+        }
+        picture
     }
 
     fn has_arrived(&self, part: Part, ms: i64) -> bool {

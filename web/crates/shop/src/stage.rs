@@ -9,11 +9,15 @@ use crate::inspector::inspector;
 use crate::replay::Replay;
 use web_drawing::pictures::cluster::{ClusterView, Selection};
 use web_platform::animation::{use_animation_frames, wants_motion};
-use web_platform::dom::find;
+use web_platform::dom::{find, matches_media};
 use web_playback::synced::SyncedRuns;
 use web_widgets::cluster_player::{Clock, Counters};
+use web_widgets::one_screen::use_one_screen;
 use web_widgets::record_viewer::{SelectedRecord, record_popover};
 use web_widgets::transport::{play_button, scrubber};
+
+/// As in the style sheet.
+const PHONE: &str = "(max-width: 40rem), (max-height: 40rem)";
 
 #[derive(Clone, Copy)]
 pub struct Player {
@@ -53,7 +57,12 @@ pub fn stage(player: Player, heading: String, action: AnyView, on_edit: Option<C
     use_animation_frames(clock.playing.into(), move |ms| {
         clock.advance(ms * replay.read_value().speed_at(untrack(|| player.now_ms())));
     });
-    let picture = Memo::new(move |_| replay.read_value().picture(&mut clock.runs.write_value(), player.now_ms()));
+    let is_one_screen = use_one_screen();
+    let is_phone = Memo::new(move |_| is_one_screen.get() && matches_media(PHONE));
+    let picture = Memo::new(move |_| {
+        let picture = replay.read_value().picture(&mut clock.runs.write_value(), player.now_ms());
+        if is_phone.get() { replay.read_value().for_phone(picture) } else { picture }
+    });
     let (record, part, anchor) = (SelectedRecord::new(None), RwSignal::new(None), RwSignal::new_local(None));
     let logs = Callback::new(move |()| picture.with(|_| clock.runs.write_value().logs(0)));
     let frame = Signal::derive(move || {

@@ -31,6 +31,12 @@ pub fn assert_legible_at(frame: &ClusterFrame, pins: &[Pin], sizes: &[(f64, f64)
     sizes.iter().for_each(|size| assert_legible(frame, &Layout::with_pins(&frame.state, *size, false, pins)));
 }
 
+/// Whether the whole picture is in a box of this size.
+#[must_use]
+pub fn fits(frame: &ClusterFrame, pins: &[Pin], size: (f64, f64)) -> bool {
+    Layout::with_pins(&frame.state, size, false, pins).bounds.height <= size.1
+}
+
 /// # Panics
 /// A lesson's picture isn't legible or is higher than its box, it has lost a machine, or it has folded something that
 /// the stop is about.

@@ -120,7 +120,9 @@ impl Layout {
             // A live cluster lets a fault's extra lines scroll, but a lesson makes room for them.
             let overflow: f64 = layout.cards.iter().map(|card| card.overflow).sum();
             let shorter = (overflow > 0.0).then(|| with_cards(height - overflow)).filter(|it| it.is_whole_in(height));
-            let tight = || if pins.is_empty() { Layout::tight(state, width, height) } else { None };
+            // Three columns scroll instead, so that each badge stays on its machine.
+            let may_be_tight = pins.is_empty() || layout.is_stacked;
+            let tight = || if may_be_tight { Layout::tight(state, pins, width, height) } else { None };
             layout = shorter.or_else(tight).unwrap_or(layout);
         }
         if state.lesson.is_some() || !layout.is_stacked {

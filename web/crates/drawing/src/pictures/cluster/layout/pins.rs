@@ -3,7 +3,7 @@
 use kafka_lab_view::cluster::Entity;
 
 use super::card::{Card, PADDING};
-use super::{GAP, Layout, grow, label, rect};
+use super::{CARD_GAP, GAP, Layout, grow, label, rect};
 use crate::kit::badge::{self, Badge};
 use crate::paint::shape::{Bounds, Line, TextStyle, point};
 use crate::paint::text::width_px;
@@ -17,7 +17,7 @@ pub struct Pin {
     pub id: Option<usize>,
 }
 
-/// The badges of every broker.
+/// The badges that aren't on one machine.
 #[derive(Debug, Default)]
 pub(crate) struct SharedPins {
     pub label: Option<Line>,
@@ -77,6 +77,15 @@ impl Layout {
         let Some(bottom) = pins.last().map(|(_, last)| last.bottom()) else { return area.y };
         self.shared_pins = SharedPins { label: Some(label(area.x, area.y + 15.0, text.into(), "quiet")), pins };
         bottom + GAP
+    }
+
+    /// Places the badges together, whatever their hosts. Returns the height that they take.
+    pub(super) fn place_all_pins(&mut self, pins: &[Pin], area: Bounds) -> f64 {
+        let places = badge::flow(pins.iter().map(|pin| &pin.badge), area, 0.0);
+        let height = places.last().map_or(0.0, |last| last.bottom() - area.y + CARD_GAP);
+        self.pins = pins.to_vec();
+        self.shared_pins = SharedPins { label: None, pins: pins.iter().cloned().zip(places).collect() };
+        height
     }
 
     /// Each badge, and where it is in the picture.

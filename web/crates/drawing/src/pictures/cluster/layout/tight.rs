@@ -1,4 +1,5 @@
 //! A lesson's cluster in a small box. Brokers are rows, everything else is a chip above them, and there are no slots.
+//! Any badges come last, because a chip has no room for them.
 
 use kafka_lab_view::cluster::{BrokerBox, Client, ClusterState, Entity, Group, Lesson, Node, Note, Tone, zone_label};
 use kafka_lab_view::frame::Term;
@@ -6,7 +7,7 @@ use kafka_lab_view::frame::Term;
 use super::broker::{ROW_PX, topic_px};
 use super::card::{Card, Room};
 use super::client::is_backed_up;
-use super::{CARD_GAP, Column, Layout, MARGIN, Tile, controllers, framed_groups, rect, stack};
+use super::{CARD_GAP, Column, Layout, MARGIN, Pin, Tile, controllers, framed_groups, rect, stack};
 use crate::kit::machine::{CHIP_HEIGHT, Density, ROW_BAND, ROW_PADDING, chip_width};
 use crate::paint::shape::{TextStyle, point};
 use crate::paint::text::wrap;
@@ -36,7 +37,7 @@ enum Body {
 
 impl Layout {
     /// `None` if even this doesn't fit.
-    pub(super) fn tight(state: &ClusterState, width: f64, height: f64) -> Option<Layout> {
+    pub(super) fn tight(state: &ClusterState, pins: &[Pin], width: f64, height: f64) -> Option<Layout> {
         let (lesson, mut layout) = (state.lesson.as_ref()?, Layout { is_stacked: true, ..Layout::empty(width) });
         let (x, width) = layout.single_column(state);
         let top = layout.place_chips(state, lesson, x, width);
@@ -54,10 +55,13 @@ impl Layout {
         let numbered = [3, 2, 0].map(|cells| Body::Numbered { cells });
         let candidates = [false, true].into_iter().flat_map(|folds| grids.clone().map(move |body| (body, folds)));
         let candidates = candidates.chain(numbered.into_iter().flat_map(|body| [(body, false), (body, true)]));
-        let room = height - top - MARGIN + CARD_GAP;
+        let pins_px = layout.place_all_pins(pins, rect(x, 0.0, width, 0.0));
+        let room = height - top - MARGIN + CARD_GAP - pins_px;
         let brokers = candidates.map(rows).find(|column| column.height <= room)?;
-        layout.place(brokers, x, top);
+        let bottom = layout.place(brokers, x, top);
+        layout.shared_pins.move_down(bottom);
         layout.enclose_cards();
+        layout.bounds.height += pins_px;
         Some(layout)
     }
 
