@@ -1,4 +1,4 @@
-// Reads scenes from their opening to their card, and takes a picture wherever a reader stops, into tests/screenshots/.
+// Reads scenes along their path and through their cards, and takes a picture at each stop, into tests/screenshots/.
 // usage: node tests/browser/tour.mjs SCENE… [WIDTH…]
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -46,12 +46,15 @@ async function tour(page, shoot) {
   await shoot();
   await press(page.locator(".prose .beat-controls a").first());
   const on = page.locator(".beat.open .continue");
-  const deeper = page.getByRole("link", { name: "go deeper first" });
+  const more = page.locator(".to-more");
+  let cardsOpened = 0;
   for (;;) {
     await shoot();
     await watchAll(page, shoot);
+    const card = page.locator(".extra").nth(cardsOpened);
     if (await page.locator(".ask-controls").count() > 0) await answer(page);
-    else if (await deeper.isVisible()) await press(deeper);
+    else if (await more.count() > 0) await press(more);
+    else if (await card.count() > 0) await press(card).then(() => { cardsOpened += 1; });
     else if (await on.count() > 0) await press(on);
     else return;
   }

@@ -83,7 +83,23 @@ pub mod scene {
     pub const TO_DO: &str = "to do";
     pub const ANSWERED: &str = "done";
     pub const LEVEL_ONE_PASSED: &str = "level 1 done";
-    pub const OPTIONAL: &str = "optional lesson";
+    pub const OPTIONAL: &str = "Optional";
+    pub const LESSON: &str = "lesson";
+    pub const PATH: &str = "This scene";
+    pub const PATH_PLAY: &str = "Play";
+    pub const PATH_LEARN: &str = "Learn";
+    pub const PATH_CODE: &str = "In code";
+    pub const PATH_SHOP: &str = "Your shop";
+    pub const PATH_SUMMARY: &str = "Summary";
+    pub const SKIP_PART: &str = "Skip for now";
+    pub const MORE_LEAD: &str = "These are all optional. Pick any that interest you, or move on.";
+    pub const TO_CARDS: &str = "Back to the cards";
+    pub const ALL_CARDS: &str = "All cards";
+    pub const KIND_STEP: &str = "A closer look";
+    pub const KIND_CHALLENGE: &str = "Challenge";
+    pub const KIND_TOOL: &str = "Experiment";
+    pub const KIND_PRODUCTION: &str = "Advice for a real cluster";
+    pub const KIND_MYTHS: &str = "Common beliefs, put to the test";
     pub const NEXT_SCENE: &str = "Next scene: ";
     pub const REPLAY: &str = "Replay";
     pub const COMMIT: &str = "Check answer";
@@ -206,7 +222,7 @@ pub mod practice {
     pub const SHOW_ME: &str = "Show me";
     pub const CARD_KEPT: &str = "You've finished this scene. You can come back to this card at any time.";
     pub const CARD_NOT_YET: &str =
-        "You earn this card by answering the questions above, and building the part if there is one.";
+        "You earn this card by answering the scene's questions, and building the part if there is one.";
 }
 
 pub mod sandbox {

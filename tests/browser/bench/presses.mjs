@@ -4,7 +4,7 @@ import { isStill } from "../support/stage.mjs";
 import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
 import { animationFrames } from "../support/waiting.mjs";
 
-const PRACTICE = /\/(build|challenge-.*|deployment|search|pipeline|production|myths|card)$/;
+const PRACTICE = /\/(build|challenge-.*|deployment|search|pipeline|production|myths|card|extras)$/;
 
 /** The milliseconds from a press until the next frame is painted. The fast clock only scales `performance.now`. */
 const pressLatency = (control) => control.evaluate(async (element) => {

@@ -13,7 +13,7 @@ test("a scene's claim leads to a lesson, and finishing that leaves the course wh
   const page = await open("#/07/agree");
   await page.locator('.beat.open a[href="#/share-groups"]').click();
   await page.locator("h1", { hasText: "Share groups" }).waitFor();
-  for (const route of await stepRoutes(page)) {
+  for (const route of await stepRoutes(page, ".beats:not(.deeper)")) {
     await goToStep(page, route);
     await readOn(page);
   }

@@ -17,7 +17,7 @@ async function answer(page) {
 }
 
 for (const scene of everyNth(5, LAYOUT_SCENES)) {
-  test(`scene ${scene} on a phone, from its opening to its card`, async () => {
+  test(`scene ${scene} on a phone, along its path and through its cards`, async () => {
     const page = await lab.open(`#/${scene}`, { width: 390, reducedMotion: true });
     await axeFindsNothing(page, page.url());
     let visited = 0;

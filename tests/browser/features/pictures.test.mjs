@@ -32,7 +32,9 @@ function playToNextStop() {
 async function walkPictures(scene, width) {
   const page = await openAt(`#/${scene}`, width);
   const problems = await pictureProblems(page, { needsSubject: false });
-  for (const [index, route] of (await stepRoutes(page)).entries()) {
+  // The page of cards has no picture.
+  const routes = (await stepRoutes(page)).filter((route) => !route.endsWith("/extras"));
+  for (const [index, route] of routes.entries()) {
     await goToStep(page, route);
     if (index === 0) await page.getByLabel("Speed").selectOption({ label: "4×" }, { force: true });
     const needsSubject = !/\/(build|challenge-.*|deployment)$/.test(route);

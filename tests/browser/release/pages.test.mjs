@@ -59,7 +59,7 @@ async function visit(t, site, folder) {
   if (isLesson) {
     const atStart = await page.evaluate(() => window.startDownloads);
     if (SCENES.includes(folder)) assert.ok(atStart.some((address) => address.includes("/pack_")), atStart.join("\n"));
-    const routes = await stepRoutes(page);
+    const routes = await stepRoutes(page, ".beats:not(.deeper)");
     await goToStep(page, routes[0]);
     await page.locator(".drawer").waitFor();
     await goToStep(page, routes.at(-1));

@@ -1,4 +1,4 @@
-// Walks a scene once, from its opening to its card, answering every question and trying every exercise.
+// Walks a scene once, along its path and through its cards, answering every question and trying every exercise.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -59,6 +59,9 @@ const EXERCISES = {
     await seekToEnd(page);
     await page.locator(".verdict", { hasText: "That is one solution." }).waitFor();
   },
+  async card(page) {
+    assert.notEqual(await page.locator(".beat.open .card").innerText(), "");
+  },
   async myths(page) {
     const outcomes = await outcomesOf(page, page.locator(".myths > li > button"));
     assert.ok(outcomes.length >= 3 && outcomes.length <= 5, `${outcomes.length} myths`);
@@ -93,16 +96,18 @@ export async function walkScene(lab, scene) {
     await guess(page, press);
   };
   const asked = [];
+  let hasEnded = false;
   await playOpening(page);
   await walkSteps(page, press, async (step) => {
     if (await page.locator(".beat.open .practice").count() > 0) {
       if (checksLayout) await controlsAreInReach(page, step);
       await EXERCISES[step.split("-")[0]]?.(page);
+      hasEnded ||= step === "card";
     } else if (await readOn(page, press, answer)) {
       asked.push(step);
     }
   });
   assert.deepEqual(asked.sort(), questionsOf(scene).sort());
-  assert.notEqual(await page.locator(".beat.open .card").innerText(), "");
+  assert.ok(hasEnded);
   await closeClean(page);
 }

@@ -59,29 +59,29 @@ export async function readOn(page, press = click, answer = showAnswer) {
 }
 
 /**
- * Goes from a scene's opening through every step to its card, including the optional steps. `visit` is called with each
+ * Goes along a scene's path to its ending, and then into each of its cards and back. `visit` is called with each
  * step's id, and has to read the step to its end.
  */
 export async function walkSteps(page, press, visit) {
-  const routes = await stepRoutes(page);
-  const required = await stepRoutes(page, ".beats:not(.deeper)");
-  const firstOptional = routes.find((route) => !required.includes(route));
-  assert.match(routes.at(-1), /\/card$/);
-  for (const [index, route] of routes.entries()) {
+  const path = await stepRoutes(page, ".beats:not(.deeper)");
+  const [cards, ...extras] = await stepRoutes(page, ".beats.deeper");
+  assert.match(path.at(-1), /\/card$/);
+  const go = async (control, route, then = visit) => {
     try {
-      if (route === firstOptional) {
-        assert.equal(await continueControl(page).getAttribute("href"), required[index], "Continue skips them");
-        await press(page.getByRole("link", { name: "go deeper first" }));
-      } else {
-        await press(continueControl(page));
-      }
+      await press(control);
       await stepIsOpen(page, route);
       // The app moves the focus to the step in the next frame.
       await animationFrames(page, 1);
-      await visit(route.split("/").at(-1));
+      await then(route.split("/").at(-1));
     } catch (cause) {
       throw new Error([`${route} failed`, ...page.diary.errors].join("\n"), { cause });
     }
+  };
+  for (const route of path) await go(continueControl(page), route);
+  await go(page.locator(".to-more"), cards);
+  for (const route of extras) {
+    await go(page.locator(`.extra[href="${route}"]`), route);
+    await go(continueControl(page), cards, () => {});
   }
 }
 

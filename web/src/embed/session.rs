@@ -15,7 +15,7 @@ use super::received::{Received, Value};
 use super::report::{Ready, Report};
 use super::scenario::standalone_run;
 use web_drawing::caption::CaptionText;
-use web_lesson::steps::Steps;
+use web_lesson::steps::{MORE_STEP, Steps};
 use web_platform::animation::wants_motion;
 use web_platform::course::SceneId;
 use web_platform::dom::find;
@@ -238,7 +238,8 @@ impl Session {
     fn is_known(self, shown: Shown, place: &str, beat: &str, id: &Value) -> bool {
         let Ready { beats, practice, opener, .. } = shown.ready.get_value();
         let names: Vec<_> = beats.into_iter().chain(practice).chain(opener.then(|| OPENER.to_owned())).collect();
-        let is_known = names.iter().any(|name| name == beat);
+        let is_more = beat == MORE_STEP && shown.steps.is_some_and(Steps::has_ending);
+        let is_known = is_more || names.iter().any(|name| name == beat);
         if !is_known {
             self.host.report(&Problem::value(place, beat, Expected::Either(names)), id);
         }

@@ -1,10 +1,11 @@
 //! How long a scene takes: reading at 220 words a minute, what is watched at the speed that it plays at, 10 seconds for
-//! each question and each thing to try, and 20 for a goal. What goes deeper and the practice are not counted.
+//! each question and each thing to try, and 20 for a goal. It counts the path: the opener, the main steps and the ending.
+//! The part can be skipped, so it isn't counted, and neither is anything that has a card.
 
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 
-use crate::model::{Block, Inline, LanguageText, PieceText, SceneText};
+use crate::model::{Block, Inline, LanguageText, PartKind, PieceText, SceneText};
 use crate::pacing::beat::{Beat, Moment};
 use crate::pacing::clock::{HOOK_SPEED, Schedule};
 use crate::picture::Pacing;
@@ -13,6 +14,8 @@ const WORDS_A_MINUTE: f64 = 220.0;
 const MS_A_MINUTE: f64 = 60_000.0;
 const MS_A_QUESTION: f64 = 10_000.0;
 const MS_A_GOAL: f64 = 20_000.0;
+/// What a closing shop plays for on average, with its trouble.
+const MS_A_SHOP: f64 = 22_000.0;
 
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "some minutes")]
 pub(crate) fn assign(scene: &mut SceneText, run: &Run) {
@@ -35,6 +38,10 @@ fn counted(scene: &SceneText, run: &Run) -> f64 {
             questions += 1;
         }
     }
+    let ending = scene.parts.iter().filter(|part| part.kind == PartKind::Card);
+    words += ending.flat_map(|part| &part.printed).map(in_block).sum::<usize>();
+    // Only the course's scenes are numbered, and only they end in the shop.
+    let shop_ms = if scene.slug.starts_with(|first: char| first.is_ascii_digit()) { MS_A_SHOP } else { 0.0 };
     // One language is read.
     let in_language = |language: &LanguageText| -> usize {
         language.lines.iter().map(|line| line.text.split_whitespace().count()).sum()
@@ -50,7 +57,8 @@ fn counted(scene: &SceneText, run: &Run) -> f64 {
         });
     #[expect(clippy::cast_precision_loss, reason = "some thousand words")]
     let reading = words as f64 / WORDS_A_MINUTE;
-    reading + (watched_ms + f64::from(questions) * MS_A_QUESTION + f64::from(goals) * MS_A_GOAL) / MS_A_MINUTE
+    let acting_ms = f64::from(questions) * MS_A_QUESTION + f64::from(goals) * MS_A_GOAL;
+    reading + (watched_ms + shop_ms + acting_ms) / MS_A_MINUTE
 }
 
 /// How long the run plays from one of its marks to another.
@@ -63,11 +71,14 @@ fn plays_ms(run: &Run, from: Option<&str>, to: Option<&str>, pacing: &Pacing) ->
 }
 
 fn in_pieces(pieces: &[PieceText]) -> usize {
-    let spans = |block: &Block| match block {
+    pieces.iter().flat_map(|piece| &piece.blocks).map(in_block).sum()
+}
+
+fn in_block(block: &Block) -> usize {
+    match block {
         Block::Paragraph(spans) => in_spans(spans),
         Block::List(items) => items.iter().map(|spans| in_spans(spans)).sum(),
-    };
-    pieces.iter().flat_map(|piece| &piece.blocks).map(spans).sum()
+    }
 }
 
 /// Words as they stand in the text.

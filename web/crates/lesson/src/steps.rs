@@ -11,6 +11,8 @@ mod goal;
 mod handling;
 mod knobs;
 mod missing;
+mod more;
+mod path;
 mod picture;
 mod position;
 mod program;
@@ -28,6 +30,7 @@ use leptos::prelude::*;
 
 pub use self::column::StepList;
 pub use self::handling::Allowed;
+pub use self::more::MORE_STEP;
 pub use self::position::Position;
 use self::reading::Stretch;
 pub use self::tools::LessonTools;
@@ -50,6 +53,8 @@ pub enum Step {
     Beat(usize),
     /// A part of the practice.
     Part(usize),
+    /// The page after the ending, with a card for everything that is off the path.
+    More,
 }
 
 /// The steps of a scene, and which of them is open.
@@ -131,32 +136,9 @@ impl Steps {
     fn terms(self) -> Terms {
         let beat = match self.current.get() {
             Step::Beat(_) | Step::Hook => self.beat_on_stage(),
-            Step::Part(_) => self.main_count().saturating_sub(1),
+            Step::Part(_) | Step::More => self.main_count().saturating_sub(1),
         };
         self.beat(beat, |beat| beat.terms).unwrap_or_default()
-    }
-
-    /// All steps in their order, without what goes deeper.
-    fn all(self) -> Vec<Step> {
-        let beats = (0..self.main_count()).map(Step::Beat);
-        self.text.with_value(|text| {
-            let hook = text.hook.iter().map(|_| Step::Hook);
-            hook.chain(beats).chain((0..text.parts.len()).map(Step::Part)).collect()
-        })
-    }
-
-    /// The step before and the step after.
-    fn beside(self, step: Step) -> (Option<Step>, Option<Step>) {
-        if let Step::Beat(beat) = step
-            && self.is_deeper(beat)
-        {
-            let next = (beat + 1 < self.count()).then_some(Step::Beat(beat + 1));
-            let practice = self.text.with_value(|text| (!text.parts.is_empty()).then_some(Step::Part(0)));
-            return (beat.checked_sub(1).map(Step::Beat), next.or(practice));
-        }
-        let all = self.all();
-        let at = all.iter().position(|other| *other == step).unwrap_or(0);
-        (at.checked_sub(1).and_then(|before| all.get(before).copied()), all.get(at + 1).copied())
     }
 
     /// Where the beat begins; past the last one, the run's end.
@@ -221,7 +203,7 @@ impl Steps {
             Step::Beat(beat) => self.open_beat(beat, plays),
             // The hook has a stage of its own.
             Step::Hook => self.lab.playback.seek(self.border(0)),
-            Step::Part(_) => self.show_summary(),
+            Step::Part(_) | Step::More => self.show_summary(),
         }
         self.opens_at_end.set_value(false);
         untrack(|| self.update_picture());
@@ -353,6 +335,7 @@ impl Steps {
             Step::Hook => Some(Route::scene(self.scene)),
             Step::Beat(beat) => self.beat(beat, |text| Route::beat(self.scene, &text.id)),
             Step::Part(part) => self.part(part, |part| Route::beat(self.scene, &part.id)),
+            Step::More => Some(Route::beat(self.scene, MORE_STEP)),
         }
         .filter(is_reachable)
     }
@@ -375,7 +358,8 @@ fn step_of(text: &SceneText, begins: &[Moment], lab: Lab, route: &Route) -> Step
     if let Some(wanted) = beat {
         let beat = text.beats.iter().position(|beat| beat.id == *wanted).map(Step::Beat);
         let part = || text.parts.iter().position(|part| part.id == *wanted).map(Step::Part);
-        return beat.or_else(part).unwrap_or(Step::Beat(0));
+        let more = (wanted == MORE_STEP && path::has_ending(text)).then_some(Step::More);
+        return beat.or_else(part).or(more).unwrap_or(Step::Beat(0));
     }
     match linked_place(route) {
         Some(place) => {

@@ -9,6 +9,7 @@ use leptos::prelude::*;
 use super::announcing::Announcer;
 use super::goal::goal_card;
 use super::knobs::knobs;
+use super::more::{MORE_STEP, cards};
 use super::program::Program;
 use super::{Step, Steps};
 use crate::open_batch::open_batch;
@@ -16,6 +17,7 @@ use crate::practice::practice;
 use crate::prose::{spans, still};
 use crate::question::{AnswerControls, VerdictView};
 use web_platform::build::IS_PRERENDER;
+use web_platform::content::PartKind;
 use web_platform::dom::find;
 use web_platform::events::use_window_event;
 use web_platform::focus::focus_without_scrolling;
@@ -34,25 +36,21 @@ use web_widgets::shortcut::Shortcuts;
 
 const BEING_READ: &str = ".beat.open .piece.being-read";
 
-/// The steps as lists: the beats, then what there is to do.
+/// The steps as lists: the main beats, the rest of the path, and what is off it.
 #[component]
 pub fn StepList(steps: Steps) -> impl IntoView {
-    let (count, parts) = (steps.count(), steps.text.with_value(|text| text.parts.len()));
-    let beats = (0..steps.main_count()).map(|index| beat_item(steps, index));
-    let deeper = (steps.main_count() < count).then(|| {
-        let items = (steps.main_count()..count).map(|index| beat_item(steps, index));
-        view! {
-            <p class="practice-heading">{words::DEEPER}</p>
-            <ol class="beats deeper" aria-label=words::DEEPER>{items.collect_view()}</ol>
-        }
-    });
-    let practice = (parts > 0).then(|| {
-        let items = (0..parts).map(|index| part_item(steps, index));
-        view! {
-            <p class="practice-heading">{words::PRACTICE}</p>
-            <ol class="beats" aria-label=words::PRACTICE>{items.collect_view()}</ol>
-        }
-    });
+    let beats = (0..steps.main_count()).map(|index| item(steps, Step::Beat(index)));
+    let list = |class, label, all: Vec<Step>| {
+        let heading = (all.first()? != &Step::More).then(|| view! { <p class="practice-heading">{label}</p> });
+        let items = all.into_iter().map(|step| item(steps, step));
+        Some(view! { {heading} <ol class=class aria-label=label>{items.collect_view()}</ol> })
+    };
+    let practice = list("beats", words::PRACTICE, steps.parts().filter(|part| !steps.is_extra(*part)).collect());
+    let lists = if steps.has_ending() {
+        [practice, list("beats deeper", words::DEEPER, [vec![Step::More], steps.extras()].concat())]
+    } else {
+        [list("beats deeper", words::DEEPER, (steps.main_count()..steps.count()).map(Step::Beat).collect()), practice]
+    };
     // The picture comes back when it has something new to show.
     let is_expanded = RwSignal::new(false);
     on_change(
@@ -63,8 +61,7 @@ pub fn StepList(steps: Steps) -> impl IntoView {
         <HookControls steps/>
         <div>
             <ol class="beats" aria-label=words::BEATS>{beats.collect_view()}</ol>
-            {deeper}
-            {practice}
+            {lists}
         </div>
         <Announcer steps/>
         <TextCues is_expanded/>
@@ -97,7 +94,7 @@ fn StepItem(
     }
     let is_done = move || match (step, steps.opened.get()) {
         (Step::Beat(index), Step::Beat(current)) => index < current,
-        (Step::Beat(_), Step::Part(_)) => true,
+        (Step::Beat(_), Step::Part(_) | Step::More) => !steps.is_extra(step),
         _ => false,
     };
     view! {
@@ -116,7 +113,7 @@ fn StepItem(
 /// A closed step's text, for print and for a page without scripts.
 fn whole_text(steps: Steps, step: Step) -> Option<AnyView> {
     let index = match step {
-        Step::Hook => return None,
+        Step::Hook | Step::More => return None,
         Step::Beat(index) => index,
         Step::Part(index) => {
             return steps.part(index, |part| view! { <div class="beat-text">{still(&part.printed)}</div> }.into_any());
@@ -130,50 +127,60 @@ fn whole_text(steps: Steps, step: Step) -> Option<AnyView> {
     })
 }
 
-fn beat_item(steps: Steps, index: usize) -> AnyView {
-    let title = steps.beat(index, |beat| spans(&beat.title));
-    let id = steps.beat(index, |beat| beat.id.clone());
-    let body = move |()| prerendered(move || beat_body(steps, index));
-    view! { <StepItem steps step=Step::Beat(index) id title body/> }.into_any()
-}
-
-fn part_item(steps: Steps, index: usize) -> AnyView {
-    let title = steps.part(index, |part| spans(&part.title));
-    let id = steps.part(index, |part| part.id.clone());
-    let body = move |()| prerendered(move || part_body(steps, index));
-    view! { <StepItem steps step=Step::Part(index) id title body/> }.into_any()
-}
-
-chunk! { steps:
-fn beat_body(steps: Steps, index: usize) -> AnyView {
-    view! { <BeatBody steps index/> }.into_any()
-}
+fn item(steps: Steps, step: Step) -> AnyView {
+    let heading = match step {
+        Step::Hook => None,
+        Step::Beat(index) => steps.beat(index, |beat| (beat.id.clone(), spans(&beat.title))),
+        Step::Part(index) => steps.part(index, |part| (part.id.clone(), spans(&part.title))),
+        Step::More => Some((MORE_STEP.to_owned(), words::DEEPER.into_any())),
+    };
+    let (id, title) = heading.unzip();
+    let body = move |()| prerendered(move || step_body(steps, step));
+    view! { <StepItem steps step id title body/> }.into_any()
 }
 
 chunk! { steps:
-fn part_body(steps: Steps, index: usize) -> AnyView {
-    view! { <PartBody steps index/> }.into_any()
+fn step_body(steps: Steps, step: Step) -> AnyView {
+    match step {
+        Step::Hook => ().into_any(),
+        Step::Beat(index) => view! { <BeatBody steps index/> }.into_any(),
+        Step::Part(index) => {
+            let part = steps.part(index, Clone::clone).map(|head| {
+                let practice = move || practice(steps.lab, steps.scene, steps.route, head.clone());
+                view! { <Late class="practice" part=practice/> }
+            });
+            with_controls(steps, step, part.into_any())
+        }
+        Step::More => with_controls(steps, step, cards(steps)),
+    }
 }
 }
 
-#[component]
-fn PartBody(steps: Steps, index: usize) -> impl IntoView {
-    let (before, after) = steps.beside(Step::Part(index));
-    let part = steps.part(index, Clone::clone).map(|head| {
-        let practice = move || practice(steps.lab, steps.scene, steps.route, head.clone());
-        view! { <Late class="practice" part=practice/> }
-    });
+/// The body of a step that has no pieces to read through.
+fn with_controls(steps: Steps, step: Step, content: AnyView) -> AnyView {
+    let (before, after) = steps.beside(step);
+    let is_ending = steps.part_of_kind(PartKind::Card) == Some(step);
+    let more = steps.link(is_ending.then_some(Step::More), "button to-more", words::DEEPER);
+    let label = move || match step {
+        _ if steps.is_extra(step) => words::TO_CARDS,
+        _ if steps.is_missing(step) => words::SKIP_PART,
+        _ => words::CONTINUE,
+    };
+    let route = after.and_then(|after| steps.route_of(after));
+    let onward = route.map(|route| view! { <a class="button continue" href=href(&route)>{move || label()}</a> });
     view! {
         <div class="beat-body">
-            {part}
+            {content}
+            {more}
             <div class="beat-controls">
-                {steps.link(after, "button continue", words::CONTINUE)}
+                {onward}
                 {after.is_none().then(|| next_scene(steps))}
-                {steps.link(before, "button-plain step-back", words::BACK)}
-                {steps.back_button(Step::Part(index))}
+                {steps.link(before.filter(|_| before != after), "button-plain step-back", words::BACK)}
+                {steps.back_button(step)}
             </div>
         </div>
     }
+    .into_any()
 }
 
 #[component]
@@ -210,7 +217,7 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
             {move || aside()}
             <BeatControls steps index asking/>
             {steps.has_knobs(index).then(|| view! { <Late class="knobs-late" part=move || knobs(steps, index)/> })}
-            {(index + 1 == steps.main_count()).then(|| {
+            {(index + 1 == steps.main_count() && !steps.has_ending()).then(|| {
                 let is_to_come = move || asking.get() || steps.is_to_come(index) || steps.is_experimenting();
                 let next = (index + 1 < steps.count()).then_some(Step::Beat(index + 1));
                 let deeper = steps.link(next, "", words::DEEPER_FIRST);
@@ -309,6 +316,9 @@ fn continue_label(steps: Steps, index: usize, is_asking: bool) -> String {
     if steps.is_experimenting() {
         return RESUME.to_owned();
     }
+    if steps.is_extra(Step::Beat(index)) && !steps.is_to_come(index) {
+        return words::TO_CARDS.to_owned();
+    }
     // Only an answer gets past a question.
     let is_readable = !is_asking || Some(steps.next_piece(index)) < steps.stretch(index, |stretch| stretch.before);
     let cue = || steps.cue(index).filter(|_| is_readable).map(|cue| cue.label);
@@ -388,6 +398,7 @@ fn BeatControls(steps: Steps, index: usize, asking: Memo<bool>) -> impl IntoView
             .into_any()
         })
     };
-    let back = steps.link(before, "button-plain step-back", words::BACK);
+    let back_label = if before == Some(Step::More) { words::ALL_CARDS } else { words::BACK };
+    let back = steps.link(before, "button-plain step-back", back_label);
     view! { <div class="beat-controls">{on} {back} {steps.back_button(Step::Beat(index))} {move || answered()}</div> }
 }

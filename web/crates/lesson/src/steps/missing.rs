@@ -32,8 +32,12 @@ impl Steps {
         Some(done.map_or(Task::Missing, Task::Done))
     }
 
+    pub(super) fn is_missing(self, step: Step) -> bool {
+        self.task(step) == Some(Task::Missing)
+    }
+
     fn first_missing(self) -> Option<Step> {
-        self.all().into_iter().find(|step| self.task(*step) == Some(Task::Missing))
+        self.path().into_iter().find(|step| self.is_missing(*step))
     }
 
     /// The note beside a step's heading, once the scene is started. In an embed, the host decides what has to be done.
@@ -57,16 +61,16 @@ impl Steps {
     /// Finishes the scene once nothing is missing, saves where to continue, and follows a link that resumes it.
     pub fn track_progress(self) {
         // Without a part to build, the learner also has to get to the end of the steps.
-        let has_build = self.all().into_iter().any(|step| self.is_build(step));
+        let has_build = self.path().into_iter().any(|step| self.is_build(step));
         Effect::new(move |_| {
             if !self.route.read().same_page(&Route::scene(self.scene)) {
                 return;
             }
             let (step, missing) = (self.current.get(), self.first_missing());
-            if missing.is_none() && (has_build || matches!(step, Step::Part(_))) {
+            if missing.is_none() && (has_build || matches!(step, Step::Part(_) | Step::More)) {
                 self.progress.finish(self.scene);
             }
-            let is_aside = !matches!(step, Step::Beat(_)) && self.task(step) != Some(Task::Missing);
+            let is_aside = !matches!(step, Step::Beat(_)) && !self.is_missing(step);
             if is_aside && self.progress.is_under_way(self.scene) {
                 self.progress.stand_at(&self.progress.route_to(Stop::Scene(self.scene)));
             } else if let Some(here) = self.here() {

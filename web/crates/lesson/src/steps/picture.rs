@@ -18,6 +18,7 @@ impl Steps {
     fn picture(self) -> Option<PictureText> {
         let root = self.lab.root();
         let mut picture = match self.current.get() {
+            Step::More => self.summary()?,
             Step::Part(_) if root == Timeline::TRUNK => self.summary_in_lesson().or_else(|| self.lesson_picture())?,
             Step::Part(_) if Some(root) == self.summary_branch.get() => self.summary()?,
             Step::Part(part) => self.exercise_picture(part)?,

@@ -23,7 +23,7 @@ impl Steps {
     pub fn within_open_step(self, moment: Moment) -> Moment {
         match self.current.get() {
             Step::Beat(beat) => moment.clamp(self.border(beat), self.border(beat + 1)),
-            Step::Hook | Step::Part(_) => moment,
+            Step::Hook | Step::Part(_) | Step::More => moment,
         }
     }
 
@@ -49,10 +49,10 @@ impl Steps {
         Some((beat, self.answer(beat)))
     }
 
-    /// The name of the step that is open.
+    /// The name of the beat or the part that is open.
     pub fn current_name(self) -> Option<String> {
         match self.current.get() {
-            Step::Hook => None,
+            Step::Hook | Step::More => None,
             Step::Beat(beat) => self.beat(beat, |beat| beat.id.clone()),
             Step::Part(part) => self.part(part, |part| part.id.clone()),
         }
@@ -63,7 +63,7 @@ impl Steps {
         match self.current.get_untracked() {
             Step::Hook => Moment::START,
             Step::Beat(beat) => self.border(beat),
-            Step::Part(_) => self.summary_moment(),
+            Step::Part(_) | Step::More => self.summary_moment(),
         }
     }
 

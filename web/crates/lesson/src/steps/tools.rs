@@ -85,6 +85,7 @@ impl Steps {
                 let label = if part.kind == PartKind::Challenge { words::CHALLENGE } else { words::STEP };
                 (label, plain(&part.title), Embedding::Exercise)
             }),
+            Step::More => None,
         };
         let Some((label, title, embedding)) = step else { return vec![scene] };
         let moment = ShareTarget::new(words::MOMENT, title.clone(), moment_route(self.lab, here.clone()));
