@@ -40,9 +40,9 @@ async function watchAll(page, shoot) {
 
 async function tour(page, shoot) {
   await shoot();
-  const opening = page.locator(".hook-demo");
+  const opening = page.locator(".toy-demo");
   await press(opening);
-  await page.waitForFunction(() => [...document.querySelectorAll(".hook-outcome")].every((told) => told.textContent));
+  await page.locator(".toy-goal.is-won").waitFor();
   await shoot();
   await press(page.locator(".prose .beat-controls a").first());
   const on = page.locator(".beat.open .continue");

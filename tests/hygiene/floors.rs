@@ -15,7 +15,7 @@ const LAYERS: [(&str, &str); 10] = [
     (
         "view",
         "mentions queries waits batch_bytes metrics explain narration cast refusal cleanup summary frame cluster \
-         external goal words actions record_card close_up fold outcome experiment live remedy drill ideas link \
+         external goal words actions record_card close_up fold outcome experiment live remedy drill toy ideas link \
          shared_run served",
     ),
     ("checker", "checker worst_case"),

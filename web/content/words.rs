@@ -74,7 +74,6 @@ pub mod scene {
     pub const STAGE: &str = "Picture";
     pub const PRACTICE: &str = "Your turn";
     pub const DEEPER: &str = "Go deeper";
-    pub const BEGIN: &str = "Begin";
     pub const CONTINUE: &str = "Continue";
     pub const BACK: &str = "Previous step";
     pub const STOP_BACK: &str = "Back";
@@ -170,26 +169,37 @@ pub mod unfolding {
 }
 
 pub mod wires {
-    pub const GOAL: &str = "Connect nine programs to nine others with fewer than 20 connections.";
+    pub const GOAL: &str = "Untangle the wires";
+    pub const TASK: &str = "Connect nine programs to nine others with fewer than 20 connections.";
+    pub const WON: &str = "With a log in the middle, each program needs one connection, however many others there are.";
     pub const LABEL: &str = "Programs that need each other's data";
-    pub const WRITERS: &str = "Programs with data";
-    pub const READERS: &str = "Programs that need it";
+    pub const WRITERS: &str = "Have data";
+    pub const READERS: &str = "Need data";
     pub const ONE: &str = "1 connection.";
     pub const WITHOUT_LOG: &str = " connections, if each program that needs data asks every program that has it.";
     pub const WITH_LOG: &str = " connections. Each program only has to know about the log.";
+    pub const PUT_IN: &str = "Put a log in the middle";
     pub const TAKE_OUT: &str = "Remove the log";
 }
 
-pub mod hook {
+pub mod opener {
     pub const LABEL: &str = "Opening experiment";
+    pub const PICTURE: &str = "A running cluster";
+    pub const PROGRESS: &str = "Progress";
+    pub const FAULTS: &str = "What can be done to it";
+    pub const PLAY: &str = "Play";
+    pub const PAUSE: &str = "Pause";
+    pub const SEND: &str = "Send";
     pub const RESET: &str = "Start over";
     pub const DEMONSTRATE: &str = "Do it for me";
-    pub const DEMONSTRATED: &str = "That is one way. Now try your own.";
     pub const WON: &str = "You did it.";
-    pub const ONWARD: &str = "See why";
+    pub const ONWARD: &str = "Find out why";
     pub const NOT_YET: &str = "Not there yet.";
-    pub const LOST: &str = "Not this time. Your next move starts over.";
-    pub const REFUSED: &str = "That can't be done right now.";
+
+    #[must_use]
+    pub fn break_it(subject: &str) -> String {
+        format!("Break or mend {subject}")
+    }
 }
 
 pub mod practice {

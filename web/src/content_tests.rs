@@ -78,8 +78,6 @@ fn every_command_of_every_scene_is_carried_out() {
     let mut scripts = Vec::new();
     for scene in scenes() {
         scripts.push((scene.slug.clone(), scene.script));
-        let worlds = scene.hook.into_iter().flat_map(|hook| hook.worlds);
-        scripts.extend(worlds.map(|world| (format!("{}, {}", scene.slug, world.name), world.script)));
     }
     for (slug, practice) in practices() {
         scripts.extend(practice.build.map(|build| (format!("{slug}, build"), build.script)));
@@ -249,23 +247,6 @@ fn the_first_scene_grows_into_the_sandboxs_cluster() {
     };
     let sandbox = run_of("the sandbox", include_str!("../content/sandbox-shop.lab"));
     assert_eq!(parts(&played(&file("01.bin"))), parts(&sandbox));
-}
-
-#[test]
-fn every_hook_comes_out_differently_in_its_worlds() {
-    for hook in scenes().into_iter().filter_map(|scene| scene.hook) {
-        let runs: Vec<Arc<Run>> = hook.worlds.iter().map(|world| run_of(&world.name, &world.script)).collect();
-        let told: Vec<String> = hook
-            .worlds
-            .iter()
-            .zip(&runs)
-            .map(|(world, run)| {
-                assert!(run.moment_of_mark(&hook.press).is_some(), "{}: {}", world.name, hook.press);
-                in_words(&world.told, &end_of(run))
-            })
-            .collect();
-        assert!(told.windows(2).all(|two| two[0] != two[1]), "the button changes nothing: {told:?}");
-    }
 }
 
 #[test]

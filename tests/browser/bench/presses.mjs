@@ -21,7 +21,7 @@ export async function timePresses(open, scenes) {
   const presses = [];
   for (const scene of scenes) {
     const page = await open(`#/${scene}`, { inside: false, reducedMotion: true, clock: "fast" });
-    presses.push([await pressLatency(page.locator(".hook button").first()), scene]);
+    presses.push([await pressLatency(page.locator(".toy-demo")), scene]);
     for (const route of (await stepRoutes(page)).filter((route) => !PRACTICE.test(route))) {
       await goToStep(page, route);
       await readOn(page);

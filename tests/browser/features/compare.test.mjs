@@ -163,20 +163,6 @@ test("a difference in something that the scene hasn't explained yet is left out"
   await closeClean(page);
 });
 
-test("a hook's two worlds are compared, and left again", async () => {
-  const page = await lab.open("#/02", { reducedMotion: true });
-  await page.getByRole("button", { name: "Compare", exact: true }).click();
-  await twice(page);
-  assert.match(await text(page, ".compare-first"), /^First difference at/);
-  await page.keyboard.press("End");
-  await page.waitForFunction(() => document.querySelectorAll(".compare-rows tbody tr").length > 0);
-  await page.locator(".compare-difference").first().click();
-  await page.keyboard.press("c");
-  await page.locator(".compare-both").waitFor({ state: "detached" });
-  assert.equal(await page.locator(".hook-world").count(), 2);
-  await closeClean(page);
-});
-
 test("on a phone both captions stay, over A, B or the difference", async () => {
   const page = await openFork(lab, { width: 390 });
   await page.getByRole("button", { name: "Compare the two runs" }).tap();

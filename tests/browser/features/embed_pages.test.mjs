@@ -19,7 +19,7 @@ test("the tools, an incident and an opener work in a frame", async (t) => {
     ["sandbox", undefined, ".live-picture", ".live-controls"],
     ["incidents", "rebalance-loop", ".player-controls", ".player-picture"],
     ["segments", undefined, ".segments h1"],
-    ["04", "opener", ".hook-controls", ".hook-worlds"],
+    ["04", "opener", ".toy-goal", ".toy-area", ".toy-bar"],
   ]) {
     await call(page, "load", { scene, beat });
     await lastMessage(page, "ready", { scene });
@@ -27,8 +27,8 @@ test("the tools, an incident and an opener work in a frame", async (t) => {
     await assertInView(frame, ...parts);
     assert.deepEqual(await messages(page, "error"), []);
   }
-  await frame.locator(".hook-demo").click();
-  await frame.locator(".hook-outcome", { hasText: /\w/ }).first().waitFor();
+  await frame.locator(".toy-demo").click();
+  await frame.locator(".toy-task", { hasText: "A crash cost" }).waitFor();
   await closeClean(page);
 });
 

@@ -6,7 +6,7 @@ import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { call, lastMessage, messages, openHost } from "../support/embed.mjs";
+import { call, labFrame, lastMessage, messages, openHost } from "../support/embed.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 import { animationFrames } from "../support/waiting.mjs";
 
@@ -258,5 +258,18 @@ test("a script can be a file in any usual encoding, and what is wrong with one i
   assert.match(await (await frameOf(page)).getByRole("alert").textContent(), /line 2.*clustre brokers=3/is);
   assert.ok(await page.locator("kafka-lab button").isDisabled());
   assert.equal((await figure.boundingBox()).height, 400);
+  await closeClean(page);
+});
+
+test("a toy is a figure with its dials, which pauses off screen", async (t) => {
+  const page = await openArticle(t, `<kafka-lab figure scene="04" beat="opener"></kafka-lab>${GAP}`);
+  await stateIs(page, { beat: "opener", playing: true });
+  const frame = await labFrame(page);
+  await frame.getByRole("slider", { name: "broker 3's delay" }).press("End");
+  await page.locator("kafka-lab .caption", { hasText: "Broker 3 is slow but in sync" }).waitFor();
+  assert.equal(await page.getByRole("slider").count(), 0, "it has no timeline");
+  await page.evaluate(() => scrollTo(0, 700));
+  await stateIs(page, { playing: false });
+  assert.deepEqual(await messages(page, "error"), []);
   await closeClean(page);
 });

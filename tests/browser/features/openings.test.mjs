@@ -1,105 +1,124 @@
-// The toys that open the lessons. The content compiler checks each one's ways to win and to lose in the engine.
+// The toys that open the lessons, on the page. web/src/toy_tests.rs plays each one's goal, dials and faults.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
 
-import { LESSONS, ROOT, closeClean, everyNth, useLab } from "../harness.mjs";
+import { LESSONS, SHORT_PHONE, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { animationFrames } from "../support/waiting.mjs";
 import { button } from "../support/workshop.mjs";
 
 const lab = await useLab();
 
-const inWords = (page) => page.locator(".stage-words").allTextContents();
-const verdict = (page, hasText) => page.locator(".hook-verdict", { hasText }).waitFor();
+const inWords = (page) => page.locator(".toy > .stage > .stage-words").textContent();
+const said = (page, hasText) => page.locator(".toy > .stage > .stage-words", { hasText }).waitFor({ state: "attached" });
+const caption = (page, hasText) => page.locator(".toy > .stage > .stage-caption", { hasText }).waitFor();
+const task = (page, hasText) => page.locator(".toy-task", { hasText }).waitFor();
+const dial = (page, name) => page.getByRole("slider", { name });
 
-/** `stops` are the values of the opener's slider, if it has one. */
-async function play(page, moves, stops = []) {
-  for (const [label, value] of moves.map((move) => move.split(": "))) {
-    if (stops.includes(value)) {
-      await page.locator(".hook-controls").getByRole("slider").fill(String(stops.indexOf(value)));
-      continue;
-    }
-    if (value) await page.getByRole("textbox").fill(value);
-    await button(page, label).click();
-  }
-}
-
-for (const scene of everyNth(8, LESSONS.filter((scene) => scene !== "01"))) {
-  test(`the opener of ${scene} can be lost, and then won`, async () => {
-    const source = readFileSync(join(ROOT, "web/content", scene, "scene.toml"), "utf8");
-    const list = (name) => JSON.parse(source.match(new RegExp(`^${name} = (.*)`, "m"))[1]);
-    const stops = source.includes("input = { slider") ? list("values") : [];
+for (const scene of everyNth(8, LESSONS, 1)) {
+  test(`"Do it for me" wins the toy of ${scene}, and "Start over" takes that back`, async () => {
     const page = await lab.open(`#/${scene}`, { reducedMotion: true });
-    await play(page, list("lose"), stops);
-    await verdict(page, /^Not /);
-    await button(page, "Start over").click();
-    await play(page, list("win"), stops);
-    await verdict(page, "You did it");
+    await button(page, "Do it for me").click();
+    await task(page, "You did it");
+    if (scene !== "01") {
+      await button(page, "Start over").click();
+      await page.locator(".toy-goal:not(.is-won)").waitFor();
+    }
     await closeClean(page);
   });
 }
 
-test("an opener waits for a move, and makes it in both worlds", async () => {
-  const page = await lab.open("#/02", { reducedMotion: true });
-  const first = await inWords(page);
-  await animationFrames(page, 15);
-  assert.deepEqual(await inWords(page), first);
-  await play(page, ["Let accounting and reporting read", "Send an order", "Start a third reader"]);
-  await verdict(page, "You did it");
-  assert.match(String(await page.locator(".hook-outcome").allTextContents()), /Queue.*got 1 of 7.*Log.*got 7 of 7/);
-  await axeFindsNothing(page, "an opener");
-  await button(page, "Start over").click();
-  assert.deepEqual(await inWords(page), first);
+test("04 is won with its Crash button and the keyboard, and then leads on", async () => {
+  const page = await lab.open("#/04", { reducedMotion: true });
+  await button(page, "Crash broker 3").click();
+  await task(page, "A crash cost");
+  await button(page, "Start broker 3").click();
+  await caption(page, "once all three brokers have it");
+  await dial(page, "broker 3's delay").press("End");
+  await task(page, "You did it");
+  await page.getByRole("link", { name: "Find out why" }).click();
+  await page.locator(".beat.open").waitFor();
+  assert.equal(await page.locator(".toy, .toy-goal").count(), 0);
   await closeClean(page);
 });
 
-test("a key that is typed becomes a partition, and stays text", async () => {
-  const page = await lab.open("#/03");
-  const said = (words) => page.locator(".stage-words", { hasText: words }).waitFor({ state: "attached" });
-  await play(page, ["Send an order: ada"]);
-  await page.locator(".hook-outcome", { hasText: "partition 2" }).waitFor();
-  await page.locator(".stage-canvas", { hasText: "313,287,821" }).waitFor();
-  await play(page, ["Send an order: bo"]);
-  await said(/Partition 0[^:]*: no records[^]*Partition 1[^:]*: offset 0/);
-  await page.getByLabel("Customer").fill("Zoë #1 {}");
+test("under reduced motion a toy waits, and Pause stops it again", async () => {
+  const page = await lab.open("#/05a", { reducedMotion: true });
+  const staysStill = async () => {
+    const before = await inWords(page);
+    await animationFrames(page, 15);
+    assert.equal(await inWords(page), before);
+  };
+  await dial(page, "customers").waitFor();
+  await staysStill();
+  await axeFindsNothing(page, "a toy");
+  await button(page, "Play").click();
+  await said(page, /log: 2\d/);
+  await button(page, "Pause").click();
+  await staysStill();
+  await closeClean(page);
+});
+
+test("a machine's menu works by keyboard, and gives the focus back", async () => {
+  const page = await lab.open("#/04a", { reducedMotion: true });
+  const machine = button(page, "Break or mend broker 1");
+  await machine.press("Enter");
+  await page.locator(".toy-menu button:focus").press("Escape");
+  await machine.and(page.locator(":focus")).press("Enter");
+  await page.locator(".toy-menu button:focus").press("Tab");
   await page.keyboard.press("Enter");
-  await said("Zoë #1 {}");
+  await said(page, /Think they lead: 2.*Broker 1: cut off/);
   await closeClean(page);
 });
 
-test("05a opens with a log that shrinks to the same table, and leaves its holes in place", async () => {
-  const page = await lab.open("#/05a");
-  const texts = async (selector) => (await page.locator(selector).allTextContents()).map((text) => text.trim());
-  await play(page, ["Let the cleaner run"]);
-  await verdict(page, "Not there yet");
-  await page.locator('[data-key^="table-row/c2/"]').nth(3).waitFor();
-  assert.deepEqual(await texts('[data-key^="cell/"] .cell-key'), ["cy", "bo", "ada", "dee"]);
-  assert.equal((await texts('[data-key^="offset/"]')).slice(0, 10).join(""), "0123456789");
-  const table = async (consumer) => (await texts(`[data-key^="table-row/${consumer}/"]`)).sort();
-  assert.deepEqual(await table("c2"), await table("c1"));
+test("a key that is typed stays text, and partitions can't be taken away", async () => {
+  const page = await lab.open("#/03", { reducedMotion: true, clock: "real" });
+  await dial(page, "partitions").press("ArrowRight");
+  await dial(page, "partitions").press("ArrowLeft");
+  assert.equal(await dial(page, "partitions").inputValue(), "1");
+  await button(page, "Pause").click();
+  await page.getByLabel("Customer").fill("<b>Zoë #1 {}");
+  await page.keyboard.press("Enter");
+  await caption(page, /^The key “<b>Zoë #1 \{\}” goes to partition \d/);
   await closeClean(page);
 });
 
-test("sliding linger.ms plays the orders again", async () => {
-  const page = await lab.open("#/why-fast", { reducedMotion: true });
-  await page.locator(".hook-controls").getByRole("slider").press("End");
-  await verdict(page, "Not this time");
-  await page.locator(".hook-controls").getByRole("slider").fill("4");
-  await verdict(page, "You did it");
+test("a dial that needs a restart acts on release, and the restart shows", async () => {
+  const page = await lab.open("#/01a", { reducedMotion: true });
+  const slider = dial(page, "linger.ms");
+  await slider.hover({ position: { x: 6, y: 12 } });
+  const { x, y, width } = await slider.boundingBox();
+  await page.mouse.down();
+  await page.mouse.move(x + width, y + 12, { steps: 4 });
+  assert.equal(await slider.getAttribute("aria-valuetext"), "5 s");
+  await caption(page, "in a batch of its own");
+  await page.evaluate(() => {
+    const caption = document.querySelector(".stage-caption");
+    new MutationObserver(() => { window.captions += caption.textContent; })
+      .observe(caption, { characterData: true, childList: true, subtree: true });
+  });
+  await page.mouse.up();
+  await caption(page, "for up to 5 s");
+  assert.match(await page.evaluate(() => window.captions), /Checkout restarts/);
   await closeClean(page);
 });
 
-test("on a phone, each picture starts in the upper half of the screen, under its controls and outcome", async () => {
-  const page = await lab.open("#/glossary", { width: 390, reducedMotion: true });
-  for (const scene of LESSONS) {
+test("on a phone, each toy is one screen with its controls and its goal, and a dial works by touch", async () => {
+  const page = await lab.open("#/glossary", { viewport: SHORT_PHONE, reducedMotion: true });
+  for (const scene of [...everyNth(3, LESSONS.filter((scene) => scene !== "04")), "04"]) {
     await page.goto(`${lab.address}#/${scene}`);
     await page.locator(`.beats a[href*="#/${scene}/"]`).first().waitFor({ state: "attached" });
-    const [controls, outcome, picture] = await Promise.all([".hook-controls", ".hook-outcome", ".hook svg"]
-      .map((selector) => page.locator(selector).first().boundingBox()));
-    assert.ok(controls.y > 0 && outcome.y > controls.y && picture.y > outcome.y && picture.y < 844 / 2,
-      `${scene} starts at ${picture.y}`);
+    await page.locator(".toy-box .picture svg text").first().waitFor();
+    const hidden = await page.evaluate(() => {
+      const parts = document.querySelectorAll(".toy-dial input, .toy .button, .toy-demo, .toy-task, .continue");
+      return [...parts].filter((part) => {
+        const { x, y, width, height } = part.getBoundingClientRect();
+        return !part.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+      }).map((part) => part.outerHTML);
+    });
+    assert.deepEqual(hidden, [], scene);
   }
+  await dial(page, "broker 3's delay").tap();
+  await caption(page, "Broker 3 is slow");
   await closeClean(page);
 });

@@ -45,7 +45,7 @@ for (const [width, height] of everyNth(2, [[1920, 1080], [1024, 768]])) {
   test(`labels grow with a projector of ${width} by ${height}`, async (t) => {
     const page = await open("#/contents");
     await page.setViewportSize({ width, height });
-    const pages = { "04": ".hook", "04/shrink": ".ask", sandbox: ".live", "incidents/lost-after-failover": ".player" };
+    const pages = { "04": ".toy", "04/shrink": ".ask", sandbox: ".live", "incidents/lost-after-failover": ".player" };
     for (const [route, selector] of Object.entries(pages)) {
       await page.goto(`${lab.address}#/${route}`);
       await page.locator(selector).waitFor();
@@ -100,7 +100,7 @@ test("a clicker alone gets from a scene's opener to its end, and saves no progre
   const page = await open("#/05a");
   await present(page);
   await page.keyboard.press("PageDown");
-  await page.locator(".hook-outcome", { hasText: /\w/ }).first().waitFor();
+  await page.locator(".toy-task", { hasText: /The cleaner left|You did it/ }).waitFor();
   for (let presses = 0; !await page.getByText("That was the last step.").isVisible(); presses += 1) {
     assert.ok(presses < 100, `stuck at ${page.url()}`);
     await page.keyboard.press("PageDown");

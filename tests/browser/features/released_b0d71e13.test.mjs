@@ -29,7 +29,7 @@ function savedField(entry, field) {
 /** An opener has a picture, and comes before every step. `view` is a page or a frame. */
 async function assertAtOpener(view, scene) {
   await partsLoaded(view);
-  await view.locator(".hook svg text").first().waitFor({ state: "attached" });
+  await view.locator(".toy svg text").first().waitFor({ state: "attached" });
   assert.equal(await view.locator(".beat.open").count(), 0, scene);
 }
 

@@ -53,7 +53,7 @@ test("a step's link is copied, and both kinds of HTML work on another site at th
 test("every kind of page previews itself", async () => {
   const page = await open("#/contents");
   for (const [route, selector, choice] of [
-    ["04", ".hook-worlds", "This opener"],
+    ["04", ".toy-area", "This opener"],
     ["04/challenge-freeze", ".goals-heading", "This challenge"],
     ["sandbox", ".live-picture"],
     ["incidents/lost-after-failover", ".player"],

@@ -24,11 +24,11 @@ test("the front page lists thirteen scenes, and leads to the first, which counts
   // The heading gets the focus, so that a screen reader announces the new page.
   await page.waitForFunction(() => document.activeElement.tagName === "H1");
 
-  const outcome = page.locator(".hook-outcome");
-  const wires = page.locator(".wires .wire-line");
+  const outcome = page.locator(".toy .stage-caption");
+  const wires = page.locator(".toy .wire-line");
   assert.match(await outcome.innerText(), /^30 connections/);
   assert.equal(await wires.count(), 30, "5 programs with data, 6 that need it");
-  await page.getByLabel("Programs that need it").fill("9");
+  await page.getByLabel("Need data").press("End");
   assert.match(await outcome.innerText(), /^45 connections/);
   await page.getByRole("button", { name: "Put a log in the middle" }).click();
   assert.match(await outcome.innerText(), /^14 connections/);

@@ -1,4 +1,4 @@
-// An experiment says what changed, waits for its timer, can be rewound, and works in an opener too.
+// An experiment says what changed, waits for its timer, and can be rewound.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -35,40 +35,6 @@ test("a caption links to the scene that explains it, and opens the changes that 
     await page.getByRole("dialog").getByText(/are still refused/).waitFor();
     await button(page, "Close").click();
   }
-  await closeClean(page);
-});
-
-test("an opener is won with its handles, and then leads on", async () => {
-  const page = await open("#/04a");
-  for (const name of ["controller 2", "controller 3", "broker 1"]) await handle(page, `Crash (${name})`).click();
-  await page.locator(".hook-report", { hasText: "nobody can replace it" }).waitFor();
-  await handle(page, /^Send/).click();
-  await page.getByRole("link", { name: "See why" }).click();
-  await page.locator(".beat.open #beat-log").waitFor();
-  await closeClean(page);
-});
-
-test("an opener is rewound in both of its worlds, and a move from there replaces the rest", async () => {
-  const page = await open("#/05");
-  const slider = page.getByRole("slider", { name: "Rewind the experiment" });
-  const inBoth = (name) => handle(page, name).nth(1).waitFor();
-  const [running, outcome] = ["Crash (broker 1)", page.locator(".hook-result", { hasText: /\w/ }).nth(1)];
-  const pictures = () => page.locator(".stage-words").allTextContents();
-  await inBoth(running);
-  await button(page, "Write a record").click();
-  await outcome.waitFor();
-  const [written, stop] = [await pictures(), await slider.getAttribute("max")];
-  assert.equal(written.length, 2);
-  await handle(page, running).first().click();
-  await page.locator(".hook-world .hook-report", { hasText: /\w/ }).nth(1).waitFor();
-  assert.notDeepEqual(await pictures(), written);
-  await slider.fill(stop);
-  await outcome.waitFor({ state: "detached" });
-  await inBoth(running);
-  await slider.press("Home");
-  await button(page, "Write a record").click();
-  await outcome.waitFor();
-  assert.deepEqual([await pictures(), await slider.getAttribute("max")], [written, stop]);
   await closeClean(page);
 });
 

@@ -38,7 +38,7 @@ for (const folder of everyNth(3, pagesOfEachKind())) {
   });
 }
 
-test("scene 02 plays in Firefox, from its hook into its first step", { skip }, async () => {
+test("scene 02 plays in Firefox, from its toy into its first step", { skip }, async () => {
   const page = await newPage();
   const errors = [];
   page.on("pageerror", (problem) => errors.push(String(problem)));
@@ -46,18 +46,14 @@ test("scene 02 plays in Firefox, from its hook into its first step", { skip }, a
   await page.setViewport({ width: 1440, height: 900 });
   await page.goto(`${site.address}02/`, { waitUntil: "load" });
   await page.waitForFunction(() => document.documentElement.dataset.app === "running");
-  await page.waitForFunction(recordsCanBePressed);
-  await page.locator(".hook-demo").click();
-  const both = () => {
-    const outcomes = [...document.querySelectorAll(".hook-outcome")].map((outcome) => outcome.textContent);
-    return outcomes[0].includes("got 0 of 6") && outcomes[1].includes("got 6 of 6");
-  };
-  await page.waitForFunction(both);
+  await page.locator(".toy-demo").click();
+  await page.waitForSelector(".toy-goal.is-won");
   // Into the first step, and on through its sentences to its question.
   await page.locator(".beat-controls a").click();
   await page.waitForSelector(".beat.open");
   await page.waitForFunction(continueToQuestion);
   await page.waitForSelector(".ask-controls");
+  await page.waitForFunction(recordsCanBePressed);
   await page.waitForSelector(".stage-late .acting");
   await page.click(".transport-inside");
   await page.waitForSelector(".stage-late .drawer");

@@ -107,22 +107,20 @@ describe("in WebKit", () => {
     assert.deepEqual(files, [...new Set(files)]);
   });
 
-  test("scene 02 plays from its hook into its first step, and judges an answer", { skip }, async () => {
+  test("scene 02 plays from its toy into its first step, and judges an answer", { skip }, async () => {
     // Only what is in view runs: both worlds are.
     await ask("POST", `${session}/window/rect`, { x: 0, y: 0, width: 1500, height: 1000 });
     await go("02/");
-    await until(() => run(recordsCanBePressed), "the records can be pressed");
-    await click(".hook-demo");
-    await until(() => run(() => {
-      const outcomes = [...document.querySelectorAll(".hook-outcome")].map((outcome) => outcome.textContent);
-      return outcomes[0].includes("got 0 of 6") && outcomes[1].includes("got 6 of 6");
-    }), "the third program has come in both worlds");
+    await there(".toy-slot:not([hidden])");
+    await click(".toy-demo");
+    await there(".toy-goal.is-won");
     // Into the first step, and on through its sentences to its question.
     await there(".beat-controls a");
     await click(".beat-controls a");
     await there(".beat.open");
     await until(() => run(continueToQuestion), "the question is asked");
     await there(".ask-controls");
+    await until(() => run(recordsCanBePressed), "the records can be pressed");
     await click(".ask-number .button:last-child");
     await there(".ask-controls .button.primary:enabled");
     await click(".ask-controls .button.primary");

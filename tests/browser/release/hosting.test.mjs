@@ -64,7 +64,7 @@ for (const [answer, bodyIn] of Object.entries(ANSWERS_FOR_MISSING_FILES)) {
     await page.route(`**/${oldFile}`, (route) => route.fulfill({ body: bodyIn(site.folder) }));
     site.redeploy(/\.bin$/);
     await page.locator(".course-cell", { hasText: "07" }).click();
-    await page.locator(".hook svg text").first().waitFor();
+    await page.locator(".toy svg text").first().waitFor();
   });
 }
 

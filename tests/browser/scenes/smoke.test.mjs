@@ -12,7 +12,7 @@ test("every lesson opens", async () => {
   for (const scene of LESSONS) {
     await page.evaluate((hash) => { location.hash = hash; }, `#/${scene}`);
     await page.locator(`.beats a[href*="#/${scene}/"]`).first().waitFor({ state: "attached" });
-    await page.locator(".hook svg text").first().waitFor({ state: "attached" });
+    await page.locator(".toy svg text").first().waitFor({ state: "attached" });
     await goToStep(page, (await stepRoutes(page))[0]);
     await page.locator(".stage-column svg text").first().waitFor({ state: "attached" });
   }

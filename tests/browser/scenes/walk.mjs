@@ -19,11 +19,10 @@ export const halfOfLessons = (half) =>
   LESSONS.filter((scene) => !SMOKE_LESSONS.includes(scene)).filter((_, index) => index % 2 === half);
 
 async function playOpening(page) {
-  const before = await page.locator(".hook-outcome").allTextContents();
-  assert.ok(before.length > 0, "the scene has an opening");
-  await page.locator(".hook-demo").click();
-  await page.waitForFunction((before) => [...document.querySelectorAll(".hook-outcome")]
-    .every(({ textContent }, index) => textContent !== before[index] && !textContent.startsWith("Loading")), before);
+  const progress = () => document.querySelector(".toy-goal progress").value;
+  const before = await page.evaluate(progress);
+  await page.locator(".toy-demo").click();
+  await page.waitForFunction((before) => document.querySelector(".toy-goal progress").value > before, before);
 }
 
 /** Gives the first answer on offer, whether or not it is correct. */

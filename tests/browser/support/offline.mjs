@@ -30,8 +30,8 @@ export async function useTheCourse(page) {
     await button.click();
   };
   await page.goto(`${save(file)}#/02`);
-  await click(".hook-demo");
-  await page.waitForFunction(() => /got 6 of 6/.test(document.querySelector("main").textContent));
+  await click(".toy-demo");
+  await page.waitForSelector(".toy-goal.is-won");
   await click(".beat-controls a");
   await page.waitForSelector(".beat.open");
   await page.waitForFunction(continueToQuestion);

@@ -15,10 +15,10 @@ function findProblems(needsSubject) {
   const screen = new DOMRect(0, 0, innerWidth, innerHeight);
   const problems = [];
 
-  const parts = all(".stage-area, .hook .stage").map((part) => area(intersect(box(part), screen)));
+  const parts = all(".stage-area, .toy > .stage").map((part) => area(intersect(box(part), screen)));
   const share = parts.reduce((sum, part) => sum + part, 0) / area(screen);
-  // "Build it" also needs room for the code and its inputs, and an opener for its goal and controls.
-  const least = document.querySelector(".workshop") ? 0.35 : document.querySelector(".hook") ? 0.42 : 0.45;
+  // "Build it" also needs room for the code and its inputs.
+  const least = document.querySelector(".workshop") ? 0.35 : 0.45;
   if (innerWidth === 1440 && share < least) problems.push(`the picture has ${Math.floor(share * 100)}% of the window`);
   if (document.documentElement.scrollWidth > innerWidth) problems.push("the page scrolls sideways");
 
@@ -80,14 +80,14 @@ export async function pictureProblems(page, { needsSubject }) {
   return (await page.evaluate(findProblems, needsSubject)).map((problem) => `${new URL(page.url()).hash}: ${problem}`);
 }
 
-/** The share of the opener's column, below its button, that the pictures' bounding box covers. */
+/** The share of the toy's box that its picture and its controls span. */
 export const openerCoverage = (page) => page.evaluate(() => {
   const box = (element) => element.getBoundingClientRect();
-  const parts = '.hook :is([data-key^="body/"], .lane, .close-up .shape)';
+  const parts = ".toy :is(.shape, .toy-slot)";
   const drawn = [...document.querySelectorAll(parts)].map(box).filter((it) => it.width > 0);
   const span = (low, high) => Math.max(...drawn.map((it) => it[high])) - Math.min(...drawn.map((it) => it[low]));
-  const [column, controls] = [".hook", ".hook-controls"].map((selector) => box(document.querySelector(selector)));
-  return span("left", "right") * span("top", "bottom") / (column.width * (column.bottom - controls.bottom));
+  const { width, height } = box(document.querySelector(".toy-area"));
+  return span("left", "right") * span("top", "bottom") / (width * height);
 });
 
 /** Runs in the page. Records lie outside their SVG's own box, and a press on each must still reach it. */

@@ -26,7 +26,6 @@ mod sources;
 pub mod step_goal;
 #[cfg(test)]
 mod tests;
-pub mod toy;
 
 pub use compile::{Scene, compile};
 pub use noun::noun_class;

@@ -19,7 +19,7 @@ pub struct SceneText {
     /// The same time, rounded up to a second.
     pub seconds: u32,
     /// What is on the stage before the first beat; without one, the first beat.
-    pub hook: Option<HookText>,
+    pub opener: Option<OpenerText>,
     /// In the command language. Every beat's id is a `mark` in it.
     pub script: String,
     /// In the order of their marks. A beat ends where the next begins, the last with the script. Those that go deeper
@@ -34,35 +34,11 @@ pub struct SceneText {
     pub summary: Option<SummaryText>,
 }
 
-/// The same run in worlds that differ by one command, side by side, and a button.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct HookText {
-    /// The one thing to achieve.
-    pub goal: String,
-    pub controls: Vec<crate::toy::Control>,
-    /// No run, but a picture of programs that are connected, which the button with this label changes.
-    pub wires: Option<String>,
-    /// The mark where the learner takes over. The rest of each world's script is a way to win.
-    pub press: String,
-    pub worlds: Vec<WorldText>,
-    /// Each world's picture is so low that they fit one above the other.
-    pub is_flat: bool,
-    pub picture: PictureText,
-    /// What the course has explained before.
-    pub terms: Terms,
-}
-
-/// One world of a hook.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct WorldText {
-    pub name: String,
-    pub script: String,
-    /// The outcome, with quantities to fill in.
-    pub outcome: Vec<Inline>,
-    /// The outcome at the end of the script.
-    pub told: Vec<Inline>,
-    /// This world's conditions of the goal.
-    pub wins: Vec<String>,
+pub enum OpenerText {
+    /// No run, but a picture of programs that are connected.
+    Wires,
+    Toy(Box<kafka_lab_view::toy::Toy>),
 }
 
 /// What a part of the practice is.

@@ -93,6 +93,12 @@ impl View {
             View::Cluster | View::Logs | View::Time => None,
         }
     }
+
+    /// By the name that its view has in `scene.toml`.
+    #[must_use]
+    pub fn close_up_named(name: &str) -> Option<Kind> {
+        View::deserialize(serde::de::value::StrDeserializer::<serde::de::value::Error>::new(name)).ok()?.close_up()
+    }
 }
 
 /// How to draw a part of a run. The default is the plain stage.
@@ -267,8 +273,6 @@ pub struct Pacing {
     /// The picture follows each request to the fences in front of this partition.
     fenced: Vec<(Range<usize>, String)>,
     is_recorded: bool,
-    /// Real time never speeds up.
-    is_steady: bool,
 }
 
 impl Pacing {
@@ -299,18 +303,6 @@ impl Pacing {
         Pacing { real_time, is_recorded: picture.is_recorded, ..Pacing::default() }
     }
 
-    /// In real time, an opener's worlds keep the same pace, even if one of them is stuck.
-    #[must_use]
-    pub fn of_opener(picture: &PictureText) -> Self {
-        match picture.real_time {
-            _ if let Some(name) = picture.fenced_partition() => {
-                Pacing { fenced: vec![(0..usize::MAX, name)], ..Pacing::default() }
-            }
-            true => Pacing { is_steady: true, ..Pacing::real_time_until(usize::MAX, picture) },
-            false => Pacing::default(),
-        }
-    }
-
     /// `beats` has one entry for each of the run's events.
     #[must_use]
     pub fn apply(&self, beats: &[Beat], run: &Run) -> Arc<[Beat]> {
@@ -339,9 +331,6 @@ impl Pacing {
                     _ => false,
                 };
             }
-        }
-        if self.is_steady {
-            Beat::keep_pace(&mut beats);
         }
         Beat::with_real_time(&beats, &self.real_time)
     }

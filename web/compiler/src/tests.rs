@@ -8,13 +8,11 @@ use crate::{Scene, compile};
 const FILES: [(&str, &str); 4] = [
     (
         "scene.toml",
-        "title = 'Café'\nlead = 'Two orders.'\n[hook]\nwin = ['Go', 'Go']\nlose = ['Go']\n\
-         [[hook.control]]\nlabel = 'Go'\nscript = \"send p1\\nwait 100\"\n\
-         [[hook.world]]\nname = 'One'\ncommand = 'producer p1'\ntold = 'Done.'\nwins = ['stored = 2']\n\
+        "title = 'Café'\nlead = 'Two orders.'\n\
          [picture.send]\nview = 'logs'\nsubject = ['p1']\nshows = ['quiet 1']\n\
          [summary]\nstep = 'send'\ncaption = 'It has [](=log-end.1) records.'\n",
     ),
-    ("hook.lab", "cluster brokers=1\nmark vary\n"),
+    ("toy.toml", "script = 'cluster brokers=2'\n[[stages]]\ntext = 'Crash one.'\nuntil = ['down = 1']\n"),
     ("script.lab", "cluster brokers=1\nproducer p1\nmark send\nsend p1 value=a\nsend p1 value=b\nwait 100\n"),
     ("prose.md", "## Send {#send}\n\nThe log ends at\n[](=log-end.1)\n"),
 ];
@@ -47,7 +45,8 @@ fn encoding_and_line_endings_make_no_difference() {
 fn an_error_names_its_file() {
     for (old, new, expected) in [
         ("wait 100", "wiat 100", "script.lab: line 6"),
-        ("mark vary", "mark vary\nwiat 100", "hook.lab: line 3"),
+        ("brokers=2", "borkers=2", "toy.toml: script, line 1"),
+        ("down = 1", "dead = 1", "toy.toml: can't read `dead = 1`"),
         ("lead =", "laed =", "scene.toml: line 2: unknown field"),
         ("The log", "![a](b) The log", "prose.md: line 3: images"),
         ("['p1']", "['nobody']", "scene.toml, [picture.send]: this view has no subject `nobody`"),

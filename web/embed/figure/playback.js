@@ -8,6 +8,7 @@ import { reducedMotion } from "./motion.js";
  *
  * @typedef {object} State The frame's `state` message.
  * @property {number} moment
+ * @property {number} end It is 0 for a toy, which has no timeline.
  * @property {boolean} playing
  * @property {boolean} forked
  * @property {number} fraction
@@ -80,7 +81,7 @@ export class Playback {
       this.#isRestored = (state) => state.moment === moment || state.ended;
     } else if (reducedMotion.matches) {
       this.#frame.send("seek", { fraction: 1 });
-      this.#isRestored = (state) => state.ended;
+      this.#isRestored = (state) => state.ended || state.end === 0;
     }
   }
 

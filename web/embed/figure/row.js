@@ -51,6 +51,7 @@ export class Row {
     setAttributes(this.#button, { "aria-label": ACTION_NAMES[action], title: ACTION_NAMES[action] });
     setAttributes(this.#icon.children[0], { d: ICONS[action] });
     this.#slider.show(state, caption);
+    this.#slider.element.style.visibility = state?.end === 0 ? "hidden" : "";
     setText(this.#caption, refusal ?? caption);
     setText(this.#status, refusal ?? "");
     if (link) setAttributes(this.#link, { href: link });

@@ -9,16 +9,15 @@ use leptos::prelude::*;
 use super::attempt::Bookmark;
 use super::figure;
 use super::mistake::mistake_view;
+use super::opener::opener_view;
 use super::report::Ready;
 use super::results::report_results;
 use super::session::{Session, Shown};
 use web_drawing::host::Buttonless;
-use web_lesson::hook::hook_stage;
 use web_lesson::score::score;
 use web_lesson::steps::{Allowed, Position, Step, StepList, Steps};
 use web_platform::content::SceneText;
 use web_platform::course::SceneId;
-use web_platform::late::{chunk, prerendered};
 use web_platform::query::OPENER;
 use web_platform::route::Route;
 use web_platform::storage::Keep;
@@ -34,33 +33,17 @@ fn ready(scene: SceneId, text: &SceneText) -> Ready {
     Ready {
         beats: text.beats.iter().map(|beat| beat.id.clone()).collect(),
         practice: text.parts.iter().map(|part| part.id.clone()).collect(),
-        opener: text.hook.is_some(),
+        opener: text.opener.is_some(),
         ..Ready::new(scene.name(), scene.entry().title)
     }
 }
 
 pub(super) fn scene_view(session: Session, scene: SceneId, text: Arc<SceneText>) -> AnyView {
-    let is_opener = session.options.with_untracked(|it| it.beat.as_deref() == Some(OPENER) && !it.figure);
-    if text.hook.is_none() || !is_opener {
-        return view! { <Lesson session scene text/> }.into_any();
+    let is_opener = session.options.with_untracked(|it| it.beat.as_deref() == Some(OPENER));
+    match text.opener.is_some() && is_opener {
+        true => opener_view(session, scene, ready(scene, &text), text),
+        false => view! { <Lesson session scene text/> }.into_any(),
     }
-    session.enter_without_stage();
-    session.announce(ready(scene, &text));
-    let (title, lead) = (text.title.clone(), text.lead.clone());
-    view! {
-        <div class="embed-stage">
-            <h1 class="unseen">{title}</h1>
-            <p class="embed-note">{lead}</p>
-            {prerendered(move || embedded_opener(Arc::clone(&text)))}
-        </div>
-    }
-    .into_any()
-}
-
-chunk! { lesson:
-fn embedded_opener(text: Arc<SceneText>) -> AnyView {
-    text.hook.as_ref().map(|hook| hook_stage(hook, ViewFn::default())).into_any()
-}
 }
 
 /// The scene as its embed draws it, and the figure if it is one.
@@ -69,7 +52,7 @@ fn staged(session: Session, text: &SceneText, lab: Lab) -> Result<(SceneText, Op
     let first = text.beats.first().map(|beat| beat.id.as_str());
     let step = options.beat.as_deref().or(first).filter(|_| options.only);
     // The opener is embedded separately.
-    let mut staged = SceneText { hook: None, ..text.clone() };
+    let mut staged = SceneText { opener: None, ..text.clone() };
     if options.figure {
         let figure = Figure::of_step(&mut staged, &run, step, &options.staging)?;
         return Ok((staged, Some(figure)));

@@ -15,6 +15,7 @@ use super::received::{Received, Value};
 use super::report::{Ready, Report};
 use super::scenario::standalone_run;
 use web_drawing::caption::CaptionText;
+use web_lesson::opener::Opener;
 use web_lesson::steps::{MORE_STEP, Steps};
 use web_platform::animation::wants_motion;
 use web_platform::course::SceneId;
@@ -42,6 +43,7 @@ pub(super) struct Session {
     pub(super) options: Memo<Options>,
     /// The page has loaded, but has no stage that the host can control.
     is_stageless: StoredValue<bool>,
+    opener: StoredValue<Option<Opener>>,
     shown: StoredValue<Option<Shown>>,
     /// With the ids of the messages that they came in.
     waiting: StoredValue<Vec<(Value, Order)>>,
@@ -83,7 +85,9 @@ impl Session {
         let (shown, waiting, is_led) = (StoredValue::new(None), StoredValue::new(Vec::new()), StoredValue::new(false));
         let origin = options.with_untracked(|options| options.origin.clone());
         let (page, is_stageless) = (Signal::from(Memo::new(move |_| route.with(page_route))), StoredValue::new(false));
-        let with_host = move |host| Session { host, route, page, options, is_stageless, shown, waiting, is_led };
+        let opener = StoredValue::new(None);
+        let with_host =
+            move |host| Session { host, route, page, options, is_stageless, opener, shown, waiting, is_led };
         with_host(Host::listen(origin, move |host, said| with_host(host).hear(said)))
     }
 
@@ -103,6 +107,12 @@ impl Session {
         self.is_stageless.set_value(true);
     }
 
+    /// The host can only play and pause it.
+    pub(super) fn enter_opener(self, opener: Opener) {
+        self.enter_without_stage();
+        self.opener.set_value(Some(opener));
+    }
+
     /// Sends `ready` once the page has been rendered.
     pub(super) fn announce(self, ready: Ready) {
         Effect::new(move |_| self.host.tell(&Report::Ready(ready.clone())));
@@ -111,6 +121,7 @@ impl Session {
     /// No scene is there now.
     pub(super) fn leave(self) {
         self.shown.set_value(None);
+        self.opener.set_value(None);
         self.is_stageless.set_value(false);
     }
 
@@ -155,6 +166,9 @@ impl Session {
                     self.go(|query| at_beat(query, Some(&beat)));
                 }
                 Order::Load(_) => self.set_option(VISIT, None),
+                Order::Play | Order::Pause if let Some(opener) = self.opener.get_value() => {
+                    opener.is_playing.try_set(matches!(order, Order::Play));
+                }
                 _ => {}
             },
             (order, None) => self.waiting.update_value(|waiting| {

@@ -6,13 +6,12 @@ use expect_test::expect;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::actions::Action;
 use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::goal::Sight;
 use kafka_lab_view::outcome::Service;
 
 use super::counterfactual::timer_runs_out;
 use super::picture;
 use super::trial::{Stop, Trial};
-use crate::content_tests::{file, scenes};
+use crate::content_tests::file;
 
 /// Starts at a step's stop, and presses the buttons whose names start like these. After a `*` comes how one ends.
 pub(super) fn press(step: &str, stop: usize, presses: &str) -> Vec<Trial> {
@@ -123,23 +122,6 @@ fn a_timeout_raises_the_epoch_in_the_picture() {
         Topic receipts: tom 10, ada 50, bo 20 aborted.
         A read_committed reader can get: tom, ada."#]]
     .assert_eq(&picture.close_up(&mut FoldedRun::new(run), usize::MAX, None).unwrap().describe());
-}
-
-#[test]
-fn no_opener_is_won_by_a_single_press_on_a_handle() {
-    let mut wins = String::new();
-    for (scene, hook) in scenes().iter().filter_map(|it| Some((it, it.hook.as_ref()?))) {
-        let is_judged = hook.controls.iter().all(|control| !control.is_final);
-        for (stop, world) in
-            Stop::all(scene).iter().zip(&hook.worlds).filter(|(_, it)| is_judged && !it.wins.is_empty())
-        {
-            let mut folded = FoldedRun::new(Arc::clone(&stop.run));
-            let ends = stop.cards().concat().into_iter().map(|action| stop.take(&action, &mut folded).next);
-            ends.filter(|it| world.is_won(&Sight::new(&it.run, it.run.len())))
-                .for_each(|it| wins += &format!("{}\n", it.name));
-        }
-    }
-    assert_eq!(wins, "");
 }
 
 #[test]

@@ -33,16 +33,9 @@ pub(super) struct Trial {
 }
 
 impl Stop {
-    /// Each of the opener's worlds, then every stop of every step.
+    /// Every stop of every step.
     pub(super) fn all(scene: &SceneText) -> Vec<Stop> {
-        let play = |script: &str| Arc::new(Scenario::parse(script).scenario.play());
-        let (story, mut all) = (play(&scene.script), Vec::new());
-        for (hook, world) in scene.hook.iter().flat_map(|hook| std::iter::repeat(hook).zip(&hook.worlds)) {
-            let run = play(&world.script);
-            let start = run.moment_of_mark(&hook.press).unwrap_or(0);
-            let picture = PictureText { step_start: start, moments: start..start, ..hook.picture.clone() };
-            all.push(Stop { name: scene.slug.clone(), run, picture, terms: hook.terms, is_main: true, wait_ms: None });
-        }
+        let (story, mut all) = (Arc::new(Scenario::parse(&scene.script).scenario.play()), Vec::new());
         for (step, picture) in scene.beats.iter().flat_map(|step| std::iter::repeat(step).zip(step.pictures.clone())) {
             let (name, run) = (format!("{}/{}", scene.slug, step.id), Arc::clone(&story));
             all.push(Stop { name, run, picture, terms: step.terms, is_main: !step.is_deeper, wait_ms: None });

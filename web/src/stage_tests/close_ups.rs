@@ -34,15 +34,10 @@ pub(super) fn moves_of_logs(stops: &[(String, CloseUp)], (width, height): (f64, 
 }
 
 #[test]
-fn nothing_collides_at_a_stop_or_in_an_opener() {
+fn nothing_collides_at_a_stop() {
     let mut checked = 0;
     for scene in scenes() {
-        let mut all = Vec::from_iter(of_steps(&scene).into_iter().map(|(_, close_up)| close_up));
-        for (hook, world) in scene.hook.iter().flat_map(|hook| std::iter::repeat(hook).zip(&hook.worlds)) {
-            let mut run = FoldedRun::new(play(&world.script));
-            let moments = [run.run().moment_of_mark(&hook.press).unwrap_or(0), run.run().len()];
-            all.extend(moments.into_iter().filter_map(|moment| hook.picture.close_up(&mut run, moment, None)));
-        }
+        let all = Vec::from_iter(of_steps(&scene).into_iter().map(|(_, close_up)| close_up));
         all.iter().for_each(assert_legible);
         checked += all.len();
     }

@@ -155,23 +155,3 @@ fn no_step_is_compact_in_a_large_window() {
         }
     }
 }
-
-#[test]
-fn an_openers_worlds_are_whole_on_a_phone() {
-    let mut checked = 0;
-    for scene in scenes() {
-        let Some(hook) = scene.hook.as_ref().filter(|hook| hook.picture.view == content::View::Logs) else { continue };
-        // One of two worlds has less height.
-        let view = desktop(if hook.worlds.len() > 1 { (BOXES[1].0, 216.0) } else { BOXES[1] });
-        for world in &hook.worlds {
-            let stops = stops_of(&storyboard::of_opener(hook, &play(&world.script)));
-            for (stop, layout) in stops.iter().zip(layouts(&stops, &view)) {
-                let problems: Vec<_> =
-                    problems_in(&stop.frame, &layout).into_iter().chain(overflow(&layout, &view)).collect();
-                assert!(problems.is_empty(), "{}: {problems:?}", scene.slug);
-                checked += 1;
-            }
-        }
-    }
-    assert!(checked > 15, "only {checked} pictures were found");
-}

@@ -35,6 +35,8 @@ pub mod served;
 #[cfg(feature = "link")]
 pub mod shared_run;
 pub mod summary;
+#[doc(hidden)]
+pub mod toy;
 pub mod waits;
 pub mod words;
 

@@ -21,9 +21,9 @@ const GOALS_MAX: usize = 8;
 type Play<'a> = &'a mut dyn FnMut(&str) -> Result<Arc<Run>, String>;
 
 pub(crate) fn compile(slug: &str, sources: &Sources, play: Play<'_>) -> Result<Scene, String> {
-    let Settings { title, lead, hook, mut ask, picture, summary, .. } = sources.toml("scene.toml")?;
-    if let Some(table) = hook.map(|_| "hook").or(summary.map(|_| "summary")) {
-        return Err(format!("scene.toml, [{table}]: only the course's own scenes can have this table"));
+    let Settings { title, lead, wires, mut ask, picture, summary, .. } = sources.toml("scene.toml")?;
+    if let Some(name) = wires.then_some("wires").or(summary.map(|_| "[summary]")) {
+        return Err(format!("scene.toml, {name}: only the course's own scenes can have this"));
     }
     if title.trim().is_empty() {
         return Err("scene.toml, title: the lesson needs a title".to_owned());

@@ -2,18 +2,19 @@
 //! each question and each thing to try, and 20 for a goal. It counts the path: the opener, the main steps and the ending.
 //! The part can be skipped, so it isn't counted, and neither is anything that has a card.
 
-use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 
 use crate::model::{Block, Inline, LanguageText, PartKind, PieceText, SceneText};
 use crate::pacing::beat::{Beat, Moment};
-use crate::pacing::clock::{HOOK_SPEED, Schedule};
+use crate::pacing::clock::Schedule;
 use crate::picture::Pacing;
 
 const WORDS_A_MINUTE: f64 = 220.0;
 const MS_A_MINUTE: f64 = 60_000.0;
 const MS_A_QUESTION: f64 = 10_000.0;
 const MS_A_GOAL: f64 = 20_000.0;
+/// Every toy has a tested way to win in this time.
+const MS_A_TOY: f64 = 30_000.0;
 /// What a closing shop plays for on average, with its trouble.
 const MS_A_SHOP: f64 = 22_000.0;
 
@@ -26,7 +27,7 @@ pub(crate) fn assign(scene: &mut SceneText, run: &Run) {
 
 /// In minutes.
 fn counted(scene: &SceneText, run: &Run) -> f64 {
-    let SceneText { lead, hook, beats, programs, .. } = scene;
+    let SceneText { lead, opener, beats, programs, .. } = scene;
     let counted = beats.iter().take_while(|beat| !beat.is_deeper);
     let (mut words, mut questions, mut goals) = (lead.split_whitespace().count(), 0i32, 0i32);
     for beat in counted {
@@ -48,26 +49,18 @@ fn counted(scene: &SceneText, run: &Run) -> f64 {
     };
     words += programs.iter().filter_map(|program| program.languages.iter().map(in_language).max()).sum::<usize>();
     let deeper = beats.iter().find(|beat| beat.is_deeper).map(|beat| beat.id.as_str());
-    let watched_ms = plays_ms(run, None, deeper, &Pacing::of(beats))
-        + hook.as_ref().map_or(0.0, |hook| {
-            // Its worlds play at once.
-            let runs = hook.worlds.iter().map(|world| Scenario::parse(&world.script).scenario.play());
-            let worlds = runs.map(|run| plays_ms(&run, Some(&hook.press), None, &Pacing::of_opener(&hook.picture)));
-            worlds.fold(0.0, f64::max) / HOOK_SPEED
-        });
+    let watched_ms = plays_ms(run, deeper, &Pacing::of(beats)) + opener.as_ref().map_or(0.0, |_| MS_A_TOY);
     #[expect(clippy::cast_precision_loss, reason = "some thousand words")]
     let reading = words as f64 / WORDS_A_MINUTE;
     let acting_ms = f64::from(questions) * MS_A_QUESTION + f64::from(goals) * MS_A_GOAL;
     reading + (watched_ms + shop_ms + acting_ms) / MS_A_MINUTE
 }
 
-/// How long the run plays from one of its marks to another.
-fn plays_ms(run: &Run, from: Option<&str>, to: Option<&str>, pacing: &Pacing) -> f64 {
+/// How long the run plays up to a mark.
+fn plays_ms(run: &Run, to: Option<&str>, pacing: &Pacing) -> f64 {
     let beats = pacing.apply(&Beat::all(run), run);
     let schedule = Schedule::of(beats, false);
-    let at = |mark: &str| run.moment_of_mark(mark).map(Moment);
-    let end = to.and_then(at).unwrap_or(Moment(run.len()));
-    schedule.rest_ms(end) - from.and_then(at).map_or(0.0, |from| schedule.rest_ms(from))
+    schedule.rest_ms(Moment(to.and_then(|mark| run.moment_of_mark(mark)).unwrap_or(run.len())))
 }
 
 fn in_pieces(pieces: &[PieceText]) -> usize {

@@ -41,7 +41,9 @@ struct Settings {
     /// Display labels by id.
     #[serde(default)]
     cast: BTreeMap<String, String>,
-    hook: Option<opener::HookSettings>,
+    /// It opens on the picture of connected programs, instead of a toy.
+    #[serde(default)]
+    wires: bool,
     /// By beat: what it explains, as `kafka_lab_view::frame::Term` names it. Before that no lesson's stage shows it.
     #[serde(default)]
     introduces: BTreeMap<String, Vec<String>>,
@@ -106,11 +108,11 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     let terms = explain(LEAD, &mut settings.introduces, terms)?;
     introduce(&mut beats, settings.introduces, terms)?;
     let explained = beats.iter().rfind(|beat| !beat.is_deeper).map_or(terms, |last| last.terms);
-    let Settings { title, lead, cast, hook, leaves_out, picture, summary, .. } = settings;
+    let Settings { title, lead, cast, wires, leaves_out, picture, summary, .. } = settings;
     let left_out: Vec<Term> = leaves_out.iter().map(|name| term_named(name)).collect::<Result<_, _>>()?;
     let shown = |terms| left_out.iter().copied().fold(terms, Terms::without);
     beats.iter_mut().for_each(|beat| beat.terms = shown(beat.terms));
-    let hook = hook.map(|hook| opener::hook_text(sources, hook, shown(terms))).transpose()?;
+    let opener = opener::read(sources, wires)?;
     let programs = programs::read(sources, &mut beats, &marks(&script))?;
     let (parts, practice) = match practice::read(sources)? {
         Some((parts, practice)) => (parts, Some(practice)),
@@ -125,7 +127,7 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
         lead,
         minutes: 0,
         seconds: 0,
-        hook,
+        opener,
         script,
         beats,
         programs,
@@ -136,9 +138,6 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     practice.iter().for_each(|practice| printed::assign(&mut text.parts, practice, &run));
     pictures::assign(&mut text, practice.as_ref(), &run, sources, (picture, summary))?;
     pictures::set_cast(&mut text, &Cast::new(&cast).map_err(|problem| format!("scene.toml, [cast]: {problem}"))?);
-    if let Some(hook) = &mut text.hook {
-        hook.is_flat = hook.worlds.iter().all(|world| opener::is_flat(hook, world));
-    }
     minutes::assign(&mut text, &run);
     Ok(Scene { text, practice, explained, warnings: Vec::new() })
 }
@@ -148,7 +147,7 @@ fn term_named(name: &str) -> Result<Term, String> {
     term.ok_or_else(|| format!("`{name}` is no term: they are {:?}", Term::ALL.map(Term::name)))
 }
 
-/// In `[introduces]`: the lead explains it, so the hook may show it.
+/// In `[introduces]`: the lead explains it, so the first step may show it.
 const LEAD: &str = "lead";
 
 /// `terms`, and those that are introduced `at` a beat or in the lead. A term is explained once.

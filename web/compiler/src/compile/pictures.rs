@@ -36,7 +36,7 @@ pub(super) struct Table {
 
 type Tables = BTreeMap<String, Table>;
 
-/// Gives the scene's steps, opener and exercises their pictures, and the scene its summary.
+/// Gives the scene's steps and exercises their pictures, and the scene its summary.
 pub(super) fn assign(
     text: &mut SceneText,
     practice: Option<&PracticeText>,
@@ -63,9 +63,6 @@ pub(super) fn assign(
     }
     let summary = summary.map(|table| of_summary(&table, run, sources, &by_name)).transpose();
     text.summary = summary.map_err(|problem| format!("scene.toml, [summary]: {problem}"))?;
-    if let Some(hook) = &mut text.hook {
-        hook.picture = of_other_run("hook", &PictureText::default(), &mut tables)?;
-    }
     if let Some(practice) = practice {
         text.exercise_pictures = of_exercises(text, practice, &mut tables)?;
     }
@@ -109,8 +106,8 @@ pub(super) fn assign_with_defaults(
 pub(super) fn set_cast(text: &mut SceneText, cast: &Cast) {
     let steps = text.beats.iter_mut().flat_map(|beat| &mut beat.pictures);
     let exercises = text.exercise_pictures.iter_mut().map(|(_, picture)| picture);
-    let ends = [text.hook.as_mut().map(|it| &mut it.picture), text.summary.as_mut().map(|it| &mut it.picture)];
-    steps.chain(exercises).chain(ends.into_iter().flatten()).for_each(|picture| picture.cast.clone_from(cast));
+    let summary = text.summary.as_mut().map(|it| &mut it.picture);
+    steps.chain(exercises).chain(summary).for_each(|picture| picture.cast.clone_from(cast));
 }
 
 fn located(name: &str, problem: &str) -> String {
@@ -184,7 +181,7 @@ fn of_exercises(
     names.map(|name| of_other_run(&name, &base, tables).map(|picture| (name, picture))).collect()
 }
 
-/// The picture of an opener or an exercise, whose run depends on what the reader does.
+/// The picture of an exercise, whose run depends on what the reader does.
 fn of_other_run(name: &str, base: &PictureText, tables: &mut Tables) -> Result<PictureText, String> {
     let table = tables.remove(name).unwrap_or_default();
     let picture = table.over(base);

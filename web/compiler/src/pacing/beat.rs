@@ -142,16 +142,6 @@ impl Beat {
         }
     }
 
-    /// The opposite: follows an event every half second, so that real time finds no lull to hurry through.
-    pub(crate) fn keep_pace(beats: &mut [Beat]) {
-        let mut next = Tick::ZERO;
-        for beat in beats {
-            if beat.tick >= next {
-                (beat.kind, beat.routine, next) = (BeatKind::Read, false, beat.tick.plus_ms(500));
-            }
-        }
-    }
-
     /// The event, at a tick of its run or of two runs in step.
     #[must_use]
     pub fn of(event: &Event, tick: Tick, sides: Sides) -> Self {

@@ -24,8 +24,6 @@ const SLOW_MS: f64 = 900.0;
 const FLIGHT_MS: f64 = 420.0;
 /// How far a message comes that is dropped.
 const LOST_AT: f64 = 0.6;
-/// What happens in a hook happens again in the beats, where there is time to read.
-pub const HOOK_SPEED: f64 = 2.0;
 /// Idle virtual time of at least this much is said on the stage ("44 s pass").
 const SAID_IDLE_MS: i64 = 1_000;
 

@@ -2,9 +2,9 @@
 #![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
-pub mod hook;
 pub mod loading;
 pub(crate) mod open_batch;
+pub mod opener;
 pub mod picture_column;
 pub mod practice;
 pub(crate) mod prose;
@@ -12,4 +12,3 @@ pub mod question;
 pub mod score;
 pub mod steps;
 pub mod storyboard;
-mod wires;

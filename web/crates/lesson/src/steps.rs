@@ -48,8 +48,8 @@ use web_widgets::scroll::{focus_beat, look_at, look_at_stage};
 /// A place in the column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// The hook, before the first beat.
-    Hook,
+    /// The toy, before the first beat.
+    Opener,
     Beat(usize),
     /// A part of the practice.
     Part(usize),
@@ -135,7 +135,7 @@ impl Steps {
     /// The terms that have been explained by then.
     fn terms(self) -> Terms {
         let beat = match self.current.get() {
-            Step::Beat(_) | Step::Hook => self.beat_on_stage(),
+            Step::Beat(_) | Step::Opener => self.beat_on_stage(),
             Step::Part(_) | Step::More => self.main_count().saturating_sub(1),
         };
         self.beat(beat, |beat| beat.terms).unwrap_or_default()
@@ -201,8 +201,8 @@ impl Steps {
         self.stop_for(step);
         match step {
             Step::Beat(beat) => self.open_beat(beat, plays),
-            // The hook has a stage of its own.
-            Step::Hook => self.lab.playback.seek(self.border(0)),
+            // The opener has a stage of its own.
+            Step::Opener => self.lab.playback.seek(self.border(0)),
             Step::Part(_) | Step::More => self.show_summary(),
         }
         self.opens_at_end.set_value(false);
@@ -332,17 +332,12 @@ impl Steps {
 
     fn route_of(self, step: Step) -> Option<Route> {
         match step {
-            Step::Hook => Some(Route::scene(self.scene)),
+            Step::Opener => Some(Route::scene(self.scene)),
             Step::Beat(beat) => self.beat(beat, |text| Route::beat(self.scene, &text.id)),
             Step::Part(part) => self.part(part, |part| Route::beat(self.scene, &part.id)),
             Step::More => Some(Route::beat(self.scene, MORE_STEP)),
         }
         .filter(is_reachable)
-    }
-
-    /// The way from an opener that has been won to the first step.
-    pub fn onward(self) -> ViewFn {
-        (move || self.link(self.beside(Step::Hook).1, "button primary", web_platform::words::hook::ONWARD)).into()
     }
 
     fn link(self, step: Option<Step>, class: &'static str, label: &'static str) -> Option<AnyView> {
@@ -366,7 +361,7 @@ fn step_of(text: &SceneText, begins: &[Moment], lab: Lab, route: &Route) -> Step
             let moment = Moment(place.moment(&lab.lesson()));
             Step::Beat(begins.partition_point(|begins| *begins <= moment).saturating_sub(1))
         }
-        None if text.hook.is_some() && query.get("run").is_none() => Step::Hook,
+        None if text.opener.is_some() && query.get("run").is_none() => Step::Opener,
         None => Step::Beat(0),
     }
 }

@@ -6,7 +6,7 @@ use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::goal::{Measure, Sight};
 
 use crate::question::stage_question;
-use web_platform::content::{HookText, PictureText, SceneText, View};
+use web_platform::content::{SceneText, View};
 use web_playback::player::Moment;
 use web_playback::player::reel::Source;
 use web_playback::player::storyboard::Panel;
@@ -27,17 +27,4 @@ pub fn of_steps(text: &SceneText, run: &Arc<Run>) -> Vec<Panel> {
         }
     }
     panels
-}
-
-/// One of an opener's worlds, before its button is pressed and at its end.
-pub fn of_opener(hook: &HookText, run: &Arc<Run>) -> [Panel; 2] {
-    let (source, press) = (Arc::new(Source::new(run)), run.moment_of_mark(&hook.press).unwrap_or(0));
-    [press, run.len()].map(|moment| Panel {
-        source: Arc::clone(&source),
-        picture: PictureText { step_start: press, ..hook.picture.clone() },
-        moment: Moment(moment),
-        terms: hook.terms,
-        asking: false,
-        question: None,
-    })
 }

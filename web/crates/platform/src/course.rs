@@ -54,7 +54,7 @@ impl SceneId {
     /// The beat that stands before the course.
     pub const TRACER: SceneId = SceneId(0);
 
-    /// The scene whose hook is on the front page.
+    /// The scene whose opener is on the front page.
     pub const SHOWN_FIRST: SceneId = SceneId(1);
 
     /// The design canvas, the only scene that has no script and no steps.

@@ -7,8 +7,8 @@ use std::sync::Arc;
 use leptos::prelude::*;
 
 use web_drawing::sentence::with_identifiers;
-use web_lesson::hook::hook_stage;
 use web_lesson::loading::loaded;
+use web_lesson::opener::{Opener, goal_card};
 use web_lesson::picture_column::{PictureColumn, StageOverride};
 use web_lesson::steps::{LessonTools, Position, Step, StepList, Steps};
 use web_platform::content::SceneText;
@@ -42,7 +42,7 @@ fn scene_page(scene: SceneId, route: Signal<Route>) -> AnyView {
 fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl IntoView {
     let lab = Lab::new(&text.script);
     let (title, lead) = (text.title.clone(), text.lead.clone());
-    let hook = text.hook.clone();
+    let (opener, opener_text) = (Opener::new(true), StoredValue::new(text.opener.clone()));
     let terms = text.terms();
     let steps = Steps::new(lab, scene, text, route);
     steps.read_along();
@@ -50,17 +50,18 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     steps.open(steps.current.get_untracked(), false);
     follow_address(lab, steps, route);
     steps.track_progress();
-    let at_hook = Memo::new(move |_| steps.current.get() == Step::Hook);
+    let at_opener = Memo::new(move |_| steps.current.get() == Step::Opener);
+    let shown_opener = move || at_opener.get().then(|| opener_text.get_value()).flatten();
     // A teacher's lesson has no opener to show its title in.
-    let first = if hook.is_some() { Step::Hook } else { Step::Beat(0) };
+    let first = if opener_text.read_value().is_some() { Step::Opener } else { Step::Beat(0) };
     let has_title = Memo::new(move |_| steps.current.get() == first);
     let at_shop = Memo::new(move |_| scene.offset().is_some() && steps.current_name().as_deref() == Some(RECAP));
     let inside = Inside::new();
     let stage = StageOverride::default();
     provide_context(stage);
     provide_context(scene);
-    let column = move || match hook.as_ref().filter(|_| at_hook.get()) {
-        Some(hook) => untrack(|| hook_stage(hook, steps.onward())),
+    let column = move || match shown_opener() {
+        Some(text) => untrack(|| opener.stage(&text)),
         None if at_shop.get() => closing_shop(Scope { scene, terms }),
         None if let Some(view) = stage.0.get() => view.run(),
         None => prerendered(move || picture_column(lab, steps, inside, Route::scene(scene), route)),
@@ -76,6 +77,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
                 </div>
                 <h1 tabindex="-1">{title}</h1>
                 <p class="lead">{with_identifiers(&lead)}</p>
+                {move || shown_opener().map(|text| goal_card(opener, &text))}
                 <StepList steps/>
             </article>
             {move || column()}

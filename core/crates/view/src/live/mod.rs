@@ -68,9 +68,14 @@ pub struct Playhead<'a> {
 
 impl Playhead<'_> {
     pub fn play_to(&mut self, to: Tick) {
+        self.play_observing(to, &mut |_| {});
+    }
+
+    pub(crate) fn play_observing(&mut self, to: Tick, observe: &mut dyn FnMut(&Event)) {
         self.run.play_to(self.scenario, to, &mut |event| {
             self.fold.push(event);
             self.meter.note_counts(event);
+            observe(event);
         });
     }
 

@@ -25,8 +25,8 @@ pub fn integration_view(label: &'static str, state: Signal<Integration>) -> AnyV
 
 fn draw(Integration { writers, readers, log }: Integration, (width_px, height_px): (f64, Option<f64>)) -> Picture {
     let least = 9.0 * (BAND + 6.0);
-    let scale = height_px.map_or(1.0, |height| (height / least).min(width_px / 720.0).max(1.0));
-    let (width, height) = (width_px.max(320.0) / scale, height_px.map_or(least, |it| (it / scale - 1.0).max(least)));
+    let scale = height_px.map_or(1.0, |height| (height / least).min((width_px / 720.0).max(1.0)));
+    let (width, height) = (width_px.max(320.0) / scale, height_px.map_or(least, |it| it / scale - 1.0));
     let side = if width < 560.0 { 104.0 } else { 136.0 };
     let place =
         |x, index: usize, count: usize| rect(x, height * (index as f64 + 0.5) / count as f64 - BAND / 2.0, side, BAND);

@@ -5,3 +5,4 @@ pub mod close_up;
 pub mod cluster;
 pub mod integration;
 pub mod stage;
+pub mod toy;

@@ -14,7 +14,7 @@ const KEPT_MS: u32 = 4_000;
 pub(super) fn Announcer(steps: Steps) -> impl IntoView {
     let stop = Memo::new(move |_| match steps.opened.get() {
         Step::Beat(beat) => Some((beat, steps.reading(beat))),
-        Step::Hook | Step::Part(_) | Step::More => None,
+        Step::Opener | Step::Part(_) | Step::More => None,
     });
     let (said, timer) = (RwSignal::new(String::new()), StoredValue::new_local(None));
     on_change(

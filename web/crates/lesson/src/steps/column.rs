@@ -58,7 +58,7 @@ pub fn StepList(steps: Steps) -> impl IntoView {
         move |_| is_expanded.set(false),
     );
     view! {
-        <HookControls steps/>
+        <OpenerControls steps/>
         <div>
             <ol class="beats" aria-label=words::BEATS>{beats.collect_view()}</ol>
             {lists}
@@ -68,12 +68,13 @@ pub fn StepList(steps: Steps) -> impl IntoView {
     }
 }
 
-/// While the hook is on the stage: the way into the first beat.
+/// While the opener is on the stage: the way into the first beat.
 #[component]
-fn HookControls(steps: Steps) -> impl IntoView {
+fn OpenerControls(steps: Steps) -> impl IntoView {
     let shown = move || {
-        let begin = || steps.link(steps.beside(Step::Hook).1, "button primary continue", words::BEGIN);
-        (steps.opened.get() == Step::Hook).then(|| view! { <p class="beat-controls">{begin()}</p> }.into_any())
+        let begin =
+            || steps.link(steps.beside(Step::Opener).1, "button primary continue", web_platform::words::opener::ONWARD);
+        (steps.opened.get() == Step::Opener).then(|| view! { <p class="beat-controls">{begin()}</p> }.into_any())
     };
     view! { {move || shown()} }
 }
@@ -113,7 +114,7 @@ fn StepItem(
 /// A closed step's text, for print and for a page without scripts.
 fn whole_text(steps: Steps, step: Step) -> Option<AnyView> {
     let index = match step {
-        Step::Hook | Step::More => return None,
+        Step::Opener | Step::More => return None,
         Step::Beat(index) => index,
         Step::Part(index) => {
             return steps.part(index, |part| view! { <div class="beat-text">{still(&part.printed)}</div> }.into_any());
@@ -129,7 +130,7 @@ fn whole_text(steps: Steps, step: Step) -> Option<AnyView> {
 
 fn item(steps: Steps, step: Step) -> AnyView {
     let heading = match step {
-        Step::Hook => None,
+        Step::Opener => None,
         Step::Beat(index) => steps.beat(index, |beat| (beat.id.clone(), spans(&beat.title))),
         Step::Part(index) => steps.part(index, |part| (part.id.clone(), spans(&part.title))),
         Step::More => Some((MORE_STEP.to_owned(), words::DEEPER.into_any())),
@@ -142,7 +143,7 @@ fn item(steps: Steps, step: Step) -> AnyView {
 chunk! { steps:
 fn step_body(steps: Steps, step: Step) -> AnyView {
     match step {
-        Step::Hook => ().into_any(),
+        Step::Opener => ().into_any(),
         Step::Beat(index) => view! { <BeatBody steps index/> }.into_any(),
         Step::Part(index) => {
             let part = steps.part(index, Clone::clone).map(|head| {

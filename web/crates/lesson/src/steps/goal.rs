@@ -9,7 +9,7 @@ use super::demonstration::Demonstration;
 use crate::prose::{inlines, spans};
 use web_platform::focus::focus;
 use web_platform::late::chunk;
-use web_platform::words::{acting::TAP, hook, step_goal as words};
+use web_platform::words::{acting::TAP, opener, step_goal as words};
 use web_playback::run::lab::Lab;
 use web_widgets::one_screen::use_one_screen;
 use web_widgets::scroll::{look_ahead, look_at};
@@ -73,10 +73,10 @@ fn GoalCard(lab: Lab, goal: StepGoal, start: Sight) -> impl IntoView {
             </div>
             <div class="step-goal-controls">
                 <button class="button-plain" type="button" on:click=move |_| demonstration.start()>
-                    {hook::DEMONSTRATE}
+                    {opener::DEMONSTRATE}
                 </button>
                 <button class="button-plain" type="button" hidden=move || !lab.is_forked() on:click=reset>
-                    {hook::RESET}
+                    {opener::RESET}
                 </button>
             </div>
         </section>
@@ -88,9 +88,9 @@ fn verdict_text(goal: &StepGoal, verdict: Verdict, is_demonstrated: bool) -> Any
     let (lead, text) = match verdict {
         Verdict::Won if is_demonstrated => (words::DEMONSTRATED, &goal.told),
         _ if is_demonstrated => return ().into_any(),
-        Verdict::Won => (hook::WON, &goal.told),
+        Verdict::Won => (opener::WON, &goal.told),
         Verdict::Missed => (words::MISSED, &goal.missed),
-        Verdict::NotYet => (hook::NOT_YET, &goal.hint),
+        Verdict::NotYet => (opener::NOT_YET, &goal.hint),
     };
     view! { <strong>{lead}</strong> " " {spans(text)} }.into_any()
 }

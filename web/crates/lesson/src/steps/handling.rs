@@ -34,7 +34,7 @@ impl Steps {
             }
         });
         let story = (Signal::derive(move || self.waiting_cue()), Callback::new(move |()| self.follow_cue()));
-        Handling { lab: self.lab, mode: mode.into(), story: allowed.cues.then_some(story), on_take: None }
+        Handling { lab: self.lab, mode: mode.into(), story: allowed.cues.then_some(story) }
     }
 
     /// Rewinding, waiting, Undo and the way back, during an experiment.

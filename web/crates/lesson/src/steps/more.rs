@@ -24,7 +24,7 @@ fn card(steps: Steps, step: Step) -> Option<AnyView> {
             let is_solved = |id| steps.progress.is_solved(steps.scene, id);
             (spans(&part.title), Some(part.kind), part.id.strip_prefix("challenge-").is_some_and(is_solved))
         })?,
-        Step::Hook | Step::More => return None,
+        Step::Opener | Step::More => return None,
     };
     let (class, label) = match kind {
         None => ("extra is-step", words::KIND_STEP),

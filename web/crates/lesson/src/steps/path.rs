@@ -24,7 +24,7 @@ impl Steps {
     /// Whether the step is opened from a card, and leads back to the cards.
     pub(super) fn is_extra(self, step: Step) -> bool {
         let is_off_path = match step {
-            Step::Hook | Step::More => false,
+            Step::Opener | Step::More => false,
             Step::Beat(beat) => self.is_deeper(beat),
             Step::Part(part) => !matches!(self.part(part, |part| part.kind), Some(PartKind::Build | PartKind::Card)),
         };
@@ -37,9 +37,9 @@ impl Steps {
 
     /// The steps that "Continue" leads through, in order.
     pub(super) fn path(self) -> Vec<Step> {
-        let hook = self.text.read_value().hook.is_some().then_some(Step::Hook);
+        let opener = self.text.read_value().opener.is_some().then_some(Step::Opener);
         let beats = (0..self.main_count()).map(Step::Beat);
-        hook.into_iter().chain(beats).chain(self.parts().filter(|part| !self.is_extra(*part))).collect()
+        opener.into_iter().chain(beats).chain(self.parts().filter(|part| !self.is_extra(*part))).collect()
     }
 
     /// The steps that have a card, in order.
@@ -70,7 +70,7 @@ pub(super) fn PathBar(steps: Steps) -> impl IntoView {
     // An optional lesson and an embed end on a summary picture.
     let has_shop = steps.scene.offset().is_some() && use_context::<Frame>().is_none();
     let sections = [
-        (words::PATH_PLAY, steps.path().into_iter().filter(|step| *step == Step::Hook).collect()),
+        (words::PATH_PLAY, steps.path().into_iter().filter(|step| *step == Step::Opener).collect()),
         (words::PATH_LEARN, (0..steps.main_count()).map(Step::Beat).collect()),
         (words::PATH_CODE, steps.part_of_kind(PartKind::Build).into_iter().collect()),
         (

@@ -23,7 +23,7 @@ impl Steps {
             Step::Part(_) if Some(root) == self.summary_branch.get() => self.summary()?,
             Step::Part(part) => self.exercise_picture(part)?,
             Step::Beat(beat) if self.shows_rerun() => self.rerun_picture(beat)?,
-            Step::Hook | Step::Beat(_) => self.lesson_picture().filter(|_| root == Timeline::TRUNK)?,
+            Step::Opener | Step::Beat(_) => self.lesson_picture().filter(|_| root == Timeline::TRUNK)?,
         };
         if self.lab.branch() != root {
             picture.caption = None;

@@ -12,7 +12,7 @@ use web_platform::words::scene as words;
 pub fn Position(steps: Steps, is_listing: RwSignal<bool>) -> impl IntoView {
     on_change(move || steps.current.get(), move |_| is_listing.set(false));
     let place = move || match steps.current.get() {
-        Step::Hook => format!("{} {}", steps.text.read_value().minutes, words::MINUTES),
+        Step::Opener => format!("{} {}", steps.text.read_value().minutes, words::MINUTES),
         Step::Beat(index) if index < steps.main_count() => words::step_of(index + 1, steps.main_count()),
         step @ Step::Part(_) if !steps.is_extra(step) => words::PRACTICE.to_owned(),
         _ => words::DEEPER.to_owned(),

@@ -23,7 +23,7 @@ impl Steps {
     pub fn within_open_step(self, moment: Moment) -> Moment {
         match self.current.get() {
             Step::Beat(beat) => moment.clamp(self.border(beat), self.border(beat + 1)),
-            Step::Hook | Step::Part(_) | Step::More => moment,
+            Step::Opener | Step::Part(_) | Step::More => moment,
         }
     }
 
@@ -52,7 +52,7 @@ impl Steps {
     /// The name of the beat or the part that is open.
     pub fn current_name(self) -> Option<String> {
         match self.current.get() {
-            Step::Hook | Step::More => None,
+            Step::Opener | Step::More => None,
             Step::Beat(beat) => self.beat(beat, |beat| beat.id.clone()),
             Step::Part(part) => self.part(part, |part| part.id.clone()),
         }
@@ -61,7 +61,7 @@ impl Steps {
     /// Where the open step begins in the run. A part of the practice begins at the summary.
     pub fn current_begins(self) -> Moment {
         match self.current.get_untracked() {
-            Step::Hook => Moment::START,
+            Step::Opener => Moment::START,
             Step::Beat(beat) => self.border(beat),
             Step::Part(_) | Step::More => self.summary_moment(),
         }

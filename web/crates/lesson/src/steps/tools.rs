@@ -15,7 +15,7 @@ use web_widgets::present::{self, Direction, PresentButton, presenter};
 use web_widgets::share::{Embedding, ShareTarget, share_dialog, words};
 use web_widgets::stage_column::sharing::moment_route;
 
-const OPENER_BUTTON: &str = ".hook-demo";
+const OPENER_BUTTON: &str = ".toy-demo";
 
 #[component]
 pub fn LessonTools(steps: Steps, inside: Inside) -> impl IntoView {
@@ -72,11 +72,11 @@ fn LessonPresenter(steps: Steps, inside: Inside, is_open: RwSignal<bool>) -> imp
 
 impl Steps {
     fn share_targets(self) -> Vec<ShareTarget> {
-        let (Some(start), Some(here)) = (self.route_of(Step::Hook), self.here()) else { return Vec::new() };
+        let (Some(start), Some(here)) = (self.route_of(Step::Opener), self.here()) else { return Vec::new() };
         let scene = ShareTarget::new(words::SCENE, self.text.read_value().title.clone(), start);
         let plain = |title: &[Inline]| title.iter().map(Inline::text).collect::<String>();
         let step = match self.current.get() {
-            Step::Hook => {
+            Step::Opener => {
                 let opener = ShareTarget::new(words::OPENER, self.text.read_value().title.clone(), here);
                 return vec![scene, opener.embedding(Embedding::Opener)];
             }
@@ -106,7 +106,7 @@ impl Steps {
     fn advance(self, is_armed: StoredValue<bool>) -> Option<&'static str> {
         let step = self.opened.get();
         match step {
-            Step::Hook if !is_armed.get_value() => {
+            Step::Opener if !is_armed.get_value() => {
                 find(OPENER_BUTTON)?.unchecked_into::<web_sys::HtmlElement>().click();
             }
             Step::Beat(beat) if self.read_on(beat) => {}

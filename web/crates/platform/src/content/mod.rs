@@ -7,9 +7,9 @@ pub mod packed;
 mod store;
 
 pub use kafka_lab_content::model::{
-    Ask, BeatText, Block, BuildText, CanvasText, ChallengeText, GoalText, HookText, Inline, LanguageText, LevelText,
-    LineText, MythText, PartHead, PartKind, PieceText, PracticeText, ProgramText, RuleText, SceneText, SearchText,
-    WayText, WorldText, WrongText,
+    Ask, BeatText, Block, BuildText, CanvasText, ChallengeText, GoalText, Inline, LanguageText, LevelText, LineText,
+    MythText, OpenerText, PartHead, PartKind, PieceText, PracticeText, ProgramText, RuleText, SceneText, SearchText,
+    WayText, WrongText,
 };
 pub use kafka_lab_content::noun_class;
 pub use kafka_lab_content::picture::{PictureText, View};

@@ -12,7 +12,6 @@ mod time;
 pub use card::Card;
 pub(crate) use controls::ActingPanel;
 pub use controls::ChallengeControls;
-pub use time::rewind;
 
 use kafka_lab_view::actions::{Action, Cue, Mode, Offer, Target};
 use leptos::prelude::*;
@@ -32,14 +31,12 @@ pub struct Handling {
     pub mode: Signal<Option<Mode>>,
     /// The story's next action while it waits for that, and how to take it.
     pub story: Option<(Signal<Option<Cue>>, Callback<()>)>,
-    /// Takes actions in the lab's place, as an opener does for all of its worlds.
-    pub on_take: Option<Callback<Action>>,
 }
 
 impl Handling {
     /// For a run without a story.
     pub fn by_moves(lab: Lab) -> Self {
-        Handling { lab, mode: Signal::stored(Some(Mode::Move)), story: None, on_take: None }
+        Handling { lab, mode: Signal::stored(Some(Mode::Move)), story: None }
     }
 
     /// The buttons on the picture.
@@ -77,7 +74,6 @@ impl Handling {
         let lab = self.lab;
         lab.playback.selected.set(None);
         match (self.mode.get(), self.story) {
-            _ if let Some(take) = self.on_take => take.run(action.clone()),
             (_, Some((_, follow))) if self.cue().is_some_and(|cue| cue.is(action)) => follow.run(()),
             (Some(Mode::Experiment), _) => lab.experiment(action),
             (Some(Mode::Move), _) => {

@@ -1,4 +1,4 @@
-//! Two runs beside each other, in step by virtual time: a fork and what it was forked from, or a hook's two worlds.
+//! Two runs beside each other, in step by virtual time: a fork and what it was forked from.
 //!
 //! One clock plays both. A step of it is an event of one run or the same event of both
 //! (`kafka_lab_sim::timeline::Pair`); each stage shows its own run's frame, which knows what the other shows otherwise
@@ -71,18 +71,6 @@ pub fn Picture(
 chunk! { compare:
 fn of_lab(lab: Lab, forking: Option<Forking>, controls: bool) -> AnyView {
     view! { <view::OfLab lab forking controls/> }.into_any()
-}
-}
-
-/// Two labs' own runs beside each other, where they stand, with what they are called.
-#[component]
-pub fn Compared(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> impl IntoView {
-    view! { <Late class="compare" part=move || of_labs(labs.clone(), comparing)/> }
-}
-
-chunk! { compare:
-fn of_labs(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> AnyView {
-    view! { <view::OfLabs labs comparing/> }.into_any()
 }
 }
 

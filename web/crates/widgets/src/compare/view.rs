@@ -9,7 +9,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::{Event, HtmlDivElement};
 
-use super::list::{List, Now, in_words, is_worth_a_line};
+use super::list::{Now, in_words, is_worth_a_line};
 use crate::controls::{choice_button, guarded_button};
 use crate::stage::Stage;
 use crate::transport::{Forking, Transport};
@@ -62,35 +62,6 @@ fn OfRuns(lab: Lab, left: Arc<Run>, right: Arc<Run>, forking: Option<Forking>, c
     view! {
         <Both pair both names leave>
             {controls.then(|| view! { <Transport playback=both forking/> })}
-        </Both>
-    }
-}
-
-/// The runs of two labs, from where they stand; what differs stands under them.
-#[component]
-pub(super) fn OfLabs(labs: [(String, Lab); 2], comparing: RwSignal<bool>) -> impl IntoView {
-    close_on_back(move || comparing.set(false));
-    let [(left_name, left), (right_name, right)] = labs;
-    let at = |lab: Lab| lab.playback.moment.get_untracked().0;
-    let names = [left_name, right_name];
-    let pair = pair_of(&left.lesson(), &right.lesson());
-    // Whoever has seen both to their end is shown what has come of it, or else the last thing that differed.
-    let is_over = [left, right].into_iter().all(|lab| at(lab) >= lab.lesson().len());
-    let end = pair.steps().len();
-    let differ_now = || !told(&Frames::new(&pair).differences(Moment(end)), left.playback).is_empty();
-    let last =
-        || if differ_now() { Some(end) } else { places(&pair, left.playback.terms.get_untracked()).last().copied() };
-    let last = is_over.then(last).flatten();
-    let steps = last.unwrap_or_else(|| pair.steps_to_both(at(left), at(right)));
-    let both = play(&pair, Moment(steps), left.playback);
-    let go = Callback::new(move |steps| both.seek(Moment(steps)));
-    let leave = Callback::new(move |()| comparing.set(false));
-    view! {
-        <Both pair=Arc::clone(&pair) both names=names.clone() leave>
-            <Transport playback=both forking=None/>
-            <div class="compare-list">
-                <List cast=both.cast() pair names terms=left.playback.terms.get_untracked() go/>
-            </div>
         </Both>
     }
 }

@@ -11,10 +11,9 @@ use web_drawing::paint::element::number;
 use web_drawing::paint::svg_text::escape;
 use web_platform::dom::find_all;
 
-const PICTURES: &str = ".stage-canvas, .cluster-canvas, .design-canvas, .wires";
-const PANELS: &str = ".hook-world, .player-side, .compare-side, .hook";
-/// In order of preference. An opener's outcome includes its name.
-const HEADINGS: [&str; 2] = [".hook-outcome", ".hook-name, .player-title, .compare-name"];
+const PICTURES: &str = ".stage-canvas, .cluster-canvas, .design-canvas";
+const PANELS: &str = ".player-side, .compare-side";
+const HEADINGS: &str = ".player-title, .compare-name";
 const CAPTIONS: &str = ".stage-caption, .cluster-caption";
 const DESCRIPTIONS: &str = ".stage-words, .cluster-description";
 
@@ -101,7 +100,7 @@ impl Panel {
             element.text_content().filter(|text| is_shown && !text.trim().is_empty())
         };
         let columns = ((bounds.width() - 2.0 * MARGIN_PX) / CHARACTER_PX) as usize;
-        let heading = HEADINGS.into_iter().find_map(|selector| text(PANELS, selector));
+        let heading = text(PANELS, HEADINGS);
         let caption = text("figure", CAPTIONS).or_else(|| text(PANELS, ".player-findings li"));
         let [heading, caption] = [heading, caption].map(|text| wrap(&text.unwrap_or_default(), columns));
         let mut markup = format!("<desc>{}</desc>", escape(&text("figure", DESCRIPTIONS).unwrap_or_default()));

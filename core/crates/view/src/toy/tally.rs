@@ -1,0 +1,117 @@
+//! What a toy remembers of its run's events.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use kafka_lab_sim::features::{FeatureEvent, TierEvent};
+
+use crate::event::{Event, EventKind};
+use crate::ids::{BrokerId, ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
+
+/// How many orders and batches are remembered.
+const HISTORY: usize = 120;
+
+#[derive(Clone, Debug)]
+pub(super) struct Order {
+    pub(super) id: RecordId,
+    pub(super) key: Option<String>,
+    pub(super) value: Option<String>,
+    pub(super) placed_at: Tick,
+    /// When it was acknowledged, refused, or dropped with its producer.
+    pub(super) settled_at: Option<Tick>,
+    pub(super) has_failed: bool,
+}
+
+impl Order {
+    pub(super) fn wait_ms(&self, now: Tick) -> i64 {
+        self.settled_at.unwrap_or(now).0 - self.placed_at.0
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Reads {
+    pub(super) total: usize,
+    /// Of the records that had been written before it first started.
+    pub(super) old: usize,
+    /// The last order that had been placed by then.
+    pub(super) started_after: Option<RecordId>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Tally {
+    /// The writer's, oldest first.
+    pub(super) orders: VecDeque<Order>,
+    /// The first record and the size of each of the writer's batches.
+    pub(super) batches: VecDeque<(RecordId, usize)>,
+    /// How many orders the writer hadn't sent when it last ended.
+    pub(super) dropped: usize,
+    pub(super) is_flushing: bool,
+    pub(super) reads: BTreeMap<ConsumerIndex, Reads>,
+    /// Each broker's last truncation: when it was, and where it cut.
+    pub(super) cuts: BTreeMap<BrokerId, (Tick, Offset)>,
+    pub(super) cleanings: usize,
+    /// Where the latest new replica began to copy, because the rest is in the remote store.
+    pub(super) rebuilt_at: i64,
+    /// When a reader was last moved forward to the log's start.
+    pub(super) skipped_at: Option<Tick>,
+    /// Where the latest order with a typed key went.
+    pub(super) typed: Option<(String, Option<PartitionId>)>,
+}
+
+impl Tally {
+    pub(super) fn push(&mut self, event: &Event, writer: ProducerIndex) {
+        match &event.kind {
+            EventKind::RecordAccumulated { producer, record } if *producer == writer => {
+                let (id, key, value) = (record.name, record.key.clone(), record.value.clone());
+                if let Some((_, place @ None)) = self.typed.as_mut().filter(|(typed, _)| key.as_ref() == Some(typed)) {
+                    *place = event.partition;
+                }
+                let order = Order { id, key, value, placed_at: event.tick, settled_at: None, has_failed: false };
+                remember(&mut self.orders, order);
+            }
+            EventKind::Acknowledged { records, .. } => self.settle(event.tick, false, |id| records.contains(&id)),
+            EventKind::SendFailed { records, .. } => self.settle(event.tick, true, |id| records.contains(&id)),
+            EventKind::ProducerEnded { producer, unsent } if *producer == writer => {
+                self.dropped = unsent.len();
+                self.settle(event.tick, true, |_| true);
+            }
+            EventKind::FlushAsked { producer } if *producer == writer => self.is_flushing = true,
+            EventKind::BatchAppended { batch, .. } => {
+                if let Some(first) = batch.names.first().filter(|it| it.producer == writer) {
+                    remember(&mut self.batches, (*first, batch.names.len()));
+                }
+            }
+            EventKind::RecordsRead { consumer, records, .. } => {
+                let reads = self.reads.entry(*consumer).or_default();
+                reads.total += records.len();
+                reads.old += records.iter().filter(|(_, id)| Some(*id) <= reads.started_after).count();
+            }
+            EventKind::LogTruncated { broker, from, to, .. } if to < from => {
+                self.cuts.insert(*broker, (event.tick, *to));
+            }
+            kind if let Some(FeatureEvent::Tier(TierEvent::ReplicaRebuilt { to, .. })) = kind.feature() => {
+                self.rebuilt_at = to.0;
+            }
+            EventKind::LogCleaned { .. } => self.cleanings += 1,
+            EventKind::PositionReset { from, to, .. } if to > from => self.skipped_at = Some(event.tick),
+            _ => {}
+        }
+        self.is_flushing = self.is_flushing && self.pending().next().is_some();
+    }
+
+    fn settle(&mut self, at: Tick, has_failed: bool, is_affected: impl Fn(RecordId) -> bool) {
+        for order in self.orders.iter_mut().filter(|it| it.settled_at.is_none() && is_affected(it.id)) {
+            (order.settled_at, order.has_failed) = (Some(at), has_failed);
+        }
+    }
+
+    pub(super) fn pending(&self) -> impl Iterator<Item = &Order> {
+        self.orders.iter().filter(|order| order.settled_at.is_none())
+    }
+}
+
+pub(super) fn remember<T>(history: &mut VecDeque<T>, item: T) {
+    history.push_back(item);
+    if history.len() > HISTORY {
+        history.pop_front();
+    }
+}

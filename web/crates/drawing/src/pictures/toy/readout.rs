@@ -1,0 +1,208 @@
+//! A toy's readout: its figures, and the chart under them.
+
+use std::ops::Range;
+
+use kafka_lab_view::toy::{Bar, Chart, ChartKind, Lane, Toy, WorldFrame};
+
+use super::{columns, stack, take_top};
+use crate::kit::{key_fill, machine, record};
+use crate::paint::path::Path;
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::text::width_px;
+
+const LINE: f64 = 18.0;
+const INSET: f64 = 8.0;
+const FIGURE_GAP: f64 = 14.0;
+/// Left of a chart, for the numbers of its scale.
+const AXIS: f64 = 32.0;
+
+fn tone(toy: &Toy, index: usize) -> &'static str {
+    match (toy.readout.figures[index].is_harm, toy.readout.chart, index) {
+        (true, ..) => "tone-danger",
+        (false, Some(ChartKind::Trend), 0) => "tone-accent",
+        (false, Some(ChartKind::Trend), _) => "tone-warning",
+        (false, ..) => "tone-normal",
+    }
+}
+
+/// Each figure, centred on its own height, with its width.
+fn figures(prefix: &str, toy: &Toy, world: &WorldFrame, style: TextStyle) -> Vec<(Shape, f64)> {
+    let is_legend = toy.readout.chart == Some(ChartKind::Trend);
+    let figures = toy.readout.figures.iter().zip(&world.figures).enumerate();
+    let figure = figures.map(|(index, (figure, (number, text)))| {
+        let is_calm = figure.is_harm && *number == 0 && !is_legend;
+        let class = if is_calm { "tone-normal" } else { tone(toy, index) };
+        // A label stays in place while its number grows to two digits.
+        let x = width_px(text, style).max(width_px("00", style));
+        let baseline = 0.35 * style.size_px();
+        let shape = Shape::new(format!("{prefix}figure/{index}"), Point::default(), class)
+            .text(label(x, baseline, text.clone(), "tone-fill").styled(style).right_aligned())
+            .text(label(x + 5.0, baseline, figure.label.clone(), if is_legend { "tone-fill" } else { "tone-text" }));
+        (shape, x + 5.0 + width_px(&figure.label, TextStyle::Small))
+    });
+    figure.collect()
+}
+
+fn total_width(figures: &[(Shape, f64)]) -> f64 {
+    figures.iter().map(|(_, width)| width + FIGURE_GAP).sum::<f64>() - FIGURE_GAP
+}
+
+/// From the left, and on further lines where the area is too narrow. Returns how many lines they take.
+fn place(shapes: &mut Vec<Shape>, figures: Vec<(Shape, f64)>, line: Bounds) -> f64 {
+    let (mut x, mut lines) = (line.x, 1.0);
+    for (mut shape, width) in figures {
+        if x > line.x && x + width > line.right() + 0.5 {
+            (x, lines) = (line.x, lines + 1.0);
+        }
+        shape.at = point(x, line.center().y + (lines - 1.0) * line.height);
+        shapes.push(shape);
+        x += width + FIGURE_GAP;
+    }
+    lines
+}
+
+fn title(key: String, text: &str, line: Bounds, style: TextStyle) -> Shape {
+    let text = label(0.0, 0.35 * style.size_px(), text.to_owned(), "tone-fill").styled(style);
+    Shape::new(key, point(line.x, line.center().y), "tone-normal").text(text)
+}
+
+pub(super) fn name(prefix: &str, world: &WorldFrame, line: Bounds) -> Shape {
+    title(format!("{prefix}name"), &world.name, Bounds { height: line.height - 8.0, ..line }, TextStyle::Medium)
+}
+
+/// A world's name and its figures in one line. Returns whether they fit.
+pub(super) fn heading(shapes: &mut Vec<Shape>, prefix: &str, toy: &Toy, world: &WorldFrame, line: Bounds) -> bool {
+    let line = Bounds { height: line.height - 4.0, ..line };
+    let figures = figures(prefix, toy, world, if line.width < 600.0 { TextStyle::Bold } else { TextStyle::Large });
+    let (width, name) = (total_width(&figures), width_px(&world.name, TextStyle::Bold));
+    let x = if world.name.is_empty() { line.center().x - width / 2.0 } else { line.right() - width };
+    shapes.push(title(format!("{prefix}name"), &world.name, line, TextStyle::Bold));
+    place(shapes, figures, Bounds { x, width, ..line });
+    name + width + 4.0 <= line.width
+}
+
+/// Draws the title and the figures, and returns their height. A legend needs no title.
+fn head(shapes: &mut Vec<Shape>, prefix: &str, toy: &Toy, world: &WorldFrame, area: Bounds, is_large: bool) -> f64 {
+    let (style, height) = if is_large { (TextStyle::Large, 28.0) } else { (TextStyle::Bold, LINE) };
+    let (figures, line) = (figures(prefix, toy, world, style), Bounds { height, ..area });
+    let (text, width) = (&toy.readout.title, total_width(&figures));
+    if text.is_empty() {
+        return height * place(shapes, figures, line);
+    }
+    shapes.push(title(format!("{prefix}title"), text, line, TextStyle::Bold));
+    match width_px(text, TextStyle::Bold) + width + FIGURE_GAP <= area.width {
+        true => height * place(shapes, figures, Bounds { x: line.right() - width, width, ..line }),
+        false => height * (1.0 + place(shapes, figures, line.moved(point(0.0, height)))),
+    }
+}
+
+pub(super) fn least_height(toy: &Toy, world: &WorldFrame, width: f64) -> f64 {
+    let chart = match &world.chart {
+        Some(Chart::Lanes { lanes, .. }) => 16.0 * lanes.len() as f64,
+        Some(_) => 48.0,
+        None => 0.0,
+    };
+    head(&mut Vec::new(), "", toy, world, rect(0.0, 0.0, width - 2.0 * INSET, 0.0), false) + chart + 2.0 * INSET
+}
+
+pub(super) fn card(shapes: &mut Vec<Shape>, prefix: &str, toy: &Toy, world: &WorldFrame, place: Bounds) {
+    let ground = Shape::new(format!("{prefix}readout"), point(place.x, place.y), "");
+    shapes.push(ground.rect(Bounds { x: 0.0, y: 0.0, ..place }, machine::RADIUS, "machine-body"));
+    let is_large = world.chart.is_none() || place.width >= 560.0 && place.height >= 140.0;
+    let mut area = grow(place, if is_large { -12.0 } else { -INSET });
+    let height = head(shapes, prefix, toy, world, area, is_large);
+    take_top(&mut area, height, if is_large { 6.0 } else { 2.0 });
+    let plot = rect(area.x + AXIS, area.y + 5.0, area.width - AXIS, area.height - 9.0);
+    match &world.chart {
+        Some(Chart::Bars { bars, slots, top, line }) => {
+            let has_labels = bars.iter().any(|bar| !bar.label.is_empty());
+            let plot = Bounds { height: plot.height - if has_labels { 12.0 } else { 0.0 }, ..plot };
+            shapes.push(axis(plot, &top.1));
+            shapes.extend(bars.iter().zip(columns(plot, *slots, 0.0)).map(|(it, place)| bar(it, place, top.0)));
+            shapes.extend(line.iter().map(|(value, text)| threshold(plot, *value as f64 / top.0 as f64, text)));
+        }
+        Some(Chart::Lines { lines, period, top }) => {
+            shapes.push(axis(plot, &top.to_string()));
+            let line = |(index, points): (usize, &Vec<_>)| trend(index, tone(toy, index), points, plot, period, *top);
+            shapes.extend(lines.iter().enumerate().map(line));
+        }
+        Some(Chart::Lanes { lanes, period }) => {
+            for (it, place) in lanes.iter().zip(stack(area, lanes.len(), 2.0)) {
+                lane(shapes, it, place, period);
+            }
+        }
+        None => {}
+    }
+}
+
+fn axis(plot: Bounds, top: &str) -> Shape {
+    let number = |y, text: &str| label(-5.0, y + 4.0, text.to_owned(), "tone-text").right_aligned();
+    let lines = Path::at(0.0, 0.0).horizontal_to(plot.width).move_to(0.0, plot.height).horizontal_to(plot.width);
+    let shape = Shape::new("axis".to_owned(), point(plot.x, plot.y), "").path(lines, "guide-line");
+    shape.text(number(0.0, top)).text(number(plot.height, "0"))
+}
+
+fn bar(bar: &Bar, place: Bounds, top: i64) -> Shape {
+    let (width, height) = ((place.width * 0.78).min(96.0), (place.height * bar.value as f64 / top as f64).max(2.0));
+    let area = rect(-width / 2.0, -height, width, height);
+    let class = if bar.has_failed { "tone-danger missing" } else { "tone-good" };
+    let shape = Shape::new(format!("bar/{}", bar.id), point(place.center().x, place.bottom()), class);
+    let hue = key_fill::hue(bar.key.as_deref());
+    let shape = match () {
+        () if !bar.label.is_empty() => shape.rect(area, 2.0, "tone-fill"),
+        () if (bar.is_open || bar.has_failed) && height >= 8.0 => record::blank(shape, area, hue, !bar.has_failed),
+        () => shape.rect(area, 2.0, hue.swatch),
+    };
+    shape.text(label(0.0, 14.0, bar.label.clone(), "tone-text").centred())
+}
+
+fn threshold(plot: Bounds, share: f64, text: &str) -> Shape {
+    let shape = Shape::new("threshold".to_owned(), point(plot.x, plot.bottom() - plot.height * share), "tone-normal");
+    let baseline = if share > 0.7 { 14.0 } else { -5.0 };
+    let text = label(plot.width, baseline, format!("{text} to beat"), "wire-words").right_aligned();
+    shape.path(Path::at(0.0, 0.0).horizontal_to(plot.width), "turn-line").text(text)
+}
+
+/// From 0 to 1.
+fn share_of(period: &Range<i64>, at: i64) -> f64 {
+    ((at - period.start) as f64 / (period.end - period.start) as f64).clamp(0.0, 1.0)
+}
+
+fn trend(
+    index: usize,
+    class: &'static str,
+    points: &[(i64, i64)],
+    plot: Bounds,
+    period: &Range<i64>,
+    top: i64,
+) -> Shape {
+    let place = |(at, value): &(i64, i64)| {
+        point(plot.width * share_of(period, *at), plot.height * (1.0 - *value as f64 / top as f64))
+    };
+    let path = Path::through(&Vec::from_iter(points.iter().map(place)));
+    Shape::new(format!("trend/{index}"), point(plot.x, plot.y), class).path(path, "tone-bar")
+}
+
+fn lane(shapes: &mut Vec<Shape>, lane: &Lane, place: Bounds, period: &Range<i64>) {
+    const NAME: f64 = 68.0;
+    let name = Shape::new(format!("lane/{}", lane.name), point(place.x, place.center().y), "");
+    shapes.push(name.text(label(0.0, 4.0, lane.name.clone(), "tone-text")));
+    let height = place.height.min(26.0);
+    for (index, span) in lane.spans.iter().enumerate() {
+        let [left, right] = [span.period.start, span.period.end].map(|at| (place.width - NAME) * share_of(period, at));
+        if right - left < 1.0 {
+            continue;
+        }
+        // The oldest span's start moves with the chart, so it can't identify the span.
+        let since = if left < 8.0 { -(index as i64) } else { span.period.start };
+        let key = format!("lane/{}/{}/{since}", lane.name, span.label);
+        let (class, fill) = match span.owner {
+            Some(_) => ("tone-normal", key_fill::class_at(span.owner)),
+            None => ("tone-danger", "tone-region"),
+        };
+        let shape = Shape::new(key, point(place.x + NAME + left, place.center().y), class);
+        let fits = width_px(&span.label, TextStyle::Small) + 8.0 <= right - left;
+        let text = label(5.0, 4.0, if fits { span.label.clone() } else { String::new() }, "tone-fill");
+        shapes.push(shape.rect(rect(0.0, -height / 2.0, right - left, height), 3.0, fill).text(text));
+    }
+}

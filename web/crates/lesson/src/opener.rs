@@ -1,0 +1,45 @@
+//! What opens a scene: a toy on the stage, and its goal in the column.
+
+mod controls;
+mod faults;
+mod goal;
+mod play;
+mod slot;
+mod toy;
+mod wires;
+
+use std::sync::Arc;
+
+use kafka_lab_view::toy::GoalState;
+use leptos::prelude::*;
+
+pub use self::goal::goal_card;
+use web_platform::animation::wants_motion;
+use web_platform::build::IS_PRERENDER;
+use web_platform::content::OpenerText;
+
+/// What an opener's stage shares with the rest of its page. A handle that is copied freely.
+#[derive(Clone, Copy)]
+pub struct Opener {
+    /// `None` until the stage has started.
+    pub goal: RwSignal<Option<GoalState>>,
+    pub is_playing: RwSignal<bool>,
+    /// How often a demonstration has been asked for.
+    demonstrations: RwSignal<u32>,
+}
+
+impl Opener {
+    #[must_use]
+    pub fn new(autoplay: bool) -> Opener {
+        let is_playing = RwSignal::new(autoplay && (IS_PRERENDER || wants_motion()));
+        Opener { goal: RwSignal::new(None), is_playing, demonstrations: RwSignal::new(0) }
+    }
+
+    pub fn stage(self, text: &OpenerText) -> AnyView {
+        on_cleanup(move || _ = self.goal.try_set(None));
+        match text {
+            OpenerText::Wires => wires::stage(self),
+            OpenerText::Toy(toy) => toy::stage(self, &Arc::new((**toy).clone())),
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! A toy's dials, buttons and fields.
+
+use kafka_lab_view::toy::{Control, ControlKind, Site};
+use leptos::html::Input;
+use leptos::prelude::*;
+
+use super::play::Play;
+use web_platform::words::opener as words;
+
+pub(super) fn control(play: Play, index: usize, control: &Control) -> AnyView {
+    let state = Memo::new(move |_| play.controls.read()[index].clone());
+    match control.kind {
+        ControlKind::Button => view! {
+            <button class="button" type="button" aria-disabled=move || (!state.read().is_enabled).to_string()
+                on:click=move |_| play.act(|game| game.press(index))>{move || state.get().label}</button>
+        }
+        .into_any(),
+        ControlKind::Key => key_field(play, control),
+        kind => dial(Dial {
+            label: control.label.clone(),
+            site: control.on,
+            values: control.values.clone(),
+            position: Signal::derive(move || state.read().position),
+            acts_on_release: kind.acts_on_release(),
+            turn: Callback::new(move |to| play.act(|game| game.turn(index, to))),
+        }),
+    }
+}
+
+pub(super) struct Dial {
+    pub(super) label: String,
+    pub(super) site: Site,
+    pub(super) values: Vec<String>,
+    pub(super) position: Signal<usize>,
+    pub(super) acts_on_release: bool,
+    /// It may refuse, and the dial then springs back.
+    pub(super) turn: Callback<usize>,
+}
+
+pub(super) fn dial(Dial { label, site, values, position, acts_on_release, turn }: Dial) -> AnyView {
+    let (last, values) = (values.len().saturating_sub(1), StoredValue::new(values));
+    let held = RwSignal::new(None::<usize>);
+    let shown = move || held.get().unwrap_or_else(|| position.get());
+    let text = move || values.read_value().get(shown()).cloned().unwrap_or_default();
+    let moved = move |event: &web_sys::Event, is_released: bool| {
+        let to = event_target_value(event).parse().unwrap_or(0);
+        let waits = acts_on_release && !is_released;
+        if !waits {
+            turn.run(to);
+        }
+        held.set(waits.then_some(to));
+        event_target::<web_sys::HtmlInputElement>(event).set_value(&untrack(shown).to_string());
+    };
+    let class = match site {
+        Site::Writer => "toy-dial cv-producer",
+        Site::Logs => "toy-dial cv-leading",
+        Site::Readers => "toy-dial cv-consumer",
+        Site::Link => "toy-dial high-watermark",
+    };
+    view! {
+        <label class=class>
+            <span>{label}</span>
+            <b aria-hidden="true">{move || text()}</b>
+            <input type="range" max=last.to_string() prop:value=move || shown().to_string()
+                aria-valuetext=move || text()
+                on:input=move |event| moved(&event, false) on:change=move |event| moved(&event, true)/>
+        </label>
+    }
+    .into_any()
+}
+
+fn key_field(play: Play, control: &Control) -> AnyView {
+    let field = NodeRef::<Input>::new();
+    // A sandboxed frame may not submit forms, so the click acts. An empty field is left to the form's validation.
+    let send = move |event: leptos::ev::MouseEvent| {
+        if let Some(key) = field.get_untracked().map(|it| it.value()).filter(|key| !key.is_empty()) {
+            event.prevent_default();
+            play.act(|game| game.send(&key));
+        }
+    };
+    view! {
+        <form class="toy-key">
+            <input type="text" required maxlength="40" autocomplete="off" autocapitalize="off" node_ref=field
+                aria-label=control.label.clone() placeholder=control.label.clone()/>
+            <button class="button" type="submit" on:click=send>{words::SEND}</button>
+        </form>
+    }
+    .into_any()
+}

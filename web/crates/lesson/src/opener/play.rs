@@ -1,0 +1,67 @@
+//! Runs a toy's game on the page, and keeps what is shown up to date.
+
+use std::sync::Arc;
+
+use kafka_lab_view::toy::{ControlState, Game, Toy, ToyFrame};
+use leptos::prelude::*;
+
+use super::Opener;
+use web_platform::animation::use_animation_frames;
+use web_platform::signals::{on_change, set_if_changed};
+
+/// The picture glides from one frame to the next, so it needs no more than this.
+const REDRAW_MS: f64 = 100.0;
+/// A longer gap between two frames is dropped, so that a slow device doesn't fall further and further behind.
+const FRAME_MS_MAX: f64 = 100.0;
+
+/// A handle that is copied freely.
+#[derive(Clone, Copy)]
+pub(super) struct Play {
+    pub(super) opener: Opener,
+    game: StoredValue<Game>,
+    pub(super) frame: RwSignal<Arc<ToyFrame>>,
+    pub(super) controls: RwSignal<Vec<ControlState>>,
+}
+
+impl Play {
+    pub(super) fn start(opener: Opener, toy: &Arc<Toy>, is_on_screen: RwSignal<bool>) -> Play {
+        let game = Game::new(Arc::clone(toy));
+        let (frame, controls) = (RwSignal::new(Arc::new(game.frame())), RwSignal::new(game.controls()));
+        opener.goal.set(Some(game.goal()));
+        let play = Play { opener, game: StoredValue::new(game), frame, controls };
+        on_change(move || opener.demonstrations.get(), move |_| play.act(Game::demonstrate));
+        let since_redraw_ms = StoredValue::new(0.0);
+        use_animation_frames(Signal::derive(move || opener.is_playing.get() && is_on_screen.get()), move |ms| {
+            let (before_ms, now_ms) = (since_redraw_ms.get_value(), since_redraw_ms.get_value() + ms.min(FRAME_MS_MAX));
+            play.game.write_value().advance(now_ms as i64 - before_ms as i64);
+            since_redraw_ms.set_value(now_ms % REDRAW_MS);
+            if now_ms >= REDRAW_MS {
+                play.redraw();
+            }
+        });
+        play
+    }
+
+    pub(super) fn read<T>(self, read: impl FnOnce(&Game) -> T) -> T {
+        read(&self.game.read_value())
+    }
+
+    /// A toy that was waiting plays on, so that the effect can be seen.
+    pub(super) fn act(self, action: impl FnOnce(&mut Game)) {
+        action(&mut self.game.write_value());
+        set_if_changed(self.opener.is_playing, true);
+        self.redraw();
+    }
+
+    pub(super) fn start_over(self) {
+        self.game.write_value().start_over();
+        self.redraw();
+    }
+
+    fn redraw(self) {
+        let (frame, controls, goal) = self.read(|game| (game.frame(), game.controls(), game.goal()));
+        self.frame.set(Arc::new(frame));
+        set_if_changed(self.controls, controls);
+        set_if_changed(self.opener.goal, Some(goal));
+    }
+}

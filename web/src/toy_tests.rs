@@ -1,0 +1,104 @@
+//! Every toy is played: its goal, its dials, its faults and its picture.
+
+mod dials;
+mod pictures;
+
+use std::sync::Arc;
+
+use kafka_lab_view::toy::{ControlKind, Game, Toy};
+use web_platform::content::OpenerText;
+
+use crate::content_tests::scenes;
+
+/// How long a goal may take, in real time.
+const WIN_MS: i64 = 30_000;
+const FRAME_MS: i64 = 100;
+
+/// Each with its scene's name.
+fn games() -> impl Iterator<Item = (String, Game)> {
+    toys().map(|(name, toy)| (name, Game::new(toy)))
+}
+
+fn toys() -> impl Iterator<Item = (String, Arc<Toy>)> {
+    scenes().into_iter().filter_map(|scene| match scene.opener? {
+        OpenerText::Wires => None,
+        OpenerText::Toy(toy) => Some((scene.slug, Arc::new(*toy))),
+    })
+}
+
+fn game(scene: &str) -> Game {
+    Game::new(toys().find(|(name, _)| name == scene).expect(scene).1)
+}
+
+fn play(game: &mut Game, real_ms: i64) {
+    for _ in 0..real_ms / FRAME_MS {
+        game.advance(FRAME_MS);
+    }
+}
+
+fn is_won_in_time(game: &mut Game) -> bool {
+    (0..WIN_MS / FRAME_MS).any(|_| {
+        game.advance(FRAME_MS);
+        game.goal().is_won
+    })
+}
+
+#[test]
+fn every_lesson_but_the_first_opens_on_a_toy() {
+    let names = Vec::from_iter(toys().map(|(name, _)| name));
+    let without = scenes().into_iter().map(|scene| scene.slug).filter(|slug| !names.contains(slug));
+    assert_eq!(Vec::from_iter(without), ["tracer", "01"]);
+}
+
+#[test]
+fn a_demonstration_wins_within_thirty_seconds() {
+    let lost = games().filter_map(|(name, mut game)| {
+        game.demonstrate();
+        (!is_won_in_time(&mut game)).then(|| format!("{name}: {} {}", game.goal().text, game.frame().caption))
+    });
+    assert_eq!(Vec::from_iter(lost), [""; 0]);
+}
+
+#[test]
+fn no_goal_is_won_by_waiting_or_by_turning_one_dial_to_its_end() {
+    let mut wins = Vec::new();
+    for (name, start) in games() {
+        let dials = start.toy().controls.iter().enumerate().filter(|(_, control)| control.kind.is_dial());
+        let turns = dials.flat_map(|(index, dial)| [0, dial.values.len() - 1].map(|to| (index, to)));
+        let turns = turns.filter(|(index, to)| start.toy().controls[*index].start != *to);
+        for turn in turns.map(Some).chain([None]) {
+            let mut game = start.clone();
+            if let Some((index, to)) = turn {
+                game.turn(index, to);
+            }
+            wins.extend(is_won_in_time(&mut game).then(|| format!("{name}: {turn:?}")));
+        }
+    }
+    assert_eq!(wins, [""; 0]);
+}
+
+#[test]
+fn a_typed_key_stays_text() {
+    for (name, mut game) in games().filter(|(_, game)| game.toy().controls.iter().any(|it| it.kind == ControlKind::Key))
+    {
+        for key in ["zoë", "a b", "\"", "#x", "{key}", "x\ncrash 1", "partition=9", "<b>"] {
+            game.send(key);
+            play(&mut game, 300);
+            let frame = game.frame();
+            let mut cells = frame.worlds[0].logs.iter().flat_map(|log| &log.cells);
+            assert!(cells.any(|cell| cell.key.as_deref() == Some(key)), "{name}: {key:?}");
+        }
+        assert_eq!(game.read("down"), Some(0), "{name}");
+    }
+}
+
+#[test]
+fn a_toy_starts_over_at_its_limit() {
+    let mut game = game("why-fast");
+    let mut lengths = (0..1_500).map(|_| {
+        game.advance(FRAME_MS);
+        game.read("inputs")
+    });
+    let mut before = lengths.next().flatten();
+    assert!(lengths.any(|now| now < std::mem::replace(&mut before, now)));
+}

@@ -1,0 +1,130 @@
+//! A toy's picture is whole in every box, and nothing in it is scenery.
+
+use std::collections::BTreeSet;
+
+use kafka_lab_view::cluster::Health;
+use kafka_lab_view::toy::{Game, Place};
+use web_drawing::paint::shape::{Bounds, Role, collisions, grow, rect};
+use web_drawing::pictures::toy::{Drawing, Slot, draw};
+
+use super::{FRAME_MS, games, play};
+
+const PHONE: (f64, f64) = (390.0, 408.0);
+const DESKTOP: (f64, f64) = (1024.0, 660.0);
+/// A phone, a course page's column, a laptop and a desktop have room for the text at its full size.
+const FULL_SIZE: [(f64, f64); 4] = [PHONE, (760.0, 410.0), (864.0, 520.0), DESKTOP];
+/// A small phone, a phone on its side, and a figure on a phone.
+const SCALED: [(f64, f64); 3] = [(320.0, 312.0), (506.0, 340.0), (358.0, 310.0)];
+
+fn drawing(game: &Game, (width, height): (f64, f64)) -> Drawing {
+    let height = if game.toy().picture.close_up.is_some() { 96.0 } else { height };
+    draw(game.toy(), &game.frame(), (width, height))
+}
+
+fn problems(game: &Game, size: (f64, f64)) -> Vec<String> {
+    let Drawing { shapes, slots, scale } = drawing(game, size);
+    let least = if FULL_SIZE.contains(&size) { 1.0 } else { 0.7 };
+    let mut problems = Vec::from_iter((scale < least).then(|| format!("it is scaled to {scale:.2}")));
+    let texts =
+        shapes.iter().flat_map(|shape| shape.text_bounds().map(|(_, it)| (shape.key.to_string(), grow(it, -1.5))));
+    let controls = slots.iter().filter(|(slot, _)| matches!(slot, Slot::Control(_) | Slot::Crash(_)));
+    let things = Vec::from_iter(texts.chain(controls.map(|(slot, bounds)| (format!("{slot:?}"), *bounds))));
+    let whole = rect(0.0, 0.0, size.0 / scale, size.1 / scale);
+    let is_inside =
+        |it: &Bounds| it.x >= 0.0 && it.y >= 0.0 && it.right() <= whole.width && it.bottom() <= whole.height;
+    problems.extend(things.iter().filter(|(_, it)| !is_inside(it)).map(|(name, _)| format!("{name} is cut off")));
+    problems.extend(collisions(&things));
+    let placed = slots.iter().filter(|(slot, _)| matches!(slot, Slot::Control(_))).count();
+    problems.extend((placed != game.toy().controls.len()).then(|| "a control has no place".to_owned()));
+    let keys = BTreeSet::from_iter(shapes.iter().map(|shape| &shape.key));
+    problems.extend((keys.len() < shapes.len()).then(|| "two shapes have one key".to_owned()));
+    problems
+}
+
+/// Keeps the first two problems of each toy in each box.
+fn assert_whole(states: impl Iterator<Item = (String, Game)>) {
+    let mut found: Vec<(String, String)> = Vec::new();
+    for (name, game) in states {
+        for size in FULL_SIZE.into_iter().chain(SCALED) {
+            let place = format!("{name} at {size:?}");
+            let room = 2 - found.iter().filter(|(other, _)| *other == place).count();
+            found.extend(problems(&game, size).into_iter().take(room).map(|problem| (place.clone(), problem)));
+        }
+    }
+    found.dedup();
+    assert!(found.is_empty(), "{}", String::from_iter(found.iter().map(|(place, it)| format!("\n{place}: {it}"))));
+}
+
+#[test]
+fn a_toy_is_whole_on_the_way_to_its_goal() {
+    assert_whole(games().flat_map(|(name, mut game)| {
+        game.demonstrate();
+        std::iter::from_fn(move || {
+            let state = (name.clone(), game.clone());
+            play(&mut game, 20 * FRAME_MS);
+            Some(state)
+        })
+        .take(10)
+    }));
+}
+
+#[test]
+fn a_toy_is_whole_with_any_dial_at_either_end() {
+    assert_whole(games().flat_map(|(name, start)| {
+        let dials = start.toy().controls.iter().enumerate().filter(|(_, control)| control.kind.is_dial());
+        let turns = Vec::from_iter(dials.flat_map(|(index, dial)| [(index, 0), (index, dial.values.len() - 1)]));
+        turns.into_iter().map(move |(index, to)| {
+            let mut game = start.clone();
+            game.turn(index, to);
+            play(&mut game, 8_000);
+            (name.clone(), game)
+        })
+    }));
+}
+
+/// The classes of the wires, or of one machine's body and its badge.
+fn look(game: &Game, place: Place) -> Vec<&'static str> {
+    let shapes = drawing(game, DESKTOP).shapes.into_iter();
+    let own = shapes.filter(|shape| match place {
+        Place::Machine(id) => [format!("body/{id}"), format!("cut-off/{id}"), format!("cut-off/world-0/{id}")]
+            .iter()
+            .any(|end| shape.key.as_str().ends_with(end)),
+        Place::Wire(link) => {
+            shape.role == Role::Wire && shape.key.as_str().contains(&format!("{}-{}/", link.from, link.to))
+        }
+    });
+    own.map(|shape| shape.class).collect()
+}
+
+#[test]
+fn every_machine_and_wire_can_be_broken_and_then_looks_it() {
+    let mut states = Vec::new();
+    for (name, start) in games().filter(|(_, game)| game.toy().picture.close_up.is_none()) {
+        let places = drawing(&start, DESKTOP).slots.into_iter().flat_map(|(slot, _)| match slot {
+            Slot::Machine(id, link) => [Some(Place::Machine(id)), link.map(Place::Wire)],
+            _ => [None, None],
+        });
+        let mut seen = Vec::new();
+        for (place, fault) in places.flatten().flat_map(|it| start.faults(it).into_iter().map(move |fault| (it, fault)))
+        {
+            if seen.contains(&fault) {
+                continue;
+            }
+            let (mut game, what) = (start.clone(), format!("{name}: {}", fault.label));
+            game.inject(&fault);
+            assert_ne!(look(&game, place), look(&start, place), "{what}");
+            assert!(!game.faults(place).contains(&fault), "{what} can't be undone");
+            play(&mut game, 4_000);
+            let frame = game.frame();
+            assert_ne!(frame.caption, start.frame().caption, "{what}");
+            let world = &frame.worlds[0];
+            assert!(world.writer.health == Health::Up || world.pending.is_empty(), "{what}");
+            let mut down = world.readers.iter().filter(|reader| reader.machine.health == Health::Crashed);
+            assert!(down.all(|reader| reader.rows.iter().flatten().count() == 0), "{what}");
+            seen.push(fault);
+            states.push((name.clone(), game));
+        }
+        assert!(seen.len() >= 5, "{name}");
+    }
+    assert_whole(states.into_iter());
+}
