@@ -35,6 +35,7 @@ fn a_captions_link_leads_to_the_scene_that_teaches_its_term() {
 
 #[test]
 fn every_fault_of_a_main_story_is_the_learners_own_press() {
+    let mut unnamed = Vec::new();
     for scene in scenes().into_iter().filter(|scene| scene.slug.starts_with('0')) {
         let run = Scenario::parse(&scene.script).scenario.play();
         for (step, picture) in scene.beats.iter().flat_map(|step| step.pictures.iter().map(move |it| (step, it))) {
@@ -43,10 +44,13 @@ fn every_fault_of_a_main_story_is_the_learners_own_press() {
             for command in lines.filter_map(|line| line.line.statement.unscoped()) {
                 let is_fault = matches!(command, Command::Crash { .. } | Command::Freeze { .. } | Command::Cut { .. });
                 let is_named = label.to_lowercase().starts_with(command.word()) && !label.contains("then");
-                assert!(is_named || !is_fault, "{}/{}: {command} in {label}", scene.slug, step.id);
+                if is_fault && !is_named {
+                    unnamed.push(format!("{}/{}: {command} in {label}", scene.slug, step.id));
+                }
             }
         }
     }
+    assert!(unnamed.is_empty(), "{unnamed:#?}");
 }
 
 #[test]

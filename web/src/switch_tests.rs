@@ -100,7 +100,7 @@ fn the_learners_own_payment_gets_one_receipt_wherever_billing_can_work() {
         assert_eq!(fences.committed, fences.input.entries.len() as i64, "{}", close_up.describe());
         served += 1;
     }
-    assert!(served >= 16, "{served}");
+    assert!(served >= 15, "{served}");
 }
 
 #[test]

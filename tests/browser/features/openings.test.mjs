@@ -10,7 +10,8 @@ import { button } from "../support/workshop.mjs";
 const lab = await useLab();
 
 const inWords = (page) => page.locator(".toy > .stage > .stage-words").textContent();
-const said = (page, hasText) => page.locator(".toy > .stage > .stage-words", { hasText }).waitFor({ state: "attached" });
+const said = (page, hasText) =>
+  page.locator(".toy > .stage > .stage-words", { hasText }).waitFor({ state: "attached" });
 const caption = (page, hasText) => page.locator(".toy > .stage > .stage-caption", { hasText }).waitFor();
 const task = (page, hasText) => page.locator(".toy-task", { hasText }).waitFor();
 const dial = (page, name) => page.getByRole("slider", { name });

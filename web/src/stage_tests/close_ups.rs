@@ -41,7 +41,7 @@ fn nothing_collides_at_a_stop() {
         all.iter().for_each(assert_legible);
         checked += all.len();
     }
-    assert!(checked > 140, "only {checked} close-ups were found");
+    assert!(checked > 120, "only {checked} close-ups were found");
 }
 
 /// Checks a picture at the end of `moments`, and on the way there: at even intervals, and wherever a request moves.

@@ -1,6 +1,6 @@
 //! How long a scene takes: reading at 220 words a minute, what is watched at the speed that it plays at, 10 seconds for
-//! each question and each thing to try, and 20 for a goal. It counts the path: the opener, the main steps and the ending.
-//! The part can be skipped, so it isn't counted, and neither is anything that has a card.
+//! each question and each thing to try, and 20 for a goal. It counts the path: the opener, the main steps and the
+//! ending. The part can be skipped, so it isn't counted, and neither is anything that has a card.
 
 use kafka_lab_sim::timeline::Run;
 

@@ -38,7 +38,7 @@ impl Demo {
         }
     }
 
-    /// What the button is for: the `chosen` machine, or else the last one that was crashed. Also says whether it is down.
+    /// The button's target, and whether it is down: the `chosen` machine, or else the last one that was crashed.
     pub(super) fn target(&self, chosen: Option<Endpoint>) -> Option<(Endpoint, bool)> {
         chosen.or(self.down.last().copied()).map(|node| (node, self.down.contains(&node)))
     }

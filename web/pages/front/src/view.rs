@@ -71,7 +71,8 @@ pub(super) fn RunningCluster() -> impl IntoView {
     };
     view! {
         <div class="hero-controls">
-            <button class="button hero-action" class:is-restart=move || target.get().is_some_and(|it| it.1) type="button"
+            <button class="button hero-action" class:is-restart=move || target.get().is_some_and(|it| it.1)
+                type="button"
                 on:click=toggle>{move || label()}</button>
             <button class="button hero-pause" type="button" on:click=move |_| playing.update(|it| *it = !*it)>
                 {move || if playing.get() { PAUSE } else { PLAY }}

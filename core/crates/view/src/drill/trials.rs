@@ -159,7 +159,7 @@ impl Trials {
 fn no_spare(now: &Reading) -> Option<String> {
     let topic = risks(&now.world).into_iter().find_map(|risk| match risk {
         Risk::NoSpareCopy { partitions, .. } => Some(partitions.first()?.topic),
-        Risk::NoSpareController => None,
+        Risk::NoSpareController | Risk::IsolatedLeader(_) => None,
     })?;
     Some(format!(
         "{NO_SPARE_COPY} of {}. Writes would stall during a restart, and fail if it outlasted `delivery.timeout.ms`.",

@@ -133,7 +133,10 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
         _ => false,
     };
     // The summary follows a handler's input, so it doesn't count an output that fails.
-    let is_failed_output = |it: &Event| matches!(it.kind, EventKind::SendFailed { producer, .. } if after.handler_with(producer).is_some());
+    let is_failed_output = |it: &Event| match it.kind {
+        EventKind::SendFailed { producer, .. } => after.handler_with(producer).is_some(),
+        _ => false,
+    };
     let told: [&dyn Fn(&Event) -> bool; 3] = [&is_failed_output, &is_restore, &speaks_for_itself];
     let told = told.map(|is_it| events.iter().rfind(|event| is_it(event)));
     all.extend(told.into_iter().flatten().map(|event| Effect::Event(Arc::clone(event))));

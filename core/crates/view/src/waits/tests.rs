@@ -65,6 +65,9 @@ fn a_risk_is_a_margin_that_has_been_used_up() {
     let after = |trouble| risks(play(&[CLUSTER, SHOP, trouble, "wait 15s"]).end());
     assert_eq!(after("wait 1s"), []);
     assert!(matches!(after("crash 3")[..], [Risk::NoSpareCopy { in_sync: 2, .. }]));
+    let isolated =
+        risks(play(&[CLUSTER, SHOP, "cut 1-k1 both=true; cut 2-k1 both=true; cut 3-k1 both=true", "wait 15s"]).end());
+    assert!(matches!(isolated[..], [Risk::IsolatedLeader(_), ..]), "{isolated:?}");
     // That is an outage.
     assert_eq!(after("crash 2; crash 3"), []);
 }

@@ -7,7 +7,7 @@ use crate::transactions::ProducerStep;
 use crate::world::Acting;
 
 impl Acting<'_> {
-    /// Lets a manual handler handle its next record, if this command sends that record's output. Returns whether it did.
+    /// Lets a manual handler take its next record, if this command sends that record's output. Returns whether it did.
     pub(in crate::world) fn send_as_handler(&mut self, command: &Command, topic: TopicName) -> bool {
         let Command::Send { producer, key, value } = command else { return false };
         let Some(id) = self.world.handler_with(*producer) else { return false };

@@ -88,6 +88,10 @@ impl Writer<'_> {
                 };
                 format!("{NO_SPARE_COPY}{}: {result}.", self.place("of", partitions))
             }
+            Risk::IsolatedLeader(id) => self.choose(
+                format!("Broker {id} can't reach the controller, so it can't drop a follower that fails."),
+                format!("Broker {id} is out of touch with the cluster, so it can't drop a follower that fails."),
+            ),
             Risk::NoSpareController => self.choose(
                 format!("{NO_SPARE_CONTROLLER}: after one more failure, no leader could be replaced."),
                 "After one more failure, no leader could be replaced.",

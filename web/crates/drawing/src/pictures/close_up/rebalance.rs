@@ -320,12 +320,15 @@ fn add_chart(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
         let y = pitch * (row as f64 + 0.5) - 7.0;
         let bar = |period: &Range<i64>| rect(x(period.start), y + 1.0, x(period.end) - x(period.start), 12.0);
         chart = chart.rect(rect(0.0, y + 1.0, area.width, 12.0), 3.0, "cv-track");
-        for (id, period) in &lane.spans {
+        for (index, (id, period)) in lane.spans.iter().enumerate() {
             chart = chart.rect(bar(period), 0.0, fill(*id));
             let busy = group.members.iter().filter(|it| it.id == *id).flat_map(|it| &it.busy);
             let busy = busy.map(|it| it.start.max(period.start)..it.end.min(period.end)).filter(|it| !it.is_empty());
             chart = busy.fold(chart, |chart, it| chart.rect(bar(&it), 0.0, "lane-busy"));
-            let later = lane.spans.iter().map(|(_, other)| x(other.start) - x(period.start)).filter(|px| *px > 0.0);
+            // Of two spans that start together, the later one is on top and gets the name.
+            let others =
+                lane.spans.iter().enumerate().filter(|(other, it)| (it.1.start, *other) > (period.start, index));
+            let later = others.map(|(_, (_, other))| x(other.start) - x(period.start));
             let later = later.chain(lines.iter().map(|at| x(*at) - x(period.start)).filter(|px| *px > 16.0));
             let (room, name) = (later.fold(bar(period).width, f64::min) - 9.0, drawing.cast.name(&id.to_string()));
             let name =
