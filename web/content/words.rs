@@ -171,7 +171,7 @@ pub mod unfolding {
 pub mod wires {
     pub const GOAL: &str = "Untangle the wires";
     pub const TASK: &str = "Connect nine programs to nine others with fewer than 20 connections.";
-    pub const WON: &str = "With a log in the middle, each program needs one connection, however many others there are.";
+    pub const WON: &str = "With a log in the middle, each program needs one wire, however many others there are.";
     pub const LABEL: &str = "Programs that need each other's data";
     pub const WRITERS: &str = "Have data";
     pub const READERS: &str = "Need data";

@@ -78,6 +78,33 @@ fn no_goal_is_won_by_waiting_or_by_turning_one_dial_to_its_end() {
 }
 
 #[test]
+fn the_goal_says_why_an_attempt_failed() {
+    for (scene, moves, hint) in [
+        ("01a", &["linger: 4 s", "", "", "", "linger: 5 ms"][..], "too easy"),
+        ("02", &["new"], "Start over"),
+        ("05", &["freeze"], "Each leader is alone"),
+        ("07", &["protocol: KIP-848"], "Go back to eager"),
+    ] {
+        let mut game = game(scene);
+        for text in moves {
+            game.make(text);
+            play(&mut game, 4_000);
+        }
+        assert!(game.goal().text.contains(hint), "{scene}: {}", game.goal().text);
+    }
+}
+
+#[test]
+fn a_redeployed_group_has_settled() {
+    let mut game = game("07");
+    game.make("protocol: KIP-848");
+    let frame = game.frame();
+    assert!(frame.caption.contains("restart"), "{}", frame.caption);
+    assert!(frame.worlds[0].readers.iter().all(|reader| reader.machine.note != "idle"));
+    assert_eq!(game.read("stopped"), Some(0));
+}
+
+#[test]
 fn a_typed_key_stays_text() {
     for (name, mut game) in games().filter(|(_, game)| game.toy().controls.iter().any(|it| it.kind == ControlKind::Key))
     {

@@ -100,7 +100,8 @@ pub enum CellState {
     /// Not committed, or not acknowledged.
     Unconfirmed,
     Processed,
-    Double,
+    /// It repeats an earlier record, or it was acknowledged and the leader doesn't have it.
+    Harmed,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -248,11 +249,14 @@ impl Game {
         let has_readers = self.toy.shows(Detail::Positions) && view.id.topic == world.partition().id.topic;
         let processed_to = has_readers.then(|| world.next_to_process(view));
         let is_up = !is_down(world.world(), broker.id);
+        let is_lost = |id| world.cluster.summarizer().is_lost(id);
         let text = |bytes: &Option<_>| bytes.as_deref().map(|it: &[u8]| String::from_utf8_lossy(it).into_owned());
         let cells =
             records.iter().zip(0..).skip(records.len().saturating_sub(CELLS)).map(|((batch, record), index)| {
                 let state = match record.offset {
-                    offset if doubles.contains(&offset) => CellState::Double,
+                    offset if doubles.contains(&offset) || batch.name_at(offset).is_some_and(is_lost) => {
+                        CellState::Harmed
+                    }
                     offset if processed_to.is_some_and(|to| offset < to) => CellState::Processed,
                     offset if is_up && offset >= broker.replica.high_watermark => CellState::Unconfirmed,
                     _ => CellState::Plain,
@@ -272,6 +276,9 @@ impl Game {
         let (world, scope) = (&self.worlds[0], |name: &str| self.value(name));
         if let Some(index) = self.holding() {
             return fill(&self.toy.holds[index].text, &scope);
+        }
+        if self.redeployed_ms > 0 {
+            return "That setting needs a restart, so this is a fresh run.".to_owned();
         }
         if world.is_restarting() {
             return self.cast.caption(format!("{} restarts with its new setting.", world.writer));

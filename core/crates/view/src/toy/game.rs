@@ -18,6 +18,7 @@ const STEP_MS: i64 = 50;
 const ORDERS_MAX: usize = 1_000;
 /// In real time.
 const HOLD_MS: i64 = 4_000;
+const NOTICE_MS: i64 = 2_500;
 const MOVE_MS: i64 = 1_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,20 +48,18 @@ pub struct Game {
     hold: Option<(usize, i64)>,
     /// The next move of the way to win, and the real time since the last.
     demonstration: Option<(usize, i64)>,
+    /// The real time for which the caption still tells of a redeployment.
+    pub(super) redeployed_ms: i64,
 }
 
 impl Game {
     #[must_use]
     pub fn new(toy: Arc<Toy>) -> Game {
         let positions = toy.controls.iter().map(|control| control.start).collect();
-        let mut game = Game::deployed(toy, positions);
-        for _ in 0..i64::from(game.toy.warm_up_ms) / STEP_MS {
-            game.step();
-        }
-        (game.progress, game.hold) = (Progress::default(), None);
-        game
+        Game::deployed(toy, positions)
     }
 
+    /// With orders already flowing.
     fn deployed(toy: Arc<Toy>, positions: Vec<usize>) -> Game {
         let mut game = Game {
             cast: Cast::new(&toy.cast).unwrap_or_default(),
@@ -74,8 +73,13 @@ impl Game {
             turns: (0, 0),
             hold: None,
             demonstration: None,
+            redeployed_ms: 0,
         };
         game.worlds = game.scripts().iter().map(|script| Simulation::start(script)).collect();
+        for _ in 0..i64::from(game.toy.warm_up_ms) / STEP_MS {
+            game.step();
+        }
+        (game.progress, game.hold) = (Progress::default(), None);
         game
     }
 
@@ -102,6 +106,7 @@ impl Game {
 
     /// Lets real time pass. Returns whether anything may look different.
     pub fn advance(&mut self, real_ms: i64) -> bool {
+        self.redeployed_ms = (self.redeployed_ms - real_ms).max(0);
         let has_moved = self.play_demonstration(real_ms);
         if let Some((_, left_ms @ 1..)) = &mut self.hold {
             *left_ms = (*left_ms - real_ms).max(0);
@@ -195,7 +200,7 @@ impl Game {
 
     /// Whatever the learner does ends a hold and the demonstration.
     fn take_over(&mut self) {
-        self.demonstration = None;
+        (self.demonstration, self.redeployed_ms) = (None, 0);
         self.hold.iter_mut().for_each(|(_, left_ms)| *left_ms = 0);
     }
 
@@ -232,6 +237,7 @@ impl Game {
         let positions = self.toy.controls.iter().zip(&self.positions).map(kept).collect();
         *self = Game { progress: self.progress.clone(), ..Game::deployed(Arc::clone(&self.toy), positions) };
         self.progress.restart_stage();
+        self.redeployed_ms = NOTICE_MS;
     }
 
     pub fn press(&mut self, index: usize) {
@@ -351,7 +357,7 @@ impl Game {
         let toy = &self.toy;
         let scope = |name: &str| toy.stages.first().and_then(|it| self.progress.read(it, name)).or(self.value(name));
         let scripts = self.scripts().into_iter().flat_map(|script| Scenario::parse(&script).problems);
-        let told = || toy.captions.iter().chain(&toy.holds);
+        let told = || toy.captions.iter().chain(&toy.holds).chain(toy.stages.iter().flat_map(|it| &it.hints));
         let conditions = toy.stages.iter().flat_map(|it| [&it.until, &it.unless]).chain(told().map(|it| &it.when));
         let conditions = conditions.chain(toy.controls.iter().map(|it| &it.when));
         let conditions = conditions.chain(toy.win.iter().map(|it| &it.when)).flatten();

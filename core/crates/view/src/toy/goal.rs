@@ -73,6 +73,7 @@ impl Progress {
         let reached = rising.map_or(0, |it| 80 * it.left.clamp(0, it.right) / it.right);
         let percent = reached + (100 - reached) * self.held_ms / i64::from(stage.for_ms).max(1);
         let percent = (100 * self.stage as i64 + percent) / toy.stages.len() as i64;
-        GoalState { stage: self.stage, is_won: false, text: fill(&stage.text, scope), percent }
+        let text = stage.hints.iter().find(|hint| all_hold(&hint.when, scope)).map_or(&stage.text, |hint| &hint.text);
+        GoalState { stage: self.stage, is_won: false, text: fill(text, scope), percent }
     }
 }

@@ -216,6 +216,8 @@ pub struct Stage {
     pub unless: Vec<String>,
     /// The whole goal starts again then.
     pub falls_back: bool,
+    /// The first whose conditions hold replaces the text, to say what went wrong or what to do next.
+    pub hints: Vec<Conditional>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

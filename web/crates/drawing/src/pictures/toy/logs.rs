@@ -19,7 +19,7 @@ const FACE_WIDTH_MIN: f64 = 28.0;
 pub(super) fn cell(key: String, at: Point, cell: &Cell, (width, height): (f64, f64)) -> Shape {
     let class = match cell.state {
         CellState::Processed => "is-read",
-        CellState::Double => "tone-danger",
+        CellState::Harmed => "tone-danger",
         CellState::Plain | CellState::Unconfirmed => "",
     };
     let (shape, area) = (Shape::new(key, at, class), rect(0.0, 0.0, width, height));
@@ -28,7 +28,7 @@ pub(super) fn cell(key: String, at: Point, cell: &Cell, (width, height): (f64, f
         true => record::small(shape, area, cell.key.as_deref(), is_striped),
         false => record::face(shape, area, cell.key.as_deref(), cell.value.as_deref(), is_striped),
     };
-    if cell.state == CellState::Double { shape.rect(grow(area, 0.5), record::RADIUS, "tone-bar") } else { shape }
+    if cell.state == CellState::Harmed { shape.rect(grow(area, 0.5), record::RADIUS, "tone-bar") } else { shape }
 }
 
 /// The part of a log that is in view.
@@ -84,6 +84,7 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, prefix: &str, toy: &Toy, world: &Wor
             shapes.extend(ruler(&track, log));
         }
         shapes.extend(cells(&track, log, source(world, places, log)));
+        shapes.extend(out_of_view(&track, log));
         if toy.shows(Detail::Batches) {
             shapes.extend(batches(&track, log));
         }
@@ -124,6 +125,14 @@ fn ruler(track: &Track, log: &Log) -> impl Iterator<Item = Shape> {
     })
 }
 
+/// A copy that is far behind would otherwise look empty.
+fn out_of_view(track: &Track, log: &Log) -> Option<Shape> {
+    let is_hidden = !log.slots.is_empty() && log.slots.end <= track.slots.start;
+    let at = point(track.records.x + 8.0, track.records.center().y);
+    let text = "only older records".to_owned();
+    is_hidden.then(|| Shape::new(format!("{}/behind", track.name), at, "").text(label(0.0, 4.0, text, "quiet")))
+}
+
 /// Where a log's new records come from.
 enum Source {
     Client(Point),
@@ -148,7 +157,7 @@ fn cells(track: &Track, log: &Log, source: Source) -> impl Iterator<Item = Shape
     log.cells.iter().filter(|it| track.slots.contains(&it.slot)).map(move |it| {
         let key = format!("{}/cell/{}", track.name, it.offset);
         let mut shape = cell(key, point(track.x(it.slot), track.records.y), it, size).with_role(Role::Cell);
-        if log.broker.health != Health::Up && it.state != CellState::Double {
+        if log.broker.health != Health::Up && it.state != CellState::Harmed {
             shape.class = "asleep";
         }
         shape.origin = (it.slot >= log.slots.end - NEWEST).then_some(Origin::Offset(match source {
