@@ -154,10 +154,12 @@ test("a link to a fork opens both runs, at the same moment, and one alone leads 
 });
 
 test("a difference in something that the scene hasn't explained yet is left out", async () => {
-  const page = await lab.open("#/05", { reducedMotion: true });
-  await page.getByRole("button", { name: "Compare", exact: true }).click();
+  const page = await lab.open("#/05/cost", { reducedMotion: true });
+  await move(page, "Broker 2", /^Crash/);
+  await page.locator(".forked").getByRole("button", { name: "Compare" }).click();
   await twice(page);
-  assert.match(await text(page, ".compare-first"), /^First difference at/);
+  await page.getByRole("tab", { name: "Differences" }).click();
+  await page.locator(".compare-difference").first().waitFor();
   const said = await page.locator(".compare-first, .compare-difference").allInnerTexts();
   assert.doesNotMatch(said.join("\n"), /Eligible leaders|epoch/);
   await closeClean(page);

@@ -41,7 +41,8 @@ async function openGoal(step, options) {
 /** Presses the move's button on the picture, or else on the card of its machine or position. */
 async function makeMove(page, name, press) {
   const owner = name.match(/\((?:producer )?([^(']+)[^(]*\)$/)[1];
-  const label = new RegExp(name.startsWith("Move to") ? `^${owner} reads` : `^(\\w+ )?${owner}($|[,:.])`, "i");
+  const machine = `^(\\w+ )?${owner}($|[,:.]| frozen)`;
+  const label = new RegExp(name.startsWith("Move to") ? `^${owner} reads` : machine, "i");
   const shape = page.locator(".stage-area").getByRole("button", { name: label }).first();
   await shape.scrollIntoViewIfNeeded();
   await layoutSettled(page);

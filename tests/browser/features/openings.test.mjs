@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LESSONS, SHORT_PHONE, closeClean, everyNth, useLab } from "../harness.mjs";
+import { LESSONS, SHORT_PHONE, closeClean, everyNth, partsLoaded, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { animationFrames } from "../support/waiting.mjs";
+import { animationFrames, layoutSettled } from "../support/waiting.mjs";
 import { button } from "../support/workshop.mjs";
 
 const lab = await useLab();
@@ -110,6 +110,8 @@ test("on a phone, each toy is one screen with its controls and its goal, and a d
     await page.goto(`${lab.address}#/${scene}`);
     await page.locator(`.beats a[href*="#/${scene}/"]`).first().waitFor({ state: "attached" });
     await page.locator(".toy-box .picture svg text").first().waitFor();
+    await partsLoaded(page);
+    await layoutSettled(page);
     const hidden = await page.evaluate(() => {
       const parts = document.querySelectorAll(".toy-dial input, .toy .button, .toy-demo, .toy-task, .continue");
       return [...parts].filter((part) => {

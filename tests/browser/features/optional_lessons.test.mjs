@@ -10,7 +10,7 @@ const lab = await useLab();
 const open = (route) => lab.open(route, { reducedMotion: true, inside: false });
 
 test("a scene's claim leads to a lesson, and finishing that leaves the course where it was", async () => {
-  const page = await open("#/07/agree");
+  const page = await open("#/07/details");
   await page.locator('.beat.open a[href="#/share-groups"]').click();
   await page.locator("h1", { hasText: "Share groups" }).waitFor();
   for (const route of await stepRoutes(page, ".beats:not(.deeper)")) {
@@ -21,7 +21,7 @@ test("a scene's claim leads to a lesson, and finishing that leaves the course wh
   await page.goto(`${lab.address}#/contents`);
   assert.match(await page.locator(".contents [data-state=finished]").innerText(), /Share groups/);
   await page.getByText("You have finished 0 of 13 scenes.").waitFor();
-  assert.equal(await page.locator(".contents .primary").getAttribute("href"), "#/07/agree");
+  assert.equal(await page.locator(".contents .primary").getAttribute("href"), "#/07/details");
   await page.goto(`${lab.address}#/review`);
   for (const slug of OPTIONAL_LESSONS) await page.locator(`.review-next a[href="#/${slug}"]`).waitFor();
   await closeClean(page);

@@ -13,6 +13,8 @@ const MAX_PACKS_PER_CHUNK: usize = 16;
 const FIRST_SCREEN: ([&str; 3], usize) = (["front", "lesson", "ideas"], 2_000);
 /// The first chunk is only ever loaded after the second, so it may share the second's packs at no cost.
 const LOADED_AFTER: (&str, &str) = ("ideas", "lesson");
+/// The chunks that every lesson loads never get code that they don't need from the last one.
+const KEPT_APART: ([&str; 4], &str) = (["lesson", "ideas", "steps", "panels"], "embed");
 
 #[derive(Debug)]
 pub(crate) struct Pack {
@@ -52,6 +54,9 @@ pub(crate) fn merge(mut pending: Vec<Pack>, chunks: &[String]) -> Vec<Pack> {
     for pack in pending.iter_mut().filter(|pack| pack.chunks & earlier != 0) {
         pack.chunks |= later;
     }
+    let lessons = chunk_set(chunks, |name| KEPT_APART.0.contains(&name));
+    let embed = chunk_set(chunks, |name| name == KEPT_APART.1);
+    let would_leak = |from: &Pack, to: &Pack| from.chunks & (embed | lessons) == embed && to.chunks & lessons != 0;
     let mut packs: BTreeMap<usize, Pack> = BTreeMap::new();
     let mut candidates = BTreeSet::new();
     for id in 0.. {
@@ -59,6 +64,7 @@ pub(crate) fn merge(mut pending: Vec<Pack>, chunks: &[String]) -> Vec<Pack> {
             candidates.extend(
                 packs
                     .iter()
+                    .filter(|(_, other)| embed == 0 || !would_leak(&pack, other) && !would_leak(other, &pack))
                     .filter_map(|(&other_id, other)| Some((pack.merge_cost(other, first_screen)?, other_id, id))),
             );
             packs.insert(id, pack);
@@ -119,6 +125,11 @@ mod tests {
     fn a_chunk_that_loads_after_a_lesson_does_not_divide_its_packs() {
         let packs = merged(&[("lesson", 500), ("ideas lesson", 300), ("ideas", 200)]);
         assert_eq!(packs, ["ideas 200", "ideas lesson 800"]);
+    }
+
+    #[test]
+    fn a_lesson_never_gets_an_embeds_code() {
+        assert_eq!(merged(&[("embed panels", 10), ("embed", 20)]), ["embed 20", "embed panels 10"]);
     }
 
     #[test]

@@ -3,8 +3,10 @@
 use std::sync::Arc;
 
 use expect_test::expect;
+use kafka_lab_model::ids::BrokerId;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::actions::Action;
+use kafka_lab_view::close_up::Content;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::outcome::Service;
 
@@ -48,6 +50,10 @@ fn a_caption_says_the_outcome_and_then_its_cause() {
         ("08/transaction", 9, "Crash (consumer c1), Wait, Wait"),
         ("tiered-storage/local", 9, "Cut off (broker 1), Crash (broker 2)"),
         ("share-groups/locks", 9, "Send, Wait"),
+        ("01/middle", 9, "Crash (broker 1), Poll (consumer c1), Poll (consumer c1)"),
+        ("04a/log", 0, "Cut*(broker 1), Send"),
+        ("08/zombie", 9, "Unfreeze"),
+        ("08/zombie", 9, "Crash (consumer c2)"),
     ] {
         told += &format!("{step}\n");
         press(step, stop, presses).iter().for_each(|it| told += &format!("  {}: {}\n", it.action.name(), it.caption()));
@@ -61,6 +67,31 @@ fn a_refused_write_replaces_the_reply_to_a_dead_broker() {
     let arrows =
         picture::frame(&trial.next).picture.verdicts.into_iter().map(|it| format!("to {}: {}", it.to, it.headline));
     expect!["to 1: refused: 1 in sync, needs 2"].assert_eq(&Vec::from_iter(arrows).join("; "));
+}
+
+#[test]
+fn a_frozen_broker_keeps_its_box_after_it_is_fenced() {
+    let trial = press("01a/send", 9, "Send, Wait").pop().unwrap();
+    assert!(picture::frame(&trial.next).tapes.iter().all(|tape| tape.led_by.is_some()));
+}
+
+#[test]
+fn a_hidden_reader_shows_its_table_once_it_is_polled() {
+    let trial = press("05a/delete", 9, "Poll (consumer c2)").pop().unwrap();
+    let tables = picture::frame(&trial.next).actors.into_iter().filter_map(|actor| actor.table);
+    assert_eq!(tables.filter(|table| !table.rows.is_empty()).count(), 1);
+}
+
+#[test]
+fn a_coordinator_goes_down_with_its_broker() {
+    let close_up = |step, presses| {
+        let Trial { next, .. } = press(step, 9, presses).pop().unwrap();
+        next.picture.close_up(&mut FoldedRun::new(next.run), usize::MAX, None).unwrap()
+    };
+    let wiring = close_up("08/transaction", "Crash (broker 2)").wiring;
+    assert_eq!(wiring.transaction_coordinator, Some(BrokerId(2)));
+    let Content::Rebalance(group) = close_up("07/frozen", "Crash (broker 1)").content else { panic!("another view") };
+    assert_eq!((&*group.state, &*group.changes.last().unwrap().1), ("unavailable", "broker 1 crashes"));
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::fold::FoldedRun;
 use crate::frame::Terms;
 use crate::ids::ConsumerIndex;
 use crate::outcome::{Outcome, Report, is_effect, untaught_term, why_nothing_came};
-use crate::queries::{has_traffic, left_to_read};
+use crate::queries::{has_traffic, left_to_read, records_to_read};
 use crate::scenario::{Line, Statement};
 use crate::timeline::{Moment, Run};
 use crate::waits::{Wait, at_coordinator, in_partition};
@@ -144,7 +144,13 @@ impl Experiment {
     }
 
     fn why_nothing_read(&self, consumer: ConsumerIndex, terms: Terms) -> String {
+        let world = self.run.end();
+        let readable = world.places(consumer).find(|(id, place)| {
+            let view = world.partition(*id);
+            in_partition(view, consumer.into()).is_empty() && records_to_read(view, place.position) > 0
+        });
         match self.first_wait(consumer) {
+            Some(_) if let Some((id, _)) = readable => format!("this poll failed, but the next one can read {id}"),
             Some(wait) => why_nothing_came(&wait, &self.run, terms),
             None if self.run.end().places(consumer).next().is_none() => "it has no partition".to_owned(),
             None if left_to_read(self.run.end(), consumer) == 0 => "it has read all that there is".to_owned(),

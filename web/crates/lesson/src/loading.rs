@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use web_platform::build::IS_BROWSER;
 use web_platform::content::{Content, SceneText, fetch_error};
 use web_platform::course::SceneId;
-use web_platform::focus::focus_soon;
+use web_platform::focus::focus_heading_soon;
 use web_platform::words::notices;
 
 /// Shows a scene's content, or that it is on its way, or that it could not be fetched.
@@ -38,6 +38,6 @@ fn show_when_loaded(scene: SceneId, body: Box<dyn Fn(Arc<SceneText>) -> AnyView 
 /// Leptos puts the new part in the place of the old one, focus and all: who heard the heading still stands there.
 fn keep_heading_focused() {
     if IS_BROWSER && document().active_element().is_some_and(|element| element.tag_name() == "H1") {
-        focus_soon("#main h1");
+        focus_heading_soon();
     }
 }

@@ -16,6 +16,11 @@ pub fn focus_soon(selector: impl Into<String>) {
     request_animation_frame(move || focus(&selector));
 }
 
+/// For a page that has just opened at its top, where something else may be shown before its heading.
+pub fn focus_heading_soon() {
+    request_animation_frame(|| _ = find("#main h1").inspect(focus_without_scrolling));
+}
+
 /// Works for SVG too, which has the same method. An element that can't have the focus leaves it where it is.
 pub fn focus_element(element: &Element) {
     _ = element.unchecked_ref::<HtmlElement>().focus();

@@ -10,7 +10,7 @@ use crate::command::{GroupProtocol, Membership, OffsetReset};
 use crate::event::{ConsumerEvent, EventKind};
 use crate::groups::GroupPhase;
 use crate::groups::member::{MemberTurn, Step};
-use crate::ids::{ConsumerIndex, GroupId, GroupIndex, MessageKind, PartitionId, Tick};
+use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageKind, PartitionId, Tick};
 use crate::narration::count;
 use crate::world::{Consumer, Process, Turn};
 
@@ -92,10 +92,19 @@ impl Scene<'_> {
             };
             (at.0, self.world.names().resolve(format!("{id} {verb}")))
         });
+        let crashes = self.step_events().iter().filter_map(|event| match event.kind {
+            EventKind::Crashed { at: Endpoint::Broker(id), .. } => Some((event.tick.0, format!("broker {id} crashes"))),
+            _ => None,
+        });
+        let mut changes = Vec::from_iter(changes.chain(crashes));
+        changes.sort_by_key(|(at, _)| *at);
+        // A coordinator that is down has forgotten the number.
+        let is_forgotten = generation == 0 && generations.iter().any(|(_, earlier)| *earlier > 0);
+        let state = format!("{} {generation}", if is_classic { "generation" } else { "group epoch" });
         let handovers = self.handovers(&members);
         Rebalance {
             producer: self.world.producers.keys().next().map(|id| self.body(*id)),
-            state: format!("{} {generation}", if is_classic { "generation" } else { "group epoch" }),
+            state: if is_forgotten { "unavailable".to_owned() } else { state },
             is_rebalancing: !matches!(phase, GroupPhase::Stable | GroupPhase::Empty),
             lanes: self
                 .world
@@ -105,7 +114,7 @@ impl Scene<'_> {
                 .collect(),
             members: members.iter().map(|it| self.member(it, start)).collect(),
             period: start.0..self.now.0,
-            changes: changes.collect(),
+            changes,
             rounds: generations
                 .iter()
                 .filter(|(at, it)| is_classic && *at > start && *it > 0)

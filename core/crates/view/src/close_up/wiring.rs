@@ -58,18 +58,20 @@ impl Scene<'_> {
             .chain(world.consumers.keys().copied().map(Endpoint::from));
         // A crash clears a coordinator's memory, so it is found by its topic.
         let host_of = |topic| self.host(world.partitions().into_iter().find(|id| id.topic == topic)?);
-        let coordinates = world.brokers.values().find(|broker| broker.transactions.iter().next().is_some());
+        let transactional_id = world.producers.values().find_map(|producer| producer.settings.transactional_id);
+        let transactions = transactional_id.and_then(|id| self.host(world.partition_of_transaction(id)?));
         let has_coordinators = matches!(content, Content::Rebalance(_) | Content::Fences(_));
         let coordinator = |running: Option<BrokerId>, topic| match has_coordinators {
             true => running.or_else(|| host_of(topic)).or_else(|| self.host(self.view.id)),
             false => None,
         };
         let group = world.groups().first().and_then(|group| world.coordinator_of(*group));
+        let group = group.or_else(|| world.consumers.keys().find_map(|id| self.host(world.group_partition(*id)?)));
         Wiring {
             faulty: faulty_wires(world),
             slow_disks: slow_disks(self.view),
             group_coordinator: coordinator(group, TopicName::OFFSETS),
-            transaction_coordinator: coordinator(coordinates.map(|broker| broker.id), TopicName::TRANSACTIONS),
+            transaction_coordinator: coordinator(transactions, TopicName::TRANSACTIONS),
             controller: world.active_controller().or(world.controllers.values().next()).map(|it| it.id.into()),
             unhealthy: nodes.map(|node| (node, Health::of(world, node))).filter(|it| it.1 != Health::Up).collect(),
             hosts: partitions.into_iter().filter_map(|id| Some((id, self.host(id)?))).collect(),

@@ -36,11 +36,11 @@ pub(crate) fn lane(view: PartitionView<'_>, window: Window) -> Option<Tape> {
     let tape = tape(view, leader, &current, window);
     // Of the replica itself, only what keeps it from working.
     let standing = tape.standing.clone().filter(|standing| standing.health != Health::Running);
-    let is_down = standing.as_ref().is_some_and(|standing| standing.health != Health::Frozen);
+    let is_named = standing.is_some() || view.brokers().count() == 1;
     Some(Tape {
         id: TapeId::Partition(view.id),
         role: ReplicaRole::Leader,
-        led_by: current.leader().or(is_down.then_some(leader.id)),
+        led_by: current.leader().or(is_named.then_some(leader.id)),
         standing,
         parts_at: None,
         // Shown with the replicas: each of them is cleaned by its own broker.

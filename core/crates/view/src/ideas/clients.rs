@@ -1,6 +1,7 @@
 //! What every step shows of its clients, whatever its ideas are.
 
 use super::{Context, draw, parcels};
+use crate::command::Command;
 use crate::event::EventKind;
 use crate::frame::picture::{Host, Instrument, Parcel, ParcelState, Tone};
 use crate::frame::{Actor, FlyingMessage, Frame, TapeId};
@@ -87,8 +88,33 @@ pub(super) fn keep_readers(world: &World, frame: &mut Frame) {
     }
 }
 
+/// The consumers with a table that the learner has just polled.
+pub(super) fn polled_tables(since_action: &Context<'_>, frame: &Frame) -> Vec<Actor> {
+    let events = &since_action.events()[since_action.step_start..];
+    let was_polled = |actor: &&Actor| {
+        events.iter().any(|event| match event.kind {
+            EventKind::Commanded(Command::Poll { consumer }) => actor.id == consumer.into(),
+            _ => false,
+        })
+    };
+    frame.actors.iter().filter(|actor| actor.table.is_some()).filter(was_polled).cloned().collect()
+}
+
+/// Draws these actors, even if the step hides them.
+pub(super) fn bring_back(actors: Vec<Actor>, frame: &mut Frame) {
+    for actor in actors {
+        if !draw::is_drawn(frame, actor.id) {
+            insert(actor, frame);
+        }
+    }
+}
+
+fn insert(actor: Actor, frame: &mut Frame) {
+    let index = frame.actors.iter().position(|other| other.id > actor.id).unwrap_or(frame.actors.len());
+    frame.actors.insert(index, actor);
+}
+
 fn add_dimmed(id: Endpoint, frame: &mut Frame) {
-    let index = frame.actors.iter().position(|actor| actor.id > id).unwrap_or(frame.actors.len());
-    frame.actors.insert(index, Actor { id, lines: Vec::new(), pending: Vec::new(), table: None });
+    insert(Actor { id, lines: Vec::new(), pending: Vec::new(), table: None }, frame);
     frame.picture.quiet.push(id);
 }

@@ -105,6 +105,7 @@ pub fn illustrate(context: &Context<'_>, subject: &str, ideas: &[String], frame:
     frame.picture.subject = parse_subject(subject);
     let messages = frame.messages.clone();
     let since_action = ideas.iter().any(|idea| idea == OFF_STORY).then(|| context.since_last_action());
+    let polled = since_action.as_ref().map(|it| clients::polled_tables(it, frame)).unwrap_or_default();
     for line in ideas {
         let words: Vec<&str> = line.split_whitespace().collect();
         match (find(line), &since_action) {
@@ -113,6 +114,7 @@ pub fn illustrate(context: &Context<'_>, subject: &str, ideas: &[String], frame:
             (None, _) => {}
         }
     }
+    clients::bring_back(polled, frame);
     clients::show_buffers(context, frame);
     clients::keep_writer(context, messages, frame);
     clients::keep_readers(context.world, frame);

@@ -137,7 +137,7 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
         EventKind::SendFailed { producer, .. } => after.handler_with(producer).is_some(),
         _ => false,
     };
-    let told: [&dyn Fn(&Event) -> bool; 3] = [&is_failed_output, &is_restore, &speaks_for_itself];
+    let told: [&dyn Fn(&Event) -> bool; 4] = [&is_failed_output, &is_exception, &is_restore, &speaks_for_itself];
     let told = told.map(|is_it| events.iter().rfind(|event| is_it(event)));
     all.extend(told.into_iter().flatten().map(|event| Effect::Event(Arc::clone(event))));
     all.extend(events.iter().filter_map(|event| of_event(event, before, after)));
@@ -288,10 +288,14 @@ fn of_event(event: &Event, before: &World, after: &World) -> Option<Effect> {
             Effect::MetadataDropped { controller, records: (from.0 - to.0) as usize }
         }
         EventKind::Acknowledged { producer, ref records, base } if !writes_changelog(after, producer) => {
-            let has_it = |log| {
-                records_from(log, base).next().is_some_and(|(batch, _)| batch.name_at(base) == records.first().copied())
+            let epoch_in = |log| {
+                let (batch, _) = records_from(log, base).next()?;
+                (batch.name_at(base) == records.first().copied()).then(|| batch.leader_epoch())
             };
-            let copies = after.partition(partition).state.replicas.values().filter(|it| has_it(&it.log)).count();
+            // A deposed leader may hold an earlier attempt at the same offset, which it will drop.
+            let replicas = after.partition(partition).state.replicas.values();
+            let epochs = Vec::from_iter(replicas.filter_map(|replica| epoch_in(&replica.log)));
+            let copies = epochs.iter().filter(|epoch| Some(*epoch) == epochs.iter().max()).count();
             Effect::Stored { producer, records: records.len(), last: (partition, base), copies }
         }
         EventKind::RecordsRead { consumer, ref records, .. } => {
@@ -301,6 +305,11 @@ fn of_event(event: &Event, before: &World, after: &World) -> Option<Effect> {
         }
         _ => ends_transaction(event)?,
     })
+}
+
+/// Whether a handler has thrown, which ends its program.
+pub(super) fn is_exception(event: &Event) -> bool {
+    matches!(&event.kind, EventKind::Consumer(_, ConsumerEvent::Handler(it)) if matches!(**it, HandlerEvent::Threw(_)))
 }
 
 fn speaks_for_itself(event: &Event) -> bool {
@@ -313,6 +322,7 @@ fn speaks_for_itself(event: &Event) -> bool {
             **event,
             HandlerEvent::Processed { outcome: Outcome::Counted { .. } | Outcome::Late { .. }, .. }
                 | HandlerEvent::RestoreFinished { .. }
+                | HandlerEvent::Threw(_)
         ),
         kind => kind.feature().is_some() && !kind.is_bookkeeping(),
     }

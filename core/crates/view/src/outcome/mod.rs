@@ -143,6 +143,7 @@ impl Change {
         match self {
             Change::Effect(Effect::Erased { .. }) => 0,
             Change::Effect(Effect::Event(event)) if matches!(event.kind, EventKind::SendFailed { .. }) => 2,
+            Change::Effect(Effect::Event(event)) if effects::is_exception(event) => 2,
             _ if self.is_retention() => 0,
             Change::Harm(finding) if finding.kind < FindingKind::Stuck => 1,
             // The learner has just done that, and can see it.

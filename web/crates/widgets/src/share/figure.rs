@@ -67,7 +67,11 @@ pub(super) fn figure_section(source: FigureSource, options: RwSignal<FigureOptio
     let preview = NodeRef::<Div>::new();
     Effect::new(move |_| {
         let element = code.read().as_ref().ok().and_then(|code| element(code).ok());
-        preview.get().map(|place| place.replace_children_with_node(&element.into_iter().collect()))
+        let Some(place) = preview.get() else { return };
+        place.set_text_content(None);
+        if let Some(element) = element {
+            _ = place.append_child(&element);
+        }
     });
     view! {
         <section>

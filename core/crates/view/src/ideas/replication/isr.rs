@@ -5,6 +5,7 @@ use crate::event::EventKind;
 use crate::frame::picture::{Tone, Verdict};
 use crate::frame::{Frame, ReplicaRole, TapeId, Term};
 use crate::ids::{BrokerId, Endpoint};
+use crate::queries::is_down;
 use crate::words::{self, duration};
 use crate::world::{Body, PartitionView, Process};
 
@@ -40,6 +41,7 @@ pub(super) fn log_ends(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     draw::note(frame, leader.id, format!("log end {log_end}"), Tone::Normal);
     for (id, follower) in leading.followers.iter() {
         let tone = match follower.log_end {
+            None if is_down(context.world, *id) => continue,
             _ if !leading.isr.maximal().contains(*id) => Tone::Quiet,
             reported if reported < Some(log_end) && !context.asking => Tone::Danger,
             _ => Tone::Normal,
@@ -107,7 +109,12 @@ pub(super) fn lag_timer(context: &Context<'_>, args: &[&str], frame: &mut Frame)
     let is_shown = |id| is_selected(args, id) || lag_ms(context.partition(), id) > Some(NOTICEABLE_LAG_MS);
     for (id, follower) in leading.followers.iter().filter(|(id, _)| is_shown(**id)) {
         let Some(lag) = lag_ms(context.partition(), *id) else {
-            let label = if follower.log_end == Some(leader.log.log_end()) { "caught up" } else { "not caught up" };
+            let is_caught_up = follower.log_end == Some(leader.log.log_end());
+            let label = match is_down(world, *id) {
+                true => "not fetching",
+                false if is_caught_up => "caught up",
+                false => "not caught up",
+            };
             draw::gauge(frame, *id, label, String::new(), (0, limit), Tone::Quiet);
             continue;
         };

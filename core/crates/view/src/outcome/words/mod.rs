@@ -12,11 +12,12 @@ use std::cell::Cell;
 
 use super::{Change, Deadline, Effect, Outcome, Timer};
 use crate::frame::{Term, Terms};
-use crate::ids::{Endpoint, PartitionId};
+use crate::ids::{ConsumerIndex, Endpoint, GroupId, PartitionId};
 use crate::narration::partitions::partition_list;
 use crate::narration::{count, duration, endpoint_name, sentence_case};
 use crate::timeline::Run;
 use crate::waits::Wait;
+use crate::world::{Consumer, Process};
 
 /// A caption takes further changes while it stays this short.
 const CAPTION_CHARS: usize = 165;
@@ -184,9 +185,23 @@ impl Writer<'_> {
                 let state = if *is_sent { "has no answer for" } else { "has yet to send" };
                 format!("Producer {producer} {state} {}{why}.", count(*records, "record"))
             }
-            Change::Unattended(consumer) => format!("Nobody reads in consumer {consumer}'s place."),
+            Change::Unattended(consumer) => self.unattended(*consumer),
             Change::AtRisk(risk) => self.risk(risk),
             Change::Effect(effect) => self.effect(effect),
+        }
+    }
+
+    fn unattended(&self, id: ConsumerIndex) -> String {
+        let consumers = &self.run.end().consumers;
+        let group = consumers.get(&id).map(Consumer::group);
+        let members = Vec::from_iter(consumers.values().filter(|it| Some(it.group()) == group));
+        match group {
+            Some(GroupId::Named(group))
+                if members.len() > 1 && members.iter().all(|it| it.process() != Process::Up) =>
+            {
+                format!("No member of group {group} is running.")
+            }
+            _ => format!("Nobody reads in consumer {id}'s place."),
         }
     }
 

@@ -351,7 +351,10 @@ fn add_chart(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
     // Each change begins a new count.
     let round = |at: &i64| {
         let change = group.changes.iter().map(|(at, _)| *at).rfind(|change| change <= at).unwrap_or(0);
-        (*at, format!("round {}", group.rounds.iter().filter(|other| (change..=*at).contains(other)).count()))
+        let count = group.rounds.iter().filter(|other| (change..=*at).contains(other)).count();
+        let mut waits = group.lanes.iter().flat_map(|lane| &lane.second_rounds);
+        let is_second = waits.any(|wait| wait.start < *at && *at <= wait.end);
+        (*at, format!("round {}", if is_second { count.max(2) } else { count }))
     };
     let rounds = group.rounds.iter().map(round).collect();
     for (marks, baseline) in

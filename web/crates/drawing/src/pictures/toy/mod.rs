@@ -26,6 +26,8 @@ use web_platform::signals::set_if_changed;
 const CARDS_WIDTH_MIN: f64 = 820.0;
 /// What a picture of cards needs for its margins and its readout.
 const CARDS_REST: f64 = 204.0;
+/// A lower box is one that hasn't been laid out yet.
+const HEIGHT_MIN: f64 = 64.0;
 const GAP: f64 = 8.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,6 +69,9 @@ pub fn toy_view(
 /// Fills a box of this size in CSS pixels. One that is too small for the toy scales it down.
 #[must_use]
 pub fn draw(toy: &Toy, frame: &ToyFrame, (width, height): (f64, f64)) -> Drawing {
+    if height < HEIGHT_MIN {
+        return Drawing { scale: 1.0, ..Drawing::default() };
+    }
     let mut scale = (width / 920.0).min(height / 480.0).clamp(1.0, 2.5).min(width / 340.0);
     loop {
         let whole = rect(0.0, 0.0, width / scale, height / scale);

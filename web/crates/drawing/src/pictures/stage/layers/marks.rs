@@ -63,7 +63,8 @@ pub(in crate::pictures::stage) fn has_tag(frame: &Frame, tape: &Tape, layout: &L
 /// The tag's text, and its area beside the bar at x = 0. It lies under the committed records, as far as there are any,
 /// and stays in view when the bar is scrolled away.
 pub(super) fn tag(tape: &Tape, top: f64, layout: &Layout) -> (String, Bounds) {
-    let text = format!("high watermark {}", tape.high_watermark);
+    // A broker that is down only has its last checkpoint.
+    let text = format!("{} watermark {}", if is_down(tape) { "saved" } else { "high" }, tape.high_watermark);
     let area = mark::tag_area(0.0, top, &text);
     let room = layout.border_x(tape.high_watermark) - layout.scroll_px - layout.metrics.tape_x + 2.0;
     (text, Bounds { x: (1.5 - area.width).max(if room < -4.0 { -room } else { (-room).min(-1.5) }), ..area })
