@@ -9,6 +9,7 @@ use kafka_lab_sim::world::{MetadataRecord, PartitionView, Process, Replica, Role
 use kafka_lab_view::outcome::{Change, Effect, Service};
 use kafka_lab_view::summary::FindingKind::*;
 
+use super::programs::is_down;
 use super::trial::Trial;
 use super::work::Work;
 
@@ -57,6 +58,12 @@ fn stored_twice(world: &World) -> BTreeSet<RecordId> {
 /// A handler reads its input again instead of giving up on it.
 fn failed(world: &World) -> usize {
     world.producers.values().filter(|it| world.handler_with(it.id).is_none()).map(|it| it.given_up).sum()
+}
+
+/// A handler that has exited can't, so its outputs count as failed unless another member has redone them.
+fn failed_in_exited_handlers(world: &World) -> usize {
+    let has_exited = |id| world.handler_with(id).is_some_and(|it| is_down(world, it.into()));
+    world.producers.values().filter(|it| has_exited(it.id)).map(|it| it.given_up).sum()
 }
 
 fn is_served(view: PartitionView<'_>) -> bool {
@@ -145,6 +152,7 @@ pub(super) fn disagreements(trial: &Trial) -> Vec<String> {
     let (before, after, outcome) = (&trial.before, trial.next.run.end(), &trial.outcome);
     let new = |of: fn(&World) -> BTreeSet<RecordId>| of(after).len().saturating_sub(of(before).len());
     let exactly = |count| (count, count);
+    let failures = failed(after) - failed(before);
     let mut counts = vec![
         // Which records count as lost is only decided while somebody leads.
         (
@@ -156,7 +164,7 @@ pub(super) fn disagreements(trial: &Trial) -> Vec<String> {
             },
         ),
         (vec![Duplicated], exactly(new(stored_twice))),
-        (vec![Failed, FailedButStored], exactly(failed(after) - failed(before))),
+        (vec![Failed, FailedButStored], (failures, failures + failed_in_exited_handlers(after))),
     ];
     // A share group has no positions to go by.
     if after.consumers.keys().all(|id| after.share_consumer(*id).is_none()) {
