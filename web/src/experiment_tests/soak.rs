@@ -24,7 +24,8 @@ struct Tally {
 }
 
 impl Tally {
-    /// With `replays`, it also plays again without the cause, and plays on to the timer.
+    /// With `replays`, it also plays again without the cause, and plays on to the timer. Few captions blame a setting,
+    /// so those are always played again.
     fn check(&mut self, trial: &Trial, folded: &mut FoldedRun, replays: bool) {
         let (Trial { next, report, experiment, .. }, run) = (trial, &trial.next.run);
         println!("{}: {}", next.name, trial.caption());
@@ -60,7 +61,7 @@ impl Tally {
             ),
             ("timer", replays.then(|| counterfactual::timer_runs_out(trial)).flatten()),
             ("without the action", replays.then(|| counterfactual::needs_the_action(trial, folded)).flatten()),
-            ("with the default", replays.then(|| counterfactual::needs_the_setting(trial)).flatten()),
+            ("with the default", counterfactual::needs_the_setting(trial)),
         ] {
             *self.checked.entry(name).or_default() += usize::from(holds.is_some());
             problems.extend((holds == Some(false)).then(|| name.to_owned()));
