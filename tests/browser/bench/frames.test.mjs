@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { launch, startSite } from "../harness.mjs";
+import { LESSONS, launch, openPage, startSite } from "../harness.mjs";
 import { animationFrames } from "../support/waiting.mjs";
 import { pageOf, share, watchFrames, watchLongRun } from "./trace.mjs";
 
@@ -79,3 +79,22 @@ for (const partitions of [1, 12]) {
     assert.ok(p99 < WORK_MOST_MS, `p99 ${p99} ms`);
   });
 }
+
+test("a running toy's frames are no slower than the front page's", async (t) => {
+  const measure = async (route) => {
+    const page = await openPage(browser, `${site.address}#/${route}`, { inside: false });
+    await animationFrames(page, WARM_UP_FRAMES);
+    const { workMs } = await watchFrames(browser, page, SECONDS);
+    await page.context().close();
+    const [mean, p99] = [workMs.reduce((sum, ms) => sum + ms, 0) / workMs.length, share(workMs, 0.99)];
+    t.diagnostic(`#/${route}: ${workMs.length} frames, mean ${mean.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms`);
+    return { mean, p99 };
+  };
+  const [front, slower] = [await measure(""), []];
+  // Scene 01's opener has no run.
+  for (const scene of LESSONS.filter((scene) => /^0/.test(scene) && scene !== "01")) {
+    const { mean, p99 } = await measure(scene);
+    if (mean > front.mean || p99 > front.p99) slower.push(scene);
+  }
+  assert.deepEqual(slower, []);
+});

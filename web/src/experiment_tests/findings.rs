@@ -51,6 +51,7 @@ fn a_caption_says_the_outcome_and_then_its_cause() {
         ("tiered-storage/local", 9, "Cut off (broker 1), Crash (broker 2)"),
         ("share-groups/locks", 9, "Send, Wait"),
         ("01/middle", 9, "Crash (broker 1), Poll (consumer c1), Poll (consumer c1)"),
+        ("01/down", 9, "Crash (broker 1), Send bo"),
         ("04a/log", 0, "Cut*(broker 1), Send"),
         ("08/zombie", 9, "Unfreeze"),
         ("08/zombie", 9, "Crash (consumer c2)"),
@@ -80,6 +81,13 @@ fn a_hidden_reader_shows_its_table_once_it_is_polled() {
     let trial = press("05a/delete", 9, "Poll (consumer c2)").pop().unwrap();
     let tables = picture::frame(&trial.next).actors.into_iter().filter_map(|actor| actor.table);
     assert_eq!(tables.filter(|table| !table.rows.is_empty()).count(), 1);
+}
+
+#[test]
+fn a_groups_harm_is_not_marked_on_one_of_two_members() {
+    let Trial { report, .. } = press("07/cooperative", 1, "Start c4").pop().unwrap();
+    assert!(report.caption.contains("orders-4 and orders-5 more than once"), "{}", report.caption);
+    assert_eq!(report.marks, []);
 }
 
 #[test]

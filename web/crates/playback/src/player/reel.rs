@@ -67,6 +67,9 @@ impl Source {
             }
             for (client, harm) in picture.marks_at(moment.0) {
                 frame.picture.quiet.retain(|node| node != client);
+                for actor in frame.actors.iter_mut().filter(|actor| actor.id == *client) {
+                    actor.lines.retain(|line| line.to_string() != *harm);
+                }
                 frame.picture.add(Host::Node(*client), Instrument::Note { text: harm.clone(), tone: Tone::Danger });
             }
             frame.picture.cast = picture.cast.for_run(&self.run);

@@ -1,7 +1,7 @@
 //! The summary's findings, short enough for a caption.
 
 use super::Writer;
-use crate::ids::{Endpoint, GroupId};
+use crate::ids::{Endpoint, GroupId, PartitionId};
 use crate::narration::duration;
 use crate::outcome::{Change, Outcome, family};
 use crate::summary::{Cause, Client, Fault, Finding, FindingKind};
@@ -144,11 +144,15 @@ fn mark(finding: &Finding, world: &World) -> Option<(Endpoint, &'static str)> {
         Client::Producer(id) => id.into(),
         Client::Group(GroupId::Alone(id)) => id.into(),
         Client::Group(group) => {
-            let mut readers = world.partition(*finding.partitions.first()?).consumers();
-            readers
-                .find(|it| it.place.assigned && it.node.group() == group && it.node.process() == Process::Up)?
-                .id
-                .into()
+            let reader = |id: &PartitionId| {
+                let mut readers = world.partition(*id).consumers();
+                let reader = readers
+                    .find(|it| it.place.assigned && it.node.group() == group && it.node.process() == Process::Up);
+                reader.map(|it| it.id)
+            };
+            // The count is the whole group's, so it can only go on a member that has all of these partitions.
+            let first = reader(finding.partitions.first()?)?;
+            finding.partitions.iter().all(|id| reader(id) == Some(first)).then_some(first)?.into()
         }
     };
     Some((client, what))

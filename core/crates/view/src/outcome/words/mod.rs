@@ -12,11 +12,11 @@ use std::cell::Cell;
 
 use super::{Change, Deadline, Effect, Outcome, Timer};
 use crate::frame::{Term, Terms};
-use crate::ids::{ConsumerIndex, Endpoint, GroupId, PartitionId};
+use crate::ids::{ConsumerIndex, Endpoint, GroupId, PartitionId, ProducerIndex};
 use crate::narration::partitions::partition_list;
 use crate::narration::{count, duration, endpoint_name, sentence_case};
 use crate::timeline::Run;
-use crate::waits::Wait;
+use crate::waits::{Wait, waiting_for};
 use crate::world::{Consumer, Process};
 
 /// A caption takes further changes while it stays this short.
@@ -181,7 +181,8 @@ impl Writer<'_> {
             Change::StillBroken(outage) => self.outage(outage, " still"),
             Change::Recovered(outage) => self.recovery(outage),
             Change::Waiting { producer, records, wait, is_sent } => {
-                let why = wait.as_ref().map(|wait| format!(": {}", self.clause(wait))).unwrap_or_default();
+                let which = if self.has_other_waits(*producer, wait.as_ref()) { "for the oldest, " } else { "" };
+                let why = wait.as_ref().map(|wait| format!(": {which}{}", self.clause(wait))).unwrap_or_default();
                 let state = if *is_sent { "has no answer for" } else { "has yet to send" };
                 format!("Producer {producer} {state} {}{why}.", count(*records, "record"))
             }
@@ -189,6 +190,15 @@ impl Writer<'_> {
             Change::AtRisk(risk) => self.risk(risk),
             Change::Effect(effect) => self.effect(effect),
         }
+    }
+
+    /// Whether some of a producer's records wait for something else.
+    fn has_other_waits(&self, id: ProducerIndex, wait: Option<&Wait>) -> bool {
+        let mut views = self.run.end().partition_views();
+        views.any(|view| {
+            view.producer(id).is_some_and(|queue| queue.incomplete_since().is_some())
+                && waiting_for(view, id.into()).first() != wait
+        })
     }
 
     fn unattended(&self, id: ConsumerIndex) -> String {
