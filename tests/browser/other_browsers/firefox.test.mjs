@@ -53,7 +53,6 @@ test("scene 02 plays in Firefox, from its toy into its first step", { skip }, as
   await page.waitForSelector(".beat.open");
   await page.waitForFunction(continueToQuestion);
   await page.waitForSelector(".ask-controls");
-  await page.waitForFunction(recordsCanBePressed);
   await page.waitForSelector(".stage-late .acting");
   await page.click(".transport-inside");
   await page.waitForSelector(".stage-late .drawer");
@@ -61,6 +60,9 @@ test("scene 02 plays in Firefox, from its toy into its first step", { skip }, as
   await page.waitForSelector(".ask-controls .button.primary:enabled");
   await page.locator(".ask-controls .button.primary").click();
   await page.waitForSelector(".verdict");
+  // The queue is empty by now, but the next step has a log.
+  await page.evaluate(() => { location.hash = "#/02/keep"; });
+  await page.waitForFunction(recordsCanBePressed);
   assert.deepEqual(errors, []);
   await page.close();
 });

@@ -120,11 +120,13 @@ describe("in WebKit", () => {
     await there(".beat.open");
     await until(() => run(continueToQuestion), "the question is asked");
     await there(".ask-controls");
-    await until(() => run(recordsCanBePressed), "the records can be pressed");
     await click(".ask-number .button:last-child");
     await there(".ask-controls .button.primary:enabled");
     await click(".ask-controls .button.primary");
     await there(".verdict");
+    // The queue is empty by now, but the next step has a log.
+    await run(() => { location.hash = "#/02/keep"; });
+    await until(() => run(recordsCanBePressed), "the records can be pressed");
   });
 
   test("a scene is drawn, plays, and has its panels", { skip }, async () => {

@@ -1,8 +1,11 @@
 // Tells where a figure is in relation to the viewport. One that is hidden counts as far away.
 
-/** The gap between the two keeps a figure at the edge from being loaded and released in turns. */
-const NEAR_MARGIN = "300px";
-const FAR_MARGIN = "500px";
+/**
+ * The gap between the two keeps a figure at the edge from being loaded and released in turns. Chromium adds the root's
+ * margin to the scroll margin, so they count twice there.
+ */
+const NEAR_MARGIN = "140px";
+const FAR_MARGIN = "200px";
 /** Figures that the reader only scrolls past aren't loaded. */
 const SETTLE_MS = 100;
 const MOSTLY = 0.6;
