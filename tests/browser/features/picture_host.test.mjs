@@ -42,7 +42,8 @@ test("the camera moves without resizing or measuring the picture, and buttons st
   const page = await lab.open("#/04", { inside: false, clock: "real" });
   // In a window this large, these steps have different scales.
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await goToStep(page, "#/04/majority");
+  // A step that plays on into its question would take its buttons away.
+  await goToStep(page, "#/04/pull");
   await page.locator(".handle[data-placed]").first().waitFor();
   const watch = await page.evaluateHandle(watchPicture);
   for (const route of ["#/04/commit", "#/04/shrink", "#/04/frozen"]) {

@@ -154,7 +154,12 @@ impl Checks {
         let mut checks = Checks::default();
         for (moment, event) in events.iter().enumerate() {
             match &event.kind {
-                EventKind::GroupTurned { coordinated, .. } => checks.generation = Some(coordinated.epoch().into()),
+                EventKind::GroupTurned { coordinated, .. } => {
+                    let generation = coordinated.epoch().into();
+                    // A check against an earlier generation would contradict the counter beside it.
+                    checks.latest[Fence::Generation as usize].take_if(|check| check.known != generation);
+                    checks.generation = Some(generation);
+                }
                 EventKind::BatchAppended { batch, .. } if event.partition == Some(output) => checks.append(batch),
                 EventKind::BatchAppended { batch, .. }
                     if event.partition.is_some_and(|it| it.topic == TopicName::OFFSETS) =>
