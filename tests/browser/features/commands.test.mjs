@@ -62,7 +62,8 @@ test("on a phone, the shell programs run too, and the next step gets its stage b
   assert.deepEqual((await lastOutput(page)).match(/^\+\d+$/gm).sort(), ["+20", "+30", "+50"]);
   await axeFindsNothing(page, "a scene's terminal");
   await page.locator(".beat.open .beat-controls a").first().click();
-  await page.locator(".lesson-column .stage-top").waitFor();
+  await page.locator('.extra[href="#/01a/details"]').click();
+  await page.locator(".lesson-column .stage-area").waitFor();
   await closeClean(page);
 });
 
