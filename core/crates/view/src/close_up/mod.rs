@@ -11,6 +11,7 @@ mod election;
 mod fences;
 mod queue;
 mod quorum;
+mod reachable;
 mod rebalance;
 mod route;
 mod switch;

@@ -12,6 +12,7 @@ use crate::groups::GroupPhase;
 use crate::groups::member::{MemberTurn, Step};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageKind, PartitionId, Tick};
 use crate::narration::count;
+use crate::waits::running_leader;
 use crate::world::{Consumer, Process, Turn};
 
 /// How many records a lane has before its position, and after it.
@@ -40,6 +41,7 @@ pub struct Rebalance {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupLane {
     pub partition: PartitionId,
+    /// Its owner, as long as that can reach a running leader.
     pub reader: Option<ConsumerIndex>,
     /// Those that take it for their own, but aren't its reader.
     pub claimants: Vec<ConsumerIndex>,
@@ -161,19 +163,22 @@ impl Scene<'_> {
     }
 
     fn lane(self, group: GroupIndex, partition: PartitionId, members: &[&Consumer], start: Tick) -> GroupLane {
-        let (lane, view) = (self.world.lane(group, partition), self.world.partition(partition));
+        let (owners, view) = (self.world.lane(group, partition), self.world.partition(partition));
+        let lane = self.while_reachable(&owners, partition);
         let replica = view.leader().map(|(leader, _)| leader).or_else(|| view.brokers().next()).map(|it| it.replica);
-        let (reader, end) = (lane.readers().next_back(), replica.map_or(0, |it| it.log.log_end().0));
+        let (owner, end) = (owners.readers().next_back(), replica.map_or(0, |it| it.log.log_end().0));
+        // A live cluster has no events to go by, only its world.
+        let reader = owner.filter(|id| running_leader(view).is_some() && lane.readers().any(|reader| reader == *id));
         let committed = view.state.committed.get(&GroupId::Named(group)).copied();
         let rewinds = members.iter().any(|it| it.settings.auto_offset_reset == OffsetReset::Earliest);
-        let position = reader.and_then(|id| view.place(id)).map(|place| place.position).or(committed);
+        let position = owner.and_then(|id| view.place(id)).map(|place| place.position).or(committed);
         let position = position.map_or(if rewinds { 0 } else { end }, |offset| offset.0.min(end));
         let claims = |it: &&&Consumer| {
             !matches!(it.process(), Process::Down { .. }) && view.place(it.id).is_some_and(|place| place.assigned)
         };
         let spans = lane.spans.iter().map(|it| (it.member, it.from.max(start).0..it.until.unwrap_or(self.now).0));
         // Before that, it had no reader to lose.
-        let first_read = lane.spans.iter().map(|it| it.from).min().unwrap_or(self.now);
+        let first_read = owners.spans.iter().map(|it| it.from).min().unwrap_or(self.now);
         GroupLane {
             partition,
             reader,

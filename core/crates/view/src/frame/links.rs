@@ -3,6 +3,7 @@
 use super::{Frame, TapeId};
 use crate::command::Link;
 use crate::ids::{Endpoint, MessageKind};
+use crate::waits::running_leader;
 use crate::world::{PartitionView, World};
 
 /// A link both ways.
@@ -70,7 +71,12 @@ pub(super) fn connections(view: PartitionView<'_>, frame: &Frame) -> Vec<Link> {
         let producers =
             view.world.producers.keys().filter(|_| !partition.topic.is_internal()).map(|id| Endpoint::from(*id));
         for from in producers.chain(tape.marks.iter().map(|mark| mark.consumer.into())) {
-            let leader = view.world.partition(partition).leader_known(from).and_then(|known| known.leader);
+            let view = view.world.partition(partition);
+            let mut leader = view.leader_known(from).and_then(|known| known.leader);
+            // A consumer that has heard of an outage finds the leader again with its next metadata.
+            if matches!(from, Endpoint::Consumer(_)) && view.leader_known(from).is_some() {
+                leader = leader.or_else(|| running_leader(view));
+            }
             let link = leader.map(|leader| Link { from, to: leader.into() }).filter(|link| !links.contains(link));
             links.extend(link);
         }

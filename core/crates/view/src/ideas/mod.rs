@@ -77,7 +77,7 @@ pub const OMIT: &str = "omit";
 
 /// Ideas that tell the latest of something. Off the story, they tell what has come of the learner's last action, to
 /// whomever it happened.
-const NEWS: [&str; 11] = [
+const NEWS: [&str; 12] = [
     "reply",
     "last-fetch",
     "uncommitted",
@@ -85,6 +85,7 @@ const NEWS: [&str; 11] = [
     "election",
     "quorum",
     "cuts",
+    "epochs",
     "epoch-question",
     "epoch-check",
     "generations",

@@ -33,13 +33,15 @@ pub(super) fn segments(context: &Context<'_>, args: &[&str], frame: &mut Frame) 
     for log in logs(context, frame) {
         let Some((_, replica)) = context.world.leader_of(log.partition) else { continue };
         let Some(broker) = context.partition().broker(log.leader) else { continue };
-        let (mut bases, mut last_deletion) = (Vec::new(), None);
+        let (mut bases, mut expired) = (Vec::new(), 0);
         for (moment, event) in context.events().iter().enumerate() {
             if let EventKind::SegmentsDeleted { broker, files, why, .. } = &event.kind
                 && (*broker, partition_of(event)) == (log.leader, log.partition)
             {
                 bases.extend(files.iter().copied());
-                last_deletion = (moment >= context.step_start).then_some((files.len(), *why));
+                if moment >= context.step_start && *why == Verdict::TooOld {
+                    expired += files.len();
+                }
             }
         }
         let deleted = bases.len();
@@ -62,8 +64,8 @@ pub(super) fn segments(context: &Context<'_>, args: &[&str], frame: &mut Frame) 
             let (label, text) = (format!("age of {base}.log:"), format!("{}, limit {limit}", duration(age_ms)));
             draw::gauge(frame, Host::Top, &label, text, (age_ms, settings.retention_ms), tone);
         }
-        if let Some((files, Verdict::TooOld)) = last_deletion {
-            let headline = format!("{} deleted", count(files, "whole file"));
+        if expired > 0 {
+            let headline = format!("{} deleted", count(expired, "whole file"));
             announce(frame, log.leader, headline, format!("older than {limit}, read or not"), Tone::Danger);
         }
     }
