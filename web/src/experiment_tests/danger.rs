@@ -12,7 +12,7 @@ use kafka_lab_view::summary::FindingKind;
 use super::findings::press;
 use super::trial::Trial;
 
-const REASSURANCES: [&str; 2] = ["can still be written", "No record was lost"];
+const REASSURANCES: [&str; 2] = ["can still be written", "Nothing changed"];
 
 /// A plain count of the machines that run: some have failed, and no more may.
 fn has_no_spare(world: &World) -> bool {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use expect_test::expect;
-use kafka_lab_model::ids::BrokerId;
+use kafka_lab_model::ids::{BrokerId, Endpoint};
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::actions::Action;
 use kafka_lab_view::close_up::Content;
@@ -55,6 +55,15 @@ fn a_caption_says_the_outcome_and_then_its_cause() {
         ("04a/log", 0, "Cut*(broker 1), Send"),
         ("08/zombie", 9, "Unfreeze"),
         ("08/zombie", 9, "Crash (consumer c2)"),
+        ("03/more", 9, "Crash (broker 1)"),
+        ("03/more", 9, "Crash (consumer c1), Wait"),
+        ("07/cooperative", 0, "Wait"),
+        ("07/cooperative", 1, "Send"),
+        ("07/cooperative", 1, "Start c4"),
+        ("07/cooperative", 1, "Crash (consumer c3)"),
+        ("08/transaction", 9, "Wait"),
+        ("01a/more", 9, "Send"),
+        ("04a/log", 0, "Cut off,*(broker 1), Send"),
     ] {
         told += &format!("{step}\n");
         press(step, stop, presses).iter().for_each(|it| told += &format!("  {}: {}\n", it.action.name(), it.caption()));
@@ -170,4 +179,62 @@ fn a_record_that_waits_behind_cut_links_gets_a_timer_that_runs_out() {
         let trial = press("tracer/append", stop, presses).pop().unwrap();
         assert_ne!(super::counterfactual::timer_runs_out(&trial), Some(false), "{}", trial.next.run.scenario());
     }
+}
+
+#[test]
+fn nobody_reads_a_partition_whose_leader_is_out_of_reach() {
+    let chart = |step, presses| {
+        let Trial { next, before, .. } = press(step, 9, presses).pop().unwrap();
+        let close_up = next.picture.close_up(&mut FoldedRun::new(next.run), usize::MAX, None).unwrap();
+        let Content::Rebalance(group) = close_up.content else { panic!("another view") };
+        (group, before.tick.0)
+    };
+    let (group, crashed_at) = chart("07/frozen", "Crash (broker 1)");
+    for lane in &group.lanes {
+        assert_eq!(lane.reader, None);
+        assert!(lane.spans.iter().all(|(_, period)| period.end <= crashed_at), "{lane:?}");
+        assert!(lane.gaps.last().is_some_and(|gap| gap.start <= crashed_at && gap.end == group.period.end), "{lane:?}");
+    }
+    let (group, started_at) = chart("07/agree", "Crash (broker 1), Start (broker 1)");
+    for lane in &group.lanes {
+        assert!(lane.reader.is_some() && lane.gaps.iter().any(|gap| gap.contains(&(started_at - 1))), "{lane:?}");
+    }
+    let (group, cut_at) = chart("07/agree", "Cut*(consumer c1)");
+    let gap_starts: Vec<_> = group.lanes.iter().filter_map(|lane| Some(lane.gaps.first()?.start)).collect();
+    assert_eq!(gap_starts[..3], [cut_at; 3]);
+}
+
+#[test]
+fn an_election_in_the_story_is_not_the_news_of_an_action() {
+    for stop in 0..3 {
+        let Trial { experiment, next, .. } = press("06/kept", stop, "Crash (controller").pop().unwrap();
+        for moment in experiment.forked_at + 1..=next.run.len() {
+            let banner = picture::frame_at(&next, moment).caption.to_string();
+            assert!(!banner.contains("takes over"), "{banner}");
+        }
+    }
+}
+
+#[test]
+fn the_banner_counts_every_file_that_has_expired() {
+    let trials = press("02a/files", 0, "Wait, Wait, Wait");
+    let banners = trials.iter().map(|trial| picture::frame(&trial.next).picture.verdicts.remove(0).headline);
+    expect!["1 whole file deleted; 2 whole files deleted; 3 whole files deleted"]
+        .assert_eq(&banners.collect::<Vec<_>>().join("; "));
+}
+
+#[test]
+fn a_rebalance_for_a_new_partition_is_told_as_that() {
+    let list = press("03/more", 9, "Crash (broker 1)").pop().unwrap().report.list.join("\n");
+    assert!(list.contains("only now noticed that t1-3 had been added") && !list.contains("took over"), "{list}");
+}
+
+#[test]
+fn a_broker_that_is_back_has_its_wires_again() {
+    let Trial { next, experiment, .. } = press("03/order", 9, "Crash (broker 1), Start (broker 1)").pop().unwrap();
+    let is_wired = |moment| {
+        let links = picture::frame_at(&next, moment).picture.connections;
+        links.iter().any(|link| matches!(link.from, Endpoint::Consumer(_)) && link.to == BrokerId(1).into())
+    };
+    assert_eq!([experiment.forked_at, next.run.len()].map(is_wired), [false, true]);
 }

@@ -15,7 +15,7 @@ use crate::queries::{has_traffic, left_to_read, records_to_read};
 use crate::scenario::{Line, Statement};
 use crate::timeline::{Moment, Run};
 use crate::waits::{Wait, at_coordinator, in_partition};
-use crate::words::{sentence_case, story_in};
+use crate::words::{count, duration, sentence_case, story_in};
 
 /// Long enough for a request and its reply.
 const FIRST_MS: u32 = 100;
@@ -95,7 +95,25 @@ impl Experiment {
     /// `folded` may be of any run, and is left at the end of this one.
     pub fn outcome(&self, folded: &mut FoldedRun) -> Outcome {
         folded.follow(&self.run);
-        Outcome::since(folded, self.forked_at)
+        let outcome = Outcome::since(folded, self.forked_at);
+        if self.action.is_wait() || !outcome.needs_comparison() {
+            return outcome;
+        }
+        folded.follow(&Arc::new(self.without_action()));
+        let without_action = Outcome::since(folded, self.forked_at);
+        folded.follow(&self.run);
+        folded.seek(usize::MAX, |_| None);
+        outcome.compared_with(without_action)
+    }
+
+    /// The same run, with only the action's waits.
+    fn without_action(&self) -> Run {
+        let (mut scenario, start) = (self.run.scenario(), self.run.scenario_to(self.forked_at).0.lines.len());
+        let later = scenario.lines.split_off(start.min(scenario.lines.len()));
+        let is_own =
+            |line: &Line| line.statement.wait_ms().is_none() && self.action.statements.contains(&line.statement);
+        scenario.lines.extend(later.into_iter().filter(|line| !is_own(line)));
+        self.run.resume(&scenario)
     }
 
     #[must_use]
@@ -109,7 +127,7 @@ impl Experiment {
         let events = || self.run.events()[self.forked_at..].iter();
         let verb = match (kind, self.action.command()) {
             (Kind::Wait | Kind::WaitForTimer, _) if outcome.danger().is_some() => return String::new(),
-            (Kind::Wait | Kind::WaitForTimer, _) => return "No record was lost meanwhile.".to_owned(),
+            (Kind::Wait | Kind::WaitForTimer, _) => return self.while_waiting(),
             (Kind::CutOff, _) => "is cut off from everyone",
             (Kind::CutFromCluster, _) => "can only reach clients",
             (Kind::Reconnect, _) => "is reconnected",
@@ -136,6 +154,29 @@ impl Experiment {
             }
         };
         sentence_case(format!("{owner} {verb}."))
+    }
+
+    /// What a wait has brought, if none of it is news.
+    fn while_waiting(&self) -> String {
+        let events = &self.run.events()[self.forked_at..];
+        let (mut written, mut read) = (0, 0);
+        for event in events.iter().filter(|event| event.partition.is_none_or(|id| !id.topic.is_internal())) {
+            match &event.kind {
+                EventKind::BatchAppended { batch, .. } if !batch.batch.attributes.is_control() => {
+                    written += batch.batch.records.len();
+                }
+                EventKind::RecordsRead { records, .. } => read += records.len(),
+                _ => {}
+            }
+        }
+        let time = duration(self.action.statements.iter().filter_map(Statement::wait_ms).map(i64::from).sum());
+        match (written, read) {
+            (0, 0) if !events.iter().any(|event| is_effect(event, false)) => format!("Nothing changed in {time}."),
+            (0, 0) => format!("No record was written in {time}."),
+            (0, _) => format!("Consumers read {} in {time}.", count(read, "record")),
+            (_, 0) => format!("Producers wrote {} in {time}.", count(written, "record")),
+            _ => format!("Producers wrote {} in {time}, and consumers read {read}.", count(written, "record")),
+        }
     }
 
     fn first_wait(&self, consumer: ConsumerIndex) -> Option<Wait> {

@@ -1,5 +1,6 @@
 //! What has changed without being harm or an outage: leaders, owners, and the records that came and went.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kafka_lab_sim::application::{HandlerEvent, Outcome};
@@ -8,10 +9,11 @@ use crate::cluster::{metadata, records_from};
 use crate::command::{Command, Polls};
 use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::groups::GroupPhase;
-use crate::ids::{BrokerId, ConsumerIndex, ControllerId, GroupIndex, Offset, PartitionId, ProducerIndex};
+use crate::ids::{BrokerId, ConsumerIndex, ControllerId, GroupIndex, Offset, PartitionId, ProducerIndex, RecordId};
 use crate::queries::{has_traffic, is_abort_marker, left_to_read, readable_replica, writes_changelog};
+use crate::rules::last_stable_offset::Unstable;
 use crate::rules::retention::Verdict;
-use crate::waits::running_leader;
+use crate::waits::{running_leader, why_absent};
 use crate::world::{PartitionView, Process, World};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,6 +48,22 @@ pub enum Effect {
     Committed {
         partition: PartitionId,
     },
+    /// The transaction had been open before, starting at this offset.
+    CommittedOpen {
+        producer: ProducerIndex,
+        partition: PartitionId,
+        first: Offset,
+    },
+    /// A leader that had been replaced has appended them.
+    Strayed {
+        broker: BrokerId,
+        records: usize,
+    },
+    /// A group has rebalanced to take in partitions that were added to its topic.
+    Discovered {
+        group: GroupIndex,
+        partitions: Vec<PartitionId>,
+    },
     Elected {
         partitions: Vec<PartitionId>,
         leader: BrokerId,
@@ -70,6 +88,8 @@ pub enum Effect {
         records: usize,
         last: (PartitionId, Offset),
         copies: usize,
+        /// Where the one that was sent by hand is, if it is among them.
+        own: Option<(PartitionId, Offset)>,
     },
     /// `buffered` of them had been fetched before.
     Read {
@@ -101,9 +121,11 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
     let is_busy = has_traffic(after);
     // Among steady traffic, only the record that was sent by hand is news.
     let is_wait = |event: &Arc<Event>| matches!(event.kind, EventKind::Commanded(Command::Wait { .. }));
-    let own = events.iter().take_while(|event| !is_wait(event)).find_map(|it| {
+    let mut sent = events.iter().take_while(|event| !is_wait(event)).filter_map(|it| {
         if let EventKind::RecordAccumulated { record, .. } = &it.kind { Some(record.name) } else { None }
     });
+    let own = sent.next();
+    let only_own = own.filter(|_| sent.next().is_none());
     let is_own = |event: &Event| match &event.kind {
         EventKind::Acknowledged { records, .. } => own.is_some_and(|id| records.contains(&id)),
         _ => false,
@@ -111,15 +133,19 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
     let events = Vec::from_iter(
         events.iter().filter(|it| is_effect(it, is_busy) || is_own(it) || ends_transaction(it).is_some()),
     );
-    let mut all = Vec::new();
+    let (mut all, mut last) = (discovered(before, after), Vec::new());
+    // Otherwise a member's failure or arrival has moved partitions too.
+    let is_only_discovery = !all.is_empty() && has_same_readers(before, after);
     for id in after.partitions_of_users() {
         let own = Vec::from_iter(events.iter().filter(|event| partition_of(event) == id).map(|event| &***event));
         let (before, after) = (before.partition(id), after.partition(id));
         all.extend(removed(before, after, &own).into_iter().chain(elected(before, after, &own)));
         all.extend(erased(before, after).into_iter().chain(fenced(after).filter(|_| fenced(before).is_none())));
-        all.extend(in_sync(before, after).into_iter().chain(reassigned(before, after, &own)));
+        all.extend(in_sync(before, after));
+        all.extend(reassigned(before, after, &own).filter(|_| !is_only_discovery));
+        last.extend(transaction_ends(before, &own).into_iter().chain(strayed(before, after, &own)));
     }
-    if !all.iter().any(|it| matches!(it, Effect::Reassigned { .. })) {
+    if !all.iter().any(|it| matches!(it, Effect::Reassigned { .. } | Effect::Discovered { .. })) {
         let changed = after
             .groups()
             .into_iter()
@@ -140,7 +166,7 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
     let told: [&dyn Fn(&Event) -> bool; 4] = [&is_failed_output, &is_exception, &is_restore, &speaks_for_itself];
     let told = told.map(|is_it| events.iter().rfind(|event| is_it(event)));
     all.extend(told.into_iter().flatten().map(|event| Effect::Event(Arc::clone(event))));
-    all.extend(events.iter().filter_map(|event| of_event(event, before, after)));
+    all.extend(events.iter().filter_map(|event| of_event(event, only_own, before, after)).chain(last));
     for consumer in after.consumers.values().filter(|it| !is_busy || it.settings.polls == Polls::InALoop) {
         let records = left_to_read(after, consumer.id);
         // A position is gone with its process, and a frozen member's may no longer be its group's.
@@ -178,8 +204,10 @@ impl Effect {
                 partitions.extend(more);
                 *after_ms = *ms.max(after_ms);
             }
-            (Stored { producer, records, .. }, Stored { producer: other, records: more, .. }) if producer == other => {
-                *records += more
+            (Stored { producer, records, own, .. }, Stored { producer: other, records: more, own: later, .. })
+                if producer == other =>
+            {
+                (*records, *own) = (*records + more, own.or(*later))
             }
             (
                 Read { consumer, records, buffered, .. },
@@ -271,6 +299,62 @@ fn reassigned(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Ev
     })
 }
 
+/// Consumers only see a new partition with their next metadata, which can be minutes after it was added.
+fn discovered(before: &World, after: &World) -> Vec<Effect> {
+    let all = after.partitions_of_users();
+    let of_group = |group: GroupIndex| {
+        let was_read = |world: &World, id: PartitionId| !world.lane(group, id).spans.is_empty();
+        let is_new = |id: &PartitionId| {
+            let knew_topic = all.iter().any(|other| other.topic == id.topic && was_read(before, *other));
+            knew_topic && !was_read(before, *id) && was_read(after, *id)
+        };
+        let partitions: Vec<_> = all.iter().copied().filter(is_new).collect();
+        (!partitions.is_empty()).then_some(Effect::Discovered { group, partitions })
+    };
+    after.groups().into_iter().filter_map(of_group).collect()
+}
+
+/// Whether every member of a group could read, and had something to read, at both moments.
+fn has_same_readers(before: &World, after: &World) -> bool {
+    let reads = |world: &World, id: ConsumerIndex| {
+        world.places(id).any(|(_, place)| place.assigned) && why_absent(world, id.into()).is_none()
+    };
+    let mut members = after.consumers.values().filter(|consumer| consumer.membership.is_some());
+    members.all(|member| reads(before, member.id) && reads(after, member.id))
+}
+
+fn strayed(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event]) -> Option<Effect> {
+    let leader = running_leader(after).filter(|id| running_leader(before) == Some(*id))?;
+    let (mut deposed, mut records) = (None, BTreeSet::new());
+    for event in events {
+        if let EventKind::BatchAppended { broker, batch } = &event.kind
+            && *broker != leader
+            && before.leading(*broker).is_some()
+        {
+            deposed = Some(*broker);
+            records.extend(batch.names.iter().copied());
+        }
+    }
+    Some(Effect::Strayed { broker: deposed?, records: records.len() })
+}
+
+/// Off the story, a program commits the transaction that the story had left open.
+fn transaction_ends(before: PartitionView<'_>, events: &[&Event]) -> Vec<Effect> {
+    let mut ends: Vec<_> = events.iter().filter_map(|event| ends_transaction(event)).collect();
+    let marker = events.iter().find(|event| ends_transaction(event).is_some());
+    if let Some(&Effect::Committed { partition }) = ends.first()
+        && let Some(EventKind::BatchAppended { batch: marker, .. }) = marker.map(|event| &event.kind)
+        && let Some((leader, _)) = before.leader()
+        && let Some((first, Unstable::Open(_))) = leader.first_unstable
+        && let Some((batch, _)) = records_from(&leader.log, first).next()
+        && batch.batch.producer_id == marker.batch.producer_id
+        && let Some(record) = batch.names.first()
+    {
+        ends[0] = Effect::CommittedOpen { producer: record.producer, partition, first };
+    }
+    ends
+}
+
 fn ends_transaction(event: &Event) -> Option<Effect> {
     let (EventKind::BatchAppended { batch, .. }, partition) = (&event.kind, partition_of(event)) else { return None };
     let effect =
@@ -278,7 +362,7 @@ fn ends_transaction(event: &Event) -> Option<Effect> {
     (batch.batch.attributes.is_control() && !partition.topic.is_internal()).then(effect)
 }
 
-fn of_event(event: &Event, before: &World, after: &World) -> Option<Effect> {
+fn of_event(event: &Event, own: Option<RecordId>, before: &World, after: &World) -> Option<Effect> {
     let partition = partition_of(event);
     Some(match event.kind {
         EventKind::LogTruncated { broker, from, to, .. } => {
@@ -296,14 +380,16 @@ fn of_event(event: &Event, before: &World, after: &World) -> Option<Effect> {
             let replicas = after.partition(partition).state.replicas.values();
             let epochs = Vec::from_iter(replicas.filter_map(|replica| epoch_in(&replica.log)));
             let copies = epochs.iter().filter(|epoch| Some(*epoch) == epochs.iter().max()).count();
-            Effect::Stored { producer, records: records.len(), last: (partition, base), copies }
+            let index = records.iter().position(|id| Some(*id) == own);
+            let own = index.map(|index| (partition, Offset(base.0 + index as i64)));
+            Effect::Stored { producer, records: records.len(), last: (partition, base), copies, own }
         }
         EventKind::RecordsRead { consumer, ref records, .. } => {
             let buffer = before.partition(partition).place(consumer).map_or(&[][..], |place| &place.buffer);
             let buffered = records.iter().filter(|(_, name)| buffer.iter().any(|it| it.names.contains(name))).count();
             Effect::Read { consumer, records: records.len(), buffered, last: records.last()?.0 }
         }
-        _ => ends_transaction(event)?,
+        _ => return None,
     })
 }
 

@@ -20,7 +20,7 @@ use std::mem::discriminant;
 
 use crate::event::EventKind;
 use crate::fold::FoldedRun;
-use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex};
+use crate::ids::{ConsumerIndex, GroupId, PartitionId, ProducerIndex};
 use crate::queries::has_traffic;
 use crate::summary::{Cause, Client, Finding, FindingKind, Summary};
 use crate::timeline::Moment;
@@ -59,6 +59,8 @@ pub struct Outcome {
     pub timer: Option<Timer>,
     /// What had been found before.
     earlier: Vec<Finding>,
+    /// What the same time would have brought without the action, if that was tried.
+    without_action: Vec<Change>,
 }
 
 impl Outcome {
@@ -82,7 +84,22 @@ impl Outcome {
             changes,
             timer: timers::next(&after, &folded.frame(after.tick, None).state),
             earlier: earlier.findings,
+            without_action: Vec::new(),
         }
+    }
+
+    /// Whether a learner might blame the action for a change that had been under way before it.
+    pub(crate) fn needs_comparison(&self) -> bool {
+        self.changes.iter().any(|change| change.is_like(change))
+    }
+
+    pub(crate) fn compared_with(self, without_action: Outcome) -> Self {
+        Outcome { without_action: without_action.changes, ..self }
+    }
+
+    /// The change's counterpart in the run without the action.
+    fn inevitable(&self, change: &Change) -> Option<&Change> {
+        self.without_action.iter().find(|other| change.is_like(other))
     }
 
     /// How many more records have come to these kinds of harm.
@@ -111,6 +128,24 @@ impl Outcome {
 }
 
 impl Change {
+    /// Whether another run has this harm or this handover too, or at least most of it.
+    fn is_like(&self, other: &Change) -> bool {
+        match (self, other) {
+            (Change::Harm(own), Change::Harm(other)) => {
+                own.kind < FindingKind::Stuck
+                    && (own.kind, own.client) == (other.kind, other.client)
+                    && discriminant(&own.cause) == discriminant(&other.cause)
+                    && own.partitions.is_subset(&other.partitions)
+                    && own.records < 2 * other.records
+            }
+            (
+                Change::Effect(Effect::Reassigned { consumer, partitions, .. }),
+                Change::Effect(Effect::Reassigned { consumer: other, partitions: others, .. }),
+            ) => consumer == other && partitions.iter().all(|id| others.contains(id)),
+            _ => false,
+        }
+    }
+
     fn is_retention(&self) -> bool {
         matches!(
             self,
@@ -154,6 +189,7 @@ impl Change {
             Change::Recovered(outage) if outage.is_stopped_client() => 8,
             Change::Recovered(_) => 4,
             Change::Effect(Effect::Elected { .. } | Effect::Activated(_) | Effect::Reassigned { .. }) => 5,
+            Change::Effect(Effect::Discovered { .. }) => 5,
             Change::Waiting { .. } => 6,
             Change::Effect(Effect::Behind { .. }) | Change::Unattended(_) => 9,
             Change::Effect(_) => 8,
@@ -235,9 +271,18 @@ fn unattended(world: &World, summary: &Summary) -> Vec<Change> {
             let is_assigned = |member: &Consumer| world.partition(*id).place(member.id).is_some_and(|it| it.assigned);
             members().any(|member| member.process() == Process::Up && is_assigned(member))
         };
+        // Nobody misses a partition that was added later, until the group has noticed it.
+        let was_read = |id: &PartitionId| match group {
+            GroupId::Named(group) => !world.lane(*group, *id).spans.is_empty(),
+            GroupId::Alone(_) => true,
+        };
+        let mut subscribed = world.partitions_of_users();
+        subscribed.retain(|id| failed.subscribes_to(id.topic));
+        if subscribed.iter().any(was_read) {
+            subscribed.retain(was_read);
+        }
         // The others only take over once its session has expired.
-        let mut subscribed = world.partitions_of_users().into_iter().filter(|id| failed.subscribes_to(id.topic));
-        let is_awaited = failed.membership.is_some() && !subscribed.all(|id| has_reader(&id));
+        let is_awaited = failed.membership.is_some() && !subscribed.iter().all(has_reader);
         (is_awaited || members().all(|it| it.process() != Process::Up)).then_some(Change::Unattended(failed.id))
     });
     changes.collect()

@@ -39,6 +39,19 @@ impl Writer<'_> {
                 format!("A transaction was aborted, so read_committed readers skip its records in {partition}.")
             }
             Effect::Committed { partition } => format!("A transaction was committed in {partition}."),
+            Effect::CommittedOpen { producer, partition, first } => format!(
+                "Producer {producer} went on to commit the transaction it had opened at offset {first} of {partition}."
+            ),
+            Effect::Strayed { broker, records: 1 } => {
+                format!("Broker {broker}, the old leader, stored a copy that doesn't count.")
+            }
+            Effect::Strayed { broker, records } => {
+                format!("Broker {broker}, the old leader, stored {records} records, but its copies don't count.")
+            }
+            Effect::Discovered { group, ref partitions } => format!(
+                "Group {group} only now noticed that {} had been added, and shared out the partitions again.",
+                partition_list(partitions.iter().copied())
+            ),
             Effect::Elected { ref partitions, leader, old: Some(old), after_ms } => {
                 format!(
                     "Broker {leader} took over from broker {old}{}{}.",
@@ -62,7 +75,7 @@ impl Writer<'_> {
                 self.choose(story_in(self.run, event).keep_to(self.terms).first().to_string(), "")
             }
             Effect::Event(_) => String::new(),
-            Effect::Stored { producer, records: 1, last: (partition, offset), copies: copies @ 1.. } => {
+            Effect::Stored { producer, records: 1, last: (partition, offset), copies: copies @ 1.., .. } => {
                 let has_followers =
                     self.run.end().partition(partition).brokers().any(|it| it.known.partition.replicas.len() > 1);
                 let copies = if has_followers { format!(", on {}", count(copies, "broker")) } else { String::new() };
@@ -71,6 +84,10 @@ impl Writer<'_> {
                     self.place("of", &[partition])
                 )
             }
+            Effect::Stored { producer, records: records @ 2.., own: Some((partition, offset)), .. } => format!(
+                "Producer {producer} got {records} records acknowledged. The one you sent is at offset {offset}{}.",
+                self.place("of", &[partition])
+            ),
             Effect::Stored { producer, records, .. } => {
                 format!("Producer {producer} got {} acknowledged.", count(records, "record"))
             }

@@ -40,6 +40,8 @@ struct Told<'a> {
     change: &'a Change,
     text: String,
     later: Option<Term>,
+    /// It would have come about without the action too.
+    is_inevitable: bool,
 }
 
 struct Writer<'a> {
@@ -58,12 +60,17 @@ impl Outcome {
             Writer { run, terms, later: Cell::new(None), has_retention: self.changes.iter().any(Change::is_retention) };
         let mut told = Vec::new();
         for change in self.changes.iter().filter(|change| !is_idle_client(change)) {
-            let (text, later) = (writer.named(&writer.change(change)), writer.later.take());
+            let inevitable = self.inevitable(change);
+            let text = inevitable.map_or_else(|| writer.change(change), |other| writer.inevitable(change, other));
+            let (text, later) = (writer.named(&text), writer.later.take());
             if !text.is_empty() && told.iter().all(|other: &Told<'_>| other.text != text) {
-                told.push(Told { change, text, later });
+                told.push(Told { change, text, later, is_inevitable: inevitable.is_some() });
             }
         }
-        let action = if told.first().is_some_and(|first| first.change.is_news()) { "" } else { action };
+        // The action's own news comes first.
+        told.sort_by_key(|told| (!told.change.is_news(), told.is_inevitable));
+        let has_news = told.first().is_some_and(|first| first.change.is_news() && !first.is_inevitable);
+        let action = if has_news { "" } else { action };
         let timer = self.timer.map(|timer| writer.timer(timer)).unwrap_or_default();
         let chosen = self.choose_sentences(&told, action, CAPTION_CHARS.saturating_sub(timer.len()));
         let is_whole = chosen.len() == told.len() && chosen.iter().all(|(told, sentence)| told.text == *sentence);
@@ -80,12 +87,14 @@ impl Outcome {
         }
     }
 
-    /// The first change, a new leader and the worst danger are always told. Others follow while there is room, except
-    /// for lesser dangers that aren't new, which the picture shows.
+    /// The first change, the worst harm, a new leader and the worst danger are always told. Others follow while there
+    /// is room, except for lesser dangers that aren't new, which the picture shows.
     fn choose_sentences<'a>(&self, told: &'a [Told<'a>], action: &str, room: usize) -> Vec<(&'a Told<'a>, String)> {
         let election = told.iter().position(|told| matches!(told.change, Change::Effect(Effect::Elected { .. })));
         let danger = told.iter().position(|told| Some(told.change) == self.danger());
-        let is_essential = |index: usize| index == 0 || [election, danger].contains(&Some(index));
+        // Only harm that was inevitable has lost its place at the front.
+        let harm = told.iter().position(|told| told.is_inevitable && matches!(told.change, Change::Harm(_)));
+        let is_essential = |index: usize| index == 0 || [harm, election, danger].contains(&Some(index));
         let essentials = told.iter().enumerate().filter(|(index, _)| is_essential(*index));
         let mut length = action.len() + essentials.map(|(_, told)| told.text.len()).sum::<usize>();
         let is_tight = length > room;
@@ -190,6 +199,19 @@ impl Writer<'_> {
             Change::AtRisk(risk) => self.risk(risk),
             Change::Effect(effect) => self.effect(effect),
         }
+    }
+
+    /// `other` is the same change in the run without the action.
+    fn inevitable(&self, change: &Change, other: &Change) -> String {
+        let text = self.change(change);
+        let (what, why) = text.split_once(". ").unwrap_or((text.trim_end_matches('.'), ""));
+        let anyway = match (change, other) {
+            (Change::Harm(own), Change::Harm(other)) if own.records != other.records => {
+                format!(". Without your action, it would have been {}", other.records)
+            }
+            _ => ", which would have happened anyway".to_owned(),
+        };
+        format!("{what}{anyway}. {why}").trim_end().to_owned()
     }
 
     /// Whether some of a producer's records wait for something else.
