@@ -26,7 +26,7 @@ const LAYERS: [(&str, &str); 10] = [
         "options report note platform site facts subject input assemble rules coverage fix hazards proof restage \
          rehearsal findings",
     ),
-    ("parts", "tokens formats descriptions starts interpreter code attack equivalence solutions mutants"),
+    ("parts", "tokens formats descriptions starts interpreter code attack round equivalence solutions mutants"),
     ("server", "clock memory codec engine http"),
     (
         "shell",

@@ -7,6 +7,7 @@
 #        ./lab soak --second-opinion --seeds A..B
 #        ./lab soak --features --seeds A..B
 #        ./lab soak --what-ifs [--seeds A..B]
+#        ./lab soak --rounds
 #        ./lab soak --memory
 #
 #   --seeds A..B      plays one run for each seed from A to B-1
@@ -20,6 +21,7 @@
 #   --second-opinion  plays a random design's exported settings at full size instead, and compares its verdicts
 #   --features        plays runs with share groups, tiered storage and reads from followers instead
 #   --what-ifs        takes every action at every main stop of the lessons instead, or sequences of two to five
+#   --rounds          plays and draws 200 seeds of each round by hand instead, and every answer for 10 of them
 #   --memory          plays scripts at the documented limits in 2 GB instead
 #
 # If interrupted, it prints the seed to continue from. If a guarantee is broken although its assumptions held, it prints
@@ -53,6 +55,10 @@ if [[ $1 == --what-ifs ]]; then
   [[ $# == 1 || $* =~ ^--what-ifs\ --seeds\ [0-9]+\.\.[0-9]+$ ]] || wrong "--what-ifs only takes --seeds A..B"
   need_rust
   WHAT_IFS=${3:-all} exec cargo test --quiet --locked --workspace --tests -- --nocapture every_what_if
+fi
+if [[ $* == --rounds ]]; then
+  need_rust
+  ROUNDS=200 exec cargo test --quiet --locked --workspace --lib -- round::tests round_tests
 fi
 need_rust
 step "compiling an optimised program (minutes, once)" compile_optimised_program >&2

@@ -82,11 +82,13 @@ pub fn parts_built(built: usize, at_level_one: usize) -> String {
     format!("{built} of {} parts{more}", PARTS.len())
 }
 
-pub fn day_result(own_parts: Option<usize>) -> String {
-    match own_parts {
+pub fn day_result(survival: Option<crate::progress::Survival>) -> String {
+    match survival.map(|it| (it.by_code, it.by_hand)) {
         None => "still to come".to_owned(),
-        Some(0) => "watched".to_owned(),
-        Some(own) => format!("survived with {own} of your parts"),
+        Some((0, 0)) => "watched".to_owned(),
+        Some((0, by_hand)) => format!("survived with {by_hand} by hand"),
+        Some((own, 0)) => format!("survived with {own} of your parts"),
+        Some((own, by_hand)) => format!("survived with {own} of your parts, and {by_hand} by hand"),
     }
 }
 

@@ -3,14 +3,23 @@
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::rule_owner;
 use kafka_lab_view::words::count;
+use web_platform::progress::Survival;
 
-pub const LEAD: &str = "The shop runs on your code. Get it through the day.";
-pub(crate) const LEAD_WITHOUT_PARTS: &str = "Kafka's rules run the shop. Watch them, or swap in a part of your own.";
+pub const LEAD: &str = "The shop runs on your code, and you decide the rest. Get it through the day.";
+pub(crate) const LEAD_WITHOUT_PARTS: &str = "Get the shop through the day. Each hour stops for one decision.";
 pub(crate) const LEAD_OF_LINK: &str = "This replays someone's day. Nothing that you do here changes your own parts.";
 pub(crate) const TO_OWN_DAY: &str = "Open your own shop";
-pub(crate) const JUDGING: &str = "Judging the day";
+pub(crate) const JUDGING: &str = "Judging the day…";
 pub(crate) const START: &str = "Open the doors";
-pub(crate) const SKIP: &str = "Skip to the result";
+pub(crate) const TO_DECISION: &str = "Skip to the decision";
+pub(crate) const LEAVE_TO_KAFKA: &str = "Leave it to Kafka";
+pub(crate) const CALL: &str = "Its inputs";
+pub(crate) const PLAY_ON: &str = "Play on";
+pub(crate) const EDIT: &str = "Edit this part";
+pub(crate) const WRITE: &str = "Write your own";
+pub(crate) const DECIDE_AGAIN: &str = "Decide again";
+pub(crate) const YOUR_DECISION: &str = "Your decision is to blame: with Kafka's answer, the promise is kept.";
+pub(crate) const KEPT: &str = "Kept: ";
 pub(crate) const NEXT: &str = "Next chapter";
 pub(crate) const FINISH: &str = "Close the shop";
 pub(crate) const PASSED: &str = "passed";
@@ -67,12 +76,27 @@ pub(crate) fn hints(part: Part) -> String {
     format!("Get hints in scene {}", part.scene())
 }
 
-pub(crate) fn result(own: usize, is_shared: bool) -> &'static str {
-    match (own, is_shared) {
-        (0, _) => "You watched opening day",
-        (_, true) => "Their Kafka survived opening day",
-        (_, false) => "Your Kafka survived opening day",
+pub(crate) fn by_hand(part: Part) -> String {
+    format!("{} by hand", web_shop::words::name(part))
+}
+
+pub(crate) fn decides(who: &str) -> String {
+    format!("{who} decides.")
+}
+
+pub(crate) fn result(day: Survival, is_shared: bool) -> &'static str {
+    match (day.by_code, day.by_hand) {
+        (0, 0) => "You watched opening day",
+        (0, _) => "You survived opening day",
+        _ if is_shared => "Their Kafka survived opening day",
+        _ => "Your Kafka survived opening day",
     }
+}
+
+/// Who decided for the ten parts.
+pub(crate) fn credit(Survival { by_code, by_hand }: Survival, is_shared: bool) -> String {
+    let (whose, rest) = (if is_shared { "their" } else { "your" }, Part::ALL.len() - by_code - by_hand);
+    format!("{by_code} by {whose} code, {by_hand} by hand, {rest} by Kafka")
 }
 
 pub(crate) fn totals(records: usize) -> String {

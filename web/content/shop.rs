@@ -11,7 +11,6 @@ pub(crate) const NOT_CALLED: &str = "It hasn't been called yet.";
 pub(crate) const CONTROLLER: &str = "controller";
 pub(crate) const BUILD: &str = "Build it";
 pub(crate) const EDIT: &str = "Edit";
-pub(crate) const WRITE: &str = "Write your own";
 pub(crate) const ONWARD: &str = "Move on";
 pub(crate) const TO_OPENING_DAY: &str = "Opening day";
 

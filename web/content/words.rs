@@ -87,6 +87,7 @@ pub mod scene {
     pub const PATH: &str = "This scene";
     pub const PATH_PLAY: &str = "Play";
     pub const PATH_LEARN: &str = "Learn";
+    pub const PATH_HAND: &str = "By hand";
     pub const PATH_CODE: &str = "In code";
     pub const PATH_SHOP: &str = "Your shop";
     pub const PATH_SUMMARY: &str = "Summary";

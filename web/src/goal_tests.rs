@@ -7,7 +7,7 @@ use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::experiment::Experiment;
 use kafka_lab_view::goal::{Measure, Sight};
 use kafka_lab_view::outcome::untaught_term;
-use web_platform::content::{BeatText, Inline, SceneText};
+use web_platform::content::{BeatText, Inline, PartKind, SceneText};
 
 use crate::content_tests::scenes;
 
@@ -42,14 +42,11 @@ fn play(scene: &SceneText, step: &BeatText, moves: &[String]) -> Vec<Sight> {
 }
 
 #[test]
-fn every_scene_has_a_goal_in_its_main_steps_unless_its_toy_has_the_same() {
+fn every_scene_has_a_goal_in_its_main_steps_unless_its_toy_or_its_round_has_the_same() {
     for scene in course() {
         let goals = scene.beats.iter().filter(|step| !step.is_deeper && step.goal.is_some()).count();
-        let expected = match &*scene.slug {
-            "03" | "04a" => 0,
-            "04" | "05" => 2,
-            _ => 1,
-        };
+        let has_round = scene.parts.iter().any(|part| part.kind == PartKind::Round);
+        let expected = usize::from(scene.slug != "03" && !has_round);
         assert_eq!(goals, expected, "{}", scene.slug);
     }
 }
@@ -61,9 +58,9 @@ fn no_scene_takes_over_eight_minutes_with_its_goals() {
 }
 
 #[test]
-fn the_toys_steps_and_endings_take_at_most_77_minutes() {
+fn the_toys_steps_rounds_and_endings_take_at_most_84_minutes() {
     let seconds: u32 = course().map(|scene| scene.seconds).sum();
-    assert!(seconds <= 77 * 60, "{seconds} s");
+    assert!(seconds <= 84 * 60, "{seconds} s");
 }
 
 #[test]

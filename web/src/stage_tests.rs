@@ -12,11 +12,13 @@ use std::sync::Arc;
 use expect_test::expect;
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{Frame, Terms};
 use kafka_lab_view::ideas::illustrate;
 
 use crate::content_tests::{file, scenes};
 use web_drawing::paint::shape::{Bounds, Plane, Role, collisions, point};
+use web_drawing::pictures::close_up::problems_in_box;
 use web_drawing::pictures::stage::layers;
 use web_drawing::pictures::stage::layout::{Fit, Flanks, Layout, Stop, View, seen_texts};
 use web_drawing::pictures::stage::{Subject, still};
@@ -25,6 +27,7 @@ use web_platform::content::{self, SceneText};
 use web_playback::player::reel::{Direction, Source};
 use web_playback::player::storyboard::Panel;
 use web_playback::player::{Beat, Moment};
+use web_widgets::by_hand::Clip;
 
 /// The stage in windows of 1366 × 768, 1440 × 900 and 1920 × 1080.
 const DESKTOPS: [(f64, f64); 3] = [(893.0, 574.0), (967.0, 682.0), (1_447.0, 845.0)];
@@ -220,6 +223,25 @@ fn check_frames_on_the_way(slug: &str, panel: &Panel, events: &[Beat], problems:
         }
         last = frame;
     }
+}
+
+/// Checks a clip's last picture on a phone and on a desktop. Returns what a phone's stage writes in red.
+pub(crate) fn assert_clip_fits(clip: &Clip) -> Vec<String> {
+    let close_up = clip.picture.close_up(&mut FoldedRun::new(Arc::clone(&clip.run)), clip.moments.end, None);
+    let (frame, mut warnings) = (clip.last_frame(), Vec::new());
+    for size in [BOXES[5], BOXES[0]] {
+        let view = desktop(size).without_buttons();
+        let layout = Layout::of(&frame, &view);
+        let problems = match &close_up {
+            Some(close_up) => problems_in_box(close_up, size),
+            None => problems_in(&frame, &layout).into_iter().chain(overflow(&layout, &view)).collect(),
+        };
+        assert!(problems.is_empty(), "{problems:?} at {size:?}, after {:?} in\n{}", clip.captions, clip.run.scenario());
+        let shapes = layers::draw(layers::STANDARD, &frame, &layout);
+        let red = shapes.iter().filter(|shape| close_up.is_none() && shape.class.contains("danger"));
+        warnings = red.flat_map(|shape| shape.text_bounds().map(|(text, _)| text.to_owned())).collect();
+    }
+    warnings
 }
 
 fn overflow(layout: &Layout, view: &View) -> Option<String> {

@@ -93,11 +93,11 @@ for (const [{ step, win, lose }, [input, press, width]] of everyNth(16, cases)) 
 }
 
 test("Do it for me makes its moves one by one, and Undo hands over to the learner", async () => {
-  const page = await openGoal("04/back");
+  const page = await openGoal("01/second");
   assert.equal(await page.locator(".beat-controls .primary").count(), 0, "Next doesn't compete with the goal");
   await button(page, "Do it for me").click();
   await verdict(page, "That is one way");
-  const { win } = goals.find(({ step }) => step === "04/back");
+  const { win } = goals.find(({ step }) => step === "01/second");
   assert.deepEqual(await page.locator(".step-goal-moves li").allTextContents(), win);
   await axeFindsNothing(page, "a goal");
   await button(page, "Undo").click();
@@ -107,13 +107,10 @@ test("Do it for me makes its moves one by one, and Undo hands over to the learne
   await closeClean(page);
 });
 
-test("a goal doesn't judge a replay of the story, and is skipped with one press", async () => {
-  const page = await openGoal("07/leave");
-  await button(page.locator(".switches"), "eager").click();
-  await page.locator(".step-goal").waitFor({ state: "detached" });
-  await button(page, "Back to the story").click();
-  await page.getByRole("link", { name: "Next: Start packing 2" }).click();
-  await page.waitForURL(/07\/frozen$/);
+test("a goal is skipped with one press", async () => {
+  const page = await openGoal("01/second");
+  await next(page).click();
+  await page.waitForURL(/01\/down$/);
   await closeClean(page);
 });
 

@@ -1,17 +1,31 @@
-// The closing shop, and opening day from a wrong part to a shared replay.
+// The closing shop, and opening day: by hand on a phone, and from a wrong part to a shared replay.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { ROOT, closeClean, useLab } from "../harness.mjs";
+import { ROOT, SHORT_PHONE, closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
+import { assertInView } from "../support/embed.mjs";
 import { layoutSettled } from "../support/waiting.mjs";
 
 const lab = await useLab();
 const open = (route, width = 1440) => lab.open(route, { inside: false, reducedMotion: true, width });
 const press = (page, name) => page.getByRole("button", { name }).first().click();
 const caption = (page, hasText) => page.locator(".shop .cluster-caption", { hasText }).waitFor();
+
+const verdict = (page, hasText) => page.locator(".day-chapter .verdict", { hasText }).waitFor();
+const onward = (page, name) => page.locator(".day-chapter").getByRole("button", { name });
+
+/** Leaves every decision to the code until the day is over. */
+async function watchTheRest(page) {
+  const moves = onward(page, /^(Open the doors|Play on|Leave it to Kafka|Next chapter|Close the shop)$/);
+  for (let label = ""; label !== "Close the shop";) {
+    label = await moves.innerText();
+    await onward(page, label).click();
+    await onward(page, label).waitFor({ state: "detached" });
+  }
+}
 
 async function retryWith(page, code) {
   await press(page, "Fix the table");
@@ -29,17 +43,41 @@ test("a phone opens on the shop, and one press shows its trouble", async () => {
   await closeClean(page);
 });
 
+test("on a phone, a decision by hand is blamed and made again, and the day is passed without code", async () => {
+  const page = await lab.open("#/opening-day", { inside: false, reducedMotion: true, viewport: SHORT_PHONE });
+  await press(page, "Only the leader is left");
+  const decide = async (option, expected) => {
+    await page.getByRole("radio", { name: option }).tap();
+    await layoutSettled(page);
+    await assertInView(page, ".board .stage-canvas", ".day-chapter > p", ".day-chapter .workshop-actions", ".is-next");
+    await page.locator(".is-next").tap();
+    await verdict(page, expected);
+    await layoutSettled(page);
+    await assertInView(page, ".stage-canvas", ".stage-caption", ".day-chapter .verdict > :first-child", ".is-next");
+  };
+  await decide("Acknowledge", /dee \+40.*is lost.*Your decision is to blame/);
+  await page.locator(".stage svg text", { hasText: "acknowledged, then lost" }).waitFor();
+  await axeFindsNothing(page);
+  await press(page, "Decide again");
+  await decide("Refuse", "Kept");
+  await watchTheRest(page);
+  await page.getByRole("img", { name: /You survived.*0 by your code, 1 by hand, 9 by Kafka/ }).waitFor();
+  await page.goto(`${lab.address}#/contents`);
+  await page.getByText("survived with 1 by hand").first().waitFor();
+  await closeClean(page);
+});
+
 test("a wrong part is blamed and repaired, and the day's link leaves a reader's parts alone", async () => {
   const page = await open("#/opening-day");
-  for (const name of ["the application's table", "Write your own", "Retry this chapter"]) await press(page, name);
-  await caption(page, "add up to 80, but the table says 30");
+  for (const name of ["Open the doors", "Write your own", "Retry this chapter"]) await press(page, name);
+  await verdict(page, "add up to 80, but the table says 30");
   await axeFindsNothing(page);
   await retryWith(page, "fn apply_record(balance, amount) { loop {} }");
-  await caption(page, "A call of apply_record failed");
+  await verdict(page, "A call of apply_record failed");
   await retryWith(page, readFileSync(join(ROOT, "core/crates/parts/reference/apply_record.rhai"), "utf8"));
-  for (let chapter = 1; chapter < 8; chapter++) await press(page, "Next chapter");
-  await press(page, "Close the shop");
-  await page.getByRole("img", { name: /Your Kafka survived.*1 of 10 parts is yours/ }).waitFor();
+  await page.locator(".day-chapter", { hasText: /Your table decides.*It returned 60/ }).waitFor();
+  await watchTheRest(page);
+  await page.getByRole("img", { name: /Your Kafka survived.*1 by your code, 0 by hand, 9 by Kafka/ }).waitFor();
   const [picture] = await Promise.all([page.waitForEvent("download"), press(page, "Save the picture")]);
   assert.equal(readFileSync(await picture.path()).toString("latin1", 1, 4), "PNG");
   await press(page, "Share a replay");
@@ -47,7 +85,9 @@ test("a wrong part is blamed and repaired, and the day's link leaves a reader's 
   await closeClean(page);
 
   const reader = await open(new URL(link).hash);
-  for (const name of ["their table", "Edit", "Retry this chapter", "Next chapter"]) await press(reader, name);
+  for (const name of ["Open the doors", "Edit this part", "Retry this chapter", "Play on", "Next chapter"]) {
+    await press(reader, name);
+  }
   await reader.getByRole("link", { name: "Open your own shop" }).click();
   await reader.getByText("0 of 10 parts are yours").waitFor();
   await closeClean(reader);

@@ -13,14 +13,17 @@ const open = (route, options) => lab.open(route, { reducedMotion: true, inside: 
 const link = (scope, name) => scope.getByRole("link", { name, exact: true });
 const sectionIs = (page, hasText) => page.locator(".scene-path [aria-current]", { hasText }).waitFor();
 
-test("the path leads past the part to the shop and the next scene, and a card leads back to the cards", async () => {
+test("the path leads past the round and the part to the shop and on, and a card leads back to the cards", async () => {
   const page = await open("#/05");
-  assert.deepEqual(await page.locator(".scene-path a").allInnerTexts(), ["Play", "Learn", "In code", "Your shop"]);
+  const sections = ["Play", "Learn", "By hand", "In code", "Your shop"];
+  assert.deepEqual(await page.locator(".scene-path a").allInnerTexts(), sections);
   await sectionIs(page, "Play");
   await goToStep(page, (await stepRoutes(page, ".beats[aria-label=Steps]")).at(-1));
   await sectionIs(page, "Learn");
   await readOn(page);
   await page.locator(".continue").click();
+  await sectionIs(page, "By hand");
+  await link(page, "Skip for now").click();
   await sectionIs(page, "In code");
   await link(page, "Skip for now").click();
   await sectionIs(page, "Your shop");

@@ -56,7 +56,7 @@ impl Item {
         let exercises = text.parts.iter().filter_map(|part| {
             let kind = match part.kind {
                 PartKind::Build => Kind::Part,
-                PartKind::Challenge => Kind::Challenge,
+                PartKind::Round | PartKind::Challenge => Kind::Challenge,
                 _ => return None,
             };
             Some(item(format!("{}/{}", text.slug, part.id), kind, &Inline::plain(&part.title), Vec::new()))

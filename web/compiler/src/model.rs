@@ -44,6 +44,8 @@ pub enum OpenerText {
 /// What a part of the practice is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PartKind {
+    /// The part's decisions, made by hand.
+    Round,
     /// A rule for the learner to write.
     Build,
     /// A goal to be reached.
@@ -73,6 +75,7 @@ pub struct PartHead {
 /// What stands behind a scene's parts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PracticeText {
+    pub round: Option<RoundText>,
     pub build: Option<BuildText>,
     pub challenges: Vec<ChallengeText>,
     pub search: Option<SearchText>,
@@ -99,6 +102,32 @@ pub struct GoalText {
     pub says: Vec<Inline>,
     /// What is said once it has turned out not to be so; empty where that is said of what should have been.
     pub missed: Vec<Inline>,
+}
+
+/// The words of a round by hand. Its decisions come from the core.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RoundText {
+    /// For print and search. On the page, each decision has its own text.
+    pub text: Vec<Block>,
+    /// What its pictures call the topic.
+    pub topic: String,
+    pub why: Vec<Inline>,
+    pub reason: Vec<Inline>,
+    pub wrong: Vec<WrongReason>,
+}
+
+impl RoundText {
+    /// Its name in links, and in the list of what was solved.
+    pub const ID: &'static str = "by-hand";
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct WrongReason<Text = Vec<Inline>> {
+    pub says: Text,
+    pub told: Text,
+    /// The myth whose run refutes it.
+    pub myth: Option<String>,
 }
 
 /// The content of "Build it". The function's signature and promises come from the core.

@@ -273,6 +273,8 @@ pub struct Pacing {
     /// The picture follows each request to the fences in front of this partition.
     fenced: Vec<(Range<usize>, String)>,
     is_recorded: bool,
+    /// Real time doesn't speed up while only routine things happen.
+    is_steady: bool,
 }
 
 impl Pacing {
@@ -301,6 +303,12 @@ impl Pacing {
     pub fn real_time_until(end: usize, picture: &PictureText) -> Self {
         let real_time = std::iter::once(0..end).collect();
         Pacing { real_time, is_recorded: picture.is_recorded, ..Pacing::default() }
+    }
+
+    /// The same for a short run, in which steady traffic is worth watching too.
+    #[must_use]
+    pub fn steady_until(end: usize, picture: &PictureText) -> Self {
+        Pacing { is_steady: true, ..Pacing::real_time_until(end, picture) }
     }
 
     /// `beats` has one entry for each of the run's events.
@@ -332,7 +340,8 @@ impl Pacing {
                 };
             }
         }
-        Beat::with_real_time(&beats, &self.real_time)
+        let paced = Beat::with_real_time(&beats, &self.real_time);
+        if self.is_steady { paced.iter().map(|beat| Beat { routine: false, ..*beat }).collect() } else { paced }
     }
 }
 

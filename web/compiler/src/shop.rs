@@ -4,6 +4,8 @@ use kafka_lab_model::seam::Part;
 use kafka_lab_sim::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
+use crate::picture::{PictureText, View};
+
 /// A script in which the comment after a mark is a caption.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
@@ -72,11 +74,27 @@ pub struct Chapter {
     pub time: String,
     pub title: String,
     pub promise: String,
+    /// The run stops for the first.
     tests: Vec<String>,
+    /// What its picture calls `t1`.
+    pub topic: String,
+    #[serde(default)]
+    view: View,
+    /// As in a scene's picture.
+    #[serde(default)]
+    shows: Vec<String>,
     pub script: CaptionedScript,
 }
 
 impl Chapter {
+    /// `start` is the moment at which playback starts.
+    #[must_use]
+    pub fn picture(&self, start: usize) -> PictureText {
+        let (view, ideas) = (self.view, self.shows.clone());
+        let (subjects, real_time) = (view.whole_subject(), view.is_real_time());
+        PictureText { view, subjects, ideas, real_time, step_start: start, ..PictureText::default() }
+    }
+
     #[must_use]
     pub fn tested_parts(&self) -> Vec<Part> {
         self.tests.iter().filter_map(|name| Part::named(name)).collect()

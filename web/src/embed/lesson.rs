@@ -14,6 +14,7 @@ use super::report::Ready;
 use super::results::report_results;
 use super::session::{Session, Shown};
 use web_drawing::host::Buttonless;
+use web_lesson::picture_column::StageOverride;
 use web_lesson::score::score;
 use web_lesson::steps::{Allowed, Position, Step, StepList, Steps};
 use web_platform::content::SceneText;
@@ -94,10 +95,14 @@ fn Lesson(session: Session, scene: SceneId, text: Arc<SceneText>) -> impl IntoVi
     if options.panels.prose {
         steps.offer_replay();
     }
-    let column = stage_column(session, lab, Route::scene(scene), Some(steps));
+    let lesson_column = move || untrack(|| stage_column(session, lab, Route::scene(scene), Some(steps)));
     if !options.panels.prose {
+        let column = lesson_column();
         return view! { <div class="embed-stage"><h1 class="unseen">{title}</h1>{column}</div> }.into_any();
     }
+    let stage = StageOverride::default();
+    provide_context(stage);
+    let column = move || stage.0.get().map_or_else(lesson_column, |view| view.run());
     let (only, is_listing) = (options.only, RwSignal::new(false));
     // A wide frame has room for the whole list of steps.
     let head = move || {

@@ -6,6 +6,7 @@ use kafka_lab_view::link::Place;
 use super::address::VISIT;
 use super::colors::Colors;
 use super::problem::{Expected, Problem};
+use web_platform::content::RoundText;
 use web_platform::query::PARAMS;
 use web_platform::route::Query;
 
@@ -166,7 +167,7 @@ impl Options {
             return (Options { only: true, fit: true, ..quiet }, problems);
         }
         // An exercise can't be done without its text.
-        let is_exercise = |beat: &str| beat == "build" || beat.starts_with(CHALLENGE_PREFIX);
+        let is_exercise = |beat: &str| ["build", RoundText::ID].contains(&beat) || beat.starts_with(CHALLENGE_PREFIX);
         if !options.panels.prose && options.beat.as_deref().is_some_and(is_exercise) {
             (options.panels.prose, options.only) = (true, true);
         }

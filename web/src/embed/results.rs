@@ -152,7 +152,7 @@ fn report_exercises(book: Gradebook, text: Arc<SceneText>, steps: Steps) {
 /// `None` for the parts of the practice that have no result.
 fn exercise_activity(book: &Gradebook, part: &PartHead) -> Option<Activity> {
     let kind = match part.kind {
-        PartKind::Challenge => Kind::Challenge,
+        PartKind::Round | PartKind::Challenge => Kind::Challenge,
         PartKind::Build => Kind::Part,
         _ => return None,
     };

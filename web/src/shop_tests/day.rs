@@ -1,15 +1,19 @@
 //! Opening day passes right code, and blames the part that is wrong.
 
+use std::sync::Arc;
+
 use kafka_lab_content::shop::{Chapter, OpeningDay};
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::attack::ensemble::{Ensemble, Judgement};
+use kafka_lab_parts::round::{Answer, has_round, with_names};
 use kafka_lab_parts::{describe, naive_version};
 
-use super::{assert_legible, assert_played_whole, finish, first_levels, parts_file, real_seconds};
+use super::{assert_played_whole, finish, first_levels, parts_file};
 use crate::content_tests::file;
-use web_drawing::kit::badge::Kind;
+use crate::stage_tests::assert_clip_fits;
+use page_day::clips::clip;
+use page_day::state::{Act, Judged};
 use web_shop::lineup::{Author, Lineup};
-use web_shop::replay::{Replay, Scope};
 
 fn chapters() -> Vec<Chapter> {
     file::<OpeningDay>(OpeningDay::FILE).chapters
@@ -53,40 +57,63 @@ fn right_variants(round: usize) -> Lineup {
 }
 
 #[test]
-fn right_code_gets_through_a_day_of_about_three_minutes() {
+fn right_code_gets_through_the_day_and_each_chapter_stops_once() {
     for lineup in
         [Lineup::default(), references_with(&[]), first_levels()].into_iter().chain((0..4).map(right_variants))
     {
-        let mut seconds = 0.0;
         for chapter in chapters() {
             let judgement = judge(&chapter, &lineup);
             assert!(judgement.harm.is_none(), "{}: {:?} {:?}", chapter.time, judgement.blamed, judgement.harm);
             assert_played_whole(&chapter.script, &judgement.run);
-            seconds += real_seconds(&Replay::new(&chapter.script, judgement, lineup.clone(), Scope::WHOLE).0);
+            assert!(Judged::new(&chapter, judgement).stop.is_some(), "{}", chapter.time);
         }
-        assert!((135.0..210.0).contains(&seconds), "{seconds}");
     }
 }
 
 #[test]
-fn each_first_try_is_blamed_in_its_own_chapter_and_marked_in_the_picture() {
+fn each_planted_bug_is_blamed_in_its_own_chapter_and_its_picture_shows_the_harm() {
+    let no_minimum =
+        function(Part::HandleWrite, r#"if acks == 1 || high_watermark > last_offset { "ack" } else { "wait" }"#);
+    let early_cut =
+        function(Part::TruncateTo, "if reply == () { high_watermark } else { min(log_end, reply.end_offset) }");
+    let first_tries = Part::ALL.map(|part| (part, naive_version(part)));
     let mut report = String::new();
-    for part in Part::ALL {
-        let lineup = references_with(&[(part, naive_version(part))]);
-        let (chapter, judgement) = first_failure(&lineup).unwrap_or_else(|| panic!("{part:?} passes"));
+    for (part, source) in
+        first_tries.into_iter().chain([(Part::HandleWrite, &*no_minimum), (Part::TruncateTo, &early_cut)])
+    {
+        let (chapter, judgement) = first_failure(&references_with(&[(part, source)])).expect(source);
         assert_eq!(judgement.blamed, [part]);
         assert!(chapter.tested_parts().contains(&part), "{part:?} fails at {}", chapter.time);
         let result = web_shop::inspector::result_of(&judgement.decision().unwrap());
-        let (replay, mut runs) = Replay::new(&chapter.script, judgement, lineup, Scope::WHOLE);
-        let picture = replay.picture(&mut runs, replay.end_ms);
-        assert_legible(&picture);
-        let faulty = picture.pins.iter().find(|pin| pin.badge.kind == Kind::Faulty).unwrap();
-        let host = picture.frame.state.nodes().find(|node| Some(node.entity) == faulty.host).unwrap();
-        let (lost, twice) = (picture.counts.lost, picture.counts.duplicated);
-        let heading = format!("{} {} on {}, {lost} lost, {twice} twice", chapter.time, faulty.badge.text, host.name);
-        report.extend([&heading, "\n  ", &picture.frame.caption, "\n  ", &result, "\n"]);
+        let harm = with_names(&judgement.harm.as_ref().unwrap().text);
+        let shown = assert_clip_fits(&clip(&chapter, &Judged::new(&chapter, judgement), Act::After));
+        report += &format!("{} {}\n  {harm}\n  {result}\n  drawn: {}\n", chapter.time, part.name(), shown.join(" | "));
     }
     expect_test::expect_file!["first_tries.txt"].assert_eq(&report);
+}
+
+#[test]
+fn the_day_can_be_passed_by_hand_and_a_harmful_decision_is_blamed() {
+    let (lineup, mut decided) = (Lineup::default(), Vec::new());
+    for chapter in chapters() {
+        let judged = Judged::new(&chapter, judge(&chapter, &lineup));
+        [Act::Before, Act::After].into_iter().for_each(|act| _ = assert_clip_fits(&clip(&chapter, &judged, act)));
+        let Some(stop) = judged.stop.filter(|stop| has_round(stop.board.part())) else { continue };
+        crate::round_tests::assert_board_fits(&stop.board);
+        let play = |answer: &Answer| {
+            let (scenario, code, hand) = (chapter.script.scenario(), lineup.compile().unwrap(), stop.hand(answer));
+            let mut ensemble = Ensemble::with_hand(&scenario, &chapter.tested_parts(), &code, Some(Arc::new(hand)));
+            finish(|| ensemble.step())
+        };
+        let right = stop.board.kafka_answer();
+        assert!(play(&right).harm.is_none(), "{}", chapter.time);
+        let others = stop.board.fields()[0].clone().map(|first| Answer([&[first], &right.0[1..]].concat()));
+        let failures = Vec::from_iter(others.map(|answer| play(&answer)).filter(|it| it.harm.is_some()));
+        assert!(!failures.is_empty() && failures.iter().all(|it| it.blamed == [stop.board.part()]), "{}", chapter.time);
+        decided.push(stop.board.part());
+    }
+    decided.sort();
+    assert_eq!(decided, Vec::from_iter(Part::ALL.into_iter().filter(|part| has_round(*part))));
 }
 
 #[test]
@@ -130,8 +157,7 @@ fn code_that_does_nothing_or_never_ends_is_blamed() {
             let chapter = chapters().into_iter().find(|it| it.tested_parts().contains(&part)).unwrap();
             let judgement = judge(&chapter, &lineup);
             assert_eq!(judgement.blamed, [part], "{body}");
-            let (replay, mut runs) = Replay::new(&chapter.script, judgement, lineup, Scope::WHOLE);
-            let caption = replay.picture(&mut runs, replay.end_ms).frame.caption.clone();
+            let caption = judgement.harm.unwrap().text;
             assert_eq!(caption.starts_with("A call of"), body != idle, "{caption}");
         }
     }

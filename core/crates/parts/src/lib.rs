@@ -8,6 +8,7 @@ mod formats;
 mod interpreter;
 #[cfg(test)]
 mod mutants;
+pub mod round;
 #[cfg(test)]
 mod solutions;
 mod starts;

@@ -1,6 +1,6 @@
 //! How long a scene takes: reading at 220 words a minute, what is watched at the speed that it plays at, 10 seconds for
-//! each question and each thing to try, and 20 for a goal. It counts the path: the opener, the main steps and the
-//! ending. The part can be skipped, so it isn't counted, and neither is anything that has a card.
+//! each question and each thing to try, and 20 for a goal. It counts the path: the opener, the main steps, the
+//! round and the ending. The part can be skipped, so it isn't counted, and neither is anything that has a card.
 
 use kafka_lab_sim::timeline::Run;
 
@@ -15,6 +15,8 @@ const MS_A_QUESTION: f64 = 10_000.0;
 const MS_A_GOAL: f64 = 20_000.0;
 /// Every toy has a tested way to win in this time.
 const MS_A_TOY: f64 = 30_000.0;
+/// Three decisions with their runs, and one question.
+const MS_A_ROUND: f64 = 60_000.0;
 /// What a closing shop plays for on average, with its trouble.
 const MS_A_SHOP: f64 = 22_000.0;
 
@@ -52,7 +54,8 @@ fn counted(scene: &SceneText, run: &Run) -> f64 {
     let watched_ms = plays_ms(run, deeper, &Pacing::of(beats)) + opener.as_ref().map_or(0.0, |_| MS_A_TOY);
     #[expect(clippy::cast_precision_loss, reason = "some thousand words")]
     let reading = words as f64 / WORDS_A_MINUTE;
-    let acting_ms = f64::from(questions) * MS_A_QUESTION + f64::from(goals) * MS_A_GOAL;
+    let round_ms = if scene.parts.iter().any(|part| part.kind == PartKind::Round) { MS_A_ROUND } else { 0.0 };
+    let acting_ms = f64::from(questions) * MS_A_QUESTION + f64::from(goals) * MS_A_GOAL + round_ms;
     reading + (watched_ms + shop_ms + acting_ms) / MS_A_MINUTE
 }
 

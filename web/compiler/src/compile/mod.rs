@@ -13,6 +13,7 @@ mod practice;
 mod printed;
 mod programs;
 pub(crate) mod prose;
+mod round;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! What a scene's learner does after the beats: `practice.toml`, `practice.md`, and a script for each thing to do.
 //!
-//! `practice.md` has a section for each of `build`, `challenge-<id>`, `search`, `production`, `myth-<id>`. What stands
-//! behind the rule (`---`) of a challenge is the list of its hints.
+//! `practice.md` has a section for each of `by-hand`, `build`, `challenge-<id>`, `search`, `production` and
+//! `myth-<id>`. What stands behind the rule (`---`) of a challenge is the list of its hints.
 
 use kafka_lab_checker::worst_case::{Asked, Knob};
 use kafka_lab_model::ids::Names;
@@ -12,11 +12,11 @@ use serde::Deserialize;
 
 use super::build::build_text;
 use super::prose::{self, Section, still};
-use super::{script_of, sections_of};
+use super::{round, script_of, sections_of};
 use crate::Sources;
 use crate::model::{
-    Block, ChallengeText, ControlText, GoalText, Inline, MythText, PartHead, PartKind, PracticeText, SearchText,
-    WayText,
+    Block, ChallengeText, ControlText, GoalText, Inline, MythText, PartHead, PartKind, PracticeText, RoundText,
+    SearchText, WayText,
 };
 
 /// `practice.toml`.
@@ -28,6 +28,7 @@ struct Settings {
     card: String,
     #[serde(default)]
     try_next: String,
+    round: Option<round::Settings>,
     #[serde(default)]
     challenge: Vec<ChallengeSettings>,
     search: Option<SearchSettings>,
@@ -119,6 +120,8 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
     let mut head = |kind, section: &Section| {
         parts.push(PartHead { id: section.id.clone(), kind, title: section.title.clone(), printed: Vec::new() });
     };
+    let round = settings.round.map(|it| take(RoundText::ID).map(|section| (it, section))).transpose()?;
+    round.iter().for_each(|(_, section)| head(PartKind::Round, section));
     let mut build = None;
     if sources.contains("build.toml") {
         let section = take("build")?;
@@ -156,6 +159,7 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
     head(PartKind::Production, &production);
     let myths = settings.myth.into_iter().map(|it| myth(sources, take(&format!("myth-{}", it.id))?, it));
     let myths = myths.collect::<Result<Vec<_>, String>>()?;
+    let round = round.map(|(it, section)| round::round_text(it, section, &myths)).transpose()?;
     let whole = |kind, id: &str, title: &str| -> Result<PartHead, String> {
         Ok(PartHead { id: id.to_owned(), kind, title: prose::line(title)?, printed: Vec::new() })
     };
@@ -169,8 +173,19 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
     let Settings { explains, card, try_next, .. } = settings;
     let explains = explains.iter().map(|line| prose::line(line)).collect::<Result<_, String>>()?;
     let (production, try_next) = (still(production.text)?, prose::line(&try_next)?);
-    let practice =
-        PracticeText { build, challenges, search, deployment, pipeline, production, myths, explains, card, try_next };
+    let practice = PracticeText {
+        round,
+        build,
+        challenges,
+        search,
+        deployment,
+        pipeline,
+        production,
+        myths,
+        explains,
+        card,
+        try_next,
+    };
     Ok(Some((parts, practice)))
 }
 

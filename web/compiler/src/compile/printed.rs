@@ -26,6 +26,10 @@ pub(super) fn assign(parts: &mut [PartHead], practice: &PracticeText, run: &Arc<
 
 fn text_of(part: &PartHead, practice: &PracticeText) -> Option<Vec<Block>> {
     Some(match part.kind {
+        PartKind::Round => {
+            let round = practice.round.as_ref()?;
+            round.text.iter().cloned().chain([Block::Paragraph(round.why.clone())]).collect()
+        }
         PartKind::Build => {
             let build = practice.build.as_ref()?;
             let levels = build.levels.iter().map(|level| level.introduction.clone()).filter(|it| !it.is_empty());

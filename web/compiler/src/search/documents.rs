@@ -101,6 +101,7 @@ impl Index {
 fn explanation(practice: &PracticeText, kind: PartKind) -> Option<String> {
     match kind {
         PartKind::Production => Some(plain(&practice.production)),
+        PartKind::Round => Some(plain(&practice.round.as_ref()?.text)),
         PartKind::Build => Some(plain(&practice.build.as_ref()?.text)),
         _ => None,
     }

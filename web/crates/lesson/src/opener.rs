@@ -4,7 +4,6 @@ mod controls;
 mod faults;
 mod goal;
 mod play;
-mod slot;
 mod toy;
 mod wires;
 

@@ -20,6 +20,18 @@ use web_widgets::transport::Forking;
 #[derive(Clone, Copy, Default)]
 pub struct StageOverride(pub RwSignal<Option<ViewFn>>);
 
+impl StageOverride {
+    /// Until the component that calls this is gone.
+    pub(crate) fn show_while_here(self, column: impl Fn() -> AnyView + Send + Sync + 'static) {
+        self.0.set(Some(ViewFn::from(column)));
+        self.clear_on_cleanup();
+    }
+
+    pub(crate) fn clear_on_cleanup(self) {
+        on_cleanup(move || _ = self.0.try_maybe_update(|view| (view.take().is_some(), ())));
+    }
+}
+
 #[component]
 pub fn PictureColumn(lab: Lab, steps: Steps, inside: Inside, base: Route, route: Signal<Route>) -> impl IntoView {
     let forking = forking(lab, false);

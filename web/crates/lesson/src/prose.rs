@@ -80,17 +80,29 @@ fn stays_whole(text: &str) -> bool {
     text.len() <= 20 && text.contains([' ', '-'])
 }
 
+/// The same without any markup.
+pub(crate) fn plain_at(spans: &[Inline], sight: &Sight) -> String {
+    let text =
+        |span: &Inline| if let Inline::Value(subject) = span { value(subject, sight).0 } else { span.text().into() };
+    spans.iter().map(text).collect()
+}
+
+/// Its text and its class.
+fn value(subject: &str, sight: &Sight) -> (String, &'static str) {
+    let quantity = Measure::parse_with_names(subject, sight.world.names());
+    let value = quantity.as_ref().and_then(|quantity| Some((quantity, quantity.read(sight)?)));
+    // As what a leader lacks, while nobody leads.
+    let text = value.map_or_else(
+        || UNKNOWN.to_owned(),
+        |(quantity, number)| sight.world.names().resolve(quantity.format_value(number)),
+    );
+    (text, quantity.map_or("noun data", |quantity| noun_class(quantity.noun())))
+}
+
 fn inline(span: &Inline, sight: &Sight) -> AnyView {
     match span.clone() {
         Inline::Value(subject) => {
-            let quantity = Measure::parse_with_names(&subject, sight.world.names());
-            let value = quantity.as_ref().and_then(|quantity| Some((quantity, quantity.read(sight)?)));
-            // As what a leader lacks, while nobody leads.
-            let text = value.map_or_else(
-                || UNKNOWN.to_owned(),
-                |(quantity, number)| sight.world.names().resolve(quantity.format_value(number)),
-            );
-            let class = quantity.map_or("noun data", |quantity| noun_class(quantity.noun()));
+            let (text, class) = value(&subject, sight);
             view! { <span class=class>{with_identifiers(&text)}</span> }.into_any()
         }
         other => plain(other),

@@ -24,6 +24,8 @@ pub(crate) const DRILLS: &str = "drills";
 pub(crate) const READ: &str = "read";
 /// The most parts of the learner's own with which opening day was survived.
 pub(crate) const SURVIVED: &str = "survived";
+/// The same for the parts that were decided by hand. A progress file keeps the higher number of each.
+const SURVIVED_BY_HAND: &str = "survived.by-hand";
 /// The keys of earlier releases. They are read for any scene that has no attempt yet.
 const LEGACY: [&str; 2] = ["finished", "solved"];
 
@@ -35,6 +37,13 @@ pub struct Progress {
     /// Takes the place of `keep` while nothing should be saved.
     scratch: Keep,
     is_scratch: StoredValue<bool>,
+}
+
+/// How many of opening day's parts were the learner's.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Survival {
+    pub by_code: usize,
+    pub by_hand: usize,
 }
 
 /// The stored keys and values before a reset, for undoing it.
@@ -176,13 +185,18 @@ impl Progress {
         self.has_slug(READ, scene.name()) || self.is_finished(scene)
     }
 
-    pub fn survive(self, own_parts: usize) {
-        self.write(SURVIVED, &untrack(|| self.survived_with()).unwrap_or(0).max(own_parts).to_string());
+    pub fn survive(self, day: Survival) {
+        let best = untrack(|| self.survival()).unwrap_or_default();
+        self.write(SURVIVED, &best.by_code.max(day.by_code).to_string());
+        if day.by_hand > best.by_hand {
+            self.write(SURVIVED_BY_HAND, &day.by_hand.to_string());
+        }
     }
 
-    /// With no parts of one's own, opening day was only watched.
-    pub fn survived_with(self) -> Option<usize> {
-        self.read(SURVIVED).parse().ok()
+    /// With no decision of one's own, opening day was only watched.
+    pub fn survival(self) -> Option<Survival> {
+        let by_hand = self.read(SURVIVED_BY_HAND).parse().unwrap_or(0);
+        Some(Survival { by_code: self.read(SURVIVED).parse().ok()?, by_hand })
     }
 
     fn add_slug(self, key: &str, slug: &str) {
@@ -243,9 +257,9 @@ impl Progress {
 
     /// Resets the course.
     pub fn forget(self) -> Forgotten {
-        let keys = SceneId::all()
-            .map(attempt_key)
-            .chain(LEGACY.into_iter().chain([PLACE, LAST_OPEN, DRILLS, READ, SURVIVED]).map(str::to_owned));
+        let keys = SceneId::all().map(attempt_key).chain(
+            LEGACY.into_iter().chain([PLACE, LAST_OPEN, DRILLS, READ, SURVIVED, SURVIVED_BY_HAND]).map(str::to_owned),
+        );
         let is_challenge = |name: &str| SceneId::all().any(|scene| name.starts_with(&challenge_prefix(scene)));
         let challenges =
             self.keep.names().into_iter().filter(|it| it.strip_prefix(work::PREFIX).is_some_and(is_challenge));

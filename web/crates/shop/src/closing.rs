@@ -84,5 +84,5 @@ fn playing(shop: &Shop, run: Arc<Run>, lineup: Lineup, scope: Scope) -> AnyView 
         <button class="button shop-action" class:is-trouble=move || upcoming.get().is_some() type="button"
             on:click=press>{move || label()}</button>
     };
-    stage(player, words::gains(&shop.gains), action.into_any(), None)
+    stage(player, words::gains(&shop.gains), action.into_any())
 }

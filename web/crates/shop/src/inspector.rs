@@ -2,6 +2,7 @@
 
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::describe;
+use kafka_lab_parts::round::with_names;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
 use kafka_lab_view::words::endpoint_name;
@@ -18,14 +19,7 @@ use web_widgets::call_inputs::inputs;
 use web_widgets::code_editor::{CodeBlock, Language};
 use web_widgets::popover::{Anchor, Kind, popover};
 
-/// Without `on_edit`, it leads to the part's exercise.
-pub(crate) fn inspector(
-    replay: &Replay,
-    part: Part,
-    ms: i64,
-    anchor: Anchor,
-    on_edit: Option<Callback<Part>>,
-) -> AnyView {
+pub(crate) fn inspector(replay: &Replay, part: Part, ms: i64, anchor: Anchor) -> AnyView {
     let source = replay.lineup.source(part);
     let call = match replay.call_at(part, ms) {
         Some(call) => decision(&replay.judgement.run, call),
@@ -35,17 +29,9 @@ pub(crate) fn inspector(
         Some(code) => view! { <CodeBlock code=code.to_owned() language=Language::Rhai/> }.into_any(),
         None => view! { <p class="note">{words::skipped(part)}</p> }.into_any(),
     };
-    let button = on_edit.map(|on_edit| {
-        let edit = move |_| {
-            anchor.set(None);
-            on_edit.run(part);
-        };
-        let label = if source.is_some() { words::EDIT } else { words::WRITE };
-        view! { <button class="button" type="button" on:click=edit>{label}</button> }.into_any()
-    });
-    let link = || exercise_link(part, "button", if source.is_some() { words::EDIT } else { words::BUILD }.to_owned());
+    let link = exercise_link(part, "button", if source.is_some() { words::EDIT } else { words::BUILD }.to_owned());
     let title = words::capitalised(replay.lineup.label(part));
-    popover(anchor, Kind::Aside, title, (call, code).into_any(), button.or_else(link))
+    popover(anchor, Kind::Aside, title, (call, code).into_any(), link)
 }
 
 /// What a call returned, or its error. Backticks mark code.
@@ -63,7 +49,7 @@ pub fn result_of(call: &Decision) -> String {
 pub fn decision(run: &Run, call: &Decision) -> AnyView {
     view! {
         <div class="shop-decision">
-            <p class="note">{words::called_by(&run.end().names().resolve(endpoint_name(call.by)))}</p>
+            <p class="note">{words::called_by(&with_names(&run.end().names().resolve(endpoint_name(call.by))))}</p>
             {inputs(&call.question)}
             <p>{with_code(&result_of(call))}</p>
         </div>

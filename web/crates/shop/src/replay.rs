@@ -36,8 +36,6 @@ pub struct Scope {
 }
 
 impl Scope {
-    pub const WHOLE: Scope = Scope { scene: SceneId::CANVAS, terms: Terms::ALL };
-
     pub fn includes(self, part: Part) -> bool {
         SceneId::from_slug(part.scene()) <= Some(self.scene)
     }
@@ -142,9 +140,6 @@ impl Replay {
 
     /// A phone has no room for a whole closing shop. It only gets the badges that the scene adds.
     pub fn for_phone(&self, mut picture: Picture) -> Picture {
-        if self.scope.scene == Scope::WHOLE.scene {
-            return picture;
-        }
         picture.pins.retain(|pin| {
             let part = pin.id.map_or(Part::ApplyRecord, |id| Part::ALL[id]);
             part.scene() == self.scope.scene.name() || pin.badge.kind == Kind::Faulty

@@ -45,14 +45,10 @@ impl Player {
     pub fn now_ms(self) -> i64 {
         self.clock.time_ms.get() as i64
     }
-
-    pub fn is_at_end(self) -> bool {
-        self.clock.time_ms.get() >= self.clock.end_ms
-    }
 }
 
 /// `action` goes at the end of the transport.
-pub fn stage(player: Player, heading: String, action: AnyView, on_edit: Option<Callback<Part>>) -> AnyView {
+pub fn stage(player: Player, heading: String, action: AnyView) -> AnyView {
     let Player { replay, clock } = player;
     use_animation_frames(clock.playing.into(), move |ms| {
         clock.advance(ms * replay.read_value().speed_at(untrack(|| player.now_ms())));
@@ -78,7 +74,7 @@ pub fn stage(player: Player, heading: String, action: AnyView, on_edit: Option<C
     };
     let selected = move || {
         let part = part.get().filter(|_| anchor.read().is_some())?;
-        Some(untrack(|| inspector(&replay.read_value(), part, player.now_ms(), anchor, on_edit)))
+        Some(untrack(|| inspector(&replay.read_value(), part, player.now_ms(), anchor)))
     };
     let (pins, counts) = (Memo::new(move |_| picture.read().pins.clone()), Memo::new(move |_| picture.read().counts));
     view! {

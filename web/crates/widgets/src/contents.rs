@@ -28,7 +28,7 @@ pub fn tally(progress: Progress) -> AnyView {
     let items = [
         (words::READ, words::scenes_read(read, all)),
         (words::BUILT, words::parts_built(built, begun)),
-        (words::OPENING_DAY, words::day_result(progress.survived_with())),
+        (words::OPENING_DAY, words::day_result(progress.survival())),
     ];
     let items = items.map(|(name, value)| view! { <div><dt>{name}</dt><dd>{value}</dd></div> });
     view! { <dl class="tally">{items.collect_view()}</dl> }.into_any()

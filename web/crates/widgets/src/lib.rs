@@ -5,6 +5,7 @@
 pub mod acting;
 pub(crate) mod attack_replay;
 pub mod audit;
+pub mod by_hand;
 pub mod call_inputs;
 pub mod checker;
 pub mod cluster_player;
@@ -28,6 +29,7 @@ pub mod news;
 pub mod not_found;
 pub mod one_screen;
 pub mod overlay;
+pub mod placed;
 pub mod popover;
 pub mod present;
 pub mod real_clients;

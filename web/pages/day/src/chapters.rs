@@ -1,9 +1,10 @@
 //! The list of chapters with their results, and the list of parts.
 
 use kafka_lab_model::seam::Part;
+use kafka_lab_parts::attack::ensemble::Judgement;
 use leptos::prelude::*;
 
-use crate::state::{Day, Entrance, Status};
+use crate::state::{Day, Status};
 use crate::words;
 use web_drawing::sentence::with_code;
 use web_shop::inspector::result_of;
@@ -22,36 +23,33 @@ fn row(day: Day, index: usize) -> AnyView {
         Status::Passed => words::PASSED,
         Status::Failed => words::FAILED,
     };
-    let open = move |_| {
-        let has_failed = status.get_untracked() == Status::Failed;
-        day.open.set(Some((index, if has_failed { Entrance::AtEnd } else { Entrance::Playing })));
-    };
-    let promise = chapter.promise;
-    let details = move || {
-        is_open.get().then(|| match status.get() {
-            Status::Failed => untrack(|| blame(day)).into_any(),
-            _ => view! { <p>{words::PROMISE}{promise.clone()}</p> }.into_any(),
-        })
-    };
     view! {
         <li class:is-open=is_open data-state=move || state()>
-            <button type="button" aria-current=move || is_open.get().then_some("step") on:click=open>
+            <button type="button" aria-current=move || is_open.get().then_some("step")
+                on:click=move |_| day.open_chapter(index)>
                 <span class="day-time">{chapter.time}</span>" "{chapter.title}
                 <span class="unseen">", "{move || state()}</span>
             </button>
-            <div class="day-details" aria-live="polite">{move || details()}</div>
         </li>
     }
     .into_any()
 }
 
-fn blame(day: Day) -> Option<AnyView> {
-    let (judgement, lineup) = (day.failure()?, day.lineup.get());
-    let labels: Vec<_> = judgement.blamed.iter().map(|part| lineup.label(*part)).collect();
+pub(crate) fn blame(day: Day, judgement: &Judgement) -> AnyView {
+    let lineup = day.lineup.get();
+    if let ([part], Some(index)) = (&judgement.blamed[..], day.current())
+        && day.is_by_hand(index, *part)
+    {
+        return view! { <p>{words::YOUR_DECISION}</p> }.into_any();
+    }
+    let is_by_hand = |part: Part| day.current().is_some_and(|index| day.is_by_hand(index, part));
+    let label = |part: Part| if is_by_hand(part) { words::by_hand(part) } else { lineup.label(part) };
+    let labels: Vec<_> = judgement.blamed.iter().map(|part| label(*part)).collect();
     let result = judgement.decision().filter(|_| labels.len() == 1).map(|call| result_of(&call));
-    let actions = judgement.blamed.iter().map(|part| remedies(day, *part)).collect_view();
+    let actions =
+        judgement.blamed.iter().filter(|part| !is_by_hand(**part)).map(|part| remedies(day, *part)).collect_view();
     let text = format!("{} {}", capitalised(words::blame(&labels)), result.unwrap_or_default());
-    Some(view! { <p>{with_code(&text)}</p> {actions} }.into_any())
+    view! { <p>{with_code(&text)}</p> {actions} }.into_any()
 }
 
 pub(crate) fn compile_error(day: Day) -> Option<AnyView> {

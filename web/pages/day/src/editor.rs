@@ -39,7 +39,7 @@ pub(crate) fn editor(day: Day, part: Part) -> AnyView {
     let on_submit = Callback::new(move |()| day.retry(part, Some(source.get_untracked())));
     let close = move |_| {
         day.editing.set(None);
-        focus_soon(".shop-action");
+        focus_soon(".day-chapter");
     };
     let plain = move |label: String, source: Option<&'static str>| {
         let retry = move |_| day.retry(part, source.map(str::to_owned));

@@ -6,8 +6,9 @@ use kafka_lab_sim::event::EventKind;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use crate::state::{Day, Entrance};
+use crate::state::Day;
 use crate::words;
+use web_drawing::kit::badge::{Badge, Kind};
 use web_drawing::pictures::certificate::{Certificate, Trial};
 use web_platform::course::SceneId;
 use web_platform::course::words::OPENING_DAY;
@@ -24,11 +25,15 @@ pub(crate) const REPLAY: &str = "replay";
 
 pub(crate) fn certificate(day: Day) -> AnyView {
     let (lineup, trials) = (day.lineup.get(), Vec::from_iter((0..day.chapter_count()).filter_map(|it| trial(day, it))));
+    let badge = |part| match day.was_decided_by_hand(part) {
+        true => Badge { text: words::by_hand(part), kind: Kind::Value, is_lit: false },
+        false => lineup.badge(part),
+    };
     let certificate = Certificate {
-        heading: words::result(lineup.own_count(), day.is_shared()).to_owned(),
+        heading: words::result(day.survival(), day.is_shared()).to_owned(),
         totals: words::totals(trials.iter().map(|trial| trial.keys.len()).sum()),
-        credit: words::ownership(lineup.own_count(), day.is_shared()),
-        badges: Part::ALL.map(|part| lineup.badge(part)).into(),
+        credit: words::credit(day.survival(), day.is_shared()),
+        badges: Part::ALL.map(badge).into(),
         trials,
     };
     let has_failed = RwSignal::new(false);
@@ -70,9 +75,10 @@ pub(crate) fn next_steps(day: Day) -> AnyView {
     let harder: Vec<_> =
         harder.filter_map(|part| exercise_link(part, "", web_shop::words::name(part).into())).collect();
     let onward = view! { <a class="button primary" href=href(&canvas)>{words::TO_CANVAS}</a> };
-    let again = move |_| day.open.set(Some((0, Entrance::Playing)));
+    let again = move |_| day.open_chapter(0);
     view! {
-        <p class="day-result" role="status">{words::result(lineup.own_count(), day.is_shared())}"."</p>
+        <p class="day-result" role="status">{words::result(day.survival(), day.is_shared())}": "
+            {words::credit(day.survival(), day.is_shared())}"."</p>
         <p class="day-actions">
             {is_reachable(&canvas).then_some(onward)}
             <button class="button-plain" type="button" on:click=again>{words::BACK}</button>

@@ -3,11 +3,13 @@
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
 mod chapters;
+pub mod clips;
 mod editor;
 mod ending;
 mod outline;
 mod page;
-mod state;
+mod play;
+pub mod state;
 #[path = "../../../content/opening_day.rs"]
 pub mod words;
 

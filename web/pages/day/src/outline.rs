@@ -1,4 +1,4 @@
-//! The prerendered page: the chapters, and the end of the first one under Kafka's rules.
+//! The prerendered page: the chapters, and the first one's picture under Kafka's rules.
 
 use std::sync::Arc;
 
@@ -6,23 +6,18 @@ use kafka_lab_content::shop::OpeningDay;
 use kafka_lab_parts::attack::ensemble::Judgement;
 use leptos::prelude::*;
 
+use crate::clips::clip;
+use crate::state::{Act, Judged};
 use crate::words;
-use web_drawing::pictures::cluster::picture;
 use web_platform::course::words::OPENING_DAY;
-use web_shop::lineup::Lineup;
-use web_shop::replay::{Replay, Scope};
-
-/// It fits the narrowest phone.
-const WIDTH_PX: f64 = 320.0;
-const HEIGHT_PX: f64 = 480.0;
+use web_widgets::by_hand::clip_still;
 
 pub(crate) fn outline(day: &OpeningDay) -> AnyView {
     let chapters = day.chapters.iter().map(|it| format!("{} {}. {}", it.time, it.title, it.promise));
     let chapters = chapters.map(|text| view! { <li>{text}</li> });
-    let script = &day.chapters[0].script;
-    let judgement = Judgement { run: Arc::new(script.scenario().play()), harm: None, blamed: Vec::new() };
-    let (replay, mut runs) = Replay::new(script, judgement, Lineup::default(), Scope::WHOLE);
-    let svg = picture(&replay.picture(&mut runs, replay.end_ms).frame, WIDTH_PX, HEIGHT_PX);
+    let first = &day.chapters[0];
+    let judgement = Judgement { run: Arc::new(first.script.scenario().play()), harm: None, blamed: Vec::new() };
+    let svg = clip_still(&clip(first, &Judged { judgement, stop: None }, Act::After));
     view! {
         <div class="scene">
             <article class="prose">

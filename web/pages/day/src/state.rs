@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use kafka_lab_content::shop::{Chapter, OpeningDay};
-use kafka_lab_model::seam::{CodeError, Part};
+use kafka_lab_model::seam::{CodeError, Part, Rules, SharedRules};
 use kafka_lab_parts::attack::ensemble::{Ensemble, Judgement};
+use kafka_lab_parts::round::{Answer, Stop, has_round};
 use leptos::prelude::*;
 
 use web_platform::focus::focus_soon;
 use web_platform::parts::Store;
-use web_platform::progress::Progress;
+use web_platform::progress::{Progress, Survival};
 use web_platform::slices::Slices;
 use web_shop::lineup::{Author, Lineup};
 
@@ -20,12 +21,28 @@ pub(crate) enum Status {
     Failed,
 }
 
-/// How a chapter appears on the stage.
+/// How far the open chapter has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Entrance {
-    Paused,
-    Playing,
-    AtEnd,
+pub enum Act {
+    Before,
+    Deciding,
+    After,
+}
+
+#[derive(Clone, Debug)]
+pub struct Judged {
+    pub judgement: Judgement,
+    /// `None` if the run fails before its decision.
+    pub stop: Option<Arc<Stop>>,
+}
+
+impl Judged {
+    #[must_use]
+    pub fn new(chapter: &Chapter, judgement: Judgement) -> Self {
+        let stop = chapter.tested_parts().first().and_then(|part| Stop::find(&judgement.run, *part));
+        let stop = stop.filter(|stop| judgement.harm.as_ref().is_none_or(|harm| harm.moment > stop.moment));
+        Judged { stop: stop.map(Arc::new), judgement }
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -36,11 +53,18 @@ pub(crate) struct Day {
     /// What is being judged.
     pub lineup: RwSignal<Lineup>,
     pub compile_error: RwSignal<Option<(Part, CodeError)>>,
-    judgements: StoredValue<Vec<RwSignal<Option<Judgement>>>>,
+    judgements: StoredValue<Vec<RwSignal<Option<Judged>>>>,
+    /// Each chapter's decision by hand, with the stop that it was made at.
+    hands: StoredValue<Vec<Option<(Arc<Stop>, Answer)>>>,
     /// A chapter's result is only shown once it has been played or skipped to its end.
     watched: RwSignal<Vec<bool>>,
     /// `None` at the ending.
-    pub open: RwSignal<Option<(usize, Entrance)>>,
+    open: RwSignal<Option<(usize, Act)>>,
+    /// Nothing plays until the doors are opened.
+    pub has_begun: RwSignal<bool>,
+    pub is_clip_over: RwSignal<bool>,
+    /// What is on the board.
+    pub answer: RwSignal<Answer>,
     pub editing: RwSignal<Option<Part>>,
     store: Store,
     progress: Progress,
@@ -55,9 +79,13 @@ impl Day {
             shared: StoredValue::new(shared),
             compile_error: RwSignal::new(None),
             judgements: StoredValue::new(text.chapters.iter().map(|_| RwSignal::new(None)).collect()),
+            hands: StoredValue::new(vec![None; text.chapters.len()]),
             watched: RwSignal::new(vec![false; text.chapters.len()]),
             text: StoredValue::new(text),
-            open: RwSignal::new(Some((0, Entrance::Paused))),
+            open: RwSignal::new(Some((0, Act::Before))),
+            has_begun: RwSignal::new(false),
+            is_clip_over: RwSignal::new(false),
+            answer: RwSignal::new(Answer(Vec::new())),
             editing: RwSignal::new(None),
             store,
             progress,
@@ -66,9 +94,10 @@ impl Day {
         day.judge_from(0);
         Effect::new(move |_| {
             if day.next_unpassed().is_none() && !day.is_shared() {
-                progress.survive(day.lineup.read().own_count());
+                progress.survive(day.survival());
             }
         });
+        Effect::new(move |_| day.is_clip_over.get().then(|| untrack(|| day.end_clip())));
         day
     }
 
@@ -88,12 +117,45 @@ impl Day {
         self.open.get().map(|(index, _)| index)
     }
 
-    pub(crate) fn judgement(self, index: usize) -> Option<Judgement> {
+    /// The open chapter, once it has been judged.
+    pub(crate) fn scene(self) -> Option<(usize, Judged, Act)> {
+        let (index, act) = self.open.get()?;
+        let judged = self.judged(index)?;
+        let act = if judged.stop.is_some() { act } else { Act::After };
+        Some((index, judged, act))
+    }
+
+    fn judged(self, index: usize) -> Option<Judged> {
         self.judgements.read_value()[index].get()
     }
 
+    pub(crate) fn judgement(self, index: usize) -> Option<Judgement> {
+        self.judged(index).map(|judged| judged.judgement)
+    }
+
+    pub(crate) fn is_open_to_hand(self, part: Part) -> bool {
+        has_round(part) && self.lineup.read().source(part).is_none()
+    }
+
+    /// Other code can lead to another call, which Kafka then answers.
+    pub(crate) fn is_by_hand(self, index: usize, part: Part) -> bool {
+        let board = self.hands.read_value()[index].as_ref().map(|(stop, _)| stop.board.clone());
+        let stop = self.judged(index).and_then(|judged| judged.stop);
+        self.is_open_to_hand(part)
+            && stop.is_some_and(|stop| stop.board.part() == part && Some(&stop.board) == board.as_ref())
+    }
+
+    pub(crate) fn was_decided_by_hand(self, part: Part) -> bool {
+        (0..self.chapter_count()).any(|index| self.is_by_hand(index, part))
+    }
+
+    pub(crate) fn survival(self) -> Survival {
+        let by_hand = Part::ALL.into_iter().filter(|part| self.was_decided_by_hand(*part)).count();
+        Survival { by_code: self.lineup.read().own_count(), by_hand }
+    }
+
     pub(crate) fn judged_count(self) -> usize {
-        (0..self.chapter_count()).filter_map(|index| self.judgement(index)).count()
+        (0..self.chapter_count()).filter_map(|index| self.judged(index)).count()
     }
 
     pub(crate) fn status(self, index: usize) -> Status {
@@ -109,10 +171,6 @@ impl Day {
         self.judgement(self.current().filter(|index| self.status(*index) == Status::Failed)?)
     }
 
-    pub(crate) fn mark_watched(self, index: usize) {
-        self.watched.write()[index] = true;
-    }
-
     /// `None` once the whole day has passed with this code.
     pub(crate) fn next_unpassed(self) -> Option<usize> {
         self.order_from(self.current().unwrap_or(0)).find(|index| self.status(*index) != Status::Passed)
@@ -120,8 +178,56 @@ impl Day {
 
     /// Goes to the next chapter that hasn't passed, or to the ending.
     pub(crate) fn advance(self) {
-        let entrance = |index: usize| if self.watched.read()[index] { Entrance::AtEnd } else { Entrance::Playing };
-        self.open.set(untrack(|| self.next_unpassed().map(|index| (index, entrance(index)))));
+        match untrack(|| self.next_unpassed()) {
+            Some(index) => self.open_chapter(index),
+            None => self.open.set(None),
+        }
+    }
+
+    /// One that has failed opens at its harm.
+    pub(crate) fn open_chapter(self, index: usize) {
+        let has_failed = untrack(|| self.status(index)) == Status::Failed;
+        self.enter(index, if has_failed { Act::After } else { Act::Before });
+        self.is_clip_over.set(has_failed);
+    }
+
+    fn enter(self, index: usize, act: Act) {
+        self.has_begun.set(true);
+        self.is_clip_over.set(false);
+        self.open.set(Some((index, act)));
+    }
+
+    fn end_clip(self) {
+        match self.scene() {
+            Some((index, Judged { stop: Some(stop), .. }, Act::Before)) => {
+                let given = stop.calls.iter().map(|call| call.answer.clone()).collect::<Result<Vec<_>, _>>();
+                let given =
+                    given.ok().filter(|_| !self.is_open_to_hand(stop.board.part()) && has_round(stop.board.part()));
+                self.answer.set(given.map_or_else(|| stop.board.untouched(), |values| stop.board.answer_of(&values)));
+                self.enter(index, Act::Deciding);
+            }
+            Some((index, _, Act::After)) => self.watched.write()[index] = true,
+            _ => {}
+        }
+    }
+
+    /// Without an answer, the part's code decides.
+    pub(crate) fn decide(self, answer: Option<Answer>) {
+        let Some((index, Judged { stop: Some(stop), .. }, _)) = untrack(|| self.scene()) else { return };
+        let is_same = answer.is_none() && self.hands.read_value()[index].is_none();
+        self.hands.write_value()[index] = answer.map(|answer| (stop, answer));
+        self.enter(index, Act::After);
+        if !is_same {
+            self.watched.write()[index] = false;
+            self.judgements.read_value()[index].set(None);
+            self.judge_from(index);
+        }
+    }
+
+    pub(crate) fn decide_again(self) {
+        let Some(index) = untrack(|| self.current()) else { return };
+        self.hands.read_value()[index].iter().for_each(|(_, answer)| self.answer.set(answer.clone()));
+        self.enter(index, Act::Deciding);
     }
 
     pub(crate) fn edit(self, part: Part) {
@@ -149,30 +255,34 @@ impl Day {
         let index = untrack(|| self.current()).or_else(|| self.order_from(0).find(tests_part)).unwrap_or(0);
         self.watched.write()[index] = false;
         self.editing.set(None);
-        self.open.set(Some((index, Entrance::Playing)));
+        self.enter(index, Act::Before);
+        self.judgements.read_value().iter().for_each(|judgement| judgement.set(None));
         self.judge_from(index);
-        focus_soon(".day-chapters [aria-current]");
+        focus_soon(".day-chapter");
     }
 
     fn order_from(self, first: usize) -> impl Iterator<Item = usize> {
         (first..self.chapter_count()).chain(0..first)
     }
 
+    /// Judges every chapter that has no judgement.
     fn judge_from(self, first: usize) {
         self.slices.stop();
-        self.judgements.read_value().iter().for_each(|judgement| judgement.set(None));
         let code = self.lineup.read_untracked().compile();
         self.compile_error.set(code.as_ref().err().cloned());
         let Ok(code) = code else { return };
         let start = move |index| {
-            let chapter = self.chapter(index);
-            (index, Ensemble::new(&chapter.script.scenario(), &chapter.tested_parts(), &code))
+            let (chapter, decided) = (self.chapter(index), self.hands.read_value()[index].clone());
+            let decided = decided.filter(|(stop, _)| !code.replaces(stop.board.part()));
+            let hand = decided.map(|(stop, answer)| Arc::new(stop.hand(&answer)) as SharedRules);
+            (index, Ensemble::with_hand(&chapter.script.scenario(), &chapter.tested_parts(), &code, hand))
         };
-        let mut queue = self.order_from(first).map(start).peekable();
+        let is_missing = move |index: &usize| self.judgements.read_value()[*index].read_untracked().is_none();
+        let mut queue = self.order_from(first).filter(is_missing).map(start).peekable();
         self.slices.run(move || {
             let Some((index, ensemble)) = queue.peek_mut() else { return false };
             if let Some(judgement) = ensemble.step() {
-                self.judgements.read_value()[*index].set(Some(judgement));
+                self.judgements.read_value()[*index].set(Some(Judged::new(&self.chapter(*index), judgement)));
                 queue.next();
             }
             true

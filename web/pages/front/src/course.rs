@@ -80,7 +80,7 @@ fn cards(progress: Progress) -> AnyView {
     let mut cards = Vec::new();
     for stop in progress.path().stops() {
         if stop == Stop::Scene(SceneId::CANVAS) {
-            let states = Vec::from_iter(progress.survived_with().map(|own| words::day_result(Some(own))));
+            let states = Vec::from_iter(progress.survival().map(|day| words::day_result(Some(day))));
             cards.push(Card { states, ..Card::new(Route::opening_day(), words::OPENING_DAY, DAY_IDEA) }.view());
         }
         cards.push(Card::of(stop, progress).view());

@@ -61,6 +61,17 @@ impl Random {
         draw(self.seed, 0, Purpose::Script, self.draws, bound as u64) as usize
     }
 
+    pub(crate) fn shuffle<T>(&mut self, items: &mut [T]) {
+        for last in (1..items.len()).rev() {
+            items.swap(last, self.below(last + 1));
+        }
+    }
+
+    pub(crate) fn shuffled<T, const N: usize>(&mut self, mut items: [T; N]) -> [T; N] {
+        self.shuffle(&mut items);
+        items
+    }
+
     /// `items` must not be empty.
     pub(crate) fn pick<T: Copy>(&mut self, items: &[T]) -> T {
         items[self.below(items.len())]

@@ -42,6 +42,15 @@ impl KeyColours {
     /// For a picture without a compacted log.
     pub const USUAL: &'static KeyColours = &KeyColours(Vec::new());
 
+    /// For one compacted log, with its keys in order.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_log(keys: &[KeyHash]) -> Self {
+        let mut colours = KeyColours::default();
+        colours.add_log(keys);
+        colours
+    }
+
     #[must_use]
     pub fn of(&self, key: KeyHash) -> usize {
         self.assigned(key).unwrap_or_else(|| key.usual_colour())

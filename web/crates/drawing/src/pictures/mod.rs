@@ -1,5 +1,6 @@
 //! The pictures. Each lays out a view model, and returns shapes.
 
+pub mod board;
 pub mod certificate;
 pub mod close_up;
 pub mod cluster;

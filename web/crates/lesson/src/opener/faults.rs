@@ -4,12 +4,12 @@ use kafka_lab_view::toy::{Fault, Game, Place};
 use leptos::prelude::*;
 
 use super::play::Play;
-use super::slot::placed;
 use web_drawing::paint::shape::Bounds;
 use web_drawing::pictures::toy::Slot;
 use web_platform::events::on_leaving;
 use web_platform::focus::{focus, focus_soon};
 use web_platform::words::opener as words;
+use web_widgets::placed::placed;
 
 /// What was pressed, and where that is in the toy's box.
 pub(super) type Selection = RwSignal<Option<(Slot, Bounds)>>;

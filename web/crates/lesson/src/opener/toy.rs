@@ -13,7 +13,6 @@ use leptos::prelude::*;
 
 use super::faults::{self, Selection};
 use super::play::Play;
-use super::slot::placed;
 use super::{Opener, controls};
 use web_drawing::caption::publish_caption;
 use web_drawing::paint::shape::{Bounds, point};
@@ -25,6 +24,7 @@ use web_platform::dom::bounds_of;
 use web_platform::late::{chunk, prerendered};
 use web_platform::signals::on_change;
 use web_platform::words::opener as words;
+use web_widgets::placed::placed;
 
 pub(super) fn stage(opener: Opener, toy: &Arc<Toy>) -> AnyView {
     let area = NodeRef::<Div>::new();

@@ -8,6 +8,7 @@ mod myths;
 mod pipeline;
 mod production;
 mod proof;
+mod round;
 
 use std::sync::Arc;
 
@@ -34,6 +35,10 @@ use web_widgets::shortcut::Shortcuts;
 
 const TO_SEARCH: &[(&str, &str)] = &[(words::TO_SEARCH, ".beat.open :is(.checker-controls, .pipeline) > .primary")];
 
+/// In an exercise's context. While it is set, going on means skipping the exercise.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Unfinished(pub RwSignal<bool>);
+
 chunk! { practice:
 pub(crate) fn practice(lab: Lab, scene: SceneId, route: Signal<Route>, head: PartHead) -> AnyView {
     view! { <Part lab scene route head/> }.into_any()
@@ -57,6 +62,10 @@ fn Shown(lab: Lab, scene: SceneId, route: Signal<Route>, head: PartHead, practic
     let sight = Sight::new(&lab.lesson(), 0);
     web_widgets::scroll::make_room();
     match head.kind {
+        PartKind::Round => {
+            view! { <Late class="round-late" part=move || round::round(scene, route, Arc::clone(&practice))/> }
+                .into_any()
+        }
         PartKind::Build => {
             let Some(text) = practice.build.clone() else { return ().into_any() };
             view! { <Late class="build-late" part=move || build(lab, scene, route, text.clone())/> }.into_any()

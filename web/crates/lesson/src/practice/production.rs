@@ -8,12 +8,14 @@ use crate::prose::{inlines, laid_out};
 use web_platform::content::{Block, Inline};
 use web_platform::course::SceneId;
 use web_platform::late::Late;
+use web_platform::links::Frame;
 use web_sandbox::practice_cluster;
 use web_widgets::command::{command, words};
 
 pub(super) fn production(scene: SceneId, blocks: &[Block], sight: &Sight) -> AnyView {
-    let (stage, queue) = (use_context::<StageOverride>(), RwSignal::new(Vec::new()));
-    on_cleanup(move || _ = stage.map(|stage| stage.0.try_maybe_update(|view| (view.take().is_some(), ()))));
+    let (stage, queue) =
+        (use_context::<StageOverride>().filter(|_| use_context::<Frame>().is_none()), RwSignal::new(Vec::new()));
+    stage.into_iter().for_each(StageOverride::clear_on_cleanup);
     let run_button = move |StageOverride(stage), text: String| {
         let run = move |_| {
             queue.write().push(text.clone());

@@ -13,7 +13,7 @@ use super::more::{MORE_STEP, cards};
 use super::program::Program;
 use super::{Step, Steps};
 use crate::open_batch::open_batch;
-use crate::practice::practice;
+use crate::practice::{Unfinished, practice};
 use crate::prose::{spans, still};
 use crate::question::{AnswerControls, VerdictView};
 use web_platform::build::IS_PRERENDER;
@@ -146,6 +146,7 @@ fn step_body(steps: Steps, step: Step) -> AnyView {
         Step::Opener => ().into_any(),
         Step::Beat(index) => view! { <BeatBody steps index/> }.into_any(),
         Step::Part(index) => {
+            provide_context(Unfinished::default());
             let part = steps.part(index, Clone::clone).map(|head| {
                 let practice = move || practice(steps.lab, steps.scene, steps.route, head.clone());
                 view! { <Late class="practice" part=practice/> }
@@ -162,9 +163,10 @@ fn with_controls(steps: Steps, step: Step, content: AnyView) -> AnyView {
     let (before, after) = steps.beside(step);
     let is_ending = steps.part_of_kind(PartKind::Card) == Some(step);
     let more = steps.link(is_ending.then_some(Step::More), "button to-more", words::DEEPER);
+    let unfinished = use_context::<Unfinished>().unwrap_or_default();
     let label = move || match step {
         _ if steps.is_extra(step) => words::TO_CARDS,
-        _ if steps.is_missing(step) => words::SKIP_PART,
+        _ if steps.is_missing(step) || unfinished.0.get() => words::SKIP_PART,
         _ => words::CONTINUE,
     };
     let route = after.and_then(|after| steps.route_of(after));

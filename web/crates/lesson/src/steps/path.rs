@@ -1,5 +1,5 @@
-//! The one way through a scene, and the bar that shows it: the opener, the main steps, the part and the ending.
-//! A lesson without an ending, such as a teacher's, has no bar and leads through everything that it has.
+//! The one way through a scene, and the bar that shows it: the opener, the main steps, the round, the part and the
+//! ending. A lesson without an ending, such as a teacher's, has no bar and leads through everything that it has.
 
 use leptos::prelude::*;
 
@@ -26,7 +26,9 @@ impl Steps {
         let is_off_path = match step {
             Step::Opener | Step::More => false,
             Step::Beat(beat) => self.is_deeper(beat),
-            Step::Part(part) => !matches!(self.part(part, |part| part.kind), Some(PartKind::Build | PartKind::Card)),
+            Step::Part(part) => {
+                !matches!(self.part(part, |part| part.kind), Some(PartKind::Round | PartKind::Build | PartKind::Card))
+            }
         };
         is_off_path && self.has_ending()
     }
@@ -72,6 +74,7 @@ pub(super) fn PathBar(steps: Steps) -> impl IntoView {
     let sections = [
         (words::PATH_PLAY, steps.path().into_iter().filter(|step| *step == Step::Opener).collect()),
         (words::PATH_LEARN, (0..steps.main_count()).map(Step::Beat).collect()),
+        (words::PATH_HAND, steps.part_of_kind(PartKind::Round).into_iter().collect()),
         (words::PATH_CODE, steps.part_of_kind(PartKind::Build).into_iter().collect()),
         (
             if has_shop { words::PATH_SHOP } else { words::PATH_SUMMARY },

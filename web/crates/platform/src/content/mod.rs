@@ -8,8 +8,8 @@ mod store;
 
 pub use kafka_lab_content::model::{
     Ask, BeatText, Block, BuildText, CanvasText, ChallengeText, GoalText, Inline, LanguageText, LevelText, LineText,
-    MythText, OpenerText, PartHead, PartKind, PieceText, PracticeText, ProgramText, RuleText, SceneText, SearchText,
-    WayText, WrongText,
+    MythText, OpenerText, PartHead, PartKind, PieceText, PracticeText, ProgramText, RoundText, RuleText, SceneText,
+    SearchText, WayText, WrongText,
 };
 pub use kafka_lab_content::noun_class;
 pub use kafka_lab_content::picture::{PictureText, View};

@@ -67,6 +67,8 @@ pub struct Playback {
     illustrate: RwSignal<Option<Illustrate>>,
     /// The labels for frames that no picture directs, such as those of a comparison.
     pub plain_cast: StoredValue<Cast>,
+    /// While this is set, it is the caption at every moment.
+    pub narration: RwSignal<Option<String>>,
     /// The lesson's pictures, of which `picture` may be one.
     pub storyboard: StoredValue<Vec<Panel>>,
     /// Nothing plays past this moment; [`NOWHERE`] holds nothing.
@@ -104,6 +106,7 @@ impl Playback {
             picture: RwSignal::new(None),
             illustrate: RwSignal::new(None),
             plain_cast: StoredValue::default(),
+            narration: RwSignal::new(None),
             storyboard: StoredValue::default(),
             held_at: RwSignal::new(NOWHERE),
             held: RwSignal::new(0),
@@ -250,10 +253,11 @@ impl Playback {
         self.picture.set(picture.map(Arc::new));
     }
 
-    /// What replaces the computed caption: the lesson's own at a stop, or an empty one during a question.
+    /// What replaces the computed caption: a narration, the lesson's own at a stop, or an empty one during a question.
     pub fn caption_override(self) -> Option<String> {
         let now = self.moment.get();
         let own = self.picture().filter(|picture| picture.moments.end == now.0).and_then(|it| it.caption.clone());
+        let own = self.narration.get().or(own);
         own.or_else(|| (self.question.read().is_some() || self.held_at.get() <= now).then(String::new))
     }
 
@@ -321,8 +325,13 @@ impl Playback {
 
     /// Like [`Playback::play_until`], but fast enough to be over in this time.
     pub(crate) fn play_within(self, moment: Moment, duration_ms: f64) {
-        self.player.update_value(|player| player.limit_duration(moment, duration_ms));
+        self.limit_duration(moment, duration_ms);
         self.play_until(moment);
+    }
+
+    /// What is playing gets to this moment within this time.
+    pub fn limit_duration(self, moment: Moment, duration_ms: f64) {
+        self.player.update_value(|player| player.limit_duration(moment, duration_ms));
     }
 
     pub fn pause(self) {

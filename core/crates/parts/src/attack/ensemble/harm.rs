@@ -33,26 +33,24 @@ impl Harm {
 
     pub(super) fn first(run: &Run, tested: &[Part]) -> Option<Harm> {
         Harm::of_cut_run(run).or_else(|| {
-            let broken = tested.iter().filter_map(|part| broken_promise(run, *part));
+            let broken = tested.iter().filter_map(|part| Harm::of_promise(run, *part));
             broken.min_by_key(|harm| harm.moment).or_else(|| harmed_record(run))
         })
+    }
+
+    /// The clearest of a part's broken promises, as far as its scene teaches them.
+    pub(crate) fn of_promise(run: &Run, part: Part) -> Option<Harm> {
+        if part == Part::PartitionForKey {
+            return crowded_partition(run);
+        }
+        let violation = taught_judge(part).unwrap_or_else(|| judge(part)).check(run).into_iter().next()?;
+        let text = run.end().names().resolve(violation.harm);
+        Some(Harm { text, moment: violation.moment, decision: violation.decision })
     }
 
     fn at(moment: Moment, text: impl Into<String>) -> Harm {
         Harm { text: text.into(), moment, decision: None }
     }
-}
-
-fn broken_promise(run: &Run, part: Part) -> Option<Harm> {
-    if part == Part::PartitionForKey {
-        return crowded_partition(run);
-    }
-    let violation = taught_judge(part).unwrap_or_else(|| judge(part)).check(run).into_iter().next()?;
-    Some(Harm {
-        text: run.end().names().resolve(violation.harm),
-        moment: violation.moment,
-        decision: violation.decision,
-    })
 }
 
 /// The partitioner's own judge needs hundreds of keys. With 40 keys and six partitions, a fair rule gives one partition

@@ -8,7 +8,7 @@ mod playthrough;
 
 use std::sync::Arc;
 
-use kafka_lab_model::seam::Part;
+use kafka_lab_model::seam::{Part, Rules, SharedRules};
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
@@ -42,6 +42,8 @@ pub struct Ensemble {
     scenario: Scenario,
     tested: Vec<Part>,
     code: Code,
+    /// The decisions that were made by hand. They take precedence over the code.
+    hand: Option<SharedRules>,
     playing: (Vec<Part>, Playthrough),
     /// The first has all parts.
     results: Vec<(Vec<Part>, Arc<Run>, Option<Harm>)>,
@@ -51,8 +53,16 @@ impl Ensemble {
     /// The scenario must keep every record safe, and also the promises of the `tested` parts.
     #[must_use]
     pub fn new(scenario: &Scenario, tested: &[Part], code: &Code) -> Self {
-        let playing = (code.parts(), Playthrough::new(scenario, code));
-        Ensemble { scenario: scenario.clone(), tested: tested.to_vec(), code: code.clone(), playing, results: vec![] }
+        Ensemble::with_hand(scenario, tested, code, None)
+    }
+
+    #[must_use]
+    pub fn with_hand(scenario: &Scenario, tested: &[Part], code: &Code, hand: Option<SharedRules>) -> Self {
+        let is_own = |part: &Part| code.replaces(*part) || hand.as_ref().is_some_and(|hand| hand.replaces(*part));
+        let parts = Part::ALL.into_iter().filter(is_own).collect();
+        let playing = (parts, Playthrough::with_hand(scenario, code, hand.clone()));
+        let (scenario, tested, code) = (scenario.clone(), tested.to_vec(), code.clone());
+        Ensemble { scenario, tested, code, hand, playing, results: Vec::new() }
     }
 
     /// Plays a slice, or judges one finished run.
@@ -62,7 +72,11 @@ impl Ensemble {
         let (_, run, harm) = self.results[0].clone();
         match harm.as_ref().map_or(Ok(Vec::new()), |harm| self.blame(&run, harm)) {
             Ok(blamed) => return Some(Judgement { run, harm, blamed }),
-            Err(parts) => self.playing = (parts.clone(), Playthrough::new(&self.scenario, &self.code.subset(&parts))),
+            Err(parts) => {
+                let hand = self.hand.clone().filter(|hand| parts.iter().any(|part| hand.replaces(*part)));
+                let playthrough = Playthrough::with_hand(&self.scenario, &self.code.subset(&parts), hand);
+                self.playing = (parts, playthrough);
+            }
         }
         None
     }
@@ -73,7 +87,7 @@ impl Ensemble {
             self.results.iter().find(|(played, ..)| *played == parts).map(|(.., harm)| harm.as_ref()).ok_or(parts)
         };
         let deviating: Vec<_> = deviations(run, harm).map(|call| call.question.part()).collect();
-        let mut suspects = self.code.parts();
+        let mut suspects = self.results[0].0.clone();
         suspects.retain(|part| deviating.contains(part));
         let mut guilty = None;
         for part in &suspects {

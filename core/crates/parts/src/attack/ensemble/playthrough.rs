@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use kafka_lab_model::seam::{CodeError, Part, Question, Rules, Value};
+use kafka_lab_model::seam::{CodeError, Part, Question, Rules, SharedRules, Value};
 use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 
@@ -16,8 +16,13 @@ pub struct Playthrough(Trial);
 impl Playthrough {
     #[must_use]
     pub fn new(scenario: &Scenario, code: &Code) -> Self {
+        Playthrough::with_hand(scenario, code, None)
+    }
+
+    pub(super) fn with_hand(scenario: &Scenario, code: &Code, hand: Option<SharedRules>) -> Self {
         let meter = Arc::new(Metered::new(code.clone()));
-        Playthrough(Trial::of_scenario(scenario, Arc::new(AllParts(Arc::clone(&meter))), meter))
+        let rules = Arc::new(AllParts { code: meter.clone(), hand });
+        Playthrough(Trial::of_scenario(scenario, rules, meter))
     }
 
     /// Plays a slice, or returns the finished run.
@@ -34,7 +39,16 @@ impl fmt::Debug for Playthrough {
 
 /// A world only records the decisions that it asks for. Code gives Kafka's answer for any part that it lacks.
 #[derive(Debug)]
-struct AllParts(Arc<Metered>);
+struct AllParts {
+    code: SharedRules,
+    hand: Option<SharedRules>,
+}
+
+impl AllParts {
+    fn rules_for(&self, question: &Question) -> &SharedRules {
+        self.hand.as_ref().filter(|hand| hand.replaces(question.part())).unwrap_or(&self.code)
+    }
+}
 
 impl Rules for AllParts {
     fn replaces(&self, _: Part) -> bool {
@@ -42,10 +56,10 @@ impl Rules for AllParts {
     }
 
     fn call(&self, question: &Question) -> Result<Value, CodeError> {
-        self.0.call(question)
+        self.rules_for(question).call(question)
     }
 
     fn answer(&self, question: &Question) -> Result<Value, CodeError> {
-        self.0.answer(question)
+        self.rules_for(question).answer(question)
     }
 }

@@ -5,7 +5,6 @@ use crate::event::EventKind;
 use crate::frame::picture::{Annotation, Host, Instrument, Row, Tone};
 use crate::frame::{Cell, CellKind, CompactionView, Frame};
 use crate::ids::{Offset, Tick};
-use crate::rules::record_retention::RecordRetention;
 use crate::seam::Part;
 use crate::state::RunningCleaning;
 use crate::words::{count, dirty_words, duration};
@@ -90,7 +89,7 @@ pub(super) fn cleaner(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     }
     replacements(context, frame, &log, cleaning, swept);
     let [noun, result, sweeping, sweep_caption] = if context.world.replaces(Part::KeepRecord) {
-        ["record", "chosen by your rule", "applying your rule", "The cleaner only copies what your rule keeps."]
+        ["record", "as its rule decided", "applying its rule", "The cleaner only copies what its rule keeps."]
     } else {
         let caption = "The cleaner rewrites the log without the records that were replaced.";
         ["old record", "the latest of each key stays in place", "removing the older ones", caption]
@@ -111,16 +110,14 @@ pub(super) fn cleaner(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     draw::span(frame, id, view.cleanable_to..log.tape.log_end, "open", Tone::Quiet);
 }
 
-/// Leads from each record that has been swept away to the one that replaced it. A learner's rule gives no reasons.
+/// Leads from each record that has been swept away to the one that replaced it.
 fn replacements(context: &Context<'_>, frame: &mut Frame, log: &Log, cleaning: &RunningCleaning, swept: Offset) {
-    if context.world.replaces(Part::KeepRecord) {
-        return;
-    }
     let records = written(context, log.partition, Offset::ZERO..cleaning.upper_bound);
     let key_at = |offset| records.iter().find(|(at, _)| *at == offset).and_then(|(_, record)| record.key.as_ref());
-    for gone in cleaning.cleaned.gone.iter().filter(|it| it.offset < swept && it.why == RecordRetention::Replaced) {
+    for gone in cleaning.cleaned.gone.iter().filter(|it| it.offset < swept) {
         if let Some(key) = key_at(gone.offset)
             && let Some(new) = cleaning.latest.iter().copied().find(|latest| key_at(*latest) == Some(key))
+            && new > gone.offset
         {
             draw::annotate(frame, &log.tape.id, Annotation::Replacement { old: gone.offset, new, key: key.clone() });
         }

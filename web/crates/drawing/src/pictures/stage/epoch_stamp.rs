@@ -20,7 +20,7 @@ pub(super) fn class(epoch: LeaderEpoch) -> &'static str {
     CLASSES[epoch.0.unsigned_abs() as usize % CLASSES.len()]
 }
 
-fn disc(key: String, centre: Point, radius: f64, epoch: LeaderEpoch, is_solid: bool) -> Shape {
+pub(crate) fn disc(key: String, centre: Point, radius: f64, epoch: LeaderEpoch, is_solid: bool) -> Shape {
     let style = if radius > PAST_PX + 4.0 { TextStyle::Large } else { TextStyle::SmallBold };
     let (fill, ink) = if is_solid { ("tone-fill epoch-disc", "flag-words") } else { ("epoch-unused", "tone-fill") };
     Shape::new(key, centre, class(epoch))

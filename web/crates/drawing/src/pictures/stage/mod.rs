@@ -6,7 +6,7 @@
 //! a page at build time ([`still`]) and into the document's SVG (`painter`).
 
 pub mod aim;
-mod epoch_stamp;
+pub(crate) mod epoch_stamp;
 pub mod focus;
 mod instruments;
 pub mod labels;

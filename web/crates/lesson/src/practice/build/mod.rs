@@ -2,6 +2,7 @@
 
 mod calls;
 mod choosing;
+mod examples;
 mod hints;
 mod levels;
 mod state;
@@ -90,6 +91,7 @@ fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: Build
             {move || is_one_screen.get().then(|| verdict::failure_by_code(shop))}
             <Actions shop/>
             {move || verdict::under_editor(shop, is_one_screen.get())}
+            {examples::examples(shop, scene)}
             <Calls shop/>
             <details class="workshop-language">
                 <summary>{words::LANGUAGE}</summary>

@@ -1,4 +1,4 @@
-//! Lays HTML over the places that a toy's picture has left for it.
+//! Lays HTML over the places that a picture has left for it.
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -7,7 +7,7 @@ use web_drawing::paint::shape::Bounds;
 use web_platform::dom::set_style_px;
 
 /// It is hidden while it has no place.
-pub(super) fn placed(class: &'static str, bounds: Memo<Option<Bounds>>, content: AnyView) -> AnyView {
+pub fn placed(class: &'static str, bounds: Memo<Option<Bounds>>, content: AnyView) -> AnyView {
     let node = NodeRef::<Div>::new();
     Effect::new(move |_| {
         if let Some((element, Bounds { x, y, width, height })) = node.get().zip(bounds.get()) {

@@ -1,0 +1,97 @@
+//! A stretch of a run, played briskly in a scene's picture.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use kafka_lab_content::picture::{Pacing, PictureText};
+use kafka_lab_parts::round::{Answer, Board, Outcome, Stop};
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::frame::{Frame, Terms};
+use kafka_lab_view::ideas::{Illustrate, illustrate};
+use kafka_lab_view::words::describe;
+use leptos::prelude::*;
+
+use super::words;
+use crate::lesson_close_up::stage_or_close_up;
+use crate::transport::Transport;
+use web_drawing::host::Buttonless;
+use web_drawing::pictures::stage::{View, layers, still};
+use web_platform::animation::wants_motion;
+use web_platform::signals::{on_change, set_if_changed};
+use web_playback::player::reel::{Direction, Source};
+use web_playback::player::{Excerpt, Moment};
+use web_playback::run::lab::Lab;
+
+/// The longest that a caption's events play for.
+const CAPTION_MS: f64 = 4_500.0;
+
+#[derive(Clone, Debug)]
+pub struct Clip {
+    pub run: Arc<Run>,
+    pub picture: PictureText,
+    pub moments: Range<usize>,
+    /// Each stays from its moment until the next one's.
+    pub captions: Vec<(usize, String)>,
+}
+
+/// It plays once it `has_started`, and sets `is_over` at its end. Setting that skips to the end.
+pub fn clip_stage(clip: Clip, has_started: Signal<bool>, is_over: RwSignal<bool>) -> AnyView {
+    let Clip { run, picture, moments, captions } = clip;
+    let (lab, end) = (Lab::of_run(Arc::clone(&run)), Moment(moments.end));
+    let playback = lab.playback;
+    if picture.real_time {
+        lab.set_pacing(Pacing::steady_until(run.len(), &picture));
+    }
+    lab.confine(Excerpt { moments: Moment(moments.start)..end, ..Excerpt::default() });
+    playback.set_picture(Some(picture));
+    playback.seek(if is_over.get_untracked() { end } else { Moment(moments.start) });
+    let captions = StoredValue::new(captions);
+    let told = Memo::new(move |_| captions.read_value().partition_point(|(from, _)| *from <= playback.moment.get().0));
+    Effect::new(move |_| {
+        let (told, captions) = (told.get(), captions.read_value());
+        playback.narration.set(captions.get(told.saturating_sub(1)).map(|(_, text)| text.clone()));
+        if playback.playing.get() {
+            playback.limit_duration(captions.get(told).map_or(end, |(from, _)| Moment(*from).min(end)), CAPTION_MS);
+        }
+    });
+    Effect::new(move |_| {
+        if has_started.get() && !is_over.get_untracked() {
+            untrack(|| if wants_motion() { playback.play_until(end) } else { playback.seek(end) });
+        }
+    });
+    Effect::new(move |_| (playback.moment.get() >= end).then(|| set_if_changed(is_over, true)));
+    on_change(move || is_over.get(), move |is_over| is_over.then(|| playback.seek(end)).unwrap_or_default());
+    let stage = move || {
+        provide_context(Buttonless);
+        untrack(|| stage_or_close_up(lab))
+    };
+    view! { <div class="stage-area">{stage}</div> <Transport playback forking=None/> }.into_any()
+}
+
+impl Clip {
+    /// From just before a round's decision to its harm, or else to its end.
+    #[must_use]
+    pub fn of_outcome(board: &Board, answer: &Answer, outcome: &Outcome, picture: &PictureText) -> Clip {
+        let run = Arc::clone(&outcome.run);
+        let start = run.moment_of_mark(Stop::MARK).unwrap_or(0);
+        let end = outcome.harm.as_ref().map_or(run.len(), |harm| harm.moment);
+        let captions = vec![(start, words::chose(words::YOU, board, answer))];
+        Clip { run, picture: PictureText { step_start: start, ..picture.clone() }, moments: start..end, captions }
+    }
+
+    /// What the stage draws at its end, unless its picture is a close-up.
+    #[must_use]
+    pub fn last_frame(&self) -> Frame {
+        let (picture, illustrate) = (&self.picture, Some(illustrate as Illustrate));
+        let unfolded = picture.partition_in(self.run.end());
+        let direction = Direction { picture, unfolded, terms: Terms::ALL, asking: false, illustrate };
+        Source::new(&self.run).lesson_frame(Moment(self.moments.end), direction)
+    }
+}
+
+/// Its last picture as SVG, for the narrowest phone.
+#[must_use]
+pub fn clip_still(clip: &Clip) -> String {
+    let frame = clip.last_frame();
+    still::picture(layers::STANDARD, &frame, &View::of_width(320.0).without_buttons(), &describe(&frame))
+}
