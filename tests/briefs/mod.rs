@@ -2,6 +2,7 @@
 
 mod exports;
 mod features;
+mod frontier;
 mod hints;
 mod launch;
 mod load;

@@ -76,7 +76,16 @@ fn the_record_tells_the_decision_before_its_appendix() {
     let system = &worked("Click counts");
     let rival = rivals(&own_brief(), system, "").next().unwrap();
     let decision = Some((&rival, "Bills | must <b>add up</b>."));
-    let page = DecisionRecord { title: "T", lead: "L", system, verdicts: &[], decision, answers: &[], link: "x" };
+    let page = DecisionRecord {
+        title: "T",
+        lead: "L",
+        system,
+        verdicts: &[],
+        decision,
+        neighbours: &[],
+        answers: &[],
+        link: "x",
+    };
     let page = page.markdown();
     let (story, _) = page.split_once("## Appendix").unwrap();
     let headings = Vec::from_iter(story.lines().filter_map(|line| line.strip_prefix("## ")));

@@ -160,6 +160,7 @@ fn the_export_covers_every_box() {
         system: &system,
         verdicts: &[],
         decision: None,
+        neighbours: &[],
         answers: &[],
         link: "x",
     }

@@ -77,7 +77,7 @@ pub(super) fn step(step: Step, (peak, speed): (u64, u64)) -> (&'static str, Stri
             "Make a change and attack again, until nothing breaks. One fix may uncover another problem. If you get \
              stuck, select a broken promise and ask for a hint.",
         ),
-        Step::Defend => ("Defend your design", "Every promise is kept, but at a price. Say what you gained and lost."),
+        Step::Defend => ("Defend your design", "Every promise is kept, but there is more than one way to keep them."),
         Step::Adapt => (
             "Meet the surprise",
             "Production is never quite what the brief said. Find out what breaks now, repair it, and attack again. \

@@ -4,6 +4,10 @@ pub(crate) const GROUP: &str = "These two designs differ in one choice.";
 pub(crate) const SEARCHING: &str = "Trying other designs against yours\u{2026}";
 pub(crate) const NONE: &str = "The lab found no choice in this design that has both a gain and a price to show.";
 pub(crate) const ANOTHER_CHOICE: &str = "Compare another choice";
+pub(crate) const PICK: &str = "These designs keep every promise too. Pick one to compare with yours.";
+pub(crate) const OPTIONS: &str = "Compare with";
+pub(crate) const TAKE: &str = "Which do you take?";
+pub(crate) const ADOPT: &str = "Change my design to it";
 pub(crate) const SIDES: [&str; 2] = ["Your design", "The other"];
 pub(crate) const PREDICT: &str = "Predict one gain and one price. Then both designs run.";
 pub(crate) const CLAIMS: [&str; 2] = ["Yours is better in", "Yours is worse in"];
@@ -25,8 +29,21 @@ pub(crate) fn reasons([own, other]: &[String; 2]) -> String {
     format!("Why is \u{201c}{own}\u{201d} worth that here? What would make you switch to \u{201c}{other}\u{201d}?")
 }
 
+pub(crate) fn take(name: &str, is_other: bool) -> String {
+    format!("{} \u{201c}{name}\u{201d}", if is_other { "Take" } else { "Keep" })
+}
+
+pub(crate) fn why(choice: &str) -> String {
+    format!("Why {choice}?")
+}
+
+pub(crate) fn why_setting(subject: &str) -> String {
+    format!("Why this choice of {subject}?")
+}
+
 pub(crate) const PROBLEM: &str = "The problem";
 pub(crate) const DESIGN: &str = "The design";
+pub(crate) const NEIGHBOURS: &str = "Among other designs";
 pub(crate) const CHOICE: &str = "The choice";
 pub(crate) const PRICE: &str = "Its price";
 pub(crate) const EVIDENCE: &str = "The evidence";

@@ -85,18 +85,36 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     assert.deepEqual(await broken(page), []);
 
     await reaches("Defend your design");
-    await reaches("One choice: key in checkout");
-    await press(button(guide, "Yours is better in order"));
+    await reaches("Pick one to compare with yours");
+    const others = page.getByRole("group", { name: "Other designs" });
+    await others.getByText("Choose one to compare with yours").waitFor();
+    await press(others.getByRole("button", { name: /^3 zones:/ }).locator(name === "keyboard" ? ":scope" : "rect"));
+    await others.getByText("keeps writing while a zone is down", { exact: true }).waitFor();
+    await audit(page, "the plot");
+    await press(button(others, "Compare the two"));
+    await reaches("One choice: zones");
+    await press(button(guide, "Yours is better in money"));
     assert.equal(await guide.getByRole("textbox").count(), 0);
-    await press(button(guide, "Yours is worse in durability"));
-    await reaches("The lab measures no difference in durability");
-    await guide.locator("figure:first-child .design-survived").waitFor();
-    await guide.locator("figure:last-child .design-harm").waitFor();
-    await guide.getByRole("textbox").fill("No customer is that busy.");
+    await press(button(guide, "Yours is worse in order"));
+    await reaches("The lab measures no difference in order");
+    await guide.locator("figure:first-child .design-harm").waitFor();
+    await guide.locator("figure:last-child .design-survived").waitFor();
+    await press(button(guide, "Take “3 zones”"));
+    assert.ok(await guide.locator(".model-answer").isHidden(), "the model answer waits for the learner's");
+    await guide.getByRole("textbox").fill("An outage costs more.");
+    await press(guide.locator(".model-answer summary"));
+    await reaches("the design keeps writing while a zone is down. In exchange, it costs $");
     await reaches("Your answer is in its decision record");
+    await press(button(guide, "minimum ISR 3"));
+    await press(button(guide, "Yours is better in availability"));
+    await press(button(guide, "Yours is worse in durability"));
+    await press(button(guide, "Keep “minimum ISR 2”"));
+    await guide.getByRole("textbox").fill("Brokers get restarted.");
     await press(button(page, "State your trade-off"));
-    await page.locator(".canvas-sheet").getByText("No customer is that busy.").waitFor();
-    await page.locator(".canvas-balance").getByText("Pays in throughput.").waitFor();
+    for (const kept of ["An outage costs more.", "Brokers get restarted.", "time to acknowledge"]) {
+      await page.locator(".canvas-sheet").getByText(kept).waitFor();
+    }
+    await page.locator(".canvas-balance").getByText("Pays in durability.").waitFor();
     assert.equal(await page.locator(".course-cell.finished").textContent(), "09");
     await page.reload();
     await reaches("Defend your design");

@@ -1,5 +1,5 @@
-//! The worker: it reads log files ([`files`], [`jobs`]), searches all runs ([`checker`]) and audits clusters
-//! ([`audit`]). Its protocol is in [`message`].
+//! The worker: it reads log files ([`files`], [`jobs`]), searches all runs ([`checker`]), audits clusters
+//! ([`audit`]) and finds a design's [`neighbours`]. Its protocol is in [`message`].
 //!
 //! It is a separate wasm because the codecs are large, and searches need optimising for speed.
 
@@ -9,6 +9,7 @@ mod cleaning;
 mod files;
 mod jobs;
 pub mod message;
+mod neighbours;
 mod sources;
 
 use message::{Asked, Said, Trade};
@@ -26,6 +27,7 @@ pub fn start() {
             Ok(Asked { trade: Trade::Job, request, files: handles }) => jobs::take(&request, &handles),
             Ok(Asked { trade: Trade::Checker, request, .. }) => checker::take(&checker, &request),
             Ok(Asked { trade: Trade::Audit, request, files: handles }) => audit::take(&request, &handles),
+            Ok(Asked { trade: Trade::Neighbours, request, .. }) => neighbours::take(&request),
             // The page is built with this worker: it sends nothing else.
             Err(problem) => say(&Said::Failed(problem.to_string())),
         }

@@ -17,6 +17,8 @@ pub enum Trade {
     Checker,
     /// Answers one [`AuditRequest`].
     Audit,
+    /// Answers one [`NeighbourRequest`].
+    Neighbours,
 }
 
 /// From the page.
@@ -131,4 +133,24 @@ pub struct AuditedTopic {
     pub design: String,
     pub assumed: Vec<String>,
     pub isr: Option<IsrSnapshot>,
+}
+
+/// The brief and the designs as text.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct NeighbourRequest {
+    pub brief: String,
+    pub design: String,
+    /// The design that went into production, which brought the brief's surprise.
+    pub launched: Option<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub enum NeighbourReply {
+    /// A design as text, before its attack.
+    Proposed(String),
+    Attacked {
+        name: String,
+        has_passed: bool,
+    },
+    Done,
 }

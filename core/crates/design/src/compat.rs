@@ -24,7 +24,17 @@ impl DecisionRecord<'_> {
         let DecisionRecord { title, lead, sizing, verdicts, answers, link } = *self;
         let context = Context::new(sizing.workload.clone());
         let system = &System::new(Topology::from_design(&sizing.design, &context), context);
-        crate::topology::DecisionRecord { title, lead, system, verdicts, decision: None, answers, link }.markdown()
+        crate::topology::DecisionRecord {
+            title,
+            lead,
+            system,
+            verdicts,
+            decision: None,
+            neighbours: &[],
+            answers,
+            link,
+        }
+        .markdown()
     }
 }
 

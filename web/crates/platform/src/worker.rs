@@ -15,7 +15,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Event, MessageEvent, Worker, WorkerOptions, WorkerType};
 
 use message::{Asked, Said};
-pub use message::{AuditReply, AuditRequest, AuditResult, Job, JobTold, Made, Trade};
+pub use message::{AuditReply, AuditRequest, AuditResult, Job, JobTold, Made, NeighbourReply, NeighbourRequest, Trade};
 
 #[path = "../../../worker/src/message.rs"]
 mod message;

@@ -11,6 +11,7 @@ use super::address::{OWN, Opened};
 use super::attacking::{Attacking, Target};
 use super::blame::Blaming;
 use super::editing::Editing;
+use super::frontier::Frontier;
 use super::library::{DESIGN, Library, SURPRISED};
 use super::panels::Tab;
 use super::placement::raise_design;
@@ -45,6 +46,7 @@ pub(super) struct Board {
     pub attacking: Attacking,
     pub blaming: Blaming,
     pub rivals: Rivals,
+    pub frontier: Frontier,
     /// Whether the last attack was on the design as it is now.
     pub is_current: Memo<bool>,
     /// Whether it was on the same boxes and connections, so that its findings still point at the right ones.
@@ -159,6 +161,7 @@ impl Board {
             attacking,
             blaming: Blaming::default(),
             rivals: Rivals::default(),
+            frontier: Frontier::default(),
             is_current: Memo::new(move |_| attacking.target.get() == Some(target())),
             has_same_structure: Memo::new(move |_| {
                 attacking.target.get().is_some_and(|target| structure(&target.system) == structure(&system.get()))

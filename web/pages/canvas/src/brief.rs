@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 
 use super::address::{OWN, slugs};
 use super::board::Board;
+use super::frontier::Neighbourhood;
 use super::gallery::Gallery;
 use super::gauges::Gauges;
 use super::library::Designs;
@@ -49,6 +50,7 @@ pub(super) fn BriefColumn(board: Board) -> impl IntoView {
             <div class="canvas-verdicts">
                 <Gauges board/>
                 <p class="canvas-status" id="canvas-status" role="status" tabindex="-1">{move || status(board)}</p>
+                <Neighbourhood board/>
                 <Promises board/>
                 <BackupNote/>
             </div>

@@ -13,6 +13,7 @@ mod board;
 mod brief;
 mod diagram;
 mod editing;
+mod frontier;
 mod gallery;
 mod gauges;
 mod guide;

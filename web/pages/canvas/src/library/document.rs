@@ -48,6 +48,12 @@ impl Board {
         }
     }
 
+    /// Every answer whose field starts like this, by the rest of its field. Reactive.
+    pub(crate) fn written_under(self, prefix: &str) -> Vec<(String, String)> {
+        let design = if self.is_pasted() { self.pasted.answers.get() } else { self.library.design.get() };
+        design.fields().filter_map(|(field, text)| Some((field.strip_prefix(prefix)?.into(), text.into()))).collect()
+    }
+
     pub(crate) fn write(self, field: &str, text: &str) {
         match untrack(|| self.is_pasted()) {
             true => self.pasted.answers.write().set(field, text),

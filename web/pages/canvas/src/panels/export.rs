@@ -24,7 +24,7 @@ pub(super) fn Export(board: Board) -> impl IntoView {
         Project { title, lead, system, verdicts: &board.attacking.verdicts() }.files()
     });
     let statement = Statement::new(board);
-    let record = markdown(board, statement, use_record(board).1);
+    let record = markdown(board, statement, use_record(board, statement).1);
     let (title, status) = (Memo::new(move |_| board.exported_heading()[0].clone()), RwSignal::new(None));
     let save = move || {
         let project = files.get().into_iter().map(|file| (file.name, file.text));

@@ -21,7 +21,7 @@ pub(super) const PRINTED_WIDTH_PX: f64 = 960.0;
 pub(super) type Answers = Memo<Vec<(String, String)>>;
 
 /// The trade-offs with their model answers, and the learner's answers. There are none until the attack has ended.
-pub(super) fn use_record(board: Board) -> (Memo<Vec<(TradeOff, String)>>, Answers) {
+pub(super) fn use_record(board: Board, statement: Statement) -> (Memo<Vec<(TradeOff, String)>>, Answers) {
     board.keep_attacking();
     let questions = Memo::new(move |_| {
         let is_answered = |knob| untrack(|| !board.written(&stored_as(knob)).trim().is_empty());
@@ -30,7 +30,7 @@ pub(super) fn use_record(board: Board) -> (Memo<Vec<(TradeOff, String)>>, Answer
     });
     let answers = Memo::new(move |_| {
         let written = questions.get().into_iter().map(|(asked, _)| (asked.question.clone(), answer_to(board, &asked)));
-        written.filter(|(_, answer)| !answer.trim().is_empty()).collect()
+        statement.other_defences().into_iter().chain(written.filter(|(_, answer)| !answer.trim().is_empty())).collect()
     });
     (questions, answers)
 }
@@ -38,7 +38,7 @@ pub(super) fn use_record(board: Board) -> (Memo<Vec<(TradeOff, String)>>, Answer
 #[component]
 pub(super) fn Record(board: Board) -> impl IntoView {
     let statement = Statement::new(board);
-    let (questions, answers) = use_record(board);
+    let (questions, answers) = use_record(board, statement);
     let (brief, mine) = (board.opened.get_value().brief, board.system.get_untracked());
     let references = brief.references.iter().map(|example| Rival::of(&brief, example));
     let other = references.max_by_key(|rival| mine.with_topology(rival.design.clone()).differences(&mine).len());
@@ -94,10 +94,10 @@ pub(super) fn markdown(board: Board, statement: Statement, answers: Answers) -> 
     Signal::derive(move || {
         let [title, lead] = &board.exported_heading();
         let (system, verdicts) = (&board.system.get(), &board.attacking.verdicts());
-        let (rival, reasons) = (statement.rival(), statement.reasons());
+        let (rival, reasons) = (statement.rival(), statement.reasons_for_own());
         let decision = rival.as_deref().map(|rival| (rival, reasons.as_str()));
-        DecisionRecord { title, lead, system, verdicts, decision, answers: &answers.get(), link: &board.link() }
-            .markdown()
+        let (neighbours, answers, link) = (&board.neighbours(), &answers.get(), &board.link());
+        DecisionRecord { title, lead, system, verdicts, decision, neighbours, answers, link }.markdown()
     })
 }
 

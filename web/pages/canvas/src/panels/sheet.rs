@@ -7,7 +7,7 @@ use super::record::{Answers, PRINTED_WIDTH_PX};
 use crate::board::Board;
 use crate::promises::mark;
 use crate::trade_off::{CLAIMS, Statement, words as headings};
-use crate::{diagram, words};
+use crate::{diagram, frontier, words};
 
 #[component]
 pub(super) fn Sheet(board: Board, statement: Statement, answers: Answers) -> impl IntoView {
@@ -30,6 +30,8 @@ pub(super) fn Sheet(board: Board, statement: Statement, answers: Answers) -> imp
             <h3>{headings::DESIGN}</h3>
             <div inner_html=move || diagram::svg(&board.system.get(), PRINTED_WIDTH_PX)></div>
             <p>{move || board.system.get().cost_in_words()}</p>
+            <h3 hidden=move || board.neighbours().is_empty()>{headings::NEIGHBOURS}</h3>
+            {frontier::plot(board, None)}
             {move || rival().map(|rival| decision(&rival, statement))}
             <h3>{headings::EVIDENCE}</h3>
             {move || rival().map(|rival| rival.evidence().map(|says| view! { <p>{says}</p> }).collect_view())}
@@ -58,7 +60,7 @@ fn decision(rival: &Rival, statement: Statement) -> AnyView {
     view! {
         <h3>{headings::CHOICE}</h3>
         <p>{rival.summary()}</p>
-        <blockquote>{move || statement.reasons()}</blockquote>
+        <blockquote>{move || statement.reasons_for_own()}</blockquote>
         <h3>{headings::PRICE}</h3>
         <table class="canvas-balance">
             <thead><tr>{headings::HEADINGS.map(|it| view! { <th scope="col">{it}</th> })}</tr></thead>

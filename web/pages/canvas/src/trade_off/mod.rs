@@ -1,5 +1,7 @@
-//! The trade-off: the learner predicts what one choice buys and costs, watches both designs run, and gives reasons.
+//! The trade-off: the learner picks another design, predicts what theirs buys and costs, watches both run, and defends
+//! one. A design without a neighbour to trade with is compared with one that differs in a single setting.
 
+mod defence;
 mod duel;
 mod view;
 #[path = "../../../../content/trade_off.rs"]
@@ -9,21 +11,65 @@ use std::cmp::Ordering;
 use std::sync::Arc;
 use std::task::Poll;
 
-use kafka_lab_design::topology::{Aspect, Rival, RivalSearch, System};
+use kafka_lab_design::topology::{Aspect, Neighbour, Rival, RivalSearch, System};
 use leptos::prelude::*;
 
 use super::attacking::SEARCHED;
 use super::board::Board;
 use web_platform::slices::Slices;
 
-/// A number that is no longer read, the rival's question and the two aspects, a line each.
-const STORED_AS: &str = "answer.trade-off";
 pub(crate) const CLAIMS: [Ordering; 2] = [Ordering::Greater, Ordering::Less];
+
+/// A number that is no longer read, the rival's question and the two aspects, a line each.
+const SETTING_PREDICTION: &str = "answer.trade-off";
+/// The same for a neighbour.
+const NEIGHBOUR_PREDICTION: &str = "answer.prediction";
+/// The name of the neighbour that the learner has picked.
+const PICKED: &str = "answer.neighbour";
+
+/// What the design is compared with.
+#[derive(Clone, PartialEq)]
+enum Subject {
+    Setting,
+    Neighbour(Neighbour),
+}
+
+impl Subject {
+    /// `None` until the design's own attack has ended, and the search for its neighbours if that decides.
+    fn of(board: Board) -> Option<Subject> {
+        board.score()?;
+        let (trade_offs, picked) = (board.trade_offs(), board.written(PICKED));
+        if let Some(neighbour) = trade_offs.iter().find(|it| it.name == picked) {
+            return Some(Subject::Neighbour(neighbour.clone()));
+        } else if picked.is_empty() && !board.written(SETTING_PREDICTION).is_empty() {
+            return Some(Subject::Setting);
+        }
+        let first = trade_offs.into_iter().next().map(Subject::Neighbour);
+        first.or((!board.is_seeking_neighbours()).then_some(Subject::Setting))
+    }
+}
+
+impl Board {
+    fn trade_offs(self) -> Vec<Neighbour> {
+        self.neighbours().into_iter().filter(Neighbour::is_trade_off).collect()
+    }
+
+    pub(super) fn compare_with(self, neighbour: &Neighbour) {
+        self.write(PICKED, &neighbour.name);
+    }
+
+    /// Makes it the learner's design. Undo takes that back.
+    pub(super) fn adopt(self, neighbour: &Neighbour) {
+        self.change(neighbour.system.topology.clone());
+        self.write(PICKED, &neighbour.instead_of);
+        self.attack_in_view();
+    }
+}
 
 /// The search for the current design's rivals, which the guide and the panels share.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Rivals {
-    search: StoredValue<Option<(Arc<System>, RivalSearch)>>,
+    search: StoredValue<Option<(Arc<System>, Subject, RivalSearch)>>,
     /// The one that is shown comes last.
     found: RwSignal<Vec<Arc<Rival>>>,
     is_ready: RwSignal<bool>,
@@ -35,7 +81,7 @@ impl Rivals {
     fn find_next(self) {
         self.is_ready.set(false);
         self.slices.run(move || {
-            let work = |(_, search): &mut (_, RivalSearch)| SEARCHED.with_borrow_mut(|cache| search.work(cache));
+            let work = |(.., search): &mut (_, _, RivalSearch)| SEARCHED.with_borrow_mut(|cache| search.work(cache));
             let Some(Poll::Ready(rival)) = self.search.write_value().as_mut().map(work) else { return true };
             self.found.update(|found| {
                 let next = rival.map(Arc::new).or_else(|| (!found.is_empty()).then(|| found.remove(0)));
@@ -51,27 +97,42 @@ impl Rivals {
 #[derive(Clone, Copy)]
 pub(super) struct Statement {
     board: Board,
+    subject: Memo<Option<Subject>>,
     /// By claim.
     aspects: Memo<[Option<Aspect>; 2]>,
 }
 
+fn prediction_field(subject: Option<&Subject>) -> &'static str {
+    if matches!(subject, Some(Subject::Neighbour(_))) { NEIGHBOUR_PREDICTION } else { SETTING_PREDICTION }
+}
+
 impl Statement {
-    /// It searches once the design's own attack has ended.
     pub(super) fn new(board: Board) -> Statement {
-        let line = move |index| board.written(STORED_AS).lines().nth(index).unwrap_or_default().to_owned();
-        let rivals = board.rivals;
+        let (rivals, subject) = (board.rivals, Memo::new(move |_| Subject::of(board)));
+        let line = move |index| {
+            let prediction = board.written(prediction_field(subject.read().as_ref()));
+            prediction.lines().nth(index).unwrap_or_default().to_owned()
+        };
         Effect::new(move |_| {
-            let system = board.system.get();
-            if rivals.search.read_value().as_ref().is_some_and(|(searched, _)| *searched == system) {
+            let (system, subject) = (board.system.get(), subject.get());
+            let is_same = |(searched, sought, _): &(_, Subject, _)| {
+                *searched == system && subject.as_ref().is_none_or(|it| it == sought)
+            };
+            if rivals.search.read_value().as_ref().is_some_and(is_same) {
                 return;
             }
             rivals.slices.stop();
             rivals.search.set_value(None);
             rivals.found.set(Vec::new());
             rivals.is_ready.set(false);
-            if board.score().is_some() {
-                let search = untrack(|| RivalSearch::new(Arc::clone(&system), board.promises.get(), line(1)));
-                rivals.search.set_value(Some((system, search)));
+            if let Some(subject) = subject {
+                let search = match &subject {
+                    Subject::Neighbour(neighbour) => RivalSearch::against(Arc::clone(&system), neighbour),
+                    Subject::Setting => {
+                        untrack(|| RivalSearch::new(Arc::clone(&system), board.promises.get(), line(1)))
+                    }
+                };
+                rivals.search.set_value(Some((system, subject, search)));
                 rivals.find_next();
             }
         });
@@ -79,7 +140,17 @@ impl Statement {
             let is_current = rivals.found.read().last().is_some_and(|rival| rival.question() == line(1));
             [2, 3].map(|index| Aspect::ALL.into_iter().find(|it| is_current && it.word() == line(index)))
         });
-        Statement { board, aspects }
+        Statement { board, subject, aspects }
+    }
+
+    fn neighbour(self) -> Option<Neighbour> {
+        let Subject::Neighbour(neighbour) = self.subject.get()? else { return None };
+        Some(neighbour)
+    }
+
+    /// Until the learner picks a neighbour, only the exported record has a comparison, with the first.
+    fn awaits_pick(self) -> bool {
+        self.neighbour().is_some_and(|it| it.name != self.board.written(PICKED))
     }
 
     pub(super) fn is_ready(self) -> bool {
@@ -94,18 +165,10 @@ impl Statement {
         self.aspects.get().iter().all(Option::is_some)
     }
 
-    /// They go with their kind of choice, so they outlive a change to its value.
-    fn reasons_field(self) -> String {
-        format!("answer.choice.{}", self.rival().map_or("", |rival| rival.subject))
-    }
-
-    pub(super) fn reasons(self) -> String {
-        self.board.written(&self.reasons_field())
-    }
-
     fn predict(self, aspects: [Option<Aspect>; 2]) {
         let Some(rival) = untrack(|| self.rival()) else { return };
         let aspects = aspects.map(|it| it.map_or("", Aspect::word)).join("\n");
-        self.board.write(STORED_AS, &format!("0\n{}\n{aspects}", rival.question()));
+        let field = prediction_field(self.subject.read_untracked().as_ref());
+        self.board.write(field, &format!("0\n{}\n{aspects}", rival.question()));
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab_design::topology::{Aspect, Rival};
+use kafka_lab_design::topology::{Aspect, Neighbour, Rival};
 use leptos::html::Div;
 use leptos::prelude::*;
 
@@ -26,6 +26,7 @@ impl Statement {
             },
         );
         let status = move || match (self.is_ready(), self.rival()) {
+            _ if self.awaits_pick() => words::PICK.to_owned(),
             (false, _) => words::SEARCHING.to_owned(),
             (true, None) => words::NONE.to_owned(),
             (true, Some(rival)) => words::heading(&rival.choice),
@@ -33,6 +34,15 @@ impl Statement {
         let can_go_on = move || self.is_ready() && self.rival().is_some();
         let next =
             guarded_button("canvas-link", words::ANOTHER_CHOICE, can_go_on, move || self.board.rivals.find_next());
+        let trade_offs = Memo::new(move |_| self.board.trade_offs());
+        let option = move |neighbour: Neighbour| {
+            let (label, shown) = (neighbour.name.clone(), Some(neighbour.clone()));
+            let is_picked = move || (!self.awaits_pick() && self.neighbour() == shown).to_string();
+            view! {
+                <button class="button" type="button" aria-pressed=is_picked
+                    on:click=move |_| self.board.compare_with(&neighbour)>{label}</button>
+            }
+        };
         let body = move |(rival, has_predicted): (Arc<Rival>, bool)| {
             let beside = if has_predicted { self.outcome(&rival) } else { self.prediction() };
             view! { <div class="rival-body">{duel::runs(&rival, has_predicted)} {beside}</div> }
@@ -40,8 +50,14 @@ impl Statement {
         view! {
             <div class="canvas-rival" role="group" aria-label=words::GROUP tabindex="-1" node_ref=group
                 on:click:capture=move |_| has_pressed.set_value(true)>
-                <div class="rival-head"><b role="status">{move || status()}</b> {next}</div>
-                <For each=move || self.rival().map(|it| (it, has_predicted.get()))
+                <div class="rival-head">
+                    <b role="status">{move || status()}</b> <span hidden=move || self.neighbour().is_some()>{next}</span>
+                </div>
+                <div class="rival-options" role="group" aria-label=words::OPTIONS
+                    hidden=move || trade_offs.read().is_empty()>
+                    <For each=move || trade_offs.get() key=|it| it.name.clone() children=option/>
+                </div>
+                <For each=move || self.rival().filter(|_| !self.awaits_pick()).map(|it| (it, has_predicted.get()))
                     key=|(rival, has_predicted)| (rival.question(), *has_predicted) children=body/>
             </div>
         }
@@ -70,7 +86,6 @@ impl Statement {
     fn outcome(self, rival: &Rival) -> AnyView {
         let claims = [0, 1].map(|claim| self.aspects.get_untracked()[claim].and_then(|it| verdict(rival, claim, it)));
         let has_more = CLAIMS.iter().any(|claim| rival.highlights(*claim).count() > 1);
-        let write = move |event| self.board.write(&self.reasons_field(), &event_target_value(&event));
         view! {
             <div class="rival-outcome">
                 {claims}
@@ -80,10 +95,7 @@ impl Statement {
                         {words::PREDICT_AGAIN}
                     </button>
                 </p>
-                <label>
-                    {words::reasons(&rival.values)}
-                    <textarea rows="3" prop:value=move || self.reasons() on:input=write></textarea>
-                </label>
+                {self.defence(rival)}
             </div>
         }
         .into_any()

@@ -3,9 +3,9 @@
 use std::cmp::Ordering;
 
 use super::markdown::{bullets, page, plain};
-use crate::design::units::dollars;
+use crate::design::units::{dollars, time};
 use crate::design::{Promise, Verdict};
-use crate::topology::{NodeKind, Parameter, Rival, Setting, System};
+use crate::topology::{Neighbour, NodeKind, Parameter, Rival, Setting, Standing, System};
 use crate::words::count;
 
 #[derive(Clone, Copy, Debug)]
@@ -16,6 +16,8 @@ pub struct DecisionRecord<'a> {
     pub verdicts: &'a [(Promise, Verdict)],
     /// The choice that it defends, and the author's reasons.
     pub decision: Option<(&'a Rival, &'a str)>,
+    /// Other designs that keep every promise.
+    pub neighbours: &'a [Neighbour],
     /// Other questions, and the author's answers.
     pub answers: &'a [(String, String)],
     /// The address that opens the design.
@@ -44,6 +46,7 @@ impl DecisionRecord<'_> {
         let sections = [
             ("The problem", vec![plain(self.lead), plain(&self.system.traffic_in_words())]),
             ("The design", vec![self.diagram(), plain(&self.system.cost_in_words()), link]),
+            ("Among other designs", self.plot().into_iter().flatten().collect()),
             ("The choice", choice.collect()),
             ("Its price", Vec::from_iter(self.decision.map(|(rival, _)| balance(rival)))),
             (
@@ -56,6 +59,32 @@ impl DecisionRecord<'_> {
             ("Appendix: the design as text", vec![format!("```ini\n{topology}```")]),
         ];
         format!("# Decision record: {}\n{}", plain(self.title), page(sections))
+    }
+
+    /// A Mermaid chart, whose axes run from 0 to 1, and the figures behind it.
+    fn plot(&self) -> Option<[String; 2]> {
+        let own = Standing::of(self.system).filter(|_| !self.neighbours.is_empty())?;
+        let others = self.neighbours.iter().map(|it| (it.name.as_str(), it.standing));
+        let all = Vec::from_iter([("this design", own)].into_iter().chain(others));
+        let (cost, latency_ms) = (all.iter().map(|it| it.1.cost).max()?, all.iter().map(|it| it.1.latency_ms).max()?);
+        let point = |(name, standing): &(&str, Standing)| {
+            let [x, y] =
+                [(standing.cost, cost), (standing.latency_ms, latency_ms)].map(|(it, most)| 90 * it / most.max(1));
+            format!("  \"{name}\": [0.{x:02}, 0.{y:02}]\n")
+        };
+        let axes = "  x-axis Cheaper --> Dearer\n  y-axis Sooner --> Later\n";
+        let figures = all.iter().map(|(name, it)| {
+            format!(
+                "**{name}:** {} a month, {} to acknowledge, {}.",
+                dollars(it.cost),
+                time(it.latency_ms),
+                it.resilience()
+            )
+        });
+        Some([
+            format!("```mermaid\nquadrantChart\n{axes}{}```", String::from_iter(all.iter().map(point))),
+            bullets(figures),
+        ])
     }
 
     fn diagram(&self) -> String {

@@ -100,6 +100,9 @@ fn question(choice: &str, [own, other]: &[String; 2]) -> String {
 }
 
 impl Rival {
+    /// The subject of a comparison with a [`Neighbour`](super::Neighbour).
+    pub const NEIGHBOUR: &'static str = "neighbour";
+
     #[must_use]
     pub fn question(&self) -> String {
         question(&self.choice, &self.values)

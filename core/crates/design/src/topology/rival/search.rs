@@ -7,8 +7,8 @@ use std::task::Poll;
 
 use super::choice::Choice;
 use super::{Aspect, Comparison, Rival, question, readings};
-use crate::design::{Check, Knob, Outcome, Promise};
-use crate::topology::{Attack, AttackCache, Duel, Finding, Setting, System};
+use crate::design::{Check, Knob, Outage, Outcome, Promise};
+use crate::topology::{Attack, AttackCache, Duel, Finding, Neighbour, Setting, Standing, System};
 
 /// How many other designs are attacked for one kind of choice.
 const ATTEMPTS_MAX: usize = 3;
@@ -29,7 +29,9 @@ pub struct RivalSearch {
 
 #[derive(Debug)]
 struct Evaluation {
-    choice: Choice,
+    subject: &'static str,
+    title: String,
+    values: [String; 2],
     systems: [Arc<System>; 2],
     readings: Vec<Comparison>,
     checks: Vec<Check>,
@@ -46,6 +48,27 @@ impl RivalSearch {
         choices.sort_by_cached_key(|it| question(&it.title, &it.values) != saved_question);
         let (evaluation, attempts, deferred) = Default::default();
         RivalSearch { system, promises, saved_question, choices: choices.into(), evaluation, attempts, deferred }
+    }
+
+    /// Only yields the comparison with this trade-off. Both keep every promise, so those aren't attacked again.
+    #[must_use]
+    pub fn against(system: Arc<System>, neighbour: &Neighbour) -> RivalSearch {
+        let systems = [Arc::clone(&system), Arc::clone(&neighbour.system)];
+        let standings = systems.iter().filter_map(|it| Standing::of(it));
+        let least = |figure: fn(Standing) -> u64| standings.clone().map(figure).min().unwrap_or(0);
+        let mut checks = Vec::from([Outage::Zone, Outage::Broker].map(|down| Check::Available { down }));
+        checks.push(Check::Latency { ms: least(|it| it.latency_ms) as u32 });
+        if neighbour.differences.iter().any(|it| it.aspect == Aspect::Durability) {
+            checks.extend([1, 2].map(|failures| Check::Durable { failures }));
+        }
+        let title = Vec::from_iter(neighbour.knobs.iter().map(|knob| knob.name())).join(" and ");
+        let values = [neighbour.instead_of.clone(), neighbour.name.clone()];
+        let (saved_question, readings) =
+            (question(&title, &values), readings::differences([&systems[0], &systems[1]], None));
+        let (subject, findings) = (Rival::NEIGHBOUR, Vec::new());
+        let evaluation = Some(Evaluation { subject, title, values, systems, readings, checks, findings, attack: None });
+        let (promises, choices, attempts, deferred) = Default::default();
+        RivalSearch { system, promises, saved_question, choices, evaluation, attempts, deferred }
     }
 
     /// Works for a few milliseconds. It yields at most one rival for each kind of choice, and then `None`.
@@ -85,7 +108,8 @@ impl RivalSearch {
         let mut checks = Vec::from_iter(self.promises.iter().map(|it| it.check.clone()));
         choice.probes(pair).into_iter().for_each(|it| checks.extend((!checks.contains(&it)).then_some(it)));
         self.attempts.push(choice.subject);
-        Some(Evaluation { choice, systems, readings, checks, findings: Vec::new(), attack: None })
+        let Choice { subject, title, values, .. } = choice;
+        Some(Evaluation { subject, title, values, systems, readings, checks, findings: Vec::new(), attack: None })
     }
 
     /// A trade-off has a gain, a price, and a run that shows one of them.
@@ -116,7 +140,7 @@ impl Evaluation {
 
     /// What runs show comes first, then what is calculated, and then bare verdicts.
     fn conclusion(self, promised: &[Promise]) -> Rival {
-        let Evaluation { choice, systems, readings, checks, findings, .. } = self;
+        let Evaluation { subject, title, values, systems, readings, checks, findings, .. } = self;
         let (mut shown, mut verdicts, mut promises) = (Vec::<Comparison>::new(), Vec::new(), Vec::new());
         let mut show = |aspect, ordering, play: &dyn Fn() -> Option<Duel>| {
             let duel = shown.iter().all(|it| (it.aspect, it.ordering) != (aspect, ordering)).then(play)??;
@@ -141,6 +165,6 @@ impl Evaluation {
             show(Aspect::Throughput, other.cmp(&own), &|| Duel::under_load(&systems, worker));
         }
         let comparisons = [shown, readings, verdicts].concat();
-        Rival { subject: choice.subject, choice: choice.title, values: choice.values, comparisons, promises }
+        Rival { subject, choice: title, values, comparisons, promises }
     }
 }

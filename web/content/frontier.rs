@@ -1,0 +1,32 @@
+//! The words of the canvas's plot of neighbouring designs.
+
+use kafka_lab_design::design::units::{dollars, time};
+use kafka_lab_design::topology::Standing;
+
+pub(super) const GROUP: &str = "Other designs";
+pub(super) const PLOT: &str = "Designs by cost and time to acknowledge";
+pub(super) const SEARCHING: &str = "Looking for other designs that keep them too\u{2026}";
+pub(super) const FAILED: &str = "The search for other designs couldn't run. Reload the page to try again.";
+pub(super) const NONE: &str = "The lab found no design a knob or two away that keeps them too and has something to \
+                               offer. You can still compare yours with one that breaks a promise.";
+pub(super) const CHOOSE: &str =
+    "Other designs keep them too, and none is best at everything. Choose one to compare with yours.";
+pub(super) const YOURS: &str = "yours";
+pub(super) const LATENCY: &str = "time to acknowledge";
+pub(super) const COST: &str = "cost a month";
+pub(super) const LEGEND: &str = "A square keeps writing while a zone is down. A hollow point is still under attack.";
+pub(super) const UNPROVEN: &str = "Its attack is still running.";
+pub(super) const CALCULATED: &str = "Costs and times are calculated.";
+pub(super) const NO_PRICE: &str = "It is no worse in cost, latency or failures survived. The lab doesn't model CPU, \
+                                   which compression and small batches use.";
+pub(super) const COMPARE: &str = "Compare the two";
+pub(super) const ADOPT: &str = "Switch to it";
+
+pub(super) fn is_beaten(name: &str, has_trade_offs: bool) -> String {
+    let others = if has_trade_offs { " The others are trade-offs: choose one to compare with yours." } else { "" };
+    format!("\u{201c}{name}\u{201d} keeps them too, and beats yours at no price that the lab measures.{others}")
+}
+
+pub(super) fn point(name: &str, standing: &Standing) -> String {
+    format!("{name}: {} a month, {}, {}", dollars(standing.cost), time(standing.latency_ms), standing.resilience())
+}

@@ -1,0 +1,109 @@
+//! A design that keeps its promises, among other designs that do. The worker finds and attacks them.
+
+mod layout;
+mod view;
+#[path = "../../../../content/frontier.rs"]
+mod words;
+
+pub(crate) use view::{Neighbourhood, plot};
+
+use std::sync::Arc;
+
+use kafka_lab_design::topology::{Neighbour, System, Topology};
+use leptos::prelude::*;
+use wasm_bindgen::JsValue;
+
+use super::attacking::Target;
+use super::board::Board;
+use web_platform::worker::{LazyWorker, NeighbourReply, NeighbourRequest, Trade};
+
+#[derive(Clone, PartialEq)]
+struct Point {
+    neighbour: Neighbour,
+    has_passed: bool,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Status {
+    #[default]
+    Searching,
+    Done,
+    Failed,
+}
+
+#[derive(Clone, Default)]
+struct Search {
+    target: Option<Target>,
+    points: Vec<Point>,
+    status: Status,
+}
+
+/// A handle that is copied freely.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Frontier(RwSignal<Search>);
+
+impl Board {
+    /// A pasted cluster's verdicts depend on its ISRs, which another design wouldn't have.
+    fn solved_target(self) -> Option<Target> {
+        self.score().filter(|score| score.is_clear && !self.is_pasted())?;
+        self.attacking.target.get()
+    }
+
+    /// `None` unless the design as it is now keeps every promise.
+    fn search(self) -> Option<Search> {
+        let (target, search) = (self.solved_target()?, self.frontier.0.get());
+        Some(if search.target == Some(target) { search } else { Search::default() })
+    }
+
+    pub(super) fn is_seeking_neighbours(self) -> bool {
+        self.search().is_some_and(|search| search.status == Status::Searching)
+    }
+
+    /// Those that have passed their attacks.
+    pub(super) fn neighbours(self) -> Vec<Neighbour> {
+        let points = self.search().into_iter().flat_map(|search| search.points);
+        points.filter(|point| point.has_passed).map(|point| point.neighbour).collect()
+    }
+}
+
+/// Searches again whenever another design has kept every promise.
+fn use_search(board: Board) {
+    let (worker, Frontier(search)) = (LazyWorker::default(), board.frontier);
+    Effect::new(move |_| {
+        let Some(target) = board.solved_target().filter(|it| search.read_untracked().target.as_ref() != Some(it))
+        else {
+            return;
+        };
+        let request = NeighbourRequest {
+            brief: board.opened.read_value().source.clone(),
+            design: target.system.topology.to_string(),
+            launched: target.launched.as_ref().map(|it| it.topology.to_string()),
+        };
+        let own = Arc::clone(&target.system);
+        search.set(Search { target: Some(target), ..Search::default() });
+        worker.stop();
+        worker.ask(Trade::Neighbours, &request, &JsValue::UNDEFINED, move |reply| {
+            search.update(|search| search.take(&own, reply));
+        });
+    });
+    // The worker's memory is given back, but not from inside its own listener.
+    Effect::new(move |_| (search.read().status == Status::Done).then(|| worker.stop()));
+}
+
+impl Search {
+    fn take(&mut self, own: &System, reply: Result<NeighbourReply, String>) {
+        match reply {
+            Ok(NeighbourReply::Proposed(text)) => {
+                let system = Topology::parse(&text, &own.context).ok().map(|it| Arc::new(own.with_topology(it)));
+                let neighbour = system.and_then(|system| Neighbour::new(own, system));
+                self.points.extend(neighbour.map(|neighbour| Point { neighbour, has_passed: false }));
+            }
+            Ok(NeighbourReply::Attacked { name, has_passed }) => {
+                self.points.retain(|point| has_passed || point.neighbour.name != name);
+                self.points.iter_mut().for_each(|point| point.has_passed |= point.neighbour.name == name);
+            }
+            Ok(NeighbourReply::Done) => self.status = Status::Done,
+            Err(_) => self.status = Status::Failed,
+        }
+    }
+}
