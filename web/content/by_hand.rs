@@ -21,6 +21,7 @@ pub const TO_WHY: &str = "One last question";
 pub const HARM: &str = "That did harm.";
 pub const NO_HARM: &str = "No harm done.";
 pub const WHY: &str = "Why?";
+pub const PICK_REASON: &str = "Pick one of the three reasons.";
 pub const RIGHT_REASON: &str = "That's the reason.";
 pub const MYTH: &str = "That's a myth.";
 pub const MYTH_RUN: &str = "This run puts the myth to the test…";
@@ -76,7 +77,7 @@ pub(super) fn caption(board: &Board) -> &'static str {
         Part::HandleWrite => "An acknowledgement is a promise to keep the write.",
         Part::KeepRecord => "These are the closed files. Tap a record to remove it.",
         Part::TruncateTo => "You can't see the leader's log until you have cut.",
-        Part::AssignPartitions => "Tap a row to move a partition into it.",
+        Part::AssignPartitions => "Tap a number in a member's row to give it that partition.",
         _ => "Both numbers are about this producer's id.",
     }
 }
@@ -128,6 +129,10 @@ pub fn action_if_allowed(board: &Board, answer: &Answer) -> String {
 
 pub fn chose(who: &str, board: &Board, answer: &Answer) -> String {
     format!("{who} chose to {}.", action(board, answer))
+}
+
+pub(super) fn then_fails(machine: &str, lost_power: bool) -> String {
+    format!(" Then {machine} {}.", if lost_power { "loses power" } else { "crashes" })
 }
 
 pub fn code_differs(board: &Board, answer: &Answer) -> String {

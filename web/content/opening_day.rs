@@ -1,12 +1,12 @@
 //! The strings of opening day.
 
-use kafka_lab_model::seam::Part;
+use kafka_lab_model::seam::{Part, Question};
 use kafka_lab_parts::rule_owner;
 use kafka_lab_view::words::count;
 use web_platform::progress::Survival;
 
 pub const LEAD: &str = "The shop runs on your code, and you decide the rest. Get it through the day.";
-pub(crate) const LEAD_WITHOUT_PARTS: &str = "Get the shop through the day. Each hour stops for one decision.";
+pub(crate) const LEAD_WITHOUT_PARTS: &str = "Get the shop through the day. Most hours stop for a decision of yours.";
 pub(crate) const LEAD_OF_LINK: &str = "This replays someone's day. Nothing that you do here changes your own parts.";
 pub(crate) const TO_OWN_DAY: &str = "Open your own shop";
 pub(crate) const JUDGING: &str = "Judging the day…";
@@ -80,8 +80,18 @@ pub(crate) fn by_hand(part: Part) -> String {
     format!("{} by hand", web_shop::words::name(part))
 }
 
-pub(crate) fn decides(who: &str) -> String {
-    format!("{who} decides.")
+/// For a part without a board: what it is asked, who decides, and what their result means.
+pub(crate) fn decides(who: &str, question: &Question) -> [String; 2] {
+    let (asked, meaning) = match question {
+        Question::ApplyRecord { balance: Some(balance), amount: Some(amount) } => {
+            (format!("The next record is {amount:+}, for a row that has {balance}."), "That is the new balance.")
+        }
+        Question::SegmentsToDelete { .. } => {
+            ("A file is as old as its newest record.".to_owned(), "That is how many files go.")
+        }
+        _ => (String::new(), ""),
+    };
+    [format!("{asked} {who} decides."), meaning.to_owned()]
 }
 
 pub(crate) fn result(day: Survival, is_shared: bool) -> &'static str {
@@ -96,7 +106,7 @@ pub(crate) fn result(day: Survival, is_shared: bool) -> &'static str {
 /// Who decided for the ten parts.
 pub(crate) fn credit(Survival { by_code, by_hand }: Survival, is_shared: bool) -> String {
     let (whose, rest) = (if is_shared { "their" } else { "your" }, Part::ALL.len() - by_code - by_hand);
-    format!("{by_code} by {whose} code, {by_hand} by hand, {rest} by Kafka")
+    format!("Ten parts: {by_code} by {whose} code, {by_hand} by hand, {rest} by Kafka")
 }
 
 pub(crate) fn totals(records: usize) -> String {

@@ -136,6 +136,7 @@ test("a harmful cut is played to its harm, a myth gets its run, and the decision
   await reason(page, /cut at its high watermark/).click();
   await verdict(page, "That's a myth");
   await page.locator(".stage-caption", { hasText: "its log still has 2 records" }).waitFor();
+  await next(page).click();
   await reason(page, RIGHT_REASON).click();
   await page.getByRole("link", { name: "Continue" }).click();
 

@@ -50,7 +50,7 @@ pub(crate) fn certificate(day: Day) -> AnyView {
     let query = if file.is_empty() { flag(REPLAY) } else { Query(vec![parameter(&file)]) };
     let targets = move || vec![ShareTarget::new(OPENING_DAY, OPENING_DAY, Route::OpeningDay { query: query.clone() })];
     view! {
-        <div class="day-certificate" inner_html=certificate.to_svg()></div>
+        <div class="day-certificate" tabindex="0" role="group" aria-label=OPENING_DAY inner_html=certificate.to_svg()></div>
         <div class="shop-transport">
             <span role="status">{move || has_failed.get().then_some(NOT_SAVED)}</span>
             <button class="button shop-action" type="button" on:click=save>{words::SAVE_PICTURE}</button>
@@ -77,7 +77,7 @@ pub(crate) fn next_steps(day: Day) -> AnyView {
     let onward = view! { <a class="button primary" href=href(&canvas)>{words::TO_CANVAS}</a> };
     let again = move |_| day.open_chapter(0);
     view! {
-        <p class="day-result" role="status">{words::result(day.survival(), day.is_shared())}": "
+        <p class="day-result" role="status">{words::result(day.survival(), day.is_shared())}". "
             {words::credit(day.survival(), day.is_shared())}"."</p>
         <p class="day-actions">
             {is_reachable(&canvas).then_some(onward)}

@@ -1,7 +1,6 @@
 //! The open chapter, in its three acts: the trouble, the decision, and what comes of it.
 
 use kafka_lab_model::seam::Part;
-use kafka_lab_parts::describe;
 use kafka_lab_parts::round::{Stop, has_round, with_names};
 use leptos::prelude::*;
 
@@ -55,10 +54,11 @@ fn choice(day: Day, stop: &Stop) -> AnyView {
 fn shown_call(day: Day, judged: &Judged, stop: &Stop) -> AnyView {
     let part = stop.board.part();
     let who = capitalised(day.lineup.read().label(part));
+    let [asked, meaning] = words::decides(&who, stop.board.question());
     let said = match has_round(part) {
         true => view! { <p>{by_hand::words::chose(&who, &stop.board, &day.answer.read())}</p> }.into_any(),
         false => view! {
-            <p>{words::decides(&who)}" "{with_code(&result_of(&stop.calls[0]))}" "{with_code(describe(part).result)}</p>
+            <p>{asked}" "{with_code(&result_of(&stop.calls[0]))}" "{meaning}</p>
             <details><summary>{words::CALL}</summary>{decision(&judged.judgement.run, &stop.calls[0])}</details>
         }
         .into_any(),

@@ -80,6 +80,8 @@ pub struct Turn {
 #[derive(Clone, Debug)]
 pub struct Outcome {
     pub run: Arc<Run>,
+    /// The moment of the decision.
+    pub decided: usize,
     pub harm: Option<Harm>,
 }
 
@@ -106,7 +108,7 @@ impl Turn {
     fn play_ending(&self, answer: &Answer, ending: &str) -> Outcome {
         let run = play(&format!("{}{ending}", self.situation.opening), self.stop.hand(answer));
         let harm = Harm::of_cut_run(&run).or_else(|| Harm::of_promise(&run, self.stop.board.part()));
-        Outcome { run: Arc::new(run), harm }
+        Outcome { run: Arc::new(run), decided: self.stop.moment, harm }
     }
 }
 

@@ -73,6 +73,16 @@ fn always_giving_the_same_answer_fails() {
 }
 
 #[test]
+fn a_cut_that_keeps_more_than_kafkas_does_harm() {
+    for turn in seeds(3).flat_map(|seed| draw(Part::TruncateTo, seed)) {
+        let board = &turn.stop.board;
+        for cut in board.kafka_answer().0[0] + 1..=*board.fields()[0].end() {
+            assert!(is_harmful(&turn, &Answer(vec![cut])), "{cut} after:\n{}", turn.opening());
+        }
+    }
+}
+
+#[test]
 fn seeds_bring_new_decisions() {
     for part in parts() {
         let openings = |seed| draw(part, seed).iter().map(|turn| turn.opening().to_owned()).collect::<Vec<_>>();
@@ -88,7 +98,7 @@ fn every_verdict_agrees_with_a_second_reading_of_its_run() {
         for turn in draw(part, seed) {
             let board = &turn.stop.board;
             for answer in answers(board, seed) {
-                let Outcome { run, harm } = turn.play(&answer);
+                let Outcome { run, harm, .. } = turn.play(&answer);
                 let context = format!("{answer:?} to {:?}: {harm:?}\n{}", board.question(), turn.opening());
                 assert!(!run.is_cut(), "{context}");
                 assert_eq!(board.answer_of(&board.values(&answer)), answer);

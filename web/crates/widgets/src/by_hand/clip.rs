@@ -4,7 +4,9 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_content::picture::{Pacing, PictureText};
+use kafka_lab_model::ids::Endpoint;
 use kafka_lab_parts::round::{Answer, Board, Outcome, Stop};
+use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::frame::{Frame, Terms};
 use kafka_lab_view::ideas::{Illustrate, illustrate};
@@ -75,7 +77,14 @@ impl Clip {
         let run = Arc::clone(&outcome.run);
         let start = run.moment_of_mark(Stop::MARK).unwrap_or(0);
         let end = outcome.harm.as_ref().map_or(run.len(), |harm| harm.moment);
-        let captions = vec![(start, words::chose(words::YOU, board, answer))];
+        let chosen = words::chose(words::YOU, board, answer);
+        let crash = (outcome.decided..end).find_map(|moment| match run.events().get(moment)?.kind {
+            EventKind::Crashed { at: Endpoint::Broker(id), lost_power, .. } => {
+                Some((moment, chosen.clone() + &words::then_fails(&format!("broker {id}"), lost_power)))
+            }
+            _ => None,
+        });
+        let captions = [(start, chosen)].into_iter().chain(crash).collect();
         Clip { run, picture: PictureText { step_start: start, ..picture.clone() }, moments: start..end, captions }
     }
 

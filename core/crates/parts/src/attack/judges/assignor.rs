@@ -239,7 +239,9 @@ impl Group {
                 let (needless, lost) = (count(lost.min(gained), "partition"), count(lost, "partition"));
                 return Some((
                     STICKY,
-                    format!("Consumer {id} gave up {lost} and was given {gained}, so {needless} paused for nothing."),
+                    format!(
+                        "Consumer {id} gave up {lost} and got {gained}, so at least {needless} paused for nothing."
+                    ),
                 ));
             }
             (member.share_before, member.kept) = (member.owned.len(), member.owned.clone());

@@ -94,9 +94,7 @@ pub(super) fn batches(random: &mut Random) -> Vec<Situation> {
 fn idempotent_producer(random: &mut Random) -> Draft {
     let setup = "cluster brokers=1\nproducer p1 request.timeout.ms=500\nwait 200";
     let mut draft = Draft::new(random, setup);
-    for _ in 0..random.between(1, 3) {
-        draft.write("p1", 1);
-    }
+    draft.write_singly("p1", random.between(1, 3));
     draft
 }
 
@@ -120,9 +118,6 @@ fn zombie(random: &mut Random) -> Situation {
         transaction.partition.verification.enable=false";
     let mut draft = Draft::new(random, setup);
     draft.then(start("p3")).write("p3", 1).then("hold p3-1").write("p3", 1);
-    draft.then(start("p4"));
-    for _ in 0..random.between(1, 2) {
-        draft.write("p4", 1);
-    }
+    draft.then(start("p4")).write_singly("p4", random.between(1, 2));
     draft.decide("release p3-1\nwait 100").finish(&[], "transaction p4 commit\nwait 1s")
 }

@@ -78,6 +78,10 @@ impl Draft {
         self.then("wait 100")
     }
 
+    fn write_singly(&mut self, producer: &str, records: i64) -> &mut Draft {
+        (0..records).fold(self, |draft, _| draft.write(producer, 1))
+    }
+
     /// These lines lead to the deciding call.
     fn decide(&mut self, lines: impl Display) -> &mut Draft {
         self.then(format_args!("mark {}\n{lines}", Stop::MARK))

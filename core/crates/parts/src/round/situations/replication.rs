@@ -33,7 +33,7 @@ fn restart(broker: i64) -> String {
     format!("wait 9000\nstart {broker}\n{UNTIL_UNFENCED}")
 }
 
-/// Each has a different right answer.
+/// Each has a different right answer, and the first two also differ in its distance from the log's end.
 pub(super) fn commits(random: &mut Random) -> Vec<Situation> {
     let [first, second, third] = random.shuffled([2, 3, 4]);
     vec![uneven_followers(random, first), follower_out_of_sync(random, second), slow_follower(random, third)]
@@ -56,7 +56,7 @@ fn follower_out_of_sync(random: &mut Random, committed: i64) -> Situation {
     let new = random.between(1, (committed - 1).min(2));
     draft.write("p1", committed - new).then(format!("freeze {dropped}\nfence {dropped}\nwait 100"));
     draft.then(format!("hold {in_sync}-{leader}")).write("p1", new);
-    draft.then(format!("hold {leader}-{in_sync}")).write("p1", random.between(1, 2));
+    draft.then(format!("hold {leader}-{in_sync}")).write("p1", 1);
     draft.decide(format!("release {in_sync}-{leader}\nwait 60"));
     draft.finish(&[], format!("{SETTLE}\n{}\n{SETTLE}", crash(leader)))
 }
@@ -137,7 +137,7 @@ fn leader_only_write(random: &mut Random) -> Situation {
     draft.then(format!("hold {leader}-{slow}")).decide("").write("p2", 1).finish(&[], SETTLE)
 }
 
-/// No one cut is harmless in all three.
+/// No one cut is harmless in all three. Each record is a batch, because a cut inside a batch takes all of it.
 pub(super) fn cuts(random: &mut Random) -> Vec<Situation> {
     let [first, second, third] = random.shuffled([2, 3, 4]);
     vec![follower_ahead(random, first), no_reply_yet(random, second), former_leader(random, third)]
@@ -147,9 +147,7 @@ pub(super) fn cuts(random: &mut Random) -> Vec<Situation> {
 /// reach the next leader.
 fn late_watermark(random: &mut Random, acknowledged: i64, extra: i64) -> (Draft, Replicas) {
     let (mut draft, replicas @ [leader, next, follower]) = cluster(random, 1, "all");
-    let late = random.between(1, (acknowledged - 1).min(2));
-    draft.write("p1", acknowledged - late).then(SETTLE).then(format!("hold {next}-{leader}"));
-    draft.write("p1", late);
+    draft.write_singly("p1", acknowledged - 1).then(SETTLE).then(format!("hold {next}-{leader}")).write("p1", 1);
     if extra > 0 {
         draft.then(format!("producer p2 {NO_RETRIES}\nwait 60")).write("p2", extra);
     }
@@ -159,8 +157,7 @@ fn late_watermark(random: &mut Random, acknowledged: i64, extra: i64) -> (Draft,
 }
 
 fn follower_ahead(random: &mut Random, acknowledged: i64) -> Situation {
-    let extra = random.between(1, 2);
-    let (mut draft, [leader, next, follower]) = late_watermark(random, acknowledged, extra);
+    let (mut draft, [leader, next, follower]) = late_watermark(random, acknowledged, 1);
     let (up, down) = (format!("{follower}-{next}"), format!("{next}-{follower}"));
     draft.then(crash(leader)).decide(format!("release {up}\nwait 30\nhold {up}\nrelease {down}\nwait 30"));
     draft.finish(&[format!("{}\n{SETTLE}", crash(next))], format!("release {up}\n{SETTLE}"))
@@ -172,11 +169,10 @@ fn no_reply_yet(random: &mut Random, acknowledged: i64) -> Situation {
     draft.decide(crash(leader)).finish(&[], format!("{}\n{SETTLE}", crash(next)))
 }
 
-/// It comes back with records that nobody copied, and the new leader has written its own at those offsets.
+/// It comes back with a record that nobody copied, and the new leader has written its own at that offset.
 fn former_leader(random: &mut Random, shared: i64) -> Situation {
     let (mut draft, [leader, next, last]) = cluster(random, 1, "all");
-    let extra = random.between(1, 2);
-    draft.write("p1", shared).then(SETTLE).then(format!("hold {leader}-{next}\nhold {leader}-{last}"));
-    draft.write("p1", extra).then(crash(leader)).then("producer p2\nwait 200").write("p2", extra);
+    draft.write_singly("p1", shared).then(SETTLE).then(format!("hold {leader}-{next}\nhold {leader}-{last}"));
+    draft.write("p1", 1).then(crash(leader)).then("producer p2\nwait 200").write("p2", random.between(1, 2));
     draft.then(restart(leader)).decide(format!("release {leader}-{next}\nwait 60")).finish(&[], SETTLE)
 }

@@ -80,8 +80,10 @@ pub(super) fn cleaner(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     let (mapped, swept) = (cursor(cleaning.first_dirty, elapsed_ms), cursor(start, elapsed_ms - half_ms));
     let is_mapping = elapsed_ms <= half_ms;
     offset_map(context, frame, &log, cleaning.first_dirty..mapped);
+    // Another rule may keep older records too, and remove these.
+    let stamp = if context.world.replaces(Part::KeepRecord) { "latest" } else { "kept" };
     for kept in cleaning.latest.iter().filter(|offset| **offset < swept) {
-        log.stamp(frame, *kept, "kept", Tone::Accent);
+        log.stamp(frame, *kept, stamp, Tone::Accent);
     }
     for gone in cleaning.cleaned.gone.iter().filter(|gone| gone.offset < swept) {
         log.ghosts(context, frame, only(gone.offset));

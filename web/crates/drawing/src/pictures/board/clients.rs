@@ -64,10 +64,12 @@ pub(super) fn assignment(drawing: &mut Drawing, board: &Board, readers: &[i64]) 
     for (reader, (member, name)) in (0..).zip(members.iter().zip(&board.peers)) {
         let share = readers.iter().filter(|it| **it == reader).count();
         drawing.row(top(reader), "cv-consumer", name, &format!("gets {share}"));
-        for partition in &member.owned {
-            let area = grow(columns.cell(i64::from(*partition), top(reader)), -2.0);
-            let outline = shape_at(format!("owned/{partition}"), area, "board");
-            drawing.shapes.push(outline.rect(at_origin(area), 6.0, "board-owned"));
+        for partition in 0..*partitions {
+            let area = grow(columns.cell(i64::from(partition), top(reader)), -2.0);
+            let class = if member.owned.contains(&partition) { "board-owned" } else { "board-slot" };
+            let slot = shape_at(format!("slot/{reader}/{partition}"), area, "board").rect(at_origin(area), 6.0, class);
+            let number = label(area.width / 2.0, 21.5, partition.to_string(), "quiet");
+            drawing.shapes.push(slot.text(number.centred()));
         }
     }
     for (partition, reader) in (0..).zip(readers) {

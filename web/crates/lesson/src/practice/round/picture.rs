@@ -7,6 +7,7 @@ use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_view::goal::Sight;
 use leptos::prelude::*;
 
+use super::reasons::options;
 use super::state::{Phase, Round};
 use crate::prose::plain_at;
 use web_platform::content::{Content, MythText, PictureText, PracticeText, RoundText};
@@ -26,8 +27,9 @@ pub(super) fn column(round: Round, scene: SceneId, practice: StoredValue<Arc<Pra
         practice.myths.iter().find(|myth| myth.id == *id).cloned()
     });
     let play = move |clip, is_over| clip_stage(clip, Signal::stored(true), is_over);
+    let is_asking = Memo::new(move |_| !round.saved.read().is_explained && round.wrong_reason.get().is_none());
     let stage = move || {
-        let (phase, myth) = (round.phase.get(), myth.get());
+        let (phase, myth, is_asking) = (round.phase.get(), myth.get(), is_asking.get());
         untrack(|| match (phase, myth) {
             (Phase::Deciding { turn, is_retry }, _) => {
                 board_stage(&round.turn(turn).stop, round.answer, !is_retry, true)
@@ -36,6 +38,9 @@ pub(super) fn column(round: Round, scene: SceneId, practice: StoredValue<Arc<Pra
                 Clip::of_outcome(&round.turn(turn).stop.board, &round.answer.get(), &outcome, &own),
                 round.is_clip_over,
             ),
+            (Phase::Explaining, _) if is_asking => {
+                practice.read_value().round.as_ref().map(|text| options(round, text)).into_any()
+            }
             (Phase::Explaining, Some(myth)) => {
                 play(myth_clip(&myth, picture_of(&format!("myth-{}", myth.id))), RwSignal::new(false))
             }

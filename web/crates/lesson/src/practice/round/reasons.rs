@@ -8,40 +8,52 @@ use super::state::Round;
 use crate::prose::spans;
 use web_platform::content::{PracticeText, RoundText};
 use web_platform::focus::catch_focus;
-use web_widgets::by_hand::words;
-use web_widgets::scroll::look_at;
-
-const VERDICT: &str = ".round .verdict";
+use web_widgets::by_hand::{next_button, words};
 
 pub(super) fn question(round: Round, practice: StoredValue<Arc<PracticeText>>) -> AnyView {
     let Some(text) = practice.read_value().round.clone() else { return ().into_any() };
-    let is_explained = Memo::new(move |_| round.saved.read().is_explained);
-    let shown = move || untrack(|| if is_explained.get() { result(round, &text) } else { options(round, &text) });
-    (move || is_explained.with(|_| shown())).into_any()
+    let state = Memo::new(move |_| (round.saved.read().is_explained, round.wrong_reason.get()));
+    let shown = move || match state.get() {
+        (true, _) => untrack(|| result(round, &text)),
+        (false, Some(wrong)) => correction(round, &text, wrong),
+        (false, None) => view! { <p class="note">{words::PICK_REASON}</p> }.into_any(),
+    };
+    view! { <div class="round-why" role="status">{move || shown()}</div> }.into_any()
 }
 
-fn options(round: Round, text: &RoundText) -> AnyView {
+/// They take the picture's place, because a phone's text has no room for all three.
+pub(super) fn options(round: Round, text: &RoundText) -> AnyView {
     let mut reasons = Vec::from_iter(text.wrong.iter().enumerate().map(|(index, it)| (Some(index), &it.says)));
     reasons.insert(round.saved.read().seed % (reasons.len() + 1), (None, &text.reason));
     let buttons = reasons.into_iter().map(|(wrong, says)| {
-        let is_pressed = move || (wrong.is_some() && round.wrong_reason.get() == wrong).to_string();
         let choose = move |_| {
             round.give_reason(wrong);
             catch_focus(".round-step");
-            look_at(VERDICT, VERDICT);
         };
-        view! { <button class="button" type="button" aria-pressed=is_pressed on:click=choose><span>{spans(says)}</span></button> }
+        view! { <button class="button" type="button" on:click=choose><span>{spans(says)}</span></button> }
     });
-    let wrong = text.wrong.clone();
-    let correction = move || {
-        let reason = &wrong[round.wrong_reason.get()?];
-        let first = if reason.myth.is_some() { words::MYTH } else { words::WRONG_REASON };
-        Some(view! { <div class="verdict"><p><strong>{first}</strong>" "{spans(&reason.told)}</p></div> })
+    view! {
+        <div class="stage-area">
+            <div class="round-reasons" role="group" aria-labelledby="round-question">
+                <p id="round-question"><strong>{spans(&text.why)}</strong></p>
+                {buttons.collect_view()}
+            </div>
+        </div>
+    }
+    .into_any()
+}
+
+fn correction(round: Round, text: &RoundText, wrong: usize) -> AnyView {
+    let reason = &text.wrong[wrong];
+    let first = if reason.myth.is_some() { words::MYTH } else { words::WRONG_REASON };
+    let retry = move || {
+        round.wrong_reason.set(None);
+        catch_focus(".round-step");
     };
     view! {
-        <p id="round-why"><strong>{spans(&text.why)}</strong></p>
-        <div class="round-reasons" role="group" aria-labelledby="round-why">{buttons.collect_view()}</div>
-        <div role="status">{move || correction()}</div>
+        <p class="note">"\u{201c}"{spans(&reason.says)}"\u{201d}"</p>
+        <div class="verdict"><p><strong>{first}</strong>" "{spans(&reason.told)}</p></div>
+        <div class="workshop-actions">{next_button(|| words::TRY_AGAIN.to_owned(), retry)}</div>
     }
     .into_any()
 }
