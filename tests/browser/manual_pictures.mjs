@@ -40,6 +40,11 @@ const PICTURES = {
     await button(page, "Check answer").waitFor();
     return page;
   },
+  async "by-hand"() {
+    const page = await open("#/06/by-hand?seed=3");
+    await button(page, "← Left").click();
+    return page;
+  },
   async part() {
     const page = await open("#/03/build");
     await button(page, "Attack it").click();

@@ -22,7 +22,7 @@ const timeUntil = (control, selector, text) => control.evaluate(async (element, 
   const start = performance.now();
   element.click();
   do await new Promise(requestAnimationFrame);
-  while (!document.querySelector(selector).textContent.includes(text));
+  while (!new RegExp(text).test(document.querySelector(selector).textContent));
   await new Promise((resolve) => { setTimeout(resolve); });
   return Math.round(performance.now() - start);
 }, [selector, text]);
@@ -69,7 +69,7 @@ for (const title of WORKED_DESIGNS) {
     await button(page, title).click();
     await page.locator(".canvas-title", { hasText: title }).waitFor();
     const ms = await timeUntil(button(page, "Attack this design"), ".canvas-status", "kept");
-    const rivalMs = await timeUntil(button(page, "State your trade-off"), ".canvas-panel", "One choice");
+    const rivalMs = await timeUntil(button(page, "State your trade-off"), ".canvas-panel", "Predict one gain|Pick one");
     await page.keyboard.press("Escape");
     await tab(page, "Consequences");
     await select(page, "topic-0");
