@@ -5,6 +5,7 @@ mod features;
 mod frontier;
 mod hints;
 mod launch;
+mod live_faults;
 mod load;
 mod operators;
 mod own;

@@ -101,7 +101,6 @@ pub(super) const DISCONNECTED: &str = "Disconnected.";
 pub(super) const DOWN: &str = "down";
 pub(super) const DISK: &str = "disk";
 pub(super) const NETWORK: &str = "network";
-pub(super) const SMALL_MODEL: &str = "A small model runs up to 3 partitions. Rates and bars are calculated.";
 pub(super) const SANDBOX: &str = "Open in the sandbox";
 pub(super) const NO_SANDBOX: &str = "The sandbox can't run this design yet. Check that everything is connected.";
 pub(super) const REPLAY: &str = "This promise breaks:";

@@ -6,7 +6,8 @@ import { test } from "node:test";
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import {
-  SIX_TOPICS, act, assertLegible, attack, box, button, connect, dragWire, openCanvas, select, tab, typeDesign,
+  BAND, SIX_TOPICS, act, assertLegible, attack, box, button, connect, dragWire, openCanvas, select, tab, typeDesign,
+  useTool,
 } from "../support/canvas.mjs";
 import { openEmbed } from "../support/embed.mjs";
 import { animationFrames, clickAsSoonAs, until } from "../support/waiting.mjs";
@@ -55,7 +56,7 @@ test("a selection shares its settings and moves as one, and shortcuts leave sele
   assert.equal(await button(page, "Paste").count(), 0);
   await page.locator(".design-inspector").dispatchEvent("keydown", { key: "\u0432", code: "KeyD", ctrlKey: true });
   await box(page, "topic-1").waitFor();
-  await box(page, "topic-0").click({ modifiers: ["Shift"] });
+  await box(page, "topic-0").click({ ...BAND, modifiers: ["Shift"] });
   await button(page, "Shared settings").click();
   await button(page, "24").click();
   await page.getByRole("button", { name: /^topic .*24 partitions/ }).nth(1).waitFor();
@@ -63,7 +64,7 @@ test("a selection shares its settings and moves as one, and shortcuts leave sele
 
   const pair = ["source", "topic-0"];
   const top = async (node) => (await box(page, node).boundingBox()).y;
-  for (const node of pair) await box(page, node).click({ modifiers: ["Shift"] });
+  for (const node of pair) await box(page, node).click({ ...BAND, modifiers: ["Shift"] });
   await page.keyboard.press("Shift+ArrowDown");
   await says(page, "Moved the selected boxes");
   for (const node of pair) await until(async () => await top(node) > await top("worker-0") + 80, `${node} moves`);
@@ -87,7 +88,7 @@ test("records move and lag piles up, except while paused or off the screen, and 
   assert.equal(await moves(), false);
   await button(page, "Play").click();
   await until(moves, "the model runs");
-  await button(page, "Export").click();
+  await useTool(page, "Export");
   await until(async () => !await moves(), "the model rests");
 
   await clickAsSoonAs(page, { selector: ".design-harm", button: "Skip" }, async () => {
@@ -98,7 +99,7 @@ test("records move and lag piles up, except while paused or off the screen, and 
   await act(page, "once", "Watch it happen");
   await page.locator(".design-bookmark").first().waitFor();
   await page.locator(".design-harm").waitFor();
-  await page.getByRole("slider").press("Home");
+  await page.locator(".canvas-transport").getByRole("slider").press("Home");
   await page.locator(".design-harm").waitFor({ state: "detached" });
   await button(page, "Open in the sandbox").click();
   await page.locator(".stage-words").waitFor({ state: "attached" });

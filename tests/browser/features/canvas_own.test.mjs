@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import {
-  act, assertLegible, attack, box, button, configure, connect, dragWire, enter, openCanvas, select, setting, tab,
+  BAND, act, assertLegible, attack, box, button, configure, connect, dragWire, enter, openCanvas, select, setting, tab,
+  useTool,
 } from "../support/canvas.mjs";
 import { MEETS, buildFulfilment } from "../support/fulfilment.mjs";
 import { click, tabAndEnter, tap } from "../support/input.mjs";
@@ -59,7 +60,7 @@ test("boxes move by dragging, by keys and by buttons, which changes no verdict, 
   const left = async (node) => (await box(page, node).boundingBox()).x;
   const home = { source: await left("source"), topic: await left("topic-0") };
   await attack(page);
-  await box(page, "source").dragTo(box(page, "topic-0"));
+  await box(page, "source").dragTo(box(page, "topic-0"), { sourcePosition: BAND.position });
   assert.deepEqual([await left("source"), await left("topic-0")], [home.topic, home.source]);
   await box(page, "source").press("Shift+ArrowLeft");
   await page.locator("#box-source:focus").waitFor();
@@ -69,7 +70,7 @@ test("boxes move by dragging, by keys and by buttons, which changes no verdict, 
   await page.locator(".canvas-status", { hasText: "promises kept" }).waitFor();
   await page.reload();
   assert.equal(await left("source"), home.topic);
-  await button(page, "Tidy").click();
+  await useTool(page, "Tidy");
   await page.getByText("Tidied.").waitFor();
   assert.equal(await left("source"), home.source);
   await closeClean(page);

@@ -7,7 +7,7 @@ import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { assertLegible, attack, box, button, configure, openCanvas, tab } from "../support/canvas.mjs";
+import { BAND, assertLegible, attack, box, button, configure, openCanvas, tab, useTool } from "../support/canvas.mjs";
 import { designs, draw, hasTitle, partitions } from "../support/designs.mjs";
 import { openEmbed } from "../support/embed.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
@@ -38,7 +38,7 @@ test("a link opens as a new design, with its own answers, and a delete can be un
   await button(page, "Undo the delete").click();
   await hasTitle(page, "Mine (copy)");
   assert.deepEqual([await partitions(page), await (await answer()).inputValue()], [12, "My reason"]);
-  await button(page, "Clear").click();
+  await useTool(page, "Clear");
   await designs(page, 4);
   await Promise.all([colleague, page].map(closeClean));
 });
@@ -67,13 +67,13 @@ test("boxes are selected, pasted, renamed and zoomed, and an arrow is removed", 
   await page.mouse.move(group.x + 30, group.y + 30, { steps: 3 });
   await page.mouse.up();
   await page.getByText("2 boxes selected").waitFor();
-  await box(page, "destination-0").click({ modifiers: ["Shift"] });
+  await box(page, "destination-0").click({ ...BAND, modifiers: ["Shift"] });
   for (const keys of ["Control+c", "Control+v", "Control+d"]) await page.keyboard.press(keys);
   await page.locator('[data-key="topic-2-to-worker-2"]').waitFor();
   await page.keyboard.press("Delete");
   await box(page, "topic-2").waitFor({ state: "detached" });
 
-  await box(page, "topic-1").dblclick();
+  await box(page, "topic-1").dblclick(BAND);
   await page.locator("#box-name:focus").fill("refunds");
   await page.keyboard.press("Enter");
   await page.keyboard.press("Escape");
@@ -85,7 +85,7 @@ test("boxes are selected, pasted, renamed and zoomed, and an arrow is removed", 
   await arrow.waitFor({ state: "detached" });
 
   const heightAfter = async (name) => {
-    await button(page, name).click();
+    await useTool(page, name);
     return (await box(page, "destination-0").boundingBox()).height;
   };
   const [fitted, smaller] = [await heightAfter("Fit"), await heightAfter("Zoom out")];
@@ -95,7 +95,7 @@ test("boxes are selected, pasted, renamed and zoomed, and an arrow is removed", 
 
 test("an embed scrolls to its export, which is one zip with a titled diagram", async (t) => {
   const { page, frame } = await openEmbed(t, lab, '<kafka-lab scene="09" beat="payments"></kafka-lab>');
-  await button(frame, "Export").click();
+  await useTool(frame, "Export");
   await frame.getByLabel("Title").evaluate((field) => new Promise((resolve) => {
     new IntersectionObserver((all) => all.at(-1).isIntersecting && resolve()).observe(field);
   }));

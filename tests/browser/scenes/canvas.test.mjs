@@ -31,7 +31,9 @@ async function assemble(page, { press, join }, halfway = () => {}) {
 const isUncovered = (page, selector) => page.waitForFunction((selector) => {
   const element = document.querySelector(selector);
   const { left, top, height } = element?.getBoundingClientRect() ?? {};
-  return element?.contains(document.elementFromPoint(left + 10, top + height / 2));
+  // A box's own knobs lie over its button.
+  return (element?.matches(".design-box") ? element.parentElement : element)
+    ?.contains(document.elementFromPoint(left + 10, top + height / 2));
 }, selector);
 
 /** Each of these is wholly in the window. */

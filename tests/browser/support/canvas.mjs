@@ -26,6 +26,8 @@ export const button = (page, name) => page.getByRole("button", { name, exact: tr
 export const tab = (page, name) => page.getByRole("tab", { name }).click();
 /** A box's button. `node` is its id, such as "source", "topic-0" or "cluster". */
 export const box = (page, node) => page.locator(`#box-${node}`);
+/** Where to press a box, because its middle may be a knob. */
+export const BAND = { position: { x: 24, y: 10 } };
 /** One of the selected box's settings. */
 export const setting = (page, name) => page.locator(`[data-setting="${name}"]`);
 /** A promise's row. */
@@ -34,7 +36,7 @@ const port = (page, node) => page.locator(`[data-node=${node}] .design-port`);
 
 /** Opens a box's settings. */
 export async function select(page, node, press = click) {
-  await press(box(page, node));
+  await press(box(page, node), BAND);
   await page.locator(".design-inspector[data-side]").waitFor();
 }
 
@@ -79,9 +81,16 @@ export async function readSetting(page, node, name) {
   return text;
 }
 
+/** Presses one of the tools, by way of “More” if it is there. */
+export async function useTool(page, name, press = click) {
+  const tools = page.locator(".canvas-tools");
+  if (!await button(tools, name).isVisible()) await press(button(tools, "More"));
+  await press(button(tools, name));
+}
+
 /** Adds a box from the palette, which gets the id `node`. */
 export async function add(page, kind, node, press = click) {
-  await press(button(page, `+ ${kind}`));
+  await useTool(page, `+ ${kind}`, press);
   await page.locator(`#box-${node}:focus`).waitFor();
 }
 
@@ -94,7 +103,7 @@ export async function connect(page, from, to, press = click) {
 
 /** Connects two boxes by dragging. */
 export async function dragWire(page, from, to) {
-  await port(page, from).dragTo(box(page, to));
+  await port(page, from).dragTo(box(page, to), { targetPosition: BAND.position });
   await animationFrames(page);
 }
 

@@ -1,5 +1,5 @@
 // Draws an order fulfilment system with two faults: a join of unlike clients, and a hot key.
-import { add, button, configure, enter } from "./canvas.mjs";
+import { add, configure, enter, useTool } from "./canvas.mjs";
 
 /** The id of the promise that every order meets its payment. */
 export const MEETS = "at-least-once-join-match";
@@ -19,7 +19,7 @@ const BOXES = [
 ];
 
 export async function buildFulfilment(page, { press, join }) {
-  await press(button(page, "Clear"));
+  await useTool(page, "Clear", press);
   for (const [kind, node, values, inputs] of BOXES) {
     await add(page, kind, node, press);
     for (const from of inputs) await join(page, from, node, press);

@@ -1,9 +1,9 @@
 // The three ways to press a control.
 import assert from "node:assert/strict";
 
-export const click = (element) => element.click();
+export const click = (element, options) => element.click(options);
 
-export const tap = (element) => element.tap();
+export const tap = (element, options) => element.tap(options);
 
 /** Reaches the element with Tab or Shift+Tab, then presses Enter. */
 export async function tabAndEnter(element) {

@@ -39,7 +39,7 @@ pub(super) struct Board {
     launched: RwSignal<Option<Arc<System>>>,
     pub is_surprised: Memo<bool>,
     pub system: Memo<Arc<System>>,
-    /// The system that is drawn. A replay shows the one that was attacked.
+    /// The system that is drawn. A replay shows the one that was attacked, and the dial changes its traffic.
     pub shown: Memo<Arc<System>>,
     pub figures: Memo<Vec<Figure>>,
     pub promises: Memo<Vec<Promise>>,
@@ -153,7 +153,7 @@ impl Board {
             launched,
             is_surprised,
             system,
-            shown: Memo::new(move |_| player.watched.get().map_or_else(|| system.get(), |watched| watched.system)),
+            shown: Memo::new(move |_| player.shown(system.get())),
             figures: Memo::new(move |_| pasted.figures(&system.get())),
             promises: Memo::new(move |_| {
                 system.get().promises(&opened.read_value().brief.promises(is_surprised.get()))

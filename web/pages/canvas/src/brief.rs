@@ -122,13 +122,13 @@ enum Step {
     Record,
 }
 
-/// Tells the style sheet how high the bar is. On a narrow screen, the open promise sits on top of it.
+/// Tells the style sheet how high the bar is. On a narrow screen, the open promise or the caption sits on top of it.
 fn use_dock_height() -> NodeRef<Div> {
     let dock = NodeRef::<Div>::new();
     Effect::new(move |_| {
-        let (dock, column) = (dock.get()?, dock.get()?.parent_element()?);
+        let (dock, canvas) = (dock.get()?, dock.get()?.closest(".canvas").ok()??);
         let observed = dock.clone();
-        let measure = move || set_style_px(column.unchecked_ref(), "--dock-height", dock.client_height().into());
+        let measure = move || set_style_px(canvas.unchecked_ref(), "--dock-height", dock.client_height().into());
         observe_size(&observed, Box::new(measure));
         Some(())
     });

@@ -19,6 +19,8 @@ mod gauges;
 mod guide;
 mod inspection;
 mod library;
+#[path = "../../../content/canvas_live.rs"]
+mod live_words;
 mod page;
 mod panels;
 #[cfg(test)]

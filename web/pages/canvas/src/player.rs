@@ -2,12 +2,15 @@
 
 use std::sync::Arc;
 
-use kafka_lab_design::topology::{Flow, LiveModel, Replay, System};
+use kafka_lab_design::design::Promise;
+use kafka_lab_design::topology::{CrashTarget, Flow, LiveModel, NodeId, Replay, System};
 use leptos::prelude::*;
 
 use super::diagram::Focus;
 use super::inspection::Inspection;
-use web_platform::animation::{use_animation_frames, wants_motion};
+use web_platform::animation::{after_paint, use_animation_frames, wants_motion};
+use web_platform::lists::unique;
+use web_platform::signals::set_if_changed;
 use web_platform::slices::Slices;
 use web_playback::cursor::Cursor;
 
@@ -27,6 +30,8 @@ pub(super) struct Watched {
     pub system: Arc<System>,
     pub replay: Arc<Replay>,
     pub focus: Focus,
+    /// Each topic and broker that has a copy in it.
+    pub copies: Vec<(NodeId, usize)>,
     pub is_survived: bool,
     pub is_in_show: bool,
 }
@@ -34,8 +39,10 @@ pub(super) struct Watched {
 impl Watched {
     pub(super) fn new(system: Arc<System>, replay: Replay, shows_load: bool) -> Watched {
         let focus = Focus::of(&system, &replay, shows_load);
-        let is_survived = replay.frame(replay.duration_ms()).survived.is_some();
-        Watched { promise: None, system, replay: Arc::new(replay), focus, is_survived, is_in_show: false }
+        let end = replay.frame(replay.duration_ms());
+        let copies = unique(end.replicas.iter().map(|it| (it.topic, it.broker)), |one, other| one == other);
+        let is_survived = end.survived.is_some();
+        Watched { promise: None, system, replay: Arc::new(replay), focus, copies, is_survived, is_in_show: false }
     }
 
     fn speed(&self) -> u32 {
@@ -53,9 +60,16 @@ pub(super) struct Player {
     pub flow: RwSignal<Flow>,
     pub watched: RwSignal<Option<Watched>>,
     pub inspection: Inspection,
+    /// The learner has crashed something in the live picture, since this brief was opened.
+    pub has_crashed: RwSignal<bool>,
+    /// Of the design's own traffic. `None` for all of it.
+    pub traffic_percent: RwSignal<Option<u32>>,
     model: StoredValue<Option<LiveModel>>,
-    is_model_new: StoredValue<bool>,
+    /// How many edits have yet to be painted. The model waits for them.
+    unpainted_edits: StoredValue<u32>,
     is_model_running: RwSignal<bool>,
+    /// The model is meant to run, but the drawing is out of view.
+    is_off_screen: StoredValue<bool>,
     position_ms: RwSignal<u32>,
     /// Where the replay will pause, while it plays.
     until_ms: RwSignal<Option<u32>>,
@@ -64,37 +78,93 @@ pub(super) struct Player {
 
 impl Player {
     /// Runs a model of each new version of the system, until the current component is gone.
-    pub(super) fn run(self, system: Memo<Arc<System>>, is_on_screen: RwSignal<bool>) {
+    pub(super) fn run(self, system: Memo<Arc<System>>, promises: Memo<Vec<Promise>>, is_on_screen: RwSignal<bool>) {
         Effect::new(move |before: Option<()>| {
             if before.is_none() {
                 self.is_model_running.set(wants_motion());
             }
-            self.restart(system.get());
+            let checks = promises.get().into_iter().map(|promise| promise.check).collect();
+            self.restart(LiveModel::new(system.get()).with_checks(checks));
         });
+        Effect::new(move |_| self.is_off_screen.set_value(!is_on_screen.get() && self.is_model_running.get()));
         let is_running = Signal::derive(move || is_on_screen.get() && self.is_playing());
         use_animation_frames(is_running, move |ms| self.advance(ms.round() as u32));
     }
 
-    fn restart(self, system: Arc<System>) {
-        let mut steps = 0;
-        let is_still = !self.is_model_running.get_untracked();
-        self.model.set_value(Some(LiveModel::new(system)));
-        self.is_model_new.set_value(true);
+    fn restart(self, model: LiveModel) {
+        self.slices.stop();
+        self.model.set_value(Some(model));
         self.show();
-        self.slices.run(move || {
-            if is_still {
-                self.advance_model(STILL_STEP_MS);
+        *self.unpainted_edits.write_value() += 1;
+        after_paint(move || {
+            let unpainted = self.unpainted_edits.try_update_value(|edits| std::mem::replace(edits, *edits - 1));
+            if unpainted == Some(1) {
+                self.with_model(|model| model.set_traffic(self.traffic_percent.get_untracked().unwrap_or(100)));
+                if !self.is_model_running.get_untracked() {
+                    self.skip_ahead();
+                }
             }
+        });
+    }
+
+    /// For a model that stands still: shows what the next few seconds bring.
+    fn skip_ahead(self) {
+        let mut steps = 0;
+        self.slices.run(move || {
+            self.with_model(|model| model.advance(STILL_STEP_MS));
             steps += 1;
             if steps == STILL_STEPS {
                 self.show();
             }
-            is_still && steps < STILL_STEPS
+            steps < STILL_STEPS
         });
     }
 
-    fn advance_model(self, ms: u32) {
-        self.model.write_value().iter_mut().for_each(|model| model.advance(ms));
+    fn with_model(self, change: impl FnOnce(&mut LiveModel)) {
+        if let Some(model) = &mut *self.model.write_value() {
+            change(model);
+        }
+    }
+
+    /// Whoever has paused the picture by hand wants this very moment. Nobody else would see the outcome.
+    fn act(self, action: impl FnOnce(&mut LiveModel)) {
+        self.with_model(action);
+        self.show();
+        if self.is_off_screen.get_value() || !(wants_motion() || self.is_model_running.get_untracked()) {
+            self.skip_ahead();
+        }
+    }
+
+    pub(super) fn crash_or_start(self, target: CrashTarget) {
+        if self.flow.read_untracked().down.contains(&target) {
+            self.act(|model| model.start(target));
+        } else {
+            self.act(|model| model.crash(target));
+            set_if_changed(self.has_crashed, true);
+        }
+    }
+
+    pub(super) fn set_traffic(self, percent: u32) {
+        set_if_changed(self.traffic_percent, Some(percent).filter(|it| *it != 100));
+        self.act(|model| model.set_traffic(percent));
+    }
+
+    pub(super) fn needs_repair(self) -> bool {
+        !self.flow.read().down.is_empty() || self.traffic_percent.get().is_some()
+    }
+
+    pub(super) fn repair(self) {
+        self.with_model(LiveModel::start_all);
+        self.set_traffic(100);
+    }
+
+    /// The system that is drawn for this design.
+    pub(super) fn shown(self, design: Arc<System>) -> Arc<System> {
+        match (self.watched.get(), self.traffic_percent.get()) {
+            (Some(watched), _) => watched.system,
+            (None, Some(percent)) => Arc::new(design.with_traffic(percent)),
+            (None, None) => design,
+        }
     }
 
     fn advance(self, ms: u32) {
@@ -102,9 +172,8 @@ impl Player {
         match self.until_ms.get_untracked() {
             Some(until_ms) if self.position_ms.get_untracked() + ms >= until_ms => return self.seek(until_ms as usize),
             Some(_) => *self.position_ms.write() += ms,
-            // The shortest step only sets a model up. Its groups take longer to join, so the edit is painted first.
-            None if self.is_model_new.try_update_value(std::mem::take) == Some(true) => self.advance_model(1),
-            None => self.advance_model(ms),
+            None if self.unpainted_edits.get_value() > 0 => return,
+            None => self.with_model(|model| model.advance(ms)),
         }
         self.show();
     }

@@ -116,7 +116,8 @@ impl Board {
 
 /// `None` if the key means nothing here.
 fn on_key(board: Board, clipboard: Clipboard, event: &KeyboardEvent) -> Option<()> {
-    let is_on_stage = closest(event, ".design, .design-inspector, .canvas-selection").is_some();
+    let is_on_stage = closest(event, ".design, .design-inspector, .canvas-selection").is_some()
+        && closest(event, ".design-control").is_none();
     match (shortcut(event), event.key().as_str()) {
         _ if is_typing(event) || board.player.is_watching() => None,
         (Some('v'), _) => clipboard.0.get_untracked().map(|edit| board.paste(&edit)),

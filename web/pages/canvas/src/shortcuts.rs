@@ -12,7 +12,7 @@ extern "C" {
 }
 
 pub(super) fn is_typing(event: &KeyboardEvent) -> bool {
-    closest(event, "input, textarea, dialog").is_some()
+    closest(event, "input:not([type=range]), textarea, dialog").is_some()
 }
 
 /// The lower-case letter that is pressed with Ctrl or ⌘. In another alphabet, the key's place decides.

@@ -7,7 +7,8 @@ use kafka_lab_design::design::Knob;
 use kafka_lab_design::topology::{Edit, LiveModel, NodeId, NodeKind, System};
 
 use super::address::{GUIDED, default_slug};
-use super::diagram::{self, Contents, Layout};
+use super::diagram::{self, Contents, Detail, Layout};
+use super::picture_tests::live_detail;
 use web_drawing::paint::shape::{Bounds, grow, rect};
 use web_platform::content::{CanvasText, packed};
 use web_platform::route::Query;
@@ -23,7 +24,7 @@ fn brief(wanted: &str) -> Brief {
     Brief::parse(&content().briefs.iter().find(|(slug, _)| slug == wanted).unwrap().1).unwrap()
 }
 
-fn payments() -> Brief {
+pub(super) fn payments() -> Brief {
     brief("payments")
 }
 
@@ -35,8 +36,10 @@ fn edited(system: &System, edit: &Edit) -> System {
 
 /// Every box is drawn, nothing leaves the picture, and no box, label or wire runs into another box or label.
 fn assert_legible(system: &System, contents: &Contents) {
-    for width in WIDTHS {
-        let (layout, design) = (Layout::new(system, width), format!("at {width}:\n{}", system.topology));
+    let details = [Detail::default(), live_detail(&payments().promises(true))];
+    for (width, detail) in WIDTHS.into_iter().flat_map(|width| details.iter().map(move |detail| (width, detail))) {
+        let (layout, design) =
+            (Layout::with_detail(system, width, detail), format!("at {width}:\n{}", system.topology));
         assert_eq!((layout.nodes.len(), layout.wires.len()), (system.nodes().len(), system.edges().len()), "{design}");
         let shapes = diagram::shapes(&layout, contents);
         // A note has an opaque plate.
@@ -67,7 +70,7 @@ fn every_briefs_start_and_solutions_are_legible_while_they_run() {
             let system = Arc::new(System::new(topology, brief.context(true)));
             let mut model = LiveModel::new(Arc::clone(&system));
             model.advance(10_000);
-            assert_legible(&system, &Contents { nodes: model.frame().nodes, ..Contents::default() });
+            assert_legible(&system, &Contents::of(model.frame()));
         }
     }
 }
@@ -104,8 +107,13 @@ fn the_largest_designs_are_legible_however_they_are_connected() {
 fn no_box_moves_while_the_first_system_is_assembled() {
     let (topic, worker) = (NodeId::Topic(0), NodeId::Worker(0));
     let mut system = System::new(brief(GUIDED).start_topology(), brief(GUIDED).context(false));
+    let detail = live_detail(&brief(GUIDED).promises(false));
     let corners = |system: &System| -> Vec<_> {
-        Layout::new(system, WIDTHS[3]).nodes.iter().map(|it| (it.node.id, it.bounds.x, it.bounds.y)).collect()
+        Layout::with_detail(system, WIDTHS[3], &detail)
+            .nodes
+            .iter()
+            .map(|it| (it.node.id, it.bounds.x, it.bounds.y))
+            .collect()
     };
     for edit in [
         Edit::Add(NodeKind::Topic),

@@ -53,7 +53,9 @@ pub use export::{DecisionRecord, Project};
 pub use feature::Feature;
 pub use frontier::{Neighbour, NeighbourSearch, SearchEvent, Standing};
 pub use graph::{DESTINATIONS_MAX, Position, SOURCES_MAX, TOPICS_MAX, Topology, WORKERS_MAX};
-pub use miniature::{BrokerFlow, Chip, Flow, Lane, LiveModel, Mark, NodeFlow, Transfer};
+pub use miniature::{
+    BrokerFlow, Chip, CrashTarget, Flow, Lane, LiveModel, Mark, NodeFlow, ReplicaFlow, ReplicaState, Tally, Transfer,
+};
 pub use node::{Edge, EdgeKind, NodeId, NodeKind};
 pub use parameter::Parameter;
 pub use rival::{Aspect, Comparison, Rival, RivalSearch};

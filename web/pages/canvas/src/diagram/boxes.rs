@@ -3,7 +3,6 @@
 use kafka_lab_design::topology::{Node, NodeKind};
 
 use super::layout::{Layout, PlacedNode};
-use super::records;
 use crate::words;
 use web_drawing::kit::machine::{Band, Icon, LINE, NAME_X, PADDING, RADIUS, SPACE, chassis, nameplate};
 use web_drawing::kit::mark::meter;
@@ -13,7 +12,6 @@ use web_drawing::paint::text::{elide, width_px, wrap};
 /// From a box's left edge to the wires at its top and bottom, which leaves the rest for labels.
 pub(super) const DROP_X: f64 = 22.0;
 const LABEL_X: f64 = DROP_X + 14.0;
-const HEIGHT_MIN: f64 = 84.0;
 /// For one consumer's bar.
 const BAR_PITCH: f64 = 14.0;
 const BAND: f64 = 28.0;
@@ -34,10 +32,28 @@ pub(super) fn tone(kind: NodeKind) -> &'static str {
     }
 }
 
-/// It doesn't depend on the records, so nothing moves while the model runs.
-pub(super) fn height(node: &Node, width: f64) -> f64 {
-    let load = node.load.as_ref().map_or(0.0, |load| 4.0 + load.members.len() as f64 * BAR_PITCH + LINE);
-    (heading(node, width).1 + load + SPACE + records::height(node.kind) + SPACE).max(HEIGHT_MIN)
+/// The baseline of the kind, or the band's lower edge if the kind is in it.
+pub(super) fn top(width: f64) -> f64 {
+    if width > WIDE { BAND } else { BAND + 14.0 }
+}
+
+pub(super) fn load_height(node: &Node) -> f64 {
+    node.load.as_ref().map_or(0.0, |load| 4.0 + load.members.len() as f64 * BAR_PITCH + LINE)
+}
+
+/// Facts share a line where they fit.
+pub(super) fn fact_lines(facts: &[String], width: f64) -> Vec<String> {
+    let (inner, mut lines) = (width - 2.0 * PADDING, Vec::<String>::new());
+    for fact in facts {
+        let joined = lines.last().map(|last| format!("{last} \u{b7} {fact}"));
+        match joined.filter(|line| width_px(line, TextStyle::Small) <= inner).zip(lines.last_mut()) {
+            Some((joined, last)) => *last = joined,
+            None => {
+                lines.extend(wrap(fact, TextStyle::Small, inner).iter().map(|it| elide(it, TextStyle::Small, inner)))
+            }
+        }
+    }
+    lines
 }
 
 /// The kit's machine, with its icon and name.
@@ -57,20 +73,18 @@ pub(super) fn machine(key: String, bounds: Bounds, (kind, name): (NodeKind, &str
 }
 
 /// The kind and the facts, and the last baseline.
-fn heading(node: &Node, width: f64) -> (Vec<Line>, f64) {
+fn heading(PlacedNode { node, bounds, interior, .. }: &PlacedNode) -> (Vec<Line>, f64) {
     let kind = Some(node.kind.word()).filter(|kind| *kind != node.name).unwrap_or_default();
-    let (inner, count) = (width - 2.0 * PADDING, node.instances.map(words::instances).unwrap_or_default());
+    let (width, count) = (bounds.width, node.instances.map(words::instances).unwrap_or_default());
     let kind = elide(kind, TextStyle::Small, width - PADDING - width_px(&count, TextStyle::Small)) + &count;
-    let (mut y, mut lines) = match width > WIDE {
-        true => (BAND, vec![label(width - PADDING, 19.0, kind, "on-band").right_aligned()]),
-        false => (BAND + 14.0, vec![label(PADDING, BAND + 14.0, kind, "design-kind")]),
+    let mut lines = match width > WIDE {
+        true => vec![label(width - PADDING, 19.0, kind, "on-band").right_aligned()],
+        false => vec![label(PADDING, top(width), kind, "design-kind")],
     };
-    let joined = [node.facts.join(" \u{b7} ")];
-    let is_one_line = width > WIDE && width_px(&joined[0], TextStyle::Small) <= inner;
-    let facts = if is_one_line { &joined[..] } else { &node.facts };
-    for part in facts.iter().flat_map(|fact| wrap(fact, TextStyle::Small, inner)) {
+    let mut y = interior.facts_y;
+    for fact in &interior.facts {
         y += LINE;
-        lines.push(label(PADDING, y, elide(&part, TextStyle::Small, inner), "quiet"));
+        lines.push(label(PADDING, y, fact.clone(), "quiet"));
     }
     (lines, y)
 }
@@ -87,11 +101,11 @@ pub(super) fn veil(PlacedNode { node, bounds, .. }: &PlacedNode) -> Shape {
 }
 
 pub(super) fn body(
-    PlacedNode { node, bounds, .. }: &PlacedNode,
+    placed @ PlacedNode { node, bounds, .. }: &PlacedNode,
     Look { is_down, is_harmed, shows_load }: Look,
 ) -> Shape {
     let (mut shape, (lines, y)) =
-        (machine(node.id.to_string(), *bounds, (node.kind, &node.name), is_down), heading(node, bounds.width));
+        (machine(node.id.to_string(), *bounds, (node.kind, &node.name), is_down), heading(placed));
     if is_harmed {
         shape = shape.rect(rect(0.0, 0.0, bounds.width, bounds.height), RADIUS, "design-wrong is-harmed");
     }

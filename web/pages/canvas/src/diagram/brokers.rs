@@ -29,8 +29,13 @@ fn markup(shape: Shape, width: f64, height: f64, label: &str) -> String {
 }
 
 /// With its disk and network use.
-pub(crate) fn loaded(load: &BrokerLoad, width: f64) -> String {
+pub(crate) fn loaded(load: &BrokerLoad, width: f64, is_down: bool) -> String {
     let mut says = words::broker(load.id);
+    if is_down {
+        let shape = machine(&says, ("cv-crashed", Icon::Stopped), width, HEIGHT);
+        let shape = shape.text(label(SPACE, BAND + LINE, words::DOWN.to_owned(), "cv-danger"));
+        return markup(shape, width, HEIGHT, &format!("{says} {}", words::DOWN));
+    }
     let mut shape = machine(&says, ("cv-server", Icon::Broker), width, HEIGHT);
     let left = width_px(words::NETWORK, TextStyle::Small) + 1.5 * SPACE;
     for (row, name, millionths) in

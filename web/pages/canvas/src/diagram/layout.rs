@@ -3,6 +3,7 @@
 use kafka_lab_design::topology::{Edge, Node, NodeId, Position as Cell, System};
 
 use super::grid::{self, Cells, VERTICAL_COLUMNS};
+use super::interior::{Detail, Interior};
 use super::{boxes, routing};
 use web_drawing::paint::shape::{Bounds, Point, point, rect};
 
@@ -10,7 +11,7 @@ const MARGIN: f64 = 24.0;
 const BOX_WIDTH_MIN: f64 = 150.0;
 /// For a box and its gap, when another column is worth the squeeze.
 const PITCH_MIN: f64 = 170.0;
-const BOX_WIDTH_MAX: f64 = 224.0;
+const BOX_WIDTH_MAX: f64 = 250.0;
 const GAP_MIN: f64 = 36.0;
 const GAP_MAX: f64 = 110.0;
 /// Also holds the harm under a box.
@@ -39,6 +40,7 @@ pub(crate) struct PlacedNode {
     pub node: Node,
     pub bounds: Bounds,
     pub cell: Cell,
+    pub interior: Interior,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -63,13 +65,18 @@ fn arrange(nodes: &[Node], edges: &[Edge], saved: &Cells, room: f64) -> (Cells, 
 }
 
 impl Layout {
+    /// For a still picture.
     pub(crate) fn new(system: &System, width: f64) -> Layout {
+        Layout::with_detail(system, width, &Detail::default())
+    }
+
+    pub(crate) fn with_detail(system: &System, width: f64, detail: &Detail) -> Layout {
         let (mut nodes, edges, room) = (system.nodes(), system.edges(), width - 2.0 * MARGIN);
         let (cells, columns_max) = arrange(&nodes, &edges, &system.topology.positions, room);
         let is_vertical = columns_max == VERTICAL_COLUMNS;
         let columns = cells.values().map(|cell| cell.column + 1).fold(VERTICAL_COLUMNS, usize::max) as f64;
         let spare = (room - columns * BOX_WIDTH_MIN) / (columns - 1.0);
-        let gap = (GAP_MIN + (spare - GAP_MIN) * 0.35).clamp(GAP_MIN, GAP_MAX).floor();
+        let gap = (GAP_MIN + (spare - GAP_MIN) * 0.2).clamp(GAP_MIN, GAP_MAX).floor();
         let box_width = ((room - (columns - 1.0) * gap) / columns).min(BOX_WIDTH_MAX).floor();
         let left = ((width - columns * (box_width + gap) + gap) / 2.0).floor();
         // Only a wire that drops straight down has room for its label. Otherwise, the box that it feeds shows it.
@@ -80,6 +87,7 @@ impl Layout {
         let (height, pitch) = (MARGIN, box_width + gap);
         let mut layout =
             Layout { width, height, is_vertical, nodes: Vec::new(), wires: Vec::new(), columns_max, left, gap, pitch };
+        let targets = system.crash_targets();
         for mut node in nodes {
             let Some(&cell) = cells.get(&node.id) else { continue };
             let input = edges.iter().find(|edge| edge.to == node.id).filter(|edge| !drops(edge));
@@ -89,16 +97,38 @@ impl Layout {
             let own_width = if is_wide { 2.0 * box_width + gap } else { box_width };
             let beside = layout.nodes.last().filter(|last| last.cell.row == cell.row);
             let (x, y) = (left + cell.column as f64 * pitch, beside.map_or(layout.height, |it| it.bounds.y));
-            let bounds = rect(x, y, own_width, boxes::height(&node, own_width));
+            let interior = Interior::new(system, &node, own_width, detail, &targets);
+            let bounds = rect(x, y, own_width, interior.height);
             layout.height = layout.height.max(bounds.bottom() + ROW_GAP);
-            layout.nodes.push(PlacedNode { node, bounds, cell });
+            layout.nodes.push(PlacedNode { node, bounds, cell, interior });
         }
-        let wire = |edge: &Edge| {
-            let points = routing::route(&layout, *edge)?;
-            Some(Wire { edge: *edge, points, label: system.edge_label(*edge).filter(|_| drops(edge)) })
+        let wired = |layout: Layout| {
+            let wire = |edge: &Edge| {
+                let points = routing::route(&layout, *edge)?;
+                Some(Wire { edge: *edge, points, label: system.edge_label(*edge).filter(|_| drops(edge)) })
+            };
+            Layout { wires: edges.iter().filter_map(wire).collect(), ..layout }
         };
-        layout.wires = edges.iter().filter_map(wire).collect();
-        layout
+        let is_clear = |layout: &Layout| layout.wires.iter().all(|wire| routing::is_clear(layout, &wire.points));
+        layout.packed().map(wired).filter(is_clear).unwrap_or_else(|| wired(layout))
+    }
+
+    /// Each row moves up beside any topic whose copies make it tall. `None` if there is no such topic.
+    fn packed(&self) -> Option<Layout> {
+        self.nodes.iter().find(|it| !it.interior.sites.is_empty() && !self.is_vertical)?;
+        let mut packed = Layout { nodes: Vec::new(), height: MARGIN, ..self.clone() };
+        for row in self.nodes.chunk_by(|one, other| one.cell.row == other.cell.row) {
+            let columns = row[0].cell.column..=row[row.len() - 1].cell.column;
+            let above =
+                packed.nodes.iter().filter(|it| it.interior.sites.is_empty() || columns.contains(&it.cell.column));
+            let below_last = packed.nodes.last().map_or(MARGIN, |last| last.bounds.y + PORT_Y + ROW_GAP);
+            let y = above.map(|it| it.bounds.bottom() + ROW_GAP).fold(below_last, f64::max);
+            for placed in row {
+                packed.height = packed.height.max(y + placed.bounds.height + ROW_GAP);
+                packed.nodes.push(PlacedNode { bounds: Bounds { y, ..placed.bounds }, ..placed.clone() });
+            }
+        }
+        Some(packed)
     }
 
     /// These boxes, one below the other.
@@ -108,9 +138,10 @@ impl Layout {
         let mut layout =
             Layout { width, height, is_vertical: true, nodes: Vec::new(), wires, columns_max: 1, left, gap, pitch };
         for (row, node) in nodes.iter().enumerate() {
-            let bounds = rect(left, layout.height, pitch, boxes::height(node, pitch));
+            let interior = Interior::still(node, pitch);
+            let bounds = rect(left, layout.height, pitch, interior.height);
             layout.height = bounds.bottom() + if row + 1 < nodes.len() { GAP_MIN } else { ROW_GAP };
-            layout.nodes.push(PlacedNode { node: node.clone(), bounds, cell: Cell { row, column: 0 } });
+            layout.nodes.push(PlacedNode { node: node.clone(), bounds, cell: Cell { row, column: 0 }, interior });
         }
         let wire = |edge: &Edge| Some(Wire { edge: *edge, points: routing::route(&layout, *edge)?, label: None });
         layout.wires = edges.iter().filter_map(wire).collect();
@@ -124,7 +155,8 @@ impl Layout {
     /// The cell that a box gets if it is dropped here.
     pub(crate) fn cell_at(&self, at: Point) -> Cell {
         let column = (((at.x - self.left + self.gap / 2.0) / self.pitch).max(0.0) as usize).min(self.columns_max - 1);
-        let row = self.nodes.iter().find(|it| at.y < it.bounds.bottom() + ROW_GAP / 2.0).map(|it| it.cell.row);
+        let above = self.nodes.iter().rfind(|it| it.bounds.y - ROW_GAP / 2.0 <= at.y).or(self.nodes.first());
+        let row = above.filter(|_| at.y < self.height - ROW_GAP / 2.0).map(|it| it.cell.row);
         Cell { row: row.unwrap_or_else(|| self.nodes.last().map_or(0, |last| last.cell.row + 1)), column }
     }
 

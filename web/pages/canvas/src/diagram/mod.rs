@@ -2,17 +2,21 @@
 
 mod boxes;
 pub(super) mod brokers;
+mod controls;
+mod copies;
 mod excerpt;
 mod grid;
+mod interior;
 mod layout;
 pub(super) mod records;
 mod routing;
 mod wires;
 
 use kafka_lab_design::design::Knob;
-use kafka_lab_design::topology::{NodeFlow, NodeId, Replay, Setting, System};
+use kafka_lab_design::topology::{CrashTarget, Flow, NodeFlow, NodeId, Replay, ReplicaFlow, Setting, System, Tally};
 
 pub(super) use self::excerpt::Excerpt;
+pub(super) use self::interior::{Control, Detail, Mode, knobs_for};
 pub(super) use self::layout::{Layout, PlacedNode};
 pub(super) use self::wires::{dragged_box, dragged_wire, marquee, selected_wire, transfers};
 use super::{tool_words, words};
@@ -25,6 +29,12 @@ use web_platform::lists::unique;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Contents {
     pub nodes: Vec<NodeFlow>,
+    pub replicas: Vec<ReplicaFlow>,
+    pub down: Vec<CrashTarget>,
+    pub tallies: Vec<(NodeId, Tally)>,
+    pub faults: Vec<(CrashTarget, &'static str)>,
+    /// `None` for the design's own traffic.
+    pub traffic_percent: Option<u32>,
     /// The harm of each broken promise.
     pub pinned: Vec<(NodeId, String)>,
     /// The harm that a replay ends on.
@@ -34,6 +44,13 @@ pub(super) struct Contents {
     pub focus: Option<Focus>,
     /// The number of the record whose copies light up.
     pub selected: Option<u32>,
+}
+
+impl Contents {
+    pub(super) fn of(flow: Flow) -> Contents {
+        let Flow { nodes, replicas, down, tallies, faults, harm, survived, .. } = flow;
+        Contents { nodes, replicas, down, tallies, faults, harm, survived, ..Contents::default() }
+    }
 }
 
 /// What a replay is about. Everything else is faded or left out.
@@ -70,17 +87,24 @@ pub(super) fn shapes(layout: &Layout, contents: &Contents) -> Vec<Shape> {
         let flow = contents.nodes.iter().find(|flow| flow.node == placed.node.id);
         let is_here = |(at, _): &&(NodeId, String)| *at == placed.node.id;
         let (pinned, harm) = (contents.pinned.iter().find(is_here), contents.harm.iter().find(is_here));
-        let (is_down, focus) = (flow.is_some_and(|flow| flow.is_down), contents.focus.as_ref());
+        // A topic's copies show for themselves which of them are down.
+        let has_copies = !placed.interior.sites.is_empty();
+        let (is_down, focus) = (flow.is_some_and(|flow| flow.is_down) && !has_copies, contents.focus.as_ref());
         let shows_load = focus.is_none_or(|focus| focus.shows_load) && flow.is_none_or(|flow| flow.lanes.len() < 2);
-        shapes.push(boxes::body(placed, boxes::Look { is_down, is_harmed: pinned.or(harm).is_some(), shows_load }));
-        shapes.push(records::held(
-            layout,
+        shapes.push(boxes::body(
             placed,
-            flow,
-            records::Style { is_labelled: focus.is_some(), selected: contents.selected },
+            boxes::Look { is_down, is_harmed: pinned.or(harm).is_some(), shows_load: shows_load && !is_down },
         ));
+        let style = records::Style { is_labelled: focus.is_some(), selected: contents.selected };
+        shapes.push(match has_copies {
+            true => copies::sites(placed, flow, contents, style),
+            false => records::held(layout, placed, flow, style),
+        });
+        shapes.push(controls::faces(placed, contents));
         shapes.extend(focus.filter(|focus| !focus.nodes.contains(&placed.node.id)).map(|_| boxes::veil(placed)));
+        let fault = contents.faults.iter().find(|(target, _)| *target == CrashTarget::Node(placed.node.id));
         let note = flow.and_then(|flow| flow.note.as_deref()).or(is_down.then_some(words::DOWN));
+        let note = note.or(fault.map(|(_, what)| *what));
         labels.extend(note.map(|note| boxes::note(placed, note, is_down)));
         labels.extend(pinned.map(|(_, harm)| boxes::pinned_harm(layout, placed, harm)));
     }

@@ -44,12 +44,12 @@ impl Style {
 
 pub(super) fn held(
     layout: &Layout,
-    PlacedNode { node, bounds, .. }: &PlacedNode,
+    PlacedNode { node, bounds, interior, .. }: &PlacedNode,
     flow: Option<&NodeFlow>,
     style: Style,
 ) -> Shape {
     let (lanes, unmatched) = flow.map_or((&[][..], &[][..]), |flow| (&flow.lanes, &flow.unmatched));
-    let corner = point(bounds.x + PADDING, bounds.bottom() - SPACE - height(node.kind));
+    let corner = point(bounds.x + PADDING, bounds.y + interior.records_y);
     let (shape, width) =
         (Shape::new(format!("in-{}", node.id), corner, "design-records"), bounds.width - 2.0 * PADDING);
     let line = |index: usize| rect(0.0, index as f64 * PITCH, width, CELL_HEIGHT);
@@ -175,7 +175,7 @@ pub(super) fn tape(shape: Shape, line: Bounds, records: &[Chip], style: Style) -
 
 pub(super) fn cell(shape: Shape, bounds: Bounds, chip: &Chip, text: String) -> Shape {
     let (shape, ink) = frame(shape, bounds, chip);
-    shape.text(label(bounds.center().x, bounds.y + 14.0, text, ink).centred())
+    shape.text(label(bounds.center().x, bounds.center().y + 4.0, text, ink).centred())
 }
 
 /// A whole line, with the mark in a word.

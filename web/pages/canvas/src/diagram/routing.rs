@@ -56,7 +56,7 @@ fn straight(from: &PlacedNode, to: &PlacedNode, is_return: bool) -> Vec<Point> {
     }
 }
 
-/// The gaps between rows and the left margin are always clear.
+/// The gaps between rows and the left margin are clear, unless a row has moved up beside a taller box.
 fn by_margin(layout: &Layout, from: &PlacedNode, to: &PlacedNode, above: f64) -> Vec<Point> {
     let row = layout.nodes.iter().filter(|it| it.cell.row == from.cell.row);
     let below = row.map(|it| it.bounds.bottom()).fold(0.0, f64::max) + 16.0;
@@ -66,7 +66,7 @@ fn by_margin(layout: &Layout, from: &PlacedNode, to: &PlacedNode, above: f64) ->
     [(start, from.bounds.bottom())].into_iter().chain(corners).map(|(x, y)| point(x, y)).collect()
 }
 
-fn is_clear(layout: &Layout, way: &[Point]) -> bool {
+pub(super) fn is_clear(layout: &Layout, way: &[Point]) -> bool {
     way.windows(2).all(|ends| {
         let (from, to) = (ends[0], ends[1]);
         let line = rect(from.x.min(to.x), from.y.min(to.y), (from.x - to.x).abs(), (from.y - to.y).abs());

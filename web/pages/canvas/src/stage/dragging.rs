@@ -66,8 +66,9 @@ impl Dragging {
 
     /// Selects the arrow under the pointer, or starts a marquee.
     pub(super) fn press_background(self, board: Board, layout: &Layout, event: &PointerEvent) {
-        let is_free =
-            closest(event, "button").is_none() && !board.player.is_watching() && board.blaming.asked.get().is_none();
+        let is_free = closest(event, "button, .design-control").is_none()
+            && !board.player.is_watching()
+            && board.blaming.asked.get().is_none();
         let Some(at) = on_drawing(position(event), layout).filter(|_| is_free) else { return };
         let is_near = |ends: &[Point]| overlap(spanning(ends[0], ends[1]), grow(spanning(at, at), THRESHOLD_PX));
         let arrow = layout.wires.iter().find(|wire| wire.points.windows(2).any(is_near)).map(|wire| wire.edge);

@@ -26,23 +26,18 @@ pub(super) fn Drawing(
     width: RwSignal<Option<f64>>,
 ) -> impl IntoView {
     let (player, host) = (board.player, Host::animated());
-    player.run(board.system, use_is_on_screen(host.frame));
+    player.run(board.system, board.promises, use_is_on_screen(host.frame));
     Effect::new(move |_| set_if_changed(width, host.size.get().map(|size| size.width.max(WIDTH_PX_MIN.into()))));
     let pinned = Memo::new(move |_| {
         let pins = board.pins().into_iter().filter(|_| board.is_current.get());
         pins.map(|(_, finding)| (finding.at, finding.harm)).collect::<Vec<_>>()
     });
-    let contents = Memo::new(move |_| {
-        let flow = player.flow.read();
-        let focus = player.watched.get().map(|watched| watched.focus);
-        Contents {
-            nodes: flow.nodes.clone(),
-            harm: flow.harm.clone(),
-            survived: flow.survived,
-            pinned: pinned.get(),
-            focus,
-            selected: player.inspection.number.get(),
-        }
+    let contents = Memo::new(move |_| Contents {
+        pinned: pinned.get(),
+        focus: player.watched.get().map(|watched| watched.focus),
+        selected: player.inspection.number.get(),
+        traffic_percent: player.traffic_percent.get(),
+        ..Contents::of(player.flow.get())
     });
     Effect::new(move |before: Option<Option<(f64, Vec<Bounds>)>>| {
         let Some(layout) = &*layout.read() else { return None };

@@ -5,12 +5,13 @@ use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
 
+use super::controls::Controls;
 use super::dragging::{Dragged, Dragging};
 use crate::board::Board;
 use crate::diagram::{Layout, PlacedNode};
 use crate::editing::{MOVES, box_id};
 use crate::promises::Pins;
-use crate::words;
+use crate::{live_words, words};
 use web_platform::dom::set_style_px;
 use web_platform::focus::focus_soon;
 
@@ -34,6 +35,8 @@ fn handle(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>, id: No
     });
     let text =
         move |of: fn(&Layout, &PlacedNode) -> String| layout.read().as_ref().and_then(|it| Some(of(it, it.node(id)?)));
+    let tally = Memo::new(move |_| board.player.flow.read().tallies.iter().find(|it| it.0 == id).map(|it| it.1));
+    let label = move || Some(text(describe)? + &tally.get().map(live_words::describe_tally).unwrap_or_default());
     let port_label = move || text(|_, placed| words::connect(&placed.node));
     let has_port = move || match id {
         NodeId::Gateway => false,
@@ -60,7 +63,7 @@ fn handle(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>, id: No
         move |_| if editing.connecting.get().is_some() { board.press(id) } else { board.start_connection(id) };
     view! {
         <div class="design-node" node_ref=element data-node=id.to_string() data-accepts=move || accepts()>
-            <button class="design-box" type="button" id=box_id(id) aria-label=move || text(describe)
+            <button class="design-box" type="button" id=box_id(id) aria-label=move || label()
                 aria-expanded=move || (editing.selected.get() == Some(id)).to_string()
                 class:is-selected=move || editing.selection.read().boxes.contains(&id)
                 on:click=move |event| on_click(board, id, &event) on:pointerdown=on_box_down on:keydown=on_key></button>
@@ -68,6 +71,7 @@ fn handle(board: Board, dragging: Dragging, layout: Memo<Option<Layout>>, id: No
                 aria-label=move || port_label() title=move || port_label()
                 aria-pressed=move || is_connecting().to_string() on:click=on_port
                 on:pointerdown=move |event| dragging.press(Dragged::Wire(id), &event)></button>
+            <Controls board node=id layout scale=dragging.scale/>
             <Pins board node=id/>
         </div>
     }

@@ -79,6 +79,8 @@ fn use_placement(panel: NodeRef<Div>, node: NodeId, layout: Memo<Option<Layout>>
         request_animation_frame(move || {
             place(&panel, &anchor);
             reveal(&anchor, INSPECTOR);
+            // If a tall box doesn't fit too, its settings win.
+            reveal(INSPECTOR, INSPECTOR);
             find("#box-name").or_else(|| find(INSPECTOR)).inspect(focus_without_scrolling);
         });
         Some(())

@@ -2,6 +2,7 @@
 
 mod choices;
 mod cluster;
+mod controls;
 mod dragging;
 mod drawing;
 mod handles;
@@ -11,7 +12,7 @@ mod tools;
 mod transport;
 mod zoom;
 
-use kafka_lab_design::topology::NodeId;
+use kafka_lab_design::topology::{CrashTarget, NodeId};
 use leptos::prelude::*;
 
 use self::cluster::Cluster;
@@ -21,23 +22,33 @@ use self::inspector::Inspector;
 use self::prompt::Prompt;
 use self::tools::Tools;
 use self::transport::Transport;
-use self::zoom::Zoom;
+use self::zoom::{Zoom, room_in_frame};
 use super::board::Board;
-use super::diagram::Layout;
+use super::diagram::{Detail, Layout, Mode, knobs_for};
 use super::editing::box_id;
 use super::guide::Guide;
 use super::inspection::{self, RecordCard};
 use super::placement::{reveal, reveal_soon};
 use super::player::Player;
 use super::selection::SelectionBar;
-use super::words;
+use super::{live_words, words};
+use web_platform::dom::window_height;
 use web_platform::signals::on_change;
+
+/// A design with more boxes or topics than this is folded, and so is one in a smaller window.
+const UNFOLDED_BOXES_MAX: usize = 8;
+const UNFOLDED_TOPICS_MAX: usize = 2;
+const UNFOLDED_WIDTH_PX_MIN: f64 = 760.0;
+const UNFOLDED_HEIGHT_PX_MIN: f64 = 600.0;
 
 #[component]
 pub(super) fn Stage(board: Board) -> impl IntoView {
     let (player, width) = (board.player, RwSignal::new(None));
-    let zoom = Zoom::new(board, width);
-    let layout = Memo::new(move |_| width.get().map(|width| Layout::new(&board.shown.get(), width / zoom.scale.get())));
+    let detail = use_detail(board, width);
+    let zoom = Zoom::new(board, width, detail);
+    let layout = Memo::new(move |_| {
+        width.get().map(|width| Layout::with_detail(&board.shown.get(), width / zoom.scale.get(), &detail.read()))
+    });
     let dragging = Dragging::new(board, layout, zoom.scale);
     let isr_warning = move || {
         let (isr, design) = board.isr_of(&board.system.get())?;
@@ -45,26 +56,33 @@ pub(super) fn Stage(board: Board) -> impl IntoView {
     };
     // The prompt already says what is missing.
     let gap = Memo::new(move |_| board.shown.get().gap().map(|gap| gap.says));
-    let caption = Memo::new(move |_| match player.inspection.is_on.get() {
-        true => Some(inspection::words::HINT.to_owned()),
-        false => Some(player.flow.read().caption.clone()).filter(|it| gap.read().as_ref() != Some(it)),
+    let has_pins = Memo::new(move |_| board.is_current.get() && !board.pins().is_empty() && gap.read().is_none());
+    let caption = Memo::new(move |_| {
+        let flow = player.flow.read();
+        match player.inspection.is_on.get() {
+            true => Some(inspection::words::HINT.to_owned()),
+            false if has_pins.get() && flow.down.is_empty() => {
+                Some(format!("{} {}", flow.caption, live_words::FROM_ATTACK))
+            }
+            false => Some(flow.caption.clone()).filter(|it| gap.read().as_ref() != Some(it)),
+        }
     });
     let is_watching = Memo::new(move |_| player.is_watching() && board.show.read().is_none());
-    let has_brokers = Memo::new(move |_| !player.flow.read().brokers.is_empty());
+    let has_outage = Memo::new(move |_| !player.flow.read().down.is_empty());
     follow_replay(player);
     board.run_shows();
     view! {
         <section class="canvas-stage" aria-label=words::PICTURE>
             {board.opened.read_value().is_guided().then(|| view! { <Guide board/> })}
-            <Tools board dragging/>
+            <Tools board dragging zoom/>
             <Prompt board/>
             {move || isr_warning()}
-            <div class="canvas-view"><SelectionBar board/>{zoom.buttons(board)}</div>
+            <div class="canvas-view"><SelectionBar board/></div>
             <Drawing board dragging layout width/>
             <For each=move || board.editing.selected.get() key=|node| *node
                 children=move |node| view! { <Inspector board node layout/> }/>
             <RecordCard board/>
-            <div class="canvas-footer" class:has-brokers=move || has_brokers.get()>
+            <div class="canvas-footer" class:has-outage=move || has_outage.get()>
                 <p class="canvas-caption" aria-live=move || is_watching.get().then_some("polite")>
                     {move || caption.get()}
                 </p>
@@ -75,7 +93,30 @@ pub(super) fn Stage(board: Board) -> impl IntoView {
     }
 }
 
-/// In a design that is taller than the window, keeps the moving record in view, and at the end the harm.
+fn use_detail(board: Board, width: RwSignal<Option<f64>>) -> Memo<Detail> {
+    // A box stays unfolded after its settings are closed, so that its knobs and buttons can be reached.
+    let selected = Memo::new(move |last: Option<&Option<NodeId>>| {
+        board.editing.selected.get().filter(|node| *node != NodeId::Cluster).or(last.copied().flatten())
+    });
+    Memo::new(move |_| {
+        let (nodes, width) = (board.shown.get().nodes(), width.get().unwrap_or_default());
+        let topics = nodes.iter().filter(|node| matches!(node.id, NodeId::Topic(_))).count();
+        // A frame that isn't fitted grows with its content.
+        let is_low = || board.host.is_none() && window_height() < UNFOLDED_HEIGHT_PX_MIN;
+        let is_small = width < UNFOLDED_WIDTH_PX_MIN || room_in_frame(width).is_some() || is_low();
+        let is_folded = is_small || nodes.len() > UNFOLDED_BOXES_MAX || topics > UNFOLDED_TOPICS_MAX;
+        let copies = board.player.watched.read().as_ref().map(|watched| watched.copies.clone());
+        Detail {
+            selected: selected.get().filter(|_| is_folded && copies.is_none()),
+            mode: copies.map_or(Mode::Live, Mode::Replay),
+            knobs: knobs_for(&board.promises.read(), board.is_surprised.get()),
+            is_folded,
+        }
+    })
+}
+
+/// In a design that is taller than the window, keeps the moving record in view, and at the end the fault and
+/// the harm.
 fn follow_replay(player: Player) {
     let selector = |node| format!("#{}", box_id(node));
     let receiver = move || player.flow.read().transfers.last().map(|it| it.to).filter(|_| player.is_watching());
@@ -84,5 +125,15 @@ fn follow_replay(player: Player) {
         let flow = player.flow.read();
         flow.harm.as_ref().map(|(node, _)| *node).or(flow.survived).filter(|it| *it != NodeId::Cluster)
     };
-    on_change(end, move |node| _ = node.map(|node| reveal_soon(selector(node), ".design-harm, .design-survived")));
+    on_change(end, move |node| {
+        let Some(node) = node else { return };
+        let struck = match player.flow.read_untracked().faults.first() {
+            Some((CrashTarget::Node(struck), _)) => *struck,
+            _ => node,
+        };
+        // The harm comes last, so it wins if they don't both fit.
+        for shown in [struck, node] {
+            reveal_soon(selector(shown), ".design-harm, .design-survived");
+        }
+    });
 }

@@ -1,21 +1,26 @@
-//! The palette, the history and the ways to show a design to others.
+//! One row of tools: the usual boxes, a menu of the rest, the history and the ways to show a design to others.
 
 use std::collections::BTreeMap;
 
 use kafka_lab_design::topology::{Edit, NodeKind, Topology};
+use leptos::ev::{KeyboardEvent, MouseEvent};
 use leptos::prelude::*;
 
 use super::dragging::{Dragged, Dragging};
+use super::zoom::Zoom;
 use crate::board::Board;
 use crate::panels::Tab;
-use crate::words;
+use crate::{live_words, words};
+use web_platform::events::{closest, on_leaving};
+use web_platform::focus::focus;
+use web_platform::signals::set_if_changed;
 use web_playback::cursor::Cursor;
 use web_widgets::controls::guarded_button;
 use web_widgets::present::{Direction, PresentButton, present};
 use web_widgets::share::ShareButton;
 
 #[component]
-pub(super) fn Tools(board: Board, dragging: Dragging) -> impl IntoView {
+pub(super) fn Tools(board: Board, dragging: Dragging, zoom: Zoom) -> impl IntoView {
     let add = move |kind: NodeKind| {
         view! {
             <button class="button" type="button" on:click=move |_| board.add(kind)
@@ -23,9 +28,13 @@ pub(super) fn Tools(board: Board, dragging: Dragging) -> impl IntoView {
         }
     };
     let (context, is_guided) = (board.system.get_untracked().context.clone(), board.opened.read_value().is_guided());
-    let is_offered =
-        |it: &NodeKind| !is_guided || matches!(it, NodeKind::Topic | NodeKind::Processor | NodeKind::Consumer);
-    let palette = context.palette().into_iter().filter(is_offered).map(add).collect_view();
+    let is_usual = |kind: &NodeKind| match kind {
+        NodeKind::Topic | NodeKind::Processor | NodeKind::Consumer => true,
+        NodeKind::Source | NodeKind::Database => context.is_open(),
+        _ => false,
+    };
+    let (usual, rare): (Vec<_>, Vec<_>) = context.palette().into_iter().partition(is_usual);
+    let (palette, rare) = (usual.into_iter().map(add).collect_view(), rare.into_iter().filter(|_| !is_guided));
     let is_untidy = move || !board.system.get().topology.positions.is_empty();
     let tidy = move || _ = board.edit(&Edit::Arrange(BTreeMap::new()), words::TIDIED.to_owned());
     let clear = context.is_open().then(|| {
@@ -43,28 +52,58 @@ pub(super) fn Tools(board: Board, dragging: Dragging) -> impl IntoView {
     };
     let start_over = move |_| board.change(board.opened.with_value(|opened| opened.brief.start_topology()));
     let clicker = Callback::new(move |direction| click(board, direction));
+    let menu = view! {
+        {rare.map(add).collect_view()}
+        {guarded_button("button-plain", words::TIDY, is_untidy, tidy)}
+        <button class="button-plain" type="button" on:click=start_over>{words::START_OVER}</button>
+        {clear}
+        <button class="button-plain" type="button" on:click=move |_| Tab::Compare.open(board)>{words::COMPARE}</button>
+        <button class="button-plain" type="button" on:click=move |_| Tab::Export.open(board)>{words::EXPORT}</button>
+        <div class="canvas-zoom">{zoom.step_buttons()}</div>
+    };
     view! {
         <div class="canvas-tools">
             <div class="canvas-palette" role="group" aria-label=words::PALETTE>{palette}</div>
-            <div class="canvas-row">
+            {more(menu.into_any())}
+            <div class="canvas-row canvas-history">
                 {travel(-1, words::UNDO)}
                 {travel(1, words::REDO)}
-                {guarded_button("button-plain", words::TIDY, is_untidy, tidy)}
-                <button class="button-plain" type="button" on:click=start_over>{words::START_OVER}</button>
-                {clear}
+                {zoom.fit_button(board)}
             </div>
             <div class="canvas-row canvas-sharing">
-                <button class="button-plain" type="button" on:click=move |_| Tab::Compare.open(board)>
-                    {words::COMPARE}
-                </button>
-                <button class="button-plain" type="button" on:click=move |_| Tab::Export.open(board)>
-                    {words::EXPORT}
-                </button>
                 <ShareButton targets=move || board.share_targets()/>
                 <PresentButton tool=move |is_open| present(clicker, is_open)/>
             </div>
         </div>
     }
+}
+
+/// A choice closes the menu, except for zooming, which often takes several presses.
+fn more(menu: AnyView) -> AnyView {
+    let is_open = RwSignal::new(false);
+    on_leaving(".canvas-more", move || set_if_changed(is_open, false));
+    let close = move || {
+        focus(".canvas-more > button");
+        is_open.set(false);
+    };
+    let on_choice = move |event: MouseEvent| {
+        if closest(&event, "button").is_some() && closest(&event, ".canvas-zoom").is_none() {
+            close();
+        }
+    };
+    let on_key = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            close();
+        }
+    };
+    view! {
+        <div class="canvas-more" on:keydown=on_key>
+            <button class="button" type="button" aria-expanded=move || is_open.get().to_string()
+                on:click=move |_| is_open.set(!is_open.get_untracked())>{live_words::MORE}</button>
+            <div hidden=move || !is_open.get() on:click=on_choice>{menu}</div>
+        </div>
+    }
+    .into_any()
 }
 
 /// A clicker attacks the design, and then steps through each replay in turn.

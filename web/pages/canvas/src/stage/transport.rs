@@ -1,22 +1,28 @@
-//! Pauses the live model, scrubs through a replay, and opens either in the sandbox.
+//! Pauses and repairs the live model, scrubs through a replay, and opens either in the sandbox.
 
 use kafka_lab_view::link::{self, live};
 use leptos::prelude::*;
 
 use crate::board::Board;
 use crate::player::{Player, Watched};
-use crate::words;
+use crate::{live_words, words};
 use web_platform::links::navigate;
 use web_platform::route::{Query, Route};
 use web_playback::cursor::Cursor;
+use web_widgets::controls::guarded_button;
 use web_widgets::transport::{mark_at, play_button, scrubber};
 
 #[component]
 pub(super) fn Transport(board: Board) -> impl IntoView {
     let player = board.player;
+    let needs_repair = Memo::new(move |_| player.needs_repair());
     let middle = move || match player.watched.get() {
         Some(watched) => untrack(|| timeline(player, &watched)),
-        None => view! { <p class="canvas-scale">{words::SMALL_MODEL}</p> }.into_any(),
+        None => view! {
+            {guarded_button("button", live_words::REPAIR, move || needs_repair.get(), move || player.repair())}
+            <p class="canvas-scale">{live_words::SMALL_MODEL}</p>
+        }
+        .into_any(),
     };
     let open = move |_| match sandbox_query(board) {
         Some(query) => navigate(&Route::Sandbox { query }),

@@ -1,7 +1,7 @@
 //! One moment of a run, as plain data for the canvas to draw.
 
-use super::Trace;
 use super::cast::playing;
+use super::{CrashTarget, ReplicaFlow, ReplicaState, Tally, Trace};
 use crate::ids::{BrokerId, ConsumerIndex, Offset, PartitionId};
 use crate::summary::lineage::{Arrival, Arrivals, Sink};
 use crate::topology::{EdgeKind, NodeId};
@@ -15,6 +15,14 @@ pub struct Flow {
     pub transfers: Vec<Transfer>,
     /// Only in a replay that is about brokers.
     pub brokers: Vec<BrokerFlow>,
+    /// In the live model, and in a replay that is about brokers.
+    pub replicas: Vec<ReplicaFlow>,
+    /// In the live model: what can be started again.
+    pub down: Vec<CrashTarget>,
+    /// In the live model: one for each destination that records reach.
+    pub tallies: Vec<(NodeId, Tally)>,
+    /// In a replay: what has gone wrong so far, such as "crashed".
+    pub faults: Vec<(CrashTarget, &'static str)>,
     pub caption: String,
     /// In a replay: the simulated time since it began.
     pub clock: Option<String>,
@@ -114,6 +122,11 @@ impl Flow {
 
     /// Takes a record out of a box that it has yet to reach on screen.
     pub(in crate::topology) fn withhold(&mut self, node: NodeId, number: u32) {
+        for replica in self.replicas.iter_mut().filter(|it| it.topic == node) {
+            if let Some(index) = replica.records.iter().rposition(|chip| chip.number == number) {
+                replica.records.remove(index);
+            }
+        }
         for lane in self.node_mut(node).into_iter().flat_map(|it| &mut it.lanes) {
             if let Some(index) = lane.records.iter().rposition(|chip| chip.number == number) {
                 lane.records.remove(index);
@@ -150,7 +163,13 @@ impl Trace {
             NodeFlow { node, lanes, unmatched, is_down: is_offline || self.is_down(world, node), note }
         };
         let brokers = (1..).zip(&self.cast.brokers).map(|(id, index)| self.broker(world, BrokerId(id), *index));
-        Flow { nodes: self.cast.nodes().map(node).collect(), brokers: brokers.collect(), ..Flow::default() }
+        Flow {
+            nodes: self.cast.nodes().map(node).collect(),
+            brokers: brokers.collect(),
+            replicas: self.replicas(world, &self.cast.brokers),
+            faults: self.history.faults.clone(),
+            ..Flow::default()
+        }
     }
 
     pub(in crate::topology) fn is_down(&self, world: &World, node: NodeId) -> bool {
@@ -251,7 +270,7 @@ impl Trace {
         world.leader_of(partition).map(|(_, replica)| self.stored(replica, from)).unwrap_or_default()
     }
 
-    fn stored(&self, replica: &Replica, from: Offset) -> Vec<Chip> {
+    pub(super) fn stored(&self, replica: &Replica, from: Offset) -> Vec<Chip> {
         let (aborted, mut chips) = (replica.aborted(from, replica.log.log_end()), Vec::new());
         for batch in replica.log.batches() {
             let mut own = aborted.iter().filter(|it| it.producer == batch.batch.producer_id);
@@ -291,15 +310,9 @@ impl Trace {
 
     /// A run about brokers has one partition.
     fn broker(&self, world: &World, id: BrokerId, broker: usize) -> BrokerFlow {
-        let (partition, is_down) = (world.partition(PartitionId::FIRST), world.process(id.into()) != Process::Up);
-        let is_in_sync = partition.active_controller().is_none_or(|it| it.known.partition.isr.contains(&id));
-        let note = match partition.leader() {
-            _ if is_down => "down",
-            Some((leader, _)) if leader.id == id && is_in_sync => "leader",
-            _ if is_in_sync => "in sync",
-            _ => "out of sync",
-        };
+        let partition = world.partition(PartitionId::FIRST);
+        let state = ReplicaState::of(partition, id);
         let records = partition.broker(id).map(|it| self.stored(it.replica, Offset::ZERO)).unwrap_or_default();
-        BrokerFlow { broker, is_down, note: Some(note.to_owned()), records }
+        BrokerFlow { broker, is_down: state == ReplicaState::Down, note: Some(state.word().to_owned()), records }
     }
 }

@@ -2,31 +2,31 @@
 //!
 //! A consumer in the model is about as busy as its group's busiest one is calculated to be at the peak.
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
+mod caption;
+mod cluster;
+mod model;
+mod tally;
 
-use super::operators::{GENERATED_KEYS, WINDOW_MS};
-use super::{BAD, Chip, Flow, Miniature, Options, Record, Transfer};
+pub use cluster::CrashTarget;
+pub use model::LiveModel;
+pub use tally::Tally;
+
+use std::collections::BTreeMap;
+
+use super::operators::GENERATED_KEYS;
+use super::{BAD, Miniature, Options, Record};
 use crate::application::HandlerSettings;
 use crate::command::{Command, Keys, MAX_BROKERS, Rate, RecordTemplate, Values};
 use crate::design::Key;
-use crate::design::units::{MILLION, scaled, time};
+use crate::design::units::{MILLION, scaled};
 use crate::rules::partition_for_key::partition_for_key;
 use crate::scenario::Scenario;
-use crate::topology::{Edge, NodeId, Parameter, System, Topology};
-use crate::words::count;
+use crate::topology::{Context, Edge, NodeId, Parameter, System, Topology};
 
 /// Between two records.
 pub(in crate::topology) const INTERVAL_MS: u32 = 900;
 /// A smaller overload wouldn't show in so few records.
 const OVERLOAD_MIN: u64 = MILLION * 5 / 4;
-/// How long a record is shown moving between two boxes.
-const TRANSFER_MS: u32 = 420;
-/// The model then starts again, which bounds its memory and keeps the numbers short.
-const RECORDS_MAX: usize = 99;
-/// Far more often than in the workload, so that it can be seen.
-const BAD_EVERY: u64 = 16;
-const FAIL_ONE_IN: u32 = 8;
 /// The delay of a retry topic in the model.
 const RETRY_DELAY_MS: u32 = 2_500;
 /// A key has this many values in the model, so that each has its own colour.
@@ -66,9 +66,33 @@ impl System {
         good.map(|route| route.windows(2).fold(100, passed)).sum()
     }
 
-    /// One broker, and one consumer for each group.
+    /// The [`System::live_brokers`], and one consumer for each group.
     pub(in crate::topology) fn small_model(&self, options: Options) -> Miniature {
-        self.slow_motion(self.topology.scaled_down(1, 3, 1), options)
+        let brokers = self.live_brokers();
+        let mut topology = self.topology.scaled_down(brokers.len() as u8, LiveModel::PARTITIONS_MAX, 1);
+        topology.cluster.brokers = brokers.iter().map(|index| self.topology.cluster.brokers[*index].clone()).collect();
+        // A brief assumes that the internal topics survive each outage.
+        let internal_min_in_sync = (!self.context.is_open()).then_some(1);
+        self.slow_motion(topology, Options { internal_min_in_sync, ..options })
+    }
+
+    /// The same design under this share of its traffic.
+    #[must_use]
+    pub fn with_traffic(&self, percent: u32) -> System {
+        let scale = |rate: u64| scaled(rate, percent.into(), 100).max(1);
+        let scale_given = |rate: &mut u32| *rate = scale((*rate).into()).try_into().unwrap_or(u32::MAX);
+        let mut loaded = self.clone();
+        let Context { workload, structure } = &mut loaded.context;
+        let sources = structure.sources.iter_mut().map(|source| (&mut source.rate, &mut source.peak));
+        for (rate, peak) in sources.chain([(&mut workload.rate, &mut workload.peak)]) {
+            peak.iter_mut().chain([rate]).for_each(scale_given);
+        }
+        for ((_, parameter), value) in &mut loaded.topology.parameters {
+            if matches!(parameter, Parameter::Peak | Parameter::Rate) {
+                *value = scale(*value);
+            }
+        }
+        loaded.with_topology(loaded.topology.clone())
     }
 
     /// Its consumers poll a record at a time. A failure lasts seconds, but ends the way that it does in the design.
@@ -154,110 +178,6 @@ impl Miniature {
             values,
             from_gateway: self.producer(NodeId::Gateway).is_some() && number.is_multiple_of(4),
             ..Record::default()
-        }
-    }
-}
-
-#[derive(Clone, Debug)]
-pub struct LiveModel {
-    system: Arc<System>,
-    run: Option<Miniature>,
-    /// Since the first record. `None` until the groups have joined.
-    now_ms: Option<u32>,
-    /// As of the last beat.
-    flow: Flow,
-    /// Each with the time at which it leaves. A hop is too quick to see, so it is shown slowly after it has happened.
-    moves: Vec<(u32, NodeId, NodeId, Chip)>,
-}
-
-impl LiveModel {
-    #[must_use]
-    pub fn new(system: Arc<System>) -> LiveModel {
-        LiveModel { system, run: None, now_ms: None, flow: Flow::default(), moves: Vec::new() }
-    }
-
-    pub fn advance(&mut self, mut ms: u32) {
-        const SLICE_MS: u32 = 50;
-        while ms > 0 && self.system.first_hop().is_some() {
-            let slice = ms.min(SLICE_MS - self.now_ms.unwrap_or(0) % SLICE_MS);
-            self.step(slice);
-            ms -= slice;
-        }
-    }
-
-    fn step(&mut self, ms: u32) {
-        let Some(run) = &mut self.run else {
-            let options = Options { fail_one_in: Some(FAIL_ONE_IN), ..self.system.pace(|_| INTERVAL_MS.into()) };
-            let run = self.run.insert(self.system.small_model(options));
-            return self.flow = run.trace.flow(&run.world);
-        };
-        let Some(now_ms) = &mut self.now_ms else {
-            run.wait(Miniature::JOIN_MS);
-            return self.now_ms = Some(0);
-        };
-        if now_ms.is_multiple_of(INTERVAL_MS) {
-            if run.records + run.sources().len() > RECORDS_MAX {
-                return *self = LiveModel::new(Arc::clone(&self.system));
-            }
-            let record = Record { is_bad: run.rounds % BAD_EVERY == 3, ..run.next_record() };
-            run.send(&record);
-            if run.rounds % 4 == 1 {
-                run.restart_consumers();
-            }
-        }
-        run.wait(ms);
-        *now_ms += ms;
-        if !run.beats.is_empty() {
-            self.flow = run.trace.flow(&run.world);
-        }
-        for (from, to, chip) in run.beats.drain(..).flat_map(|beat| beat.moves) {
-            let arriving = self.moves.iter().rfind(|(_, _, at, other)| *at == from && other.number == chip.number);
-            self.moves.push((arriving.map_or(*now_ms, |(start, ..)| start + TRANSFER_MS), from, to, chip));
-        }
-        self.moves.retain(|(start, ..)| start + TRANSFER_MS > *now_ms);
-    }
-
-    #[must_use]
-    pub fn frame(&self) -> Flow {
-        let (mut flow, now_ms) = (self.flow.clone(), self.now_ms.unwrap_or(0));
-        flow.nodes.retain(|it| !matches!(it.node, NodeId::Source(_) | NodeId::Gateway));
-        for (start, from, to, chip) in self.moves.iter().cloned() {
-            flow.withhold(to, chip.number);
-            self.system.topology.outputs(to).for_each(|edge| flow.withhold(edge.to, chip.number));
-            let progress = now_ms.checked_sub(start).map(|ms| ms * 1_000 / TRANSFER_MS);
-            flow.transfers.extend(progress.map(|progress| Transfer { from, to, chip, progress }));
-        }
-        flow.caption = self.caption();
-        flow.trimmed()
-    }
-
-    fn caption(&self) -> String {
-        let topology = &self.system.topology;
-        let workers = self.flow.nodes.iter().filter(|it| it.node.worker().is_some());
-        let worst =
-            workers.map(|it| (it.is_down, it.lanes.iter().map(|lane| lane.total).sum::<usize>(), it.node)).max();
-        let mut joins = self.flow.nodes.iter().filter(|it| !topology.is_lookup(it.node));
-        match (self.system.gap(), worst) {
-            (Some(gap), _) => gap.says,
-            (_, Some((true, _, node))) => {
-                format!("A record that fails keeps crashing {}.", self.system.name(node))
-            }
-            (_, Some((_, behind @ 3.., node))) => {
-                format!("The {} group is {} behind.", self.system.name(node), count(behind, "record"))
-            }
-            _ if let Some(join) = joins.find(|it| it.unmatched.iter().any(|lane| lane.total > 2)) => {
-                format!("Records are waiting for their partners in {}.", self.system.name(join.node))
-            }
-            _ if let Some(node) = topology.node_ids().find(|it| self.system.skips_every_record(*it)) => {
-                format!("The records have no key, so {} skips them all.", self.system.name(node))
-            }
-            _ if let Some(join) = topology.node_ids().find(|it| self.system.matches_nothing(*it)) => {
-                format!("The two topics have different keys, so nothing matches in {}.", self.system.name(join))
-            }
-            _ if topology.node_ids().any(|it| topology.windows(it, &self.system.context).is_some()) => {
-                format!("The records are flowing. In this small model, a window lasts {}.", time(WINDOW_MS))
-            }
-            _ => "The records are flowing.".to_owned(),
         }
     }
 }

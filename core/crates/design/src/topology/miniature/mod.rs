@@ -3,15 +3,18 @@
 mod cast;
 mod features;
 mod flow;
+mod history;
 mod live;
 mod operators;
+mod replicas;
 mod setup;
 mod trace;
 
 pub(super) use cast::Cast;
 pub use flow::{BrokerFlow, Chip, Flow, Lane, Mark, NodeFlow, Transfer};
 pub(super) use live::INTERVAL_MS;
-pub use live::LiveModel;
+pub use live::{CrashTarget, LiveModel, Tally};
+pub use replicas::{ReplicaFlow, ReplicaState};
 pub(super) use trace::{Beat, Subject, Trace};
 
 use std::collections::BTreeMap;
@@ -70,6 +73,8 @@ pub(super) struct Options {
     pub failure_ms: BTreeMap<usize, (u32, u32)>,
     /// Filters and branches send every record along this route, and nowhere else.
     pub steered: Option<Vec<NodeId>>,
+    /// For Kafka's internal topics, instead of half their copies.
+    pub internal_min_in_sync: Option<u8>,
 }
 
 /// A record for a source to send.

@@ -94,12 +94,12 @@ impl Miniature {
             ..ClusterSettings::of_brokers(cluster.brokers.len().try_into().unwrap_or(MAX_BROKERS))
         };
         self.enable_features(&mut settings);
-        settings.topic.min_in_sync = replicas.div_ceil(2);
+        settings.topic.min_in_sync = self.options.internal_min_in_sync.unwrap_or(replicas.div_ceil(2));
         settings.broker.topic_defaults = true;
         settings.broker.default_replication_factor = Some(replicas);
         settings.broker.offsets_replication_factor = Some(replicas);
         settings.broker.transaction_replication_factor = Some(replicas);
-        settings.broker.transaction_min_isr = replicas.div_ceil(2);
+        settings.broker.transaction_min_isr = settings.topic.min_in_sync;
         let racks = settings.racks.iter_mut().chain(&mut settings.more_racks);
         for (rack, broker) in racks.zip(&cluster.brokers).filter(|_| cluster.rack_aware) {
             *rack = self.rack(&broker.zone);

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::cast::playing;
+use super::history::History;
 use super::{BAD, Cast, Chip, Mark};
 use crate::application::{DatabaseEvent, Exception, HandlerEvent, Outcome, RowWrite};
 use crate::command::Command;
@@ -20,6 +21,7 @@ pub(in crate::topology) struct Trace {
     /// What entered the system, and where.
     pub sent: Vec<(NodeId, Chip)>,
     pub(super) lineage: Lineage,
+    pub(super) history: History,
     pub(super) chips: BTreeMap<RecordId, Chip>,
     /// The next offset that each worker will poll.
     pub(super) positions: BTreeMap<(NodeId, PartitionId), Offset>,
@@ -95,6 +97,7 @@ impl Trace {
     pub(in crate::topology) fn push(&mut self, event: &Event) -> Option<Beat> {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         self.lineage.push(event);
+        self.history.push(event, &self.cast, &self.lineage);
         match event.kind.feature() {
             Some(FeatureEvent::Share(_, event)) => return self.sharing(partition, event),
             Some(FeatureEvent::Tier(event)) => return self.tiering(partition, event),
