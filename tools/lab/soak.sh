@@ -2,6 +2,8 @@
 # usage: ./lab soak --seeds A..B [--steps N] [--progress RUNS] [--parts]
 #        ./lab soak --summary --seeds A..B
 #        ./lab soak --causes --seeds A..B
+#        ./lab soak --evidence --seeds A..B
+#        ./lab soak --signals --seeds A..B
 #        ./lab soak --counts --seeds A..B
 #        ./lab soak --designs --seeds A..B
 #        ./lab soak --second-opinion --seeds A..B
@@ -16,6 +18,8 @@
 #   --parts           compares the built-in rules with the ten parts' reference versions instead
 #   --summary         compares each run's summary with a second count instead, and adds a run with busier clients
 #   --causes          plants a harmful setting among decoys instead, and tests the summary's cause and first remedy
+#   --evidence        adds harmless faults to each run instead, and replays it without the faults that its summary names
+#   --signals         compares the summary's signals with a second reading of the world instead
 #   --counts          crashes and rebalances a counting group instead, and compares its totals with its input
 #   --designs         attacks a random design on the canvas instead, and tests its verdicts with random faults
 #   --second-opinion  plays a random design's exported settings at full size instead, and compares its verdicts
@@ -32,12 +36,14 @@ source tools/lib/build.sh
 
 asked_for_help "$@" && { usage; exit; }
 (($#)) || wrong "which seeds? --seeds 0..10000"
-if [[ " $* " =~ \ (--summary|--causes|--counts)\  ]]; then
+if [[ " $* " =~ \ (--summary|--causes|--evidence|--signals|--counts)\  ]]; then
   mode=${BASH_REMATCH[1]}
   [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "$mode only takes --seeds A..B"
   case $mode in
     --summary) name=the_account_agrees && export ACCOUNT_SEEDS=${BASH_REMATCH[1]} ;;
     --causes) name=a_planted_cause && export PLANTED_SEEDS=${BASH_REMATCH[1]} ;;
+    --evidence) name=a_fault_is_only_named && export EVIDENCE_SEEDS=${BASH_REMATCH[1]} ;;
+    --signals) name=no_abnormal_signal && export SIGNAL_SEEDS=${BASH_REMATCH[1]} ;;
     --counts) name=a_transaction_counts && export COUNT_SEEDS=${BASH_REMATCH[1]} ;;
   esac
   need_rust

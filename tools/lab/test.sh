@@ -96,9 +96,11 @@ test_lint() {
 
 # These can't take a small sample: they are exhaustive, or need many random runs to reach their cases.
 left_to_ci=(
+  a_fault_is_only_named_on_evidence
   a_planted_cause_is_found_and_fixed
   a_transaction_counts_each_record_once_and_the_summary_reports_other_overcounts
   each_guard_is_for_something
+  no_abnormal_signal_is_omitted
   random_runs_keep_every_promise_inside_its_premises
   safe_designs_keep_every_record_and_the_summary_reports_the_harm_in_others
   scripts_keep_their_events

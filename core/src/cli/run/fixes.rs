@@ -19,8 +19,7 @@ pub(super) fn try_all(run: &Run, moment: Moment, summary: &Summary, out: &mut dy
     }
     let mut remedies: Vec<(Remedy, Vec<&Finding>)> = Vec::new();
     for finding in &summary.findings {
-        let mut proposed = propose(finding, summary, &world);
-        proposed.retain(|remedy| remedy.apply(&scenario, world.names()).is_some());
+        let proposed = propose(finding, summary, &world);
         if proposed.is_empty() && finding.kind != FindingKind::Note {
             writeln!(out, "\nNo fix to try for {}", headline(run, finding))?;
         }
@@ -34,7 +33,10 @@ pub(super) fn try_all(run: &Run, moment: Moment, summary: &Summary, out: &mut dy
     for (number, (remedy, findings)) in (1..).zip(&remedies) {
         writeln!(out, "\nFix {number} of {}: {}.", remedies.len(), remedy.text)?;
         out.flush()?;
-        let Some(changed) = remedy.apply(&scenario, world.names()) else { continue };
+        let Some(changed) = remedy.apply(&scenario, world.names()) else {
+            writeln!(out, "  {}", Outcome::NOT_APPLIED)?;
+            continue;
+        };
         let (mut trial, mut progress) = (Trial::new(&changed, run), Progress::new());
         while trial.step() {
             progress.show(trial.percent().unsigned_abs(), "replayed");
@@ -42,11 +44,10 @@ pub(super) fn try_all(run: &Run, moment: Moment, summary: &Summary, out: &mut dy
         let replay = trial.finish();
         let after = Summary::of(&replay, replay.len());
         progress.end();
-        let outcomes = Vec::from_iter(
-            findings
-                .iter()
-                .map(|finding| Outcome::new(finding, [summary, &after], replay.end().names(), replay.is_cut())),
-        );
+        let outcomes =
+            Vec::from_iter(findings.iter().map(|finding| {
+                Outcome::new(finding, remedy, [summary, &after], replay.end().names(), replay.is_cut())
+            }));
         for (finding, outcome) in findings.iter().zip(&outcomes) {
             writeln!(out, "  {} {outcome}", headline(run, finding))?;
         }

@@ -159,6 +159,7 @@ impl Replay {
                 let summaries = [before, after].map(|live| live.summarizer().summary(live.world()));
                 let outcome = Outcome::new(
                     &fix.finding,
+                    &fix.remedy,
                     summaries.each_ref(),
                     after.world().names(),
                     after.now() < pending.counted_at,

@@ -3,7 +3,7 @@ use kafka_lab_sim::event::EventKind;
 use kafka_lab_view::link::{self, live};
 use kafka_lab_view::live::LiveCluster;
 use kafka_lab_view::shared_run;
-use kafka_lab_view::summary::{Cause, Summary};
+use kafka_lab_view::summary::{Anomaly, Cause, Summary};
 
 use super::page::sandbox_route;
 use super::{all, outcome, script};
@@ -22,9 +22,10 @@ fn each_incident_has_a_finding_that_its_fix_removes() {
     for incident in all() {
         let (broken, mut fixed) = (summary(&incident.broken), summary(&incident.fixed));
         // The summary mentions a dead letter or a pause, although these are the price of the fix.
-        fixed
-            .findings
-            .retain(|finding| !matches!(finding.cause, Cause::DeadLettered { .. } | Cause::ReadsPaused { .. }));
+        fixed.findings.retain(|it| !matches!(it.cause, Cause::DeadLettered { .. } | Cause::ReadsPaused { .. }));
+        // No fix keeps a broker from failing, so its replicas are still missed.
+        let is_missed = |cause| matches!(cause, Cause::Signal(Anomaly::UnderReplicated { .. }));
+        fixed.findings.retain(|it| !is_missed(it.cause) || it.origins.is_empty());
         assert!(fixed.findings.len() < broken.findings.len(), "{}: {fixed:?}", incident.slug);
         let is_old = |cause| broken.findings.iter().any(|finding| finding.cause == cause);
         assert!(fixed.findings.iter().all(|finding| is_old(finding.cause)), "{}: {fixed:?}", incident.slug);

@@ -213,6 +213,7 @@ fn is_told_otherwise(finding: &Finding) -> bool {
             | NotRunning(_)
             | LinkDown(_)
             | NoConsumer
+            | Signal(_)
     );
     match finding.kind {
         FindingKind::Stuck => is_outage || matches!(finding.client, Some(Client::Producer(_))),

@@ -20,9 +20,7 @@ impl<'a> Case<'a> {
     /// The longest that one record can take any member.
     pub(super) fn record_ms(self) -> i64 {
         let of = |member: &Consumer| {
-            let options = self.world.features().and_then(|features| features.clients.get(&member.id.into()));
-            let slow_ms = options.and_then(|options| options.slow.as_ref()).map_or(0, |(_, ms)| *ms);
-            let work_ms = i64::from(member.settings.work_ms.max(slow_ms));
+            let work_ms = i64::from(member.settings.work_ms.max(self.slow_ms(member).unwrap_or(0)));
             work_ms
                 + member.handler().map_or(0, |handler| {
                     let HandlerSettings { retries, retry_backoff_ms, delay_ms, .. } = *handler.settings;
@@ -30,6 +28,10 @@ impl<'a> Case<'a> {
                 })
         };
         self.members().map(of).max().unwrap_or(0)
+    }
+
+    pub(super) fn slow_ms(self, member: &Consumer) -> Option<u32> {
+        Some(self.world.features()?.clients.get(&member.id.into())?.slow.as_ref()?.1)
     }
 
     pub(super) fn name(self, id: impl Display) -> String {

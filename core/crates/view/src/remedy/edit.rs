@@ -4,7 +4,7 @@ use kafka_lab_sim::application::DatabaseRole;
 
 use super::{Options, Remedy};
 use crate::command::{Command, TopicChange};
-use crate::ids::{ConsumerIndex, Endpoint, GroupIndex, Names, Offset, ProducerIndex, Tick, TopicName};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, Names, Offset, ProducerIndex, Tick, TopicName};
 use crate::live::schedule;
 use crate::scenario::{FeatureStatement, Line, Scenario, Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 
@@ -35,6 +35,7 @@ pub(super) enum Edit {
 pub(super) enum Selector {
     Cluster,
     Topic(TopicName),
+    Partition(TopicName),
     /// `None` for those that name no topic.
     Config(Option<TopicName>),
     Producer(ProducerIndex),
@@ -54,6 +55,8 @@ impl Selector {
     fn of(statement: &Statement) -> Option<Self> {
         match statement {
             Statement::Command(command) | Statement::WithOptions { command, .. } => Selector::of_command(command, None),
+            Statement::AddPartition(new) => Some(Selector::Partition(new.id().topic)),
+            Statement::Feature(FeatureStatement::ShareConsumer { id, .. }) => Some(Selector::Consumer(*id)),
             Statement::Process { consumer, .. } => Some(Selector::Process(*consumer)),
             Statement::UseDatabase { producer, role: DatabaseRole::Saves(_), .. } => Some(Selector::Save(*producer)),
             Statement::Feature(FeatureStatement::ShareGroup { group, .. }) => Some(Selector::ShareGroup(*group)),
@@ -136,6 +139,11 @@ impl Editor {
         let creation = if is_default { Selector::Cluster } else { Selector::Topic(topic) };
         let is_created = !self.find(creation).is_empty();
         let (name, value) = options.first()?;
+        let is_placed = !self.find(Selector::Partition(topic)).is_empty();
+        if is_placed && *name == "replication.factor" {
+            self.add_replicas(topic, value.as_ref()?.parse().ok()?)?;
+            return self.set(creation, options);
+        }
         match CREATION_OPTIONS.iter().find(|(own, _)| own == name) {
             Some(_) if is_created => return self.set(creation, options),
             Some((_, default)) => return self.set(Selector::Cluster, &vec![(*default, value.clone())]),
@@ -151,6 +159,15 @@ impl Editor {
             for statement in self.scenario.amend(&self.names, &config.into(), options)? {
                 schedule(&mut self.scenario, at.plus_ms(CONFIG_DELAY_MS), &statement);
             }
+        }
+        Some(())
+    }
+
+    /// A `partition` line names its replicas, so it gets the first brokers that it lacks.
+    fn add_replicas(&mut self, topic: TopicName, count: u8) -> Option<()> {
+        for index in self.find(Selector::Partition(topic)) {
+            let Statement::AddPartition(new) = &mut self.scenario.lines[index].statement else { return None };
+            *new = new.with_replicas((1..=count).map(BrokerId), count.into()).into();
         }
         Some(())
     }

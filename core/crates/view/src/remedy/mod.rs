@@ -22,6 +22,7 @@ pub use outcome::Outcome;
 pub use propose::propose;
 pub use trial::Trial;
 
+use crate::summary::Setting;
 use edit::{Edit, Selector};
 
 /// A statement's options by name. One without a value returns to its default.
@@ -66,6 +67,15 @@ impl Remedy {
             self.edits.extend(other.edits);
         }
         self
+    }
+
+    /// Whether it gives this setting another value.
+    fn replaces(&self, setting: &Setting) -> bool {
+        let mut options = self.edits.iter().flat_map(|edit| match edit {
+            Edit::Set(_, options) | Edit::SetTopic { options, .. } => &options[..],
+            _ => &[],
+        });
+        options.any(|(name, value)| *name == setting.name && value.as_ref().is_some_and(|new| *new != setting.value))
     }
 
     fn costing(self, caveat: &'static str) -> Self {

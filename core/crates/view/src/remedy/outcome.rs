@@ -1,11 +1,11 @@
-//! Compares a run with its remedied replay: did the harm go, and what got worse?
+//! Compares a run with its remedied replay: is the harm gone, smaller, postponed or unchanged, and what got worse?
 
 use std::fmt;
 use std::mem::{Discriminant, discriminant};
 
 use super::Remedy;
 use crate::ids::Names;
-use crate::summary::{Cause, Finding, FindingKind, GroupCause, StreamCause, Summary};
+use crate::summary::{Anomaly, Cause, Client, Finding, FindingKind, GroupCause, Setting, StreamCause, Summary};
 use crate::words::{FindingText, count, duration};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,6 +14,10 @@ pub struct Outcome {
     harm: [usize; 2],
     unit: Unit,
     is_note: bool,
+    /// How many more of its client's records are pending or stuck at the end. They may yet come to the same harm.
+    postponed: usize,
+    /// The replay still blames a value that the remedy was to change.
+    is_unapplied: bool,
     /// A sentence for each.
     side_effects: Vec<String>,
     /// The replay stopped at a limit, so it proves nothing.
@@ -28,9 +32,17 @@ enum Unit {
 }
 
 impl Outcome {
+    pub const NOT_APPLIED: &str = "The fix couldn't be applied to this script.";
+
     /// `names` are the replay's.
     #[must_use]
-    pub fn new(finding: &Finding, [before, after]: [&Summary; 2], names: &Names, is_cut: bool) -> Self {
+    pub fn new(
+        finding: &Finding,
+        remedy: &Remedy,
+        [before, after]: [&Summary; 2],
+        names: &Names,
+        is_cut: bool,
+    ) -> Self {
         // A warning about what led to the harm isn't new. The harm's own finding stood in for it.
         let was_origin = |other: &Finding| {
             let cause = match other.origins.last() {
@@ -44,7 +56,6 @@ impl Outcome {
         };
         let mut side_effects =
             Vec::from_iter(after.problems().filter(grew).map(|other| FindingText::new(other, names).text));
-        // A longer timeout can hide a failure by postponing it past the end of the run.
         let unfinished = |summary: &Summary| {
             let unread = summary.account.groups.iter().map(|(_, counts)| counts.waiting + counts.in_progress);
             summary.counts.pending + unread.sum::<usize>()
@@ -60,8 +71,20 @@ impl Outcome {
                 count(after.refusals - before.refusals, "more command")
             ));
         }
+        let is_left = |setting: &Setting| remedy.replaces(setting) && finding.settings().contains(setting);
+        let mut remaining = after.findings.iter().filter(|other| is_alike(finding, other));
+        let growth = |of: fn(Option<Client>, &Summary) -> usize| {
+            of(finding.client, after).saturating_sub(of(finding.client, before))
+        };
+        let postponed = match (finding.kind, finding.cause) {
+            (FindingKind::Failed | FindingKind::FailedButStored, _) => growth(pending),
+            (FindingKind::Warning, _) | (_, Cause::RetentionTime { .. } | Cause::RetentionSize { .. }) => growth(stuck),
+            _ => 0,
+        };
         Outcome {
             harm: [before, after].map(|summary| harm(finding, summary)),
+            postponed,
+            is_unapplied: remaining.any(|other| other.settings().iter().any(is_left)),
             unit: amount(finding).1,
             is_note: finding.kind == FindingKind::Note,
             side_effects,
@@ -72,7 +95,7 @@ impl Outcome {
     /// A line for each thing that got worse, and for the remedy's caveat.
     #[must_use]
     pub fn costs(&self, remedy: &Remedy) -> Vec<String> {
-        if self.is_cut {
+        if self.is_cut || self.is_unapplied && self.harm[0] == self.harm[1] {
             return Vec::new();
         }
         let none = self.side_effects.is_empty().then_some("Nothing else got worse in this run.");
@@ -82,7 +105,13 @@ impl Outcome {
 
     #[must_use]
     pub fn helps(&self) -> bool {
-        self.harm[1] < self.harm[0] && !self.is_cut
+        self.harm[1] < self.harm[0] && !self.is_cut && !self.is_postponed()
+    }
+
+    /// Whether all of the harm that went may still come after the end of the run, as with a longer timeout.
+    fn is_postponed(&self) -> bool {
+        let gone = self.harm[0].saturating_sub(self.harm[1]);
+        gone > 0 && self.postponed >= if self.unit == Unit::Records { gone } else { 1 }
     }
 }
 
@@ -95,6 +124,21 @@ impl fmt::Display for Outcome {
         });
         match self.harm {
             _ if self.is_cut => f.write_str("The replay stopped at a limit, so it proves nothing."),
+            [before, after] if before == after && self.is_unapplied => f.write_str(Outcome::NOT_APPLIED),
+            _ if self.is_postponed() => {
+                write!(
+                    f,
+                    "The harm is only postponed: the run ends with {} still waiting.",
+                    count(self.postponed, "more record")
+                )
+            }
+            [_, 0] if self.postponed > 0 => {
+                write!(
+                    f,
+                    "The harm shrinks from {before}, but the run ends with {} still waiting.",
+                    count(self.postponed, "more record")
+                )
+            }
             [_, 0] if self.is_note => f.write_str("That no longer happens."),
             _ if self.is_note => f.write_str("That still happens."),
             [_, 0] if self.unit == Unit::Milliseconds => f.write_str("The long pause is gone."),
@@ -110,12 +154,22 @@ fn amount(finding: &Finding) -> (usize, Unit) {
         Cause::ReadsPaused { ms, .. } | Cause::WritesPaused { ms, .. } => {
             (usize::try_from(ms).unwrap_or(usize::MAX), Unit::Milliseconds)
         }
-        Cause::DroppedAsLate { records, .. } | Cause::Stream(StreamCause::ClosedEarly { records }) => {
+        Cause::DroppedAsLate { records, .. }
+        | Cause::Stream(StreamCause::ClosedEarly { records } | StreamCause::CountedAborted { records }) => {
             (records, Unit::Records)
         }
         _ if finding.records > 0 => (finding.records, Unit::Records),
         _ => (finding.partitions.len().max(1), Unit::Findings),
     }
+}
+
+fn pending(client: Option<Client>, summary: &Summary) -> usize {
+    let own = summary.account.producers.iter().filter(|(id, _)| client == Some(Client::Producer(*id)));
+    own.map(|(_, counts)| counts.pending).sum()
+}
+
+fn stuck(client: Option<Client>, summary: &Summary) -> usize {
+    summary.findings.iter().filter(|it| it.kind == FindingKind::Stuck && it.client == client).map(|it| it.records).sum()
 }
 
 fn harm(like: &Finding, summary: &Summary) -> usize {
@@ -148,6 +202,7 @@ fn is_alike(one: &Finding, other: &Finding) -> bool {
 enum Variant {
     Group(Discriminant<GroupCause>),
     Stream(Discriminant<StreamCause>),
+    Signal(Discriminant<Anomaly>),
     Other(Discriminant<Cause>),
 }
 
@@ -155,6 +210,7 @@ fn variant(cause: Cause) -> Variant {
     match cause {
         Cause::Group(cause) => Variant::Group(discriminant(&cause)),
         Cause::Stream(cause) => Variant::Stream(discriminant(&cause)),
+        Cause::Signal(anomaly) => Variant::Signal(discriminant(&anomaly)),
         _ => Variant::Other(discriminant(&cause)),
     }
 }

@@ -80,13 +80,18 @@ impl Case<'_> {
                     options!["group", "group.id" = self.name(self.group()?)],
                 )
                 .costing("To rename a group, copy its committed offsets to the new one first."),
-            GroupCause::AtCapacity { work_ms, .. } => {
+            GroupCause::AtCapacity { .. } | GroupCause::ShareAtCapacity { .. } => {
                 let Cause::Group(GroupCause::FallingBehind { arrived, processed, .. }) = self.finding.cause else {
                     return None;
                 };
                 // Half of what would just keep up, because keys are seldom spread evenly.
-                let ms = u64::from(work_ms) * processed as u64 / (2 * arrived as u64);
-                let mut remedy = self.on_consumers(options!["work.ms" = ms]);
+                let faster = |ms: u32| u64::from(ms) * processed as u64 / (2 * arrived as u64);
+                let ms = faster(self.members().map(|it| it.settings.work_ms).min()?);
+                let mut options = options!["work.ms" = ms];
+                if let Some(slow_ms) = self.members().filter_map(|it| self.slow_ms(it)).min() {
+                    options.extend(options!["slow.ms" = faster(slow_ms)]);
+                }
+                let mut remedy = self.on_consumers(options);
                 remedy.edits.extend(self.members().map(|it| Edit::Set(Selector::Work(it.id), options!["ms" = ms])));
                 remedy.costing("That takes a faster application. Otherwise, spread the work over more members.")
             }

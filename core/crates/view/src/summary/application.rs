@@ -1,6 +1,7 @@
 //! A simulated consumer's application: the records that it is working on, and what has interrupted it.
 
 use std::collections::VecDeque;
+use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_sim::application::HandlerSettings;
@@ -75,6 +76,8 @@ pub(super) struct Application {
     pub slow_poll: Option<Stamp>,
     /// Since when its handler has been retrying a record.
     pub bad_record: Option<Reason>,
+    /// The time that it took for each record that it had to retry, with the first retry. Newest first.
+    pub retries: ListSync<(Range<Tick>, Stamp)>,
     frozen_at: Option<Tick>,
     /// When one of its processes last went silent without leaving its group.
     silent_since: Option<Stamp>,
@@ -110,6 +113,7 @@ impl Application {
             slow_poll: None,
             found_partitions: None,
             bad_record: None,
+            retries: ListSync::default(),
             frozen_at: None,
             silent_since: previous
                 .and_then(|it| it.silent_since)
@@ -144,7 +148,11 @@ impl Application {
 
     pub(super) fn finish_task(&mut self, at: Stamp) -> Option<Task> {
         let task = self.tasks.pop_front()?;
-        (self.last_done, self.bad_record) = (Some(at), None);
+        if let Some(retry) = self.bad_record.take() {
+            let began = self.last_poll.max(self.last_done.unwrap_or(self.last_poll));
+            self.retries.push_front_mut((began.tick..at.tick, retry.at));
+        }
+        self.last_done = Some(at);
         self.slow_poll = Some(self.last_poll).filter(|poll| poll.tick.plus_ms(GRACE_MS) <= at.tick);
         Some(task)
     }

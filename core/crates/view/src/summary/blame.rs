@@ -194,7 +194,7 @@ impl Cause {
             BadRecordSkipped { .. } => settings![OnError = "skip"],
             CommittedOutsideTransaction { auto_commit: true, .. } => settings![EnableAutoCommit = true],
             ChangeCompacted => settings![CleanupPolicy = "compact"],
-            AbortedRecordInserted { .. } | AbortedRecordKept { .. } => {
+            AbortedRecordInserted { .. } | AbortedRecordKept { .. } | Stream(StreamCause::CountedAborted { .. }) => {
                 settings![IsolationLevel = "read_uncommitted"]
             }
             _ => Vec::new(),
@@ -214,7 +214,10 @@ impl Cause {
                 | Cause::AwaitingState { .. },
                 _,
             ) => discriminant(&self) == discriminant(&other),
-            (Cause::Stream(StreamCause::RowIsNewer { .. }), Cause::Stream(StreamCause::RowIsNewer { .. })) => true,
+            (
+                Cause::Stream(one @ (StreamCause::RowIsNewer { .. } | StreamCause::RowCompactedAway { .. })),
+                Cause::Stream(other),
+            ) => discriminant(&one) == discriminant(&other),
             (StaleValue { hold, .. }, StaleValue { hold: other, .. })
             | (OutlivesRetention(hold), OutlivesRetention(other)) => {
                 discriminant(&hold) == discriminant(&other) && hold_settings(hold) == hold_settings(other)
@@ -251,7 +254,10 @@ impl Finding {
     #[must_use]
     pub fn settings(&self) -> Vec<Setting> {
         let mut settings = Vec::new();
-        for setting in self.blamed().into_iter().flat_map(Cause::settings) {
+        // A longer timeout would only postpone it.
+        let is_in_vain = |cause: &Cause| matches!(cause, Cause::DeliveryTimeout { .. }) && self.is_still_blocked;
+        let causes = self.blamed().into_iter().filter(|cause| !is_in_vain(cause));
+        for setting in causes.flat_map(Cause::settings) {
             if !settings.contains(&setting) {
                 settings.push(setting);
             }

@@ -1,11 +1,12 @@
 //! Why something went wrong.
 
 use super::faults::Fault;
+use super::signals::Anomaly;
 use crate::cleanup::Hold;
 use crate::command::{Acks, GroupProtocol, Link, OffsetReset, Strategies};
 use crate::groups::member::FatalGroupError;
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, GroupId, NameId, Offset, PartitionId, ProducerIndex, Tick, TopicName,
+    BrokerId, BrokerSet, ConsumerIndex, Endpoint, GroupId, NameId, Offset, PartitionId, ProducerIndex, Tick, TopicName,
 };
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::truncation_rule::TruncationRule;
@@ -377,6 +378,27 @@ pub enum Cause {
     RelayBatchFailed { topic: TopicName },
     /// A share consumer's session ended while it held a record.
     ShareSessionClosed,
+    #[doc(hidden)]
+    Signal(Anomaly),
+    #[doc(hidden)]
+    Awaited(Awaited),
+}
+
+/// What a client was waiting for, where no fault explains the wait.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Awaited {
+    /// Its record was still in its buffer, or between attempts.
+    Sending,
+    Request(BrokerId),
+    Response(BrokerId),
+    Follower(BrokerId),
+    /// A follower of the partition that its commits go to.
+    CoordinatorFollower(PartitionId, BrokerId),
+    Assignment,
+    Fetch,
+    /// Only these may lead its partition.
+    Eligible(BrokerSet),
 }
 
 /// A cause in a group's positions, commits or capacity.
@@ -400,6 +422,10 @@ pub enum GroupCause {
     /// The `busy` ones of a group's members need all their time for the records of their `partitions`.
     /// A hot partition is too much for a member by itself.
     AtCapacity { work_ms: u32, busy: usize, members: usize, partitions: usize, has_hot_partition: bool },
+    /// A share group's members need all their time for the records that arrive.
+    ShareAtCapacity { work_ms: u32, members: usize },
+    /// A handler spent this much of that time on records that it had to retry.
+    BusyRetrying { consumer: ConsumerIndex, ms: i64 },
     /// A group has more members than partitions.
     SurplusMembers { members: usize, partitions: usize },
 }
@@ -430,6 +456,12 @@ pub enum StreamCause {
     FutureTimestamp { producer: ProducerIndex, partition: PartitionId, offset: Offset, ahead_ms: i64 },
     /// A row was stored before the record that looked it up, but has a later timestamp. `producers` sent the two.
     RowIsNewer { stream: PartitionId, offset: Offset, producers: [ProducerIndex; 2], stored_ms: i64, newer_ms: i64 },
+    /// Compaction had removed the row's older value, and the one that is left is newer than the record.
+    RowCompactedAway { stream: PartitionId, offset: Offset, table: TopicName },
+    /// So many late records were in time in their own partitions, until this topic mixed those.
+    MixedByRepartition { topic: TopicName, records: usize },
+    /// A handler's totals include records whose transactions were aborted.
+    CountedAborted { records: usize },
     /// A tombstone had deleted the row.
     RowDeleted { table: TopicName },
     /// The table's topic has no value with that key.

@@ -180,6 +180,10 @@ impl Summarizer {
                 None => account.shares.push((tally.group.clone(), counts)),
             }
         }
+        for (group, _) in &account.shares {
+            let tallies: Vec<_> = self.features.tallies.iter().filter(|tally| tally.group == *group).collect();
+            self.report_share_lag(world, &tallies, findings);
+        }
         for ((consumer, partition), state) in &self.features.cache_readers {
             let CacheReader::FellOut(reason) = state else { continue };
             let group = self.consumers.applications.get(consumer).map(|it| Client::Group(it.group()));

@@ -67,6 +67,8 @@ pub struct Finding {
     /// What led to the deciding event, from the nearest cause back to the first thing that went wrong.
     #[doc(hidden)]
     pub origins: Vec<Origin>,
+    /// Its producer would still be waiting for one of those faults.
+    pub(crate) is_still_blocked: bool,
 }
 
 /// An earlier cause, with the event that shows it.
@@ -86,6 +88,12 @@ impl From<Reason> for Origin {
     }
 }
 
+impl From<Origin> for Reason {
+    fn from(Origin { cause, event, tick, .. }: Origin) -> Self {
+        cause.at(Stamp { event, tick })
+    }
+}
+
 impl Finding {
     pub(super) fn new(kind: FindingKind, client: Option<Client>, Reason { cause, at }: Reason) -> Self {
         let (records, partitions, retries, failed_write, culprit) = (0, BTreeSet::new(), 0, None, None);
@@ -101,6 +109,7 @@ impl Finding {
             failed_write,
             culprit,
             origins: Vec::new(),
+            is_still_blocked: false,
         }
     }
 
@@ -302,6 +311,16 @@ impl Findings {
             self.0.remove(index);
         }
         self.count(FindingKind::Warning, Some(client), reason, partition);
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Finding> {
+        self.0.iter()
+    }
+
+    /// `keep` also gets all of them.
+    pub(super) fn retain(&mut self, keep: impl Fn(&Finding, &[Finding]) -> bool) {
+        let mut verdicts = self.0.iter().map(|finding| keep(finding, &self.0)).collect::<Vec<_>>().into_iter();
+        self.0.retain(|_| verdicts.next() == Some(true));
     }
 
     pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Finding> {

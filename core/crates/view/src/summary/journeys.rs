@@ -310,6 +310,16 @@ impl Journeys {
 }
 
 impl Obstacle {
+    /// Whether it would stop any other member too.
+    pub(super) fn is_about_record(&self) -> bool {
+        use Cause::{BatchTooLarge, LargerThanBuffer, MissingKey, RequestTooLarge};
+        self.failed_write.is_none()
+            || matches!(
+                self.reason.cause,
+                BatchTooLarge { .. } | RequestTooLarge { .. } | LargerThanBuffer { .. } | MissingKey
+            )
+    }
+
     fn is_retry(&self) -> bool {
         matches!(self.reason.cause, Cause::BadRecordRetried { .. })
     }

@@ -1,11 +1,15 @@
 //! Lag in a group that isn't stuck: it works more slowly than records arrive, or its commits stay behind its work.
 
+use std::ops::Range;
+
 use super::application::Application;
-use super::finding::{Findings, Stamp};
+use super::faults::{explains, length_ms, overlap};
+use super::finding::{Findings, Reason, Stamp};
 use super::group::{Backlog, Group};
 use super::log::{OFFSET_MAX, ids};
 use super::overdue::{GRACE_MS, is_overdue};
-use super::{Cause, FindingKind, GroupCause, Summarizer};
+use super::trend::{Growth, NOT_DONE, WAIT_MS_MIN, lag_growth};
+use super::{Anomaly, Cause, FindingKind, GroupCause, Summarizer};
 use crate::ids::{PartitionId, Tick};
 use crate::world::World;
 
@@ -13,8 +17,22 @@ use crate::world::World;
 const PERIOD_MS_MIN: i64 = 10_000;
 /// A period is long enough for the slowest member to process this many records.
 const PERIOD_RECORDS_MIN: i64 = 3;
-/// Below this wait, a queue may be chance.
-const WAIT_MS_MIN: i64 = 2_000;
+
+impl Growth {
+    /// For a growth that has ended. `since` is when its first record was written.
+    pub(super) fn note(&self, since: Stamp) -> Reason {
+        Cause::Signal(Anomaly::LagGrew { records: self.peak, ms: length_ms(&self.span) }).at(since)
+    }
+}
+
+/// The last two periods of this length.
+#[derive(Clone, Copy)]
+struct Periods {
+    now: Tick,
+    ms: i64,
+    /// The whole run shows growth, so it needn't be in both.
+    is_trend: bool,
+}
 
 /// A member whose lag grew in both periods.
 struct LaggingMember<'a> {
@@ -38,18 +56,64 @@ impl Summarizer {
         backlogs: &[Backlog],
         findings: &mut Findings,
     ) -> Option<()> {
+        if self.report_recent_lag(world, group, backlogs, None, findings).is_some() {
+            return Some(());
+        }
+        let waits = self.long_waits(group, backlogs, world.tick);
+        let growth = lag_growth(waits.iter().map(|(wait, ..)| wait.clone()), world.tick)?;
+        let half_ms = (world.tick.0 - growth.span.start.0) / 2 + 1;
+        if !growth.is_ongoing || self.report_recent_lag(world, group, backlogs, Some(half_ms), findings).is_none() {
+            let grown =
+                || waits.iter().filter(|(wait, ..)| (growth.span.start..=growth.span.end).contains(&wait.start));
+            let reason = growth.note(grown().map(|(.., written)| *written).min()?);
+            findings.about_group(FindingKind::Note, group.id, reason, grown().map(|(_, partition, _)| *partition));
+        }
+        Some(())
+    }
+
+    /// The records that waited for longer than they took, with where and when they were written.
+    fn long_waits(&self, group: &Group, backlogs: &[Backlog], now: Tick) -> Vec<(Range<Tick>, PartitionId, Stamp)> {
+        let members = self.consumers.applications.values().filter(|it| it.group() == group.id);
+        let own_ms = |it: &Application| it.work_ms().saturating_add(it.handler.as_ref().map_or(0, |it| it.0.delay_ms));
+        let long_ms = WAIT_MS_MIN + i64::from(members.map(own_ms).max().unwrap_or(0));
+        let mut waits = Vec::new();
+        for (&partition, progress) in &group.progress {
+            let (log, mut deliveries) = (self.cluster.log(partition), progress.deliveries.iter().peekable());
+            let first_waiting = backlogs.iter().find(|it| it.partition == partition).map_or(OFFSET_MAX, |it| it.first);
+            for (id, entry) in &log.entries {
+                while deliveries.next_if(|(earlier, _)| *earlier < id).is_some() {}
+                let done = deliveries.next_if(|(own, _)| *own == id).and_then(|(_, delivery)| delivery.done_at);
+                let is_waiting = || id.0 >= first_waiting && !log.is_aborted(id) && log.cleanup(id).is_none();
+                let Some(done) = done.or_else(|| is_waiting().then_some(NOT_DONE)) else { continue };
+                let since = entry.written.max(progress.subscribed).tick;
+                if since.plus_ms(long_ms) <= done.min(now) {
+                    waits.push((since..done, partition, entry.written));
+                }
+            }
+        }
+        waits
+    }
+
+    fn report_recent_lag(
+        &self,
+        world: &World,
+        group: &Group,
+        backlogs: &[Backlog],
+        trend_ms: Option<i64>,
+        findings: &mut Findings,
+    ) -> Option<()> {
         let stuck = Vec::from_iter(findings.of_group(group.id).filter(|it| it.kind == FindingKind::Stuck));
         let is_moving = |backlog: &Backlog| !stuck.iter().any(|it| it.partitions.contains(&backlog.partition));
         let backlogs = Vec::from_iter(backlogs.iter().copied().filter(is_moving));
         let members = || self.consumers.applications.values().filter(|it| it.is_alive && it.group() == group.id);
         let period_ms = PERIOD_MS_MIN.max(PERIOD_RECORDS_MIN * i64::from(members().map(Application::work_ms).max()?));
-        let lagging =
-            Vec::from_iter(members().filter_map(|it| self.lagging(world.tick, period_ms, group, &backlogs, it)));
+        let periods = Periods { now: world.tick, ms: trend_ms.unwrap_or(period_ms), is_trend: trend_ms.is_some() };
+        let lagging: Vec<_> = members().filter_map(|it| self.lagging(periods, group, &backlogs, it)).collect();
         let sum = |of: fn(&LaggingMember<'_>) -> usize| lagging.iter().map(of).sum();
         let cause = GroupCause::FallingBehind {
             arrived: sum(|it| it.arrived),
             processed: sum(|it| it.processed),
-            ms: 2 * period_ms,
+            ms: 2 * periods.ms,
         };
         let reason = cause.at(lagging.iter().map(|it| it.oldest).min()?);
         let fastest = lagging.iter().map(|it| it.application).min_by_key(|it| it.work_ms())?;
@@ -61,6 +125,14 @@ impl Summarizer {
             partitions: sum(|it| it.partitions.len()),
         };
         let limit = lagging.iter().all(|it| it.is_at_capacity).then(|| limit.at(fastest.assigned).into());
+        let window = world.tick.plus_ms(-2 * periods.ms)..world.tick;
+        let limit = limit.or_else(|| {
+            let Application { id: consumer, retries, .. } = lagging.first()?.application;
+            let recent = || retries.iter().take_while(|(span, _)| span.end > window.start);
+            let ms = recent().map(|(span, _)| length_ms(&overlap(span, &window))).sum();
+            let retrying = GroupCause::BusyRetrying { consumer: *consumer, ms }.at(recent().last()?.1);
+            explains(ms, &window).then(|| retrying.into())
+        });
         let partitions = lagging.into_iter().flat_map(|it| it.partitions);
         findings.about_group(FindingKind::Warning, group.id, reason, partitions).trace(reason, limit);
         Some(())
@@ -68,8 +140,7 @@ impl Summarizer {
 
     fn lagging<'a>(
         &self,
-        now: Tick,
-        period_ms: i64,
+        Periods { now, ms: period_ms, is_trend }: Periods,
         group: &Group,
         backlogs: &[Backlog],
         application: &'a Application,
@@ -104,6 +175,7 @@ impl Summarizer {
         }
         let grows = arrived.iter().zip(&processed).all(|(arrived, processed)| (1..*arrived).contains(processed));
         let [arrived, processed] = [arrived, processed].map(|periods| periods.iter().sum::<usize>());
+        let grows = grows || is_trend && (1..arrived).contains(&processed);
         let is_at_capacity = is_too_many(arrived);
         (grows && (is_at_capacity || waited_ms >= GRACE_MS)).then_some(LaggingMember {
             application,

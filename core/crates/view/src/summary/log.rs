@@ -157,6 +157,8 @@ pub(super) struct Log {
     pub has_tombstones: bool,
     /// The keys of the values that retention has deleted, each with its last deletion.
     pub expired_keys: RedBlackTreeMapSync<u64, Arc<Reason>>,
+    /// When each key's oldest value that compaction has removed was written, unless a tombstone followed it.
+    pub compacted_keys: RedBlackTreeMapSync<u64, Stamp>,
     /// The first record and the end of the last transaction that was open for long.
     pub long_transaction: Option<(Stamp, Tick)>,
 }
@@ -308,6 +310,13 @@ impl Log {
                     _ => _ = self.expired_keys.remove_mut(key),
                 }
             }
+            if let (Cleanup::Compacted, &Entry { key: Some(key), kind, written, .. }) = (cleanup, &*self.entries[&id]) {
+                if kind != EntryKind::Value {
+                    self.compacted_keys.remove_mut(&key);
+                } else if !self.compacted_keys.contains_key(&key) {
+                    self.compacted_keys.insert_mut(key, written);
+                }
+            }
             self.cleanups.insert_mut(id, cleanup.clone());
         }
     }
@@ -315,7 +324,7 @@ impl Log {
     /// The topic is deleted. A successor starts with no leader and no offsets.
     pub(super) fn delete(&mut self, cleanup: &Cleanup) {
         self.entries.clone().keys().for_each(|id| self.note_cleanup(*id, cleanup, true));
-        (self.replicas, self.undecided, self.leader, self.expired_keys) = Default::default();
+        (self.replicas, self.undecided, self.leader, self.expired_keys, self.compacted_keys) = Default::default();
         (self.end, self.settled_end) = (Offset::ZERO, Offset::ZERO);
     }
 

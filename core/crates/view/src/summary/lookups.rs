@@ -32,7 +32,9 @@ impl Summarizer {
             }
         }
         for (position, handled, input) in tally.inputs() {
-            let Some(cause) = table.why_absent(position, handled, input) else { continue };
+            let log = self.cluster.log(PartitionId { topic, ..position.0 });
+            let compacted = input.entry.key.and_then(|key| log.compacted_keys.get(&key)).copied();
+            let Some(cause) = table.why_absent(position, (handled, input), compacted) else { continue };
             // An inner join is meant to drop these.
             let is_intended =
                 matches!(cause, Cause::Stream(StreamCause::NoSuchRow { .. } | StreamCause::RowDeleted { .. }));
@@ -43,8 +45,13 @@ impl Summarizer {
 }
 
 impl TableHistory<'_> {
-    /// `None` if the record found a row, or nothing shows why it didn't.
-    fn why_absent(&self, (stream, offset): Position, handled: Handled, input: &Input) -> Option<Cause> {
+    /// `None` if the record found a row, or nothing shows why it didn't. `compacted` dates a value that is gone.
+    fn why_absent(
+        &self,
+        (stream, offset): Position,
+        (handled, input): (Handled, &Input),
+        compacted: Option<Stamp>,
+    ) -> Option<Cause> {
         let record = &input.entry;
         let (Outcome::NoRow { has_table }, Some(key)) = (handled.outcome, record.key) else { return None };
         let updates = self.updates.get(&(key, stream.index)).filter(|_| has_table);
@@ -61,6 +68,9 @@ impl TableHistory<'_> {
             }
             _ if last.is_some_and(|(_, row)| row.entry.kind == EntryKind::Tombstone) => {
                 Cause::Stream(StreamCause::RowDeleted { table: self.topic })
+            }
+            (Some((_, row)), _) if compacted.is_some_and(|old| old < record.written && old < row.entry.written) => {
+                Cause::Stream(StreamCause::RowCompactedAway { stream, offset, table: self.topic })
             }
             (Some(_), _) => Cause::LookupBeforeRow { stream, offset },
             (_, None) => Cause::Stream(StreamCause::NoSuchRow { table: self.topic }),

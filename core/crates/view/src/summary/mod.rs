@@ -1,13 +1,15 @@
 //! What went wrong in a run: records that were lost, failed, duplicated, reordered, skipped or stuck, and why.
 //!
 //! Harm is found by counting: the [`Account`] puts every record into one state for its producer, and one per group.
-//! A cause needs an event that shows it, and a finding is reported even if none is known.
+//! A cause needs an event that shows it, and a finding is reported even if none is known. A fault is only named if it
+//! was at the hop where the records waited, or if it ended an attempt to write them.
 //!
 //! A [`Summarizer`] is a fold over events, so it can follow a run that is still growing. [`Summary::of`] summarises a
 //! finished one, and [`crate::words::describe_summary`] puts the result into words.
 
 mod account;
 mod application;
+mod attempts;
 mod blame;
 mod cause;
 mod cluster;
@@ -35,14 +37,17 @@ mod overdue;
 mod pauses;
 mod producers;
 mod progress;
+mod replication;
 mod send;
 mod setting;
 mod shares;
+mod signals;
 mod skipped;
 mod storage;
 mod stuck;
 mod totals;
 mod transactions;
+mod trend;
 mod warnings;
 mod windows;
 
@@ -51,14 +56,16 @@ pub use account::{Account, ReadCounts, WriteCounts};
 pub use account::{OperatorCounts, RowCounts, ShareCounts, TierCounts};
 pub use cause::Cause;
 #[doc(hidden)]
-pub use cause::{GroupCause, StreamCause};
+pub use cause::{Awaited, GroupCause, StreamCause};
 #[doc(hidden)]
-pub use faults::Fault;
+pub use faults::{Fault, RuleName};
 pub use finding::{Client, Finding, FindingKind};
 #[doc(hidden)]
 pub use finding::{Culprit, Origin};
 pub use setting::Setting;
 pub(crate) use setting::{BlamedSetting, SettingName};
+#[doc(hidden)]
+pub use signals::{Anomaly, Signal};
 
 use crate::cleanup::Removals;
 use crate::command::Acks;
@@ -102,6 +109,9 @@ pub struct Summary {
     pub account: Account,
     /// Ordered by kind, then by deciding event.
     pub findings: Vec<Finding>,
+    /// How often each was seen in the whole run.
+    #[doc(hidden)]
+    pub signals: Vec<(Signal, usize)>,
     /// When each topic's settings last changed.
     pub(crate) configured: Vec<(TopicName, Tick)>,
     pub(crate) refusals: usize,
@@ -137,6 +147,9 @@ pub struct Summarizer {
     consumers: consumers::Consumers,
     features: features::Features,
     faults: faults::Faults,
+    replication: replication::Replication,
+    attempts: attempts::Attempts,
+    signals: signals::Signals,
     pauses: pauses::Pauses,
     removals: Removals,
     refusals: usize,
@@ -160,7 +173,10 @@ impl Summarizer {
         self.refusals += usize::from(matches!(event.kind, EventKind::Refused(_)));
         self.track_pauses(event);
         self.removals.push(event);
-        self.faults.push(event, &self.cluster);
+        self.faults.push(event);
+        self.replication.push(event, &self.cluster, &self.faults);
+        self.track_attempts(event);
+        self.track_signals(event);
         let (change, partition) = (self.cluster.push(event), partition_of(event));
         if let Some((records, reason)) = self.producers.push(event, &self.cluster) {
             self.journeys.send_failed(records, reason);
@@ -358,15 +374,17 @@ impl Summarizer {
         for id in self.producers.counts.keys() {
             self.report_compression(world, *id, &mut account, &mut findings);
         }
-        self.pauses.report(&mut findings);
+        self.report_pauses(&mut findings);
         self.trace_origins(world, &mut findings);
+        let signals = self.report_signals(world, &mut findings);
         let mut findings = findings.into_sorted();
         for finding in &mut findings {
             finding.cause = finding.cause.or_custom_rule(world);
         }
         let configured =
             self.cluster.topics.iter().filter_map(|(name, topic)| Some((*name, topic.configured?.tick))).collect();
-        let mut summary = Summary { counts: self.counts(), account, findings, configured, refusals: self.refusals };
+        let mut summary =
+            Summary { counts: self.counts(), account, findings, signals, configured, refusals: self.refusals };
         summary.counts.skipped = summary.records(FindingKind::Skipped);
         summary
     }

@@ -168,6 +168,7 @@ impl Summarizer {
                 findings.about_group(FindingKind::Warning, group, reason, [first, second]);
             }
             self.report_totals(group, tally, findings);
+            self.report_aborted_inputs(group, tally, findings);
             let Some(settings) = self.handler_of(group) else { continue };
             if let Operator::Lookup(table) = settings.operator {
                 self.report_missed_rows(group, tally, table, findings);
@@ -177,6 +178,21 @@ impl Summarizer {
         for &group in self.consumers.groups.keys() {
             self.report_null_keys(group, findings);
         }
+    }
+
+    fn report_aborted_inputs(&self, group: GroupId, tally: &Tally, findings: &mut Findings) -> Option<()> {
+        let is_aborted = |position @ (partition, offset): Position| {
+            let input = tally.outcomes.get(&position).and_then(|(_, input)| input.as_ref());
+            input.is_some_and(|input| self.cluster.log(partition).is_aborted(&(offset, input.record)))
+        };
+        let counted = tally.inputs().filter(|(_, handled, _)| matches!(handled.outcome, Outcome::Counted { .. }));
+        let aborted: Vec<_> = counted
+            .filter(|(at, _, input)| is_aborted(*at) || is_aborted(tally.source_of(input.record, *at)))
+            .collect();
+        let first = aborted.iter().map(|(_, handled, _)| handled.at).min()?;
+        let reason = StreamCause::CountedAborted { records: aborted.len() }.at(first);
+        findings.about_group(FindingKind::Warning, group, reason, aborted.iter().map(|(position, ..)| position.0));
+        Some(())
     }
 
     fn handler_of(&self, group: GroupId) -> Option<&HandlerSettings> {

@@ -97,12 +97,13 @@ impl Summarizer {
         Some(self.or_lost_quorum(partition, fault))
     }
 
-    /// A blocker, with the event that brought it about. The summary has no cause for the other kinds.
+    /// A blocker, with the event that brought it about. A mere delay makes nothing stuck.
     fn dated(&self, blocker: &Blocker) -> Option<Reason> {
         match *blocker {
             Blocker::NotRunning(process, _) => self.process_fault(process),
             Blocker::LinkDown { link, .. } => Some(Cause::LinkDown(link).at(*self.cluster.link_faults.get(&link)?)),
-            _ => None,
+            _ if blocker.delay_ms().is_some() => None,
+            _ => Some(self.faults.origin(self.faults.find_active(|fault| fault.is(blocker))?).into()),
         }
     }
 

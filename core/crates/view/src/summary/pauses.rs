@@ -6,13 +6,15 @@ use kafka_lab_sim::application::HandlerEvent;
 use rpds::RedBlackTreeMapSync;
 
 use super::application::Application;
+use super::attempts::Evidence;
+use super::faults::{explains, length_ms, main_holdup};
 use super::finding::{Findings, Origin, Stamp};
 use super::log::{EntryId, OFFSET_MAX, ids};
 use super::overdue::GRACE_MS;
-use super::{Cause, Client, FindingKind, Summarizer, partition_of};
+use super::{Awaited, Cause, Client, FindingKind, Summarizer, partition_of};
 use crate::command::Polls;
 use crate::event::{ConsumerEvent, Event, EventKind};
-use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex, RecordId, Tick};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 
 /// A pause only counts as ended by something that happened this close to its end. It allows for a heartbeat.
 pub(super) const RESUME_MS: i64 = 7_000;
@@ -24,7 +26,7 @@ struct Pause {
     /// That of the longest wait is first.
     partitions: Vec<PartitionId>,
     ended: Stamp,
-    origin: Option<Origin>,
+    evidence: Evidence,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -35,10 +37,13 @@ pub(super) struct Pauses {
 }
 
 impl Pauses {
-    fn add(&mut self, client: Client, event: &Event, since: Tick, origin: Option<Origin>) {
+    fn add(&mut self, client: Client, event: &Event, since: Tick, evidence: Evidence) {
         let (ms, partitions) = (event.tick.0 - since.0, vec![partition_of(event)]);
-        let mut pause = Pause { client, ms, partitions, ended: event.into(), origin };
-        let key = |pause: &Pause| (pause.client, pause.origin.map(|origin| std::mem::discriminant(&origin.cause)));
+        let mut pause = Pause { client, ms, partitions, ended: event.into(), evidence };
+        let key = |pause: &Pause| match pause.evidence {
+            Evidence::Fault(_) => (pause.client, None),
+            Evidence::Other(origin) => (pause.client, Some(std::mem::discriminant(&origin.cause))),
+        };
         let Some(known) = self.longest.iter_mut().find(|known| key(known) == key(&pause)) else {
             return self.longest.push(pause);
         };
@@ -48,26 +53,21 @@ impl Pauses {
         pause.partitions.retain(|id| !known.partitions.contains(id));
         known.partitions.extend(pause.partitions);
     }
+}
 
-    /// Where a producer has had an acknowledgement.
-    pub(super) fn partitions_of(&self, producer: ProducerIndex) -> impl Iterator<Item = PartitionId> {
-        self.acknowledged.keys().filter(move |(id, _)| *id == producer).map(|(_, partition)| *partition)
-    }
-
-    pub(super) fn report(&self, findings: &mut Findings) {
-        for &Pause { client, ms, ref partitions, ended, origin } in &self.longest {
+impl Summarizer {
+    pub(super) fn report_pauses(&self, findings: &mut Findings) {
+        for &Pause { client, ms, ref partitions, ended, evidence } in &self.pauses.longest {
             let reason = match client {
                 Client::Producer(_) => Cause::WritesPaused { partition: partitions[0], ms }.at(ended),
                 Client::Group(_) => Cause::ReadsPaused { partition: partitions[0], ms }.at(ended),
             };
             let finding = findings.entry(FindingKind::Warning, Some(client), reason);
             finding.partitions.extend(partitions);
-            finding.trace(reason, origin);
+            finding.trace(reason, [self.resolve(evidence)]);
         }
     }
-}
 
-impl Summarizer {
     /// Must see an event before the rest of the fold does.
     pub(super) fn track_pauses(&mut self, event: &Event) -> Option<()> {
         match &event.kind {
@@ -88,8 +88,9 @@ impl Summarizer {
                 let waiting_since = self.cluster.log(partition_of(event)).written_at(next)?.tick.max(since.tick);
                 let backoff_ms = application.handler.as_ref()?.0.retry_backoff_ms;
                 let origin = Cause::AwaitedRetries { consumer: *consumer, backoff_ms }.at(since).into();
-                (waiting_since.plus_ms(GRACE_MS) <= event.tick)
-                    .then(|| self.pauses.add(Client::Group(application.group()), event, waiting_since, Some(origin)))
+                (waiting_since.plus_ms(GRACE_MS) <= event.tick).then(|| {
+                    self.pauses.add(Client::Group(application.group()), event, waiting_since, Evidence::Other(origin))
+                })
             }
             _ => None,
         }
@@ -105,7 +106,9 @@ impl Summarizer {
         let last = Some(last.unwrap_or(Tick::ZERO)).filter(is_long)?;
         let send = self.producers.sends.get(&record)?;
         let since = Some(last.max(send.created.tick.plus_ms(send.settings.linger_ms.into()))).filter(is_long)?;
-        self.pauses.add(Client::Producer(record.producer), event, since, None);
+        let awaited = || Evidence::Other(self.awaited_by(key.0, key.1, since, event.tick).at(event).into());
+        let evidence = self.behind_write(key.0, key.1, Stamp { tick: since, ..send.created }, event.tick);
+        self.pauses.add(Client::Producer(record.producer), event, since, evidence.unwrap_or_else(awaited));
         Some(())
     }
 
@@ -123,15 +126,49 @@ impl Summarizer {
             true => log.entries.range(ids(record.0..OFFSET_MAX)).find(|(id, _)| !is_replay(id))?.0,
             false => record,
         };
-        let written = log.written_at(first_new.0.max(progress.frontier))?;
+        let offset = first_new.0.max(progress.frontier);
+        let written = log.written_at(offset)?;
         let window = Some(since.max(busy_until).max(written.tick)).filter(is_long)?..event.tick;
-        let origin = self.why_paused(reader, partition, &window);
-        let was_closed = origin.is_none() && reader.started.tick > window.start;
+        let evidence = self.why_paused(reader, (partition, offset), &window);
+        let was_closed = evidence.is_none() && reader.started.tick > window.start;
+        let awaited = self.awaited_by_reader(reader, (partition, offset), &window);
+        let evidence = evidence.unwrap_or(Evidence::Other(Cause::Awaited(awaited).at(event).into()));
         (reader.settings.polls == Polls::InALoop && !was_closed)
-            .then(|| self.pauses.add(Client::Group(reader.group()), event, window.start, origin))
+            .then(|| self.pauses.add(Client::Group(reader.group()), event, window.start, evidence))
     }
 
-    fn why_paused(&self, reader: &Application, partition: PartitionId, window: &Range<Tick>) -> Option<Origin> {
+    fn awaited_by_reader(&self, reader: &Application, position: (PartitionId, Offset), wait: &Range<Tick>) -> Awaited {
+        match self.replication.lacking(position, wait).into_iter().max_by_key(|(_, part)| length_ms(part)) {
+            Some(([follower, _], part)) if explains(length_ms(&part), wait) => Awaited::Follower(follower),
+            _ if explains(reader.assigned.tick.0 - wait.start.0, wait) => Awaited::Assignment,
+            _ => Awaited::Fetch,
+        }
+    }
+
+    /// What kept a record from being committed, and then from being fetched.
+    fn behind_read(
+        &self,
+        reader: ConsumerIndex,
+        position: (PartitionId, Offset),
+        wait: &Range<Tick>,
+    ) -> Option<Evidence> {
+        let lacking = self.replication.lacking(position, wait);
+        let committed = lacking.iter().map(|(_, part)| part.end).max().unwrap_or(wait.start);
+        let mut holdups = self.replication.follower_holdups(position, wait, &self.faults);
+        holdups.extend(self.replication.leader_holdups(
+            (reader.into(), position.0),
+            &(committed..wait.end),
+            &self.faults,
+        ));
+        main_holdup(holdups, wait).map(Evidence::Fault)
+    }
+
+    fn why_paused(
+        &self,
+        reader: &Application,
+        position @ (partition, _): (PartitionId, Offset),
+        window: &Range<Tick>,
+    ) -> Option<Evidence> {
         let ended_it = |at: Tick| (window.end.0 - at.0).abs() <= RESUME_MS;
         let members = || self.consumers.applications.values().filter(|member| member.group() == reader.group());
         let awaited = |member: &Application| {
@@ -156,9 +193,10 @@ impl Summarizer {
         };
         (rebalance.map(Origin::from))
             .or_else(|| self.late_discovery(Client::Group(reader.group()), partition, window.end))
-            .or_else(|| self.faults.outage(partition, window))
+            .or_else(|| self.replication.outage(partition, window, true))
             .or_else(|| transaction().map(Origin::from))
-            .or_else(|| self.faults.on_path(reader.id.into(), partition, window))
-            .or_else(|| self.features.store_outage.filter(|(_, end)| ended_it(*end)).map(|(reason, _)| reason.into()))
+            .map(Evidence::Other)
+            .or_else(|| self.behind_read(reader.id, position, window))
+            .or_else(|| Some(Evidence::Other(self.features.store_outage.filter(|(_, end)| ended_it(*end))?.0.into())))
     }
 }

@@ -202,6 +202,12 @@ impl Producers {
             .unwrap_or_default()
     }
 
+    /// Oldest first.
+    pub(super) fn pending(&self, producer: ProducerIndex) -> impl Iterator<Item = &SentRecord> {
+        let own = self.sends.range(RecordId { producer, count: 0 }..=RecordId { producer, count: u32::MAX });
+        own.map(|(_, send)| send).filter(|send| matches!(send.outcome, Outcome::Pending))
+    }
+
     pub(super) fn is_discarded(&self, id: RecordId) -> bool {
         self.discarded.contains(&id)
     }

@@ -102,7 +102,7 @@ pub(super) struct Progress {
     pub deliveries: RedBlackTreeMapSync<EntryId, Delivery>,
     pub readers: LiteMap<ConsumerIndex, Reader>,
     /// The group should read what was written since it subscribed, and everything from `first_position` on.
-    subscribed: Stamp,
+    pub subscribed: Stamp,
     first_position: Offset,
     /// Every record before this has been polled or passed.
     pub frontier: Offset,

@@ -6,16 +6,17 @@ use kafka_lab_sim::application::{Exception, HandlerEvent, Outcome, RowWrite};
 use kafka_lab_sim::features::{
     ArchiveReason, GroupName, RecordChange, RecordState, ShareCause, ShareEvent, ShareProgress,
 };
-use rpds::RedBlackTreeMapSync;
+use rpds::{ListSync, RedBlackTreeMapSync};
 
 use super::account::ShareCounts;
 use super::finding::{Findings, Reason, Stamp};
 use super::log::{Cleanup, Log, OFFSET_MAX, ids};
 use super::overdue::is_overdue;
 use super::progress::Repeats;
-use super::{Cause, Client, FindingKind, Summarizer};
+use super::trend::{NOT_DONE, WAIT_MS_MIN, lag_growth};
+use super::{Cause, Client, FindingKind, GroupCause, Summarizer};
 use crate::command::Polls;
-use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, RecordId};
+use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, RecordId, Tick};
 use crate::queries::readable_replica;
 use crate::world::{Process, World};
 
@@ -45,19 +46,31 @@ pub(super) struct Tally {
     pub abandoned: usize,
     /// When the log start offset last moved.
     pub trimmed: Stamp,
+    started: Stamp,
+    /// When each record that had to wait was written, and when it was finished.
+    long_waits: ListSync<(Stamp, Tick)>,
 }
 
 impl Tally {
     pub(super) fn new(group: GroupName, partition: PartitionId, changed: Stamp) -> Self {
-        let (counts, attempts, findings) = Default::default();
-        Tally { group, partition, counts, attempts, findings, abandoned: 0, changed, trimmed: changed }
+        let (counts, attempts, findings, long_waits) = Default::default();
+        let [trimmed, started] = [changed; 2];
+        Tally { group, partition, counts, attempts, findings, abandoned: 0, changed, trimmed, started, long_waits }
     }
 
     pub(super) fn push(&mut self, event: &ShareEvent, log: &Log, at: Stamp) {
         self.changed = at;
         let ShareEvent::RecordsChanged { cause, records, window, .. } = event else { return };
         let start_offset = window.start_offset();
-        records.iter().for_each(|change| self.change(cause, change, at));
+        for change in records {
+            self.change(cause, change, at);
+            if matches!(change.after.state, RecordState::Acknowledged | RecordState::Archived(_))
+                && let Some(written) =
+                    log.written_at(change.offset).filter(|it| it.tick.plus_ms(WAIT_MS_MIN) <= at.tick)
+            {
+                self.long_waits.push_front_mut((written, at.tick));
+            }
+        }
         if let ShareCause::LogStartMoved { from } = *cause {
             let is_deleted = |it: &&RecordChange| it.after.state == RecordState::Archived(ArchiveReason::Deleted);
             let untouched = self.attempts.last().map_or(from, |(last, _)| last.plus(1).max(from));
@@ -194,6 +207,45 @@ impl Summarizer {
         let ShareCounts { accepted, locked, waiting, rejected, at_limit, deleted, .. } = tally.counts;
         let due = accepted + locked + waiting + rejected + at_limit + deleted;
         ShareCounts { exempt: (log.settled + log.entries.size()).saturating_sub(due), ..tally.counts }
+    }
+
+    pub(super) fn report_share_lag(&self, world: &World, tallies: &[&Tally], findings: &mut Findings) -> Option<()> {
+        let (name, now, mut waits) = (&tallies.first()?.group, world.tick, Vec::new());
+        let (group, skips_aborted) =
+            (GroupId::Named(world.names().group(name)?), world.share_config(name).reads_committed);
+        for tally in tallies {
+            let wait = |written: Stamp, done| (written.max(tally.started).tick..done, written);
+            waits.extend(tally.long_waits.iter().map(|&(written, done)| wait(written, done)));
+            let Some(ShareProgress { window, .. }) = world.share_progress(name, tally.partition) else { continue };
+            let log = self.cluster.log(tally.partition);
+            for (id, entry) in log.entries.range(ids(window.start_offset()..OFFSET_MAX)) {
+                let is_open =
+                    window.record(id.0).is_none_or(|it| it.state == RecordState::Available || it.lock().is_some());
+                if is_open && log.cleanup(id).is_none() && !(skips_aborted && log.is_aborted(id)) {
+                    waits.push(wait(entry.written, NOT_DONE));
+                }
+            }
+        }
+        let long = waits.iter().map(|(wait, _)| wait.clone()).filter(|wait| wait.start.plus_ms(WAIT_MS_MIN) <= now);
+        let growth = lag_growth(long, now)?;
+        waits.retain(|(wait, _)| wait.start >= growth.span.start);
+        let (first, partitions) =
+            (waits.iter().map(|(_, written)| *written).min()?, tallies.iter().map(|it| it.partition));
+        let (arrived, processed) = (waits.len(), waits.iter().filter(|(wait, _)| wait.end <= now).count());
+        let is_stuck = findings.of_group(group).any(|it| it.kind == FindingKind::Stuck);
+        if !growth.is_ongoing || is_stuck {
+            findings.about_group(FindingKind::Note, group, growth.note(first), partitions);
+            return Some(());
+        }
+        let ms = now.0 - growth.span.start.0;
+        let reason = GroupCause::FallingBehind { arrived, processed, ms }.at(first);
+        let running = crate::queries::share_members(world, name).filter(|(it, _)| it.process() == Process::Up);
+        let work: Vec<_> = running.map(|(member, _)| member.settings.work_ms).collect();
+        let (work_ms, members) = (work.iter().copied().min().unwrap_or(0), work.len());
+        let is_at_capacity = arrived as i64 * i64::from(work_ms) > members as i64 * ms;
+        let limit = is_at_capacity.then(|| GroupCause::ShareAtCapacity { work_ms, members }.at(first).into());
+        findings.about_group(FindingKind::Warning, group, reason, partitions).trace(reason, limit);
+        Some(())
     }
 
     /// `None` if the members are only busy, or aren't simulated.

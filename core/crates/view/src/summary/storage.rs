@@ -59,7 +59,7 @@ impl Summarizer {
 
     fn expired_record(&self, view: PartitionView<'_>, replica: ReplicaCleanup<'_>) -> Option<(Offset, Reason)> {
         let retention_ms = Some(replica.settings.retention_ms).filter(|ms| *ms >= 0)?;
-        let expected_ms = retention_ms.saturating_add(CLEANUP_EXPECTED_MS.max(retention_ms / 2));
+        let expected_ms = retention_ms.saturating_add(CLEANUP_EXPECTED_MS);
         let written = self
             .cluster
             .log(view.id)

@@ -75,7 +75,7 @@ impl Summarizer {
             _ if producer.unsent_since().is_some_and(|at| partition.world.tick < at.plus_ms(linger_ms.into())) => {
                 Cause::Lingering { linger_ms }
             }
-            _ => Cause::Unexplained,
+            _ => self.awaited_by(id, partition.id, backlog.since.tick, partition.world.tick),
         };
         cause.at(backlog.since)
     }
@@ -118,7 +118,14 @@ impl Summarizer {
             let blocker = self.journeys.blocker(fingerprint(Some(group.id)), backlog.partition, backlog.first);
             // A record only blocks until its retries are used up. It is the missed poll that brings it back.
             let blocker = blocker.filter(|_| !reason.is_some_and(|reason| reason.cause.is_missed_poll()));
-            let is_lasting = |it: &Obstacle| reason.is_some() || it.attempts > 1 && is_overdue(world, it.reason.at);
+            // One failure that wasn't about the record won't happen to the member that the group is waiting for.
+            let awaits_member = reason.is_some_and(|it| {
+                matches!(it.cause, Cause::OwnerGone { .. } | Cause::Rebalancing | Cause::SlowRebalance { .. })
+            });
+            let is_lasting = |it: &Obstacle| match it.attempts {
+                1 if awaits_member => it.is_about_record(),
+                attempts => reason.is_some() || attempts > 1 && is_overdue(world, it.reason.at),
+            };
             if let Some(blocker) = blocker.filter(|(_, obstacle)| is_lasting(obstacle)) {
                 findings.add_blocked(client, blocker, backlog.records);
             } else if let Some(Reason { cause: Cause::Group(GroupCause::GroupIdChanged { to, .. }), .. }) = reason {

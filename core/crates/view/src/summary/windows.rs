@@ -18,6 +18,8 @@ struct LateRecord {
     at: Stamp,
     closed_at: Tick,
     stream_time: Tick,
+    /// Nothing before it in the partition that it first came from had closed its window.
+    is_mixed: bool,
     /// If the clock had yet to close its window when it was stored: the record that did.
     closed_by: Option<Reason>,
 }
@@ -42,7 +44,12 @@ impl Tally {
             let missed_ms = late.iter().map(|it| it.stream_time.0 - it.closed_at.0).fold(0, i64::max);
             let (grace_ms, needed_ms) = (windows.grace_ms, i64::from(windows.grace_ms) + missed_ms + 1);
             let reason = Cause::DroppedAsLate { records: late.len(), grace_ms, needed_ms }.at(at);
-            findings.about_group(FindingKind::Warning, group, reason, late.iter().map(|it| it.partition));
+            let records = late.iter().filter(|it| it.is_mixed).count();
+            let mixed = late.iter().find(|it| it.is_mixed);
+            let mixed = mixed.map(|it| StreamCause::MixedByRepartition { topic: it.partition.topic, records }.at(at));
+            findings
+                .about_group(FindingKind::Warning, group, reason, late.iter().map(|it| it.partition))
+                .trace(reason, mixed.map(Into::into));
         }
         for (reason, partition) in live_members(world, group).into_iter().flat_map(|it| open_windows(world, it, self)) {
             findings.about_group(FindingKind::Warning, group, reason, [partition]);
@@ -57,11 +64,20 @@ impl Tally {
 
     fn late_records(&self) -> impl Iterator<Item = LateRecord> {
         let future = self.future_timestamps();
-        self.outcomes.iter().filter_map(move |(&(partition, _), (handled, input))| {
+        // The largest timestamp in each repartitioned record's own partition, up to that record.
+        let (mut source_times, mut newest) = (BTreeMap::new(), BTreeMap::new());
+        for (position, _, input) in self.inputs().filter(|(_, handled, _)| handled.outcome == Outcome::Repartitioned) {
+            let time = newest.entry(position.0).or_insert(input.entry.timestamp);
+            *time = input.entry.timestamp.max(*time);
+            source_times.insert(position, *time);
+        }
+        self.outcomes.iter().filter_map(move |(&position @ (partition, _), (handled, input))| {
             let Outcome::Late { timestamp, closed_at, stream_time } = handled.outcome else { return None };
             let was_punctual = input.as_ref().is_some_and(|it| (timestamp..closed_at).contains(&it.entry.written.tick));
             let closed_by = future.get(&(partition, stream_time)).copied().filter(|_| was_punctual);
-            Some(LateRecord { partition, at: handled.at, closed_at, stream_time, closed_by })
+            let source_time = input.as_ref().and_then(|it| source_times.get(&self.source_of(it.record, position)));
+            let is_mixed = source_time.is_some_and(|time| *time < closed_at);
+            Some(LateRecord { partition, at: handled.at, closed_at, stream_time, is_mixed, closed_by })
         })
     }
 

@@ -18,7 +18,7 @@ pub use blockers::Blocker;
 pub(crate) use blockers::{between, fault_between, not_running};
 pub use clients::waiting_for;
 pub(crate) use clients::{at_coordinator, in_partition, why_absent};
-pub(crate) use partitions::{of_partition, running_leader};
+pub(crate) use partitions::{eligible, of_partition, running_leader};
 pub use quorum::Elections;
 pub(crate) use quorum::{elections, has_bare_majority, missing_voters, no_majority, reaches_controller};
 pub(crate) use risks::spare_copies;

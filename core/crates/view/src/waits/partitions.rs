@@ -29,7 +29,8 @@ pub(crate) fn of_partition(view: PartitionView<'_>) -> Vec<Wait> {
     }
 }
 
-fn eligible(partition: &Registration) -> Vec<BrokerId> {
+/// The replicas that may lead.
+pub(crate) fn eligible(partition: &Registration) -> Vec<BrokerId> {
     let eligible = [&partition.isr[..], &partition.elr].concat();
     if eligible.is_empty() { partition.last_known_elr.clone() } else { eligible }
 }

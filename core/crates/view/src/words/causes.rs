@@ -4,7 +4,8 @@ use kafka_lab_sim::application::Store;
 
 use super::{count, counted, duration, endpoint_name, sentence_case, size};
 use crate::command::Link;
-use crate::summary::{Cause, Fault, StreamCause};
+use crate::narration::waits::broker_list;
+use crate::summary::{Awaited, Cause, Fault, Origin, StreamCause};
 use crate::transactions::TransactionError;
 use crate::world::NoOffset;
 
@@ -458,11 +459,55 @@ pub(crate) fn explain(cause: Cause) -> String {
         ),
         Group(cause) => super::group_causes::explain(cause),
         Stream(cause) => super::stream_causes::explain(cause),
+        Signal(anomaly) => super::signals::explain(anomaly),
+        Cause::Awaited(awaited) => describe_wait(awaited),
+        Cause::Fault(self::Fault::Listener(broker, address)) => {
+            format!("It can't connect to {address}, which broker {broker} advertises.")
+        }
+        Cause::Fault(self::Fault::Rule(name)) => format!("The fault rule {name} intercepted its requests."),
         Cause::Fault(fault) => format!("Earlier, {}.", describe_fault(fault)),
         MarkerLag { lag } => format!(
             "Its lag stays at {lag} although there is nothing left to read. The log ends with a transaction marker, \
              which has an offset but is never returned by a poll."
         ),
+    }
+}
+
+/// A sentence for each, but one for faults that follow each other.
+pub(super) fn explain_origins(origins: &[Origin]) -> Vec<String> {
+    let past_fault = |origin: &Origin| match origin.cause {
+        Cause::Fault(Fault::Listener(..)) if origin.is_ongoing => None,
+        Cause::Fault(Fault::Rule(_)) => None,
+        Cause::Fault(fault) => Some(describe_fault(fault)),
+        _ => None,
+    };
+    let sentence = |together: &[Origin]| {
+        let mut faults: Vec<_> = together.iter().filter_map(past_fault).collect();
+        match faults.pop() {
+            None => explain(together[0].cause),
+            Some(only) if faults.is_empty() => format!("Earlier, {only}."),
+            Some(last) => format!("Earlier, {}, and {last}.", faults.join(", ")),
+        }
+    };
+    origins.chunk_by(|one, other| past_fault(one).and(past_fault(other)).is_some()).map(sentence).collect()
+}
+
+fn describe_wait(awaited: Awaited) -> String {
+    match awaited {
+        Awaited::Sending => "The producer was waiting to send the batch, or to retry it.".into(),
+        Awaited::Request(broker) => format!("The request was waiting to reach broker {broker}."),
+        Awaited::Response(broker) => format!("The producer was waiting for broker {broker}'s reply."),
+        Awaited::Follower(broker) => format!("The high watermark was waiting for broker {broker}."),
+        Awaited::CoordinatorFollower(partition, broker) => {
+            format!("A commit has to be replicated, and {partition} is waiting for broker {broker}.")
+        }
+        Awaited::Assignment => "The group was waiting for the partition to be assigned.".into(),
+        Awaited::Fetch => "Its consumer was waiting for a fetch to return them.".into(),
+        Awaited::Eligible(brokers) => {
+            let brokers: Vec<_> = brokers.iter().collect();
+            let who = if brokers.len() == 1 { "it" } else { "one of them" };
+            format!("Only {} may lead, so {who} has to be running and unfenced.", broker_list(&brokers))
+        }
     }
 }
 
@@ -472,7 +517,11 @@ fn describe_fault(fault: Fault) -> String {
         Fault::Crashed(process) => format!("{} had crashed", endpoint_name(process)),
         Fault::Stopped(process) => format!("{} had been stopped", endpoint_name(process)),
         Fault::Froze(process) => format!("{} had frozen", endpoint_name(process)),
-        Fault::SlowDisk(broker) => format!("{}'s disk had slowed down", endpoint_name(broker)),
+        Fault::Fenced(broker) => format!("broker {broker} had been fenced by a command"),
+        Fault::SlowDisk(broker, ms) => format!("broker {broker}'s disk had slowed down by {}", duration(ms.into())),
+        Fault::SlowLink(link, ms) => format!("the latency {} had been set to {}", ends(link), duration(ms.into())),
+        Fault::Listener(broker, address) => format!("broker {broker} had advertised {address}, which led nowhere"),
+        Fault::Rule(name) => format!("the fault rule {name} had been added"),
         Fault::RemoteStoreDown => "the remote store had gone down".into(),
         Fault::LinkCut(link) => format!("the link {} had been cut", ends(link)),
         Fault::LinkHeld(link) => format!("messages {} had been held up", ends(link)),

@@ -44,6 +44,14 @@ pub(super) fn explain(cause: GroupCause) -> String {
             };
             format!("At {} of work per record, {who} can't keep up. {scaling}", duration(work_ms.into()))
         }
+        ShareAtCapacity { work_ms, members } => format!(
+            "At {} of work per record, {} can't keep up. More members would share the records.",
+            duration(work_ms.into()),
+            count(members, "member")
+        ),
+        BusyRetrying { consumer, ms } => {
+            format!("Consumer {consumer} spent {} of that time on records that it had to retry.", duration(ms))
+        }
         SurplusMembers { members, partitions } => format!(
             "It has {members} members for {}. A partition goes to only one member, which leaves {} idle.",
             count(partitions, "partition"),

@@ -4,6 +4,7 @@ mod causes;
 mod differences;
 mod frames;
 mod group_causes;
+mod signals;
 mod space_time;
 mod standing;
 mod stream_causes;

@@ -42,6 +42,19 @@ pub(super) fn explain(cause: StreamCause) -> String {
             rounded(stored_ms),
             rounded(newer_ms)
         ),
+        RowCompactedAway { stream, offset, table } => format!(
+            "The row for offset {offset} of {stream} was written first, but compaction of {table} left only a version \
+             that is newer than that record. A lookup takes its two inputs in timestamp order, so it found no row."
+        ),
+        MixedByRepartition { topic, records } => format!(
+            "Of those, {} in time in the input. Repartitioning through {topic} mixed partitions that had been read up \
+             to different times, as happens with a backlog.",
+            if records == 1 { "1 was".into() } else { format!("{records} were") }
+        ),
+        CountedAborted { records } => format!(
+            "Its totals include {} from aborted transactions, because it reads uncommitted records.",
+            count(records, "record")
+        ),
         RowDeleted { table } => format!("A tombstone in {table} had deleted the row."),
         NoSuchRow { table } => format!("Topic {table} has no value with a matching key."),
         NullKeys { topic, records, is_table } => format!(

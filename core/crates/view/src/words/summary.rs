@@ -1,5 +1,6 @@
 //! A run's summary in words.
 
+use super::causes::{explain, explain_origins};
 use super::{count, counted, duration, endpoint_name, sentence_case, story, with_partitions};
 use crate::ids::{GroupId, Names};
 use crate::narration::partitions::partition_list;
@@ -10,7 +11,7 @@ use crate::timeline::Run;
 use kafka_lab_sim::client::EXTERNAL_PRODUCER;
 use std::fmt::Write;
 
-/// What a summary says if it has no findings, or only notes.
+/// What a summary says about the records if it has no findings, or only notes.
 pub const NO_FINDINGS: &str = "No record was lost, duplicated, reordered, skipped or stuck, and no send failed.";
 
 /// A finding in words.
@@ -49,6 +50,11 @@ pub fn describe_summary(run: &Run, summary: &Summary) -> String {
             let _ = writeln!(out, "  {settings}");
         }
     }
+    out += "\nChecked over the whole run:\n";
+    for (signal, times) in &summary.signals {
+        let times = if *times == 0 { "none".into() } else { counted(*times as u64) };
+        let _ = writeln!(out, "  {:<33}{times}", super::signals::label(*signal));
+    }
     out
 }
 
@@ -77,7 +83,8 @@ pub fn describe_counts(counts: Counts) -> String {
     out + "."
 }
 
-/// A line for each client, database or tiered topic that has records: "Group g1: 7 processed, 3 waiting."
+/// A line for each group, and for each producer, database or tiered topic that has records:
+/// "Group g1: 7 processed, 3 waiting."
 #[doc(hidden)]
 #[must_use]
 pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
@@ -108,7 +115,8 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
             (it.exempt, "not due to be read"),
             (it.skipped, "skipped"),
         ];
-        line(client_name(Client::Group(*id)), &states)
+        let name = client_name(Client::Group(*id));
+        line(name.clone(), &states).or_else(|| Some(names.resolve(format!("{}: no records.", sentence_case(name)))))
     });
     let operators = account.operators.iter().map(|(id, counts)| {
         line(format!("the records of {}", client_name(Client::Group(*id))), &operator_states(counts))
@@ -207,23 +215,21 @@ impl FindingText {
 
 /// The cause, and then what led to it.
 fn explanation(finding: &Finding) -> String {
-    let mut causes = Vec::from_iter(finding.origins.iter().map(|origin| origin.cause));
+    let mut origins = finding.origins.clone();
     // A full disk has its own finding, which says why it filled up.
-    if let Some(index) = causes.iter().position(|cause| matches!(cause, Cause::DiskFull { .. })) {
-        causes.truncate(index + 1);
-        causes.retain(|cause| !matches!(cause, Cause::Fault(_)));
+    if let Some(index) = origins.iter().position(|origin| matches!(origin.cause, Cause::DiskFull { .. })) {
+        origins
+            .retain(|origin| !matches!(origin.cause, Cause::RetentionExceedsDisk { .. } | Cause::DiskFilledBy { .. }));
+        origins.drain(index.saturating_sub(1)..index);
     }
-    let is_symptom = matches!(
-        finding.cause,
-        Cause::ReadsPaused { .. }
-            | Cause::WritesPaused { .. }
-            | Cause::CountFellBack { .. }
-            | Cause::Group(GroupCause::FallingBehind { .. })
-    );
-    if causes.is_empty() && is_symptom {
-        causes.push(Cause::Unexplained);
+    let mut sentences = vec![explain(finding.cause)];
+    sentences.extend(explain_origins(&origins));
+    if origins.is_empty()
+        && matches!(finding.cause, Cause::CountFellBack { .. } | Cause::Group(GroupCause::FallingBehind { .. }))
+    {
+        sentences.push(explain(Cause::Unexplained));
     }
-    Vec::from_iter([finding.cause].into_iter().chain(causes).map(super::causes::explain)).join(" ")
+    sentences.join(" ")
 }
 
 fn headline(client: String, finding: &Finding) -> (&'static str, String) {

@@ -94,9 +94,7 @@ fn assert_reported(summary: &Summary) {
 /// `./lab soak --summary --seeds A..B` runs this with other seeds. A single seed prints its scripts.
 #[test]
 fn the_account_agrees_with_a_second_count() {
-    let seeds = std::env::var("ACCOUNT_SEEDS").unwrap_or_else(|_| "0..150".into());
-    let (from, to) = seeds.split_once("..").expect("A..B");
-    let (seeds, mut findings) = (from.parse::<u64>().expect("a seed")..to.parse().expect("a seed"), BTreeMap::new());
+    let (seeds, mut findings) = (super::seeds("ACCOUNT_SEEDS", 0..150), BTreeMap::new());
     for seed in seeds.clone() {
         let scripts = [soak(seed, 200).script, client_soak(seed)];
         if seeds == (seed..seed + 1) {
@@ -107,7 +105,7 @@ fn the_account_agrees_with_a_second_count() {
             findings.entry((finding.kind, cause)).or_insert((0, seed)).0 += 1;
         }
         if (seed + 1) % 500 == 0 {
-            println!("seeds {from}..{} agree", seed + 1);
+            println!("seeds {}..{} agree", seeds.start, seed + 1);
         }
     }
     findings

@@ -6,11 +6,15 @@ use kafka_lab_view::summary::{Finding, Summary};
 
 use super::{play, scripts};
 
+/// Their brokers, link or consumer never return, so a higher limit can only postpone the harm.
+const NEVER_RECOVER: [&str; 3] = ["/12-idle-producer-metadata.lab", "/buffer-full.lab", "/retention.lab"];
+
 pub(super) fn try_first_remedy(run: &Run, summary: &Summary, finding: &Finding) -> Option<(Remedy, Outcome)> {
     propose(finding, summary, run.end()).into_iter().find_map(|remedy| {
         let replay = Trial::new(&remedy.apply(&run.scenario(), run.end().names())?, run).finish();
         let after = Summary::of(&replay, replay.len());
-        Some((remedy, Outcome::new(finding, [summary, &after], replay.end().names(), replay.is_cut())))
+        let outcome = Outcome::new(finding, &remedy, [summary, &after], replay.end().names(), replay.is_cut());
+        Some((remedy, outcome))
     })
 }
 
@@ -33,6 +37,9 @@ fn the_remedy_for_a_blamed_setting_shrinks_the_harm() {
                 tried += 1;
                 match try_first_remedy(&run, &summary, finding) {
                     Some((_, outcome)) if outcome.helps() => {}
+                    Some((_, outcome)) if NEVER_RECOVER.iter().any(|name| path.ends_with(name)) => {
+                        assert!(outcome.to_string().contains("only postponed"), "{outcome}");
+                    }
                     Some((remedy, outcome)) => {
                         useless.push(format!("{path}: {:?}: {}: {outcome}", finding.cause, remedy.text))
                     }
@@ -44,6 +51,16 @@ fn the_remedy_for_a_blamed_setting_shrinks_the_harm() {
         }
     }
     assert!(useless.is_empty() && tried >= 40, "{tried} tried\n{}", useless.join("\n"));
+}
+
+#[test]
+fn a_remedy_that_leaves_the_old_value_in_effect_is_not_applied() {
+    let run = play(
+        "version 4\ncluster brokers=3\ntopic orders\nwait 1s\nreassign 1\nwait 2s\nproducer shop\nsend shop\nwait 1s\n\
+         crash 1\nwait 20s",
+    );
+    let fix = describe_first_fix(&run).expect("a remedy");
+    assert_eq!(fix.trim_end(), format!("Set replication.factor=3 on topic orders. {}", Outcome::NOT_APPLIED));
 }
 
 #[test]

@@ -84,6 +84,7 @@ fn a_mistake_gets_one_message() {
         ("cluster brokers=3 log.retention.hours=x", "found `log.retention.hours=x`"),
         ("topic orders partition=3", "did you mean `partitions`?"),
         ("producer p1 LINGER_MS=5", "did you mean `linger.ms`?"),
+        ("producer p1 =all", "without spaces around the `=`"),
         ("producer p1 acks=ALL", "expected all or"),
         ("producer p1 acks=1 acks=0", "repeats a setting"),
         ("consumer c1 acks=all", "belongs on `producer`"),

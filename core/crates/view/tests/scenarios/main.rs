@@ -18,6 +18,7 @@ mod close_ups;
 mod cluster;
 mod counts;
 mod digests;
+mod evidence;
 mod idle;
 mod journeys;
 mod language;
@@ -25,6 +26,7 @@ mod pipelines;
 mod planted;
 mod producer;
 mod second_count;
+mod signals;
 mod statements;
 mod summary;
 
@@ -36,6 +38,7 @@ use kafka_lab_view::frame::{Window, of_world};
 use kafka_lab_view::goal::{Criteria, Sight};
 use kafka_lab_view::summary::{Summarizer, Summary};
 use kafka_lab_view::words::{describe, describe_summary, story};
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -46,6 +49,13 @@ fn play(script: &str) -> Arc<Run> {
     let run = parsed.scenario.play();
     assert!(!run.is_cut(), "{script}");
     Arc::new(run)
+}
+
+/// The seeds that a soak asks for in this variable, or else the sample.
+fn seeds(variable: &str, sample: Range<u64>) -> Range<u64> {
+    let Ok(text) = std::env::var(variable) else { return sample };
+    let [first, end] = <[&str; 2]>::from(text.split_once("..").expect("A..B")).map(|it| it.parse().expect("a seed"));
+    first..end
 }
 
 /// Makes each choice `{a|b}` in a template.

@@ -2,15 +2,18 @@
 //!
 //! The cases are in `planted.txt`. `./lab soak --causes --seeds 0..200` plays more of them.
 
+use std::ops::Range;
+
 use kafka_lab_model::settings::SETTINGS;
 use kafka_lab_sim::application::HandlerEvent;
+use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{ClusterEvent, ConsumerEvent, EventKind};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::summary::{Cause, Fault, Finding, GroupCause, Setting, Summary};
+use kafka_lab_view::summary::{Anomaly, Awaited, Cause, Fault, Finding, GroupCause, Setting, Summary};
 use kafka_lab_view::words::{describe_summary, story};
 
 use super::blame::try_first_remedy;
-use super::{choose, play};
+use super::{choose, play, seeds};
 
 /// Each line of the set-up, and the decoys that it may get. The summary blames most of them in some other case.
 const SET_UP: [(&str, &str); 5] = [
@@ -105,6 +108,14 @@ fn shows(cause: Cause, kind: &EventKind, text: &str) -> bool {
         (Group(GroupCause::NeverCommitted { consumer, .. }), Event::Consumer(own, ConsumerEvent::Closed)) => {
             consumer == *own
         }
+        (Cause::Fault(self::Fault::Fenced(broker)), Event::Commanded(command)) => *command == Command::Fence { broker },
+        (Cause::Fault(self::Fault::Rule(name)), _) => text.contains(&format!("fault rule {name} starts")),
+        (Signal(Anomaly::Offline { .. }) | Awaited(self::Awaited::Eligible(_)), _) => text.contains("no leader"),
+        (Signal(Anomaly::UnderReplicated { .. }), _) => text.contains("ISR"),
+        (Signal(Anomaly::AutoCreated { .. }), Event::MetadataAppended { .. })
+        | (Signal(Anomaly::Unordered { .. }), Event::RecordsRead { .. })
+        | (Signal(Anomaly::Rebalances { .. }), Event::GroupTurned { .. })
+        | (Signal(Anomaly::Unread { .. } | Anomaly::LagGrew { .. }), Event::BatchAppended { .. }) => true,
         (NotRunning(node), Event::Crashed { at, .. } | Event::Froze { at }) => node == *at,
         (ReplicaErased { broker, .. }, Event::DiskWiped { broker: own })
         | (DiskFull { broker }, Event::Cluster(ClusterEvent::LogDirFailed { broker: own })) => broker == *own,
@@ -168,9 +179,7 @@ fn false_citations(run: &Run, script: &str, finding: &Finding) -> Vec<String> {
 
 #[test]
 fn a_planted_cause_is_found_and_fixed() {
-    let seeds = std::env::var("PLANTED_SEEDS").unwrap_or(format!("0..{}", templates().len()));
-    let [first, end] =
-        <[&str; 2]>::from(seeds.split_once("..").expect("A..B")).map(|seed| seed.parse::<u64>().expect("a seed"));
+    let Range { start: first, end } = seeds("PLANTED_SEEDS", 0..templates().len() as u64);
     let (mut named, mut remedied, mut helped, mut errors) = (0, 0, 0, Vec::new());
     for seed in first..end {
         let Case { harm, planted, decoys, scripts } = case(seed);

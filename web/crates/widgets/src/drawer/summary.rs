@@ -70,7 +70,7 @@ fn replay(lab: Lab, Fix { finding, remedy, scenario }: Fix, slices: Slices, perc
         let Some(run) = finished else { return true };
         let summaries = [&*original, &run].map(|run| Summary::of(run, run.len()));
         let (remedy, outcome) =
-            (remedy.clone(), Outcome::new(&finding, summaries.each_ref(), run.end().names(), run.is_cut()));
+            (remedy.clone(), Outcome::new(&finding, &remedy, summaries.each_ref(), run.end().names(), run.is_cut()));
         lab.open_beside(branch, Arc::new(run), ViewFn::from(move || verdict(&remedy, &outcome)));
         false
     });

@@ -12,6 +12,8 @@ use crate::command::{BrokerConfig, Timings};
 /// `settings` would be several times the size in the app, and isn't complete.
 const KAFKA_SETTINGS: &str = include_str!("kafka-settings.txt");
 
+const NO_SPACES: Expected = Expected::Rule("an option as name=value, without spaces around the `=`");
+
 /// The settings that Kafka has for whatever this command configures.
 fn kafka_settings(verb: &str) -> impl Iterator<Item = &'static str> {
     let wanted: &[char] = match verb {
@@ -47,6 +49,7 @@ pub(super) fn remove(verb: &str, rest: &mut Arguments, version: u32, brokers: Op
     let mut problems = Vec::new();
     for token in std::mem::take(&mut rest.tokens) {
         match token.name.as_deref() {
+            Some("") => problems.push(Problem { found: "=".to_owned(), ..*rest.wrong(&token, NO_SPACES) }),
             // The value is left out of the message, because it could be a password.
             Some(name) if !has_option(verb, name) || is_too_new(name) || is_unsupported(name, &token.text) => {
                 problems.push(Problem { found: name.to_owned(), ..*rest.wrong(&token, diagnose(verb, name)) });

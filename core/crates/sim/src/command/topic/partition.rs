@@ -19,6 +19,24 @@ pub struct NewPartition {
 }
 
 impl NewPartition {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn id(&self) -> PartitionId {
+        self.id
+    }
+
+    /// The same partition with in-sync replicas added from `brokers`, until it has `count`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_replicas(&self, brokers: impl Iterator<Item = BrokerId>, count: usize) -> Self {
+        let (mut grown, replicas) = (self.clone(), &self.state.replicas);
+        for broker in brokers.filter(|id| !replicas.contains(id)).take(count.saturating_sub(replicas.len())) {
+            grown.state.replicas.push(broker);
+            grown.state.isr.push(broker);
+        }
+        grown
+    }
+
     pub(in crate::command) fn parse(rest: &mut Arguments) -> Read<Self> {
         let is_allowed = |id: &PartitionId| !id.topic.is_internal() && i64::from(id.index) < PARTITIONS_MOST;
         let id = rest.fits(Expected::PartitionName, |text| read_partition(text).filter(is_allowed))?;
