@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use kafka_lab::audit::{Audit, CheckStatus, Options, Report, Source};
+use kafka_lab::audit::{Audit, CheckStatus, Options, Report, Severity, Source};
 use kafka_lab::cli;
 use kafka_lab::design::{Attack, Check, Outage, Sizing, Workload};
 
@@ -90,6 +90,24 @@ pub(crate) fn inputs() -> impl Iterator<Item = Input> {
 
 fn example(name: &str) -> Report {
     load(&[format!("{CONFIGS}/{name}")]).report()
+}
+
+/// `KafkaApis.handleTopicMetadataRequest` goes by the setting of the broker that a client happens to ask.
+#[test]
+fn one_broker_that_creates_topics_is_enough() {
+    let judge = |values: [Option<bool>; 3]| {
+        let service = |(id, value): (u8, Option<bool>)| {
+            let setting = value.map(|it| format!("      KAFKA_AUTO_CREATE_TOPICS_ENABLE: \"{it}\"\n"));
+            let start = format!("  kafka{id}:\n    image: apache/kafka:4.1.0\n    environment:\n");
+            format!("{start}      KAFKA_NODE_ID: {id}\n{}", setting.unwrap_or_default())
+        };
+        let report = paste(format!("services:\n{}", String::from_iter((1..).zip(values).map(service)))).report();
+        let risk = report.findings.iter().find(|risk| risk.title.starts_with("replication.factor=1"));
+        (risk.map(|it| it.severity) == Some(Severity::Critical), format!("{report:?}").contains("brokers disagree"))
+    };
+    let (on, off) = (Some(true), Some(false));
+    assert_eq!([[off, None, None], [off, off, on]].map(judge), [(true, true); 2]);
+    assert_eq!([[off; 3], [on, None, None]].map(judge), [(false, false), (true, false)]);
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! What holds for the whole cluster: its version, provider and size.
 
 use crate::design::Knob;
-use crate::facts::{ELR_FEATURE, Facts};
+use crate::facts::{BrokerSettings, ELR_FEATURE, Fact, Facts};
+use crate::note::Notes;
 use crate::note::Place;
 use crate::subject::Origin;
 use crate::{Basis, Message, Options, Provider, Severity, Version};
@@ -25,12 +26,31 @@ pub(crate) struct Environment {
 
 impl Default for Environment {
     fn default() -> Environment {
-        Environment::new(&Facts::default(), &Options::default(), &[])
+        Environment::new(&Facts::default(), &Options::default(), &[], &mut Notes::default())
     }
 }
 
+/// Whether any broker creates topics on demand. Each goes by its own value (`KafkaApis.handleTopicMetadataRequest`).
+fn auto_creates(facts: &Facts, default: bool, notes: &mut Notes) -> bool {
+    const NAME: &str = "auto.create.topics.enable";
+    let brokers = || facts.broker_settings.iter().filter(|broker| !broker.is_controller);
+    let stated = || brokers().filter_map(|broker| Some((broker, broker.settings.get(NAME)?)));
+    let is_on = |fact: &Fact| !fact.value.eq_ignore_ascii_case("false");
+    let Some((_, off)) = stated().find(|(_, fact)| !is_on(fact)) else { return default || stated().next().is_some() };
+    // Only a whole configuration can leave it out, and another source may state it for the same broker or for all.
+    let omits = |own: &BrokerSettings| {
+        let applies = |other: &BrokerSettings| other.id == own.id || other.id.is_none() && other.platform.is_none();
+        own.platform.is_some() && !stated().any(|(other, _)| applies(other))
+    };
+    let disagree = stated().any(|(_, fact)| is_on(fact)) || default && brokers().any(omits);
+    if disagree {
+        notes.at(off.place, format!("The brokers disagree on {NAME}. Any that has it on creates topics."));
+    }
+    disagree
+}
+
 impl Environment {
-    pub(super) fn new(facts: &Facts, options: &Options, files: &[String]) -> Environment {
+    pub(super) fn new(facts: &Facts, options: &Options, files: &[String], notes: &mut Notes) -> Environment {
         let version = overridden(options.kafka_version, facts.version);
         let provider = overridden(options.provider, facts.provider);
         let mut context = Vec::new();
@@ -47,9 +67,7 @@ impl Environment {
             Some((Provider::ConfluentCloud, place)) => add("Confluent Cloud".to_owned(), place),
             _ => {}
         }
-        let auto_create = facts.broker_settings.iter().filter_map(|it| it.settings.get("auto.create.topics.enable"));
-        let stated = auto_create.map(|fact| !fact.value.eq_ignore_ascii_case("false")).max();
-        let auto_creates = stated.unwrap_or(!matches!(provider, Some((Provider::Msk, _))));
+        let auto_creates = auto_creates(facts, !matches!(provider, Some((Provider::Msk, _))), notes);
         let is_counted = facts.deployed_brokers() > 0
             && facts.pools.iter().all(|pool| pool.count.is_some())
             && [&facts.controllers, &facts.zookeeper].iter().all(|quorum| quorum.named <= quorum.deployed);

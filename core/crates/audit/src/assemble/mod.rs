@@ -50,7 +50,7 @@ impl Model {
         let files: Vec<String> = sources.iter().map(|source| source.name.clone()).collect();
         let mut notes = Notes::default();
         let mut facts = input::facts(sources, &mut notes);
-        let environment = Environment::new(&facts, options, &files);
+        let environment = Environment::new(&facts, options, &files, &mut notes);
         defaults::add_platform_defaults(&mut facts, &environment, options);
         sum_up_unmodelled(&facts, &mut notes);
         let mut model = Model { environment, notes, files, ..Model::default() };
