@@ -139,7 +139,9 @@ fn lookup(process: &Process, name: &str) -> Option<String> {
     if name == "?" {
         Some(terminal.exit_code.get().to_string())
     } else {
-        terminal.variables.borrow().get(name).cloned()
+        // Tutorials extend these. A tool is found under any path, and every folder is home.
+        let preset = [("PATH", "/usr/bin"), ("HOME", "/lab")].into_iter().find(|(known, _)| *known == name);
+        terminal.variables.borrow().get(name).cloned().or(preset.map(|(_, value)| value.to_owned()))
     }
 }
 

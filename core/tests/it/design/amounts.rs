@@ -17,8 +17,8 @@ fn an_amount_is_read_however_it_is_typed() {
 
 #[test]
 fn an_unclear_amount_is_refused() {
-    for text in ["", "k", "300.000", "1,5k", "3,00", "1.2345k", "-1", "+1", "1e3", "5 s", ",300", "99999999999999999m"]
-    {
+    let separators = ["300.000", "1,5k", "3,00", ",300", "0,400", "00,400", "0 400"];
+    for text in ["", "k", "1.2345k", "-1", "+1", "1e3", "5 s", "99999999999999999m"].into_iter().chain(separators) {
         assert_eq!(Unit::Count.parse(text), None, "{text}");
     }
 }

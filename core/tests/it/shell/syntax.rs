@@ -8,6 +8,7 @@ fn the_shell_prints_what_bash_would() {
     for (text, expected) in [
         (r#"echo 'a  |b' "c;\"d" e\ f x#y # comment"#, "a  |b c;\"d e f x#y\n"),
         ("echo a \\\r\n  b 'c\r\nd' |\r\n cat", "a b c\nd\n"),
+        ("export PATH=$PATH:$HOME/bin; echo $PATH", "/usr/bin:/lab/bin\n"),
         (r#"export A="x  'y"; echo $A "$A" '$A' ${B:-z} $"#, "x 'y x  'y $A z $\n"),
         ("false && echo a || echo $?", "1\n"),
         ("cat > f <<EOF\n\"$A\"\nEOF\ncat <<'EOF' >> f\n$A\nEOF\ncat ./f", "\"x  'y\"\n$A\n"),

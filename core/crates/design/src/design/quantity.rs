@@ -44,9 +44,11 @@ impl Unit {
             _ => suffix.is_empty() && number.contains('.'),
         };
         let mut groups = whole.split([',', '_', ' ', '\u{a0}', '\u{202f}']);
-        let is_grouped = groups.clone().skip(1).all(|group| group.len() == 3) && groups.clone().next() != Some("");
+        // No thousands separator follows a zero, so the comma in 0,400 is a decimal one.
+        let is_grouped = groups.clone().nth(1).is_none()
+            || groups.clone().skip(1).all(|group| group.len() == 3) && whole.starts_with(|it| matches!(it, '1'..='9'));
         let digits = groups.by_ref().chain([fraction]).collect::<String>();
-        if is_ambiguous || !is_grouped && !whole.is_empty() || !digits.bytes().all(|it| it.is_ascii_digit()) {
+        if is_ambiguous || !is_grouped || !digits.bytes().all(|it| it.is_ascii_digit()) {
             return None;
         }
         let amount = digits.parse::<u128>().ok()?.checked_mul(self.factor(suffix.trim())?.into())?;
