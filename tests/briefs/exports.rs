@@ -8,7 +8,7 @@ use kafka_lab_design::brief::Brief;
 use kafka_lab_design::design::{Promise, Verdict};
 use kafka_lab_design::topology::{Project, System, WorkedDesign};
 
-use super::{attacked, brief, briefs, changed, own_verdicts, worked};
+use super::{attacked, brief, briefs, changed, own_system, own_verdicts, worked};
 
 const DESIGN: &str = "src/main/java/design/Design.java";
 
@@ -106,6 +106,22 @@ fn a_project_has_the_stand_ins_that_it_calls_and_retries_as_designed() {
     let all = ["write", "process", "passes", "goesTo", "key", "amount", "join", "recipients", "field"];
     assert_eq!(Vec::from_iter(all.into_iter().filter(has)), ["write", "passes", "key", "join", "field"]);
     assert!(files[DESIGN].contains(".retries(2)"));
+}
+
+/// macOS and Windows would unpack them into one file.
+#[test]
+fn no_two_file_names_differ_only_in_case() {
+    let pipeline = |name: &str| {
+        format!(
+            "[source {name}];[topic {name}];from=source {name};[processor {name}];from=topic {name};\
+             [topic {name}-out];from=processor {name};"
+        )
+    };
+    let files = files(&own_system(&format!("version 5;{}{}", pipeline("orders"), pipeline("Orders"))), &[]);
+    assert_eq!(BTreeSet::from_iter(files.keys().map(|name| name.to_lowercase())).len(), files.len());
+    let named = Vec::from_iter(files[DESIGN].split('"').filter(|text| text.ends_with(".properties")));
+    assert_eq!(BTreeSet::from_iter(&named).len(), 8, "{named:?}");
+    assert!(named.iter().all(|name| files.contains_key(&format!("configuration/{name}"))), "{named:?}");
 }
 
 #[test]

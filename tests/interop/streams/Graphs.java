@@ -50,12 +50,13 @@ final class Graphs {
             var pending = new ArrayDeque<>(List.of(new Row(words[0], words[1], words[2], Long.parseLong(words[3]))));
             while (!pending.isEmpty()) {
                 Row row = pending.remove();
-                last.put(row.topic + " " + row.key, row.value);
+                last.put(row.topic + " " + row.key, row.value.replaceAll(",for:[^,]*", ""));
                 boxes.stream().filter(it -> it.inputs.contains(row.topic)).forEach(it -> pending.addAll(pipe(it, row)));
             }
         }
         boxes.forEach(box -> box.driver.close());
-        // The lab follows a fan-out's first result. The others, such as shop-1.2, must end like it.
+        // The lab follows a fan-out's first result. The others, such as shop-1.2, must end like it, but for their
+        // recipient.
         Map<String, String> firsts = new TreeMap<>();
         last.forEach((key, value) -> firsts.merge(key.replaceFirst("\\.\\d+", ""), value,
             (one, other) -> one.equals(other) ? one : one + " or " + other));

@@ -11,13 +11,14 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
 /** Runs one of {@link Operators} as a Kafka Streams application of its own. */
-record Operator(String group, List<String> topics, String consumerFile, String producerFile) implements Box {
+record Operator(String group, List<String> topics, String streamsFile, String consumerFile, String producerFile)
+        implements Box {
     private static final Set<String> MANAGED_BY_STREAMS = Set.of("bootstrap.servers", "group.id", "group.protocol",
         "partition.assignment.strategy", "enable.auto.commit", "transactional.id", "transaction.timeout.ms",
         "key.serializer", "value.serializer", "key.deserializer", "value.deserializer");
 
     Properties settings() {
-        Properties settings = Settings.of("streams-" + group + ".properties");
+        Properties settings = Settings.of(streamsFile);
         add(settings, "main.consumer.", consumerFile);
         add(settings, "producer.", producerFile);
         // Stores must be restored from the same records that were processed.
@@ -26,7 +27,7 @@ record Operator(String group, List<String> topics, String consumerFile, String p
         for (String name : List.of("replication.factor", "topic.min.insync.replicas")) {
             settings.put(name, "" + Settings.replicas(Integer.parseInt(settings.getProperty(name))));
         }
-        settings.put("state.dir", "target/state-" + Settings.instance());
+        settings.put("state.dir", Settings.stateFolder() + "/" + streamsFile.replace(".properties", ""));
         return settings;
     }
 

@@ -60,9 +60,14 @@ final class StandIns {
         return left + "," + right;
     }
 
-    /** STAND-IN for finding a fan-out's recipients. A result's id should be made of its record's and its recipient. */
+    /** STAND-IN for finding a fan-out's recipients. */
     static List<String> recipients(String first, int count) {
         return IntStream.rangeClosed(1, count).mapToObj(number -> number == 1 ? first : first + "." + number).toList();
+    }
+
+    /** STAND-IN for a fan-out's result. Its recipient is part of its id. */
+    static String resultFor(String recipient, String value) {
+        return value + ",for:" + recipient;
     }
 
     private static Optional<String> field(String value, String pattern) {

@@ -54,7 +54,9 @@ final class Topics {
     private static void checkBrokers(Admin admin) throws ExecutionException, InterruptedException {
         int brokers;
         try {
-            brokers = admin.describeCluster(new DescribeClusterOptions().timeoutMs(15_000)).nodes().get().size();
+            var cluster = admin.describeCluster(new DescribeClusterOptions().timeoutMs(15_000));
+            brokers = cluster.nodes().get().size();
+            Settings.clusterId = cluster.clusterId().get();
         } catch (ExecutionException failed) {
             if (!(failed.getCause() instanceof TimeoutException)) {
                 throw failed;
@@ -73,9 +75,16 @@ final class Topics {
         }
     }
 
+    /** Kafka Streams creates more topics than the design lists, such as one for the windows that are still open. */
+    private static boolean isOfDesign(String topic) {
+        boolean isInternal = topic.endsWith("-changelog") || topic.endsWith("-repartition");
+        return Design.TOPICS.stream().anyMatch(it -> it.name().equals(topic))
+            || isInternal && Design.BOXES.stream().anyMatch(box -> topic.startsWith(box.group() + "-"));
+    }
+
     /** Samples would flow on into any topic of the design, and the stand-ins would take a running group's records. */
     private static void checkUnused(Admin admin, Set<String> topics) throws ExecutionException, InterruptedException {
-        List<String> taken = Design.TOPICS.stream().map(Topic::name).filter(topics::contains).toList();
+        List<String> taken = topics.stream().filter(Topics::isOfDesign).sorted().toList();
         if (!taken.isEmpty()) {
             throw new Main.Problem("Nothing was changed, because these topics exist: " + String.join(", ", taken)
                 + ".\nFor samples, use a new cluster or delete them. To run on them as they are: mvn -q -Dinstance=1");

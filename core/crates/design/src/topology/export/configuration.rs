@@ -25,10 +25,29 @@ pub(super) struct ExportedTopic {
     pub more: Vec<(&'static str, String, &'static str)>,
 }
 
+/// Kafka tells the groups `site` and `Site` apart, but the file systems of macOS and Windows don't.
+fn distinct_name(file: &ConfigFile, all: &[ConfigFile]) -> String {
+    let earlier = all.iter().take_while(|other| other.name != file.name);
+    match (earlier.filter(|other| other.name.eq_ignore_ascii_case(&file.name)).count(), file.name.rsplit_once('.')) {
+        (alike @ 1.., Some((stem, extension))) => format!("{stem}+{}.{extension}", alike + 1),
+        _ => file.name.clone(),
+    }
+}
+
 impl System {
     /// The commands that create the topics, then the files for the brokers and for each connected client.
     #[must_use]
     pub fn configuration(&self) -> Vec<ConfigFile> {
+        let files = self.files();
+        files.iter().map(|file| ConfigFile { name: distinct_name(file, &files), text: file.text.clone() }).collect()
+    }
+
+    /// What [`System::configuration`] calls this file.
+    pub(super) fn file_name(&self, file: &ConfigFile) -> String {
+        distinct_name(file, &self.files())
+    }
+
+    fn files(&self) -> Vec<ConfigFile> {
         let topics = self.exported_topics().into_iter();
         let topics = topics.map(|it| ConfigFile { name: it.script, ..create_topic(&it.design, &it.more) });
         let workers = (0..self.topology.workers.len()).flat_map(|it| {

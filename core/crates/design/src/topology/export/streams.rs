@@ -173,9 +173,11 @@ impl<'a> Operator<'a> {
             Operation::FanOut => {
                 let count = topology.parameter(self.node, Parameter::FanOut, context);
                 let (first, key) = self.new_key().map_or(("key".to_owned(), "key"), |first| (first, "recipient"));
+                let result = "StandIns.resultFor(recipient, value)";
                 return vec![
                     format!(".flatMap((key, value) -> StandIns.recipients({first}, {count})"),
-                    format!("    .stream().map(recipient -> KeyValue.pair({key}, value)).toList())"),
+                    format!("    .stream().map(recipient -> KeyValue.pair({key}, {result}))"),
+                    "    .toList())".to_owned(),
                 ];
             }
             Operation::Forward => Some(".mapValues(value -> StandIns.process(box, value))".to_owned()),

@@ -70,7 +70,7 @@ impl System {
         let topology = &self.topology;
         let each = self.sending_order().into_iter().filter_map(|source| {
             let (file, topic) = (self.source_files(source)?.swap_remove(0), topology.entry(source)?.to);
-            let names = [topology.identifier(source), &file.name, topology.identifier(topic)].map(literal);
+            let names = [topology.identifier(source), &self.file_name(&file), topology.identifier(topic)].map(literal);
             let key = topology.producer_of(source).key.map_or("null".to_owned(), |key| literal(&key));
             Some(format!("new Source({}, {key})", names.join(", ")))
         });
@@ -81,8 +81,8 @@ impl System {
         let regrouped =
             self.topology.repartitions(operator.node).then(|| operator.internal_name(InternalTopic::Repartition).1);
         let topics = list(operator.inputs().into_iter().map(str::to_owned).chain(regrouped));
-        let files = [self.consumer_file(operator.worker)?, self.producer_file(operator.worker)?];
-        let files = files.map(|it| literal(&it.name)).join(", ");
+        let files = [operator.settings()?, self.consumer_file(operator.worker)?, self.producer_file(operator.worker)?];
+        let files = files.map(|it| literal(&self.file_name(&it))).join(", ");
         Some(format!("new Operator({}, {topics},\n{files})", literal(operator.name())))
     }
 
@@ -104,7 +104,7 @@ impl System {
             )
         };
         let (name, topics, file) =
-            (topology.identifier(node), self.subscription(node), self.consumer_file(index)?.name);
+            (topology.identifier(node), self.subscription(node), self.file_name(&self.consumer_file(index)?));
         let own = if topology.is_share_group(node) {
             let configs = list(self.share_group_configs(node));
             format!("{}\n{configs},\n{handler})", start("ShareMember", name, topics, &file))
@@ -114,7 +114,7 @@ impl System {
         let retrier = || {
             let (topic, (delay_ms, _)) = topology.retry_topic(node).zip(topology.retry_policy(node, &self.context))?;
             let (group, file) = (self.retry_group(index)?, self.retry_file(index)?);
-            Some(member(&group.name, vec![topology.identifier(topic)], &file.name, delay_ms))
+            Some(member(&group.name, vec![topology.identifier(topic)], &self.file_name(&file), delay_ms))
         };
         Some([own].into_iter().chain(retrier()).collect())
     }
@@ -125,7 +125,7 @@ impl System {
         let retry = topology.retry_policy(node, context);
         let calls = [
             Some(format!("new Handler({})", literal(&self.name(topology.output(node)?)))),
-            self.producer_file(index).map(|file| format!(".producer({})", literal(&file.name))),
+            self.producer_file(index).map(|file| format!(".producer({})", literal(&self.file_name(&file)))),
             topology.meets_bad_records(node, context).then(|| ".validating()".to_owned()),
             (worker.retries > 0).then(|| format!(".retries({})", worker.retries)),
             topology.retry_topic(node).zip(retry).map(|(to, (_, times))| format!(".retryTopic({}, {times})", name(to))),
