@@ -5,9 +5,9 @@ use std::sync::Arc;
 use expect_test::expect_file;
 use kafka_lab_design::brief::Brief;
 use kafka_lab_design::design::{Check, Effect, Knob};
-use kafka_lab_design::topology::{Case, Diagnosis, Fix, MaskedCause, NodeId, Setting, System};
+use kafka_lab_design::topology::{Case, Diagnosis, Fix, MaskedCause, NodeId, Setting, SideEffects, System};
 
-use super::{brief, briefs, changed, find, finish};
+use super::{brief, briefs, changed, find, finish, own_system};
 
 const STEPS_MAX: usize = 25;
 const PAYMENTS: &str = "A payments ledger";
@@ -106,6 +106,23 @@ fn closing_the_hole_shown_is_progress_but_a_wider_hole_is_not() {
         assert_eq!(guess(&case, NodeId::Topic(0), knob), None, "{knob:?}");
     }
     assert_eq!(find(&start(PAYMENTS, "[producer];acks=0"), &case.check, None).effect_since(&case.finding), None);
+}
+
+#[test]
+fn a_fix_says_which_hole_it_opens_and_which_promises_it_breaks() {
+    let design = "version 5;[source s];acks=all;enable.idempotence=true;[topic t];from=source s;replication.factor=3;\
+                  min.insync.replicas=2;[group g];from=topic t;commit=after;[destination d];from=group g;write=insert;\
+                  [cluster];brokers=3;[promises];exactly-once=destination d;at-least-once=destination d";
+    let system = own_system(design);
+    let checks = Vec::from_iter(system.promises(&[]).into_iter().map(|promise| promise.check));
+    let case = case(system, checks[0].clone());
+    let judge = |node, setting| {
+        let fix = diagnose(Diagnosis::guess(case.clone(), node, setting)).expect("a fix");
+        let mut side_effects = SideEffects::new(&case, &fix, checks.clone());
+        (fix.opens.is_some(), finish(|searched| side_effects.work(searched)))
+    };
+    assert_eq!(judge(NodeId::Worker(0), Some(Setting::Knob(Knob::Commit))), (true, vec![1]));
+    assert_eq!(judge(NodeId::Destination(0), None), (false, vec![]));
 }
 
 #[test]

@@ -61,6 +61,20 @@ fn every_brief_ends_with_a_trade_off() {
     }
 }
 
+/// With `acks=all` and two replicas in sync, one broker's failure loses nothing.
+#[test]
+fn both_sides_of_a_duel_suffer_the_failure_that_its_title_names() {
+    let duel = |title, setting| {
+        let brief = brief(title);
+        let rival = rivals(&brief, &solved(&brief), "").find(|it| it.choice.contains(setting)).expect(setting);
+        let duel = rival.judge(Aspect::Durability, Greater).ok().and_then(|it| it.duel.clone()).expect("a duel");
+        (duel.title, duel.replays.map(|replay| replay.scenario().to_string().matches("crash ").count()))
+    };
+    let (two, alone) = (duel("A payments ledger", "replication.factor"), duel("Your first system", "min.insync"));
+    assert_eq!(two, ("Two brokers lose power after a write".to_owned(), [2, 2]));
+    assert_eq!(alone, ("The followers fall out of sync, and then the leader loses power".to_owned(), [1, 1]));
+}
+
 #[test]
 fn a_saved_answer_keeps_its_choice_and_stays_right() {
     let saved = "For min.insync.replicas in clicks, what does 2 buy instead of 1, and what does it cost?";

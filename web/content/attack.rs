@@ -36,8 +36,11 @@ pub(super) fn confirmed(fix: &Fix) -> String {
     }
 }
 
-pub(super) fn hint(Fix { says, effect, .. }: &Fix) -> String {
+pub(super) fn hint(Fix { says, effect, opens, .. }: &Fix) -> String {
     match effect {
+        Effect::Closed if let Some(harm) = opens => {
+            format!("{says}. That closes this hole, but opens another: {harm}.")
+        }
         Effect::Kept => format!("{says}. That keeps this promise."),
         Effect::Closed => format!("{says}. That closes this hole, but there is another."),
         Effect::Changed { figure, from, to, .. } => {
@@ -46,8 +49,14 @@ pub(super) fn hint(Fix { says, effect, .. }: &Fix) -> String {
     }
 }
 
-pub(super) fn would_break(number: usize) -> String {
-    format!("On its own, though, that change would break promise {number}.")
+/// For a guess that only trades one harm for another, where `better` is about something else.
+pub(super) fn not_enough(setting: &str, traded: &str, better: &Fix) -> String {
+    format!("No value of {setting} is enough. With another one, {traded}. {}", hint(better))
+}
+
+pub(super) fn would_break(numbers: &[usize]) -> String {
+    let list: Vec<_> = numbers.iter().map(|number| format!("promise {number}")).collect();
+    format!("On its own, though, that change would break {}.", list.join(" and "))
 }
 
 /// What the learner's changes since the last attack did.

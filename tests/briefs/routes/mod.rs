@@ -35,12 +35,23 @@ const CASES: &[(&str, &str, &str)] = &[
     ("sum-of-updates", "", "BKK"),
     ("sum-of-updates", "[processor c2];operator=count", "KKK"),
     ("last-value-skipped", "", "BKK"),
-    ("last-value-skipped", "[processor p];commit=after;[group g];commit=before", "KKK"),
+    ("last-value-skipped", "[processor p];commit=after;[group g];commit=before", "BKK"),
+    ("last-value-skipped", "[processor p];commit=after", "KKK"),
     ("last-value-skipped", TWIN, "KKK"),
     ("last-value-reordered", "", "BKK"),
     ("last-value-reordered", "[processor p];operator=count", "KKK"),
     ("last-value-two-hashes", "", "BBKK"),
     ("last-value-two-hashes", "[source p];partitioner=murmur2_random", "KKKK"),
+    ("last-value-retried", "", "BKK"),
+    ("last-value-retried", "[promises];deletes=user at destination api 12h", "BKK"),
+    ("deletes-share-group", "", "BKK"),
+    ("deletes-share-group", "[group writer];group-type=consumer", "KKK"),
+    ("redrive", "", "BKK"),
+    ("redrive", "[promises];at-least-once=destination api", "KKK"),
+    ("redrive", "[group redrive];retries=0;on-error=skip;[promises];at-least-once=destination api", "BKK"),
+    ("redrive", "[group redrive];commit=before;[promises];at-least-once=destination api", "BKK"),
+    ("fan-out-compacted", "", "BKK"),
+    ("fan-out-compacted", "[topic out];cleanup.policy=delete", "KKK"),
     ("deletes-through-lookup", "", "BKK"),
     ("compacted-windows", "", "KKBK"),
     ("compacted-windows", "[topic o];cleanup.policy=compact,delete;retention.ms=1d", "KKKK"),
@@ -149,6 +160,16 @@ fn an_internal_topic_makes_way_for_one_with_its_name() {
     assert!(files.iter().all(|file| files.iter().filter(|it| it.name == file.name).count() == 1));
     let state = files.iter().find(|it| it.name == "create-topic-counter-changelog2.sh").expect("a changelog");
     assert!(state.text.contains("--topic counter-totals-changelog "), "{}", state.text);
+}
+
+#[test]
+fn a_verdict_and_the_text_say_that_transactions_override_the_isolation_level() {
+    let says = |changes| {
+        let system = design("roll-up", changes);
+        let verdicts = String::from_iter(own_verdicts(&system).into_iter().map(|(_, verdict)| verdict.says));
+        [verdicts.contains("whatever its isolation.level"), system.topology.to_string().contains("uses read_committed")]
+    };
+    assert_eq!(["", "[processor c2];isolation.level=read_uncommitted"].map(says), [[false; 2], [true; 2]]);
 }
 
 #[test]

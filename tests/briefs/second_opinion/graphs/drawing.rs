@@ -22,6 +22,8 @@ pub(super) struct Graph {
     partitions: usize,
     /// The topic that the next box reads.
     pub last: String,
+    /// The last topic is.
+    pub is_compacted: bool,
     choices: Choices,
     boxes: usize,
 }
@@ -32,7 +34,7 @@ impl Graph {
         let text =
             "version 5;[key user];key-values=1000;[key shop];key-values=1000;[cluster];brokers=3;zones=3;".into();
         let (partitions, (intent, promises, last)) = (choices.pick(&[2, 3], &[]), Default::default());
-        let mut graph = Graph { text, intent, promises, partitions, last, choices, boxes: 0 };
+        let mut graph = Graph { text, intent, promises, partitions, last, is_compacted: false, choices, boxes: 0 };
         let sources = Vec::from_iter((0..graph.choices.pick(&[1, 1, 2], &[])).map(|_| graph.source("events")));
         graph.last = graph.topic(&sources.join(";from="));
         for _ in 0..graph.choices.pick(&[1, 2, 3, 4], &[]) {
@@ -119,17 +121,33 @@ impl Graph {
 
     fn destination(&mut self) {
         let commit = self.choices.pick(&["commit=after;retries=0"; 5], &["commit=before;retries=0"]);
-        let group = self.worker("group", commit);
+        let mut groups = self.worker("group", commit);
         let service = "kind=service;idempotency-key=true;fail-one-in=1000;fail.ms=1000";
-        let kind = self.choices.pick(&["write=upsert", "write=upsert", "write=upsert", service], &["write=insert"]);
-        if kind == service {
-            self.add("topic retries", &format!("retries-from={group};retry-delay.ms=1000;{}", self.copies()));
+        let kind = self.choices.pick(&["write=upsert", "write=upsert", service], &["write=insert", service]);
+        let (copies, last) = (self.copies(), self.last.clone());
+        match (kind == service).then(|| self.choices.pick(&["retry", "redrive"], &["skip", "skip"])) {
+            Some("retry") => {
+                _ = self.add("topic retries", &format!("retries-from={groups};retry-delay.ms=1000;{copies}"))
+            }
+            Some("redrive") => {
+                self.last = self.add("topic dead", &format!("dead-letters-from={groups};{copies}"));
+                let commit = self.choices.pick(&["commit=after;retries=3"; 2], &["commit=before;retries=3"]);
+                groups = format!("{groups};from={}", self.worker("group", commit));
+                self.last.clone_from(&last);
+            }
+            Some(_) => self.text += "on-error=skip;",
+            None => {}
+        }
+        // A broker refuses a record without a key there.
+        self.is_compacted = self.choices.pick(&[false, false, false, true], &[]) && !self.text.contains(";key=none");
+        if self.is_compacted {
+            self.text = self.text.replace(&format!("[{last}];"), &format!("[{last}];cleanup.policy=compact;"));
         }
         self.promises = vec!["at-least-once=destination d", "exactly-once=destination d"];
         if !self.intent.is_counted {
             self.promises.extend(["ordered=user at destination d", "rebuild=user at destination d 24h"]);
             self.promises.push("deletes=user at destination d 24h");
         }
-        self.text += &format!("[destination d];from={group};{kind};[promises];{}", self.promises.join(";"));
+        self.text += &format!("[destination d];from={groups};{kind};[promises];{}", self.promises.join(";"));
     }
 }

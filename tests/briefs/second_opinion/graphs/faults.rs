@@ -50,6 +50,13 @@ pub(super) fn harms(graph: &Graph, programs: &Programs) -> BTreeMap<&'static str
         play(format!("{} loses its replies", source.0), &|it| it.disconnect(source, false));
         play(format!("{} loses a request", source.0), &|it| it.disconnect(source, true));
     }
+    if graph.is_compacted {
+        let mut compacted = healthy.clone();
+        compacted.compact();
+        // Compaction is meant to keep the last values, whatever else it removes.
+        let lost = compacted.finish().into_iter().filter(|kind| kind.ends_with("-once"));
+        harms.extend(lost.map(|kind| (kind, "compaction".into())));
+    }
     for source in programs.sources("events") {
         let mut deleted = healthy.clone();
         deleted.send_for_each_user(source, "");
@@ -89,15 +96,16 @@ impl Experiment<'_> {
         self.settle();
     }
 
-    /// Waits until no topic grows any more.
+    /// Waits until no topic grows any more, and the destination doesn't either.
     fn settle(&mut self) {
         let size = |world: &World| {
             let logs = world.partition_views().filter(|it| !it.id.topic.is_internal());
-            logs.filter_map(|it| Some(it.leader()?.0.replica.log.log_end().0)).sum::<i64>()
+            let rows: usize = world.databases().values().map(|database| database.rows.len()).sum();
+            (logs.filter_map(|it| Some(it.leader()?.0.replica.log.log_end().0)).sum::<i64>(), rows)
         };
         let mut before = None;
         while before.replace(size(&self.run.world)) != Some(size(&self.run.world)) {
-            self.run.play(if self.graph.text.contains("retries-from") { "wait 1500" } else { "wait 600" });
+            self.run.play(if self.graph.text.contains("-from=") { "wait 1500" } else { "wait 600" });
         }
     }
 
@@ -155,6 +163,15 @@ impl Experiment<'_> {
         self.run.play(&each("freeze"));
         self.send(4 * USERS, None);
         self.run.play(&format!("wait 1s\n{}", each("thaw")));
+    }
+
+    /// The last topic is compacted while its reader is away. A full index rolls a segment, whatever the timestamps.
+    fn compact(&mut self) {
+        let (programs, topic) = (self.programs, self.graph.last.trim_start_matches("topic "));
+        let reader = programs.groups().find(|group| programs.input(group) == format!("{topic}.")).expect(topic);
+        self.run.play(&format!("config topic={topic} segment.index.bytes=12 min.cleanable.dirty.ratio=0"));
+        self.build_backlog(reader, 4);
+        self.run.play(&format!("wait 16s\nthaw {reader}"));
     }
 
     /// A replacement takes over, and then the old consumer wakes up. That can't change a total.

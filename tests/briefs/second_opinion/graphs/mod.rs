@@ -1,4 +1,5 @@
-//! The same for whole routes: operators in a row, branches, merges, retry topics and two client libraries.
+//! The same for whole routes: operators in a row, branches, merges, retry topics, redrives, compaction and two
+//! client libraries.
 
 mod drawing;
 mod faults;
@@ -7,6 +8,15 @@ mod programs;
 
 use super::super::routes::{disguised, outcomes};
 use super::{own_system, own_verdicts, seeds};
+
+/// The run that breaks the first promise would also break the second.
+const IMPLIED: [(&str, &str); 5] = [
+    ("at-least-once", "exactly-once"),
+    ("at-least-once", "rebuild"),
+    ("at-least-once", "deletes"),
+    ("ordered", "rebuild"),
+    ("ordered", "deletes"),
+];
 
 #[test]
 fn what_arrives_in_the_engine_agrees_with_each_verdict_on_a_graph() {
@@ -24,6 +34,15 @@ fn what_arrives_in_the_engine_agrees_with_each_verdict_on_a_graph() {
                 wrong.push((seed, *promise));
             }
             all.push(verdict);
+        }
+        let verdict = |kind| verdicts.chars().nth(graph.promises.iter().position(|it| it.starts_with(kind))?);
+        for (broken, kept) in IMPLIED {
+            // Compaction only removes values that a later one has replaced.
+            let is_replaced = graph.is_compacted && broken == "at-least-once" && kept != "exactly-once";
+            if [verdict(broken), verdict(kept)] == [Some('B'), Some('K')] && !is_replaced {
+                println!("seed {seed}: {broken} is broken, but {kept} is kept\n{}", graph.text);
+                wrong.push((seed, kept));
+            }
         }
         wrong.extend((outcomes(&disguised(&system)) != verdicts).then_some((seed, "a disguise changes a verdict")));
     }

@@ -60,9 +60,9 @@ pub(super) fn harms(intent: Intent, sent: usize, rows: &[Row], partitions: &[Vec
         ("at-least-once", is_missing),
         ("exactly-once", is_missing || arrived.len() != due.len()),
         ("ordered", !is_ordered),
-        ("rebuild", is_stale),
-        // Any of these records could have been a delete.
-        ("deletes", is_missing || is_stale),
+        // Any of these records could have been its key's last, or a delete.
+        ("rebuild", is_missing || !is_ordered || is_stale),
+        ("deletes", is_missing || !is_ordered || is_stale),
     ];
     harms.into_iter().filter(|(_, is_broken)| *is_broken).map(|(kind, _)| kind).collect()
 }

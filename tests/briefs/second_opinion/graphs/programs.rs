@@ -9,6 +9,18 @@ const CLUSTER: &str = "version 4\ncluster brokers=3 default.replication.factor=3
 
 pub(super) struct Programs(pub Files);
 
+/// The options of a handler that calls a flaky service, and does with a failure what its file says.
+fn calls(code: &str, is_retry: bool) -> String {
+    let (attempts, fate) = between(code, "In your code: after ", ".\n").split_once(' ').expect("a number of failures");
+    let fate = match fate.split_once("send it to ").and_then(|(_, rest)| rest.split(',').next()) {
+        Some(topic) if topic.starts_with("dead") => format!("dead.letter.topic={topic}"),
+        Some(topic) => format!("retry.topic={topic} delay.ms={}", if is_retry { 1_000 } else { 0 }),
+        None => format!("on.error={}", if fate.ends_with("skip it") { "skip" } else { "crash" }),
+    };
+    let retries = attempts.parse::<u32>().expect(attempts) - 1;
+    format!(" database=d write=upsert service=api fail.one.in=5 fail.ms=1s retries={retries} {fate}")
+}
+
 impl Programs {
     /// The sources whose names start like this, each with its file.
     pub(super) fn sources(&self, prefix: &str) -> Vec<(&str, &str)> {
@@ -62,10 +74,13 @@ impl Programs {
         self.java(group).is_some_and(|it| it.contains(".join(rows"))
     }
 
+    pub(super) fn input(&self, group: &str) -> &str {
+        between(&self.0[&format!("consumer-{group}.properties")], "subscribe to ", "\n")
+    }
+
     /// Another group that reads the same topic.
     pub(super) fn twin(&self, group: &str) -> Option<&str> {
-        let input = |group: &str| between(&self.0[&format!("consumer-{group}.properties")], "subscribe to ", "\n");
-        self.groups().find(|other| *other != group && input(other) == input(group))
+        self.groups().find(|other| *other != group && self.input(other) == self.input(group))
     }
 
     /// Groups are numbered in the order in which records pass them.
@@ -90,12 +105,8 @@ impl Programs {
         lines.extend(producer.map(|_| format!(" producer={name}-out")));
         lines.extend(inputs.filter(|_| !self.has_table(owner)).map(|topic| format!(" other.topics={topic}")));
         lines += &match producer {
+            _ if code.contains("idempotency key") => calls(code, group != owner),
             None => format!(" database=d write={}", if code.contains("upsert each row") { "upsert" } else { "insert" }),
-            Some(_) if code.contains("idempotency key") => format!(
-                " database=d write=upsert service=api fail.one.in=5 fail.ms=1s retry.topic={} delay.ms={}",
-                between(code, "send it to ", ","),
-                if group == owner { 0 } else { 1_000 }
-            ),
             Some(producer) => self.operator(owner, producer),
         };
         lines + "\n"

@@ -1,12 +1,11 @@
 //! The learner blames a box or a setting by selecting it, or asks for a hint. Either way, the lab tries remedies.
 
-use kafka_lab_design::design::Check;
-use kafka_lab_design::topology::{AttackCache, Diagnosis, Fix, MaskedCause, NodeId, Setting, System};
+use kafka_lab_design::topology::{AttackCache, Diagnosis, Fix, MaskedCause, NodeId, Setting, SideEffects};
 use leptos::prelude::*;
 
 use super::attack_words as words;
 use super::attacking::{Cause, SEARCHED};
-use super::board::{Board, falls_behind};
+use super::board::Board;
 use super::editing::box_id;
 use web_platform::focus::focus_soon;
 use web_platform::slices::Slices;
@@ -69,7 +68,7 @@ impl Board {
         let mut diagnosis = Diagnosis::guess(case.clone(), node, setting);
         let on_done = move |fix: Option<Fix>| {
             if let Some(fix) = fix {
-                return self.explain(promise, words::confirmed(&fix), Some(fix), box_id(node));
+                return self.confirm(promise, fix, box_id(node));
             }
             let (solutions, cleared) = (self.opened.read_value().brief.solutions(), cleared.clone());
             let mut masked = MaskedCause::new(case.clone(), node, setting, solutions);
@@ -77,6 +76,23 @@ impl Board {
                 self.blaming.cleared.set(Some(if is_needed { words::MASKED.to_owned() } else { cleared.clone() }));
             };
             self.blaming.run(promise, move |cache| masked.work(cache), reply);
+        };
+        self.blaming.run(promise, move |cache| diagnosis.work(cache), on_done);
+    }
+
+    /// Following a guess that only trades one harm for another can lead in a circle, so the hint gets a say.
+    fn confirm(self, promise: usize, fix: Fix, opener: String) {
+        let Some(((setting, traded), case)) = fix.setting.zip(fix.opens.clone()).zip(self.attacking.case(promise))
+        else {
+            return self.explain(promise, words::confirmed(&fix), Some(fix), opener);
+        };
+        let mut diagnosis = Diagnosis::hint(case, &self.opened.read_value().brief.solutions());
+        let on_done = move |better: Option<Fix>| {
+            let (says, fix) = match better.filter(|better| (better.at, better.setting) != (fix.at, fix.setting)) {
+                Some(better) => (words::not_enough(setting.name(), &traded, &better), better),
+                None => (words::confirmed(&fix), fix.clone()),
+            };
+            self.explain(promise, says, Some(fix), opener.clone());
         };
         self.blaming.run(promise, move |cache| diagnosis.work(cache), on_done);
     }
@@ -94,26 +110,23 @@ impl Board {
         );
     }
 
-    fn explain(self, promise: usize, mut says: String, fix: Option<Fix>, opener: String) {
+    /// First attacks the other promises with the fix, to say which it would break.
+    fn explain(self, promise: usize, says: String, fix: Option<Fix>, opener: String) {
         let Some(case) = self.attacking.case(promise) else { return };
-        if let Some(promise) = fix.as_ref().and_then(|fix| self.broken_by(&case.system, fix)) {
-            says = format!("{says} {}", words::would_break(promise + 1));
-        }
-        if case.finding.is_migration() {
-            says = format!("{says} {}", words::RELAUNCH);
-        }
-        self.attacking.explained.write().push(case.finding.verdict.says);
-        self.show_cause(Cause { promise, fix, says }, opener);
-    }
-
-    /// A calculated promise that this fix would trade away, such as keeping up with only one partition.
-    fn broken_by(self, system: &System, fix: &Fix) -> Option<usize> {
-        let fixed = system.with_topology(fix.topology.clone());
-        let fails = |system: &System, check: &Check| match check {
-            Check::KeepsUp => falls_behind(system),
-            _ => system.gauge(check).is_some_and(|gauge| gauge.total() > gauge.limit),
-        };
-        self.promises.read_untracked().iter().position(|it| fails(&fixed, &it.check) && !fails(system, &it.check))
+        let checks = self.promises.read_untracked().iter().map(|promise| promise.check.clone()).collect();
+        let mut side_effects = fix.as_ref().map(|fix| SideEffects::new(&case, fix, checks));
+        let work = move |cache: &mut AttackCache| side_effects.as_mut().map_or(Some(Vec::new()), |it| it.work(cache));
+        self.blaming.run(promise, work, move |broken: Vec<usize>| {
+            let (numbers, mut says): (Vec<_>, _) = (broken.iter().map(|index| index + 1).collect(), says.clone());
+            if !numbers.is_empty() {
+                says = format!("{says} {}", words::would_break(&numbers));
+            }
+            if case.finding.is_migration() {
+                says = format!("{says} {}", words::RELAUNCH);
+            }
+            self.attacking.explained.write().push(case.finding.verdict.says.clone());
+            self.show_cause(Cause { promise, fix: fix.clone(), says }, opener.clone());
+        });
     }
 
     fn show_cause(self, cause: Cause, opener: String) {

@@ -42,7 +42,7 @@ pub use crate::design::sizing::Hop;
 #[cfg(not(target_family = "wasm"))]
 #[doc(hidden)]
 pub use attack::soak;
-pub use attack::{Attack, AttackCache, Case, Diagnosis, Duel, Finding, Fix, MaskedCause, Replay};
+pub use attack::{Attack, AttackCache, Case, Diagnosis, Duel, Finding, Fix, MaskedCause, Replay, SideEffects};
 pub use compare::Difference;
 pub use context::Context;
 pub(crate) use context::Structure;

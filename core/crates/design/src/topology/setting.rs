@@ -330,6 +330,13 @@ impl Topology {
         }
     }
 
+    /// Whether `read_uncommitted` would matter in this worker, but its transactions rule it out, as in Kafka Streams.
+    pub(super) fn ignores_isolation(&self, node: NodeId) -> bool {
+        let is_transactional = |node| self.worker(node).is_some_and(|worker| worker.is_transactional());
+        self.worker(node).is_some_and(|worker| worker.is_transactional() && !worker.reads_committed)
+            && self.inputs(node).flat_map(|topic| self.inputs(topic)).any(is_transactional)
+    }
+
     fn set_knob(&mut self, node: NodeId, knob: Knob, value: &str) -> Result<(), String> {
         let mut design = self.project(node);
         design.set(Part::Group(0), knob, value)?;

@@ -21,6 +21,8 @@ pub(super) struct Shape {
     /// A record still has the timestamp that its source gave it.
     pub has_source_time: bool,
     pub tombstones: Tombstones,
+    /// After a fan-out: its new key, if it has one, which alone tells the results of one record apart.
+    pub result_key: Option<Option<String>>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,6 +56,11 @@ impl Shape {
         self.fields_offset.is_some() || self.key.as_deref() == Some(key)
     }
 
+    /// Whether several results of one record have the same key.
+    pub(super) fn shares_key(&self) -> bool {
+        self.content == Content::Events && self.result_key.as_ref().is_some_and(|own| *own != self.key)
+    }
+
     fn drop_tombstones(&mut self, node: NodeId) {
         if !matches!(self.tombstones, Tombstones::DroppedBy(_)) {
             self.tombstones = Tombstones::DroppedBy(node);
@@ -80,6 +87,7 @@ impl Topology {
 
     fn result_of(&self, node: NodeId, mut shape: Shape, context: &Context) -> Shape {
         let (Some(operation), key) = (self.operation(node), self.producer_of(node).key) else { return shape };
+        let new_key = key.clone().filter(|_| key != shape.key);
         if key.is_some() && (key != shape.key || shape.window_ms.is_some()) {
             shape = Shape { key, window_ms: None, supersedes: false, ..shape };
             shape.drop_tombstones(node);
@@ -93,7 +101,7 @@ impl Topology {
                 }
             }
             Operation::FanOut => {
-                shape.supersedes = false;
+                (shape.supersedes, shape.result_key) = (false, Some(new_key));
                 shape.drop_tombstones(node);
             }
             Operation::Lookup => shape.drop_tombstones(node),

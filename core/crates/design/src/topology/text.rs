@@ -115,6 +115,9 @@ impl Topology {
                 // The relay has the producer's settings.
                 _ => part.is_none() && node != NodeId::Relay,
             };
+            if setting == Setting::Isolation && self.ignores_isolation(node) {
+                writeln!(f, "# With commit=transaction, it uses read_committed whatever the next line says.")?;
+            }
             if is_printed {
                 writeln!(f, "{}={}", setting.name(), self.get(node, setting))?;
             }

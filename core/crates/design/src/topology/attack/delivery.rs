@@ -28,7 +28,10 @@ impl Plan<'_> {
                 NodeId::Worker(worker) => {
                     let calls = topology.flaky_service(node, &system.context).is_some_and(|it| route.contains(&it));
                     let commits_later = topology.workers[worker].group.commit != Commit::BeforeWork;
-                    faults.extend(calls.then_some(Fault::ServiceFailure { worker, by: None }));
+                    faults.extend(
+                        (calls && (is_of_good_records || meets_bad))
+                            .then_some(Fault::ServiceFailure { worker, by: None }),
+                    );
                     faults.extend(
                         (commits_later || !self.is_bypassed(route, node)).then_some(Fault::CrashBeforeWork(worker)),
                     );

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::{Attack, AttackCache, Finding};
 use crate::design::knob::NO_KEY;
-use crate::design::{Check, Effect, Knob};
+use crate::design::{Check, Effect, Knob, Outcome};
 use crate::topology::remedy::Remedy;
 use crate::topology::{Edit, NodeId, Setting, System, Topology};
 
@@ -32,6 +32,8 @@ pub struct Fix {
     pub says: String,
     pub topology: Topology,
     pub effect: Effect,
+    /// The harm that it brings about instead, if it trades one for another.
+    pub opens: Option<String>,
 }
 
 /// Like an [`Attack`], it is driven in slices.
@@ -42,6 +44,8 @@ pub struct Diagnosis {
     rounds: VecDeque<VecDeque<Remedy>>,
     current: Option<(Remedy, Attack)>,
     best: Option<((u8, u64), Fix)>,
+    /// One that loses records instead, so it is only shown if nothing else helps.
+    last_resort: Option<Fix>,
 }
 
 impl Diagnosis {
@@ -51,7 +55,7 @@ impl Diagnosis {
         let mut remedies = case.remedies();
         remedies.retain(|it| it.blames.contains(&node) && (setting.is_none() || it.setting == setting));
         let (suspected, others) = remedies.into_iter().partition(|it| case.suspects(it));
-        Diagnosis { case, rounds: [suspected, others].into(), current: None, best: None }
+        Diagnosis { case, rounds: [suspected, others].into(), current: None, best: None, last_resort: None }
     }
 
     /// Many changes help one promise at another's expense, so those that lead towards the nearest of the `solutions`
@@ -84,7 +88,7 @@ impl Diagnosis {
         let values = suspected.iter().filter(|it| it.setting.is_some());
         let pairs: Vec<_> = values.map(|one| others.iter().map(|other| pair(one, other)).collect()).collect();
         let rounds = guided.into_iter().chain([suspected, others]).chain(pairs).collect();
-        Diagnosis { case, rounds, current: None, best: None }
+        Diagnosis { case, rounds, current: None, best: None, last_resort: None }
     }
 
     /// Returns `Some` when it is done, with the fix if there is one.
@@ -95,13 +99,17 @@ impl Diagnosis {
             let effect =
                 finding.effect_since(&self.case.finding).or(self.case.finding.is_gap().then_some(Effect::Closed));
             if let Some(effect) = effect.filter(Effect::helps) {
-                let fix = Fix { at: blames[0], setting, edits, says, topology: attack.system.topology.clone(), effect };
+                let opens = finding.is_traded_for(&self.case.finding).then(|| finding.harm.clone());
+                let topology = attack.system.topology.clone();
+                let fix = Fix { at: blames[0], setting, edits, says, topology, effect, opens };
                 let rank = match fix.effect {
                     Effect::Kept => return Some(Some(fix)),
                     Effect::Closed => (0, 0),
                     Effect::Changed { .. } => (1, finding.detail.figure()),
                 };
-                if self.best.as_ref().is_none_or(|(best, _)| rank < *best) {
+                if fix.opens.is_some() && finding.loses_records() && !self.case.finding.loses_records() {
+                    self.last_resort.get_or_insert(fix);
+                } else if self.best.as_ref().is_none_or(|(best, _)| rank < *best) {
                     self.best = Some((rank, fix));
                 }
             }
@@ -109,8 +117,42 @@ impl Diagnosis {
         match self.rounds.front_mut().map(VecDeque::pop_front) {
             Some(Some(remedy)) => self.current = self.case.attack_with(remedy),
             Some(None) if self.best.is_none() => _ = self.rounds.pop_front(),
-            _ => return Some(self.best.take().map(|(_, fix)| fix)),
+            _ => return Some(self.best.take().map(|(_, fix)| fix).or(self.last_resort.take())),
         }
+        None
+    }
+}
+
+/// Finds the promises that a design keeps, and that a fix would break. Like an [`Attack`], it is driven in slices.
+#[derive(Debug)]
+pub struct SideEffects {
+    /// With the fix, and without it.
+    systems: [Arc<System>; 2],
+    launched: Option<Arc<System>>,
+    checks: Vec<Check>,
+    /// How many checks are done.
+    done: usize,
+    /// With the index of its system.
+    current: Option<(usize, Attack)>,
+    broken: Vec<usize>,
+}
+
+impl SideEffects {
+    #[must_use]
+    pub fn new(case: &Case, fix: &Fix, checks: Vec<Check>) -> SideEffects {
+        let systems = [Arc::new(case.system.with_topology(fix.topology.clone())), Arc::clone(&case.system)];
+        SideEffects { systems, launched: case.launched.clone(), checks, done: 0, current: None, broken: Vec::new() }
+    }
+
+    /// Returns the indices of those checks once it is done.
+    pub fn work(&mut self, cache: &mut AttackCache) -> Option<Vec<usize>> {
+        let Some(check) = self.checks.get(self.done) else { return Some(self.broken.clone()) };
+        let attack = |side: usize| (side, Attack::new(Arc::clone(&self.systems[side]), check, self.launched.clone()));
+        let (side, current) = self.current.get_or_insert_with(|| attack(0));
+        let (side, outcome) = (*side, current.work(cache)?.verdict.outcome);
+        self.current = (side == 0 && matches!(outcome, Outcome::Broken(..))).then(|| attack(1));
+        self.broken.extend((side == 1 && outcome == Outcome::Kept).then_some(self.done));
+        self.done += usize::from(self.current.is_none());
         None
     }
 }

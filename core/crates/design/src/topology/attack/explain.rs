@@ -1,5 +1,7 @@
 //! Says why a trial's fault did harm, and names the first suspect.
 
+use std::collections::BTreeSet;
+
 use super::Finding;
 use super::fault::Fault;
 use super::join::JoinFault;
@@ -59,9 +61,9 @@ impl Trial {
             Fault::Stall { worker, .. } => return explain_stall(system, worker),
             Fault::BadRecord => return self.explain_bad_record(system),
             Fault::ServiceFailure { worker, by } => {
-                return explain_service(system, NodeId::Worker(worker), by.is_some());
+                return self.explain_service(system, NodeId::Worker(worker), by.is_some());
             }
-            Fault::SecondRoute(_) | Fault::Overtake(_) | Fault::Join(..) | Fault::Count(..) => {
+            Fault::SecondRoute(_) | Fault::Overtake(_) | Fault::Redrive(_) | Fault::Join(..) | Fault::Count(..) => {
                 return self.explain_structure(system);
             }
             Fault::NewGroup(worker) => (
@@ -161,27 +163,36 @@ fn explain_stall(system: &System, worker: usize) -> Finding {
     system.broken(Failure::Reordered, (node, Some(Setting::Feature(Feature::GroupType))), says)
 }
 
-fn explain_service(system: &System, node: NodeId, is_about_order: bool) -> Finding {
-    let (topology, name) = (&system.topology, system.name(node));
-    let retry_topic = topology.retry_topic(node);
-    if let Some(topic) = retry_topic.filter(|_| is_about_order) {
-        let says = format!("While a record waits in {}, later ones with its key go ahead.", system.name(topic));
-        return system.broken(Failure::Reordered, (topic, None), says);
+impl Trial {
+    fn explain_service(&self, system: &System, first: NodeId, is_about_order: bool) -> Finding {
+        let topology = &system.topology;
+        // If its dead letters are redriven, it is their reader that gives up for good.
+        let redrive = topology.redrives(&self.route, first).into_iter().next().filter(|_| !is_about_order);
+        let node = redrive.and_then(|route| route.into_iter().nth_back(1)).unwrap_or(first);
+        let name = system.name(node);
+        let retry_topic = topology.retry_topic(node);
+        if let Some(topic) = retry_topic.filter(|_| is_about_order) {
+            let says = format!("While a record waits in {}, later ones with its key go ahead.", system.name(topic));
+            return system.broken(Failure::Reordered, (topic, None), says);
+        }
+        let mode = |node| topology.failure_modes(node, &system.context).pop();
+        let lasts_ms = mode(node).and_then(|it| it.duration_ms).unwrap_or(0);
+        let waits_ms =
+            BTreeSet::from([first, node]).into_iter().filter_map(mode).map(|it| it.retrying_ms + it.deferred_ms).sum();
+        // In minutes, two times that differ could look the same.
+        let [lasts, waits] = [lasts_ms, waits_ms].map(|ms| format!("{} s", thousandths(ms)));
+        let when = if waits_ms == 0 { "at once".to_owned() } else { format!("after {waits}") };
+        let fate = if topology.dead_letters(node).is_some() {
+            "It is set aside, although nothing is wrong with it"
+        } else {
+            "It is dropped"
+        };
+        let says = format!("The service fails for {lasts}, but the {name} group gives up on a record {when}. {fate}.");
+        let suspect =
+            retry_topic.map_or((node, None), |topic| (topic, Some(Setting::Parameter(Parameter::RetryDelay))));
+        let mut finding = system.broken(Failure::GivenUp, suspect, says);
+        let short_ms = lasts_ms.saturating_sub(waits_ms);
+        finding.detail = finding.detail.measured("the time that the retries fall short by", short_ms, time);
+        finding
     }
-    let mode = topology.failure_modes(node, &system.context).pop();
-    let [lasts_ms, waits_ms] = mode.map_or([0; 2], |it| [it.duration_ms.unwrap_or(0), it.retrying_ms + it.deferred_ms]);
-    // In minutes, two times that differ could look the same.
-    let [lasts, waits] = [lasts_ms, waits_ms].map(|ms| format!("{} s", thousandths(ms)));
-    let when = if waits_ms == 0 { "at once".to_owned() } else { format!("after {waits}") };
-    let fate = if topology.dead_letters(node).is_some() {
-        "It is set aside, although nothing is wrong with it"
-    } else {
-        "It is dropped"
-    };
-    let says = format!("The service fails for {lasts}, but the {name} group gives up on a record {when}. {fate}.");
-    let suspect = retry_topic.map_or((node, None), |topic| (topic, Some(Setting::Parameter(Parameter::RetryDelay))));
-    let mut finding = system.broken(Failure::GivenUp, suspect, says);
-    let short_ms = lasts_ms.saturating_sub(waits_ms);
-    finding.detail = finding.detail.measured("the time that the retries fall short by", short_ms, time);
-    finding
 }

@@ -4,6 +4,7 @@ use super::count::CountFault;
 use super::join::JoinFault;
 use super::order::Scatter;
 use super::overtake::Overtake;
+use super::redrive::Redrive;
 use super::trial::{QUIET_MS, Trial};
 use crate::application::Phase;
 use crate::command::{Command, Link};
@@ -42,6 +43,7 @@ pub(super) enum Fault {
     SecondRoute(Vec<NodeId>),
     Scatter(Scatter),
     Overtake(Overtake),
+    Redrive(Redrive),
     Join(NodeId, JoinFault),
     Count(NodeId, CountFault),
 }
@@ -51,7 +53,7 @@ impl Fault {
         match *self {
             Fault::FailedRequest { by } | Fault::Stall { by, .. } => Some(by),
             Fault::ServiceFailure { by, .. } => by,
-            Fault::Overtake(Overtake { by, .. }) => Some(by),
+            Fault::Overtake(Overtake { by, .. }) | Fault::Redrive(Redrive { by, .. }) => Some(by),
             _ => None,
         }
     }
@@ -106,6 +108,7 @@ impl Trial {
                 }
             }
             Fault::ServiceFailure { worker, .. } => fail_service(self, run, worker)?,
+            Fault::Redrive(ref redrive) => redrive.inject(self, run)?,
             Fault::NewGroup(worker) => {
                 run.mark("#1 was delivered before the change. Now a group without offsets takes over.");
                 run.start_group(worker);
@@ -118,12 +121,11 @@ impl Trial {
     }
 }
 
-fn fail_service(trial: &Trial, run: &mut Miniature, worker: usize) -> Option<()> {
+pub(super) fn fail_service(trial: &Trial, run: &mut Miniature, worker: usize) -> Option<()> {
     /// More than a share group's delivery limit.
     const RESTARTS: usize = 6;
     let node = NodeId::Worker(worker);
     let (consumer, producer) = (run.consumer(node)?, run.producer(node));
-    let mode = run.topology.failure_modes(node, &run.context).pop()?;
     for fail_one_in in [Some(1), None] {
         run.options.fail_one_in = fail_one_in;
         run.set_handler(worker, consumer, producer);
@@ -131,11 +133,18 @@ fn fail_service(trial: &Trial, run: &mut Miniature, worker: usize) -> Option<()>
         run.step_until(|run| run.trace.failed_calls > 0);
         run.wait(300);
     }
-    for _ in 0..if run.topology.is_share_group(node) { RESTARTS } else { 0 } {
-        run.wait(2 * QUIET_MS);
-        run.restart_consumers();
+    // Its dead letters' readers call the same service.
+    let mut callers: Vec<_> = run.memberships.keys().map(|index| NodeId::Worker(*index)).collect();
+    callers.retain(|caller| run.topology.flaky_service(*caller, &run.context).is_some());
+    callers.sort_by_key(|caller| run.topology.ancestors(*caller).len());
+    for caller in callers {
+        let mode = run.topology.failure_modes(caller, &run.context).pop()?;
+        for _ in 0..if run.topology.is_share_group(caller) { RESTARTS } else { 0 } {
+            run.wait(2 * QUIET_MS);
+            run.restart_consumers();
+        }
+        run.wait(u32::try_from(mode.retrying_ms + mode.deferred_ms + mode.blocked_ms()).ok()? + Miniature::JOIN_MS);
     }
-    run.wait(u32::try_from(mode.retrying_ms + mode.deferred_ms + mode.blocked_ms()).ok()? + Miniature::JOIN_MS);
     run.restart_consumers();
     run.wait(Miniature::JOIN_MS);
     Some(())

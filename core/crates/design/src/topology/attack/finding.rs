@@ -79,6 +79,10 @@ impl Finding {
         if let Run::Hop(run) = self.run.as_ref()? { Some(&run.check) } else { None }
     }
 
+    pub(super) fn loses_records(&self) -> bool {
+        matches!(self.run, Some(Run::Trial(_, Some((Harm::Missing, _)))))
+    }
+
     pub(super) fn is_gap(&self) -> bool {
         self.detail.failure() == Some(Failure::Disconnected)
     }

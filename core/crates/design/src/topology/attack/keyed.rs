@@ -42,7 +42,7 @@ impl Plan<'_> {
                         || written.iter().any(|it| it.ends_with(&[NodeId::Topic(topic)]))
                 };
                 tasks.extend(self.hops_along(&routes, &Check::Rebuild { by, hours }, &is_kept));
-                tasks.extend(self.no_value_skipped(written));
+                tasks.extend(self.no_value_skipped(routes.clone()));
             }
             Check::Deletes { hours, .. } => {
                 tasks.extend(routes.iter().filter_map(|route| self.lost_tombstones(route)));

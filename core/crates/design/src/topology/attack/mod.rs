@@ -18,6 +18,7 @@ mod outage;
 mod overload;
 mod overtake;
 mod plan;
+mod redrive;
 mod replay;
 mod routing;
 #[cfg(not(target_family = "wasm"))]
@@ -25,7 +26,7 @@ mod routing;
 pub mod soak;
 mod trial;
 
-pub use diagnosis::{Case, Diagnosis, Fix, MaskedCause};
+pub use diagnosis::{Case, Diagnosis, Fix, MaskedCause, SideEffects};
 pub use finding::Finding;
 pub use replay::{Duel, Replay};
 
@@ -183,7 +184,16 @@ impl Attack {
         let bad: String = others.into_iter().filter(|(was_tried, _)| *was_tried).map(|(_, says)| says).collect();
         let is_shared = self.system.features.iter().any(|it| !it.share_groups.is_empty());
         let limit = if is_shared { " A share group gives up on a record that reaches its delivery limit." } else { "" };
-        let bad = bad + limit;
+        let passed = || trials().flat_map(|trial| &trial.route).copied();
+        let overridden =
+            passed().find(|node| self.system.context.is_open() && self.system.topology.ignores_isolation(*node));
+        let isolation = overridden.map(|node| {
+            format!(
+                " With transactions, {} reads only committed records, whatever its isolation.level.",
+                self.system.name(node)
+            )
+        });
+        let bad = bad + limit + &isolation.unwrap_or_default();
         // In one's own design, the topics are attacked too.
         let caveat = |says| if self.system.context.is_open() { "" } else { says };
         let held = match &self.check {

@@ -33,22 +33,18 @@ fn task(route: &[NodeId], fault: Fault, explanation: Option<Finding>) -> TrialTa
     TrialTask { trial: Trial { route: route.to_vec(), fault }, breaks: &[Harm::Reordered], explanation }
 }
 
-/// How much of a route has to keep the order.
+/// How much of a route has to keep the order. It always includes the last consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reach {
     Destination,
-    /// Up to its last topic, and from its last aggregate, whose totals are the same in any order.
+    /// From its last aggregate, whose totals are the same in any order.
     LastValue,
 }
 
 impl Reach {
     fn span(self, route: &[NodeId], topology: &Topology) -> Range<usize> {
-        let after_last =
-            |is_it: &dyn Fn(NodeId) -> bool| route.iter().rposition(|it| is_it(*it)).map_or(0, |at| at + 1);
-        match self {
-            Reach::Destination => 0..route.len(),
-            Reach::LastValue => after_last(&|it| topology.is_aggregate(it))..after_last(&|it| it.topic().is_some()),
-        }
+        let aggregate = route.iter().rposition(|node| self == Reach::LastValue && topology.is_aggregate(*node));
+        aggregate.map_or(0, |index| index + 1)..route.len()
     }
 }
 
@@ -88,7 +84,7 @@ impl Plan<'_> {
         };
         let doubts = [
             (!joined.is_empty()).then_some("The lab can't show that this order holds through a join."),
-            (reach == Reach::Destination && self.can_fill_a_gap(&plain)).then_some(
+            self.can_fill_a_gap(&plain).then_some(
                 "The lab can't show that this order holds. A record that is left out of one route can still arrive by \
                  another, after later ones.",
             ),
@@ -99,7 +95,8 @@ impl Plan<'_> {
         ];
         let doubts = doubts.into_iter().flatten().map(|says| Finding::unknown(says).into());
         let trials = trials.into_iter().map(|it| Task::Trial(Box::new(it)));
-        trials.chain(alone).chain(self.order_between(&plain, key, reach)).chain(doubts).collect()
+        let redriven = routes.iter().find_map(|route| self.redriven_late(route, key)).unwrap_or_default();
+        trials.chain(redriven).chain(alone).chain(self.order_between(&plain, key, reach)).chain(doubts).collect()
     }
 
     /// The trials of each route by itself: for the design as it is, and for its migration.

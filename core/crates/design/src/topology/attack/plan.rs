@@ -168,7 +168,8 @@ impl Plan<'_> {
         let (topology, context) = (&self.system.topology, &self.system.context);
         let mut routes = topology.routes(end)?;
         routes.iter_mut().for_each(|route| route.extend(topology.output(end).filter(|_| end.worker().is_some())));
-        // Only a bad record is sure to become a dead letter, and only in the first worker that it meets.
+        // A bad record only becomes a dead letter in the first worker that it meets. A good one does so if its service
+        // fails for too long, and is only due at that service.
         routes.retain(|route| {
             let pruned = topology.along(&[route]);
             let first = route.iter().copied().find(|it| it.worker().is_some());
@@ -176,9 +177,10 @@ impl Plan<'_> {
             match ancestors.iter().filter(|it| pruned.holds_failures(**it)).count() {
                 0 => true,
                 1 => {
-                    topology
-                        .gives_up_at(route)
-                        .is_some_and(|it| Some(it) == first && pruned.meets_bad_records(it, context))
+                    let is_bad = |it| Some(it) == first && pruned.meets_bad_records(it, context);
+                    let is_redriven =
+                        |it| topology.output(it) == Some(end) && topology.gives_up_on_good_records(it, context);
+                    topology.gives_up_at(route).is_some_and(|it| is_bad(it) || is_redriven(it))
                         && !ancestors.iter().any(|it| pruned.is_join(*it))
                 }
                 _ => false,
@@ -208,7 +210,11 @@ impl Plan<'_> {
     }
 
     pub(super) fn hop(&self, (topic, writer): (usize, NodeId), reader: Option<usize>, check: Check) -> Option<Task> {
-        let sizing = self.narrowed((topic, writer), reader)?;
+        let mut sizing = self.narrowed((topic, writer), reader)?;
+        // A key that is unique to each source record is still shared by its results.
+        if matches!(check, Check::Replay { .. }) && self.system.streams[&topic].iter().any(|it| it.shape.shares_key()) {
+            sizing.workload.keys.iter_mut().for_each(|key| _ = key.values.get_or_insert(u64::MAX));
+        }
         Some(Task::Hop(Box::new(HopTask { topic, writer, reader, sizing, check })))
     }
 

@@ -14,7 +14,7 @@ use super::finding::{HopRun, Run};
 use super::overload::Overload;
 use super::trial::Trial;
 use crate::command::Command;
-use crate::design::attack::searches::survived_power_cut;
+use crate::design::attack::searches::PowerCut;
 use crate::design::units::time;
 use crate::design::{Check, Knob, Verdict};
 use crate::ids::{BrokerId, ConsumerIndex, ProducerIndex, TopicName};
@@ -101,7 +101,10 @@ impl Replay {
                 if run.verdict.script.is_none() {
                     let suspect = earlier.and_then(|it| it.suspect?.1);
                     let design = system.written_by(run.topic, run.writer)?.design;
-                    run.verdict.script = survived_power_cut(&design, suspect == Some(Setting::Knob(Knob::MinInSync)));
+                    let is_alone = suspect == Some(Setting::Knob(Knob::MinInSync));
+                    let failure = if is_alone { PowerCut::AloneInSync } else { PowerCut::BeforeCopies };
+                    run.verdict.script =
+                        failure.play(&design).filter(|(_, is_kept)| *is_kept).map(|(script, _)| script);
                 }
                 (Replay::of_hop(system, &run, None)?, NodeId::Topic(run.topic), "This failure does no harm.".to_owned())
             }

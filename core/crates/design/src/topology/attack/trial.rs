@@ -3,6 +3,7 @@
 use super::count::CountFault;
 use super::fault::Fault;
 use super::join::JoinFault;
+use super::redrive::Redrive;
 use crate::design::{Cluster, Group, Partitioner, Producer, Topic};
 use crate::summary::lineage::Arrivals;
 use crate::topology::feature::Tiering;
@@ -139,14 +140,21 @@ impl Trial {
             Fault::SecondRoute(second) | Fault::Count(_, CountFault::Pair { second, .. }) => &second[..],
             Fault::Join(_, JoinFault::Pair { row, .. }) => row,
             Fault::Overtake(overtake) => &overtake.second,
+            Fault::Redrive(redrive) => &redrive.route,
             _ => &[],
         };
+        let redrives = match self.fault {
+            Fault::ServiceFailure { worker, by: None } => system.topology.redrives(&self.route, NodeId::Worker(worker)),
+            _ => Vec::new(),
+        };
+        let routes: Vec<_> = [&self.route, second].into_iter().chain(redrives.iter().map(Vec::as_slice)).collect();
         let mut small = match self.fault.ordered_by().is_some() || matches!(self.fault, Fault::Scatter(_)) {
-            true => system.topology.without_state().along(&[&self.route, second]),
-            false => system.topology.along(&[&self.route, second]),
+            true => system.topology.without_state().along(&routes),
+            false => system.topology.along(&routes),
         };
         small.pass_every_record();
-        let is_timed = matches!(self.fault, Fault::ServiceFailure { .. });
+        let is_timed =
+            matches!(self.fault, Fault::ServiceFailure { .. } | Fault::Redrive(Redrive { is_bad: false, .. }));
         let retries_max = match self.fault {
             _ if is_timed => u32::MAX,
             Fault::BadRecord => 2,
@@ -210,6 +218,14 @@ impl Trial {
     /// A record can only be overtaken if it arrives, so in a run about order its service recovers in time for the last
     /// attempt from the retry topic. A restart can delay that attempt by as much as any failure lasts.
     fn options(&self, topology: &Topology, context: &Context) -> Option<Options> {
+        if let Fault::Redrive(Redrive { reader, .. }) = self.fault {
+            return Some(Options { late: Some(reader), ..Options::default() });
+        }
+        // On a route of dead letters that aren't bad records, only the first call for each record fails.
+        if topology.gives_up_at(&self.route).is_some_and(|worker| !topology.meets_bad_records(worker, context)) {
+            let failure_ms = (0..topology.workers.len()).map(|worker| (worker, (0, QUIET_MS / 2))).collect();
+            return Some(Options { fail_one_in: Some(1), failure_ms, ..Options::default() });
+        }
         let Fault::ServiceFailure { worker, by: Some(_) } = self.fault else { return None };
         let mode = topology.failure_modes(NodeId::Worker(worker), context).pop().filter(|it| it.is_given_up)?;
         let delay_ms = mode.deferred_ms.checked_div(mode.deferrals)?.try_into().ok()?;
@@ -219,7 +235,8 @@ impl Trial {
 
     pub(super) fn send(&self, run: &mut Miniature) {
         let record = if self.fault.ordered_by().is_some() { Record::default() } else { run.next_record() };
-        let is_bad = run.topology.gives_up_at(&self.route).is_some();
+        let is_bad =
+            run.topology.gives_up_at(&self.route).is_some_and(|it| run.topology.meets_bad_records(it, &run.context));
         run.send_along(&self.route, &Record { is_bad, from_gateway: false, ..record });
     }
 }

@@ -148,8 +148,14 @@ impl Rival {
     /// "This design gains in accuracy, and pays in throughput and latency."
     #[must_use]
     pub fn balance(&self) -> String {
-        let [gains, prices] = [Ordering::Greater, Ordering::Less]
-            .map(|it| Vec::from_iter(self.highlights(it).take(2).map(|it| it.aspect.word())).join(" and "));
+        let [gains, prices] = [Ordering::Greater, Ordering::Less].map(|ordering| {
+            // An aspect can be better in one place and worse in another.
+            let word = |it: &Comparison| match self.judge(it.aspect, ordering.reverse()) {
+                Ok(_) => format!("{} (\u{201c}{}\u{201d})", it.aspect.word(), it.label),
+                Err(_) => it.aspect.word().to_owned(),
+            };
+            Vec::from_iter(self.highlights(ordering).take(2).map(word)).join(" and ")
+        });
         format!("This design gains in {gains}, and pays in {prices}.")
     }
 

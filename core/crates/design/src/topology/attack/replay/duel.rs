@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use super::Replay;
-use crate::design::Check;
+use crate::design::attack::searches::PowerCut;
 use crate::design::units::{HOUR_MS, MILLION, percent, scaled, time};
+use crate::design::{Check, Outage, Verdict};
 use crate::topology::attack::Finding;
 use crate::topology::attack::count::CountFault;
 use crate::topology::attack::fault::Fault;
-use crate::topology::attack::finding::Run;
+use crate::topology::attack::finding::{HopRun, Run};
 use crate::topology::attack::overload::{Cause, Overload};
 use crate::topology::attack::trial::{Harm, TrialCache};
 use crate::topology::{Mark, NodeId, Parameter, System};
@@ -36,17 +37,26 @@ impl Duel {
         if let Run::Overload(overload) = broken.run.as_ref()? {
             return Duel::overloaded(systems.clone(), *overload, 100);
         }
+        if let Run::Hop(run) = broken.run.as_ref()?
+            && matches!(run.check, Check::Durable { .. })
+        {
+            return PowerCut::ALL.into_iter().find_map(|cut| Duel::of_power_cut(systems, (loser, broken), run, cut));
+        }
+        // The other design's nearest run may be about something else.
+        let other = findings[1 - loser].survived_like(broken.run.as_ref())?;
+        let title = run_title(system, broken.run.as_ref()?)
+            .filter(|it| run_title(&systems[1 - loser], other).as_ref() == Some(it))?;
         let harmed = Replay::new(system, broken)?;
-        let (title, harm) = match broken.run.as_ref()? {
+        let harm = match broken.run.as_ref()? {
             Run::Trial(trial, harm) => {
                 let (kind, result) = (harm.as_ref()?.0, TrialCache::default().play(system, trial)?);
-                (fault_title(system, &trial.fault), (kind, result.harms.iter().filter(|it| it.0 == kind).count()))
+                (kind, result.harms.iter().filter(|it| it.0 == kind).count())
             }
             Run::Hop(run) => {
-                let loses = matches!(run.check, Check::Durable { .. } | Check::Replay { .. } | Check::Rebuild { .. });
+                let loses = matches!(run.check, Check::Replay { .. } | Check::Rebuild { .. });
                 let lanes = harmed.keyframes.last()?.flow.nodes.iter().flat_map(|it| &it.lanes);
                 let missing = lanes.flat_map(|it| &it.records).filter(|it| loses && it.mark == Mark::Missing).count();
-                (check_title(&run.check), (Harm::Missing, missing))
+                (Harm::Missing, missing)
             }
             Run::Overload(_) => return None,
         };
@@ -62,6 +72,30 @@ impl Duel {
         figures.swap(0, loser);
         replays.swap(0, loser);
         Some(Duel { title, systems: systems.clone(), replays, figures, shows_load: false })
+    }
+
+    /// `None` unless these failures lose the record in the `broken` design, and not in the other.
+    fn of_power_cut(
+        systems: &[Arc<System>; 2],
+        (loser, broken): (usize, &Finding),
+        run: &HopRun,
+        cut: PowerCut,
+    ) -> Option<Duel> {
+        let side = |index: usize| {
+            let (system, is_harmed) = (&systems[index], index == loser);
+            let played = cut.play(&system.written_by(run.topic, run.writer)?.design);
+            let (script, _) = played.filter(|(_, is_kept)| *is_kept != is_harmed)?;
+            let run = HopRun { verdict: Verdict { script: Some(script), ..run.verdict.clone() }, ..run.clone() };
+            let finding = Finding {
+                run: Some(Run::Hop(Box::new(run.clone()))),
+                survived: vec![Run::Hop(Box::new(run))],
+                ..broken.clone()
+            };
+            if is_harmed { Replay::new(system, &finding) } else { Replay::survived(system, &finding, None) }
+        };
+        let figures = [0, 1].map(|index| format!("{} missing", count(usize::from(index == loser), "record")));
+        let replays = [side(0)?, side(1)?].map(Arc::new);
+        Some(Duel { title: cut.title().to_owned(), systems: systems.clone(), replays, figures, shows_load: false })
     }
 
     /// At the peak, or else at a load that only one of the two copes with.
@@ -138,6 +172,14 @@ fn harm_word(harm: Harm) -> &'static str {
     }
 }
 
+fn run_title(system: &System, run: &Run) -> Option<String> {
+    match run {
+        Run::Trial(trial, _) => Some(fault_title(system, &trial.fault)),
+        Run::Hop(run) => check_title(&run.check),
+        Run::Overload(_) => None,
+    }
+}
+
 fn fault_title(system: &System, fault: &Fault) -> String {
     let name = |worker: &usize| system.name(NodeId::Worker(*worker));
     match fault {
@@ -149,21 +191,22 @@ fn fault_title(system: &System, fault: &Fault) -> String {
         Fault::Stall { worker, .. } => format!("A consumer in {} stalls", name(worker)),
         Fault::BadRecord => "A bad record arrives".to_owned(),
         Fault::ServiceFailure { by: None, .. } => "The service fails for one record".to_owned(),
-        Fault::ServiceFailure { .. } => "One of a key's records fails".to_owned(),
+        Fault::ServiceFailure { .. } | Fault::Redrive(_) => "One of a key's records fails".to_owned(),
         Fault::Scatter(_) | Fault::Overtake(_) => "Records are read late".to_owned(),
         Fault::Count(_, CountFault::Late { late_ms, .. }) => format!("A record is {} late", time((*late_ms).into())),
         _ => "The same records arrive".to_owned(),
     }
 }
 
-fn check_title(check: &Check) -> String {
+fn check_title(check: &Check) -> Option<String> {
     let span = |hours: &u16| time(u64::from(*hours) * HOUR_MS);
-    match check {
-        Check::Durable { .. } => "A broker fails after a write".to_owned(),
-        Check::Available { .. } => "Brokers are down".to_owned(),
+    Some(match check {
+        Check::Available { down: Outage::Zone } => "A zone is down".to_owned(),
+        Check::Available { down: Outage::Broker } => "A broker is down".to_owned(),
         Check::Replay { hours } | Check::Deletes { hours, .. } => format!("A consumer is away for {}", span(hours)),
         Check::Rebuild { hours, .. } => format!("A new consumer starts after {}", span(hours)),
         Check::Latency { ms } => format!("A write may take {}", time((*ms).into())),
+        Check::Durable { .. } => return None,
         _ => "The same failure".to_owned(),
-    }
+    })
 }
