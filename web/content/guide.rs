@@ -57,25 +57,25 @@ pub(super) fn step(step: Step, (peak, speed): (u64, u64)) -> (&'static str, Stri
                  many. Only one of them can read each partition, so the topic needs at least as many partitions."
             ),
         ),
+        Step::Crash => (
+            "Crash something",
+            "It keeps up as long as nothing fails. Press \u{201c}Crash\u{201d} on a box, and watch what reaches the \
+             ledger.",
+        ),
         Step::Attack => (
             "Try to break it",
-            "It keeps up as long as nothing fails. Press \u{201c}Attack this design\u{201d}, and the lab will crash \
-             brokers and consumers at the worst possible moments.",
+            "Your crash came at just one moment. Press \u{201c}Attack this design\u{201d}, and the lab will crash \
+             brokers and consumers at the worst ones.",
         ),
         Step::Watch => (
             "Watch a promise break",
             "Each red number is a broken promise, pinned where the harm shows. Press one on the drawing, and watch \
              the replay to its end.",
         ),
-        Step::Blame => (
-            "Find the cause",
-            "The cause isn't always where the harm shows. Press \u{201c}Name the cause\u{201d}, then select the box \
-             and the setting that you suspect. The lab tests your guess by trying other values.",
-        ),
         Step::Repair => (
             "Keep every promise",
-            "Make a change and attack again, until nothing breaks. One fix may uncover another problem. If you get \
-             stuck, select a broken promise and ask for a hint.",
+            "Turn a knob and attack again, until nothing breaks. If you get stuck, select a broken promise, and name \
+             its cause or ask for a hint.",
         ),
         Step::Defend => ("Defend your design", "Every promise is kept, but there is more than one way to keep them."),
         Step::Adapt => (

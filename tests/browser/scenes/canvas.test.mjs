@@ -63,6 +63,8 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     await enter(page, "worker-0", { consumers: "5" }, press);
     await reaches("don't divide evenly among 5 consumers");
     await configure(page, "worker-0", { consumers: "6" }, press);
+    await reaches("Crash something");
+    await press(page.locator(".design").getByRole("button", { name: /^Crash / }).first());
     await reaches("Try to break it");
     assert.deepEqual(await broken(page), ["ordered", "durable", "once"]);
     await areInView(page, "#box-topic-0", name === "touch" ? ".canvas-strip" : "[data-promise=once]");
@@ -73,12 +75,11 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     await press(page.locator(".design").getByRole("button", { name: /^Promise 4/ }));
     await areInView(page, ".design-harm", "#box-destination-0", ".canvas-caption");
     await audit(page, "a replay");
-    await reaches("Find the cause");
+    await reaches("Keep every promise");
     await press(button(page.locator(".canvas-replay"), "Name the cause"));
     await page.locator(".canvas-guess:focus").waitFor();
     await select(page, "destination-0", press);
     await press(setting(page, "write"));
-    await reaches("Keep every promise");
     await page.locator(".design-inspector:focus").waitFor();
     await press(button(page, "with its offset"));
     assert.deepEqual(await broken(page, "Attack now"), ["ordered", "durable"]);

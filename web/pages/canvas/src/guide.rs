@@ -13,8 +13,8 @@ use web_platform::focus::catch_focus;
 use web_platform::signals::{on_change, set_if_changed};
 use web_playback::cursor::Cursor;
 
-/// The storage key of the number of steps that are done.
-const STEPS_DONE: &str = "guide";
+/// The storage key of the current step's index in [`STORED`].
+const CURRENT_STEP: &str = "guide";
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Step {
@@ -22,9 +22,9 @@ enum Step {
     Consumer,
     Estimate,
     Size,
+    Crash,
     Attack,
     Watch,
-    Blame,
     Repair,
     Defend,
     Adapt,
@@ -32,7 +32,13 @@ enum Step {
 
 const STEPS: [Step; 10] = {
     use Step::*;
-    [Topic, Consumer, Estimate, Size, Attack, Watch, Blame, Repair, Defend, Adapt]
+    [Topic, Consumer, Estimate, Size, Crash, Attack, Watch, Repair, Defend, Adapt]
+};
+
+/// Released numbers keep their meaning. Number 6 asked for the cause, which is now part of the repair.
+const STORED: [Step; 11] = {
+    use Step::*;
+    [Topic, Consumer, Estimate, Size, Attack, Watch, Repair, Repair, Defend, Adapt, Crash]
 };
 
 impl Step {
@@ -40,10 +46,10 @@ impl Step {
     fn targets(self) -> Option<(&'static str, &'static str)> {
         match self {
             Step::Topic | Step::Consumer => Some((".canvas-palette", ".design")),
-            Step::Size | Step::Repair => Some((".design", ".design")),
+            Step::Size | Step::Crash | Step::Repair => Some((".design", ".design")),
             Step::Watch => Some((".design .canvas-pin", ".design .canvas-pin")),
             // These use the guide itself, or a bar that stays on screen.
-            Step::Estimate | Step::Attack | Step::Blame | Step::Defend | Step::Adapt => None,
+            Step::Estimate | Step::Attack | Step::Defend | Step::Adapt => None,
         }
     }
 
@@ -60,9 +66,9 @@ impl Step {
             Step::Consumer => is_connected,
             Step::Estimate => keeps_up && score.is_some(),
             Step::Size => keeps_up,
+            Step::Crash => board.player.has_crashed.get() || score.is_some(),
             Step::Attack => is_connected && score.is_some(),
             Step::Watch => is_solved || has_cause || is_connected && has_no_run || board.blaming.asked.get().is_some(),
-            Step::Blame => is_solved || has_cause,
             Step::Repair => is_solved || board.is_surprised.get(),
             Step::Defend => board.is_surprised.get(),
             Step::Adapt => false,
@@ -77,7 +83,7 @@ fn rates(system: &System) -> (u64, u64) {
 }
 
 fn use_step(board: Board) -> RwSignal<Step> {
-    let stored = board.stored(STEPS_DONE).and_then(|done| STEPS.get(done.parse::<usize>().ok()?).copied());
+    let stored = board.stored(CURRENT_STEP).and_then(|index| STORED.get(index.parse::<usize>().ok()?).copied());
     let step = RwSignal::new(stored.unwrap_or(Step::Topic));
     let start = board.opened.read_value().brief.start_topology();
     let has_watched = Memo::new(move |_| board.player.offers_replay() && board.show.read().is_none());
@@ -90,7 +96,8 @@ fn use_step(board: Board) -> RwSignal<Step> {
         let is_done = |it: Step| it < from || it.is_done(board) || it == Step::Watch && has_watched.get();
         set_if_changed(step, STEPS.into_iter().find(|it| !is_done(*it)).unwrap_or(from));
     });
-    on_change(move || step.get(), move |it| board.write(STEPS_DONE, &(it as u8).to_string()));
+    let index = move || STORED.iter().rposition(|it| *it == step.get()).unwrap_or(0);
+    on_change(index, move |index| board.write(CURRENT_STEP, &index.to_string()));
     step
 }
 
