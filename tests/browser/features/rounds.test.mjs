@@ -36,7 +36,8 @@ const WAYS = {
     press: click,
     choose: click,
     async slide(page, input, from, to, max) {
-      const [{ box, position: start }, { position: end }] = [await thumbAt(input, from, max), await thumbAt(input, to, max)];
+      const { box, position: start } = await thumbAt(input, from, max);
+      const { position: end } = await thumbAt(input, to, max);
       await page.mouse.move(box.x + start.x, box.y + start.y);
       await page.mouse.down();
       await page.mouse.move(box.x + end.x, box.y + end.y, { steps: 3 });
@@ -100,7 +101,8 @@ for (const [scene, name] of everyNth(4, cases)) {
     for (const wanted of answers) {
       await setBoard(page, page, way, wanted);
       assert.match(await page.locator(".board .stage-words").textContent(), /\d/);
-      await assertInView(page, ".board .stage-canvas", ".round-step > p", ".round .workshop-actions", ".round .is-next");
+      await assertInView(page, ".board .stage-canvas", ".round-step > p");
+      await assertInView(page, ".round .workshop-actions", ".round .is-next");
       if (wanted === answers[0]) await axeFindsNothing(page, `the board of ${scene}`);
       await way.press(next(page));
       await verdict(page, "No harm done");

@@ -50,7 +50,8 @@ pub(crate) fn certificate(day: Day) -> AnyView {
     let query = if file.is_empty() { flag(REPLAY) } else { Query(vec![parameter(&file)]) };
     let targets = move || vec![ShareTarget::new(OPENING_DAY, OPENING_DAY, Route::OpeningDay { query: query.clone() })];
     view! {
-        <div class="day-certificate" tabindex="0" role="group" aria-label=OPENING_DAY inner_html=certificate.to_svg()></div>
+        <div class="day-certificate" tabindex="0" role="group" aria-label=OPENING_DAY
+            inner_html=certificate.to_svg()></div>
         <div class="shop-transport">
             <span role="status">{move || has_failed.get().then_some(NOT_SAVED)}</span>
             <button class="button shop-action" type="button" on:click=save>{words::SAVE_PICTURE}</button>

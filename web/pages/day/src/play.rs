@@ -44,7 +44,9 @@ fn choice(day: Day, stop: &Stop) -> AnyView {
         <div class="workshop-actions">
             {stepper}
             {next_button(label, move || day.decide(Some(day.answer.get_untracked())))}
-            <button class="button-plain" type="button" on:click=move |_| day.decide(None)>{words::LEAVE_TO_KAFKA}</button>
+            <button class="button-plain" type="button" on:click=move |_| day.decide(None)>
+                {words::LEAVE_TO_KAFKA}
+            </button>
         </div>
     }
     .into_any()

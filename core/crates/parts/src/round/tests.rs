@@ -16,7 +16,7 @@ use crate::{Code, naive_version};
 const ANSWERS_MAX: usize = 100;
 
 fn seeds(in_ci: u64) -> std::ops::Range<u64> {
-    0..std::env::var("ROUNDS").map_or(in_ci, |count| count.parse().unwrap())
+    0..option_env!("ROUNDS").map_or(in_ci, |count| count.parse().unwrap())
 }
 
 fn parts() -> impl Iterator<Item = Part> {

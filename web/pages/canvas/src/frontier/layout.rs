@@ -62,7 +62,8 @@ impl Scale {
             let (x, reach) = (marker.x.clamp(LEFT + width / 2.0, WIDTH - width / 2.0), (width + CELL) / 2.0);
             let row = |cells: f64| Spot { x, y: marker.y + cells * CELL, width };
             let sides = [reach, -reach].map(|by| Spot { x: marker.x + by, y: marker.y, width });
-            let further = (2..7).flat_map(|cells| [cells, -cells]).map(f64::from).map(row);
+            let rows = (5..30).flat_map(|quarters| [quarters, -quarters]).map(|it| row(f64::from(it) / 4.0));
+            let further = rows.flat_map(|it| [0.0, 0.5, -0.5].map(|by| Spot { x: it.x + by * (width - CELL), ..it }));
             taken.push(first_free(&taken, [row(-1.0), row(1.0)].into_iter().chain(sides).chain(further)));
         }
         let (markers, labels) = taken.split_at(designs.len());

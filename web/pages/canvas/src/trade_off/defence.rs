@@ -64,8 +64,10 @@ impl Statement {
     /// `prefix` is stored before what is typed.
     fn reasons_box(self, question: String, prefix: String) -> AnyView {
         let write = move |event| self.board.write(&self.field(), &format!("{prefix}{}", event_target_value(&event)));
-        view! { <label>{question}<textarea rows="3" prop:value=move || self.reasons() on:input=write></textarea></label> }
-            .into_any()
+        view! {
+            <label>{question}<textarea rows="3" prop:value=move || self.reasons() on:input=write></textarea></label>
+        }
+        .into_any()
     }
 
     fn choice(self, neighbour: Neighbour) -> AnyView {
@@ -80,8 +82,11 @@ impl Statement {
         };
         let buttons = [false, true].map(button);
         let defence = move || is_taken.get().map(|is_taken| untrack(|| self.reasons_and_model(&neighbour, is_taken)));
-        view! { <div class="rival-options" role="group" aria-label=words::TAKE><b>{words::TAKE}</b>{buttons}</div> {defence} }
-            .into_any()
+        view! {
+            <div class="rival-options" role="group" aria-label=words::TAKE><b>{words::TAKE}</b>{buttons}</div>
+            {defence}
+        }
+        .into_any()
     }
 
     fn reasons_and_model(self, neighbour: &Neighbour, is_taken: bool) -> AnyView {

@@ -51,7 +51,8 @@ impl Statement {
             <div class="canvas-rival" role="group" aria-label=words::GROUP tabindex="-1" node_ref=group
                 on:click:capture=move |_| has_pressed.set_value(true)>
                 <div class="rival-head">
-                    <b role="status">{move || status()}</b> <span hidden=move || self.neighbour().is_some()>{next}</span>
+                    <b role="status">{move || status()}</b>
+                    <span hidden=move || self.neighbour().is_some()>{next}</span>
                 </div>
                 <div class="rival-options" role="group" aria-label=words::OPTIONS
                     hidden=move || trade_offs.read().is_empty()>

@@ -1,6 +1,7 @@
 //! The knobs that a neighbour may differ in. Each is turned in every box that has it.
 //!
-//! They only bear on what a [`Standing`](super::Standing) measures, and on headroom. Retention, for one, would look free.
+//! They only bear on what a [`Standing`](super::Standing) measures, and on headroom. Retention, for one, would look
+//! free.
 
 use crate::design::Knob;
 use crate::topology::{Edit, NodeId, Setting, System};

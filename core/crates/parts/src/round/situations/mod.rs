@@ -1,6 +1,7 @@
 //! The scripts of each round. They only need what the scene's main steps teach.
 //!
-//! [`super::cast`] names their clients. In every round, doing nothing does harm at least once, and so does the part's naive version.
+//! [`super::cast`] names their clients. In every round, doing nothing does harm at least once, and so does the part's
+//! naive version.
 
 mod clients;
 mod replication;

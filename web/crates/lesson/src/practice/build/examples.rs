@@ -40,7 +40,9 @@ fn example(shop: Workshop, board: Board, answer: Answer) -> AnyView {
     });
     view! {
         <li class:holds=move || compared.read().0>
-            <span class="condition-sign" aria-hidden="true">{move || if compared.read().0 { "=" } else { "\u{2260}" }}</span>
+            <span class="condition-sign" aria-hidden="true">
+                {move || if compared.read().0 { "=" } else { "\u{2260}" }}
+            </span>
             <div>
                 {chosen}" "<strong>{move || compared.get().1}</strong>
                 <details><summary>{words::EXAMPLE_INPUTS}</summary>{calls}</details>

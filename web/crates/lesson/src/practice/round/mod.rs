@@ -71,7 +71,9 @@ fn deciding(round: Round, turn: usize) -> AnyView {
         <div class="workshop-actions">
             {stepper}
             {next_button(label, move || round.decide(turn))}
-            <button class="button-plain" type="button" on:click=move |_| round.show_answer(turn)>{words::SHOW_ME}</button>
+            <button class="button-plain" type="button" on:click=move |_| round.show_answer(turn)>
+                {words::SHOW_ME}
+            </button>
         </div>
     }
     .into_any()
