@@ -3,7 +3,7 @@
 use kafka_lab_model::ids::{Offset, Tick};
 use kafka_lab_view::actions::menu::menu;
 use kafka_lab_view::cluster::{Series, Slot};
-use kafka_lab_view::summary::FindingKind;
+use kafka_lab_view::summary::{Anomaly, Cause, Finding, FindingKind};
 
 use super::session::Session;
 use super::tests::{act, assert_equals_its_link, small_start, targets};
@@ -37,7 +37,10 @@ fn a_rolling_deploy_moves_between_any_two_protocols_and_skips_nothing() {
     assert_equals_its_link(&session);
     // A cooperative member keeps reading after the commit that precedes a rebalance.
     let findings = session.live().summarizer().summary(session.live().world()).findings;
-    assert!(findings.iter().all(|finding| finding.kind == FindingKind::Reprocessed), "{findings:?}");
+    let (signals, harms): (Vec<_>, Vec<_>) = findings.iter().partition(|it| matches!(it.cause, Cause::Signal(_)));
+    assert!(harms.iter().all(|finding| finding.kind == FindingKind::Reprocessed), "{findings:?}");
+    // Six deploys in three minutes are worth a word.
+    assert!(matches!(signals[..], [Finding { cause: Cause::Signal(Anomaly::Rebalances { .. }), .. }]), "{signals:?}");
 }
 
 #[test]

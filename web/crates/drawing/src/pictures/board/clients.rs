@@ -69,7 +69,8 @@ pub(super) fn assignment(drawing: &mut Drawing, board: &Board, readers: &[i64]) 
             let class = if member.owned.contains(&partition) { "board-owned" } else { "board-slot" };
             let slot = shape_at(format!("slot/{reader}/{partition}"), area, "board").rect(at_origin(area), 6.0, class);
             let number = label(area.width / 2.0, 21.5, partition.to_string(), "quiet");
-            drawing.shapes.push(slot.text(number.centred()));
+            let is_taken = readers[partition as usize] == reader;
+            drawing.shapes.push(if is_taken { slot } else { slot.text(number.centred()) });
         }
     }
     for (partition, reader) in (0..).zip(readers) {
