@@ -25,7 +25,7 @@ fn neighbours(system: &System, promises: &[Promise]) -> Vec<Neighbour> {
 
 /// Returns them as text.
 fn check(system: &System, promises: &[Promise], neighbours: &[Neighbour]) -> String {
-    let own = Standing::of(system).unwrap();
+    let own = Standing::of(system).expect("a complete design");
     let mut lines = vec![format!("{own:?}")];
     assert!(neighbours.len() <= 5 && neighbours.iter().filter(|it| !it.is_trade_off()).count() <= 1);
     for neighbour in neighbours {

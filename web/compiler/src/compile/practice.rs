@@ -122,12 +122,9 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
     };
     let round = settings.round.map(|it| take(RoundText::ID).map(|section| (it, section))).transpose()?;
     round.iter().for_each(|(_, section)| head(PartKind::Round, section));
-    let mut build = None;
-    if sources.contains("build.toml") {
-        let section = take("build")?;
-        head(PartKind::Build, &section);
-        build = Some(build_text(sources, section)?);
-    }
+    let build = sources.contains("build.toml").then(|| take("build")).transpose()?;
+    let build =
+        build.inspect(|section| head(PartKind::Build, section)).map(|it| build_text(sources, it)).transpose()?;
     let mut challenges = Vec::new();
     for settings in settings.challenge {
         let section = take(&format!("challenge-{}", settings.id))?;
@@ -143,20 +140,10 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
         head(PartKind::Search, &section);
         search = Some(search_text(settings, section)?);
     }
-    let mut deployment = None;
-    if settings.deployment {
-        let section = take("deployment")?;
-        head(PartKind::Deployment, &section);
-        deployment = Some(still(section.text)?);
-    }
-    let mut pipeline = None;
-    if settings.pipeline {
-        let section = take("pipeline")?;
-        head(PartKind::Pipeline, &section);
-        pipeline = Some(still(section.text)?);
-    }
-    let production = take("production")?;
-    head(PartKind::Production, &production);
+    let mut prose_part = |id: &str, kind| take(id).inspect(|section| head(kind, section)).and_then(|it| still(it.text));
+    let deployment = settings.deployment.then(|| prose_part("deployment", PartKind::Deployment)).transpose()?;
+    let pipeline = settings.pipeline.then(|| prose_part("pipeline", PartKind::Pipeline)).transpose()?;
+    let production = prose_part("production", PartKind::Production)?;
     let myths = settings.myth.into_iter().map(|it| myth(sources, take(&format!("myth-{}", it.id))?, it));
     let myths = myths.collect::<Result<Vec<_>, String>>()?;
     let round = round.map(|(it, section)| round::round_text(it, section, &myths)).transpose()?;
@@ -172,7 +159,7 @@ pub(crate) fn read(sources: &Sources) -> Result<Option<(Vec<PartHead>, PracticeT
     }
     let Settings { explains, card, try_next, .. } = settings;
     let explains = explains.iter().map(|line| prose::line(line)).collect::<Result<_, String>>()?;
-    let (production, try_next) = (still(production.text)?, prose::line(&try_next)?);
+    let try_next = prose::line(&try_next)?;
     let practice = PracticeText {
         round,
         build,

@@ -59,11 +59,6 @@ pub(crate) fn page(text: Arc<OpeningDay>, query: &Query) -> AnyView {
         }
         .into_any(),
     };
-    let heading = move || day.current().map(|it| day.chapter(it)).map(|it| format!("{} {}", it.time, it.title));
-    let stage = move || match day.scene() {
-        Some((index, judged, act)) => untrack(|| play::stage(day, index, &judged, act)),
-        None => view! { <div class="stage-area"><p class="note" role="status">{words::JUDGING}</p></div> }.into_any(),
-    };
     let picture = move || match is_over.get() {
         true => view! {
             <section class="stage-column shop-column is-simple" aria-label=web_shop::words::STAGE>
@@ -71,7 +66,7 @@ pub(crate) fn page(text: Arc<OpeningDay>, query: &Query) -> AnyView {
             </section>
         }
         .into_any(),
-        false => stage_column(move || heading().unwrap_or_default(), stage),
+        false => chapter_picture(day),
     };
     let is_judging = move || day.judged_count() < day.chapter_count() && day.compile_error.read().is_none();
     let targets = || vec![ShareTarget::new(OPENING_DAY, OPENING_DAY, Route::opening_day())];
@@ -96,4 +91,13 @@ pub(crate) fn page(text: Arc<OpeningDay>, query: &Query) -> AnyView {
         </div>
     }
     .into_any()
+}
+
+fn chapter_picture(day: Day) -> AnyView {
+    let heading = move || day.current().map(|it| day.chapter(it)).map(|it| format!("{} {}", it.time, it.title));
+    let stage = move || match day.scene() {
+        Some((index, judged, act)) => untrack(|| play::stage(day, index, &judged, act)),
+        None => view! { <div class="stage-area"><p class="note" role="status">{words::JUDGING}</p></div> }.into_any(),
+    };
+    stage_column(move || heading().unwrap_or_default(), stage)
 }

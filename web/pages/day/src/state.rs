@@ -45,6 +45,9 @@ impl Judged {
     }
 }
 
+/// An answer, with the stop that it was given at.
+type HandDecision = (Arc<Stop>, Answer);
+
 #[derive(Clone, Copy)]
 pub(crate) struct Day {
     text: StoredValue<Arc<OpeningDay>>,
@@ -54,8 +57,8 @@ pub(crate) struct Day {
     pub lineup: RwSignal<Lineup>,
     pub compile_error: RwSignal<Option<(Part, CodeError)>>,
     judgements: StoredValue<Vec<RwSignal<Option<Judged>>>>,
-    /// Each chapter's decision by hand, with the stop that it was made at.
-    hands: StoredValue<Vec<Option<(Arc<Stop>, Answer)>>>,
+    /// By chapter.
+    hands: StoredValue<Vec<Option<HandDecision>>>,
     /// A chapter's result is only shown once it has been played or skipped to its end.
     watched: RwSignal<Vec<bool>>,
     /// `None` at the ending.

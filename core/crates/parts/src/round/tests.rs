@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kafka_lab_model::ids::{BrokerId, Offset};
+use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Offset};
 use kafka_lab_model::seam::{Question, Rules};
 use kafka_lab_sim::command::Acks;
 use kafka_lab_sim::event::EventKind;
@@ -166,16 +166,7 @@ fn shows_harm(stop: &Stop, run: &Run) -> bool {
             })
         }
         Question::AssignPartitions { members, partitions } => {
-            let assigned = |wanted| {
-                let mut last =
-                    run.events().iter().rev().filter(move |it| it.partition.map_or(0, |id| id.index) == wanted);
-                last.find_map(|event| match event.kind {
-                    EventKind::PartitionAssigned { consumer, .. } => Some(Some(consumer)),
-                    EventKind::PartitionRevoked { .. } => Some(None),
-                    _ => None,
-                })?
-            };
-            let readers: Vec<_> = (0..*partitions as u16).map(assigned).collect();
+            let readers: Vec<_> = (0..*partitions as u16).map(|partition| last_reader(run, partition)).collect();
             let share = *partitions as usize / members.len();
             let is_even =
                 readers.iter().all(|it| it.is_some() && readers.iter().filter(|other| *other == it).count() == share);
@@ -189,6 +180,15 @@ fn shows_harm(stop: &Stop, run: &Run) -> bool {
         }
         _ => counts.lost + counts.duplicated > 0 || counts.acknowledged < counts.sent,
     }
+}
+
+fn last_reader(run: &Run, partition: u16) -> Option<ConsumerIndex> {
+    let mut last = run.events().iter().rev().filter(|it| it.partition.map_or(0, |id| id.index) == partition);
+    last.find_map(|event| match event.kind {
+        EventKind::PartitionAssigned { consumer, .. } => Some(Some(consumer)),
+        EventKind::PartitionRevoked { .. } => Some(None),
+        _ => None,
+    })?
 }
 
 fn is_dead_choice(question: &Question, answer: &Result<crate::Value, crate::CodeError>) -> bool {

@@ -62,7 +62,7 @@ pub fn clip_stage(clip: Clip, has_started: Signal<bool>, is_over: RwSignal<bool>
         }
     });
     Effect::new(move |_| (playback.moment.get() >= end).then(|| set_if_changed(is_over, true)));
-    on_change(move || is_over.get(), move |is_over| is_over.then(|| playback.seek(end)).unwrap_or_default());
+    on_change(move || is_over.get(), move |is_over| _ = is_over.then(|| playback.seek(end)));
     let stage = move || {
         provide_context(Buttonless);
         untrack(|| stage_or_close_up(lab))

@@ -75,6 +75,13 @@ impl Writer<'_> {
                 self.choose(story_in(self.run, event).keep_to(self.terms).first().to_string(), "")
             }
             Effect::Event(_) => String::new(),
+            Effect::Stored { .. } | Effect::Read { .. } | Effect::Behind { .. } => self.progress(effect),
+        }
+    }
+
+    /// What a client has written or read. Empty for any other effect.
+    fn progress(&self, effect: &Effect) -> String {
+        match *effect {
             Effect::Stored { producer, records: 1, last: (partition, offset), copies: copies @ 1.., .. } => {
                 let has_followers =
                     self.run.end().partition(partition).brokers().any(|it| it.known.partition.replicas.len() > 1);
@@ -101,6 +108,7 @@ impl Writer<'_> {
             Effect::Behind { consumer, records } => {
                 format!("Consumer {consumer} has {} to read.", count(records, "record"))
             }
+            _ => String::new(),
         }
     }
 
