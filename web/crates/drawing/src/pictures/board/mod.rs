@@ -13,7 +13,7 @@ use leptos::prelude::*;
 use web_platform::signals::set_if_changed;
 
 use crate::host::{Host, Picture};
-use crate::paint::shape::{Bounds, Plane, Shape, point};
+use crate::paint::shape::{Bounds, Plane, Shape, point, rect};
 use crate::paint::viewport::Viewport;
 
 pub const WIDTH: f64 = 360.0;
@@ -68,6 +68,9 @@ pub fn board_view(label: &'static str, shown: Memo<(Board, Answer)>, inputs: RwS
         let room = point(width / scale, height.map_or(HEIGHT, |height| height.floor() / scale));
         let margin = point((room.x - WIDTH) / 2.0, (room.y - HEIGHT) / 2.0);
         let mut drawing = shown.with(|(board, answer)| draw(board, answer));
+        // The rule needs all that is drawn, so the whole board is the picture's subject.
+        let subject = Shape::new("subject".into(), point(0.0, 0.0), "is-subject");
+        drawing.shapes.insert(0, subject.rect(rect(0.0, 0.0, WIDTH, HEIGHT), 0.0, "board-whole"));
         for shape in &mut drawing.shapes {
             (shape.at, shape.plane) = (shape.at + margin, Plane::Scrolled);
         }
