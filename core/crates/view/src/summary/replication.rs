@@ -9,6 +9,7 @@ use super::cluster::Cluster;
 use super::faults::{Fault, FaultId, Faults, Holdup, Hop, RECOVERY_MS, explains, length_ms, main_holdup, overlap};
 use super::finding::{Origin, Stamp};
 use super::{Cause, partition_of};
+use crate::command::Link;
 use crate::event::{ClusterEvent, Event, EventKind};
 use crate::ids::{BrokerId, BrokerSet, Endpoint, Offset, PartitionId, Tick};
 use crate::rules::election::Registration;
@@ -62,6 +63,8 @@ struct History {
 pub(super) struct Replication {
     partitions: BTreeMap<PartitionId, History>,
     lag_max_ms: i64,
+    /// When each broker was last unfenced, unless that was at the start.
+    unfenced: BTreeMap<BrokerId, Tick>,
 }
 
 impl Replication {
@@ -76,6 +79,9 @@ impl Replication {
             EventKind::MetadataAppended { controller, ref record, .. } => match &**record {
                 MetadataRecord::Partition(partition) | MetadataRecord::PartitionChange { partition, .. } => {
                     self.change(event, (controller.into(), partition), cluster, faults);
+                }
+                MetadataRecord::BrokerRegistrationChange { broker, fenced: false, .. } => {
+                    self.unfenced.insert(*broker, event.tick);
                 }
                 _ => {}
             },
@@ -135,7 +141,10 @@ impl Replication {
                     let lag = event.tick.plus_ms(-self.lag_max_ms)..event.tick;
                     main_holdup(faults.holdups(&fetch_path(broker, leader), &lag, FETCHES_PER_RECORD), &lag)
                 }
-                None => why_fenced(broker, controller, event.tick, faults),
+                None => {
+                    let unfenced = self.unfenced.get(&broker).copied().unwrap_or(Tick::ZERO);
+                    why_fenced(broker, controller, &(unfenced..event.tick), faults)
+                }
             };
             period.absent.push(Absence { broker, since: event.tick, controller, fault });
         }
@@ -292,13 +301,18 @@ fn heartbeat_path(broker: BrokerId, controller: Endpoint) -> Vec<Hop> {
     path
 }
 
-/// Why the controller has just taken a broker out by itself.
-fn why_fenced(broker: BrokerId, controller: Endpoint, now: Tick, faults: &Faults) -> Option<FaultId> {
-    let is_down = |fault: Fault| fault.takes_down(broker);
+/// Why the controller has just taken a broker out by itself, after it had been `unfenced` for this time.
+fn why_fenced(broker: BrokerId, controller: Endpoint, unfenced: &Range<Tick>, faults: &Faults) -> Option<FaultId> {
+    let (is_down, now) = (|fault: Fault| fault.takes_down(broker), unfenced.end);
     let session = now.plus_ms(-SESSION_TIMEOUT_MS)..now;
+    let silence = |path: &[Hop]| main_holdup(faults.holdups(path, &session, 1), &session);
+    // A heartbeat renews the session when it arrives, so a fault on the way back matters least.
+    let outbound = [Hop::Process(broker.into()), Hop::Link(Link { from: broker.into(), to: controller })];
     (faults.find_active(is_down))
         .or_else(|| faults.find_during(&(now..now), |fault| fault == Fault::Fenced(broker)))
-        .or_else(|| main_holdup(faults.holdups(&heartbeat_path(broker, controller), &session, 1), &session))
-        // A broker that restarts is fenced when it registers again.
+        // A broker that restarts is always fenced, whether its old session expires or it registers again.
+        .or_else(|| faults.find_during(&(unfenced.start.plus_ms(1).min(now)..now), is_down))
+        .or_else(|| silence(&outbound))
+        .or_else(|| silence(&heartbeat_path(broker, controller)))
         .or_else(|| faults.find_during(&session, is_down))
 }

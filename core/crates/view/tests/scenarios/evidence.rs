@@ -203,6 +203,17 @@ fn named_by_release(seed: u64) -> Vec<[u32; 2]> {
     line.into_iter().flat_map(str::split_whitespace).map(events).collect()
 }
 
+/// In the first, the leader had also restarted. In the second, only the heartbeats' replies were cut off.
+#[test]
+fn a_cut_controller_link_is_not_named_if_something_else_fenced_the_broker() {
+    for seed in [220, 276] {
+        let played = Played::new(seed, random_commands(seed));
+        let named = played.named(played.harms().find(|finding| finding.kind != FindingKind::Failed).expect("a harm"));
+        let is_cause = |line: &usize| matches!(played.commands[*line], Command::Crash { .. } | Command::Freeze { .. });
+        assert!(!named.is_empty() && named.iter().all(is_cause), "{}", played.describe());
+    }
+}
+
 #[test]
 fn a_fault_is_only_named_on_evidence() {
     let (seeds, mut errors) = (seeds("EVIDENCE_SEEDS", 0..12), Vec::new());
