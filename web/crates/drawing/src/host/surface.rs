@@ -124,6 +124,12 @@ impl Surface {
         self.moving_ms = Some(self.moving_ms.map_or(0.0, |ms| ms + delta_ms)).filter(|_| self.is_moving());
     }
 
+    /// Ends every move at once.
+    pub fn finish(&mut self) {
+        self.animator.advance(f64::INFINITY);
+        self.moving_ms = None;
+    }
+
     /// The picture that is shown, or that everything is on its way to.
     pub fn shapes(&self) -> &[Shape] {
         self.animator.picture()

@@ -42,6 +42,12 @@ pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl I
         host.read(|surface| controller.read_value().describe_answer(surface));
         set_if_changed(is_stale, is_playing || controller.read_value().is_behind || host.is_moving.get_untracked());
     });
+    // Otherwise a stage that is hidden in the middle of a move would stay there, half faded.
+    Effect::new(move |_| {
+        if !is_seen.get() && host.is_moving.get() {
+            host.update(Surface::finish);
+        }
+    });
     Effect::new(move |_| {
         playback.commands.track();
         playback.frame.track();
