@@ -322,6 +322,7 @@ pub mod drawer {
     pub const REPLAYING: &str = "Replaying ";
     pub const CANCEL: &str = "Cancel";
     pub const WHAT_WENT_WRONG: &str = "What went wrong in this run";
+    pub const CHECKED: &str = "Checked over the whole run";
     pub const NOTHING_YET: &str = "Nothing has happened yet.";
     pub const BECAUSE: &str = "because";
     pub const RESTS_ON: &str = "which depended on";

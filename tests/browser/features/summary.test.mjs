@@ -30,6 +30,8 @@ test("a finding names its setting, and its button goes to the deciding event", a
   await page.getByRole("tab", { name: "Story" }).click();
   await summary.getByText("What went wrong in this run (1)").click();
   assert.match(await summary.innerText(), /Lost: 1 acknowledged record from producer p1.*acks=1/s);
+  assert.match(await summary.getByRole("row", { name: /^ISR shrinks/ }).innerText(), /\d/);
+  assert.match(await summary.getByRole("row", { name: /^Rebalances/ }).innerText(), /none/);
 
   await page.locator(".track").press("Home");
   const current = page.locator(".story-line[aria-current]", { hasText: "Broker 2 is now the leader" });

@@ -23,5 +23,7 @@ pub use frames::{describe, describe_cell, describe_table, dirty_words};
 pub use space_time::{describe_space_time, line_words};
 pub use standing::{in_sync_floor, in_sync_set, standing_lines, wire_words};
 pub(crate) use summary::finding_headline;
-pub use summary::{FindingText, NO_FINDINGS, describe_account, describe_counts, describe_finding, describe_summary};
+pub use summary::{
+    FindingText, NO_FINDINGS, describe_account, describe_counts, describe_finding, describe_signals, describe_summary,
+};
 pub use why::{because, question, remedy, why_not};

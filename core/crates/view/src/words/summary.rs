@@ -51,11 +51,19 @@ pub fn describe_summary(run: &Run, summary: &Summary) -> String {
         }
     }
     out += "\nChecked over the whole run:\n";
-    for (signal, times) in &summary.signals {
-        let times = if *times == 0 { "none".into() } else { counted(*times as u64) };
-        let _ = writeln!(out, "  {:<33}{times}", super::signals::label(*signal));
+    for (signal, times) in describe_signals(summary) {
+        let _ = writeln!(out, "  {signal:<33}{times}");
     }
     out
+}
+
+/// What the summary has checked: each signal's name, and its count or "none".
+#[must_use]
+pub fn describe_signals(summary: &Summary) -> Vec<(&'static str, String)> {
+    let row = |&(signal, times): &(_, usize)| {
+        (super::signals::label(signal), if times == 0 { "none".into() } else { counted(times as u64) })
+    };
+    summary.signals.iter().map(row).collect()
 }
 
 /// "3 records sent, 3 acknowledged, 2 read, 1 lost."

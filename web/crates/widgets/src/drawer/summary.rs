@@ -5,7 +5,8 @@ use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::remedy::{Outcome, Trial};
 use kafka_lab_view::summary::{Finding, Summary};
 use kafka_lab_view::words::{
-    FindingText, describe_account, describe_counts, describe_finding, describe_limit, story, with_partitions,
+    FindingText, describe_account, describe_counts, describe_finding, describe_limit, describe_signals, story,
+    with_partitions,
 };
 use leptos::prelude::*;
 use std::sync::Arc;
@@ -46,6 +47,7 @@ pub(super) fn RunSummary(lab: Lab) -> impl IntoView {
                         <li>{describe_account(&summary.account, run.end().names()).join(" ")}</li>
                         {limit.map(|limit| view! { <li>{limit}</li> })}
                         {findings}
+                        <li>{signals(&summary)}</li>
                     </ul>
                 </details>
             }
@@ -58,6 +60,12 @@ pub(super) fn RunSummary(lab: Lab) -> impl IntoView {
             <button class="button" type="button" on:click=cancel>{say::CANCEL}</button>
         </p>
     }
+}
+
+fn signals(summary: &Summary) -> AnyView {
+    let row = |(signal, times)| view! { <tr><th scope="row">{signal}</th><td>{times}</td></tr> };
+    let rows = describe_signals(summary).into_iter().map(row).collect_view();
+    view! { <table><caption>{say::CHECKED}</caption><tbody>{rows}</tbody></table> }.into_any()
 }
 
 fn replay(lab: Lab, Fix { finding, remedy, scenario }: Fix, slices: Slices, percent: RwSignal<Option<i64>>) {
