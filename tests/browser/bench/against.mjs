@@ -2,8 +2,10 @@
 // usage: node tests/browser/bench/against.mjs OLD NEW [FILTER]
 import { serve } from "../../../tools/server.mjs";
 import { launch, openPage } from "../harness.mjs";
+import { SIX_BROKERS, SIX_TOPICS } from "../support/canvas.mjs";
 import { isStill } from "../support/stage.mjs";
 import { goToStep, showAnswer, stepRoutes } from "../support/steps.mjs";
+import { timeEdits } from "./edits.mjs";
 import { load } from "./load.mjs";
 import { timePresses } from "./presses.mjs";
 import { openSandbox, timeActions, watchSandbox } from "./sandbox.mjs";
@@ -31,6 +33,11 @@ async function lesson(address, scene) {
   }));
 }
 
+async function edits(address, design) {
+  const times = await timeEdits(await openPage(browser, `${address}#/09/payments`), design);
+  return { median: median(times), slowest: Math.max(...times) };
+}
+
 const BENCHMARKS = {
   "frames of scene 04": (address) => lesson(address, "04"),
   "frames of a long run": async (address) => frameTimes(await watchLongRun(browser, address, 1)),
@@ -48,6 +55,8 @@ const BENCHMARKS = {
     const times = (await timePresses(open, ["03", "04", "07"])).map(([ms]) => ms);
     return { median: share(times, 0.5), p95: share(times, 0.95) };
   },
+  "edits of the payments design": (address) => edits(address, SIX_BROKERS),
+  "edits of six topics": (address) => edits(address, SIX_TOPICS),
   async loading(address) {
     const [[, front], [, scene]] = [await load(browser, address, true), await load(browser, `${address}04/`, true)];
     return { "front page": front, "scene 04": scene };

@@ -2,44 +2,25 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { useLab } from "../harness.mjs";
-import { SIX_TOPICS, button, dragWire, openCanvas, select, tab, typeDesign } from "../support/canvas.mjs";
+import { SHORT_PHONE, useLab } from "../harness.mjs";
+import { SIX_BROKERS, SIX_TOPICS, button, dragWire, openCanvas, select, tab, typeDesign } from "../support/canvas.mjs";
 import { buildFulfilment } from "../support/fulfilment.mjs";
 import { click } from "../support/input.mjs";
+import { startDesign, timeEdits, timeUntil } from "./edits.mjs";
 
 const lab = await useLab({ isBenchmark: true });
 
-async function openSixTopics() {
-  const page = await openCanvas(lab, "#/09/payments", { clock: "real", reducedMotion: false });
-  await typeDesign(page, SIX_TOPICS);
-  await select(page, "topic-0");
-  await page.locator(".design-transfer").first().waitFor();
-  return page;
-}
-
-/** The milliseconds from a click until a frame has been painted in which `selector` contains `text`. */
-const timeUntil = (control, selector, text) => control.evaluate(async (element, [selector, text]) => {
-  const start = performance.now();
-  element.click();
-  do await new Promise(requestAnimationFrame);
-  while (!new RegExp(text).test(document.querySelector(selector).textContent));
-  await new Promise((resolve) => { setTimeout(resolve); });
-  return Math.round(performance.now() - start);
-}, [selector, text]);
+const openPayments = (options) => openCanvas(lab, "#/09/payments", { reducedMotion: false, ...options });
 
 test("an edit shows within 100 ms", async (t) => {
-  const page = await openSixTopics();
-  const times = [];
-  for (const count of ["18", "24", "36", "48"]) {
-    times.push(await timeUntil(button(page, count), ".design-canvas", `${count} partitions`));
-  }
-  times.push(await timeUntil(button(page, "+ Consumer"), ".design-canvas", "consumers"));
+  const times = await timeEdits(await openPayments(), SIX_TOPICS);
   t.diagnostic(`edits: ${times.join(", ")} ms`);
   assert.ok(Math.max(...times) < 100);
 });
 
 test("an attack on six topics ends within 3 s", async (t) => {
-  const page = await openSixTopics();
+  const page = await openPayments();
+  await startDesign(page, SIX_TOPICS);
   const ms = await timeUntil(button(page, "Attack this design"), ".canvas-status", "promises kept");
   t.diagnostic(`${ms} ms`);
   assert.ok(ms < 3_000);
@@ -58,6 +39,32 @@ test("with a join and a retry topic, an edit takes 100 ms, the first verdict 1 s
   t.diagnostic(`edits: ${edits.join(", ")} ms; first verdict: ${first} ms; last: ${last} ms`);
   assert.ok(Math.max(...edits) < 100 && first < 1_000 && last < 5_000);
 });
+
+/** Runs in the page. Tasks under 50 ms aren't reported. */
+function watchLongTasks() {
+  window.longestTaskMs = 0;
+  new PerformanceObserver((list) => {
+    window.longestTaskMs = Math.max(window.longestTaskMs, ...list.getEntries().map(({ duration }) => duration));
+  }).observe({ type: "longtask" });
+}
+
+for (const [name, options] of Object.entries({ "a desktop": {}, "a phone's screen": { viewport: SHORT_PHONE } })) {
+  test(`on ${name}, the plot's first points come within 2 s, and no task takes over 250 ms`, async (t) => {
+    const page = await openPayments(options);
+    await typeDesign(page, SIX_BROKERS);
+    await page.evaluate(watchLongTasks);
+    const [status, others] = [page.locator(".canvas-status"), page.getByRole("group", { name: "Other designs" })];
+    const attackMs = await timeUntil(button(page, "Attack this design"), ".canvas-status", "kept");
+    const firstMs = await timeUntil(status, ".canvas-frontier", "yours");
+    const lastMs = firstMs + await timeUntil(status, ".canvas-frontier", "keeps them too,");
+    await others.getByRole("button", { name: /^one zone:/ }).locator("rect").click();
+    const duelMs = await timeUntil(button(others, "Compare the two"), ".canvas", "Yours is better in");
+    const taskMs = Math.round(await page.evaluate(() => window.longestTaskMs));
+    t.diagnostic(`attack: ${attackMs} ms; then first points: ${firstMs} ms; all attacked: ${lastMs} ms`);
+    t.diagnostic(`comparison: ${duelMs} ms; longest task: ${taskMs || "under 50"} ms`);
+    assert.ok(firstMs < 2_000 && taskMs <= 250);
+  });
+}
 
 const WORKED_DESIGNS = ["Click counts", "Alerts with a lookup", "A news feed", "Change capture", "A job queue",
   "Retried payments", "An archive"];

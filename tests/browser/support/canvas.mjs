@@ -121,6 +121,12 @@ export async function typeDesign(page, text) {
   assert.deepEqual(await page.locator(".canvas-text .canvas-bad").allTextContents(), []);
 }
 
+/** It keeps the payments brief's promises, with twice the brokers that it needs. */
+export const SIX_BROKERS = `[producer]\nkey=account\nacks=all\nenable.idempotence=true
+[topic payments]\npartitions=12\nreplication.factor=3\nmin.insync.replicas=2
+[cluster]\nbrokers=6\nzones=3\nrack-aware=true
+[group ledger]\nconsumers=12\nupsert=true\n[group fraud]\nconsumers=3`;
+
 /** A design for the payments brief: a chain of six topics, with a transactional processor between each two. */
 export const SIX_TOPICS = [
   "version 2\n[producer]\nkey=account\n[cluster]\nbrokers=6",
