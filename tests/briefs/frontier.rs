@@ -7,7 +7,7 @@ use std::task::Poll;
 use expect_test::expect_file;
 use kafka_lab_design::design::Promise;
 use kafka_lab_design::topology::{
-    DecisionRecord, Neighbour, NeighbourSearch, RivalSearch, SearchEvent, Standing, System,
+    DecisionRecord, Neighbour, NeighbourSearch, Replay, RivalSearch, SearchEvent, Standing, System,
 };
 
 use super::{brief, changed, find, finish};
@@ -21,6 +21,12 @@ fn neighbours(system: &System, promises: &[Promise]) -> Vec<Neighbour> {
         }
     }
     found
+}
+
+/// Each with the time at which it has been watched.
+fn paced_captions(replay: &Replay) -> String {
+    let steps = replay.stops().into_iter().map(|ms| format!("{} ({ms} ms)", replay.frame(ms).caption));
+    Vec::from_iter(steps).join(" ")
 }
 
 /// Returns them as text.
@@ -50,7 +56,12 @@ fn check(system: &System, promises: &[Promise], neighbours: &[Neighbour]) -> Str
             assert!(rival.judge(difference.aspect, claim).is_ok(), "{} {difference:?}", neighbour.name);
         }
         assert!(rival.duels().next().is_some(), "{} has no run", neighbour.name);
-        lines.extend(rival.duels().map(|duel| format!("    {}: {}", duel.title, duel.figures.join(" | "))));
+        for duel in rival.duels() {
+            lines.push(format!("    {}: {}", duel.title, duel.figures.join(" | ")));
+            if duel.title == "One record is written" {
+                lines.extend(duel.replays.iter().map(|replay| format!("      {}", paced_captions(replay))));
+            }
+        }
     }
     lines.join("\n") + "\n"
 }
@@ -59,15 +70,23 @@ fn check(system: &System, promises: &[Promise], neighbours: &[Neighbour]) -> Str
 fn three_briefs_each_offer_two_trade_offs_whose_designs_keep_every_promise() {
     let mut report = String::new();
     for title in ["Your first system", "A payments ledger", "One very busy shop"] {
-        let (brief, mut most) = (brief(title), 0);
+        let brief = brief(title);
         for is_surprised in [false, true].into_iter().filter(|it| !it || title == "A payments ledger") {
-            let system = changed(&brief, &brief.solutions()[0], "", is_surprised);
+            let mut system = changed(&brief, &brief.solutions()[0], "", is_surprised);
             let promises = system.promises(&brief.promises(is_surprised));
-            let found = neighbours(&system, &promises);
-            most = most.max(found.iter().filter(|it| it.is_trade_off()).count());
+            let mut found = neighbours(&system, &promises);
             report += &format!("{title}, surprised: {is_surprised}\n{}\n", check(&system, &promises, &found));
+            // A wasteful design has nothing to trade until it has taken what is free.
+            if let [better] = &found[..]
+                && !better.is_trade_off()
+            {
+                report += &format!("After switching to {}\n", better.name);
+                system = System::clone(&better.system);
+                found = neighbours(&system, &promises);
+                report += &format!("{}\n", check(&system, &promises, &found));
+            }
+            assert!(found.iter().filter(|it| it.is_trade_off()).count() >= 2, "{report}");
         }
-        assert!(most >= 2, "{report}");
     }
     expect_file!["frontier.txt"].assert_eq(&report);
 }

@@ -23,7 +23,10 @@ pub(super) const COMPARE: &str = "Compare the two";
 pub(super) const ADOPT: &str = "Switch to it";
 
 pub(super) fn is_beaten(name: &str, has_trade_offs: bool) -> String {
-    let others = if has_trade_offs { " The others are trade-offs: choose one to compare with yours." } else { "" };
+    let others = match has_trade_offs {
+        true => " The others are trade-offs: choose one to compare with yours.",
+        false => " Choose it and switch, and the lab looks for trade-offs from there.",
+    };
     format!("\u{201c}{name}\u{201d} keeps them too, and beats yours at no price that the lab measures.{others}")
 }
 

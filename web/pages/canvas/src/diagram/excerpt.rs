@@ -20,7 +20,8 @@ impl Excerpt {
         let (system, replay) = (&duel.systems[side], &duel.replays[side]);
         let (topology, active) = (&system.topology, Focus::of(system, replay, false).nodes);
         let end = replay.frame(replay.duration_ms());
-        let last = end.harm.map(|(node, _)| node).or(end.survived);
+        // A run without a failure is about its writer.
+        let last = end.harm.map(|(node, _)| node).or(end.survived).or(active.first().copied());
         let input =
             |node: &NodeId| topology.inputs(*node).min_by_key(|it| (!active.contains(it), is_aside(system, *it)));
         // Brokers take the place of the other boxes.

@@ -35,7 +35,7 @@ pub(crate) fn Neighbourhood(board: Board) -> impl IntoView {
         <div class="canvas-frontier" role="group" aria-label=words::GROUP hidden=move || status.get().is_none()>
             <p>{move || lead()}</p>
             {plot(board, Some(selected))}
-            <div aria-live="polite">{move || point.get().map(|point| card(board, point))}</div>
+            <div class="frontier-choice" tabindex="-1">{move || point.get().map(|point| card(board, point))}</div>
         </div>
     }
 }
@@ -89,7 +89,11 @@ fn marker(
     selected: Option<Selection>,
 ) -> AnyView {
     let ([at, label], key) = (spots, StoredValue::new(name.to_owned()));
-    let select = move || selected.into_iter().for_each(|it| it.set(Some(key.get_value())));
+    let select = move || {
+        let Some(selected) = selected else { return };
+        selected.set(Some(key.get_value()));
+        focus_soon(".frontier-choice");
+    };
     let is_selected = move || selected.map(|it| (it.get() == Some(key.get_value())).to_string());
     let on_key = move |event: web_sys::KeyboardEvent| {
         if matches!(event.key().as_str(), "Enter" | " ") {

@@ -227,18 +227,6 @@ pub(crate) fn latency(sizing: &Hop, limit_ms: u32) -> Finding {
         // Simulated brokers handle a connection's requests concurrently, so a run can't show the queue.
         return finding;
     }
-    let mut shown = design.clone();
-    shown.producer.linger_ms = u32::try_from(batch_ms).unwrap_or(u32::MAX);
-    let (brokers, hop_ms, producer) = (usize::from(replicas).min(BROKERS_MOST), sizing.hop_ms(), producer(&shown, 1));
-    let script = script![
-        "cluster brokers={brokers}",
-        "network latency.ms={hop_ms}",
-        "{producer}",
-        "wait 100",
-        "mark show",
-        "send p1 key=ada value=+50",
-        "wait {ms}"
-    ];
     let steps = [
         if sizing.batches_fill_early() {
             "The record waits until its batch is full. Here, a shorter linger.ms stands in for the other records."
@@ -248,7 +236,24 @@ pub(crate) fn latency(sizing: &Hop, limit_ms: u32) -> Finding {
         &format!("Then it is sent, and the producer waits for {whom}."),
         &format!("That took {}, but the limit is {limit_ms} ms.", time(ms)),
     ];
-    finding.shown_by(script, &steps)
+    finding.shown_by(single_write(sizing), &steps)
+}
+
+/// One record under average traffic, from its batch to its acknowledgement.
+pub(crate) fn single_write(sizing: &Hop) -> String {
+    let (mut shown, replicas) = (sizing.design.clone(), sizing.design.topic.replication_factor);
+    shown.producer.linger_ms = u32::try_from(sizing.batch_wait_ms()).unwrap_or(u32::MAX);
+    let (brokers, hop_ms, producer) = (usize::from(replicas).min(BROKERS_MOST), sizing.hop_ms(), producer(&shown, 1));
+    let ms = sizing.latency_ms(replicas);
+    script![
+        "cluster brokers={brokers}",
+        "network latency.ms={hop_ms}",
+        "{producer}",
+        "wait 100",
+        "mark show",
+        "send p1 key=ada value=+50",
+        "wait {ms}"
+    ]
 }
 
 pub(crate) fn budget(load: ClusterLoad<'_>, limit: u32) -> Finding {

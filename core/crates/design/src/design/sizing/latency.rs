@@ -33,7 +33,7 @@ impl Hop {
 
     /// How long a batch stays open under average traffic. A full one doesn't wait for `linger.ms` (Kafka:
     /// `RecordAccumulator.batchReady`).
-    pub(in crate::design) fn batch_wait_ms(&self) -> u64 {
+    pub(crate) fn batch_wait_ms(&self) -> u64 {
         self.fill_us(self.workload.rate.into()).div_ceil(1_000).min(self.design.producer.linger_ms.into())
     }
 

@@ -1,6 +1,7 @@
 //! The runs behind a verdict, paced for watching on the drawing. Each ends on its harm, or on having survived.
 
 mod duel;
+mod race;
 
 pub use duel::Duel;
 

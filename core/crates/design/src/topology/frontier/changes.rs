@@ -59,16 +59,15 @@ pub(super) fn turned(one: &System, other: &System) -> Vec<Knob> {
 pub(super) fn name(system: &System, other: &System, knobs: &[Knob]) -> String {
     let phrase = |knob: &Knob| {
         let mut pairs = values(system, *knob).into_iter().zip(values(other, *knob));
-        let (value, theirs) = pairs.find(|(value, theirs)| value != theirs)?;
-        let [number, their_number] = [&value, &theirs].map(|it| it.parse::<u64>().unwrap_or(0));
+        let (value, _) = pairs.find(|(value, theirs)| value != theirs)?;
+        let number = value.parse::<u64>().unwrap_or(0);
         Some(match knob {
             Knob::Zones if number == 1 => "one zone".to_owned(),
             Knob::Zones => count(number, "zone"),
             Knob::ReplicationFactor => count(number, "copy"),
             Knob::MinInSync => format!("minimum ISR {number}"),
             Knob::Linger if number == 0 => "no linger".to_owned(),
-            Knob::Linger if number > their_number => "longer batches".to_owned(),
-            Knob::Linger => "shorter batches".to_owned(),
+            Knob::Linger => format!("{number} ms linger"),
             Knob::Compression if value == "none" => "no compression".to_owned(),
             Knob::Compression => value,
             Knob::Brokers => count(number, "broker"),

@@ -43,10 +43,18 @@ fn kind(neighbour: &Neighbour) -> Vec<(Aspect, bool)> {
     if neighbour.is_trade_off() { all } else { Vec::new() }
 }
 
+fn has_gain(neighbour: &Neighbour, other: &Neighbour) -> bool {
+    neighbour.standing.against(&other.standing).iter().any(|it| it.is_gain && it.is_notable)
+}
+
 /// It offers another choice than `old`, which isn't simply better.
 fn adds_to(neighbour: &Neighbour, old: &Neighbour) -> bool {
-    let has_gain = neighbour.standing.against(&old.standing).iter().any(|it| it.is_gain && it.is_notable);
-    has_gain && kind(neighbour) != kind(old) && neighbour.name != old.name
+    has_gain(neighbour, old) && kind(neighbour) != kind(old) && neighbour.name != old.name
+}
+
+/// It turns the same knobs as `old` by another amount, and so offers more or less of the same trade.
+fn extends(neighbour: &Neighbour, old: &Neighbour) -> bool {
+    neighbour.is_trade_off() && neighbour.knobs == old.knobs && has_gain(neighbour, old) && has_gain(old, neighbour)
 }
 
 /// It has a gain, and if it has a price, that shows too.
@@ -93,13 +101,22 @@ impl NeighbourSearch {
 
     fn next_candidate(&mut self, cache: &mut AttackCache) -> Option<Neighbour> {
         while self.proposed.len() < NEIGHBOURS_MAX && self.failures < FAILURES_MAX {
-            let is_new = |it: &Neighbour| self.proposed.iter().all(|old| adds_to(it, old));
-            let candidate = self.candidates.remove(self.candidates.iter().position(is_new)?);
+            let index = self.first(adds_to).or_else(|| self.first(|it, old| adds_to(it, old) || extends(it, old)))?;
+            let candidate = self.candidates.remove(index);
             if self.may_be_durable(&candidate) && self.keeps(&candidate, is_quick, cache) {
                 return Some(candidate);
             }
         }
         None
+    }
+
+    /// The first candidate that fits beside all that are proposed. It waits while its knobs have a better position.
+    fn first(&self, fits: fn(&Neighbour, &Neighbour) -> bool) -> Option<usize> {
+        let is_beaten = |it: &Neighbour| {
+            let mut alike = self.candidates.iter().filter(|other| other.knobs == it.knobs && kind(other) == kind(it));
+            alike.any(|other| has_gain(other, it) && !has_gain(it, other))
+        };
+        self.candidates.iter().position(|it| self.proposed.iter().all(|old| fits(it, old)) && !is_beaten(it))
     }
 
     /// A trade-off needs a pair of runs that tells the two designs apart.

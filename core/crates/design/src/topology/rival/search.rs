@@ -54,10 +54,7 @@ impl RivalSearch {
     #[must_use]
     pub fn against(system: Arc<System>, neighbour: &Neighbour) -> RivalSearch {
         let systems = [Arc::clone(&system), Arc::clone(&neighbour.system)];
-        let standings = systems.iter().filter_map(|it| Standing::of(it));
-        let least = |figure: fn(Standing) -> u64| standings.clone().map(figure).min().unwrap_or(0);
         let mut checks = Vec::from([Outage::Zone, Outage::Broker].map(|down| Check::Available { down }));
-        checks.push(Check::Latency { ms: least(|it| it.latency_ms) as u32 });
         if neighbour.differences.iter().any(|it| it.aspect == Aspect::Durability) {
             checks.extend([1, 2].map(|failures| Check::Durable { failures }));
         }
@@ -163,6 +160,12 @@ impl Evaluation {
         for worker in 0..systems[0].topology.workers.len() {
             let [own, other] = systems.each_ref().map(|it| it.demand(worker).map(|demand| demand.utilisation()));
             show(Aspect::Throughput, other.cmp(&own), &|| Duel::under_load(&systems, worker));
+        }
+        if subject == Rival::NEIGHBOUR {
+            let [own, other] = systems.each_ref().map(|it| Standing::of(it).map(|standing| standing.latency_ms));
+            if own != other {
+                show(Aspect::Latency, other.cmp(&own), &|| Duel::of_write(&systems, own.cmp(&other)));
+            }
         }
         let comparisons = [shown, readings, verdicts].concat();
         Rival { subject, choice: title, values, comparisons, promises }
