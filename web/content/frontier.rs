@@ -14,11 +14,13 @@ pub(super) const CHOOSE: &str =
 pub(super) const YOURS: &str = "yours";
 pub(super) const LATENCY: &str = "time to acknowledge";
 pub(super) const COST: &str = "cost a month";
-pub(super) const LEGEND: &str = "A square keeps writing while a zone is down. A hollow point is still under attack.";
+pub(super) const LEGEND: &str =
+    "A square keeps writing while a zone is down, and a circle while a broker is. A diamond does neither.";
+pub(super) const HOLLOW: &str = " A hollow point is still under attack.";
 pub(super) const UNPROVEN: &str = "Its attack is still running.";
 pub(super) const CALCULATED: &str = "Costs and times are calculated.";
-pub(super) const NO_PRICE: &str = "It is no worse in cost, latency or failures survived. The lab doesn't model CPU, \
-                                   which compression and small batches use.";
+pub(super) const NO_PRICE: &str = "Fewer or smaller brokers have less headroom, which isn't plotted. The lab doesn't \
+                                   model CPU, which compression and small batches use.";
 pub(super) const COMPARE: &str = "Compare the two";
 pub(super) const ADOPT: &str = "Switch to it";
 
@@ -27,7 +29,10 @@ pub(super) fn is_beaten(name: &str, has_trade_offs: bool) -> String {
         true => " The others are trade-offs: choose one to compare with yours.",
         false => " Choose it and switch, and the lab looks for trade-offs from there.",
     };
-    format!("\u{201c}{name}\u{201d} keeps them too, and beats yours at no price that the lab measures.{others}")
+    format!(
+        "\u{201c}{name}\u{201d} keeps them too, and beats yours without being worse in cost, latency or failures \
+         survived.{others}"
+    )
 }
 
 pub(super) fn point(name: &str, standing: &Standing) -> String {

@@ -18,7 +18,7 @@ pub(crate) const PREDICT_AGAIN: &str = "Predict again";
 pub(crate) const RUNS: &str = "What happens to both";
 
 pub(crate) fn heading(choice: &str) -> String {
-    format!("One choice: {choice}")
+    format!("The choice: {choice}")
 }
 
 pub(crate) fn wrong(aspect: &str, why: &str) -> String {
@@ -26,7 +26,11 @@ pub(crate) fn wrong(aspect: &str, why: &str) -> String {
 }
 
 pub(crate) fn reasons([own, other]: &[String; 2]) -> String {
-    format!("Why is \u{201c}{own}\u{201d} worth that here? What would make you switch to \u{201c}{other}\u{201d}?")
+    format!("Why is \u{201c}{own}\u{201d} worth its price? What would make you switch to \u{201c}{other}\u{201d}?")
+}
+
+pub(crate) fn switches(name: &str, reasons: &str) -> String {
+    format!("The decision is to switch to \u{201c}{name}\u{201d}. {reasons}")
 }
 
 pub(crate) fn take(name: &str, is_other: bool) -> String {

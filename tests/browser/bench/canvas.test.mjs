@@ -57,7 +57,7 @@ for (const [name, options] of Object.entries({ "a desktop": {}, "a phone's scree
     const attackMs = await timeUntil(button(page, "Attack this design"), ".canvas-status", "kept");
     const firstMs = await timeUntil(status, ".canvas-frontier", "yours");
     const lastMs = firstMs + await timeUntil(status, ".canvas-frontier", "keeps them too,");
-    await others.getByRole("button", { name: /^one zone:/ }).locator("rect").click();
+    await others.getByRole("button", { name: /^one zone:/ }).locator("text").click();
     const duelMs = await timeUntil(button(others, "Compare the two"), ".canvas", "Yours is better in");
     const taskMs = Math.round(await page.evaluate(() => window.longestTaskMs));
     t.diagnostic(`attack: ${attackMs} ms; then first points: ${firstMs} ms; all attacked: ${lastMs} ms`);

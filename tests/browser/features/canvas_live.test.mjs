@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { SHORT_PHONE, closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { act, assertLegible, attack, box, button, openCanvas, select } from "../support/canvas.mjs";
+import { act, assertLegible, attack, box, button, openCanvas, select, typeDesign } from "../support/canvas.mjs";
 import { openEmbed } from "../support/embed.mjs";
 import { tabAndEnter, tap } from "../support/input.mjs";
 
@@ -51,7 +51,7 @@ test("on a phone, the selected box unfolds, and a destination counts what a cras
   await knob(page, "copies of payments").selectOption("2");
   await page.getByRole("button", { name: /^topic payments.*2 copies/ }).waitFor();
   await tap(button(page, "Crash fraud"));
-  await says(page, /^The consumer in fraud is down\. Kafka keeps \d+ records/);
+  await says(page, /^Every consumer in fraud is down\. Kafka keeps \d+ records/);
   const [caption, dock] = await Promise.all([".canvas-caption", ".canvas-next"].map((it) =>
     page.locator(it).boundingBox()));
   assert.ok(caption.y > 0 && caption.y + caption.height <= dock.y + 1, "the caption is in view, above the bar");
@@ -68,5 +68,20 @@ test("in a narrow embed, a zone is crashed and started again", async (t) => {
   await says(frame, "Every broker is down.");
   await button(frame, "Start zone A").click();
   await says(frame, /^The (records are flowing|\w+ group is \d+ records behind)/);
+  await closeClean(page);
+});
+
+test("on a phone, the guide's red numbers are in view after an attack's replays", async () => {
+  const page = await openCanvas(lab, "#/09", { viewport: SHORT_PHONE, reducedMotion: false });
+  await typeDesign(page, "[producer]\n[topic orders]\npartitions=6\n[group ledger]\nconsumers=6");
+  await attack(page, "Attack this design", tap);
+  await tap(button(page, "Skip"));
+  await page.getByText("Watch a promise break").waitFor();
+  await page.locator(".canvas-strip:focus").waitFor();
+  await page.waitForFunction(() => {
+    const pin = document.querySelector(".design .canvas-pin");
+    const box = pin?.getBoundingClientRect();
+    return box && pin.contains(document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2));
+  });
   await closeClean(page);
 });

@@ -15,7 +15,7 @@ const PLACES = {
   },
   "by touch on a phone": async () => {
     const page = await openCanvas(lab, "#/09/payments", { viewport: SHORT_PHONE });
-    return { page, frame: page, press: tap, marker: "rect" };
+    return { page, frame: page, press: tap, marker: "text" };
   },
 };
 
@@ -49,7 +49,11 @@ for (const [place, open] of everyNth(2, Object.entries(PLACES))) {
     await frame.locator(".rival-pair figure:last-child").getByText("acknowledged after 108 ms").waitFor();
     await press(button(frame, "Take “100 ms linger”"));
     await frame.locator(".canvas-rival").getByRole("textbox").fill("Nobody waits for a ledger.");
-    await frame.locator(".canvas-sheet").getByText("Nobody waits for a ledger.").waitFor();
+    const sheet = frame.locator(".canvas-sheet");
+    await sheet.getByText("The decision is to switch to “100 ms linger”. Nobody waits for a ledger.").waitFor();
+    await press(button(frame, "Change my design to it"));
+    await sheet.getByText("this design has “100 ms linger”, and the other “5 ms linger”").waitFor();
+    await sheet.getByRole("blockquote").getByText(/^Nobody waits for a ledger\.$/).waitFor();
     await closeClean(page);
   });
 }

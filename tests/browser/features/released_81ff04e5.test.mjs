@@ -55,7 +55,7 @@ async function assertLibrary(page) {
   await assertClickCounts(page);
   await tab(page, "Decision record");
   assert.equal(await page.locator(".trade-off textarea").first().inputValue(), "Invoices must not repeat.");
-  await page.getByText("One choice: min.insync.replicas in clicks").waitFor();
+  await page.getByText("The choice: min.insync.replicas in clicks").waitFor();
   assert.equal(await page.locator(".canvas-claim .is-good").count(), 2);
   await closeClean(page);
 }

@@ -91,11 +91,11 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     await reaches("Pick one to compare with yours");
     const others = page.getByRole("group", { name: "Other designs" });
     await others.getByText("Choose one to compare with yours").waitFor();
-    await press(others.getByRole("button", { name: /^3 zones:/ }).locator(name === "keyboard" ? ":scope" : "rect"));
+    await press(others.getByRole("button", { name: /^3 zones:/ }).locator(name === "keyboard" ? ":scope" : "text"));
     await others.getByText("keeps writing while a zone is down", { exact: true }).waitFor();
     await audit(page, "the plot");
     await press(button(others, "Compare the two"));
-    await reaches("One choice: zones");
+    await reaches("The choice: zones");
     await press(button(guide, "Yours is better in money"));
     assert.equal(await guide.getByRole("textbox").count(), 0);
     await press(button(guide, "Yours is worse in order"));

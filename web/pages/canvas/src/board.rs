@@ -16,12 +16,12 @@ use super::library::{DESIGN, Library, SURPRISED};
 use super::panels::Tab;
 use super::placement::raise_design;
 use super::player::Player;
+use super::promises::shown_strip;
 use super::replays::Show;
 use super::trade_off::Rivals;
 use super::{Notice, words};
 use web_platform::content::CanvasText;
 use web_platform::designs::SavedDesign;
-use web_platform::dom::find;
 use web_platform::focus::{focus, focus_without_scrolling};
 use web_platform::work::in_memory;
 
@@ -268,7 +268,7 @@ impl Board {
         self.dismiss();
         self.attack();
         self.start_show();
-        request_animation_frame(|| match find(".canvas-strip").filter(|strip| strip.client_width() > 0) {
+        request_animation_frame(|| match shown_strip() {
             Some(strip) => {
                 focus_without_scrolling(&strip);
                 raise_design();

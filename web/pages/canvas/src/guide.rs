@@ -48,8 +48,10 @@ impl Step {
             Step::Topic | Step::Consumer => Some((".canvas-palette", ".design")),
             Step::Size | Step::Crash | Step::Repair => Some((".design", ".design")),
             Step::Watch => Some((".design .canvas-pin", ".design .canvas-pin")),
+            // On a phone, this step is too tall to stay on screen.
+            Step::Defend => Some((".canvas-guide", ".canvas-guide")),
             // These use the guide itself, or a bar that stays on screen.
-            Step::Estimate | Step::Attack | Step::Defend | Step::Adapt => None,
+            Step::Estimate | Step::Attack | Step::Adapt => None,
         }
     }
 
@@ -110,12 +112,14 @@ pub(super) fn Guide(board: Board) -> impl IntoView {
         let first = first.to_owned();
         request_animation_frame(move || reveal_soon(first, last));
     };
-    on_change(move || step.get(), move |step| step.targets().into_iter().for_each(show));
+    // An attack's replays scroll for themselves, so the step waits until they have ended.
+    let settled = Memo::new(move |_| board.show.read().is_none().then(|| step.get()));
+    on_change(move || settled.get(), move |step| step.and_then(Step::targets).into_iter().for_each(show));
+    let is_over = move || step.get() == Step::Adapt && board.score().is_some_and(|score| score.solved);
     let task = move || match step.get() {
         Step::Estimate => Some(estimate(step, rates)),
         Step::Size => uneven_split(&board.system.get(), rates).map(|says| view! { <p>{says}</p> }.into_any()),
         Step::Defend => board.score().map(|_| untrack(|| trade_off(board))),
-        Step::Adapt => board.score().filter(|it| it.solved).map(|_| view! { <p>{words::ADAPTED}</p> }.into_any()),
         _ => None,
     };
     view! {
@@ -125,7 +129,7 @@ pub(super) fn Guide(board: Board) -> impl IntoView {
                     <span>{move || words::progress(step.get() as usize + 1, STEPS.len())}</span> " "
                     {move || text.get().0}
                 </h3>
-                <p>{move || text.get().1}</p>
+                <p>{move || if is_over() { words::ADAPTED.to_owned() } else { text.get().1 }}</p>
             </div>
             {move || task()}
         </div>
@@ -165,8 +169,6 @@ fn estimate(step: RwSignal<Step>, (peak, speed): (u64, u64)) -> AnyView {
 
 /// The answer also goes into the decision record.
 fn trade_off(board: Board) -> AnyView {
-    // On a phone, this step is too tall to stay on screen.
-    reveal_soon(".canvas-guide".to_owned(), ".canvas-guide");
     let statement = Statement::new(board);
     let ending = move || (!statement.reasons().trim().is_empty()).then_some(words::FINISHED);
     view! { {statement.view()} <p role="status">{move || ending()}</p> }.into_any()

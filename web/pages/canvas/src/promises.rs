@@ -9,6 +9,7 @@ use super::board::Board;
 use super::gauges::bar;
 use super::score::is_basic;
 use super::{attack_words, words};
+use web_platform::dom::find;
 use web_platform::focus::focus_soon;
 use web_platform::lists::unique;
 use web_widgets::controls::toggle_button;
@@ -78,11 +79,16 @@ pub(super) fn Summary(board: Board) -> impl IntoView {
 #[component]
 pub(super) fn Strip(board: Board) -> impl IntoView {
     view! {
-        <div class="canvas-strip" role="group" aria-label=words::VERDICTS tabindex="-1">
+        <div class="canvas-strip" id="canvas-strip" role="group" aria-label=words::VERDICTS tabindex="-1">
             <For each=move || 0..board.promises.with(Vec::len) key=|place| *place
                 children=move |place| pin(board, place, toggle)/>
         </div>
     }
+}
+
+/// `None` on a screen that has room for the list.
+pub(super) fn shown_strip() -> Option<web_sys::Element> {
+    find(".canvas-strip").filter(|strip| strip.client_width() > 0)
 }
 
 /// The promises whose harm shows at this box.

@@ -7,6 +7,7 @@ use leptos::prelude::*;
 use super::board::Board;
 use super::editing::box_id;
 use super::player::Watched;
+use super::promises::shown_strip;
 use super::words;
 use web_platform::animation::wants_motion;
 use web_platform::focus::focus_soon;
@@ -62,7 +63,8 @@ impl Board {
     }
 
     pub(super) fn start_show(self) {
-        self.opener.set_value("canvas-status".to_owned());
+        // Beside a strip, the status lies far below the drawing.
+        self.opener.set_value(if shown_strip().is_some() { "canvas-strip" } else { "canvas-status" }.to_owned());
         self.show.set((wants_motion() && self.system.get_untracked().gap().is_none()).then(Show::default));
     }
 

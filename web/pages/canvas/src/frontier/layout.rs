@@ -11,6 +11,8 @@ pub(super) const BOTTOM: f64 = 200.0;
 
 /// The side of the square that a marker takes, and the height of a label. A finger needs this much.
 pub(super) const CELL: f64 = 24.0;
+const MARKER: f64 = 12.0;
+const RIM: f64 = 9.0;
 const CHARACTER_WIDTH: f64 = 6.4;
 
 /// By its centre. It is [`CELL`] high.
@@ -21,7 +23,21 @@ pub(super) struct Spot {
     pub width: f64,
 }
 
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Placement {
+    pub marker: Spot,
+    pub label: Spot,
+    /// Of the marker, which has to show around those that are drawn over it.
+    pub side: f64,
+    /// Otherwise a finger can't tell its marker from another, so only its label can be pressed.
+    pub is_alone: bool,
+}
+
 impl Spot {
+    pub(super) fn distance(&self, other: &Spot) -> f64 {
+        (self.x - other.x).hypot(self.y - other.y)
+    }
+
     fn overlaps(&self, other: &Spot) -> bool {
         2.0 * (self.x - other.x).abs() < self.width + other.width - 0.1 && (self.y - other.y).abs() < CELL - 0.1
     }
@@ -49,14 +65,10 @@ impl Scale {
         BOTTOM - latency_ms as f64 / self.latency_ms_max as f64 * (BOTTOM - TOP - 1.5 * CELL)
     }
 
-    /// The marker and the label of each. Designs with nearly the same figures stand side by side.
-    pub(super) fn place(&self, designs: &[(&str, Standing)]) -> Vec<[Spot; 2]> {
-        let mut taken = Vec::new();
-        for (_, standing) in designs {
-            let (x, y) = (self.x(standing.cost), self.y(standing.latency_ms));
-            let beside = [0.0, -1.0, 1.0, -2.0, 2.0, -3.0, 3.0, -4.0, 4.0];
-            taken.push(first_free(&taken, beside.map(|cells| Spot { x: x + cells * CELL, y, width: CELL })));
-        }
+    /// A marker is always at its figures, even on top of another. Labels keep clear of everything.
+    pub(super) fn place(&self, designs: &[(&str, Standing)]) -> Vec<Placement> {
+        let marker = |(_, it): &(&str, Standing)| Spot { x: self.x(it.cost), y: self.y(it.latency_ms), width: CELL };
+        let mut taken = Vec::from_iter(designs.iter().map(marker));
         for (index, (name, _)) in designs.iter().enumerate() {
             let (marker, width) = (taken[index], name.chars().count() as f64 * CHARACTER_WIDTH);
             let (x, reach) = (marker.x.clamp(LEFT + width / 2.0, WIDTH - width / 2.0), (width + CELL) / 2.0);
@@ -67,7 +79,12 @@ impl Scale {
             taken.push(first_free(&taken, [row(-1.0), row(1.0)].into_iter().chain(sides).chain(further)));
         }
         let (markers, labels) = taken.split_at(designs.len());
-        markers.iter().zip(labels).map(|(marker, label)| [*marker, *label]).collect()
+        let placement = |(index, (&marker, &label)): (usize, (&Spot, &Spot))| {
+            let covering = markers[index + 1..].iter().filter(|it| it.distance(&marker) < MARKER / 2.0).count();
+            let is_alone = markers.iter().filter(|it| it.overlaps(&marker)).count() == 1;
+            Placement { marker, label, side: MARKER + RIM * covering as f64, is_alone }
+        };
+        markers.iter().zip(labels).enumerate().map(placement).collect()
     }
 }
 
@@ -85,16 +102,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn designs_with_the_same_figures_cover_neither_each_other_nor_a_label() {
+    fn markers_are_at_their_figures_and_no_label_covers_anything() {
         let names = ["yours", "minimum ISR 3", "3 zones", "2 copies, 2 brokers", "no linger", "gzip, medium brokers"];
         for spread in 0..64_u64 {
             let designs = Vec::from_iter(names.into_iter().zip(0..).map(|(name, index)| {
                 let (cost, latency_ms) = (1_000 + 400 * (spread >> index & 1), 9 + 2 * (spread * index % 3));
                 (name, Standing { cost, latency_ms, copies: 2, spare_brokers: 1, spares_zone: false })
             }));
-            let spots = Scale::new(designs.iter().map(|it| it.1)).place(&designs).concat();
-            for (index, spot) in spots.iter().enumerate() {
-                assert!(!spots[..index].iter().any(|other| other.overlaps(spot)), "{spread}: {spots:?}");
+            let scale = Scale::new(designs.iter().map(|it| it.1));
+            let placed = scale.place(&designs);
+            for (index, (own, (_, standing))) in placed.iter().zip(&designs).enumerate() {
+                let exact = Spot { x: scale.x(standing.cost), y: scale.y(standing.latency_ms), width: CELL };
+                assert_eq!(own.marker, exact);
+                assert!(placed.iter().all(|other| !other.marker.overlaps(&own.label)), "{spread}: {placed:?}");
+                for earlier in &placed[..index] {
+                    assert!(!earlier.label.overlaps(&own.label), "{spread}: {placed:?}");
+                    assert!(earlier.marker != own.marker || earlier.side > own.side, "{spread}: {placed:?}");
+                }
             }
         }
     }

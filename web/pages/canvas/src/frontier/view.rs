@@ -4,7 +4,7 @@ use kafka_lab_design::design::units::{dollars, time};
 use kafka_lab_design::topology::{Neighbour, Standing};
 use leptos::prelude::*;
 
-use super::layout::{BOTTOM, CELL, HEIGHT, LEFT, Scale, Spot, TOP, WIDTH};
+use super::layout::{BOTTOM, CELL, HEIGHT, LEFT, Placement, Scale, Spot, TOP, WIDTH};
 use super::{Point, Status, use_search, words};
 use crate::board::Board;
 use crate::panels::Tab;
@@ -48,18 +48,19 @@ pub(crate) fn plot(board: Board, selected: Option<Selection>) -> AnyView {
         let others = points.iter().map(|it| (it.neighbour.name.as_str(), it.neighbour.standing));
         let designs = Vec::from_iter([(words::YOURS, Standing::of(&board.system.get())?)].into_iter().chain(others));
         let scale = Scale::new(designs.iter().map(|it| it.1));
-        let draw = |(index, (&(name, standing), spots)): (usize, (&(&str, Standing), [Spot; 2]))| {
+        let draw = |(index, (&(name, standing), placement)): (usize, (&(&str, Standing), Placement))| {
             let point = index.checked_sub(1).map(|index| &points[index]);
             let class = point.map_or("is-own", |it| if it.has_passed { "has-passed" } else { "is-unproven" });
-            marker(name, standing, spots, class, selected.filter(|_| point.is_some()))
+            marker(name, standing, placement, class, selected.filter(|_| point.is_some()))
         };
         let markers = designs.iter().zip(scale.place(&designs)).enumerate().map(draw).collect_view();
+        let has_unproven = points.iter().any(|it| !it.has_passed);
         Some(view! {
             <figure class="frontier-plot">
                 <svg viewBox=format!("0 0 {WIDTH} {HEIGHT}") role="group" aria-label=words::PLOT>
                     {axes(&scale)} {markers}
                 </svg>
-                <figcaption>{words::LEGEND}</figcaption>
+                <figcaption>{words::LEGEND} {has_unproven.then_some(words::HOLLOW)}</figcaption>
             </figure>
         })
     };
@@ -84,11 +85,11 @@ fn axes(scale: &Scale) -> AnyView {
 fn marker(
     name: &str,
     standing: Standing,
-    spots: [Spot; 2],
+    Placement { marker: at, label, side, is_alone }: Placement,
     class: &'static str,
     selected: Option<Selection>,
 ) -> AnyView {
-    let ([at, label], key) = (spots, StoredValue::new(name.to_owned()));
+    let key = StoredValue::new(name.to_owned());
     let select = move || {
         let Some(selected) = selected else { return };
         selected.set(Some(key.get_value()));
@@ -102,18 +103,30 @@ fn marker(
         }
     };
     let area = |it: Spot| format!("M{} {}h{}v{CELL}h-{2}z", it.x - it.width / 2.0, it.y - CELL / 2.0, it.width);
-    let leader = ((label.y - at.y).abs() > 1.5 * CELL).then(|| {
-        let end = label.y + (at.y - label.y).signum() * CELL / 3.0;
-        view! { <path class="frontier-leader" d=format!("M{} {}V{end}", at.x, at.y)/> }
+    let leader = (!is_alone || (label.y - at.y).abs() > 1.5 * CELL).then(|| {
+        let (across, down) = (label.width / 2.0, CELL / 3.0);
+        let end = Spot {
+            x: at.x.clamp(label.x - across, label.x + across),
+            y: at.y.clamp(label.y - down, label.y + down),
+            ..at
+        };
+        view! { <path class="frontier-leader" d=format!("M{} {}L{} {}", at.x, at.y, end.x, end.y)/> }
     });
+    let (radius, degrees) = match (standing.spares_zone, standing.spare_brokers) {
+        (true, _) => (1.0, 0),
+        (false, 0) => (1.0, 45),
+        (false, _) => (side / 2.0, 0),
+    };
+    let side = if degrees == 0 { side } else { 0.8 * side };
     view! {
         <g class=format!("frontier-point {class}") role=if selected.is_some() { "button" } else { "img" }
             tabindex=selected.map(|_| "0") aria-label=words::point(name, &standing) aria-pressed=move || is_selected()
             on:click=move |_| select() on:keydown=on_key>
-            <path class="frontier-target" d=area(at) + &area(label)/>
+            <path class="frontier-target" d=area(label) + &if is_alone { area(at) } else { String::new() }/>
             {leader}
             <circle cx=at.x cy=at.y r=CELL / 2.0 - 1.0/>
-            <rect x=at.x - 5.5 y=at.y - 5.5 width="11" height="11" rx=if standing.spares_zone { "1" } else { "5.5" }/>
+            <rect x=at.x - side / 2.0 y=at.y - side / 2.0 width=side height=side rx=radius
+                transform=format!("rotate({degrees} {} {})", at.x, at.y)/>
             <text x=label.x y=label.y text-anchor="middle">{name.to_owned()}</text>
         </g>
     }
@@ -140,6 +153,7 @@ fn choose(board: Board, neighbour: &Neighbour) {
     if !neighbour.is_trade_off() {
         return board.adopt(neighbour);
     }
+    board.dismiss();
     board.compare_with(neighbour);
     // The guide has the comparison in its own step.
     if web_platform::dom::find(".canvas-guide .canvas-rival").is_none() {

@@ -60,7 +60,7 @@ fn decision(rival: &Rival, statement: Statement) -> AnyView {
     view! {
         <h3>{headings::CHOICE}</h3>
         <p>{rival.summary()}</p>
-        <blockquote>{move || statement.reasons_for_own()}</blockquote>
+        <blockquote>{move || statement.decision()}</blockquote>
         <h3>{headings::PRICE}</h3>
         <table class="canvas-balance">
             <thead><tr>{headings::HEADINGS.map(|it| view! { <th scope="col">{it}</th> })}</tr></thead>

@@ -37,14 +37,17 @@ impl Statement {
         if self.neighbour().is_some() { split(&entry).1 } else { entry }
     }
 
-    /// Empty if the learner has argued for the other design.
-    pub(crate) fn reasons_for_own(self) -> String {
-        if self.is_taken() == Some(true) { String::new() } else { self.reasons() }
+    /// The reasons, for the record of a design that the learner may have decided against.
+    pub(crate) fn decision(self) -> String {
+        match self.neighbour().filter(|_| self.is_taken() == Some(true)) {
+            Some(neighbour) => words::switches(&neighbour.name, &self.reasons()),
+            None => self.reasons(),
+        }
     }
 
-    /// Every choice with its reasons, except for [`Statement::reasons_for_own`].
+    /// Every choice with its reasons, except for [`Statement::decision`].
     pub(crate) fn other_defences(self) -> Vec<(String, String)> {
-        let shown = (self.has_predicted() && self.is_taken() != Some(true)).then(|| self.field());
+        let shown = self.has_predicted().then(|| self.field());
         let others = |prefix: &'static str| {
             let (all, shown) = (self.board.written_under(prefix), shown.clone());
             all.into_iter().filter(move |(rest, _)| Some(format!("{prefix}{rest}")) != shown)
@@ -96,7 +99,7 @@ impl Statement {
         let adopt = is_taken.then(|| neighbour.clone()).map(|neighbour| {
             view! {
                 <button class="button" type="button" hidden=move || has_no_reasons()
-                    on:click=move |_| self.board.adopt(&neighbour)>{words::ADOPT}</button>
+                    on:click=move |_| self.adopt(&neighbour)>{words::ADOPT}</button>
             }
         });
         view! {

@@ -26,7 +26,9 @@ struct Clock {
 
 /// Until they are revealed, the boxes are empty, and nothing says what will happen to them.
 pub(super) fn runs(rival: &Rival, is_revealed: bool) -> AnyView {
-    let (duels, chosen, values) = (Vec::from_iter(rival.duels().cloned()), RwSignal::new(0), rival.values.clone());
+    let (mut duels, chosen, values) = (Vec::from_iter(rival.duels().cloned()), RwSignal::new(0), rival.values.clone());
+    // A run that ends in harm says the most, so it is shown first.
+    duels.sort_by_cached_key(|duel| duel.replays.iter().all(|it| it.frame(it.duration_ms()).harm.is_none()));
     let tab = |(index, duel): (usize, &Duel)| {
         view! {
             <button class="button" type="button" aria-pressed=move || (chosen.get() == index).to_string()

@@ -166,9 +166,23 @@ impl Statement {
     }
 
     fn predict(self, aspects: [Option<Aspect>; 2]) {
-        let Some(rival) = untrack(|| self.rival()) else { return };
+        if let Some(rival) = untrack(|| self.rival()) {
+            self.store_prediction(&rival, aspects);
+        }
+    }
+
+    fn store_prediction(self, rival: &Rival, aspects: [Option<Aspect>; 2]) {
         let aspects = aspects.map(|it| it.map_or("", Aspect::word)).join("\n");
         let field = prediction_field(self.subject.read_untracked().as_ref());
         self.board.write(field, &format!("0\n{}\n{aspects}", rival.question()));
+    }
+
+    /// The prediction goes with it, seen from the other side, so the comparison stays in the record.
+    fn adopt(self, neighbour: &Neighbour) {
+        if let Some(rival) = untrack(|| self.rival()) {
+            let ([own, other], [gain, price]) = (rival.values.clone(), self.aspects.get_untracked());
+            self.store_prediction(&Rival { values: [other, own], ..Rival::clone(&rival) }, [price, gain]);
+        }
+        self.board.adopt(neighbour);
     }
 }

@@ -140,7 +140,7 @@ impl Rival {
     pub fn summary(&self) -> String {
         let Rival { choice, values: [own, other], .. } = self;
         format!(
-            "The choice is about {choice}: \u{201c}{own}\u{201d} instead of \u{201c}{other}\u{201d}. {}",
+            "For {choice}, this design has \u{201c}{own}\u{201d}, and the other \u{201c}{other}\u{201d}. {}",
             self.balance()
         )
     }

@@ -124,7 +124,7 @@ impl Duel {
             let (demand, mut replay) = (system.demand(overload.worker)?, Replay::overload(system, overload)?);
             let (name, busy) = (system.name(node), format!("{} busy", percent(demand.utilisation())));
             let load = format!(
-                "The busiest consumer gets {} records a second, and can process {}.",
+                "The busiest consumer in {name} gets {} records a second, and can process {}.",
                 demand.load, demand.speed
             );
             if !overload.is_held_up() {

@@ -66,9 +66,9 @@ impl LiveModel {
         for target in down {
             names.push(match *target {
                 CrashTarget::Node(node) if !self.down_nodes.contains(&node) => continue,
-                CrashTarget::Node(node @ NodeId::Worker(_)) => format!("the consumer in {}", system.name(node)),
+                CrashTarget::Node(node @ NodeId::Worker(_)) => format!("every consumer in {}", system.name(node)),
                 CrashTarget::Node(NodeId::Relay) => "the relay".to_owned(),
-                CrashTarget::Node(node) => format!("the producer in {}", system.name(node)),
+                CrashTarget::Node(node) => format!("every producer in {}", system.name(node)),
                 CrashTarget::Broker(index) if in_zones.contains(&index) => continue,
                 _ if is_all_down => continue,
                 _ => system.target_name(*target),
@@ -88,19 +88,23 @@ impl LiveModel {
             let topic = run.trace.cast.topics.get(&partition.id.topic);
             Some((Health::of(partition)?, topic))
         });
-        let blocked = partitions.filter(|(health, _)| !matches!(health, Health::Writable { .. }));
+        let partitions = Vec::from_iter(partitions);
+        let blocked = partitions.iter().copied().filter(|(health, _)| !matches!(health, Health::Writable { .. }));
         let (health, topic) = blocked.min_by_key(|(health, topic)| (topic.is_none(), *health))?;
+        let is_whole_topic = partitions.iter().all(|other| other.1 != topic || other.0 == health);
         let Some(topic) = topic.map(|topic| self.system.name(*topic)).filter(|_| health != Health::Undetected) else {
             return Some(match health {
                 Health::Undetected => "The controller hasn't noticed yet, so some records wait.".to_owned(),
                 _ => "Kafka's internal topics have too few copies left, so groups can't commit.".to_owned(),
             });
         };
+        let which = if is_whole_topic { "Each partition" } else { "A partition" };
         Some(match health {
             Health::BelowMinimum { in_sync, needed } => format!(
-                "A partition of {topic} has {} in sync and needs {needed}, so nothing new gets through it.",
+                "{which} of {topic} has {} in sync and needs {needed}, so nothing new gets through it.",
                 count(in_sync, "copy")
             ),
+            _ if is_whole_topic => format!("Topic {topic} has no leader in any partition, so nothing gets through."),
             _ => format!("A partition of {topic} has no leader, so nothing gets through it."),
         })
     }
