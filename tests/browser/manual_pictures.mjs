@@ -40,6 +40,11 @@ const PICTURES = {
     await button(page, "Check answer").waitFor();
     return page;
   },
+  async replication() {
+    const page = await open("#/04/slow");
+    await button(page, "Check answer").waitFor();
+    return page;
+  },
   async "by-hand"() {
     const page = await open("#/06/by-hand?seed=3");
     await button(page, "← Left").click();
