@@ -10,7 +10,7 @@ import { startDesign, timeEdits, timeUntil } from "./edits.mjs";
 
 const lab = await useLab({ isBenchmark: true });
 
-const openPayments = (options) => openCanvas(lab, "#/09/payments", { reducedMotion: false, ...options });
+const openPayments = (options) => openCanvas(lab, "#/09/payments", { clock: "real", reducedMotion: false, ...options });
 
 test("an edit shows within 100 ms", async (t) => {
   const times = await timeEdits(await openPayments(), SIX_TOPICS);
@@ -58,7 +58,7 @@ for (const [name, options] of Object.entries({ "a desktop": {}, "a phone's scree
     const firstMs = await timeUntil(status, ".canvas-frontier", "yours");
     const lastMs = firstMs + await timeUntil(status, ".canvas-frontier", "keeps them too,");
     await others.getByRole("button", { name: /^one zone:/ }).locator("text").click();
-    const duelMs = await timeUntil(button(others, "Compare the two"), ".canvas", "Yours is better in");
+    const duelMs = await timeUntil(button(others, "Compare the two"), ".canvas", "Predict one gain");
     const taskMs = Math.round(await page.evaluate(() => window.longestTaskMs));
     t.diagnostic(`attack: ${attackMs} ms; then first points: ${firstMs} ms; all attacked: ${lastMs} ms`);
     t.diagnostic(`comparison: ${duelMs} ms; longest task: ${taskMs || "under 50"} ms`);

@@ -5,8 +5,10 @@ import { button, select, typeDesign } from "../support/canvas.mjs";
 export const timeUntil = (control, selector, text) => control.evaluate(async (element, [selector, text]) => {
   const start = performance.now();
   element.click();
-  do await new Promise(requestAnimationFrame);
-  while (!new RegExp(text).test(document.querySelector(selector).textContent));
+  do {
+    if (performance.now() - start > 30_000) throw new Error(`${selector} never showed “${text}”`);
+    await new Promise(requestAnimationFrame);
+  } while (!new RegExp(text).test(document.querySelector(selector).textContent));
   await new Promise((resolve) => { setTimeout(resolve); });
   return Math.round(performance.now() - start);
 }, [selector, text]);
