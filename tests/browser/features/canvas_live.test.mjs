@@ -72,7 +72,7 @@ test("in a narrow embed, a zone is crashed and started again", async (t) => {
 });
 
 test("on a phone, the guide's red numbers are in view after an attack's replays", async () => {
-  const page = await openCanvas(lab, "#/09", { viewport: SHORT_PHONE, reducedMotion: false });
+  const page = await openCanvas(lab, "#/09", { viewport: SHORT_PHONE, reducedMotion: false, clock: "real" });
   await typeDesign(page, "[producer]\n[topic orders]\npartitions=6\n[group ledger]\nconsumers=6");
   await attack(page, "Attack this design", tap);
   await tap(button(page, "Skip"));
