@@ -107,6 +107,8 @@ for (const reducedMotion of everyNth(2, [false, true])) {
     const frame = await labFrame(page);
     assert.equal(await frame.evaluate(() => innerHeight), 600);
     await finishScene(page, frame);
+    // The round that follows the steps has no timeline.
+    await frame.getByRole("button", { name: "Back", exact: true }).click();
     await frame.locator(".transport-play").press("ArrowLeft");
     await page.keyboard.press("PageDown");
     await slideIs(2);
