@@ -144,7 +144,7 @@ impl Board {
 
     /// Ends the selection, the new connection, the question and the replay. Returns whether there was any.
     pub(super) fn dismiss(self) -> bool {
-        let was_busy = untrack(|| self.is_busy());
+        let was_busy = untrack(|| self.is_busy() || self.show.read().is_some());
         self.deselect();
         self.editing.selected.set(None);
         self.editing.connecting.set(None);
