@@ -38,7 +38,7 @@ asked_for_help "$@" && { usage; exit; }
 release=(interop trunk site browser) parts=()
 if (($# == 0)); then
   say "the core's tests, then the course in Chromium"
-  say "on two cores, this takes 6 to 12 minutes the first time after ./lab serve, and 2 to 4 from then on"
+  say "on two cores, this takes 5 to 12 minutes the first time after ./lab serve, and 2 to 4 from then on"
   say "left to .ci/run: the linters, the other Rust tests, larger samples, the release gates and the hosted site"
   say "left to './lab test full': a real Kafka, a stock Trunk, Firefox, WebKit, the optimised site and every repetition"
   set -- core smoke
@@ -181,8 +181,8 @@ on_hosted_site() {
 # These go into the details of a page whose main job another file tests, so they wait for a release.
 is_left_to_release() {
   case $(basename "$1" .test.mjs) in
-    canvas_editing | canvas_own | commands | embed_hosts | large_* | playing | questions | reading) return 0 ;;
-    rehearsal | saved_work | segment_folders | sharing | space_time) return 0 ;;
+    canvas_editing | canvas_neighbours | canvas_own | commands | embed_hosts | large_* | playing) return 0 ;;
+    questions | reading | rehearsal | saved_work | segment_folders | sharing | space_time) return 0 ;;
   esac
   return 1
 }

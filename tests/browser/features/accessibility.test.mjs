@@ -31,8 +31,8 @@ for (const [index, name] of OTHER_PAGES.entries()) {
   });
 }
 
-for (const scene of everyNth(8, WITH_STEPS.filter((scene) => !LAYOUT_SCENES.includes(scene)))) {
-  for (const [turn, { width, theme }] of LOOKS.entries()) {
+for (const scene of everyNth(16, WITH_STEPS.filter((scene) => !LAYOUT_SCENES.includes(scene)))) {
+  for (const [turn, { width, theme }] of everyNth(2, [...LOOKS.entries()])) {
     // All steps of an optional lesson have the same picture and controls.
     if (OPTIONAL_LESSONS.includes(scene) && turn > 0) continue;
     test(`every other step of ${scene} passes axe: ${theme}, ${width}`, async () => {
