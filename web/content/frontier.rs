@@ -14,9 +14,9 @@ pub(super) const CHOOSE: &str =
 pub(super) const YOURS: &str = "yours";
 pub(super) const LATENCY: &str = "time to acknowledge";
 pub(super) const COST: &str = "cost a month";
-pub(super) const LEGEND: &str =
-    "A square keeps writing while a zone is down, and a circle while a broker is. A diamond does neither.";
-pub(super) const HOLLOW: &str = " A hollow point is still under attack.";
+pub(super) const LEGEND: &str = "Writes survive losing:";
+pub(super) const SPARES: [&str; 3] = ["a zone", "a broker", "neither"];
+pub(super) const HOLLOW: &str = "A hollow point is still under attack.";
 pub(super) const UNPROVEN: &str = "Its attack is still running.";
 pub(super) const CALCULATED: &str = "Costs and times are calculated.";
 pub(super) const NO_PRICE: &str = "Fewer or smaller brokers have less headroom, which isn't plotted. The lab doesn't \

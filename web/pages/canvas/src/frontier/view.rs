@@ -60,11 +60,52 @@ pub(crate) fn plot(board: Board, selected: Option<Selection>) -> AnyView {
                 <svg viewBox=format!("0 0 {WIDTH} {HEIGHT}") role="group" aria-label=words::PLOT>
                     {axes(&scale)} {markers}
                 </svg>
-                <figcaption>{words::LEGEND} {has_unproven.then_some(words::HOLLOW)}</figcaption>
+                <figcaption>{legend()} <span>{has_unproven.then_some(words::HOLLOW)}</span></figcaption>
             </figure>
         })
     };
     view! { {move || figure()} }.into_any()
+}
+
+/// A marker's shape says which outage the design keeps writing through.
+#[derive(Clone, Copy)]
+enum Shape {
+    Square,
+    Circle,
+    Diamond,
+}
+
+impl Shape {
+    fn of(standing: &Standing) -> Shape {
+        match (standing.spares_zone, standing.spare_brokers) {
+            (true, _) => Shape::Square,
+            (false, 0) => Shape::Diamond,
+            (false, _) => Shape::Circle,
+        }
+    }
+
+    fn view(self, x: f64, y: f64, side: f64) -> AnyView {
+        let (side, radius, degrees) = match self {
+            Shape::Square => (side, 1.0, 0),
+            Shape::Circle => (side, side / 2.0, 0),
+            Shape::Diamond => (0.8 * side, 1.0, 45),
+        };
+        view! {
+            <rect x=x - side / 2.0 y=y - side / 2.0 width=side height=side rx=radius
+                transform=format!("rotate({degrees} {x} {y})")/>
+        }
+        .into_any()
+    }
+}
+
+/// A point's own label says the same to a screen reader.
+fn legend() -> AnyView {
+    let entry = |(shape, spares): (Shape, &'static str)| {
+        view! { <span><svg viewBox="0 0 12 12">{shape.view(6.0, 6.0, 10.0)}</svg>{spares}</span> }
+    };
+    let entries = [Shape::Square, Shape::Circle, Shape::Diamond].into_iter().zip(words::SPARES).map(entry);
+    view! { <span class="frontier-legend" aria-hidden="true">{words::LEGEND} {entries.collect_view()}</span> }
+        .into_any()
 }
 
 fn axes(scale: &Scale) -> AnyView {
@@ -112,12 +153,6 @@ fn marker(
         };
         view! { <path class="frontier-leader" d=format!("M{} {}L{} {}", at.x, at.y, end.x, end.y)/> }
     });
-    let (radius, degrees) = match (standing.spares_zone, standing.spare_brokers) {
-        (true, _) => (1.0, 0),
-        (false, 0) => (1.0, 45),
-        (false, _) => (side / 2.0, 0),
-    };
-    let side = if degrees == 0 { side } else { 0.8 * side };
     view! {
         <g class=format!("frontier-point {class}") role=if selected.is_some() { "button" } else { "img" }
             tabindex=selected.map(|_| "0") aria-label=words::point(name, &standing) aria-pressed=move || is_selected()
@@ -125,8 +160,7 @@ fn marker(
             <path class="frontier-target" d=area(label) + &if is_alone { area(at) } else { String::new() }/>
             {leader}
             <circle cx=at.x cy=at.y r=CELL / 2.0 - 1.0/>
-            <rect x=at.x - side / 2.0 y=at.y - side / 2.0 width=side height=side rx=radius
-                transform=format!("rotate({degrees} {} {})", at.x, at.y)/>
+            {Shape::of(&standing).view(at.x, at.y, side)}
             <text x=label.x y=label.y text-anchor="middle">{name.to_owned()}</text>
         </g>
     }
