@@ -59,8 +59,8 @@ pub(super) fn step(step: Step, (peak, speed): (u64, u64)) -> (&'static str, Stri
         ),
         Step::Crash => (
             "Crash something",
-            "It keeps up as long as nothing fails. Press \u{201c}Crash\u{201d} on a box, and watch what reaches the \
-             ledger.",
+            "It keeps up as long as nothing fails. Press \u{201c}Crash\u{201d} on the consumers, and watch the \
+             ledger's rows.",
         ),
         Step::Attack => (
             "Try to break it",

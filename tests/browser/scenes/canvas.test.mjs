@@ -42,6 +42,15 @@ const areInView = (page, ...selectors) => page.waitForFunction((all) => all.ever
   return box?.height > 0 && box.top >= -1 && box.bottom <= innerHeight + 1;
 }), selectors);
 
+/** The top and the bottom of each are on screen, and clear of the guide and the bars. */
+const areClear = (page, ...selectors) => page.waitForFunction((all) => all.every((selector) => {
+  const box = document.querySelector(selector)?.getBoundingClientRect();
+  return box?.height > 0 && [box.top + 2, box.bottom - 2].every((y) => {
+    const topmost = document.elementFromPoint(box.left + box.width / 2, y);
+    return topmost?.closest(selector.startsWith(".rival") ? ".rival-body" : ".design");
+  });
+}), selectors);
+
 for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
   const { press, join, look } = input;
   const broken = (page, label = "Attack this design") => attack(page, label, press);
@@ -59,13 +68,16 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
       await press(button(guide, "Check"));
       await reaches(reply);
     }
+    await areClear(page, "#box-topic-0", "#box-worker-0");
     await configure(page, "topic-0", { partitions: "6" }, press);
     await enter(page, "worker-0", { consumers: "5" }, press);
     await reaches("don't divide evenly among 5 consumers");
     await configure(page, "worker-0", { consumers: "6" }, press);
     await reaches("Crash something");
+    await areClear(page, "#box-worker-0", "#box-destination-0");
     await press(page.locator(".design").getByRole("button", { name: /^Crash / }).first());
     await reaches("Try to break it");
+    await areClear(page, "#box-destination-0");
     assert.deepEqual(await broken(page), ["ordered", "durable", "once"]);
     await areInView(page, "#box-topic-0", name === "touch" ? ".canvas-strip" : "[data-promise=once]");
     await audit(page, "pins");
@@ -76,6 +88,7 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     await areInView(page, ".design-harm", "#box-destination-0", ".canvas-caption");
     await audit(page, "a replay");
     await reaches("Keep every promise");
+    await areClear(page, "#box-worker-0", "#box-destination-0", ".design-harm");
     await press(button(page.locator(".canvas-replay"), "Name the cause"));
     await page.locator(".canvas-guess:focus").waitFor();
     await select(page, "destination-0", press);
@@ -96,12 +109,14 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     await audit(page, "the plot");
     await press(button(others, "Compare the two"));
     await reaches("The choice: zones");
+    await areClear(page, ".rival-prediction");
     await press(button(guide, "Yours is better in money"));
     assert.equal(await guide.getByRole("textbox").count(), 0);
     await press(button(guide, "Yours is worse in order"));
     await reaches("The lab measures no difference in order");
     await guide.locator("figure:first-child .design-harm").waitFor();
     await guide.locator("figure:last-child .design-survived").waitFor();
+    await areClear(page, ".rival-pair");
     await press(button(guide, "Take “3 zones”"));
     assert.ok(await guide.locator(".model-answer").isHidden(), "the model answer waits for the learner's");
     await guide.getByRole("textbox").fill("An outage costs more.");

@@ -16,6 +16,10 @@ use web_playback::cursor::Cursor;
 /// The storage key of the current step's index in [`STORED`].
 const CURRENT_STEP: &str = "guide";
 
+const TOPIC: &str = "[id^=box-topic]";
+const CONSUMERS: &str = "[id^=box-worker]";
+const DESTINATION: &str = "[id^=box-destination]";
+
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Step {
     Topic,
@@ -46,12 +50,16 @@ impl Step {
     fn targets(self) -> Option<(&'static str, &'static str)> {
         match self {
             Step::Topic | Step::Consumer => Some((".canvas-palette", ".design")),
-            Step::Size | Step::Crash | Step::Repair => Some((".design", ".design")),
+            Step::Size => Some((TOPIC, CONSUMERS)),
+            Step::Crash => Some((CONSUMERS, DESTINATION)),
+            // What the crash does. The button that attacks is always on screen.
+            Step::Attack => Some((DESTINATION, DESTINATION)),
+            Step::Repair => Some((".design", ".design")),
             Step::Watch => Some((".design .canvas-pin", ".design .canvas-pin")),
             // On a phone, this step is too tall to stay on screen.
             Step::Defend => Some((".canvas-guide", ".canvas-guide")),
-            // These use the guide itself, or a bar that stays on screen.
-            Step::Estimate | Step::Attack | Step::Adapt => None,
+            // These use the guide itself, or the surprise, which takes the focus.
+            Step::Estimate | Step::Adapt => None,
         }
     }
 
@@ -112,8 +120,12 @@ pub(super) fn Guide(board: Board) -> impl IntoView {
         let first = first.to_owned();
         request_animation_frame(move || reveal_soon(first, last));
     };
-    // An attack's replays scroll for themselves, so the step waits until they have ended.
-    let settled = Memo::new(move |_| board.show.read().is_none().then(|| step.get()));
+    // Replays and a box's settings scroll for themselves, so a new step waits until they are closed.
+    let settled = Memo::new(move |shown: Option<&Option<Step>>| match (board.show.get(), board.is_busy()) {
+        (Some(_), _) => None,
+        (None, true) => shown.copied().flatten(),
+        (None, false) => Some(step.get()),
+    });
     on_change(move || settled.get(), move |step| step.and_then(Step::targets).into_iter().for_each(show));
     let is_over = move || step.get() == Step::Adapt && board.score().is_some_and(|score| score.solved);
     let task = move || match step.get() {
@@ -171,5 +183,5 @@ fn estimate(step: RwSignal<Step>, (peak, speed): (u64, u64)) -> AnyView {
 fn trade_off(board: Board) -> AnyView {
     let statement = Statement::new(board);
     let ending = move || (!statement.reasons().trim().is_empty()).then_some(words::FINISHED);
-    view! { {statement.view()} <p role="status">{move || ending()}</p> }.into_any()
+    view! { {statement.view()} <p class="canvas-ending" role="status">{move || ending()}</p> }.into_any()
 }

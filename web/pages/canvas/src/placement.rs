@@ -1,7 +1,7 @@
 //! Puts a box's settings next to it, and scrolls things out from under the bars that stay on screen.
 
 use leptos::prelude::*;
-use web_sys::HtmlElement;
+use web_sys::{DomRect, Element, HtmlElement};
 
 use web_platform::dom::{bounds_of, set_style_px, window_height};
 
@@ -11,11 +11,14 @@ const GAP_PX: f64 = 14.0;
 fn visible_range() -> (f64, f64) {
     let header = bounds_of(".header").filter(|header| header.top() >= 0.0).map_or(0.0, |header| header.bottom());
     let prompt = bounds_of(".canvas-prompt.is-active").map_or(0.0, |prompt| prompt.height());
+    let height = |selector| bounds_of(selector).map(|bar| bar.height());
     let has_strip = bounds_of(".canvas-strip").is_some_and(|strip| strip.width() > 0.0);
-    let bar = bounds_of(".is-watching .canvas-footer").or(bounds_of(".canvas-next").filter(|_| has_strip));
-    // A guide that is stuck to the top of a narrow window.
-    let guide = bounds_of(".canvas-guide").filter(|guide| guide.top().abs() < 1.0).map_or(0.0, |guide| guide.height());
-    (header + prompt.max(guide), window_height() - bar.map_or(0.0, |bar| bar.height()))
+    let dock = [".canvas-next", ".canvas:not(.is-busy) .has-outage .canvas-caption"].into_iter().filter_map(height);
+    let bars = height(".is-watching .canvas-footer").unwrap_or_else(|| if has_strip { dock.sum() } else { 0.0 });
+    // A guide that is stuck to the top of a narrow window. One with a comparison in it never is.
+    let guide = bounds_of(".canvas-guide:not(:has(.canvas-rival))");
+    let guide = guide.filter(|guide| guide.top().abs() < 1.0).map_or(0.0, |guide| guide.height());
+    (header + prompt.max(guide), window_height() - bars)
 }
 
 /// Scrolls to a drawing that starts low in the window.
@@ -53,7 +56,17 @@ pub(super) fn place(panel: &HtmlElement, anchor: &str) -> Option<()> {
 
 /// Scrolls as little as it takes to show both elements. If they don't fit, the upper one wins.
 pub(super) fn reveal(one: &str, other: &str) {
-    let Some((one, other)) = bounds_of(one).zip(bounds_of(other)) else { return };
+    if let Some((one, other)) = bounds_of(one).zip(bounds_of(other)) {
+        reveal_bounds(&one, &other);
+    }
+}
+
+pub(super) fn reveal_element(element: &Element) {
+    let bounds = element.get_bounding_client_rect();
+    reveal_bounds(&bounds, &bounds);
+}
+
+fn reveal_bounds(one: &DomRect, other: &DomRect) {
     let (top, bottom) = visible_range();
     let hidden_below = (one.bottom().max(other.bottom()) - bottom).max(0.0);
     window().scroll_by_with_x_and_y(0.0, hidden_below.min(one.top().min(other.top()) - top));

@@ -7,24 +7,15 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{CLAIMS, Statement, duel, words};
+use crate::placement::reveal_element;
+use web_platform::dom::find;
 use web_platform::focus::focus_without_scrolling;
-use web_platform::signals::on_change;
 use web_widgets::controls::guarded_button;
 
 impl Statement {
     pub(crate) fn view(self) -> AnyView {
         let (group, has_predicted) = (NodeRef::<Div>::new(), Memo::new(move |_| self.has_predicted()));
-        // The button that was pressed goes, and on a phone the runs are above it.
         let has_pressed = StoredValue::new(false);
-        on_change(
-            move || has_predicted.get(),
-            move |_| {
-                if let Some(group) = group.get_untracked().filter(|_| std::mem::take(&mut *has_pressed.write_value())) {
-                    focus_without_scrolling(&group);
-                    group.scroll_into_view();
-                }
-            },
-        );
         let status = move || match (self.is_ready(), self.rival()) {
             _ if self.awaits_pick() => words::PICK.to_owned(),
             (false, _) => words::SEARCHING.to_owned(),
@@ -44,6 +35,7 @@ impl Statement {
             }
         };
         let body = move |(rival, has_predicted): (Arc<Rival>, bool)| {
+            request_animation_frame(move || _ = reveal_body(group, has_pressed));
             let beside = if has_predicted { self.outcome(&rival) } else { self.prediction() };
             view! { <div class="rival-body">{duel::runs(&rival, has_predicted)} {beside}</div> }
         };
@@ -101,6 +93,16 @@ impl Statement {
         }
         .into_any()
     }
+}
+
+/// Shows what a press has brought up, which on a phone is mostly off screen. The pressed button may be gone.
+fn reveal_body(group: NodeRef<Div>, has_pressed: StoredValue<bool>) -> Option<()> {
+    let group = group.try_get_untracked()??;
+    let body = group.query_selector(".rival-body").ok()??;
+    if has_pressed.try_update_value(std::mem::take)? && find(":focus").is_none() {
+        focus_without_scrolling(&group);
+    }
+    group.matches(":focus-within").ok()?.then(|| reveal_element(&body))
 }
 
 /// The figures for what was predicted, or else for what is most telling.
