@@ -52,7 +52,8 @@ const BENCHMARKS = {
   },
   async presses(address) {
     const open = (route, options) => openPage(browser, address + route, options);
-    const times = (await timePresses(open, ["03", "04", "07"])).map(([ms]) => ms);
+    // Older builds have no toys.
+    const times = (await timePresses(open, ["03", "04", "07"], { hasToys: false })).map(([ms]) => ms);
     return { median: share(times, 0.5), p95: share(times, 0.95) };
   },
   "edits of the payments design": (address) => edits(address, SIX_BROKERS),

@@ -17,12 +17,13 @@ const pressLatency = (control) => control.evaluate(async (element) => {
 });
 
 /** Presses a control in each opener, and starts an experiment in each step. Returns [ms, place], the quickest first. */
-export async function timePresses(open, scenes) {
+export async function timePresses(open, scenes, { hasToys = true } = {}) {
   const presses = [];
   for (const scene of scenes) {
     const page = await open(`#/${scene}`, { inside: false, reducedMotion: true, clock: "fast" });
-    presses.push([await pressLatency(page.locator(".toy-demo")), scene]);
-    for (const route of (await stepRoutes(page)).filter((route) => !PRACTICE.test(route))) {
+    const routes = await stepRoutes(page);
+    if (hasToys) presses.push([await pressLatency(page.locator(".toy-demo")), scene]);
+    for (const route of routes.filter((route) => !PRACTICE.test(route))) {
       await goToStep(page, route);
       await readOn(page);
       await isStill(page);
