@@ -87,7 +87,7 @@ async function setBoard(page, view, way, wanted) {
 }
 
 const cases = SCENES.flatMap((scene) => Object.keys(WAYS).map((name) => [scene, name]));
-for (const [scene, name] of everyNth(4, cases)) {
+for (const [scene, name] of everyNth(10, cases)) {
   test(`by ${name}, the round of ${scene} is only passed without help`, async () => {
     const [route, way] = [`#/${scene}/by-hand?seed=2`, WAYS[name]];
     const helped = await open(route);

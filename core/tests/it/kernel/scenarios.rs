@@ -21,7 +21,7 @@ pub(super) const GENERATORS: [fn(u64) -> Scenario; 9] = [
 /// Sample scripts of this many commands, and then some scenarios from each of the other generators.
 pub(super) fn scenarios(samples: u64, commands: usize) -> impl Iterator<Item = Scenario> {
     let others = (0..crate::quick_or(1, crate::sample_size(5, 40))).flat_map(|seed| GENERATORS.map(|make| make(seed)));
-    let samples = 0..crate::quick_or(samples / 10, samples);
+    let samples = 0..crate::quick_or(samples / 10, crate::sample_size(samples / 2, samples));
     samples.map(move |seed| Scenario::from(&sample::script(seed, commands))).chain(others)
 }
 

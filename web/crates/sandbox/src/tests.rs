@@ -99,9 +99,9 @@ fn every_starting_point_has_records_flowing() {
 }
 
 #[test]
-fn two_thousand_random_menu_actions_keep_the_invariants_and_match_their_script() {
-    let mut verbs = BTreeSet::new();
-    for seed in 0..50 {
+fn random_menu_actions_keep_the_invariants_and_match_their_script() {
+    let (mut verbs, sessions) = (BTreeSet::new(), if std::env::var_os("LAB_FULL").is_some() { 50 } else { 20 });
+    for seed in 0..sessions {
         let mut draws = 0..;
         let mut below = |bound: usize| draw(seed, 0, Purpose::Script, draws.next().unwrap(), bound as u64) as usize;
         let (mut session, mut actions) = (small_start(below(STARTS.len())), 0);

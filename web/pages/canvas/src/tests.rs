@@ -78,7 +78,7 @@ fn every_briefs_start_and_solutions_are_legible_while_they_run() {
 #[test]
 fn the_largest_designs_are_legible_however_they_are_connected() {
     use NodeKind::{Consumer, Join, Processor, Relay, Source, Topic};
-    let mut seed = 1_u32;
+    let (mut seed, rounds) = (1_u32, if std::env::var_os("LAB_FULL").is_some() { 8 } else { 3 });
     for slug in ["bad-records", "outbox", "order-matching"] {
         let mut system = System::new(brief(slug).start_topology(), brief(slug).context(true));
         for kind in [Topic, Processor, Consumer, Relay, Topic, Source, Join].repeat(5) {
@@ -89,7 +89,7 @@ fn the_largest_designs_are_legible_however_they_are_connected() {
             seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
             nodes[(seed >> 16) as usize % nodes.len()].id
         };
-        for _ in 0..8 {
+        for _ in 0..rounds {
             let mut topology = system.topology.clone();
             (0..160).for_each(|_| _ = topology.apply(&Edit::Connect(pick(), pick()), &system.context));
             system = system.with_topology(topology);
