@@ -22,11 +22,20 @@ async function translate(page) {
   return page;
 }
 
+/** A lesson announces each paragraph and clears it seconds later, so two pages may not show it at the same moment. */
+const recordAnnouncements = (page) => page.evaluate(() => {
+  window.lastAnnouncement = "";
+  new MutationObserver(() => {
+    window.lastAnnouncement = document.querySelector(".paragraph-announced")?.textContent || window.lastAnnouncement;
+  }).observe(document.body, { characterData: true, childList: true, subtree: true });
+});
+
 /** What the page says, to eyes and to ears. */
 const textOf = async (page) => {
   await page.locator(".transport-play", { hasText: "Pause" }).waitFor({ state: "detached" });
+  await page.waitForFunction(() => !document.querySelector(".paragraph-announced")?.textContent);
   await layoutSettled(page);
-  return page.locator("main").evaluate((main) => main.textContent);
+  return page.locator("main").evaluate((main) => `${window.lastAnnouncement}\n${main.textContent}`);
 };
 
 async function assertTranslatedAndCurrent(page) {
@@ -42,6 +51,7 @@ async function assertTranslatedAndCurrent(page) {
 function testSteps(name, openPage, ...steps) {
   test(`${name} says the same when it is translated`, async () => {
     const pages = await Promise.all([openPage().then(translate), openPage()]);
+    await Promise.all(pages.map(recordAnnouncements));
     for (const step of steps) {
       await Promise.all(pages.map(step));
       const texts = () => Promise.all(pages.map(textOf));
@@ -67,7 +77,16 @@ test("the front page's numbers and labels keep moving", async () => {
   await closeClean(page);
 });
 
-testSteps("a lesson", () => open("#/04/shrink"), (page) => readOn(page), (page) => page.locator(".continue").click());
+const hasAnnounced = (page, start) =>
+  page.waitForFunction((start) => window.lastAnnouncement.startsWith(start), start);
+
+testSteps("a lesson", () => open("#/04/shrink"), async (page) => {
+  await readOn(page);
+  await hasAnnounced(page, "It jumps to 6.");
+}, async (page) => {
+  await page.locator(".continue").click();
+  await hasAnnounced(page, "The link is fixed.");
+});
 
 testSteps("an exercise", () => open("#/03/build"), async (page) => {
   await editor(page).fill(solutionOf("03").replace("0x7fffffff", "0xff"));
