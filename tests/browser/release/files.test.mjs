@@ -57,7 +57,7 @@ describe("the files", () => {
     const places = [ROOT, TARGET, process.env.CARGO_HOME ?? join(homedir(), ".cargo"), join(homedir(), ".rustup")];
     for (const entry of readdirSync(SITE, { withFileTypes: true, recursive: true })) {
       if (!entry.isFile() || /\.(br|gz)$/.test(entry.name)) continue;
-      const bytes = readFileSync(join(entry.parentPath ?? entry.path, entry.name));
+      const bytes = readFileSync(join(entry.parentPath, entry.name));
       for (const place of places) assert.ok(!bytes.includes(place), `${entry.name} has ${place} in it`);
     }
   });

@@ -8,7 +8,7 @@ import { OPTIONAL_LESSONS, SITE } from "../harness.mjs";
 export function builtPages() {
   return readdirSync(SITE, { withFileTypes: true, recursive: true })
     .filter((entry) => entry.name === "index.html")
-    .map((entry) => entry.parentPath ?? entry.path)
+    .map((entry) => entry.parentPath)
     // The example course page is not the app's.
     .filter((folder) => readFileSync(join(folder, "index.html"), "utf8").includes("kafka-lab-page"))
     .map((folder) => relative(SITE, folder).split(sep).join("/"))
