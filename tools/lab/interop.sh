@@ -40,7 +40,7 @@
 #
 # These connect real clients to `kafka-lab serve`:
 #   clients      the Java client, confluent-kafka and kcat produce, consume and survive a leader's crash
-#   faults       the examples of docs/faults.md, on the fixtures for pytest and JUnit 5. Needs Python 3 and pip
+#   faults       the examples of docs/faults.md, on the fixtures for pytest and JUnit. Needs Python 3 and pip
 #   transcripts  Kafka's tools run the transcripts' commands
 #   franz-go     runs that client's own group and transaction tests. Needs Go; KGO_TEST_RECORDS sets their size
 #   streams      Kafka Streams counts words exactly once while the brokers crash
@@ -50,7 +50,7 @@
 # --write saves Kafka's outcomes in tests/interop/recorded, where the Rust tests compare the lab with them, and updates
 # the conformance page's results. Recordings of other stories and seeds are kept.
 #
-# Needs JDK 17 or newer and Maven, which downloads Kafka's jars (54 MB, once). Exits with 3 if either is missing.
+# Needs JDK 25 and Maven 3.10 or newer, and downloads Kafka's jars (54 MB, once). Exits with 3 if either is missing.
 # Servers listen only on 127.0.0.1. After a failure, the working folder is kept and its path is printed.
 source tools/lib/common.sh
 source tools/lib/tools.sh
@@ -62,6 +62,8 @@ source tools/lib/transcripts.sh
 asked_for_help "$@" && { usage; exit; }
 # Most of the time is spent starting things, where Java's optimising compiler only costs.
 export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
+# Kafka's jars use both, and Java's warnings about them would end up in the tools' output.
+JDK_JAVA_OPTIONS+=' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
 more=() heap=512m patience_s=300 mode=check served="" program=$target/debug/kafka-lab
 case "$*" in
   segments) verb=Segments ;;

@@ -1,4 +1,4 @@
-# './lab interop faults': the examples of docs/faults.md, on the fixtures for pytest and JUnit 5.
+# './lab interop faults': the examples of docs/faults.md, on the fixtures for pytest and JUnit.
 # shellcheck disable=SC2154 # interop.sh sets the variables.
 
 pytest_version=9.2.0

@@ -55,7 +55,7 @@ pub(super) const IN_THE_ZIP: &str = "The diagram, the decision record and a proj
 pub(super) const STEPS: [(&str, &str); 3] = [
     ("Start the lab's cluster, or use a Kafka of your own:", "kafka-lab serve"),
     ("Unzip it. If your cluster isn't at localhost:9092, change the address in", "client.properties"),
-    ("With Java 17 and Maven, create the topics, send samples and see what arrives:", "mvn -q"),
+    ("With Java 25 and Maven, create the topics, send samples and see what arrives:", "mvn -q"),
 ];
 pub(super) const IN_THE_PROJECT: &str = "The project's files";
 pub(super) const NOT_SAVED: &str = "The zip couldn't be made. Check your connection, and try again.";

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A JUnit 5 extension that gives each test its own {@code kafka-lab serve}. Copy this file next to your tests, and add
+ * A JUnit extension that gives each test its own {@code kafka-lab serve}. Copy this file next to your tests, and add
  * your package. It needs Java 17. The program is taken from KAFKA_LAB, or else from your PATH.
  */
 public final class KafkaLab implements BeforeEachCallback, AfterEachCallback {

@@ -4,16 +4,17 @@
   <artifactId>orders</artifactId>
   <version>1</version>
   <dependencies>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <version>4.3.1</version>
-    </dependency>
+    <!-- First, so that Maven takes this version of SLF4J's API instead of Kafka's. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <!-- Use slf4j-simple instead to see the client's log. -->
       <artifactId>slf4j-nop</artifactId>
-      <version>1.7.36</version>
+      <version>2.0.20</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>4.3.1</version>
     </dependency>
   </dependencies>
 </project>

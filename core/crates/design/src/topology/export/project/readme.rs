@@ -8,7 +8,7 @@ use crate::topology::{NodeId, NodeKind, System};
 use crate::words::count;
 
 const RUNNING: &str = "\
-You need Java 17 or later, Maven, and a cluster: `kafka-lab serve`, or Kafka 4.2 or later. Its address is in
+You need Java 25, Maven 3.10, and a cluster: `kafka-lab serve`, or Kafka 4.2 or later. Its address is in
 `client.properties`, and nowhere else.
 
 ```sh
