@@ -24,6 +24,12 @@ const POLLS_MAX: usize = 5_000;
 pub(super) trait Api: Request<Response: Debug> + Debug {}
 impl<R: Request<Response: Debug> + Debug> Api for R {}
 
+/// The library also has versions that the lab doesn't serve, and some that Kafka 4.3.1 lacks.
+fn newest_served<R: Api>() -> i16 {
+    let served = kafka_lab_server::codec::served_apis().into_iter().find(|(key, _)| *key as i16 == R::KEY);
+    served.map_or(R::VERSIONS.max, |(_, versions)| *versions.end())
+}
+
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Exchange {
     pub api: String,
@@ -113,7 +119,7 @@ impl<'a> Session<'a> {
 
     /// Sends a request in one of these versions that can express it, and half of the time in the newest.
     pub(super) fn start<R: Api>(&mut self, client: &str, request: &R, range: RangeInclusive<i16>) -> Outcome<Ticket> {
-        let versions = (R::VERSIONS.min..=R::VERSIONS.max).filter(|version| range.contains(version));
+        let versions = (R::VERSIONS.min..=newest_served::<R>()).filter(|version| range.contains(version));
         let mut frames: Vec<_> = versions.filter_map(|it| Some((it, encode(client, request, it)?))).collect();
         let newest = frames.len().checked_sub(1).ok_or_else(|| format!("no version has {request:?}"))?;
         let (version, frame) = frames.swap_remove(self.pick(&[newest, self.below(newest + 1)]));
@@ -184,9 +190,10 @@ impl<'a> Session<'a> {
 
     /// Asks something without recording it.
     pub(super) fn probe<R: Api>(&mut self, request: &R) -> Outcome<R::Response> {
-        self.target.send("probe", &encode("probe", request, R::VERSIONS.max).ok_or("an invalid probe")?)?;
+        let version = newest_served::<R>();
+        self.target.send("probe", &encode("probe", request, version).ok_or("an invalid probe")?)?;
         match self.target.receive("probe", PATIENCE_MS)? {
-            Reply::Frame(frame) => decode(frame, R::VERSIONS.max),
+            Reply::Frame(frame) => decode(frame, version),
             _ => Err(format!("no response to {request:?}").into()),
         }
     }

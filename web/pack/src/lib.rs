@@ -70,5 +70,5 @@ pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
 
 /// Postcard has no field names, so its decoder adds little code to the app.
 fn encode(value: &impl Serialize) -> Result<Vec<u8>, String> {
-    postcard::to_allocvec(value).map_err(|error| error.to_string())
+    postcard::to_vec(value).map_err(|error| error.to_string())
 }

@@ -93,7 +93,7 @@ fn direct(lab: Lab, figure: &Figure) {
     lab.set_pacing(Pacing::of_pictures(figure.pictures.iter()));
     lab.playback.set_picture(Some(picture.clone()));
     Effect::new(move |_| {
-        let own = Some(picture.clone()).filter(|_| lab.root() == Timeline::TRUNK);
+        let own = (lab.root() == Timeline::TRUNK).then(|| picture.clone());
         lab.playback.keep_to(own.as_ref().map(|_| terms).unwrap_or_default());
         lab.playback.set_picture(match lab.report() {
             Some(report) => own.map(|picture| picture.of_experiment(report, lab.run().len())),

@@ -59,7 +59,7 @@ fn say(said: &Said) {
 fn answer(replies: &[impl Serialize]) {
     for reply in replies {
         // Postcard writes everything but maps of unknown length.
-        if let Ok(bytes) = postcard::to_allocvec(reply) {
+        if let Ok(bytes) = postcard::to_vec(reply) {
             say(&Said::Reply(bytes));
         }
     }

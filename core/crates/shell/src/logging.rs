@@ -147,7 +147,7 @@ fn of_consumer_group(
         prefixed(format!("Member {} joins the consumer group using the {protocol} protocol.", member.member_id))
     });
     let target = prefixed(format!("Computed a new target assignment for epoch {target_epoch}"));
-    let target = Some(target).filter(|_| !description.members.is_empty());
+    let target = (!description.members.is_empty()).then_some(target);
     joins.chain([bumped.clone()]).chain(target).filter(|message| !is_logged(message)).collect()
 }
 

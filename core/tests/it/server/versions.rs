@@ -15,8 +15,7 @@ impl Sweep {
         let error = regex_lite::Regex::new("error_code: [^0]").expect("a pattern");
         // Like Kafka, the lab advertises versions 0 to 2 of Produce without serving them.
         let served = self.untested.remove(&R::KEY).expect("it is advertised").filter(|it| R::KEY > 0 || *it > 2);
-        // The library can't write version 2 of ShareFetch, which has a test of its own.
-        for version in served.filter(|it| (R::KEY, *it) != (ShareFetchRequest::KEY, 2)) {
+        for version in served {
             let response = format!("{:?}", self.client.call(&request(R::default(), version), version));
             let is_right = response.contains(expected) && error.is_match(&response) == error.is_match(expected);
             assert!(is_right, "API {}, version {version}: {response:.2000}", R::KEY);

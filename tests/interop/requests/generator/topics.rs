@@ -107,8 +107,9 @@ impl Generator<'_> {
             true => message!(MetadataRequestTopic { topic_id: self.topic_id(name), name: None }),
             false => message!(MetadataRequestTopic { name: Some(text(name)) }),
         });
+        let topics = topics.collect();
         let request = message!(MetadataRequest {
-            topics: Some(topics.collect()).filter(|_| by_id || self.chance(85)),
+            topics: (by_id || self.chance(85)).then_some(topics),
             allow_auto_topic_creation,
             include_topic_authorized_operations: self.chance(30),
             include_cluster_authorized_operations: !by_id && self.chance(10),

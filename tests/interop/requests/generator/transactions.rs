@@ -153,7 +153,7 @@ impl Generator<'_> {
         use txn_offset_commit_request::*;
         let index = self.below(2);
         let (transactional_id, producer_id, producer_epoch) = self.identity(index)?;
-        let (group_id, member_id, group_instance_id, generation_id) = self.committer();
+        let (group_id, member_id, group_instance_id, generation_id_or_member_epoch) = self.committer();
         let is_listed = self.is_listed(&group_id)?;
         let partition = |partition_index| {
             let (committed_offset, committed_leader_epoch, committed_metadata) = self.committed(is_listed);
@@ -174,7 +174,7 @@ impl Generator<'_> {
             group_id,
             member_id,
             group_instance_id,
-            generation_id,
+            generation_id_or_member_epoch,
             topics,
         });
         self.call_in(versions(index, 5), &request).map(drop)

@@ -44,7 +44,7 @@ impl LazyWorker {
         if !self.is_started() {
             self.client.set_value(Client::begin(hear.clone(), self.files).map_err(|problem| hear(Err(problem))).ok());
         }
-        if let (Some(client), Ok(request)) = (&*self.client.read_value(), postcard::to_allocvec(request)) {
+        if let (Some(client), Ok(request)) = (&*self.client.read_value(), postcard::to_vec(request)) {
             client.ask(&Asked { trade, request, files: files.clone() });
         }
     }

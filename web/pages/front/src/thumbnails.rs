@@ -54,7 +54,7 @@ pub(crate) fn thumbnail(route: &Route) -> Option<AnyView> {
 /// A scene has no summary to draw.
 pub fn pack() -> Result<Vec<u8>, String> {
     let pictures = pages().map(|page| draw(&page, Content::default()).ok_or(format!("{page} has no thumbnail")));
-    postcard::to_allocvec(&pictures.collect::<Result<Vec<_>, _>>()?).map_err(|error| error.to_string())
+    postcard::to_vec(&pictures.collect::<Result<Vec<_>, _>>()?).map_err(|error| error.to_string())
 }
 
 /// `None` while its content is loading.

@@ -87,7 +87,7 @@ mod tests {
     #[test]
     fn a_files_tape_is_what_the_worker_sent() {
         let sent = TapeId::File("00000000000000000000.log".to_owned());
-        let bytes = postcard::to_allocvec(&sent).expect("a name is small");
+        let bytes = postcard::to_vec(&sent).expect("a name is small");
         assert_eq!(postcard::from_bytes::<TapeId>(&bytes), Ok(sent));
     }
 }

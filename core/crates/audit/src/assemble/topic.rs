@@ -45,7 +45,7 @@ pub(super) fn add(
             subject.set_origin(origin);
         }
     }
-    let stated = Some(subject.topic.design.topic.replication_factor).filter(|_| heading.is_some());
+    let stated = heading.is_some().then_some(subject.topic.design.topic.replication_factor);
     add_replicas(&mut subject.topic, of, highest_read, &mut open, notes);
     if let Some(thinnest) = of.partitions.values().min_by_key(|partition| partition.replicas.len())
         && stated != Some(subject.topic.design.topic.replication_factor)

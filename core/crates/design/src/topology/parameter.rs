@@ -368,7 +368,7 @@ impl Topology {
     pub(super) fn controller_zones(&self, context: &Context) -> [Option<&str>; 3] {
         let zones = self.cluster.zones();
         let has_third_site = zones.len() == 2 && self.parameter(NodeId::Cluster, Parameter::Controllers, context) == 1;
-        [0, 1, 2].map(|index| Some(zones[index % zones.len()]).filter(|_| !has_third_site || index < 2))
+        [0, 1, 2].map(|index| (!has_third_site || index < 2).then(|| zones[index % zones.len()]))
     }
 
     /// Whether all of a source's producers use librdkafka.

@@ -10,7 +10,8 @@ use rhai::{EvalAltResult, ParseError, ParseErrorType, Position};
 const MESSAGE_CHARS_MAX: usize = 300;
 
 pub(super) fn syntax(error: &ParseError, source: &str) -> CodeError {
-    let (line, column) = position(error.position()).unwrap_or((1, 1));
+    let reported = position(error.position()).unwrap_or((1, 1));
+    let (line, column) = next_token(source, reported).unwrap_or(reported);
     let text = source.lines().nth(line - 1).unwrap_or_default();
     let (before, rest) = text.split_at(text.char_indices().nth(column - 1).map_or(text.len(), |(at, _)| at));
     let word = rest.split(|letter: char| !letter.is_alphanumeric() && letter != '_').next().unwrap_or_default();
@@ -41,6 +42,19 @@ pub(super) fn syntax(error: &ParseError, source: &str) -> CodeError {
     // The end of the input can be on a line that an editor doesn't show.
     let line = line.min(source.trim_end().lines().count().max(1));
     CodeError { kind: ErrorKind::Syntax, message: sentence(&message), position: Some((line, column)) }
+}
+
+/// Rhai reports something missing at the end of the previous token, but our advice is about what stands in its place.
+fn next_token(source: &str, (line, column): (usize, usize)) -> Option<(usize, usize)> {
+    let line_start: usize = source.split_inclusive('\n').take(line - 1).map(str::len).sum();
+    let (offset, _) = source[line_start..].char_indices().nth(column - 1)?;
+    let mut rest = source[line_start + offset..].trim_start();
+    while rest.starts_with("//") || rest.starts_with("/*") {
+        let comment_end = if rest.starts_with("//") { "\n" } else { "*/" };
+        rest = rest[2..].split_once(comment_end)?.1.trim_start();
+    }
+    let lines: Vec<_> = source[..source.len() - rest.len()].split('\n').collect();
+    (!rest.is_empty()).then_some((lines.len(), lines.last()?.chars().count() + 1))
 }
 
 pub(super) fn global_variable(name: &str, source: &str) -> CodeError {

@@ -90,7 +90,6 @@ fn engine(meter: &Arc<Meter>, constants: Arc<OnceLock<Scope<'static>>>) -> Engin
     library::register(&mut engine, meter);
     limits::apply(&mut engine, meter);
     let meter = Arc::clone(meter);
-    #[expect(deprecated, reason = "Rhai uses the attribute to mark this API as unstable")]
     engine.on_var(move |name, _, mut context| {
         let replacement = resolve(name, context.scope_mut(), constants.get());
         if let Some(value) = replacement.as_ref().or(context.scope().get(name)) {

@@ -131,6 +131,7 @@ impl Board {
     /// The range of each number in an answer: an offset; a replica's place; a reply's or a verdict's number; 1 for each
     /// record that is removed; or each partition's member.
     #[must_use]
+    #[expect(clippy::single_range_in_vec_init, reason = "an answer with one number has one range")]
     pub fn fields(&self) -> Vec<RangeInclusive<i64>> {
         let one_of = |count: usize| Board::NOBODY..=count as i64 - 1;
         match self.question() {

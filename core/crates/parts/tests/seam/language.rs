@@ -33,6 +33,18 @@ fn ordinary_code_works() {
 }
 
 #[test]
+fn a_missing_token_is_reported_at_what_stands_in_its_place() {
+    for (body, expected) in [
+        ("let x = 1  x", "line 2, column 12: A `;` is missing before this."),
+        ("let x = 1 /* é */ x", "line 2, column 19: A `;` is missing before this."),
+        ("let x = 1 // one\r\n\r\n  x", "line 4, column 3: A `;` is missing before this."),
+        ("if hash > 0\n  and hash < 9 { 0 }", "line 3, column 3: Write `&&` for and, `||` for or, and `!` for not."),
+    ] {
+        assert_eq!(evaluate(body).map_err(|error| error.to_string()), Err(expected.to_owned()), "{body}");
+    }
+}
+
+#[test]
 fn mistakes_are_explained_at_their_line() {
     let cases = [
         ("let mut x = 1;", "Leave out `mut`"),

@@ -1,8 +1,8 @@
 //! Decodes a message without believing its lengths.
 //!
-//! `kafka-protocol` allocates an array from its claimed length, so 20 bytes could ask for 200 GB. It reads through a
-//! buffer of ours, though. That buffer can't tell which numbers are arrays' lengths, so it caps all candidates at a
-//! length that can't be read to the end. An impossible array then fails after a small allocation.
+//! `kafka-protocol` allocates up to one array element for each byte left, so 100 MB could ask for 10 GB. It reads
+//! through a buffer of ours, though. That buffer can't tell which numbers are arrays' lengths, so it caps all
+//! candidates at a length that can't be read to the end. An impossible array then fails after a small allocation.
 
 use super::CodecError;
 use bytes::{Buf, Bytes, TryGetError};

@@ -131,7 +131,7 @@ fn admin_call<R: AdminApi, W>(
 
 macro_rules! apis {
     ($($key:ident => $convert:path,)+) => {
-        /// The APIs that are served, with the versions that both the engine and the library know.
+        /// The APIs that are served, with the versions that both the engine and this codec know.
         #[must_use]
         pub fn served_apis() -> Vec<(ApiKey, RangeInclusive<i16>)> {
             vec![$((ApiKey::$key, versions(ApiKey::$key, $convert))),+]
@@ -206,7 +206,15 @@ apis! {
 }
 
 fn versions<R: Message, W>(key: ApiKey, _: fn(R, i16) -> Converted<W>) -> RangeInclusive<i16> {
-    let max = if key == ApiKey::ShareFetch { 2 } else { R::VERSIONS.max };
+    // Later versions of these add topic ids, lock renewal, lag and other fields that aren't converted.
+    let max = match key {
+        ApiKey::ListOffsets => 10,
+        ApiKey::OffsetCommit | ApiKey::OffsetFetch => 9,
+        ApiKey::DescribeLogDirs => 4,
+        ApiKey::ShareAcknowledge => 1,
+        ApiKey::DescribeShareGroupOffsets => 0,
+        _ => R::VERSIONS.max,
+    };
     R::VERSIONS.min.max(*key.versions().start())..=max.min(*key.versions().end())
 }
 
@@ -222,9 +230,6 @@ pub fn decode(frame: Bytes) -> Result<DecodedRequest, CodecError> {
     // Every version of the header starts like version 1.
     let (header, _) = bounded::decode::<wire::RequestHeader>(&mut frame.clone(), 1)?;
     let (api_key, version) = (header.request_api_key, header.request_api_version);
-    if (api_key, version) == (ApiKey::ShareFetch as i16, 2) {
-        return share::decode_fetch_v2(&frame);
-    }
     match decode_served(frame.clone(), api_key, version) {
         Some(decoded) => decoded,
         // The engine refuses the version. Every client can read that refusal in version 0 (KIP-511).

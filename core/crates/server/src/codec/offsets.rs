@@ -44,8 +44,8 @@ pub(super) fn commit_in_transaction(
         (it.partition_index, committed(it.committed_offset, it.committed_leader_epoch, it.committed_metadata))
     })?;
     let offsets = keep_last(offsets);
-    let names = keys(&offsets);
-    let member = member(request.group_id, request.member_id, request.group_instance_id, request.generation_id);
+    let (names, generation) = (keys(&offsets), request.generation_id_or_member_epoch);
+    let member = member(request.group_id, request.member_id, request.group_instance_id, generation);
     let request = api::TxnOffsetCommitRequest {
         transactional_id: string(request.transactional_id),
         producer: producer(request.producer_id, request.producer_epoch),

@@ -4,14 +4,12 @@
 
 use super::fields::{code, id_of, reason, string, text};
 use super::lists::{flatten, flatten_indexes, map, nest, nest_indexes};
-use super::{CodecError, Converted, DecodedRequest, admin_call, arena, bounded, decode_with};
-use bytes::Bytes;
+use super::{CodecError, Converted, admin_call, arena};
 use kafka_lab_model::ids::Offset;
 use kafka_lab_sim::client::admin as api;
 use kafka_lab_sim::client::{Batch, TopicPartition, TopicRef};
 use kafka_lab_sim::features::AcquireMode;
 use kafka_protocol::messages as wire;
-use kafka_protocol::protocol::HeaderVersion;
 
 /// Both requests have these fields, but with types of their own.
 macro_rules! session {
@@ -70,34 +68,13 @@ pub(super) fn heartbeat(
     })
 }
 
-/// The library only has version 1. Version 2 adds two bytes to its request, and nothing to its response (KIP-1206).
-pub(super) fn decode_fetch_v2(frame: &Bytes) -> Result<DecodedRequest, CodecError> {
-    let malformed = || CodecError::Malformed("its bytes don't match its API and version");
-    let mut rest = frame.clone();
-    bounded::decode::<wire::RequestHeader>(&mut rest, wire::ShareFetchRequest::header_version(1))?;
-    // The group's id and the member's, then six 32-bit numbers.
-    let fields = skip_string(&rest).and_then(skip_string).and_then(|it| it.get(24..)).ok_or_else(malformed)?;
-    let convert: fn(_, _) -> _ = match fields {
-        [0, _is_renewal, ..] => fetch,
-        [1, _is_renewal, ..] => |request, _| fetch_in(AcquireMode::RecordLimit, request),
-        _ => return Err(malformed()),
-    };
-    decode_with([&frame[..frame.len() - fields.len()], &fields[2..]].concat().into(), 1, convert)
-}
-
-/// What follows a compact string, which starts with its length plus one as a varint.
-fn skip_string(bytes: &[u8]) -> Option<&[u8]> {
-    let (varint, rest) = bytes.split_at(bytes.iter().take(3).position(|byte| byte & 0x80 == 0)? + 1);
-    let length = varint.iter().rev().fold(0, |length, byte| length << 7 | usize::from(byte & 0x7f));
-    rest.get(length.saturating_sub(1)..)
-}
-
 pub(super) fn fetch(request: wire::ShareFetchRequest, _: i16) -> Converted<wire::ShareFetchResponse> {
-    fetch_in(AcquireMode::BatchOptimized, request)
-}
-
-fn fetch_in(acquire_mode: AcquireMode, request: wire::ShareFetchRequest) -> Converted<wire::ShareFetchResponse> {
     use wire::share_fetch_response::{AcquiredRecords, LeaderIdAndEpoch, PartitionData, ShareFetchableTopicResponse};
+    let acquire_mode = match request.share_acquire_mode {
+        0 => AcquireMode::BatchOptimized,
+        1 => AcquireMode::RecordLimit,
+        _ => return Err(CodecError::Malformed("its acquire mode is unknown")),
+    };
     let forgotten = map(request.forgotten_topics_data, |it| (TopicRef::Id(it.topic_id.into_bytes()), it.partitions));
     let request = api::ShareFetchRequest {
         session: session!(request),

@@ -19,7 +19,7 @@ impl Source<'_> {
             self.activity.log_changes.caption(self.now).filter(|(at, _)| !self.activity.has_changed_since(*at));
         let danger = danger(self.world, self.census);
         let news = match routine {
-            Some((_, text)) => self.problem(state).or(Some(text).filter(|_| danger.is_none())),
+            Some((_, text)) => self.problem(state).or(danger.is_none().then_some(text)),
             None => latest.or_else(|| self.problem(state)),
         };
         let sentences: Vec<_> = news.into_iter().chain(danger).collect();

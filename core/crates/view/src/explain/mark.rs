@@ -77,7 +77,7 @@ fn late_at(world: &World, leader: BrokerView<'_>, leading: &Leading, broker: Bro
     let late_from =
         known.caught_up_ms.unwrap_or(0).saturating_sub(leader.node.clock_ahead_ms).saturating_add(lag_max_ms + 1);
     if world.schedule == Schedule::ByHand {
-        return Some(Remedy::Do(Command::CheckIsr { broker: leader.id })).filter(|_| late_from <= world.tick.0);
+        return (late_from <= world.tick.0).then_some(Remedy::Do(Command::CheckIsr { broker: leader.id }));
     }
     let (first, every_ms) = (leader.node.duties.next_isr_check, (lag_max_ms / 2).max(1));
     let checks_missed = late_from.saturating_sub(first.0).max(0).saturating_add(every_ms - 1) / every_ms;

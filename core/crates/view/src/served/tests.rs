@@ -142,7 +142,8 @@ fn an_answer_counts_when_it_arrives_even_after_the_truncation() {
     assert_eq!((served.report().lost, served.observer.ledger.batch_count()), (0, 1));
     served.run(&format!("release {leader}-app\nwait 1s"));
     let [loss] = &served.report().losses[..] else { panic!("one loss") };
-    assert_eq!((&loss.offsets[..], loss.records[0].to_string()), (&[2..=3][..], "Offset 2: key k0, value v1.0".into()));
+    assert_eq!(loss.offsets, std::slice::from_ref(&(2..=3)));
+    assert_eq!(loss.records[0].to_string(), "Offset 2: key k0, value v1.0");
 }
 
 #[test]

@@ -90,7 +90,7 @@ impl Consumers {
         let mut application = Application::new(id, settings, event.into(), self.applications.get(&id));
         application.topic = partition_of(event).topic;
         let (group, named) = (self.group(application.group()), partition_of(event));
-        let topic = Some(named.topic).filter(|_| !settings.subscription().is_some_and(|it| it.every_topic));
+        let topic = settings.subscription().is_none_or(|it| !it.every_topic).then_some(named.topic);
         group.table = group.table.max(settings.program.map(Into::into));
         let mut partitions = vec![named];
         if !settings.assigned {

@@ -170,7 +170,7 @@ impl Summarizer {
         let (is_unbatched, written) = (own.len() < 2 * sizes.len(), own.first()?.1.written);
         let BatchSize { bytes, uncompressed_bytes } = BatchSize::sum(sizes);
         account.compression.push((id, codec, [uncompressed_bytes, bytes]));
-        let linger_ms = Some(world.producers.get(&id)?.settings.linger_ms).filter(|_| is_unbatched && own.len() > 1);
+        let linger_ms = (is_unbatched && own.len() > 1).then_some(world.producers.get(&id)?.settings.linger_ms);
         let reason = Cause::CompressionGrows { bytes, uncompressed_bytes, linger_ms }.at(written);
         (bytes > uncompressed_bytes).then(|| findings.warn(Some(Client::Producer(id)), reason, None))
     }

@@ -309,7 +309,7 @@ impl Summarizer {
                 )
             }
             _ if !subscribers().filter(is_active).all(is_known) => Some(Cause::StaleMetadata.at(backlog.since)),
-            _ => Some(Cause::Rebalancing.at(last_owner?.at)).filter(|_| phase != Some(GroupPhase::Stable)),
+            _ => (phase != Some(GroupPhase::Stable)).then_some(Cause::Rebalancing.at(last_owner?.at)),
         })
     }
 

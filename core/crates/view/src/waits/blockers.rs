@@ -97,7 +97,7 @@ pub(super) fn on_the_way(view: PartitionView<'_>, client: Endpoint, broker: Brok
     all.extend(world.unreachable_address(broker).map(|address| Blocker::Listener { broker, address }));
     all.extend(rule(view, link).map(Blocker::Rule));
     let writes = matches!(client, Endpoint::Producer(_));
-    all.extend(delays(view, link, Some(broker).filter(|_| writes)));
+    all.extend(delays(view, link, writes.then_some(broker)));
     all
 }
 

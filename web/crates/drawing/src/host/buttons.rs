@@ -131,7 +131,7 @@ impl Buttons {
         let (area, Bounds { x, y, width, .. }) = (element.get_bounding_client_rect(), button.bounds);
         let unit = width / area.width();
         let [dx, dy] = [f64::from(event.client_x()) - area.x(), f64::from(event.client_y()) - area.y()];
-        let at = Some(point(x + dx * unit, y + dy * unit)).filter(|_| event.detail() > 0);
+        let at = (event.detail() > 0).then(|| point(x + dx * unit, y + dy * unit));
         let anchor = rect(area.x(), area.y(), area.width(), area.height());
         Some((element.clone(), ButtonPress { button: button.clone(), at, anchor }))
     }

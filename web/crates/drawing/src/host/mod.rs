@@ -61,8 +61,8 @@ impl BoxSize {
         let shrinks = is_set("--stage-shrinks");
         // A small box has no height to spare, and on a phone a scrollbar takes none.
         let scrollbar = if width < 560.0 || height < 400.0 || shrinks { 0.0 } else { SCROLLBAR_PX };
-        let height_to_fill = Some(height - scrollbar).filter(|_| is_set("--stage-fills"));
-        Some(BoxSize { width, height, height_to_fill, shrinks }).filter(|_| width > 0.0)
+        let height_to_fill = is_set("--stage-fills").then_some(height - scrollbar);
+        (width > 0.0).then_some(BoxSize { width, height, height_to_fill, shrinks })
     }
 }
 

@@ -121,7 +121,7 @@ impl Surface {
     /// A move's first frame only shows what has changed in place, so that a press is answered sooner.
     pub fn advance(&mut self, delta_ms: f64) {
         self.animator.advance(self.moving_ms.map_or(0.0, |_| delta_ms));
-        self.moving_ms = Some(self.moving_ms.map_or(0.0, |ms| ms + delta_ms)).filter(|_| self.is_moving());
+        self.moving_ms = self.is_moving().then(|| self.moving_ms.map_or(0.0, |ms| ms + delta_ms));
     }
 
     /// Ends every move at once.
@@ -169,7 +169,7 @@ impl Surface {
 
     pub(super) fn resize(&mut self, size: BoxSize) {
         (self.size, self.is_size_stale) = (size, self.is_resizing_box());
-        self.camera.height_max = Some(size.height).filter(|_| size.shrinks);
+        self.camera.height_max = size.shrinks.then_some(size.height);
     }
 
     /// The box has followed the picture to a new height.

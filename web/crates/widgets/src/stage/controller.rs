@@ -182,7 +182,7 @@ impl StageController {
     pub(super) fn scroll(&mut self, scroll_px: f64) {
         let furthest_px = self.layout.content_width_px - self.layout.width_px;
         let at_the_end = self.layout.follows_end && scroll_px >= furthest_px - self.layout.metrics.pitch / 2.0;
-        let scroll_px = Some(scroll_px).filter(|_| !at_the_end);
+        let scroll_px = (!at_the_end).then_some(scroll_px);
         if std::mem::replace(&mut self.view.scroll_px, scroll_px) != scroll_px {
             self.redraw = Some(Transition::Cut);
         }

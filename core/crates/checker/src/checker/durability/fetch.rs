@@ -132,8 +132,8 @@ impl State {
     fn copy(&mut self, follower: BrokerId, leader: BrokerId, (from, end): (u8, u8), mark: u8) {
         let leading = *self.replica(leader);
         let own = self.replica_mut(follower);
-        for at in usize::from(from)..usize::from(end) {
-            own.append(leading.log[at]);
+        for &record in leading.log.iter().take(end.into()).skip(from.into()) {
+            own.append(record);
             own.empty_epoch = None;
         }
         self.learn_mark(follower, mark);

@@ -67,7 +67,8 @@ impl Scenario {
         let (mut parser, mut problems) = (Parser::within(self, declared), Vec::new());
         let mut arguments = Arguments::new(&declared.resolve(version::print(parser.version, statement)), 1).ok()?;
         options.iter().for_each(|(name, value)| arguments.set(name, value.as_deref()));
-        Some(parser.line(&mut arguments, &mut problems)).filter(|_| problems.is_empty())
+        let parsed = parser.line(&mut arguments, &mut problems);
+        problems.is_empty().then_some(parsed)
     }
 }
 

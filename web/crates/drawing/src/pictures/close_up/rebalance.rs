@@ -103,7 +103,7 @@ impl Layout {
             member,
             member_pitch,
             vacancy: rect(member.x - GAP - vacancy_width, 6.0, vacancy_width, 0.0),
-            chart: Some(chart).filter(|_| has_chart),
+            chart: has_chart.then_some(chart),
             figures: rect(EDGE, topic.bottom() + air + chart_height + around_chart, inner, figures),
             is_tight: true,
         }
@@ -275,7 +275,7 @@ fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Poin
             at,
             if *offset < lane.waiting.start { "is-read" } else { "" },
         );
-        let origin = Some(producer).filter(|_| offset + 1 == lane.waiting.end);
+        let origin = (offset + 1 == lane.waiting.end).then_some(producer);
         drawing.add_from(origin, record::small(shape, cell, Some(key), false));
         placed.push(PlacedRecord::new(RecordLocation::new(lane.partition, None, *offset), cell.moved(at)));
     }

@@ -164,7 +164,7 @@ impl Head {
     fn new(fences: &Fences, drawing: &Drawing, line: Bounds, has_readers: bool) -> Self {
         const ROW_MIN: f64 = 200.0;
         let source = fences.source.as_ref().map(|it| drawing.chip_width(it, drawing.is_idle(it)));
-        let readers = Some(machine::chip_width("readers", "")).filter(|_| has_readers);
+        let readers = has_readers.then(|| machine::chip_width("readers", ""));
         let rest = |others: [Option<f64>; 2]| line.width - others.iter().flatten().map(|it| it + GAP).sum::<f64>();
         let is_doubled = has_readers && fences.output.readable().any(|it| it.state == EntryState::Twice);
         let is_named = drawing.mentions.includes(fences.input.name.trim_end_matches('s'));
