@@ -22,7 +22,7 @@ jobs:
     timeout-minutes: 240
     container:
       # Debian 12 as root, so ./lab can install the browsers and ShellCheck with apt.
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # Browsers leave child processes to reap, and need more than Docker's default shared memory.
       options: --init --shm-size=2g
     steps:
@@ -31,14 +31,25 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
-      # The tests against a real Kafka need these packages, and a skipped test fails the run.
+          node-version: 26
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      # setup-python's builds need a newer C library than Debian 12's.
+      - uses: astral-sh/setup-uv@v7
+      # The tests against a real Kafka need these, and a skipped test fails the run.
       - name: Install prerequisites
         env:
           DEBIAN_FRONTEND: noninteractive
+          MAVEN: 3.10.3
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends openjdk-17-jdk-headless maven python3 python3-pip procps
+          apt-get install -y --no-install-recommends procps
+          uv venv --seed /opt/python
+          folder=https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$MAVEN
+          curl -fsSL "$folder/apache-maven-$MAVEN-bin.tar.gz" | tar -xz -C /opt
+          printf '%s\n' /opt/python/bin "/opt/apache-maven-$MAVEN/bin" >>"$GITHUB_PATH"
       - name: Test and build
         run: |
           # The runner's user owns the home folder and the checkout. Firefox rejects the former, and git the latter.

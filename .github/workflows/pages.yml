@@ -19,7 +19,7 @@ jobs:
     timeout-minutes: 90
     container:
       # Debian 12 as root, so ./lab can install Chromium with apt.
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size=2g
     env:
       CARGO_INCREMENTAL: 0
@@ -30,7 +30,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - id: pages
         uses: actions/configure-pages@v5
       - uses: actions/cache@v4

@@ -136,7 +136,7 @@ test_rust() { run_tests "Rust tests" cargo test --quiet --locked --workspace --n
 # also wait for timers and frames, so it takes three files to keep two cores busy.
 browser_tests() {
   local file
-  # Newer versions of Node ignore a name that matches nothing.
+  # Node ignores a name that matches nothing.
   for file in "${@:2}"; do [[ -f $file ]] || fail "there is no test file '$file'"; done
   LAB_TARGET=$target LAB_SITE=$1 \
     node --test --test-concurrency=3 --test-force-exit --test-reporter=spec "${@:2}"

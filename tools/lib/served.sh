@@ -1,7 +1,7 @@
 # The parts of './lab interop' in which real clients connect to 'kafka-lab serve'.
 # shellcheck disable=SC2154 # interop.sh sets the variables.
 
-franz_go_version=1.22.4
+franz_go_version=1.22.6
 java_next_version=4.4.0
 
 # save_result CLIENT SENTENCE — prints it, and with --write saves it for the conformance page.
@@ -71,7 +71,7 @@ served_streams() {
 }
 
 served_transcripts() {
-  # One transcript needs newer share requests and one command needs ListOffsets v11, which the protocol library lacks.
+  # One transcript needs newer share requests and one command needs ListOffsets v11, which the lab doesn't serve.
   cp -R "$transcripts" "$work/supported"
   sed '/^\$ .*--time earliest-pending-upload/{N;d;}' "$transcripts/tiered-storage.txt" \
     >"$work/supported/tiered-storage.txt"

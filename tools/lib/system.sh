@@ -15,8 +15,6 @@ kcat           | kcat                    | kcat                    | kcat       
 curl           | curl                    | curl                    | curl        | curl         | curl
 pip            | python3-pip             | python3-pip             | python3-pip | python-pip   | python
 venv           | python3-venv            | python3-venv            | python3     | python       | python
-jdk            | default-jdk-headless    | openjdk-17-jdk-headless | java-devel  | jdk-openjdk  | --cask temurin
-maven          | maven                   | maven                   | maven       | maven        | maven
 timeout        | coreutils               | coreutils               | coreutils   | coreutils    | coreutils
 '
 

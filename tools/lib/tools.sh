@@ -7,11 +7,13 @@ source tools/lib/system.sh
 # On both conda-forge and npm.
 binaryen_version=121
 esbuild_version=0.28.2
-# The last that Node 20 runs.
-lighthouse_version=12.8.2
-node_major_min=20
+lighthouse_version=13.9.1
+node_major_min=26
 
 rust_version_min() { sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml; }
+
+# is_at_least VERSION MINIMUM
+is_at_least() { [[ $(printf '%s\n' "$@" | sort -t. -k1,1n -k2,2n | head -1) == "$2" ]]; }
 
 need_rust() {
   if ! command -v cargo >/dev/null || ! command -v rustc >/dev/null; then
@@ -21,7 +23,7 @@ need_rust() {
   local wanted have
   wanted=$(rust_version_min)
   have=$(rustc --version | cut -d' ' -f2)
-  if [[ $(printf '%s\n%s\n' "$wanted" "$have" | sort -t. -k1,1n -k2,2n | head -1) != "$wanted" ]]; then
+  if ! is_at_least "$have" "$wanted"; then
     command -v rustup >/dev/null || fail "rustc $wanted or newer is needed, found $have. Get it from https://rustup.rs"
     fail "rustc $wanted or newer is needed, found $have. Install it with: rustup update stable && rustup default stable"
   fi
@@ -156,7 +158,14 @@ need_curl() { command -v curl >/dev/null || system_install curl curl; }
 
 need_timeout() { command -v timeout >/dev/null || system_install "GNU timeout" timeout; }
 
-need_pip() { python3 -m pip --version >/dev/null 2>&1 || system_install "Python 3 with pip" pip; }
+need_pip() {
+  local wanted have
+  wanted=$(cat .python-version)
+  have=$(python3 --version 2>/dev/null | cut -d' ' -f2) || true
+  is_at_least "${have:-0}" "$wanted" ||
+    fail "Python $wanted or newer is needed, found ${have:-none}. Get it from https://www.python.org/downloads/"
+  python3 -m pip --version >/dev/null 2>&1 || system_install "Python's pip" pip
+}
 
 # browser_path Chromium|Firefox — prints the one that the tests would use, or nothing.
 browser_path() { node -e "import('./tools/browsers.mjs').then((found) => console.log(found.find$1() ?? ''))"; }
@@ -254,13 +263,14 @@ lacks() {
   exit 3
 }
 
-jdk_major_min=17
+jdk_major_min=25
+maven_version_min=3.10
 
 need_jdk() {
   local program have version='(javac|version) "?([0-9]+)'
   for program in javac java; do
     have=$($program -version 2>&1) ||
-      lacks "A JDK $jdk_major_min or newer is missing. $(install_advice jdk)"
+      lacks "A JDK $jdk_major_min or newer is missing. Get one from https://adoptium.net"
     if [[ ! $have =~ $version ]] || ((BASH_REMATCH[2] < jdk_major_min)); then
       lacks "A JDK $jdk_major_min or newer is needed; $program -version says: $have" \
         "Get one from https://adoptium.net"
@@ -268,10 +278,17 @@ need_jdk() {
   done
 }
 
+need_maven() {
+  local have
+  have=$(mvn --batch-mode --version 2>/dev/null | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p') || true
+  is_at_least "${have:-0}" "$maven_version_min" ||
+    lacks "Maven $maven_version_min or newer is needed, found ${have:-none}. Get it from https://maven.apache.org"
+}
+
 # need_jars POM WHAT — from Maven's own repository if they are there, else from the network. Sets jars.
 need_jars() {
   local pom=$1 home
-  command -v mvn >/dev/null || lacks "Maven is missing. $(install_advice maven)"
+  need_maven
   home=$cache/kafka-$(digest <"$pom")
   jars=$home/jars
   [[ ! -e $home/done ]] || return 0
@@ -307,7 +324,7 @@ want_python_client() {
 
 need_python_venv() { python3 -c 'import ensurepip' 2>/dev/null || system_install "Python's venv" venv; }
 
-ruff_version=0.17.8
+ruff_version=0.17.9
 
 need_ruff() {
   local home=$cache/ruff-$ruff_version

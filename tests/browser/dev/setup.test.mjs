@@ -9,8 +9,8 @@ import { findProgram } from "../../../tools/browsers.mjs";
 import { OPTIONAL_LESSONS, ROOT } from "../harness.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 
-const BASICS = ["awk", "bash", "cut", "head", "mkdir", "sed", "sort", "uname"];
-const RUST = { cargo: 'echo "$@"', rustc: "echo rustc 1.95.0" };
+const BASICS = ["awk", "bash", "cat", "cut", "head", "mkdir", "sed", "sort", "uname"];
+const RUST = { cargo: 'echo "$@"', rustc: "echo rustc 1.100.0" };
 const NODE = { node: `exec "${process.execPath}" "$@"`, npm: 'echo "$@"' };
 
 /** Runs shell code as a user who isn't root, and has only the basics and these scripts. Returns what it prints. */
@@ -35,10 +35,20 @@ test("advice about a missing linker fits the system", () => {
 });
 
 test("advice never leads to a package that is too old or doesn't exist", () => {
-  for (const programs of [{}, { ...NODE, node: "echo v18.19.0" }]) {
-    assert.match(onMachine("debian", programs, "need_node"), /Node 20 or newer.*nodejs\.org/);
+  for (const programs of [{}, { ...NODE, node: "echo v24.11.0" }]) {
+    assert.match(onMachine("debian", programs, "need_node"), /Node 26 or newer.*nodejs\.org/);
   }
   assert.doesNotMatch(onMachine("ubuntu", {}, "install_advice firefox; install_advice chromium"), /apt-get/);
+});
+
+test("an old Python or Maven is refused, and 3.9 counts as older than 3.10", () => {
+  const check = (program, version, need) => onMachine("debian", { [program]: `echo ${version}` }, need);
+  assert.match(check("python3", "Python 3.9.2", "need_pip"), /Python 3\.15 or newer.*found 3\.9\.2.*python\.org/);
+  assert.match(onMachine("debian", {}, "need_pip"), /Python 3\.15 or newer.*found none/);
+  assert.equal(check("python3", "Python 3.15.1", "need_pip"), "");
+  assert.match(check("mvn", "Apache Maven 3.9.9", "need_maven"), /Maven 3\.10 or newer.*found 3\.9\.9.*apache\.org/);
+  assert.match(onMachine("debian", {}, "need_maven"), /Maven 3\.10 or newer.*found none/);
+  assert.equal(check("mvn", "Apache Maven 3.10.3", "need_maven"), "");
 });
 
 test("any Firefox will do, a snap is the last choice, and a variable overrides both", () => {
@@ -57,7 +67,7 @@ test("a missing browser is reported before anything is compiled", () => {
 
 test("lints only fail on CI's version of Rust", () => {
   assert.match(onMachine("debian", RUST, "clippy_native"), /-Dwarnings$/);
-  assert.match(onMachine("debian", { ...RUST, rustc: "echo rustc 1.98.0" }, "clippy_native"), /--cap-lints=warn$/);
+  assert.match(onMachine("debian", { ...RUST, rustc: "echo rustc 1.101.0" }, "clippy_native"), /--cap-lints=warn$/);
 });
 
 test("npm gets a folder's real path", () => {
