@@ -1,10 +1,10 @@
-"""Reads rustdoc's JSON (format 57) for `kafka-lab` and its inner crates, and finds each item's public paths."""
+"""Reads rustdoc's JSON (format 61) for `kafka-lab` and its inner crates, and finds each item's public paths."""
 
 import json
 import re
 from collections import Counter, defaultdict
 
-FORMAT_VERSION = 57
+FORMAT_VERSION = 61
 ID_KEYS = {"id", "items", "impls", "implementations", "variants", "fields", "tuple"}
 
 
@@ -44,7 +44,7 @@ class Api:
     def load(self, file):
         crate = json.loads(file.read_text())
         if crate["format_version"] != FORMAT_VERSION:
-            raise SystemExit(f"{file} has format {crate['format_version']}. Use Rust 1.95, or update this script.")
+            raise SystemExit(f"{file} has format {crate['format_version']}. Use Rust 1.100, or update this script.")
 
         def global_id(number):
             summary = crate["paths"].get(str(number))
