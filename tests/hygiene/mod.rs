@@ -130,6 +130,11 @@ fn the_client_code_of_scenes_parses() {
 }
 
 #[test]
+fn no_sample_consumer_commits_what_it_has_not_handled() {
+    expect_clean("sample consumers with automatic commits", client_code::automatic_commits);
+}
+
+#[test]
 fn nothing_big_is_committed() {
     let tree = Tree::of_this_repository();
     expect_none("big files", tree.big_files());

@@ -13,7 +13,8 @@
 #   cleanings    compacts the same partitions with Kafka's cleaner and the lab's, and compares the files
 #   partitions   compares the partitions that a real producer and the lab's choose, with and without keys
 #   programs     runs scene 01a's client code against a broker, and follows the page "Write a client" against
-#                `kafka-lab serve`. The Python versions need Python 3 and pip
+#                `kafka-lab serve`. Its consumers also fail and restart on a broker. The Python versions need Python 3
+#                and pip
 #   designs      runs brokers, tools and clients with the canvas's configuration, and reads the design back from them
 #   exports      runs each worked design's exported project on three brokers and on `kafka-lab serve`. The count and
 #                the lookup also get a backlog, a second instance and a kill (default: all designs, 15 minutes)

@@ -14,7 +14,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * The programs that scene 01a shows run against a real broker. What they print and what the broker then holds must be
- * what the lab says. Those of "Write a client" run against `kafka-lab serve`.
+ * what the lab says. Those of "Write a client" run against `kafka-lab serve`, and their consumers also against a
+ * real broker.
  */
 final class Programs implements Verb {
     private static final Path SOURCES = Path.of("web/content/01a/code");
@@ -46,10 +47,17 @@ final class Programs implements Verb {
     public static void main(String[] words) {
         Verb.runAndExit(() -> {
             for (String language : hasPythonClient() ? List.of("python", "java") : List.of("java")) {
+                var tutorial = new Tutorial(language, Path.of(words[0], language));
                 try (var server = new LabServer(words[2])) {
-                    new Tutorial(language, Path.of(words[0], language)).run(server.address);
+                    tutorial.run(server.address);
                 }
                 Verb.say(language + ": the complete programs print what their page says");
+                Path data = Path.of(words[0], language + "-kafka");
+                Broker.format(data);
+                try (var broker = new Broker(data)) {
+                    tutorial.failAndRestart(broker.address);
+                }
+                Verb.say(language + ": the consumer skips nothing when its work fails");
             }
             new Programs(Path.of(words[0]), new Lab(words[1])).run();
         });
