@@ -19,6 +19,10 @@ fn files(system: &System, verdicts: &[(Promise, Verdict)]) -> BTreeMap<String, S
     by_name
 }
 
+fn class<'a>(files: &'a BTreeMap<String, String>, name: &str) -> &'a str {
+    files.get(&DESIGN.replace("Design", name)).expect(name)
+}
+
 fn with(system: &System, changes: &str) -> System {
     system.with_topology(system.topology.with(&changes.replace(';', "\n"), &system.context).expect("a design"))
 }
@@ -106,6 +110,15 @@ fn a_project_has_the_stand_ins_that_it_calls_and_retries_as_designed() {
     let all = ["write", "process", "passes", "goesTo", "key", "amount", "join", "recipients", "field"];
     assert_eq!(Vec::from_iter(all.into_iter().filter(has)), ["write", "passes", "key", "join", "field"]);
     assert!(files[DESIGN].contains(".retries(2)"));
+}
+
+/// `./lab interop exports neighbours` runs it beside another application's topics.
+#[test]
+fn a_project_takes_its_internal_topics_from_its_topologies() {
+    let files = files(&worked("Click counts"), &[]);
+    let topics = class(&files, "Topics");
+    assert!(topics.contains("box.internalTopics()") && !topics.contains("startsWith"), "{topics}");
+    assert!(class(&files, "Operator").contains("topology().describe()"));
 }
 
 /// macOS and Windows would unpack them into one file.

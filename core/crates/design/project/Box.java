@@ -3,6 +3,7 @@ package design;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 
@@ -15,6 +16,11 @@ interface Box {
 
     /** The topics that it reads. */
     List<String> topics();
+
+    /** The topics that it may create for itself. */
+    default Set<String> internalTopics() {
+        return Set.of();
+    }
 
     default void prepare(Admin admin) throws Exception {}
 

@@ -1,5 +1,6 @@
 package design;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -8,6 +9,8 @@ import java.util.function.BooleanSupplier;
 
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.TopologyDescription;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
 /** Runs one of {@link Operators} as a Kafka Streams application of its own. */
@@ -39,13 +42,39 @@ record Operator(String group, List<String> topics, String streamsFile, String co
         });
     }
 
-    @Override
-    public void run(BooleanSupplier isRunning) throws Exception {
+    private Topology topology() {
         var builder = new StreamsBuilder();
         Operators.define(group, builder);
+        return builder.build(settings());
+    }
+
+    /** A changelog for each store, and the repartition topics. The description leaves out the application's id. */
+    @Override
+    public Set<String> internalTopics() {
+        Set<String> internal = new HashSet<>();
+        for (var subtopology : topology().describe().subtopologies()) {
+            for (var node : subtopology.nodes()) {
+                if (node instanceof TopologyDescription.Processor processor) {
+                    for (String store : processor.stores()) {
+                        internal.add(group + "-" + store + "-changelog");
+                    }
+                } else if (node instanceof TopologyDescription.Source source) {
+                    for (String topic : source.topicSet()) {
+                        if (topic.endsWith("-repartition") && !topics.contains(topic)) {
+                            internal.add(group + "-" + topic);
+                        }
+                    }
+                }
+            }
+        }
+        return internal;
+    }
+
+    @Override
+    public void run(BooleanSupplier isRunning) throws Exception {
         Properties settings = settings();
         var failure = new AtomicReference<Throwable>();
-        try (var streams = new KafkaStreams(builder.build(settings), settings)) {
+        try (var streams = new KafkaStreams(topology(), settings)) {
             if (!Settings.usesExistingTopics()) {
                 streams.cleanUp();
             }

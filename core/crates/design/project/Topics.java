@@ -1,6 +1,7 @@
 package design;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,18 +77,24 @@ final class Topics {
     }
 
     /** Kafka Streams creates more topics than the design lists, such as one for the windows that are still open. */
-    private static boolean isOfDesign(String topic) {
-        boolean isInternal = topic.endsWith("-changelog") || topic.endsWith("-repartition");
-        return Design.TOPICS.stream().anyMatch(it -> it.name().equals(topic))
-            || isInternal && Design.BOXES.stream().anyMatch(box -> topic.startsWith(box.group() + "-"));
+    private static Set<String> names() {
+        Set<String> names = new HashSet<>();
+        for (Topic topic : Design.TOPICS) {
+            names.add(topic.name());
+        }
+        for (Box box : Design.BOXES) {
+            names.addAll(box.internalTopics());
+        }
+        return names;
     }
 
     /** Samples would flow on into any topic of the design, and the stand-ins would take a running group's records. */
     private static void checkUnused(Admin admin, Set<String> topics) throws ExecutionException, InterruptedException {
-        List<String> taken = topics.stream().filter(Topics::isOfDesign).sorted().toList();
+        List<String> taken = names().stream().filter(topics::contains).sorted().toList();
         if (!taken.isEmpty()) {
             throw new Main.Problem("Nothing was changed, because these topics exist: " + String.join(", ", taken)
-                + ".\nFor samples, use a new cluster or delete them. To run on them as they are: mvn -q -Dinstance=1");
+                + ".\nFor samples, use a new cluster, or delete them if this program created them."
+                + "\nTo let the stand-ins consume them as the design's groups: mvn -q -Dinstance=1");
         }
         for (var group : admin.listGroups().all().get()) {
             boolean isEmpty = group.groupState().orElse(GroupState.EMPTY) == GroupState.EMPTY;
