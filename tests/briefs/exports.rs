@@ -121,6 +121,17 @@ fn a_project_takes_its_internal_topics_from_its_topologies() {
     assert!(class(&files, "Operator").contains("topology().describe()"));
 }
 
+/// `./lab interop exports stores` moves it to a new cluster with the same id.
+#[test]
+fn local_state_is_checked_against_topic_ids_before_streams_starts() {
+    for title in ["Click counts", "Alerts with a lookup"] {
+        let files = files(&worked(title), &[]);
+        let (before, after) = class(&files, "Operator").split_once("streams.start();").expect("a start");
+        assert!(before.contains("state.eraseIfStale(streams);") && after.contains("state.saveIds();"), "{title}");
+        assert!(class(&files, "LocalState").contains(".topicId()"), "{title}");
+    }
+}
+
 /// macOS and Windows would unpack them into one file.
 #[test]
 fn no_two_file_names_differ_only_in_case() {

@@ -1,5 +1,6 @@
 package design;
 
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Properties;
@@ -73,19 +74,26 @@ record Operator(String group, List<String> topics, String streamsFile, String co
     @Override
     public void run(BooleanSupplier isRunning) throws Exception {
         Properties settings = settings();
+        // A table may be restored from its input, instead of a changelog.
+        Set<String> stateTopics = new HashSet<>(topics);
+        stateTopics.addAll(internalTopics());
+        var state = new LocalState(Path.of(settings.getProperty("state.dir")), stateTopics);
         var failure = new AtomicReference<Throwable>();
         try (var streams = new KafkaStreams(topology(), settings)) {
-            if (!Settings.usesExistingTopics()) {
-                streams.cleanUp();
-            }
+            state.eraseIfStale(streams);
             streams.setUncaughtExceptionHandler(thrown -> {
                 failure.set(thrown);
                 return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
             });
             streams.start();
+            boolean hasSavedIds = false;
             while (isRunning.getAsBoolean()) {
                 if (failure.get() != null) {
                     throw new IllegalStateException(failure.get());
+                }
+                if (!hasSavedIds && streams.state() == KafkaStreams.State.RUNNING) {
+                    state.saveIds();
+                    hasSavedIds = true;
                 }
                 Thread.sleep(100);
             }

@@ -11,9 +11,6 @@ import java.util.Properties;
 final class Settings {
     static final String LOG = "target/kafka-" + ProcessHandle.current().pid() + ".log";
 
-    /** Set once the cluster has answered. */
-    static volatile String clusterId;
-
     /** Instances that run at the same time need different numbers. */
     static int instance() {
         return number("instance", 1);
@@ -23,9 +20,8 @@ final class Settings {
         return System.getProperty("instance") != null;
     }
 
-    /** Kafka Streams keeps a local store whose changelog is empty, so a store must never meet another cluster. */
     static String stateFolder() {
-        return usesExistingTopics() ? "target/state-" + clusterId + "-" + instance() : "target/state-samples";
+        return usesExistingTopics() ? "target/state-" + instance() : "target/state-samples";
     }
 
     /** The design's number of replicas, or fewer if the command line says so. */

@@ -55,9 +55,7 @@ final class Topics {
     private static void checkBrokers(Admin admin) throws ExecutionException, InterruptedException {
         int brokers;
         try {
-            var cluster = admin.describeCluster(new DescribeClusterOptions().timeoutMs(15_000));
-            brokers = cluster.nodes().get().size();
-            Settings.clusterId = cluster.clusterId().get();
+            brokers = admin.describeCluster(new DescribeClusterOptions().timeoutMs(15_000)).nodes().get().size();
         } catch (ExecutionException failed) {
             if (!(failed.getCause() instanceof TimeoutException)) {
                 throw failed;

@@ -45,7 +45,7 @@ impl Project<'_> {
         let has_share_group = system.consumers().any(|it| system.topology.is_share_group(NodeId::Worker(it)));
         let shared = [
             (classes!["Samples" "Main" "Settings" "Topics" "Box" "Monitor" "Printer"], true),
-            (classes!["Operator"], !operators.is_empty()),
+            (classes!["Operator" "LocalState"], !operators.is_empty()),
             (classes!["Handler" "GroupMember"], system.consumers().next().is_some()),
             (classes!["ShareMember"], has_share_group),
         ];
