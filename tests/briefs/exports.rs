@@ -132,6 +132,31 @@ fn local_state_is_checked_against_topic_ids_before_streams_starts() {
     }
 }
 
+/// `./lab interop exports windows` restarts, crashes and rebalances these counts.
+#[test]
+fn every_windowed_count_drops_late_records_in_the_partition_that_counts_them() {
+    let files = files(&own_system(include_str!("../interop/exports/windows.txt")), &[]);
+    let cases: Vec<&str> = class(&files, "Operators").split("case ").skip(1).collect();
+    assert_eq!(cases.len(), 4);
+    for case in cases {
+        let filter = ".processValues(new OpenWindows(\"open-windows\", 60000, 60000))";
+        let (before, after) = case.split_once(filter).expect(case);
+        assert!(after.trim_start().starts_with(".groupByKey()"), "{case}");
+        assert_eq!(before.contains(".repartition("), case.starts_with("\"regrouped\""), "{case}");
+        let keeps_closed_windows = after.contains("totals(\"totals\", Duration.ofMillis(86520000))");
+        assert_eq!(keeps_closed_windows, case.starts_with("\"at-least-once\""), "{case}");
+    }
+    assert!(class(&files, "OpenWindows").contains("resumeAt(offset);"));
+}
+
+#[test]
+fn no_internal_topic_takes_the_name_of_a_drawn_one() {
+    let drawn = "[topic counter-open-windows-changelog];[topic counter-finals-store-changelog]";
+    let files = files(&with(&worked("Click counts"), drawn), &[]);
+    let operators = class(&files, "Operators");
+    assert!(operators.contains("\"open-windows2\"") && operators.contains("\"finals2\""), "{operators}");
+}
+
 /// macOS and Windows would unpack them into one file.
 #[test]
 fn no_two_file_names_differ_only_in_case() {

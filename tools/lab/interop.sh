@@ -4,7 +4,7 @@
 #        ./lab interop random|requests [--write] [--seeds A..B]
 #        ./lab interop pipelines|operators|speed [--write]
 #        ./lab interop designs|graphs
-#        ./lab interop exports [DESIGN…]
+#        ./lab interop exports [DESIGN|CHECK…]
 #        ./lab interop tools [--write] [TRANSCRIPT…]
 #        ./lab interop clients|faults|transcripts|franz-go|streams|connect|java-next [--write]
 #
@@ -17,7 +17,8 @@
 #                and pip
 #   designs      runs brokers, tools and clients with the canvas's configuration, and reads the design back from them
 #   exports      runs each worked design's exported project on three brokers and on `kafka-lab serve`. The count and
-#                the lookup also get a backlog, a second instance and a kill (default: all designs, 15 minutes)
+#                the lookup also get a backlog, a second instance and a kill. The checks `neighbours`, `stores` and
+#                `windows` add another application's topics, a new cluster and restarts (default: all, 20 minutes)
 #   graphs       runs the exports of 50 seeded graphs of operators in Kafka Streams' test driver, and compares each
 #                key's final result with the lab's (2 minutes)
 #   cluster      plays the stories in tests/interop/scripts on three brokers and three controllers, and compares

@@ -65,7 +65,7 @@ pub(super) fn operator(java: &str, name: &str, conditions: [&str; 2]) -> String 
         after("totals(\"", "\"")
             .map(|store| format!("aggregate={function} changelog.topic={name}-{store}-changelog"))
             .or(Some("keep.timestamp=true".to_owned())),
-        after("Grouped.as(\"", "\"").map(|grouping| format!("repartition.topic={name}-{grouping}-repartition")),
+        after("Repartitioned.as(\"", "\"").map(|grouping| format!("repartition.topic={name}-{grouping}-repartition")),
         windows.map(|(size, grace)| format!("window.ms={size} grace.ms={grace} emit={emit}")),
         java.contains(".filter(").then(|| format!("filter={}", conditions[0])),
         after("goesTo(box, \"", "\"").map(|topic| format!("branch={}:{topic}", conditions[1])),
@@ -85,7 +85,7 @@ fn worker(files: &Files, number: usize, work_ms: u32) -> String {
                 let output = between(producer, "send records to ", ",");
                 let settings = options(producer).replace(&format!("=w{number}-1"), &format!("={name}"));
                 let (group, code) = (format!("w{number}"), java(files, &format!("w{number}")));
-                let keys = if code.contains(".groupBy(") { " keys=12" } else { "" };
+                let keys = if code.contains(".repartition(") { " keys=12" } else { "" };
                 let operator = operator(code, &group, [WANTED; 2]);
                 let process = format!("process {name} producer={name}-out output.topic={output} {operator}{keys}");
                 format!("producer {name}-out {settings}\n{process}")

@@ -24,11 +24,15 @@ final class Broker implements AutoCloseable {
 
     /** Makes a new data folder, as `kafka-storage format` does. */
     static void format(Path data) throws IOException {
+        format(data, Uuid.randomUuid().toString());
+    }
+
+    static void format(Path data, String clusterId) throws IOException {
         Path settings = Files.createTempFile(data.getParent(), "format", ".properties");
         try (var out = Files.newOutputStream(settings)) {
             settings(data, freePort(), freePort()).store(out, null);
         }
-        format(Uuid.randomUuid().toString(), settings);
+        format(clusterId, settings);
         Files.delete(settings);
     }
 

@@ -1,9 +1,12 @@
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
+import org.apache.kafka.clients.admin.NewTopic;
 
 /** Runs designs' exports on three real brokers and on the served lab. */
 final class Exports {
@@ -22,6 +25,8 @@ final class Exports {
             "dead-letters got 0 records."),
         "roll-up", List.of("invalid got 3 records.", "report DB <- shop-1@  280", "report DB got 3 records.",
             "abroad got 18 records.")));
+    /** These run on one real broker. */
+    private static final List<String> SAFETY_CHECKS = List.of("neighbours", "stores", "windows");
 
     private final Lab program;
     private final Path work;
@@ -31,7 +36,7 @@ final class Exports {
         this.work = work;
     }
 
-    /** Arguments: as interop.sh gives them to every check, and then the names of any designs. */
+    /** Arguments: as interop.sh gives them to every check, and then the names of any designs or checks. */
     public static void main(String[] words) {
         Verb.runAndExit(() -> {
             var exports = new Exports(new Lab(words[2]), Path.of(words[0]));
@@ -40,11 +45,41 @@ final class Exports {
                 require(worked.allMatch(it -> EXPECTED.containsKey(it.getFileName().toString().replace(".txt", ""))),
                     "a worked design has no expected results");
             }
-            for (String name : named.isEmpty() ? EXPECTED.keySet() : named) {
-                require(EXPECTED.containsKey(name), "there is no design '" + name + "', only " + EXPECTED.keySet());
-                exports.check(name);
+            List<String> all = new ArrayList<>(EXPECTED.keySet());
+            all.addAll(SAFETY_CHECKS);
+            for (String name : named.isEmpty() ? all : named) {
+                require(all.contains(name), "there is no design or check '" + name + "', only " + all);
+                if (SAFETY_CHECKS.contains(name)) {
+                    exports.checkSafety(name);
+                } else {
+                    exports.check(name);
+                }
             }
         });
+    }
+
+    private void checkSafety(String name) throws Exception {
+        Path design = Path.of(name.equals("neighbours") ? WORKED + "click-counts.txt" : OTHERS + name + ".txt");
+        try (var export = new Export(program, design, work.resolve(name))) {
+            switch (name) {
+                case "neighbours" -> checkNeighbours(export);
+                case "stores" -> ExportStores.check(export, work);
+                default -> ExportWindows.check(export, work.resolve("windows-kafka"));
+            }
+        }
+    }
+
+    /** Other applications' topics start with the names of the design's boxes. */
+    private void checkNeighbours(Export export) throws Exception {
+        try (var run = new ExportRun(export, work.resolve("neighbours-kafka"))) {
+            var others = Stream.of("billing-eu-ledger-changelog", "counter-eu-totals-changelog",
+                "counter-eu-by-key-repartition");
+            run.admin.createTopics(others.map(name -> new NewTopic(name, 1, (short) 1)).toList()).all().get();
+            expect(export.run("-Dreplicas=1"), 0, EXPECTED.get("click-counts"));
+            expect(export.run("-Dreplicas=1"), 1, List.of("these topics exist: clicks, counter-finals-store-changelog, "
+                + "counter-open-windows-changelog, counter-totals-changelog, counts.\n"));
+        }
+        Verb.say("the program names all of its own topics, and no other application's");
     }
 
     private void check(String name) throws Exception {

@@ -16,10 +16,10 @@ const IMPORTS: [(&str, &str); 14] = [
     ("KeyValue.", "org.apache.kafka.streams.KeyValue"),
     ("StreamsBuilder ", "org.apache.kafka.streams.StreamsBuilder"),
     ("Branched.", "org.apache.kafka.streams.kstream.Branched"),
-    ("Grouped.", "org.apache.kafka.streams.kstream.Grouped"),
     ("KStream<", "org.apache.kafka.streams.kstream.KStream"),
     ("KTable<", "org.apache.kafka.streams.kstream.KTable"),
     ("Materialized.", "org.apache.kafka.streams.kstream.Materialized"),
+    ("Repartitioned.", "org.apache.kafka.streams.kstream.Repartitioned"),
     ("Suppressed.", "org.apache.kafka.streams.kstream.Suppressed"),
     ("BufferConfig.", "org.apache.kafka.streams.kstream.Suppressed.BufferConfig"),
     ("TimeWindows.", "org.apache.kafka.streams.kstream.TimeWindows"),
@@ -28,6 +28,12 @@ const IMPORTS: [(&str, &str); 14] = [
 const TOTALS: &str = "
     private static <S extends StateStore> Materialized<String, Long, S> totals(String store) {
         return Materialized.<String, Long, S>as(store).withKeySerde(Serdes.String()).withValueSerde(Serdes.Long());
+    }
+";
+const RETAINED_TOTALS: &str = "
+    /** A crash replays records into windows that have closed since. By default, their totals would be gone. */
+    private static <S extends StateStore> Materialized<String, Long, S> totals(String store, Duration retention) {
+        return Operators.<S>totals(store).withRetention(retention);
     }
 ";
 const VALIDATE: &str = ".peek((key, value) -> StandIns.validate(value))";
@@ -93,16 +99,26 @@ impl<'a> Operator<'a> {
         self.windows().is_some_and(|it| it.emit == Emit::Final)
     }
 
+    /// Without a transaction, a crash can replay records whose windows have closed.
+    pub(super) fn closed_window_retention_ms(self) -> Option<i64> {
+        self.windows().filter(|_| !self.design().is_transactional()).map(Windows::retention_ms)
+    }
+
     pub(super) fn validates(self) -> bool {
         self.system.topology.meets_bad_records(self.node, &self.system.context)
     }
 
-    /// The name of a store or a grouping, and the topic that Streams derives from it. It avoids the design's own.
+    /// The name of a store or a grouping, and the topic that Streams derives from it.
     pub(super) fn internal_name(self, kind: InternalTopic) -> (String, String) {
-        let (mut name, suffix) = match kind {
-            InternalTopic::Changelog => ("totals".to_owned(), "changelog"),
-            InternalTopic::Repartition => ("by-key".to_owned(), "repartition"),
-        };
+        match kind {
+            InternalTopic::Changelog => self.free_name("totals", "changelog"),
+            InternalTopic::Repartition => self.free_name("by-key", "repartition"),
+        }
+    }
+
+    /// The same for any name. It avoids the design's own topics.
+    fn free_name(self, preferred: &str, suffix: &str) -> (String, String) {
+        let mut name = preferred.to_owned();
         loop {
             let topic = format!("{}-{name}-{suffix}", self.name());
             if self.system.topology.topics.iter().all(|it| it.name != topic) {
@@ -115,13 +131,18 @@ impl<'a> Operator<'a> {
     /// `Operators.java`.
     pub(super) fn class(operators: &[Operator<'_>]) -> String {
         let cases = String::from_iter(operators.iter().map(|it| it.case()));
-        let has_totals = operators.iter().any(|it| it.system.topology.is_aggregate(it.node));
+        let mut helpers = String::new();
+        if operators.iter().any(|it| it.system.topology.is_aggregate(it.node)) {
+            helpers += TOTALS;
+        }
+        if operators.iter().any(|it| it.closed_window_retention_ms().is_some()) {
+            helpers += RETAINED_TOTALS;
+        }
         let class = format!(
             "/** The topology of each processor and join. What they leave to you is in {{@link StandIns}}. */\n\
              final class Operators {{\n    static void define(String box, StreamsBuilder builder) {{\n        \
              switch (box) {{\n{cases}            default -> throw new IllegalArgumentException(box);\n        \
-             }}\n    }}\n{}}}\n",
-            if has_totals { TOTALS } else { "" }
+             }}\n    }}\n{helpers}}}\n"
         );
         let imports = IMPORTS.iter().filter(|it| class.contains(it.0)).map(|it| format!("import {};\n", it.1));
         format!("package design;\n\n{}\n{class}", String::from_iter(imports))
@@ -193,20 +214,34 @@ impl<'a> Operator<'a> {
     fn aggregation(self) -> Vec<String> {
         let [store, grouping] =
             [InternalTopic::Changelog, InternalTopic::Repartition].map(|it| literal(&self.internal_name(it).0));
-        let mut steps = vec![self.new_key().map_or(".groupByKey()".to_owned(), |key| {
-            format!(".groupBy((key, value) -> {key}, Grouped.as({grouping}))")
-        })];
+        let mut steps = Vec::new();
+        // Stream time belongs to the partition that counts, so `OpenWindows` has to follow the repartitioning.
+        if let Some(key) = self.new_key() {
+            steps.push(format!(".selectKey((key, value) -> {key})"));
+            steps.push(format!(".repartition(Repartitioned.as({grouping}))"));
+        }
+        if let Some(Windows { size_ms, grace_ms, .. }) = self.windows() {
+            let name = literal(&self.free_name("open-windows", "changelog").0);
+            steps.push(format!(".processValues(new OpenWindows({name}, {size_ms}, {grace_ms}))"));
+        }
+        steps.push(".groupByKey()".to_owned());
         steps.extend(self.windows().map(|Windows { size_ms, grace_ms, .. }| {
             format!(
                 ".windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMillis({size_ms}), Duration.ofMillis({grace_ms})))"
             )
         }));
+        let totals = match self.closed_window_retention_ms() {
+            Some(retention_ms) => format!("totals({store}, Duration.ofMillis({retention_ms}))"),
+            None => format!("totals({store})"),
+        };
         steps.push(match self.operation {
-            Operation::Count => format!(".count(totals({store}))"),
-            _ => format!(".aggregate(() -> 0L, (key, value, sum) -> sum + StandIns.amount(value), totals({store}))"),
+            Operation::Count => format!(".count({totals})"),
+            _ => format!(".aggregate(() -> 0L, (key, value, sum) -> sum + StandIns.amount(value), {totals})"),
         });
-        let suppress = ".suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded()).withName(\"finals\"))";
-        steps.extend(self.has_final_results().then(|| suppress.to_owned()));
+        if self.has_final_results() {
+            let name = literal(&self.free_name("finals", "store-changelog").0);
+            steps.push(format!(".suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded()).withName({name}))"));
+        }
         let key = self.windows().map_or("", |_| "(window, total) -> window.key() + \"@\" + window.window().start()");
         steps.extend([format!(".toStream({key})"), ".mapValues(total -> total.toString())".to_owned()]);
         steps

@@ -43,13 +43,13 @@ const DIFFERENCES: [Difference; 9] = [
         affects: |check| matches!(check, Check::Deletes { .. }),
     },
     Difference {
-        says: "After a restart or a rebalance, Streams has forgotten which windows of BOX have closed. If the next \
-               record is too late, it may still be counted, and its window then sends another result.",
-        applies_to: |it| it.windows().is_some(),
-        affects: |check| matches!(check, Check::ExactlyOnce { .. }),
+        says: "Without a transaction, Streams keeps the closed windows of BOX on its consumers' disks for a day, in \
+               case a crash replays their records. The lab's figures leave that out.",
+        applies_to: |it| it.closed_window_retention_ms().is_some(),
+        affects: |_| false,
     },
     Difference {
-        says: "Streams holds the results of BOX in memory until their windows close, and backs them up in a second \
+        says: "Streams holds the results of BOX in memory until their windows close, and backs them up in another \
                changelog. The lab's figures leave that out.",
         applies_to: |it| it.has_final_results(),
         affects: |check| matches!(check, Check::Fits | Check::Budget { .. }),

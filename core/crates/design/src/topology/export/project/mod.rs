@@ -46,6 +46,7 @@ impl Project<'_> {
         let shared = [
             (classes!["Samples" "Main" "Settings" "Topics" "Box" "Monitor" "Printer"], true),
             (classes!["Operator" "LocalState"], !operators.is_empty()),
+            (classes!["OpenWindows"], operators.iter().any(|it| it.windows().is_some())),
             (classes!["Handler" "GroupMember"], system.consumers().next().is_some()),
             (classes!["ShareMember"], has_share_group),
         ];
