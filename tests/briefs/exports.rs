@@ -157,6 +157,20 @@ fn no_internal_topic_takes_the_name_of_a_drawn_one() {
     assert!(operators.contains("\"open-windows2\"") && operators.contains("\"finals2\""), "{operators}");
 }
 
+/// The lab models one release, but what it hands out needs the latest one's fixes.
+#[test]
+fn exports_and_samples_use_the_newest_kafka_that_is_tested() {
+    let version = |pom: &str| {
+        let (_, dependency) = pom.split_once("org.apache.kafka").expect(pom);
+        let (_, rest) = dependency.split_once("<version>").expect(pom);
+        rest.split_once('<').expect(pom).0.to_owned()
+    };
+    let newest = version(include_str!("../interop/java-next/pom.xml"));
+    assert_eq!(version(&files(&worked("Click counts"), &[])["pom.xml"]), newest);
+    assert_eq!(version(include_str!("../../web/content/clients/java/pom.xml")), newest);
+    assert_eq!(version(include_str!("../interop/exports/pom.xml")), newest);
+}
+
 /// macOS and Windows would unpack them into one file.
 #[test]
 fn no_two_file_names_differ_only_in_case() {

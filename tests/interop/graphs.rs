@@ -1,4 +1,4 @@
-//! Seeded graphs of operators, each as a design and as a script. `streams/Graphs.java` runs the design's export in
+//! Seeded graphs of operators, each as a design and as a script. `exports/Graphs.java` runs the design's export in
 //! Kafka Streams' test driver, and compares it with what the script left in each topic.
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -166,7 +166,12 @@ if [[ $verb == Operators ]]; then
   "$target/debug/examples/interop" operators "$mode" "$work/operators.jsonl"
   exit
 fi
-[[ $verb != Graphs ]] || compile_streams_program Graphs
+if [[ $verb == Graphs ]]; then
+  need_jars tests/interop/exports/pom.xml "the exports' Kafka Streams (100 MB, once)"
+  kafka_jars=$jars
+  javac -Xlint:all,-path,-classfile -Werror -proc:none -d "$work/classes" -cp "$work/classes:$kafka_jars/*" \
+    tests/interop/exports/Graphs.java
+fi
 if [[ $verb == Transcript ]]; then
   record_transcripts
   [[ $mode != write ]] || cp "$work"/*.txt "$transcripts"

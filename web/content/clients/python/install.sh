@@ -1,2 +1,2 @@
 python3 -m venv venv
-venv/bin/pip install confluent-kafka==2.16.2
+venv/bin/pip install confluent-kafka==2.17.0
