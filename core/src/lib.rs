@@ -3,7 +3,9 @@
 //! Nothing in here knows that a browser, a wall clock, a thread or a colour exists:
 //! time, randomness and the order of the network are arguments.
 //!
-//! # Example
+//! Only the names in these examples are stable. Any other can change in any release.
+//!
+//! # Examples
 //!
 //! Play a script, then look at the cluster at two moments of the run:
 //!
@@ -27,6 +29,18 @@
 //! let sent = run.moment_of_mark("sent").expect("the script has this mark");
 //! assert_eq!(high_watermark(&run.world_at(sent)), Some(Offset(0)));
 //! assert_eq!(high_watermark(run.end()), Some(Offset(1)));
+//! ```
+//!
+//! With the `design` feature, audit a cluster's files:
+//!
+//! ```
+//! use kafka_lab::audit::{Audit, Options, Source};
+//!
+//! let file = Source { name: "producer.properties".to_owned(), text: "acks=1".to_owned() };
+//! let mut audit = Audit::from_sources(&[file], &Options::default());
+//! // Proves each finding with a run, a few milliseconds at a time.
+//! while audit.work() {}
+//! assert!(audit.report().findings.iter().any(|finding| finding.rule == "weak-acks"));
 //! ```
 //!
 //! # Features
