@@ -4,4 +4,4 @@ mod briefs;
 mod conformance;
 mod corpus;
 mod hygiene;
-mod released;
+mod saved;

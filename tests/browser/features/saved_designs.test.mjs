@@ -102,7 +102,7 @@ test("a design that doesn't fit says so until it is saved, and goes into the pro
 test("a design's old entries stay until the new one is stored", async () => {
   const page = await openCanvas(lab, OWN);
   await page.getByText("only in this browser, which can clear it").waitFor();
-  const text = readFileSync(new URL("../../released/samples/e5477b67/fulfilment.design.txt", import.meta.url), "utf8");
+  const text = readFileSync(new URL("../../saved/designs/fulfilment.design.txt", import.meta.url), "utf8");
   await page.evaluate((entries) => void Object.assign(localStorage, entries),
     { "kafka-lab.canvas.own.design": text, "kafka-lab.canvas.own.title": "Old" });
   await fillStorage(page);

@@ -178,7 +178,7 @@ test("a brief reports points, and keeps the design through a reload of its frame
 });
 
 test("released code is restored, and code that doesn't fit is downloaded and loaded on the next visit", async () => {
-  const { scorm } = JSON.parse(readFileSync(join(ROOT, "tests/released/samples/43066f8/attempts.json"), "utf8"));
+  const { scorm } = JSON.parse(readFileSync(join(ROOT, "tests/saved/attempts/43066f8.json"), "utf8"));
   const page = await openPlatform();
   const first = await launch(page, wholeCourse, scorm);
   const field = editor(await first.open(/^Code03 .*Done · 100%/));

@@ -14,7 +14,7 @@ import { ROOT, SITE } from "../harness.mjs";
 
 const site = new Site(SITE);
 const catalogue = JSON.parse(site.text(site.hashed("catalogue.json")));
-const released = JSON.parse(readFileSync(join(ROOT, "tests/released/samples/43066f8/attempts.json"), "utf8"));
+const released = JSON.parse(readFileSync(join(ROOT, "tests/saved/attempts/43066f8.json"), "utf8"));
 const item = (id) => catalogue.find((item) => item.id === id);
 const course = (ids, completion = 0) => ({ items: ids.map(item), completion });
 const noise = (seed, outputLength) => createHash("shake128", { outputLength }).update(seed).digest("base64url");
