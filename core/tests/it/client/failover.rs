@@ -76,7 +76,7 @@ fn a_client_survives_failovers_and_its_events_rebuild_the_run() {
     let summary = Summary::of(&run, run.len());
     assert_eq!(summary.problems().next(), None);
     let notes = Vec::from_iter(summary.findings.iter().map(|it| kafka_lab::words::describe_finding(&run, it).text));
-    assert!(matches!(&notes[..], [note] if note.contains("under-replicated 3 times")), "{notes:?}");
+    assert!(matches!(&notes[..], [note] if note.contains("orders-0 was offline 2 times")), "{notes:?}");
     assert_eq!(
         kafka_lab::words::describe_account(&summary.account, run.end().names()),
         ["External clients: 3 stored, 1 aborted.", "Group workers: 3 processed, 1 not due to be read."]

@@ -23,8 +23,10 @@ fn each_incident_has_a_finding_that_its_fix_removes() {
         let (broken, mut fixed) = (summary(&incident.broken), summary(&incident.fixed));
         // The summary mentions a dead letter or a pause, although these are the price of the fix.
         fixed.findings.retain(|it| !matches!(it.cause, Cause::DeadLettered { .. } | Cause::ReadsPaused { .. }));
-        // No fix keeps a broker from failing, so its replicas are still missed.
-        let is_missed = |cause| matches!(cause, Cause::Signal(Anomaly::UnderReplicated { .. }));
+        // No fix keeps a broker from failing, so its replicas are still missed, and a failover takes its time.
+        let is_missed = |cause| {
+            matches!(cause, Cause::Signal(Anomaly::UnderReplicated { .. } | Anomaly::Offline { is_ongoing: false, .. }))
+        };
         fixed.findings.retain(|it| !is_missed(it.cause) || it.origins.is_empty());
         assert!(fixed.findings.len() < broken.findings.len(), "{}: {fixed:?}", incident.slug);
         let is_old = |cause| broken.findings.iter().any(|finding| finding.cause == cause);

@@ -151,7 +151,7 @@ impl fmt::Display for Outcome {
 
 fn amount(finding: &Finding) -> (usize, Unit) {
     match finding.cause {
-        Cause::ReadsPaused { ms, .. } | Cause::WritesPaused { ms, .. } => {
+        Cause::ReadsPaused { ms, .. } | Cause::WritesPaused { ms, .. } | Cause::Signal(Anomaly::Offline { ms, .. }) => {
             (usize::try_from(ms).unwrap_or(usize::MAX), Unit::Milliseconds)
         }
         Cause::DroppedAsLate { records, .. }

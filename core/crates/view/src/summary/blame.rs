@@ -184,7 +184,10 @@ impl Cause {
             AwaitedSession { session_ms: Some(ms), .. } => settings![SessionTimeoutMs = ms],
             AwaitedPoll { max_poll_records: records @ 2.., .. } => settings![MaxPollRecords = records],
             AwaitedRetries { backoff_ms, .. } => settings![RetryBackoffMs = backoff_ms],
-            WasOffline { replicas: 1, .. } => settings![ReplicationFactor = 1],
+            WasOffline { replicas: 1, .. }
+            | Signal(super::Anomaly::Offline { no_failover: Some(super::NoFailover::SingleReplica), .. }) => {
+                settings![ReplicationFactor = 1]
+            }
             WasBelowMinInSync { min_in_sync, .. } => settings![MinInsyncReplicas = min_in_sync],
             DroppedAsLate { grace_ms, .. } => settings![GraceMs = grace_ms],
             WindowStillOpen { .. } => settings![Emit = "final"],

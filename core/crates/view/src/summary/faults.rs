@@ -280,6 +280,18 @@ impl Faults {
         self.intervals.iter().rposition(|interval| is_wanted(interval.fault) && is_recent(interval)).map(FaultId)
     }
 
+    /// Each crash or finished shutdown of a broker, oldest first, with the time for which it was down.
+    pub(super) fn downtimes(&self, broker: BrokerId) -> Vec<Holdup> {
+        let mut downtimes = Vec::new();
+        for (index, &Interval { fault, end, in_effect_from, .. }) in self.intervals.iter().enumerate() {
+            if let Some(start) = in_effect_from.filter(|_| fault.takes_down(broker)) {
+                let span = start..end.map_or(Tick(i64::MAX), |end| end.tick);
+                downtimes.push(Holdup { fault: FaultId(index), span });
+            }
+        }
+        downtimes
+    }
+
     /// The crash or the finished shutdown that keeps a process down.
     pub(super) fn downtime(&self, process: Endpoint) -> Option<FaultId> {
         self.active.iter().copied().find(|id| {
@@ -330,6 +342,10 @@ impl Faults {
 
     pub(super) fn lasts_until(&self, id: FaultId, time: Tick) -> bool {
         self.intervals[id.0].end.is_none_or(|end| end.tick > time)
+    }
+
+    pub(super) fn start(&self, id: FaultId) -> Stamp {
+        self.intervals[id.0].start
     }
 
     pub(super) fn origin(&self, id: FaultId) -> Origin {

@@ -43,6 +43,7 @@ mod setting;
 mod shares;
 mod signals;
 mod skipped;
+mod spells;
 mod storage;
 mod stuck;
 mod totals;
@@ -66,6 +67,7 @@ pub use setting::Setting;
 pub(crate) use setting::{BlamedSetting, SettingName};
 #[doc(hidden)]
 pub use signals::{Anomaly, Signal};
+pub use spells::NoFailover;
 
 use crate::cleanup::Removals;
 use crate::command::Acks;

@@ -6,10 +6,8 @@ use kafka_lab_sim::client::{ApiKey, EXTERNAL_PRODUCER};
 use kafka_lab_sim::event::ConnectionEventKind;
 use litemap::LiteMap;
 
-use super::faults::length_ms;
 use super::finding::{Findings, Reason, Stamp};
-use super::overdue::GRACE_MS;
-use super::replication::Period;
+use super::spells::NoFailover;
 use super::{Cause, Client, Finding, FindingKind, GroupCause, Summarizer, partition_of};
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent};
 use crate::groups::member::MemberTurn;
@@ -20,7 +18,7 @@ use crate::ids::{
 use crate::world::{MetadataRecord, World};
 
 /// From this many times on, something that keeps recovering deserves a warning.
-const FLAPS_MIN: usize = 3;
+pub(super) const FLAPS_MIN: usize = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -47,6 +45,7 @@ pub enum Anomaly {
         times: usize,
         ms: i64,
         is_ongoing: bool,
+        no_failover: Option<NoFailover>,
     },
     UnderReplicated {
         partition: PartitionId,
@@ -130,26 +129,6 @@ impl Signals {
     }
 }
 
-/// One partition's time in an abnormal state.
-struct Spell<'a> {
-    partition: PartitionId,
-    times: usize,
-    ms: i64,
-    /// How often each replica was taken out of the ISR. In a rolling restart, that is once.
-    removals: LiteMap<BrokerId, usize>,
-    /// For how long it has lasted, if it hasn't ended.
-    ongoing_ms: Option<i64>,
-    /// The current period if it hasn't ended, or else the first with the smallest ISR, and its end.
-    worst: (&'a Period, crate::ids::Tick),
-}
-
-impl Spell<'_> {
-    fn kind(&self) -> FindingKind {
-        let is_serious = self.ongoing_ms >= Some(GRACE_MS) || self.removals.values().any(|times| *times >= FLAPS_MIN);
-        if is_serious { FindingKind::Warning } else { FindingKind::Note }
-    }
-}
-
 impl Summarizer {
     /// Must see an event before the consumers do.
     pub(super) fn track_signals(&mut self, event: &Event) {
@@ -207,10 +186,8 @@ impl Summarizer {
 
     /// Comes last, so that it can leave out a note that another finding has told.
     pub(super) fn report_signals(&self, world: &World, findings: &mut Findings) -> Vec<(Signal, usize)> {
-        let offline = self.spells(world, |period| period.leader.is_none() && period.replicas > 0);
-        let thin = self.spells(world, |period| period.leader.is_some() && period.isr.len() < period.replicas);
-        self.report_spells(&offline, findings);
-        self.report_spells(&thin, findings);
+        let (offline, thin) = (self.offline_spells(world), self.under_replicated_spells(world));
+        self.report_spells(world, [&offline, &thin], findings);
         findings.merge(&self.signals.unordered);
         let periods = self.replication.partitions().flat_map(|id| self.replication.periods(id));
         let with = |is_meant: fn(Cause) -> bool| findings.iter().filter(move |finding| is_meant(finding.cause));
@@ -231,76 +208,6 @@ impl Summarizer {
             (Signal::AutoCreatedTopics, self.signals.auto_created.len()),
             (Signal::PartitionsPastRetention, overdue),
         ]
-    }
-
-    fn spells(&self, world: &World, is_abnormal: fn(&Period) -> bool) -> Vec<Spell<'_>> {
-        let spell = |partition| {
-            let (mut spell, mut was_abnormal) = (None::<Spell<'_>>, false);
-            for (age, (period, span)) in self.replication.periods(partition).enumerate() {
-                let continues = std::mem::replace(&mut was_abnormal, is_abnormal(period));
-                if !was_abnormal {
-                    continue;
-                }
-                let (end, ongoing_ms) = (span.end.min(world.tick), (age == 0).then_some(0));
-                let spell = spell.get_or_insert(Spell {
-                    partition,
-                    times: 0,
-                    ms: 0,
-                    removals: LiteMap::new(),
-                    ongoing_ms,
-                    worst: (period, end),
-                });
-                period.removed.iter().for_each(|broker| *spell.removals.entry(broker).or_default() += 1);
-                spell.times += usize::from(!continues);
-                spell.ms += length_ms(&(span.start..end));
-                match &mut spell.ongoing_ms {
-                    Some(ms) if spell.times == 1 => *ms = spell.ms,
-                    None if period.isr.len() <= spell.worst.0.isr.len() => spell.worst = (period, end),
-                    _ => {}
-                }
-            }
-            spell
-        };
-        self.replication.partitions().filter_map(spell).collect()
-    }
-
-    fn report_spells(&self, spells: &[Spell<'_>], findings: &mut Findings) {
-        // These have a finding that says more.
-        let is_outage = |it: &&Finding| {
-            use Cause::*;
-            matches!(it.cause, NoLeader { .. } | AllReplicasDown | QuorumLost { .. } | BelowMinInSync { .. })
-        };
-        let told: BTreeSet<_> = findings.iter().filter(is_outage).flat_map(|it| it.partitions.clone()).collect();
-        // Kafka's own partitions are many, and usually share the fate of the others.
-        let is_internal = spells.iter().all(|spell| spell.partition.topic.is_internal());
-        let is_untold = |spell: &&Spell<'_>| spell.ongoing_ms.is_none() || !told.contains(&spell.partition);
-        let untold = || spells.iter().filter(is_untold).filter(|it| it.partition.topic.is_internal() == is_internal);
-        for kind in [FindingKind::Warning, FindingKind::Note] {
-            let spells = || untold().filter(|spell| spell.kind() == kind);
-            let rank = |it: &&Spell<'_>| (it.worst.0.isr.len(), -it.ms);
-            let Some(&Spell { partition, times, ms, ongoing_ms, worst: (period, end), .. }) = spells().min_by_key(rank)
-            else {
-                continue;
-            };
-            let (in_sync, replicas, is_ongoing) = (period.isr.len(), period.replicas, ongoing_ms.is_some());
-            let anomaly = match period.leader {
-                None => Anomaly::Offline { partition, times, ms, is_ongoing },
-                Some(_) => Anomaly::UnderReplicated { partition, in_sync, replicas, times, ms, is_ongoing },
-            };
-            let faults = period.behind_absences(end, &self.faults).into_iter();
-            let origins: Vec<_> = faults.map(|id| self.faults.origin(id)).collect();
-            let is_named = |event| findings.iter().any(|it| it.events().iter().any(|(named, _)| *named == event));
-            if (is_internal || kind == FindingKind::Note)
-                && !origins.is_empty()
-                && origins.iter().all(|it| is_named(it.event))
-            {
-                continue;
-            }
-            let reason = Cause::Signal(anomaly).at(period.since);
-            let finding = findings.entry(kind, None, reason);
-            finding.partitions.extend(spells().map(|spell| spell.partition));
-            finding.trace(reason, origins);
-        }
     }
 
     /// It is normal for each member to cause one when it joins, and one when it leaves.

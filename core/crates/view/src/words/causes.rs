@@ -109,6 +109,7 @@ pub(crate) fn explain(cause: Cause) -> String {
         RetentionTime { .. } | RetentionSize { .. } => "Retention deleted the segment before it was read.".into(),
         RecordsDeleted => "That part of the log was deleted before it was read.".into(),
 
+        NoLeader { replicas: 1, .. } => "There is no leader, because the only replica is unavailable.".into(),
         NoLeader { .. } => "There is no leader, because no eligible replica is available.".into(),
         BelowMinInSync { in_sync, min_in_sync } => format!(
             "The ISR has {} but needs {min_in_sync}, so acks=all writes are rejected and nothing new can be read.",

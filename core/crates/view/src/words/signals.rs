@@ -2,7 +2,7 @@
 
 use super::summary::client_name;
 use super::{count, duration, sentence_case};
-use crate::summary::{Anomaly, Client, Signal};
+use crate::summary::{Anomaly, Client, NoFailover, Signal};
 
 pub(super) fn label(signal: Signal) -> &'static str {
     match signal {
@@ -23,12 +23,14 @@ pub(super) fn explain(anomaly: Anomaly) -> String {
         _ => format!("{times} times, for {} in all", duration(ms)),
     };
     match anomaly {
-        Anomaly::Offline { partition, times, ms, is_ongoing } => {
-            format!(
-                "Partition {partition} {} offline {}.",
-                if is_ongoing { "has been" } else { "was" },
-                how_long(times, ms)
-            )
+        Anomaly::Offline { partition, times, ms, is_ongoing, no_failover } => {
+            let why = match no_failover {
+                Some(NoFailover::SingleReplica) => " It has only one replica, so no other broker can take over.",
+                Some(NoFailover::NoController) => " The cluster has no controller, so nothing elects another leader.",
+                None => "",
+            };
+            let was = if is_ongoing { "has been" } else { "was" };
+            format!("Partition {partition} {was} offline {}.{why}", how_long(times, ms))
         }
         Anomaly::UnderReplicated { partition, in_sync, replicas, times, ms, is_ongoing: true } => format!(
             "Partition {partition} has been under-replicated {}. Its ISR has {in_sync} of {replicas} replicas{}.",

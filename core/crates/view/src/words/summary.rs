@@ -36,7 +36,10 @@ pub fn describe_summary(run: &Run, summary: &Summary) -> String {
     for line in describe_account(&summary.account, run.end().names()) {
         let _ = writeln!(out, "  {line}");
     }
-    if summary.problems().next().is_none() {
+    if run.is_cut() {
+        let time = duration(run.end().tick.0);
+        let _ = writeln!(out, "The run was cut off at {time}. What the rest of its script would do isn't known.");
+    } else if summary.problems().next().is_none() {
         let _ = writeln!(out, "{NO_FINDINGS}");
     }
     for finding in &summary.findings {
@@ -50,7 +53,7 @@ pub fn describe_summary(run: &Run, summary: &Summary) -> String {
             let _ = writeln!(out, "  {settings}");
         }
     }
-    out += "\nChecked over the whole run:\n";
+    out += if run.is_cut() { "\nChecked until the run was cut off:\n" } else { "\nChecked over the whole run:\n" };
     for (signal, times) in describe_signals(summary) {
         let _ = writeln!(out, "  {signal:<33}{times}");
     }

@@ -110,6 +110,7 @@ fn shows(cause: Cause, kind: &EventKind, text: &str) -> bool {
         }
         (Cause::Fault(self::Fault::Fenced(broker)), Event::Commanded(command)) => *command == Command::Fence { broker },
         (Cause::Fault(self::Fault::Rule(name)), _) => text.contains(&format!("fault rule {name} starts")),
+        (Signal(Anomaly::Offline { .. }), Event::Crashed { .. }) => true,
         (Signal(Anomaly::Offline { .. }) | Awaited(self::Awaited::Eligible(_)), _) => text.contains("no leader"),
         (Signal(Anomaly::UnderReplicated { .. }), _) => text.contains("ISR"),
         (Signal(Anomaly::AutoCreated { .. }), Event::MetadataAppended { .. })

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kafka_lab_model::ids::{BrokerId, GroupId, PartitionId};
+use kafka_lab_model::ids::{BrokerId, Endpoint, GroupId, PartitionId};
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::groups::GroupPhase;
@@ -73,6 +73,10 @@ impl Dashboard {
                     } else if now.isr.len() + now.adding.len() < now.replicas.len() {
                         dashboard.under_replicated.insert(id);
                     }
+                }
+                EventKind::Crashed { at: Endpoint::Broker(broker), .. } | EventKind::Stopped { broker } => {
+                    let is_led = |id: &PartitionId| world.registration(*id).is_some_and(|it| it.leader == Some(broker));
+                    dashboard.offline.extend(world.partitions().into_iter().filter(is_led));
                 }
                 EventKind::GroupTurned { group, .. } => {
                     let stable = world.group_state(group).filter(|(phase, _)| *phase == GroupPhase::Stable);
