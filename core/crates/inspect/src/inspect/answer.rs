@@ -131,6 +131,8 @@ pub struct Totals {
 pub struct Told {
     /// False for what is worth knowing, and not wrong.
     pub is_wrong: bool,
+    /// It is about something that the lab skipped, which may hide a problem.
+    pub is_unchecked: bool,
     pub harm: Harm,
     /// The kind in two or three words.
     pub kind: String,

@@ -58,13 +58,16 @@ impl<'a> Report<'a> {
     /// Whether anything is wrong. That nothing is wrong is only said if everything was read.
     #[must_use]
     pub fn verdict(&self) -> String {
-        let unread: Vec<&str> = self.sides.iter().flat_map(|side| &side.passed_over).map(String::as_str).collect();
         let wrong = self.findings.iter().filter(|told| told.is_wrong).count() as u64;
-        match (wrong, unread.as_slice()) {
-            (0, []) => "nothing is wrong".to_owned(),
-            (0, unread) => format!("nothing is wrong in what was read; not read: {}", listed(unread)),
-            (wrong, _) => format!("problems: {}", counted(wrong)),
+        if wrong > 0 {
+            return format!("problems: {}", counted(wrong));
         }
+        let passed_over = self.sides.iter().flat_map(|side| side.passed_over.clone());
+        let unread: Vec<String> = passed_over.chain(skipped_parts(self.findings)).collect();
+        if unread.is_empty() {
+            return "nothing is wrong".to_owned();
+        }
+        format!("nothing is wrong in what was read; not read: {}", listed(&unread))
     }
 
     /// "B/00000000000000000000.index: byte 8, offset 75: index out of order: …"
@@ -198,6 +201,20 @@ impl Compaction {
         }
         lines
     }
+}
+
+/// What the findings say was skipped.
+pub(crate) fn skipped_parts(findings: &[Told]) -> Vec<String> {
+    let mut parts = Vec::new();
+    for told in findings.iter().filter(|told| told.is_unchecked) {
+        if told.file.is_empty() {
+            parts.push("the records after the comparison's limit".to_owned());
+        } else {
+            parts.push(format!("part of {}", told.file));
+        }
+    }
+    parts.dedup();
+    parts
 }
 
 fn at(offset: Option<Offset>) -> String {

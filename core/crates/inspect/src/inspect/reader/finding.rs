@@ -225,6 +225,8 @@ pub enum Relation {
     Same { records: u64 },
     /// The one on this side ends at `end`, and is the other's beginning; the other has so many records more.
     Shorter { side: u8, end: Offset, by: u64 },
+    /// They match as far as they were compared, and end at these offsets.
+    SameSoFar { records: u64, ends: [Offset; 2] },
     /// Both have this offset, and different records there. The side that would be cut, and at which offset.
     Diverged { at: Offset, epochs: [Option<LeaderEpoch>; 2], cut: Option<(u8, Offset)> },
     /// The one on this side lacks records that the other has, and has none that the other lacks.
@@ -246,6 +248,7 @@ impl Relation {
                 None
             }
             Relation::Shorter { end, .. } => Some(*end),
+            Relation::SameSoFar { ends: [a, b], .. } => (a != b).then_some(*a.min(b)),
             Relation::Diverged { at, .. } => Some(*at),
             Relation::Each { first: [a, b], .. } => Some(*a.min(b)),
         }
@@ -308,7 +311,8 @@ impl Wrong {
             Wrong::ComparedWithin { .. } => "compared in part",
             Wrong::Related(relation) => match relation {
                 Relation::Same { .. } => "the same",
-                Relation::Shorter { .. } => "one is longer",
+                Relation::SameSoFar { ends: [a, b], .. } if a == b => "the same so far",
+                Relation::Shorter { .. } | Relation::SameSoFar { .. } => "one is longer",
                 Relation::Diverged { .. } => "diverged",
                 Relation::Thinned { .. } => "records gone",
                 Relation::CleanedApart { .. } => "records gone",
@@ -354,12 +358,19 @@ impl Wrong {
             | Wrong::ComparedWithin { .. }
             | Wrong::OpenTransaction { .. } => false,
             Wrong::Related(relation) => match relation {
-                Relation::Same { .. } | Relation::Shorter { .. } | Relation::CleanedApart { .. } => false,
+                Relation::Same { .. }
+                | Relation::SameSoFar { .. }
+                | Relation::Shorter { .. }
+                | Relation::CleanedApart { .. } => false,
                 Relation::Thinned { lack, .. } => lack.unexplained > 0,
                 Relation::Diverged { .. } | Relation::Each { .. } | Relation::OtherTopic => true,
             },
             _ => true,
         }
+    }
+
+    pub(crate) fn is_unchecked(&self) -> bool {
+        matches!(self, Wrong::TooLong { .. } | Wrong::OldMagic { .. } | Wrong::ComparedWithin { limit: Some(_), .. })
     }
 
     /// Whether a broker that goes through the segment cuts the log there (Kafka: `LogSegment.recover`).

@@ -17,6 +17,7 @@ pub(crate) fn told_in(file: &str, finding: &Finding, names: &[String], recovery:
     let (what, then) = finding_words(finding, names, recovery);
     Told {
         is_wrong: finding.wrong.is_wrong(),
+        is_unchecked: finding.wrong.is_unchecked(),
         harm: finding.wrong.harm(recovery),
         kind: finding.wrong.name().to_owned(),
         what,

@@ -21,6 +21,14 @@ pub(super) fn related(relation: &Relation, names: &[String]) -> String {
                 count(*records, "record")
             )
         }
+        Relation::SameSoFar { records, ends: [a, b] } => {
+            let (one, other, records) = (name(0, names), name(1, names), count(*records, "record"));
+            if a == b {
+                format!("{one} and {other} match in their first {records}, and both end at offset {a}.")
+            } else {
+                format!("{one} ends at offset {a}, and {other} at {b}. They match in their first {records}.")
+            }
+        }
         Relation::Shorter { side, end, by } => format!(
             "{} ends at offset {end}. {} begins with the same records and has {} more.",
             name(usize::from(*side), names),
@@ -86,6 +94,14 @@ pub(super) fn at_stake(sides: &[Option<(Offset, u64)>; 2], names: &[String]) -> 
 pub(super) fn then_related(relation: &Relation, names: &[String]) -> String {
     match relation {
         Relation::Same { .. } => String::new(),
+        Relation::SameSoFar { ends: [a, b], .. } if a == b => String::new(),
+        Relation::SameSoFar { ends: [a, b], .. } => {
+            format!(
+                "If {} becomes the leader, the records from offset {} on are lost.",
+                name(usize::from(b < a), names),
+                a.min(b)
+            )
+        }
         Relation::Shorter { side, by, .. } => format!(
             "This is what you see when a follower hasn't fetched everything yet, or when one log is an older copy. If \
             {} becomes the leader, {} {} lost.",

@@ -21,6 +21,8 @@ pub(in crate::inspect) struct Log<'a> {
     pub(in crate::inspect) start: Offset,
     /// The first record that was not kept, where there were too many.
     pub(in crate::inspect) full_at: Option<Offset>,
+    /// The offset after its last batch, whether or not that was kept or read.
+    pub(in crate::inspect) end: Offset,
     pub(in crate::inspect) topic_id: Option<Uuid>,
 }
 
@@ -63,7 +65,12 @@ pub(in crate::inspect) fn compare(logs: [Log<'_>; 2]) -> Comparison {
     });
     let [a, b] = logs;
     let differs = [unmatched(a.rows, b.rows), unmatched(b.rows, a.rows)];
-    let relation = relation(logs, &differs);
+    let mut relation = relation(logs, &differs);
+    // Where the compared parts end says nothing about where the logs do.
+    if limit.is_some() && matches!(relation, Some(Relation::Same { .. } | Relation::Shorter { .. })) {
+        let records = (a.rows.len() - differs[0].len()) as u64;
+        relation = Some(Relation::SameSoFar { records, ends: [a.end, b.end] });
+    }
     let is_part = limit.is_some() || a.start != b.start;
     let stake = matches!(relation, Some(Relation::Diverged { .. })).then(|| stake(logs, &differs));
     Comparison { relation, within: is_part.then_some((start, limit)), stake, differs }

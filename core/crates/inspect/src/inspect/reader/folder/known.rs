@@ -115,6 +115,7 @@ impl Folder {
             epochs: &self.history.epochs,
             start: self.start(),
             full_at: self.history.full_at,
+            end: self.history.log_end.unwrap_or_default(),
             topic_id: self.beside.topic_id,
         }
     }

@@ -185,6 +185,7 @@ fn line(partition: Partition, overview: Overview) -> PartitionTold {
     let Some(side) = overview.sides.into_iter().next() else { return PartitionTold { name, ..Default::default() } };
     let wrong = findings.iter().filter(|told| told.is_wrong).count() as u64;
     let notes = findings.len() as u64 - wrong;
+    let passed_over = [side.passed_over, crate::inspect::report::skipped_parts(&findings)].concat();
     let worst = findings.into_iter().min_by_key(|told| told.harm);
     PartitionTold {
         name,
@@ -196,6 +197,6 @@ fn line(partition: Partition, overview: Overview) -> PartitionTold {
         wrong,
         notes,
         worst,
-        passed_over: side.passed_over,
+        passed_over,
     }
 }
