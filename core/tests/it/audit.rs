@@ -151,7 +151,7 @@ fn a_paste_reads_the_same_however_it_was_copied() {
         ("Leader: 3", "**Leader: 3**"),
         ("trio", "\u{1b}[01;31mtrio\u{1b}[m"),
         ("\tElr", "\tOffline: 2\tElr"),
-        ("acks=1", "acks = 1  # fast"),
+        ("acks=1", "acks = 1"),
         ("acks=1", "\"acks\": \"1\","),
         ("acks=1", "acks 1"),
         ("acks=1", "spring.kafka.producer.acks=1"),

@@ -67,20 +67,25 @@ impl File {
     }
 }
 
+fn without_comment(value: &str) -> &str {
+    let mut hashes = value.match_indices('#').map(|(at, _)| &value[..at]);
+    hashes.find(|before| before.ends_with([' ', '\t'])).unwrap_or(value)
+}
+
 fn without_prefixes(name: &str) -> &str {
     PREFIXES.iter().fold(name, |name, prefix| name.strip_prefix(prefix).unwrap_or(name))
 }
 
 impl Reader<'_> {
     pub(super) fn property(&mut self, line: &str) -> Option<()> {
-        let is_item = line.starts_with("- ");
+        let (is_item, whole_line) = (line.starts_with("- "), line);
         let line = ["- ", "* ", "export ", "-e "].iter().find_map(|start| line.strip_prefix(start)).unwrap_or(line);
         let properties = Properties::decode(line.as_bytes()).ok()?;
-        let (key, value) = properties.iter().next()?;
+        let (key, whole_value) = properties.iter().next()?;
         let written = key.trim_matches(['"', '\'']);
         let full_name = dotted(written);
         let name = without_prefixes(&full_name).to_owned();
-        let value = value.split(" #").next()?.trim_matches([' ', '"', '\'', ',', ';', '[', ']']);
+        let value = without_comment(whole_value).trim_matches([' ', '"', '\'', ',', ';', '[', ']']);
         // To Java, any line of prose is a property.
         let has_sign = line.strip_prefix(key)?.trim_start().starts_with(['=', ':']);
         let is_name = written.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-[]>%".contains(&byte));
@@ -117,8 +122,27 @@ impl Reader<'_> {
             false if is_item => site::Syntax::VariableList,
             false => site::Syntax::Properties,
         };
+        // Shells, YAML and env files do have comments and quotes.
+        let is_in_java_file = self.file.title.ends_with(".properties");
+        if line == whole_line && key == full_name && (is_in_java_file || syntax == site::Syntax::Properties) {
+            self.check_java_value(&name, whole_value, value, is_in_java_file);
+        }
         self.file.properties.push((full_name, Fact::new(value, self.place).written(written, syntax)));
         Some(())
+    }
+
+    /// To Java, the rest of the line is the value. Pasted text may be an excerpt of something else, with its quotes.
+    fn check_java_value(&mut self, name: &str, whole: &str, meant: &str, is_in_java_file: bool) {
+        let is_modelled = names::modelled().any(|known| known == name);
+        let is_scalar = meant.parse::<f64>().is_ok() || meant.parse::<bool>().is_ok();
+        let says = if without_comment(whole) != whole && (is_modelled || is_scalar && names::is_known(name)) {
+            format!("A properties file has no trailing comments, so Kafka takes this one as part of {name}. Move it.")
+        } else if whole.trim() != meant && is_in_java_file && is_modelled && is_scalar {
+            format!("Kafka takes the quotes or punctuation as part of {name}, and rejects that value. Remove them.")
+        } else {
+            return;
+        };
+        self.unread(says);
     }
 
     /// Within a file the last value counts. But with two ids, these are several files with nothing between them.

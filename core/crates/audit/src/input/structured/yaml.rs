@@ -7,6 +7,7 @@ use saphyr_parser::{Event, Parser, ScalarStyle};
 use super::tree::{BYTES_PER_VALUE, MAX_DEPTH, MAX_VALUES, Node, Value, has_too_many};
 use crate::input::names;
 use crate::note::Place;
+use crate::platform::UNKNOWN;
 use crate::site::Syntax;
 use crate::words::count;
 
@@ -38,6 +39,7 @@ pub(super) fn parse(text: &str, start: Place) -> Result<Vec<Node>, Error> {
     {
         return Err((start.down(index), "This line is indented with a no-break space. Use ordinary spaces.".into()));
     }
+    let text = &*with_placeholders(text);
     match parse_strictly(text, start) {
         Err(_) if text.lines().any(closes) => {
             let lines = text.lines().flat_map(|line| [if closes(line) { "    " } else { "" }, line, "\n"]);
@@ -45,6 +47,21 @@ pub(super) fn parse(text: &str, start: Place) -> Result<Vec<Node>, Error> {
         }
         result => result,
     }
+}
+
+/// Maven replaces `@project.version@` before anything reads the file. In YAML, no value may start like that.
+fn with_placeholders(text: &str) -> String {
+    let is_name = |name: &str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte));
+    let mut replaced = String::with_capacity(text.len());
+    for word in text.split_inclusive([' ', '\t', '\n', '[', ',']) {
+        if let Some((name, _)) = word.strip_prefix('@').and_then(|rest| rest.split_once('@'))
+            && is_name(name)
+        {
+            replaced += UNKNOWN;
+        }
+        replaced += word;
+    }
+    replaced
 }
 
 fn parse_strictly(text: &str, start: Place) -> Result<Vec<Node>, Error> {
