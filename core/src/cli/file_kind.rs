@@ -22,7 +22,7 @@ impl FileKind {
             let setting = line.split_once('=').map(|it| it.0.trim());
             Some(match word.as_str() {
                 "cluster" => FileKind::Script,
-                "lesson" => FileKind::Lesson,
+                "kafka-lab" if line.split_whitespace().nth(1) == Some("lesson") => FileKind::Lesson,
                 "fn" => FileKind::Part,
                 "services:" | "apiversion:" | "resource" | "topic:" | "spring:" => FileKind::Configuration,
                 _ if matches!(heading, Some("source" | "producer" | "topic" | "cluster" | "key")) => FileKind::Design,

@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use kafka_lab::bytes::{Bytes, Record, RecordBatch};
+use kafka_lab::ids::Offset;
 use serde_json::Value;
 
 use crate::support::cli;
@@ -10,7 +12,7 @@ const DESIGN: &str = "version 4\n[source pages]\n[topic clicks]\nfrom=source pag
                       [group counter]\nfrom=topic clicks\n";
 const BROKER: &str = "node.id=1\nprocess.roles=broker,controller\noffsets.topic.replication.factor=1\n";
 
-fn saved(name: &str, text: &str) -> String {
+fn saved(name: &str, text: &(impl AsRef<[u8]> + ?Sized)) -> String {
     let path = format!("{}/messages/{name}", env!("CARGO_TARGET_TMPDIR"));
     fs::create_dir_all(path.rsplit_once('/').expect("a folder").0).expect("a folder");
     fs::write(&path, text).expect("a file");
@@ -61,6 +63,8 @@ fn a_file_of_the_wrong_kind_names_the_command_that_reads_it() {
         assert_eq!((exit.code(), err.lines().count()), (code, 1), "{command}: {err}");
         assert!(err.ends_with(&format!("Try: kafka-lab {right} {path}\n")), "{command}: {err}");
     }
+    let (_, _, err) = cli(&["run", &saved("lesson.txt", "kafka-lab lesson 2\nid a\n\n=== scene.toml\n")]);
+    assert!(err.contains("a lesson") && err.lines().count() == 1, "{err}");
     let (_, _, err) = cli(&["run", &saved("prose.txt", &"Once upon a time\n".repeat(500))]);
     assert!(err.lines().count() == 11 && err.contains("and 490 more"), "{err}");
 }
@@ -93,6 +97,53 @@ fn an_audit_reads_a_folder() {
     let (exit, out, err) = cli(&["audit", folder]);
     assert!(out.contains("Confluent's topic for cluster links") && !out.contains("application's own"), "{out}");
     assert_eq!((exit, out, err), cli(&["audit", &file]));
+}
+
+#[test]
+fn an_audit_reads_yaml_with_mavens_placeholders() {
+    let yaml = "info:\n  version: @project.version@\nspring:\n  kafka:\n    producer:\n      acks: 1\n";
+    let audit = |text: &str| cli(&["audit", &saved("maven/application.yml", text)]);
+    let (exit, out, err) = audit(yaml);
+    assert!(out.contains("acks=1"), "{out}{err}");
+    assert_eq!((exit, out, err), audit(&yaml.replace("@project.version@", "one")));
+}
+
+#[test]
+fn an_audit_is_incomplete_if_kafka_would_reject_a_value() {
+    let audit = |line: &str| cli(&["audit", &saved("rejected/server.properties", &format!("{BROKER}{line}\n"))]);
+    for line in ["min.insync.replicas=2 # safe", "min.insync.replicas=2\t# safe", "min.insync.replicas=\"2\""] {
+        let (exit, out, err) = audit(line);
+        assert!(exit.code() == 2 && format!("{out}{err}").contains("part of min.insync.replicas"), "{line}: {out}");
+    }
+    assert_ne!(audit("# safe\nmin.insync.replicas=2").0.code(), 2);
+}
+
+/// A partition's folder with one segment.
+fn saved_log(folder: &str, batches: impl Iterator<Item = Vec<Record>>) -> String {
+    let bytes: Vec<u8> = batches.flat_map(|records| RecordBatch::of_records(records).encode()).collect();
+    let segment = saved(&format!("{folder}/t-0/00000000000000000000.log"), &bytes);
+    segment.rsplit_once('/').expect("a folder").0.to_owned()
+}
+
+#[test]
+fn inspect_gives_no_all_clear_for_a_batch_that_it_skipped() {
+    let record = Record::new(Offset(0), 0, None, Some(Bytes::from("x".repeat(65 << 20))));
+    let folder = saved_log("huge", [vec![record]].into_iter());
+    for path in [folder.as_str(), folder.trim_end_matches("/t-0")] {
+        let out = cli(&["inspect", path]).1;
+        assert!(out.contains("not read: ") && !out.contains("nothing is wrong\n"), "{out}");
+    }
+    fs::remove_dir_all(folder).unwrap();
+}
+
+#[test]
+fn inspect_tells_which_log_is_longer_past_the_comparisons_limit() {
+    let batch =
+        |index: i64| (index * 1_000..(index + 1) * 1_000).map(|n| Record::new(Offset(n), 0, None, None)).collect();
+    let (long, short) = (saved_log("long", (0..1_060).map(batch)), saved_log("short", (0..1_050).map(batch)));
+    let out = cli(&["inspect", &long, &short]).1;
+    assert!(out.contains("one is longer") && out.contains("from offset 1050000 on are lost"), "{out}");
+    assert!(out.contains("not read: the records after the comparison's limit"), "{out}");
 }
 
 #[test]

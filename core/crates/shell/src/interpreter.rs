@@ -191,7 +191,7 @@ fn redirect(process: &mut Process, redirect: &Redirect) -> Outcome {
 /// Its folder doesn't matter, even if that is an unset `$KAFKA_HOME` or has backslashes.
 fn program(words: &[String]) -> Option<&str> {
     let first = syntax::unwrap(words).first().filter(|word| !word.contains('='))?;
-    Some(tools::base_name(first.trim_matches(['"', '\''])))
+    Some(syntax::base_name(first.trim_matches(['"', '\''])))
 }
 
 async fn execute(process: &Process, words: &[String]) -> Outcome {
@@ -216,7 +216,7 @@ async fn execute(process: &Process, words: &[String]) -> Outcome {
         _ => expand(process, &typed.join(" "))?,
     };
     let Some((name, args)) = syntax::unwrap(&expanded).split_first() else { return Ok(()) };
-    match tools::base_name(name) {
+    match syntax::base_name(name) {
         _ if let Some(tool) = tools::find(name) => tool.execute(process, args).await,
         "kafka-run-class" => missing::run_class(process, args).await,
         "bash" | "sh" => run_shell(process, args).await,

@@ -30,6 +30,8 @@ fn a_wrapper_runs_the_command_inside() {
         "docker run --rm --network kafka-net apache/kafka @topics --list",
         "docker-compose exec kafka bash -c 'true && @topics --list' | cat",
         "K='docker exec kafka'; $K @topics --list",
+        "bash bin/@topics --list",
+        "sh -e /opt/kafka/bin/@topics --list",
         "@topics `\n  --list",
         "kafka-run-class.sh org.apache.kafka.tools.TopicCommand --bootstrap-server localhost:9092 --list",
     ] {

@@ -8,7 +8,7 @@ mod wrappers;
 pub(crate) use expand::{expand, is_name, substitute, unescape};
 use lexer::Token;
 use std::mem::take;
-pub(crate) use wrappers::unwrap;
+pub(crate) use wrappers::{base_name, unwrap};
 
 pub(crate) const COMMAND_BYTES_MAX: usize = 256 << 10;
 pub(crate) const COMMAND_LINES_MAX: usize = 2_000;

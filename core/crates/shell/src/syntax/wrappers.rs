@@ -23,6 +23,12 @@ fn inner_command(words: &[String]) -> Option<&[String]> {
     match program.rsplit('/').next()? {
         "sudo" | "winpty" | "time" | "exec" | "nohup" | "nice" | "ionice" | "stdbuf" | "unbuffer" | "setsid"
         | "command" | "doas" => Some(skip_flags(args)),
+        // Kafka's tools are shell scripts.
+        "bash" | "sh" => {
+            let (flags, command) = args.split_at(args.iter().take_while(|word| word.starts_with('-')).count());
+            let is_tool = base_name(command.first()?.trim_matches(['"', '\''])).starts_with("kafka-");
+            (is_tool && !flags.iter().any(|flag| flag.ends_with('c'))).then_some(command)
+        }
         "env" => Some(skip_assignments(skip_flags(args))),
         name if CONTAINER_TOOLS.contains(&name) => {
             let verb = args.iter().position(|word| word == "exec" || word == "run")?;
@@ -39,6 +45,12 @@ fn inner_command(words: &[String]) -> Option<&[String]> {
         }
         _ => None,
     }
+}
+
+/// A program's name, without its folder and a script's extension.
+pub(crate) fn base_name(path: &str) -> &str {
+    let file = path.rsplit(['/', '\\']).next().unwrap_or(path);
+    file.strip_suffix(".sh").or(file.strip_suffix(".bat")).unwrap_or(file)
 }
 
 fn is_assignment(word: &str) -> bool {

@@ -85,13 +85,8 @@ impl Flag {
     }
 }
 
-pub(crate) fn base_name(path: &str) -> &str {
-    let file = path.rsplit(['/', '\\']).next().unwrap_or(path);
-    file.strip_suffix(".sh").or(file.strip_suffix(".bat")).unwrap_or(file)
-}
-
 pub(crate) fn find(path: &str) -> Option<&'static Tool> {
-    TOOLS.iter().find(|tool| tool.name == base_name(path))
+    TOOLS.iter().find(|tool| tool.name == crate::syntax::base_name(path))
 }
 
 impl Tool {

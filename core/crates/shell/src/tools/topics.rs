@@ -119,7 +119,7 @@ async fn run(process: &Process, args: &Args) -> Outcome {
         _ => {
             let topics = topics.into_iter().map(|topic| TopicRef::Name(topic.name)).collect();
             let deleted = admin.call(Route::Any, DeleteTopicsRequest { topics, timeout_ms }).await?;
-            deleted.into_iter().map(|result| result.map(drop)).collect()
+            deleted.into_iter().map(|deletion| deletion.result).collect()
         }
     };
     Ok(results.into_iter().collect::<AdminResult<()>>()?)
