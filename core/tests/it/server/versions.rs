@@ -293,3 +293,21 @@ fn version_2_of_a_share_fetch_adds_the_acquire_mode() {
     assert_eq!(decode(new(1)), Ok(plain.replace("BatchOptimized", "RecordLimit")));
     assert!(decode(new(2)).is_err() && (0..end + 2).all(|length| decode(new(1)[..length].to_vec()).is_err()));
 }
+
+/// Kafka: `ControllerApis.deleteTopics`.
+#[test]
+fn a_topic_that_a_request_deletes_both_by_name_and_by_id_stays() -> io::Result<()> {
+    use delete_topics_request::DeleteTopicState;
+    let server = Server::start("version 4\ncluster brokers=1\ntopic orders\nwait 1s", &[])?;
+    let mut client = server.connect(1)?;
+    let all_topics = MetadataRequest::default().with_topics(None);
+    let orders = client.call(&all_topics, 12)?.topics.remove(0);
+    let by_name = DeleteTopicState::default().with_name(orders.name.clone());
+    let by_id = DeleteTopicState::default().with_name(None).with_topic_id(orders.topic_id);
+    let request = DeleteTopicsRequest::default().with_topics(vec![by_name, by_id]).with_timeout_ms(5_000);
+    let responses = client.call(&request, 6)?.responses;
+    let results: Vec<_> = responses.iter().map(|it| (&it.name, it.topic_id, it.error_code)).collect();
+    assert_eq!(results, [(&orders.name, orders.topic_id, 42)]);
+    assert_eq!(client.call(&all_topics, 12)?.topics[0].topic_id, orders.topic_id);
+    Ok(())
+}

@@ -9,7 +9,7 @@ use std::sync::Arc;
 pub type Uuid = [u8; 16];
 
 /// Newer versions of several APIs name a topic by its id.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TopicRef {
     Name(String),
     Id(Uuid),

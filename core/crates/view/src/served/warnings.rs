@@ -59,8 +59,8 @@ fn settings(request: &AdminRequest) -> Vec<(ConfigResource, &str)> {
 
 /// The lab's limits are reported as `POLICY_VIOLATION`, with a message that most responses have no field for.
 fn policy_violation(response: &Response) -> Option<&str> {
-    fn first<T>(results: &[AdminResult<T>]) -> Option<&str> {
-        let errors = results.iter().filter_map(|result| result.as_ref().err());
+    fn first<'a, T: 'a>(results: impl IntoIterator<Item = &'a AdminResult<T>>) -> Option<&'a str> {
+        let errors = results.into_iter().filter_map(|result| result.as_ref().err());
         errors.filter(|it| it.error == Errors::PolicyViolation).find_map(|it| it.message.as_deref())
     }
     let Response::Admin { result, .. } = response else {
@@ -69,7 +69,7 @@ fn policy_violation(response: &Response) -> Option<&str> {
     match &**result {
         Ok(AdminResponse::CreateTopics(results)) => first(results),
         Ok(AdminResponse::CreatePartitions(results)) => first(results),
-        Ok(AdminResponse::DeleteTopics(results)) => first(results),
-        other => first(std::slice::from_ref(other)),
+        Ok(AdminResponse::DeleteTopics(topics)) => first(topics.iter().map(|topic| &topic.result)),
+        other => first([other]),
     }
 }

@@ -2,7 +2,7 @@
 
 use super::configs::source_id;
 use crate::codec::fields::{TOPIC_OPERATIONS, broker_ids, code, name_or_id, node_ids, reason, string, text};
-use crate::codec::lists::{Rejected, keep_last, map, per_item, with_repeats};
+use crate::codec::lists::{Rejected, distinct_by, keep_last, map, per_item, with_repeats};
 use crate::codec::{Converted, admin_call};
 use kafka_lab_sim::client::admin as api;
 use kafka_lab_sim::client::{Errors, PartitionMetadata};
@@ -102,18 +102,21 @@ pub(in crate::codec) fn delete(request: wire::DeleteTopicsRequest, _: i16) -> Co
     use wire::delete_topics_response::DeletableTopicResult;
     let mut requested = map(request.topics, |it| (it.name, it.topic_id));
     requested.extend(map(request.topic_names, |name| (Some(name), Uuid::nil())));
-    let requested = with_repeats(requested, Clone::clone);
-    let (topics, rejected) = Rejected::split(map(&requested, |((name, id), is_repeated)| match is_repeated {
-        true => Err(duplicate()),
-        false if name.is_some() != id.is_nil() => Err(Errors::InvalidRequest.because("Give a topic's name or its id.")),
-        false => Ok(name_or_id(name.clone().unwrap_or_default(), *id)),
+    let (topics, rejected) = Rejected::split(map(&requested, |(name, id)| {
+        if name.is_some() != id.is_nil() {
+            return Err(Errors::InvalidRequest.because("Give a topic's name or its id."));
+        }
+        Ok(name_or_id(name.clone().unwrap_or_default(), *id))
     }));
     admin_call(api::DeleteTopicsRequest { topics, timeout_ms: request.timeout_ms }, |result, _| {
-        let responses = map(zip(requested, rejected.merge(per_item(result))), |((topic, _), result)| {
-            let (name, topic_id) =
-                result.as_ref().map_or(topic, |(name, id)| (Some(text(name)), Uuid::from_bytes(*id)));
+        let deletions = rejected.merge(per_item(result.map(|deletions| map(deletions, Ok))));
+        let responses = map(zip(requested, deletions), |(asked, deletion)| {
+            let api::TopicDeletion { topic, result } =
+                deletion.unwrap_or_else(|error| api::TopicDeletion { topic: None, result: Err(error) });
+            let (name, topic_id) = topic.map_or(asked, |(name, id)| (Some(text(&name)), Uuid::from_bytes(id)));
             message!(DeletableTopicResult { name, topic_id, error_code: code(&result), error_message: reason(&result) })
         });
+        let responses = distinct_by(responses, |it| (it.name.clone(), it.topic_id, it.error_code));
         message!(wire::DeleteTopicsResponse { responses })
     })
 }

@@ -123,7 +123,7 @@ admin_apis! {
     DeleteAcls(DeleteAclsRequest) -> ();
     DeleteGroups(DeleteGroupsRequest) -> Vec<AdminResult<()>>;
     DeleteRecords(DeleteRecordsRequest) -> Vec<AdminResult<Offset>>;
-    DeleteTopics(DeleteTopicsRequest) -> Vec<AdminResult<(String, super::Uuid)>>;
+    DeleteTopics(DeleteTopicsRequest) -> Vec<TopicDeletion>;
     DescribeAcls(DescribeAclsRequest) -> ();
     DescribeClientQuotas(DescribeClientQuotasRequest) -> ();
     DescribeCluster(DescribeClusterRequest) -> ClusterDescription;
@@ -175,7 +175,7 @@ impl AdminResponse {
             }
             Self::CreateTopics(results) => first(results),
             Self::DeleteRecords(results) => first(results),
-            Self::DeleteTopics(results) => first(results),
+            Self::DeleteTopics(deletions) => first(deletions.iter().map(|deletion| &deletion.result)),
             Self::DescribeConfigs(results) => first(results),
             Self::DescribeProducers(results) => first(results),
             Self::DescribeTopicPartitions(results) => first(results),

@@ -1,6 +1,6 @@
 //! The contents of admin responses.
 
-use super::PartitionName;
+use super::{AdminResult, PartitionName};
 use crate::client::{NodeId, Uuid};
 use crate::ids::{Offset, ProducerIdAndEpoch, Tick};
 use crate::settings::value::Kind;
@@ -176,4 +176,11 @@ pub struct Feature {
     pub min_version: i16,
     pub max_version: i16,
     pub finalized_level: i16,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct TopicDeletion {
+    /// Its name and id, if it was looked up and found.
+    pub topic: Option<(String, Uuid)>,
+    pub result: AdminResult<()>,
 }

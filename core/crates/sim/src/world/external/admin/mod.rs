@@ -243,7 +243,7 @@ impl Acting<'_> {
             In::CreateTopics(it) => {
                 Out::CreateTopics(each(&it.topics, |topic| self.create_topic(channel, topic, it.validate_only)))
             }
-            In::DeleteTopics(it) => Out::DeleteTopics(each(&it.topics, |topic| self.remove_topic(topic))),
+            In::DeleteTopics(it) => Out::DeleteTopics(self.remove_topics(&it.topics)),
             In::DescribeQuorum(_) => Out::DescribeQuorum(self.world.describe_quorum()?),
             In::ElectLeaders(it) => Out::ElectLeaders(self.elect_leaders(it)),
             In::IncrementalAlterConfigs(it) => Out::IncrementalAlterConfigs(each(&it.resources, |(resource, ops)| {

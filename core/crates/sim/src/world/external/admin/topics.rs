@@ -1,9 +1,11 @@
 //! Creating, growing, describing and deleting topics (Kafka: `ReplicationControlManager`).
 
+use std::collections::BTreeMap;
+
 use super::alter_configs::altered;
 use super::{Channel, each};
 use crate::client::admin::{
-    AdminResult, ConfigOp, CreatedTopic, DescribeTopicPartitionsRequest, NewPartitions, NewTopic,
+    AdminResult, ConfigOp, CreatedTopic, DescribeTopicPartitionsRequest, NewPartitions, NewTopic, TopicDeletion,
 };
 use crate::client::{Errors, MetadataRequest, NodeId, TopicMetadata, TopicRef, Uuid};
 use crate::event::{ConnectionEventKind, Refusal};
@@ -268,17 +270,42 @@ impl Acting<'_> {
         Ok(())
     }
 
-    pub(super) fn remove_topic(&mut self, topic: &TopicRef) -> AdminResult<(String, Uuid)> {
-        let world = &*self.world;
-        let (topic, known) = match topic {
-            TopicRef::Name(name) => world.managed_topic(name).ok_or(Errors::UnknownTopicOrPartition)?,
-            TopicRef::Id(id) => world
-                .managed_topics()
-                .find(|(topic, known)| world.topic_uuid(*topic, known.topic_id) == *id)
-                .ok_or(Errors::UnknownTopicId)?,
-        };
-        let deleted = (world.names.resolve(topic), world.topic_uuid(topic, known.topic_id));
-        let result = self.delete_topic(topic).map(|()| deleted);
-        result.map_err(|_| Errors::PolicyViolation.because("The lab can't delete an internal topic."))
+    /// A topic that is asked for twice stays, even if once by name and once by id (Kafka: `ControllerApis`).
+    pub(super) fn remove_topics(&mut self, requested: &[TopicRef]) -> Vec<TopicDeletion> {
+        let mut counts = BTreeMap::<&TopicRef, usize>::new();
+        for wanted in requested {
+            *counts.entry(wanted).or_default() += 1;
+        }
+        let count = |wanted: &TopicRef| counts.get(wanted).copied().unwrap_or(0);
+        each(requested, |wanted| {
+            let (topic, id) = match self.world.find_topic(wanted) {
+                _ if count(wanted) > 1 => {
+                    let error = Errors::InvalidRequest.because("The request has this topic more than once.");
+                    return TopicDeletion { topic: None, result: Err(error) };
+                }
+                Ok(found) => found,
+                Err(error) => return TopicDeletion { topic: None, result: Err(error.into()) },
+            };
+            let name = self.world.names.resolve(topic);
+            let result = if count(&TopicRef::Name(name.clone())) == 1 && count(&TopicRef::Id(id)) > 0 {
+                Err(Errors::InvalidRequest.because("The request has this topic both by name and by id."))
+            } else {
+                let deleted = self.delete_topic(topic);
+                deleted.map_err(|_| Errors::PolicyViolation.because("The lab can't delete an internal topic."))
+            };
+            TopicDeletion { topic: Some((name, id)), result }
+        })
+    }
+}
+
+impl World {
+    fn find_topic(&self, wanted: &TopicRef) -> Result<(TopicName, Uuid), Errors> {
+        let with_id = |(topic, known): (TopicName, &Known)| (topic, self.topic_uuid(topic, known.topic_id));
+        match wanted {
+            TopicRef::Name(name) => self.managed_topic(name).map(with_id).ok_or(Errors::UnknownTopicOrPartition),
+            TopicRef::Id(id) => {
+                self.managed_topics().map(with_id).find(|(_, other)| other == id).ok_or(Errors::UnknownTopicId)
+            }
+        }
     }
 }
