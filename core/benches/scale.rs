@@ -17,7 +17,7 @@ fn main() {
 
 /// Times a script, which must run to its end and leave the world as expected.
 fn play(bencher: Bencher, script: &str, is_expected: impl Fn(&World) -> bool) {
-    let parsed = Scenario::parse(script);
+    let parsed = Scenario::parse(&format!("version 1\n{script}"));
     assert_eq!(parsed.problems, []);
     bencher.bench_local(|| {
         let run = parsed.scenario.play();

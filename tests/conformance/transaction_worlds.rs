@@ -29,7 +29,7 @@ struct Story {
 
 impl Story {
     fn perform(&mut self, text: &str) {
-        let parsed = Script::parse(text);
+        let parsed = Script::parse(&format!("version 1\n{text}"));
         assert_eq!(parsed.problems, [], "{text}");
         parsed.script.commands().for_each(|command| self.world.perform(command, &mut self.recording));
     }

@@ -19,7 +19,7 @@ pub(crate) fn check(data: &Path, topic: &str) -> Outcome<String> {
         }
     }
     let sends: String = found.keys().map(|key| format!("send p1 key={key} value=1\n")).collect();
-    let begin = "cluster brokers=1 partitions=3 controllers=1\nproducer p1\n";
+    let begin = "version 1\ncluster brokers=1 partitions=3 controllers=1\nproducer p1\n";
     // Clients look for new partitions every five minutes.
     let script = format!("{begin}{sends}wait 1000\ntopic t1 partitions=6\nwait 301000\n{sends}");
     let placed = played::partitions(&script)?;

@@ -72,7 +72,7 @@ fn number(record: &Record) -> Outcome<usize> {
 
 /// The values have 100 bytes, like those of the real producer.
 fn script(sent: &[Sent], linger_ms: u32, seed: u32) -> String {
-    let begin = format!("seed {seed}\ncluster brokers=1 partitions=12\nnetwork latency.ms=1\n");
+    let begin = format!("version 1\nseed {seed}\ncluster brokers=1 partitions=12\nnetwork latency.ms=1\n");
     let send = format!("send p1 value={}\n", "x".repeat(100));
     let sends = sent.iter().map(|sent| if sent.ends_early { format!("{send}wait 50\n") } else { send.clone() });
     format!("{begin}producer p1 linger.ms={linger_ms}\n{}", sends.collect::<String>())

@@ -187,7 +187,7 @@ fn compacted_records_stay_large_to_the_end_of_their_scene() {
 
 #[test]
 fn a_hidden_broker_still_counts_as_in_sync() {
-    let run = Arc::new(Scenario::parse("cluster brokers=3").scenario.play());
+    let run = Arc::new(Scenario::parse("version 1\ncluster brokers=3").scenario.play());
     let picture = &content::PictureText { ideas: vec!["hide 2".into()], ..Default::default() };
     let direction =
         Direction { picture, unfolded: None, terms: Terms::ALL, asking: false, illustrate: Some(illustrate) };

@@ -21,7 +21,7 @@ const TIERED: &str = "config remote.storage.enable=true local.retention.ms=1m re
 const EARLIEST: &str = "share-group g1 share.auto.offset.reset=earliest";
 
 fn parse(text: &str) -> Scenario {
-    let parsed = Scenario::parse(text);
+    let parsed = Scenario::parse(&format!("version 1\n{text}"));
     assert_eq!(parsed.problems, [], "{text}");
     parsed.scenario
 }
@@ -182,8 +182,8 @@ fn what_kafka_rejects_is_refused() {
 
 #[test]
 fn a_released_script_still_skips_the_new_options_with_a_warning() {
-    let parsed = Script::parse("cluster brokers=1\nconsumer c1 client.rack=a\nconfig local.retention.ms=5");
-    assert_eq!(parsed.script, Script::parse("cluster brokers=1\nconsumer c1").script);
+    let parsed = Script::parse("version 1\ncluster brokers=1\nconsumer c1 client.rack=a\nconfig local.retention.ms=5");
+    assert_eq!(parsed.script, Script::parse("version 1\ncluster brokers=1\nconsumer c1").script);
     assert!(parsed.problems.len() == 2 && parsed.problems.iter().all(|problem| problem.is_warning()));
 }
 
@@ -197,7 +197,7 @@ fn before_version_4_the_settings_of_a_disabled_feature_are_ignored() {
             )
         };
         let parsed = Scenario::parse(&script("remote.storage.enable=true", "client.rack=a metadata.max.age.ms=0"));
-        assert_eq!(parsed.scenario, parse(&script("", "")));
+        assert_eq!(parsed.scenario, Scenario::parse(&script("", "")).scenario);
         assert!(parsed.problems.len() == 3 && parsed.problems.iter().all(|problem| problem.is_warning()));
         assert!(parsed.problems[0].to_string().contains("remote.log.storage.system.enable=true"));
     }
@@ -225,7 +225,9 @@ fn a_follower_that_serves_a_consumer_isnt_coloured_as_the_leader() {
 
 #[test]
 fn a_rack_or_selector_that_isnt_simulated_is_only_a_warning() {
-    let parsed = Scenario::parse("cluster brokers=1 replica.selector.class=my.Own\nconsumer c1 client.rack=us-east-1a");
+    let parsed = Scenario::parse(
+        "version 1\ncluster brokers=1 replica.selector.class=my.Own\nconsumer c1 client.rack=us-east-1a",
+    );
     assert_eq!(parsed.scenario, parse("cluster brokers=1\nconsumer c1"));
     assert!(parsed.problems.len() == 2 && parsed.problems.iter().all(|problem| problem.is_warning()));
 }

@@ -37,14 +37,15 @@ fn duplicates_found_at(run: &Run) -> Vec<BrokerId> {
 
 #[test]
 fn settings_are_those_that_kafka_allows() {
-    let read =
-        |settings: &str| Script::parse(&format!("cluster brokers=1\nproducer p1 enable.idempotence=true {settings}"));
+    let read = |settings: &str| {
+        Script::parse(&format!("version 1\ncluster brokers=1\nproducer p1 enable.idempotence=true {settings}"))
+    };
     let printed = |settings: &str| read(settings).script.lines[1].command.to_string();
     assert_eq!(printed("linger.ms=0"), "producer p1 acks=all linger.ms=0 batch.size=16384 enable.idempotence=true");
     assert!(printed("retries=7").ends_with("enable.idempotence=true retries=7"));
     for settings in ["", "retries=7 max.in.flight.requests.per.connection=5"] {
         assert_eq!(
-            Script::parse(&format!("cluster brokers=1\n{}", printed(settings))).script.lines[1],
+            Script::parse(&format!("version 1\ncluster brokers=1\n{}", printed(settings))).script.lines[1],
             read(settings).script.lines[1]
         );
     }
@@ -64,8 +65,8 @@ fn version_2_has_kafkas_defaults_and_prints_as_version_1() {
         (settings.idempotence, settings.retries)
     };
     let always = i32::MAX.unsigned_abs();
-    assert_eq!([resolved("", ""), resolved("version 1", "")], [(false, 0); 2]);
-    assert_eq!(resolved("version 2", ""), (true, always));
+    assert_eq!(resolved("version 1", ""), (false, 0));
+    assert_eq!([resolved("version 2", ""), resolved("", "")], [(true, always); 2]);
     assert_eq!(resolved("version 2", "retries=0"), (false, 0));
     for off in ["acks=1", "enable.idempotence=false max.in.flight.requests.per.connection=6"] {
         assert_eq!(resolved("version 2", off), (false, always), "{off}");

@@ -40,6 +40,7 @@ mod shell;
 mod soak;
 mod support;
 mod transactions;
+mod unversioned;
 mod vectors;
 mod why_not;
 

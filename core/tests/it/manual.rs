@@ -104,7 +104,7 @@ fn setup(word: &str) -> &'static str {
 
 #[test]
 fn every_commands_example_is_accepted() {
-    let cluster = "cluster brokers=3 controllers=1 offsets.topic.num.partitions=1 \
+    let cluster = "version 1\ncluster brokers=3 controllers=1 offsets.topic.num.partitions=1 \
                    transaction.state.log.num.partitions=1";
     for help in COMMANDS {
         match help.word {

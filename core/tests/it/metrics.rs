@@ -9,7 +9,7 @@ use kafka_lab::timeline::Run;
 use kafka_lab_sim::scenario::Scenario;
 
 /// A follower falls behind and is taken out, comes back; then the leader dies.
-const SCRIPT: &str = "cluster brokers=3 controllers=1 min.insync.replicas=2\nproducer p1 linger.ms=0\n\
+const SCRIPT: &str = "version 1\ncluster brokers=3 controllers=1 min.insync.replicas=2\nproducer p1 linger.ms=0\n\
     consumer c1 auto.offset.reset=earliest poll=hand\nwait 500\nsend p1 value=a\nwait 100\n\
     poll c1\nwait 100\nmark well\n\
     cut 3-1\nwait 600\nsend p1 value=b\nsend p1 value=c\nwait 100\nmark held\nwait 46000\nmark without-3\n\

@@ -160,7 +160,9 @@ fn play_text(name: &str, script: &str, flags: &[&str]) -> (Exit, String, String)
 
 #[test]
 fn the_summary_follows_the_story_and_does_not_fail_the_run() {
-    let output = |flags: &[&str]| play_text("loss", "cluster brokers=1\nproducer p1\nsend p1 value=a\ncrash p1", flags);
+    let output = |flags: &[&str]| {
+        play_text("loss", "version 1\ncluster brokers=1\nproducer p1\nsend p1 value=a\ncrash p1", flags)
+    };
     let (story, summary) = (output(&["--story"]).1, output(&["--summary"]).1);
     let start = "Summary: 1 record sent, 0 acknowledged, 0 read, 1 lost.\n  Producer p1: 1 lost.\n\nLost: ";
     assert!(summary.starts_with(start), "{summary}");
@@ -184,8 +186,10 @@ fn a_record_that_custom_code_acknowledges_without_storing_is_lost() {
 
 #[test]
 fn unfold_prints_every_line() {
-    let script =
-        format!("cluster brokers=1 partitions=2\nproducer p1\n{}", "send p1 partition=1\nwait 50\n".repeat(30));
+    let script = format!(
+        "version 1\ncluster brokers=1 partitions=2\nproducer p1\n{}",
+        "send p1 partition=1\nwait 50\n".repeat(30)
+    );
     let sends = |flags: &[&str]| play_text("fold", &script, flags).1.matches("Partition 1: Producer p1 sends").count();
     assert_eq!((sends(&[]), sends(&["--unfold"])), (2, 30));
 }
@@ -200,7 +204,11 @@ fn a_failed_line_is_reported_once() {
         ),
         ("cluster brokers=0\nproducer p1\nsend p1\nwait 5", Exit::Problems, "bad: line 1, column"),
         ("cluster brokers=1\nproducer shop acks=7\nsend shop\nflush shop", Exit::Problems, "bad: line 2, column"),
-        ("cluster brokers=1\nconsumer mail group=g1\npoll mail\ncommit mail", Exit::Problems, "bad: line 2: a group"),
+        (
+            "version 1\ncluster brokers=1\nconsumer mail group=g1\npoll mail\ncommit mail",
+            Exit::Problems,
+            "bad: line 3: a group",
+        ),
         ("cluster brokers=1\nproducer p1 send.buffer.bytes=1", Exit::Fine, "bad: line 2, column"),
     ] {
         let (exit, out, err) = play_text("bad", script, &[]);
@@ -222,7 +230,8 @@ fn a_link_to_a_running_cluster_plays_until_its_time() {
 
 #[test]
 fn a_refused_line_fails_a_script_but_not_a_link() {
-    let mut timeline = Timeline::new(&Script::parse("cluster brokers=2\nmark here\nwait 10\ncrash 2").script);
+    let mut timeline =
+        Timeline::new(&Script::parse("version 1\ncluster brokers=2\nmark here\nwait 10\ncrash 2").script);
     let here = timeline.run(Timeline::TRUNK).moment_of_mark("here").unwrap();
     let (fork, _) = timeline.fork(Timeline::TRUNK, here, &[Script::parse("crash 2").script.lines.remove(0).command]);
     let (fork, file) = (timeline.run(fork), concat!(env!("CARGO_TARGET_TMPDIR"), "/refused.lab"));
@@ -254,7 +263,8 @@ fn version_4_plays_from_a_file_and_from_both_kinds_of_link() {
 #[test]
 fn scripts_and_links_are_played_with_the_code_that_they_carry() {
     let code = Code::compile("fn partition_for_key(hash, partitions) { -1 }").unwrap();
-    let script = Script::parse("cluster brokers=1 partitions=2\nproducer p1\nsend p1 key=ada value=1").script;
+    let script =
+        Script::parse("version 1\ncluster brokers=1 partitions=2\nproducer p1\nsend p1 key=ada value=1").script;
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/with-code.lab");
     std::fs::write(file, script_with_code(&script, &code)).unwrap();
     let played = link::write(&Run::play_with(&script, code.rules()), 0);

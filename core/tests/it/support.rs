@@ -9,9 +9,9 @@ use kafka_lab::timeline::Run;
 use kafka_lab::words::story;
 use kafka_lab::world::{BrokerView, ControllerView, ErrorCode, World};
 
-/// Parses a script that has no problems.
+/// Parses a script that has no problems. It is of version 1 unless it names another.
 pub(crate) fn parse(text: &str) -> Script {
-    let parsed = Script::parse(text);
+    let parsed = Script::parse(&format!("version 1\n{text}"));
     assert_eq!(parsed.problems, [], "{text}");
     parsed.script
 }

@@ -10,7 +10,7 @@ import { goToStep, readOn } from "../support/steps.mjs";
 
 const lab = await useLab();
 
-const SCRIPT = `cluster brokers=3 controllers=1 min.insync.replicas=2
+const SCRIPT = `version 1\ncluster brokers=3 controllers=1 min.insync.replicas=2
 producer p1 linger.ms=0
 send p1 key=ada value=+50
 wait 1000

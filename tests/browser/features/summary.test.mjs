@@ -7,7 +7,7 @@ import { seekToEnd } from "../support/stage.mjs";
 
 const lab = await useLab();
 
-const SCRIPT = `cluster brokers=2 controllers=1
+const SCRIPT = `version 1\ncluster brokers=2 controllers=1
 producer p1 acks=1
 wait 1000
 cut 1-2

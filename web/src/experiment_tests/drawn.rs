@@ -102,7 +102,8 @@ fn the_chart_shows_what_the_second_round_costs() {
 fn keys_that_share_a_compacted_log_have_different_colours() {
     const KEYS: [&str; 5] = ["ada", "zed", "tea", "jam", "bo"];
     let sends: String = KEYS.iter().chain(&KEYS).map(|key| format!("send p1 key={key} value=1\nwait 100\n")).collect();
-    let script = Scenario::parse(&format!("cluster brokers=1 cleanup.policy=compact\nproducer p1\n{sends}")).scenario;
+    let script =
+        Scenario::parse(&format!("version 1\ncluster brokers=1 cleanup.policy=compact\nproducer p1\n{sends}")).scenario;
     let mut stop = stops("05a/clean").remove(0);
     (stop.picture.step_start, stop.picture.moments.start) = (0, 0);
     let (stop, mut fills) = (at_end_of(&script, stop), BTreeMap::<String, BTreeSet<&str>>::new());

@@ -124,7 +124,8 @@ fn a_deposed_leader_stays_deposed_when_its_successor_fails() {
 fn the_cleaner_is_announced_if_it_will_remove_something_and_wait_goes_there() {
     let after_writing = |key: &str| {
         let script = format!(
-            "cluster brokers=1 cleanup.policy=compact segment.ms=1000 min.compaction.lag.ms=60000\nproducer p1
+            "version 1\n\
+             cluster brokers=1 cleanup.policy=compact segment.ms=1000 min.compaction.lag.ms=60000\nproducer p1
              send p1 key=ada value=1\nsend p1 key={key} value=2\nwait 2s\nsend p1 key=cy value=3\nwait 1s"
         );
         let mut stop = Stop::all(&file("05a.bin")).pop().unwrap();

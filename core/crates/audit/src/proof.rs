@@ -106,8 +106,9 @@ fn unclean_election(design: &Design, broker_ids: &[u32]) -> Verdict {
     let (min_isr, elr) = (design.topic.min_in_sync.min(stale - 1), design.cluster.elr);
     let crashes: String = (1..stale).map(|id| format!("crash {id}\n")).collect();
     let script = format!(
-        "cluster brokers={stale} controllers=1 min.insync.replicas={min_isr} unclean.leader.election.enable=true \
-         elr={elr}\nproducer p1 acks=all\nwait 100\nmark show\ncrash {stale}\nwait 12000\n\
+        "version 1\ncluster brokers={stale} controllers=1 min.insync.replicas={min_isr} \
+         unclean.leader.election.enable=true elr={elr}\nproducer p1 acks=all\nwait 100\nmark show\n\
+         crash {stale}\nwait 12000\n\
          send p1 key=ada value=+50\nflush p1\nwait 600\n{crashes}wait 12000\nstart {stale}\nwait 5000\n"
     );
     let id = broker_ids.get(usize::from(stale) - 1).copied().unwrap_or(stale.into());

@@ -22,7 +22,7 @@ impl Proof {
         let [Command::Cluster(cluster), body @ ..] = &commands[..] else { return None };
         let mut staged = setup(cluster, topic, body.contains(&&MANUAL));
         staged.extend(body.iter().filter(|command| ***command != MANUAL).map(|command| restage(command, topic)));
-        let script: String = staged.iter().map(|command| command.to_string() + "\n").collect();
+        let script = Scenario::of(scenario.seed, staged.into_iter().map(Statement::from)).to_string();
         let parsed = Scenario::parse(&script);
         let is_refused = parsed.scenario.play().events().iter().any(|it| matches!(it.kind, EventKind::Refused(_)));
         (parsed.problems.is_empty() && !is_refused).then_some(script)

@@ -37,7 +37,7 @@ pub fn script(seed: u64, steps: u32) -> Script {
         });
         lines.push(format!("wait {}", below(2) * 2_000));
     }
-    let workload = Script::parse(&lines.join("\n"));
+    let workload = Script::parse(&format!("version 1\n{}", lines.join("\n")));
     debug_assert_eq!(workload.problems, []);
     workload.script.commands().for_each(|command| script.push(command.clone()));
     script

@@ -215,7 +215,8 @@ mod tests {
 
     /// Does one command at `mark here`.
     fn try_out(story: &str, line: &str) -> (Arc<Run>, String) {
-        let script = format!("cluster brokers=2 controllers=1\nproducer p1 acks=1\n{}", story.replace("; ", "\n"));
+        let script =
+            format!("version 1\ncluster brokers=2 controllers=1\nproducer p1 acks=1\n{}", story.replace("; ", "\n"));
         let story = Arc::new(Scenario::parse(&script).scenario.play());
         let statements = Scenario::parse(line).scenario.statements().cloned().collect();
         let action = Action { statements, ..Action::on("it", "do", Vec::new()) };

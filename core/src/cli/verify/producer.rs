@@ -18,7 +18,8 @@ pub(super) fn check(line: &str) -> Compared {
     let mut row = Fields::with_id(line);
     // The follower never fetches, so only the row moves the high watermark.
     let mut harness = Harness::after(&format!(
-        "cluster brokers=2 transaction.state.log.num.partitions=1 transaction.partition.verification.enable={}\n\
+        "version 1\n\
+         cluster brokers=2 transaction.state.log.num.partitions=1 transaction.partition.verification.enable={}\n\
          schedule hand",
         row.take::<bool>("verification")
     ));

@@ -51,7 +51,8 @@ pub(super) fn check(line: &str) -> Compared {
     row.take::<String>("name");
     // As in the rows, requests take no time, and a transaction is aborted as soon as its time is up.
     let harness = Harness::after(&format!(
-        "cluster brokers=1 partitions=2 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1 \
+        "version 1\n\
+         cluster brokers=1 partitions=2 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1 \
          transaction.version={} transaction.abort.timed.out.transaction.cleanup.interval.ms=1\n\
          network latency.ms=0\n\
          consumer {CONSUMER} group=g1 isolation.level=read_committed\n\

@@ -14,7 +14,7 @@ use super::sized;
 const SEGMENT: u64 = 1 << 30;
 
 fn play(script: &str) -> Arc<Run> {
-    let parsed = Script::parse(&script.replace(';', "\n"));
+    let parsed = Script::parse(&format!("version 1;{script}").replace(';', "\n"));
     assert_eq!(parsed.problems, []);
     Arc::new(Run::play(&parsed.script))
 }

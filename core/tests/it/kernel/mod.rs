@@ -201,7 +201,7 @@ fn damaged_scripts_are_read_or_refused_with_a_place() {
 
 #[test]
 fn a_script_that_asks_for_too_much_is_cut() {
-    let parsed = Script::parse("cluster brokers=3\nproducer p1\ntraffic p1 rate=1\nwait 1d");
+    let parsed = Script::parse("version 1\ncluster brokers=3\nproducer p1\ntraffic p1 rate=1\nwait 1d");
     let run = Run::play_at_most(&parsed.script, 1_000);
     assert!(run.is_cut());
     assert!(run.len() < 1_050, "{}", run.len());

@@ -131,10 +131,10 @@ fn an_open_transaction_blocks_committed_reads_until_it_is_aborted() {
 
 #[test]
 fn older_scripts_create_no_topics_on_first_use() {
-    let mut console = Console::of("cluster brokers=3");
+    let mut console = Console::of("version 1\ncluster brokers=3");
     console.expect("@topics --describe", "Topic: t1\tPartition: 0\tLeader: 1");
     console.expect(CREATE, "no controller");
-    let mut console = Console::of("cluster brokers=3 controllers=1");
+    let mut console = Console::of("version 1\ncluster brokers=3 controllers=1");
     console.expect(
         "echo x | @console-producer --topic a --max-block-ms 900",
         "Topic a not present in metadata after 900 ms.",

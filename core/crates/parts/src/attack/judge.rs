@@ -42,7 +42,9 @@ pub(crate) trait Judge: Sync {
     }
 }
 
-/// A script in three parts. A line is never split between slices, so it should only cause a few hundred events.
+/// A script in three parts, of version 1 unless its setup names another.
+///
+/// A line is never split between slices, so it should only cause a few hundred events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Case {
     pub setup: String,
@@ -53,7 +55,7 @@ pub(crate) struct Case {
 
 impl Case {
     pub(crate) fn script(&self) -> Script {
-        let text = format!("{}\nmark {START_MARK}\n{}\n{}", self.setup, self.steps.join("\n"), self.ending);
+        let text = format!("version 1\n{}\nmark {START_MARK}\n{}\n{}", self.setup, self.steps.join("\n"), self.ending);
         let parsed = Script::parse(&text);
         debug_assert!(parsed.problems.is_empty(), "{:?} in:\n{text}", parsed.problems);
         parsed.script

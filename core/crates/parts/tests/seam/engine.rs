@@ -17,7 +17,7 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::Arc;
 
 fn script(text: &str) -> Script {
-    let parsed = Script::parse(text);
+    let parsed = Script::parse(&format!("version 1\n{text}"));
     assert_eq!(parsed.problems, []);
     parsed.script
 }

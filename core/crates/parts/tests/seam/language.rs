@@ -135,7 +135,8 @@ fn parts_keep_their_own_helpers_and_constants_in_files_and_scripts() {
     assert_eq!(split(&file).unwrap(), parts);
     assert_eq!(split(&parts[0].1).unwrap(), parts[..1]);
 
-    let script = script_with_code(&Script::parse("cluster brokers=1").script, &Code::compile(&file).unwrap());
+    let script =
+        script_with_code(&Script::parse("version 1\ncluster brokers=1").script, &Code::compile(&file).unwrap());
     assert_eq!(Script::parse(&script).problems, []);
     let code = Code::compile(&code_in_script(&script).unwrap().unwrap()).unwrap();
     assert_eq!(code.answer(&QUESTION), Ok(Value::Int(2)));

@@ -30,7 +30,7 @@ pub(super) use names::{
 use names::{link, machine, message, oldest_message, process};
 pub use problem::{Expected, Problem};
 pub(crate) use script::Parser;
-pub use script::{LINES_MAX, parameters};
+pub use script::{LINES_MAX, has_line, parameters};
 
 /// What a text said, and what of it could not be understood.
 #[derive(Clone, Debug, PartialEq, Eq)]

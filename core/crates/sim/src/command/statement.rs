@@ -7,7 +7,7 @@ use super::features::settings::{AddedSettings, BrokerFeatures};
 use super::features::statement::FeatureStatement;
 use super::parse::{DeferredCommand, Parser};
 use super::topic::partition::NewPartition;
-use super::{Command, ElectionType, Link, Problem, VERSION};
+use super::{Command, ElectionType, Link, Problem};
 use crate::application::{DatabaseName, DatabaseRole, HandlerSettings};
 use crate::client::{ExternalInput, NodeIds};
 use crate::host::Address;
@@ -177,9 +177,10 @@ impl Scenario {
         Scenario { seed, lines: statements.into_iter().map(Line::unnumbered).collect() }
     }
 
+    /// A text without a `version` line is read as version 4, and gets a topic `t1` unless it declares one of its own.
     #[must_use]
     pub fn parse(text: &str) -> ParsedScenario {
-        Parser::new(VERSION).parse(text)
+        Parser::for_text(text).parse(text)
     }
 
     /// Parses lines that will be inserted into this scenario, in its version. `declared` are the names at that point.

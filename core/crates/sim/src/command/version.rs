@@ -1,11 +1,13 @@
 //! Script versions. The parser turns their differences into settings, so the engine doesn't know about them.
 
 use super::parse::{Arguments, Parser, Read};
-use super::{Command, Expected};
+use super::topic::parse::PARTITIONS_MOST;
+use super::{Command, Expected, MAX_BROKERS, TopicChange};
 use crate::command::features::settings::AddedSettings;
 use crate::command::statement::{Scenario, Statement};
+use crate::ids::TopicName;
 
-/// The version of a script that names none. A single command is printed in this version.
+/// The first version. A single command is printed in it.
 pub const VERSION: u32 = 1;
 
 /// The same language, but producers have Kafka's defaults: they are idempotent, and they retry.
@@ -14,7 +16,7 @@ pub const VERSION_WITH_IDEMPOTENCE: u32 = 2;
 /// Kafka's defaults throughout, and a controller.
 pub const VERSION_WITH_KAFKA_DEFAULTS: u32 = 3;
 
-/// No topic `t1`, and statements that aren't commands.
+/// No topic `t1`, and statements that aren't commands. A script that names no version is read in this one.
 pub const VERSION_WITHOUT_DEFAULT_TOPIC: u32 = 4;
 
 /// The options of `cluster` whose defaults change in version 3.
@@ -65,10 +67,10 @@ pub(super) fn add_defaults(version: u32, verb: &str, rest: &mut Arguments) {
 /// Rejects the options of `cluster` that describe `t1`, if there is no such topic.
 pub(super) fn reject_removed_options(version: u32, verb: &str, rest: &mut Arguments) -> Read<()> {
     const REMOVED: [(&str, &str); 2] = [
-        ("partitions", "`num.partitions` or a `topic` line, because version 4 starts without a topic"),
+        ("partitions", "it on a `topic` line, or `num.partitions`. An older script needs `version 1` at its top"),
         (
             "replication.factor",
-            "`default.replication.factor` or a `topic` line, because version 4 starts without a topic",
+            "it on a `topic` line, or `default.replication.factor`. An older script needs `version 1` at its top",
         ),
     ];
     if version >= VERSION_WITHOUT_DEFAULT_TOPIC && verb == "cluster" {
@@ -77,6 +79,19 @@ pub(super) fn reject_removed_options(version: u32, verb: &str, rest: &mut Argume
         }
     }
     Ok(())
+}
+
+/// Takes the options that describe `t1` from a `cluster` line, and returns the commands that create that topic.
+pub(super) fn take_first_topic(rest: &mut Arguments) -> Read<[Command; 2]> {
+    /// Until then, a broker may not have heard of the topic, even with five controllers.
+    const READY_MS: u32 = 100;
+    let topic = Command::Topic {
+        topic: TopicName::FIRST,
+        partitions: rest.number("partitions", 1, PARTITIONS_MOST)?.unwrap_or(0),
+        replication_factor: rest.number("replication.factor", 1, MAX_BROKERS.into())?,
+        settings: TopicChange::default(),
+    };
+    Ok([topic, Command::Wait { ms: READY_MS }])
 }
 
 /// Prints a statement so that it means the same in this version.

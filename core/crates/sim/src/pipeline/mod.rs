@@ -36,7 +36,8 @@ impl Pipeline {
     pub fn set_up(self) -> Script {
         let Pipeline { fences, version } = self;
         let mut script = Script::parse(&format!(
-            "cluster brokers=1 controllers=1 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1 \
+            "version 1\n\
+             cluster brokers=1 controllers=1 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1 \
              transaction.version={}\n\
              topic results partitions=1\n\
              producer p9 linger.ms=0\n\

@@ -21,7 +21,8 @@ const REPLICATED_EVERY: u64 = 8;
 fn set_up(brokers: u8) -> Script {
     let min_in_sync = brokers.min(2);
     Script::parse(&format!(
-        "cluster brokers={brokers} controllers=1 min.insync.replicas={min_in_sync} offsets.topic.num.partitions=1 \
+        "version 1\n\
+         cluster brokers={brokers} controllers=1 min.insync.replicas={min_in_sync} offsets.topic.num.partitions=1 \
          transaction.state.log.num.partitions=1\n\
          network latency.ms=5 jitter.ms=10\n\
          topic results partitions=1\n\

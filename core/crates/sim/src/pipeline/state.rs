@@ -190,7 +190,7 @@ impl PipelineState {
 fn replace(stall: &str, resume: &str, restarted: bool) -> Vec<Command> {
     let id = if restarted { 1 } else { 2 };
     let script = Script::parse(&format!(
-        "hold p1-1\nhold 1-p1\n{stall}\nschedule auto\n\
+        "version 1\nhold p1-1\nhold 1-p1\n{stall}\nschedule auto\n\
          consumer c2 group=g1 auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=1000\n\
          wait 15000\nschedule hand\n{resume}\nrelease p1-1\nrelease 1-p1\n\
          producer p2 transactional.id=x{id} linger.ms=0\n"

@@ -5,6 +5,7 @@ mod compat;
 mod examples;
 
 pub use crate::command::features::statement::FeatureStatement;
+pub use crate::command::parse::has_line;
 pub use crate::command::statement::{Line, ParsedScenario, Scenario, Statement};
 pub use crate::command::topic::partition::NewPartition;
 pub use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;

@@ -44,8 +44,9 @@ fn copies_are_current_wherever_a_caller_can_see_them() {
 
 #[test]
 fn a_partition_lists_a_queue_until_its_records_are_acknowledged() {
-    let parsed =
-        Script::parse("cluster brokers=1 partitions=2\nproducer p1\nsend p1 key=ada partition=1\nmark sent\nwait 1000");
+    let parsed = Script::parse(
+        "version 1\ncluster brokers=1 partitions=2\nproducer p1\nsend p1 key=ada partition=1\nmark sent\nwait 1000",
+    );
     assert_eq!(parsed.problems, []);
     let (run, second) = (Run::play(&parsed.script), PartitionId { index: 1, ..PartitionId::FIRST });
     let sent = run.world_at(run.moment_of_mark("sent").unwrap());

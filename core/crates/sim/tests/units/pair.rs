@@ -56,7 +56,7 @@ fn a_run_beside_itself_has_shared_steps_only() {
 #[test]
 fn up_to_a_fork_the_steps_are_shared_and_what_does_not_change_is_shared_after_it() {
     let script = Script::parse(
-        "cluster brokers=2\nproducer p1 acks=all\nsend p1 key=a value=1\nflush p1\nwait 60\n\
+        "version 1\ncluster brokers=2\nproducer p1 acks=all\nsend p1 key=a value=1\nflush p1\nwait 60\n\
          send p1 key=b value=2\nflush p1\nwait 200\n",
     );
     assert_eq!(script.problems, []);

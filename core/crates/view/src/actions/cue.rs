@@ -148,7 +148,7 @@ mod tests {
     use crate::scenario::Scenario;
 
     fn label(lines: &str) -> Option<String> {
-        let script = format!("cluster brokers=3\nproducer shop\nmark here\n{}", lines.replace("; ", "\n"));
+        let script = format!("version 1\ncluster brokers=3\nproducer shop\nmark here\n{}", lines.replace("; ", "\n"));
         let run = Scenario::parse(&script).scenario.play();
         Cue::between(&run, run.moment_of_mark("here")?..run.len()).map(|cue| cue.label)
     }

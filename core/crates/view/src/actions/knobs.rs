@@ -86,7 +86,7 @@ mod tests {
     use kafka_lab_sim::scenario::Scenario;
 
     fn world(text: &str) -> World {
-        let parsed = Scenario::parse(text);
+        let parsed = Scenario::parse(&format!("version 1\n{text}"));
         assert_eq!(parsed.problems, []);
         parsed.scenario.play().end().clone()
     }

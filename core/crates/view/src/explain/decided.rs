@@ -351,8 +351,8 @@ mod tests {
     use super::*;
     use crate::command::Script;
 
-    const SCRIPT: &str = "cluster brokers=2\nproducer p1 linger.ms=0\nschedule hand\nsend p1 key=ada value=+50\n\
-        deliver produce.p1-1.1\nfetch 2\ndeliver fetch.2-1.1\ndeliver fetch-response.1-2.1\n\
+    const SCRIPT: &str = "version 1\ncluster brokers=2\nproducer p1 linger.ms=0\nschedule hand\n\
+        send p1 key=ada value=+50\ndeliver produce.p1-1.1\nfetch 2\ndeliver fetch.2-1.1\ndeliver fetch-response.1-2.1\n\
         send p1 key=bo value=+20\ndeliver produce.p1-1.2\nfetch 2\ndeliver fetch.2-1.2\ndeliver fetch-response.1-2.2\n";
 
     /// The rule and the variant behind each of these events that has one.
@@ -388,7 +388,8 @@ mod tests {
     /// Of three one is left in sync, and two are asked for.
     #[test]
     fn a_write_that_is_refused_was_refused_by_the_floor() {
-        let script = "cluster brokers=3 controllers=1 min.insync.replicas=2\nproducer p1 linger.ms=0\nschedule hand\n\
+        let script = "version 1\ncluster brokers=3 controllers=1 min.insync.replicas=2\n\
+            producer p1 linger.ms=0\nschedule hand\n\
             fence 2\nfence 3\nlearn 1\ndeliver fetch-metadata.1-k1.1\ndeliver fetch-metadata-response.k1-1.1\n\
             send p1 value=+1\ndeliver produce.p1-1.1\n";
         let run = Run::play(&Script::parse(script).script);
@@ -418,7 +419,8 @@ mod tests {
     fn how_a_leader_was_found_is_said_of_the_record_and_of_who_leads_by_it() {
         let elections = |settings: &str, then: &str| -> Vec<String> {
             let script = format!(
-                "cluster brokers=3 controllers=1 {settings}\nproducer p1 linger.ms=0\nfreeze 2\nfreeze 3\nwait 12000\n\
+                "version 1\n\
+                 cluster brokers=3 controllers=1 {settings}\nproducer p1 linger.ms=0\nfreeze 2\nfreeze 3\nwait 12000\n\
                  send p1 value=+1\nwait 100\ncrash 1 keep=0\nwait 12000\n{then}\nwait 4000\n"
             );
             let run = Run::play(&Script::parse(&script).script);
@@ -452,8 +454,8 @@ mod tests {
 
     #[test]
     fn who_leaves_the_isr_and_who_joins_it_is_decided_by_a_rule_each() {
-        let script = "cluster brokers=3 controllers=1 replica.lag.time.max.ms=10000\nproducer p1 linger.ms=0\n\
-            wait 1000\ncut 3-1\nsend p1 value=+1\nwait 20000\nheal 3-1\nwait 40000\n";
+        let script = "version 1\ncluster brokers=3 controllers=1 replica.lag.time.max.ms=10000\n\
+            producer p1 linger.ms=0\nwait 1000\ncut 3-1\nsend p1 value=+1\nwait 20000\nheal 3-1\nwait 40000\n";
         let run = Run::play(&Script::parse(script).script);
         let proposed = run.events().iter().filter(|event| matches!(event.kind, EventKind::IsrProposed { .. }));
         assert_eq!(decisions(&run, proposed), ["shrink Propose", "may_join Propose"]);

@@ -247,7 +247,7 @@ mod tests {
     use crate::words::frame_difference;
 
     fn frame(text: &str) -> Frame {
-        let parsed = Script::parse(text);
+        let parsed = Script::parse(&format!("version 1\n{text}"));
         assert_eq!(parsed.problems, []);
         of_world(Run::play(&parsed.script).end(), Window::ALL)
     }

@@ -335,7 +335,7 @@ mod tests {
     use kafka_lab_sim::sample;
 
     fn run(text: &str) -> Run {
-        let parsed = Script::parse(text);
+        let parsed = Script::parse(&format!("version 1\n{text}"));
         assert_eq!(parsed.problems, []);
         Run::play(&parsed.script)
     }

@@ -187,7 +187,8 @@ mod tests {
     use crate::words::describe;
 
     fn told(terms: Terms) -> String {
-        let script = "cluster brokers=2 controllers=1\nproducer p1\nconsumer c1\nsend p1 key=ada value=+50\nwait 12\n";
+        let script = "version 1\ncluster brokers=2 controllers=1\nproducer p1\nconsumer c1\n\
+            send p1 key=ada value=+50\nwait 12\n";
         let run = Run::play(&Script::parse(script).script);
         let mut frame = of_world(run.end(), Window::ALL);
         frame.keep_to(terms);
@@ -205,7 +206,7 @@ mod tests {
 
     #[test]
     fn the_story_names_no_epoch_before_epochs_are_explained() {
-        let run = Run::play(&Script::parse("cluster brokers=2 controllers=1\ncrash 1\nwait 12000\n").script);
+        let run = Run::play(&Script::parse("version 1\ncluster brokers=2 controllers=1\ncrash 1\nwait 12000\n").script);
         let elected = run.events().iter().rfind(|event| matches!(event.kind, EventKind::BecameLeader { .. }));
         let told = |terms| crate::words::story(elected.expect("broker 2 takes over")).keep_to(terms).to_string();
         assert_eq!(told(Terms::ALL), "Broker 2 is now the leader. Its epoch, 1, begins at offset 0.");

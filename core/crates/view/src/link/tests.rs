@@ -154,7 +154,8 @@ fn ten_thousand_damaged_links_never_play_what_was_not_sent() {
 
 #[test]
 fn a_link_into_idle_time_opens_at_its_moment_whether_or_not_its_engine_skipped_it() {
-    let script = Script::parse("cluster brokers=2 controllers=1\nproducer p1\nsend p1\nwait 5m\ncrash 1").script;
+    let script =
+        Script::parse("version 1\ncluster brokers=2 controllers=1\nproducer p1\nsend p1\nwait 5m\ncrash 1").script;
     let played = Run::play_without_skipping(&script, usize::MAX);
     let moment = played.next_boundary(played.len() / 2);
     let saved = played.world_at(moment);

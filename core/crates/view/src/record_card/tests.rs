@@ -8,7 +8,7 @@ use crate::ids::Tick;
 use crate::scenario::Scenario;
 
 fn play(script: &str) -> FoldedRun {
-    let parsed = Scenario::parse(script);
+    let parsed = Scenario::parse(&format!("version 1\n{script}"));
     assert_eq!(parsed.problems, []);
     FoldedRun::new(Arc::new(parsed.scenario.play()))
 }

@@ -159,7 +159,7 @@ fn records_that_retention_has_deleted_take_no_room() {
     let size = |rounds: usize| {
         let round = "send p1 count=50 keys=3\nwait 1s\ncheck-retention 1\ncheck-retention 2\n".repeat(rounds);
         let run = play(&format!(
-            "cluster brokers=2 retention.ms=1\nproducer p1\nconsumer c1\nconsumer c2\nclose c2\n{round}"
+            "version 1\ncluster brokers=2 retention.ms=1\nproducer p1\nconsumer c1\nconsumer c2\nclose c2\n{round}"
         ));
         let mut summarizer = Summarizer::default();
         let groups = summarizer.seek(&run, run.len()).account.groups;

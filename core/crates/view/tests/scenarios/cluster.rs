@@ -37,7 +37,7 @@ fn an_unavailable_coordinator_is_explained_once() {
         [("offsets.topic.replication.factor=4", "can't be created"), ("min.insync.replicas=3", "can't save")]
     {
         let run = play(&format!(
-            "cluster brokers=3 controllers=1 topic.defaults=true offsets.topic.num.partitions=1 {setting}
+            "version 1\ncluster brokers=3 controllers=1 topic.defaults=true offsets.topic.num.partitions=1 {setting}
              stop 3\nwait 3s\nconsumer c1 group=g1\nconsumer c2 group=g1\nwait 10s"
         ));
         assert_eq!(story_until(&run, run.len()).matches(reason).count(), 1, "{setting}");

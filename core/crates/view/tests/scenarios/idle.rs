@@ -116,7 +116,7 @@ fn a_week_with_kafkas_defaults_needs_few_events() {
 
 #[test]
 fn a_fork_after_skipped_time_keeps_the_events_before_it() {
-    let run = play("cluster brokers=2 controllers=1 retention.ms=3600000\nproducer p1\nsend p1\nwait 2h");
+    let run = play("version 1\ncluster brokers=2 controllers=1 retention.ms=3600000\nproducer p1\nsend p1\nwait 2h");
     let deleted = run.events().iter().position(|event| matches!(event.kind, EventKind::SegmentsDeleted { .. }));
     for moment in [deleted.expect("retention deletes the record") + 1, run.len() / 3] {
         let (script, parted) = run.forked_script(moment, &[]);

@@ -178,7 +178,7 @@ fn stories_and_frames_show_names_and_leave_records_alone() {
 #[test]
 fn a_name_decides_the_coordinator_partition_and_the_records() {
     let run = play(
-        "cluster brokers=1 offsets.topic.num.partitions=50 transaction.state.log.num.partitions=50\n\
+        "version 1\ncluster brokers=1 offsets.topic.num.partitions=50 transaction.state.log.num.partitions=50\n\
          producer checkout transactional.id=payments-1\nconsumer mailer group.id=billing\n\
          wait 4s\ncommit mailer\nwait 1s",
     );
@@ -214,7 +214,9 @@ fn an_inserted_line_has_the_scripts_names_and_version() {
 
 #[test]
 fn names_are_completed() {
-    let run = play("cluster brokers=1 offsets.topic.num.partitions=1\nproducer cart\nconsumer pay group.id=billing");
+    let run = play(
+        "version 1\ncluster brokers=1 offsets.topic.num.partitions=1\nproducer cart\nconsumer pay group.id=billing",
+    );
     let known = Known { clients: ["cart", "pay", "c1"].map(str::to_owned).to_vec(), messages: Vec::new() };
     for (line, expected) in [
         ("send ", "cart"),

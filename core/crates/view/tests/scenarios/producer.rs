@@ -64,7 +64,7 @@ fn every_send_completes_once_and_returns_its_memory() {
 #[test]
 #[cfg_attr(clippy, expect(deprecated, reason = "tests a released accessor"))]
 fn a_long_queue_can_be_read_in_full() {
-    let run = play("cluster brokers=1\nproducer p1 batch.size=1000\ncrash 1\nsend p1 count=800 bytes=100");
+    let run = play("version 1\ncluster brokers=1\nproducer p1 batch.size=1000\ncrash 1\nsend p1 count=800 bytes=100");
     let queue = &run.end().producers[&ProducerIndex(1)].queue;
     assert!(queue.open.iter().map(|send| send.name.count).eq(1..=800));
     assert!(queue.open_batches().map(<[_]>::len).eq([8; 100]));
@@ -80,7 +80,8 @@ fn generated_records_print_as_they_were_written() {
         "send p1 count=1000 keys=3 value=+1 partition=t1-2",
         "producer p1 acks=all linger.ms=5 batch.size=1 buffer.memory=9 max.block.ms=0 max.request.size=7",
     ] {
-        assert_eq!(Vec::from_iter(Script::parse(line).script.commands().map(ToString::to_string)), [line]);
+        let script = Script::parse(&format!("version 1\n{line}")).script;
+        assert_eq!(Vec::from_iter(script.commands().map(ToString::to_string)), [line]);
     }
 }
 

@@ -33,7 +33,7 @@ fn goal(run: &Arc<Run>, quantity: &str) -> Option<usize> {
 
 #[test]
 fn healthy_runs_have_no_findings_at_any_moment() {
-    let set_up = "cluster brokers=2 controllers=1 partitions=2 offsets.topic.num.partitions=1 \
+    let set_up = "version 1\ncluster brokers=2 controllers=1 partitions=2 offsets.topic.num.partitions=1 \
         transaction.state.log.num.partitions=1;producer p1;producer p2 acks=0;producer p3 transactional.id=x1;\
         consumer c1 group=g1 enable.auto.commit=true isolation.level=read_committed;\
         consumer c2 group=g2 group.protocol=consumer work.ms=40;wait 4000";
@@ -58,7 +58,7 @@ fn healthy_runs_have_no_findings_at_any_moment() {
 
 #[test]
 fn write_findings_match_the_goals() {
-    let set_up = "cluster brokers=2 controllers=1 partitions=2 unclean.leader.election.enable=true;\
+    let set_up = "version 1\ncluster brokers=2 controllers=1 partitions=2 unclean.leader.election.enable=true;\
         producer p1 acks=1 retries=0 request.timeout.ms=300;producer p2 acks=0;\
         producer p3 enable.idempotence=false retries=1 request.timeout.ms=300;wait 100";
     let choices = [
@@ -88,7 +88,7 @@ fn write_findings_match_the_goals() {
 fn read_findings_match_the_goals() {
     let member = "group=g1 auto.offset.reset=earliest session.timeout.ms=6000 max.poll.interval.ms=3000";
     let set_up = format!(
-        "cluster brokers=1 partitions=2 offsets.topic.num.partitions=1;producer p1;\
+        "version 1\ncluster brokers=1 partitions=2 offsets.topic.num.partitions=1;producer p1;\
          consumer c1 {member} work.ms=700;consumer c2 {member};wait 4000"
     );
     let choices = [
@@ -181,7 +181,7 @@ fn more_traffic_makes_the_story_no_longer_and_hides_no_fault() {
     let story = |seconds: usize| {
         let rounds = format!("wait {seconds}s\nfreeze 2\nthaw 2\n").repeat(3);
         folded(&format!(
-            "cluster brokers=2 partitions=2\nproducer p1\nconsumer c1\ntraffic p1 rate=10 keys=1\n{rounds}"
+            "version 1\ncluster brokers=2 partitions=2\nproducer p1\nconsumer c1\ntraffic p1 rate=10 keys=1\n{rounds}"
         ))
     };
     let (short, long) = (story(2), story(6));
@@ -191,9 +191,9 @@ fn more_traffic_makes_the_story_no_longer_and_hides_no_fault() {
 
 #[test]
 fn a_limit_says_how_far_the_run_got_and_what_to_change() {
-    let script = Script::parse("cluster brokers=2\nnetwork latency.ms=5 jitter.ms=5\nwait 60000").script;
+    let script = Script::parse("version 1\ncluster brokers=2\nnetwork latency.ms=5 jitter.ms=5\nwait 60000").script;
     let text = describe_limit(&Run::play_at_most(&script, 100)).expect("cut off");
-    for expected in ["limit of 100 events", "s of simulated time, in line 3", "jitter.ms=0"] {
+    for expected in ["limit of 100 events", "s of simulated time, in line 4", "jitter.ms=0"] {
         assert!(text.contains(expected), "{text}");
     }
     assert_eq!(describe_limit(&Run::play(&script)), None);

@@ -2,7 +2,7 @@ use kafka_lab_sim::scenario::Scenario;
 
 use super::{Side, Snapshot, SyncedRuns};
 
-const BY_HAND: &str = "cluster brokers=2\nschedule hand\nproducer p1 linger.ms=0\nsend p1 value=a\n\
+const BY_HAND: &str = "version 1\ncluster brokers=2\nschedule hand\nproducer p1 linger.ms=0\nsend p1 value=a\n\
     deliver produce.p1-1.1\nfetch 2\ndeliver fetch.2-1.1\ndeliver fetch-response.1-2.1\ncrash 1";
 const A_WEEK: &str = "cluster brokers=1\nproducer p1\nsend p1 value=a\nwait 7d\nmark later\nsend p1 value=b\nwait 1s";
 
@@ -44,7 +44,7 @@ fn playback_can_start_at_a_mark() {
 
 #[test]
 fn rewinding_shows_what_playing_showed() {
-    let mut playback = play(&["cluster brokers=3\nproducer p1\ntraffic p1 rate=20 keys=5\nwait 10s"], "");
+    let mut playback = play(&["version 1\ncluster brokers=3\nproducer p1\ntraffic p1 rate=20 keys=5\nwait 10s"], "");
     for (step, expected) in film(&mut playback, 0).iter().enumerate().rev().step_by(9) {
         assert_eq!(&playback.snapshot(0, step as i64 * 100), expected);
     }

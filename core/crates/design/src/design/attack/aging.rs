@@ -22,8 +22,8 @@ fn set_up(sizing: &Hop, features: &Features) -> String {
         format!(" remote.log.storage.system.enable=true\nconfig remote.storage.enable=true local.retention.ms={ms}")
     });
     format!(
-        "cluster brokers=1 cleanup.policy={policy} retention.ms={retention} delete.retention.ms={tombstones} \
-         segment.ms=30000 min.cleanable.dirty.ratio=0{tiering}\n{writer}"
+        "version 1\ncluster brokers=1 cleanup.policy={policy} retention.ms={retention} \
+         delete.retention.ms={tombstones} segment.ms=30000 min.cleanable.dirty.ratio=0{tiering}\n{writer}"
     )
 }
 

@@ -66,6 +66,7 @@ pub(crate) fn keeps_up(sizing: &Hop) -> Finding {
     let sends: String = (1..=records).map(|number| format!("send p1 value={number}\nwait 100\n")).collect();
     let (writer, work_ms) = (writer(&sizing.design), scaled(load.0, 100, speed.0).min(HOUR_MS));
     let script = script![
+        "version 1",
         "cluster brokers=1",
         "network latency.ms=1",
         "{writer}",
@@ -246,6 +247,7 @@ pub(crate) fn single_write(sizing: &Hop) -> String {
     let (brokers, hop_ms, producer) = (usize::from(replicas).min(BROKERS_MOST), sizing.hop_ms(), producer(&shown, 1));
     let ms = sizing.latency_ms(replicas);
     script![
+        "version 1",
         "cluster brokers={brokers}",
         "network latency.ms={hop_ms}",
         "{producer}",

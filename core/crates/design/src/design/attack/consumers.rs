@@ -91,6 +91,7 @@ fn crashes(sizing: &Hop, place: usize, finding: &Finding, steps: &[&str], breaks
     let trial = |done: usize| {
         let (before, after) = (program[..done].concat(), program.concat());
         let script = script![
+            "version 1",
             "cluster brokers=1",
             "{writer}",
             "consumer c1 poll=hand auto.offset.reset=earliest max.poll.records=1 work.ms=1000",
@@ -174,6 +175,7 @@ pub(super) fn slow_records(sizing: &Hop, place: usize, seconds: u16) -> Finding 
     let [slow, spare] = [C1, ConsumerIndex(2)].map(|id| Command::Consumer { id, settings });
     let (writer, waits) = (writer(&sizing.design), wait(lasts_ms));
     let script = script![
+        "version 1",
         "cluster brokers=1 offsets.topic.num.partitions=1",
         "{writer}",
         "{slow}",
@@ -208,6 +210,7 @@ pub(super) fn slow_locked_records(sizing: &Hop, place: usize, seconds: u16, lock
     let (takes, work_ms) =
         (format!("Processing {} takes {}", count(records, "record"), time(poll_ms)), poll_ms.min(HOUR_MS));
     let script = script![
+        "version 1",
         "cluster brokers=1",
         "{writer}",
         "{SHARE_GROUP} share.record.lock.duration.ms={lock_ms}",
@@ -237,6 +240,7 @@ fn overdue(place: usize, poll_ms: u64, limit_ms: u64, says: String) -> Finding {
 /// A transaction that is still open at its timeout (Kafka: `TransactionCoordinator.abortTimedOutTransactions`).
 fn slow_transaction(place: usize, takes: &str, poll_ms: u64, timeout_ms: u64) -> Finding {
     let script = script![
+        "version 1",
         "cluster brokers=1 transaction.state.log.num.partitions=1",
         "producer p1 transactional.id=x1 transaction.timeout.ms={timeout_ms}",
         "wait 1000",

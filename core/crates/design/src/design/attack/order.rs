@@ -39,6 +39,7 @@ fn is_out_of_order(played: &Played) -> bool {
 fn lost_replies(sizing: &Hop, failure: Failure, says: &str) -> Finding {
     let producer = producer(&sizing.design, 1);
     let script = script![
+        "version 1",
         "cluster brokers=1",
         "{producer}",
         "{READER}",
@@ -71,6 +72,7 @@ pub(crate) fn scattered(sizing: &Hop, by: &str) -> Option<Finding> {
 fn slow_partition(sizing: &Hop, finding: Finding, by: &str) -> Trial {
     let (first, second) = (producer(&sizing.design, 1), producer(&sizing.design, 2));
     let script = script![
+        "version 1",
         "cluster brokers=2 partitions=2 replication.factor=1",
         "{first}",
         "{second}",

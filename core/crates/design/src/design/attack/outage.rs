@@ -20,6 +20,7 @@ pub(super) fn available(sizing: &Hop, features: &Features, outage: Outage) -> Fi
     let crashes: String = down.map(|(id, _): (u8, _)| format!("crash {id}\n")).collect();
     let (options, reader) = reader(features, &hit.replicas);
     let script = script![
+        "version 1",
         "cluster brokers={replicas} controllers=1 min.insync.replicas={needed} \
          unclean.leader.election.enable={unclean} elr={elr}{options}",
         "wait 100",

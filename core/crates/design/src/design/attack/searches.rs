@@ -55,6 +55,7 @@ pub(super) fn for_a_loss(design: &Design, failures: u8) -> Work {
 fn unacknowledged(design: &Design, replicas: u8) -> Finding {
     let producer = producer(design, 1);
     let script = script![
+        "version 1",
         "cluster brokers={replicas} controllers=1",
         "{producer}",
         "wait 100",
@@ -124,6 +125,7 @@ impl PowerCut {
         let (cut, heal, crash, start) = (links("cut"), links("heal"), each("crash # keep=0\n"), each("start #\n"));
         let elr = design.cluster.elr;
         let script = script![
+            "version 1",
             "cluster brokers={replicas} controllers=1 min.insync.replicas={min_isr} \
              unclean.leader.election.enable={unclean} elr={elr}",
             "{producer}",

@@ -22,11 +22,11 @@ pub(crate) const CLUSTER: OptionSet = OptionSet {
             "Number of KRaft controllers. With 0, leaders and the ISR never change, and `topic`, `config`, `elect`, \
              `reassign` and `fence` are refused.",
         ),
-        option("partitions", Described("`num.partitions`"), "Number of partitions in `t1`. Not in version 4."),
+        option("partitions", Described("`num.partitions`"), "Number of partitions in `t1`. Not after `version 4`."),
         option(
             "replication.factor",
             Described("`default.replication.factor`"),
-            "Replicas per partition of `t1`. Not in version 4.",
+            "Replicas per partition of `t1`. Not after `version 4`.",
         )
         .with_values("1 to `brokers`"),
         option("racks", Described("no racks"), "Each broker's rack. A partition's replicas are spread across racks."),

@@ -32,6 +32,8 @@ pub(crate) struct Parser {
     /// The script was saved by a version that accepted group settings which Kafka rejects.
     is_saved: bool,
     has_statements: bool,
+    /// The script names neither a version nor a topic, so `t1` is created after its `cluster` line.
+    needs_topic: bool,
     /// Set by the `cluster` line.
     brokers: Option<BrokerFeatures>,
     timings: Timings,
@@ -41,14 +43,15 @@ impl Scenario {
     /// Parses a script about brokers 1, 2, 3…, and gives them these ids. Before version 4, it then has no text form.
     #[must_use]
     pub fn parse_renumbered(text: &str, ids: NodeIds) -> Scenario {
-        let mut parser = Parser::new(VERSION);
+        let mut parser = Parser::for_text(text);
         NodeIds::default().declare_in(&mut parser.names.declared);
         let mut scenario = parser.parse(text).scenario;
         scenario.lines.insert(0, Line::unnumbered(Statement::NodeIds(ids)));
         scenario
     }
 
-    /// Like [`Scenario::parse`], but also accepts the group settings that Kafka rejects, which a saved link may have.
+    /// Reads a script that the lab has saved. That may have group settings which Kafka rejects, and is of version 1
+    /// if it names none.
     #[must_use]
     pub fn parse_saved(text: &str) -> ParsedScenario {
         Parser { is_saved: true, ..Parser::new(VERSION) }.parse(text)
@@ -75,6 +78,15 @@ impl Scenario {
 impl Parser {
     pub(crate) fn new(version: u32) -> Self {
         Parser { version, ..Parser::default() }
+    }
+
+    /// For a whole script that somebody has written.
+    pub(crate) fn for_text(text: &str) -> Self {
+        if has_line(text, "version") {
+            return Parser::new(VERSION);
+        }
+        let needs_topic = !has_line(text, "topic") && !has_line(text, "partition");
+        Parser { needs_topic, ..Parser::new(VERSION_WITHOUT_DEFAULT_TOPIC) }
     }
 
     /// For lines that are inserted into `scenario` at a point where these names are `declared`.
@@ -148,11 +160,11 @@ impl Parser {
         let mut found = unknown::remove(&verb, rest, self.version, self.brokers);
         let has_error = found.iter().any(|problem| !problem.is_warning());
         let explains_missing_option = has_error || (verb == "config" && !found.is_empty());
-        let result = self.statement(&verb, rest);
+        let result = self.statements(&verb, rest);
         // A broken line still introduces its names, or every later use of them would be an error too.
         let mut statements: Vec<_> = rest.names.introduced.drain(..).map(Statement::from).collect();
         match result {
-            Ok(statement) if !has_error || SET_UP.contains(&verb.as_str()) => statements.push(statement),
+            Ok(parsed) if !has_error || SET_UP.contains(&verb.as_str()) => statements.extend(parsed),
             Ok(_) => {}
             Err(problem) if explains_missing_option && matches!(problem.expected, Expected::Option(_)) => {}
             Err(problem) => found.insert(found.partition_point(|other| other.column < problem.column), *problem),
@@ -185,6 +197,14 @@ impl Parser {
             _ => return Err(rest.problem_at_verb(Expected::CommandWord)),
         }
         rest.finish()
+    }
+
+    fn statements(&self, verb: &str, rest: &mut Arguments) -> Read<Vec<Statement>> {
+        if verb != "cluster" || !self.needs_topic || self.brokers.is_some() {
+            return Ok(vec![self.statement(verb, rest)?]);
+        }
+        let [topic, wait] = version::take_first_topic(rest)?;
+        Ok(vec![self.statement(verb, rest)?, topic.into(), wait.into()])
     }
 
     fn statement(&self, verb: &str, rest: &mut Arguments) -> Read<Statement> {
@@ -227,6 +247,12 @@ impl Parser {
         }
         Ok(statement)
     }
+}
+
+/// Whether any line starts with this word.
+#[must_use]
+pub fn has_line(text: &str, word: &str) -> bool {
+    lines(without_mark(text)).any(|line| line.split_whitespace().next() == Some(word))
 }
 
 /// Printing a script or putting it in a link adds the other lines, so they don't count towards the limit.

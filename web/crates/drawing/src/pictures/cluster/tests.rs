@@ -83,7 +83,9 @@ fn labels_and_buttons_never_overlap_or_clip() {
 
 #[test]
 fn no_text_is_smaller_than_12_px_with_12_brokers_and_24_partitions() {
-    let frame = play(&["cluster brokers=12 controllers=1 partitions=24 replication.factor=3\nproducer p1\nwait 200"]);
+    let frame = play(&[
+        "version 1\ncluster brokers=12 controllers=1 partitions=24 replication.factor=3\nproducer p1\nwait 200",
+    ]);
     assert_legible(&frame);
     for (width, height) in SIZES {
         let layout = Layout::new(&frame.state, width, height);
@@ -98,7 +100,9 @@ fn no_text_is_smaller_than_12_px_with_12_brokers_and_24_partitions() {
 #[test]
 fn a_controller_is_called_that() {
     let drawn = |script| picture(&play(&[script]), 1440.0, 600.0).split_once('>').unwrap().1.to_owned();
-    let [one, three] = ["cluster brokers=1 controllers=1\ncut 1-k1", "cluster brokers=1 controllers=3"].map(drawn);
+    let [one, three] =
+        ["version 1\ncluster brokers=1 controllers=1\ncut 1-k1", "version 1\ncluster brokers=1 controllers=3"]
+            .map(drawn);
     assert!(one.contains(">controller<") && one.contains("reach controller<") && !one.contains(">k1<"));
     assert!(three.contains(">controller 3<"));
 }

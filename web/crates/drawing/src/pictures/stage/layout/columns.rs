@@ -70,7 +70,7 @@ mod tests {
     fn compacted(ending: &str, width_px: f64) -> Layout {
         let sends = ["a", "a", "a", "b", "a", "c", "a", "a", "a"].map(|key| format!("send p1 key={key}\nwait 40\n"));
         let script = format!(
-            "cluster brokers=1 cleanup.policy=compact segment.ms=1h\nproducer p1\n\
+            "version 1\ncluster brokers=1 cleanup.policy=compact segment.ms=1h\nproducer p1\n\
              {}wait 2h\nsend p1 key=d\nwait 1m\n{ending}",
             sends.concat()
         );

@@ -390,7 +390,7 @@ fn the_answer_to_a_row_stands_in_the_row() {
 fn named_clients_are_drawn_by_name() {
     for group in ["program=orders", "group.id=billing"] {
         let script = format!(
-            "cluster brokers=1 offsets.topic.num.partitions=1\nproducer checkout-service-europe\n\
+            "version 1\ncluster brokers=1 offsets.topic.num.partitions=1\nproducer checkout-service-europe\n\
              consumer mailer {group}\nwait 20s\nsend checkout-service-europe key=ada value=1\nwait 1s"
         );
         let run = kafka_lab_sim::timeline::Run::play(&kafka_lab_sim::command::Script::parse(&script).script);
