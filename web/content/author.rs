@@ -128,23 +128,21 @@ pub(super) const SOURCE_LABEL: &str = "The lesson's source";
 pub(super) const FORMAT: &str = "The format";
 pub(super) const ALL_COMMANDS: &str = "Commands";
 pub(super) const ALL_QUANTITIES: &str = "Quantities";
-pub(super) const SYNTAX: [(&str, &str); 9] = [
+pub(super) const SYNTAX: [(&str, &str); 10] = [
     ("mark crash", "In script.lab, where the step called crash starts."),
     ("## A broker dies {#crash}", "In prose.md, that step's heading. Its text follows."),
     ("*italics* **bold** `code`", "Styles for any text. HTML and web addresses are shown as plain text."),
     ("[](=lost) [](=group-lag.billing)", "A quantity's value in the text, with a dot in place of a space."),
     ("isr@orders-0", "A quantity about the replicas of one partition."),
     ("> Who will lead?", "A question. In scene.toml, its table names the quantity that answers it."),
+    ("> In [](=delay), who will lead?", "In a question, the time until its answer is read."),
     ("> - `3` Not quite.", "Under a question, a reply to one wrong answer."),
     ("---", "What follows appears after the answer. In practice.md, hints follow."),
     ("{ is = \"lost = 0\" }", "In practice.toml, one of a challenge's goals."),
 ];
 
 pub(super) fn question(after_ms: i64, question: &str) -> String {
-    match (after_ms + 500) / 1_000 {
-        0 | 1 => sentence_case(question.to_owned()),
-        seconds => format!("In {seconds} seconds, {question}"),
-    }
+    if after_ms < 1_500 { sentence_case(question.to_owned()) } else { format!("In [](=delay), {question}") }
 }
 
 pub(super) fn recorded((commands, ms): (usize, i64)) -> String {

@@ -95,6 +95,8 @@ export class LearnerRecord {
     this.#compact.set(key, attempt);
     if (isExercise(item)) return;
     const [before, now] = [this.grade(item), { score, max, complete }];
+    // A question that the teacher has edited is asked again, and has to earn its point again.
+    if (item.scene.startsWith("lesson-")) return void this.#grades.set(key, now);
     const best = fraction(now) >= fraction(before) ? now : before;
     this.#grades.set(key, { ...best, complete: complete || before.complete });
   }

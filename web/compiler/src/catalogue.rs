@@ -61,7 +61,7 @@ impl Item {
             };
             Some(item(format!("{}/{}", text.slug, part.id), kind, &Inline::plain(&part.title), Vec::new()))
         });
-        let questions = text.beats.iter().filter(|beat| beat.ask.is_some()).map(|beat| beat.id.clone()).collect();
+        let questions = text.beats.iter().filter(|beat| beat.ask.is_some()).map(|beat| beat.answer_id()).collect();
         [item(text.slug.clone(), Kind::Lesson, &text.title, questions)].into_iter().chain(exercises).collect()
     }
 }

@@ -311,9 +311,33 @@ pub struct Ask {
     pub wrong: Vec<WrongText>,
     /// The answer can't be worked out, so it isn't scored.
     pub is_guess: bool,
+    /// Only a teacher's question has one.
+    pub edition: Option<Edition>,
+}
+
+/// What tells a question from the one that it was before an edit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Edition {
+    /// Of its words, its subject and its answer.
+    pub checksum: u32,
+    pub answer: i64,
+}
+
+impl BeatText {
+    /// What an answer to its question is saved under.
+    #[must_use]
+    pub fn answer_id(&self) -> String {
+        match self.ask.as_ref().and_then(|ask| ask.edition) {
+            Some(edition) => format!("{}.{:06x}", self.id, edition.checksum >> 8),
+            None => self.id.clone(),
+        }
+    }
 }
 
 impl Ask {
+    /// In a question, `[](=delay)` stands for the time until its answer is read.
+    pub const DELAY: &str = "delay";
+
     /// Content that is packed natively is read in wasm, where a `usize` has 32 bits.
     pub const NO_EVENT: usize = u32::MAX as usize;
 }

@@ -352,7 +352,7 @@ mod tests {
 
     #[test]
     fn a_followed_metadata_record_is_seen_leaving_for_and_reaching_each_broker() {
-        let script = "cluster brokers=3 controllers=1\nwait 100\nconfig min.insync.replicas=2\nwait 3000\n";
+        let script = "version 1\ncluster brokers=3 controllers=1\nwait 100\nconfig min.insync.replicas=2\nwait 3000\n";
         let run = Scenario::parse(script).scenario.play();
         let shown = |range| {
             let pacing = Pacing { followed: vec![(range, Traffic::Metadata)], ..Pacing::default() };

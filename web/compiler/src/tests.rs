@@ -13,7 +13,10 @@ const FILES: [(&str, &str); 4] = [
          [summary]\nstep = 'send'\ncaption = 'It has [](=log-end.1) records.'\n",
     ),
     ("toy.toml", "script = 'cluster brokers=2'\n[[stages]]\ntext = 'Crash one.'\nuntil = ['down = 1']\n"),
-    ("script.lab", "cluster brokers=1\nproducer p1\nmark send\nsend p1 value=a\nsend p1 value=b\nwait 100\n"),
+    (
+        "script.lab",
+        "version 1\ncluster brokers=1\nproducer p1\nmark send\nsend p1 value=a\nsend p1 value=b\nwait 100\n",
+    ),
     ("prose.md", "## Send {#send}\n\nThe log ends at\n[](=log-end.1)\n"),
 ];
 
@@ -44,7 +47,7 @@ fn encoding_and_line_endings_make_no_difference() {
 #[test]
 fn an_error_names_its_file() {
     for (old, new, expected) in [
-        ("wait 100", "wiat 100", "script.lab: line 6"),
+        ("wait 100", "wiat 100", "script.lab: line 7"),
         ("brokers=2", "borkers=2", "toy.toml: script, line 1"),
         ("down = 1", "dead = 1", "toy.toml: can't read `dead = 1`"),
         ("lead =", "laed =", "scene.toml: line 2: unknown field"),

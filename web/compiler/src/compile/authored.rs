@@ -12,7 +12,7 @@ use kafka_lab_view::words;
 use super::{Scene, Settings, beats, in_ask, minutes, pictures, practice, prose};
 use crate::Sources;
 use crate::lesson::is_id;
-use crate::model::{BeatText, ChallengeText, Inline, PracticeText, SceneText};
+use crate::model::{BeatText, ChallengeText, Edition, Inline, PracticeText, SceneText};
 
 pub(crate) const STEPS_MAX: usize = 40;
 const CHALLENGES_MAX: usize = 5;
@@ -49,7 +49,7 @@ pub(crate) fn compile(slug: &str, sources: &Sources, play: Play<'_>) -> Result<S
     let mut text = SceneText { slug: slug.to_owned(), title, lead, script, beats, parts, ..SceneText::default() };
     check_ids(&text)?;
     pictures::assign_with_defaults(&mut text, &run, sources, picture)?;
-    text.beats.iter().try_for_each(|beat| check_answer(beat, &run))?;
+    text.beats.iter_mut().try_for_each(|beat| set_edition(beat, &run))?;
     for challenge in &mut challenges {
         let solved = solve(challenge, play)?;
         check_goals(challenge, &solved).map_err(|error| practice::in_challenge(&challenge.id, &error))?;
@@ -71,14 +71,19 @@ fn check_ids(text: &SceneText) -> Result<(), String> {
     Ok(())
 }
 
-fn check_answer(beat: &BeatText, run: &Arc<Run>) -> Result<(), String> {
-    let Some((ask, picture)) = beat.ask.as_ref().zip(beat.pictures.get(beat.text.len())) else { return Ok(()) };
-    let answer = Measure::parse(&ask.subject).and_then(|it| it.read(&Sight::new(run, picture.moments.end)));
+/// Fails if the question has no answer.
+fn set_edition(beat: &mut BeatText, run: &Arc<Run>) -> Result<(), String> {
+    let Some((ask, picture)) = beat.ask.as_mut().zip(beat.pictures.get(beat.text.len())) else { return Ok(()) };
     let subject = run.end().names().resolve(&ask.subject);
-    let hint = topic_hint(run);
-    answer
-        .map(drop)
-        .ok_or_else(|| format!("scene.toml, [ask.{}]: `{subject}` has no value after this step{hint}", beat.id))
+    let Some(answer) = Measure::parse(&ask.subject).and_then(|it| it.read(&Sight::new(run, picture.moments.end)))
+    else {
+        let hint = topic_hint(run);
+        return Err(format!("scene.toml, [ask.{}]: `{subject}` has no value after this step{hint}", beat.id));
+    };
+    let question: String = ask.question.iter().map(Inline::text).collect();
+    let checksum = crc32c::crc32c(format!("{question}\n{subject}\n{answer}").as_bytes());
+    ask.edition = Some(Edition { checksum, answer });
+    Ok(())
 }
 
 /// In version 4, a quantity has no value if it could mean several topics.

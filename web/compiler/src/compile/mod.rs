@@ -4,6 +4,7 @@
 
 pub(crate) mod authored;
 mod build;
+mod delay;
 mod event_selector;
 mod goals;
 mod minutes;
@@ -243,6 +244,9 @@ fn beats(
     let begins: Vec<usize> = beats.iter().map(|beat| run.moment_of_mark(&beat.id).unwrap_or_default()).collect();
     let ends = begins.into_iter().skip(1).chain([run.len()]);
     for ((beat, settings), end) in beats.iter_mut().zip(settings).zip(ends) {
+        if let Some(warning) = delay::fill_in(beat, run, end) {
+            warnings.push(in_step(&beat.id, &warning));
+        }
         tell(beat, run, end).map_err(|problem| in_step(&beat.id, &problem))?;
         let Some((ask, settings)) = beat.ask.as_mut().zip(settings) else { continue };
         // The app reads it without the script's names.
@@ -252,7 +256,11 @@ fn beats(
         let shown = beat.after.first().and_then(|piece| run.moment_of_mark(piece.stop.as_deref()?));
         match deciding(run, &settings, run.moment_of_mark(&ask.at).unwrap_or_default(), shown.unwrap_or(end)) {
             Ok(event) => ask.because = event,
-            Err(problem) => warnings.push(in_ask(&beat.id, &problem)),
+            Err(problem) => {
+                let advice =
+                    "The question still works, but names no event. Quote another sentence, or remove `because`";
+                warnings.push(in_ask(&beat.id, &format!("{problem}. {advice}")));
+            }
         }
     }
     Ok((beats, warnings))
@@ -349,6 +357,7 @@ fn beat(section: prose::Section, ask: Option<&AskSettings>) -> Result<BeatText, 
                 because: Ask::NO_EVENT,
                 wrong,
                 is_guess: settings.guess,
+                edition: None,
             })
         }
         (None, None) if after.is_empty() => None,

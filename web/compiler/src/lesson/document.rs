@@ -3,13 +3,14 @@
 use std::ops::Range;
 
 use kafka_lab_model::text;
+use kafka_lab_sim::scenario::has_line;
 use kafka_lab_view::link::{self, LinkProblem};
 
 use super::{BYTES_MAX, PRACTICE, PRACTICE_PROSE, PROSE, Problem, SCRIPT, SETTINGS, is_id};
 use crate::Sources;
 
 const MAGIC: &str = "kafka-lab lesson ";
-const VERSION: u32 = 1;
+const VERSION: u32 = 2;
 const HEADER_LINES: usize = 2;
 const FILE_PREFIX: &str = "=== ";
 const LATER_VERSION: &str = "This lesson was made with a later version of the lab. Open it in an up-to-date one.";
@@ -80,6 +81,24 @@ impl Document {
         format!("{}.{}", self.name().unwrap_or_default(), link::write_document(self.0.trim_end()))
     }
 
+    /// The same lesson in the latest format. In format 1, a script without a `version` line was of version 1.
+    #[must_use]
+    pub fn upgraded(mut self) -> Self {
+        let header = self.0.lines().next().unwrap_or_default();
+        if header.trim() != format!("{MAGIC}1") {
+            return self;
+        }
+        self.0.replace_range(..header.len(), &format!("{MAGIC}{VERSION}"));
+        let unversioned = |file: &File<'_>| file.name.ends_with(".lab") && !has_line(file.text, "version");
+        let starts: Vec<usize> =
+            self.files().into_iter().filter(unversioned).map(|file| file.range.end - file.text.len()).collect();
+        for start in starts.into_iter().rev() {
+            let line_break = if self.0[..start].ends_with('\n') { "" } else { "\n" };
+            self.0.insert_str(start, &format!("{line_break}version 1\n"));
+        }
+        self
+    }
+
     /// A copy that gradebooks treat as a different lesson.
     #[must_use]
     pub fn with_id(&self, id: &str) -> Self {
@@ -94,7 +113,7 @@ impl Document {
         }
         let mut lines = self.0.lines().map(str::trim);
         match lines.next().and_then(|line| line.strip_prefix(MAGIC)?.parse::<u32>().ok()) {
-            Some(VERSION) => {}
+            Some(1..=VERSION) => {}
             Some(version) if version > VERSION => return Err(Problem::new(LATER_VERSION)),
             _ => return Err(Problem::at(1, format!("This isn't a lesson, which starts with `{MAGIC}{VERSION}`."))),
         }

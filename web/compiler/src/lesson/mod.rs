@@ -43,7 +43,7 @@ impl Document {
     /// # Errors
     /// The first mistake or exceeded limit.
     pub fn compile(&self, runs: &mut Runs) -> Result<Scene, Problem> {
-        let (name, sources) = (self.name()?, self.sources()?);
+        let (name, sources) = (self.name()?, self.clone().upgraded().sources()?);
         limits::check_text(self)?;
         let scene = crate::compile::authored::compile(&name, &sources, &mut runs.with_budget());
         scene.map_err(|error| Problem::locate(self, &error))
@@ -52,8 +52,6 @@ impl Document {
     /// What the author should fix in a lesson that compiled.
     #[must_use]
     pub fn warnings(&self, compiled: &Scene) -> Vec<Problem> {
-        let located = compiled.warnings.iter().map(|warning| Problem::locate(self, warning));
-        let advice = "The question still works, but names no event. Quote another sentence, or remove `because`.";
-        located.map(|problem| Problem { message: format!("{} {advice}", problem.message), ..problem }).collect()
+        compiled.warnings.iter().map(|warning| Problem::locate(self, warning)).collect()
     }
 }

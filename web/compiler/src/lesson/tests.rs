@@ -42,6 +42,38 @@ fn a_because_that_matches_no_sentence_only_gets_a_warning() {
 }
 
 #[test]
+fn a_script_without_a_version_is_of_version_1_only_in_a_lesson_of_format_1() {
+    let replicas = |format: u32| {
+        let document = Document(format!(
+            "kafka-lab lesson {format}\nid a\n=== scene.toml\ntitle = 'A'\n=== script.lab\ncluster brokers=3\n\
+             mark one\nwait 1s\n=== prose.md\n## One {{#one}}\n\n[](=isr)\n"
+        ));
+        plain(&document.compile(&mut Runs::default()).unwrap().text.beats[0].text[0].blocks)
+    };
+    assert_eq!([replicas(1), replicas(2)], ["3", "1"]);
+}
+
+#[test]
+fn the_time_in_a_question_follows_its_script() {
+    let compile = |text: &str| Document(text.to_owned()).compile(&mut Runs::default()).unwrap();
+    let question = |text: &str| Inline::plain(&compile(text).text.beats[1].ask.as_ref().unwrap().question);
+    let sooner = EXAMPLE.replacen("wait 12s\n\nmark after\nwait 3s", "wait 2s\n\nmark after\nwait 13s", 1);
+    assert!(question(EXAMPLE).ends_with("12 seconds from now?") && question(&sooner).ends_with(" 2 seconds from now?"));
+
+    let stale = compile(&sooner.replace("[](=delay)", "12 seconds"));
+    assert!(matches!(&stale.warnings[..], [warning] if warning.contains("after 2 seconds")), "{:?}", stale.warnings);
+    assert_eq!(compile(&EXAMPLE.replace("[](=delay)", "12 seconds")).warnings, [""; 0]);
+}
+
+#[test]
+fn answers_to_a_question_only_outlast_edits_that_leave_it_alone() {
+    let id = |text: &str| Document(text.to_owned()).compile(&mut Runs::default()).unwrap().text.beats[1].answer_id();
+    assert_eq!(id(&EXAMPLE.replace("Three copies", "Copies")), id(EXAMPLE));
+    assert_ne!(id(&EXAMPLE.replace("How many replicas", "How many copies")), id(EXAMPLE));
+    assert_ne!(id(&EXAMPLE.replacen("crash 1\n", "crash 1\ncrash 2\n", 1)), id(EXAMPLE));
+}
+
+#[test]
 fn a_link_and_every_encoding_give_the_same_lesson() {
     let windows = format!("\u{feff}{}", EXAMPLE.replace('\n', "\r\n"));
     let utf16 = |bytes: fn(u16) -> [u8; 2]| windows.encode_utf16().flat_map(bytes).collect::<Vec<_>>();
@@ -58,7 +90,7 @@ fn unreadable_links_say_why() {
         (slug[..slug.len() / 2].to_owned(), "damaged or cut off"),
         (slug.replace("failover", "other"), "damaged or cut off"),
         (slug.replace(".2.", ".99."), "later version"),
-        (packed(&EXAMPLE.replace("lesson 1", "lesson 2")), "later version"),
+        (packed(&EXAMPLE.replace("lesson 2", "lesson 3")), "later version"),
         (packed("hello"), "isn't a lesson"),
         (packed(&"a".repeat(BYTES_MAX + 1)), "64 KiB"),
         (packed(&"a".repeat(8 << 20)), "64 KiB"),

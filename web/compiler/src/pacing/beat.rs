@@ -300,7 +300,8 @@ mod tests {
 
     #[test]
     fn a_repeated_fetch_is_followed_if_it_finds_records() {
-        let script = "cluster brokers=1\nproducer p1 linger.ms=0\nconsumer c1 poll=hand auto.offset.reset=earliest\n\
+        let script = "version 1\ncluster brokers=1\nproducer p1 linger.ms=0\n\
+            consumer c1 poll=hand auto.offset.reset=earliest\n\
             send p1 key=ada value=+50\nwait 60\npoll c1\nwait 60\nseek c1 offset=0\npoll c1\nwait 60\n";
         let run = Scenario::parse(script).scenario.play();
         let is_fetch =

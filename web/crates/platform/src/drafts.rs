@@ -21,7 +21,7 @@ impl Drafts {
     }
 
     pub fn get(self, number: usize) -> Option<Document> {
-        self.0.read(&key(number)).filter(|text| !text.is_empty()).map(Document)
+        self.0.read(&key(number)).filter(|text| !text.is_empty()).map(|text| Document(text).upgraded())
     }
 
     /// The draft that was edited last, preferably in this tab.
