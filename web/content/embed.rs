@@ -13,6 +13,14 @@ pub(super) const DAMAGED_RUN: &str = "This run is damaged, or compares two runs.
 /// Who an author's commands are for, in a caption that has nothing else to say.
 pub(super) const OWNER: &str = "the cluster";
 
+pub(super) const BRING_IN: &str = "Bring it in";
+pub(super) const LEAVE_OUT: &str = "No, thanks";
+
+pub(super) fn earlier_work(site: &str) -> String {
+    let site = site.split_once("://").map(|(_, host)| host).filter(|host| !host.is_empty()).unwrap_or("this page");
+    format!("You have worked on this before. If you bring that work in, {site} can read it.")
+}
+
 pub(super) fn in_line(line: u32) -> String {
     format!("There is a mistake in line {line} of the script")
 }

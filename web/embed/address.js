@@ -57,8 +57,8 @@ export function labAddress(element) {
  */
 export function frameAddress(lab, scene, options) {
   const query = new URLSearchParams(options);
-  // A page from a file or in a sandbox has no origin to be known by.
-  if (origin !== "null") query.set("origin", origin);
+  // A page from a file has no origin to be known by.
+  if (/^https?:/.test(location.origin)) query.set("origin", location.origin);
   // The lab reads a plus sign as itself.
   return new URL(`#/embed/v1/${encodeURIComponent(scene)}?${String(query).replaceAll("+", "%20")}`, lab).href;
 }

@@ -36,7 +36,7 @@ impl Bookmark {
         keep.write(&Self::key(scene), &format!("{VERSION};{}", self.encode()));
     }
 
-    fn key(scene: SceneId) -> String {
+    pub(super) fn key(scene: SceneId) -> String {
         format!("bookmark.{}", scene.edition())
     }
 

@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 
+use super::earlier_work::{EarlierWork, Subject};
 use super::gradebook::Gradebook;
 use super::problem::{Problem, Wrong};
 use super::received::Value;
@@ -42,6 +43,7 @@ pub(super) fn Canvas(session: Session) -> impl IntoView {
 fn grade_brief(session: Session, brief: &str, title: &str, max: usize, design: Signal<SavedDesign>) -> Callback<Score> {
     let (keep, book) = (Keep::use_context(), Gradebook::new(session, SCENE.name(), SCENE.entry().title));
     let activity = book.activity.child(Kind::Brief, brief, title);
+    EarlierWork::offer(Subject::Brief(brief.to_owned()));
     let (best_key, brief) = (flat::best_score_key(brief), brief.to_owned());
     let work = Signal::derive(move || flat::entries(&brief, &design.read()));
     let stored = move |key: &str| keep.read(key).and_then(|best| best.parse().ok()).unwrap_or(0_usize).min(max);

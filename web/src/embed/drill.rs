@@ -7,6 +7,7 @@ use kafka_lab_content::drills::Drill;
 use kafka_lab_content::incidents::{FILE, Incident};
 use leptos::prelude::*;
 
+use super::earlier_work::{EarlierWork, Subject};
 use super::follow::report_progress;
 use super::gradebook::Gradebook;
 use super::problem::{Expected, Problem};
@@ -61,6 +62,7 @@ fn connect(session: Session, incidents: &[Incident], slug: Option<&str>) {
 fn grade(session: Session, drill: &Drill, slugs: Vec<String>) {
     let (stored, book) = (Progress::use_context(), Gradebook::new(session, DRILLS, HEADING));
     let (activity, slug) = (book.activity.child(Kind::Challenge, &drill.slug, &drill.title), drill.slug.clone());
+    EarlierWork::offer(Subject::Drill(slug.clone()));
     let is_solved = Memo::new(move |_| stored.is_drill_solved(&slug));
     let grade = Signal::derive(move || Grade { complete: is_solved.get(), ..Grade::binary(is_solved.get()) });
     Effect::new(move |_| {

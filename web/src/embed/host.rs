@@ -44,7 +44,7 @@ pub(super) struct Host(StoredValue<Inside, LocalStorage>);
 struct Inside {
     /// None if the page stands in no frame.
     parent: Option<Window>,
-    /// Who alone may speak: as the address says, or else who spoke first.
+    /// Who alone may speak: the embedding site if it is known, or else who spoke first.
     origin: Option<String>,
     messages_sent: usize,
     reported: Vec<Misunderstanding>,
@@ -160,7 +160,7 @@ impl Host {
         let Ok(message) = message.serialize(&Serializer::json_compatible()) else { return };
         self.0.with_value(|inside| {
             if let Some(parent) = &inside.parent {
-                // A page without an origin of its own (a file, a sandbox) can't be named; nothing here is a secret.
+                // A page without an origin of its own (a file, a sandbox) can't be named.
                 let origin = inside.origin.as_deref().filter(|origin| *origin != "null").unwrap_or("*");
                 // A window that is closing hears nothing.
                 let _ = parent.post_message(&message, origin);

@@ -7,6 +7,7 @@ use super::address::VISIT;
 use super::colors::Colors;
 use super::problem::{Expected, Problem};
 use web_platform::content::RoundText;
+use web_platform::embedder::is_web_origin;
 use web_platform::query::PARAMS;
 use web_platform::route::Query;
 
@@ -189,7 +190,7 @@ impl Options {
                 self.text_percent = percent.clamp(TEXT_PERCENT_LEAST, TEXT_PERCENT_MOST);
             }
             "origin" => {
-                self.origin = Some(value.to_owned()).filter(|origin| is_origin(origin));
+                self.origin = Some(value.to_owned()).filter(|origin| is_web_origin(origin));
                 self.origin.as_ref().ok_or_else(|| not(Expected::Origin))?;
             }
             "run" => self.run = Some(value.to_owned()),
@@ -258,11 +259,6 @@ fn switch(value: &str) -> Option<bool> {
 /// A language tag: `en`, `en-GB`.
 fn is_english(tag: &str) -> bool {
     tag.is_empty() || tag.split('-').next().is_some_and(|language| language.eq_ignore_ascii_case("en"))
-}
-
-fn is_origin(text: &str) -> bool {
-    let host = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
-    host.is_some_and(|host| !host.is_empty() && host.chars().all(|c| c.is_ascii_alphanumeric() || ".-:[]".contains(c)))
 }
 
 fn is_iri(text: &str) -> bool {

@@ -6,6 +6,7 @@ use kafka_lab_view::goal::Measure;
 use leptos::prelude::*;
 
 use super::attempt::{Bookmark, work_key};
+use super::earlier_work::{EarlierWork, Subject};
 use super::follow::{report_progress, use_seen};
 use super::gradebook::Gradebook;
 use super::options::CHALLENGE_PREFIX;
@@ -56,6 +57,7 @@ pub(super) fn report_results(session: Session, scene: SceneId, text: &Arc<SceneT
     });
     let grade = Signal::derive(move || progress.get().grade());
     if has_prose {
+        EarlierWork::offer(Subject::Lesson(scene));
         book.report_attempts(scene, work_key(scene), Signal::default(), grade);
     }
     report_progress(&book, activity, progress, grade);
@@ -103,6 +105,7 @@ fn grade_exercise(book: &Gradebook, scene: SceneId, part: &PartHead) {
     let is_solved = Memo::new(move |_| stored.is_solved(scene, &id));
     let progress = Memo::new(move |_| Progress { beats: 1, seen: is_solved.get().into(), ..Progress::default() });
     let grade = Signal::derive(move || Grade { complete: is_solved.get(), ..Grade::binary(is_solved.get()) });
+    EarlierWork::offer(Subject::Lesson(scene));
     book.report_attempts(scene, work_key(scene), Signal::default(), grade);
     report_progress(book, activity, progress, grade);
 }
@@ -118,7 +121,8 @@ fn report_answers(book: Gradebook, text: Arc<SceneText>, lab: Lab, steps: Steps,
         {
             let question = book.activity.child(Kind::Question, &beat.id, &plain(&ask.question));
             let response = answer.value().map(|value| value.to_string());
-            let grade = if ask.is_guess { Grade::UNSCORED } else { Grade::binary(answer.is_right()) };
+            let is_scored = !ask.is_guess && !steps.is_retried(index);
+            let grade = if is_scored { Grade::binary(answer.is_right()) } else { Grade::UNSCORED };
             book.record("answered", &question, grade, response);
             let in_words =
                 |(quantity, value): (Measure, i64)| lab.lesson().end().names().resolve(quantity.format_value(value));
@@ -127,7 +131,7 @@ fn report_answers(book: Gradebook, text: Arc<SceneText>, lab: Lab, steps: Steps,
                 beat: beat.id.clone(),
                 response: Measure::parse(&ask.subject).zip(answer.value()).map(in_words),
                 right: answer.is_right(),
-                scored: !ask.is_guess && (is_single_step || !beat.is_deeper),
+                scored: is_scored && (is_single_step || !beat.is_deeper),
             });
         }
         current

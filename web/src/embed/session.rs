@@ -23,6 +23,7 @@ use web_platform::dom::find;
 use web_platform::focus::focus_without_scrolling;
 use web_platform::query::{OPENER, with};
 use web_platform::route::{EmbedTarget, Query, Route};
+use web_platform::storage::Keep;
 use web_playback::player::Moment;
 use web_playback::run::lab::Lab;
 use web_widgets::compare::pause;
@@ -83,7 +84,9 @@ impl Session {
     /// Listens to the page around.
     pub(super) fn begin(route: Signal<Route>, options: Memo<Options>) -> Self {
         let (shown, waiting, is_led) = (StoredValue::new(None), StoredValue::new(Vec::new()), StoredValue::new(false));
-        let origin = options.with_untracked(|options| options.origin.clone());
+        // The address may have changed since the storage was opened, and work only goes where it was done.
+        let origin = Keep::use_context().embedder().web_origin().map(str::to_owned);
+        let origin = origin.or_else(|| options.with_untracked(|options| options.origin.clone()));
         let (page, is_stageless) = (Signal::from(Memo::new(move |_| route.with(page_route))), StoredValue::new(false));
         let opener = StoredValue::new(None);
         let with_host =

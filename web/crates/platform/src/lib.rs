@@ -10,6 +10,7 @@ pub mod designs;
 pub mod dom;
 pub mod drafts;
 pub mod dropped;
+pub mod embedder;
 pub mod events;
 pub mod exercise;
 pub mod fetch;

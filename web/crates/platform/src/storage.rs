@@ -4,8 +4,8 @@ use leptos::prelude::*;
 use litemap::LiteMap;
 
 use crate::build::IS_PRERENDER;
+use crate::embedder::Embedder;
 
-const PREFIX: &str = "kafka-lab.";
 /// Before a name, for the time at which its shared value last changed.
 const SAVED_AT: &str = "saved-at.";
 /// Before a name in the tab's area, for a pending write's base revision and value. It survives a reload.
@@ -33,14 +33,15 @@ pub struct Keep {
     /// Only a fallback, so that it doesn't hide what another tab stores later.
     memory: StoredValue<LiteMap<String, Pending>>,
     is_detached: StoredValue<bool>,
+    embedder: StoredValue<Embedder>,
     changed: Trigger,
 }
 
 impl Keep {
-    /// Starts with the writes that were pending before a reload.
+    /// The work that was done on this site. It starts with the writes that were pending before a reload.
     #[must_use]
-    pub fn open() -> Self {
-        let keep = Keep::default();
+    pub fn open(embedder: Embedder) -> Self {
+        let keep = Keep { embedder: StoredValue::new(embedder), ..Keep::default() };
         for stored in keep.names_in(Area::Tab) {
             if let Some(name) = stored.strip_prefix(PENDING)
                 && let Some((base, value)) = keep.read_from(Area::Tab, &stored).unwrap_or_default().split_once(' ')
@@ -59,6 +60,10 @@ impl Keep {
         use_context::<Keep>().unwrap_or_default()
     }
 
+    pub fn embedder(self) -> Embedder {
+        self.embedder.get_value()
+    }
+
     #[must_use]
     pub fn read(self, name: &str) -> Option<String> {
         let in_memory = self.memory.with_value(|memory| memory.get(name).map(|it| it.value.clone()));
@@ -71,7 +76,7 @@ impl Keep {
     }
 
     pub fn read_from(self, area: Area, name: &str) -> Option<String> {
-        self.storage(area)?.get_item(&key(name)).ok()?
+        self.storage(area)?.get_item(&self.key(name)).ok()?
     }
 
     /// Sets the value for all tabs. Read it right before changing it, or another tab's update may be lost.
@@ -175,12 +180,12 @@ impl Keep {
     }
 
     fn try_write(self, area: Area, name: &str, value: &str) -> bool {
-        self.storage(area).is_some_and(|storage| storage.set_item(&key(name), value).is_ok())
+        self.storage(area).is_some_and(|storage| storage.set_item(&self.key(name), value).is_ok())
     }
 
     pub fn remove(self, area: Area, name: &str) {
         for name in [name, &[SAVED_AT, name].concat()] {
-            self.storage(area).map(|storage| storage.remove_item(&key(name)));
+            self.storage(area).map(|storage| storage.remove_item(&self.key(name)));
         }
     }
 
@@ -220,12 +225,21 @@ impl Keep {
     fn names_in(self, area: Area) -> Vec<String> {
         let storage = self.storage(area);
         let keys = (0..).map_while(|index| storage.as_ref()?.key(index).ok()?);
-        keys.filter_map(|key| key.strip_prefix(PREFIX).map(str::to_owned)).collect()
+        let prefix = self.key("");
+        keys.filter_map(|key| key.strip_prefix(&prefix).map(str::to_owned)).collect()
+    }
+
+    fn key(self, name: &str) -> String {
+        match &*self.embedder.read_value() {
+            Embedder::Site(origin) => format!("kafka-lab@{origin}/{name}"),
+            Embedder::Lab | Embedder::Hidden => format!("kafka-lab.{name}"),
+        }
     }
 
     fn storage(self, area: Area) -> Option<web_sys::Storage> {
         match area {
             _ if IS_PRERENDER || self.is_detached.get_value() => None,
+            _ if *self.embedder.read_value() == Embedder::Hidden => None,
             Area::Tab => window().session_storage().ok()?,
             Area::Shared => window().local_storage().ok()?,
         }
@@ -234,8 +248,4 @@ impl Keep {
 
 pub fn checksum(text: &str) -> String {
     format!("{:08x}", crc32c::crc32c(text.as_bytes()))
-}
-
-fn key(name: &str) -> String {
-    format!("{PREFIX}{name}")
 }
