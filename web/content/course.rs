@@ -134,7 +134,7 @@ pub const MORE_QUESTIONS: &str = "Show more questions";
 pub const NEXT_STEPS: &str = "What to do next";
 
 pub fn score(right: usize, answered: usize) -> String {
-    format!("You have {right} of {answered} right so far.")
+    format!("You have {right} of {answered} right so far. Only your first answer counts.")
 }
 
 /// An address, its label and a sentence about it.

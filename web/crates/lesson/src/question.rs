@@ -14,7 +14,7 @@ use super::prose::spans;
 use web_drawing::pictures::stage::{Asks, Place, Question};
 use web_platform::content::{Ask, Inline, WrongText};
 use web_platform::lists::unique;
-use web_platform::signals::on_change;
+use web_platform::signals::{on_change, set_if_changed};
 use web_platform::words::scene as say;
 use web_playback::player::Playback;
 use web_playback::run::lab::Lab;
@@ -307,13 +307,19 @@ fn NumberField(playback: Playback, question: Question) -> impl IntoView {
     let is_offset = question.on_tape().is_some();
     let least = if is_offset || question.place == Place::Count { 0 } else { i64::MIN };
     let question = StoredValue::new(question);
-    let value = move || candidate.get().map_or_else(String::new, |number| number.to_string());
+    // Text that isn't a number yet, such as a minus sign, stays in the field.
+    let field = NodeRef::<leptos::html::Input>::new();
+    Effect::new(move |_| {
+        let (Some(field), number) = (field.get(), candidate.get()) else { return };
+        if field.value().parse().ok() != number {
+            field.set_value(&number.map(|number: i64| number.to_string()).unwrap_or_default());
+        }
+    });
     let set = move |number: i64| playback.set_candidate(number.max(least));
     let step = move |by| set(question.with_value(|question| question.stepped(candidate.get_untracked(), by)));
     let typed = move |event| {
-        if let Ok(number) = event_target_value(&event).parse() {
-            set(number);
-        }
+        let number = event_target_value(&event).parse().ok();
+        set_if_changed(candidate, number.map(|number: i64| number.max(least)));
     };
     let on_key = move |event: leptos::ev::KeyboardEvent| {
         if event.key() == "Enter" {
@@ -329,7 +335,7 @@ fn NumberField(playback: Playback, question: Question) -> impl IntoView {
         <span class="ask-number">
             <button class="button" type="button" aria-label=less on:click=move |_| step(-1)>"\u{2212}"</button>
             <input type="number" min=is_offset.then_some("0") inputmode="numeric" aria-label=label
-                prop:value=value on:input=typed on:keydown=on_key/>
+                node_ref=field on:input=typed on:keydown=on_key/>
             <button class="button" type="button" aria-label=more on:click=move |_| step(1)>"+"</button>
         </span>
     }

@@ -3,6 +3,7 @@
 
 mod along;
 mod announcing;
+mod answers;
 mod asking;
 mod bar;
 mod column;
@@ -37,7 +38,7 @@ pub use self::tools::LessonTools;
 use web_platform::content::{BeatText, PartHead, SceneText};
 use web_platform::course::SceneId;
 use web_platform::links::{Frame, href, is_reachable};
-use web_platform::progress::{Answer, Attempt, Progress};
+use web_platform::progress::{Attempt, Progress};
 use web_platform::route::Route;
 use web_platform::signals::set_if_changed;
 use web_playback::player::Moment;
@@ -179,17 +180,6 @@ impl Steps {
         self.asks(beat) && self.answer(beat).is_none()
     }
 
-    fn answer(self, beat: usize) -> Option<Answer> {
-        let saved = |id: &String| self.attempt.with(|attempt| attempt.answers.get(id).copied());
-        // A wrong answer to another question keeps its score, but its value means nothing here.
-        let inherited = |id: &String| {
-            saved(id).map(|answer| if matches!(answer, Answer::Wrong(_)) { Answer::Shown } else { answer })
-        };
-        let (id, replaces) = self.beat(beat, |beat| (beat.id.clone(), beat.replaces.clone()))?;
-        let answer = saved(&id).or_else(|| replaces.as_ref().and_then(inherited));
-        answer.filter(|answer| self.asks(beat) && *answer != Answer::Retry)
-    }
-
     /// Puts the stage where the step begins. The first piece of a beat is played if `plays`.
     pub fn open(self, step: Step, plays: bool) {
         self.lab.playback.withdraw_question();
@@ -322,9 +312,7 @@ impl Steps {
     }
 
     fn ask_again(self, beat: usize) {
-        self.beat(beat, |beat| {
-            beat.replaces.iter().chain([&beat.id]).for_each(|id| self.progress.reopen(self.scene, id))
-        });
+        self.reopen(beat);
         self.open(Step::Beat(beat), false);
         self.stays_at_heading.set_value(false);
         request_animation_frame(focus_beat);

@@ -11,7 +11,7 @@ use crate::course::{Path, SceneId, Stop};
 use crate::query::{RESUME, flag};
 use crate::route::Route;
 use crate::storage::Keep;
-use crate::work::{self, Work};
+use crate::work::{self, Snapshot, Work};
 
 /// The step of the course that was open last.
 pub(crate) const PLACE: &str = "place";
@@ -26,6 +26,8 @@ pub(crate) const READ: &str = "read";
 pub(crate) const SURVIVED: &str = "survived";
 /// The same for the parts that were decided by hand. A progress file keeps the higher number of each.
 const SURVIVED_BY_HAND: &str = "survived.by-hand";
+/// The name of opening day's work in progress.
+const DAY: &str = "opening-day";
 /// The keys of earlier releases. They are read for any scene that has no attempt yet.
 const LEGACY: [&str; 2] = ["finished", "solved"];
 
@@ -45,10 +47,6 @@ pub struct Survival {
     pub by_code: usize,
     pub by_hand: usize,
 }
-
-/// The stored keys and values before a reset, for undoing it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Forgotten(Vec<(String, String)>);
 
 pub(crate) fn attempt_key(scene: SceneId) -> String {
     format!("attempt.{}", scene.edition())
@@ -112,6 +110,7 @@ impl Progress {
             || [DRILLS, READ, SURVIVED].iter().any(|key| !self.read(key).is_empty())
     }
 
+    /// The first one, which is the one that counts.
     pub fn answer(self, scene: SceneId, step: &str) -> Option<Answer> {
         self.attempt(scene).answers.get(step).copied()
     }
@@ -130,13 +129,9 @@ impl Progress {
         self.update(scene, |attempt| attempt.set_answer(step, answer));
     }
 
-    /// Asks a question again. A missed one stays missed until it is answered correctly.
+    /// Asks a question again, for practice.
     pub fn reopen(self, scene: SceneId, step: &str) {
-        self.update(scene, |attempt| {
-            if attempt.answers.remove(step).is_some_and(|answer| !answer.is_right()) {
-                attempt.set_answer(step.to_owned(), Answer::Retry);
-            }
-        });
+        self.update(scene, |attempt| attempt.reopen(step));
     }
 
     /// Records the step or the drill that is open, unless it is a teacher's.
@@ -256,22 +251,43 @@ impl Progress {
     }
 
     /// Resets the course.
-    pub fn forget(self) -> Forgotten {
+    pub fn forget(self) {
         let keys = SceneId::all().map(attempt_key).chain(
             LEGACY.into_iter().chain([PLACE, LAST_OPEN, DRILLS, READ, SURVIVED, SURVIVED_BY_HAND]).map(str::to_owned),
         );
-        let is_challenge = |name: &str| SceneId::all().any(|scene| name.starts_with(&challenge_prefix(scene)));
-        let challenges =
-            self.keep.names().into_iter().filter(|it| it.strip_prefix(work::PREFIX).is_some_and(is_challenge));
-        let keys = keys.chain(challenges);
+        let is_exercise =
+            |name: &str| name == DAY || SceneId::all().any(|scene| name.starts_with(&challenge_prefix(scene)));
+        let exercises =
+            self.keep.names().into_iter().filter(|it| it.strip_prefix(work::PREFIX).is_some_and(is_exercise));
+        let keys = keys.chain(exercises);
         let stored: Vec<_> = keys.filter_map(|key| self.keep.read(&key).map(|value| (key, value))).collect();
+        let versions = stored.iter().map(|(key, value)| (0, format!("{key} {value}"))).collect();
+        self.forgotten().save(&Snapshot { numbers: Vec::new(), versions });
         stored.iter().for_each(|(key, _)| self.write(key, ""));
-        Forgotten(stored)
+    }
+
+    /// Whether there is a reset to undo, and no new progress that this would replace.
+    pub fn can_remember(self) -> bool {
+        !self.is_begun() && self.forgotten().load().is_some_and(|forgotten| !forgotten.versions.is_empty())
     }
 
     /// Undoes a reset.
-    pub fn remember(self, Forgotten(stored): Forgotten) {
-        stored.iter().for_each(|(key, value)| self.write(key, value));
+    pub fn remember(self) {
+        let forgotten = self.forgotten().load().unwrap_or_default();
+        self.forgotten().save(&Snapshot::default());
+        for (key, value) in forgotten.versions.iter().filter_map(|(_, entry)| entry.split_once(' ')) {
+            self.write(key, value);
+        }
+    }
+
+    /// Each name with its value before the last reset. Whoever resets a shared browser leaves nothing behind.
+    fn forgotten(self) -> Work {
+        Work::new(self.keep, "progress").history().in_tab()
+    }
+
+    /// Where opening day's decisions are saved.
+    pub fn day_work(self) -> Work {
+        Work::new(self.storage(), DAY)
     }
 
     /// Switches to blank progress that is never saved, or back to the saved progress.

@@ -12,7 +12,7 @@ use web_platform::course::{SceneId, Stop, words};
 use web_platform::designs::{flat, of_brief};
 use web_platform::focus::focus;
 use web_platform::links::href;
-use web_platform::progress::Progress;
+use web_platform::progress::{Answer, Progress};
 use web_platform::query::{DESIGN, FILES, FROM, OWN_BRIEF, flag};
 use web_platform::route::{Query, REVIEW, Route};
 use web_platform::storage::Keep;
@@ -88,19 +88,19 @@ fn commands(text: &ReviewText) -> AnyView {
 }
 
 fn missed(text: &ReviewText, progress: Progress, shown: RwSignal<usize>) -> AnyView {
-    let (mut right, mut missed) = (0, Vec::new());
+    let (mut answered, mut right, mut missed) = (0, 0, Vec::new());
     for (link, question) in &text.questions {
         let Some(scene) = SceneId::from_slug(&link.scene) else { continue };
-        match progress.answer(scene, &link.step) {
-            Some(answer) if answer.is_right() => right += 1,
-            Some(_) => missed.push(missed_question(progress, scene, link, question)),
-            None => {}
+        let attempt = progress.attempt(scene);
+        let Some(first) = attempt.answers.get(&link.step) else { continue };
+        answered += 1;
+        if first.is_right() {
+            right += 1;
+        } else if !attempt.latest(&link.step).is_some_and(Answer::is_right) {
+            missed.push(missed_question(progress, scene, link, question));
         }
     }
-    let score = match right + missed.len() {
-        0 => words::NOTHING_ANSWERED.to_owned(),
-        answered => words::score(right, answered),
-    };
+    let score = if answered == 0 { words::NOTHING_ANSWERED.to_owned() } else { words::score(right, answered) };
     let count = shown.get();
     let show_more = move |_| {
         shown.set(count + QUESTIONS_AT_A_TIME);

@@ -53,7 +53,7 @@ impl Steps {
             Some(value) => Answer::Wrong(value),
             None => Answer::Shown,
         };
-        self.beat(beat, |beat| self.progress.set_answer(self.scene, beat.id.clone(), saved));
+        self.save_answer(beat, saved);
         self.is_answer_new.set_value(true);
         self.lab.playback.withdraw_question();
         self.read(beat, piece);

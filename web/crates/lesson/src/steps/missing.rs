@@ -23,7 +23,9 @@ impl Steps {
 
     fn task(self, step: Step) -> Option<Task> {
         let done = match step {
-            Step::Beat(beat) if self.asks(beat) && !self.is_deeper(beat) => self.answer(beat).map(|_| words::ANSWERED),
+            Step::Beat(beat) if self.asks(beat) && !self.is_deeper(beat) => {
+                self.first_answer(beat).map(|_| words::ANSWERED)
+            }
             _ if !self.is_build(step) => return None,
             _ if self.progress.is_solved(self.scene, BUILD_STEP) => Some(BUILT),
             _ if self.progress.answer(self.scene, BUILD_STEP).is_some() => Some(REVEALED),

@@ -67,13 +67,13 @@ impl Steps {
         }
     }
 
-    /// How many questions these beats ask, how many of them are answered, and how many correctly.
-    /// Guesses are left out.
+    /// How many questions these beats ask, how many of them are answered, and how many correctly at the first
+    /// try. Guesses are left out.
     pub fn score(self, beats: Range<usize>) -> (usize, usize, usize) {
         let is_guess = |beat| self.beat(beat, |beat| beat.ask.as_ref().is_some_and(|ask| ask.is_guess)) == Some(true);
         let beats = beats.filter(|beat| !is_guess(*beat));
         let asked = beats.clone().filter(|beat| self.asks(*beat)).count();
-        let answers = || beats.clone().filter_map(|beat| self.answer(beat));
+        let answers = || beats.clone().filter_map(|beat| self.first_answer(beat));
         (asked, answers().count(), answers().filter(|answer| answer.is_right()).count())
     }
 }

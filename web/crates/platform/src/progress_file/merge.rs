@@ -29,10 +29,10 @@ pub(super) enum Kind {
 }
 
 impl Kind {
-    /// `None` for display settings, and for what belongs to one tab or frame.
+    /// `None` for display settings, for undo histories, and for what belongs to one tab or frame.
     pub(super) fn of(name: &str) -> Option<Kind> {
         match name.split_once('.').map_or(name, |(prefix, _)| prefix) {
-            _ if name.contains('@') || name.starts_with("work.part.") => None,
+            _ if name.contains('@') || name.starts_with("work.part.") || name.starts_with(work::UNDO_PREFIX) => None,
             "attempt" => Some(Kind::Attempt),
             SURVIVED => Some(Kind::BestScore),
             DRILLS | READ => Some(Kind::Slugs),

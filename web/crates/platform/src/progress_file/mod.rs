@@ -17,10 +17,10 @@ use crate::course::SceneId;
 use crate::designs::{self, flat};
 use crate::progress::{Progress, attempt_key};
 use crate::storage::Keep;
-use crate::work::checksum;
+use crate::work::{self, Replaced, Snapshot, Work, checksum};
 
 const FORMAT: &str = "kafka-lab progress";
-const VERSION: u32 = 3;
+const VERSION: u32 = 4;
 /// A browser stores about 5 MB, and UTF-16 doubles that.
 pub const FILE_BYTES_MAX: u64 = 10 << 20;
 
@@ -63,6 +63,24 @@ impl ProgressFile {
         self.0.is_empty()
     }
 
+    #[must_use]
+    pub fn only(mut self, is_wanted: impl Fn(&str) -> bool) -> Self {
+        self.0.retain(|name, _| is_wanted(name));
+        self
+    }
+
+    /// Keeps the runs that `merged` replaces, so that Undo on their own pages leads back to them.
+    pub fn set_aside_runs(&self, merged: &ProgressFile, keep: Keep) {
+        for (name, entry) in &self.0 {
+            if let Some(work) = name.strip_prefix(work::PREFIX)
+                && merged.0.get(name).is_some_and(|new| new.value != entry.value)
+                && let Some(snapshot) = Snapshot::decode(&entry.value)
+            {
+                Replaced::of(&Work::new(keep, work)).push(snapshot);
+            }
+        }
+    }
+
     /// Makes the storage have exactly this work. It only writes what differs.
     pub fn store(&self, keep: Keep) {
         let current = ProgressFile::of(keep);
@@ -73,7 +91,7 @@ impl ProgressFile {
             }
             if Kind::of(name) == Some(Kind::Part) {
                 // Otherwise this tab would stay with the code that it had open.
-                keep.delete(&format!("{}{name}", crate::work::PREFIX));
+                keep.delete(&format!("{}{name}", work::PREFIX));
             }
         }
     }

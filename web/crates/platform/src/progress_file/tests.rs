@@ -36,7 +36,7 @@ fn a_file_that_cannot_be_loaded_is_refused_with_the_reason() {
         ("fn on_record() {}".to_owned(), "isn't a progress file"),
         (VERSION_1[..200].to_owned(), "can't be read from line"),
         (VERSION_1.replace("finished", "fimished"), "has been changed"),
-        (VERSION_1.replace("\"version\": 1", "\"version\": 4"), "version 4"),
+        (VERSION_1.replace("\"version\": 1", "\"version\": 5"), "version 5"),
         (work(&[("settings", "theme=dark", 0)]).encode(), "“settings”"),
         (work(&[("work.sandbox", "work 1 0 00000000\n", 0)]).encode(), "“work.sandbox”"),
     ];
@@ -50,7 +50,7 @@ fn a_file_that_cannot_be_loaded_is_refused_with_the_reason() {
 fn achievements_add_up_whichever_side_is_newer() {
     let own = [("attempt.04", "1 solved:freeze wrong:a:1 right:b:2 shown:c", 9), ("drills", "disk-alert", 9)];
     let theirs = [("attempt.04", "1 finished right:a:3 wrong:b:4 wrong:c:5", 1), ("drills", "patch-night", 1)];
-    let attempt = "attempt.04=1 finished solved:freeze right:a:3 right:b:2 shown:c";
+    let attempt = "attempt.04=2 finished solved:freeze right:a:3 right:b:2 shown:c";
     assert_eq!(merged(&own, &theirs), [attempt, "drills=disk-alert patch-night"]);
 }
 
@@ -100,15 +100,27 @@ fn different_systems_of_ones_own_are_all_kept() {
 }
 
 #[test]
-fn version_2_is_read_as_it_is() {
+fn versions_2_and_3_are_read_as_they_are() {
     let file = ProgressFile::decode(VERSION_1.as_bytes()).unwrap();
-    let older = file.encode().replace("\"version\": 3", "\"version\": 2");
-    assert_ne!(older, file.encode());
-    assert_eq!(ProgressFile::decode(older.as_bytes()), Ok(file));
+    for version in [2, 3] {
+        let older = file.encode().replace("\"version\": 4", &format!("\"version\": {version}"));
+        assert_ne!(older, file.encode());
+        assert_eq!(ProgressFile::decode(older.as_bytes()).as_ref(), Ok(&file));
+    }
 }
 
 #[test]
 fn scenes_that_were_read_add_up_and_the_better_day_counts() {
     let (own, theirs) = ([("read", "01 02", 1), ("survived", "7", 1)], [("read", "02 04", 2), ("survived", "0", 2)]);
     assert_eq!(merged(&own, &theirs), ["read=01 02 04", "survived=7"]);
+}
+
+#[test]
+fn every_saved_file_loads_into_an_empty_browser_with_all_of_its_entries() {
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/saved/progress")).unwrap();
+    for path in files.map(|file| file.unwrap().path()) {
+        let file = ProgressFile::decode(&std::fs::read(&path).unwrap()).unwrap();
+        let loaded = work(&[]).merge(&file).work;
+        assert!(!file.is_empty() && loaded.0.keys().eq(file.0.keys()), "{}: {:?}", path.display(), loaded.0.keys());
+    }
 }
