@@ -19,7 +19,7 @@ pub(super) const SHARE: &str = "This drill";
 pub(super) const CAPTION: &str = "Select a client to see its settings, or a broker to stop or start it.";
 pub(super) const BEFORE_THE_CALL: &str = "You are looking at the time before the call. Move the clock forward to act.";
 pub(super) const RESTORED: &str = "You are back where you left this call.";
-pub(super) const RESTARTED: &str = "The cluster is as it was when the call came.";
+pub(super) const RESTARTED: &str = "The cluster is as it was when the call came. Undo brings back your previous try.";
 
 pub(super) const LOGS: &str = "Logs";
 pub(super) const SOURCE: &str = "Process";

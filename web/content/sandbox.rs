@@ -108,6 +108,8 @@ pub(super) const NOT_RESTORED: &str = "Your saved cluster is damaged or needs a 
     new one. Changing it replaces the saved one.";
 pub(super) const RESTORE: &str = "Restore my changes";
 pub(super) const UNDONE: &str = "Your last change was undone.";
+pub(super) const STARTED_OVER: &str = "Undo brings back your previous cluster.";
+pub(super) const START_UNDONE: &str = "You are back in your previous cluster.";
 pub(super) const COMPARE: &str = "Compare";
 pub(super) const MAKE_LESSON: &str = "Make a lesson";
 pub(super) const TERMINAL: &str = "Terminal";

@@ -347,6 +347,7 @@ pub mod drawer {
     pub const SCRIPT_EDIT: &str = "Edit the script";
     pub const SCRIPT_READ: &str = "Stop editing";
     pub const SCRIPT_PLAY: &str = "Play this script";
+    pub const SCRIPT_EARLIER: &str = "Back to my previous text";
     pub const SCRIPT_GOOD: &str = "No errors.";
 }
 

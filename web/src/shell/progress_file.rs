@@ -80,6 +80,7 @@ impl Transfer {
         let before = ProgressFile::of(self.keep);
         let merged = before.merge(file);
         merged.work.store(self.keep);
+        before.set_aside_runs(&merged.work, self.keep);
         let is_changed = merged.work != before;
         let summary = if is_changed { words::LOADED } else { words::NOTHING_NEW };
         let kept = (merged.kept > 0).then(|| words::kept(merged.kept));

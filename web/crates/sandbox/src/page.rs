@@ -178,6 +178,7 @@ pub(super) fn Picture(sandbox: Sandbox) -> impl IntoView {
 #[component]
 fn Tools(sandbox: Sandbox) -> impl IntoView {
     let is_unchanged = Memo::new(move |_| sandbox.session.read().change_times().next().is_none());
+    let can_undo = Memo::new(move |_| sandbox.can_undo());
     let targets =
         move || vec![ShareTarget::new(share::words::CLUSTER, web_platform::words::sandbox::HEADING, sandbox.route())];
     let clicker = Callback::new(move |direction| {
@@ -192,7 +193,7 @@ fn Tools(sandbox: Sandbox) -> impl IntoView {
     let toggle_terminal = move |_| if has_terminal.get() { has_terminal.set(false) } else { sandbox.shell.open() };
     view! {
         <div class="live-tools">
-            {guarded_button("button-plain", words::UNDO, move || !is_unchanged.get(), move || sandbox.undo())}
+            {guarded_button("button-plain", words::UNDO, move || can_undo.get(), move || sandbox.undo())}
             <button class="button-plain" type="button" disabled=move || is_unchanged.get()
                 on:click=move |_| sandbox.inspect(Inspection::Comparison)>{words::COMPARE}</button>
             <button class="button-plain" type="button" aria-expanded=move || has_terminal.get().to_string()

@@ -51,7 +51,7 @@ fn content(sandbox: Sandbox, popup: Popup) -> (String, AnyView) {
 fn starts(sandbox: Sandbox) -> AnyView {
     let starts = words::STARTS.map(|start @ words::Start { name, note, script, .. }| {
         let open = move |_| {
-            sandbox.start(script);
+            sandbox.start_over(script);
             sandbox.show_view_of(start);
         };
         view! {

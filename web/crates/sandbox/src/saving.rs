@@ -15,7 +15,7 @@ use web_platform::events::use_window_event;
 use web_platform::history;
 use web_platform::route::Query;
 use web_platform::storage::Keep;
-use web_platform::work::{self, Snapshot, Work, checksum, in_memory};
+use web_platform::work::{self, Replaced, Snapshot, Work, checksum, in_memory};
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Saving {
@@ -25,6 +25,8 @@ pub(super) struct Saving {
     is_fresh_link: StoredValue<bool>,
     /// The changes from an earlier visit to this link.
     offer: RwSignal<Option<Snapshot>>,
+    /// The clusters, or the tries at a drill, that a new start has replaced.
+    pub replaced: Replaced,
     saved_time: StoredValue<Tick>,
     has_unsaved_change: StoredValue<bool>,
     /// In the lesson editor, how many of the script's actions are already part of the lesson.
@@ -64,7 +66,8 @@ pub(super) fn use_saving(sandbox: Sandbox) {
 pub(super) fn RestoreButton(sandbox: Sandbox) -> impl IntoView {
     let offer = sandbox.saving.offer;
     let restore = move |_| {
-        if offer.get_untracked().is_some_and(|snapshot| sandbox.restore(&snapshot)) {
+        let offered = offer.write().take();
+        if offered.is_some_and(|snapshot| sandbox.restore(&snapshot)) {
             sandbox.save_soon();
             web_platform::focus::catch_focus(".live .transport-play");
         }
@@ -88,9 +91,9 @@ impl Sandbox {
     }
 
     pub(super) fn has_saved_journal(self, query: &Query) -> bool {
-        self.work_at(query)
-            .load()
-            .is_some_and(|saved| saved.versions.last().is_some_and(|(_, text)| Journal::is_in(text)))
+        let work = self.work_at(query);
+        let mut saved = work.load().into_iter().chain(untrack(|| Replaced::of(&work).all()));
+        saved.any(|saved| saved.versions.last().is_some_and(|(_, text)| Journal::is_in(text)))
     }
 
     /// Restores the work that was done at this address, or else calls `open`.
@@ -107,6 +110,7 @@ impl Sandbox {
             }
         }
         self.saving.is_fresh_link.set_value(is_link && !is_restored);
+        self.saving.replaced.open(&work);
         self.start_saving(work);
     }
 
@@ -129,6 +133,18 @@ impl Sandbox {
         true
     }
 
+    /// Starts another cluster. Undo leads back to this one, if the reader has done anything in it.
+    pub(super) fn start_over(self, script: &str) {
+        let has_work = self.session.read_untracked().has_work();
+        if has_work {
+            self.saving.replaced.push(self.take_snapshot());
+        }
+        self.start(script);
+        if has_work {
+            self.status.set(words::STARTED_OVER.to_owned());
+        }
+    }
+
     pub(super) fn start_saving(self, work: Work) {
         self.saving.work.set_value(Some(work));
         self.saving.saved_time.set_value(self.target_time());
@@ -144,7 +160,8 @@ impl Sandbox {
         if self.saving.work.read_value().is_some() {
             self.saving.is_fresh_link.set_value(false);
             self.saving.has_unsaved_change.set_value(true);
-            self.saving.offer.set(None);
+            let declined = self.saving.offer.write().take();
+            declined.into_iter().for_each(|snapshot| self.saving.replaced.push(snapshot));
             history::mark_edited();
         }
         if IS_BROWSER {

@@ -101,6 +101,20 @@ impl Session {
         self.changes.iter().map(|change| change.at)
     }
 
+    /// Whether the reader has changed the cluster, or used a terminal.
+    pub(super) fn has_work(&self) -> bool {
+        !self.changes.is_empty() || self.player().is_some_and(|player| player.journal().actions().next().is_some())
+    }
+
+    /// A copy that only has the first `count` changes. Its clock may be at any time.
+    pub(super) fn fork_with_changes(&self, count: usize) -> Option<Simulation> {
+        let mut copy = self.simulation.fork();
+        if let Some(next) = self.changes.get(count) {
+            copy.revert_to(&next.before, next.at)?;
+        }
+        Some(copy)
+    }
+
     pub(super) fn jump_towards(&mut self, to: Tick) {
         self.simulation.live.jump_towards(to);
     }
@@ -175,8 +189,8 @@ impl Session {
 
     /// The cluster without the last change and with it, and the time of that change.
     pub(super) fn around_last_change(&self) -> Option<([Simulation; 2], Tick)> {
-        let (change, mut without) = (self.changes.last()?, self.simulation.fork());
-        without.revert_to(&change.before, change.at)?;
+        let change = self.changes.last()?;
+        let without = self.fork_with_changes(self.changes.len() - 1)?;
         Some(([without, self.simulation.fork()], change.at))
     }
 }

@@ -175,6 +175,7 @@ impl Sandbox {
         self.session.set(session);
         self.popup.set(None);
         self.excerpt.set(None);
+        self.isolated.set(None);
         self.status.set(words::HINT.to_owned());
         self.save_soon();
     }
@@ -290,10 +291,21 @@ impl Sandbox {
         self.status.set(result.err().unwrap_or_else(|| words::echo(lines)));
     }
 
+    /// Reactive.
+    pub(super) fn can_undo(self) -> bool {
+        self.session.read().change_times().next().is_some() || !self.saving.replaced.is_empty()
+    }
+
+    /// Takes back the last change or, if there is none, the last new start.
     pub(super) fn undo(self) {
-        let Some(at) = self.session.write().undo() else { return };
-        self.seek(at);
-        self.status.set(words::UNDONE.to_owned());
+        let undone = self.session.write().undo();
+        if let Some(at) = undone {
+            self.seek(at);
+            self.status.set(words::UNDONE.to_owned());
+        } else if self.saving.replaced.pop().is_some_and(|snapshot| self.restore(&snapshot)) {
+            self.close_up.set(None);
+            self.status.set(words::START_UNDONE.to_owned());
+        }
         self.save_soon();
     }
 

@@ -11,12 +11,15 @@ use super::words;
 use web_platform::content::authored::AuthoredLesson;
 use web_platform::drafts::Drafts;
 use web_platform::storage::Keep;
+use web_platform::work::{Snapshot, Work};
 use web_sandbox::Recorder;
 use web_sandbox::words::STARTS;
 
 /// After this pause in typing, the lesson is compiled and the next key starts a new undo step.
 const PAUSE_MS: u32 = 500;
 const HISTORY_MAX: usize = 200;
+/// So many steps in each direction survive a reload.
+const SAVED_HISTORY_MAX: usize = 30;
 
 #[derive(Clone, Copy)]
 pub(super) struct Editor {
@@ -69,9 +72,9 @@ impl Editor {
 
     /// Switches to this lesson's draft, which is created if there is none.
     pub(super) fn open(self, document: Document) {
+        let document = document.upgraded();
         self.draft_number.set(self.drafts.number_for(&document));
-        self.undo.set(Vec::new());
-        self.redo.set(Vec::new());
+        self.load_history();
         self.lesson.set(None);
         self.selected.set(document.steps().first().map(|step| step.prose.id.clone()).unwrap_or_default());
         self.store(document);
@@ -86,10 +89,12 @@ impl Editor {
     pub(super) fn type_in(self, change: &dyn Fn(&mut Document)) {
         let (old, mut new) = (self.document.get_untracked(), self.document.get_untracked());
         change(&mut new);
+        let new = new.upgraded();
         if new == old {
             return;
         }
-        if old == *self.checked.read_untracked() {
+        let is_new_step = old == *self.checked.read_untracked();
+        if is_new_step {
             let mut history = self.undo.write();
             history.push(old);
             if history.len() > HISTORY_MAX {
@@ -97,6 +102,9 @@ impl Editor {
             }
         }
         self.redo.set(Vec::new());
+        if is_new_step {
+            self.save_history();
+        }
         self.store(new);
         self.pending_check.set_value(Some(Timeout::new(PAUSE_MS, move || self.finish_typing())));
     }
@@ -118,8 +126,32 @@ impl Editor {
     pub(super) fn restore(self, from: RwSignal<Vec<Document>>, to: RwSignal<Vec<Document>>) {
         let Some(document) = from.write().pop() else { return };
         to.write().push(self.document.get_untracked());
+        self.save_history();
         self.store(document);
         self.check();
+    }
+
+    fn history_work(self) -> Work {
+        Work::new(self.drafts.0, &format!("lesson-draft.{}", self.draft_number.get_untracked())).history()
+    }
+
+    /// The versions to undo and then those to redo, with the number of the former.
+    fn save_history(self) {
+        let latest = |stack: RwSignal<Vec<Document>>| {
+            let stack = stack.read_untracked();
+            stack[stack.len().saturating_sub(SAVED_HISTORY_MAX)..].to_vec()
+        };
+        let (undo, redo) = (latest(self.undo), latest(self.redo));
+        let numbers = vec![undo.len()];
+        let versions = undo.into_iter().chain(redo).map(|document| (0, document.0)).collect();
+        self.history_work().save(&Snapshot { numbers, versions });
+    }
+
+    fn load_history(self) {
+        let Snapshot { numbers, versions } = self.history_work().load().unwrap_or_default();
+        let mut undo: Vec<_> = versions.into_iter().map(|(_, text)| Document(text)).collect();
+        self.redo.set(undo.split_off(numbers.first().map_or(0, |count| undo.len().min(*count))));
+        self.undo.set(undo);
     }
 
     /// Takes over another tab's changes to this draft, so that the next keystroke here doesn't overwrite them.

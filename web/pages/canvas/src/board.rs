@@ -12,7 +12,8 @@ use super::attacking::{Attacking, Target};
 use super::blame::Blaming;
 use super::editing::Editing;
 use super::frontier::Frontier;
-use super::library::{DESIGN, Library, SURPRISED};
+use super::history::History;
+use super::library::{DESIGN, HEADING, Library, SURPRISED};
 use super::panels::Tab;
 use super::placement::raise_design;
 use super::player::Player;
@@ -86,13 +87,6 @@ impl PastedDesign {
     }
 }
 
-/// Invariant: `now` is a place in `versions`.
-#[derive(Clone)]
-struct History {
-    versions: Vec<Topology>,
-    now: usize,
-}
-
 pub(super) fn falls_behind(system: &System) -> bool {
     system.nodes().into_iter().any(|node| node.load.is_some_and(|load| load.lag.is_some()))
 }
@@ -104,6 +98,20 @@ fn stored_launch(design: &SavedDesign, opened: &Opened, saved: Option<&Topology>
         .get(LAUNCHED)
         .and_then(|text| Topology::parse(text, &opened.brief.context(false)).ok())
         .or_else(|| saved.cloned())
+}
+
+/// The saved history of the first of these versions, followed by the others.
+fn history_of(versions: Vec<Topology>, library: Library, opened: &Opened) -> History {
+    let mut versions = versions.into_iter();
+    let first = versions.next().unwrap_or_else(|| opened.brief.start_topology());
+    let saved =
+        library.history().load().and_then(|saved| History::restore(saved, &first, &opened.brief.context(false)));
+    let mut history = saved.unwrap_or_else(|| History::new(first));
+    for version in versions {
+        history.add(version);
+        history.travel(1);
+    }
+    history
 }
 
 impl Board {
@@ -131,12 +139,12 @@ impl Board {
         let is_surprised = Memo::new(move |_| launched.read().is_some());
         let (editing, player) = (Editing::default(), Player::default());
         editing.message.set((is_linked && versions.len() > 1).then(|| Ok(words::FROM_LINK.to_owned())));
-        let history = RwSignal::new(History { now: versions.len() - 1, versions });
+        let history = RwSignal::new(history_of(versions, library, &opened));
         // A host would hear of restored verdicts as if they were a new attack.
         let attacking = if host.is_some() { Attacking::default() } else { Attacking::of_brief(name) };
         let (tab, opened) = (RwSignal::new(Tab::first(&opened, host.is_some())), StoredValue::new(opened));
         let system = Memo::new(move |last: Option<&Arc<System>>| {
-            let topology = history.with(|history| history.versions[history.now].clone());
+            let topology = history.read().current().clone();
             let context = opened.read_value().brief.context(is_surprised.get());
             Arc::new(match last.filter(|last| last.context == context) {
                 Some(last) => last.with_topology(topology),
@@ -179,10 +187,7 @@ impl Board {
     /// The only way to change the design, apart from undo and redo.
     pub(super) fn change(self, design: Topology) {
         if design != self.system.get_untracked().topology {
-            self.history.update(|history| {
-                history.versions.truncate(history.now + 1);
-                history.versions.push(design);
-            });
+            self.history.write().add(design);
             self.move_in_history(1);
         }
     }
@@ -213,7 +218,7 @@ impl Board {
 
     /// Whether there is a version so many steps away: −1 is undo.
     pub(super) fn can_travel(self, steps: isize) -> bool {
-        self.history.with(|history| history.now.checked_add_signed(steps).is_some_and(|to| to < history.versions.len()))
+        self.history.read().can_travel(steps)
     }
 
     pub(super) fn travel(self, steps: isize) {
@@ -232,12 +237,29 @@ impl Board {
         self.editing.message.set(None);
         self.deselect();
         let promised = self.promises.get_untracked();
-        self.history.update(|history| history.now = history.now.saturating_add_signed(steps));
+        self.history.write().travel(steps);
         // Findings go by their promise's place in the list.
         if promised != self.promises.get_untracked() {
             self.attacking.clear();
         }
         self.save();
+        if !untrack(|| self.is_pasted()) {
+            self.library.history().save(&self.history.read_untracked().snapshot());
+        }
+    }
+
+    /// Replaces the whole drawing. The old one stays in “Your designs” if it has a title or a description, or if it is
+    /// one's own system and has anything else written about it.
+    pub(super) fn start_over(self, design: Topology) {
+        self.dismiss();
+        if design == self.system.get_untracked().topology {
+            return;
+        }
+        let has_heading = HEADING.iter().any(|field| self.stored(field).is_some());
+        if self.host.is_none() && !untrack(|| self.is_pasted()) && (has_heading || self.is_own()) {
+            self.library.leave_words_behind();
+        }
+        self.change(design);
     }
 
     pub(super) fn save(self) {

@@ -17,6 +17,7 @@ mod frontier;
 mod gallery;
 mod gauges;
 mod guide;
+mod history;
 mod inspection;
 mod library;
 #[path = "../../../content/canvas_live.rs"]

@@ -9,6 +9,7 @@ mod ending;
 mod outline;
 mod page;
 mod play;
+mod saved;
 pub mod state;
 #[path = "../../../content/opening_day.rs"]
 pub mod words;

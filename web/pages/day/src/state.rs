@@ -4,14 +4,17 @@ use std::sync::Arc;
 
 use kafka_lab_content::shop::{Chapter, OpeningDay};
 use kafka_lab_model::seam::{CodeError, Part, Rules, SharedRules};
+use kafka_lab_parts::Code;
 use kafka_lab_parts::attack::ensemble::{Ensemble, Judgement};
 use kafka_lab_parts::round::{Answer, Stop, has_round};
 use leptos::prelude::*;
 
+use crate::saved::{SavedChapter, SavedDay};
 use web_platform::focus::focus_soon;
 use web_platform::parts::Store;
 use web_platform::progress::{Progress, Survival};
 use web_platform::slices::Slices;
+use web_platform::work::checksum;
 use web_shop::lineup::{Author, Lineup};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,6 +62,8 @@ pub(crate) struct Day {
     judgements: StoredValue<Vec<RwSignal<Option<Judged>>>>,
     /// By chapter.
     hands: StoredValue<Vec<Option<HandDecision>>>,
+    /// The saved decisions whose stops haven't been found yet.
+    saved_answers: StoredValue<Vec<Option<Answer>>>,
     /// A chapter's result is only shown once it has been played or skipped to its end.
     watched: RwSignal<Vec<bool>>,
     /// `None` at the ending.
@@ -83,6 +88,7 @@ impl Day {
             compile_error: RwSignal::new(None),
             judgements: StoredValue::new(text.chapters.iter().map(|_| RwSignal::new(None)).collect()),
             hands: StoredValue::new(vec![None; text.chapters.len()]),
+            saved_answers: StoredValue::new(vec![None; text.chapters.len()]),
             watched: RwSignal::new(vec![false; text.chapters.len()]),
             text: StoredValue::new(text),
             open: RwSignal::new(Some((0, Act::Before))),
@@ -94,7 +100,11 @@ impl Day {
             progress,
             slices: Slices::default(),
         };
-        day.judge_from(0);
+        if !day.is_shared() {
+            untrack(|| day.resume());
+            day.keep_saved();
+        }
+        day.judge_from(untrack(|| day.current()).unwrap_or(0));
         Effect::new(move |_| {
             if day.next_unpassed().is_none() && !day.is_shared() {
                 progress.survive(day.survival());
@@ -102,6 +112,41 @@ impl Day {
         });
         Effect::new(move |_| day.is_clip_over.get().then(|| untrack(|| day.end_clip())));
         day
+    }
+
+    fn setup(self) -> String {
+        let scripts: String = self.text.read_value().chapters.iter().map(|chapter| &*chapter.script.0).collect();
+        checksum(&format!("{scripts}{}", self.lineup.read().file()))
+    }
+
+    /// Once the saved day has been judged, goes on where it was left.
+    fn resume(self) {
+        let is_current = |saved: &SavedDay| saved.setup == self.setup() && saved.chapters.len() == self.chapter_count();
+        let Some(saved) = SavedDay::load(&self.progress.day_work()).filter(is_current) else { return };
+        self.watched.set(saved.chapters.iter().map(|chapter| chapter.is_watched).collect());
+        self.saved_answers.set_value(saved.chapters.into_iter().map(|chapter| chapter.answer).collect());
+        self.open.set(Some((saved.open_chapter.min(self.chapter_count() - 1), Act::Before)));
+        Effect::new(move |_| {
+            if !self.has_begun.get() && self.judged_count() == self.chapter_count() {
+                self.advance();
+                self.has_begun.set(true);
+            }
+        });
+    }
+
+    fn keep_saved(self) {
+        Effect::new(move |previous: Option<()>| {
+            let chapter = |(index, is_watched): (usize, &bool)| {
+                let decided = self.hands.read_value()[index].as_ref().map(|(_, answer)| answer.clone());
+                let answer = decided.or_else(|| self.saved_answers.read_value()[index].clone());
+                SavedChapter { is_watched: *is_watched, answer }
+            };
+            let chapters: Vec<_> = self.watched.read().iter().enumerate().map(chapter).collect();
+            let saved = SavedDay { setup: self.setup(), open_chapter: self.current().unwrap_or(0), chapters };
+            if previous.is_some() && saved.chapters.iter().any(|chapter| *chapter != SavedChapter::default()) {
+                saved.save(&self.progress.day_work());
+            }
+        });
     }
 
     pub(crate) fn is_shared(self) -> bool {
@@ -274,21 +319,32 @@ impl Day {
         let code = self.lineup.read_untracked().compile();
         self.compile_error.set(code.as_ref().err().cloned());
         let Ok(code) = code else { return };
-        let start = move |index| {
-            let (chapter, decided) = (self.chapter(index), self.hands.read_value()[index].clone());
-            let decided = decided.filter(|(stop, _)| !code.replaces(stop.board.part()));
-            let hand = decided.map(|(stop, answer)| Arc::new(stop.hand(&answer)) as SharedRules);
-            (index, Ensemble::with_hand(&chapter.script.scenario(), &chapter.tested_parts(), &code, hand))
-        };
         let is_missing = move |index: &usize| self.judgements.read_value()[*index].read_untracked().is_none();
-        let mut queue = self.order_from(first).filter(is_missing).map(start).peekable();
+        let (mut queue, mut running) = (self.order_from(first).filter(is_missing).peekable(), None);
         self.slices.run(move || {
-            let Some((index, ensemble)) = queue.peek_mut() else { return false };
-            if let Some(judgement) = ensemble.step() {
-                self.judgements.read_value()[*index].set(Some(Judged::new(&self.chapter(*index), judgement)));
-                queue.next();
+            let Some(&index) = queue.peek() else { return false };
+            let Some(judgement) = running.get_or_insert_with(|| self.start_judging(index, &code)).step() else {
+                return true;
+            };
+            running = None;
+            let judged = Judged::new(&self.chapter(index), judgement);
+            let saved = self.saved_answers.write_value()[index].take();
+            match judged.stop.clone().zip(saved).filter(|(stop, answer)| stop.board.allows(answer)) {
+                // The chapter is judged once more, now with that decision.
+                Some(decision) => self.hands.write_value()[index] = Some(decision),
+                None => {
+                    self.judgements.read_value()[index].set(Some(judged));
+                    queue.next();
+                }
             }
             true
         });
+    }
+
+    fn start_judging(self, index: usize, code: &Code) -> Ensemble {
+        let (chapter, decided) = (self.chapter(index), self.hands.read_value()[index].clone());
+        let decided = decided.filter(|(stop, _)| !code.replaces(stop.board.part()));
+        let hand = decided.map(|(stop, answer)| Arc::new(stop.hand(&answer)) as SharedRules);
+        Ensemble::with_hand(&chapter.script.scenario(), &chapter.tested_parts(), code, hand)
     }
 }

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use web_platform::content::ChallengeText;
 use web_platform::course::SceneId;
 use web_platform::progress::Progress;
-use web_platform::work::{Snapshot, Work, checksum};
+use web_platform::work::{Replaced, Snapshot, Work, checksum};
 use web_playback::player::Moment;
 use web_playback::run::lab::Lab;
 
@@ -16,6 +16,8 @@ type Moves = Vec<(usize, String)>;
 pub(super) struct Attempt {
     lab: Lab,
     work: StoredValue<Work>,
+    /// The moves that “Try again” or a solution has replaced.
+    replaced: Replaced,
     /// Only the last of the restored moves is played, as this branch. The others wait for Undo.
     restored: StoredValue<Option<(BranchId, Moves)>>,
 }
@@ -25,12 +27,34 @@ impl Attempt {
     pub(super) fn resume(lab: Lab, scene: SceneId, challenge: &ChallengeText) -> Self {
         let name = format!("{}.{}", challenge.id, checksum(&challenge.script));
         let work = Progress::use_context().challenge_work(scene, &name);
-        let Snapshot { numbers, versions } = work.load().unwrap_or_default();
-        let attempt = Attempt { lab, work: StoredValue::new(work), restored: StoredValue::new(None) };
-        if let [moment] = numbers[..] {
-            attempt.restore(versions, moment);
-        }
+        let (saved, replaced) = (work.load().unwrap_or_default(), Replaced::of(&work));
+        let attempt = Attempt { lab, work: StoredValue::new(work), replaced, restored: StoredValue::new(None) };
+        attempt.open(saved);
         attempt
+    }
+
+    fn open(self, Snapshot { numbers, versions }: Snapshot) {
+        if let [moment] = numbers[..] {
+            self.restore(versions, moment);
+        }
+    }
+
+    /// Call it before something else takes the stage.
+    pub(super) fn set_aside(self) {
+        let saved = self.work.read_value().load();
+        if let Some(saved) = saved.filter(|saved| !saved.versions.is_empty()) {
+            self.replaced.push(saved);
+        }
+    }
+
+    /// Reactive.
+    pub(super) fn has_replaced(self) -> bool {
+        !self.replaced.is_empty()
+    }
+
+    /// The challenge's script must be on the stage.
+    pub(super) fn bring_back(self) {
+        self.open(self.replaced.pop().unwrap_or_default());
     }
 
     /// `is_under_way` returns `None` while something else is on the stage.

@@ -38,11 +38,11 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
     let was_shown = RwSignal::new(false);
     let challenge = Arc::new(challenge);
     let opened = Arc::clone(&challenge);
-    let begin = move || {
+    let begin = Callback::new(move |()| {
         was_shown.set(false);
         stage.hand_over(&opened.script);
-    };
-    begin();
+    });
+    begin.run(());
     // Opened above: what is on the stage is where the learner takes over.
     let sight = untrack(|| stage.sights()).map_or_else(|| Sight::new(&lab.lesson(), 0), |(_, now)| now);
     let (attempt, aim) = (Attempt::resume(lab, scene, &challenge), goal.clone());
@@ -53,7 +53,21 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
     let ways = Ways::of(scene, &challenge);
     let shown = Arc::clone(&challenge);
     let solution = RwSignal::new(String::new());
+    let has_moves = move || stage.is_shown() && lab.can_undo();
+    let undo = move |_| {
+        if has_moves() {
+            attempt.undo();
+        } else {
+            begin.run(());
+            attempt.bring_back();
+        }
+    };
+    let again = move |_| {
+        attempt.set_aside();
+        begin.run(());
+    };
     let show = move |_| {
+        attempt.set_aside();
         was_shown.set(true);
         let commands = ways.next_solution(&shown);
         solution.set(commands.to_owned());
@@ -75,11 +89,11 @@ pub(super) fn Challenge(lab: Lab, scene: SceneId, challenge: ChallengeText) -> i
             <div>{move || result()}</div>
             <Hints hints/>
             <div class="beat-controls">
-                <button class="button-plain" type="button" disabled=move || !(stage.is_shown() && lab.can_undo())
-                    on:click=move |_| attempt.undo()>
+                <button class="button-plain" type="button" disabled=move || !has_moves() && !attempt.has_replaced()
+                    on:click=undo>
                     {words::UNDO}
                 </button>
-                <button class="button-plain" type="button" on:click=move |_| begin()>{words::AGAIN}</button>
+                <button class="button-plain" type="button" on:click=again>{words::AGAIN}</button>
                 <button class="button-plain" type="button" on:click=show>{words::SOLUTION}</button>
             </div>
             {move || was_shown.get().then(|| commands_of(&solution.get()))}

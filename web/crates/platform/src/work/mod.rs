@@ -5,6 +5,7 @@
 //!
 //! Work is saved as text, and restored by playing it.
 
+mod replaced;
 mod snapshot;
 
 use std::any::Any;
@@ -12,6 +13,7 @@ use std::cell::RefCell;
 
 use leptos::prelude::*;
 
+pub use self::replaced::Replaced;
 pub use self::snapshot::Snapshot;
 use super::history::is_framed;
 pub use super::storage::checksum;
@@ -19,6 +21,8 @@ use super::storage::{Area, Keep};
 use crate::build::IS_PRERENDER;
 
 pub const PREFIX: &str = "work.";
+/// For what Undo brings back.
+pub(crate) const UNDO_PREFIX: &str = "work.undo.";
 /// The reader's own cluster, which is never evicted.
 pub const SANDBOX: &str = "sandbox";
 /// The limits of each storage area. They leave most of a browser's 5 MB to drafts, parts and progress.
@@ -41,6 +45,18 @@ impl Work {
         Work { keep, name: format!("{PREFIX}{name}{frame}"), is_shared: frame.is_empty() }
     }
 
+    /// Where the undo history of this work is saved.
+    #[must_use]
+    pub fn history(&self) -> Self {
+        Work { name: self.name.replacen(PREFIX, UNDO_PREFIX, 1), ..self.clone() }
+    }
+
+    /// The same, but it goes when the tab is closed.
+    #[must_use]
+    pub fn in_tab(self) -> Self {
+        Work { is_shared: false, ..self }
+    }
+
     pub fn exists(&self) -> bool {
         self.keep.read(&self.name).is_some()
     }
@@ -50,6 +66,10 @@ impl Work {
         let snapshot = Snapshot::decode(&self.keep.read(&self.name)?)?;
         self.keep.read_own(&self.name);
         Some(snapshot)
+    }
+
+    pub fn delete(&self) {
+        self.keep.delete(&self.name);
     }
 
     /// Saves a change that the reader made.
@@ -75,18 +95,19 @@ impl Work {
         self.keep.write_to(areas, &self.name, &text);
     }
 
-    /// Evicts the work that was saved longest ago.
+    /// Evicts what was saved longest ago. Undo histories have limits of their own, so they never evict work.
     fn make_room(&self, area: Area, bytes: usize) {
         if self.keep.read_from(area, &self.name).is_some_and(|old| size(&old) >= bytes) {
             return;
         }
+        let is_history = self.name.starts_with(UNDO_PREFIX);
         let entry = |name: String| {
             let is_pinned = name.strip_prefix(PREFIX)? == SANDBOX;
             let text = self.keep.read_from(area, &name)?;
             Some((if is_pinned { u64::MAX } else { Snapshot::saved_ms(&text) }, size(&text), name))
         };
-        let mut others: Vec<_> =
-            self.keep.names().into_iter().filter(|it| *it != self.name).filter_map(entry).collect();
+        let names = self.keep.names().into_iter().filter(|name| name.starts_with(UNDO_PREFIX) == is_history);
+        let mut others: Vec<_> = names.filter(|name| *name != self.name).filter_map(entry).collect();
         while others.len() >= ENTRIES_MAX || others.iter().map(|(_, size, _)| size).sum::<usize>() + bytes > BYTES_MAX {
             let Some(oldest) = (0..others.len()).min_by_key(|index| others[*index].0) else { return };
             self.keep.remove(area, &others.swap_remove(oldest).2);

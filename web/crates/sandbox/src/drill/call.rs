@@ -42,7 +42,16 @@ pub(super) struct Call {
     pub trial: RwSignal<Option<String>>,
     /// With the time at which the judge stopped watching.
     pub verdict: RwSignal<Option<(Verdict, Tick)>>,
+    /// The check that the fix has passed. It is saved in place of the verdict, which the judge then gives again.
+    passed: RwSignal<Option<Check>>,
     judging: Slices,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Check {
+    from: Tick,
+    /// How many changes had been made by then.
+    changes: usize,
 }
 
 impl Call {
@@ -63,8 +72,10 @@ impl Call {
             watched_ms: RwSignal::new(None),
             trial: RwSignal::new(None),
             verdict: RwSignal::new(None),
+            passed: RwSignal::new(None),
             judging: Slices::default(),
         };
+        sandbox.saving.replaced.open(&work);
         untrack(|| work.load().and_then(|saved| call.restore(&saved)).unwrap_or_else(|| call.start()));
         call.keep_saved(work);
         call.progress.stand_at(&address);
@@ -79,16 +90,45 @@ impl Call {
         Tick(self.case.get().starts_ms.cast_signed())
     }
 
-    pub(super) fn start(self) {
+    fn start(self) {
         self.load(Session::new(&self.script(), None), self.called_at());
     }
 
+    pub(super) fn restart(self) {
+        self.set_aside();
+        self.start();
+    }
+
     pub(super) fn start_another(self) {
+        self.set_aside();
         self.seed.update(|seed| *seed = seed.wrapping_add(1));
         self.hints_shown.set(0);
         self.has_given_up.set(false);
         self.start();
         focus_soon(".drill h1");
+    }
+
+    fn set_aside(self) {
+        if self.sandbox.session.read_untracked().has_work() {
+            self.sandbox.saving.replaced.push(untrack(|| self.take_snapshot()));
+        }
+    }
+
+    /// Takes back the last change or, if there is none, the last new start. What has been revealed stays revealed.
+    pub(super) fn undo(self) {
+        self.cancel_check();
+        if self.sandbox.session.read_untracked().change_times().next().is_some() {
+            return self.sandbox.undo();
+        }
+        let Some(snapshot) = self.sandbox.saving.replaced.pop() else { return };
+        let (seed, hints_shown, has_given_up) = (self.seed.get(), self.hints_shown.get(), self.has_given_up.get());
+        if self.restore(&snapshot).is_none() {
+            self.start();
+        }
+        if self.seed.get() == seed {
+            self.hints_shown.update(|shown| *shown = hints_shown.max(*shown));
+            self.has_given_up.update(|given_up| *given_up |= has_given_up);
+        }
     }
 
     fn load(self, mut session: Session, at: Tick) {
@@ -109,7 +149,7 @@ impl Call {
     }
 
     fn restore(self, saved: &Snapshot) -> Option<()> {
-        let [time_ms, seed, hints_shown, has_given_up] = saved.numbers[..] else { return None };
+        let [time_ms, seed, hints_shown, has_given_up, ref passed @ ..] = saved.numbers[..] else { return None };
         self.seed.set(u32::try_from(seed).ok()?);
         self.hints_shown.set(hints_shown);
         self.has_given_up.set(has_given_up == 1);
@@ -118,18 +158,36 @@ impl Call {
         let session = Session::restore(&saved.versions, None, Some(open_journal))?;
         self.load(session, self.called_at().max(Tick(time_ms as i64)));
         self.sandbox.status.set(words::RESTORED.to_owned());
+        if let [from_ms, changes] = *passed {
+            let check = Check { from: Tick(from_ms as i64), changes };
+            self.passed.set(Some(check));
+            self.judge(check);
+        }
+        if self.is_passed() || self.has_given_up.get() {
+            self.reveal();
+            self.sandbox.shell.pane.set(Some(words::RESULT));
+        }
         Some(())
     }
 
+    /// It is reactive in everything but the session and its clock.
+    fn take_snapshot(self) -> Snapshot {
+        let time_ms = self.sandbox.target_time().0 as usize;
+        let mut numbers =
+            vec![time_ms, self.seed.get() as usize, self.hints_shown.get(), self.has_given_up.get().into()];
+        if let Some(check) = self.passed.get() {
+            numbers.extend([check.from.0 as usize, check.changes]);
+        }
+        Snapshot { numbers, versions: self.sandbox.session.read_untracked().versions() }
+    }
+
     fn keep_saved(self, work: Work) {
-        let (session, count) = (self.sandbox.session, self.action_count());
+        let count = self.action_count();
         Effect::new(move |previous: Option<()>| {
             _ = count.get();
-            let time_ms = self.sandbox.target_time().0 as usize;
-            let numbers =
-                vec![time_ms, self.seed.get() as usize, self.hints_shown.get(), self.has_given_up.get().into()];
+            let snapshot = self.take_snapshot();
             if previous.is_some() {
-                work.save(&Snapshot { numbers, versions: session.read_untracked().versions() });
+                work.save(&snapshot);
             }
         });
     }
@@ -150,20 +208,27 @@ impl Call {
     }
 
     pub(super) fn is_passed(self) -> bool {
-        self.verdict.read().as_ref().is_some_and(|(verdict, _)| verdict.passed)
+        self.passed.read().is_some()
     }
 
-    /// Judges a copy, from after the last command.
+    /// Has the fix judged, from after the last command.
     pub(super) fn check(self) {
-        let (sandbox, case, commands) = (self.sandbox, self.case.get(), self.commands());
-        let from = sandbox.target_time().max(commands.last().map_or(self.called_at(), |(at, _)| *at));
-        let (mut copy, mut judge) = (sandbox.session.read().simulation.fork(), None::<Judge>);
-        let (document, was_playing) = (copy.document(), sandbox.playing.get());
+        let last_command = self.commands().last().map_or(self.called_at(), |(at, _)| *at);
+        let changes = self.sandbox.session.read().change_times().count();
+        self.passed.set(None);
+        self.judge(Check { from: self.sandbox.target_time().max(last_command), changes });
+        self.show_result();
+    }
+
+    /// Judges a copy. A check that has passed before is only judged for its verdict, and changes nothing else.
+    fn judge(self, check: Check) {
+        let (sandbox, case, from, is_repeat) = (self.sandbox, self.case.get(), check.from, self.is_passed());
+        let Some(mut copy) = sandbox.session.read().fork_with_changes(check.changes) else { return };
+        let (document, was_playing, mut judge) = (copy.document(), sandbox.playing.get(), None::<Judge>);
         sandbox.playing.set(false);
         self.verdict.set(None);
         self.watched_ms.set(Some(0));
         self.trial.set(None);
-        self.show_result();
         let mut passed = None::<(Verdict, Trials)>;
         self.judging.run(move || {
             if let Some((_, trials)) = &mut passed {
@@ -175,14 +240,14 @@ impl Call {
             if let Some((verdict, trials)) = passed.take() {
                 let now = copy.live.now();
                 // The recovery becomes part of the run, unless the reader has changed that in the meantime.
-                if sandbox.session.read_untracked().document() == document {
+                if !is_repeat && sandbox.session.read_untracked().document() == document {
                     sandbox.pause();
                     sandbox.session.update(|session| {
                         std::mem::swap(&mut session.simulation, &mut copy);
                         session.extend_horizon(now);
                     });
                 }
-                untrack(|| self.conclude(Verdict { trials: trials.finish(), ..verdict }, now));
+                untrack(|| self.conclude(check, Verdict { trials: trials.finish(), ..verdict }, now));
                 return false;
             }
             copy.seek(copy.live.now().plus_ms(SLICE_MS).min(judge.as_ref().map_or(from, Judge::until)));
@@ -204,7 +269,7 @@ impl Call {
             if was_playing {
                 sandbox.playing.set(true);
             }
-            untrack(|| self.conclude(verdict, now));
+            untrack(|| self.conclude(check, verdict, now));
             false
         });
     }
@@ -213,13 +278,16 @@ impl Call {
         self.judging.stop();
         self.watched_ms.set(None);
         self.verdict.set(None);
+        set_if_changed(self.passed, None);
         self.sandbox.shell.pane.set(None);
     }
 
-    fn conclude(self, verdict: Verdict, at: Tick) {
+    fn conclude(self, check: Check, verdict: Verdict, at: Tick) {
+        let is_news = verdict.passed && !self.is_passed();
+        set_if_changed(self.passed, Some(check).filter(|_| verdict.passed));
         self.watched_ms.set(None);
         self.verdict.set(Some((verdict, at)));
-        if self.is_passed() {
+        if is_news {
             self.debrief();
         }
     }
@@ -233,11 +301,15 @@ impl Call {
 
     fn debrief(self) {
         let (shown, moves) = (self.has_given_up.get(), self.sandbox.session.read().change_times().count());
-        self.sandbox.on_call.write().iter_mut().for_each(|on_call| on_call.conceal = None);
+        self.reveal();
         exercise::report(ExerciseResult::Challenge(ChallengeResult { solved: !shown, shown, moves, par: None }));
         if !shown {
             self.progress.solve_drill(&self.drill.read_value().slug);
         }
+    }
+
+    fn reveal(self) {
+        self.sandbox.on_call.write().iter_mut().for_each(|on_call| on_call.conceal = None);
     }
 
     fn show_result(self) {

@@ -106,13 +106,9 @@ fn tools(call: Call) -> AnyView {
         let counts = sandbox.session.read().live().summarizer().counts();
         [counts.lost, counts.failed, counts.duplicated, counts.skipped]
     });
-    let is_changed = Memo::new(move |_| sandbox.session.read().change_times().next().is_some());
-    let undo = move || {
-        call.cancel_check();
-        sandbox.undo();
-    };
+    let can_undo = Memo::new(move |_| sandbox.can_undo());
     let restart = move |_| {
-        call.start();
+        call.restart();
         sandbox.status.set(words::RESTARTED.to_owned());
     };
     let targets = move || {
@@ -122,7 +118,7 @@ fn tools(call: Call) -> AnyView {
     view! {
         <div class="live-tools">
             <span class="drill-harm">{move || words::harm(harm.get())}</span>
-            {guarded_button("button-plain", UNDO, move || is_changed.get(), undo)}
+            {guarded_button("button-plain", UNDO, move || can_undo.get(), move || call.undo())}
             <button class="button-plain" type="button" on:click=restart>{words::RESTART}</button>
             <ShareButton targets/>
         </div>

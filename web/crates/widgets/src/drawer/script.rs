@@ -3,9 +3,14 @@
 use kafka_lab_sim::scenario::Scenario;
 use leptos::prelude::*;
 
+use web_platform::storage::Keep;
 use web_platform::words::drawer as say;
+use web_platform::work::{Snapshot, Work};
 use web_playback::player::Moment;
 use web_playback::run::lab::Lab;
+
+/// The name of what was typed last, on any page.
+const DRAFT: &str = "script";
 
 #[component]
 pub(super) fn ScriptPanel(lab: Lab) -> impl IntoView {
@@ -53,6 +58,19 @@ fn Lines(lab: Lab) -> impl IntoView {
 #[component]
 fn Editor(lab: Lab) -> impl IntoView {
     let written = RwSignal::new(untrack(move || lab.run().scenario().to_string()));
+    let draft = StoredValue::new(Work::new(Keep::use_context(), DRAFT));
+    let saved = draft.read_value().load().and_then(|mut saved| saved.versions.pop()).map(|(_, text)| text);
+    let earlier = RwSignal::new(saved.filter(|text| *text != written.get_untracked()));
+    let write = move |text: String| {
+        draft.read_value().save(&Snapshot { numbers: Vec::new(), versions: vec![(0, text.clone())] });
+        written.set(text);
+    };
+    // The two change places, so pressing it loses neither.
+    let swap = move |_| {
+        let Some(text) = earlier.get_untracked() else { return };
+        earlier.set(Some(written.get_untracked()));
+        write(text);
+    };
     let problems = move || {
         let problems = Scenario::parse(&written.get()).problems;
         if problems.is_empty() {
@@ -68,9 +86,12 @@ fn Editor(lab: Lab) -> impl IntoView {
     view! {
         <textarea class="script-text" aria-label=say::SCRIPT_LABEL rows="10" spellcheck="false" autocapitalize="off"
             prop:value=move || written.get()
-            on:input=move |event| written.set(event_target_value(&event))
+            on:input=move |event| write(event_target_value(&event))
             on:keydown=|event| event.stop_propagation()></textarea>
         <div role="status">{move || problems()}</div>
         <button class="button" type="button" on:click=play>{say::SCRIPT_PLAY}</button>
+        <Show when=move || earlier.read().is_some()>
+            <button class="button-plain" type="button" on:click=swap>{say::SCRIPT_EARLIER}</button>
+        </Show>
     }
 }

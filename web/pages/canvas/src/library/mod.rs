@@ -11,6 +11,7 @@ use super::tool_words as words;
 use web_platform::designs::{self, ID_SEPARATOR, SavedDesign, first_available, flat};
 use web_platform::history::is_edited;
 use web_platform::storage::{Keep, checksum};
+use web_platform::work::{Replaced, Work};
 
 pub(super) const DESIGN: &str = "design";
 pub(super) const SURPRISED: &str = "surprised";
@@ -26,8 +27,6 @@ const EMBED_ID: &str = "embed";
 pub(super) struct Visit {
     /// Counts those changes.
     pub switches: RwSignal<u32>,
-    /// Each deleted design's name and content, the latest last.
-    deleted: RwSignal<Vec<(String, SavedDesign)>>,
 }
 
 /// A handle that is copied freely.
@@ -105,6 +104,16 @@ impl Library {
 
     pub(super) fn key(self) -> String {
         designs::key(&self.open.get_untracked())
+    }
+
+    /// Where the open design's undo history is saved.
+    pub(super) fn history(self) -> Work {
+        Work::new(self.keep, &self.key()).history()
+    }
+
+    /// The brief's designs that were deleted in this tab.
+    fn deleted(self) -> Replaced {
+        Replaced::of(&Work::new(self.keep, &format!("deleted.{}", self.brief.get_value())).in_tab())
     }
 
     fn load(self, name: &str) -> Option<SavedDesign> {

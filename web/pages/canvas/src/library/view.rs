@@ -5,10 +5,10 @@ use leptos::prelude::*;
 
 use super::{DESCRIPTION, DESIGN, TITLE, Visit, copy_of, pointer, title_of, words};
 use crate::board::Board;
-use web_platform::designs::{self, SavedDesign, without_id};
+use web_platform::designs::{self, SavedDesign};
 use web_platform::events::use_window_event;
 use web_platform::links::navigate;
-use web_platform::work::in_memory;
+use web_platform::work::{Replaced, Snapshot, in_memory};
 use web_widgets::controls::guarded_button;
 
 fn switch_to(board: Board, visit: Visit, name: &str) {
@@ -35,6 +35,7 @@ pub(crate) fn Designs(board: Board) -> impl IntoView {
         let open = move |_| switch_to(board, visit, &name);
         view! { <li><button class="canvas-link" type="button" aria-current=current on:click=open>{title}</button></li> }
     };
+    let deleted = library.deleted();
     let create = move || {
         let blank = Topology::blank(&board.system.get_untracked().context).to_string();
         switch_to(board, visit, &library.add(&SavedDesign::default().with(DESIGN, &blank)));
@@ -46,7 +47,10 @@ pub(crate) fn Designs(board: Board) -> impl IntoView {
     let delete = move || {
         let name = library.open.get_untracked();
         // Undo restores what is deleted, which may be another tab's later version.
-        visit.deleted.write().extend(library.load(&name).map(|design| (name.clone(), design)));
+        if let Some(design) = library.load(&name) {
+            deleted.push(Snapshot { numbers: Vec::new(), versions: vec![(0, design.to_string())] });
+        }
+        library.history().delete();
         designs::delete(library.keep, &name);
         switch_to(board, visit, "");
     };
@@ -70,7 +74,7 @@ pub(crate) fn Designs(board: Board) -> impl IntoView {
     view! {
         {board.is_own().then(|| worked_designs(board, visit))}
         {move || is_listed.get().then(list)}
-        {move || undo(board, visit)}
+        {move || undo(board, visit, deleted)}
     }
 }
 
@@ -95,14 +99,15 @@ fn worked_designs(board: Board, visit: Visit) -> impl IntoView {
     }
 }
 
-fn undo(board: Board, visit: Visit) -> Option<AnyView> {
-    let index =
-        visit.deleted.read().iter().rposition(|(name, _)| without_id(name) == *board.library.brief.read_value())?;
+fn undo(board: Board, visit: Visit, deleted: Replaced) -> Option<AnyView> {
+    let (_, text) = deleted.all().pop()?.versions.pop()?;
+    let design = SavedDesign::parse(&text)?;
+    let says = words::deleted(&title_of(&design));
     let restore = move |_| {
-        let (_, design) = visit.deleted.write().remove(index);
-        switch_to(board, visit, &board.library.add(&design));
+        let name = board.library.add(&design);
+        deleted.pop();
+        switch_to(board, visit, &name);
     };
-    let says = words::deleted(&title_of(&visit.deleted.read()[index].1));
     let button = view! { <button class="canvas-link" type="button" on:click=restore>{words::RESTORE}</button> };
     Some(view! { <p class="note" role="status">{says}{button}</p> }.into_any())
 }

@@ -38,19 +38,13 @@ pub(super) fn Tools(board: Board, dragging: Dragging, zoom: Zoom) -> impl IntoVi
     let is_untidy = move || !board.system.get().topology.positions.is_empty();
     let tidy = move || _ = board.edit(&Edit::Arrange(BTreeMap::new()), words::TIDIED.to_owned());
     let clear = context.is_open().then(|| {
-        let clear = move |_| {
-            board.dismiss();
-            if board.host.is_none() {
-                board.library.leave_words_behind();
-            }
-            board.change(Topology::blank(&context));
-        };
+        let clear = move |_| board.start_over(Topology::blank(&context));
         view! { <button class="button-plain" type="button" on:click=clear>{words::CLEAR}</button> }
     });
     let travel = move |steps, label: &'static str| {
         guarded_button("button-plain", label, move || board.can_travel(steps), move || board.travel(steps))
     };
-    let start_over = move |_| board.change(board.opened.with_value(|opened| opened.brief.start_topology()));
+    let start_over = move |_| board.start_over(board.opened.with_value(|opened| opened.brief.start_topology()));
     let clicker = Callback::new(move |direction| click(board, direction));
     let menu = view! {
         {rare.map(add).collect_view()}
