@@ -17,6 +17,8 @@ const GENERIC_IMPORT: &str = "__wbindgen_describe_generic_import";
 /// The offset of an extra table segment, far past the table's end. It keeps the functions that the spliced bodies call,
 /// and shows their new indices.
 const MARKER_OFFSET: i32 = 1 << 30;
+/// Longer names are dropped. They belong to instances of generics, and would be more than half of the module.
+const NAME_BYTES_MAX: usize = 160;
 /// Keep the function table and the stack pointer, which the skeleton itself may not use.
 const ANCHORS: [Export<'static>; 2] = [
     Export { name: "__skeleton_table", kind: ExternalKind::Table, index: 0 },
@@ -162,7 +164,8 @@ impl<'a> Skeleton<'a> {
         for function in hidden {
             (first_type + self.type_of(function)).encode(&mut function_types);
             self.bodies[function].iter().for_each(|body| body.encode(&indices, first_type, &mut code));
-            names.push(self.module.function_names[function]);
+            let name = self.module.function_names[function];
+            names.push(if name.len() <= NAME_BYTES_MAX { name } else { "" });
         }
         let replaced = [
             (SectionId::Type, types),
