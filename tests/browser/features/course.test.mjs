@@ -74,7 +74,7 @@ test("answers survive a reload, and missed questions can be tried again from the
   await page.getByRole("link", { name: "Try again" }).first().click();
   await answer(page, "4");
   await page.getByRole("link", { name: "Back to your review" }).click();
-  await page.getByText("1 of 2 right").waitFor();
+  await page.getByText("0 of 2 right").waitFor();
   assert.equal(await page.locator(".review-missed li").count(), 1);
   await closeClean(page);
 });

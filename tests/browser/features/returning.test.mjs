@@ -89,7 +89,7 @@ test("a progress file restores everything in a fresh browser, and loading it aga
   await goTo(page, "#/03/build");
   assert.equal(await editor(page).inputValue(), code);
   await goTo(page, "#/drills/late-invoices?seed=1");
-  await page.locator(".shell-log").getByText("on.error=skip").first().waitFor();
+  await page.locator(".drill-result").getByText("on.error=skip").first().waitFor();
   await goTo(page, "#/09/payments");
   assert.equal(await readSetting(page, "source", "acks"), "acks=all");
   await closeClean(page);

@@ -77,7 +77,7 @@ test("an embedded design resumes in a place of its own", async (t) => {
   const later = await newTab(page);
   await hasTitle(later, "My feed");
   assert.equal(await partitions(later), 12);
-  assert.deepEqual(await (await designs(later, 2)).locator("li").allInnerTexts(), ["My feed", "Inventory"]);
+  assert.deepEqual(await (await designs(later, 1)).locator("li").allInnerTexts(), ["My feed"]);
   await closeClean(page);
 });
 

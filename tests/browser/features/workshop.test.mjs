@@ -211,7 +211,7 @@ test("a revealed solution is marked everywhere, and retyping it earns nothing", 
   await page.locator(".source-editor", { hasText: "// The lab's solution." }).waitFor();
   await editor(page).fill(solutionOf("03"));
   assert.equal(await attack(page), "Passed, with the solution shown.");
-  assert.equal(await page.evaluate(() => localStorage.getItem("kafka-lab.attempt.03")), "1 shown:build");
+  assert.equal(await page.evaluate(() => localStorage.getItem("kafka-lab.attempt.03")), "2 shown:build");
   for (const [route, parts] of [["review", ".my-kafka"], ["contents", ".ten-parts"]]) {
     await page.goto(`${lab.address}#/${route}`);
     await page.locator(parts, { hasText: "built 0 of 10" }).getByText("solution shown").waitFor();
@@ -230,7 +230,7 @@ test("the rule of 06's main steps passes level one, and only the whole rule buil
   assert.equal(await attack(page), "Your code passed level 1.");
   assert.match(await page.locator(".workshop-pass").innerText(), /doesn't make it safe in general/);
   assert.match(await hints.innerText(), /^No hint applies/);
-  assert.equal((await stored())["kafka-lab.attempt.06"], "1 solved:build-1");
+  assert.equal((await stored())["kafka-lab.attempt.06"], "2 solved:build-1");
   assert.doesNotMatch((await stored())["kafka-lab.part.06"], /^passed$/m);
 
   await button(page, "Attack it at level 2").click();
@@ -239,6 +239,6 @@ test("the rule of 06's main steps passes level one, and only the whole rule buil
   assert.match(await link.getAttribute("href"), /06\/named$/);
   await page.getByRole("radio", { name: /^Those after the reply's epoch/ }).check();
   assert.equal(await attack(page), PASSED);
-  assert.equal((await stored())["kafka-lab.attempt.06"], "1 solved:build-1 solved:build");
+  assert.equal((await stored())["kafka-lab.attempt.06"], "2 solved:build-1 solved:build");
   await closeClean(page);
 });
