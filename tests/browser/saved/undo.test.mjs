@@ -2,12 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { closeClean, useLab } from "../harness.mjs";
+import { appRuns, closeClean, useLab } from "../harness.mjs";
 import { actInChallenge } from "../support/actions.mjs";
 import { button, configure, openCanvas, useTool } from "../support/canvas.mjs";
 import { designs, draw, hasTitle, partitions } from "../support/designs.mjs";
 import { solveDrill } from "../support/drills.mjs";
 import { shows } from "../support/saved.mjs";
+import { goToStep } from "../support/steps.mjs";
 import { settled } from "../support/terminal.mjs";
 
 const lab = await useLab();
@@ -122,11 +123,13 @@ test("a reset of one's progress", async () => {
   await page.evaluate(() => localStorage.setItem("kafka-lab.attempt.02", "2 finished"));
   await page.reload();
   const finished = page.locator(".course-cell.finished");
+  await appRuns(page);
   await finished.waitFor();
   await page.locator(".settings summary").click();
   await button(page, "Reset my progress").click();
   await finished.waitFor({ state: "detached" });
   await page.reload();
+  await goToStep(page, "#/02/queue");
   await page.locator(".settings summary").click();
   await button(page.locator(".settings"), "Undo").click();
   await finished.waitFor();

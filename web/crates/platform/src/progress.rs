@@ -250,8 +250,9 @@ impl Progress {
         Some((next, self.route_to(next)))
     }
 
-    /// Resets the course.
+    /// Resets the course. One Undo then takes back every reset in this tab.
     pub fn forget(self) {
+        self.remember();
         let keys = SceneId::all().map(attempt_key).chain(
             LEGACY.into_iter().chain([PLACE, LAST_OPEN, DRILLS, READ, SURVIVED, SURVIVED_BY_HAND]).map(str::to_owned),
         );
@@ -266,17 +267,25 @@ impl Progress {
         stored.iter().for_each(|(key, _)| self.write(key, ""));
     }
 
-    /// Whether there is a reset to undo, and no new progress that this would replace.
+    /// Whether there is a reset to undo.
     pub fn can_remember(self) -> bool {
-        !self.is_begun() && self.forgotten().load().is_some_and(|forgotten| !forgotten.versions.is_empty())
+        self.changed.track();
+        self.forgotten().load().is_some_and(|forgotten| !forgotten.versions.is_empty())
     }
 
-    /// Undoes a reset.
+    /// Undoes a reset, and keeps what has been done since.
     pub fn remember(self) {
         let forgotten = self.forgotten().load().unwrap_or_default();
         self.forgotten().save(&Snapshot::default());
         for (key, value) in forgotten.versions.iter().filter_map(|(_, entry)| entry.split_once(' ')) {
-            self.write(key, value);
+            let since = self.read(key);
+            let restored = match (Attempt::parse(value), Attempt::parse(&since)) {
+                (Some(before), Some(since)) if key.starts_with("attempt.") => before.extended(&since).to_string(),
+                _ if [DRILLS, READ].contains(&key) => format!("{value} {since}").trim().to_owned(),
+                _ if since.is_empty() || [PLACE, LAST_OPEN].contains(&key) => value.to_owned(),
+                _ => since,
+            };
+            self.write(key, &restored);
         }
     }
 
