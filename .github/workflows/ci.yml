@@ -1,4 +1,4 @@
-# Runs every test without sampling. For a tag, it then attaches a release's files.
+# Runs .ci/run for a change, and every test each night, on request and for a tag. A tag also gets a release's files.
 # It passes actionlint, but hasn't been run on GitHub. See docs/hosting.md.
 name: CI
 
@@ -7,13 +7,15 @@ on:
     branches: [main]
     tags: ["v*"]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
   workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -26,18 +28,18 @@ jobs:
       # Browsers leave child processes to reap, and need more than Docker's default shared memory.
       options: --init --shm-size=2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
       # setup-python's builds need a newer C library than Debian 12's.
-      - uses: astral-sh/setup-uv@v7
+      - uses: astral-sh/setup-uv@v10.4.2
       # The tests against a real Kafka need these, and a skipped test fails the run.
       - name: Install prerequisites
         env:
@@ -56,7 +58,11 @@ jobs:
           export HOME=~root
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           export CARGO_INCREMENTAL=0
-          ./lab test full
+          if [[ $GITHUB_REF_TYPE == tag || $GITHUB_EVENT_NAME =~ ^(schedule|workflow_dispatch)$ ]]; then
+            ./lab test full
+          else
+            .ci/run
+          fi
           if [[ $GITHUB_REF_TYPE == tag ]]; then ./lab release; fi
         shell: bash
       - if: github.ref_type == 'tag'
@@ -74,7 +80,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: release
           path: release

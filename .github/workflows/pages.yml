@@ -25,15 +25,15 @@ jobs:
       CARGO_INCREMENTAL: 0
       XDG_CACHE_HOME: /var/cache
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - id: pages
-        uses: actions/configure-pages@v5
-      - uses: actions/cache@v4
+        uses: actions/configure-pages@v6
+      - uses: actions/cache@v6
         with:
           path: |
             /usr/local/cargo/registry
