@@ -31,7 +31,7 @@ async function compress(path) {
   const raw = readFileSync(path);
   // Small blocks follow a wasm's sections more closely, and short distances get their own codes: 0.1 to 0.2 % less.
   const params = {
-    [constants.BROTLI_PARAM_QUALITY]: process.env.LAB_TEST_SITE === "1" ? 4 : constants.BROTLI_MAX_QUALITY,
+    [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY,
     [constants.BROTLI_PARAM_SIZE_HINT]: raw.length,
     [constants.BROTLI_PARAM_LGBLOCK]: 16,
     [constants.BROTLI_PARAM_NDIRECT]: 15,

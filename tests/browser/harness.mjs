@@ -15,9 +15,6 @@ import { diagnoseStall, sampleStacks } from "./support/liveness.mjs";
 export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 export const SITE = resolve(process.env.LAB_SITE || join(ROOT, "dist"));
 
-/** `./lab test chromium` builds its site without the slow optimisations, so the sizes of its files mean nothing. */
-export const IS_TEST_SITE = process.env.LAB_TEST_SITE === "1";
-
 /** Only ends a wait that would never finish. It is generous so that a busy machine can't fail a test. */
 export const TIMEOUT_MS = Number(process.env.LAB_TIMEOUT_MS || 180_000);
 

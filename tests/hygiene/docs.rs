@@ -6,7 +6,7 @@ use super::text::regex;
 
 /// Checks the file or folder that each inline link or image names. Fragments aren't checked.
 fn broken_links(path: &str, text: &str) -> Vec<String> {
-    if !regex(r"^(README|ARCHITECTURE|docs/.+)\.md$").is_match(path) {
+    if !regex(r"^(README|ARCHITECTURE|CHANGELOG|docs/.+)\.md$").is_match(path) {
         return Vec::new();
     }
     let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path);

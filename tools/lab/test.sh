@@ -6,23 +6,23 @@
 #              every test of the core, with the usual samples
 #   smoke      in Chromium, on the development build: every scene opens, and two scenes and two briefs are played
 # 'ci' stands for what .ci/run adds to those:
-#   app        the Rust tests outside the core: the app's, the release gates and Kafka's recordings
+#   app        the Rust tests outside the core: the app's, saved data and Kafka's recordings
 #   lint       rustfmt, Clippy, ESLint, tsc, ShellCheck and Ruff
-#   chromium   every page, the release gates and the packages in Chromium, on a quick build of the hosted site, and
-#              the tests of ./lab itself
+#   journeys   in Chromium, on the development build: one journey for each page, saved work and links, and the embed.
+#              Also the manual's commands, SCORM's records and ./lab itself
 # 'release' stands for:
 #   site       builds the optimised site in dist/ and prints the sizes of its parts
 #   interop    files, compaction, partitioning, client code and three stories, against a real Kafka
 #   trunk      the lab as a stock Trunk builds it, in Chromium
 #   browser    the optimised site in Chromium, Firefox and WebKit, with its size limits
 # Also:
-#   all        rust, scenes and lint, then 'release'
+#   all        rust, scenes, journeys and lint, then 'release'
 #   full       doesn't sample: slow tests try all of their seeds, scenes, sizes and input devices. It applies to the
 #              other parts that you name, or else to all. Run it before a release
 #   rust       every Rust test
 #   native     lint and rust
 #   pages      builds the optimised site, and opens its pages in Chromium. Run it before you publish the site
-#   scenes     every scene in Chromium, and live reload, on the development build
+#   scenes     every scene in Chromium, on the development build
 #   features   the Chromium tests of single features, on the development build
 #   FILE       one tests/browser/…/*.test.mjs, on the development build
 #   fuzz       60 seconds of new inputs
@@ -39,19 +39,19 @@ release=(interop trunk site browser) parts=()
 if (($# == 0)); then
   say "the core's tests, then the course in Chromium"
   say "on two cores, this takes 5 to 12 minutes the first time after ./lab serve, and 2 to 4 from then on"
-  say "left to .ci/run: the linters, the other Rust tests, larger samples, the release gates and the hosted site"
-  say "left to './lab test full': a real Kafka, a stock Trunk, Firefox, WebKit, the optimised site and every repetition"
+  say "left to .ci/run: the linters, the other Rust tests, larger samples, saved data and a journey for each page"
+  say "left to './lab test full': each page's details, the hosted site, Firefox, WebKit, a real Kafka and a stock Trunk"
   set -- core smoke
 fi
 [[ $* != full ]] || set -- full all
 for word in "$@"; do
   case $word in
-    ci) parts+=(app lint chromium) ;;
-    all) parts+=(rust scenes lint "${release[@]}") ;;
+    ci) parts+=(app lint journeys) ;;
+    all) parts+=(rust scenes journeys lint "${release[@]}") ;;
     full) export LAB_FULL=1 ;;
     release) parts+=("${release[@]}") ;;
     native) parts+=(rust lint) ;;
-    core | smoke | app | lint | rust | scenes | features | site | pages | chromium | browser | trunk | interop | fuzz)
+    core | smoke | app | lint | rust | scenes | features | site | pages | journeys | browser | trunk | interop | fuzz)
       parts+=("$word")
       ;;
     *.test.mjs)
@@ -70,8 +70,8 @@ tools_of() {
     lint) echo need_dev_tools need_rust_linters need_shellcheck need_ruff ;;
     app | rust) echo need_pip ;;
     site) echo need_dev_tools ;;
-    chromium) echo "$browser" need_kcat need_curl need_pip ${LAB_FULL:+need_site_generators} ;;
-    browser) echo "$(tools_of chromium)" need_site_generators need_firefox want_webkit ;;
+    journeys) echo "$browser" need_kcat need_curl need_pip ;;
+    browser) echo "$(tools_of journeys)" need_site_generators need_firefox want_webkit ;;
     features | */attached.test.mjs) echo "$browser" need_kcat ;;
     */embed_hosts.test.mjs) echo "$browser" need_site_generators ;;
     smoke | scenes | pages | trunk | /*) echo "$browser" ;;
@@ -156,7 +156,7 @@ on_dev_build() {
 
 test_smoke() { on_dev_build "the course in Chromium" tests/browser/scenes/{canvas,smoke}.test.mjs; }
 
-test_scenes() { on_dev_build "scenes in Chromium" tests/browser/{scenes,dev}/*.test.mjs; }
+test_scenes() { on_dev_build "scenes in Chromium" tests/browser/scenes/*.test.mjs; }
 
 test_features() { on_dev_build "features in Chromium" tests/browser/features/*.test.mjs; }
 
@@ -168,42 +168,20 @@ test_pages() {
   run_tests "its pages in Chromium" browser_tests "$PWD/dist" tests/browser/release/{files,pages}.test.mjs
 }
 
-# on_hosted_site WHAT SITE FILE… — follows the check that built the site.
-on_hosted_site() {
-  last_check_passed || return 0
-  need_mdbook
-  check "the development build, to compare its content" build_dev_site
-  check "the bare core, natively and as wasm" build_test_measures
-  build_program
-  run_tests "$1" browser_tests "${@:2}"
-}
-
-# These go into the details of a page whose main job another file tests, so they wait for a release.
-is_left_to_release() {
-  case $(basename "$1" .test.mjs) in
-    canvas_editing | canvas_neighbours | canvas_own | commands | embed_hosts | large_* | playing) return 0 ;;
-    questions | reading | rehearsal | saved_work | segment_folders | sharing | space_time) return 0 ;;
-  esac
-  return 1
-}
-
-# It doesn't repeat the files that `smoke` runs. Bash 3.2 garbles braces in a `local` array's initialiser.
-test_chromium() {
-  local file files=()
-  for file in tests/browser/scenes/lessons_*.test.mjs tests/browser/{features,release}/*.test.mjs; do
-    if [[ -n ${LAB_FULL:-} ]] || ! is_left_to_release "$file"; then files+=("$file"); fi
-  done
-  need_build_tools
-  [[ -z ${test_site_job:-} ]] || wait "$test_site_job" || true
-  check "the test site" build_test_site
-  LAB_TEST_SITE=1 on_hosted_site "the test site in Chromium" "$test_site" "${files[@]}"
-  on_dev_build "./lab itself" tests/browser/dev/*.test.mjs
+test_journeys() {
+  on_dev_build "journeys in Chromium" tests/browser/{saved,journeys,embed,dev,node}/*.test.mjs
 }
 
 test_browser() {
   need_build_tools
   test_site
-  on_hosted_site "the hosted site in browsers" "$PWD/dist" tests/browser/{features,release,other_browsers}/*.test.mjs
+  last_check_passed || return 0
+  need_mdbook
+  check "the development build, to compare its content" build_dev_site
+  check "the bare core, natively and as wasm" build_test_measures
+  build_program
+  run_tests "the hosted site in browsers" browser_tests "$PWD/dist" \
+    tests/browser/{journeys,saved,embed,features,release,other_browsers}/*.test.mjs
 }
 
 test_trunk() { check "a stock Trunk" bash tools/lab/trunk.sh; }
@@ -243,24 +221,12 @@ build_dev_site_during_tests() {
   set +m
 }
 
-# The last steps of this build use only one core, so it has to finish while the other parts still keep both busy.
-build_test_site_during_tests() {
-  [[ -z ${test_site_job:-} ]] || return 0
-  need_build_tools
-  need_crates
-  set -m
-  build_test_site </dev/null >/dev/null 2>&1 &
-  test_site_job=$!
-  set +m
-}
-
 # Our crates mostly compile one after another, and a real Kafka mostly waits. So the later parts' builds fill the gaps.
 # Each part still runs its own build, which finds the work done or reports its errors.
 precompile() {
   local current=$1 later=" ${*:2} "
   if [[ $current == rust && $later == *" scenes "* ]]; then build_dev_site_during_tests; fi
   if [[ $current == core && $later == *" smoke "* ]]; then build_dev_site_during_tests; fi
-  if [[ $current =~ ^(app|rust|lint)$ && $later == *" chromium "* ]]; then build_test_site_during_tests; fi
   if [[ $current == lint && $later == *" site "* ]] && ! site_is_cached; then
     in_background compile_app
     in_background compile_worker

@@ -5,12 +5,10 @@
 #   the development wasm       serve, watch, test, Trunk     tools/dev/steps.mjs
 #   native                     test, cli, watch, build       cargo_native
 #   the hosted app and worker  build                         compile_app, compile_worker
-#   the test site              test chromium                 compile_test_site
 #   the optimised program      release, soak, bench          compile_optimised_program
 # shellcheck shell=bash disable=SC2154
 
 dev_site=$target/lab-dev
-test_site=$target/lab-test-site
 
 build_dev_site() { CARGO_TERM_QUIET=true node tools/dev/build.mjs "$dev_site"; }
 
@@ -50,7 +48,6 @@ build_site() {
 # Two lanes: the app's last crate is compiled and linked on one core, and so is the worker's.
 make_site() {
   local log compiling
-  unset LAB_TEST_SITE
   need_rust
   need_wasm_target
   need_npm_packages tools
@@ -67,7 +64,7 @@ make_site() {
   need_wasm_bindgen
   step "compiling the page renderer" cargo_native --bin kafka-lab-site
   step "compiling the worker, too" compile_worker
-  step "bundling the worker" gather_late worker "$target/lab-site"
+  step "bundling the worker" gather_late "$target/lab-site"
   trap - EXIT
   if ! wait $compiling; then
     cat "$log" >&2
@@ -75,50 +72,26 @@ make_site() {
     fail "the app does not compile"
   fi
   rm -f "$log"
-  assemble_site release "$target/lab-site"
+  assemble_site "$target/lab-site"
 }
 
-# assemble_site PROFILE SITE — from the compiled app and the late files.
+# assemble_site SITE — from the compiled app and the late files.
 assemble_site() {
   say "bundling the wasm, rendering the pages"
-  "$target/debug/kafka-lab-site" make "$(wasm_of kafka-lab-web "$1")" "$2.late" "$2"
-  bundle_embed web/embed/embed.js "$2" --minify
-  node tools/licences.mjs >"$2/licences.txt"
-  node tools/package/teachers.mjs "$2"
-  node tools/manual/main.mjs "$2"
-  node tools/package/previews.mjs "$2"
-  node tools/sizes.mjs --compress "$2"
-  step "packaging the downloads" write_downloads "$2"
+  "$target/debug/kafka-lab-site" make "$(wasm_of kafka-lab-web)" "$1.late" "$1"
+  bundle_embed web/embed/embed.js "$1" --minify
+  node tools/licences.mjs >"$1/licences.txt"
+  node tools/package/teachers.mjs "$1"
+  node tools/manual/main.mjs "$1"
+  node tools/package/previews.mjs "$1"
+  node tools/sizes.mjs --compress "$1"
+  step "packaging the downloads" write_downloads "$1"
 }
 
 # bundle_embed SOURCE SITE [OPTION…] — every build writes embed.js this way. Trunk's may not have esbuild yet.
 bundle_embed() {
   need_esbuild
   esbuild "$1" --bundle --format=iife --loader:.css=text --log-level=error --outfile="$2/embed.js" "${@:3}"
-}
-
-test_site_is_fresh() { [[ -d $test_site && $(cat "$test_site.stamp" 2>/dev/null) == "$(sources_stamp)" ]]; }
-
-# The hosted site without link-time optimisation, wasm-opt's passes or the best compression. It never goes to dist/.
-build_test_site() (
-  if test_site_is_fresh; then return; fi
-  stamp=$(sources_stamp)
-  export LAB_TEST_SITE=1
-  rm -f "$test_site.stamp"
-  need_npm_packages tools
-  need_crates
-  need_wasm_bindgen
-  step "compiling the app and the worker (several minutes)" compile_test_site
-  step "compiling the page renderer" cargo_native --bin kafka-lab-site
-  step "bundling the worker" gather_late test-site "$test_site"
-  assemble_site test-site "$test_site"
-  printf '%s\n' "$stamp" >"$test_site.stamp"
-)
-
-# Together, so that the core is compiled once.
-compile_test_site() {
-  cargo_wasm test-site --features kafka-lab-web/split \
-    --package kafka-lab-web --bin kafka-lab-web --package kafka-lab-worker --bin kafka-lab-worker
 }
 
 # write_package KIND SITE OUT [ITEM…] [OPTION…]
@@ -152,10 +125,10 @@ clippy_wasm() {
   clippy --target wasm32-unknown-unknown -p kafka-lab-web -p kafka-lab-pack --features kafka-lab-web/split
 }
 
-# gather_late PROFILE SITE — what is loaded late besides the app's own files: the worker.
+# gather_late SITE — what is loaded late besides the app's own files: the worker.
 gather_late() {
-  rm -rf "$2.late"
-  "$target/debug/kafka-lab-site" worker "$(wasm_of kafka-lab-worker "$1")" "$2.late"
+  rm -rf "$1.late"
+  "$target/debug/kafka-lab-site" worker "$(wasm_of kafka-lab-worker worker)" "$1.late"
 }
 
 # cargo_native TARGET… — builds into $target/debug with the profile and the features of `cargo test`.

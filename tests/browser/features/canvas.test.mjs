@@ -9,7 +9,7 @@ import { serve } from "../../../tools/server.mjs";
 import { ROOT, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import {
-  act, attack, box, button, configure, openCanvas, readSetting, row, select, setting, tab, typeDesign,
+  act, attack, box, button, configure, openCanvas, readSetting, row, select, setting, typeDesign,
 } from "../support/canvas.mjs";
 import { tabAndEnter, tap } from "../support/input.mjs";
 
@@ -65,41 +65,6 @@ test("the payments brief is solved, surprise and all, and ends in a one-page dec
   await page.reload();
   await page.getByText("Solved: every promise is kept").waitFor();
   await closeClean(page);
-});
-
-test("picture and text are one document, which is undone, kept, and passed on by a link", async () => {
-  const page = await openCanvas(lab, "#/09/clicks", { width: 390 });
-  await configure(page, "cluster", { brokers: "9" }, tap);
-  assert.equal(await page.locator(".design-broker").count(), 9);
-  await tab(page, "As text");
-  const field = page.locator("#design-text");
-  const text = (await field.inputValue()).replace("partitions=12", "partitions=7");
-  assert.match(text, /brokers=9/);
-  await field.fill(text);
-  await field.fill(text.replace("acks=all", "acks=2"));
-  await page.getByText("line 3: found `2`").waitFor();
-  assert.match(await box(page, "topic-0").getAttribute("aria-label"), /7 partitions/);
-  await button(page, "Undo").tap();
-  assert.match(await field.inputValue(), /acks=all.*partitions=12/s);
-  await button(page, "Redo").tap();
-
-  for (const name of ["Consequences", "Export", "Compare"]) {
-    await tab(page, name);
-    if (name === "Compare") await button(page, "Starting design").tap();
-    await axeFindsNothing(page, name);
-    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, name);
-  }
-  assert.match(await page.locator(".canvas-compare").innerText(), /brokers\s+9\s+6/);
-
-  await page.reload();
-  await button(page, "Share").tap();
-  const link = await page.locator(".share-address").inputValue();
-  const other = await openCanvas(lab, link);
-  await tab(other, "As text");
-  assert.equal(await other.locator("#design-text").inputValue(), text);
-  await other.goto(link.slice(0, -20));
-  assert.match(await other.getByRole("alert").innerText(), /design in this link can't be opened: the link is cut off/);
-  await Promise.all([page, other].map(closeClean));
 });
 
 test("by keyboard, a broken promise leads to its setting and back", async () => {

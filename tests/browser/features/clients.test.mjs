@@ -4,39 +4,9 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
-import { axeFindsNothing } from "../support/axe.mjs";
 
 const lab = await useLab();
 const PAUSED = { reducedMotion: true, clock: "real" };
-const FILES = {
-  Python: ["produce.py", "transfer.py", "consume.py"],
-  Java: ["pom.xml", "Produce.java", "Transfer.java", "Consume.java"],
-};
-
-/** @param {string} path */
-const read = (path) => readFileSync(new URL(`../../../web/content/clients/${path}`, import.meta.url), "utf8");
-
-test("a scene's excerpt leads to whole programs, with their commands and output", async () => {
-  const page = await lab.open("#/01a/connect", PAUSED);
-  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await page.getByRole("link", { name: "complete programs" }).click();
-  for (const [language, names] of Object.entries(FILES)) {
-    const folder = language.toLowerCase();
-    await page.locator(".clients .languages").getByText(language).click();
-    for (const name of names) {
-      const file = page.getByRole("group", { name, exact: true });
-      await file.getByRole("button", { name: "Copy" }).click();
-      await file.getByText("Copied.").waitFor();
-      assert.equal(await page.evaluate(() => navigator.clipboard.readText()), read(`${folder}/${name}`));
-    }
-    const commands = (await page.locator(".kafka-command code").allTextContents()).slice(1);
-    assert.equal(`${commands.join("\n")}\n`, read(`${folder}/install.sh`) + read(`${folder}/run.sh`));
-    const outputs = ["produce.txt", "transfer.txt", "consume.txt"].map(read);
-    assert.deepEqual(await page.locator(".client-output").allTextContents(), outputs);
-  }
-  await axeFindsNothing(page, "the programs");
-  await closeClean(page);
-});
 
 test("My Kafka's command names the file that it downloads", async () => {
   const page = await lab.open("#/review", PAUSED);

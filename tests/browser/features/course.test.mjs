@@ -19,12 +19,6 @@ async function reload(page, stored = {}) {
   await appRuns(page);
 }
 
-async function answer(page, offset) {
-  await page.getByRole("spinbutton").fill(offset);
-  await page.getByRole("spinbutton").press("Enter");
-  return page.locator(".verdict").innerText();
-}
-
 for (const [press, width] of everyNth(2, [[tap, 390], [click, 1440], [tabAndEnter, 820]])) {
   test(`a term opens its definition beside it and leads to its step: ${press.name}`, async () => {
     const page = await open("#/06/late-mark", { width });
@@ -47,37 +41,6 @@ for (const [press, width] of everyNth(2, [[tap, 390], [click, 1440], [tabAndEnte
     await closeClean(page);
   });
 }
-
-test("the glossary is searchable, and separates a word's meanings", async () => {
-  const page = await open("#/glossary?q=commit");
-  const meanings = page.locator(".glossary > :first-child dd dt");
-  assert.deepEqual(await meanings.allInnerTexts(),
-    ["Offset commit", "Committed record", "Transaction commit", "Committed metadata"]);
-  await page.getByRole("searchbox").fill("Epoch");
-  assert.match((await meanings.allInnerTexts()).join(), /Leader epoch.*Producer epoch/);
-  await page.getByRole("searchbox").fill("<b>xyzzy");
-  await page.getByText("No term matches").waitFor();
-  await closeClean(page);
-});
-
-test("answers survive a reload, and missed questions can be tried again from the last page", async () => {
-  const page = await open("#/02/queue");
-  const verdict = await answer(page, "1");
-  await reload(page);
-  assert.equal(await page.locator(".verdict").innerText(), verdict);
-  await goToStep(page, "#/02/keep");
-  await reload(page);
-  await showAnswer(page, click);
-  await page.goto(`${lab.address}#/review`);
-  await page.getByText("0 of 2 right").waitFor();
-  await axeFindsNothing(page, "missed questions");
-  await page.getByRole("link", { name: "Try again" }).first().click();
-  await answer(page, "4");
-  await page.getByRole("link", { name: "Back to your review" }).click();
-  await page.getByText("0 of 2 right").waitFor();
-  assert.equal(await page.locator(".review-missed li").count(), 1);
-  await closeClean(page);
-});
 
 test("an embed remembers “Show me” without taking the focus, and its definitions stay in the scene", async () => {
   const page = await open("#/embed/v1/02?beat=queue&panels=prose");

@@ -2,8 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
-import { axeFindsNothing } from "../support/axe.mjs";
+import { closeClean, useLab } from "../harness.mjs";
 import { button } from "../support/canvas.mjs";
 import { check, groupOf, solveDrill } from "../support/drills.mjs";
 import { call, labFrame, lastMessage, openEmbed, validStatements } from "../support/embed.mjs";
@@ -11,37 +10,6 @@ import { enter, settled } from "../support/terminal.mjs";
 
 const lab = await useLab();
 const PAUSED = { reducedMotion: true, clock: "real" };
-
-for (const look of everyNth(2, LOOKS)) {
-  test(`a bad record is found in the logs and set aside with a setting at ${look.width}`, async () => {
-    const page = await lab.open("#/drills", { ...PAUSED, ...look });
-    await page.getByRole("link", { name: "Some invoices are late" }).click();
-    const group = await groupOf(page);
-    assert.doesNotMatch(await page.locator(".drill").textContent(), /bad record|record failed|dead.letter|NaN/i);
-
-    await button(page, "Logs").click();
-    await page.getByLabel("Filter").fill("EXCEPTION");
-    const lines = await page.locator(".drill-log > div").allInnerTexts();
-    assert.ok(lines.length > 3 && lines.every((line) => /ERROR .* at offset \d+; exiting$/.test(line)), `${lines}`);
-    await axeFindsNothing(page, "the logs");
-
-    await page.locator(`.cluster-button[data-entity="group ${group}"][tabindex="0"]`).press("Enter");
-    await page.getByLabel("dead.letter.topic").fill("rejected");
-    await button(page, "Restart with these settings").click();
-    await settled(page);
-    assert.match(await check(page), /^It is fixed\.[^]*What happened[^]*redeploy \w+ dead\.letter\.topic=rejected/);
-    assert.match(await page.locator(".drill-alert").innerText(), /The alert has cleared/);
-    await axeFindsNothing(page, "the debrief");
-    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), look.width);
-
-    await page.getByRole("button", { name: "The lead-up begins." }).click();
-    await settled(page);
-    assert.equal(await page.locator(".drill-timeline .is-past").count(), 1);
-    await page.getByRole("link", { name: "All drills" }).click();
-    assert.match(await page.locator(".drills li:has(b)").innerText(), /^Some invoices are late\s*solved/);
-    await closeClean(page);
-  });
-}
 
 test("a fix that the next outage would break passes with a warning, which can be played", async () => {
   const page = await lab.open("#/drills/disk-alert?seed=7", PAUSED);

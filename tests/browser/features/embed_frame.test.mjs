@@ -8,7 +8,7 @@ import { axeFindsNothing } from "../support/axe.mjs";
 import { ours, useCourse } from "../support/course.mjs";
 import { moment } from "../support/stage.mjs";
 import { readOn } from "../support/steps.mjs";
-import { animationFrames, layoutSettled, pauseClock } from "../support/waiting.mjs";
+import { layoutSettled, pauseClock } from "../support/waiting.mjs";
 
 const lab = await useLab();
 
@@ -41,21 +41,6 @@ const bareUntil = (page, test, words) => page.waitForFunction(
   [test, words]);
 
 describe("messages", () => {
-
-  test("from another origin than the first that spoke are not heard", async () => {
-    const { page, frame } = await bareHost("tracer");
-    await bareUntil(page, { type: "ready" });
-    await say(page, ours("seek", { moment: 12 }));
-    await frame.waitForFunction(() => document.querySelector(".track").getAttribute("aria-valuenow") === "12");
-    await frame.evaluate((order) => {
-      window.dispatchEvent(new MessageEvent("message", { data: order, origin: "https://evil.example", source:
-        parent }));
-    }, ours("seek", { moment: 1 }));
-    await animationFrames(page);
-    assert.equal(await moment(frame), 12);
-    await closeClean(page);
-  });
-
   test("of another frame on the host's page change nothing, though it has the host's origin", async () => {
     const { page, frame } = await bareHost("tracer");
     await bareUntil(page, { type: "ready" });
@@ -80,44 +65,6 @@ describe("messages", () => {
     await say(page, ours("seek", { moment: 14 }));
     await frame.waitForFunction(() => document.querySelector(".track").getAttribute("aria-valuenow") === "14");
     await closeClean(page);
-  });
-
-  test("that are not understood are ignored and reported once", async () => {
-    const { page } = await bareHost("tracer?theme=neon&colour=red");
-    await bareUntil(page, { type: "ready" });
-    for (const round of [1, 2, 3]) {
-      for (const said of [ours("jump"), ours("seek", { moment: "x" }), ours("seek", { beat: "nowhere" }), ours("theme"),
-        { ...ours("play"), v: 2 }, { something: "else", round }, "text", null, 7, [1, 2], ours("load", { scene:
-          "99" })]) {
-        await say(page, said);
-      }
-    }
-    await say(page, ours("load", { script: "nonsense\nsend p1\n" }));
-    await bareUntil(page, { type: "error", place: "load.script" });
-    const errors = await bareHeard(page, "error");
-    const count = (place) => errors.filter((error) => error.place === place).length;
-    for (const place of ["?theme", "?colour", "type", "seek.moment", "seek.beat", "theme.theme", "v", "ns",
-      "load.scene"]) {
-      assert.equal(count(place), 1, `${place}: ${JSON.stringify(errors)}`);
-    }
-    const line = errors.find((error) => error.place === "load.script");
-    assert.deepEqual([line.line, line.column], [1, 1]);
-    assert.match(line.message, /nonsense/);
-    await closeClean(page);
-  });
-
-  test("bring a script, another scene, and the lesson back", async () => {
-    const { page, frame } = await bareHost("tracer");
-    await bareUntil(page, { type: "ready" });
-    await say(page, ours("load", { script: "cluster brokers=1\nproducer p1\nsend p1 a 1\n" }));
-    await bareUntil(page, { type: "state", forked: true });
-    const beats = (await bareHeard(page, "ready"))[0].beats;
-    await say(page, ours("load", { beat: beats[1] }));
-    await bareUntil(page, { type: "state", forked: false, beat: beats[1] });
-    await say(page, ours("load", { scene: "02" }));
-    await bareUntil(page, { type: "ready", scene: "02" });
-    assert.match(frame.url(), /#\/embed\/v1\/02/);
-    await page.context().close();
   });
 
   test("can bring a script with a share group", async () => {

@@ -5,8 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
-import { axeFindsNothing } from "../support/axe.mjs";
-import { call, labFrame, lastMessage, messages, openHost } from "../support/embed.mjs";
+import { labFrame, lastMessage, messages, openHost } from "../support/embed.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 import { animationFrames } from "../support/waiting.mjs";
 
@@ -48,48 +47,9 @@ function openArticle(t, html, { files, style = "", ...options } = {}) {
 
 const stateIs = (page, fields) => lastMessage(page, "state", fields);
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-const captionIs = (page, text) => page.locator(".caption", { hasText: text }).waitFor();
 const scrollTo = (page, top) => page.evaluate((top) => window.scrollTo(0, top), top);
 const frameOf = async (page) => (await page.waitForSelector(".is-live iframe")).contentFrame();
 const forget = (page) => page.evaluate(() => { window.heard = []; });
-
-test("a step plays to its end at one size, offers Replay, and leaves the wheel and Tab to the page", async (t) => {
-  const html = `<kafka-lab figure scene="04" beat="pull" label="Fetching">${STILL}</kafka-lab><a href="#">On</a>${GAP}`;
-  const page = await openArticle(t, html);
-  await button(page, "Replay").waitFor();
-  assert.deepEqual(await page.locator("kafka-lab").evaluate((it) => [it.offsetWidth, it.offsetHeight]), [680, 400]);
-  const shifts = await page.evaluate(() => {
-    const observer = new PerformanceObserver(() => {});
-    observer.observe({ type: "layout-shift", buffered: true });
-    return observer.takeRecords().reduce((sum, shift) => sum + shift.value, 0);
-  });
-  assert.ok(shifts < 0.005, `the layout shifted by ${shifts}`);
-  assert.deepEqual(new Set((await messages(page, "state")).map(({ beat }) => beat)), new Set(["pull"]));
-  assert.ok(await page.getByRole("figure", { name: "Fetching" }).isVisible());
-  assert.equal(await page.locator("[role=figure] > #description").textContent(), "Three logs.");
-  const link = page.getByRole("link", { name: "Open in the lab" });
-  assert.equal(await link.getAttribute("href"), `${lab.address}#/04/pull`);
-  await axeFindsNothing(page, "a figure");
-
-  for (const next of [button(page, "Replay"), page.getByRole("slider")]) {
-    await page.keyboard.press("Tab");
-    assert.ok(await next.evaluate((element) => element.matches(":focus")));
-  }
-  await page.keyboard.press("Home");
-  await stateIs(page, { fraction: 0, playing: false });
-  const line = await page.getByRole("slider").boundingBox();
-  await page.mouse.click(line.x + line.width / 2, line.y + line.height / 2);
-  await page.waitForFunction(() => Math.abs(window.heard.at(-1).fraction - 0.5) < 0.3);
-
-  await page.mouse.move(line.x + 300, line.y - 150);
-  await page.mouse.wheel(0, 100);
-  await page.waitForFunction(() => scrollY === 100);
-
-  assert.ok(await page.locator("img").isHidden());
-  await page.emulateMedia({ media: "print" });
-  assert.deepEqual([await page.locator("img").isVisible(), await page.locator("iframe").isVisible()], [true, false]);
-  await closeClean(page);
-});
 
 test("a figure holds a frame only near the viewport, pauses out of view, and returns to its place", async (t) => {
   const hidden = '<details><kafka-lab figure></kafka-lab></details><div hidden><kafka-lab figure></kafka-lab></div>';
@@ -189,43 +149,6 @@ test("a figure follows the page's real background and the author's colours, howe
   await page.locator("link[rel=stylesheet]").evaluate((link) => { link.href = "other.css"; });
   await looks("dark", "#000080", "");
   assert.equal((await stateIs(page, { playing: false })).fraction, 0);
-  await closeClean(page);
-});
-
-test("links and buttons in the prose drive a figure, whose names and captions stay text", async (t) => {
-  const html = `<p><a href="#ride" data-kafka-play="second">Send</a>
-    <button aria-controls="ride" data-kafka-from="second" data-kafka-do="cut 1-Paris both=true; wait 100">Cut</button>
-    <button data-kafka-do="crash 7">Break</button></p>${GAP}
-    <kafka-lab figure id="ride" autoplay="0" names="broker 1=<b>L</b>, broker 3=Paris" caption="<i>Rides</i>"
-      caption-second="<img src=x> is sent">${CHILD}</kafka-lab>`;
-  const page = await openArticle(t, html, { reducedMotion: true });
-  const isLeftAlone = await page.getByText("Send", { exact: true }).evaluate((link) => new Promise((resolve) => {
-    addEventListener("click", (event) => resolve(!event.defaultPrevented, event.preventDefault()), { once: true });
-    link.dispatchEvent(new MouseEvent("click", { ctrlKey: true, bubbles: true, cancelable: true }));
-  }));
-  assert.ok(isLeftAlone);
-  await captionIs(page, "<i>Rides</i>");
-
-  await page.getByText("Send", { exact: true }).click();
-  await stateIs(page, { mark: "second", playing: false });
-  await captionIs(page, "<img src=x> is sent");
-  const { y, height } = await page.locator("#ride").boundingBox();
-  assert.ok(y >= 0 && y + height <= 900 && !page.url().includes("#"), `${y} in ${page.url()}`);
-  const frame = await frameOf(page);
-  await frame.locator(".stage-svg text", { hasText: "<b>L</b>" }).first().waitFor();
-
-  await button(page, "Break").click();
-  await captionIs(page, /no broker 7/);
-  await button(page, "Cut").click();
-  await stateIs(page, { forked: true, ended: true });
-  await captionIs(page, "<i>Rides</i>");
-  await button(page, "Replay").click();
-  await stateIs(page, { forked: false, ended: true, mark: "last" });
-  await captionIs(page, "<img src=x> is sent");
-  await call(page, "seek", { beat: "first" });
-  await stateIs(page, { fraction: 0 });
-  await scrollTo(page, 0);
-  await page.locator("iframe").waitFor({ state: "detached" });
   await closeClean(page);
 });
 

@@ -6,38 +6,6 @@ import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 
 const lab = await useLab();
-const TRACE = `ERROR <img src=x> send failed
-org.apache.kafka.common.InvalidRecordException: Compacted topic cannot accept message without key
-\tat com.example.Accounts.save(Accounts.java:41)`;
-
-test("a pasted stack trace leads to its incident, which plays, rewinds and opens in the sandbox", async () => {
-  const page = await lab.open("#/incidents");
-  const [query, results] = [page.getByLabel("Describe a symptom"), page.locator(".incident-list a")];
-  await query.fill("SslHandshakeException");
-  await page.getByText("No incident matches.").waitFor();
-  assert.ok(await results.count() >= 12);
-  await query.fill("Got error produce response, retrying. Error: NOT_LEADER_OR_FOLLOWER");
-  for (const text of ["Usually harmless", "Weak match."]) await page.getByText(text).waitFor();
-  await axeFindsNothing(page, "an error's meaning");
-  await query.fill(TRACE);
-  await page.getByText("1 incident.").waitFor();
-  await axeFindsNothing(page, "the gallery");
-  await results.click();
-  await page.getByRole("button", { name: "Replay" }).waitFor();
-  assert.match(await page.title(), /^A compacted topic/);
-  const [broken, fixed] = await page.locator(".player .cluster-canvas").allTextContents();
-  assert.deepEqual([broken, fixed].map((text) => text.includes("key missing")), [true, false]);
-  assert.equal(await page.locator(".incident-step").getAttribute("href"), "#/05a/clean");
-  await axeFindsNothing(page, "the incident");
-  await page.getByRole("slider", { name: "Timeline" }).press("Home");
-  await page.locator(".player-findings li").waitFor({ state: "detached" });
-  await page.getByRole("link", { name: "Open the problem in the sandbox" }).click();
-  await page.locator('.live [data-entity="producer accounts"]').waitFor();
-  await page.locator(".header-nav details:has(> summary:visible):has(a[href$='incidents']) > summary").click();
-  await page.locator(".header-nav a[href$='incidents']:visible").click();
-  assert.equal(await query.inputValue(), TRACE);
-  await closeClean(page);
-});
 
 test("a phone switches between problem and fix, and reduced motion opens at the outcome", async () => {
   const page = await lab.open("#/incidents/offsets-expired", { width: 390, theme: "dark", reducedMotion: true });

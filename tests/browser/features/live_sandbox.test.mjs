@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { closeClean, everyNth, partsLoaded, useLab } from "../harness.mjs";
+import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { click, tabAndEnter, tap } from "../support/input.mjs";
+import { click, tap } from "../support/input.mjs";
 import { runCommand } from "../support/stage.mjs";
 import { enter, settled } from "../support/terminal.mjs";
 import { animationFrames, until } from "../support/waiting.mjs";
@@ -38,64 +38,6 @@ function controls(page, press) {
       await settled(page);
     },
   };
-}
-
-for (const [device, press, theme] of everyNth(2, [["mouse", click, "light"], ["keyboard", tabAndEnter, "dark"]])) {
-  test(`build, break, rewind, compare and share a cluster with the ${device} alone`, async () => {
-    const page = await openPaused("#/sandbox", { theme });
-    const { choose, skip } = controls(page, press);
-    const state = (name) => entity(page, name).getAttribute("aria-label");
-    await choose(button(page, "+ Broker"), "a");
-    await choose(entity(page, "partition orders-0"), "Add a partition");
-    await choose(entity(page, "partition orders-0"), "Add a partition");
-    await choose(entity(page, "group billing"), "Add a member");
-    await skip(10);
-    for (const name of ["broker 4", "partition orders-5", "consumer billing-3"]) await entity(page, name).waitFor();
-
-    const leaderNow = async () => (await state("partition orders-0")).match(/leader on (broker \d)/)[1];
-    const lag = async () =>
-      [...(await description(page)).matchAll(/to do (\d+)/g)].reduce((sum, match) => sum + Number(match[1]), 0);
-    const [leader, usualLag] = [await leaderNow(), await lag()];
-    await choose(entity(page, leader), "Crash");
-    await settled(page);
-    assert.match(await description(page), /crashed.*session expires/);
-    await axeFindsNothing(page, "a crashed broker");
-    await skip(10);
-    assert.notEqual(await leaderNow(), leader);
-    const peakLag = await lag();
-    assert.ok(peakLag > usualLag, await description(page));
-    await choose(entity(page, leader), "Start");
-    await skip(10);
-    assert.doesNotMatch(await description(page), /crashed|out of sync/);
-    assert.ok(await lag() < peakLag);
-    assert.equal(await count(page, "lost"), 0);
-
-    await skip(-30);
-    await choose(entity(page, "producer checkout"), "1", "acks");
-    await skip(10);
-    assert.match(await state("producer checkout"), /acks=1/);
-    assert.match(await state(leader), /crashed/, "the crash happens again");
-    await skip(10);
-    await press(button(page, "Compare"));
-    await page.locator(".compare-both").waitFor();
-    assert.match(await page.locator(".live-outcomes").textContent(), /without.*acknowledged.*with it.*acknowledged/);
-    const [original, changed] = await page.locator(".compare-side .stage-words").allTextContents();
-    assert.match(original, /acks=all/);
-    assert.match(changed, /acks=1/);
-    await partsLoaded(page);
-    await axeFindsNothing(page, "the comparison");
-    await press(button(page, "Back to the cluster"));
-    await settled(page);
-
-    const picture = async (of) =>
-      [await seconds(of), await description(of), await of.locator(".live-counters").textContent()];
-    const shown = await picture(page);
-    await press(button(page, "Share"));
-    const other = await openPaused(await page.locator(".share-address").inputValue(), { reducedMotion: false });
-    assert.deepEqual(await picture(other), shown);
-    await closeClean(other);
-    await closeClean(page);
-  });
 }
 
 test("the clock runs by itself, pauses, scrubs, and stops when the page is left", async () => {

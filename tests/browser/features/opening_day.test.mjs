@@ -4,9 +4,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { ROOT, SHORT_PHONE, closeClean, useLab } from "../harness.mjs";
+import { ROOT, closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { assertInView } from "../support/embed.mjs";
 import { layoutSettled } from "../support/waiting.mjs";
 
 const lab = await useLab();
@@ -40,30 +39,6 @@ test("a phone opens on the shop, and one press shows its trouble", async () => {
   assert.ok((await page.locator(".shop-head").boundingBox()).y >= 0);
   await press(page, "Keep selling");
   await caption(page, "The disk is full");
-  await closeClean(page);
-});
-
-test("on a phone, a decision by hand is blamed and made again, and the day is passed without code", async () => {
-  const page = await lab.open("#/opening-day", { inside: false, reducedMotion: true, viewport: SHORT_PHONE });
-  await press(page, "Only the leader is left");
-  const decide = async (option, expected) => {
-    await page.getByRole("radio", { name: option }).tap();
-    await layoutSettled(page);
-    await assertInView(page, ".board .stage-canvas", ".day-chapter > p", ".day-chapter .workshop-actions", ".is-next");
-    await page.locator(".is-next").tap();
-    await verdict(page, expected);
-    await layoutSettled(page);
-    await assertInView(page, ".stage-canvas", ".stage-caption", ".day-chapter .verdict > :first-child", ".is-next");
-  };
-  await decide("Acknowledge", /dee \+40.*is lost.*Your decision is to blame/);
-  await page.locator(".stage svg text", { hasText: "acknowledged, then lost" }).waitFor();
-  await axeFindsNothing(page);
-  await press(page, "Decide again");
-  await decide("Refuse", "Kept");
-  await watchTheRest(page);
-  await page.getByRole("img", { name: /You survived.*0 by your code, 1 by hand, 9 by Kafka/ }).waitFor();
-  await page.goto(`${lab.address}#/contents`);
-  await page.getByText("survived with 1 by hand").first().waitFor();
   await closeClean(page);
 });
 

@@ -13,33 +13,10 @@ import { clickAsSoonAs, pauseClock } from "../support/waiting.mjs";
 const lab = await useLab();
 
 const conditions = (page) => page.locator(".conditions li");
-const holding = (page) => page.locator(".conditions .holds").count();
 const reached = (page) => page.locator(".verdict.right", { hasText: "Solved in" });
 const outcome = (page) => page.locator(".stage-outcome");
 
-/** Waits until a screen reader is given this text, all in one element. */
-const announces = (page, text) => page.locator("[role=status]:not(:has(*))", { hasText: text }).waitFor();
-
 describe("a challenge", () => {
-  test("is solved by buttons, counted against its par, and stays solved", async () => {
-    const page = await lab.open("#/02/challenge-repair");
-    await conditions(page).first().waitFor();
-    assert.ok(await holding(page) < await conditions(page).count(), "it is not solved before it begins");
-    await handle(page, "Poll (accounting)").click();
-    assert.equal(await reached(page).count(), 0, "to poll repairs nothing");
-    await page.getByRole("button", { name: "Undo" }).first().click();
-    await actOn(page, "actor/c1", "Run balances-v2");
-    await handle(page, "Poll (accounting)").click();
-    await reached(page).waitFor();
-    assert.match(await reached(page).innerText(), /Solved in 2 moves /);
-    await announces(page, /^Solved in 2 moves .+ The log still had every record/);
-    await page.goto(`${lab.address}#/02/myths`);
-    await page.locator(".myth").first().waitFor();
-    await page.goto(`${lab.address}#/02/challenge-repair`);
-    await page.getByText("You have solved this before.").waitFor();
-    await closeClean(page);
-  });
-
   test("gives its hints one at a time, and a way that is shown solves nothing", async () => {
     const page = await lab.open("#/02/challenge-no-repair");
     const hint = page.getByRole("button", { name: /^Hint 1 of 3/ });

@@ -4,7 +4,6 @@ import { test } from "node:test";
 
 import { closeClean, everyNth, partsLoaded, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { goToStep } from "../support/steps.mjs";
 import { layoutSettled } from "../support/waiting.mjs";
 
 const lab = await useLab();
@@ -93,24 +92,6 @@ test("an answer waits until it is asked for, and the presenter's own answers are
   await exit(page);
   await page.getByText(verdict).waitFor();
   assert.deepEqual(await stored(), saved);
-  await closeClean(page);
-});
-
-test("a clicker alone gets from a scene's opener to its end, and saves no progress", async () => {
-  const page = await open("#/05a");
-  await present(page);
-  await page.keyboard.press("PageDown");
-  await page.locator(".toy-task", { hasText: /The cleaner left|You did it/ }).waitFor();
-  for (let presses = 0; !await page.getByText("That was the last step.").isVisible(); presses += 1) {
-    assert.ok(presses < 100, `stuck at ${page.url()}`);
-    await page.keyboard.press("PageDown");
-    await layoutSettled(page);
-  }
-  assert.match(page.url(), /card$/);
-  await page.evaluate(() => document.exitFullscreen());
-  await page.locator(".present-button:focus").waitFor();
-  await goToStep(page, "#/05a/table");
-  assert.equal(await page.evaluate(() => localStorage.getItem("kafka-lab.attempt.05a")), null);
   await closeClean(page);
 });
 

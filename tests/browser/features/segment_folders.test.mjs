@@ -4,7 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { LOOKS, ROOT, closeClean, everyNth, useLab } from "../harness.mjs";
+import { LOOKS, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 import {
@@ -12,22 +12,6 @@ import {
 } from "../support/segments.mjs";
 
 const lab = await useLab();
-
-test("a damaged folder gets the verdict that the program gives", async () => {
-  const said = readFileSync(join(ROOT, "tests/conformance/real_files.txt"), "utf8");
-  const page = await openSegments(lab);
-  // What lies above these folders says nothing of them.
-  for (const name of ["old-format", "offset-back", "epoch-checkpoint-cut", "magic-255", "idle", "future-time"]) {
-    const copy = join(scratchFolder(), `${name}-0`);
-    cpSync(join(ROOT, "tests/fixtures/real-files", name, "orders-0"), copy, { recursive: true });
-    await chooseFolder(page, copy, `${name}-0`);
-    const lines = said.split(`${name}/orders-0\n`)[1].split(/\n(?! )/)[0].split("\n");
-    const expected = lines.at(-1).trim();
-    assert.equal((await verdict(page)).toLowerCase(), `${expected}.`, name);
-  }
-  assert.match((await findings(page))[0].what, /dated the year 57971/, "judged at the present time");
-  await closeClean(page);
-});
 
 test("a whole folder is read as one log, with what lies beside it", async () => {
   const page = await openSegments(lab);

@@ -1,10 +1,10 @@
 // The segments page with single files and its examples: findings, navigation, export.
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { ROOT, closeClean, useLab } from "../harness.mjs";
+import { closeClean, useLab } from "../harness.mjs";
 import {
   FIXTURES, SEGMENT, broken, choose, findings, goTo, isChosen, openSegments, saved,
 } from "../support/segments.mjs";
@@ -22,40 +22,6 @@ async function drop(page, path, name = SEGMENT) {
       new DragEvent("drop", { dataTransfer: dropped, bubbles: true, cancelable: true }));
   }, [base64, name]);
 }
-
-test("every broken file says on the page what the program says of it, with its place", async () => {
-  // What one may type stands in backticks there, and is set as code here.
-  const said = readFileSync(join(ROOT, "tests/conformance/findings.txt"), "utf8").replaceAll("`", "");
-  const page = await openSegments(lab);
-  for (const name of readdirSync(join(FIXTURES, "09-corrupted")).filter((name) => existsSync(broken(name)))) {
-    await choose(page, broken(name));
-    const lines = said.split(`\n${name}\n`)[1] ?? said.slice(name.length + 1);
-    const expected = lines.split(/\n(?! )/)[0].split("\n").map((line) => line.match(/: byte (\d+)/)[1]);
-    const found = await findings(page);
-    assert.deepEqual(found.map(({ where }) => where.match(/byte ([\d,]+)/)[1].replaceAll(",", "")), expected, name);
-    for (const { what } of found) assert.ok(said.includes(what), `${name}: ${what}`);
-  }
-  await closeClean(page);
-});
-
-test("records after the damage can be saved, and a finding leads to its byte", async () => {
-  const page = await openSegments(lab);
-  await choose(page, broken("length-negative"));
-  await page.getByRole("button", { name: "Save these records" }).click();
-  const lines = (await saved(page, page.getByRole("link", { name: ".jsonl" }))).trim().split("\n");
-  const offsets = lines.map((line) => JSON.parse(line).offset);
-  assert.deepEqual([offsets.length, offsets[0], offsets.at(-1)], [20, 13, 32]);
-
-  await choose(page, broken("crc-bit-flipped"));
-  await page.locator(".segments-findings button").first().click();
-  await page.locator("h2", { hasText: "At byte 366" }).waitFor();
-  await isChosen(page, 9);
-  await choose(page, broken("zero-tail"));
-  await page.locator(".segments-findings button").click();
-  await page.locator("h2", { hasText: "At byte 1,322" }).waitFor();
-  assert.match(await page.locator(".segments-tape svg").getAttribute("aria-label"), /to \d+$/, "what stands before it");
-  await closeClean(page);
-});
 
 test("why retention keeps a segment, why a compacted log grows, and how a transaction is ended by hand", async () => {
   const page = await openSegments(lab, "#/segments?example=transactions");

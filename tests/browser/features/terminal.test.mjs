@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { enter, lastOutput, settled } from "../support/terminal.mjs";
+import { enter, settled } from "../support/terminal.mjs";
 
 /** @typedef {import("../support/terminal.mjs").Page} Page */
 
@@ -24,60 +24,6 @@ async function openTerminal(options = {}) {
   await page.locator(".terminal-line:focus").waitFor();
   return page;
 }
-
-test("the quickstart runs in two tabs, and survives a crash, a rewind, Undo, a reload and a link", async () => {
-  const page = await openTerminal();
-  const topic = `--topic quickstart-events ${SERVER}`;
-  const description = () => page.locator(".cluster-description").textContent();
-  assert.equal(await enter(page, `$ bin/kafka-topics.sh --create ${topic}`), "Created topic quickstart-events.");
-  const [, leader] = (await enter(page, `$ bin/kafka-topics.sh --describe ${topic}`)).match(/Leader: (\d)/);
-  const events = ["This is my first event", "This is my second event"];
-  await enter(page, `$ bin/kafka-console-producer.sh ${topic}\n>${events.join("\n>")}`);
-  await press(page, "New tab");
-  const consume = `$ bin/kafka-console-consumer.sh --topic quickstart-events --from-beginning ${SERVER}`;
-  const read = async (from = page) =>
-    (await from.locator(".shell-log > .is-stdout").allTextContents()).filter((row) => row.startsWith("This"));
-  await enter(page, consume);
-  assert.deepEqual(await read(), events);
-  assert.match(await description(), /Producer terminal 1.*Consumer terminal 2/s);
-
-  // The quickstart's topic has one replica, so its leader has to come back.
-  for (const action of ["Crash", "Start"]) {
-    await page.locator(`.cluster-button[data-entity="broker ${leader}"]`).press("Enter");
-    await press(page, action);
-    await press(page, "+10 s");
-  }
-  assert.match(await lastOutput(page), new RegExp(`Connection to node ${leader} .* could not be established`));
-  await page.locator('.cluster-button[data-entity="producer terminal 1"]').click();
-  await enter(page, "This is my third event");
-  await press(page, "Terminal 2");
-  const all = [...events, "This is my third event"];
-  assert.deepEqual(await read(), all);
-
-  await press(page, "−10 s");
-  assert.deepEqual(await read(), events);
-  await press(page, "+10 s");
-  await page.locator(".terminal-line").press("Control+c");
-  await settled(page);
-  assert.equal(await lastOutput(page), "Processed a total of 3 messages");
-  assert.doesNotMatch(await description(), /terminal 2/);
-
-  await page.reload();
-  await press(page, "Terminal 2");
-  await press(page, "Undo");
-  assert.match(await description(), /Consumer terminal 2/);
-  await press(page, "Share");
-  const other = await lab.open(await page.locator(".share-address").inputValue(), PAUSED);
-  await press(other, "Terminal 2");
-  assert.deepEqual(await read(other), all);
-  assert.equal(await other.locator(".cluster-description").textContent(), await description());
-  await press(other, "Make a lesson");
-  assert.match(await other.locator(".live-status").textContent(), /can't include Kafka's tools/);
-  await other.getByRole("button", { name: "Look inside" }).click();
-  await other.getByText("To share a run that uses Kafka's tools").waitFor();
-  await closeClean(other);
-  await closeClean(page);
-});
 
 test("console clients follow a new leader, and a record's text stays text", async () => {
   const page = await openTerminal();

@@ -1,19 +1,17 @@
-// A package's score and suspend data, with the site's real catalogue and without a browser.
+// A package's score and suspend data, with the development build's catalogue and without a browser.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { Site } from "../../../tools/package/site.mjs";
 import { finishedRecord, hasRoom } from "../../../web/package/archive.mjs";
 import { workOf } from "../../../web/package/attempt.mjs";
 import { LearnerRecord } from "../../../web/package/record.mjs";
 import { readWork, writeWork } from "../../../web/package/work_file.mjs";
 import { ROOT, SITE } from "../harness.mjs";
 
-const site = new Site(SITE);
-const catalogue = JSON.parse(site.text(site.hashed("catalogue.json")));
+const catalogue = JSON.parse(readFileSync(join(SITE, "content/catalogue.json"), "utf8"));
 const released = JSON.parse(readFileSync(join(ROOT, "tests/saved/attempts/43066f8.json"), "utf8"));
 const item = (id) => catalogue.find((item) => item.id === id);
 const course = (ids, completion = 0) => ({ items: ids.map(item), completion });
@@ -79,4 +77,15 @@ test("version 1 suspend data keeps its attempt and score, and its work can be do
     assert.equal(readWork(writeWork(record.attempts).replaceAll("\n", "\r\n")).get(id) ?? "", workOf(suspendData));
   }
   for (const suspendData of ["2;zAAA", "2", "3;z"]) assert.ok(!LearnerRecord.restore(course([]), { suspendData }));
+});
+
+test("a teacher's lesson loses the point of a question that has been edited", () => {
+  const lesson = { ...item("04"), id: "lesson-mine", scene: "lesson-mine" };
+  const record = new LearnerRecord({ items: [lesson], completion: 0 });
+  const attempt = "1;lesson-mine;;;;";
+  const scores = [2, 1].map((score) => {
+    record.update(lesson, { attempt, full: attempt, score, max: 4, complete: false });
+    return record.total().score;
+  });
+  assert.deepEqual(scores, [50, 25]);
 });

@@ -4,9 +4,7 @@ import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
 
-import {
-  IS_TEST_SITE, LESSONS, PAGES, SCENES, SITE, appRuns, closeClean, everyNth, startSite, useLab,
-} from "../harness.mjs";
+import { LESSONS, PAGES, SCENES, SITE, appRuns, closeClean, everyNth, startSite, useLab } from "../harness.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { goToStep, stepRoutes } from "../support/steps.mjs";
 import { layoutSettled } from "../support/waiting.mjs";
@@ -50,10 +48,8 @@ async function visit(t, site, folder) {
   assert.ok(extraFonts.length <= (["09", "audit"].includes(folder) ? 1 : 0), `extra fonts: ${extraFonts}`);
   const size = Math.ceil(downloadedBytes(requests, site) / 1024);
   t.diagnostic(`/${folder}: ${size} KiB, ${requests.length} requests`);
-  if (!IS_TEST_SITE) {
-    assert.ok(requests.length <= MAX_REQUESTS, requests.join("\n"));
-    assert.ok(size <= MAX_DOWNLOAD_KIB, `${size} KiB:\n${requests.join("\n")}`);
-  }
+  assert.ok(requests.length <= MAX_REQUESTS, requests.join("\n"));
+  assert.ok(size <= MAX_DOWNLOAD_KIB, `${size} KiB:\n${requests.join("\n")}`);
   const heading = await page.locator("h1").first().innerText();
 
   if (isLesson) {

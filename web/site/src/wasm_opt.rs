@@ -53,11 +53,7 @@ pub(crate) fn shrink_all(main: &Path, chunks: &[PathBuf]) -> Result<(), Problem>
 }
 
 /// Optimises the file in place. `WASM_OPT_CACHE` names the cache folder, which belongs to one version of `wasm-opt`.
-/// With `LAB_TEST_SITE=1`, it only strips the names.
 pub(crate) fn shrink(wasm: &Path, goal: &[&str]) -> Result<(), Problem> {
-    if std::env::var_os("LAB_TEST_SITE").is_some_and(|value| value == "1") {
-        return run(wasm, &[]);
-    }
     let Some(cache) = std::env::var_os("WASM_OPT_CACHE") else { return run(wasm, goal) };
     cached(Path::new(&cache), wasm, &[goal, WASM_OPT].concat().join(" "), || run(wasm, goal))
 }
