@@ -49,7 +49,7 @@ impl<'a> Spell<'a> {
     /// The stretches are in order, newest first.
     fn of(partition: PartitionId, is_offline: bool, stretches: &[Stretch<'a>], now: Tick) -> Option<Self> {
         let newest = stretches.first()?;
-        let (ongoing_ms, worst) = (Some(0).filter(|_| newest.span.end > now), newest.clone());
+        let (ongoing_ms, worst) = ((newest.span.end > now).then_some(0), newest.clone());
         let mut spell = Spell { partition, is_offline, times: 0, ms: 0, removals: LiteMap::new(), ongoing_ms, worst };
         let mut later_start = None;
         for stretch in stretches {
