@@ -94,7 +94,7 @@ pub use kafka_lab_view::{explain, frame, goal, metrics, summary};
 #[cfg(feature = "design")]
 pub mod design {
     #[doc(inline)]
-    pub use kafka_lab_design::{brief::*, compat::*, design::*};
+    pub use kafka_lab_design::{brief::*, design::*};
 }
 
 #[doc(hidden)]

@@ -196,20 +196,20 @@ fn the_gallery_is_in_order_of_difficulty() {
 }
 
 #[test]
-fn a_one_topic_design_gets_the_released_text_files_and_verdicts() {
-    use kafka_lab_design::design::{Attack, Sizing, configuration};
+fn a_system_with_one_topic_has_the_figures_files_and_verdicts_of_its_hop() {
+    use kafka_lab_design::design::{Attack, Hop, configuration};
     for brief in version_1_briefs() {
         for design in [brief.start(), brief.design_of(&brief.tempting[0])] {
-            let (sizing, context) = (Sizing::new(design.clone(), brief.workload(true)), brief.context(true));
+            let (sizing, context) = (Hop::new(design.clone(), brief.workload(true)), brief.context(true));
             let system = System::new(Topology::parse(&design.to_string(), &context).unwrap(), context);
             assert_eq!(system.topology.to_string(), design.to_string());
             assert!(system.figures().starts_with(&sizing.figures()));
             assert_eq!(system.configuration(), configuration(&design, &sizing.workload));
             for (promise, verdict) in attacked(&system, brief.promises(true)) {
-                let mut released = Attack::new(&sizing, &promise.check);
+                let mut of_hop = Attack::new(&sizing, &promise.check);
                 assert_eq!(
                     verdict.outcome.word(),
-                    finish(|it| it.searches.work(&mut released)).outcome.word(),
+                    finish(|it| it.searches.work(&mut of_hop)).outcome.word(),
                     "{promise:?}\n{design}"
                 );
             }

@@ -5,7 +5,7 @@ use std::fs;
 
 use kafka_lab::audit::{Audit, CheckStatus, Options, Report, Severity, Source};
 use kafka_lab::cli;
-use kafka_lab::design::{Attack, Check, Outage, Sizing, Workload};
+use kafka_lab::design::{Attack, Check, Hop, Outage, Workload};
 
 const CONFIGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/audit/configs");
 
@@ -161,7 +161,7 @@ fn a_promise_is_kept_only_if_the_listed_isr_can_spare_a_broker() {
     ] {
         let head = format!("Topic: a PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas={min_isr}");
         let audit = paste(format!("{head}\nTopic: a Partition: 0 Leader: 7 Replicas: 7,8,9 Isr: {isr}"));
-        let sizing = Sizing::new(audit.cluster().topics.remove(0).design, Workload::default());
+        let sizing = Hop::new(audit.cluster().topics.remove(0).design, Workload::default());
         let (check, snapshot) = (Check::Available { down: Outage::Broker }, audit.isr_snapshot("a").unwrap());
         let verdict = snapshot.qualify(&sizing.design, &check, Attack::new(&sizing, &check).finish());
         assert!(verdict.is_kept() == is_kept && verdict.says.contains(says), "{verdict:?}");
@@ -241,7 +241,7 @@ fn topic(replicas: u8, min_isr: u8, unclean: bool) -> String {
 fn the_rules_pass_exactly_what_survives_the_attacks() {
     for (replicas, min_isr) in [(1, 1), (2, 1), (2, 2), (3, 1), (3, 2), (3, 3)] {
         let audit = paste(topic(replicas, min_isr, false));
-        let sizing = Sizing::new(audit.cluster().topics.remove(0).design, Workload::default());
+        let sizing = Hop::new(audit.cluster().topics.remove(0).design, Workload::default());
         let checks = [Check::Available { down: Outage::Broker }, Check::Durable { failures: 2 }];
         let survives = checks.iter().all(|check| Attack::new(&sizing, check).finish().is_kept());
         assert_eq!(titles(audit.report()).is_empty(), survives, "{replicas} replicas, minimum {min_isr}");

@@ -105,14 +105,12 @@ impl Audit {
     }
 
     /// The listed ISRs of a topic, if any of its replicas is out of sync.
-    #[doc(hidden)]
     #[must_use]
     pub fn isr_snapshot(&self, topic: &str) -> Option<IsrSnapshot> {
         self.model.listings.get(topic)?.snapshot.clone()
     }
 
     /// The cluster as a script, if the input lists any of its partitions.
-    #[doc(hidden)]
     #[must_use]
     pub fn rehearsal(&self) -> Option<Rehearsal> {
         Rehearsal::new(&self.model)

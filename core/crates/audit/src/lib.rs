@@ -30,10 +30,8 @@ use kafka_lab_model::{files, settings, text};
 use kafka_lab_sim::command;
 use kafka_lab_view::words;
 pub use note::Note;
-#[doc(hidden)]
 pub use note::listed;
 pub use options::{Client, Options, Provider, Version};
-#[doc(hidden)]
 pub use rehearsal::Rehearsal;
 pub use report::{
     Basis, CheckStatus, Evidence, FixAction, FixStep, Location, Message, Proof, Report, Risk, RuleCheck, Severity,

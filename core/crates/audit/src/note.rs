@@ -87,7 +87,6 @@ impl Notes {
 }
 
 /// "a, b and c". A long list ends in "and 12 more".
-#[doc(hidden)]
 pub fn listed(items: impl IntoIterator<Item = impl ToString>) -> String {
     let mut items = items.into_iter();
     let mut words: Vec<String> = items.by_ref().take(LISTED_MOST).map(|item| item.to_string()).collect();

@@ -1,7 +1,7 @@
 //! The run that proves a finding. Other weak settings are corrected first, so that only this one is to blame.
 
 use crate::command::{Acks, Command};
-use crate::design::{Attack, Broker, Check, Design, Knob, Outage, Outcome, Part, Sizing, Verdict, Workload};
+use crate::design::{Attack, Broker, Check, Design, Hop, Knob, Outage, Outcome, Part, Verdict, Workload};
 use crate::rules::{Rule, after_zone_outage};
 use crate::{Proof, listed};
 use kafka_lab_sim::client::NodeIds;
@@ -44,7 +44,7 @@ impl Prover {
         };
         let design = isolate(rule, design);
         let broker_ids = design.topic.assignment.first().map_or(known_ids, Vec::as_slice).to_vec();
-        let sizing = Sizing::new(design.clone(), Workload::default());
+        let sizing = Hop::new(design.clone(), Workload::default());
         let attack = check.map(|check| Attack::new(&sizing, &check).with_broker_ids(&broker_ids));
         Some(Prover { promise, design, broker_ids, attack })
     }
@@ -73,7 +73,6 @@ impl Prover {
 
 impl Proof {
     /// `None` if the script's brokers need no other ids.
-    #[doc(hidden)]
     #[must_use]
     pub fn node_ids(&self) -> Option<NodeIds> {
         self.broker_ids.iter().map(u32::to_string).collect::<Vec<_>>().join(",").parse().ok()

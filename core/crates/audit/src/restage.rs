@@ -13,7 +13,6 @@ const MANUAL: Command = Command::Schedule(Schedule::ByHand);
 
 impl Proof {
     /// Its script with this topic, or `None` if the run can't be played on it.
-    #[doc(hidden)]
     #[must_use]
     pub fn script_on(&self, topic: &str) -> Option<String> {
         let topic = TopicName::read(topic.get(..NAME_CHARS_MAX).unwrap_or(topic))?;

@@ -31,5 +31,5 @@ pub const BRIEFS: &[(&str, &str)] = briefs! {
     "21" "clicks-per-minute"
 };
 
-/// What a released embed or link means if it names no brief.
+/// What an embed or a link means if it names no brief.
 pub const RELEASED_DEFAULT: &str = "payments";

@@ -3,7 +3,6 @@
 //! This is an internal crate. Depend on `kafka-lab`, which re-exports its supported API.
 
 pub mod brief;
-pub mod compat;
 pub mod course;
 pub mod design;
 pub mod topology;

@@ -1,13 +1,13 @@
 //! What the canvas says at once, by rules, is what its attacks find by trying.
 
-use kafka_lab::design::{Check, Outage, Outcome, Sizing};
+use kafka_lab::design::{Check, Hop, Outage, Outcome};
 
 use super::{attack, sized};
 
 const KEYED: &str = "keys = [{ name = 'user', values = 100 }]";
 
 /// A broken promise always comes with a run.
-fn holds(sizing: &Sizing, check: &Check) -> bool {
+fn holds(sizing: &Hop, check: &Check) -> bool {
     let verdict = attack(sizing, check);
     assert_ne!(verdict.outcome, Outcome::Unknown, "{check:?}\n{}", sizing.design);
     assert_eq!(verdict.script.is_none(), verdict.is_kept(), "{check:?}\n{}", sizing.design);
@@ -105,7 +105,7 @@ fn records_and_tombstones_last_as_long_as_they_are_kept() {
             Check::Rebuild { by: "user".into(), hours },
             Check::Deletes { by: "user".into(), hours },
         ];
-        let found = |sizing: Sizing| checks.each_ref().map(|check| holds(&sizing, check));
+        let found = |sizing: Hop| checks.each_ref().map(|check| holds(&sizing, check));
         assert_eq!(found(topic(format!("retention.ms={ms}"))), [kept >= hours; 3], "{kept} of {hours}");
         let compacted = topic(format!("cleanup.policy=compact;delete.retention.ms={ms}"));
         assert_eq!(found(compacted), [false, true, kept >= hours], "{kept} of {hours}");

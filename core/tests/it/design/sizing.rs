@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use kafka_lab::command::Script;
-use kafka_lab::design::{Basis, Sizing};
+use kafka_lab::design::{Basis, Hop};
 use kafka_lab::event::EventKind;
 use kafka_lab::goal::{Quantity, Sight};
 use kafka_lab::timeline::Run;
@@ -30,7 +30,7 @@ fn acknowledged_ms(run: &Run) -> u64 {
     event.expect("an acknowledgement").tick.0.unsigned_abs()
 }
 
-fn assert_stated(sizing: &Sizing, name: &str, within: &'static str) {
+fn assert_stated(sizing: &Hop, name: &str, within: &'static str) {
     let figure = sizing.figures().into_iter().find(|figure| figure.name == name).expect("a figure");
     assert_eq!(figure.basis, Basis::Run { within });
 }
@@ -157,7 +157,7 @@ fn lag_grows_as_it_does_in_a_run() {
         let sends = "send p1 partition=0;send p1 partition=1;wait 10;".repeat(400);
         let cluster = "cluster brokers=1 partitions=2 offsets.topic.num.partitions=1;network latency.ms=1";
         let run = play(&format!("{cluster};producer p1;consumer c1 {member};consumer c2 {member};wait 10000;{sends}"));
-        let (lag, expected) = (number(&run, "lag c1"), 4 * sizing.lag_growth(&sizing.design.groups[0]));
+        let (lag, expected) = (number(&run, "lag c1"), 4 * sizing.lag_growth(&sizing.design.groups[0]).rounded());
         assert!(lag.abs_diff(expected) <= 20, "{lag} for {expected}");
     }
 }

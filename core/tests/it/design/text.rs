@@ -1,13 +1,14 @@
 //! The picture and the text are one document.
 
 use expect_test::expect;
-use kafka_lab::design::{Brief, DecisionRecord, Design, Knob, Part, Sizing};
+use kafka_lab::design::{Brief, Design, Hop, Knob, Part};
+use kafka_lab_design::topology::{DecisionRecord, System};
 
 use super::sized;
 
 #[test]
 fn a_knob_that_is_in_the_way_gives_way_and_says_so() {
-    let Sizing { mut design, workload, .. } = sized("", "[topic];replication.factor=3;[cluster];zones=3");
+    let Hop { mut design, workload, .. } = sized("", "[topic];replication.factor=3;[cluster];zones=3");
     let notes = design.turn(Part::Cluster, Knob::Brokers, "2", &workload).unwrap();
     assert_eq!(notes[0], "zones is now 2, because each zone needs a broker.");
     assert_eq!(notes[1], "replication.factor is now 2, because each copy of a partition needs its own broker.");
@@ -17,7 +18,7 @@ fn a_knob_that_is_in_the_way_gives_way_and_says_so() {
 fn a_real_topic_keeps_its_replicas_until_its_shape_changes() {
     let real =
         "[topic t];partitions=2;replication.factor=2;replica-assignment=7:101,101:7;[cluster];broker-ids=101@x,7@y";
-    let Sizing { mut design, workload, placement, .. } = sized("", real);
+    let Hop { mut design, workload, placement, .. } = sized("", real);
     assert_eq!(placement.0, [[1, 0], [0, 1]]);
     design.set(Part::Topic, Knob::MinInSync, "2").unwrap();
     assert_eq!(Design::parse(&design.to_string(), &workload).unwrap().replica_assignment(), "7:101,101:7");
@@ -53,19 +54,23 @@ fn a_text_reads_the_same_however_it_was_typed_or_names_the_line() {
     .assert_eq(&said);
 }
 
+fn decision_record(lead: &str, answers: &[(String, String)]) -> String {
+    let brief = Brief::parse(Brief::OWN).expect("a brief");
+    let system = &System::new(brief.start_topology(), brief.context(false));
+    DecisionRecord { title: "T", lead, system, verdicts: &[], decision: None, neighbours: &[], answers, link: "" }
+        .markdown()
+}
+
 #[test]
 fn an_answer_stays_text_in_markdown() {
-    let answers = [("Why?".to_owned(), "<b>cheap</b>\n# [and](fast)".to_owned())];
-    let record =
-        DecisionRecord { title: "T", lead: "L", sizing: &sized("", ""), verdicts: &[], answers: &answers, link: "" };
-    assert!(record.markdown().contains("**Why?**\n\n&lt;b&gt;cheap&lt;/b&gt;\n\\# \\[and\\](fast)\n"));
+    let page = decision_record("L", &[("Why?".to_owned(), "<b>cheap</b>\n# [and](fast)".to_owned())]);
+    assert!(page.contains("**Why?**\n\n&lt;b&gt;cheap&lt;/b&gt;\n\\# \\[and\\](fast)\n"));
 }
 
 #[test]
 fn a_lead_starts_no_list_and_uses_only_portable_escapes() {
-    let lead = "1. R&D pays $5.50 | ~6\n22) a=b\n===\n- c-d";
-    let record = DecisionRecord { title: "T", lead, sizing: &sized("", ""), verdicts: &[], answers: &[], link: "" };
-    assert!(record.markdown().contains("\n1\\. R&amp;D pays &#36;5.50 &#124; &#126;6\n22\\) a=b\n&#61;==\n\\- c-d\n"));
+    let page = decision_record("1. R&D pays $5.50 | ~6\n22) a=b\n===\n- c-d", &[]);
+    assert!(page.contains("\n1\\. R&amp;D pays &#36;5.50 &#124; &#126;6\n22\\) a=b\n&#61;==\n\\- c-d\n"));
 }
 
 #[test]

@@ -133,7 +133,6 @@ impl Brief {
         self.start_topology().as_design().unwrap_or_default()
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn context(&self, is_surprised: bool) -> Context {
         let surprise = self.surprise.as_ref().filter(|_| is_surprised);
@@ -151,13 +150,11 @@ impl Brief {
     }
 
     /// Whether it has a surprise that counts towards its score and its completion.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_scored_surprise(&self) -> bool {
         self.surprise.as_ref().is_some_and(|it| !it.unscored)
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn start_topology(&self) -> Topology {
         // `parse` has read it before.
@@ -165,14 +162,12 @@ impl Brief {
     }
 
     /// From 1 to 3.
-    #[doc(hidden)]
     #[must_use]
     pub fn difficulty(&self) -> u8 {
         self.difficulty.unwrap_or(2)
     }
 
     /// What the brief adds to the model answer for a trade-off about this setting.
-    #[doc(hidden)]
     #[must_use]
     pub fn model_answer(&self, knob: Knob) -> Option<&str> {
         self.model_answers.get(knob.name()).map(String::as_str)
@@ -184,14 +179,12 @@ impl Brief {
         self.topology_of(example).as_design().unwrap_or_default()
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn topology_of(&self, example: &Example) -> Topology {
         self.read(Some(example)).unwrap_or_default()
     }
 
     /// The designs of its references.
-    #[doc(hidden)]
     #[must_use]
     pub fn solutions(&self) -> Vec<Topology> {
         self.references.iter().map(|example| self.topology_of(example)).collect()

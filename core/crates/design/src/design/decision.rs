@@ -39,16 +39,8 @@ impl TradeOff {
 /// How much a choice hurts, from 0 to 100: how near it is to a limit, or else a rank.
 pub(crate) type Pain = (u64, Knob, String);
 
-/// The three choices that hurt most, each from another scene: broken promises by weight, and then the rest.
-#[must_use]
-pub(crate) fn trade_offs(sizing: &Hop, verdicts: &[(Promise, Verdict)]) -> Vec<TradeOff> {
-    answered_trade_offs(sizing.load(), |_| true, verdicts, Vec::new())
-        .into_iter()
-        .map(|(trade_off, _)| trade_off)
-        .collect()
-}
-
-/// The same over several topics, each with a model answer. `more` are further candidates, with theirs.
+/// The three choices that hurt most, each from another scene: broken promises by weight, and then the rest. Each comes
+/// with a model answer. `more` are further candidates, with theirs.
 pub(crate) fn answered_trade_offs(
     load: ClusterLoad<'_>,
     matters: impl Fn(&Hop) -> bool,

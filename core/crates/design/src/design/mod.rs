@@ -1,6 +1,6 @@
 //! One topic and its clients as a set of knobs, what follows from them, and attacks on what they promise.
 //!
-//! A brief is a problem: a [`Workload`], and [`Promise`]s. A [`Design`] is an answer to it. [`Sizing`] puts the two
+//! A brief is a problem: a [`Workload`], and [`Promise`]s. A [`Design`] is an answer to it. A [`Hop`] puts the two
 //! together by formulas, which is quick enough for every turn of a knob. An [`Attack`] judges one promise, by a search
 //! or by runs of a world wherever the engine can show it. No verdict is stored anywhere.
 
@@ -14,23 +14,17 @@ mod model;
 mod model_answer;
 mod placement;
 mod promise;
-#[doc(hidden)]
 pub mod quantity;
-#[doc(hidden)]
 pub mod rate;
 pub(crate) mod sizing;
 pub(crate) mod text;
 pub mod units;
 mod workload;
 
-pub use crate::compat::{Sizing, trade_offs};
-#[doc(hidden)]
-pub use attack::Effect;
-pub use attack::{Attack, Outcome, SearchCache, Verdict};
+pub use attack::{Attack, Effect, Outcome, SearchCache, Verdict};
 pub use configuration::{ConfigFile, configuration};
 pub use conflict::Conflict;
 pub use decision::TradeOff;
-#[doc(hidden)]
 pub use isr::{IsrSnapshot, PartitionIsr, stop_warning};
 pub use knob::{Difference, Knob, Part};
 pub use model::{
@@ -39,9 +33,6 @@ pub use model::{
 };
 pub use placement::{Outage, Placement};
 pub use promise::{Check, Promise};
-#[doc(hidden)]
-pub use sizing::Gauge;
-pub(crate) use sizing::Hop;
-pub use sizing::{Basis, Figure, Reading};
+pub use sizing::{Basis, Figure, Gauge, Hop, Reading};
 pub use text::Problem;
 pub use workload::{Key, Reader, SinkKind, Workload};

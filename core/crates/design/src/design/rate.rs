@@ -47,7 +47,8 @@ impl Rate {
     }
 
     /// Whole records a second.
-    pub(crate) fn rounded(self) -> u64 {
+    #[must_use]
+    pub fn rounded(self) -> u64 {
         self.times(2).div_ceil(2)
     }
 

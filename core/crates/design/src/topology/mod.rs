@@ -38,9 +38,8 @@ mod text;
 mod traffic;
 mod wiring;
 
-pub use crate::design::sizing::Hop;
+pub use crate::design::Hop;
 #[cfg(not(target_family = "wasm"))]
-#[doc(hidden)]
 pub use attack::soak;
 pub use attack::{Attack, AttackCache, Case, Diagnosis, Duel, Finding, Fix, MaskedCause, Replay, SideEffects};
 pub use compare::Difference;

@@ -72,8 +72,8 @@ enum Work {
 
 impl Attack {
     #[must_use]
-    pub fn new(sizing: &super::Sizing, check: &Check) -> Attack {
-        Attack::with_features(&sizing.hop(), Features::NONE, check)
+    pub fn new(sizing: &Hop, check: &Check) -> Attack {
+        Attack::with_features(sizing, Features::NONE, check)
     }
 
     /// A share group's order and delivery, and the cluster's totals, are left to `topology::Attack`.
@@ -134,7 +134,6 @@ impl Attack {
     }
 
     /// Calls the brokers by these ids in the verdict's steps, if there is one for each broker of its run.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_broker_ids(mut self, ids: &[u32]) -> Attack {
         if let Work::Searching(search) = &mut self.0

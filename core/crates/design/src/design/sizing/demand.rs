@@ -45,6 +45,12 @@ pub(crate) struct Spread {
 }
 
 impl Hop {
+    /// By how much this group's busiest consumer falls behind at the peak.
+    #[must_use]
+    pub fn lag_growth(&self, group: &Group) -> Rate {
+        self.demand(group, Features::NONE).lag_growth()
+    }
+
     pub(crate) fn demand(&self, group: &Group, features: &Features) -> Demand {
         let load = if features.is_share_group(group) { self.shared_load(group) } else { self.consumer_load(group) };
         Demand { load, speed: self.consumer_speed(group) }

@@ -96,10 +96,6 @@ impl Hop {
         let shape = |it: &Design| (it.topic.replication_factor, it.topic.assignment.clone(), it.cluster.clone());
         let placed = same_size().find(|it| shape(&it.design) == shape(&design));
         let placement = placed.map_or_else(|| Placement::of(&design), |it| it.placement.clone());
-        Hop::placed(design, workload, placement, shares)
-    }
-
-    pub(crate) fn placed(design: Design, workload: Workload, placement: Placement, shares: Vec<u64>) -> Hop {
         let (average, peak) = (Rate::per_second(workload.rate), Rate::per_second(workload.peak_rate()));
         let disk_size = design.cluster.size.disk_bytes();
         Hop {

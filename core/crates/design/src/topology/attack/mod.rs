@@ -22,7 +22,6 @@ mod redrive;
 mod replay;
 mod routing;
 #[cfg(not(target_family = "wasm"))]
-#[doc(hidden)]
 pub mod soak;
 mod trial;
 
