@@ -202,7 +202,7 @@ fn a_system_with_one_topic_has_the_figures_files_and_verdicts_of_its_hop() {
         for design in [brief.start(), brief.design_of(&brief.tempting[0])] {
             let (sizing, context) = (Hop::new(design.clone(), brief.workload(true)), brief.context(true));
             let system = System::new(Topology::parse(&design.to_string(), &context).unwrap(), context);
-            assert_eq!(system.topology.to_string(), design.to_string());
+            assert_eq!(system.topology.as_design().as_ref(), Some(&design));
             assert!(system.figures().starts_with(&sizing.figures()));
             assert_eq!(system.configuration(), configuration(&design, &sizing.workload));
             for (promise, verdict) in attacked(&system, brief.promises(true)) {

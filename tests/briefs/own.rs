@@ -263,7 +263,7 @@ fn the_text_keeps_every_number_position_and_promise() {
     canvas.edit(Edit::Arrange(positions.clone()));
     let System { topology, context, .. } = &canvas.system;
     let read = Topology::parse(&topology.to_string(), context).unwrap();
-    assert!(read == *topology && read.positions == positions && topology.to_string().starts_with("version 3\n"));
+    assert!(read == *topology && read.positions == positions && topology.to_string().starts_with("version 5\n"));
     assert_eq!(canvas.system.with_topology(read).promises(&[]).len(), 5);
     // So does each design on the way there.
     let mut step = Topology::blank(context);

@@ -182,7 +182,7 @@ fn a_promise_follows_its_destination_and_needs_version_5() {
     assert!(text.starts_with("version 5\n") && text.ends_with("rebuild=host at destination at 8760h\n"), "{text}");
     assert_eq!(Topology::parse(&text, &canvas.system.context).as_ref(), Ok(&canvas.system.topology));
     canvas.edit(Edit::Remove(NodeId::Worker(1)));
-    assert!(canvas.system.topology.to_string().starts_with("version 3\n"));
+    assert!(!canvas.system.topology.to_string().contains(" at destination "));
     let patient = design("roll-up", "[processor c];grace.ms=24h");
-    assert!(patient.topology.to_string().starts_with("version 5\n"));
+    assert_eq!(Topology::parse(&patient.topology.to_string(), &patient.context).as_ref(), Ok(&patient.topology));
 }

@@ -6,8 +6,9 @@ use super::runs::{contents, live};
 use super::{own_system, own_verdicts};
 
 fn edited(text: &str, edits: &[(&str, &str)]) -> System {
-    assert_eq!(own_system(text).topology.to_string(), text, "it opens whole");
-    own_system(&edits.iter().fold(text.replace("version 3", "version 4"), |text, (old, new)| text.replace(old, new)))
+    let migrated = own_system(text).topology.to_string();
+    assert_eq!(migrated, text.replace("version 3", "version 5"), "it opens whole");
+    own_system(&edits.iter().fold(migrated, |text, (old, new)| text.replace(old, new)))
 }
 
 #[track_caller]

@@ -19,7 +19,7 @@ test("picture and text are one document, which is undone, kept, and passed on by
   assert.match(text, /brokers=9/);
   await field.fill(text);
   await field.fill(text.replace("acks=all", "acks=2"));
-  await page.getByText("line 3: found `2`").waitFor();
+  await page.getByText("line 5: found `2`").waitFor();
   assert.match(await box(page, "topic-0").getAttribute("aria-label"), /7 partitions/);
   await button(page, "Undo").tap();
   assert.match(await field.inputValue(), /acks=all.*partitions=12/s);

@@ -25,12 +25,27 @@ export async function comeBack(lab, saved, options = {}) {
   return page;
 }
 
-/** The open design has every line of this text after its first. Settings that were added since are ignored. */
+/** Each line of a design's text after its section's heading, such as `[topic orders] partitions=6`. */
+function settingsOf(text) {
+  const settings = [];
+  let heading = "";
+  for (const line of text.split("\n")) {
+    if (line.startsWith("[")) heading = line;
+    if (heading && line) settings.push(line === heading ? heading : `${heading} ${line}`);
+  }
+  return settings;
+}
+
+/** In version 1, a group says how its destination is written. */
+const migrated = (setting) => setting
+  .replace(/^\[group (.+)\] upsert=true$/, "[destination $1] write=upsert")
+  .replace(/^\[group (.+)\] upsert=false$/, "[destination $1] write=insert");
+
+/** The open design has every box and setting of this text. Settings that were added since are ignored. */
 export async function assertDesignText(page, text) {
   await tab(page, "As text");
-  const shown = (await page.locator("#design-text").inputValue()).split("\n");
-  const saved = text.split("\n").slice(1);
-  assert.deepEqual(saved.slice(shown.reduce((count, line) => count + Number(line === saved[count]), 0)), []);
+  const shown = settingsOf(await page.locator("#design-text").inputValue());
+  assert.deepEqual(settingsOf(text).map(migrated).filter((setting) => !shown.includes(setting)), []);
 }
 
 /** Waits for the last topic of designs/NAME.design.txt, and compares the whole design. */

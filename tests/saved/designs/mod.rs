@@ -1,6 +1,6 @@
 //! Saved designs keep every box and setting, in files and in links.
 
-use kafka_lab::design::{Brief, Design};
+use kafka_lab::design::Brief;
 use kafka_lab_design::topology::Topology;
 
 use super::{linked, sample};
@@ -12,15 +12,19 @@ fn designs_keep_every_setting() {
     for (name, brief) in [("clicks", clicks), ("parcels", &linked("parcels", "brief"))] {
         let file = sample(&format!("designs/{name}.design.txt"));
         assert_eq!(linked(name, "design"), file);
-        let printed = Design::parse(&file, &Brief::parse(brief).unwrap().workload(false)).unwrap().to_string();
-        assert_has_lines(&printed, &file);
+        let context = Brief::parse(brief).unwrap().context(false);
+        let migrated = Topology::parse(&file, &context).unwrap().to_string();
+        assert!(migrated.starts_with("version 5\n"), "{migrated}");
+        let design = Topology::parse(&migrated, &context).unwrap().as_design().expect("one topic");
+        assert_has_lines(&design.to_string(), &file);
     }
 }
 
-/// New settings may appear between the saved ones.
+/// New settings may appear between the saved ones, and the version is always the latest.
 fn assert_has_lines(printed: &str, file: &str) {
     let mut lines = printed.lines();
-    assert_eq!(file.lines().find(|saved| !lines.any(|line| line == *saved)), None, "{printed}");
+    let mut settings = file.lines().filter(|line| !line.starts_with("version "));
+    assert_eq!(settings.find(|saved| !lines.any(|line| line == *saved)), None, "{printed}");
 }
 
 #[test]

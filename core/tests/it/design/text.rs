@@ -104,3 +104,22 @@ fn a_briefs_syntax_error_names_its_cause() {
         assert!(problem.says.starts_with(expected), "{}", problem.says);
     }
 }
+
+#[test]
+fn a_briefs_designs_can_be_copied_from_the_canvas() {
+    let brief = |start: &str, first: &str| {
+        let text = format!(
+            "title = 'T'\nlead = 'L'\npromise = [{{ id = 'p', says = 'It fits.', weight = 1, check = 'fits' }}]\n\
+             start = '''{start}'''\n[workload]\n\
+             [[reference]]\nname = 'A'\nwhy = 'W'\ndesign = '''{first}'''\n\
+             [[reference]]\nname = 'B'\nwhy = 'W'\ndesign = '''[topic t]\nreplication.factor=2'''"
+        );
+        Brief::parse(&text).expect("a brief")
+    };
+    let (start, first) = ("[topic t]\npartitions=3\n[group g]", "[topic t]\npartitions=6");
+    let typed = brief(start, first);
+    let (copied_start, copied_first) = (typed.start_topology().to_string(), typed.solutions()[0].to_string());
+    for copied in [brief(&copied_start, first), brief(start, &copied_first)] {
+        assert_eq!((copied.start_topology(), copied.solutions()), (typed.start_topology(), typed.solutions()));
+    }
+}

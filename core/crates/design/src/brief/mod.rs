@@ -193,17 +193,22 @@ impl Brief {
     /// An example, or else the start.
     fn read(&self, example: Option<&Example>) -> Result<Topology, Vec<Problem>> {
         let context = self.context(false);
-        let mut changes = example.and(self.references.first()).into_iter().chain(example).map(|it| &it.design);
-        if self.version == Some(2) {
-            return changes
-                .try_fold(Topology::empty(&context).with(&self.start, &context)?, |it, text| it.with(text, &context));
+        let changes = example.and(self.references.first()).into_iter().chain(example).map(|it| &it.design);
+        let texts: Vec<&String> = std::iter::once(&self.start).chain(changes).collect();
+        // A text with a version is a whole design, which replaces those before it.
+        let last_whole = texts.iter().rposition(|text| version_of(text).is_ok_and(|version| version > 1));
+        if self.version == Some(2) || last_whole.is_some() {
+            let mut topology = Topology::empty(&context);
+            for text in &texts[last_whole.unwrap_or(0)..] {
+                topology = topology.with(text, &context)?;
+            }
+            return Ok(topology);
         }
-        if let Some(whole) = example.filter(|it| version_of(&it.design).is_ok_and(|version| version > 1)) {
-            return Topology::parse(&whole.design, &context);
+        let mut design = Design::parse(&self.start, &self.workload)?;
+        for text in &texts[1..] {
+            design = design.with(text, &self.workload)?;
         }
-        let start = Design::parse(&self.start, &self.workload)?;
-        Topology::from_design(&changes.try_fold(start, |it, text| it.with(text, &self.workload))?, &context)
-            .checked(&context)
+        Topology::from_design(&design, &context).checked(&context)
     }
 
     fn check(&self) -> Result<(), String> {

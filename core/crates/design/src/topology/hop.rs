@@ -43,7 +43,7 @@ impl Topology {
         (is_in_order && self.around(&design) == *self).then_some(design)
     }
 
-    pub(super) fn has_only_the_briefs_source(&self) -> bool {
+    fn has_only_the_briefs_source(&self) -> bool {
         self.sources.len() == 1 && self.is_unnamed_source(NodeId::SOURCE)
     }
 

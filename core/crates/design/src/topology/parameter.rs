@@ -207,16 +207,6 @@ impl Parameter {
         !matches!(self, RetryDelay | RetryAttempts | IdempotencyKey | Disk | Controllers | Grace | Emit)
     }
 
-    /// Whether version 3 of the text can have this value.
-    pub(super) fn fits_version_3(self, value: u64) -> bool {
-        match self {
-            Parameter::Peak | Parameter::Rate => Rate(value).is_whole(),
-            Parameter::Work => value <= MILLION,
-            Parameter::Origin | Parameter::IdempotencyKey | Parameter::Disk | Parameter::Controllers => false,
-            _ => self < Parameter::Operator,
-        }
-    }
-
     /// The error is what was expected instead.
     pub(super) fn parse(self, text: &str) -> Result<u64, String> {
         let Some(unit) = self.unit() else {

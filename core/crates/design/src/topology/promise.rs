@@ -41,12 +41,6 @@ pub(super) fn print(check: &Check) -> Option<(&'static str, String)> {
     })
 }
 
-pub(super) fn fits_version_3(check: &Check) -> bool {
-    use Check::{Deletes, Deploys, Rebuild, Recovers, SlowRecords};
-    !matches!(check, Rebuild { .. } | Deletes { .. } | Deploys { .. } | SlowRecords { .. } | Recovers { .. })
-        && !check.group().is_some_and(is_of_count)
-}
-
 /// A whole number of this many milliseconds, from 1 to `max`.
 fn whole(text: &str, unit_ms: u64, max: u16) -> Option<u16> {
     let ms = Unit::Milliseconds.parse(text).filter(|ms| ms.is_multiple_of(unit_ms))?;

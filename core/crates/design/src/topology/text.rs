@@ -1,19 +1,16 @@
 //! A topology as text. `Display` and `parse` are inverse.
 //!
-//! It is printed in the earliest version that can say everything. Version 1 is a [`Design`]'s text. Version 2 has a
-//! section for each box, whose `from=` names its input. Version 3 adds sources, joins, retry topics, further inputs,
-//! parameters, keys, promises and positions. Version 4 adds fractional rates, slow work, disks, controllers, captured
-//! changes, idempotency keys, operators, the remaining kinds of promise, and an outbox of one's own. Version 5 adds
-//! promises about a key at one destination, more than six sources, fan-outs and longer grace periods.
+//! It is always printed in the latest version, which has a section for each box, whose `from=` names its input.
+//! Versions 2 to 4 are subsets of that, except that version 2 may leave out the first source. Version 1 is a
+//! [`Design`]'s text, and has no version line.
 
 use std::fmt;
 
 use super::graph::{Program, Source};
 use super::promise::{self, PROMISES_MAX};
-use super::scope::Scope;
 use super::{Context, Edge, EdgeKind, NodeId, NodeKind, Parameter, Position, Setting, Topology};
 use crate::design::text::{ASSIGNMENT, Line, found, split, statements};
-use crate::design::{Design, GROUPS_MOST, Knob, Part, Problem};
+use crate::design::{Design, Knob, Part, Problem};
 
 const INPUTS: [(&str, EdgeKind); 3] =
     [("from", EdgeKind::Records), ("dead-letters-from", EdgeKind::DeadLetters), ("retries-from", EdgeKind::Retries)];
@@ -21,17 +18,11 @@ const POSITION: &str = "at";
 const PROMISES: &str = "promises";
 const SECTIONS: &str = "[producer], [source NAME], [relay], [topic NAME], [processor NAME], [join NAME], [group NAME], \
                         [destination NAME], [cluster], [key NAME] or [promises]";
-const VERSION_2_TOPICS_MAX: usize = 6;
-const VERSION_4_SOURCES_MAX: usize = 6;
-const VERSION_4_GRACE_WINDOWS_MAX: u64 = 1_000;
+const VERSION: u8 = 5;
 
 impl fmt::Display for Topology {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(design) = self.as_design() {
-            return design.fmt(f);
-        }
-        let fits = [(2, self.fits_version_2()), (3, self.fits_version_3()), (4, self.fits_version_4())];
-        writeln!(f, "version {}", fits.into_iter().find(|(_, fits)| *fits).map_or(5, |(version, _)| version))?;
+        writeln!(f, "version {VERSION}")?;
         for key in &self.keys {
             let [values, hot] = [Parameter::KeyValues, Parameter::HotPercent].map(|it| it.row().0);
             let percent = key.hot.first().unwrap_or(&0);
@@ -60,41 +51,6 @@ pub(crate) fn version_of(text: &str) -> Result<u8, Vec<Problem>> {
 }
 
 impl Topology {
-    fn fits_version_4(&self) -> bool {
-        let has_long_grace = |node| {
-            let [window, grace] =
-                [Parameter::Window, Parameter::Grace].map(|it| self.parameters.get(&(node, it)).copied().unwrap_or(0));
-            self.is_aggregate(node) && window > 0 && grace > window * VERSION_4_GRACE_WINDOWS_MAX
-        };
-        self.sources.len() <= VERSION_4_SOURCES_MAX
-            && !self.node_ids().any(|node| has_long_grace(node) || self.is_fan_out(node))
-            && self.parameters.keys().all(|(_, parameter)| *parameter != Parameter::FanOut)
-            && self.promises.iter().flatten().filter_map(Scope::of).all(|scope| scope.destination.is_none())
-    }
-
-    fn fits_version_3(&self) -> bool {
-        let has_own_outbox = !self.is_given(NodeId::SOURCE) && (self.has_relay || self.saves_in().is_some());
-        self.fits_version_4()
-            && !has_own_outbox
-            && self.parameters.iter().all(|((_, parameter), value)| parameter.fits_version_3(*value))
-            && self.promises.iter().flatten().all(promise::fits_version_3)
-    }
-
-    fn fits_version_2(&self) -> bool {
-        let is_plain = |edge: &Edge| {
-            edge.kind != EdgeKind::Retries && self.inputs(edge.to).count() == 1 && !self.holds_failures(edge.from)
-        };
-        self.fits_version_3()
-            && self.has_only_the_briefs_source()
-            && self.edges.iter().all(is_plain)
-            && self.workers.iter().all(|it| it.program != Program::Join)
-            && (self.topics.len() <= VERSION_2_TOPICS_MAX && self.workers.len() <= GROUPS_MOST)
-            && (self.parameters.is_empty()
-                && self.keys.is_empty()
-                && self.promises.is_none()
-                && self.positions.is_empty())
-    }
-
     fn print_section(&self, node: NodeId, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "\n[{}]", self.heading(node))?;
         for edge in self.edges_to(node) {

@@ -3,6 +3,7 @@
 mod document;
 mod view;
 
+use kafka_lab_design::topology::Topology;
 use leptos::prelude::*;
 
 pub(super) use self::view::{Designs, HeadingFields};
@@ -63,11 +64,13 @@ fn copy_of(design: &SavedDesign) -> SavedDesign {
     design.clone().with(TITLE, &words::copy_of(&title_of(design)))
 }
 
+/// The designs are compared instead of their texts, because the saved text may be of an earlier version.
 fn matches_link(design: &SavedDesign, opened: &Opened) -> bool {
-    opened.linked.as_ref().is_some_and(|(linked, is_surprised)| {
-        (design.get(DESIGN), design.get(SURPRISED).is_some()) == (Some(&linked.to_string()), *is_surprised)
-            && opened.heading.iter().all(|(field, text)| design.get(field) == Some(text))
-    })
+    let Some((linked, is_surprised)) = &opened.linked else { return false };
+    let is_linked = |text| Topology::parse(text, &opened.brief.context(false)).is_ok_and(|saved| saved == *linked);
+    design.get(SURPRISED).is_some() == *is_surprised
+        && opened.heading.iter().all(|(field, text)| design.get(field) == Some(text))
+        && design.get(DESIGN).is_some_and(is_linked)
 }
 
 impl Library {
