@@ -140,7 +140,7 @@ fn a_cause_that_another_failure_hides_is_not_dismissed() {
 fn a_worse_key_is_no_fix_for_different_hashes() {
     let brief = brief(EXCHANGE);
     let system = changed(&brief, &brief.start_topology(), "[producer];key=symbol", true);
-    let case = case(system, Check::Ordered { by: "symbol".to_owned() });
+    let case = case(system, Check::Ordered { by: "symbol".into() });
     assert_eq!(guess(&case, NodeId::SOURCE, Knob::Key), None);
     assert_eq!(guess(&case, NodeId::Gateway, Knob::Partitioner), Some(("murmur2_random".to_owned(), Effect::Kept)));
 }

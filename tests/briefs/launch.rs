@@ -43,7 +43,7 @@ fn the_briefs_keep_their_released_totals() {
 
 /// Launches the exchange's first solution with `before`, changes it by `after`, and attacks its order.
 fn migrate(before: &str, after: &str, had_librdkafka: bool) -> (System, Check, Finding) {
-    let (brief, check) = (brief("An exchange"), Check::Ordered { by: "symbol".to_owned() });
+    let (brief, check) = (brief("An exchange"), Check::Ordered { by: "symbol".into() });
     let solution = &brief.solutions()[0];
     let (launched, now) = (changed(&brief, solution, before, had_librdkafka), changed(&brief, solution, after, true));
     assert!(attack(&now, &check).is_kept(), "the design itself is fine");

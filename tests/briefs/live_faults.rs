@@ -67,7 +67,7 @@ fn assert_keeps_its_promises(system: &System, kept: &[Check], name: &str) {
             let harm = match check {
                 Check::ExactlyOnce { group } if is_here(group) => tally.missing + tally.duplicated,
                 Check::AtLeastOnce { group } if is_here(group) => tally.missing,
-                Check::Ordered { by } if !by.contains(" at ") || is_here(by) => tally.reordered.unwrap_or(0),
+                Check::Ordered { by } if by.destination.as_deref().is_none_or(is_here) => tally.reordered.unwrap_or(0),
                 _ => 0,
             };
             assert_eq!(harm, 0, "{name}, {check:?}: {tally:?} in {}", contents(&end, node));
@@ -151,7 +151,7 @@ fn a_consumer_that_commits_first_loses_the_record_that_it_was_working_on() {
 #[test]
 fn a_backlog_is_read_out_of_order_unless_the_promised_key_chooses_the_partition() {
     for (key, is_reordered) in [("payment", true), ("account", false)] {
-        let checks = vec![Check::Ordered { by: "account".to_owned() }];
+        let checks = vec![Check::Ordered { by: "account".into() }];
         let mut model = running(&payments(&format!("[producer];key={key}")), checks);
         model.crash(GROUP);
         model.advance(20_000);

@@ -37,7 +37,7 @@ impl Prover {
                 Some(Check::Available { down: Outage::Zone }),
             ),
             Rule::NoIdempotence if design.producer.max_in_flight > 1 => {
-                ("Records with the same key stay in order.", Some(Check::Ordered { by: "key".to_owned() }))
+                ("Records with the same key stay in order.", Some(Check::Ordered { by: "key".into() }))
             }
             Rule::NoIdempotence => ("A retry doesn't store a record twice.", Some(Check::StoredOnce)),
             Rule::WritesRefused | Rule::TooFewBrokers | Rule::UnconfirmedReplicas => return None,

@@ -266,7 +266,7 @@ impl Brief {
         }
         match &promise.check {
             Check::Durable { failures } => in_range("failures", (*failures).into()),
-            Check::Ordered { by } | Check::Rebuild { by, .. } | Check::Deletes { by, .. } => self.check_key(by),
+            Check::Ordered { by } | Check::Rebuild { by, .. } | Check::Deletes { by, .. } => self.check_key(&by.key),
             _ => Ok(()),
         }
     }

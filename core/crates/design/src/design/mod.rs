@@ -32,7 +32,7 @@ pub use model::{
     Partitioner, Producer, Rebalance, Topic,
 };
 pub use placement::{Outage, Placement};
-pub use promise::{Check, Promise};
+pub use promise::{Check, KeyScope, Promise};
 pub use sizing::{Basis, Figure, Gauge, Hop, Reading};
 pub use text::Problem;
 pub use workload::{Key, Reader, SinkKind, Workload};

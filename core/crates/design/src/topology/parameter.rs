@@ -5,7 +5,6 @@
 
 use super::graph::Program;
 use super::operation::Operation;
-use super::scope::Scope;
 use super::{Context, EdgeKind, NodeId, NodeKind, Topology};
 use crate::application::{RetryTopic, Service};
 use crate::design::quantity::{Unit, WHOLE_PERCENT, thousandths};
@@ -438,7 +437,7 @@ impl Topology {
 
     /// Forgets the design's own keys that no box and no promise names.
     pub(super) fn drop_unused_keys(&mut self) {
-        let ordered = |check: &Check| Scope::of(check).map(|scope| scope.key.to_owned());
+        let ordered = |check: &Check| check.scope().map(|scope| scope.key.clone());
         let sent = self.node_ids().filter_map(|node| self.producer_of(node).key);
         let used: Vec<_> = sent.chain(self.promises.iter().flatten().filter_map(ordered)).collect();
         self.keys.retain(|key| used.contains(&key.name));

@@ -1,10 +1,10 @@
 //! What a system has to keep: the brief's promises or its own, and the checks that every design has to pass.
 
-use super::scope::{Scope, named_box};
+use super::graph::Program;
 use super::{Context, NodeId, NodeKind, System, Topology};
 use crate::design::quantity::Unit;
 use crate::design::units::{HOUR_MS, dollars, time};
-use crate::design::{Check, Outage, Promise};
+use crate::design::{Check, KeyScope, Outage, Promise};
 use crate::words::count;
 
 pub(super) const PROMISES_MAX: usize = 20;
@@ -12,22 +12,16 @@ pub(super) const PROMISES_MAX: usize = 20;
 const NAMES: &str = "durable, available, stored-once, ordered, at-least-once, exactly-once, replay, rebuild, \
                      deletes, deploys, slow-records, counted-once, counts-late, recovers, latency or budget";
 
-/// [`Check`] is released and exhaustive, so a promise about a count is one about a destination, with a processor's
-/// heading in its place.
-pub(super) fn is_of_count(heading: &str) -> bool {
-    heading.starts_with("processor ")
-}
-
 /// A check as a line of the text; `None` if every design has to pass it.
 pub(super) fn print(check: &Check) -> Option<(&'static str, String)> {
     Some(match check {
         Check::Durable { failures } => ("durable", failures.to_string()),
         Check::Available { down } => ("available", if *down == Outage::Zone { "zone" } else { "broker" }.to_owned()),
         Check::StoredOnce => ("stored-once", true.to_string()),
-        Check::Ordered { by } => ("ordered", by.clone()),
+        Check::Ordered { by } => ("ordered", by.to_string()),
         Check::AtLeastOnce { group } => ("at-least-once", group.clone()),
-        Check::ExactlyOnce { group } if is_of_count(group) => ("counted-once", group.clone()),
-        Check::SlowRecords { group, seconds } if is_of_count(group) => ("counts-late", format!("{group} {seconds}s")),
+        Check::CountedOnce { processor } => ("counted-once", processor.clone()),
+        Check::CountsLate { processor, seconds } => ("counts-late", format!("{processor} {seconds}s")),
         Check::ExactlyOnce { group } => ("exactly-once", group.clone()),
         Check::Replay { hours } => ("replay", format!("{hours}h")),
         Check::Latency { ms } => ("latency", format!("{ms}ms")),
@@ -61,7 +55,8 @@ impl Topology {
         let destination =
             self.find(subject).filter(|it| matches!(it, NodeId::Destination(_))).map(|it| self.heading(it));
         let of_group = destination.zip(whole(limit, 1_000, 3_600)).ok_or("a destination's heading and 1s to 3600s");
-        let processor = |heading| self.find(heading).map(|it| self.heading(it)).filter(|it| is_of_count(it));
+        let is_processor = |node: &NodeId| self.worker(*node).is_some_and(|it| it.program == Program::Processor);
+        let processor = |heading| self.find(heading).filter(is_processor).map(|it| self.heading(it));
         let of_count =
             processor(subject).zip(whole(limit, 1_000, 3_600)).ok_or("a processor's heading and 1s to 3600s");
         Ok(match (name, value.to_ascii_lowercase().as_str()) {
@@ -77,8 +72,8 @@ impl Topology {
             },
             ("at-least-once", _) => Check::AtLeastOnce { group: end()? },
             ("exactly-once", _) => Check::ExactlyOnce { group: end()? },
-            ("counted-once", _) => Check::ExactlyOnce { group: processor(value).ok_or("a processor's heading")? },
-            ("counts-late", _) => of_count.map(|(group, seconds)| Check::SlowRecords { group, seconds })?,
+            ("counted-once", _) => Check::CountedOnce { processor: processor(value).ok_or("a processor's heading")? },
+            ("counts-late", _) => of_count.map(|(processor, seconds)| Check::CountsLate { processor, seconds })?,
             ("replay", _) => Check::Replay { hours: hours()? },
             ("recovers", _) => Check::Recovers { hours: hours()? },
             ("rebuild", _) => of_key.map(|(by, hours)| Check::Rebuild { by, hours })?,
@@ -111,17 +106,10 @@ impl Topology {
     /// Promises follow a box to its new heading, and go when it goes.
     pub(super) fn redirect_promises(&mut self, from: &str, to: Option<&str>) {
         let Some(checks) = &mut self.promises else { return };
-        checks.retain(|check| to.is_some() || named_box(check) != Some(from));
-        for check in checks {
-            if let Check::AtLeastOnce { group }
-            | Check::ExactlyOnce { group }
-            | Check::Deploys { group, .. }
-            | Check::SlowRecords { group, .. } = check
-                && let Some(to) = to.filter(|_| group == from)
-            {
-                to.clone_into(group);
-            } else if let Some(by) = check.key_mut().filter(|by| Scope::parse(by).destination == Some(from)) {
-                *by = Scope { destination: to, ..Scope::parse(by) }.print();
+        let Some(to) = to else { return checks.retain(|check| check.named_box() != Some(from)) };
+        for heading in checks.iter_mut().filter_map(Check::named_box_mut) {
+            if heading == from {
+                to.clone_into(heading);
             }
         }
     }
@@ -159,8 +147,9 @@ impl System {
         let Some((own, example)) = self.replaced_key() else { return };
         let before = promises.clone();
         promises.retain_mut(|promise| {
-            let Some(key) = promise.check.key_mut().filter(|key| *key == example) else { return true };
-            key.clone_from(&own);
+            let is_of_example = |by: &&mut KeyScope| by.key == *example && by.destination.is_none();
+            let Some(by) = promise.check.scope_mut().filter(is_of_example) else { return true };
+            by.key.clone_from(&own);
             promise.says = self.promise(&promise.check, &[]).map(|it| it.says).unwrap_or_default();
             before.iter().all(|other| other.check != promise.check)
         });
@@ -183,10 +172,10 @@ impl System {
         };
         let ends = topology.node_ids().filter(|it| matches!(it, NodeId::Destination(_)) || topology.is_join(*it));
         let counts = topology.node_ids().filter(|node| topology.is_aggregate(*node)).flat_map(|node| {
-            let group = topology.heading(node);
-            let late = [10, 60, 600].map(|seconds| Check::SlowRecords { group: group.clone(), seconds });
+            let processor = topology.heading(node);
+            let late = [10, 60, 600].map(|seconds| Check::CountsLate { processor: processor.clone(), seconds });
             let has_windows = topology.windows(node, &self.context).is_some();
-            [Check::ExactlyOnce { group }].into_iter().chain(late.into_iter().filter(move |_| has_windows))
+            [Check::CountedOnce { processor }].into_iter().chain(late.into_iter().filter(move |_| has_windows))
         });
         let keys = topology.keys(&self.context).into_iter().map(|key| key.name);
         let keys = keys.filter(|key| self.replaced_key().is_none_or(|(_, example)| key != example));
@@ -214,11 +203,12 @@ impl System {
     }
 
     /// The key by itself and, if there are several destinations, at each that it concerns.
-    fn possible_scopes(&self, key: &str) -> Vec<String> {
+    fn possible_scopes(&self, key: &str) -> Vec<KeyScope> {
         let (topology, ends) = (&self.topology, self.topology.ends());
         let named = topology.destination_ids().filter(|it| ends.len() > 1 && ends.contains(it));
         let headings = named.filter(|it| topology.concerns(key, *it, &self.context)).map(|it| topology.heading(it));
-        [key.to_owned()].into_iter().chain(headings.map(|it| Scope { key, destination: Some(&it) }.print())).collect()
+        let destinations = [None].into_iter().chain(headings.map(Some));
+        destinations.map(|destination| KeyScope { key: key.to_owned(), destination }).collect()
     }
 
     /// A promise that the brief also makes keeps its id, words and weight.
@@ -226,23 +216,22 @@ impl System {
         if let Some(promise) = given.iter().find(|it| it.check == *check) {
             return Some(promise.clone());
         }
-        let end = named_box(check).and_then(|heading| self.topology.find(heading));
+        let end = check.named_box().and_then(|heading| self.topology.find(heading));
         let name = end.map(|it| self.name(it)).unwrap_or_default();
         let span = |hours: &u16| time(u64::from(*hours) * HOUR_MS);
-        let by = Scope::of(check).map_or("", |scope| scope.key);
+        let by = check.scope().map_or("", |scope| &scope.key);
         let whose = end.map(|_| format!(" for {name}")).unwrap_or_default();
-        let is_count = check.group().is_some_and(is_of_count);
         let way = end.map(|end| self.topology.on_the_way_to(end)).unwrap_or_default();
         let is_selected = way.iter().any(|it| self.topology.is_selective(*it));
         let is_counted = way.iter().any(|it| self.topology.is_aggregate(*it));
         let has_windows = way.iter().any(|it| self.topology.windows(*it, &self.context).is_some());
         let says = match check {
-            _ if is_count && !self.topology.is_aggregate(end?) => return None,
-            Check::ExactlyOnce { .. } if is_count && self.topology.windows(end?, &self.context).is_some() => {
+            Check::CountedOnce { .. } | Check::CountsLate { .. } if !self.topology.is_aggregate(end?) => return None,
+            Check::CountedOnce { .. } if self.topology.windows(end?, &self.context).is_some() => {
                 format!("In {name}, every record is counted once, unless its window has closed.")
             }
-            Check::ExactlyOnce { .. } if is_count => format!("In {name}, every record is counted once."),
-            Check::SlowRecords { seconds, .. } if is_count => {
+            Check::CountedOnce { .. } => format!("In {name}, every record is counted once."),
+            Check::CountsLate { seconds, .. } => {
                 format!("In {name}, records up to {} late are counted.", time(u64::from(*seconds) * 1_000))
             }
             Check::AtLeastOnce { .. } if self.topology.is_lookup(end?) => {

@@ -88,7 +88,7 @@ pub(crate) fn knobs_for(promises: &[Promise], is_surprised: bool) -> Vec<Setting
     let count = KNOBS + if is_surprised { 2 } else { 0 };
     let of = |promise: &Promise| {
         let knobs: &[Knob] = match promise.check {
-            Check::ExactlyOnce { .. } => return vec![Setting::Write],
+            Check::ExactlyOnce { .. } | Check::CountedOnce { .. } => return vec![Setting::Write],
             Check::Durable { .. } => &[ReplicationFactor, MinInSync, Acks],
             Check::Available { down: Outage::Zone } => &[Zones, RackAware],
             Check::Available { .. } => &[ReplicationFactor, MinInSync],
@@ -101,7 +101,7 @@ pub(crate) fn knobs_for(promises: &[Promise], is_surprised: bool) -> Vec<Setting
             Check::Rebuild { .. } => &[Cleanup],
             Check::Deletes { .. } => &[DeleteRetention],
             Check::Deploys { .. } => &[Rebalance],
-            Check::SlowRecords { .. } => &[MaxPollRecords],
+            Check::SlowRecords { .. } | Check::CountsLate { .. } => &[MaxPollRecords],
             Check::Fits | Check::Recovers { .. } | Check::Budget { .. } => &[],
         };
         knobs.iter().copied().map(Setting::Knob).collect()

@@ -85,7 +85,7 @@ impl Attack {
             Check::Durable { failures } => return Attack(searches::for_a_loss(&sizing.design, *failures)),
             Check::ExactlyOnce { .. } => return Attack(consumers::exactly_once(sizing, place)),
             Check::Available { down } => outage::available(sizing, features, *down),
-            Check::Ordered { by } => order::ordered(sizing, by),
+            Check::Ordered { by } => order::ordered(sizing, &by.key),
             Check::StoredOnce => order::stored_once(sizing),
             Check::AtLeastOnce { .. } => consumers::at_least_once(sizing, place),
             Check::Deploys { .. } if features.is_share_group(&sizing.design.groups[place]) => {
@@ -96,14 +96,15 @@ impl Attack {
                 Some(lock_ms) => consumers::slow_locked_records(sizing, place, *seconds, lock_ms),
                 None => consumers::slow_records(sizing, place, *seconds),
             },
+            Check::CountedOnce { .. } | Check::CountsLate { .. } => Finding::unknown("This design counts nothing."),
             Check::KeepsUp => capacity::keeps_up(sizing),
             Check::Fits => capacity::fits(sizing.load()),
             Check::Recovers { hours } => capacity::recovers(sizing.load(), *hours),
             Check::Latency { ms } => capacity::latency(sizing, *ms),
             Check::Budget { dollars } => capacity::budget(sizing.load(), *dollars),
             Check::Replay { hours } => aging::replay(sizing, features, *hours),
-            Check::Rebuild { by, hours } => aging::rebuild(sizing, features, by, *hours),
-            Check::Deletes { by, hours } => aging::deletes(sizing, features, by, *hours),
+            Check::Rebuild { by, hours } => aging::rebuild(sizing, features, &by.key, *hours),
+            Check::Deletes { by, hours } => aging::deletes(sizing, features, &by.key, *hours),
         }))
     }
 

@@ -190,7 +190,8 @@ impl Plan<'_> {
         let table = topology.table_of(lookup)?;
         let Some(mut routes) = self.good_routes(table) else { return Some(vec![Task::too_many_routes()]) };
         let (writers, by) = (self.writers(table.topic()?), topology.hop(table.topic()?).producer.key?);
-        let mut tasks = Vec::from_iter(self.hop(*writers.first()?, None, Check::Rebuild { by, hours: TABLE_HOURS }));
+        let mut tasks =
+            Vec::from_iter(self.hop(*writers.first()?, None, Check::Rebuild { by: by.into(), hours: TABLE_HOURS }));
         tasks.extend(self.durable_along(&routes));
         // A source that writes straight to the table has nothing to skip.
         routes.retain(|route| route.len() > 2);

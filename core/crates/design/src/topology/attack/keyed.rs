@@ -6,18 +6,17 @@ use super::join::JoinFault;
 use super::order::Reach;
 use super::plan::{Plan, Task};
 use super::trial::Harm;
-use crate::design::Check;
 use crate::design::attack::{self as hop, Failure};
+use crate::design::{Check, KeyScope};
 use crate::topology::operation::Operation;
-use crate::topology::scope::Scope;
 use crate::topology::setting::key_setting;
 use crate::topology::stream::Tombstones;
 use crate::topology::{NodeId, Setting, System};
 
 impl Plan<'_> {
     /// For a system of one's own. `None` if there are too many routes.
-    pub(super) fn keyed(&self, check: &Check, scope: Scope<'_>) -> Option<Vec<Task>> {
-        let (System { topology, context, .. }, by) = (self.system, scope.key.to_owned());
+    pub(super) fn keyed(&self, check: &Check, scope: &KeyScope) -> Option<Vec<Task>> {
+        let (System { topology, context, .. }, by) = (self.system, KeyScope::from(scope.key.as_str()));
         let mut candidates = topology.ends();
         let is_read = |end: &NodeId| end.topic().is_none();
         // Order is about what is read, as soon as anything with this key is.
@@ -47,14 +46,14 @@ impl Plan<'_> {
             Check::Deletes { hours, .. } => {
                 tasks.extend(routes.iter().filter_map(|route| self.lost_tombstones(route)));
                 tasks.extend(self.hops_along(&routes, &Check::Deletes { by, hours }, &|_| true));
-                tasks.extend(routes.iter().filter_map(|route| self.unnamed_tombstones(route[0], scope.key)));
+                tasks.extend(routes.iter().filter_map(|route| self.unnamed_tombstones(route[0], &scope.key)));
                 tasks.extend(self.no_value_skipped(routes.clone()));
             }
-            _ => tasks.extend(self.order(&open, scope.key, Reach::Destination)),
+            _ => tasks.extend(self.order(&open, &scope.key, Reach::Destination)),
         }
         if !matches!(check, Check::Ordered { .. }) {
             tasks.extend(self.durable_along(&routes));
-            tasks.extend(self.order(&open, scope.key, Reach::LastValue));
+            tasks.extend(self.order(&open, &scope.key, Reach::LastValue));
         }
         if scope.destination.is_none() && !tasks.is_empty() && ends.len() < topology.ends().len() {
             let names = Vec::from_iter(ends.iter().map(|end| self.system.name(*end))).join(", ");

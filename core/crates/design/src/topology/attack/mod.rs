@@ -32,7 +32,6 @@ pub use replay::{Duel, Replay};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::scope::Scope;
 use super::{NodeId, System};
 use crate::design::attack::{self as hop, Failure};
 use crate::design::{Check, Outcome, SearchCache};
@@ -199,10 +198,10 @@ impl Attack {
             Check::Ordered { by } => format!(
                 "Each {}'s records first arrived in order, even when a request failed or a partition was read late. \
                  A crash can still repeat some, and idempotence can't protect a producer's very first batch.",
-                Scope::parse(by).key
+                by.key
             ),
-            Check::SlowRecords { .. } => "The late record was counted.".to_owned(),
-            Check::ExactlyOnce { .. } => {
+            Check::CountsLate { .. } => "The late record was counted.".to_owned(),
+            Check::ExactlyOnce { .. } | Check::CountedOnce { .. } => {
                 format!(
                     "{crashes} Each record took effect once.{bad}{}",
                     caveat(" This assumes that the topics lose nothing.")

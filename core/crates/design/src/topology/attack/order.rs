@@ -66,7 +66,7 @@ impl Plan<'_> {
         let key = topology.keys(context).iter().position(|it| it.name == by);
         // A topic that nobody reads gets a reader in its own attack, like any topic if the key is unknown.
         let is_alone = |topic| key.is_none() || topology.readers(topic).next().is_none();
-        let alone = self.hops_along(routes, &Check::Ordered { by: by.to_owned() }, &is_alone);
+        let alone = self.hops_along(routes, &Check::Ordered { by: by.into() }, &is_alone);
         let Some(key) = key else { return alone };
         let join_on =
             |route: &[NodeId]| route.iter().copied().find(|it| topology.operation(*it) == Some(Operation::Join));

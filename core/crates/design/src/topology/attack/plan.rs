@@ -10,7 +10,6 @@ use crate::design::attack::{self as hop, Failure, capacity};
 use crate::design::units::{dollars, time};
 use crate::design::{Check, Hop, Knob, Outcome, Part, Verdict};
 use crate::topology::route::ROUTES_MAX;
-use crate::topology::scope::Scope;
 use crate::topology::{NodeId, System};
 
 #[derive(Debug)]
@@ -70,7 +69,7 @@ impl Plan<'_> {
         let Some(end) = check.group().map_or(Some(NodeId::Cluster), find) else {
             return vec![Finding::unknown("This design doesn't have that destination.").into()];
         };
-        let tasks = match Scope::of(check).filter(|_| self.system.context.is_open()) {
+        let tasks = match check.scope().filter(|_| self.system.context.is_open()) {
             Some(scope) => self.keyed(check, scope),
             None => self.tasks_up_to(check, end),
         };
@@ -113,11 +112,14 @@ impl Plan<'_> {
                 lost.chain(on_each(&is_main)).chain(self.trials_along(&routes, &[Harm::Missing])).collect()
             }
             Check::AtLeastOnce { .. } => self.end_to_end(end, &[Harm::Missing])?,
-            Check::ExactlyOnce { .. } => self.end_to_end(end, &[Harm::Missing, Harm::Duplicated])?,
-            Check::SlowRecords { seconds, .. } if topology.is_aggregate(end) => {
+            Check::ExactlyOnce { .. } | Check::CountedOnce { .. } => {
+                self.end_to_end(end, &[Harm::Missing, Harm::Duplicated])?
+            }
+            Check::CountsLate { seconds, .. } if topology.is_aggregate(end) => {
                 self.late_records(end, u32::from(seconds) * 1_000)?
             }
-            Check::Ordered { ref by } => self.order_in_brief(by)?,
+            Check::CountsLate { .. } => Vec::new(),
+            Check::Ordered { ref by } => self.order_in_brief(&by.key)?,
             Check::Deploys { seconds, .. } => on_groups(&|group| Check::Deploys { group, seconds }),
             Check::SlowRecords { seconds, .. } => on_groups(&|group| Check::SlowRecords { group, seconds }),
             Check::KeepsUp => self.keeps_up(),

@@ -97,7 +97,7 @@ impl Choice {
         let [least, most] = values.map_or([0; 2], |[one, other]| [one.min(other), one.max(other)]);
         let keys =
             systems.iter().flat_map(|it| it.hops()).filter_map(|(_, hop)| hop.key()).filter(|it| it.values.is_some());
-        let orders = keys.map(|key| Check::Ordered { by: key.name.clone() });
+        let orders = keys.map(|key| Check::Ordered { by: key.name.as_str().into() });
         let ends = topology.destination_ids().filter(|it| topology.ancestors(*it).contains(&node));
         let effects = ends.map(|it| Check::ExactlyOnce { group: topology.heading(it) });
         let outages = [Outage::Broker, Outage::Zone].map(|down| Check::Available { down });
@@ -108,8 +108,8 @@ impl Choice {
                 orders.collect()
             }
             Some(Setting::Parameter(Parameter::Grace)) => {
-                vec![Check::SlowRecords {
-                    group: topology.heading(node),
+                vec![Check::CountsLate {
+                    processor: topology.heading(node),
                     seconds: (most / 1_000).clamp(1, 3_600) as u16,
                 }]
             }

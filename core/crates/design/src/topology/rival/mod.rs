@@ -56,9 +56,12 @@ impl Aspect {
             Check::Durable { .. } => Aspect::Durability,
             Check::Available { .. } | Check::Recovers { .. } | Check::Deploys { .. } => Aspect::Availability,
             Check::Ordered { .. } => Aspect::Order,
-            Check::StoredOnce | Check::AtLeastOnce { .. } | Check::ExactlyOnce { .. } | Check::SlowRecords { .. } => {
-                Aspect::Accuracy
-            }
+            Check::StoredOnce
+            | Check::AtLeastOnce { .. }
+            | Check::ExactlyOnce { .. }
+            | Check::SlowRecords { .. }
+            | Check::CountedOnce { .. }
+            | Check::CountsLate { .. } => Aspect::Accuracy,
             Check::KeepsUp => Aspect::Throughput,
             Check::Latency { .. } => Aspect::Latency,
             Check::Budget { .. } | Check::Fits => Aspect::Money,

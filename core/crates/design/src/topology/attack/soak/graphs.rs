@@ -9,9 +9,8 @@ use super::{AttackCache, Finding, Replay, Rng, ends_with, find, shows_harm};
 use crate::brief::Brief;
 use crate::command::Acks;
 use crate::design::units::MILLION;
-use crate::design::{Check, Outcome};
+use crate::design::{Check, KeyScope, Outcome};
 use crate::topology::miniature::{Miniature, Options, Record};
-use crate::topology::scope::named_box;
 use crate::topology::{Context, EdgeKind, Edit, Mark, NodeId, NodeKind, Parameter, System, Topology};
 
 const ROUNDS: usize = 16;
@@ -268,7 +267,7 @@ impl Run {
             let mut good = firsts.map(|it| (it, &self.sent[it - 1])).filter(|(_, it)| !it.is_bad);
             good.all(|(number, it)| latest.insert((it.source, it.user), number) < Some(number))
         };
-        match (check, named_box(check).and_then(|it| topology.find(it))) {
+        match (check, check.named_box().and_then(|it| topology.find(it))) {
             (Check::AtLeastOnce { .. }, Some(end)) => self.is_complete(end),
             (Check::ExactlyOnce { .. }, Some(end)) => {
                 let delivered = numbers(&self.run, end);
@@ -288,7 +287,8 @@ fn ends(topology: &Topology) -> impl Iterator<Item = NodeId> {
 fn checks(topology: &Topology) -> Vec<(&'static str, Check, &'static [Mark])> {
     let mut checks = vec![("durable", Check::Durable { failures: 1 }, &[Mark::Missing][..])];
     for group in ends(topology).map(|it| topology.heading(it)) {
-        checks.push(("ordered", Check::Ordered { by: format!("user at {group}") }, &[Mark::Late]));
+        let by = KeyScope { key: "user".to_owned(), destination: Some(group.clone()) };
+        checks.push(("ordered", Check::Ordered { by }, &[Mark::Late]));
         checks.push(("at-least-once", Check::AtLeastOnce { group: group.clone() }, &[Mark::Missing]));
         checks.push(("exactly-once", Check::ExactlyOnce { group }, &[Mark::Missing, Mark::Duplicate]));
     }

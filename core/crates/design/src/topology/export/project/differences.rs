@@ -5,8 +5,6 @@ use crate::design::{Check, Commit, Promise, Rebalance};
 use crate::topology::NodeId;
 use crate::topology::export::streams::Operator;
 use crate::topology::operation::Operation;
-use crate::topology::promise::is_of_count;
-use crate::topology::scope::named_box;
 
 struct Difference {
     /// `BOX` stands for the boxes that it applies to.
@@ -63,13 +61,13 @@ const DIFFERENCES: [Difference; 9] = [
         says: "Streams aborts a transaction of BOX after 10 s instead of max.poll.interval.ms. So a crash blocks its \
                readers for less time, but a record that takes longer starts over.",
         applies_to: |it| it.design().is_transactional(),
-        affects: |check| matches!(check, Check::SlowRecords { group, .. } if !is_of_count(group)),
+        affects: |check| matches!(check, Check::SlowRecords { .. }),
     },
 ];
 
 fn is_about_delivery(check: &Check) -> bool {
     use Check::*;
-    matches!(check, AtLeastOnce { .. } | ExactlyOnce { .. } | Rebuild { .. } | Deletes { .. })
+    matches!(check, AtLeastOnce { .. } | ExactlyOnce { .. } | CountedOnce { .. } | Rebuild { .. } | Deletes { .. })
 }
 
 impl Project<'_> {
@@ -100,6 +98,6 @@ impl Project<'_> {
     fn depends_on(&self, check: &Check, node: NodeId) -> bool {
         let topology = &self.system.topology;
         let find = |name| topology.find(name).or_else(|| topology.destination_named(name).map(NodeId::Destination));
-        named_box(check).and_then(find).is_none_or(|end| topology.ancestors(end).contains(&node))
+        check.named_box().and_then(find).is_none_or(|end| topology.ancestors(end).contains(&node))
     }
 }

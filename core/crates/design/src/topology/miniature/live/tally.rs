@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::design::Check;
+use crate::design::{Check, KeyScope};
 use crate::ids::{Offset, RecordId};
 use crate::topology::miniature::cast::playing;
 use crate::topology::miniature::{Chip, Mark, Miniature};
-use crate::topology::scope::Scope;
 use crate::topology::{NodeId, System};
 use crate::world::PartitionView;
 
@@ -32,12 +31,12 @@ impl System {
     /// For each destination that has an order to keep, the index of its key: a promise's, or else the last writer's.
     pub(super) fn order_keys(&self, checks: &[Check]) -> BTreeMap<NodeId, usize> {
         let System { topology, context, .. } = self;
-        let orders = checks.iter().filter(|check| matches!(check, Check::Ordered { .. })).filter_map(Scope::of);
+        let orders = checks.iter().filter(|check| matches!(check, Check::Ordered { .. })).filter_map(Check::scope);
         let promised = |end: NodeId| {
-            let applies = |scope: &Scope<'_>| {
-                !context.is_open() || topology.ends_in(*scope, topology.ends(), context).contains(&end)
+            let applies = |scope: &&KeyScope| {
+                !context.is_open() || topology.ends_in(scope, topology.ends(), context).contains(&end)
             };
-            orders.clone().find(applies).map(|scope| scope.key.to_owned())
+            orders.clone().find(applies).map(|scope| scope.key.clone())
         };
         let written = |end: NodeId| topology.route(end).iter().rev().find_map(|it| topology.producer_of(*it).key);
         let keys = topology.keys(context);
