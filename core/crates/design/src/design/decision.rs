@@ -57,7 +57,8 @@ pub(crate) fn answered_trade_offs(
     });
     let mut pains: Vec<(String, Pain)> = broken.map(|pain| (model_answer::BROKEN_PROMISE.to_owned(), pain)).collect();
     pains.extend(more);
-    for (sizing, features) in load.each().filter(|(sizing, _)| matters(sizing)) {
+    for sizing in load.topics.iter().filter(|sizing| matters(sizing)) {
+        let features = &sizing.design.features;
         let storage = features.local_retention_ms.is_none().then(|| storage(sizing));
         for pain in [durability(sizing), zones(sizing, load)].into_iter().chain(storage).chain([batching(sizing)]) {
             pains.push((model_answer::for_design(sizing, pain.1).to_owned(), pain));

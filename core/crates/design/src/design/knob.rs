@@ -316,7 +316,7 @@ impl Design {
         let word = value.to_ascii_lowercase().replace(' ', "");
         let one_of = || format!("one of {}", knob.row().2.join(", "));
         let switch = || word.parse::<bool>().map_err(|_| one_of());
-        let Design { producer, topic, cluster, groups } = self;
+        let Design { producer, topic, cluster, groups, .. } = self;
         let group = part.group().and_then(|place| groups.get_mut(place)).ok_or("a group");
         let (brokers, zones) = (cluster.brokers.len(), cluster.zones().len());
         match knob {

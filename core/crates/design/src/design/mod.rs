@@ -28,8 +28,8 @@ pub use decision::TradeOff;
 pub use isr::{IsrSnapshot, PartitionIsr, stop_warning};
 pub use knob::{Difference, Knob, Part};
 pub use model::{
-    BROKERS_MOST, Broker, BrokerSize, Cluster, Commit, Compression, Design, GROUPS_MOST, Group, PARTITIONS_MOST,
-    Partitioner, Producer, Rebalance, Topic,
+    BROKERS_MOST, Broker, BrokerSize, Cluster, Commit, Compression, Design, Features, GROUPS_MOST, Group,
+    PARTITIONS_MOST, Partitioner, Producer, Rebalance, Topic,
 };
 pub use placement::{Outage, Placement};
 pub use promise::{Check, KeyScope, Promise};

@@ -22,6 +22,29 @@ pub struct Design {
     pub topic: Topic,
     pub cluster: Cluster,
     pub groups: Vec<Group>,
+    /// Only a topology sets them, and only its text has them.
+    pub features: Features,
+}
+
+/// The optional parts of Kafka that a topic and its readers use.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Features {
+    /// `None` without tiered storage.
+    pub local_retention_ms: Option<u64>,
+    /// Consumer groups fetch from a replica in their own zone.
+    pub follower_reads: bool,
+    /// The readers that are share groups, by name, each with its lock duration.
+    pub share_groups: Vec<(String, u32)>,
+}
+
+impl Features {
+    pub(crate) fn is_share_group(&self, group: &Group) -> bool {
+        self.lock_ms(group).is_some()
+    }
+
+    pub(crate) fn lock_ms(&self, group: &Group) -> Option<u32> {
+        self.share_groups.iter().find(|(name, _)| *name == group.name).map(|(_, ms)| *ms)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

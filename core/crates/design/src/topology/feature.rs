@@ -4,9 +4,8 @@ use super::conflict::Conflict;
 use super::{Context, EdgeKind, NodeId, Setting, Topology};
 use crate::application::WriteMode;
 use crate::design::knob::number;
-use crate::design::sizing::Features;
 use crate::design::units::{HOUR_MS, time};
-use crate::design::{Commit, Knob};
+use crate::design::{Commit, Features, Knob};
 
 /// A design's text leaves these out while they are at their defaults, so designs without them keep their text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use super::feature::Tiering;
 use super::graph::{Program, Worker};
 use super::{Context, Edge, NodeId, Topology};
 use crate::application::WriteMode;
-use crate::design::{Design, GROUPS_MOST, Group, Producer};
+use crate::design::{Design, Features, GROUPS_MOST, Group, Producer};
 
 impl Topology {
     /// Each group writes to the destination with its name.
@@ -15,7 +15,7 @@ impl Topology {
 
     /// Takes only the sources and the destinations from this one.
     fn around(&self, design: &Design) -> Topology {
-        let Design { producer, topic, cluster, groups } = design.clone();
+        let Design { producer, topic, cluster, groups, .. } = design.clone();
         let (sources, destinations) = (self.sources.clone(), self.destinations.clone());
         let mut topology = Topology { cluster, sources, topics: vec![topic], destinations, ..Topology::default() };
         topology.sources.iter_mut().take(1).for_each(|it| it.producer = producer.clone());
@@ -60,6 +60,7 @@ impl Topology {
             topic: self.topics[topic].clone(),
             cluster: self.cluster.clone(),
             groups: self.readers(topic).map(group).collect(),
+            features: self.features(topic),
         }
     }
 
@@ -77,6 +78,7 @@ impl Topology {
             topic: node.topic().and_then(|index| self.topics.get(index)).cloned().unwrap_or_default(),
             cluster: self.cluster.clone(),
             groups: self.worker(node).map(|it| it.group.clone()).into_iter().collect(),
+            features: Features::default(),
         }
     }
 }

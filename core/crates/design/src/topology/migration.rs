@@ -44,7 +44,7 @@ impl System {
             let group = &self.topology.workers[*worker].group;
             // A share group and a consumer group don't inherit each other's progress.
             let is_shared = self.topology.is_share_group(NodeId::Worker(*worker));
-            let changed_type = launched.features.iter().any(|it| it.is_share_group(group)) != is_shared;
+            let changed_type = launched.sizings.iter().any(|it| it.design.features.is_share_group(group)) != is_shared;
             launched.same_hop(hop).is_some_and(|old| changed_type || old.design.group_named(&group.name).is_none())
         });
         new.next().map(|(_, worker)| worker)

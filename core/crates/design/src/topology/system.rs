@@ -8,7 +8,7 @@ use super::state::InternalTopic;
 use super::traffic::Stream;
 use super::{Context, NodeId, NodeKind, Setting, Topology};
 use crate::application::Relay;
-use crate::design::sizing::{ClusterLoad, Demand, Features};
+use crate::design::sizing::{ClusterLoad, Demand};
 use crate::design::units::time;
 use crate::design::{Check, Figure, Gauge, Group, Hop};
 
@@ -20,9 +20,7 @@ pub struct System {
     pub(super) sizings: Vec<Hop>,
     /// Each with the worker that it belongs to.
     pub(super) internal_topics: Vec<(usize, InternalTopic)>,
-    /// For each of the topics in `streams`.
-    pub(super) features: Vec<Features>,
-    /// What flows into each of those topics.
+    /// What flows into each topic that records reach.
     pub(super) streams: BTreeMap<usize, Vec<Stream>>,
 }
 
@@ -48,10 +46,9 @@ impl System {
     fn sized(topology: Topology, context: Context, earlier: &[Hop]) -> System {
         let mut order: Vec<_> =
             (0..topology.topics.len()).filter(|it| topology.is_reached(NodeId::Topic(*it))).collect();
-        let features = order.iter().map(|topic| topology.features(*topic)).collect();
         order.sort_by_cached_key(|topic| topology.ancestors(NodeId::Topic(*topic)).len());
         let (sizings, internal_topics, streams) = Default::default();
-        let mut system = System { topology, context, sizings, internal_topics, features, streams };
+        let mut system = System { topology, context, sizings, internal_topics, streams };
         for topic in order {
             let streams = system.streams_into(topic);
             let sizing = system.size(topic, &streams, &Vec::from_iter(earlier.iter().chain(&system.sizings)));
@@ -70,6 +67,10 @@ impl System {
 
     pub(super) fn hop(&self, topic: usize) -> Option<&Hop> {
         self.sizings.get(self.streams.keys().position(|it| *it == topic)?)
+    }
+
+    pub(super) fn has_share_groups(&self) -> bool {
+        self.sizings.iter().any(|hop| !hop.design.features.share_groups.is_empty())
     }
 
     /// With their topics' indexes.
@@ -106,7 +107,6 @@ impl System {
         ClusterLoad {
             cluster: &self.topology.cluster,
             topics: &self.sizings,
-            features: &self.features,
             bills_reads: self.context.structure.bills_reads,
             retry_readers: billed.filter_map(|it| self.retry_readers(it)).map(u64::from).sum(),
         }
@@ -262,17 +262,16 @@ impl System {
         let [only] = &self.sizings[..] else {
             let of_group = |worker| {
                 let (hop, group) = self.reading(worker)?;
-                let topic = self.topology.input(NodeId::Worker(worker))?.topic()?;
-                Some(hop.lag_figure(group, &self.topology.features(topic), self.demand(worker)?))
+                Some(hop.lag_figure(group, self.demand(worker)?))
             };
             let of_retries = |worker| {
                 let hop = self.hop(self.topology.retry_topic(NodeId::Worker(worker))?.topic()?)?;
-                Some(hop.lag_figure(&self.retry_group(worker)?, Features::NONE, self.retry_load(worker)?.busiest()))
+                Some(hop.lag_figure(&self.retry_group(worker)?, self.retry_load(worker)?.busiest()))
             };
             let groups = (0..self.topology.workers.len()).flat_map(|worker| [of_group(worker), of_retries(worker)]);
             return self.load().figures(groups.flatten().collect());
         };
-        let mut figures = only.figures_with(&self.features[0], self.load());
+        let mut figures = only.figures_with(self.load());
         // One hop's rules don't know about failures, an outbox or stored offsets.
         let fails = self.topology.node_ids().any(|node| self.topology.meets_failures(node, &self.context));
         if self.topology.as_design().is_none() || fails {

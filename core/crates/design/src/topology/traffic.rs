@@ -7,7 +7,7 @@ use super::stream::Shape;
 use super::{Edge, EdgeKind, NodeId, Parameter, System};
 use crate::design::quantity::WHOLE_PERCENT;
 use crate::design::rate::Rate;
-use crate::design::sizing::{Demand, Features};
+use crate::design::sizing::Demand;
 use crate::design::units::YEAR_MS;
 use crate::design::units::{MILLION, scaled};
 use crate::design::{Hop, Reader, SinkKind, Workload};
@@ -246,9 +246,7 @@ impl System {
 
     /// `None` until records reach the worker. In the worst assignment, one consumer is the busiest in every input.
     pub(super) fn group_load(&self, worker: usize) -> Option<GroupLoad> {
-        let loads = self
-            .hops_read_by(worker)
-            .filter_map(|(topic, hop)| self.load_from(hop, worker, &self.topology.features(topic)));
+        let loads = self.hops_read_by(worker).filter_map(|(_, hop)| self.load_from(hop, worker));
         loads.reduce(|mut sum, it| {
             sum.members.iter_mut().zip(it.members).for_each(|(sum, load)| *sum = *sum + load);
             sum
@@ -271,14 +269,14 @@ impl System {
     /// Of that group.
     pub(super) fn retry_load(&self, worker: usize) -> Option<GroupLoad> {
         let hop = self.hop(self.topology.retry_topic(NodeId::Worker(worker))?.topic()?)?;
-        let mut load = self.load_from(hop, worker, Features::NONE)?;
+        let mut load = self.load_from(hop, worker)?;
         load.members.truncate(self.retry_readers(worker)?.into());
         Some(load)
     }
 
-    fn load_from(&self, hop: &Hop, worker: usize, features: &Features) -> Option<GroupLoad> {
+    fn load_from(&self, hop: &Hop, worker: usize) -> Option<GroupLoad> {
         let group = &hop.design.groups[hop.design.group_named(&self.topology.workers[worker].group.name)?];
-        Some(GroupLoad { members: hop.member_loads(group, features), speed: hop.consumer_speed(group) })
+        Some(GroupLoad { members: hop.member_loads(group), speed: hop.consumer_speed(group) })
     }
 
     /// How busy its busiest consumer would be if nothing failed.

@@ -3,7 +3,7 @@
 use super::trial::{Played, Trial, judge, script, wait, writer};
 use super::{Failure, Finding, consumers};
 use crate::design::knob::{Knob, Part};
-use crate::design::sizing::{Features, Hop};
+use crate::design::sizing::Hop;
 use crate::design::units::{HOUR_MS, time};
 use crate::design::workload::Key;
 
@@ -14,11 +14,11 @@ const CONSUMER: &str = "consumer c1 poll=hand auto.offset.reset=earliest program
 const MARGIN_MS: u64 = 240_000;
 
 /// One broker with the design's topic. It closes and cleans its segments early, as a busy one does.
-fn set_up(sizing: &Hop, features: &Features) -> String {
+fn set_up(sizing: &Hop) -> String {
     let topic = &sizing.design.topic;
     let writer = writer(&sizing.design);
     let (policy, retention, tombstones) = (topic.cleanup.word(), topic.retention_ms, topic.delete_retention_ms);
-    let tiering = features.local_retention_ms.map_or_else(String::new, |ms| {
+    let tiering = sizing.design.features.local_retention_ms.map_or_else(String::new, |ms| {
         format!(" remote.log.storage.system.enable=true\nconfig remote.storage.enable=true local.retention.ms={ms}")
     });
     format!(
@@ -59,16 +59,13 @@ fn shared<'a>(sizing: &'a Hop, by: &str) -> Option<&'a Key> {
     sizing.key().filter(|key| key.name != by && key.values.is_some())
 }
 
-pub(super) fn replay(sizing: &Hop, features: &Features, hours: u16) -> Finding {
+pub(super) fn replay(sizing: &Hop, hours: u16) -> Finding {
     let (long, margin) = (in_words(hours), margin(sizing, Knob::Retention, hours));
-    judge(
-        vec![absence(sizing, features, hours)],
-        &format!("A consumer that came back after {long} got every record.{margin}"),
-    )
+    judge(vec![absence(sizing, hours)], &format!("A consumer that came back after {long} got every record.{margin}"))
 }
 
-pub(super) fn absence(sizing: &Hop, features: &Features, hours: u16) -> Trial {
-    let (set_up, away, long) = (set_up(sizing, features), away(hours), in_words(hours));
+pub(super) fn absence(sizing: &Hop, hours: u16) -> Trial {
+    let (set_up, away, long) = (set_up(sizing), away(hours), in_words(hours));
     let second = if sizing.key().is_some_and(|key| key.values.is_some()) { "ada" } else { "bo" };
     let script = script![
         "{set_up}",
@@ -97,8 +94,8 @@ pub(super) fn absence(sizing: &Hop, features: &Features, hours: u16) -> Trial {
     Trial { finding: finding.shown_by(script, &steps), breaks: Played::misses_one }
 }
 
-pub(super) fn rebuild(sizing: &Hop, features: &Features, by: &str, hours: u16) -> Finding {
-    let (set_up, away, long, shared) = (set_up(sizing, features), away(hours), in_words(hours), shared(sizing, by));
+pub(super) fn rebuild(sizing: &Hop, by: &str, hours: u16) -> Finding {
+    let (set_up, away, long, shared) = (set_up(sizing), away(hours), in_words(hours), shared(sizing, by));
     let second = if shared.is_some() { "ada" } else { "bo" };
     let script = script![
         "{set_up}",
@@ -133,8 +130,8 @@ pub(super) fn rebuild(sizing: &Hop, features: &Features, by: &str, hours: u16) -
     judge(vec![trial], &format!("After {long}, a new consumer still found the last value of each {by}.{margin}"))
 }
 
-pub(super) fn deletes(sizing: &Hop, features: &Features, by: &str, hours: u16) -> Finding {
-    let (set_up, away, long) = (set_up(sizing, features), away(hours), in_words(hours));
+pub(super) fn deletes(sizing: &Hop, by: &str, hours: u16) -> Finding {
+    let (set_up, away, long) = (set_up(sizing), away(hours), in_words(hours));
     let compacts = sizing.design.topic.cleanup.compacts() && !expires(sizing, hours);
     let shared = shared(sizing, by).filter(|_| compacts);
     let next = if shared.is_some() { "send p1 key=ada value=20\n" } else { "" };

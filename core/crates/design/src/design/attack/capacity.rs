@@ -5,7 +5,7 @@ use super::{Failure, Finding};
 use crate::command::BROKERS_MOST;
 use crate::design::knob::{Knob, Part};
 use crate::design::model::BrokerSize;
-use crate::design::sizing::{ClusterLoad, Features, Hop, Spread};
+use crate::design::sizing::{ClusterLoad, Hop, Spread};
 use crate::design::units::{HOUR_MS, MILLION, bytes, dollars, percent, scaled, time};
 use crate::words::count;
 
@@ -35,7 +35,7 @@ pub(crate) fn keeps_up(sizing: &Hop) -> Finding {
     let groups = &sizing.design.groups;
     let Some(place) = busiest_group(sizing) else { return calculated("No group reads this topic.") };
     let (group, name) = (&groups[place], &groups[place].name);
-    if !sizing.demand(group, Features::NONE).falls_behind() {
+    if !sizing.demand(group).falls_behind() {
         return calculated(&format!(
             "At the peak, the busiest consumer (in the {name} group) is {} busy.",
             percent(sizing.utilisation(group))
@@ -92,9 +92,9 @@ pub(crate) fn keeps_up(sizing: &Hop) -> Finding {
 }
 
 /// For a topic whose only reader is a share group.
-pub(crate) fn share_group_keeps_up(sizing: &Hop, features: &Features) -> Finding {
+pub(crate) fn share_group_keeps_up(sizing: &Hop) -> Finding {
     let group = &sizing.design.groups[0];
-    let (demand, name, spread) = (sizing.demand(group, features), &group.name, sizing.spread_in_words(group));
+    let (demand, name, spread) = (sizing.demand(group), &group.name, sizing.spread_in_words(group));
     let [load, speed] = [demand.load, demand.speed];
     let says = format!(
         "At the peak, a consumer in the {name} group gets {load} records a second and can process {speed}. {spread}"

@@ -6,7 +6,7 @@ use crate::command::{Acks, Command, ConsumerSettings, OffsetReset};
 use crate::deployment::{Restarts, Rollout};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::{Commit, Rebalance};
-use crate::design::sizing::{Features, Hop};
+use crate::design::sizing::Hop;
 use crate::design::units::{HOUR_MS, MILLION, percent, scaled, time};
 use crate::design::workload::SinkKind;
 use crate::event::EventKind;
@@ -31,7 +31,7 @@ pub(super) fn exactly_once(sizing: &Hop, place: usize) -> Work {
         let held = "The lab crashed a consumer after each step of its work. No record was skipped, and the upsert \
                     makes repeats harmless.";
         let finding = match sizing.is_atomic(group) {
-            true => judge(vec![order::duplicate(sizing), aging::absence(sizing, Features::NONE, 1)], ""),
+            true => judge(vec![order::duplicate(sizing), aging::absence(sizing, 1)], ""),
             false => judge(skips(sizing, place), held),
         };
         return match finding.verdict.is_kept() {
@@ -69,7 +69,7 @@ pub(super) fn exactly_once(sizing: &Hop, place: usize) -> Work {
 }
 
 fn skips(sizing: &Hop, place: usize) -> Vec<Trial> {
-    skips_on_crash(sizing, place).into_iter().chain([aging::absence(sizing, Features::NONE, 1)]).collect()
+    skips_on_crash(sizing, place).into_iter().chain([aging::absence(sizing, 1)]).collect()
 }
 
 pub(super) fn skips_on_crash(sizing: &Hop, place: usize) -> Vec<Trial> {

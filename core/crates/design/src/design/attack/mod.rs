@@ -14,7 +14,7 @@ mod trial;
 
 use super::knob::{Knob, Part};
 use super::promise::Check;
-use super::sizing::{Features, Hop};
+use super::sizing::Hop;
 pub use finding::Effect;
 pub(crate) use finding::{Failure, Finding};
 use searches::{Search, SearchKey};
@@ -71,20 +71,17 @@ enum Work {
 }
 
 impl Attack {
+    /// A share group's order and delivery, and the cluster's totals, are left to `topology::Attack`.
     #[must_use]
     pub fn new(sizing: &Hop, check: &Check) -> Attack {
-        Attack::with_features(sizing, Features::NONE, check)
-    }
-
-    /// A share group's order and delivery, and the cluster's totals, are left to `topology::Attack`.
-    pub(crate) fn with_features(sizing: &Hop, features: &Features, check: &Check) -> Attack {
+        let features = &sizing.design.features;
         let Some(place) = check.group().map_or(Some(0), |name| sizing.design.group_named(name)) else {
             return Attack(Work::Done(Finding::unknown("This design doesn't have that group.")));
         };
         Attack(Work::Done(match check {
             Check::Durable { failures } => return Attack(searches::for_a_loss(&sizing.design, *failures)),
             Check::ExactlyOnce { .. } => return Attack(consumers::exactly_once(sizing, place)),
-            Check::Available { down } => outage::available(sizing, features, *down),
+            Check::Available { down } => outage::available(sizing, *down),
             Check::Ordered { by } => order::ordered(sizing, &by.key),
             Check::StoredOnce => order::stored_once(sizing),
             Check::AtLeastOnce { .. } => consumers::at_least_once(sizing, place),
@@ -102,9 +99,9 @@ impl Attack {
             Check::Recovers { hours } => capacity::recovers(sizing.load(), *hours),
             Check::Latency { ms } => capacity::latency(sizing, *ms),
             Check::Budget { dollars } => capacity::budget(sizing.load(), *dollars),
-            Check::Replay { hours } => aging::replay(sizing, features, *hours),
-            Check::Rebuild { by, hours } => aging::rebuild(sizing, features, &by.key, *hours),
-            Check::Deletes { by, hours } => aging::deletes(sizing, features, &by.key, *hours),
+            Check::Replay { hours } => aging::replay(sizing, *hours),
+            Check::Rebuild { by, hours } => aging::rebuild(sizing, &by.key, *hours),
+            Check::Deletes { by, hours } => aging::deletes(sizing, &by.key, *hours),
         }))
     }
 

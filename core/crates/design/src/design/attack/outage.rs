@@ -6,10 +6,10 @@ use crate::command::{Acks, BROKERS_MOST};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::Design;
 use crate::design::placement::{Hit, Outage};
-use crate::design::sizing::{Features, Hop};
+use crate::design::{Features, Hop};
 use crate::words::count;
 
-pub(super) fn available(sizing: &Hop, features: &Features, outage: Outage) -> Finding {
+pub(super) fn available(sizing: &Hop, outage: Outage) -> Finding {
     let design = &sizing.design;
     let Some(hit) = sizing.placement.worst(design, outage).filter(|hit| hit.replicas.len() <= BROKERS_MOST) else {
         return Finding::unknown(&format!("The lab can only play partitions with up to {BROKERS_MOST} replicas."));
@@ -18,7 +18,7 @@ pub(super) fn available(sizing: &Hop, features: &Features, outage: Outage) -> Fi
     let (unclean, elr, producer) = (design.topic.unclean_elections, design.cluster.elr, producer(design, 1));
     let down = (1..).zip(&hit.replicas).filter(|(_, is_down)| **is_down);
     let crashes: String = down.map(|(id, _): (u8, _)| format!("crash {id}\n")).collect();
-    let (options, reader) = reader(features, &hit.replicas);
+    let (options, reader) = reader(&design.features, &hit.replicas);
     let script = script![
         "version 1",
         "cluster brokers={replicas} controllers=1 min.insync.replicas={needed} \

@@ -1,7 +1,7 @@
 //! The disk, network and cost of a cluster, summed over its topics.
 
 use super::TERABYTE_PRICE;
-use super::{Burden, CONSUMER_PRICE, Features, Hop, transfer_cost};
+use super::{Burden, CONSUMER_PRICE, Hop, transfer_cost};
 use crate::command::LogSettings;
 use crate::design::units::{MILLION, scaled};
 use crate::design::units::{YEAR_MS, years};
@@ -11,8 +11,6 @@ use crate::design::{Cluster, Group};
 pub(crate) struct ClusterLoad<'a> {
     pub cluster: &'a Cluster,
     pub topics: &'a [Hop],
-    /// For each topic; empty if none has any.
-    pub features: &'a [Features],
     /// The consumers' traffic between zones is on the bill.
     pub bills_reads: bool,
     /// The consumers of retry topics that are on the bill.
@@ -20,10 +18,6 @@ pub(crate) struct ClusterLoad<'a> {
 }
 
 impl<'a> ClusterLoad<'a> {
-    pub(crate) fn each(self) -> impl Iterator<Item = (&'a Hop, &'a Features)> {
-        self.topics.iter().zip(self.features.iter().chain(std::iter::repeat(Features::NONE)))
-    }
-
     /// Each once, however many topics it reads.
     pub(crate) fn groups(self) -> impl Iterator<Item = &'a Group> {
         let mut names = std::collections::BTreeSet::new();
@@ -43,11 +37,9 @@ impl<'a> ClusterLoad<'a> {
     /// When the first disk is full, such as "full in 12 years", if a log still grows at the horizon and fills one.
     pub(crate) fn time_to_fill(self) -> Option<String> {
         const YEARS_MAX: u64 = 1_000;
-        self.each().find(|(topic, features)| topic.local_bytes(features) != topic.final_bytes(features))?;
+        self.topics.iter().find(|topic| topic.local_bytes() != topic.final_bytes())?;
         let is_full = |ms| {
-            let size = |topic: &Hop, features: &Features| {
-                topic.final_bytes(features).unwrap_or(u64::MAX).min(topic.bytes_in(ms))
-            };
+            let size = |topic: &Hop| topic.final_bytes().unwrap_or(u64::MAX).min(topic.bytes_in(ms));
             self.disks_with(size).into_iter().any(|used| used > self.disk_size())
         };
         let (mut early, mut late) = (0, YEARS_MAX * YEAR_MS);
@@ -76,14 +68,14 @@ impl<'a> ClusterLoad<'a> {
     }
 
     pub(crate) fn largest(self) -> Option<&'a Hop> {
-        self.each().max_by_key(|(topic, features)| topic.local_bytes(features).unwrap_or(u64::MAX)).map(|it| it.0)
+        self.topics.iter().max_by_key(|topic| topic.local_bytes().unwrap_or(u64::MAX))
     }
 
-    pub(super) fn per_broker(self, lost: Option<usize>, amount: impl Fn(&Hop, &Features, Burden) -> u64) -> Vec<u64> {
+    pub(super) fn per_broker(self, lost: Option<usize>, amount: impl Fn(&Hop, Burden) -> u64) -> Vec<u64> {
         let mut sums = vec![0_u64; self.cluster.brokers.len()];
-        for (topic, features) in self.each() {
-            for (sum, burden) in sums.iter_mut().zip(topic.burdens(lost, features)) {
-                *sum = sum.saturating_add(amount(topic, features, burden));
+        for topic in self.topics {
+            for (sum, burden) in sums.iter_mut().zip(topic.burdens(lost)) {
+                *sum = sum.saturating_add(amount(topic, burden));
             }
         }
         sums
@@ -91,29 +83,26 @@ impl<'a> ClusterLoad<'a> {
 
     /// Bytes on each broker. Only whole segments are deleted, so each replica has up to one more.
     pub(crate) fn disks(self) -> Vec<u64> {
-        self.disks_with(|topic, features| topic.local_bytes(features).unwrap_or(u64::MAX))
+        self.disks_with(|topic| topic.local_bytes().unwrap_or(u64::MAX))
     }
 
-    fn disks_with(self, size: impl Fn(&Hop, &Features) -> u64) -> Vec<u64> {
+    fn disks_with(self, size: impl Fn(&Hop) -> u64) -> Vec<u64> {
         let segment = LogSettings::default().segment_bytes;
-        self.per_broker(None, |topic, features, burden| {
-            scaled(size(topic, features), burden.holds, MILLION).saturating_add(burden.replicas * segment)
+        self.per_broker(None, |topic, burden| {
+            scaled(size(topic), burden.holds, MILLION).saturating_add(burden.replicas * segment)
         })
     }
 
     /// On the fullest broker; `None` if a topic grows without end.
     pub(crate) fn disk_bytes(self) -> Option<u64> {
-        self.disks()
-            .into_iter()
-            .max()
-            .filter(|_| self.each().all(|(topic, features)| topic.local_bytes(features).is_some()))
+        self.disks().into_iter().max().filter(|_| self.topics.iter().all(|topic| topic.local_bytes().is_some()))
     }
 
     /// Bytes a second into each broker, and out of it.
     fn traffic(self, lost: Option<usize>, written: fn(&Hop) -> u64) -> [Vec<u64>; 2] {
         [
-            self.per_broker(lost, |topic, _, burden| scaled(written(topic), burden.holds, MILLION)),
-            self.per_broker(lost, |topic, _, burden| scaled(written(topic), burden.sends, MILLION)),
+            self.per_broker(lost, |topic, burden| scaled(written(topic), burden.holds, MILLION)),
+            self.per_broker(lost, |topic, burden| scaled(written(topic), burden.sends, MILLION)),
         ]
     }
 
@@ -141,8 +130,8 @@ impl<'a> ClusterLoad<'a> {
             let [inbound, outbound] = self.traffic(Some(lost), Hop::average_bytes);
             // What each broker has to send to the replacement.
             let mut owed = vec![0_u64; inbound.len()];
-            for (topic, features) in self.each() {
-                let bytes = topic.local_bytes(features)?;
+            for topic in self.topics {
+                let bytes = topic.local_bytes()?;
                 for (replicas, share) in
                     topic.placement.0.iter().zip(&topic.shares).filter(|(on, _)| on.contains(&lost))
                 {

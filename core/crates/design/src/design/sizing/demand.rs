@@ -1,6 +1,6 @@
 //! How busy a group's busiest consumer is, in a consumer group or in a share group.
 
-use super::{Features, Hop};
+use super::Hop;
 use crate::design::Group;
 use crate::design::rate::Rate;
 use crate::design::units::MILLION;
@@ -48,19 +48,23 @@ impl Hop {
     /// By how much this group's busiest consumer falls behind at the peak.
     #[must_use]
     pub fn lag_growth(&self, group: &Group) -> Rate {
-        self.demand(group, Features::NONE).lag_growth()
+        self.demand(group).lag_growth()
     }
 
-    pub(crate) fn demand(&self, group: &Group, features: &Features) -> Demand {
-        let load = if features.is_share_group(group) { self.shared_load(group) } else { self.consumer_load(group) };
+    pub(crate) fn demand(&self, group: &Group) -> Demand {
+        let load = if self.design.features.is_share_group(group) {
+            self.shared_load(group)
+        } else {
+            self.consumer_load(group)
+        };
         Demand { load, speed: self.consumer_speed(group) }
     }
 
     /// Records a second for each of the group's consumers in the worst assignment, the busiest first.
-    pub(crate) fn member_loads(&self, group: &Group, features: &Features) -> Vec<Rate> {
+    pub(crate) fn member_loads(&self, group: &Group) -> Vec<Rate> {
         let (mut shares, spread) = (self.shares.clone(), self.spread(group));
         shares.sort_unstable_by(|one, other| other.cmp(one));
-        let is_shared = features.is_share_group(group);
+        let is_shared = self.design.features.is_share_group(group);
         let members = if is_shared { spread.members as usize } else { group.consumers.max(1).into() };
         let mut loads: Vec<_> = if is_shared && spread.assigned > 1 {
             let each = |share: &u64| vec![self.at_peak(*share).scaled(1, spread.working); spread.working as usize];
@@ -73,7 +77,7 @@ impl Hop {
                 ((0..members).map(|it| (shares.len() + members - 1 - it) / members), shares.iter());
             counts.map(|partitions| self.at_peak(shares.by_ref().take(partitions).sum())).collect()
         };
-        let busiest = self.demand(group, features).load;
+        let busiest = self.demand(group).load;
         loads.iter_mut().for_each(|load| *load = busiest.min(*load));
         loads[0] = busiest;
         loads.resize(group.consumers.max(1).into(), Rate::ZERO);

@@ -1,49 +1,28 @@
 //! Tiered storage and fetching from followers: what they do to a topic's disks, traffic and bill.
 
 use super::{Basis, ClusterLoad, Figure, Hop, Reading, STORE_CENTS, transfer_cost};
-use crate::design::Group;
 use crate::design::units::{HOUR_MS, MILLION, bytes, dollars, scaled, time};
 
 /// A topic that is kept forever is billed at its size after this many years.
 const FOREVER_YEARS: u64 = 10;
 
-/// What a topic and its readers use, beyond what the released [`Design`](crate::design::Design) can say.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Features {
-    /// `None` without tiered storage.
-    pub local_retention_ms: Option<u64>,
-    /// Consumer groups fetch from a replica in their own zone.
-    pub follower_reads: bool,
-    /// The readers that are share groups, by name, each with its lock duration.
-    pub share_groups: Vec<(String, u32)>,
-}
-
-impl Features {
-    pub(crate) const NONE: &Features =
-        &Features { local_retention_ms: None, follower_reads: false, share_groups: Vec::new() };
-
-    pub(crate) fn is_share_group(&self, group: &Group) -> bool {
-        self.lock_ms(group).is_some()
-    }
-
-    pub(crate) fn lock_ms(&self, group: &Group) -> Option<u32> {
-        self.share_groups.iter().find(|(name, _)| *name == group.name).map(|(_, ms)| *ms)
-    }
-}
-
 impl Hop {
     /// The size of one copy on the brokers; `None` if it grows without end.
-    pub(super) fn local_bytes(&self, features: &Features) -> Option<u64> {
-        self.final_bytes(features).into_iter().chain(self.horizon_ms.map(|ms| self.bytes_in(ms))).min()
+    pub(super) fn local_bytes(&self) -> Option<u64> {
+        self.final_bytes().into_iter().chain(self.horizon_ms.map(|ms| self.bytes_in(ms))).min()
     }
 
-    pub(super) fn final_bytes(&self, features: &Features) -> Option<u64> {
-        features.local_retention_ms.map(|ms| self.bytes_in(ms)).or_else(|| self.topic_bytes())
+    pub(super) fn final_bytes(&self) -> Option<u64> {
+        self.design.features.local_retention_ms.map(|ms| self.bytes_in(ms)).or_else(|| self.topic_bytes())
     }
 
     /// How many groups fetch in their own zone. A share group can't, because the leader holds its locks.
-    pub(super) fn nearby_readers(&self, features: &Features) -> u64 {
-        if features.follower_reads { self.readers() - features.share_groups.len() as u64 } else { 0 }
+    pub(super) fn nearby_readers(&self) -> u64 {
+        if self.design.features.follower_reads {
+            self.readers() - self.design.features.share_groups.len() as u64
+        } else {
+            0
+        }
     }
 
     /// The first of these replicas in each zone that has one.
@@ -58,8 +37,8 @@ impl Hop {
     }
 
     /// Bytes a second, on average. Each group's consumers are spread evenly over the zones.
-    fn cross_zone_reads(&self, features: &Features) -> u64 {
-        let (zones, nearby) = (self.design.cluster.zones().len() as u64, self.nearby_readers(features));
+    fn cross_zone_reads(&self) -> u64 {
+        let (zones, nearby) = (self.design.cluster.zones().len() as u64, self.nearby_readers());
         let crossing = self.placement.0.iter().zip(&self.shares).map(|(replicas, share)| {
             let without_replica = zones - self.one_per_zone(replicas.iter().copied()).len() as u64;
             share * ((self.readers() - nearby) * (zones - 1) + nearby * without_replica)
@@ -72,8 +51,8 @@ impl ClusterLoad<'_> {
     /// One copy of each tiered topic; `None` if there is no such topic.
     pub(crate) fn remote_bytes(self) -> Option<u64> {
         let forever = |topic: &Hop| scaled(topic.average_bytes(), FOREVER_YEARS * 365 * 24 * HOUR_MS, 1_000);
-        let tiered = self.each().filter(|(_, features)| features.local_retention_ms.is_some());
-        tiered.map(|(topic, _)| topic.topic_bytes().unwrap_or_else(|| forever(topic))).reduce(u64::saturating_add)
+        let tiered = self.topics.iter().filter(|topic| topic.design.features.local_retention_ms.is_some());
+        tiered.map(|topic| topic.topic_bytes().unwrap_or_else(|| forever(topic))).reduce(u64::saturating_add)
     }
 
     /// Dollars a month.
@@ -82,7 +61,7 @@ impl ClusterLoad<'_> {
     }
 
     fn cross_zone_reads(self) -> u64 {
-        self.each().map(|(topic, features)| topic.cross_zone_reads(features)).fold(0, u64::saturating_add)
+        self.topics.iter().map(Hop::cross_zone_reads).fold(0, u64::saturating_add)
     }
 
     /// Dollars a month, if the brief bills them.
@@ -92,8 +71,8 @@ impl ClusterLoad<'_> {
 
     /// How long the remote store can be down before a disk is full.
     pub(crate) fn store_outage_ms(self) -> u64 {
-        let growth = self.per_broker(None, |topic, features, burden| {
-            features.local_retention_ms.map_or(0, |_| scaled(topic.average_bytes(), burden.holds, MILLION))
+        let growth = self.per_broker(None, |topic, burden| {
+            topic.design.features.local_retention_ms.map_or(0, |_| scaled(topic.average_bytes(), burden.holds, MILLION))
         });
         let free = self.disks().into_iter().map(|used| self.disk_size().saturating_sub(used));
         free.zip(growth).map(|(free, growth)| scaled(free, 1_000, growth)).min().unwrap_or(0)
@@ -125,9 +104,8 @@ impl ClusterLoad<'_> {
         let how = "Each group's consumers are spread evenly over the zones. A read crosses zones unless the leader is \
                    in the consumer's zone, or it can fetch from a follower there. Share groups always read from the \
                    leader. Only some briefs put this traffic on the bill.";
-        let uses_followers = self
-            .each()
-            .any(|(topic, features)| topic.nearby_readers(features) > 0 && topic.design.topic.replication_factor > 1);
+        let uses_followers =
+            self.topics.iter().any(|topic| topic.nearby_readers() > 0 && topic.design.topic.replication_factor > 1);
         let delay = if uses_followers { format!("{} or more", time(hop_ms)) } else { "none".to_owned() };
         let why = "A follower only serves a record once the leader has told it the new high watermark, which takes one \
                    more message. If the follower falls behind, so do its consumers.";

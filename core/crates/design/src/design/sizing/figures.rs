@@ -1,6 +1,6 @@
 //! The numbers under the canvas, each with its calculation in words.
 
-use super::{CONSUMER_PRICE, ClusterLoad, Demand, Features, Hop, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
+use super::{CONSUMER_PRICE, ClusterLoad, Demand, Hop, TRANSACTION_SPEED, TRANSFER_CENTS, UPSERT_SPEED};
 use crate::command::Acks;
 use crate::design::model::Group;
 use crate::design::units::{MILLION, bytes, decimal, dollars, percent, scaled, time};
@@ -51,24 +51,17 @@ impl Hop {
     /// Always the same ones in the same order, for one set of groups.
     #[must_use]
     pub fn figures(&self) -> Vec<Figure> {
-        self.figures_with(Features::NONE, self.load())
+        self.figures_with(self.load())
     }
 
     /// `load` has only this topic.
-    pub(crate) fn figures_with(&self, features: &Features, load: ClusterLoad<'_>) -> Vec<Figure> {
-        let first =
-            [load.cost_figure(), self.latency_figure(load), self.disk_figure(features), self.network_figure(features)];
-        let groups =
-            self.design.groups.iter().map(|group| self.lag_figure(group, features, self.demand(group, features)));
+    pub(crate) fn figures_with(&self, load: ClusterLoad<'_>) -> Vec<Figure> {
+        let first = [load.cost_figure(), self.latency_figure(load), self.disk_figure(), self.network_figure()];
+        let groups = self.design.groups.iter().map(|group| self.lag_figure(group, self.demand(group)));
         let deliveries = self.design.groups.iter().map(|group| self.delivery_figure(group));
-        let middle =
-            [self.load_figure(), self.parallelism_figure(features)].into_iter().chain(self.guarantees(features));
+        let middle = [self.load_figure(), self.parallelism_figure()].into_iter().chain(self.guarantees());
         let last = [self.failover_figure(), load.recovery_figure(), self.record_figure()];
         first.into_iter().chain(groups).chain(middle).chain(deliveries).chain(last).collect()
-    }
-
-    fn load_with<'a>(&'a self, features: &'a Features) -> ClusterLoad<'a> {
-        ClusterLoad { features: std::slice::from_ref(features), ..self.load() }
     }
 
     /// "the leader", "3 copies".
@@ -110,20 +103,21 @@ impl Hop {
         }
     }
 
-    fn disk_figure(&self, features: &Features) -> Figure {
-        let (topic, load) = (&self.design.topic, self.load_with(features));
-        let holds = percent(self.burdens(None, features).iter().map(|burden| burden.holds).max().unwrap_or(0));
+    fn disk_figure(&self) -> Figure {
+        let (topic, load) = (&self.design.topic, self.load());
+        let holds = percent(self.burdens(None).iter().map(|burden| burden.holds).max().unwrap_or(0));
         let retained = u64::try_from(topic.retention_ms).ok().filter(|_| topic.cleanup.deletes());
-        let is_growing = self.local_bytes(features) != self.final_bytes(features);
-        let retained = self.horizon_ms.filter(|_| is_growing).or(features.local_retention_ms).or(retained);
-        let part = if features.local_retention_ms.is_some() { "the topic's local part" } else { "the topic" };
+        let is_growing = self.local_bytes() != self.final_bytes();
+        let retained = self.horizon_ms.filter(|_| is_growing).or(self.design.features.local_retention_ms).or(retained);
+        let part =
+            if self.design.features.local_retention_ms.is_some() { "the topic's local part" } else { "the topic" };
         let retained = retained.map(|ms| format!("{}/s on average \u{d7} {}", bytes(self.average_bytes()), time(ms)));
         let compacted = self.key().and_then(|key| key.values).filter(|_| topic.cleanup.compacts()).map(|values| {
             let (keys, each) = (count(values, "key"), bytes(self.stored_bytes()));
             format!("{keys} \u{d7} {each} \u{d7} 2, since the cleaner waits until half the log is new")
         });
         let sum = retained.into_iter().chain(compacted).collect::<Vec<_>>().join(", or at most ");
-        let (normal, how) = match load.disk_bytes().zip(self.local_bytes(features).map(bytes)) {
+        let (normal, how) = match load.disk_bytes().zip(self.local_bytes().map(bytes)) {
             Some((used, copy)) => (
                 disk_reading(used, load),
                 format!(
@@ -136,10 +130,11 @@ impl Hop {
         Figure { name: "Disk per broker".to_owned(), normal, degraded: None, how, basis: Basis::RuleOfThumb }
     }
 
-    fn network_figure(&self, features: &Features) -> Figure {
-        let load = self.load_with(features);
-        let uploads = if features.local_retention_ms.is_some() { " Leaders also feed the remote store." } else { "" };
-        let nearby = if features.follower_reads {
+    fn network_figure(&self) -> Figure {
+        let load = self.load();
+        let uploads =
+            if self.design.features.local_retention_ms.is_some() { " Leaders also feed the remote store." } else { "" };
+        let nearby = if self.design.features.follower_reads {
             " Followers take over the consumer groups' reads in their zones."
         } else {
             ""
@@ -164,8 +159,8 @@ impl Hop {
     }
 
     /// `demand` includes what the group reads from other topics.
-    pub(crate) fn lag_figure(&self, group: &Group, features: &Features, demand: Demand) -> Figure {
-        let is_shared = features.is_share_group(group);
+    pub(crate) fn lag_figure(&self, group: &Group, demand: Demand) -> Figure {
+        let is_shared = self.design.features.is_share_group(group);
         let (load, speed, growth) = (demand.load, demand.speed, demand.lag_growth());
         let normal = match demand.falls_behind() {
             false => Reading::fine(format!("{} busy", percent(demand.utilisation()))),
@@ -225,8 +220,8 @@ impl Hop {
         }
     }
 
-    fn parallelism_figure(&self, features: &Features) -> Figure {
-        let groups = if features.share_groups.is_empty() { "per group" } else { "except in a share group" };
+    fn parallelism_figure(&self) -> Figure {
+        let groups = if self.design.features.share_groups.is_empty() { "per group" } else { "except in a share group" };
         let (used, all) = (self.partitions_in_use(), count(self.shares.len(), "partition"));
         Figure {
             name: "Maximum active consumers".to_owned(),
@@ -287,11 +282,10 @@ impl ClusterLoad<'_> {
     pub(crate) fn figures(self, groups: Vec<Figure>) -> Vec<Figure> {
         let mut figures = vec![self.cost_figure()];
         let size = self.cluster.size;
-        let total = |figure: fn(&Hop, &Features) -> Figure, normal, degraded| {
-            let parts =
-                self.each().map(|(it, uses)| format!(" Topic {}: {}", it.design.topic.name, figure(it, uses).how));
+        let total = |figure: fn(&Hop) -> Figure, normal, degraded| {
+            let parts = self.topics.iter().map(|it| format!(" Topic {}: {}", it.design.topic.name, figure(it).how));
             let how = format!("The topics are added up on each broker.{}", parts.collect::<String>());
-            Some(Figure { normal, degraded, how, ..figure(self.topics.first()?, Features::NONE) })
+            Some(Figure { normal, degraded, how, ..figure(self.topics.first()?) })
         };
         let disk = self.disk_bytes().map_or(Reading::bad("keeps growing"), |it| disk_reading(it, self));
         let [normal, degraded] =
@@ -299,15 +293,9 @@ impl ClusterLoad<'_> {
         figures.extend(total(Hop::disk_figure, disk, None));
         figures.extend(total(Hop::network_figure, normal, Some(degraded)));
         figures.extend(groups);
-        for (topic, features) in self.each() {
-            let [available, copies, ..] = topic.guarantees(features);
-            let own = [
-                topic.latency_figure(self),
-                topic.load_figure(),
-                topic.parallelism_figure(features),
-                available,
-                copies,
-            ];
+        for topic in self.topics {
+            let [available, copies, ..] = topic.guarantees();
+            let own = [topic.latency_figure(self), topic.load_figure(), topic.parallelism_figure(), available, copies];
             figures.extend(own.map(|it| Figure { name: format!("{} ({})", it.name, topic.design.topic.name), ..it }));
         }
         figures.extend(self.topics.first().map(|_| self.recovery_figure()));

@@ -1,7 +1,7 @@
 //! What a design survives, where it stops, order and duplicates: at once, by Kafka's rules. Attacks find out the same
 //! by trying, and a test compares the two.
 
-use super::{Basis, Features, Figure, Hop, Reading};
+use super::{Basis, Figure, Hop, Reading};
 use crate::command::Acks;
 use crate::design::model::{Commit, Group, Partitioner};
 use crate::design::placement::Outage;
@@ -65,10 +65,10 @@ impl Hop {
         }
     }
 
-    pub(crate) fn order(&self, features: &Features) -> String {
+    pub(crate) fn order(&self) -> String {
         let topic = &self.design.topic;
         match self.key().filter(|key| key.values.is_some()) {
-            _ if !features.share_groups.is_empty() => "none in a share group".to_owned(),
+            _ if !self.design.features.share_groups.is_empty() => "none in a share group".to_owned(),
             None if topic.partitions > 1 && self.key().is_some() => "none, as all keys differ".to_owned(),
             None if topic.partitions > 1 => "none without a key".to_owned(),
             Some(_) if topic.partitions > 1 && self.hashes_differ() => "lost across clients".to_owned(),
@@ -93,7 +93,7 @@ impl Hop {
         }
     }
 
-    pub(super) fn guarantees(&self, features: &Features) -> [Figure; 4] {
+    pub(super) fn guarantees(&self) -> [Figure; 4] {
         let figure = |name: &str, normal, degraded, how: String| Figure {
             name: name.to_owned(),
             normal,
@@ -139,7 +139,7 @@ impl Hop {
             ),
             figure(
                 "Order",
-                Reading::fine(self.order(features)),
+                Reading::fine(self.order()),
                 None,
                 "Order is per partition, so records stay in order if they have the same key and all producers \
                  hash it the same way. Without idempotence, a retry can land after a later record, unless only one \

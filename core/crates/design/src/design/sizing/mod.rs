@@ -14,7 +14,6 @@ use std::collections::BinaryHeap;
 
 pub(crate) use cluster::ClusterLoad;
 pub(crate) use demand::{Demand, Spread};
-pub(crate) use features::Features;
 pub use figures::{Basis, Figure, Reading};
 pub use gauge::Gauge;
 
@@ -117,7 +116,6 @@ impl Hop {
         ClusterLoad {
             cluster: &self.design.cluster,
             topics: std::slice::from_ref(self),
-            features: &[],
             bills_reads: false,
             retry_readers: 0,
         }
@@ -218,9 +216,9 @@ impl Hop {
     }
 
     /// A lost broker leads nothing, but its replacement fetches what is written.
-    fn burdens(&self, lost: Option<usize>, features: &Features) -> Vec<Burden> {
-        let (zones, nearby) = (self.design.cluster.zones().len() as u64, self.nearby_readers(features));
-        let uploads = u64::from(features.local_retention_ms.is_some());
+    fn burdens(&self, lost: Option<usize>) -> Vec<Burden> {
+        let (zones, nearby) = (self.design.cluster.zones().len() as u64, self.nearby_readers());
+        let uploads = u64::from(self.design.features.local_retention_ms.is_some());
         let mut burdens = vec![Burden::default(); self.design.cluster.brokers.len()];
         for (replicas, share) in self.placement.0.iter().zip(&self.shares) {
             for place in replicas {
@@ -314,7 +312,7 @@ impl Hop {
 
     /// How busy that consumer is, in millionths.
     pub(crate) fn utilisation(&self, group: &Group) -> u64 {
-        self.demand(group, Features::NONE).utilisation()
+        self.demand(group).utilisation()
     }
 
     /// A share in records a second.

@@ -75,9 +75,7 @@ impl Plan<'_> {
                      each one that fails. That leaves {speed}, and at the peak it gets {load}."
                 ),
             ),
-            sizing if topology.is_share_group(node) => {
-                capacity::share_group_keeps_up(&sizing, &topology.features(topic))
-            }
+            sizing if topology.is_share_group(node) => capacity::share_group_keeps_up(&sizing),
             sizing if inputs == 1 => capacity::keeps_up(&sizing),
             _ => return self.traffic_from_several(worker),
         };

@@ -92,7 +92,7 @@ impl Attack {
             None => return Some(Finding { survived: self.survived.clone(), ..self.conclusion() }),
             Some(Task::Known(finding)) => self.findings.push((**finding).clone()),
             Some(Task::Hop(task)) => {
-                let found = cache.searches.find(self.search.get_or_insert_with(|| task.attack(system)))?;
+                let found = cache.searches.find(self.search.get_or_insert_with(|| task.attack()))?;
                 self.survived.extend(task.survived(system, &found));
                 self.findings.push(task.finding(system, found));
             }
@@ -180,7 +180,7 @@ impl Attack {
             ),
         ];
         let bad: String = others.into_iter().filter(|(was_tried, _)| *was_tried).map(|(_, says)| says).collect();
-        let is_shared = self.system.features.iter().any(|it| !it.share_groups.is_empty());
+        let is_shared = self.system.has_share_groups();
         let limit = if is_shared { " A share group gives up on a record that reaches its delivery limit." } else { "" };
         let passed = || trials().flat_map(|trial| &trial.route).copied();
         let overridden =

@@ -287,8 +287,8 @@ impl HopTask {
         Some(self.run(system, verdict.clone()))
     }
 
-    pub(super) fn attack(&self, system: &System) -> hop::Attack {
-        hop::Attack::with_features(&self.sizing, &system.topology.features(self.topic), &self.check)
+    pub(super) fn attack(&self) -> hop::Attack {
+        hop::Attack::new(&self.sizing, &self.check)
     }
 
     pub(super) fn finding(&self, system: &System, found: hop::Finding) -> Finding {

@@ -23,7 +23,7 @@ impl System {
             file.set(Scope::Broker, &format!("{prefix}.replication.factor"), &copies, why);
             file.set(Scope::Broker, &format!("{prefix}.min.isr"), &in_sync, why);
         };
-        if self.features.iter().any(|it| !it.share_groups.is_empty()) {
+        if self.has_share_groups() {
             internal_topic(file, "share.coordinator.state.topic");
         }
         if self.load().remote_bytes().is_some() {
