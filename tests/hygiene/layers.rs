@@ -5,8 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::text::{regex, without_comments};
 
-/// The crates in `web/crates`, from the bottom up. The pages are above them all.
-const LAYERS: [&str; 7] = ["platform", "drawing", "playback", "widgets", "sandbox", "shop", "lesson"];
+/// The crates in `web/crates`, and the pages, from the bottom up. Crates of one layer don't depend on each other.
+const LAYERS: [&[&str]; 8] =
+    [&["platform"], &["drawing"], &["playback"], &["widgets"], &["sandbox", "shop"], &["lesson"], &[PAGE], &["embed"]];
+/// Stands for every crate in `web/pages`.
+const PAGE: &str = "page";
 /// The modules of the others belong to one component, and may refer to each other.
 const ACYCLIC: [&str; 4] = ["platform", "drawing", "playback", "widgets"];
 
@@ -18,16 +21,22 @@ pub(crate) fn check(files: &BTreeMap<String, String>) -> Vec<String> {
     manifests.chain(ACYCLIC.iter().flat_map(|layer| cycles(files, layer))).collect()
 }
 
+fn layer_of(name: &str) -> Option<usize> {
+    LAYERS.iter().position(|layer| layer.contains(&name))
+}
+
 fn upward_dependencies(path: &str, manifest: &str) -> Vec<String> {
     let Some(found) = regex(r"^web/(crates|pages)/([^/]+)/Cargo\.toml$").captures(path) else { return Vec::new() };
-    let below = match (&found[1], LAYERS.iter().position(|layer| *layer == &found[2])) {
-        ("pages", _) => &LAYERS[..],
-        (_, Some(layer)) => &LAYERS[..layer],
-        (_, None) => return vec![format!("{path} is in no layer")],
-    };
-    let dependencies = regex(r"(?m)^kafka-lab-(web|page)-([\w-]+)");
-    let upward = dependencies.captures_iter(manifest).filter(|it| &it[1] == "page" || !below.contains(&&it[2]));
-    upward.map(|dependency| format!("{path} depends on {}", &dependency[0])).collect()
+    let name = if &found[1] == "pages" { PAGE } else { &found[2] };
+    let Some(own) = layer_of(name) else { return vec![format!("{path} is in no layer")] };
+    let mut complaints = Vec::new();
+    for dependency in regex(r"(?m)^kafka-lab-(web|page)-([\w-]+)").captures_iter(manifest) {
+        let other = if &dependency[1] == PAGE { PAGE } else { &dependency[2] };
+        if layer_of(other).is_none_or(|layer| layer >= own) {
+            complaints.push(format!("{path} depends on {}", &dependency[0]));
+        }
+    }
+    complaints
 }
 
 fn cycles(files: &BTreeMap<String, String>, layer: &str) -> Vec<String> {
@@ -89,6 +98,8 @@ fn each_kind_of_wrong_dependency_is_found() {
         ["web/pages/a/Cargo.toml depends on kafka-lab-page-sandbox"]
     );
     assert_eq!(check(&[("crates/drawing/Cargo.toml", "kafka-lab-web-platform\nkafka-lab-web-widgets")]).len(), 1);
+    assert!(check(&[("crates/embed/Cargo.toml", "kafka-lab-page-canvas\nkafka-lab-web-lesson")]).is_empty());
+    assert_eq!(check(&[("pages/a/Cargo.toml", "kafka-lab-web-embed")]).len(), 1);
     assert_eq!(check(&[("crates/misc/Cargo.toml", "")]), ["web/crates/misc/Cargo.toml is in no layer"]);
     let (a, b) = ("crates/widgets/src/a.rs", "crates/widgets/src/b/c.rs");
     assert!(check(&[(a, "use super::b;"), (b, "pub(super) use super::d;\n// crate::a")]).is_empty());

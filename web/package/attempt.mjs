@@ -1,4 +1,4 @@
-// Reads the parts of an embed's attempt that the launcher needs. web/src/embed/attempt.rs defines the format.
+// Reads the parts of an embed's attempt that the launcher needs. web/crates/embed/src/attempt.rs defines the format.
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "../../tools/package/compression.mjs";
 
 /** @type {(attempt: string) => string} The packed code or design. */

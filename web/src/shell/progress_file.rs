@@ -14,7 +14,7 @@ use web_platform::progress_file::{FILE_BYTES_MAX, ProgressFile, words};
 use web_platform::storage::Keep;
 use web_widgets::contents::ProgressDialogOpen;
 use web_widgets::overlay::modal;
-use web_widgets::share::download;
+use web_widgets::storage_notice::download_file;
 
 /// A page holds its work in memory and saves it on leaving, so it is closed while the storage changes under it.
 #[component]
@@ -31,24 +31,6 @@ chunk! { progress_file:
 fn late_panel(is_page_closed: RwSignal<bool>) -> AnyView {
     view! { <Panel is_page_closed/> }.into_any()
 }
-}
-
-/// Saves the file without the dialog, which an embed doesn't have.
-#[component]
-pub(super) fn SaveButton() -> impl IntoView {
-    let keep = Keep::use_context();
-    view! { <Late class="save-late" part=move || late_save_button(keep)/> }
-}
-
-chunk! { progress_file:
-fn late_save_button(keep: Keep) -> AnyView {
-    let save = move |_| download_file(&ProgressFile::of(keep));
-    view! { <button class="button-plain" type="button" on:click=save>{words::SAVE_NOW}</button> }.into_any()
-}
-}
-
-fn download_file(file: &ProgressFile) {
-    download(words::FILE_NAME, "application/json", &file.encode());
 }
 
 #[derive(Clone, Copy)]

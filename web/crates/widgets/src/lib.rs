@@ -42,5 +42,6 @@ pub mod share;
 pub mod shortcut;
 pub mod stage;
 pub mod stage_column;
+pub mod storage_notice;
 pub mod terminal;
 pub mod transport;

@@ -2,6 +2,8 @@
 //!
 //! Version 1 only grows: docs/embedding.md is its contract. The state of a frame is its address; a message that
 //! changes it goes there. Everything here but [`Embed`] is loaded late.
+#![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
+#![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
 mod address;
 mod attempt;
@@ -31,7 +33,7 @@ mod session;
 mod statement;
 #[cfg(test)]
 mod tests;
-#[path = "../../content/embed.rs"]
+#[path = "../../../content/embed.rs"]
 mod words;
 
 use leptos::html::Main;

@@ -20,7 +20,6 @@ use super::report::Ready;
 use super::scenario::{Scenario, Source, standalone_run};
 use super::session::Session;
 use super::{drill, input, words};
-use crate::shell::StorageNotice;
 use page_day::OpeningDayPage;
 use page_incidents::IncidentsPage;
 use page_sandbox::SandboxPage;
@@ -34,6 +33,7 @@ use web_platform::progress::Progress;
 use web_platform::query::OPENER;
 use web_platform::route::{EmbedTarget, Query, Route};
 use web_platform::storage::Keep;
+use web_widgets::storage_notice::StorageNotice;
 
 /// The kinds of page in a frame. The page is rebuilt whenever this value changes.
 #[derive(Clone, Debug, PartialEq)]

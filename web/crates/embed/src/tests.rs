@@ -210,7 +210,7 @@ fn every_embeddable_page_survives_the_trip_through_a_frame_address() {
         assert_eq!((page_route(&frame), Options::of(frame.query().unwrap()).1), (page, Vec::new()));
     }
     assert_eq!(EmbedSpec::of(&Route::Front), None);
-    assert!(include_str!("../../embed/frame.js").contains(EmbedSpec::SANDBOX));
+    assert!(include_str!("../../../embed/frame.js").contains(EmbedSpec::SANDBOX));
 }
 
 #[test]
