@@ -10,7 +10,9 @@ const LAYERS: [&[&str]; 8] =
     [&["platform"], &["drawing"], &["playback"], &["widgets"], &["sandbox", "shop"], &["lesson"], &[PAGE], &["embed"]];
 /// Stands for every crate in `web/pages`.
 const PAGE: &str = "page";
-/// The modules of the others belong to one component, and may refer to each other.
+/// The core's crates that the platform doesn't depend on, so that an edit to one doesn't compile the whole app again.
+const ABOVE_PLATFORM: [&str; 3] = ["audit", "design", "inspect"];
+/// The modules of the other crates belong to one component, and may refer to each other.
 const ACYCLIC: [&str; 4] = ["platform", "drawing", "playback", "widgets"];
 
 /// A module, and one that it imports.
@@ -34,6 +36,11 @@ fn upward_dependencies(path: &str, manifest: &str) -> Vec<String> {
         let other = if &dependency[1] == PAGE { PAGE } else { &dependency[2] };
         if layer_of(other).is_none_or(|layer| layer >= own) {
             complaints.push(format!("{path} depends on {}", &dependency[0]));
+        }
+    }
+    for core in ABOVE_PLATFORM {
+        if name == "platform" && manifest.contains(&format!("kafka-lab-{core}")) {
+            complaints.push(format!("{path} depends on kafka-lab-{core}"));
         }
     }
     complaints
@@ -100,6 +107,7 @@ fn each_kind_of_wrong_dependency_is_found() {
     assert_eq!(check(&[("crates/drawing/Cargo.toml", "kafka-lab-web-platform\nkafka-lab-web-widgets")]).len(), 1);
     assert!(check(&[("crates/embed/Cargo.toml", "kafka-lab-page-canvas\nkafka-lab-web-lesson")]).is_empty());
     assert_eq!(check(&[("pages/a/Cargo.toml", "kafka-lab-web-embed")]).len(), 1);
+    assert_eq!(check(&[("crates/platform/Cargo.toml", "kafka-lab-sim\nkafka-lab-design")]).len(), 1);
     assert_eq!(check(&[("crates/misc/Cargo.toml", "")]), ["web/crates/misc/Cargo.toml is in no layer"]);
     let (a, b) = ("crates/widgets/src/a.rs", "crates/widgets/src/b/c.rs");
     assert!(check(&[(a, "use super::b;"), (b, "pub(super) use super::d;\n// crate::a")]).is_empty());

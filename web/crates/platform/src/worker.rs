@@ -14,10 +14,10 @@ use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 use web_sys::{Event, MessageEvent, Worker, WorkerOptions, WorkerType};
 
+pub use message::Trade;
 use message::{Asked, Said};
-pub use message::{AuditReply, AuditRequest, AuditResult, Job, JobTold, Made, NeighbourReply, NeighbourRequest, Trade};
 
-#[path = "../../../worker/src/message.rs"]
+#[path = "../../../worker/src/message/envelope.rs"]
 mod message;
 
 /// A worker that starts with the first request, and ends with the component that made it.

@@ -11,7 +11,7 @@ use super::reading::Reading;
 use super::running::Running;
 use super::sources::Sources;
 use super::words;
-use web_platform::worker::{Job, Made};
+use crate::message::{Job, Made};
 
 /// `title` names the folder, where there are two. Of a partition's folder alone nobody knows whether its topic is
 /// compacted: then there is just the button.

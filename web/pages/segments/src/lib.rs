@@ -17,6 +17,8 @@ mod go_to;
 mod head;
 mod hearing;
 mod marks;
+#[path = "../../../worker/src/message/job.rs"]
+mod message;
 mod opening;
 mod overview;
 mod page;

@@ -12,7 +12,8 @@ use leptos::prelude::*;
 
 use super::running::Running;
 use super::sources::Sources;
-use web_platform::worker::{Job, LazyWorker};
+use crate::message::Job;
+use web_platform::worker::LazyWorker;
 
 /// What was opened: one folder, or two.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! A job (`web_platform::worker::Job`) that runs beside the page, in a worker of its own.
+//! A job ([`Job`]) that runs beside the page, in a worker of its own.
 
 use std::sync::Arc;
 
@@ -7,7 +7,8 @@ use leptos::prelude::*;
 
 use super::far::Far;
 use super::words;
-use web_platform::worker::{Job, JobTold, LazyWorker, Made, Trade};
+use crate::message::{Job, JobTold, Made};
+use web_platform::worker::{LazyWorker, Trade};
 use web_widgets::controls::guarded_button;
 
 /// A handle that is copied freely. The job ends with the component that made it.

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use super::reading::Reading;
 use super::running::Running;
 use super::words;
-use web_platform::worker::{Job, Made};
+use crate::message::{Job, Made};
 
 /// `side`: of which folder.
 #[component]

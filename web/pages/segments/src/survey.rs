@@ -9,8 +9,8 @@ use super::reading::Reading;
 use super::saving::written;
 use super::table::{Wide, cells, place_button};
 use super::words;
+use crate::message::Made;
 use web_drawing::sentence::with_code;
-use web_platform::worker::Made;
 
 /// Rows that are shown. Whoever looks for another one types a part of its name.
 const ROWS_MAX: usize = 500;

@@ -5,13 +5,13 @@ use std::sync::Arc;
 use kafka_lab_audit::{CheckStatus, FixStep, Message, Report, Risk, Severity};
 use leptos::prelude::*;
 
+use super::message::AuditResult;
 use super::{Pasting, Status, Watched, rehearsal, words};
 use web_platform::course::SceneId;
 use web_platform::focus::focus_soon;
 use web_platform::links::{Frame, href};
 use web_platform::query::OWN_BRIEF;
 use web_platform::route::Route;
-use web_platform::worker::AuditResult;
 
 #[component]
 pub(super) fn Findings(pasting: Pasting) -> impl IntoView {

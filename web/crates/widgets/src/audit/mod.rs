@@ -1,6 +1,8 @@
 //! The audit: pasted text, and chosen or dropped files. A worker reads and judges them.
 
 mod findings;
+#[path = "../../../../worker/src/message/audit.rs"]
+mod message;
 mod rehearsal;
 #[path = "../../../../content/audit.rs"]
 pub mod words;
@@ -15,12 +17,13 @@ use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
 use self::findings::Findings;
+use self::message::{AuditReply, AuditRequest, AuditResult};
 use crate::attack_replay::AttackReplay;
 use web_platform::dropped::{self, Picked};
 use web_platform::events::use_window_event;
 use web_platform::focus::focus_soon;
 use web_platform::work::in_memory;
-use web_platform::worker::{AuditReply, AuditRequest, AuditResult, LazyWorker, Trade, part};
+use web_platform::worker::{LazyWorker, Trade, part};
 
 /// A longer paste is attached like a file, because laying it out in the text area would block the page.
 const MAX_TYPED_LENGTH: u32 = 100_000;

@@ -1,6 +1,8 @@
 //! A design that keeps its promises, among other designs that do. The worker finds and attacks them.
 
 mod layout;
+#[path = "../../../../worker/src/message/neighbours.rs"]
+mod message;
 mod view;
 #[path = "../../../../content/frontier.rs"]
 mod words;
@@ -13,9 +15,10 @@ use kafka_lab_design::topology::{Neighbour, System, Topology};
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
+use self::message::{NeighbourReply, NeighbourRequest};
 use super::attacking::Target;
 use super::board::Board;
-use web_platform::worker::{LazyWorker, NeighbourReply, NeighbourRequest, Trade};
+use web_platform::worker::{LazyWorker, Trade};
 
 #[derive(Clone, PartialEq)]
 struct Point {
