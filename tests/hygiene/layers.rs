@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::text::{regex, without_comments};
 
 /// The crates in `web/crates`, and the pages, from the bottom up. Crates of one layer don't depend on each other.
-const LAYERS: [&[&str]; 8] =
-    [&["platform"], &["drawing"], &["playback"], &["widgets"], &["sandbox", "shop"], &["lesson"], &[PAGE], &["embed"]];
+const LAYERS: [&[&str]; 7] =
+    [&["platform"], &["drawing"], &["playback"], &["widgets"], &["sandbox", "shop", "lesson"], &[PAGE], &["embed"]];
 /// Stands for every crate in `web/pages`.
 const PAGE: &str = "page";
 /// The core's crates that the platform doesn't depend on, so that an edit to one doesn't compile the whole app again.
@@ -108,6 +108,7 @@ fn each_kind_of_wrong_dependency_is_found() {
     assert!(check(&[("crates/embed/Cargo.toml", "kafka-lab-page-canvas\nkafka-lab-web-lesson")]).is_empty());
     assert_eq!(check(&[("pages/a/Cargo.toml", "kafka-lab-web-embed")]).len(), 1);
     assert_eq!(check(&[("crates/platform/Cargo.toml", "kafka-lab-sim\nkafka-lab-design")]).len(), 1);
+    assert_eq!(check(&[("crates/lesson/Cargo.toml", "kafka-lab-web-widgets\nkafka-lab-web-sandbox")]).len(), 1);
     assert_eq!(check(&[("crates/misc/Cargo.toml", "")]), ["web/crates/misc/Cargo.toml is in no layer"]);
     let (a, b) = ("crates/widgets/src/a.rs", "crates/widgets/src/b/c.rs");
     assert!(check(&[(a, "use super::b;"), (b, "pub(super) use super::d;\n// crate::a")]).is_empty());

@@ -10,14 +10,16 @@ use web_drawing::sentence::with_identifiers;
 use web_lesson::loading::loaded;
 use web_lesson::opener::{Opener, goal_card};
 use web_lesson::picture_column::{PictureColumn, StageOverride};
+use web_lesson::practice::CommandCluster;
 use web_lesson::steps::{LessonTools, Position, Step, StepList, Steps};
 use web_platform::content::SceneText;
 use web_platform::course::SceneId;
 use web_platform::focus::focus;
-use web_platform::late::{chunk, prerendered};
+use web_platform::late::{Late, chunk, prerendered};
 use web_platform::route::Route;
 use web_platform::words::scene as words;
 use web_playback::run::lab::Lab;
+use web_sandbox::practice_cluster;
 use web_shop::closing::closing_shop;
 use web_shop::replay::Scope;
 use web_widgets::inside::Inside;
@@ -59,6 +61,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     let inside = Inside::new();
     let stage = StageOverride::default();
     provide_context(stage);
+    provide_context(CommandCluster(command_cluster));
     provide_context(scene);
     let column = move || match shown_opener() {
         Some(text) => untrack(|| opener.stage(&text)),
@@ -83,6 +86,10 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
             {move || column()}
         </div>
     }
+}
+
+fn command_cluster(script: String, queue: RwSignal<Vec<String>>) -> AnyView {
+    view! { <Late class="stage-top command-stage" part=move || practice_cluster(script.clone(), queue)/> }.into_any()
 }
 
 /// Keeps the stage at the step and the moment that the address names.

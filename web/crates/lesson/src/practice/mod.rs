@@ -18,6 +18,7 @@ use leptos::prelude::*;
 use self::build::build;
 use self::challenge::Challenge;
 use self::myths::Myths;
+pub use self::production::CommandCluster;
 use self::proof::Stage;
 use super::prose::{blocks, spans};
 use crate::practice::deployment::Deployment;

@@ -7,20 +7,24 @@ use crate::picture_column::StageOverride;
 use crate::prose::{inlines, laid_out};
 use web_platform::content::{Block, Inline};
 use web_platform::course::SceneId;
-use web_platform::late::Late;
-use web_platform::links::Frame;
-use web_sandbox::practice_cluster;
 use web_widgets::command::{command, words};
+
+/// In the context of a page that can run these commands. It shows a cluster that starts with this script, and takes
+/// its commands from the queue.
+#[derive(Clone, Copy)]
+pub struct CommandCluster(pub fn(script: String, queue: RwSignal<Vec<String>>) -> AnyView);
 
 pub(super) fn production(scene: SceneId, blocks: &[Block], sight: &Sight) -> AnyView {
     let (stage, queue) =
-        (use_context::<StageOverride>().filter(|_| use_context::<Frame>().is_none()), RwSignal::new(Vec::new()));
-    stage.into_iter().for_each(StageOverride::clear_on_cleanup);
-    let run_button = move |StageOverride(stage), text: String| {
+        (use_context::<StageOverride>().zip(use_context::<CommandCluster>()), RwSignal::new(Vec::new()));
+    if let Some((stage, _)) = stage {
+        stage.clear_on_cleanup();
+    }
+    let run_button = move |(StageOverride(stage), cluster), text: String| {
         let run = move |_| {
             queue.write().push(text.clone());
             if stage.read().is_none() {
-                stage.set(Some(ViewFn::from(move || command_stage(scene, queue))));
+                stage.set(Some(ViewFn::from(move || command_stage(scene, cluster, queue))));
             }
         };
         view! { <button class="button" type="button" on:click=run>{words::RUN}</button> }.into_any()
@@ -39,11 +43,14 @@ pub(super) fn production(scene: SceneId, blocks: &[Block], sight: &Sight) -> Any
     view! { <div class="production">{prose}</div> }.into_any()
 }
 
-fn command_stage(scene: SceneId, queue: RwSignal<Vec<String>>) -> impl IntoView {
+fn command_stage(
+    scene: SceneId,
+    CommandCluster(cluster): CommandCluster,
+    queue: RwSignal<Vec<String>>,
+) -> impl IntoView {
     view! {
         <section class="stage-column" aria-label=words::STAGE>
-            <Late class="stage-top command-stage"
-                part=move || practice_cluster(words::cluster(scene.entry().slug), queue)/>
+            {cluster(words::cluster(scene.entry().slug), queue)}
         </section>
     }
 }
