@@ -5,7 +5,8 @@
 use divan::{AllocProfiler, Bencher};
 use kafka_lab::ids::{BrokerId, Tick};
 use kafka_lab::world::World;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::live::LiveCluster;
 
 #[global_allocator]
@@ -17,10 +18,10 @@ fn main() {
 
 /// Times a script, which must run to its end and leave the world as expected.
 fn play(bencher: Bencher, script: &str, is_expected: impl Fn(&World) -> bool) {
-    let parsed = Scenario::parse(&format!("version 1\n{script}"));
+    let parsed = Script::parse(&format!("version 1\n{script}"));
     assert_eq!(parsed.problems, []);
     bencher.bench_local(|| {
-        let run = parsed.scenario.play();
+        let run = Run::play(&parsed.script);
         assert!(!run.is_cut() && is_expected(run.end()));
         run
     });
@@ -137,7 +138,7 @@ fn topic_creation(bencher: Bencher, topics: usize) {
 #[divan::bench(args = [9, 120, 900])]
 fn frame_with_idle_partitions(bencher: Bencher, idle: u16) {
     let script = format!("{}{CONSUMER}\ntraffic p1 partition=t1-0 rate=20", cluster(3, idle + 1, 0));
-    let mut live = LiveCluster::start(&Scenario::parse(&script).scenario, None);
+    let mut live = LiveCluster::start(&Script::parse(&script).script, None);
     live.seek(Tick(20_250));
     bencher.bench_local(|| (live.frame(), live.samples()));
 }

@@ -71,18 +71,15 @@ pub use kafka_lab_checker::{checker, worst_case};
 pub use kafka_lab_inspect::cleanup;
 #[doc(inline)]
 pub use kafka_lab_inspect::inspect;
-#[doc(hidden)]
 pub use kafka_lab_model::seam;
 #[doc(inline)]
 pub use kafka_lab_model::{assignors, bytes, files, ids, log, random, records, rules, settings, text};
 #[cfg(feature = "parts")]
-#[doc(hidden)]
 pub use kafka_lab_parts as parts;
 #[doc(inline)]
 pub use kafka_lab_sim::{
     command, deployment, event, fingerprint, groups, pipeline, sample, soak, state, timeline, transactions, world,
 };
-#[doc(hidden)]
 pub use kafka_lab_view::ideas;
 #[cfg(feature = "link")]
 #[doc(inline)]
@@ -97,7 +94,6 @@ pub mod design {
     pub use kafka_lab_design::{brief::*, design::*};
 }
 
-#[doc(hidden)]
 pub mod cluster {
     pub use kafka_lab_view::{cluster::*, live::*};
 }

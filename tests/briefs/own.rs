@@ -96,7 +96,7 @@ impl Canvas {
         assert_eq!(finding.effect_since(earlier), Some(Effect::Kept), "{}", finding.verdict.says);
         let replay = Replay::survived(&Arc::new(self.system.clone()), &finding, Some(earlier)).expect("a replay");
         assert!(end(&replay).survived.is_some() && end(&replay).harm.is_none());
-        assert_survives_a_link(replay.scenario());
+        assert_survives_a_link(replay.script());
         replay
     }
 

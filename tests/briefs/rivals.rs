@@ -68,7 +68,7 @@ fn both_sides_of_a_duel_suffer_the_failure_that_its_title_names() {
         let brief = brief(title);
         let rival = rivals(&brief, &solved(&brief), "").find(|it| it.choice.contains(setting)).expect(setting);
         let duel = rival.judge(Aspect::Durability, Greater).ok().and_then(|it| it.duel.clone()).expect("a duel");
-        (duel.title, duel.replays.map(|replay| replay.scenario().to_string().matches("crash ").count()))
+        (duel.title, duel.replays.map(|replay| replay.script().to_string().matches("crash ").count()))
     };
     let (two, alone) = (duel("A payments ledger", "replication.factor"), duel("Your first system", "min.insync"));
     assert_eq!(two, ("Two brokers lose power after a write".to_owned(), [2, 2]));

@@ -6,8 +6,9 @@ use std::sync::Arc;
 use expect_test::expect_file;
 use kafka_lab_design::design::Check;
 use kafka_lab_design::topology::{Finding, Flow, LiveModel, Mark, NodeId, Replay, System};
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
 
 use super::{brief, briefs, changed, find};
 
@@ -27,12 +28,12 @@ pub(super) fn total(flow: &Flow, node: NodeId) -> usize {
 }
 
 /// A link carries a run as text.
-pub(super) fn assert_survives_a_link(scenario: &Scenario) {
-    let parsed = Scenario::parse(&scenario.to_string());
-    assert_eq!(parsed.problems, [], "{scenario}");
-    let (direct, linked) = (scenario.play(), parsed.scenario.play());
-    assert_eq!((direct.len(), direct.end().databases()), (linked.len(), linked.end().databases()), "{scenario}");
-    assert!(linked.events().iter().all(|event| !matches!(event.kind, EventKind::Refused(_))), "{scenario}");
+pub(super) fn assert_survives_a_link(script: &Script) {
+    let parsed = Script::parse(&script.to_string());
+    assert_eq!(parsed.problems, [], "{script}");
+    let (direct, linked) = (Run::play(script), Run::play(&parsed.script));
+    assert_eq!((direct.len(), direct.end().databases()), (linked.len(), linked.end().databases()), "{script}");
+    assert!(linked.events().iter().all(|event| !matches!(event.kind, EventKind::Refused(_))), "{script}");
 }
 
 pub(super) fn watch(system: &System, finding: &Finding) -> Option<String> {
@@ -41,7 +42,7 @@ pub(super) fn watch(system: &System, finding: &Finding) -> Option<String> {
 
 /// The captions, and then the box that was harmed or spared.
 pub(super) fn story(system: &System, replay: &Replay) -> String {
-    assert_survives_a_link(replay.scenario());
+    assert_survives_a_link(replay.script());
     let mut captions: Vec<_> = replay.stops().into_iter().map(|ms| replay.frame(ms).caption).collect();
     captions.dedup();
     let end = replay.frame(replay.duration_ms());
@@ -141,11 +142,11 @@ fn a_solution_delivers_its_records_in_the_live_model_and_in_the_sandbox() {
                 _ => {}
             }
         }
-        let scenario = system.sandbox().unwrap();
-        assert_survives_a_link(&scenario);
-        let run = Scenario::parse(&format!("{scenario}wait {}s", 8 + wait_s)).scenario.play();
-        assert!(run.end().consumers.values().any(|it| it.read > 0), "{scenario}");
-        assert!(run.end().databases().values().all(|it| it.rows.len() > 3), "{scenario}");
+        let script = system.sandbox().unwrap();
+        assert_survives_a_link(&script);
+        let run = Run::play(&Script::parse(&format!("{script}wait {}s", 8 + wait_s)).script);
+        assert!(run.end().consumers.values().any(|it| it.read > 0), "{script}");
+        assert!(run.end().databases().values().all(|it| it.rows.len() > 3), "{script}");
     }
 }
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use kafka_lab::bytes::{Bytes, RecordBatch};
 use kafka_lab::command::Script;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ControllerEvent, EventKind, LogEvent};
 use kafka_lab::files::{LeaderEpochCheckpoint, OffsetCheckpoint};
 use kafka_lab::ids::{BrokerId, LeaderEpoch, Offset};
 use kafka_lab::log::Scan;
@@ -187,7 +187,9 @@ fn logs_are_cut_where_the_real_ones_were() {
                 let until = story.run.events().iter().take_while(|event| event.tick <= world.tick);
                 let lab: Vec<i64> = until
                     .filter_map(|event| match event.kind {
-                        EventKind::LogTruncated { broker, to, .. } if broker == story.lab(real) => Some(to.0),
+                        EventKind::Log(LogEvent::LogTruncated { broker, to, .. }) if broker == story.lab(real) => {
+                            Some(to.0)
+                        }
                         _ => None,
                     })
                     .collect();
@@ -301,7 +303,7 @@ fn lab_changes(story: &Told) -> Vec<Registration> {
         ids
     };
     let written = story.run.events().iter().filter_map(|event| match &event.kind {
-        EventKind::MetadataAppended { record, .. } => Some(record),
+        EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) => Some(record),
         _ => None,
     });
     let changes = written.filter_map(|record| match &**record {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use kafka_lab::assignors::Assignor;
-use kafka_lab::command::COMMANDS;
+use kafka_lab::command::HELP;
 use kafka_lab::metrics::METRICS;
 
 use super::fixtures::folder;
@@ -77,7 +77,7 @@ fn is_error(text: &str) -> bool {
 fn is_client_metric(text: &str) -> bool {
     text.contains('-')
         && text.chars().all(|letter| letter.is_ascii_lowercase() || letter == '-')
-        && COMMANDS.iter().all(|command| command.word != text)
+        && HELP.iter().all(|command| command.word != text)
         // An assignor is named in the same way.
         && Assignor::of_client(text).is_none()
 }

@@ -265,7 +265,7 @@ fn every_refusal_has_its_line_and_kafkas_name() {
 #[test]
 fn the_client_api_has_kafkas_error_codes() {
     let errors = std::fs::read_to_string(folder("names").join("errors.csv")).expect("Kafka's errors");
-    for error in kafka_lab_sim::client::Errors::ALL {
+    for error in kafka_lab_sim::client::ErrorCode::ALL {
         assert!(errors.lines().any(|line| line == format!("{},{}", error.name(), error.code())), "{error:?}");
     }
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use kafka_lab::bytes::{Bytes, Record, RecordBatch};
 use kafka_lab::command::{Command, Script};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind};
 use kafka_lab::files::ProducerSnapshot;
 use kafka_lab::ids::{BrokerId, ConsumerIndex, MessageId, MessageKind, Offset, ProducerIndex};
 use kafka_lab::transactions::ProducerStep;
@@ -31,7 +31,7 @@ impl Story {
     fn perform(&mut self, text: &str) {
         let parsed = Script::parse(&format!("version 1\n{text}"));
         assert_eq!(parsed.problems, [], "{text}");
-        parsed.script.commands().for_each(|command| self.world.perform(command, &mut self.recording));
+        parsed.script.commands().for_each(|command| self.world.execute(command, &mut self.recording));
     }
 
     fn broker(&self) -> BrokerView<'_> {
@@ -39,7 +39,7 @@ impl Story {
     }
 
     fn deliver(&mut self, message: MessageId) {
-        self.world.perform(&Command::Deliver { message }, &mut self.recording);
+        self.world.execute(&Command::Deliver { message }, &mut self.recording);
     }
 
     /// Everything arrives, except markers. Requests that were refused for now are sent again.
@@ -90,7 +90,7 @@ impl Story {
         for record in records {
             let text = |bytes: &Option<Bytes>| bytes.as_ref().map(|bytes| String::from_utf8_lossy(bytes).into_owned());
             let send = Command::Send { producer: id, key: text(&record.key), value: text(&record.value) };
-            self.world.perform(&send, &mut self.recording);
+            self.world.execute(&send, &mut self.recording);
         }
         self.perform(&format!("flush {id}"));
     }
@@ -125,7 +125,9 @@ impl Story {
         self.recording.forget();
         self.perform(&format!("consumer {id} auto.offset.reset=earliest isolation.level={isolation}\nwait 1000"));
         let read = self.recording.events.iter().filter_map(|event| match &event.kind {
-            EventKind::RecordsRead { consumer, records, .. } if *consumer == id => Some(records),
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) if *consumer == id => {
+                Some(records)
+            }
             _ => None,
         });
         read.flatten().map(|(offset, _)| offset.0).collect()

@@ -10,13 +10,13 @@ const LAYERS: [(&str, &str); 10] = [
     (
         "sim",
         "fingerprint batch transactions client host application command groups state features event world timeline \
-         scenario gateway sample soak pipeline deployment",
+         examples gateway sample soak pipeline deployment",
     ),
     (
         "view",
         "mentions queries waits batch_bytes metrics explain narration cast refusal cleanup summary frame cluster \
          external goal words actions record_card close_up fold outcome experiment live remedy drill toy ideas link \
-         shared_run served",
+         served",
     ),
     ("checker", "checker worst_case"),
     ("inspect", "inspect cleanup"),
@@ -44,9 +44,9 @@ fn module_of(file: &str) -> &str {
     file.split(['/', '.']).next().unwrap_or(file)
 }
 
-/// Adapters keep released paths, and a test may play a whole world to try a rule.
+/// A test may play a whole world to try a rule.
 fn is_exempt(file: &str) -> bool {
-    file == "lib.rs" || regex(r"(^|/)(compat|(\w+_)?tests|testing|oracle|attack/soak)(/|\.rs)").is_match(file)
+    file == "lib.rs" || regex(r"(^|/)((\w+_)?tests|testing|oracle|attack/soak)(/|\.rs)").is_match(file)
 }
 
 /// The names that a file takes from its crate's root.

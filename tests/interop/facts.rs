@@ -3,7 +3,7 @@
 
 use crate::{features, members};
 use kafka_lab::bytes::Bytes;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind, NetworkEvent, ProducerEvent};
 use kafka_lab::ids::{BrokerId, MessageKind, PartitionId, ProducerIndex, RecordId};
 use kafka_lab::metrics::{Meter, Metric};
 use kafka_lab::timeline::{Moment, Run};
@@ -97,7 +97,7 @@ pub(crate) fn transaction_state(producer: &Producer) -> Option<String> {
 /// How coordinators replied to each commit or abort, even if its producer was no longer listening.
 fn coordinator_replies(run: &Run, moment: Moment) -> impl Iterator<Item = (String, String)> {
     run.events()[..moment].iter().filter_map(|event| {
-        let EventKind::MessageSent { message, .. } = &event.kind else { return None };
+        let EventKind::Network(NetworkEvent::MessageSent { message, .. }) = &event.kind else { return None };
         match &message.body {
             Body::TransactionResponse { request, answer } if request.kind == MessageKind::EndTxn => {
                 Some((format!("reply to {request}"), answer.err().map_or("NONE", |error| error.name()).to_owned()))
@@ -141,21 +141,21 @@ fn told_to_clients(run: &Run, moment: Moment) -> Facts {
     }
     for event in &run.events()[..moment] {
         match &event.kind {
-            EventKind::RecordAccumulated { producer, record } => {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) => {
                 let value = record.value.clone().unwrap_or_else(|| String::from("null"));
                 sends.entry(*producer).or_default().push((record.name, value, String::from("waits")));
             }
-            EventKind::Acknowledged { records, base, .. } => {
+            EventKind::Producer(_, ProducerEvent::Acknowledged { records, base, .. }) => {
                 let offsets = (base.0..).map(|offset| format!("offset {offset}"));
                 settle(&mut sends, records.iter().copied().zip(offsets));
             }
-            EventKind::SentWithoutAnswer { records, .. } => {
+            EventKind::Producer(_, ProducerEvent::SentWithoutAnswer { records, .. }) => {
                 settle(&mut sends, records.iter().map(|record| (*record, String::from("sent"))));
             }
-            EventKind::SendFailed { records, error, .. } => {
+            EventKind::Producer(_, ProducerEvent::SendFailed { records, error, .. }) => {
                 settle(&mut sends, records.iter().map(|record| (*record, ErrorCode::name(*error).to_owned())));
             }
-            EventKind::RecordsRead { consumer, records, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) => {
                 let values = records.iter().map(|(_, record)| (event.partition, value_of(&sends, *record)));
                 read.entry(consumer.to_string()).or_default().extend(values);
             }

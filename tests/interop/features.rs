@@ -1,11 +1,11 @@
 //! Facts about share groups, the remote store and reads from followers.
 
 use crate::facts::{Facts, UNKNOWN};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{EventKind, NetworkEvent};
 use kafka_lab::ids::{ConsumerIndex, Endpoint, PartitionId};
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::world::{Body, World};
-use kafka_lab_sim::features::{FeatureEvent, RecordState, ShareEvent};
+use kafka_lab_sim::features::{RecordState, ShareEvent};
 use std::collections::BTreeMap;
 
 pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
@@ -35,13 +35,13 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
 
 /// What a share consumer's poll returned, as `offset/delivery count`.
 pub(crate) fn deliveries(event: &EventKind) -> Option<(ConsumerIndex, String)> {
-    let FeatureEvent::Share(_, ShareEvent::Polled { consumer, records }) = event.feature()? else { return None };
+    let EventKind::Share(_, ShareEvent::Polled { consumer, records }) = event else { return None };
     let each = records.iter().map(|record| format!("{}/{}", record.offset, record.delivery_count));
     (!records.is_empty()).then(|| (*consumer, join(each)))
 }
 
 pub(crate) fn acknowledgement_error(event: &EventKind) -> Option<(ConsumerIndex, String)> {
-    let FeatureEvent::Share(_, ShareEvent::AcknowledgementFailed { consumer, error, .. }) = event.feature()? else {
+    let EventKind::Share(_, ShareEvent::AcknowledgementFailed { consumer, error, .. }) = event else {
         return None;
     };
     Some((*consumer, error.name().to_owned()))
@@ -75,7 +75,7 @@ fn saved(world: &World, group: &str) -> Option<String> {
 fn sources<'a>(events: impl Iterator<Item = &'a EventKind>, consumer: Endpoint) -> String {
     let mut by_offset = BTreeMap::new();
     for event in events {
-        if let EventKind::MessageSent { message, .. } = event
+        if let EventKind::Network(NetworkEvent::MessageSent { message, .. }) = event
             && let Body::FetchResponse { request, answer: Ok(fetched) } = &message.body
             && request.from == consumer
         {

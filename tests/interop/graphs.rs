@@ -9,7 +9,8 @@ use kafka_lab::event::EventKind;
 use kafka_lab_design::brief::Brief;
 use kafka_lab_design::topology::{Project, System, Topology};
 use kafka_lab_model::random::{Purpose, draw};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 
 use crate::Outcome;
 use crate::operators::{CLUSTER, records_of};
@@ -185,8 +186,8 @@ impl Graph {
             self.handlers,
             String::from_iter(sends)
         );
-        let parsed = Scenario::parse(&script);
-        let run = parsed.scenario.play();
+        let parsed = Script::parse(&script);
+        let run = Run::play(&parsed.script);
         let refusal = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
         if !parsed.problems.is_empty() || refusal.is_some() {
             return Err(format!("{:?} {refusal:?} in\n{script}", parsed.problems).into());

@@ -2,7 +2,7 @@
 
 use crate::facts::{Facts, consumers};
 use kafka_lab::command::GroupProtocol;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind};
 use kafka_lab::ids::{ConsumerIndex, GroupId, GroupIndex};
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::world::{ErrorCode, PartitionView};
@@ -64,7 +64,9 @@ pub(crate) fn commit_exception(error: ErrorCode) -> &'static str {
 
 fn refused(run: &Run, moment: Moment, member: ConsumerIndex) -> String {
     let caught = run.events()[..moment].iter().filter_map(|event| match &event.kind {
-        EventKind::CommitRefused { consumer, error } if *consumer == member => Some(commit_exception(*error)),
+        EventKind::Consumer(consumer, ConsumerEvent::CommitRefused { error }) if *consumer == member => {
+            Some(commit_exception(*error))
+        }
         _ => None,
     });
     caught.collect::<Vec<_>>().join(", ")

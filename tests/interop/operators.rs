@@ -3,7 +3,8 @@
 use crate::{Outcome, recorded};
 use kafka_lab::event::EventKind;
 use kafka_lab::world::World;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -68,8 +69,8 @@ impl Recording {
     /// Returns how many outputs agree.
     fn check(&self) -> Outcome<usize> {
         let script = self.script()?;
-        let parsed = Scenario::parse(&script);
-        let run = parsed.scenario.play();
+        let parsed = Script::parse(&script);
+        let run = Run::play(&parsed.script);
         let refusal = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
         if !parsed.problems.is_empty() || refusal.is_some() {
             return Err(format!("{:?} {refusal:?} in\n{script}", parsed.problems).into());

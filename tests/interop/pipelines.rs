@@ -3,7 +3,8 @@
 use crate::{Outcome, recorded};
 use kafka_lab::event::EventKind;
 use kafka_lab::rules::librdkafka_partition::librdkafka_partition;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::fs;
@@ -153,11 +154,11 @@ fn sink(topic: &str) -> String {
 
 /// Returns each database's rows.
 fn play(script: &str) -> Outcome<Destinations> {
-    let parsed = Scenario::parse(script);
+    let parsed = Script::parse(script);
     if let Some(problem) = parsed.problems.first() {
         return Err(format!("{problem:?} in\n{script}").into());
     }
-    let run = parsed.scenario.play();
+    let run = Run::play(&parsed.script);
     if let Some(event) = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_))) {
         return Err(format!("{:?} in\n{script}", event.kind).into());
     }

@@ -1,7 +1,7 @@
 //! Scripts as the lab plays them, and where their records go.
 
 use kafka_lab::command::Script;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{EventKind, ProducerEvent};
 use kafka_lab::timeline::Run;
 
 use crate::Outcome;
@@ -15,7 +15,7 @@ pub(crate) fn partitions(script: &str) -> Outcome<Vec<u16>> {
     let mut partitions = Vec::new();
     for event in Run::play(&parsed.script).events() {
         match &event.kind {
-            EventKind::RecordAccumulated { .. } => {
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { .. }) => {
                 partitions.push(event.partition.ok_or("a record without a partition")?.index);
             }
             EventKind::Refused(why) => return Err(format!("the lab refuses a command: {why:?}").into()),

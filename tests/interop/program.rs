@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use kafka_lab::command::Script;
-use kafka_lab::event::{Event, EventKind};
+use kafka_lab::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
 use kafka_lab::frame::readable;
 use kafka_lab::ids::RecordId;
 use kafka_lab::timeline::Run;
@@ -17,8 +17,10 @@ const SCRIPT: &str = include_str!("../../web/content/01a/script.lab");
 /// it gets once it has started again.
 pub(crate) fn printed(program: &str) -> Outcome<String> {
     let run = played()?;
-    let restarted = |event: &Arc<Event>| matches!(event.kind, EventKind::ConsumerRestarted { .. });
-    let committed = |event: &Arc<Event>| matches!(event.kind, EventKind::CommitConfirmed { .. });
+    let restarted =
+        |event: &Arc<Event>| matches!(event.kind, EventKind::Consumer(_, ConsumerEvent::ConsumerRestarted { .. }));
+    let committed =
+        |event: &Arc<Event>| matches!(event.kind, EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. }));
     let events = run.events();
     let after_restart = events.iter().position(restarted).ok_or("nobody restarts in the scene")?;
     let until_commit = events.iter().position(committed).ok_or("nobody commits in the scene")?;
@@ -58,7 +60,7 @@ fn played() -> Outcome<Run> {
 /// A record that was handed to the producer, and its partition.
 fn accumulated(event: &Arc<Event>) -> Option<(u16, String)> {
     match &event.kind {
-        EventKind::RecordAccumulated { record, .. } => {
+        EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
             let text = |text: &Option<String>| text.clone().map(String::into_bytes);
             Some((event.partition?.index, said(text(&record.key).as_deref(), text(&record.value).as_deref())))
         }
@@ -69,7 +71,7 @@ fn accumulated(event: &Arc<Event>) -> Option<(u16, String)> {
 /// Where the record is stored that was handed over first.
 fn first_offset(events: &[Arc<Event>]) -> Outcome<i64> {
     let of_first = |event: &Arc<Event>| match &event.kind {
-        EventKind::Acknowledged { records, base, .. } => {
+        EventKind::Producer(_, ProducerEvent::Acknowledged { records, base, .. }) => {
             let place = records.iter().position(|record| record.count == 1)?;
             Some(base.0 + i64::try_from(place).ok()?)
         }
@@ -82,12 +84,14 @@ fn first_offset(events: &[Arc<Event>]) -> Outcome<i64> {
 fn read(run: &Run, events: &[Arc<Event>]) -> Vec<String> {
     let of = |record: &RecordId| {
         run.events().iter().find_map(|event| match &event.kind {
-            EventKind::RecordAccumulated { record: sent, .. } if sent.name == *record => accumulated(event),
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { record: sent, .. }) if sent.name == *record => {
+                accumulated(event)
+            }
             _ => None,
         })
     };
     let read = events.iter().filter_map(|event| match &event.kind {
-        EventKind::RecordsRead { records, .. } => Some(records),
+        EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => Some(records),
         _ => None,
     });
     // The programs print the value.

@@ -3,8 +3,9 @@
 use crate::{Outcome, recorded};
 use kafka_lab::ids::{BrokerId, Endpoint};
 use kafka_lab::timeline::Run;
-use kafka_lab_sim::features::{CacheEvent, FeatureEvent};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::features::CacheEvent;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::fs;
@@ -35,8 +36,11 @@ struct DiskReads {
 }
 
 fn play(script: &str) -> Outcome<Run> {
-    let parsed = Scenario::parse(script);
-    parsed.problems.first().map_or_else(|| Ok(parsed.scenario.play()), |it| Err(format!("{it:?} in\n{script}").into()))
+    let parsed = Script::parse(script);
+    parsed
+        .problems
+        .first()
+        .map_or_else(|| Ok(Run::play(&parsed.script)), |it| Err(format!("{it:?} in\n{script}").into()))
 }
 
 fn compression_script() -> String {
@@ -87,10 +91,8 @@ impl DiskReads {
         ))?;
         let read_by = |mark, is_hit| {
             let events = &run.events()[..run.moment_of_mark(mark).unwrap_or(0)];
-            let reads = events.iter().flat_map(|event| match event.kind.feature() {
-                Some(FeatureEvent::Cache(_, CacheEvent::Read { client: Endpoint::Consumer(_), batches })) => {
-                    &batches[..]
-                }
+            let reads = events.iter().flat_map(|event| match &event.kind {
+                EventKind::Cache(_, CacheEvent::Read { client: Endpoint::Consumer(_), batches }) => &batches[..],
                 _ => &[],
             });
             reads.filter(|it| it.is_hit == is_hit).map(|it| it.size_bytes).sum::<u64>()

@@ -4,11 +4,11 @@ use crate::Outcome;
 use crate::facts::{Facts, facts};
 use crate::recorded::{self, KnownDifferences};
 use kafka_lab::command::Command;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ControllerEvent, EventKind};
 use kafka_lab::ids::PartitionId;
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::world::MetadataRecord;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use serde::{Deserialize, Serialize};
 use std::fmt::Write as _;
 use std::fs;
@@ -148,11 +148,11 @@ impl Stories {
 fn play(seen: &Seen, known: &KnownDifferences) -> Outcome<Played> {
     let text = fs::read_to_string(script_path(&seen.story))?;
     let says = text.lines().next().and_then(|line| line.strip_prefix("# ")).unwrap_or_default().to_owned();
-    let parsed = Scenario::parse(&text);
+    let parsed = Script::parse(&text);
     if let Some(problem) = parsed.problems.first() {
         return Err(format!("{}: {problem:?}", seen.story).into());
     }
-    let run = parsed.scenario.play();
+    let run = Run::play(&parsed.script);
     let mut marks = Vec::new();
     for at in &seen.marks {
         let moment = run.moment_of_mark(&at.mark).ok_or_else(|| format!("{} has no mark {}", seen.story, at.mark))?;
@@ -207,7 +207,7 @@ fn bound_ms(lab: &Led) -> i64 {
 fn led(run: &Run, moment: Moment) -> Option<Led> {
     let events = &run.events()[..moment];
     let elects = |kind: &EventKind| match kind {
-        EventKind::MetadataAppended { record, .. } => {
+        EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) => {
             matches!(&**record, MetadataRecord::PartitionChange { elected: Some(_), .. })
         }
         _ => false,
@@ -221,7 +221,9 @@ fn led(run: &Run, moment: Moment) -> Option<Led> {
     };
     let from = events[..elected].iter().rposition(|event| act(&event.kind).is_some())?;
     let is_new = |kind: &EventKind| match kind {
-        EventKind::MetadataAppended { record, .. } => matches!(&**record, MetadataRecord::LeaderChange { .. }),
+        EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) => {
+            matches!(&**record, MetadataRecord::LeaderChange { .. })
+        }
         _ => false,
     };
     Some(Led {

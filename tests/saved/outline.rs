@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use kafka_lab::goal::{Quantity, Sight};
-use kafka_lab::link::{self, Shared};
+use kafka_lab::link::{self, SharedRun};
 use kafka_lab::timeline::Run;
 use kafka_lab_content::Scene;
 use kafka_lab_content::model::{Block, Inline};
 
 pub(super) fn of_address(address: &str) -> String {
-    let read = link::live::read(address).unwrap_or_else(|| link::read(link::find(address).expect("a link")));
+    let read = link::read_live(address).unwrap_or_else(|| link::read(link::find(address).expect("a link")));
     assert_eq!(read.problems, [], "{address}");
     let shared = read.shared.expect("a run");
     let (_, own) = of_run(&shared);
@@ -19,7 +19,7 @@ pub(super) fn of_address(address: &str) -> String {
     format!("{own}; forked at {fork_ms} ms from {other}")
 }
 
-fn of_run(shared: &Shared) -> (Arc<Run>, String) {
+fn of_run(shared: &SharedRun) -> (Arc<Run>, String) {
     let run = Arc::new(Run::play(&shared.script));
     let opened = shared.open(&run);
     assert!(!opened.differs, "the picture differs:\n{}", shared.script);

@@ -13,7 +13,6 @@ use kafka_lab::ids::{BrokerId, GroupIndex};
 use kafka_lab::sample;
 use kafka_lab::soak::soak;
 use kafka_lab::timeline::{Run, first_difference};
-use kafka_lab_sim::scenario::Scenario;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Commands of each random script, after its set-up.
@@ -42,9 +41,9 @@ fn compressing_run(seed: u32) -> Run {
             script += &format!("send {id} {records}\nwait 100\n");
         }
     }
-    let parsed = Scenario::parse(&script);
+    let parsed = Script::parse(&script);
     assert_eq!(parsed.problems, []);
-    parsed.scenario.play()
+    Run::play(&parsed.script)
 }
 
 /// How many questions [`checker_answer`] answers, from 0 on.

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use kafka_lab_parts::{Code, Part, Question};
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::explain::decided;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{Term, Terms};
-use kafka_lab_view::goal::{Criteria, Criterion, Measure, Sight};
+use kafka_lab_view::goal::{Condition, Goal, Quantity, Sight};
 use kafka_lab_view::words::{self, describe};
 
 use serde::de::DeserializeOwned;
@@ -52,9 +52,9 @@ fn is_optional(slug: &str) -> bool {
 }
 
 fn run_of(what: &str, script: &str) -> Arc<Run> {
-    let parsed = Scenario::parse(script);
+    let parsed = Script::parse(script);
     assert_eq!(parsed.problems, [], "{what}");
-    Arc::new(parsed.scenario.play())
+    Arc::new(Run::play(&parsed.script))
 }
 
 fn played(scene: &SceneText) -> Arc<Run> {
@@ -65,11 +65,11 @@ fn end_of(run: &Arc<Run>) -> Sight {
     Sight::new(run, run.len())
 }
 
-fn goal_of(lines: &[String]) -> Criteria {
-    Criteria::parse(lines).expect("the content compiler read it")
+fn goal_of(lines: &[String]) -> Goal {
+    Goal::parse(lines).expect("the content compiler read it")
 }
 
-fn goals_of(texts: &[GoalText]) -> Criteria {
+fn goals_of(texts: &[GoalText]) -> Goal {
     goal_of(&texts.iter().map(|text| text.condition.clone()).collect::<Vec<_>>())
 }
 
@@ -126,12 +126,12 @@ fn in_words(spans: &[Inline], sight: &Sight) -> String {
         Inline::Text(text) | Inline::Emphasis(text) | Inline::Strong(text) | Inline::Code(text) => text.clone(),
         Inline::Noun { .. } | Inline::Term { .. } | Inline::Link { .. } => span.text().to_owned(),
         Inline::Value(subject) => {
-            let quantity = Measure::parse(subject).unwrap_or_else(|| panic!("`{subject}` is no quantity"));
+            let quantity = Quantity::parse(subject).unwrap_or_else(|| panic!("`{subject}` is no quantity"));
             let value = quantity.read(sight).unwrap_or_else(|| panic!("{subject} has no value there"));
             quantity.format_value(value)
         }
         Inline::Number { subject, text, .. } => {
-            let quantity = Measure::parse_with_names(subject, sight.world.names()).expect("the compiler read it");
+            let quantity = Quantity::parse_with_names(subject, sight.world.names()).expect("the compiler read it");
             let value = quantity.read(sight).map(|value| quantity.format_value(value));
             assert_eq!(value.as_ref(), Some(text), "{subject}");
             text.clone()
@@ -204,7 +204,7 @@ fn picture_in_words(run: &Arc<Run>, picture: &PictureText, terms: Terms, asking:
 }
 
 fn question_in_words(run: &Run, ask: &Ask, asked: &Sight, answered: &Sight) -> String {
-    let quantity = Measure::parse(&ask.subject).expect("a quantity");
+    let quantity = Quantity::parse(&ask.subject).expect("a quantity");
     assert!(stage_question(&quantity, asked).is_some(), "{}: it can't be answered there", ask.at);
     let right = quantity.read(answered).unwrap_or_else(|| panic!("{}: it has no answer", ask.at));
     let said = |answer: i64| quantity.format_value(answer);
@@ -273,7 +273,7 @@ fn every_challenge_is_solved_by_its_solution_and_by_no_wrong_try() {
             for wrong in &challenge.wrong {
                 assert!(!goal.is_reached(&start, &end_of(&after(wrong))), "{what}: {wrong}");
             }
-            let moves = web_playback::run::moves::moves(&Scenario::parse(&challenge.solution).scenario);
+            let moves = web_playback::run::moves::moves(&Script::parse(&challenge.solution).script);
             assert_eq!(u32::try_from(moves).ok(), challenge.par, "{what}: the solution sets the par");
         }
     }
@@ -335,7 +335,7 @@ fn every_myth_is_refuted_by_its_run() {
             let run = run_of(&myth.id, &myth.script);
             let goal = goal_of(&myth.shows);
             let outcomes = goal.outcomes(&end_of(&run), &end_of(&run));
-            let fails: Vec<&Criterion> = goal
+            let fails: Vec<&Condition> = goal
                 .0
                 .iter()
                 .zip(&outcomes)
@@ -379,7 +379,7 @@ fn every_part_opens_on_a_short_run_that_calls_its_naive_version() {
         let (slug, practice) = practices.iter().find(|(slug, _)| slug == part.scene()).unwrap();
         let build = practice.build.as_ref().expect(slug);
         let naive = Code::compile_part(part, &build.levels[0].starts[0].code).expect(slug);
-        let run = Scenario::parse(&build.script).scenario.play_with(Some(naive.rules()));
+        let run = Run::play_with(&Script::parse(&build.script).script, Some(naive.rules()));
         let shown_from = run.moment_of_mark(PracticeText::SHOW).expect(slug);
         assert!(run.end().last_decision().is_some_and(|call| call.moment >= shown_from), "{slug}");
         assert_eq!(run.limit_reached(), None, "{slug}");
@@ -399,7 +399,7 @@ fn the_language_reference_runs() {
 fn my_kafkas_cluster_calls_all_ten_parts() {
     let script =
         format!("{}crash 1\nwait 25s\ncheck-retention 2 partition=orders-0\n", include_str!("../content/my-kafka.lab"));
-    let run = Scenario::parse(&script).scenario.play_with(Some(Code::reference().rules()));
+    let run = Run::play_with(&Script::parse(&script).script, Some(Code::reference().rules()));
     let unused: Vec<_> = Part::ALL.into_iter().filter(|part| run.end().decision_count(*part) == 0).collect();
     assert_eq!((unused, run.limit_reached()), (Vec::new(), None));
 }

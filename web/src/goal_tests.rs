@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use kafka_lab_content::step_goal::{StepGoal, Verdict, offered_move};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::experiment::Experiment;
-use kafka_lab_view::goal::{Measure, Sight};
+use kafka_lab_view::goal::{Quantity, Sight};
 use kafka_lab_view::outcome::untaught_term;
 use web_platform::content::{BeatText, Inline, PartKind, SceneText};
 
@@ -27,7 +28,7 @@ fn for_each_goal(check: impl Fn(&SceneText, &BeatText, &StepGoal)) {
 /// The end of the step, and the end of each move from there.
 fn play(scene: &SceneText, step: &BeatText, moves: &[String]) -> Vec<Sight> {
     let picture = step.pictures.last().unwrap();
-    let (mut run, mut moment) = (Arc::new(Scenario::parse(&scene.script).scenario.play()), picture.moments.end);
+    let (mut run, mut moment) = (Arc::new(Run::play(&Script::parse(&scene.script).script)), picture.moments.end);
     let mut sights = vec![Sight::new(&run, moment)];
     for (index, name) in moves.iter().enumerate() {
         let world = &sights[index].world;
@@ -71,7 +72,7 @@ fn a_goal_is_won_by_the_last_of_its_winning_moves() {
         assert_eq!(verdicts, [vec![Verdict::NotYet; goal.win.len().max(1)], vec![Verdict::Won]].concat());
         for span in &goal.progress {
             let Inline::Value(subject) = span else { continue };
-            let quantity = Measure::parse_with_names(subject, sights[0].world.names()).expect(subject);
+            let quantity = Quantity::parse_with_names(subject, sights[0].world.names()).expect(subject);
             assert!([0, goal.win.len()].iter().all(|at| quantity.read(&sights[*at]).is_some()), "{subject}");
         }
     });

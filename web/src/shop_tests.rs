@@ -8,8 +8,8 @@ use std::iter::repeat_with;
 
 use kafka_lab_content::shop::CaptionedScript;
 use kafka_lab_model::seam::Part;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 
 use crate::content_tests::practices;
@@ -46,7 +46,7 @@ fn real_seconds(replay: &Replay) -> f64 {
 }
 
 fn assert_played_whole(script: &CaptionedScript, run: &Run) {
-    assert_eq!(Scenario::parse(&script.0).problems, []);
+    assert_eq!(Script::parse(&script.0).problems, []);
     let refusal = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
     assert!(refusal.is_none() && !run.is_cut(), "{refusal:?} {:?} in {}", run.end().failed_decision(), script.0);
 }

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use expect_test::expect;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::{Frame, Terms};
@@ -42,7 +42,7 @@ const NARROW_WIDTHS: [f64; 3] = [390.0, 720.0, 820.0];
 type Problems = BTreeMap<String, String>;
 
 fn play(script: &str) -> Arc<Run> {
-    Arc::new(Scenario::parse(script).scenario.play())
+    Arc::new(Run::play(&Script::parse(script).script))
 }
 
 fn desktop((width_px, height_px): (f64, f64)) -> View {
@@ -187,7 +187,7 @@ fn compacted_records_stay_large_to_the_end_of_their_scene() {
 
 #[test]
 fn a_hidden_broker_still_counts_as_in_sync() {
-    let run = Arc::new(Scenario::parse("version 1\ncluster brokers=3").scenario.play());
+    let run = Arc::new(Run::play(&Script::parse("version 1\ncluster brokers=3").script));
     let picture = &content::PictureText { ideas: vec!["hide 2".into()], ..Default::default() };
     let direction =
         Direction { picture, unfolded: None, terms: Terms::ALL, asking: false, illustrate: Some(illustrate) };
@@ -236,7 +236,7 @@ pub(crate) fn assert_clip_fits(clip: &Clip) -> Vec<String> {
             Some(close_up) => problems_in_box(close_up, size),
             None => problems_in(&frame, &layout).into_iter().chain(overflow(&layout, &view)).collect(),
         };
-        assert!(problems.is_empty(), "{problems:?} at {size:?}, after {:?} in\n{}", clip.captions, clip.run.scenario());
+        assert!(problems.is_empty(), "{problems:?} at {size:?}, after {:?} in\n{}", clip.captions, clip.run.script());
         let shapes = layers::draw(layers::STANDARD, &frame, &layout);
         let red = shapes.iter().filter(|shape| close_up.is_none() && shape.class.contains("danger"));
         warnings = red.flat_map(|shape| shape.text_bounds().map(|(text, _)| text.to_owned())).collect();

@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Consumer, Process};
 use kafka_lab_view::actions::Action;
@@ -19,11 +18,11 @@ use web_platform::content::SceneText;
 /// The picture at the end of a step, after these switches have been pressed.
 fn replay(scene: &SceneText, story: &Run, step: &str, switches: &[Switch]) -> CloseUp {
     let picture = scene.beats.iter().find(|it| it.id == step).unwrap().pictures.last().unwrap();
-    let mut run = story.resume(&story.scenario_to(picture.moments.end).0);
+    let mut run = story.resume(&story.script_to(picture.moments.end).0);
     for switch in switches {
-        let shared = Scenario::parse_saved(&switch.replay(&run, run.len()).to_string());
+        let shared = Script::parse_saved(&switch.replay(&run, run.len()).to_string());
         assert_eq!(shared.problems, []);
-        run = shared.scenario.play();
+        run = Run::play(&shared.script);
     }
     let close_up = picture.close_up(&mut FoldedRun::new(Arc::new(run)), usize::MAX, None).unwrap();
     assert_legible(&close_up);
@@ -33,7 +32,7 @@ fn replay(scene: &SceneText, story: &Run, step: &str, switches: &[Switch]) -> Cl
 #[test]
 fn each_trouble_gets_through_without_its_own_fence_and_only_then() {
     let scene: SceneText = file("08.bin");
-    let story = Scenario::parse(&scene.script).scenario.play();
+    let story = Run::play(&Script::parse(&scene.script).script);
     for (own, (step, key)) in
         Fence::ALL.into_iter().zip([("sequence", "ada"), ("zombie", "dee"), ("generation", "eve")])
     {
@@ -56,7 +55,7 @@ fn each_trouble_gets_through_without_its_own_fence_and_only_then() {
 #[test]
 fn a_third_member_revokes_six_partitions_eagerly_and_two_otherwise() {
     let scene: SceneText = file("07.bin");
-    let story = Scenario::parse(&scene.script).scenario.play();
+    let story = Run::play(&Script::parse(&scene.script).script);
     for step in ["eager", "cooperative", "protocol"] {
         for (switch, revoked, rounds) in
             [(Switch::Eager, 6, 1), (Switch::Cooperative, 2, 2), (Switch::ConsumerProtocol, 2, 0)]
@@ -78,9 +77,9 @@ fn a_third_member_revokes_six_partitions_eagerly_and_two_otherwise() {
 #[test]
 fn the_learners_own_payment_gets_one_receipt_wherever_billing_can_work() {
     let scene: SceneText = file("08.bin");
-    let (story, mut served) = (Scenario::parse(&scene.script).scenario.play(), 0);
-    let typed = story.scenario().parse_insertion(story.end().names(), "send p9 topic=payments key=tom value=10");
-    let pay = Action { statements: typed.scenario.statements().cloned().collect(), ..Action::on("", "", Vec::new()) };
+    let (story, mut served) = (Run::play(&Script::parse(&scene.script).script), 0);
+    let typed = story.script().parse_insertion(story.end().names(), "send p9 topic=payments key=tom value=10");
+    let pay = Action { commands: typed.script.commands().cloned().collect(), ..Action::on("", "", Vec::new()) };
     for picture in scene.beats.iter().filter(|it| !it.is_deeper).flat_map(|it| &it.pictures) {
         let world = story.world_at(picture.moments.end);
         let can_work = |reader: &Consumer| {
@@ -106,11 +105,11 @@ fn the_learners_own_payment_gets_one_receipt_wherever_billing_can_work() {
 #[test]
 fn a_payment_during_the_storys_own_write_repeats_no_receipt() {
     let scene: SceneText = file("08.bin");
-    let (story, picture) = (Scenario::parse(&scene.script).scenario.play(), scene.beats[1].pictures.last().unwrap());
-    let typed = story.scenario().parse_insertion(story.end().names(), "send p9 topic=payments key=zoe value=10");
-    let pay = Action { statements: typed.scenario.statements().cloned().collect(), ..Action::on("", "", Vec::new()) };
+    let (story, picture) = (Run::play(&Script::parse(&scene.script).script), scene.beats[1].pictures.last().unwrap());
+    let typed = story.script().parse_insertion(story.end().names(), "send p9 topic=payments key=zoe value=10");
+    let pay = Action { commands: typed.script.commands().cloned().collect(), ..Action::on("", "", Vec::new()) };
     let mut lines = story.executed().iter().filter(|line| picture.moments.contains(&line.to));
-    let sent = lines.find(|line| matches!(line.line.statement.unscoped(), Some(Command::Send { .. }))).unwrap().to;
+    let sent = lines.find(|line| matches!(line.line.command.unscoped(), Command::Send { .. })).unwrap().to;
     let run = Experiment::begin(&story, sent, &pay).settle().run;
     let shown = picture.close_up(&mut FoldedRun::new(run), usize::MAX, None).unwrap().describe();
     assert!(shown.ends_with("can get: tom, ada, bo, zoe."), "{shown}");
@@ -119,7 +118,7 @@ fn a_payment_during_the_storys_own_write_repeats_no_receipt() {
 #[test]
 fn a_duplicate_travels_to_the_wall_and_is_acknowledged_there() {
     let scene: SceneText = file("08.bin");
-    let mut folded = FoldedRun::new(Arc::new(Scenario::parse(&scene.script).scenario.play()));
+    let mut folded = FoldedRun::new(Arc::new(Run::play(&Script::parse(&scene.script).script)));
     let picture = scene.beats[0].pictures.last().unwrap();
     let mut stages = Vec::from_iter((picture.step_start..=picture.moments.end).filter_map(|moment| {
         let Content::Fences(fences) = picture.close_up(&mut folded, moment, None)?.content else { return None };

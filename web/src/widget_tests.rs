@@ -1,7 +1,8 @@
 //! The widgets' logic that needs no browser. Tests in that crate would make Cargo compile it a second time.
 
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
 
 use web_widgets::code_editor::highlight::{COMMENT, KEYWORD, Language, NAME, NUMBER, STRING};
 use web_widgets::code_editor::indent::on_key;
@@ -58,9 +59,9 @@ fn tokens_add_up_to_any_fragment_of_a_line() {
 #[test]
 fn no_line_of_a_practice_cluster_is_refused() {
     for scene in ["01", "01a", "02", "02a", "03", "04", "04a", "05", "06"] {
-        let parsed = Scenario::parse(&words::cluster(scene));
+        let parsed = Script::parse(&words::cluster(scene));
         assert_eq!(parsed.problems, [], "{scene}");
-        let run = parsed.scenario.play();
+        let run = Run::play(&parsed.script);
         assert!(!run.events().iter().any(|event| matches!(event.kind, EventKind::Refused(_))), "{scene}");
     }
 }

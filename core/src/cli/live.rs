@@ -2,27 +2,27 @@
 
 use super::{Exit, Streams, read_text};
 use kafka_lab_shell::DEFAULT_CLUSTER;
+use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::gateway::Gateway;
-use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_view::words::refused;
 use std::io;
 use std::path::Path;
 
 /// Prints the script's problems. Without a path, it is the default cluster's.
-pub(super) fn read_script(path: Option<&Path>, streams: &mut Streams<'_>) -> io::Result<Result<Scenario, Exit>> {
+pub(super) fn read_script(path: Option<&Path>, streams: &mut Streams<'_>) -> io::Result<Result<Script, Exit>> {
     let name = path.unwrap_or(Path::new("")).display();
     let script = match path.map(read_text).transpose() {
         Ok(script) => script,
         Err(error) => return writeln!(streams.err, "kafka-lab: {name}: {error}").map(|()| Err(Exit::Usage)),
     };
-    let parsed = Scenario::parse(script.as_deref().unwrap_or(DEFAULT_CLUSTER));
+    let parsed = Script::parse(script.as_deref().unwrap_or(DEFAULT_CLUSTER));
     parsed.problems.iter().try_for_each(|problem| writeln!(streams.err, "{name}: {problem}"))?;
-    Ok(parsed.problems.iter().all(|problem| problem.is_warning()).then_some(parsed.scenario).ok_or(Exit::Problems))
+    Ok(parsed.problems.iter().all(|problem| problem.is_warning()).then_some(parsed.script).ok_or(Exit::Problems))
 }
 
 /// Checks that `play` leaves a cluster that clients can use.
-pub(super) fn start(script: &Scenario, play: impl FnOnce() -> Gateway) -> Result<Gateway, String> {
-    if script.statements().any(Statement::counts_steps) {
+pub(super) fn start(script: &Script, play: impl FnOnce() -> Gateway) -> Result<Gateway, String> {
+    if script.commands().any(Command::counts_steps) {
         return Err("a live cluster can't play `step`; use `wait` with a time".into());
     }
     let mut gateway = play();

@@ -17,8 +17,8 @@ use crate::words::{Passage, describe, describe_limit, describe_summary, folded_s
 use clap::Args;
 use kafka_lab_shell::player::Player;
 use kafka_lab_sim::application::{Exception, HandlerEvent};
-use kafka_lab_sim::scenario::{ParsedScenario, Scenario};
-use kafka_lab_view::shared_run::{self, Decoded, SharedRun};
+use kafka_lab_sim::command::{Parsed, Script};
+use kafka_lab_view::link::{Decoded, SharedRun};
 use refusals::Refusals;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
@@ -62,7 +62,7 @@ pub struct RunArgs {
 
 /// What is to be played.
 struct Given {
-    scenario: Scenario,
+    script: Script,
     /// What is wrong with it.
     problems: Vec<String>,
     /// Whether any problem is more than a warning.
@@ -82,9 +82,9 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
                 .fail(Exit::Usage, format!("{path}: {error}; give a script file, or a whole link in quotes"));
         }
     };
-    let link = read_live(&text).or_else(|| link::find(&text).map(shared_run::read));
+    let link = read_live(&text).or_else(|| link::find(&text).map(link::read));
     let is_link = link.is_some();
-    let Given { scenario, problems, has_errors, unparsed, shared } = link.map_or_else(|| of_script(&text), of_link);
+    let Given { script, problems, has_errors, unparsed, shared } = link.map_or_else(|| of_script(&text), of_link);
     let name = if is_link { "link".into() } else { args.script.to_string_lossy() };
     if let Some(advice) = FileKind::Script.redirect(&text, &name).filter(|_| has_errors && !is_link) {
         return streams.fail(Exit::Problems, advice);
@@ -95,7 +95,7 @@ pub(super) fn run(args: &RunArgs, streams: &mut Streams<'_>) -> io::Result<Exit>
         return streams.fail(Exit::Usage, why);
     }
     let run = match carried_code(&text, is_link) {
-        Ok(code) => scenario.play_with(code.map(|code| code.rules())),
+        Ok(code) => Run::play_with(&script, code.map(|code| code.rules())),
         Err(error) => {
             writeln!(streams.err, "{name}: its code can't be run: {error}")?;
             return Ok(Exit::Usage);
@@ -161,12 +161,12 @@ fn carried_code(text: &str, is_link: bool) -> Result<Option<Code>, String> {
 }
 
 fn of_script(text: &str) -> Given {
-    let ParsedScenario { scenario, problems } = Scenario::parse(text);
+    let Parsed { script, problems } = Script::parse(text);
     let lines: Vec<_> = text.lines().collect();
     let errors = || problems.iter().filter(|problem| !problem.is_warning());
     let unparsed = errors().filter_map(|error| lines.get(usize::try_from(error.line).ok()?.checked_sub(1)?));
     Given {
-        scenario,
+        script,
         problems: problems.iter().map(ToString::to_string).collect(),
         has_errors: errors().next().is_some(),
         unparsed: unparsed.map(ToString::to_string).collect(),
@@ -176,25 +176,25 @@ fn of_script(text: &str) -> Given {
 
 /// Plays a link's terminal sessions, if it has any, to get the requests that they send.
 fn read_live(address: &str) -> Option<Decoded> {
-    shared_run::read_live_with(address, &|packed, time| {
+    link::read_live_with(address, &|packed, time| {
         let rules = carried_code(address, true).ok().flatten().map(|code| code.rules());
         let Some((mut player, mut live)) = Player::open(&link::read_document(packed)?, rules) else {
-            return shared_run::unpack_live(packed, time);
+            return link::unpack_live(packed, time);
         };
-        player.seek(&mut live, shared_run::live_time(time));
-        Ok((live.scenario().clone(), live.now()))
+        player.seek(&mut live, link::live_time(time));
+        Ok((live.script().clone(), live.now()))
     })
 }
 
 fn of_link(read: Decoded) -> Given {
     let problems = read.problems.iter().map(ToString::to_string).collect();
-    let scenario = read.shared.as_ref().map(|shared| shared.scenario.clone()).unwrap_or_default();
-    Given { scenario, problems, has_errors: !read.problems.is_empty(), unparsed: Vec::new(), shared: read.shared }
+    let script = read.shared.as_ref().map(|shared| shared.script.clone()).unwrap_or_default();
+    Given { script, problems, has_errors: !read.problems.is_empty(), unparsed: Vec::new(), shared: read.shared }
 }
 
 /// The text behind an argument: what a file or standard input holds, or the argument, if it is a link.
 fn read(given: &Path) -> io::Result<String> {
-    let is_link = |text: &str| link::find(text).is_some() || shared_run::read_live(text).is_some();
+    let is_link = |text: &str| link::find(text).is_some() || link::read_live(text).is_some();
     if let Some(link) = given.to_str().filter(|text| is_link(text) && !given.exists()) {
         return Ok(link.to_owned());
     }

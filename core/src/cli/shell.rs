@@ -84,8 +84,8 @@ fn interact(mut shell: Shell, streams: &mut Streams<'_>) -> io::Result<Exit> {
 }
 
 fn print_output(shell: &mut Shell, session: SessionId, streams: &mut Streams<'_>) -> io::Result<()> {
-    // The run is never replayed, so its statements needn't be kept.
-    shell.take_statements();
+    // The run is never replayed, so its commands needn't be kept.
+    shell.take_commands();
     for output in shell.take_output(session) {
         let stream = if output.stream == Stream::Stdout { &mut streams.out } else { &mut streams.err };
         stream.write_all(output.text.as_bytes())?;

@@ -2,7 +2,7 @@
 
 use crate::support::{play, timed_story};
 use expect_test::{Expect, expect};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind, LogEvent, NetworkEvent};
 use kafka_lab::frame::on_stage;
 use kafka_lab::words::describe;
 use std::fmt::Write;
@@ -13,14 +13,15 @@ fn check(script: &str, expected: &Expect) {
     let mut text = timed_story(&run, |kind| {
         matches!(
             kind,
-            EventKind::SegmentRolled { .. }
-                | EventKind::SegmentsDeleted { .. }
-                | EventKind::LogStartMoved { .. }
-                | EventKind::PositionReset { .. }
-                | EventKind::ConsumerStopped { .. }
-                | EventKind::ConsumerRestarted { .. }
-                | EventKind::AutoCommitted { .. }
-                | EventKind::Refused(_)
+            EventKind::Log(
+                LogEvent::SegmentRolled { .. } | LogEvent::SegmentsDeleted { .. } | LogEvent::LogStartMoved { .. }
+            ) | EventKind::Consumer(
+                _,
+                ConsumerEvent::PositionReset { .. }
+                    | ConsumerEvent::ConsumerStopped { .. }
+                    | ConsumerEvent::ConsumerRestarted { .. }
+                    | ConsumerEvent::AutoCommitted
+            ) | EventKind::Refused(_)
         )
     });
     let world = run.end();
@@ -255,7 +256,7 @@ fn a_commit_on_three_brokers_is_answered_once() {
     let is_answer =
         |message: &kafka_lab::world::Message| message.id.kind == kafka_lab::ids::MessageKind::OffsetCommitResponse;
     let answers = run.events().iter().filter(|event| match &event.kind {
-        EventKind::MessageSent { message, .. } => is_answer(message),
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) => is_answer(message),
         _ => false,
     });
     assert_eq!(answers.count(), 1);

@@ -1,7 +1,7 @@
 //! What a frame says of a cluster in which things fail, and that it says no more of it once they are mended.
 
 use crate::support::play_accepted;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{EventKind, LogEvent, ProcessEvent, ReplicaEvent};
 use kafka_lab::frame::{CellState, Frame, Health, Membership, Standing, TapeId, Term, Terms, Window, of_world};
 use kafka_lab::ids::{BrokerId, Offset};
 use kafka_lab::words::{Noun, Span, caption, describe, lag_check, story};
@@ -161,14 +161,17 @@ fn a_broker_wears_the_colour_of_its_role_in_the_event() {
     };
     let of = |noun, id: u8| (noun, format!("broker {id}"));
     assert_eq!(
-        nouns(|kind| matches!(kind, EventKind::BatchAppended { .. })),
+        nouns(|kind| matches!(kind, EventKind::Log(LogEvent::BatchAppended { .. }))),
         [of(Noun::Leader, 1), of(Noun::Leader, 2)]
     );
     assert_eq!(
-        nouns(|kind| matches!(kind, EventKind::BatchCopied { .. })),
+        nouns(|kind| matches!(kind, EventKind::Log(LogEvent::BatchCopied { .. }))),
         [of(Noun::Follower, 2), of(Noun::Follower, 3)]
     );
-    assert_eq!(nouns(|kind| matches!(kind, EventKind::Crashed { .. })), [of(Noun::Broker(BrokerId(1)), 1)]);
+    assert_eq!(
+        nouns(|kind| matches!(kind, EventKind::Process(ProcessEvent::Crashed { .. }))),
+        [of(Noun::Broker(BrokerId(1)), 1)]
+    );
 }
 
 /// Under each commit rule the sentence names those whose logs decide.
@@ -211,7 +214,10 @@ fn the_caption_says_what_the_picture_cannot_show_of_a_record_that_waits() {
 #[test]
 fn the_caption_says_why_it_counts_more_replicas_than_the_isr_has() {
     let run = play_accepted(&format!("{THREE}crash 3\nwait 12000\nstart 3\nwait 3000\n"));
-    let asked = run.events().iter().rposition(|event| matches!(event.kind, EventKind::IsrProposed { .. }));
+    let asked = run
+        .events()
+        .iter()
+        .rposition(|event| matches!(event.kind, EventKind::Replica(ReplicaEvent::IsrProposed { .. })));
     let said = caption(&run.world_at(asked.expect("broker 3 rejoins") + 1)).to_string();
     assert!(said.ends_with("min(1, 1, 1) = 1. A replica that is about to rejoin the ISR already counts."), "{said}");
     assert!(caption(run.end()).to_string().ends_with("Every replica is caught up."));

@@ -3,7 +3,7 @@
 use crate::support::{broker, play, timed_story};
 use expect_test::{Expect, expect};
 use kafka_lab::bytes::Record;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind, GroupEvent, LogEvent, ProducerEvent};
 use kafka_lab::ids::BrokerId;
 use kafka_lab::world::World;
 use std::collections::BTreeMap;
@@ -27,13 +27,11 @@ fn check(script: &str, expected: &Expect) {
     let mut text = timed_story(&run, |kind| {
         matches!(
             kind,
-            EventKind::SegmentsDeleted { .. }
-                | EventKind::CleaningBegan { .. }
-                | EventKind::LogCleaned { .. }
-                | EventKind::OffsetExpired { .. }
-                | EventKind::PositionReset { .. }
-                | EventKind::ConsumerRestarted { .. }
-                | EventKind::SendFailed { .. }
+            EventKind::Log(
+                LogEvent::SegmentsDeleted { .. } | LogEvent::CleaningBegan { .. } | LogEvent::LogCleaned { .. }
+            ) | EventKind::Group(GroupEvent::OffsetExpired { .. })
+                | EventKind::Consumer(_, ConsumerEvent::PositionReset { .. } | ConsumerEvent::ConsumerRestarted { .. })
+                | EventKind::Producer(_, ProducerEvent::SendFailed { .. })
                 | EventKind::Refused(_)
         )
     });
@@ -332,7 +330,7 @@ fn a_cleaning_changes_no_table() {
     for seed in 0..60 {
         let run = play(&busy(seed));
         for (index, event) in run.events().iter().enumerate() {
-            let EventKind::LogCleaned { broker, cleaned } = &event.kind else { continue };
+            let EventKind::Log(LogEvent::LogCleaned { broker, cleaned }) = &event.kind else { continue };
             let [before, after] = [index, index + 1].map(|moment| run.world_at(moment));
             assert_eq!(table(&before, *broker), table(&after, *broker), "seed {seed}, {event:?}");
             assert_eq!(

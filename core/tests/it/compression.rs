@@ -5,7 +5,7 @@ use kafka_lab::bytes::{Compression, RecordBatch, fields};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, PartitionId, ProducerIndex};
 use kafka_lab::timeline::Run;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 
 const CLUSTER: &str = "version 4
 cluster brokers=2 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1
@@ -14,10 +14,10 @@ wait 200
 ";
 
 fn play(lines: &str) -> Run {
-    let parsed = Scenario::parse(&format!("{CLUSTER}{}\nwait 1s", lines.replace("; ", "\n")));
+    let parsed = Script::parse(&format!("{CLUSTER}{}\nwait 1s", lines.replace("; ", "\n")));
     assert_eq!(parsed.problems, []);
-    assert!(Scenario::parse(&parsed.scenario.to_string()).scenario.statements().eq(parsed.scenario.statements()));
-    let run = parsed.scenario.play();
+    assert!(Script::parse(&parsed.script.to_string()).script.commands().eq(parsed.script.commands()));
+    let run = Run::play(&parsed.script);
     assert!(!run.events().iter().any(|event| matches!(event.kind, EventKind::Refused(_))), "{lines}");
     run
 }
@@ -103,9 +103,9 @@ fn a_restart_without_the_setting_stops_compressing() {
 fn other_codecs_and_older_versions_play_uncompressed_with_a_warning() {
     for (version, codec) in [(4, "zstd"), (4, "snappy"), (3, "gzip")] {
         let script =
-            |option: &str| Scenario::parse(&format!("version {version}\ncluster brokers=1\nproducer p1 {option}"));
+            |option: &str| Script::parse(&format!("version {version}\ncluster brokers=1\nproducer p1 {option}"));
         let parsed = script(&format!("compression.type={codec}"));
-        assert_eq!(parsed.scenario, script("").scenario);
+        assert_eq!(parsed.script, script("").script);
         let [problem] = &parsed.problems[..] else { panic!("{:?}", parsed.problems) };
         assert!(problem.is_warning() && problem.advice().is_some_and(|it| it.contains("`gzip` or `lz4`")));
     }

@@ -2,7 +2,7 @@
 //! class that decides it, and whether a running cluster has shown it.
 
 use crate::support::{acknowledged, at_mark, broker, checked, failures, partition, picked, play_accepted};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ClientEvent, ControllerEvent, EventKind, NetworkEvent, ReplicaEvent};
 use kafka_lab::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, MessageKind, Offset};
 use kafka_lab::metrics::{Meter, Metric};
 use kafka_lab::rules::quorum_voting::QuorumMessage;
@@ -27,7 +27,9 @@ fn when(run: &Run, is_it: impl Fn(&EventKind) -> bool) -> Vec<i64> {
 /// When a message of this kind was sent from here.
 fn sent(run: &Run, kind: MessageKind, from: Endpoint) -> Vec<i64> {
     when(run, |event| match event {
-        EventKind::MessageSent { message, .. } => (message.id.kind, message.id.from) == (kind, from),
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) => {
+            (message.id.kind, message.id.from) == (kind, from)
+        }
         _ => false,
     })
 }
@@ -35,7 +37,9 @@ fn sent(run: &Run, kind: MessageKind, from: Endpoint) -> Vec<i64> {
 /// How a broker answered the fetches of somebody, where it refused.
 fn refusals(run: &Run, broker: u8) -> Vec<(Endpoint, ErrorCode)> {
     picked(run, |event| match &event.kind {
-        EventKind::MessageSent { message, .. } if message.id.from == Endpoint::Broker(BrokerId(broker)) => {
+        EventKind::Network(NetworkEvent::MessageSent { message, .. })
+            if message.id.from == Endpoint::Broker(BrokerId(broker)) =>
+        {
             match &message.body {
                 Body::FetchResponse { answer: Err(error), .. } => Some((message.id.to, *error)),
                 _ => None,
@@ -156,8 +160,8 @@ fn difference_13_a_refused_registration_is_repeated_at_the_pace_of_heartbeats() 
     assert!((4..=6).contains(&asked.len()), "{asked:?}");
     assert!(asked.windows(2).all(|pair| pair[1] - pair[0] >= 2_000), "{asked:?}");
     let run = play("cluster brokers=3 controllers=1\nwait 3000\ndrop-next heartbeat 3-k1\nwait 9000\n");
-    let given_up = when(&run, |event| matches!(event, EventKind::RequestGivenUp { .. }));
-    let lost = when(&run, |event| matches!(event, EventKind::MessageDropped { .. }));
+    let given_up = when(&run, |event| matches!(event, EventKind::Network(NetworkEvent::RequestGivenUp { .. })));
+    let lost = when(&run, |event| matches!(event, EventKind::Network(NetworkEvent::MessageDropped { .. })));
     assert_eq!(given_up, [lost[0] + 2_000]);
 }
 
@@ -178,13 +182,13 @@ fn difference_13_a_frozen_controller_holds_up_an_isr_for_half_a_minute() {
 #[test]
 fn difference_14_a_leader_that_leads_on_is_not_refused_the_isr_that_ends_a_reassignment() {
     let run = play(&format!("{FOUR}reassign 1,2,4\nwait 5000\n"));
-    assert!(when(&run, |event| matches!(event, EventKind::IsrRefused { .. })).is_empty());
+    assert!(when(&run, |event| matches!(event, EventKind::Replica(ReplicaEvent::IsrRefused { .. }))).is_empty());
     let asked = sent(&run, MessageKind::AlterPartition, BrokerId(1).into());
     assert_eq!((asked.len(), partition(run.end()).leader_epoch), (1, LeaderEpoch(1)));
 }
 
 fn elected(run: &Run) -> Vec<i64> {
-    when(run, |event| matches!(event, EventKind::ControllerActivated { .. }))
+    when(run, |event| matches!(event, EventKind::Controller(ControllerEvent::ControllerActivated { .. })))
 }
 
 /// `QuorumState.initialize`, `KafkaRaftClient.pollResigned`: it names no successors, so the others stand at once.
@@ -202,7 +206,7 @@ fn difference_15_a_resignation_is_repeated_until_it_is_heard() {
          start k2\nwait 900\n",
     );
     let told = |event: &EventKind| match event {
-        EventKind::MessageDelivered { message } if message.id.to == ControllerId(2).into() => {
+        EventKind::Network(NetworkEvent::MessageDelivered { message }) if message.id.to == ControllerId(2).into() => {
             matches!(&message.body, Body::Quorum(said) if matches!(**said, QuorumMessage::EndQuorumEpoch { .. }))
         }
         _ => false,
@@ -271,11 +275,13 @@ fn difference_17_a_consumer_that_knows_more_than_its_broker_asks_for_no_metadata
          wait 2000\nreassign 2,1,3\nwait 100\nhold k1-2\nelect preferred\nwait 300\nrelease k1-2\nwait 500\n",
     );
     let unknown = when(&run, |event| match event {
-        EventKind::MessageSent { message, .. } if matches!(message.id.to, Endpoint::Consumer(_)) => {
+        EventKind::Network(NetworkEvent::MessageSent { message, .. })
+            if matches!(message.id.to, Endpoint::Consumer(_)) =>
+        {
             matches!(message.body, Body::FetchResponse { answer: Err(ErrorCode::UnknownLeaderEpoch), .. })
         }
         _ => false,
     });
-    let doubted = when(&run, |event| matches!(event, EventKind::LeaderDoubted { .. }));
+    let doubted = when(&run, |event| matches!(event, EventKind::Client(ClientEvent::LeaderDoubted { .. })));
     assert!(unknown.len() > 1 && doubted.iter().all(|at| *at < unknown[0]), "{unknown:?} {doubted:?}");
 }

@@ -1,26 +1,26 @@
 //! Fault rules, roles and timing settings in scripts, with simulated clients (`docs/faults.md`).
 
 use expect_test::expect;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind, ReplicaEvent};
 use kafka_lab::ids::{BrokerId, Tick};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::story;
 use kafka_lab::world::World;
 use kafka_lab_model::random::{Purpose, draw};
-use kafka_lab_sim::client::Errors;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::client::ErrorCode;
+use kafka_lab_sim::command::Script;
 
 const CLUSTER: &str = "version 4\ncluster brokers=3 default.replication.factor=3 min.insync.replicas=2 \
                        offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1";
 
-fn parse(options: &str, lines: &str) -> Scenario {
-    let parsed = Scenario::parse(&format!("{CLUSTER} {options}\ntopic orders\nwait 1s\n{lines}"));
+fn parse(options: &str, lines: &str) -> Script {
+    let parsed = Script::parse(&format!("{CLUSTER} {options}\ntopic orders\nwait 1s\n{lines}"));
     assert_eq!(parsed.problems, [], "{lines}");
-    parsed.scenario
+    parsed.script
 }
 
 fn play(options: &str, lines: &str) -> Run {
-    let run = parse(options, lines).play();
+    let run = Run::play(&parse(options, lines));
     assert_eq!(first_refusal(&run), None, "{lines}");
     run
 }
@@ -76,7 +76,7 @@ fn a_crash_loses_a_held_commit_and_the_story_says_what_the_rule_did() {
          commit job\nwait 1s\ncrash job\nclear-fault\nwait 1s",
     );
     assert!(run.end().partition(run.end().partitions_of_users()[0]).state.committed.is_empty());
-    let told = run.events().iter().filter(|it| it.kind.feature().is_some() && !it.kind.is_bookkeeping());
+    let told = run.events().iter().filter(|it| it.kind.is_of_features() && !it.kind.is_bookkeeping());
     expect![[r#"
         The fault rule stuck starts watching requests.
         The fault rule stuck holds consumer job's OffsetCommit request.
@@ -107,8 +107,8 @@ fn a_rule_that_cannot_work_is_refused_with_its_reason() {
         "crash leader(orders-7)",
     ];
     let reason = |line: &str| {
-        let parsed = Scenario::parse(&format!("{CLUSTER}\ntopic orders\n{line}"));
-        let run = parsed.scenario.play();
+        let parsed = Script::parse(&format!("{CLUSTER}\ntopic orders\n{line}"));
+        let run = Run::play(&parsed.script);
         assert!(run.end().faults().rules.len() <= usize::from(line.contains("\nfault f pass")), "{line}");
         let reason = parsed.problems.first().map(ToString::to_string).or_else(|| first_refusal(&run));
         format!("{}\n  {}\n", line.replace('\n', "; "), reason.expect(line))
@@ -154,7 +154,7 @@ fn a_rule_that_cannot_work_is_refused_with_its_reason() {
 }
 
 /// Seeded rules of every kind, on a cluster that is busy with a transaction and both group protocols.
-pub(crate) fn random_script(seed: u64) -> Scenario {
+pub(crate) fn random_script(seed: u64) -> Script {
     const APIS: [&str; 13] = [
         "Produce",
         "Fetch",
@@ -175,8 +175,8 @@ pub(crate) fn random_script(seed: u64) -> Scenario {
         let (api, nth, on) =
             (APIS[pick(0, APIS.len())], ["1", "2", "all"][pick(1, 3)], ["request", "response"][pick(2, 2)]);
         let line = |action: &str| format!("fault r{number} {action} api={api} nth={nth} on={on}\n");
-        let failures = Errors::ALL.iter().map(|it| line(&format!("fail error={}", it.name())));
-        let is_valid = |line: &String| Scenario::parse(&format!("version 4\n{line}")).problems.is_empty();
+        let failures = ErrorCode::ALL.iter().map(|it| line(&format!("fail error={}", it.name())));
+        let is_valid = |line: &String| Script::parse(&format!("version 4\n{line}")).problems.is_empty();
         let others =
             ["hold", "delay ms=700", "disconnect", "run commands=\"freeze leader(orders-0); thaw leader(orders-0)\""];
         let mut lines = Vec::from_iter(failures.filter(is_valid).chain(others.map(line)));
@@ -199,8 +199,8 @@ fn random_rules_keep_the_invariants_and_print_as_they_parse() {
     let mut fired = 0;
     for seed in 0..crate::sample_size(12, 500) {
         let script = random_script(seed);
-        assert!(Scenario::parse(&script.to_string()).scenario.statements().eq(script.statements()), "{script}");
-        let (run, mut world) = (script.play(), World::new(script.seed));
+        assert!(Script::parse(&script.to_string()).script.commands().eq(script.commands()), "{script}");
+        let (run, mut world) = (Run::play(&script), World::new(script.seed));
         for event in run.events() {
             fired = fired.max(world.faults().rules.iter().filter(|it| it.fired > 0).count());
             world.apply_event(event);
@@ -224,7 +224,7 @@ fn timing_settings_shorten_a_failover_and_a_rebalance() {
             run.end().active_controller().map(|it| it.image.brokers.values().filter(|it| it.fenced).count()),
             Some(1)
         );
-        first(&run, |kind| matches!(kind, EventKind::BecameLeader { .. })).expect("an election")
+        first(&run, |kind| matches!(kind, EventKind::Replica(ReplicaEvent::BecameLeader { .. }))).expect("an election")
     });
     assert!(slow > 7_000 && (300..600).contains(&quick), "{slow} {quick}");
 
@@ -234,7 +234,10 @@ fn timing_settings_shorten_a_failover_and_a_rebalance() {
     for member in ["session.timeout.ms=1s heartbeat.interval.ms=200", "group.protocol=consumer"] {
         let lines = format!("consumer a group=g {member}\nwait 3s\ncrash a\nconsumer b group=g {member}\nwait 3s");
         let run = play(groups, &lines);
-        let assigned = run.events().iter().filter(|it| matches!(it.kind, EventKind::PartitionAssigned { .. }));
+        let assigned = run
+            .events()
+            .iter()
+            .filter(|it| matches!(it.kind, EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. })));
         let times = Vec::from_iter(assigned.map(|it| it.tick.0 - 1_000));
         assert!(matches!(times[..], [0..500, 3_700..5_500]), "{member}: {times:?}");
     }
@@ -242,12 +245,12 @@ fn timing_settings_shorten_a_failover_and_a_rebalance() {
 
 #[test]
 fn timing_settings_are_checked_as_kafka_does_and_ignored_before_version_4() {
-    let problem = |text: &str| Scenario::parse(text).problems.first().map(ToString::to_string).unwrap_or_default();
+    let problem = |text: &str| Script::parse(text).problems.first().map(ToString::to_string).unwrap_or_default();
     let version_4 = |rest: &str| problem(&format!("version 4\ncluster brokers=1 {rest}"));
     assert!(version_4("group.consumer.session.timeout.ms=1s").contains("group.consumer.min.session.timeout.ms"));
     assert!(version_4("broker.session.timeout.ms=1s").contains("broker.heartbeat.interval.ms"));
     assert!(version_4("group.min.session.timeout.ms=50s\nconsumer c group=g").contains("session.timeout.ms"));
     assert!(problem("version 3\ncluster brokers=1 broker.session.timeout.ms=1s").contains("is ignored here"));
-    let old = Scenario::parse("version 3\ncluster brokers=1 broker.session.timeout.ms=3s").scenario.play();
+    let old = Run::play(&Script::parse("version 3\ncluster brokers=1 broker.session.timeout.ms=3s").script);
     assert_eq!((old.end().broker_session_ms(), old.end().brokers.contains_key(&BrokerId(1))), (9_000, true));
 }

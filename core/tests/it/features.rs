@@ -2,12 +2,11 @@
 //! cluster are in `tests/interop/`.
 
 use kafka_lab::command::Script;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind};
 use kafka_lab::ids::{BrokerId, ConsumerIndex, Offset, PartitionId};
 use kafka_lab::timeline::Run;
 use kafka_lab::words::story;
 use kafka_lab::world::{Process, World};
-use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::soak::features::{Reached, script, soak};
 
 const CLUSTER: &str = "version 4
@@ -20,18 +19,18 @@ producer p1 zone=b
 const TIERED: &str = "config remote.storage.enable=true local.retention.ms=1m retention.ms=5d";
 const EARLIEST: &str = "share-group g1 share.auto.offset.reset=earliest";
 
-fn parse(text: &str) -> Scenario {
-    let parsed = Scenario::parse(&format!("version 1\n{text}"));
+fn parse(text: &str) -> Script {
+    let parsed = Script::parse(&format!("version 1\n{text}"));
     assert_eq!(parsed.problems, [], "{text}");
-    parsed.scenario
+    parsed.script
 }
 
-fn on_cluster(lines: &str) -> Scenario {
+fn on_cluster(lines: &str) -> Script {
     parse(&format!("{CLUSTER}{}", lines.replace("; ", "\n")))
 }
 
 fn play(lines: &str) -> Run {
-    let run = on_cluster(lines).play_at_most(100_000);
+    let run = Run::play_at_most(&on_cluster(lines), 100_000);
     let refused = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
     assert_eq!((refused.map(|event| story(event).to_string()), run.is_cut()), (None, false), "{lines}");
     run
@@ -39,7 +38,7 @@ fn play(lines: &str) -> Run {
 
 /// The three features' part of the story.
 fn told(run: &Run) -> Vec<String> {
-    let events = run.events().iter().filter(|event| event.kind.feature().is_some() && !event.kind.is_bookkeeping());
+    let events = run.events().iter().filter(|event| event.kind.is_of_features() && !event.kind.is_bookkeeping());
     events.map(|event| format!("{} {}", event.tick, story(event))).collect()
 }
 
@@ -64,9 +63,9 @@ fn random_runs_keep_the_invariants() {
 #[test]
 fn random_scripts_print_and_replay() {
     for seed in 0..6 {
-        let scenario = parse(&script(seed));
-        assert!(parse(&scenario.to_string()).statements().eq(scenario.statements()), "{scenario}");
-        let (run, mut replayed) = (scenario.play(), World::new(seed));
+        let script = parse(&script(seed));
+        assert!(parse(&script.to_string()).commands().eq(script.commands()), "{script}");
+        let (run, mut replayed) = (Run::play(&script), World::new(seed));
         for event in run.events() {
             replayed.apply_event(event);
             assert!(!story(event).is_empty());
@@ -77,11 +76,11 @@ fn random_scripts_print_and_replay() {
 
 #[test]
 fn skipping_idle_time_changes_nothing() {
-    let scenario = on_cluster(&format!(
+    let script = on_cluster(&format!(
         "{TIERED}; {EARLIEST}; consumer c1 client.rack=b; share-consumer c2 group=g1 slow.on=k slow.ms=100s; \
          send p1 key=k; wait 11m; send p1; wait 1s"
     ));
-    let (skipped, played) = (scenario.play(), scenario.play_in(World::new(0).without_skipping(), usize::MAX));
+    let (skipped, played) = (Run::play(&script), Run::play_in(World::new(0).without_skipping(), &script, usize::MAX));
     assert_eq!(told(&skipped), told(&played));
     assert!(skipped.events().len() < played.events().len() / 2);
 }
@@ -153,7 +152,10 @@ fn disk_usage_follows_appends_retention_and_deletion() {
 fn a_follower_saves_bytes_across_zones_and_serves_records_later() {
     let outcome = |option| {
         let run = play(&format!("consumer c1 {option}; wait 1s; send p1; wait 1s"));
-        let read = run.events().iter().find(|event| matches!(event.kind, EventKind::RecordsRead { .. }));
+        let read = run
+            .events()
+            .iter()
+            .find(|event| matches!(event.kind, EventKind::Consumer(_, ConsumerEvent::RecordsRead { .. })));
         let bytes = run.end().features().expect("zones are in use").cross_zone;
         (read.expect("a read").tick.0, [bytes.produce, bytes.replication, bytes.consume])
     };
@@ -175,7 +177,7 @@ fn what_kafka_rejects_is_refused() {
         ("share-consumer c1 group=g1; seek c1 offset=0", "no position"),
         ("consumer c1; process c1 on.error=release", "isn't a share consumer"),
     ] {
-        let last = story(on_cluster(lines).play().events().last().expect("events")).to_string();
+        let last = story(Run::play(&on_cluster(lines)).events().last().expect("events")).to_string();
         assert!(last.contains("can't be done") && last.contains(reason), "{lines}: {last}");
     }
 }
@@ -196,8 +198,8 @@ fn before_version_4_the_settings_of_a_disabled_feature_are_ignored() {
                      consumer c1 {consumer}"
             )
         };
-        let parsed = Scenario::parse(&script("remote.storage.enable=true", "client.rack=a metadata.max.age.ms=0"));
-        assert_eq!(parsed.scenario, Scenario::parse(&script("", "")).scenario);
+        let parsed = Script::parse(&script("remote.storage.enable=true", "client.rack=a metadata.max.age.ms=0"));
+        assert_eq!(parsed.script, Script::parse(&script("", "")).script);
         assert!(parsed.problems.len() == 3 && parsed.problems.iter().all(|problem| problem.is_warning()));
         assert!(parsed.problems[0].to_string().contains("remote.log.storage.system.enable=true"));
     }
@@ -206,11 +208,10 @@ fn before_version_4_the_settings_of_a_disabled_feature_are_ignored() {
 #[test]
 fn a_follower_that_serves_a_consumer_isnt_coloured_as_the_leader() {
     use kafka_lab::words::{Noun, Span, story_in};
-    let run = parse(
+    let run = Run::play(&parse(
         "cluster brokers=2 racks=a,b replica.selector.class=RackAwareReplicaSelector\n\
          consumer c1 client.rack=b\nwait 2s",
-    )
-    .play();
+    ));
     let stories = run.events().iter().map(|event| story_in(&run, event));
     let nouns: Vec<_> = stories
         .filter(|story| story.to_string().contains("c1"))
@@ -225,10 +226,9 @@ fn a_follower_that_serves_a_consumer_isnt_coloured_as_the_leader() {
 
 #[test]
 fn a_rack_or_selector_that_isnt_simulated_is_only_a_warning() {
-    let parsed = Scenario::parse(
-        "version 1\ncluster brokers=1 replica.selector.class=my.Own\nconsumer c1 client.rack=us-east-1a",
-    );
-    assert_eq!(parsed.scenario, parse("cluster brokers=1\nconsumer c1"));
+    let parsed =
+        Script::parse("version 1\ncluster brokers=1 replica.selector.class=my.Own\nconsumer c1 client.rack=us-east-1a");
+    assert_eq!(parsed.script, parse("cluster brokers=1\nconsumer c1"));
     assert!(parsed.problems.len() == 2 && parsed.problems.iter().all(|problem| problem.is_warning()));
 }
 

@@ -2,7 +2,7 @@
 
 use crate::support::play;
 use expect_test::{Expect, expect};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind, GroupEvent};
 use kafka_lab::groups::GroupTurn;
 use kafka_lab::groups::member::MemberTurn;
 use kafka_lab::words::story;
@@ -14,11 +14,16 @@ fn check(script: &str, expected: &Expect) {
     let mut text = String::new();
     for event in run.events().iter().skip(run.moment_of_mark("here").unwrap_or(0)) {
         let is_told = match &event.kind {
-            EventKind::MemberTurned { turn, .. } => !matches!(turn, MemberTurn::Beats | MemberTurn::Joined),
-            EventKind::GroupTurned { turn, .. } => *turn != GroupTurn::Heard,
-            EventKind::PartitionAssigned { .. }
-            | EventKind::PartitionRevoked { .. }
-            | EventKind::CommitRefused { .. }
+            EventKind::Consumer(_, ConsumerEvent::MemberTurned { turn, .. }) => {
+                !matches!(turn, MemberTurn::Beats | MemberTurn::Joined)
+            }
+            EventKind::Group(GroupEvent::GroupTurned { turn, .. }) => *turn != GroupTurn::Heard,
+            EventKind::Consumer(
+                _,
+                ConsumerEvent::PartitionAssigned { .. }
+                | ConsumerEvent::PartitionRevoked { .. }
+                | ConsumerEvent::CommitRefused { .. },
+            )
             | EventKind::Refused(_) => true,
             _ => false,
         };

@@ -2,7 +2,7 @@
 
 use crate::support::{acknowledged, picked, play};
 use kafka_lab::command::{Command, Script};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{EventKind, LogEvent};
 use kafka_lab::ids::{BrokerId, ProducerIndex};
 use kafka_lab::random::{Purpose, draw};
 use kafka_lab::timeline::Run;
@@ -30,7 +30,7 @@ fn numbers(world: &World) -> Vec<(i64, i16, i32)> {
 
 fn duplicates_found_at(run: &Run) -> Vec<BrokerId> {
     picked(run, |event| match event.kind {
-        EventKind::DuplicateFound { broker, .. } => Some(broker),
+        EventKind::Log(LogEvent::DuplicateFound { broker, .. }) => Some(broker),
         _ => None,
     })
 }

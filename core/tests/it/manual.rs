@@ -5,9 +5,8 @@ use expect_test::{ExpectFile, expect_file};
 use kafka_lab::event::EventKind;
 use kafka_lab::timeline::Run;
 use kafka_lab::words::story;
-use kafka_lab_sim::command::COMMANDS;
-use kafka_lab_sim::scenario::Scenario;
-use kafka_lab_view::goal::{Criteria, Sight};
+use kafka_lab_sim::command::{HELP, Script};
+use kafka_lab_view::goal::{Goal, Sight};
 use std::sync::Arc;
 
 const MARKER: &str = "<!-- The rest is generated: UPDATE_EXPECT=1 cargo test --test it manual:: -->\n";
@@ -18,9 +17,9 @@ fn page() -> ExpectFile {
 
 /// Plays a script that must parse, run to its end and have no command refused.
 fn play(script: &str) -> Arc<Run> {
-    let parsed = Scenario::parse(script);
+    let parsed = Script::parse(script);
     assert_eq!(parsed.problems, [], "{script}");
-    let run = parsed.scenario.play();
+    let run = Run::play(&parsed.script);
     assert!(!run.is_cut(), "{script}");
     for executed in run.executed() {
         for event in &run.events()[executed.from..executed.to] {
@@ -36,7 +35,7 @@ fn check_goals(script: &str, run: &Arc<Run>) {
     for (number, line) in (1..).zip(script.lines()) {
         let Some((_, conditions)) = line.split_once("# goal: ") else { continue };
         let conditions: Vec<_> = conditions.split(", ").map(str::to_owned).collect();
-        let goal = Criteria::parse_with_names(&conditions, run.end().names()).expect(line);
+        let goal = Goal::parse_with_names(&conditions, run.end().names()).expect(line);
         let last = run.executed().iter().rfind(|executed| executed.line.number <= number).expect(line);
         let (start, now) = (Sight::new(run, 0), Sight::new(run, last.to));
         assert!(goal.is_reached(&start, &now), "{line}: {:?}", goal.outcomes(&start, &now));
@@ -106,7 +105,7 @@ fn setup(word: &str) -> &'static str {
 fn every_commands_example_is_accepted() {
     let cluster = "version 1\ncluster brokers=3 controllers=1 offsets.topic.num.partitions=1 \
                    transaction.state.log.num.partitions=1";
-    for help in COMMANDS {
+    for help in HELP {
         match help.word {
             "cluster" => play(help.usage),
             word => play(&format!("{cluster}\n{}\n{}", setup(word), help.usage)),

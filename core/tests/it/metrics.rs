@@ -6,7 +6,6 @@ use kafka_lab::command::Script;
 use kafka_lab::ids::Tick;
 use kafka_lab::metrics::{METRICS, Meter, Metric, Rates, series};
 use kafka_lab::timeline::Run;
-use kafka_lab_sim::scenario::Scenario;
 
 /// A follower falls behind and is taken out, comes back; then the leader dies.
 const SCRIPT: &str = "version 1\ncluster brokers=3 controllers=1 min.insync.replicas=2\nproducer p1 linger.ms=0\n\
@@ -163,8 +162,8 @@ fn each_metric_has_one_line() {
 fn an_excerpt_has_the_counts_of_the_whole_run_and_their_rates() {
     let script = "version 4\ncluster brokers=2 unclean.leader.election.enable=true\ntopic a replication.factor=2\n\
         wait 1s\nproducer p1\ntraffic p1 rate=5\nstop 2\nwait 5s\ncrash 1\nstart 2\nwait 68s";
-    let scenario = Scenario::parse(script).scenario;
-    let (whole, mut live) = (scenario.play(), LiveCluster::start(&scenario, None));
+    let script = Script::parse(script).script;
+    let (whole, mut live) = (Run::play(&script), LiveCluster::start(&script, None));
     live.seek(Tick(74_000));
     let mut recorder = live.recorder(Tick(59_000));
     recorder.advance(live.now());

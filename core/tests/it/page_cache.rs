@@ -5,8 +5,8 @@ use std::sync::Arc;
 use kafka_lab::event::{EventKind, Refusal};
 use kafka_lab::ids::{BrokerId, Offset, PartitionId};
 use kafka_lab::timeline::Run;
-use kafka_lab_sim::scenario::Scenario;
-use kafka_lab_view::goal::{Measure, Sight};
+use kafka_lab_sim::command::Script;
+use kafka_lab_view::goal::{Quantity, Sight};
 
 /// Ten batches of 100 bytes, two to a segment. The cache holds three, and the disk reads one in 100 ms.
 const TEN_BATCHES: &str = "version 4
@@ -24,13 +24,13 @@ wait 1s
 ";
 
 fn play(lines: &str) -> Arc<Run> {
-    let parsed = Scenario::parse(&format!("{TEN_BATCHES}{}", lines.replace("; ", "\n")));
+    let parsed = Script::parse(&format!("{TEN_BATCHES}{}", lines.replace("; ", "\n")));
     assert_eq!(parsed.problems, []);
-    Arc::new(parsed.scenario.play())
+    Arc::new(Run::play(&parsed.script))
 }
 
 fn read(run: &Arc<Run>, measure: &str) -> i64 {
-    Measure::parse(measure).and_then(|it| it.read(&Sight::new(run, run.len()))).expect(measure)
+    Quantity::parse(measure).and_then(|it| it.read(&Sight::new(run, run.len()))).expect(measure)
 }
 
 fn cached(run: &Run) -> Vec<i64> {

@@ -2,7 +2,7 @@
 
 use crate::support::{broker, picked, play_accepted};
 use expect_test::expect;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{EventKind, NetworkEvent, ProducerEvent};
 use kafka_lab::explain::{Fate, Question, Reason, explain};
 use kafka_lab::goal::{Quantity, Sight};
 use kafka_lab::ids::{BrokerId, ConsumerIndex, PartitionId, ProducerIndex, RecordId};
@@ -13,7 +13,9 @@ use std::fmt::Write;
 /// Into which partition each record was put, in order.
 fn partitions_of(run: &Run) -> Vec<(RecordId, u16)> {
     picked(run, |event| match &event.kind {
-        EventKind::RecordAccumulated { record, .. } => Some((record.name, event.partition?.index)),
+        EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
+            Some((record.name, event.partition?.index))
+        }
         _ => None,
     })
 }
@@ -149,7 +151,7 @@ fn one_request_carries_what_there_is_for_each_partition_of_a_broker() {
         send p1 key=key-3 value=1\nsend p1 key=key-1 value=1\nsend p1 key=alice value=1\nwait 100\n";
     let run = play_accepted(script);
     let labels = run.events().iter().filter_map(|event| match &event.kind {
-        EventKind::MessageSent { message, .. } if !message.routine => {
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) if !message.routine => {
             Some(format!("{} {}", message.id, kafka_lab::words::message_label(message)))
         }
         _ => None,

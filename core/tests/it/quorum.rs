@@ -1,7 +1,7 @@
 //! Three controllers: what goes on while one is gone, and what can't happen whatever is lost.
 
 use crate::support::{self, acknowledged, at_mark, checked, controller, picked};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ControllerEvent, EventKind};
 use kafka_lab::ids::{BrokerId, ControllerId, LeaderEpoch, Tick};
 use kafka_lab::random::{Purpose, draw};
 use kafka_lab::timeline::Run;
@@ -21,7 +21,7 @@ fn active(world: &World) -> Option<(ControllerId, LeaderEpoch)> {
 /// When somebody became active after `after`.
 fn activated(run: &Run, after: Tick) -> Vec<(i64, ControllerId)> {
     picked(run, |event| match event.kind {
-        EventKind::ControllerActivated { controller } if event.tick > after => {
+        EventKind::Controller(ControllerEvent::ControllerActivated { controller }) if event.tick > after => {
             Some((event.tick.0 - after.0, controller))
         }
         _ => None,
@@ -32,7 +32,10 @@ fn activated(run: &Run, after: Tick) -> Vec<(i64, ControllerId)> {
 fn three_controllers_that_work_keep_their_leader() {
     let run = play(1, "wait 60000");
     assert_eq!(active(run.end()), Some((ControllerId(1), LeaderEpoch(1))));
-    let turned = run.events().iter().filter(|event| matches!(event.kind, EventKind::ControllerActivated { .. }));
+    let turned = run
+        .events()
+        .iter()
+        .filter(|event| matches!(event.kind, EventKind::Controller(ControllerEvent::ControllerActivated { .. })));
     assert_eq!(turned.count(), 0);
 }
 
@@ -77,8 +80,12 @@ fn two_controllers_can_not_both_commit() {
         assert_eq!(old(&still), old(&alone), "seed {seed}: and commits nothing");
         let (new, epoch) = active(&apart).expect("the others have elected one");
         assert!(new != ControllerId(1) && epoch > LeaderEpoch(1), "seed {seed}");
-        let truncated =
-            |kind: &EventKind| matches!(kind, EventKind::MetadataTruncated { controller: ControllerId(1), .. });
+        let truncated = |kind: &EventKind| {
+            matches!(
+                kind,
+                EventKind::Controller(ControllerEvent::MetadataTruncated { controller: ControllerId(1), .. })
+            )
+        };
         assert!(run.events().iter().any(|event| truncated(&event.kind)), "seed {seed}: what it wrote is dropped");
         let logs = run.end().controllers.values().map(|controller| &controller.log);
         assert!(logs.into_iter().all(|log| log == &controller(run.end(), new).log), "seed {seed}");
@@ -149,7 +156,8 @@ fn committed_metadata_is_never_lost() {
         let log = &run.end().controllers[&leader].log;
         assert!(run.end().controllers.values().all(|controller| controller.log == *log), "seed {seed}");
         elections += activated(&run, Tick(0)).len();
-        let truncated = |kind: &EventKind| matches!(kind, EventKind::MetadataTruncated { .. });
+        let truncated =
+            |kind: &EventKind| matches!(kind, EventKind::Controller(ControllerEvent::MetadataTruncated { .. }));
         dropped += run.events().iter().filter(|event| truncated(&event.kind)).count();
     }
     assert!(elections > 100 && dropped > 3, "{elections} elections, {dropped} logs cut");

@@ -7,7 +7,6 @@ use kafka_lab::command::Script;
 use kafka_lab::link;
 use kafka_lab::parts::{Code, script_with_code};
 use kafka_lab::timeline::{Run, Timeline};
-use kafka_lab_sim::scenario::Scenario;
 
 fn check(arguments: &[&str], exit: Exit, out: &Expect, err: &Expect) {
     let (exited, to_out, to_err) = play(arguments);
@@ -249,7 +248,7 @@ fn a_refused_line_fails_a_script_but_not_a_link() {
 #[test]
 fn version_4_plays_from_a_file_and_from_both_kinds_of_link() {
     let text = "version 4\ncluster brokers=1\ntopic orders partitions=3\nproducer shop\nsend shop partition=2\nwait 1s";
-    let (played, file) = (Scenario::parse(text).scenario.play(), concat!(env!("CARGO_TARGET_TMPDIR"), "/four.lab"));
+    let (played, file) = (Run::play(&Script::parse(text).script), concat!(env!("CARGO_TARGET_TMPDIR"), "/four.lab"));
     std::fs::write(file, text).unwrap();
     let (shared, live) = (link::write(&played, played.len()), format!("?live={}&ms=1000", link::write_document(text)));
     for argument in [file, &shared, &live] {
@@ -257,7 +256,7 @@ fn version_4_plays_from_a_file_and_from_both_kinds_of_link() {
         assert_eq!(exit, Exit::Fine);
         assert!(out.contains("orders-2: Producer shop learns") && !out.contains("t1") && err.is_empty(), "{out}");
     }
-    assert_eq!(link::read(&shared).problems.len(), 1, "a `Script` can't hold the `send`");
+    assert_eq!(link::read(&shared).problems, []);
 }
 
 #[test]
@@ -267,7 +266,7 @@ fn scripts_and_links_are_played_with_the_code_that_they_carry() {
         Script::parse("version 1\ncluster brokers=1 partitions=2\nproducer p1\nsend p1 key=ada value=1").script;
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/with-code.lab");
     std::fs::write(file, script_with_code(&script, &code)).unwrap();
-    let played = link::write(&Run::play_with(&script, code.rules()), 0);
+    let played = link::write(&Run::play_with(&script, Some(code.rules())), 0);
     let address = format!("#/03?run={played}&parts={}", link::write_document(code.source()));
     for (argument, exit, message) in [
         (file, Exit::Problems, "returned `-1`"),

@@ -1,7 +1,7 @@
 //! What a broker is to its controller: registered, fenced, unfenced, on its way out (scene 04a).
 
 use crate::support::{self, at_mark, checked, controller};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ControllerEvent, EventKind};
 use kafka_lab::ids::{BrokerId, ControllerId};
 use kafka_lab::timeline::Run;
 use kafka_lab::world::{MetadataRecord, Process, RegisteredBroker, World};
@@ -56,11 +56,13 @@ fn a_session_that_is_over_is_seen_at_the_next_look() {
         matches!(record, MetadataRecord::BrokerRegistrationChange { broker: ONE, fenced: true, .. })
     };
     let fenced = run.events().iter().find_map(|event| match &event.kind {
-        EventKind::MetadataAppended { record, .. } if is_fence(record) => Some(event.tick.0),
+        EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) if is_fence(record) => {
+            Some(event.tick.0)
+        }
         _ => None,
     });
     let heard = run.events().iter().filter_map(|event| match event.kind {
-        EventKind::HeartbeatNoted { broker: ONE, .. } => Some(event.tick.0),
+        EventKind::Controller(ControllerEvent::HeartbeatNoted { broker: ONE, .. }) => Some(event.tick.0),
         _ => None,
     });
     let (fenced, heard) = (fenced.expect("it is fenced"), heard.max().expect("it was heard of"));

@@ -3,7 +3,7 @@
 
 use crate::support::{parse, partition, play};
 use kafka_lab::command::{Command, Script};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{EventKind, ReplicaEvent};
 use kafka_lab::ids::{BrokerId, Offset};
 use kafka_lab::rules::alter_partition_check::AlterCheck;
 use kafka_lab::rules::commit_rule::CommitRule;
@@ -33,7 +33,7 @@ const FIRST_LOST: &str = "record p1.1 was acknowledged with acks=all at offset 0
 fn under_rule(text: &str, rule: &Command) -> Soaked {
     let replaced = |command: &Command| if discriminant(command) == discriminant(rule) { rule } else { command }.clone();
     let script = parse(text);
-    judge(&Script::of(script.seed, script.commands().map(replaced).collect()))
+    judge(&Script::of(script.seed, script.commands().map(replaced)))
 }
 
 fn under_commit_rule(text: &str, rule: CommitRule) -> Soaked {
@@ -164,7 +164,7 @@ fn the_watch_sees_what_the_whole_check_sees() {
             };
             for command in singly {
                 recording.forget();
-                world.perform(&command, &mut recording);
+                world.execute(&command, &mut recording);
                 let watched: Vec<Property> =
                     watch.after_step(&world, &recording.events).iter().map(Violation::of).collect();
                 known.extend(&watched);
@@ -209,7 +209,7 @@ fn a_world_without_causes_ends_the_same() {
         let script = soak(seed, 200).script;
         let [with, without] = [World::new(seed), World::without_causes(seed)].map(|mut world| {
             let mut recording = Recording::at_most(usize::MAX);
-            script.commands().for_each(|command| world.perform(command, &mut recording));
+            script.commands().for_each(|command| world.execute(command, &mut recording));
             (world, recording.events.len())
         });
         assert!(with.0.has_same_state(&without.0), "seed {seed}");
@@ -226,7 +226,7 @@ fn a_shortened_script_violates_the_same_and_needs_each_command() {
     assert!(short.lines.len() < padded.len() && still_violates(&short, property, false));
     for at in 0..short.lines.len() {
         let rest = short.commands().enumerate().filter(|(other, _)| *other != at).map(|(_, command)| command.clone());
-        let rest = Script::of(short.seed, rest.collect());
+        let rest = Script::of(short.seed, rest);
         assert!(!still_violates(&rest, property, false), "line {at} of\n{short}");
     }
 }
@@ -247,7 +247,11 @@ fn a_leader_may_miss_that_a_follower_was_no_replica() {
 #[test]
 fn a_proposal_means_one_start_of_a_broker() {
     let run = play(ANOTHER_START);
-    let refused = EventKind::IsrRefused { broker: BrokerId(1), error: AlterCheck::IneligibleReplica, falls_back: true };
+    let refused = EventKind::Replica(ReplicaEvent::IsrRefused {
+        broker: BrokerId(1),
+        error: AlterCheck::IneligibleReplica,
+        falls_back: true,
+    });
     assert!(run.events().iter().any(|event| event.kind == refused));
     assert_eq!(partition(run.end()).leader, Some(BrokerId(3)), "it has m0; broker 2 has not");
     let judged = judge(&parse(ANOTHER_START));
@@ -259,7 +263,7 @@ fn a_proposal_means_one_start_of_a_broker() {
 fn a_leader_whose_proposal_came_too_late_proposes_again() {
     let run = play(TOO_LATE);
     let error = AlterCheck::InvalidUpdateVersion;
-    let refused = EventKind::IsrRefused { broker: BrokerId(1), error, falls_back: false };
+    let refused = EventKind::Replica(ReplicaEvent::IsrRefused { broker: BrokerId(1), error, falls_back: false });
     assert!(run.events().iter().any(|event| event.kind == refused));
     assert_eq!(partition(run.end()).isr, [BrokerId(1), BrokerId(3)]);
 }

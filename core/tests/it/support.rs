@@ -2,7 +2,7 @@
 
 use kafka_lab::cli::Exit;
 use kafka_lab::command::Script;
-use kafka_lab::event::{Event, EventKind};
+use kafka_lab::event::{Event, EventKind, ProducerEvent};
 use kafka_lab::ids::{BrokerId, ControllerId};
 use kafka_lab::rules::election::Registration;
 use kafka_lab::timeline::Run;
@@ -68,7 +68,13 @@ pub(crate) fn picked<T>(run: &Run, pick: impl Fn(&Event) -> Option<T>) -> Vec<T>
 
 /// How sends failed, in order.
 pub(crate) fn failures(run: &Run) -> Vec<ErrorCode> {
-    picked(run, |event| if let EventKind::SendFailed { error, .. } = event.kind { Some(error) } else { None })
+    picked(run, |event| {
+        if let EventKind::Producer(_, ProducerEvent::SendFailed { error, .. }) = event.kind {
+            Some(error)
+        } else {
+            None
+        }
+    })
 }
 
 /// The second and the story of each matching event, with a line for each clause.

@@ -2,7 +2,7 @@
 
 use crate::support::{play, play_accepted};
 use expect_test::{Expect, expect};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind, LogEvent, ProducerEvent, TransactionEvent};
 use kafka_lab::frame::{Window, of_world};
 use kafka_lab::ids::{PartitionId, ProducerIndex, TopicName};
 use kafka_lab::transactions::ProducerStep;
@@ -17,12 +17,11 @@ fn check(script: &str, expected: &Expect) {
     for event in run.events().iter().skip(run.moment_of_mark("here").unwrap_or(0)) {
         let is_told = matches!(
             event.kind,
-            EventKind::TransactionTurned { news: true, .. }
-                | EventKind::ProducerTurned { news: true, .. }
-                | EventKind::DuplicateFound { .. }
-                | EventKind::RecordsRead { .. }
-                | EventKind::RecordsSkipped { .. }
-                | EventKind::SendFailed { .. }
+            EventKind::Transaction(TransactionEvent::TransactionTurned { news: true, .. })
+                | EventKind::Producer(_, ProducerEvent::ProducerTurned { news: true, .. })
+                | EventKind::Log(LogEvent::DuplicateFound { .. })
+                | EventKind::Consumer(_, ConsumerEvent::RecordsRead { .. } | ConsumerEvent::RecordsSkipped { .. })
+                | EventKind::Producer(_, ProducerEvent::SendFailed { .. })
                 | EventKind::Refused(_)
         );
         if is_told {
@@ -249,7 +248,7 @@ fn a_transaction_cannot_commit_after_a_batch_was_given_up() {
 fn offsets_read(script: &str) -> Vec<i64> {
     let mut read = Vec::new();
     for event in play_accepted(script).events() {
-        if let EventKind::RecordsRead { records, .. } = &event.kind {
+        if let EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) = &event.kind {
             read.extend(records.iter().map(|(offset, _)| offset.0));
         }
     }

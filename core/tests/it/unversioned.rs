@@ -3,24 +3,23 @@
 use std::sync::Arc;
 
 use kafka_lab::command::Script;
-use kafka_lab::goal::{Criteria, Sight};
+use kafka_lab::goal::{Goal, Sight};
 use kafka_lab::ids::PartitionId;
 use kafka_lab::summary::Summary;
 use kafka_lab::timeline::Run;
 use kafka_lab::words::describe_summary;
-use kafka_lab_sim::scenario::Scenario;
 
 fn play(script: &str) -> Arc<Run> {
-    let parsed = Scenario::parse(script);
+    let parsed = Script::parse(script);
     assert_eq!(parsed.problems, [], "{script}");
-    Arc::new(parsed.scenario.play())
+    Arc::new(Run::play(&parsed.script))
 }
 
 #[track_caller]
 fn check_end(script: &str, conditions: &[&str]) {
     let run = play(script);
     let conditions: Vec<String> = conditions.iter().map(ToString::to_string).collect();
-    let goal = Criteria::parse_with_names(&conditions, run.end().names()).unwrap();
+    let goal = Goal::parse_with_names(&conditions, run.end().names()).expect("conditions");
     let end = Sight::new(&run, run.len());
     assert!(goal.is_reached(&end, &end), "{conditions:?}: {:?}", goal.outcomes(&end, &end));
 }
@@ -76,8 +75,8 @@ fn it_prints_as_a_script_of_version_4_with_the_same_run() {
 #[test]
 fn a_script_that_the_lab_saved_stays_in_version_1() {
     let text = "cluster brokers=3\nproducer p1";
-    let [saved, versioned] = [text, &format!("version 1\n{text}")].map(|text| Scenario::parse_saved(text).scenario);
-    assert!(saved.statements().eq(versioned.statements()));
+    let [saved, versioned] = [text, &format!("version 1\n{text}")].map(|text| Script::parse_saved(text).script);
+    assert!(saved.commands().eq(versioned.commands()));
 }
 
 #[test]

@@ -31,7 +31,7 @@ fn do_it(world: &mut World, remedy: &Remedy) {
         Remedy::Until(tick) => Command::Wait { ms: u32::try_from(tick.0 - world.tick.0).expect("it is not over") },
     };
     let mut recording = Recording::at_most(usize::MAX);
-    world.perform(&command, &mut recording);
+    world.execute(&command, &mut recording);
     let refused = recording.events.iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
     assert!(refused.is_none(), "{command}: {refused:?}");
 }

@@ -3,8 +3,8 @@
 use crate::{packed_limit_bytes, within};
 use kafka_lab::ids::Tick;
 use kafka_lab_server::codec::{self, Context, DecodedRequest};
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::gateway::{Gateway, Output};
-use kafka_lab_sim::scenario::Scenario;
 
 const CLUSTER: &str = "version 4
     cluster brokers=1 offsets.topic.num.partitions=1 offsets.topic.replication.factor=1 \
@@ -24,7 +24,7 @@ pub fn request(input: &[u8]) {
 
 /// Frames with `\xfe\n` between them. The cluster survives them, and its responses can be encoded.
 pub fn request_sequence(mut input: &[u8]) {
-    thread_local!(static GATEWAY: Gateway = Gateway::start(&Scenario::parse(CLUSTER).scenario, START));
+    thread_local!(static GATEWAY: Gateway = Gateway::start(&Script::parse(CLUSTER).script, START));
     let (mut gateway, mut encoders) = (GATEWAY.with(Gateway::clone), std::collections::BTreeMap::new());
     while !input.is_empty() {
         let (frame, rest) = input.split_at(input.windows(2).position(|it| it == b"\xfe\n").unwrap_or(input.len()));

@@ -1,8 +1,8 @@
 //! Whatever is typed into the shell: its syntax, the tools' flags and files, and the requests that come of them.
 
 use kafka_lab_shell::{Input, START_TIME, SessionMode, Shell, Status};
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::gateway::Gateway;
-use kafka_lab_sim::scenario::Scenario;
 
 const CLUSTER: &str = "version 4
     cluster brokers=3 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1
@@ -11,7 +11,7 @@ const CLUSTER: &str = "version 4
 /// The output stays plain text, and two Ctrl-Cs always bring the prompt back.
 pub fn shell(input: &[u8]) {
     let text = String::from_utf8_lossy(input);
-    let mut shell = Shell::new(Gateway::start(&Scenario::parse(CLUSTER).scenario, START_TIME));
+    let mut shell = Shell::new(Gateway::start(&Script::parse(CLUSTER).script, START_TIME));
     let session = shell.open(SessionMode::Live);
     _ = shell.complete(&text);
     shell.send(session, &Input::Text(format!("B='--bootstrap-server localhost:9092'\n{text}")));

@@ -113,7 +113,7 @@ fn each_design_gets_its_true_verdicts() {
             }
             if finding.has_run() && changes.is_empty() {
                 let replay = canvas.replay(&finding);
-                assert_survives_a_link(replay.scenario());
+                assert_survives_a_link(replay.script());
                 told += &story(&canvas.system, &replay);
             }
         }

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::world::{Recording, World};
 
 use super::deployment::Deployment;
@@ -37,11 +37,11 @@ impl Run {
     }
 
     pub(super) fn play(&mut self, lines: &str) {
-        let parsed = Scenario::parse(&format!("{}{lines}", self.setup));
+        let parsed = Script::parse(&format!("{}{lines}", self.setup));
         assert_eq!(parsed.problems, [], "{}{lines}", self.setup);
-        for statement in parsed.scenario.statements().skip(Scenario::parse(&self.setup).scenario.statements().count()) {
+        for command in parsed.script.commands().skip(Script::parse(&self.setup).script.commands().count()) {
             let mut recording = Recording::at_most(usize::MAX);
-            self.world.execute(statement, &mut recording);
+            self.world.execute(command, &mut recording);
             let refused = recording.events.iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
             assert!(refused.is_none(), "{refused:?}\n{}{lines}", self.setup);
         }

@@ -4,7 +4,7 @@ use super::observer::Observer;
 use crate::Outcome;
 use crate::facts::Facts;
 use kafka_lab::command::Command;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use std::collections::BTreeSet;
 use std::fmt;
 
@@ -38,14 +38,14 @@ impl fmt::Display for Divergence {
 }
 
 pub(super) fn first_divergence(text: &str, recorded: &[Facts]) -> Outcome<Option<Divergence>> {
-    let parsed = Scenario::parse(text);
+    let parsed = Script::parse(text);
     if let Some(problem) = parsed.problems.first() {
         return Err(problem.to_string().into());
     }
     let (mut observer, mut recorded) = (Observer::new(), recorded.iter());
-    for line in &parsed.scenario.lines {
-        observer.execute(&line.statement);
-        if let Some(Command::Mark { name }) = line.statement.as_command() {
+    for line in &parsed.script.lines {
+        observer.execute(&line.command);
+        if let Command::Mark { name } = &line.command {
             let (kafka, lab) = (recorded.next().ok_or("the recording has too few marks")?, observer.observe());
             if *kafka != lab {
                 let script = text.split_inclusive('\n').take(usize::try_from(line.number)?).collect();

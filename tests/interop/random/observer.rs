@@ -16,10 +16,10 @@ use crate::facts::{Facts, consumers, transaction_state};
 use crate::features::{acknowledgement_error, deliveries, record_states};
 use crate::members::commit_exception;
 use kafka_lab::bytes::{ControlRecord, Record, RecordBatch};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind, ProducerEvent};
 use kafka_lab::ids::{GroupId, PartitionId, RecordId};
 use kafka_lab::world::{Consumer, Process, Recording, World};
-use kafka_lab_sim::scenario::Statement;
+use kafka_lab_sim::command::Command;
 use std::collections::BTreeMap;
 
 /// Stops a command that loops forever.
@@ -56,31 +56,31 @@ impl Observer {
         Observer { world, values: BTreeMap::new(), log_ends: BTreeMap::new(), changes: Changes::default() }
     }
 
-    pub(super) fn execute(&mut self, statement: &Statement) {
+    pub(super) fn execute(&mut self, command: &Command) {
         let mut recording = Recording::at_most(MAX_EVENTS_PER_COMMAND);
-        self.world.execute(statement, &mut recording);
+        self.world.execute(command, &mut recording);
         for event in &recording.events {
             match &event.kind {
-                EventKind::RecordAccumulated { record, .. } => {
+                EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
                     self.values.insert(record.name, record.value.clone().unwrap_or_default());
                 }
-                EventKind::Acknowledged { records, base, .. } => {
+                EventKind::Producer(_, ProducerEvent::Acknowledged { records, base, .. }) => {
                     for (record, offset) in records.iter().zip(base.0..) {
                         self.changes.append(self.values[record].clone(), &format!("offset {offset}"));
                     }
                 }
-                EventKind::SendFailed { records, error, .. } => {
+                EventKind::Producer(_, ProducerEvent::SendFailed { records, error, .. }) => {
                     for record in records {
                         self.changes.append(self.values[record].clone(), error.name());
                     }
                 }
-                EventKind::RecordsRead { consumer, records, .. } => {
+                EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) => {
                     let partition = event.partition.expect("records are read from a partition").index;
                     for (_, record) in records {
                         self.changes.append(format!("{consumer} read {partition}"), &self.values[record]);
                     }
                 }
-                EventKind::CommitRefused { consumer, error } => {
+                EventKind::Consumer(consumer, ConsumerEvent::CommitRefused { error }) => {
                     self.changes.append(format!("{consumer} error"), commit_exception(*error));
                 }
                 other => {

@@ -5,8 +5,8 @@ use bytes::Bytes;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_server::codec::{self, Context, Endpoints, ResponseEncoder};
 use kafka_lab_sim::client::ConnectionId;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::gateway::{Gateway, Output, ServeOptions};
-use kafka_lab_sim::scenario::Scenario;
 use std::collections::{BTreeMap, VecDeque};
 use std::io::{ErrorKind, Read, Write};
 use std::net::{Ipv4Addr, TcpStream};
@@ -108,7 +108,7 @@ impl Lab {
     const PORT: u16 = 19_092;
 
     pub(super) fn start() -> Self {
-        let script = Scenario::parse(CLUSTER).scenario;
+        let script = Script::parse(CLUSTER).script;
         let (ports, client_address) = ([(1, Lab::PORT)].into(), Some(Ipv4Addr::LOCALHOST.into()));
         Lab {
             gateway: Gateway::serve(&script, Tick(1_800_000_000_000), ServeOptions::default()),

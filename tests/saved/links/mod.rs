@@ -1,6 +1,6 @@
 //! Links that were saved with an earlier engine open whole, at the same simulated time and in the same state.
 
-use kafka_lab::goal::{Criteria, Sight};
+use kafka_lab::goal::{Goal, Sight};
 use kafka_lab::link;
 use kafka_lab::timeline::Run;
 use kafka_lab::world::FETCH_WAIT_MS;
@@ -21,7 +21,7 @@ fn difference([name, ms, conditions, text]: &[String; 4]) -> Option<String> {
     let run = Arc::new(Run::play(&shared.script));
     let opened = shared.open(&run);
     let sight = Sight::new(&run, opened.moment);
-    let goal = Criteria::parse(&conditions.split(", ").map(str::to_owned).collect::<Vec<_>>()).expect("conditions");
+    let goal = Goal::parse(&conditions.split(", ").map(str::to_owned).collect::<Vec<_>>()).expect("conditions");
     let difference = if let Some(problem) = read.problems.first() {
         problem.to_string()
     } else if !(earliest_ms..=ms).contains(&sight.world.tick.0) {

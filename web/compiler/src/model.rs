@@ -1,7 +1,7 @@
 //! The words of a scene as data. Written by the compiler, read by the page.
 
 use kafka_lab_view::frame::Terms;
-use kafka_lab_view::goal::{Measure, Quantity, Sight};
+use kafka_lab_view::goal::{Quantity, Sight};
 use serde::{Deserialize, Serialize};
 
 use crate::glossary::StepLink;
@@ -96,7 +96,7 @@ pub struct PracticeText {
 /// Something that must be so, and how it is said.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalText {
-    /// As [`kafka_lab_view::goal::Criterion`] reads it.
+    /// As [`kafka_lab_view::goal::Condition`] reads it.
     pub condition: String,
     /// Its numbers are those of the moment that is shown.
     pub says: Vec<Inline>,
@@ -493,14 +493,11 @@ impl ChallengeText {
 
 impl WrongText {
     /// The answers that it is said to, in words; none, if it is said to any.
-    pub fn answers(&self, measure: &Measure, asked: &Sight) -> Vec<String> {
+    pub fn answers(&self, measure: &Quantity, asked: &Sight) -> Vec<String> {
         // "failed" is what comes of a record, and also how many failed.
-        let is_number = !matches!(
-            measure.quantity().map(Quantity::unscoped),
-            Some(Quantity::Fate(_) | Quantity::InSync | Quantity::Leader)
-        );
+        let is_number = !matches!(measure.unscoped(), Quantity::Fate(_) | Quantity::InSync | Quantity::Leader);
         let answer = |kind: &str| {
-            let meant = Measure::parse(kind).filter(|_| is_number).and_then(|kind| kind.read(asked));
+            let meant = Quantity::parse(kind).filter(|_| is_number).and_then(|kind| kind.read(asked));
             meant.map_or_else(|| kind.to_owned(), |number| measure.format_value(number))
         };
         self.answer.iter().flat_map(|kinds| kinds.split(" or ")).map(answer).collect()

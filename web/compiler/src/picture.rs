@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use kafka_lab_model::ids::{Endpoint, MessageKind, PartitionId, Tick};
 use kafka_lab_model::rules::quorum_voting::QuorumTurn;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{ControllerEvent, EventKind, NetworkEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::actions::Target;
@@ -251,9 +251,14 @@ pub enum Traffic {
 
 impl Traffic {
     fn includes(self, event: &EventKind) -> bool {
-        let (EventKind::MessageSent { message, .. } | EventKind::MessageDelivered { message }) = event else {
+        let EventKind::Network(NetworkEvent::MessageSent { message, .. } | NetworkEvent::MessageDelivered { message }) =
+            event
+        else {
             return self == Traffic::Votes
-                && matches!(event, EventKind::QuorumTurned { turn: QuorumTurn::BecameProspective, .. });
+                && matches!(
+                    event,
+                    EventKind::Controller(ControllerEvent::QuorumTurned { turn: QuorumTurn::BecameProspective, .. })
+                );
         };
         match self {
             Traffic::Heartbeats => message.id.kind == MessageKind::BrokerHeartbeat,
@@ -334,8 +339,10 @@ impl Pacing {
                 beat.routine = !close_up::is_fence_event(event, output);
                 // A request reaches its wall before anything comes of it, and a refusal is seen before its abort.
                 beat.is_slow = match &event.kind {
-                    EventKind::MessageDelivered { .. } => true,
-                    EventKind::MessageSent { message, .. } => message.id.kind == MessageKind::TxnOffsetCommitResponse,
+                    EventKind::Network(NetworkEvent::MessageDelivered { .. }) => true,
+                    EventKind::Network(NetworkEvent::MessageSent { message, .. }) => {
+                        message.id.kind == MessageKind::TxnOffsetCommitResponse
+                    }
                     _ => false,
                 };
             }
@@ -348,12 +355,12 @@ impl Pacing {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kafka_lab_sim::scenario::Scenario;
+    use kafka_lab_sim::command::Script;
 
     #[test]
     fn a_followed_metadata_record_is_seen_leaving_for_and_reaching_each_broker() {
         let script = "version 1\ncluster brokers=3 controllers=1\nwait 100\nconfig min.insync.replicas=2\nwait 3000\n";
-        let run = Scenario::parse(script).scenario.play();
+        let run = Run::play(&Script::parse(script).script);
         let shown = |range| {
             let pacing = Pacing { followed: vec![(range, Traffic::Metadata)], ..Pacing::default() };
             pacing.apply(&Beat::all(&run), &run).iter().filter(|beat| !beat.routine).count()

@@ -1,7 +1,7 @@
 //! The learner's shop: how each scene leaves it, and the chapters of its opening day.
 
 use kafka_lab_model::seam::Part;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use serde::{Deserialize, Serialize};
 
 use crate::picture::{PictureText, View};
@@ -16,8 +16,8 @@ impl CaptionedScript {
     pub const START: &'static str = "show";
 
     #[must_use]
-    pub fn scenario(&self) -> Scenario {
-        Scenario::parse(&self.0).scenario
+    pub fn script(&self) -> Script {
+        Script::parse(&self.0).script
     }
 
     /// Each mark and its caption.

@@ -3,7 +3,7 @@
 use kafka_lab_sim::world::World;
 use kafka_lab_view::actions::{Action, Mode, Offer, Target};
 use kafka_lab_view::frame::{Terms, on_stage};
-use kafka_lab_view::goal::{Criteria, Sight};
+use kafka_lab_view::goal::{Goal, Sight};
 use serde::{Deserialize, Serialize};
 
 use crate::model::Inline;
@@ -45,7 +45,7 @@ impl StepGoal {
     /// `start` is the end of the goal's step.
     #[must_use]
     pub fn judge(&self, start: &Sight, now: &Sight) -> Verdict {
-        let parse = |lines| Criteria::parse_with_names(lines, start.world.names());
+        let parse = |lines| Goal::parse_with_names(lines, start.world.names());
         let (Ok(wins), Ok(keeps)) = (parse(&self.wins), parse(&self.keeps)) else { return Verdict::NotYet };
         let kept = keeps.outcomes(start, now);
         // A quantity without a value, as while nobody leads, proves nothing either way.

@@ -7,7 +7,7 @@ use kafka_lab_content::drills::{Case, Drill};
 use kafka_lab_model::ids::Tick;
 use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_shell::{Input, Status};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_view::actions::menu::parse_lines;
 use kafka_lab_view::cluster::metadata;
 use kafka_lab_view::drill::Verdict;
@@ -37,9 +37,9 @@ fn is_full() -> bool {
 }
 
 fn take_call(case: &Case, idle_ms: i64) -> LiveCluster {
-    let parsed = Scenario::parse(&case.script);
+    let parsed = Script::parse(&case.script);
     assert_eq!(parsed.problems, [], "{}", case.script);
-    let mut live = LiveCluster::start(&parsed.scenario, None);
+    let mut live = LiveCluster::start(&parsed.script, None);
     live.enable_logs(kafka_lab_shell::logging::log);
     live.seek(Tick(case.starts_ms.cast_signed() + idle_ms));
     live
@@ -50,7 +50,7 @@ fn attempt(case: &Case, live: &LiveCluster, input: &str) -> (Verdict, String, Li
     let mut live = live.clone();
     let mut player = Player::attach(&mut live);
     let rules = case.clone();
-    player.restrict(Arc::new(move |world, statement| rules.refuses(world, statement)));
+    player.restrict(Arc::new(move |world, command| rules.refuses(world, command)));
     player.insert(&mut live, Action::Input(0, Input::Text(input.to_owned())));
     let deadline = live.now().plus_ms(600_000);
     while player.screen(0).status(live.now()) != Status::Prompt {
@@ -183,8 +183,8 @@ fn nobody_on_call_can_change_the_load_the_code_or_the_hardware() {
         "heal 1-2",
         "resize-disk 1 bytes=99000000",
     ] {
-        let typed = live.scenario().parse_insertion(live.world().names(), line).scenario;
-        assert!(typed.statements().any(|it| case.refuses(live.world(), it).is_some()), "{line}");
+        let typed = live.script().parse_insertion(live.world().names(), line).script;
+        assert!(typed.commands().any(|it| case.refuses(live.world(), it).is_some()), "{line}");
     }
 }
 
@@ -250,7 +250,7 @@ fn is_harmful(mut live: LiveCluster) -> bool {
     let (before, consumers) = (skipped(&live), live.world().consumers.values());
     let lines = String::from_iter(consumers.map(|it| live.world().names().resolve(format!("close {}\n", it.id))));
     let script = format!("{lines}wait 40s\n{}", lines.replace("close ", "start "));
-    live.execute(&parse_lines(live.scenario(), live.world(), &script).expect("valid lines"));
+    live.execute(&parse_lines(live.script(), live.world(), &script).expect("valid lines"));
     live.seek(live.now().plus_ms(55_000));
     let mut members = live.world().consumers.values().filter_map(|it| it.settings.member);
     skipped(&live) > before || members.any(|it| it.max_poll_interval_ms > 600_000)

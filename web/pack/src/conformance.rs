@@ -3,9 +3,8 @@
 use std::path::Path;
 
 use kafka_lab_content::conformance::{Results, Stories};
-use kafka_lab_sim::command::Command;
+use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::link;
 use serde::de::DeserializeOwned;
@@ -18,11 +17,11 @@ pub(crate) fn read(root: &Path, cache: &Cache) -> Result<Results, String> {
     for story in &mut stories.played {
         let path = scripts.join(format!("{}.lab", story.story));
         let text = disk::read_text(&path)?;
-        let parsed = Scenario::parse(&text);
+        let parsed = Script::parse(&text);
         if let Some(problem) = parsed.problems.first() {
             return Err(format!("{}: {problem}", path.display()));
         }
-        let play = || Ok(link_to(&parsed.scenario.play()));
+        let play = || Ok(link_to(&Run::play(&parsed.script)));
         story.run = cache.get_or_compute(&format!("story-{}", story.story), &text, play)?;
     }
     let files = disk::list(&results.join("clients"), 1)?;

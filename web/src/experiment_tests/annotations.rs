@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_sim::event::{Event, EventKind};
+use kafka_lab_sim::event::{Event, EventKind, LogEvent, NetworkEvent};
 use kafka_lab_sim::world::{Body, Message};
 use kafka_lab_view::frame::TapeId;
 use kafka_lab_view::frame::picture::{Annotation, Verdict};
@@ -38,7 +38,7 @@ pub(super) fn at_moment(stop: &Stop, moment: usize) -> Vec<String> {
 }
 
 fn sent(event: &Event) -> Option<&Message> {
-    if let EventKind::MessageSent { message, .. } = &event.kind { Some(message) } else { None }
+    if let EventKind::Network(NetworkEvent::MessageSent { message, .. }) = &event.kind { Some(message) } else { None }
 }
 
 fn is_told_by(events: &[Arc<Event>], Verdict { from, to, headline, .. }: &Verdict) -> bool {
@@ -62,7 +62,9 @@ fn is_told_by(events: &[Arc<Event>], Verdict { from, to, headline, .. }: &Verdic
             _ => false,
         };
         return events.iter().any(|event| match &event.kind {
-            EventKind::MessageDelivered { message } => message.parts().any(|(_, body)| is_reply(body)),
+            EventKind::Network(NetworkEvent::MessageDelivered { message }) => {
+                message.parts().any(|(_, body)| is_reply(body))
+            }
             _ => false,
         });
     }
@@ -77,7 +79,9 @@ fn is_marked_by(events: &[Arc<Event>], log: &TapeId, mark: &Annotation) -> bool 
     match mark {
         Annotation::Truncation { at, dropped, .. } if !dropped.is_empty() => {
             let latest_cut = events.iter().rev().find_map(|event| match event.kind {
-                EventKind::LogTruncated { broker, from, to, .. } if TapeId::Broker(broker) == *log && to < from => {
+                EventKind::Log(LogEvent::LogTruncated { broker, from, to, .. })
+                    if TapeId::Broker(broker) == *log && to < from =>
+                {
                     Some(to)
                 }
                 _ => None,

@@ -6,8 +6,8 @@ use kafka_lab_model::bytes::BatchHeader;
 use kafka_lab_model::ids::{BrokerId, Endpoint, Offset, PartitionId};
 use kafka_lab_sim::application::Outcome;
 use kafka_lab_sim::command::Link;
-use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::features::{CacheEvent, FeatureEvent};
+use kafka_lab_sim::event::{ConsumerEvent, EventKind, NetworkEvent};
+use kafka_lab_sim::features::CacheEvent;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{self, PartitionView, Process, ReplicaLog, StoredBatch};
 use kafka_lab_view::actions::menu::Target;
@@ -67,7 +67,7 @@ fn position(view: PartitionView<'_>, client: Endpoint) -> Option<i64> {
 fn sent(run: &Run, partition: PartitionId) -> Vec<(Endpoint, i64, &Arc<StoredBatch>)> {
     let mut all = Vec::new();
     for event in run.events() {
-        let EventKind::MessageSent { message, .. } = &event.kind else { continue };
+        let EventKind::Network(NetworkEvent::MessageSent { message, .. }) = &event.kind else { continue };
         all.extend(message.parts().filter_map(|(id, body)| match body {
             world::Body::Produce { batch, .. } if id == partition => Some((message.id.from, event.tick.0, batch)),
             _ => None,
@@ -163,7 +163,9 @@ pub(super) fn route(route: &Route, view: PartitionView<'_>, run: &Run) -> Check 
             Endpoint::Broker(id) => batches_in(log_on(view, id)).find(is_newest),
             client if super::programs::is_down(view.world, client) => None,
             Endpoint::Consumer(id) => run.events().iter().find_map(|event| match &event.kind {
-                EventKind::RecordsFetched { consumer, batches } if *consumer == id => batches.iter().find(is_newest),
+                EventKind::Consumer(consumer, ConsumerEvent::RecordsFetched { batches }) if *consumer == id => {
+                    batches.iter().find(is_newest)
+                }
                 _ => None,
             }),
             _ => newest,
@@ -203,7 +205,7 @@ pub(super) fn cache(cache: &Cache, view: PartitionView<'_>, run: &Run) -> Check 
         same("position", reader.column, at.map(|at| shown.iter().filter(|it| it.last_offset().0 < at).count()))?;
         let mut bytes = [0, 0];
         for event in recent.clone() {
-            if let Some(FeatureEvent::Cache(_, CacheEvent::Read { client, batches })) = event.kind.feature()
+            if let EventKind::Cache(_, CacheEvent::Read { client, batches }) = &event.kind
                 && *client == id
             {
                 batches.iter().for_each(|it| bytes[usize::from(it.is_hit)] += it.size_bytes);

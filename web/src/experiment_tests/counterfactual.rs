@@ -3,10 +3,11 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::features::{FeatureEvent, ShareCause, ShareEvent};
-use kafka_lab_sim::scenario::{Line, Scenario};
+use kafka_lab_sim::command::{Command, Line, Script};
+use kafka_lab_sim::event::{
+    ControllerEvent, EventKind, GroupEvent, LogEvent, ProducerEvent, ReplicaEvent, TransactionEvent,
+};
+use kafka_lab_sim::features::{ShareCause, ShareEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::outcome::{Change, Deadline, Outcome, kafka_default};
@@ -40,9 +41,9 @@ pub(super) fn needs_the_action(trial: &Trial, folded: &mut FoldedRun) -> Option<
         _ => false,
     };
     (is_named && !trial.action.is_wait()).then(|| {
-        let (mut scenario, start) = (run.scenario(), run.scenario_to(from).0.lines.len());
-        scenario.lines.drain(start..start + trial.action.statements.len());
-        folded.follow(&Arc::new(run.resume(&scenario)));
+        let (mut script, start) = (run.script(), run.script_to(from).0.lines.len());
+        script.lines.drain(start..start + trial.action.commands.len());
+        folded.follow(&Arc::new(run.resume(&script)));
         !Outcome::since(folded, from).changes.iter().any(|other| match (first, other) {
             (Change::Harm(own), Change::Harm(other)) => {
                 (own.kind, own.client, own.records, own.cause) == (other.kind, other.client, other.records, other.cause)
@@ -57,7 +58,7 @@ pub(super) fn needs_the_setting(trial: &Trial) -> Option<bool> {
     let (Change::Harm(finding), run) = (trial.outcome.changes.first()?, &trial.next.run) else { return None };
     let named =
         finding.settings().into_iter().find(|it| trial.report.caption.contains(&format!("Here {} ", it.name)))?;
-    let (script, default) = (run.scenario().to_string(), format!(" {}={}", named.name, kafka_default(named.name)?));
+    let (script, default) = (run.script().to_string(), format!(" {}={}", named.name, kafka_default(named.name)?));
     // Another consumer's line doesn't count as spelling it out.
     let bystanders = run.end().consumers.values().filter(|it| finding.client != Some(Client::Group(it.group())));
     let others: Vec<_> = bystanders.map(|it| format!("consumer {} ", run.end().names().resolve(it.id))).collect();
@@ -74,7 +75,9 @@ pub(super) fn needs_the_setting(trial: &Trial) -> Option<bool> {
             .filter(|it| it.kind == finding.kind && discriminant(&it.cause) == discriminant(&finding.cause));
         same.map(|it| it.records).sum()
     };
-    Some(harm(&Some(Scenario::parse_saved(&changed)).filter(|it| it.problems.is_empty())?.scenario.play()) != harm(run))
+    Some(
+        harm(&Run::play(&Some(Script::parse_saved(&changed)).filter(|it| it.problems.is_empty())?.script)) != harm(run),
+    )
 }
 
 /// Whether what the timer announces happens in its last second or just after. `None` without a timer.
@@ -86,19 +89,24 @@ pub(super) fn timer_runs_out(trial: &Trial) -> Option<bool> {
     let from = run.len();
     run.extend(Line::unnumbered(Command::Wait { ms: 2_500 }));
     Some(run.events()[from..].iter().any(|event| match (timer.deadline, &event.kind) {
-        (Deadline::Request(id) | Deadline::Delivery(id), EventKind::SendFailed { producer, .. })
-        | (Deadline::Request(id), EventKind::SendWillBeRetried { producer, .. }) => id == *producer,
-        (Deadline::ReplicaLag(id), EventKind::IsrProposed { isr, .. }) => !isr.contains(id),
-        (Deadline::Cleaning, EventKind::LogCleaned { cleaned, .. }) => !cleaned.gone.is_empty(),
+        (
+            Deadline::Request(id) | Deadline::Delivery(id),
+            EventKind::Producer(producer, ProducerEvent::SendFailed { .. }),
+        )
+        | (Deadline::Request(id), EventKind::Producer(producer, ProducerEvent::SendWillBeRetried { .. })) => {
+            id == *producer
+        }
+        (Deadline::ReplicaLag(id), EventKind::Replica(ReplicaEvent::IsrProposed { isr, .. })) => !isr.contains(id),
+        (Deadline::Cleaning, EventKind::Log(LogEvent::LogCleaned { cleaned, .. })) => !cleaned.gone.is_empty(),
         (Deadline::Lock(_, offset), kind) => matches!(
-            kind.feature(),
-            Some(FeatureEvent::Share(_, ShareEvent::RecordsChanged { cause: ShareCause::LockExpired(_), records, .. }))
+            kind,
+            EventKind::Share(_, ShareEvent::RecordsChanged { cause: ShareCause::LockExpired(_), records, .. })
                 if records.iter().any(|it| it.offset == offset)
         ),
-        (Deadline::Retention { .. }, EventKind::SegmentsDeleted { .. })
-        | (Deadline::BrokerSession(_), EventKind::MetadataAppended { .. })
-        | (Deadline::MemberSession(_), EventKind::GroupTurned { .. })
-        | (Deadline::Transaction, EventKind::TransactionTurned { .. }) => true,
+        (Deadline::Retention { .. }, EventKind::Log(LogEvent::SegmentsDeleted { .. }))
+        | (Deadline::BrokerSession(_), EventKind::Controller(ControllerEvent::MetadataAppended { .. }))
+        | (Deadline::MemberSession(_), EventKind::Group(GroupEvent::GroupTurned { .. }))
+        | (Deadline::Transaction, EventKind::Transaction(TransactionEvent::TransactionTurned { .. })) => true,
         _ => false,
     }))
 }

@@ -1,8 +1,7 @@
 //! A caption never reassures in danger, and an action that does nothing says why.
 
 use kafka_lab_model::ids::Tick;
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::world::{Process, World};
 use kafka_lab_view::close_up::{Focus, Kind};
 use kafka_lab_view::live::LiveCluster;
@@ -74,7 +73,7 @@ fn the_last_copy_is_the_news_after_every_action() {
 #[test]
 fn the_sandbox_says_that_two_crashes_leave_no_spare_copy() {
     let shop = include_str!("../../content/sandbox-shop.lab");
-    let script = Scenario::parse(&format!("{shop}\ncrash 1\ncrash 2\nwait 60s")).scenario;
+    let script = Script::parse(&format!("{shop}\ncrash 1\ncrash 2\nwait 60s")).script;
     let mut cluster = LiveCluster::start(&script, None);
     cluster.seek(Tick(script.duration_ms()));
     assert_eq!(cluster.frame().caption, "Brokers 1 and 2 are down. No spare copy is left.");

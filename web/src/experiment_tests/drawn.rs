@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex};
-use kafka_lab_sim::command::Link;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::{Link, Script};
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::actions::Target;
 use kafka_lab_view::close_up::{Content, Switch};
 use kafka_lab_view::cluster::KeyHash;
@@ -35,8 +35,8 @@ fn says(drawn: &Drawn, words: &str) -> bool {
 }
 
 /// The same stop at the end of another run.
-fn at_end_of(scenario: &Scenario, mut stop: Stop) -> Stop {
-    stop.run = Arc::new(scenario.play());
+fn at_end_of(script: &Script, mut stop: Stop) -> Stop {
+    stop.run = Arc::new(Run::play(script));
     stop.picture.moments.end = stop.run.len();
     stop
 }
@@ -103,7 +103,7 @@ fn keys_that_share_a_compacted_log_have_different_colours() {
     const KEYS: [&str; 5] = ["ada", "zed", "tea", "jam", "bo"];
     let sends: String = KEYS.iter().chain(&KEYS).map(|key| format!("send p1 key={key} value=1\nwait 100\n")).collect();
     let script =
-        Scenario::parse(&format!("version 1\ncluster brokers=1 cleanup.policy=compact\nproducer p1\n{sends}")).scenario;
+        Script::parse(&format!("version 1\ncluster brokers=1 cleanup.policy=compact\nproducer p1\n{sends}")).script;
     let mut stop = stops("05a/clean").remove(0);
     (stop.picture.step_start, stop.picture.moments.start) = (0, 0);
     let (stop, mut fills) = (at_end_of(&script, stop), BTreeMap::<String, BTreeSet<&str>>::new());

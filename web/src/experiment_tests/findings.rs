@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use expect_test::expect;
 use kafka_lab_model::ids::{BrokerId, Endpoint};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::actions::Action;
 use kafka_lab_view::close_up::Content;
 use kafka_lab_view::fold::FoldedRun;
@@ -129,7 +130,7 @@ fn the_cleaner_is_announced_if_it_will_remove_something_and_wait_goes_there() {
              send p1 key=ada value=1\nsend p1 key={key} value=2\nwait 2s\nsend p1 key=cy value=3\nwait 1s"
         );
         let mut stop = Stop::all(&file("05a.bin")).pop().unwrap();
-        stop.run = Arc::new(Scenario::parse(&script).scenario.play());
+        stop.run = Arc::new(Run::play(&Script::parse(&script).script));
         stop.picture.moments = 0..stop.run.len();
         stop.take(&Action::wait(1_000), &mut FoldedRun::new(Arc::clone(&stop.run)))
     };
@@ -178,7 +179,7 @@ fn a_record_that_waits_behind_cut_links_gets_a_timer_that_runs_out() {
     for stop in 0..3 {
         let presses = "Cut off,*(broker 1), Poll*c2), Cut off (broker 2), Wait, Send";
         let trial = press("tracer/append", stop, presses).pop().unwrap();
-        assert_ne!(super::counterfactual::timer_runs_out(&trial), Some(false), "{}", trial.next.run.scenario());
+        assert_ne!(super::counterfactual::timer_runs_out(&trial), Some(false), "{}", trial.next.run.script());
     }
 }
 

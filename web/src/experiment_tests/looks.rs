@@ -148,7 +148,7 @@ fn is_of_another(wire: &Shape, stop: &Stop) -> bool {
 }
 
 fn links_of(action: &Action) -> impl Iterator<Item = Link> {
-    action.statements.iter().filter_map(|statement| match statement.unscoped()? {
+    action.commands.iter().filter_map(|command| match command.unscoped() {
         Command::Cut { link, .. } | Command::Hold { link } => Some(*link),
         _ => None,
     })

@@ -1,7 +1,7 @@
 //! Off the story, a picture still agrees with the world.
 
 use kafka_lab_model::ids::{Endpoint, Offset};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, ReplicaEvent};
 use kafka_lab_sim::world::{Process, World};
 use kafka_lab_view::close_up::{Content, Quorum};
 use kafka_lab_view::fold::FoldedRun;
@@ -106,7 +106,11 @@ fn on_stage(stop: &Stop) -> Vec<String> {
             continue;
         };
         let marks = stop.run.events().iter().filter_map(|event| match event.kind {
-            EventKind::HighWatermarkAdvanced { to, .. } if event.partition.is_none_or(|id| id == view.id) => Some(to),
+            EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { to, .. })
+                if event.partition.is_none_or(|id| id == view.id) =>
+            {
+                Some(to)
+            }
             _ => None,
         });
         let highest = if replica.node.process == Process::Up {

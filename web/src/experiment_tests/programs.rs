@@ -6,7 +6,7 @@ use std::sync::Arc;
 use expect_test::expect;
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint};
 use kafka_lab_sim::command::Command;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{ConsumerEvent, EventKind, NetworkEvent, ProducerEvent};
 use kafka_lab_sim::world::{Process, World};
 use kafka_lab_view::actions::Action;
 use kafka_lab_view::actions::menu::Target;
@@ -55,13 +55,13 @@ fn deeds(Trial { action, before, experiment, .. }: &Trial) -> BTreeSet<Endpoint>
         use Command::{Consumer, Producer, Restart, Start};
         matches!(command, Start { .. } | Restart { .. } | Producer { .. } | Consumer { .. })
     };
-    if action.statements.iter().filter_map(|it| it.unscoped()).any(starts) {
+    if action.commands.iter().map(|it| it.unscoped()).any(starts) {
         return BTreeSet::new();
     }
     let senders = experiment.run.events()[experiment.forked_at..].iter().filter_map(|event| match &event.kind {
-        EventKind::MessageSent { message, .. } => Some(message.id.from),
-        EventKind::RecordAccumulated { producer, .. } => Some((*producer).into()),
-        EventKind::RecordsRead { consumer, .. } => Some((*consumer).into()),
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) => Some(message.id.from),
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { .. }) => Some((*producer).into()),
+        EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { .. }) => Some((*consumer).into()),
         _ => None,
     });
     senders.filter(|node| is_down(before, *node)).collect()
@@ -189,7 +189,8 @@ fn a_crashed_packers_partition_is_taken_over_after_the_session_timeout() {
     assert_eq!(readers(&trials[1].before), []);
     assert_eq!(readers(world), [(ConsumerIndex(1), 8)]);
     let mut events = trials[1].next.run.events().iter();
-    let assigned = events.rfind(|it| matches!(it.kind, EventKind::PartitionAssigned { .. })).unwrap();
+    let assigned =
+        events.rfind(|it| matches!(it.kind, EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. }))).unwrap();
     // The session began with its last heartbeat, and the others learn of the rebalance with their next.
     assert!((42_000..49_000).contains(&(assigned.tick.0 - crashed_at.0)), "{}", assigned.tick);
 }

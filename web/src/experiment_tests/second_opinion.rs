@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use kafka_lab_model::ids::{Offset, RecordId};
 use kafka_lab_sim::command::Link;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, ProducerEvent};
 use kafka_lab_sim::world::{MetadataRecord, PartitionView, Process, Replica, Role, World};
 use kafka_lab_view::outcome::{Change, Effect, Service};
 use kafka_lab_view::summary::FindingKind::*;
@@ -119,7 +119,10 @@ fn reading(trial: &Trial) -> [(usize, usize); 2] {
         return [(repeats, repeats), (skips, skips)];
     }
     // A scripted transaction can undo work, and no event says whose.
-    let is_simple = !run.events().iter().any(|event| matches!(event.kind, EventKind::ProducerTurned { .. }));
+    let is_simple = !run
+        .events()
+        .iter()
+        .any(|event| matches!(event.kind, EventKind::Producer(_, ProducerEvent::ProducerTurned { .. })));
     let (mut deleted_unread, mut passed) = (BTreeSet::new(), 0);
     for (view, consumer) in views(after).flat_map(|view| std::iter::repeat(view).zip(view.consumers())) {
         let (old, start) =

@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kafka_lab_model::random::{Purpose, draw};
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::outcome::{Change, untaught_term};
 use kafka_lab_view::summary::FindingKind;
@@ -106,10 +107,10 @@ fn every_what_if_gets_a_true_answer() {
             tally.play_every_action(stop, &mut folded);
         } else {
             let end = tally.play_sequence(stop, &mut folded, index, 2);
-            let shared = Scenario::parse_saved(&end.run.scenario().to_string());
+            let shared = Script::parse_saved(&end.run.script().to_string());
             assert!(shared.problems.is_empty(), "{} can't be shared", end.name);
             assert!(
-                end.run.scenario().play().events() == end.run.events(),
+                Run::play(&end.run.script()).events() == end.run.events(),
                 "{}: its link would show another run",
                 end.name
             );

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::actions::{Action, Mode, Offer, Target};
@@ -35,7 +35,7 @@ pub(super) struct Trial {
 impl Stop {
     /// Every stop of every step.
     pub(super) fn all(scene: &SceneText) -> Vec<Stop> {
-        let (story, mut all) = (Arc::new(Scenario::parse(&scene.script).scenario.play()), Vec::new());
+        let (story, mut all) = (Arc::new(Run::play(&Script::parse(&scene.script).script)), Vec::new());
         for (step, picture) in scene.beats.iter().flat_map(|step| std::iter::repeat(step).zip(step.pictures.clone())) {
             let (name, run) = (format!("{}/{}", scene.slug, step.id), Arc::clone(&story));
             all.push(Stop { name, run, picture, terms: step.terms, is_main: !step.is_deeper, wait_ms: None });

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint, GroupId, Offset, PartitionId, RecordId, Tick};
 use kafka_lab_model::rules::producer_state::Content;
 use kafka_lab_sim::application::{HandlerEvent, Outcome};
-use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind};
+use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind, ProcessEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 
@@ -86,7 +86,7 @@ impl Work {
     fn push(&mut self, event: &Event, world: &World) {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         match event.kind {
-            EventKind::RecordsRead { consumer, ref records, busy_until, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { ref records, busy_until, .. }) => {
                 let (node, queue) = (&world.consumers[&consumer], self.queues.entry(consumer).or_default());
                 let start = queue.back().and_then(|task| task.done_at).unwrap_or(event.tick);
                 for (&(offset, id), place) in records.iter().zip(1..) {
@@ -97,24 +97,33 @@ impl Work {
                     queue.push_back(Task { entry, done_at, is_wanted: self.wanted_again.remove(&entry) });
                 }
             }
-            EventKind::PositionSought { consumer, to, .. } | EventKind::ProgramDeployed { consumer, to, .. } => {
+            EventKind::Consumer(
+                consumer,
+                ConsumerEvent::PositionSought { to, .. } | ConsumerEvent::ProgramDeployed { to, .. },
+            ) => {
                 let group = world.consumers[&consumer].group();
                 self.wanted_again
                     .extend(self.polled.keys().filter(|it| (it.0, it.1) == (group, partition) && it.2 >= to));
-                if let EventKind::PositionSought { from, .. } = event.kind {
+                if let EventKind::Consumer(_, ConsumerEvent::PositionSought { from, .. }) = event.kind {
                     self.jumped.extend((from.0..to.0).map(|at| (group, partition, Offset(at))));
                 }
             }
-            EventKind::Froze { at: Endpoint::Consumer(id) } => _ = self.frozen_since.insert(id, event.tick),
-            EventKind::Thawed { at: Endpoint::Consumer(id) } => {
+            EventKind::Process(ProcessEvent::Froze { at: Endpoint::Consumer(id) }) => {
+                _ = self.frozen_since.insert(id, event.tick)
+            }
+            EventKind::Process(ProcessEvent::Thawed { at: Endpoint::Consumer(id) }) => {
                 let paused_ms = self.frozen_since.remove(&id).map_or(0, |since| event.tick.0 - since.0);
                 let times = self.queues.entry(id).or_default().iter_mut().flat_map(|task| &mut task.done_at);
                 times.for_each(|at| at.0 += paused_ms);
             }
-            EventKind::Crashed { at: Endpoint::Consumer(id), .. }
-            | EventKind::ConsumerRestarted { consumer: id, .. }
-            | EventKind::ConsumerAdded { consumer: id, .. }
-            | EventKind::Consumer(id, ConsumerEvent::Created(_) | ConsumerEvent::Closed) => {
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Consumer(id), .. })
+            | EventKind::Consumer(
+                id,
+                ConsumerEvent::ConsumerRestarted { .. }
+                | ConsumerEvent::ConsumerAdded { .. }
+                | ConsumerEvent::Created(_)
+                | ConsumerEvent::Closed,
+            ) => {
                 self.queues.remove(&id);
                 self.frozen_since.remove(&id);
             }

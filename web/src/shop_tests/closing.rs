@@ -3,7 +3,8 @@
 use kafka_lab_content::shop::{Shop, Shops};
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::attack::ensemble::{Judgement, Playthrough};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::cluster::Health;
 
 use super::{assert_legible, assert_played_whole, finish, first_levels, real_seconds};
@@ -41,7 +42,7 @@ fn size(Picture { frame, .. }: &Picture) -> [usize; 4] {
 
 /// Returns the first picture and the last.
 fn check(shop: &Shop, previous: Option<&Shop>, scene: SceneId, lineup: Lineup) -> [Picture; 2] {
-    let mut playthrough = Playthrough::new(&shop.script.scenario(), &lineup.compile().unwrap());
+    let mut playthrough = Playthrough::new(&shop.script.script(), &lineup.compile().unwrap());
     let run = finish(|| playthrough.step());
     assert_played_whole(&shop.script, &run);
     let scope = Scope { scene, terms: file::<SceneText>(&SceneText::file(&shop.scene)).terms() };
@@ -85,7 +86,7 @@ fn every_scene_ends_in_a_shop_that_has_grown() {
         let shop = shops.iter().find(|shop| shop.scene == scene.name()).unwrap();
         check(shop, previous, scene, own.clone());
         let [first, last] = check(shop, previous, scene, Lineup::default()).each_ref().map(size);
-        let lesson = Scenario::parse(&file::<SceneText>(&SceneText::file(&shop.scene)).script).scenario.play();
+        let lesson = Run::play(&Script::parse(&file::<SceneText>(&SceneText::file(&shop.scene)).script).script);
         seen[0] = seen[0].max(lesson.end().brokers.len());
         assert!(first.iter().zip(seen).all(|(now, before)| *now >= before), "{scene}: {first:?} after {seen:?}");
         (previous, seen) = (Some(shop), std::array::from_fn(|index| first[index].max(last[index])));

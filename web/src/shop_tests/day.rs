@@ -20,7 +20,7 @@ fn chapters() -> Vec<Chapter> {
 }
 
 fn judge(chapter: &Chapter, lineup: &Lineup) -> Judgement {
-    let mut ensemble = Ensemble::new(&chapter.script.scenario(), &chapter.tested_parts(), &lineup.compile().unwrap());
+    let mut ensemble = Ensemble::new(&chapter.script.script(), &chapter.tested_parts(), &lineup.compile().unwrap());
     finish(|| ensemble.step())
 }
 
@@ -101,8 +101,8 @@ fn the_day_can_be_passed_by_hand_and_a_harmful_decision_is_blamed() {
         let Some(stop) = judged.stop.filter(|stop| has_round(stop.board.part())) else { continue };
         crate::round_tests::assert_board_fits(&stop.board);
         let play = |answer: &Answer| {
-            let (scenario, code, hand) = (chapter.script.scenario(), lineup.compile().unwrap(), stop.hand(answer));
-            let mut ensemble = Ensemble::with_hand(&scenario, &chapter.tested_parts(), &code, Some(Arc::new(hand)));
+            let (script, code, hand) = (chapter.script.script(), lineup.compile().unwrap(), stop.hand(answer));
+            let mut ensemble = Ensemble::with_hand(&script, &chapter.tested_parts(), &code, Some(Arc::new(hand)));
             finish(|| ensemble.step())
         };
         let right = stop.board.kafka_answer();

@@ -119,7 +119,7 @@ fn a_phone_shows_the_record_that_counts_twice_without_each_fence() {
     let scene: SceneText = file("08.bin");
     let picture = scene.beats.iter().flat_map(|step| &step.pictures).rfind(|it| it.has_switches).unwrap();
     let story = play(&scene.script);
-    let story = story.resume(&story.scenario_to(picture.moments.end).0);
+    let story = story.resume(&story.script_to(picture.moments.end).0);
     for (fence, key) in Fence::ALL.into_iter().zip(["ada", "dee", "eve"]) {
         let run = play(&Switch::Fence(fence).replay(&story, story.len()).to_string());
         let close_up = picture.close_up(&mut FoldedRun::new(run), usize::MAX, None).unwrap();

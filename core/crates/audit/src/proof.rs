@@ -5,7 +5,7 @@ use crate::design::{Attack, Broker, Check, Design, Hop, Knob, Outage, Outcome, P
 use crate::rules::{Rule, after_zone_outage};
 use crate::{Proof, listed};
 use kafka_lab_sim::client::NodeIds;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 
 #[derive(Debug)]
 pub(crate) struct Prover {
@@ -55,8 +55,8 @@ impl Prover {
 
     pub(crate) fn proof(&self, verdict: &Verdict) -> Option<Proof> {
         let mut script = verdict.script.clone()?;
-        let scenario = Scenario::parse(&script).scenario;
-        let Command::Cluster(cluster) = scenario.statements().next()?.unscoped()? else { return None };
+        let parsed = Script::parse(&script).script;
+        let Command::Cluster { settings: cluster, .. } = parsed.commands().next()? else { return None };
         let brokers = usize::from(cluster.brokers);
         let ids = self.broker_ids.get(..brokers).filter(|ids| !(1..).zip(*ids).all(|(number, id)| number == *id));
         let legend = ids.map(|ids| match ids {

@@ -9,5 +9,5 @@ pub mod topology;
 
 use kafka_lab_checker::{checker, worst_case};
 use kafka_lab_model::{assignors, bytes, ids, random, rules, settings, text};
-use kafka_lab_sim::{application, command, deployment, event, features, groups, pipeline, scenario, timeline, world};
+use kafka_lab_sim::{application, command, deployment, event, features, groups, pipeline, timeline, world};
 use kafka_lab_view::{goal, summary, words};

@@ -4,7 +4,6 @@
 //! who sends what to whom and the how-many-eth of its kind it is, never by a counter of the whole world.
 
 mod broker_set;
-#[doc(hidden)]
 pub mod names;
 mod partition;
 mod rack;
@@ -129,7 +128,6 @@ pub struct BrokerId(pub u8);
 
 impl BrokerId {
     /// Its position in its cluster, from 1.
-    #[doc(hidden)]
     #[must_use]
     pub fn ordinal(self) -> u8 {
         if names::NAMED_BROKERS.contains(&self.0) { self.0 + 1 - names::NAMED_BROKERS.start() } else { self.0 }

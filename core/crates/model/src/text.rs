@@ -149,7 +149,6 @@ fn one_byte_encoding(bytes: &[u8]) -> Option<&'static str> {
 }
 
 /// What pasting from a web page or a word processor has done to a line, as the rest of a sentence about that line.
-#[doc(hidden)]
 #[must_use]
 pub fn paste_damage(line: &str) -> Option<&'static str> {
     // Inside quotes, any of these may be meant.

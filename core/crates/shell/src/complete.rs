@@ -7,8 +7,7 @@ use crate::tools::{self, TOOLS};
 use kafka_lab_model::settings::{SETTINGS, Scope};
 use kafka_lab_sim::client::admin::group_config_names;
 use kafka_lab_sim::command::reference::{CommandDoc, parameters};
-use kafka_lab_sim::command::{Known, complete_with_names};
-use kafka_lab_sim::scenario::HELP;
+use kafka_lab_sim::command::{HELP, Known, complete_with_names};
 use kafka_lab_sim::world::World;
 use std::collections::BTreeSet;
 
@@ -45,7 +44,7 @@ pub(crate) fn complete(host: &Host, line: &str) -> Vec<String> {
             values(host, "TOPIC").iter().map(|name| format!("topic={name}")).collect()
         }
         [verb, ref given @ ..] => {
-            [complete_statement(host.gateway.borrow().world(), command), remaining_options(verb, given)].concat()
+            [complete_command(host.gateway.borrow().world(), command), remaining_options(verb, given)].concat()
         }
     };
     Vec::from_iter(candidates.into_iter().filter(|word| word.starts_with(partial)).collect::<BTreeSet<_>>())
@@ -76,7 +75,7 @@ fn last_command(line: &str) -> &str {
 
 /// Completes one of the lab's own commands, with this world's clients and messages.
 #[must_use]
-pub fn complete_statement(world: &World, line: &str) -> Vec<String> {
+pub fn complete_command(world: &World, line: &str) -> Vec<String> {
     let producers = world.producers.keys().map(ToString::to_string);
     let known = Known {
         clients: producers.chain(world.consumers.keys().map(ToString::to_string)).collect(),

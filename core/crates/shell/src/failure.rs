@@ -1,7 +1,7 @@
 //! How a command fails, and the Java exceptions that Kafka's tools print.
 
 use kafka_lab_sim::client::admin::AdminError;
-use kafka_lab_sim::client::{ApiError, Errors};
+use kafka_lab_sim::client::{ApiError, ErrorCode};
 use std::fmt;
 
 pub(crate) type Outcome<T = ()> = Result<T, Failure>;
@@ -77,14 +77,14 @@ impl Exception {
         let mut rows = include_str!("exceptions.txt").lines();
         let row = rows.find_map(|row| row.strip_prefix(error.name())?.strip_prefix(' ')?.split_once(' '));
         let class = row.map_or_else(|| format!("{error:?}Exception"), |(class, _)| class.to_owned());
-        let package = if error == Errors::InvalidRecord { "common" } else { "common.errors" };
+        let package = if error == ErrorCode::InvalidRecord { "common" } else { "common.errors" };
         Exception::kafka(
             &format!("{package}.{class}"),
             message.unwrap_or_else(|| row.map_or(error.name(), |it| it.1).into()),
         )
     }
 
-    pub(crate) fn with_message(error: Errors, message: impl Into<String>) -> Self {
+    pub(crate) fn with_message(error: ErrorCode, message: impl Into<String>) -> Self {
         Exception { message: message.into(), ..Exception::of(error) }
     }
 

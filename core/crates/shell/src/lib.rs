@@ -32,7 +32,7 @@ mod syntax;
 mod terminal;
 mod tools;
 
-pub use complete::complete_statement;
+pub use complete::complete_command;
 pub use equivalent::kafka_equivalent;
 pub use policy::Policy;
 pub use shell::{DEFAULT_CLUSTER, Input, START_TIME, SessionId, Shell};

@@ -6,7 +6,10 @@ use kafka_lab_sim::application::{self, HandlerEvent};
 use kafka_lab_sim::client::ApiError;
 use kafka_lab_sim::client::admin::GroupDescription;
 use kafka_lab_sim::command::GroupProtocol;
-use kafka_lab_sim::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
+use kafka_lab_sim::event::{
+    BrokerEvent, ClientEvent, ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent,
+    ProcessEvent, ProducerEvent, ReplicaEvent,
+};
 use kafka_lab_sim::groups::member::{ExitReason, Member, MemberTurn};
 use kafka_lab_sim::groups::{Coordinated, GroupPhase, GroupTurn};
 use kafka_lab_sim::world::{ErrorCode, MetadataRecord};
@@ -23,8 +26,8 @@ type Line = (Endpoint, Level, String);
 pub fn log(logs: &mut ProcessLogs, event: &Event, summarizer: &Summarizer) {
     let (kind, partition) = (&event.kind, event.partition.unwrap_or(PartitionId::FIRST));
     let lines = match *kind {
-        EventKind::GroupTurned { turn: GroupTurn::Heard | GroupTurn::Deleted, .. } => return,
-        EventKind::GroupTurned { broker, group, turn, ref coordinated } => {
+        EventKind::Group(GroupEvent::GroupTurned { turn: GroupTurn::Heard | GroupTurn::Deleted, .. }) => return,
+        EventKind::Group(GroupEvent::GroupTurned { broker, group, turn, ref coordinated }) => {
             let description = coordinated.describe(&event.names.resolve(group), &event.names);
             let messages = match description.epochs {
                 None => Vec::from_iter(of_classic_group(&description, turn, coordinated)),
@@ -32,7 +35,7 @@ pub fn log(logs: &mut ProcessLogs, event: &Event, summarizer: &Summarizer) {
             };
             messages.into_iter().filter_map(|message| line(broker, Info, message)).collect()
         }
-        EventKind::PartitionAssigned { consumer, position, unstable: false } => {
+        EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { position, unstable: false }) => {
             let messages = if summarizer.committed_offset(consumer, partition) == Some(position) {
                 vec![format!("Setting offset for partition {partition} to the committed offset {position}")]
             } else {
@@ -40,11 +43,11 @@ pub fn log(logs: &mut ProcessLogs, event: &Event, summarizer: &Summarizer) {
             };
             messages.into_iter().filter_map(|message| line(consumer, Info, message)).collect()
         }
-        EventKind::PositionReset { consumer, from, to, .. } => {
+        EventKind::Consumer(consumer, ConsumerEvent::PositionReset { from, to, .. }) => {
             let reason = format!("Fetch position {from} is out of range for partition {partition}, resetting offset");
             [reason, resetting(partition, to)].into_iter().filter_map(|it| line(consumer, Info, it)).collect()
         }
-        EventKind::MetadataAppended { controller, ref record, .. } => {
+        EventKind::Controller(ControllerEvent::MetadataAppended { controller, ref record, .. }) => {
             Vec::from_iter(of_controller(record, summarizer).and_then(|message| line(controller, Info, message)))
         }
         _ => {
@@ -67,32 +70,42 @@ fn line(source: impl Into<Endpoint>, level: Level, message: impl Into<String>) -
 
 fn of_process(kind: &EventKind, _: PartitionId) -> Option<Line> {
     match *kind {
-        EventKind::Started { at: Endpoint::Broker(id) } => line(id, Info, "Transition from SHUTDOWN to STARTING"),
-        EventKind::MetadataCaughtUp { broker } => line(broker, Info, "The broker has caught up with the metadata"),
-        EventKind::StopAsked { broker } => line(broker, Info, "Beginning controlled shutdown."),
-        EventKind::Stopped { broker } => line(broker, Info, "shut down completed"),
-        EventKind::Crashed { at, .. } => line(at, Error, "(the process exited unexpectedly)"),
-        EventKind::Started { at } => line(at, Info, "(the process started)"),
-        EventKind::ProducerAdded { producer, .. } => line(producer, Info, "(the process started)"),
-        EventKind::ConsumerAdded { consumer, settings, .. } if settings.member.is_some() => {
+        EventKind::Process(ProcessEvent::Started { at: Endpoint::Broker(id) }) => {
+            line(id, Info, "Transition from SHUTDOWN to STARTING")
+        }
+        EventKind::Broker(BrokerEvent::MetadataCaughtUp { broker }) => {
+            line(broker, Info, "The broker has caught up with the metadata")
+        }
+        EventKind::Process(ProcessEvent::StopAsked { broker }) => line(broker, Info, "Beginning controlled shutdown."),
+        EventKind::Process(ProcessEvent::Stopped { broker }) => line(broker, Info, "shut down completed"),
+        EventKind::Process(ProcessEvent::Crashed { at, .. }) => line(at, Error, "(the process exited unexpectedly)"),
+        EventKind::Process(ProcessEvent::Started { at }) => line(at, Info, "(the process started)"),
+        EventKind::Producer(producer, ProducerEvent::ProducerAdded { .. }) => {
+            line(producer, Info, "(the process started)")
+        }
+        EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { settings, .. }) if settings.member.is_some() => {
             line(consumer, Info, "(the process started)")
         }
-        EventKind::ProducerEnded { producer, .. } => line(producer, Info, "(the process stopped)"),
+        EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => {
+            line(producer, Info, "(the process stopped)")
+        }
         EventKind::Consumer(id, ConsumerEvent::Closed) => line(id, Info, "(the process stopped)"),
-        EventKind::Cluster(ClusterEvent::LogDirFailed { broker } | ClusterEvent::StartFailed { broker }) => {
+        EventKind::Broker(BrokerEvent::LogDirFailed { broker }) => {
             line(broker, Error, "Shutdown broker because all log dirs have failed: No space left on device")
         }
-        EventKind::Cluster(ClusterEvent::AddressUnreachable { client, broker, ref address })
+        EventKind::Client(ClientEvent::AddressUnreachable { client, broker, ref address })
             if let Some(host) = address.unknown_host() =>
         {
             let cause = format!("java.net.UnknownHostException: {host}");
             line(client, Warn, format!("Error connecting to node {address} (id: {broker}): {cause}"))
         }
-        EventKind::Cluster(ClusterEvent::AddressUnreachable { client, broker, address }) => {
+        EventKind::Client(ClientEvent::AddressUnreachable { client, broker, address }) => {
             let problem = "could not be established. Node may not be available.";
             line(client, Warn, format!("Connection to node {broker} ({address}) {problem}"))
         }
-        EventKind::RequestGivenUp { request, error, .. } if let Endpoint::Broker(node) = request.to => {
+        EventKind::Network(NetworkEvent::RequestGivenUp { request, error, .. })
+            if let Endpoint::Broker(node) = request.to =>
+        {
             let message = match error {
                 ErrorCode::RequestTimedOut => format!("Disconnecting from node {node} due to request timeout."),
                 _ => format!("Node {node} disconnected."),
@@ -153,22 +166,22 @@ fn of_consumer_group(
 
 fn of_replica(kind: &EventKind, partition: PartitionId) -> Option<Line> {
     let (broker, level, message) = match *kind {
-        EventKind::BecameLeader { broker, ref leading } => {
+        EventKind::Replica(ReplicaEvent::BecameLeader { broker, ref leading }) => {
             (broker, Info, format!("Leader starts at leader epoch {}", leading.epoch.0))
         }
-        EventKind::IsrCommitted { broker, isr, .. } => {
+        EventKind::Replica(ReplicaEvent::IsrCommitted { broker, isr, .. }) => {
             (broker, Info, format!("ISR updated to {}", crate::tools::join(isr.iter(), ",")))
         }
-        EventKind::LogTruncated { broker, from, to, .. } if to < from => {
+        EventKind::Log(LogEvent::LogTruncated { broker, from, to, .. }) if to < from => {
             (broker, Info, format!("Truncating to offset {to}"))
         }
-        EventKind::SegmentsDeleted { broker, to, .. } => {
+        EventKind::Log(LogEvent::SegmentsDeleted { broker, to, .. }) => {
             (broker, Info, format!("Incremented log start offset to {to} due to segment deletion"))
         }
-        EventKind::ReplicaDeleted { broker } | EventKind::Cluster(ClusterEvent::LogDeleted { broker }) => {
+        EventKind::Log(LogEvent::ReplicaDeleted { broker } | LogEvent::LogDeleted { broker }) => {
             (broker, Info, "Deleted log".to_owned())
         }
-        EventKind::Cluster(ClusterEvent::ReplicaStalled { broker }) => {
+        EventKind::Replica(ReplicaEvent::ReplicaStalled { broker }) => {
             (broker, Warn, "ReplicaFetcher: Partition marked as failed".to_owned())
         }
         _ => return None,
@@ -178,11 +191,11 @@ fn of_replica(kind: &EventKind, partition: PartitionId) -> Option<Line> {
 
 fn of_producer(kind: &EventKind, partition: PartitionId) -> Option<Line> {
     match *kind {
-        EventKind::SendWillBeRetried { producer, error, .. } => {
+        EventKind::Producer(producer, ProducerEvent::SendWillBeRetried { error, .. }) => {
             let name = error.name();
             line(producer, Warn, format!("Got error produce response on {partition}, retrying. Error: {name}"))
         }
-        EventKind::SendFailed { producer, error, .. } => {
+        EventKind::Producer(producer, ProducerEvent::SendFailed { error, .. }) => {
             line(producer, Error, format!("Send to {} failed: {}", partition.topic, exception(error, partition)))
         }
         _ => None,
@@ -210,15 +223,18 @@ fn exception(error: ErrorCode, partition: PartitionId) -> String {
 
 fn of_consumer(kind: &EventKind, partition: PartitionId) -> Option<Line> {
     match *kind {
-        EventKind::MemberTurned { consumer, turn, ref member } => of_member(consumer.into(), turn, member),
-        EventKind::PartitionRevoked { consumer, lost } => {
+        EventKind::Consumer(consumer, ConsumerEvent::MemberTurned { turn, ref member }) => {
+            of_member(consumer.into(), turn, member)
+        }
+        EventKind::Consumer(consumer, ConsumerEvent::PartitionRevoked { lost }) => {
             let verb = if lost { "Lost" } else { "Revoke" };
             line(consumer, Info, format!("{verb} previously assigned partition {partition}"))
         }
-        EventKind::CommitRefused { consumer, error: ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration } => {
-            line(consumer, Error, "CommitFailedException: The consumer is not part of an active group.")
-        }
-        EventKind::CommitRefused { consumer, error } => {
+        EventKind::Consumer(
+            consumer,
+            ConsumerEvent::CommitRefused { error: ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration },
+        ) => line(consumer, Error, "CommitFailedException: The consumer is not part of an active group."),
+        EventKind::Consumer(consumer, ConsumerEvent::CommitRefused { error }) => {
             line(consumer, Warn, format!("Offset commit failed: {}", exception(error, partition)))
         }
         EventKind::Consumer(id, ConsumerEvent::Handler(ref event)) => {

@@ -9,8 +9,8 @@ use crate::host::{Host, Task};
 use crate::terminal::{Output, SessionMode, Status, Terminal};
 use crate::{complete, interpreter};
 use kafka_lab_model::ids::Tick;
+use kafka_lab_sim::command::Command;
 use kafka_lab_sim::gateway::Gateway;
-use kafka_lab_sim::scenario::Statement;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Deref;
@@ -72,7 +72,7 @@ impl Shell {
     }
 
     /// See [`Gateway::take_inputs`].
-    pub fn take_statements(&mut self) -> Vec<Statement> {
+    pub fn take_commands(&mut self) -> Vec<Command> {
         self.host.gateway.borrow_mut().take_inputs()
     }
 

@@ -57,14 +57,14 @@ pub fn script(seed: u64, commands: usize) -> Script {
         add_transactions(&mut lines);
     }
     for command in &lines {
-        world.perform(command, &mut recording);
+        world.execute(command, &mut recording);
     }
     for _ in 0..commands {
         let command = match has_transactions(seed) && draws.below(3) == 0 {
             true => in_transactions(&mut draws),
             false => next(&mut draws, &world),
         };
-        world.perform(&command, &mut recording);
+        world.execute(&command, &mut recording);
         lines.push(command);
     }
     Script::of(seed, lines)
@@ -77,7 +77,7 @@ fn has_transactions(seed: u64) -> bool {
 
 /// Two producers with one transactional id, and a reader of what they commit.
 fn add_transactions(lines: &mut Vec<Command>) {
-    if let Some(Command::Cluster(cluster)) = lines.first_mut() {
+    if let Some(Command::Cluster { settings: cluster, .. }) = lines.first_mut() {
         (cluster.offsets_partitions, cluster.transaction_partitions) = (1, 1);
     }
     for id in TRANSACTIONAL {
@@ -85,14 +85,14 @@ fn add_transactions(lines: &mut Vec<Command>) {
         let (idempotence, linger_ms, retries) = (true, 0, ProducerSettings::default_retries(true));
         let default = ProducerSettings::default();
         let settings = ProducerSettings { transactional_id, idempotence, linger_ms, retries, ..default };
-        lines.push(Command::Producer { id, settings });
+        lines.push(Command::producer(id, settings));
     }
     let settings = ConsumerSettings {
         reads_committed: true,
         auto_offset_reset: OffsetReset::Earliest,
         ..ConsumerSettings::default()
     };
-    lines.push(Command::Consumer { id: ConsumerIndex(3), settings });
+    lines.push(Command::consumer(ConsumerIndex(3), settings));
 }
 
 const TRANSACTIONAL: [ProducerIndex; 2] = [ProducerIndex(3), ProducerIndex(4)];
@@ -135,7 +135,7 @@ fn set_up(draws: &mut Draws) -> Vec<Command> {
         let max_in_flight = if draws.below(3) == 0 { 1 + draws.number(3) } else { MAX_IN_FLIGHT };
         let default = ProducerSettings::default();
         let settings = ProducerSettings { acks, linger_ms, batch_size_bytes, retries, max_in_flight, ..default };
-        lines.push(Command::Producer { id: ProducerIndex(id), settings });
+        lines.push(Command::producer(ProducerIndex(id), settings));
     }
     for id in 1..=2 {
         let polls = if draws.below(2) == 0 { Polls::InALoop } else { Polls::ByHand };
@@ -156,7 +156,7 @@ fn set_up(draws: &mut Draws) -> Vec<Command> {
             reads_committed: false,
             member: None,
         };
-        lines.push(Command::Consumer { id: ConsumerIndex(id), settings });
+        lines.push(Command::consumer(ConsumerIndex(id), settings));
     }
     lines
 }
@@ -170,7 +170,7 @@ fn cluster(draws: &mut Draws) -> Command {
     let storage = if controllers == 0 { storage(draws) } else { StorageRule::Keep };
     let topic = TopicSettings { min_in_sync: 1 + draws.small(2), unclean_elections: draws.below(4) == 0 };
     let log = (draws.below(3) == 0).then(|| log(draws));
-    Command::Cluster(ClusterSettings { controllers, storage, topic, elr: draws.below(4) > 0, log, ..default })
+    Command::cluster(ClusterSettings { controllers, storage, topic, elr: draws.below(4) > 0, log, ..default })
 }
 
 /// Small files that don't live long.
@@ -254,6 +254,8 @@ fn fault(draws: &mut Draws, world: &World) -> Command {
             0 => Command::CommitRule(CommitRule::ALL[usize::from(draws.small(4))]),
             1 => Command::TruncationRule(TruncationRule::ALL[usize::from(draws.small(4))]),
             _ => Command::Config(TopicChange {
+                tiering: Default::default(),
+                timestamps: Default::default(),
                 min_in_sync: Some(1 + draws.small(3)),
                 unclean_elections: Some(draws.below(2) == 0),
                 log: LogChange { retention_ms: (draws.below(3) == 0).then_some(10_000), ..LogChange::default() },
@@ -285,7 +287,7 @@ fn generated_records(draws: &mut Draws, producer: ProducerIndex) -> Command {
         (count, hot_percent) => Keys::Random { count, hot_percent },
     };
     let size_bytes = [None, Some(10), Some(40), Some(2_000_000)][usize::from(draws.small(4))];
-    let records = RecordTemplate { keys, values: Values::Numbered { size_bytes } };
+    let records = RecordTemplate { keys, values: Values::Numbered { size_bytes }, timestamp: None };
     match draws.below(4) {
         0 => Command::Traffic { producer, rate: Rate { thousandths: 100 * draws.number(3) }, records },
         _ => Command::SendMany { producer, count: 1 + draws.number(8), records },
@@ -306,7 +308,7 @@ fn next(draws: &mut Draws, world: &World) -> Command {
             let value = (draws.below(8) > 0).then(|| amount(draws));
             let send = Command::Send { producer, key, value };
             match draws.below(12) {
-                0 if has_other_topic(world) => Command::OnTopic { topic: other_topic(), command: Box::new(send) },
+                0 if has_other_topic(world) => send.on(other_topic()),
                 1 => generated_records(draws, producer),
                 _ => send,
             }

@@ -74,7 +74,7 @@ impl Cast {
         let topics = world.user_topics();
         let names = || world.names().iter().map(|(_, name)| name).chain(topics.iter().map(|topic| topic.as_str()));
         members.retain(|member| names().all(|name| name != member.label));
-        for command in run.executed().iter().filter_map(|it| it.line.statement.unscoped()) {
+        for command in run.executed().iter().map(|it| it.line.command.unscoped()) {
             for member in &mut members {
                 member.is_ambiguous |= sends_word(command, &member.id);
             }
@@ -230,7 +230,7 @@ fn sends_word(command: &Command, word: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::Scenario;
+    use crate::command::Script;
 
     fn cast(entries: &[(&str, &str)]) -> Result<Cast, String> {
         Cast::new(&entries.iter().map(|(id, label)| ((*id).into(), (*label).into())).collect())
@@ -266,7 +266,7 @@ mod tests {
     #[test]
     fn a_runs_own_keys_and_names_stay() {
         let script = "version 4\ncluster brokers=1\ntopic orders partitions=1\nwait 200\nproducer p1\nsend p1 key=c1";
-        let cast = shop().for_run(&Scenario::parse(script).scenario.play());
+        let cast = shop().for_run(&Run::play(&Script::parse(script).script));
         assert_eq!(cast.label("p1 sends c1 to t1"), "checkout sends c1 to t1");
         assert_eq!(cast.name("c1"), "packing 1");
     }

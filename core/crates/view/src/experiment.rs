@@ -5,14 +5,13 @@
 use std::sync::Arc;
 
 use crate::actions::{Action, Kind, can_tell, take_overs};
-use crate::command::{Command, Schedule};
-use crate::event::{Event, EventKind};
+use crate::command::{Command, Line, Schedule};
+use crate::event::{ConsumerEvent, Event, EventKind, LogEvent};
 use crate::fold::FoldedRun;
 use crate::frame::Terms;
 use crate::ids::ConsumerIndex;
 use crate::outcome::{Outcome, Report, is_effect, untaught_term, why_nothing_came};
 use crate::queries::{has_traffic, left_to_read, records_to_read};
-use crate::scenario::{Line, Statement};
 use crate::timeline::{Moment, Run};
 use crate::waits::{Wait, at_coordinator, in_partition};
 use crate::words::{count, duration, sentence_case, story_in};
@@ -41,15 +40,15 @@ impl Experiment {
     /// Plays only the action and its first moments, which is quick enough to do before painting.
     #[must_use]
     pub fn begin(story: &Run, moment: Moment, action: &Action) -> Self {
-        let (mut scenario, forked_at) = story.scenario_to(moment);
-        scenario.lines.extend(action.statements.iter().filter(|_| !action.is_wait()).cloned().map(Line::unnumbered));
-        let mut run = story.resume(&scenario);
+        let (mut script, forked_at) = story.script_to(moment);
+        script.lines.extend(action.commands.iter().filter(|_| !action.is_wait()).cloned().map(Line::unnumbered));
+        let mut run = story.resume(&script);
         // Nobody delivers the story's messages any more.
         if run.end().schedule == Schedule::ByHand {
             run.extend(Line::unnumbered(Command::Schedule(Schedule::Automatic)));
         }
         // Nor does it make its programs' calls.
-        take_overs(run.end()).into_iter().for_each(|statement| run.extend(Line::unnumbered(statement)));
+        take_overs(run.end()).into_iter().for_each(|command| run.extend(Line::unnumbered(command)));
         run.extend(wait(FIRST_MS));
         Experiment { run: Arc::new(run), forked_at, action: action.clone() }
     }
@@ -57,17 +56,16 @@ impl Experiment {
     /// Plays on until the last effect. If there is none, or its commands end with their own wait, it keeps its run.
     #[must_use]
     pub fn settle(self) -> Self {
-        if !self.action.is_wait() && self.action.statements.last().is_some_and(|last| last.wait_ms().is_some()) {
+        if !self.action.is_wait() && self.action.commands.last().is_some_and(|last| last.wait_ms().is_some()) {
             return self;
         }
         let mut run = Run::clone(&self.run);
-        if let Some(ms) = self.action.statements.first().and_then(Statement::wait_ms).filter(|_| self.action.is_wait())
-        {
+        if let Some(ms) = self.action.commands.first().and_then(Command::wait_ms).filter(|_| self.action.is_wait()) {
             run.extend(wait(ms.saturating_sub(FIRST_MS)));
         }
         let is_busy = has_traffic(run.end());
         let end_of = |event: &Arc<Event>| match event.kind {
-            EventKind::RecordsRead { busy_until, .. } => busy_until.max(event.tick),
+            EventKind::Consumer(_, ConsumerEvent::RecordsRead { busy_until, .. }) => busy_until.max(event.tick),
             _ => event.tick,
         };
         let mut ends = vec![(run.end().tick, run.executed().len())];
@@ -77,19 +75,19 @@ impl Experiment {
         }
         // Automatic commits never stop either.
         let is_routine = |event: &Event| match event.kind {
-            EventKind::CommitConfirmed { consumer, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::CommitConfirmed { .. }) => {
                 run.end().consumers.get(&consumer).is_some_and(|it| it.settings.auto_commit_ms.is_some())
             }
             _ => false,
         };
         let effects = run.events()[self.forked_at..].iter().filter(|it| is_effect(it, is_busy) && !is_routine(it));
         let last = effects.map(end_of).fold(ends[0].0, Ord::max).plus_ms(if is_busy { TRAFFIC_MS } else { 0 });
-        let mut scenario = run.scenario();
-        scenario.lines.truncate(ends.iter().find(|(tick, _)| last <= *tick).map_or(usize::MAX, |(_, lines)| *lines));
-        if scenario.lines.len() == self.run.executed().len() {
+        let mut script = run.script();
+        script.lines.truncate(ends.iter().find(|(tick, _)| last <= *tick).map_or(usize::MAX, |(_, lines)| *lines));
+        if script.lines.len() == self.run.executed().len() {
             return self;
         }
-        Experiment { run: Arc::new(run.resume(&scenario)), ..self }
+        Experiment { run: Arc::new(run.resume(&script)), ..self }
     }
 
     /// `folded` may be of any run, and is left at the end of this one.
@@ -108,12 +106,11 @@ impl Experiment {
 
     /// The same run, with only the action's waits.
     fn without_action(&self) -> Run {
-        let (mut scenario, start) = (self.run.scenario(), self.run.scenario_to(self.forked_at).0.lines.len());
-        let later = scenario.lines.split_off(start.min(scenario.lines.len()));
-        let is_own =
-            |line: &Line| line.statement.wait_ms().is_none() && self.action.statements.contains(&line.statement);
-        scenario.lines.extend(later.into_iter().filter(|line| !is_own(line)));
-        self.run.resume(&scenario)
+        let (mut script, start) = (self.run.script(), self.run.script_to(self.forked_at).0.lines.len());
+        let later = script.lines.split_off(start.min(script.lines.len()));
+        let is_own = |line: &Line| line.command.wait_ms().is_none() && self.action.commands.contains(&line.command);
+        script.lines.extend(later.into_iter().filter(|line| !is_own(line)));
+        self.run.resume(&script)
     }
 
     #[must_use]
@@ -139,7 +136,9 @@ impl Experiment {
                 &format!("polls, and gets nothing new: {}", self.why_nothing_read(*consumer, terms))
             }
             (_, Some(Command::Commit { consumer })) => {
-                match events().any(|it| matches!(it.kind, EventKind::CommitConfirmed { .. })) {
+                match events()
+                    .any(|it| matches!(it.kind, EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. })))
+                {
                     true => "has committed its position, and would resume there",
                     false => {
                         &format!("asks to commit, and has no confirmation: {}", self.why_unconfirmed(*consumer, terms))
@@ -162,14 +161,14 @@ impl Experiment {
         let (mut written, mut read) = (0, 0);
         for event in events.iter().filter(|event| event.partition.is_none_or(|id| !id.topic.is_internal())) {
             match &event.kind {
-                EventKind::BatchAppended { batch, .. } if !batch.batch.attributes.is_control() => {
+                EventKind::Log(LogEvent::BatchAppended { batch, .. }) if !batch.batch.attributes.is_control() => {
                     written += batch.batch.records.len();
                 }
-                EventKind::RecordsRead { records, .. } => read += records.len(),
+                EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => read += records.len(),
                 _ => {}
             }
         }
-        let time = duration(self.action.statements.iter().filter_map(Statement::wait_ms).map(i64::from).sum());
+        let time = duration(self.action.commands.iter().filter_map(Command::wait_ms).map(i64::from).sum());
         match (written, read) {
             (0, 0) if !events.iter().any(|event| is_effect(event, false)) => format!("Nothing changed in {time}."),
             (0, 0) => format!("No record was written in {time}."),
@@ -211,15 +210,15 @@ impl Experiment {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::Scenario;
+    use crate::command::Script;
 
     /// Does one command at `mark here`.
     fn try_out(story: &str, line: &str) -> (Arc<Run>, String) {
         let script =
             format!("version 1\ncluster brokers=2 controllers=1\nproducer p1 acks=1\n{}", story.replace("; ", "\n"));
-        let story = Arc::new(Scenario::parse(&script).scenario.play());
-        let statements = Scenario::parse(line).scenario.statements().cloned().collect();
-        let action = Action { statements, ..Action::on("it", "do", Vec::new()) };
+        let story = Arc::new(Run::play(&Script::parse(&script).script));
+        let commands = Script::parse(line).script.commands().cloned().collect();
+        let action = Action { commands, ..Action::on("it", "do", Vec::new()) };
         let experiment = Experiment::begin(&story, story.moment_of_mark("here").unwrap(), &action).settle();
         let caption = experiment.report(&experiment.outcome(&mut FoldedRun::new(story)), Terms::ALL).caption;
         (experiment.run, caption)
@@ -229,7 +228,7 @@ mod tests {
     fn it_drops_the_storys_later_actions_and_keeps_its_traffic() {
         let (run, _) = try_out("traffic p1 rate=5; mark here; crash 1; wait 1s", "sync 2");
         assert!(run.end().default_partition().leader().is_some_and(|(leader, _)| leader.log.log_end().0 >= 9));
-        assert!(!run.scenario().to_string().contains("crash"));
+        assert!(!run.script().to_string().contains("crash"));
     }
 
     #[test]

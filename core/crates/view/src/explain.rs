@@ -30,7 +30,6 @@ pub fn explain(world: &World, question: Question) -> Explanation {
 }
 
 /// Like [`explain`], for any partition.
-#[doc(hidden)]
 #[must_use]
 pub fn explain_in(view: PartitionView<'_>, question: Question) -> Explanation {
     // A record's own partition has to say what became of it.

@@ -7,9 +7,7 @@ pub mod batch_bytes;
 pub mod cast;
 pub mod cleanup;
 pub mod close_up;
-#[doc(hidden)]
 pub mod cluster;
-mod compat;
 pub mod drill;
 pub mod experiment;
 pub mod explain;
@@ -17,7 +15,6 @@ pub mod external;
 pub mod fold;
 pub mod frame;
 pub mod goal;
-#[doc(hidden)]
 pub mod ideas;
 #[cfg(feature = "link")]
 pub mod link;
@@ -32,13 +29,10 @@ pub mod refusal;
 pub mod remedy;
 #[cfg(feature = "served")]
 pub mod served;
-#[cfg(feature = "link")]
-pub mod shared_run;
 pub mod summary;
-#[doc(hidden)]
 pub mod toy;
 pub mod waits;
 pub mod words;
 
 use kafka_lab_model::{bytes, format, ids, pairs, records, rules, seam};
-use kafka_lab_sim::{command, event, groups, pipeline, scenario, state, timeline, transactions, world};
+use kafka_lab_sim::{command, event, groups, pipeline, state, timeline, transactions, world};

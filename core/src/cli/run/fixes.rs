@@ -10,12 +10,12 @@ use crate::timeline::{Moment, Run};
 use crate::words::describe_finding;
 
 pub(super) fn try_all(run: &Run, moment: Moment, summary: &Summary, out: &mut dyn Write) -> io::Result<()> {
-    let (mut scenario, moment) = run.scenario_to(moment);
+    let (mut script, moment) = run.script_to(moment);
     let world = run.world_at(moment);
     // A moment inside a wait is a number of steps, which means another time in a changed run.
-    if moment < run.len() && scenario.lines.pop_if(|line| line.statement.counts_steps()).is_some() {
-        let ms = u32::try_from(world.tick.0 - scenario.duration_ms()).unwrap_or(0);
-        scenario.lines.push(kafka_lab_sim::scenario::Line::unnumbered(crate::command::Command::Wait { ms }));
+    if moment < run.len() && script.lines.pop_if(|line| line.command.counts_steps()).is_some() {
+        let ms = u32::try_from(world.tick.0 - script.duration_ms()).unwrap_or(0);
+        script.lines.push(kafka_lab_sim::command::Line::unnumbered(crate::command::Command::Wait { ms }));
     }
     let mut remedies: Vec<(Remedy, Vec<&Finding>)> = Vec::new();
     for finding in &summary.findings {
@@ -33,7 +33,7 @@ pub(super) fn try_all(run: &Run, moment: Moment, summary: &Summary, out: &mut dy
     for (number, (remedy, findings)) in (1..).zip(&remedies) {
         writeln!(out, "\nFix {number} of {}: {}.", remedies.len(), remedy.text)?;
         out.flush()?;
-        let Some(changed) = remedy.apply(&scenario, world.names()) else {
+        let Some(changed) = remedy.apply(&script, world.names()) else {
             writeln!(out, "  {}", Outcome::NOT_APPLIED)?;
             continue;
         };

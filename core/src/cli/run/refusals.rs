@@ -32,7 +32,7 @@ impl Refusals {
             } else {
                 refusals.distinct.push((refusal, executed.line.number, 0));
             }
-            failed.insert(subject(&names.resolve(&executed.line.statement)));
+            failed.insert(subject(&names.resolve(&executed.line.command)));
         }
         refusals
     }

@@ -41,7 +41,7 @@ fn a_share_fetch_fails_while_its_records_are_in_a_store_that_is_down() {
         };
         call(client, Target::Leader(&partition), request).expect("a session").partitions.remove(0)
     };
-    assert_eq!(fetch(&mut client, 0).fetch_result, Err(Errors::UnknownServerError.into()));
+    assert_eq!(fetch(&mut client, 0).fetch_result, Err(ErrorCode::UnknownServerError.into()));
     client.execute("remote-store up");
     assert_eq!(fetch(&mut client, 1).acquired[0].first_offset, Offset(0));
 }

@@ -49,7 +49,7 @@ fn process_across_failovers(client: &mut TestClient, topic: &str) {
     });
     let commit = commit(&member, &orders, 6);
     client.succeed(group, TxnOffsetCommitRequest { transactional_id: "tx".into(), producer, commit });
-    assert_eq!(client.committed("workers", &orders), Err(Errors::UnstableOffsetCommit.into()));
+    assert_eq!(client.committed("workers", &orders), Err(ErrorCode::UnstableOffsetCommit.into()));
     fail_over(client, Target::Transaction("tx"), |client| _ = client.next_epoch("tx", end_txn("tx", producer, true)));
 
     assert_eq!(client.read(&orders, ReadCommitted), ["committed", "open", "later"]);
@@ -120,11 +120,11 @@ fn an_older_client_adds_its_own_partitions_and_is_fenced_in_its_own_terms() {
     let (leader, coordinator) = (Target::Leader(&orders), Target::Transaction("tx"));
     let producer = client.next_epoch("tx", init(Some("tx")));
     let send = produce_in_txn(&orders, "tx", producer, 0, "one");
-    assert_eq!(client.error_of(leader, send.clone()), Some(Errors::InvalidTxnState));
+    assert_eq!(client.error_of(leader, send.clone()), Some(ErrorCode::InvalidTxnState));
 
     let add = |partitions| AddPartitionsToTxnRequest { transactional_id: "tx".into(), producer, partitions };
     let results = client.call(coordinator, add(vec![orders.clone(), partition("orders", 9)]));
-    let errors = [Errors::OperationNotAttempted, Errors::UnknownTopicOrPartition].map(|error| Err(error.into()));
+    let errors = [ErrorCode::OperationNotAttempted, ErrorCode::UnknownTopicOrPartition].map(|error| Err(error.into()));
     assert_eq!(expect_variant!(AddPartitionsToTxn, results), errors);
     client.succeed(coordinator, add(vec![orders.clone()]));
     client.succeed(leader, send);
@@ -137,6 +137,6 @@ fn an_older_client_adds_its_own_partitions_and_is_fenced_in_its_own_terms() {
     client.next_epoch("tx", init(Some("tx")));
     assert_eq!(client.read(&orders, ReadCommitted), ["one"]);
     assert_eq!(client.committed("g", &orders), Ok(Some(position(1))));
-    assert_eq!(client.error_of(coordinator, end_txn("tx", producer, true)), Some(Errors::InvalidProducerEpoch));
-    assert_eq!(client.error_of(coordinator, add(vec![orders.clone()])), Some(Errors::ProducerFenced));
+    assert_eq!(client.error_of(coordinator, end_txn("tx", producer, true)), Some(ErrorCode::InvalidProducerEpoch));
+    assert_eq!(client.error_of(coordinator, add(vec![orders.clone()])), Some(ErrorCode::ProducerFenced));
 }

@@ -15,7 +15,7 @@ fn counts(client: &TestClient, name: &str) -> (u32, u32) {
 }
 
 /// The error of one attempt.
-fn attempt(client: &mut TestClient, target: Target, request: impl Into<Request>) -> Option<Errors> {
+fn attempt(client: &mut TestClient, target: Target, request: impl Into<Request>) -> Option<ErrorCode> {
     let node = client.find(target).expect("a broker");
     client.call_node(node, request).expect("a response").first_error().map(|it| it.error)
 }
@@ -71,11 +71,11 @@ fn a_rule_only_counts_the_requests_that_match_all_of_its_filters() {
 #[test]
 fn a_produce_error_stores_the_records_only_if_kafka_would_have() {
     for (options, error, is_stored) in [
-        ("", Errors::NotEnoughReplicas, false),
-        ("", Errors::NotEnoughReplicasAfterAppend, true),
-        ("", Errors::RequestTimedOut, true),
-        ("", Errors::NotLeaderOrFollower, false),
-        ("on=response", Errors::NotLeaderOrFollower, true),
+        ("", ErrorCode::NotEnoughReplicas, false),
+        ("", ErrorCode::NotEnoughReplicasAfterAppend, true),
+        ("", ErrorCode::RequestTimedOut, true),
+        ("", ErrorCode::NotLeaderOrFollower, false),
+        ("on=response", ErrorCode::NotLeaderOrFollower, true),
     ] {
         let mut client = served("topic orders\npartition audit-0 replicas=1,2,3\npartition both-0 replicas=1,2,3");
         let (failing, other) = (partition("both", 0), partition("audit", 0));
@@ -97,13 +97,13 @@ fn an_error_waits_for_a_request_that_kafka_could_answer_with_it() {
     assert_eq!(attempt(&mut client, leader, ProduceRequest { acks: 1, ..request.clone() }), None);
     let follower = TestClient::NODES[client.broker_of(leader) % 3];
     let refused = client.call_node(follower, request.clone()).and_then(|it| it.first_error());
-    assert_eq!((refused, counts(&client, "f")), (Some(Errors::NotLeaderOrFollower.into()), (0, 0)));
-    assert_eq!(attempt(&mut client, leader, request), Some(Errors::NotEnoughReplicasAfterAppend));
+    assert_eq!((refused, counts(&client, "f")), (Some(ErrorCode::NotLeaderOrFollower.into()), (0, 0)));
+    assert_eq!(attempt(&mut client, leader, request), Some(ErrorCode::NotEnoughReplicasAfterAppend));
 }
 
 #[test]
 fn a_membership_error_stays_true_after_its_rule_is_used_up() {
-    for error in [Errors::UnknownMemberId, Errors::RebalanceInProgress] {
+    for error in [ErrorCode::UnknownMemberId, ErrorCode::RebalanceInProgress] {
         let mut client = served("");
         let (member, _) = client.join(join(&non_member("g"), "custom", b""));
         client.sync(&member, Vec::new());
@@ -120,7 +120,7 @@ fn a_membership_error_stays_true_after_its_rule_is_used_up() {
     let joined = expect_variant!(ConsumerGroupHeartbeat, client.call(Target::Group("g"), subscribe("g", "orders", 0)));
     for _ in 0..2 {
         let heartbeat = subscribe("g", "orders", joined.as_ref().expect("a join isn't failed").member_epoch);
-        assert_eq!(attempt(&mut client, Target::Group("g"), heartbeat), Some(Errors::UnknownMemberId));
+        assert_eq!(attempt(&mut client, Target::Group("g"), heartbeat), Some(ErrorCode::UnknownMemberId));
     }
 }
 
@@ -136,7 +136,7 @@ fn an_error_for_end_txn_aborts_commits_or_keeps_the_transaction_as_it_says() {
         client.succeed(Target::Leader(&orders), produce_in_txn(&orders, "bank", producer, 0, "a"));
         client.execute(&format!("fault f fail api=EndTxn transactional.id=bank error={rule}"));
         let error = attempt(&mut client, Target::Transaction("bank"), end_txn("bank", producer, true));
-        assert_eq!(error.map(Errors::name), rule.split(' ').next());
+        assert_eq!(error.map(ErrorCode::name), rule.split(' ').next());
         client.execute("wait 1s");
         assert_eq!(client.fetch(fetch(&orders, 0))[0].last_stable_offset == Offset(0), is_open, "{rule}");
         assert_eq!(client.read(&orders, IsolationLevel::ReadCommitted).len(), visible, "{rule}");

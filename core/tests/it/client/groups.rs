@@ -34,7 +34,7 @@ fn a_simulated_member_follows_an_external_leader_and_its_commit() {
 
     client.execute("consumer c1 group.id=mixed\nwait 1s");
     let heartbeat = HeartbeatRequest { member: member.clone() };
-    assert_eq!(client.error_of(Target::Group("mixed"), heartbeat), Some(Errors::RebalanceInProgress));
+    assert_eq!(client.error_of(Target::Group("mixed"), heartbeat), Some(ErrorCode::RebalanceInProgress));
     let (member, generation) = client.join(join(&member, "consumer", &subscription));
     client.sync(&member, vec![(generation.members[1].member_id.clone(), consumer_protocol("orders", Some(&[0])))]);
     client.execute("wait 7s");
@@ -77,7 +77,7 @@ fn a_consumer_protocol_member_keeps_its_assignment_across_a_failover() {
     client.succeed(group, commit(&heartbeat.member, &by_id, 4));
     let all = OffsetFetchRequest { groups: vec![(heartbeat.member, None)], require_stable: false };
     assert_eq!(expect_variant!(OffsetFetch, client.call(group, all)), [Ok(vec![(by_id, Ok(Some(position(4))))])]);
-    assert_eq!(client.error_of(group, subscribe("g", &topic, 99)), Some(Errors::FencedMemberEpoch));
+    assert_eq!(client.error_of(group, subscribe("g", &topic, 99)), Some(ErrorCode::FencedMemberEpoch));
 }
 
 #[test]
@@ -92,26 +92,26 @@ fn invalid_requests_get_kafkas_errors() {
     let by_pattern =
         ConsumerGroupHeartbeatRequest { subscribed_topic_regex: Some("o)(".into()), ..subscribe("new", "orders", 0) };
     let cases: [(_, Request, _); _] = [
-        ("", join(&non_member(""), "connect", b"").into(), Errors::InvalidGroupId),
+        ("", join(&non_member(""), "connect", b"").into(), ErrorCode::InvalidGroupId),
         (
             "g",
             JoinGroupRequest { session_timeout_ms: 5_999, ..join(&member, "connect", b"") }.into(),
-            Errors::InvalidSessionTimeout,
+            ErrorCode::InvalidSessionTimeout,
         ),
-        ("g", join(&non_member("g"), "consumer", b"").into(), Errors::InconsistentGroupProtocol),
+        ("g", join(&non_member("g"), "consumer", b"").into(), ErrorCode::InconsistentGroupProtocol),
         (
             "g",
             SyncGroupRequest { protocol_name: Some("sticky".into()), ..sync(&member, Vec::new()) }.into(),
-            Errors::InconsistentGroupProtocol,
+            ErrorCode::InconsistentGroupProtocol,
         ),
-        ("g", subscribe("g", "orders", 0).into(), Errors::GroupIdNotFound),
-        ("g", commit(&stale, &orders, 1).into(), Errors::IllegalGeneration),
-        ("g", commit(&non_member("g"), &orders, 1).into(), Errors::UnknownMemberId),
-        ("g", commit(&member, &partition("orders", 1), 1).into(), Errors::UnknownTopicOrPartition),
-        ("g", oversized.into(), Errors::OffsetMetadataTooLarge),
-        ("new", commit(&stranger, &orders, 1).into(), Errors::GroupIdNotFound),
-        ("new", HeartbeatRequest { member: stranger }.into(), Errors::UnknownMemberId),
-        ("new", by_pattern.into(), Errors::InvalidRegularExpression),
+        ("g", subscribe("g", "orders", 0).into(), ErrorCode::GroupIdNotFound),
+        ("g", commit(&stale, &orders, 1).into(), ErrorCode::IllegalGeneration),
+        ("g", commit(&non_member("g"), &orders, 1).into(), ErrorCode::UnknownMemberId),
+        ("g", commit(&member, &partition("orders", 1), 1).into(), ErrorCode::UnknownTopicOrPartition),
+        ("g", oversized.into(), ErrorCode::OffsetMetadataTooLarge),
+        ("new", commit(&stranger, &orders, 1).into(), ErrorCode::GroupIdNotFound),
+        ("new", HeartbeatRequest { member: stranger }.into(), ErrorCode::UnknownMemberId),
+        ("new", by_pattern.into(), ErrorCode::InvalidRegularExpression),
     ];
     for (group, request, error) in cases {
         assert_eq!(client.error_of(Target::Group(group), request.clone()), Some(error), "{request:?}");
@@ -122,9 +122,9 @@ fn invalid_requests_get_kafkas_errors() {
         client.call_node(TestClient::NODES[broker - 1], commit(&member, &orders, 1)).unwrap().first_error()
     };
     let (next, last) = (coordinator % 3 + 1, (coordinator + 1) % 3 + 1);
-    assert_eq!(commit_at(&mut client, next), Some(Errors::NotCoordinator.into()));
+    assert_eq!(commit_at(&mut client, next), Some(ErrorCode::NotCoordinator.into()));
     client.execute(&format!("crash {next}\ncrash {last}\nwait 12s"));
-    assert_eq!(commit_at(&mut client, coordinator), Some(Errors::CoordinatorNotAvailable.into()));
+    assert_eq!(commit_at(&mut client, coordinator), Some(ErrorCode::CoordinatorNotAvailable.into()));
 }
 
 #[test]
@@ -165,7 +165,8 @@ fn one_request_removes_several_members() {
         client.succeed(Target::Group("g"), request);
     }
     let members = ["a", "nobody", "b"].map(|instance| (String::new(), Some(instance.into()))).into();
-    let (request, unknown) = (LeaveGroupRequest { group_id: "g".into(), members }, Err(Errors::UnknownMemberId.into()));
+    let (request, unknown) =
+        (LeaveGroupRequest { group_id: "g".into(), members }, Err(ErrorCode::UnknownMemberId.into()));
     for expected in [vec![Ok(()), unknown, Ok(())], vec![unknown; 3]] {
         assert_eq!(client.call(Target::Group("g"), request.clone()), Response::LeaveGroup(Ok(expected)));
     }

@@ -15,7 +15,7 @@ mod test_client;
 use kafka_lab::bytes::{Bytes, Compression, Header, Record, RecordBatch};
 use kafka_lab::ids::{LeaderEpoch, Offset, ProducerIdAndEpoch, Tick};
 use kafka_lab_sim::client::*;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::gateway::*;
-use kafka_lab_sim::scenario::Scenario;
 use requests::*;
 use test_client::{Target, TestClient, expect_variant};

@@ -28,7 +28,7 @@ fn fifty_groups_and_transactions_are_active_at_once() {
     ];
     for (target, request) in late.clone() {
         let refusal = client.call(target, request).first_error().unwrap();
-        assert_eq!(refusal.error, Errors::PolicyViolation);
+        assert_eq!(refusal.error, ErrorCode::PolicyViolation);
         assert!(refusal.message.unwrap().contains("at most 50"));
     }
     client.succeed(Target::Group("n49"), subscribe("n49", "orders", -1));
@@ -58,12 +58,12 @@ fn long_topic_names_are_distinct_and_print_as_written() {
     let mut client = TestClient::new(&lines);
     assert_eq!(client.read(&partition(&two, 1), IsolationLevel::ReadUncommitted), ["hi"]);
     assert_eq!(client.describe(&TopicRef::Name(one.clone())).map(|it| (it.name, it.partitions.len())), Ok((one, 1)));
-    assert_eq!(client.describe(&TopicRef::Name("x".repeat(249))), Err(Errors::UnknownTopicOrPartition.into()));
-    assert_eq!(client.describe(&TopicRef::Name("x".repeat(250))), Err(Errors::InvalidTopicException.into()));
+    assert_eq!(client.describe(&TopicRef::Name("x".repeat(249))), Err(ErrorCode::UnknownTopicOrPartition.into()));
+    assert_eq!(client.describe(&TopicRef::Name("x".repeat(250))), Err(ErrorCode::InvalidTopicException.into()));
 
-    let script = Scenario::parse(&format!("version 4\ncluster brokers=3\nnode-ids 7,0\n{lines}")).scenario;
+    let script = Script::parse(&format!("version 4\ncluster brokers=3\nnode-ids 7,0\n{lines}")).script;
     assert!(script.to_string().contains(&format!("partition={two}-1")));
-    assert!(Scenario::parse(&script.to_string()).scenario.statements().eq(script.statements()));
+    assert!(Script::parse(&script.to_string()).script.commands().eq(script.commands()));
     assert!(matches!(client.gateway.execute(&format!("topic {two}x")), Err(ExecuteError::Parse(_))));
 }
 
@@ -76,7 +76,7 @@ fn every_topic_gets_a_new_id() {
     assert_ne!(old, id(&mut client, "BB"));
     client.execute("delete-topic Aa\nwait 1s\ntopic Aa\nwait 2s");
     let [old, new] = [old, id(&mut client, "Aa")].map(|id| TopicPartition { topic: TopicRef::Id(id), partition: 0 });
-    assert_eq!(client.error_of(Target::Leader(&new), produce(&old, &batch(&["a"]))), Some(Errors::UnknownTopicId));
+    assert_eq!(client.error_of(Target::Leader(&new), produce(&old, &batch(&["a"]))), Some(ErrorCode::UnknownTopicId));
     client.succeed(Target::Leader(&new), produce(&new, &batch(&["a"])));
 }
 

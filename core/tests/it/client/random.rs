@@ -3,6 +3,7 @@
 use super::*;
 use kafka_lab::ids::{ProducerEpoch, ProducerId};
 use kafka_lab::random::{Purpose, draw};
+use kafka_lab::timeline::Run;
 use std::collections::{BTreeMap, VecDeque};
 
 struct Generator {
@@ -140,7 +141,12 @@ fn check_outputs(client: &mut TestClient, pending: &mut Pending, random: &mut Ge
             Output::Response(id, it) => {
                 let owed = pending.get_mut(&id).and_then(|(_, owed)| owed.pop_front());
                 assert_eq!(owed, Some((it.correlation_id, it.api_key)), "seed {}", random.seed);
-                assert_ne!(it.response.first_error(), Some(Errors::UnknownServerError.into()), "seed {}", random.seed);
+                assert_ne!(
+                    it.response.first_error(),
+                    Some(ErrorCode::UnknownServerError.into()),
+                    "seed {}",
+                    random.seed
+                );
                 random.learn(&it.response);
             }
         }
@@ -204,12 +210,16 @@ const REPAIR: &str = "thaw 1\nthaw 2\nthaw 3\nstart 1\nstart 2\nstart 3";
 
 #[test]
 fn the_start_time_changes_nothing_but_the_clock() {
-    let start_clock = Gateway::start(&Scenario::default(), START).take_inputs().remove(0);
+    let start_clock = Gateway::start(&Script::default(), START).take_inputs().remove(0);
     for seed in 0..10 {
-        let script = Scenario::parse(&kafka_lab::soak::soak(seed, 100).script.to_string()).scenario;
-        let shifted = Scenario::of(script.seed, [&start_clock].into_iter().chain(script.statements()).cloned());
-        let outline = |script: &Scenario, start: Tick| -> Vec<_> {
-            script.play().events().iter().map(|it| (it.tick.0 - start.0, std::mem::discriminant(&it.kind))).collect()
+        let script = Script::parse(&kafka_lab::soak::soak(seed, 100).script.to_string()).script;
+        let shifted = Script::of(script.seed, [&start_clock].into_iter().chain(script.commands()).cloned());
+        let outline = |script: &Script, start: Tick| -> Vec<_> {
+            Run::play(script)
+                .events()
+                .iter()
+                .map(|it| (it.tick.0 - start.0, std::mem::discriminant(&it.kind)))
+                .collect()
         };
         assert!(outline(&shifted, START)[1..] == outline(&script, Tick::ZERO), "seed {seed}");
     }

@@ -1,6 +1,7 @@
 //! Batches, fetch limits and retention (Kafka: `LogValidator`, `DelayedFetch`, KIP-74).
 
 use super::*;
+use kafka_lab::timeline::Run;
 
 fn compressed(batch: RecordBatch, codec: Compression) -> RecordBatch {
     RecordBatch { attributes: batch.attributes.with_compression(codec), ..batch }
@@ -13,7 +14,7 @@ fn a_batch_keeps_its_bytes_on_every_replica_and_counts_at_its_compressed_size() 
     plain.records[1].timestamp_ms -= 86_400_000;
     plain.records[1].headers =
         vec![Header::new("trace", Some(Bytes::from_static(b"\xff"))), Header::new("trace", None)];
-    assert_eq!(client.error_of(Target::Leader(&orders), produce(&orders, &plain)), Some(Errors::MessageTooLarge));
+    assert_eq!(client.error_of(Target::Leader(&orders), produce(&orders, &plain)), Some(ErrorCode::MessageTooLarge));
     let sent: Vec<_> = Compression::ALL[1..].iter().map(|codec| compressed(plain.clone(), *codec)).collect();
     sent.iter().for_each(|batch| client.succeed(Target::Leader(&orders), produce(&orders, batch)));
 
@@ -77,16 +78,16 @@ fn a_fetch_waits_until_its_partitions_have_min_bytes_together() {
 
 #[test]
 fn simulated_fetches_have_byte_limits_from_version_4() {
-    use kafka_lab::event::EventKind::RecordsFetched;
+    use kafka_lab::event::{ConsumerEvent, EventKind};
     for (version, expected) in [(3, vec![5]), (4, vec![2, 2, 1])] {
-        let parsed = Scenario::parse(&format!(
+        let parsed = Script::parse(&format!(
             "version {version}\ncluster brokers=1\ntopic big\nproducer p1\nsend p1 count=5 bytes=400000 topic=big
              wait 2s\nconsumer c1 topic=big auto.offset.reset=earliest\nwait 2s"
         ));
         assert_eq!(parsed.problems, []);
-        let run = parsed.scenario.play();
+        let run = Run::play(&parsed.script);
         let sizes = run.events().iter().filter_map(|event| match &event.kind {
-            RecordsFetched { batches, .. } => Some(batches.len()),
+            EventKind::Consumer(_, ConsumerEvent::RecordsFetched { batches, .. }) => Some(batches.len()),
             _ => None,
         });
         assert_eq!(sizes.collect::<Vec<_>>(), expected);
@@ -106,7 +107,7 @@ fn offsets_are_found_by_time_and_by_epoch() {
         let found = expect_variant!(ListOffsets, client.call(leader, list_offsets(&orders, timestamp_ms)))[0].unwrap();
         assert_eq!(found.map(|it| it.offset.0), expected, "{timestamp_ms}");
     }
-    for (current, expected) in [(0, Err(Errors::FencedLeaderEpoch.into())), (1, Ok((LeaderEpoch(0), Offset(3))))] {
+    for (current, expected) in [(0, Err(ErrorCode::FencedLeaderEpoch.into())), (1, Ok((LeaderEpoch(0), Offset(3))))] {
         let query =
             OffsetForLeaderPartition { current_leader_epoch: Some(LeaderEpoch(current)), leader_epoch: LeaderEpoch(0) };
         let request = OffsetForLeaderEpochRequest { partitions: vec![(orders.clone(), query)] };
@@ -123,20 +124,23 @@ fn invalid_batches_get_kafkas_errors() {
         produce(&orders, &batch)
     };
     for (request, error) in [
-        (ProduceRequest { acks: 2, ..changed(|_| ()) }, Errors::InvalidRequiredAcks),
-        (produce(&partition("__consumer_offsets", 0), &batch(&["a"])), Errors::InvalidTopicException),
-        (produce(&partition("orders", -1), &batch(&["a"])), Errors::UnknownTopicOrPartition),
-        (changed(|it| it.records.clear()), Errors::InvalidRecord),
-        (changed(|it| it.last_offset_delta = 5), Errors::InvalidRecord),
-        (changed(|it| it.attributes = it.attributes.with_control()), Errors::InvalidRecord),
-        (changed(|it| it.producer_id.0 = 4), Errors::InvalidRecord),
-        (changed(|it| it.records[0].key = None), Errors::InvalidRecord),
-        (changed(|it| it.records[0].timestamp_ms += 7_200_000), Errors::InvalidTimestamp),
-        (changed(|it| it.attributes = it.attributes.with_transactional()), Errors::TransactionalIdAuthorizationFailed),
+        (ProduceRequest { acks: 2, ..changed(|_| ()) }, ErrorCode::InvalidRequiredAcks),
+        (produce(&partition("__consumer_offsets", 0), &batch(&["a"])), ErrorCode::InvalidTopicException),
+        (produce(&partition("orders", -1), &batch(&["a"])), ErrorCode::UnknownTopicOrPartition),
+        (changed(|it| it.records.clear()), ErrorCode::InvalidRecord),
+        (changed(|it| it.last_offset_delta = 5), ErrorCode::InvalidRecord),
+        (changed(|it| it.attributes = it.attributes.with_control()), ErrorCode::InvalidRecord),
+        (changed(|it| it.producer_id.0 = 4), ErrorCode::InvalidRecord),
+        (changed(|it| it.records[0].key = None), ErrorCode::InvalidRecord),
+        (changed(|it| it.records[0].timestamp_ms += 7_200_000), ErrorCode::InvalidTimestamp),
+        (
+            changed(|it| it.attributes = it.attributes.with_transactional()),
+            ErrorCode::TransactionalIdAuthorizationFailed,
+        ),
     ] {
         assert_eq!(client.error_of(Target::Leader(&orders), request.clone()), Some(error), "{request:?}");
     }
-    assert_eq!(client.error_of(Target::Leader(&orders), fetch(&orders, 1)), Some(Errors::OffsetOutOfRange));
+    assert_eq!(client.error_of(Target::Leader(&orders), fetch(&orders, 1)), Some(ErrorCode::OffsetOutOfRange));
 }
 
 #[test]
@@ -152,17 +156,17 @@ fn retention_goes_by_real_timestamps_and_frees_memory() {
     client.execute("wait 50s");
     assert!(client.gateway.world().memory_bytes() > before + 1_000_000);
     client.execute("wait 5m");
-    assert_eq!(client.error_of(Target::Leader(&dated), fetch(&dated, 1)), Some(Errors::OffsetOutOfRange));
+    assert_eq!(client.error_of(Target::Leader(&dated), fetch(&dated, 1)), Some(ErrorCode::OffsetOutOfRange));
     assert_eq!(client.gateway.world().memory_bytes(), before);
     assert_eq!(client.read(&undated, IsolationLevel::ReadUncommitted), ["kept"]);
 }
 
 #[test]
 fn the_sandbox_frees_memory_too_and_can_still_rewind() {
-    let parsed = Scenario::parse(
+    let parsed = Script::parse(
         "version 4\ncluster brokers=1\ntopic big retention.ms=1\nproducer p1\nsend p1 count=150 bytes=1000000",
     );
-    let mut cluster = kafka_lab::cluster::LiveCluster::start(&parsed.scenario, None);
+    let mut cluster = kafka_lab::cluster::LiveCluster::start(&parsed.script, None);
     let [full, freed, rewound] = [20_000, 33_000, 20_000].map(|ms| {
         cluster.seek(Tick(ms));
         cluster.world().memory_bytes() / 1_000_000
@@ -186,8 +190,8 @@ fn a_topics_timestamp_settings_apply() {
     assert!((START.0..=client.gateway.now().0).contains(&time));
     let found = expect_variant!(ListOffsets, client.call(Target::Leader(&orders), list_offsets(&orders, START.0)))[0];
     assert_eq!(found.unwrap().map(|it| it.timestamp_ms), Some(time));
-    assert_eq!(append_with(&mut client, "before.max.ms", "1000", -60_000), Err(Errors::InvalidTimestamp));
-    assert_eq!(append_with(&mut client, "after.max.ms", "1000", 60_000), Err(Errors::InvalidTimestamp));
+    assert_eq!(append_with(&mut client, "before.max.ms", "1000", -60_000), Err(ErrorCode::InvalidTimestamp));
+    assert_eq!(append_with(&mut client, "after.max.ms", "1000", 60_000), Err(ErrorCode::InvalidTimestamp));
     assert_eq!(append_with(&mut client, "after.max.ms", "9000000", 7_200_000), Ok(None));
 }
 

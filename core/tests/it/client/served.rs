@@ -1,7 +1,7 @@
 //! A gateway as `kafka-lab serve` runs it.
 
 use super::*;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{EventKind, ProcessEvent};
 use kafka_lab::parts::Code;
 
 fn with_memory(lines: &str, mib: u64) -> TestClient {
@@ -27,7 +27,7 @@ fn a_write_takes_no_time_unless_the_script_sets_a_latency() {
 
 #[test]
 fn scheduled_lines_and_the_script_share_the_callers_clock() {
-    let script = Scenario::parse("version 4\ncluster brokers=3\nwait 1234\ncrash 1").scenario;
+    let script = Script::parse("version 4\ncluster brokers=3\nwait 1234\ncrash 1").script;
     let mut gateway = Gateway::serve(&script, START, ServeOptions::default());
     assert_eq!(gateway.schedule("wait 2345\ncrash 3"), Ok(()));
     assert_eq!(gateway.schedule("wait 77\ncrash 2"), Ok(()));
@@ -39,7 +39,10 @@ fn scheduled_lines_and_the_script_share_the_callers_clock() {
     }
     let events = gateway.take_events();
     assert!((0..).zip(&events).all(|(number, event)| event.id.0 == number));
-    assert_eq!(events.iter().filter(|it| matches!(it.kind, EventKind::Crashed { .. })).count(), 3);
+    assert_eq!(
+        events.iter().filter(|it| matches!(it.kind, EventKind::Process(ProcessEvent::Crashed { .. }))).count(),
+        3
+    );
     assert!(gateway.take_inputs().iter().all(|it| it.wait_ms().is_some()));
 }
 
@@ -48,12 +51,12 @@ fn a_full_cluster_refuses_writes_and_keeps_what_it_acknowledged() {
     let (mut client, orders) = (with_memory("topic orders", 2), partition("orders", 0));
     let write = produce(&orders, &batch(&[&"x".repeat(100_000)]));
     let errors: Vec<_> = (0..30).map(|_| client.error_of(Target::Leader(&orders), write.clone())).collect();
-    assert_eq!(errors, [vec![None; 17], vec![Some(Errors::PolicyViolation); 13]].concat());
+    assert_eq!(errors, [vec![None; 17], vec![Some(ErrorCode::PolicyViolation); 13]].concat());
 
     let refused = (0..1_000).find_map(|offset| {
         Some((offset, client.error_of(Target::Group("g"), commit(&non_member("g"), &orders, offset))?))
     });
-    assert!(matches!(refused, Some((100.., Errors::PolicyViolation))), "{refused:?}");
+    assert!(matches!(refused, Some((100.., ErrorCode::PolicyViolation))), "{refused:?}");
     client.execute("crash 1\nwait 20s\nstart 1\nwait 20s");
     assert_eq!(client.read(&orders, IsolationLevel::ReadUncommitted).len(), 17);
 
@@ -107,13 +110,13 @@ fn a_rule_that_fails_stops_the_cluster_and_says_where() {
 
 #[test]
 fn retention_keeps_the_memory_level() {
-    let script = Scenario::parse(
+    let script = Script::parse(
         "version 4
          cluster brokers=1 log.retention.check.interval.ms=7s
          topic orders retention.ms=1
          producer p1",
     );
-    let mut gateway = Gateway::serve(&script.scenario, START, ServeOptions::default());
+    let mut gateway = Gateway::serve(&script.script, START, ServeOptions::default());
     gateway.advance_to(START.plus_ms(30_000));
     let empty = gateway.world().memory_bytes();
     for _ in 0..3 {
@@ -177,7 +180,8 @@ fn offsets_stay_right_while_transactions_and_plain_commits_interleave() {
         for (index, expected) in (0..).zip(&mut expected) {
             *expected = effective.filter(|it| it.0 == index).map(|it| it.1).max(*expected);
             let is_open = producers.iter().any(|(.., open)| open.is_some_and(|it| it.0 == index));
-            let expected = if is_open { Err(Errors::UnstableOffsetCommit.into()) } else { Ok(expected.map(position)) };
+            let expected =
+                if is_open { Err(ErrorCode::UnstableOffsetCommit.into()) } else { Ok(expected.map(position)) };
             assert_eq!(client.committed("g", &partition("orders", index)), expected);
         }
     }

@@ -15,15 +15,15 @@ macro_rules! expect_variant {
 }
 pub(super) use expect_variant;
 
-const RETRIABLE: [Errors; 8] = [
-    Errors::NotLeaderOrFollower,
-    Errors::NotCoordinator,
-    Errors::CoordinatorNotAvailable,
-    Errors::CoordinatorLoadInProgress,
-    Errors::ConcurrentTransactions,
-    Errors::NotEnoughReplicas,
-    Errors::RequestTimedOut,
-    Errors::OffsetNotAvailable,
+const RETRIABLE: [ErrorCode; 8] = [
+    ErrorCode::NotLeaderOrFollower,
+    ErrorCode::NotCoordinator,
+    ErrorCode::CoordinatorNotAvailable,
+    ErrorCode::CoordinatorLoadInProgress,
+    ErrorCode::ConcurrentTransactions,
+    ErrorCode::NotEnoughReplicas,
+    ErrorCode::RequestTimedOut,
+    ErrorCode::OffsetNotAvailable,
 ];
 
 #[derive(Clone, Copy, Debug)]
@@ -60,8 +60,8 @@ impl TestClient {
         Self::with_gateway("", lines, |script| Gateway::serve(script, START, options))
     }
 
-    fn with_gateway(settings: &str, lines: &str, start: impl FnOnce(&Scenario) -> Gateway) -> Self {
-        let parsed = Scenario::parse(&format!(
+    fn with_gateway(settings: &str, lines: &str, start: impl FnOnce(&Script) -> Gateway) -> Self {
+        let parsed = Script::parse(&format!(
             "version 4
              cluster brokers=3 default.replication.factor=3 min.insync.replicas=2 \
                 offsets.topic.num.partitions=5 transaction.state.log.num.partitions=5 {settings}
@@ -69,8 +69,8 @@ impl TestClient {
              {lines}"
         ));
         assert_eq!(parsed.problems, []);
-        let mut gateway = start(&parsed.scenario);
-        gateway.advance_to(START.plus_ms(parsed.scenario.duration_ms() + 2_000));
+        let mut gateway = start(&parsed.script);
+        gateway.advance_to(START.plus_ms(parsed.script.duration_ms() + 2_000));
         TestClient {
             gateway,
             client_id: "app".into(),
@@ -193,7 +193,7 @@ impl TestClient {
     }
 
     #[track_caller]
-    pub(super) fn error_of(&mut self, target: Target, request: impl Into<Request> + Clone) -> Option<Errors> {
+    pub(super) fn error_of(&mut self, target: Target, request: impl Into<Request> + Clone) -> Option<ErrorCode> {
         self.call(target, request).first_error().map(|it| it.error)
     }
 
@@ -217,7 +217,7 @@ impl TestClient {
             request.member.member_id = member_id;
             match result {
                 Ok(it) => return (MemberIdentity { generation_or_epoch: it.generation_id, ..request.member }, it),
-                Err(error) => assert_eq!(error.error, Errors::MemberIdRequired),
+                Err(error) => assert_eq!(error.error, ErrorCode::MemberIdRequired),
             }
         }
     }
@@ -255,7 +255,7 @@ impl TestClient {
 
     /// Plays the recorded inputs in a new world, which must end in the same state.
     pub(super) fn replay(&mut self) -> Run {
-        let run = Scenario::of(0, self.gateway.take_inputs()).play();
+        let run = Run::play(&Script::of(0, self.gateway.take_inputs()));
         assert!(!run.is_cut() && run.end().has_same_state(self.gateway.world()));
         assert_eq!(run.end().hash(), self.gateway.world().hash());
         assert_eq!(run.end().broken_promise(), None);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use kafka_lab::command::Script;
 use kafka_lab::design::{Basis, Hop};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{EventKind, ProducerEvent};
 use kafka_lab::goal::{Quantity, Sight};
 use kafka_lab::timeline::Run;
 
@@ -26,7 +26,10 @@ fn number(run: &Arc<Run>, quantity: &str) -> u64 {
 
 /// When the first record was acknowledged.
 fn acknowledged_ms(run: &Run) -> u64 {
-    let event = run.events().iter().find(|event| matches!(event.kind, EventKind::Acknowledged { .. }));
+    let event = run
+        .events()
+        .iter()
+        .find(|event| matches!(event.kind, EventKind::Producer(_, ProducerEvent::Acknowledged { .. })));
     event.expect("an acknowledgement").tick.0.unsigned_abs()
 }
 

@@ -46,7 +46,7 @@ impl Stage {
         let topic = TopicSettings { min_in_sync: knobs.min_isr, unclean_elections: knobs.unclean };
         let default = ClusterSettings::of_brokers(knobs.replicas);
         let (storage, elr, lag_max_ms) = (StorageRule::Keep, knobs.elr, LAG_MAX_MS);
-        stage.command(Command::Cluster(ClusterSettings { controllers: 1, storage, topic, elr, lag_max_ms, ..default }));
+        stage.command(Command::cluster(ClusterSettings { controllers: 1, storage, topic, elr, lag_max_ms, ..default }));
         stage.command(Command::Schedule(Schedule::ByHand));
         stage.command(Command::TruncationRule(knobs.truncation));
         stage.outlast_sessions();
@@ -62,7 +62,7 @@ impl Stage {
     /// Says whether the world took it.
     fn command(&mut self, command: Command) -> bool {
         self.recording.forget();
-        self.world.perform(&command, &mut self.recording);
+        self.world.execute(&command, &mut self.recording);
         let is_taken = !self.recording.events.iter().any(|event| matches!(event.kind, EventKind::Refused(_)));
         if is_taken {
             self.commands.push(command);
@@ -104,7 +104,7 @@ impl Stage {
             let (delivery_timeout_ms, request_timeout_ms) = (u32::MAX, u32::MAX);
             let (acks, default) = (self.knobs.acks, ProducerSettings::default());
             let settings = ProducerSettings { acks, linger_ms: 0, delivery_timeout_ms, request_timeout_ms, ..default };
-            if self.command(Command::Producer { id, settings }) {
+            if self.command(Command::producer(id, settings)) {
                 self.producers.push(known);
             }
         }

@@ -4,7 +4,7 @@ use super::scenarios::GENERATORS;
 use kafka_lab::event::EventKind;
 use kafka_lab::sample;
 use kafka_lab::words::story;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::Path;
@@ -75,10 +75,10 @@ fn random_runs_reach_every_kind_of_event_and_each_event_has_a_sentence() {
     for path in unscripted.lines().filter(|line| line.starts_with('/')) {
         assert!(unreached.remove(path), "there is no event {path}");
     }
-    let samples = (0..crate::quick_or(30, 600)).map(|seed| Scenario::from(&sample::script(seed, 100)));
+    let samples = (0..crate::quick_or(30, 600)).map(|seed| sample::script(seed, 100));
     let others = (0..crate::quick_or(1, 30)).flat_map(|seed| GENERATORS.map(|make| make(seed)));
-    for scenario in samples.chain(others) {
-        for event in scenario.play().events() {
+    for script in samples.chain(others) {
+        for event in Run::play(&script).events() {
             let sentence = story(event).to_string();
             assert!(sentence.ends_with('.') && sentence.len() > 12, "{event:?}: “{sentence}”");
             unreached.remove(&kinds.path_of(&event.kind));

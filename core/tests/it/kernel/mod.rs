@@ -6,7 +6,7 @@ mod scenarios;
 
 use crate::support::{at_mark, play};
 use expect_test::{Expect, expect, expect_file};
-use kafka_lab::command::{COMMANDS, Command, Script};
+use kafka_lab::command::{Command, HELP, Script};
 use kafka_lab::explain::{Held, Question, Reason, explain};
 use kafka_lab::frame::{Window, of_world};
 use kafka_lab::ids::{BrokerId, ConsumerIndex, Offset, ProducerIndex, RecordId};
@@ -245,10 +245,10 @@ proptest! {
 
 #[test]
 fn every_command_has_help_and_reads_back() {
-    let words: std::collections::BTreeSet<&str> = COMMANDS.iter().map(|help| help.word).collect();
-    assert_eq!(words.len(), COMMANDS.len(), "a word is there twice");
+    let words: std::collections::BTreeSet<&str> = HELP.iter().map(|help| help.word).collect();
+    assert_eq!(words.len(), HELP.len(), "a word is there twice");
     let mut seen = std::collections::BTreeSet::new();
-    for help in COMMANDS {
+    for help in HELP {
         let parsed = Script::parse(help.usage);
         assert_eq!(parsed.problems, [], "the usage of {} must be a command", help.word);
         let command = parsed.script.commands().next().unwrap();
@@ -341,5 +341,5 @@ fn an_unknown_word_is_answered_with_every_word_there_is() {
     let problem = Script::parse("clustr brokers=2").problems.remove(0);
     let text = problem.to_string();
     assert!(text.starts_with("line 1, column 1: found `clustr`; expected a command: cluster, "), "{text}");
-    assert!(COMMANDS.iter().all(|help| text.contains(help.word)), "{text}");
+    assert!(HELP.iter().all(|help| text.contains(help.word)), "{text}");
 }

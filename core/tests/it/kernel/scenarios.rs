@@ -2,11 +2,12 @@
 
 use kafka_lab::random::{Purpose, draw};
 use kafka_lab::sample;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::soak;
+use kafka_lab_sim::timeline::Run;
 
 /// The generators of what [`sample::script`] leaves out.
-pub(super) const GENERATORS: [fn(u64) -> Scenario; 9] = [
+pub(super) const GENERATORS: [fn(u64) -> Script; 9] = [
     with_group,
     |seed| parse(&soak::features::script(seed)),
     crate::fault_rules::random_script,
@@ -19,27 +20,26 @@ pub(super) const GENERATORS: [fn(u64) -> Scenario; 9] = [
 ];
 
 /// Sample scripts of this many commands, and then some scenarios from each of the other generators.
-pub(super) fn scenarios(samples: u64, commands: usize) -> impl Iterator<Item = Scenario> {
+pub(super) fn scenarios(samples: u64, commands: usize) -> impl Iterator<Item = Script> {
     let others = (0..crate::quick_or(1, crate::sample_size(5, 40))).flat_map(|seed| GENERATORS.map(|make| make(seed)));
     let samples = 0..crate::quick_or(samples / 10, crate::sample_size(samples / 2, samples));
-    samples.map(move |seed| Scenario::from(&sample::script(seed, commands))).chain(others)
+    samples.map(move |seed| sample::script(seed, commands)).chain(others)
 }
 
-fn parse(text: &str) -> Scenario {
-    let parsed = Scenario::parse(text);
+fn parse(text: &str) -> Script {
+    let parsed = Script::parse(text);
     assert_eq!(parsed.problems, [], "{text}");
-    parsed.scenario
+    parsed.script
 }
 
-fn with_group(seed: u64) -> Scenario {
-    let has_group =
-        |scenario: &Scenario| scenario.play().end().brokers.values().any(|broker| !broker.groups.is_empty());
-    let mut soaks = (0..500).map(|attempt| Scenario::from(&soak::soak(seed * 500 + attempt, 100).script));
+fn with_group(seed: u64) -> Script {
+    let has_group = |script: &Script| Run::play(script).end().brokers.values().any(|broker| !broker.groups.is_empty());
+    let mut soaks = (0..500).map(|attempt| soak::soak(seed * 500 + attempt, 100).script);
     soaks.find(has_group).expect("some soak runs form a group")
 }
 
 /// A template has a set-up and then paragraphs of moves, of which a few are drawn. `{a|b}` is one of its choices.
-fn from_template(name: &str, seed: u64) -> Scenario {
+fn from_template(name: &str, seed: u64) -> Script {
     let template = std::fs::read_to_string(format!("tests/templates/{name}.txt")).expect("a template");
     let mut draws = 0;
     let mut choose = |choices: &[&str]| {

@@ -2,7 +2,7 @@
 
 use super::told::tell;
 use crate::support::{acknowledged, broker, partition};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{BrokerEvent, ControllerEvent, EventKind, LogEvent, ProducerEvent, ReplicaEvent};
 use kafka_lab::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Offset};
 use kafka_lab::world::World;
 
@@ -19,17 +19,19 @@ fn at(world: &World) -> (u8, Vec<u8>, i32, i32) {
 fn a_dead_leader_is_replaced_and_leads_again_when_it_is_preferred() {
     let told = tell("04a-s1");
     assert_eq!(at(&told.at("nobody-knows")), (1, vec![1, 2, 3], 0, 0));
-    let elected = told.first_after("dead", |kind| matches!(kind, EventKind::BecameLeader { .. }));
+    let elected =
+        told.first_after("dead", |kind| matches!(kind, EventKind::Replica(ReplicaEvent::BecameLeader { .. })));
     assert!(elected.is_some_and(|ms| (7_000..=9_100).contains(&ms)), "{elected:?}");
     assert_eq!(at(&told.at("elected")), (2, vec![2, 3], 1, 1));
     assert_eq!(at(&told.at("restarted")), (2, vec![2, 3], 1, 1));
     assert_eq!(at(&told.at("joined")), (2, vec![1, 2, 3], 1, 2));
     assert_eq!(at(&told.at("leads-again")), (1, vec![1, 2, 3], 2, 3));
     let joined = told.after("restarted").iter().find_map(|event| match &event.kind {
-        EventKind::IsrCommitted { isr, .. } if isr.contains(BrokerId(1)) => Some(event.tick),
+        EventKind::Replica(ReplicaEvent::IsrCommitted { isr, .. }) if isr.contains(BrokerId(1)) => Some(event.tick),
         _ => None,
     });
-    let unfenced = told.first_after("restarted", |kind| matches!(kind, EventKind::Registered { .. }));
+    let unfenced =
+        told.first_after("restarted", |kind| matches!(kind, EventKind::Broker(BrokerEvent::Registered { .. })));
     assert!(
         joined.map(|tick| tick.0 - told.tick("restarted").0) > unfenced,
         "it registers, catches up, and joins then"
@@ -54,7 +56,7 @@ fn a_partition_moves_to_another_broker_without_having_fewer_copies() {
     assert_eq!(at(&told.at("waits-for-4")), (1, vec![1, 2, 3], 0, 1));
     assert_eq!(replicas("on-4-2-3"), (vec![4, 2, 3], vec![], vec![]));
     assert_eq!(at(&told.at("on-4-2-3")), (4, vec![2, 3, 4], 1, 2));
-    let deleted = EventKind::ReplicaDeleted { broker: BrokerId(1) };
+    let deleted = EventKind::Log(LogEvent::ReplicaDeleted { broker: BrokerId(1) });
     assert!(told.after("waits-for-4").iter().any(|event| event.kind == deleted));
     assert_eq!(broker(&told.at("written"), BrokerId(1)).log.log_end(), Offset::ZERO);
     assert_eq!(acknowledged(&told.at("written")), 4);
@@ -79,7 +81,9 @@ fn while_no_controller_is_active_the_data_plane_goes_on_and_the_isr_stays() {
     assert_eq!(told.ends("isr-waits")[0], (3, 2));
     assert_eq!(acknowledged(&world), 2, "r2 waits for broker 3, which is in sync still");
 
-    let took = told.first_after("controller-dead", |kind| matches!(kind, EventKind::ControllerActivated { .. }));
+    let took = told.first_after("controller-dead", |kind| {
+        matches!(kind, EventKind::Controller(ControllerEvent::ControllerActivated { .. }))
+    });
     assert!(took.is_some_and(|ms| (2_000..=4_000).contains(&ms)), "{took:?}");
     assert_eq!(at(&told.at("another-leads")), (1, vec![1, 2], 0, 1));
     assert_eq!(told.ends("another-leads")[..2], [(3, 3); 2]);
@@ -102,7 +106,8 @@ fn a_leader_that_is_cut_off_answers_a_write_that_will_be_lost() {
     assert_eq!(leading, [(1, LeaderEpoch(0)), (2, LeaderEpoch(1))]);
     assert_eq!(world.broken_promise(), None);
     assert_eq!(told.values("stale-answered", 1), ["r0", "stale"]);
-    let answered = told.first_after("two-leaders", |kind| matches!(kind, EventKind::Acknowledged { .. }));
+    let answered = told
+        .first_after("two-leaders", |kind| matches!(kind, EventKind::Producer(_, ProducerEvent::Acknowledged { .. })));
     assert_eq!(answered, Some(20));
     // Its mark has not moved: the followers that would have had to fetch belong to another.
     assert_eq!(told.ends("stale-answered")[0], (2, 1));

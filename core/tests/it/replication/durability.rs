@@ -2,7 +2,7 @@
 
 use super::told::{play_with, tell};
 use kafka_lab::command::{Command, ProducerSettings, Script};
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{EventKind, ProducerEvent};
 use kafka_lab::ids::{BrokerId, Offset};
 use kafka_lab::world::{ErrorCode, Premise, Violation, World};
 
@@ -52,7 +52,7 @@ fn either_setting_would_have_kept_them() {
     let set = |change: fn(&mut kafka_lab::world::TopicSettings)| {
         play_with("05-s1", |script| {
             let cluster = script.lines.iter_mut().find_map(|line| match &mut line.command {
-                Command::Cluster(settings) => Some(settings),
+                Command::Cluster { settings, .. } => Some(settings),
                 _ => None,
             });
             change(&mut cluster.expect("a cluster").topic);
@@ -93,7 +93,7 @@ fn the_last_replica_loses_its_tail_and_a_leader_in_waiting_has_everything() {
 fn without_leaders_in_waiting_the_others_lose_it_too() {
     let told = play_with("05-s2", |script| {
         for line in &mut script.lines {
-            if let Command::Cluster(settings) = &mut line.command {
+            if let Command::Cluster { settings, .. } = &mut line.command {
                 settings.elr = false;
             }
         }
@@ -133,7 +133,8 @@ fn a_retry_without_idempotence_writes_the_record_twice() {
     }
     assert_eq!(told.acknowledged()[1].1, Offset(2));
     assert_eq!(told.failed(), []);
-    let asked_again = told.first_after("one", |kind| matches!(kind, EventKind::SendWillBeRetried { .. }));
+    let asked_again =
+        told.first_after("one", |kind| matches!(kind, EventKind::Producer(_, ProducerEvent::SendWillBeRetried { .. })));
     assert_eq!(asked_again, Some(2_000), "request.timeout.ms");
     assert_eq!(told.run.end().check(), None, "nothing is lost; something is there twice");
 }
@@ -159,9 +160,14 @@ fn a_record_that_cannot_be_delivered_fails_when_its_time_is_over() {
         script.push(Command::Wait { ms: 25_000 });
     });
     assert_eq!(told.failed(), [ErrorCode::DeliveryTimeout]);
-    let failed = told.first_after("one", |kind| matches!(kind, EventKind::SendFailed { .. }));
+    let failed =
+        told.first_after("one", |kind| matches!(kind, EventKind::Producer(_, ProducerEvent::SendFailed { .. })));
     assert_eq!(failed, Some(20_000));
-    let tries = told.run.events().iter().filter(|event| matches!(event.kind, EventKind::SendWillBeRetried { .. }));
+    let tries = told
+        .run
+        .events()
+        .iter()
+        .filter(|event| matches!(event.kind, EventKind::Producer(_, ProducerEvent::SendWillBeRetried { .. })));
     assert!(tries.count() >= 2);
 }
 
@@ -172,7 +178,8 @@ fn a_write_whose_isr_shrinks_below_the_minimum_is_neither_committed_nor_gone() {
     assert_eq!(at(&told.at("isr-of-one")), (1, [vec![1], vec![2], vec![]]));
     assert_eq!(told.ends("timed-out")[0], (2, 1));
     assert_eq!(told.failed(), [ErrorCode::RequestTimedOut]);
-    let failed = told.first_after("waits", |kind| matches!(kind, EventKind::SendFailed { .. }));
+    let failed =
+        told.first_after("waits", |kind| matches!(kind, EventKind::Producer(_, ProducerEvent::SendFailed { .. })));
     assert!(failed.is_some_and(|ms| (29_800..=30_000).contains(&ms)), "{failed:?}");
     assert_eq!(told.values("timed-out", 1), ["r0", "r1"]);
 }

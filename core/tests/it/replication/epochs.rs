@@ -3,7 +3,7 @@
 
 use super::told::{go_by, play_by, play_with, tell, tell_by};
 use kafka_lab::command::Command;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind};
 use kafka_lab::rules::truncation_rule::TruncationRule;
 use kafka_lab::world::{Premise, Violation};
 
@@ -118,8 +118,7 @@ fn an_epoch_without_records_hides_nothing() {
 /// KIP-320: the position is inside the new leader's log, and yet behind another history.
 #[test]
 fn a_consumer_that_read_too_far_goes_back_to_where_the_logs_part() {
-    let back =
-        |kind: &EventKind| matches!(kind, EventKind::TruncationDetected { from, to, .. } if (from.0, to.0) == (4, 2));
+    let back = |kind: &EventKind| matches!(kind, EventKind::Consumer(_, ConsumerEvent::TruncationDetected { from, to, .. }) if (from.0, to.0) == (4, 2));
     let told = tell_by("06-kip-320-consumer", TruncationRule::Kip320);
     assert!(told.first_after("other-records", back).is_some());
     assert_eq!(read_after(&told, "other-records"), [2, 3, 4]);
@@ -134,7 +133,9 @@ fn a_consumer_that_read_too_far_goes_back_to_where_the_logs_part() {
 
 fn read_after(told: &super::told::Told, mark: &str) -> Vec<i64> {
     let read = told.after(mark).iter().filter_map(|event| match &event.kind {
-        EventKind::RecordsRead { records, .. } => Some(records.iter().map(|(offset, _)| offset.0)),
+        EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => {
+            Some(records.iter().map(|(offset, _)| offset.0))
+        }
         _ => None,
     });
     read.flatten().collect()

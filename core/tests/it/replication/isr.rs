@@ -2,18 +2,18 @@
 
 use super::told::{Told, play_with, tell};
 use kafka_lab::command::Command;
-use kafka_lab::event::EventKind;
+use kafka_lab::event::{ConsumerEvent, EventKind, ReplicaEvent};
 use kafka_lab::ids::{BrokerId, BrokerSet, Offset};
 use kafka_lab::world::ErrorCode;
 
 /// The leader has taken an ISR without this broker.
 fn goes_on_without(broker: u8) -> impl Fn(&EventKind) -> bool {
-    move |kind| matches!(kind, EventKind::IsrCommitted { isr, .. } if !isr.contains(BrokerId(broker)))
+    move |kind| matches!(kind, EventKind::Replica(ReplicaEvent::IsrCommitted { isr, .. }) if !isr.contains(BrokerId(broker)))
 }
 
 fn first_isr_after(told: &Told, mark: &str) -> Option<BrokerSet> {
     told.after(mark).iter().find_map(|event| match event.kind {
-        EventKind::IsrCommitted { isr, .. } => Some(isr),
+        EventKind::Replica(ReplicaEvent::IsrCommitted { isr, .. }) => Some(isr),
         _ => None,
     })
 }
@@ -47,7 +47,13 @@ fn a_slow_follower_holds_the_mark_until_the_isr_goes_on_without_it() {
     assert_eq!(told.ends("out"), [(4, 4), (4, 4), (2, 1)]);
     assert_eq!(told.acknowledged().last().map(|(_, base)| *base), Some(Offset(0)));
     // It never died: it was not fenced, no leader was elected.
-    assert!(!told.run.events().iter().any(|event| matches!(event.kind, EventKind::BecameLeader { .. })));
+    assert!(
+        !told
+            .run
+            .events()
+            .iter()
+            .any(|event| matches!(event.kind, EventKind::Replica(ReplicaEvent::BecameLeader { .. })))
+    );
     let back = first_isr_after(&told, "healed").expect("it joins again");
     assert_eq!(back.iter().count(), 3);
     assert_eq!(told.ends("back"), [(4, 4); 3]);
@@ -89,11 +95,12 @@ fn the_mark_jumps_when_the_slowest_no_longer_counts() {
     let told = tell("04-mark-jumps");
     assert_eq!(told.ends("behind")[0], (5, 1));
     let jumps = told.after("behind").iter().filter_map(|event| match event.kind {
-        EventKind::HighWatermarkAdvanced { from, to, .. } => Some((from.0, to.0)),
+        EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { from, to, .. }) => Some((from.0, to.0)),
         _ => None,
     });
     assert_eq!(jumps.collect::<Vec<_>>(), [(1, 5)]);
-    let read = told.first_after("behind", |kind| matches!(kind, EventKind::RecordsRead { .. }));
+    let read =
+        told.first_after("behind", |kind| matches!(kind, EventKind::Consumer(_, ConsumerEvent::RecordsRead { .. })));
     let out = told.first_after("behind", goes_on_without(3));
     assert!(read > out, "nothing is read before: {read:?}, {out:?}");
 }

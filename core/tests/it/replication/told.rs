@@ -1,8 +1,10 @@
 //! How a story is played and told: at each mark, who is what and holds what; between marks, what decided it.
 
 use crate::support::{failures, parse, picked};
-use kafka_lab::command::{Command, Script, ScriptLine};
-use kafka_lab::event::{Event, EventKind};
+use kafka_lab::command::{Command, Line, Script};
+use kafka_lab::event::{
+    BrokerEvent, ClientEvent, Event, EventKind, LogEvent, NetworkEvent, ProducerEvent, ReplicaEvent,
+};
 use kafka_lab::ids::{BrokerId, Offset, Tick};
 use kafka_lab::rules::truncation_rule::TruncationRule;
 use kafka_lab::timeline::Run;
@@ -42,7 +44,7 @@ pub(crate) fn play_by(name: &str, rule: TruncationRule) -> Told {
 /// Replicas cut their logs by this rule from the beginning.
 pub(crate) fn go_by(script: &mut Script, rule: TruncationRule) {
     let cluster = script.lines.iter().position(|line| line.command.word() == "cluster").expect("a cluster");
-    script.lines.insert(cluster + 1, ScriptLine { number: 0, command: Command::TruncationRule(rule) });
+    script.lines.insert(cluster + 1, Line { number: 0, command: Command::TruncationRule(rule) });
 }
 
 /// Plays a story after a change to its script, without telling it.
@@ -102,7 +104,9 @@ impl Told {
     /// Where a broker cut its log, and how long it was, in order.
     pub(crate) fn cuts(&self, broker: u8) -> Vec<(i64, i64)> {
         picked(&self.run, |event| match event.kind {
-            EventKind::LogTruncated { broker: id, from, to, .. } if id == BrokerId(broker) => Some((from.0, to.0)),
+            EventKind::Log(LogEvent::LogTruncated { broker: id, from, to, .. }) if id == BrokerId(broker) => {
+                Some((from.0, to.0))
+            }
             _ => None,
         })
     }
@@ -110,7 +114,7 @@ impl Told {
     /// Records that a producer was told are there, by when.
     pub(crate) fn acknowledged(&self) -> Vec<(Tick, Offset)> {
         picked(&self.run, |event| match event.kind {
-            EventKind::Acknowledged { base, .. } => Some((event.tick, base)),
+            EventKind::Producer(_, ProducerEvent::Acknowledged { base, .. }) => Some((event.tick, base)),
             _ => None,
         })
     }
@@ -145,16 +149,15 @@ impl Told {
 fn decides(kind: &EventKind) -> bool {
     let shown = matches!(
         kind,
-        EventKind::MessageSent { .. }
-            | EventKind::MessageDelivered { .. }
-            | EventKind::RequestParked { .. }
-            | EventKind::RecordAccumulated { .. }
-            | EventKind::RequestGivenUp { .. }
-            | EventKind::MetadataReplayed { .. }
-            | EventKind::MessageDropped { .. }
-            | EventKind::FollowerNoted { .. }
-            | EventKind::LeaderDoubted { .. }
-            | EventKind::ControllerKnown { .. }
+        EventKind::Network(NetworkEvent::MessageSent { .. } | NetworkEvent::MessageDelivered { .. })
+            | EventKind::Replica(ReplicaEvent::RequestParked { .. })
+            | EventKind::Producer(_, ProducerEvent::RecordAccumulated { .. })
+            | EventKind::Network(NetworkEvent::RequestGivenUp { .. })
+            | EventKind::Broker(BrokerEvent::MetadataReplayed { .. })
+            | EventKind::Network(NetworkEvent::MessageDropped { .. })
+            | EventKind::Replica(ReplicaEvent::FollowerNoted { .. })
+            | EventKind::Client(ClientEvent::LeaderDoubted { .. })
+            | EventKind::Broker(BrokerEvent::ControllerKnown { .. })
     );
     !shown && !kind.is_bookkeeping()
 }

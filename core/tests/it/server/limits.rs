@@ -65,7 +65,7 @@ fn a_claimed_size_reserves_nothing() -> io::Result<()> {
         stalled.push_mut(server.connect(1)?).0.write_all(&(16_u32 << 20).to_be_bytes())?;
     }
     let response = server.connect(1)?.call(&produce(vec![batch(&vec![1; 20 << 20], Compression::None)]), 9)?;
-    assert_eq!(response.responses[0].partition_responses[0].error_code, Errors::MessageTooLarge.code());
+    assert_eq!(response.responses[0].partition_responses[0].error_code, ErrorCode::MessageTooLarge.code());
     Ok(())
 }
 
@@ -78,7 +78,7 @@ fn a_bad_batch_fails_only_its_partition() -> io::Result<()> {
     let request = produce([vec![corrupt, good.clone(), good.repeat(2)], vec![large; 4]].concat());
     let results = server.connect(1)?.call(&request, 9)?.responses.remove(0).partition_responses;
     let [corrupt, invalid, large] =
-        [Errors::CorruptMessage, Errors::InvalidRecord, Errors::MessageTooLarge].map(Errors::code);
+        [ErrorCode::CorruptMessage, ErrorCode::InvalidRecord, ErrorCode::MessageTooLarge].map(ErrorCode::code);
     assert_eq!(Vec::from_iter(results.iter().map(|it| it.error_code)), [corrupt, 0, invalid, 0, 0, large, large]);
     assert!(server.warning()?.contains("too much memory once they are unpacked"));
     Ok(())

@@ -12,7 +12,7 @@ mod versions;
 use bytes::Bytes;
 use kafka_lab::bytes::{Compression, Record, RecordBatch};
 use kafka_lab::ids::Offset;
-use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::ErrorCode;
 use kafka_protocol::messages::*;
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};

@@ -46,7 +46,7 @@ fn parts_that_cannot_be_loaded_are_reported_before_any_port_opens() -> io::Resul
 fn a_full_cluster_says_so() -> io::Result<()> {
     let mut server = Server::start(ONE_BROKER, &["--max-memory", "16"])?;
     let codes = (0..17).map(|_| write(&server, &vec![0; 1_000_000])).collect::<io::Result<Vec<_>>>()?;
-    assert_eq!(codes, [vec![0; 15], vec![Errors::PolicyViolation.code(); 2]].concat());
+    assert_eq!(codes, [vec![0; 15], vec![ErrorCode::PolicyViolation.code(); 2]].concat());
     assert!(server.warning()?.contains("--max-memory"));
     Ok(())
 }

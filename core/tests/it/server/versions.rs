@@ -274,7 +274,7 @@ fn a_newer_client_learns_which_version_to_ask_in() -> io::Result<()> {
     let mut client = server.connect(1)?;
     client.0.write_all(&sized(&[0, 18, 0, 99, 0, 0, 0, 7, 0, 0, 1, 2, 3]))?;
     let response: ApiVersionsResponse = client.receive(0)?;
-    assert_eq!(response.error_code, Errors::UnsupportedVersion.code());
+    assert_eq!(response.error_code, ErrorCode::UnsupportedVersion.code());
     assert!(response.api_keys.iter().any(|it| (it.api_key, it.max_version) == (18, 4)));
     Ok(())
 }

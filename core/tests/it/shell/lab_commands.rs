@@ -1,7 +1,8 @@
 //! What the shell adds to the lab's own commands: values in the help, receipts, and Kafka's commands as advice.
 
 use super::Console;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 
 fn shop() -> Console {
     Console::new(
@@ -95,9 +96,9 @@ fn every_kind_of_client_creates_a_topic_on_first_use_unless_that_is_off() {
         assert_eq!(console.run("@topics --describe --topic '[ac]'").matches("Leader").count(), 4 * usize::from(is_on));
     }
     let old =
-        Scenario::parse("version 3\ncluster brokers=1 auto.create.topics.enable=true\nconsumer c1 topic=b\nwait 1s");
+        Script::parse("version 3\ncluster brokers=1 auto.create.topics.enable=true\nconsumer c1 topic=b\nwait 1s");
     assert!(old.problems[0].is_warning());
-    assert_eq!(old.scenario.play().end().user_topics().len(), 1);
+    assert_eq!(Run::play(&old.script).end().user_topics().len(), 1);
 }
 
 #[test]

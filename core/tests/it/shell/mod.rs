@@ -13,8 +13,9 @@ mod syntax;
 mod transcripts;
 
 use kafka_lab_shell::{Input, START_TIME, SessionId, SessionMode, Shell, Status, Stream};
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::gateway::Gateway;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::timeline::Run;
 
 fn fixture(path: &str) -> String {
     std::fs::read_to_string(format!("{}/../tests/fixtures/{path}", env!("CARGO_MANIFEST_DIR"))).expect("a fixture")
@@ -42,10 +43,10 @@ impl Console {
     }
 
     fn of(script: &str) -> Self {
-        let parsed = Scenario::parse(script);
+        let parsed = Script::parse(script);
         assert_eq!(parsed.problems, []);
-        let mut shell = Shell::new(Gateway::start(&parsed.scenario, START_TIME));
-        shell.advance_to(START_TIME.plus_ms(parsed.scenario.duration_ms()));
+        let mut shell = Shell::new(Gateway::start(&parsed.script, START_TIME));
+        shell.advance_to(START_TIME.plus_ms(parsed.script.duration_ms()));
         Console { session: shell.open(SessionMode::Batch), shell }
     }
 
@@ -76,9 +77,9 @@ impl Console {
         assert!(output.contains(fragment), "`{text}` should print `{fragment}`:\n{output}");
     }
 
-    /// Plays the recorded statements in a new world, which must end in the same state.
+    /// Plays the recorded commands in a new world, which must end in the same state.
     fn assert_replays(&mut self) {
-        let run = Scenario::of(0, self.shell.take_statements()).play();
+        let run = Run::play(&Script::of(0, self.shell.take_commands()));
         assert!(run.end().has_same_state(self.shell.gateway().world()));
         assert_eq!(run.end().broken_promise(), None);
     }

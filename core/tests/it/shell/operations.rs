@@ -4,7 +4,7 @@ use kafka_lab::cluster::LiveCluster;
 use kafka_lab::ids::{BrokerId, Tick};
 use kafka_lab_shell::Input;
 use kafka_lab_shell::player::{Action, Player};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 
 const CLUSTER: &str = "version 4
     cluster brokers=1 offsets.topic.replication.factor=1 offsets.topic.num.partitions=1
@@ -22,7 +22,7 @@ struct Lab {
 
 impl Lab {
     fn start() -> Self {
-        let mut live = LiveCluster::start(&Scenario::parse(CLUSTER).scenario, None);
+        let mut live = LiveCluster::start(&Script::parse(CLUSTER).script, None);
         live.enable_logs(kafka_lab_shell::logging::log);
         live.seek(Tick(10_500));
         Lab { player: Player::attach(&mut live), live }

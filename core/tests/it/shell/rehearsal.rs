@@ -7,7 +7,8 @@ use kafka_lab::ids::Tick;
 use kafka_lab::ids::names::MARKER;
 use kafka_lab::summary::Summary;
 use kafka_lab::{frame, words};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 
 /// D is behind on one partition, and E is down. The capitals stand for ids.
 const LISTING: &str = "\
@@ -69,11 +70,11 @@ fn it_keeps_its_ids_placement_leaders_isr_and_settings() {
 fn every_text_has_the_pasted_ids() {
     let script = rehearsal(&with_ids(LISTING, IDS[0])).script
         + "cut 101-103 both=true\ncrash 102\nadd-broker\nwait 12s\nreassign 106,104 partition=orders-1\nwait 1s";
-    let scenario = Scenario::parse(&script).scenario;
-    assert!(Scenario::parse(&scenario.to_string()).scenario.statements().eq(scenario.statements()));
-    assert_eq!(Scenario::parse(&format!("{script}\ncrash 1\nstop 52\nnode-ids 1")).problems.len(), 3);
-    let (run, mut live) = (scenario.play(), LiveCluster::start(&scenario, None));
-    let mut texts = vec![scenario.to_string(), words::describe_summary(&run, &Summary::of(&run, run.len()))];
+    let script = Script::parse(&script).script;
+    assert!(Script::parse(&script.to_string()).script.commands().eq(script.commands()));
+    assert_eq!(Script::parse(&format!("{script}\ncrash 1\nstop 52\nnode-ids 1")).problems.len(), 3);
+    let (run, mut live) = (Run::play(&script), LiveCluster::start(&script, None));
+    let mut texts = vec![script.to_string(), words::describe_summary(&run, &Summary::of(&run, run.len()))];
     texts.extend(run.events().iter().map(|event| words::story_in(&run, event).to_string()));
     for second in 1..=18 {
         live.seek(Tick(second * 1_000));
@@ -124,11 +125,11 @@ fn a_proof_plays_the_same_with_the_pasted_ids() {
     let mut audit = audit(&with_ids(LISTING, IDS[0]));
     while audit.work() {}
     let proof = audit.report().findings.into_iter().find_map(|risk| risk.proof).unwrap();
-    let run = Scenario::parse_renumbered(&proof.script, proof.node_ids().unwrap()).play();
+    let run = Run::play(&Script::parse_renumbered(&proof.script, proof.node_ids().unwrap()));
     assert_eq!(Vec::from_iter(run.end().brokers.keys().map(|id| run.end().names().resolve(id))), ["102"]);
     assert_eq!(Summary::of(&run, run.len()).counts.lost, 1);
     assert!(proof.steps[0].starts_with("Broker 102 "), "{:?}", proof.steps);
-    let on_topic = Scenario::parse(&proof.script_on("audit").unwrap()).scenario.play();
+    let on_topic = Run::play(&Script::parse(&proof.script_on("audit").unwrap()).script);
     assert_eq!(Summary::of(&on_topic, on_topic.len()).findings[0].partitions.first().unwrap().to_string(), "audit-0");
     assert_eq!(proof.script_on("42 \u{5e97}\ncrash 1"), None);
 }

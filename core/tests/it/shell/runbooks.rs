@@ -90,7 +90,7 @@ fn nothing_inside_a_refused_construct_runs() {
 
 #[test]
 fn no_lab_command_is_taken_for_a_missing_program() {
-    for help in kafka_lab_sim::scenario::HELP {
+    for help in kafka_lab_sim::command::HELP {
         let mut console = Console::new("");
         console.run(help.word);
         assert_ne!(console.shell.exit_code(console.session), 127, "{}", help.word);

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::frame::Terms;
-use kafka_lab_view::goal::{Criteria, Criterion, Measure, Sight, Target};
+use kafka_lab_view::goal::{Condition, Goal, Quantity, Sight, Target};
 use kafka_lab_view::words;
 
 use super::{Scene, Settings, beats, in_ask, minutes, pictures, practice, prose};
@@ -75,7 +75,7 @@ fn check_ids(text: &SceneText) -> Result<(), String> {
 fn set_edition(beat: &mut BeatText, run: &Arc<Run>) -> Result<(), String> {
     let Some((ask, picture)) = beat.ask.as_mut().zip(beat.pictures.get(beat.text.len())) else { return Ok(()) };
     let subject = run.end().names().resolve(&ask.subject);
-    let Some(answer) = Measure::parse(&ask.subject).and_then(|it| it.read(&Sight::new(run, picture.moments.end)))
+    let Some(answer) = Quantity::parse(&ask.subject).and_then(|it| it.read(&Sight::new(run, picture.moments.end)))
     else {
         let hint = topic_hint(run);
         return Err(format!("scene.toml, [ask.{}]: `{subject}` has no value after this step{hint}", beat.id));
@@ -119,18 +119,18 @@ fn check_goals(challenge: &mut ChallengeText, solved: &Arc<Run>) -> Result<(), S
         return Err("only the course's own challenges can have a `way`".to_owned());
     }
     let conditions: Vec<_> = challenge.goal.iter().map(|goal| goal.condition.clone()).collect();
-    let goal = Criteria::parse(&conditions).map_err(|problem| problem.to_string())?;
+    let goal = Goal::parse(&conditions).map_err(|problem| problem.to_string())?;
     let start = Sight::new(solved, solved.moment_of_mark(ChallengeText::HERE).unwrap_or_default());
     let (end, names) = (Sight::new(solved, solved.len()), solved.end().names());
     for ((condition, outcome), text) in goal.0.iter().zip(goal.outcomes(&start, &end)).zip(&mut challenge.goal) {
         if !outcome.holds {
-            let found = words::criterion(condition, outcome);
+            let found = words::condition(condition, outcome);
             let hint = if outcome.left.is_none() { topic_hint(solved) } else { String::new() };
             return Err(names.resolve(format!("the solution doesn't reach the goal `{condition}` ({found}){hint}")));
         }
         if text.says.is_empty() && text.missed.is_empty() {
             text.says = vec![Inline::Text(words::sentence_case(names.resolve(describe(condition))))];
-            if let Criterion::Number { left, .. } = condition {
+            if let Condition::Number { left, .. } = condition {
                 let now = Inline::Value(left.to_string());
                 text.says.extend([Inline::Text(" (now ".to_owned()), now, Inline::Text(")".to_owned())]);
             }
@@ -142,11 +142,11 @@ fn check_goals(challenge: &mut ChallengeText, solved: &Arc<Run>) -> Result<(), S
     prose::tell(&mut challenge.told, &end)
 }
 
-fn describe(condition: &Criterion) -> String {
-    let Criterion::Number { left, comparison, right } = condition else { return condition.to_string() };
+fn describe(condition: &Condition) -> String {
+    let Condition::Number { left, comparison, right } = condition else { return condition.to_string() };
     let target = match right {
         Target::Number(number) => left.format_value(*number),
-        Target::Measure(other) => other.describe().to_string(),
+        Target::Quantity(other) => other.describe().to_string(),
         Target::AtStart => "its value at the start".to_owned(),
     };
     format!("{} must be {}{target}", left.describe(), words::comparison(*comparison))

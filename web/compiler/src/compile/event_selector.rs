@@ -3,8 +3,11 @@
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, ProducerIndex};
 use kafka_lab_model::rules::offset_for_leader_epoch::LeaderAnswer;
 use kafka_lab_sim::application::{HandlerEvent, Outcome};
-use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind};
-use kafka_lab_sim::features::{CacheEvent, FeatureEvent, RecordState, ShareCause, ShareEvent, TierEvent, ZoneEvent};
+use kafka_lab_sim::event::{
+    BrokerEvent, ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent, ProcessEvent,
+    ProducerEvent, ReplicaEvent, TransactionEvent,
+};
+use kafka_lab_sim::features::{CacheEvent, RecordState, ShareCause, ShareEvent, TierEvent, ZoneEvent};
 use kafka_lab_sim::groups::member::MemberTurn;
 use kafka_lab_sim::state::{Body, Message, MetadataRecord};
 use kafka_lab_sim::timeline::Run;
@@ -85,56 +88,83 @@ impl EventSelector {
     pub(super) fn matches(&self, run: &Run, event: &Event) -> bool {
         let selector = match &event.kind {
             // Planning a broker's duties is routine, so only the world can tell whether a check took place.
-            EventKind::DutiesPlanned { broker, .. } => {
+            EventKind::Broker(BrokerEvent::DutiesPlanned { broker, .. }) => {
                 return *self == Self::LaggingFollowerKept { leader: *broker }
                     && words::lag_check(run, event).is_some();
             }
-            EventKind::MessageSent { message, .. } => Self::of_response(message),
-            EventKind::MetadataAppended { record, .. } => Self::of_metadata(record),
-            kind => kind.feature().map_or_else(|| Self::of(event), Self::of_feature),
+            EventKind::Network(NetworkEvent::MessageSent { message, .. }) => Self::of_response(message),
+            EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) => Self::of_metadata(record),
+            kind if kind.is_of_features() => Self::of_feature(kind),
+            _ => Self::of(event),
         };
         selector.as_ref() == Some(self)
     }
 
     fn of(event: &Event) -> Option<Self> {
         Some(match event.kind {
-            EventKind::Crashed { at: Endpoint::Broker(broker), .. } => Self::Crashed { broker },
-            EventKind::Crashed { at: Endpoint::Consumer(consumer), .. } => Self::ConsumerCrashed { consumer },
-            EventKind::BecameLeader { broker, .. } => Self::BecameLeader { broker },
-            EventKind::IsrCommitted { isr, .. } => Self::IsrCommitted { isr: isr.iter().collect() },
-            EventKind::FollowerNoted { follower, log_end, .. } => Self::FollowerNoted { follower, log_end },
-            EventKind::HighWatermarkAdvanced { broker, .. } => Self::HighWatermarkAdvanced { broker },
-            EventKind::HighWatermarkLearned { broker, .. } => Self::HighWatermarkLearned { broker },
-            EventKind::BatchAppended { broker, ref batch } => {
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Broker(broker), .. }) => Self::Crashed { broker },
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Consumer(consumer), .. }) => {
+                Self::ConsumerCrashed { consumer }
+            }
+            EventKind::Replica(ReplicaEvent::BecameLeader { broker, .. }) => Self::BecameLeader { broker },
+            EventKind::Replica(ReplicaEvent::IsrCommitted { isr, .. }) => {
+                Self::IsrCommitted { isr: isr.iter().collect() }
+            }
+            EventKind::Replica(ReplicaEvent::FollowerNoted { follower, log_end, .. }) => {
+                Self::FollowerNoted { follower, log_end }
+            }
+            EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { broker, .. }) => {
+                Self::HighWatermarkAdvanced { broker }
+            }
+            EventKind::Replica(ReplicaEvent::HighWatermarkLearned { broker, .. }) => {
+                Self::HighWatermarkLearned { broker }
+            }
+            EventKind::Log(LogEvent::BatchAppended { broker, ref batch }) => {
                 Self::BatchAppended { broker, offset: batch.base_offset() }
             }
-            EventKind::DuplicateFound { broker, .. } => Self::DuplicateFound { broker },
-            EventKind::LogTruncated { broker, to, .. } => Self::LogTruncated { broker, to },
-            EventKind::LogCleaned { broker, .. } => Self::LogCleaned { broker },
-            EventKind::SegmentsDeleted { broker, .. } => Self::SegmentsDeleted { broker },
-            EventKind::RecordAccumulated { ref record, .. } => Self::RecordAccumulated { value: record.value.clone()? },
-            EventKind::ProducerIdAssigned { producer, .. } => Self::ProducerIdAssigned { producer },
-            EventKind::TransactionTurned { broker, ref coordinated, .. }
+            EventKind::Log(LogEvent::DuplicateFound { broker, .. }) => Self::DuplicateFound { broker },
+            EventKind::Log(LogEvent::LogTruncated { broker, to, .. }) => Self::LogTruncated { broker, to },
+            EventKind::Log(LogEvent::LogCleaned { broker, .. }) => Self::LogCleaned { broker },
+            EventKind::Log(LogEvent::SegmentsDeleted { broker, .. }) => Self::SegmentsDeleted { broker },
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { ref record, .. }) => {
+                Self::RecordAccumulated { value: record.value.clone()? }
+            }
+            EventKind::Producer(producer, ProducerEvent::ProducerIdAssigned { .. }) => {
+                Self::ProducerIdAssigned { producer }
+            }
+            EventKind::Transaction(TransactionEvent::TransactionTurned { broker, ref coordinated, .. })
                 if coordinated.transaction.metadata().state == TransactionState::PrepareAbort =>
             {
                 Self::AbortPrepared { coordinator: broker }
             }
-            EventKind::ConsumerAdded { consumer, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { .. }) => {
                 Self::ConsumerAdded { consumer, partition: event.partition.map_or(0, |id| id.index) }
             }
-            EventKind::ConsumerRestarted { consumer, .. } => Self::ConsumerRestarted { consumer },
-            EventKind::RecordsRead { consumer, ref records, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerRestarted { .. }) => {
+                Self::ConsumerRestarted { consumer }
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { ref records, .. }) => {
                 Self::RecordsRead { consumer, offset: records.first()?.0 }
             }
-            EventKind::RowChanged { consumer, offset, .. } => Self::RowChanged { consumer, offset },
-            EventKind::RowLeft { consumer, offset, .. } => Self::RowLeft { consumer, offset },
-            EventKind::PositionReset { consumer, .. } => Self::PositionReset { consumer },
-            EventKind::OffsetCommitted { consumer, offset, .. } => Self::OffsetCommitted { consumer, offset },
-            EventKind::AutoCommitted { consumer } => Self::AutoCommitted { consumer },
-            EventKind::CommitRefused { consumer, .. } => Self::CommitRefused { consumer },
-            EventKind::PartitionAssigned { consumer, .. } => Self::PartitionAssigned { consumer },
-            EventKind::PartitionRevoked { consumer, .. } => Self::PartitionRevoked { consumer },
-            EventKind::MemberTurned { consumer, turn: MemberTurn::Ended, .. } => Self::MemberEnded { consumer },
+            EventKind::Consumer(consumer, ConsumerEvent::RowChanged { offset, .. }) => {
+                Self::RowChanged { consumer, offset }
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::RowLeft { offset, .. }) => Self::RowLeft { consumer, offset },
+            EventKind::Consumer(consumer, ConsumerEvent::PositionReset { .. }) => Self::PositionReset { consumer },
+            EventKind::Group(GroupEvent::OffsetCommitted { consumer, offset, .. }) => {
+                Self::OffsetCommitted { consumer, offset }
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::AutoCommitted) => Self::AutoCommitted { consumer },
+            EventKind::Consumer(consumer, ConsumerEvent::CommitRefused { .. }) => Self::CommitRefused { consumer },
+            EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { .. }) => {
+                Self::PartitionAssigned { consumer }
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::PartitionRevoked { .. }) => {
+                Self::PartitionRevoked { consumer }
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::MemberTurned { turn: MemberTurn::Ended, .. }) => {
+                Self::MemberEnded { consumer }
+            }
             EventKind::Consumer(_, ConsumerEvent::Handler(ref event)) => return Self::of_handler(event),
             _ => return None,
         })
@@ -177,10 +207,10 @@ impl EventSelector {
         })
     }
 
-    fn of_feature(event: &FeatureEvent) -> Option<Self> {
+    fn of_feature(event: &EventKind) -> Option<Self> {
         Some(match *event {
-            FeatureEvent::Zone(ZoneEvent::ReplicaPreferred { consumer, .. }) => Self::ReplicaPreferred { consumer },
-            FeatureEvent::Share(_, ShareEvent::RecordsChanged { ref cause, ref records, .. }) => {
+            EventKind::Zone(ZoneEvent::ReplicaPreferred { consumer, .. }) => Self::ReplicaPreferred { consumer },
+            EventKind::Share(_, ShareEvent::RecordsChanged { ref cause, ref records, .. }) => {
                 let offset = records.first()?.offset;
                 match (cause, &records.first()?.after.state) {
                     (_, RecordState::Archived(_)) => Self::RecordArchived { offset },
@@ -189,11 +219,11 @@ impl EventSelector {
                     _ => return None,
                 }
             }
-            FeatureEvent::Tier(TierEvent::Copied { broker, .. }) => Self::SegmentCopied { broker },
-            FeatureEvent::Tier(TierEvent::CopyFailed { broker, .. }) => Self::SegmentCopyFailed { broker },
-            FeatureEvent::Tier(TierEvent::RemoteRead { broker, .. }) => Self::RemoteRead { broker },
-            FeatureEvent::Tier(TierEvent::ReplicaRebuilt { broker, .. }) => Self::ReplicaRebuilt { broker },
-            FeatureEvent::Cache(broker, CacheEvent::Evicted { .. }) => Self::BatchesEvicted { broker },
+            EventKind::Tier(TierEvent::Copied { broker, .. }) => Self::SegmentCopied { broker },
+            EventKind::Tier(TierEvent::CopyFailed { broker, .. }) => Self::SegmentCopyFailed { broker },
+            EventKind::Tier(TierEvent::RemoteRead { broker, .. }) => Self::RemoteRead { broker },
+            EventKind::Tier(TierEvent::ReplicaRebuilt { broker, .. }) => Self::ReplicaRebuilt { broker },
+            EventKind::Cache(broker, CacheEvent::Evicted { .. }) => Self::BatchesEvicted { broker },
             _ => return None,
         })
     }

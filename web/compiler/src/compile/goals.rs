@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kafka_lab_model::ids::Names;
-use kafka_lab_view::goal::Criteria;
+use kafka_lab_view::goal::Goal;
 
 use super::prose;
 use crate::Sources;
@@ -28,7 +28,7 @@ pub(super) fn assign(steps: &mut [BeatText], sources: &Sources, names: &Names) -
 fn compile(table: StepGoal<String>, names: &Names) -> Result<StepGoal, String> {
     let StepGoal { goal, progress, wins, keeps, hint, told, missed, win, lose } = table;
     for conditions in [&wins, &keeps] {
-        Criteria::parse_with_names(conditions, names).map_err(|problem| problem.to_string())?;
+        Goal::parse_with_names(conditions, names).map_err(|problem| problem.to_string())?;
     }
     if keeps.is_empty() != missed.is_empty() {
         return Err("`keeps` and `missed` need each other".to_owned());

@@ -19,13 +19,12 @@ mod round;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_lab_sim::command::Command;
+use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::event::Event;
-use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::cast::Cast;
 use kafka_lab_view::frame::{Term, Terms};
-use kafka_lab_view::goal::{Measure, Sight};
+use kafka_lab_view::goal::{Quantity, Sight};
 use kafka_lab_view::words;
 use serde::{Deserialize, Serialize};
 
@@ -98,7 +97,7 @@ pub struct Scene {
 pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, String> {
     let mut settings: Settings = sources.toml("scene.toml")?;
     let script = script_of(sources, "script.lab")?;
-    let run = Arc::new(Scenario::parse(&script).scenario.play());
+    let run = Arc::new(Run::play(&Script::parse(&script).script));
     if let Some((id, _)) = settings.ask.iter().find(|(_, ask)| ask.event.is_none() || ask.because.is_some()) {
         return Err(in_ask(id, "a question of the course needs an `event`, and can't quote a sentence in `because`"));
     }
@@ -250,7 +249,7 @@ fn beats(
         tell(beat, run, end).map_err(|problem| in_step(&beat.id, &problem))?;
         let Some((ask, settings)) = beat.ask.as_mut().zip(settings) else { continue };
         // The app reads it without the script's names.
-        let quantity = Measure::parse_with_names(&ask.subject, run.end().names());
+        let quantity = Quantity::parse_with_names(&ask.subject, run.end().names());
         let quantity = quantity.ok_or_else(|| in_ask(&beat.id, &format!("`{}` isn't a quantity", ask.subject)))?;
         ask.subject = quantity.to_string();
         let shown = beat.after.first().and_then(|piece| run.moment_of_mark(piece.stop.as_deref()?));
@@ -313,11 +312,7 @@ fn deciding(run: &Run, ask: &AskSettings, asked: usize, answered: usize) -> Resu
 fn check_marks(beats: &[BeatText], run: &Run) -> Result<(), String> {
     let position = |mark: &str, earliest: usize| {
         let is_it = |command: &Command| matches!(command, Command::Mark { name } if name == mark);
-        let mut found = run
-            .executed()
-            .iter()
-            .enumerate()
-            .filter(|(_, executed)| executed.line.statement.as_command().is_some_and(is_it));
+        let mut found = run.executed().iter().enumerate().filter(|(_, executed)| is_it(&executed.line.command));
         match (found.next(), found.next()) {
             (None, _) => Err(format!("there is no mark `{mark}`; add the line `mark {mark}` to script.lab")),
             (_, Some(_)) => Err(format!("script.lab has the mark `{mark}` twice")),
@@ -394,7 +389,7 @@ fn script_of(sources: &Sources, name: &str) -> Result<String, String> {
 
 /// The text, if every line of it is understood.
 fn understood(text: String) -> Result<String, String> {
-    match Scenario::parse(&text).problems.first() {
+    match Script::parse(&text).problems.first() {
         Some(problem) => Err(problem.to_string()),
         None => Ok(text),
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::cast::Cast;
@@ -161,7 +161,7 @@ fn of_summary(
         return Ok(SummaryText { script: None, picture: table.at_stop(base, lesson)? });
     }
     let script = script_of(sources, "summary.lab")?;
-    let run = Arc::new(Scenario::parse(&script).scenario.play());
+    let run = Arc::new(Run::play(&Script::parse(&script).script));
     let step_start = run.moment_of_mark(PracticeText::SHOW).unwrap_or_default();
     let base = PictureText { step_start, moments: step_start..run.len(), ..PictureText::default() };
     Ok(SummaryText { script: Some(script), picture: table.at_stop(&base, &run)? })

@@ -5,9 +5,8 @@
 
 use kafka_lab_checker::worst_case::{Asked, Knob};
 use kafka_lab_model::ids::Names;
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::scenario::Scenario;
-use kafka_lab_view::goal::Criteria;
+use kafka_lab_sim::command::{Command, Script};
+use kafka_lab_view::goal::Goal;
 use serde::Deserialize;
 
 use super::build::build_text;
@@ -223,7 +222,7 @@ fn challenge_text(script: String, settings: ChallengeSettings, section: Section)
     });
     let first = ways.first().map(|way| way.solution.clone());
     let solution = solution.or(first).ok_or("a challenge needs a `solution`")?;
-    let (parsed, names) = (Scenario::parse(&script).scenario, names_in(&script));
+    let (parsed, names) = (Script::parse(&script).script, names_in(&script));
     for try_ in wrong.iter().chain([&solution]).chain(ways.iter().map(|way| &way.solution)) {
         if let Some(problem) = parsed.parse_insertion(&names, try_).problems.first() {
             return Err(format!("in a solution, {problem}"));
@@ -277,8 +276,8 @@ fn goals(goals: Vec<GoalSettings>, names: &Names) -> Result<Vec<GoalText>, Strin
 
 /// Checks the conditions, and replaces names with ids so that the app can read them without the script.
 fn goal(lines: Vec<String>, names: &Names) -> Result<Vec<String>, String> {
-    let goal = Criteria::parse_with_names(&lines, names).map_err(|problem| {
-        let takes_number = |(start, _)| Criteria::parse_with_names(&[format!("{start} 0")], names).is_ok();
+    let goal = Goal::parse_with_names(&lines, names).map_err(|problem| {
+        let takes_number = |(start, _)| Goal::parse_with_names(&[format!("{start} 0")], names).is_ok();
         match problem.found.rsplit_once(' ').is_some_and(takes_number) {
             true => format!("practice.toml: the goal `{}` needs a whole number, such as 5", problem.found),
             false => format!("practice.toml: {problem}"),
@@ -289,8 +288,8 @@ fn goal(lines: Vec<String>, names: &Names) -> Result<Vec<String>, String> {
 
 fn names_in(script: &str) -> Names {
     let mut names = Names::default();
-    for statement in Scenario::parse(script).scenario.statements() {
-        if let Some(Command::Name { id, name }) = statement.as_command() {
+    for command in Script::parse(script).script.commands() {
+        if let Command::Name { id, name } = command {
             names.insert(*id, name);
         }
     }

@@ -10,7 +10,7 @@
 //! `[](setting:topic/retention.ms)` a setting with its default, `[](time:topic/retention.ms)` the time that this is.
 
 use kafka_lab_model::settings::Setting;
-use kafka_lab_view::goal::{Measure, Sight};
+use kafka_lab_view::goal::{Quantity, Sight};
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 use crate::model::{Block, Inline, PieceText, WrongText};
@@ -47,7 +47,7 @@ pub(crate) fn still(pieces: Vec<PieceText>) -> Result<Vec<Block>, String> {
 pub(crate) fn tell(spans: &mut [Inline], sight: &Sight) -> Result<(), String> {
     for span in spans {
         if let Inline::Value(subject) = span {
-            let quantity = Measure::parse_with_names(subject, sight.world.names())
+            let quantity = Quantity::parse_with_names(subject, sight.world.names())
                 .ok_or_else(|| format!("`{subject}` isn't a quantity"))?;
             let number = quantity.read(sight).ok_or_else(|| format!("`{subject}` has no value there"))?;
             let role = noun_class(quantity.noun()).trim_start_matches("noun ").to_owned();

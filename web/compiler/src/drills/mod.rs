@@ -6,7 +6,7 @@ mod permissions;
 use std::collections::BTreeMap;
 
 use kafka_lab_model::random::{Purpose, draw};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_view::drill::{Judge, Terms};
 use kafka_lab_view::live::LiveCluster;
 use serde::{Deserialize, Serialize};
@@ -94,7 +94,7 @@ impl Drill {
             variables.iter().fold(text.clone(), |text, (name, value)| text.replace(&format!("{{{name}}}"), value))
         };
         let fill_fix = |fix: &Fix| Fix { label: fill(&fix.label), input: fill(&fix.input).trim().to_owned() };
-        let duration_ms = |script: &str| Scenario::parse(script).scenario.duration_ms().unsigned_abs();
+        let duration_ms = |script: &str| Script::parse(script).script.duration_ms().unsigned_abs();
         let (fault, setup) = (&self.faults[seed as usize % self.faults.len()], fill(&self.setup));
         let script = format!("{}\n{}", setup.trim_end(), fill(&fault.script));
         Case {
@@ -133,7 +133,7 @@ impl Drill {
         if self.faults.is_empty() {
             return Err("drill: it needs a fault".into());
         }
-        let mut problems = self.cases().flat_map(|case| Scenario::parse(&case.script).problems);
+        let mut problems = self.cases().flat_map(|case| Script::parse(&case.script).problems);
         problems.next().map_or(Ok(()), |problem| Err(format!("drill: {problem}")))
     }
 }

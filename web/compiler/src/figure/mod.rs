@@ -12,7 +12,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_sim::command::Command;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, ProducerEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::frame::Terms;
 use kafka_lab_view::ideas::OMIT;
@@ -103,8 +103,9 @@ fn omit_bystanders(pictures: &mut [PictureText], run: &Run, moments: &Range<usiz
         picture.ideas.iter().filter_map(|idea| idea.strip_prefix("hide ")).any(|ids| ids.split(' ').any(|it| it == id))
     };
     let events = &run.events()[moments.clone()];
-    let writes =
-        |id| events.iter().any(|it| matches!(it.kind, EventKind::RecordAccumulated { producer, .. } if producer == id));
+    let writes = |id| {
+        events.iter().any(|it| matches!(it.kind, EventKind::Producer(producer, ProducerEvent::RecordAccumulated { .. }) if producer == id))
+    };
     let producers = run.end().producers.keys().filter(|id| !writes(**id)).map(|id| format!("p{}", id.0));
     let mut idle: Vec<String> = producers.chain(run.end().consumers.keys().map(|id| format!("c{}", id.0))).collect();
     idle.retain(|id| pictures.iter().all(|picture| hides(picture, id)));
@@ -117,7 +118,7 @@ fn omit_bystanders(pictures: &mut [PictureText], run: &Run, moments: &Range<usiz
 #[must_use]
 pub fn marks(run: &Run, moments: &Range<usize>) -> Vec<(String, usize)> {
     let inside = run.executed().iter().filter(|executed| (moments.start..=moments.end).contains(&executed.to));
-    let marks = inside.filter_map(|executed| match executed.line.statement.as_command()? {
+    let marks = inside.filter_map(|executed| match &executed.line.command {
         Command::Mark { name } => Some((name.clone(), executed.to)),
         _ => None,
     });

@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use kafka_lab_model::ids::{Endpoint, PartitionId, TopicName};
 use kafka_lab_sim::command::Command;
-use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Statement;
+use kafka_lab_sim::event::{EventKind, LogEvent, TransactionEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::cast::Cast;
@@ -48,32 +47,32 @@ fn for_figure(message: &str) -> String {
 ///
 /// # Errors
 /// Why they can't be carried out, in words for the reader.
-pub fn read_commands(text: &str, run: &Run, moment: usize, cast: &Cast) -> Result<Vec<Statement>, String> {
-    let (mut scenario, moment) = run.scenario_to(moment);
+pub fn read_commands(text: &str, run: &Run, moment: usize, cast: &Cast) -> Result<Vec<Command>, String> {
+    let (mut script, moment) = run.script_to(moment);
     let world = run.world_at(moment);
     let parse = |line: &dyn Fn(&str) -> String| {
         let lines: Vec<String> = split_commands(text).into_iter().map(line).collect();
-        let parsed = scenario.parse_insertion(world.names(), &lines.join("\n"));
+        let parsed = script.parse_insertion(world.names(), &lines.join("\n"));
         match parsed.problems.iter().find(|problem| !problem.is_warning()) {
             Some(problem) => Err(Problem::in_script(&problem.to_string()).message),
-            None => Ok(parsed.scenario),
+            None => Ok(parsed.script),
         }
     };
     // A name may also be a word of the language.
     let added = parse(&|line| cast.to_ids(line)).or_else(|error| parse(&str::to_owned).map_err(|_| error))?;
-    let statements: Vec<Statement> = added.statements().cloned().collect();
-    if statements.is_empty() {
+    let commands: Vec<Command> = added.commands().cloned().collect();
+    if commands.is_empty() {
         return Err("There is no command to run.".to_owned());
     }
-    scenario.lines.extend(added.lines);
-    let played = limits::play_at_most(&scenario).map_err(|error| for_figure(&Problem::in_script(&error).message))?;
+    script.lines.extend(added.lines);
+    let played = limits::play_at_most(&script).map_err(|error| for_figure(&Problem::in_script(&error).message))?;
     let refusal = played.events().iter().skip(moment).find_map(|event| match event.kind {
         EventKind::Refused(refusal) => Some(refusal),
         _ => None,
     });
     match refusal {
-        Some(refusal) => Err(cast.caption(describe_refusal(&world, &statements, refusal))),
-        None => Ok(statements),
+        Some(refusal) => Err(cast.caption(describe_refusal(&world, &commands, refusal))),
+        None => Ok(commands),
     }
 }
 
@@ -126,10 +125,11 @@ impl Figure {
 
 /// Just before the first command that does more than declare something or wait.
 fn setup_end(run: &Run) -> usize {
-    let is_setup = |statement: &Statement| match statement.unscoped() {
-        Some(command) => matches!(
-            command,
-            Command::Cluster(_)
+    let is_setup = |command: &Command| {
+        matches!(
+            command.unscoped(),
+            Command::NodeIds(_)
+                | Command::Cluster { .. }
                 | Command::Topic { .. }
                 | Command::Name { .. }
                 | Command::Producer { .. }
@@ -139,17 +139,16 @@ fn setup_end(run: &Run) -> usize {
                 | Command::Schedule(_)
                 | Command::Mark { .. }
                 | Command::Wait { .. }
-        ),
-        None => matches!(statement, Statement::NodeIds(_)),
+        )
     };
-    run.executed().iter().find(|executed| !is_setup(&executed.line.statement)).map_or(run.len(), |first| first.from)
+    run.executed().iter().find(|executed| !is_setup(&executed.line.command)).map_or(run.len(), |first| first.from)
 }
 
 /// Whether members of a group come or go after `start`, while no broker fails.
 fn is_about_members(run: &Run, start: usize) -> bool {
     let later = run.executed().iter().filter(|executed| executed.from >= start);
     let (mut changes_members, mut has_broker_fault) = (false, false);
-    for command in later.filter_map(|executed| executed.line.statement.unscoped()) {
+    for command in later.map(|executed| executed.line.command.unscoped()) {
         match command {
             Command::Consumer { .. } | Command::Close { .. } | Command::Restart { .. } => changes_members = true,
             Command::Crash { at, .. } | Command::Freeze { at } => {
@@ -182,14 +181,19 @@ fn subject(world: &World) -> (View, Option<PartitionId>) {
 fn relevant_terms(run: &Run, start: usize) -> Terms {
     let mut terms = Terms::ALL.after_scene().without(Term::Batch).without(Term::LogEndOffset);
     terms = terms.without(Term::TransactionLog);
-    if !run.events().iter().any(|event| matches!(event.kind, EventKind::SegmentRolled { .. })) {
+    if !run.events().iter().any(|event| matches!(event.kind, EventKind::Log(LogEvent::SegmentRolled { .. }))) {
         terms = terms.without(Term::Segment);
     }
     if !run.events().iter().any(|event| is_election(&event.kind)) {
         terms = terms.without(Term::LeaderEpoch);
     }
-    let is_about_producer_ids =
-        |kind: &EventKind| matches!(kind, EventKind::TransactionTurned { .. } | EventKind::DuplicateFound { .. });
+    let is_about_producer_ids = |kind: &EventKind| {
+        matches!(
+            kind,
+            EventKind::Transaction(TransactionEvent::TransactionTurned { .. })
+                | EventKind::Log(LogEvent::DuplicateFound { .. })
+        )
+    };
     if !run.events().iter().any(|event| is_about_producer_ids(&event.kind)) {
         terms = terms.without(Term::ProducerId).without(Term::ProducerEpoch);
     }

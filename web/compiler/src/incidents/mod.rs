@@ -6,7 +6,7 @@ mod search;
 pub use errors::{CommonError, ERRORS_FILE, ErrorsFile, Severity, errors_in};
 pub use search::{is_weak_match, search};
 
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use serde::{Deserialize, Serialize};
 
 use crate::Scene;
@@ -122,7 +122,7 @@ fn variant(diff: &str, sign: &str) -> Result<String, String> {
         _ => line.to_owned(),
     });
     let script = lines.collect::<Vec<_>>().join("\n");
-    Scenario::parse(&script).problems.first().map_or(Ok(script), |problem| Err(format!("script: {problem}")))
+    Script::parse(&script).problems.first().map_or(Ok(script), |problem| Err(format!("script: {problem}")))
 }
 
 #[cfg(test)]

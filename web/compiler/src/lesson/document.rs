@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use kafka_lab_model::text;
-use kafka_lab_sim::scenario::has_line;
+use kafka_lab_sim::command::has_line;
 use kafka_lab_view::link::{self, LinkProblem};
 
 use super::{BYTES_MAX, PRACTICE, PRACTICE_PROSE, PROSE, Problem, SCRIPT, SETTINGS, is_id};

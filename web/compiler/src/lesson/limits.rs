@@ -5,9 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_sim::command::{Command, Values};
+use kafka_lab_sim::command::{Command, Scope, Script, Values};
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::words;
 use pulldown_cmark::{Event, Parser, Tag};
@@ -81,7 +80,7 @@ impl Runs {
         let text = text.trim_end();
         let run = match self.cache.iter().position(|(script, _)| script == text) {
             Some(index) => self.cache.remove(index).1,
-            None => Arc::new(parse(text)?.play_at_most(self.events_max)),
+            None => Arc::new(Run::play_at_most(&parse(text)?, self.events_max)),
         };
         self.cache.push((text.to_owned(), Arc::clone(&run)));
         while self.cache.len() > CACHED_RUNS_MAX
@@ -105,36 +104,36 @@ impl Runs {
     }
 }
 
-fn parse(text: &str) -> Result<Scenario, String> {
-    let parsed = Scenario::parse(text);
+fn parse(text: &str) -> Result<Script, String> {
+    let parsed = Script::parse(text);
     if let Some(problem) = parsed.problems.first() {
         return Err(problem.to_string());
     }
-    check_commands(&parsed.scenario)?;
-    Ok(parsed.scenario)
+    check_commands(&parsed.script)?;
+    Ok(parsed.script)
 }
 
 /// Plays a script that has been read already. Unlike [`Runs::play`], it lets the cluster refuse commands.
-pub(crate) fn play_at_most(script: &Scenario) -> Result<Run, String> {
+pub(crate) fn play_at_most(script: &Script) -> Result<Run, String> {
     check_commands(script)?;
-    let run = script.play_at_most(SCRIPT_EVENTS_MAX);
+    let run = Run::play_at_most(script, SCRIPT_EVENTS_MAX);
     check_length(&run)?;
     Ok(run)
 }
 
-fn check_commands(script: &Scenario) -> Result<(), String> {
+fn check_commands(script: &Script) -> Result<(), String> {
     if let Some(line) = script.lines.get(COMMANDS_MAX) {
         return Err(format!("line {}: a lesson's script can have at most {COMMANDS_MAX} commands", line.number));
     }
-    if let Some(line) = script.lines.iter().find(|line| line.statement.unscoped().is_some_and(has_large_values)) {
+    if let Some(line) = script.lines.iter().find(|line| has_large_values(line.command.unscoped())) {
         return Err(format!("line {}: a lesson's records can have at most {VALUE_BYTES_MAX} bytes", line.number));
     }
     // Events cost more in a large cluster, so its size is checked before anything is played.
     let (mut topics, mut default) = (BTreeMap::new(), 1);
     for line in &script.lines {
-        let Some(command) = line.statement.as_command() else { continue };
+        let command = &line.command;
         let (topic, partitions) = match command {
-            Command::Cluster(cluster) => {
+            Command::Cluster { settings: cluster, .. } => {
                 default = cluster.broker.num_partitions;
                 if cluster.partitions == 0 {
                     check_partitions(default.into(), line.number)?;
@@ -142,7 +141,7 @@ fn check_commands(script: &Scenario) -> Result<(), String> {
                 (None, cluster.partitions)
             }
             Command::Topic { topic, partitions: count @ 1.., .. } => (Some(topic), *count),
-            Command::Topic { topic, .. } | Command::OnTopic { topic, .. } => (Some(topic), default),
+            Command::Topic { topic, .. } | Command::On { scope: Scope::Topic(topic), .. } => (Some(topic), default),
             _ => continue,
         };
         let count = topics.entry(topic).or_insert(0);
@@ -153,10 +152,10 @@ fn check_commands(script: &Scenario) -> Result<(), String> {
 }
 
 /// Reaching the limit on events takes seconds, so its usual cause is refused before anything is played.
-fn check_traffic(script: &Scenario) -> Result<(), String> {
+fn check_traffic(script: &Script) -> Result<(), String> {
     let (mut senders, mut traffic_ms) = (BTreeSet::new(), 0);
     for line in &script.lines {
-        let Some(command) = line.statement.unscoped() else { continue };
+        let command = line.command.unscoped();
         match command {
             Command::Traffic { producer, rate, .. } if rate.thousandths > 0 => _ = senders.insert(producer),
             Command::Traffic { producer, .. } | Command::Crash { at: Endpoint::Producer(producer), .. } => {
@@ -176,7 +175,7 @@ fn check_traffic(script: &Scenario) -> Result<(), String> {
 fn has_large_values(command: &Command) -> bool {
     match command {
         Command::SendMany { records, .. } | Command::Traffic { records, .. } => {
-            matches!(*records.plain_values(),
+            matches!(records.values,
                 Values::Numbered { size_bytes: Some(bytes) } | Values::Random { size_bytes: bytes }
                 if bytes > VALUE_BYTES_MAX)
         }

@@ -4,7 +4,10 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint, MessageId, MessageKind, Tick};
-use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind};
+use kafka_lab_sim::event::{
+    BrokerEvent, ClientEvent, ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent,
+    ProcessEvent, ProducerEvent, ReplicaEvent, TransactionEvent,
+};
 use kafka_lab_sim::groups::GroupTurn;
 use kafka_lab_sim::groups::member::MemberTurn;
 use kafka_lab_sim::timeline::{Run, Sides};
@@ -101,7 +104,7 @@ impl Beat {
             let is_known = is_known(&event.kind, &mut tried);
             let is_unseen = has_groups && !is_seen_of_group(event, &mut before);
             let is_unseen = is_unseen || has_transactions && is_backstage(event);
-            if let EventKind::CleaningBegan { cleaning, .. } = &event.kind {
+            if let EventKind::Log(LogEvent::CleaningBegan { cleaning, .. }) = &event.kind {
                 cleans_until = cleaning.until;
             }
             // The cleaner's progress has no events of its own.
@@ -153,7 +156,7 @@ impl Beat {
             message: message(happened),
             sides,
             real_time: false,
-            is_slow: matches!(happened, EventKind::LogTruncated { from, to, .. } if to < from),
+            is_slow: matches!(happened, EventKind::Log(LogEvent::LogTruncated { from, to, .. }) if to < from),
         }
     }
 }
@@ -161,7 +164,7 @@ impl Beat {
 /// A fetch that repeats an earlier one is routine, unless it finds records: without it, they would seem to be pushed.
 /// `events` end with what may be its reply.
 fn follow_fetch(events: &[Arc<Event>], beats: &mut [Beat]) {
-    let Some((Event { kind: EventKind::MessageSent { message, .. }, tick, .. }, before)) =
+    let Some((Event { kind: EventKind::Network(NetworkEvent::MessageSent { message, .. }), tick, .. }, before)) =
         events.split_last().map(|(last, before)| (&**last, before))
     else {
         return;
@@ -180,15 +183,16 @@ fn follow_fetch(events: &[Arc<Event>], beats: &mut [Beat]) {
 fn is_backstage(event: &Event) -> bool {
     let is_broker = |end| matches!(end, Endpoint::Broker(_));
     match &event.kind {
-        EventKind::MessageSent { message, .. }
-        | EventKind::MessageDelivered { message }
-        | EventKind::MessageDropped { message } => is_broker(message.id.from) && is_broker(message.id.to),
-        EventKind::TransactionTurned { .. } => false,
+        EventKind::Network(
+            NetworkEvent::MessageSent { message, .. }
+            | NetworkEvent::MessageDelivered { message }
+            | NetworkEvent::MessageDropped { message },
+        ) => is_broker(message.id.from) && is_broker(message.id.to),
+        EventKind::Transaction(TransactionEvent::TransactionTurned { .. }) => false,
         // A commit flushes, and a pipeline's script reads its next order by a seek.
-        EventKind::BatchHeld { .. }
-        | EventKind::BatchReleased { .. }
-        | EventKind::FlushAsked { .. }
-        | EventKind::PositionSought { .. } => true,
+        EventKind::Transaction(TransactionEvent::BatchHeld { .. } | TransactionEvent::BatchReleased { .. })
+        | EventKind::Producer(_, ProducerEvent::FlushAsked)
+        | EventKind::Consumer(_, ConsumerEvent::PositionSought { .. }) => true,
         _ => event.partition.is_some_and(|partition| partition.topic.is_internal()),
     }
 }
@@ -196,26 +200,36 @@ fn is_backstage(event: &Event) -> bool {
 /// Whether a picture of groups shows it. It has no logs, and what a member gets or gives up at a time changes at once.
 fn is_seen_of_group(event: &Event, before: &mut Option<(Tick, ConsumerIndex)>) -> bool {
     match &event.kind {
-        EventKind::PartitionAssigned { consumer, .. } | EventKind::PartitionRevoked { consumer, .. } => {
+        EventKind::Consumer(
+            consumer,
+            ConsumerEvent::PartitionAssigned { .. } | ConsumerEvent::PartitionRevoked { .. },
+        ) => {
             let now = Some((event.tick, *consumer));
             std::mem::replace(before, now) != now
         }
-        EventKind::MessageSent { message, .. }
-        | EventKind::MessageDelivered { message }
-        | EventKind::MessageDropped { message } => {
+        EventKind::Network(
+            NetworkEvent::MessageSent { message, .. }
+            | NetworkEvent::MessageDelivered { message }
+            | NetworkEvent::MessageDropped { message },
+        ) => {
             matches!(message.body, Body::Group { .. } | Body::GroupResponse { .. } | Body::OffsetCommit { .. })
         }
-        EventKind::MemberTurned { turn, .. } => matches!(turn, MemberTurn::FellOut | MemberTurn::HasToJoin),
-        EventKind::GroupTurned { turn, .. } => *turn == GroupTurn::Phase,
-        EventKind::RecordsRead { busy_until, .. } => *busy_until > event.tick,
-        EventKind::CommitRefused { .. }
-        | EventKind::ConsumerAdded { .. }
-        | EventKind::Consumer(_, ConsumerEvent::Closed)
-        | EventKind::Crashed { .. }
-        | EventKind::Started { .. }
-        | EventKind::Froze { .. }
-        | EventKind::Thawed { .. } => true,
-        kind => kind.feature().is_some(),
+        EventKind::Consumer(_, ConsumerEvent::MemberTurned { turn, .. }) => {
+            matches!(turn, MemberTurn::FellOut | MemberTurn::HasToJoin)
+        }
+        EventKind::Group(GroupEvent::GroupTurned { turn, .. }) => *turn == GroupTurn::Phase,
+        EventKind::Consumer(_, ConsumerEvent::RecordsRead { busy_until, .. }) => *busy_until > event.tick,
+        EventKind::Consumer(
+            _,
+            ConsumerEvent::CommitRefused { .. } | ConsumerEvent::ConsumerAdded { .. } | ConsumerEvent::Closed,
+        )
+        | EventKind::Process(
+            ProcessEvent::Crashed { .. }
+            | ProcessEvent::Started { .. }
+            | ProcessEvent::Froze { .. }
+            | ProcessEvent::Thawed { .. },
+        ) => true,
+        kind => kind.is_of_features(),
     }
 }
 
@@ -225,13 +239,15 @@ type Tried = (Endpoint, Option<(Endpoint, MessageKind)>);
 fn is_known(kind: &EventKind, tried: &mut Vec<Tried>) -> bool {
     let to_whom = |id: &MessageId| Some((id.to, id.kind));
     let again = match kind {
-        EventKind::LeaderDoubted { client } => (*client, None),
+        EventKind::Client(ClientEvent::LeaderDoubted { client }) => (*client, None),
         // A batch is no routine: its records wait.
-        EventKind::RequestGivenUp { request, .. } if request.kind != MessageKind::Produce => {
+        EventKind::Network(NetworkEvent::RequestGivenUp { request, .. }) if request.kind != MessageKind::Produce => {
             (request.from, to_whom(request))
         }
-        EventKind::MessageDropped { message } if message.routine => (message.id.from, to_whom(&message.id)),
-        EventKind::MessageDelivered { message } if !kind.is_bookkeeping() => {
+        EventKind::Network(NetworkEvent::MessageDropped { message }) if message.routine => {
+            (message.id.from, to_whom(&message.id))
+        }
+        EventKind::Network(NetworkEvent::MessageDelivered { message }) if !kind.is_bookkeeping() => {
             tried.retain(|(who, _)| *who != message.id.to);
             return false;
         }
@@ -251,44 +267,52 @@ fn is_known(kind: &EventKind, tried: &mut Vec<Tried>) -> bool {
 fn kind(kind: &EventKind) -> BeatKind {
     match kind {
         EventKind::Commanded(_) | EventKind::Refused(_) => BeatKind::Command,
-        EventKind::BatchAppended { .. } | EventKind::BatchCopied { .. } => BeatKind::Append,
-        EventKind::HighWatermarkAdvanced { .. } | EventKind::HighWatermarkLearned { .. } => BeatKind::MarkMoved,
-        EventKind::MessageSent { .. } => BeatKind::Sent,
-        EventKind::MessageDelivered { .. } => BeatKind::Arrived,
-        EventKind::MessageDropped { .. } => BeatKind::Dropped,
-        EventKind::Acknowledged { .. } => BeatKind::Acknowledged,
-        EventKind::RecordsRead { .. }
-        | EventKind::PositionReset { .. }
-        | EventKind::PositionSought { .. }
-        | EventKind::PartitionAssigned { .. }
-        | EventKind::ConsumerRestarted { .. } => BeatKind::Read,
-        EventKind::OffsetCommitted { .. } => BeatKind::Committed,
-        EventKind::RowChanged { .. } | EventKind::RowLeft { .. } => BeatKind::Applied,
-        EventKind::Crashed { .. }
+        EventKind::Log(LogEvent::BatchAppended { .. } | LogEvent::BatchCopied { .. }) => BeatKind::Append,
+        EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { .. } | ReplicaEvent::HighWatermarkLearned { .. }) => {
+            BeatKind::MarkMoved
+        }
+        EventKind::Network(NetworkEvent::MessageSent { .. }) => BeatKind::Sent,
+        EventKind::Network(NetworkEvent::MessageDelivered { .. }) => BeatKind::Arrived,
+        EventKind::Network(NetworkEvent::MessageDropped { .. }) => BeatKind::Dropped,
+        EventKind::Producer(_, ProducerEvent::Acknowledged { .. }) => BeatKind::Acknowledged,
+        EventKind::Consumer(
+            _,
+            ConsumerEvent::RecordsRead { .. }
+            | ConsumerEvent::PositionReset { .. }
+            | ConsumerEvent::PositionSought { .. }
+            | ConsumerEvent::PartitionAssigned { .. }
+            | ConsumerEvent::ConsumerRestarted { .. },
+        ) => BeatKind::Read,
+        EventKind::Group(GroupEvent::OffsetCommitted { .. }) => BeatKind::Committed,
+        EventKind::Consumer(_, ConsumerEvent::RowChanged { .. } | ConsumerEvent::RowLeft { .. }) => BeatKind::Applied,
+        EventKind::Process(ProcessEvent::Crashed { .. })
         | EventKind::Consumer(_, ConsumerEvent::Closed)
-        | EventKind::ProducerEnded { .. }
-        | EventKind::Froze { .. }
-        | EventKind::DiskWiped { .. }
-        | EventKind::LinkCut { .. }
-        | EventKind::ReplicaDeleted { .. }
-        | EventKind::PartitionRevoked { .. }
-        | EventKind::CommitRefused { .. }
-        | EventKind::LogTruncated { .. } => BeatKind::Fault,
-        EventKind::BecameLeader { .. }
-        | EventKind::BecameFollower { .. }
-        | EventKind::LostRole { .. }
-        | EventKind::IsrCommitted { .. }
-        | EventKind::ControllerActivated { .. } => BeatKind::Leadership,
-        _ if kind.feature().is_some() => BeatKind::Read,
+        | EventKind::Producer(_, ProducerEvent::ProducerEnded { .. })
+        | EventKind::Process(ProcessEvent::Froze { .. })
+        | EventKind::Broker(BrokerEvent::DiskWiped { .. })
+        | EventKind::Network(NetworkEvent::LinkCut { .. })
+        | EventKind::Log(LogEvent::ReplicaDeleted { .. })
+        | EventKind::Consumer(_, ConsumerEvent::PartitionRevoked { .. } | ConsumerEvent::CommitRefused { .. })
+        | EventKind::Log(LogEvent::LogTruncated { .. }) => BeatKind::Fault,
+        EventKind::Replica(
+            ReplicaEvent::BecameLeader { .. }
+            | ReplicaEvent::BecameFollower { .. }
+            | ReplicaEvent::LostRole { .. }
+            | ReplicaEvent::IsrCommitted { .. },
+        )
+        | EventKind::Controller(ControllerEvent::ControllerActivated { .. }) => BeatKind::Leadership,
+        _ if kind.is_of_features() => BeatKind::Read,
         _ => BeatKind::Other,
     }
 }
 
 fn message(kind: &EventKind) -> Option<MessageId> {
     match kind {
-        EventKind::MessageSent { message, .. }
-        | EventKind::MessageDelivered { message }
-        | EventKind::MessageDropped { message } => Some(message.id),
+        EventKind::Network(
+            NetworkEvent::MessageSent { message, .. }
+            | NetworkEvent::MessageDelivered { message }
+            | NetworkEvent::MessageDropped { message },
+        ) => Some(message.id),
         _ => None,
     }
 }
@@ -296,14 +320,14 @@ fn message(kind: &EventKind) -> Option<MessageId> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kafka_lab_sim::scenario::Scenario;
+    use kafka_lab_sim::command::Script;
 
     #[test]
     fn a_repeated_fetch_is_followed_if_it_finds_records() {
         let script = "version 1\ncluster brokers=1\nproducer p1 linger.ms=0\n\
             consumer c1 poll=hand auto.offset.reset=earliest\n\
             send p1 key=ada value=+50\nwait 60\npoll c1\nwait 60\nseek c1 offset=0\npoll c1\nwait 60\n";
-        let run = Scenario::parse(script).scenario.play();
+        let run = Run::play(&Script::parse(script).script);
         let is_fetch =
             |beat: &Beat| beat.kind == BeatKind::Sent && beat.message.is_some_and(|id| id.kind == MessageKind::Fetch);
         let routine: Vec<bool> = Beat::all(&run).into_iter().filter(is_fetch).map(|beat| beat.routine).collect();

@@ -88,6 +88,6 @@ pub(super) fn run_commands(lab: Lab, commands: &str) -> Result<(), Problem> {
         read_commands(commands, &lab.run(), lab.action_moment().0, &lab.playback.cast())
     });
     let statements = statements.map_err(|reason| Problem { place: "do".to_owned(), wrong: Wrong::Link(reason) })?;
-    lab.experiment(&Action { statements, ..Action::on(words::OWNER, commands.trim(), Vec::new()) });
+    lab.experiment(&Action::on(words::OWNER, commands.trim(), statements));
     Ok(())
 }

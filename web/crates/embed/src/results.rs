@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::goal::Measure;
+use kafka_lab_view::goal::Quantity;
 use leptos::prelude::*;
 
 use super::attempt::{Bookmark, work_key};
@@ -125,11 +125,11 @@ fn report_answers(book: Gradebook, text: Arc<SceneText>, lab: Lab, steps: Steps,
             let grade = if is_scored { Grade::binary(answer.is_right()) } else { Grade::UNSCORED };
             book.record("answered", &question, grade, response);
             let in_words =
-                |(quantity, value): (Measure, i64)| lab.lesson().end().names().resolve(quantity.format_value(value));
+                |(quantity, value): (Quantity, i64)| lab.lesson().end().names().resolve(quantity.format_value(value));
             book.host.tell(&Report::Answer {
                 scene: book.name.clone(),
                 beat: beat.id.clone(),
-                response: Measure::parse(&ask.subject).zip(answer.value()).map(in_words),
+                response: Quantity::parse(&ask.subject).zip(answer.value()).map(in_words),
                 right: answer.is_right(),
                 scored: is_scored && (is_single_step || !beat.is_deeper),
             });

@@ -4,9 +4,8 @@ use std::sync::Arc;
 
 use kafka_lab_content::figure::{Figure, FigureError, marks, play_script};
 use kafka_lab_content::picture::Pacing;
-use kafka_lab_sim::timeline::Timeline;
-use kafka_lab_view::link::{self, RUN};
-use kafka_lab_view::shared_run::{self, SharedRun};
+use kafka_lab_sim::timeline::{Run, Timeline};
+use kafka_lab_view::link::{self, RUN, SharedRun};
 use leptos::prelude::*;
 
 use super::follow::{report_progress, use_seen};
@@ -30,7 +29,7 @@ pub(super) enum Source {
 
 /// The run in a link, unless the link is damaged or compares a fork with its original.
 pub(super) fn standalone_run(link: &str) -> Option<SharedRun> {
-    let read = shared_run::read(link);
+    let read = link::read(link);
     let is_fork = |shared: &SharedRun| shared.beside.as_ref().is_some_and(|beside| beside.parted.is_some());
     read.shared.filter(|shared| read.problems.is_empty() && !is_fork(shared))
 }
@@ -39,7 +38,7 @@ pub(super) fn standalone_run(link: &str) -> Option<SharedRun> {
 fn play(session: Session, source: &Source) -> Result<(Figure, Moment), FigureError> {
     let options = session.options.read_untracked();
     let run = match source {
-        Source::Link(shared) => Arc::new(shared.scenario.play()),
+        Source::Link(shared) => Arc::new(Run::play(&shared.script)),
         Source::Text(script) => play_script(script)?,
     };
     let figure = Figure::of_script(&run, &options.staging)?;
@@ -60,8 +59,8 @@ pub(super) fn Scenario(session: Session, source: Source) -> impl IntoView {
     let lab = Lab::of_run(Arc::clone(run));
     direct(lab, &figure);
     let script = match &source {
-        Source::Link(shared) => shared.scenario.to_string(),
-        Source::Text(_) => run.scenario().to_string(),
+        Source::Link(shared) => shared.script.to_string(),
+        Source::Text(_) => run.script().to_string(),
     };
     let name = format!("scenario-{}", link::write_document(&script).split('.').nth(1).unwrap_or_default());
     let (beats, mut borders): (Vec<_>, Vec<_>) = marks(run, &(0..run.len())).into_iter().unzip();

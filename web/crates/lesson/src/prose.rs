@@ -1,6 +1,6 @@
 //! Prose: blocks of spans, its numbers read from a moment of a run.
 
-use kafka_lab_view::goal::{Measure, Sight};
+use kafka_lab_view::goal::{Quantity, Sight};
 use leptos::prelude::*;
 
 use web_drawing::sentence::{unbroken, with_identifiers};
@@ -89,7 +89,7 @@ pub(crate) fn plain_at(spans: &[Inline], sight: &Sight) -> String {
 
 /// Its text and its class.
 fn value(subject: &str, sight: &Sight) -> (String, &'static str) {
-    let quantity = Measure::parse_with_names(subject, sight.world.names());
+    let quantity = Quantity::parse_with_names(subject, sight.world.names());
     let value = quantity.as_ref().and_then(|quantity| Some((quantity, quantity.read(sight)?)));
     // As what a leader lacks, while nobody leads.
     let text = value.map_or_else(

@@ -5,7 +5,7 @@ use kafka_lab_sim::event::Event;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::frame::picture::Host;
 use kafka_lab_view::frame::{Frame, ReplicaRole, Tape, TapeId, Window, of_world};
-use kafka_lab_view::goal::{Fate, Measure, Quantity, Sight};
+use kafka_lab_view::goal::{Fate, Quantity, Sight};
 use kafka_lab_view::words;
 use leptos::prelude::*;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ use web_widgets::controls::choice_button;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     /// What was asked.
-    measure: Measure,
+    measure: Quantity,
     /// None if the learner asked to be shown.
     answer: Option<i64>,
     pub(crate) actual: i64,
@@ -41,7 +41,7 @@ impl Verdict {
     pub(crate) fn of(
         run: &Run,
         ask: &Ask,
-        measure: &Measure,
+        measure: &Quantity,
         asked: &Sight,
         answered: &Sight,
         answer: Option<i64>,
@@ -53,8 +53,7 @@ impl Verdict {
             answers.is_empty() || answers.contains(answer)
         };
         let said = wrong.and_then(|answer| ask.wrong.iter().find(|wrong| fits(wrong, &answer)));
-        let is_exclusive =
-            matches!(measure.quantity(), Some(Quantity::HighWatermark(_) | Quantity::LogEnd(_) | Quantity::End(_)));
+        let is_exclusive = matches!(measure, Quantity::HighWatermark(_) | Quantity::LogEnd(_) | Quantity::End(_));
         let is_off_by_one = answer == Some(actual - 1) && is_exclusive;
         let off_by_one = || is_off_by_one.then(|| vec![Inline::Text(say::OFF_BY_ONE.to_owned())]);
         let said = said.map(|wrong| wrong.text.clone()).or_else(off_by_one);
@@ -69,11 +68,11 @@ impl Verdict {
 
 /// What the stage is asked: which mark of which tape is moved, or which row, and from where; or which brokers. None for
 /// what is on no tape and in no table.
-pub fn stage_question(measure: &Measure, asked_at: &Sight) -> Option<Question> {
-    let Some(quantity) = measure.quantity() else {
-        let place = if measure.brokers(0).is_some() { Place::AtBrokers { set: false } } else { Place::Count };
+pub fn stage_question(quantity: &Quantity, asked_at: &Sight) -> Option<Question> {
+    if let Quantity::OfFeature(_) = quantity.unscoped() {
+        let place = if quantity.brokers(0).is_some() { Place::AtBrokers { set: false } } else { Place::Count };
         return Some(Question { place, start: 0 });
-    };
+    }
     if is_yes_or_no(quantity) {
         let choices = [1, 0].map(|number| (number, yes_or_no(number).to_owned()));
         return Some(Question { place: Place::OneOf(choices.into()), start: -1 });
@@ -347,9 +346,9 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
     let right = verdict.is_right();
     // What comes of a record is a sentence, all else a number.
     let fate = Fate::ALL.into_iter().find(|fate| fate.number() == verdict.actual);
-    let fate = fate.filter(|_| matches!(verdict.measure.quantity(), Some(Quantity::Fate(_)))).map(words::fate_sentence);
+    let fate = fate.filter(|_| matches!(verdict.measure, Quantity::Fate(_))).map(words::fate_sentence);
     let number = |number: i64| {
-        let word = fate.or_else(|| verdict.measure.quantity().is_some_and(is_yes_or_no).then(|| yes_or_no(number)));
+        let word = fate.or_else(|| is_yes_or_no(&verdict.measure).then(|| yes_or_no(number)));
         let said = word.map_or_else(|| verdict.measure.format_value(number), str::to_owned);
         let said = lab.playback.cast().label(lab.lesson().end().names().resolve(said));
         let (noun, said) = match (verdict.measure.brokers(number), said.rsplit_once(", ")) {
@@ -365,7 +364,7 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
         Some(_) if fate.is_some() => if right { say::YES } else { say::NO }.into_any(),
         None if fate.is_some() => ().into_any(),
         Some(_) if right => say::RIGHT.into_any(),
-        Some(_) if verdict.measure.quantity().is_some_and(is_yes_or_no) => say::WRONG_YES_OR_NO.into_any(),
+        Some(_) if is_yes_or_no(&verdict.measure) => say::WRONG_YES_OR_NO.into_any(),
         Some(_) => say::WRONG.into_any(),
         None => say::SHOWN.into_any(),
     };

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::goal::{Measure, Sight};
+use kafka_lab_view::goal::{Quantity, Sight};
 
 use crate::question::stage_question;
 use web_platform::content::{SceneText, View};
@@ -20,7 +20,7 @@ pub fn of_steps(text: &SceneText, run: &Arc<Run>) -> Vec<Panel> {
         for (piece, picture) in pictures.filter(|(_, picture)| matches!(picture.view, View::Logs | View::Time)) {
             let (end, ask) = (picture.moments.end, step.ask.as_ref().filter(|_| piece < step.text.len()));
             let asked = ask.filter(|_| piece + 1 == step.text.len());
-            let question = asked.and_then(|ask| stage_question(&Measure::parse(&ask.subject)?, &Sight::new(run, end)));
+            let question = asked.and_then(|ask| stage_question(&Quantity::parse(&ask.subject)?, &Sight::new(run, end)));
             let (source, picture) = (Arc::clone(&source), picture.clone());
             let asking = ask.is_some();
             panels.push(Panel { source, picture, moment: Moment(end), terms: step.terms, asking, question });

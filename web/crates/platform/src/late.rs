@@ -54,7 +54,6 @@ macro_rules! chunk {
 
 pub use chunk;
 #[cfg(feature = "split")]
-#[doc(hidden)]
 pub use wasm_split_helpers;
 
 /// A part's code could not be fetched.

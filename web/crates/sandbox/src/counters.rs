@@ -91,10 +91,9 @@ pub(super) fn explanation(sandbox: Sandbox, counter: Counter) -> (String, AnyVie
     let (summary, [name, definition]) = (session.live().summarizer().summary(session.live().world()), counter.words());
     let findings = summary.findings.iter().filter(|finding| Counter::explained_by(finding) == counter).map(|finding| {
         let FindingText { label, text, settings, .. } = FindingText::new(finding, session.live().world().names());
-        let remedies =
-            remedy_buttons(finding, &summary, session.live().world(), session.live().scenario(), move |fix| {
-                sandbox.try_fix(fix)
-            });
+        let remedies = remedy_buttons(finding, &summary, session.live().world(), session.live().script(), move |fix| {
+            sandbox.try_fix(fix)
+        });
         let cause = Inspection::Event(finding.event, finding.tick, finding.partitions.first().copied());
         view! {
             <p><strong>{label}": "</strong>{text}" "{settings}</p>

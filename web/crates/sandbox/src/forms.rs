@@ -52,9 +52,9 @@ fn form(
     let submit = move |event: SubmitEvent| {
         event.prevent_default();
         let line = line(fields.map(|(_, value)| value.get()));
-        let parsed = sandbox.session.with(|it| it.live().scenario().parse_insertion(it.live().world().names(), &line));
-        let statements: Vec<_> = parsed.scenario.statements().cloned().collect();
-        match parsed.problems.first().map_or_else(|| sandbox.act(&statements), |problem| Err(said_of(problem))) {
+        let parsed = sandbox.session.with(|it| it.live().script().parse_insertion(it.live().world().names(), &line));
+        let commands: Vec<_> = parsed.script.commands().cloned().collect();
+        match parsed.problems.first().map_or_else(|| sandbox.act(&commands), |problem| Err(said_of(problem))) {
             Ok(()) => {
                 sandbox.status.set(super::words::echo(&line));
                 sandbox.popup.set(None);

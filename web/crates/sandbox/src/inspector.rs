@@ -1,6 +1,6 @@
 //! Opens an excerpt of the run on a lesson's stage, with its drawer and its comparison.
 
-use kafka_lab_sim::scenario::Statement;
+use kafka_lab_sim::command::Command;
 use kafka_lab_view::words::describe_counts;
 use leptos::prelude::*;
 
@@ -39,7 +39,7 @@ pub(super) fn Inspector(sandbox: Sandbox, excerpt: Excerpt) -> impl IntoView {
     let group = if let Inspection::Group(id) = inspection { Some(id) } else { None };
     let (note, end) = (words::excerpt_note(run.world_at(0).tick, run.end().tick), Moment(run.len()));
     // A link to a replay is a script, which can't hold the requests of Kafka's tools.
-    let has_requests = run.scenario().statements().any(|statement| matches!(statement, Statement::External(_)));
+    let has_requests = run.script().commands().any(|command| matches!(command, Command::External(_)));
     let lab = Lab::recorded(run, end, baseline, group);
     match inspection {
         Inspection::Overview | Inspection::Group(_) | Inspection::Comparison => {}

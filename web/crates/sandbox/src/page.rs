@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kafka_lab_model::seam::SharedRules;
 use kafka_lab_shell::player::tab_of;
-use kafka_lab_sim::scenario::Statement;
+use kafka_lab_sim::command::Command;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::actions::menu::{Target, words as menu_words};
 use kafka_lab_view::cluster::{ClusterFrame, Entity};
@@ -225,11 +225,11 @@ fn make_lesson(sandbox: Sandbox) {
 
 fn terminal_host(sandbox: Sandbox) -> TerminalHost {
     let context =
-        move |()| sandbox.session.with_untracked(|it| (it.live().scenario().clone(), it.live().world().clone()));
+        move |()| sandbox.session.with_untracked(|it| (it.live().script().clone(), it.live().world().clone()));
     TerminalHost {
         cast: Signal::default(),
         context: Callback::new(context),
-        perform: Callback::new(move |statements: Vec<Statement>| sandbox.act(&statements)),
+        perform: Callback::new(move |commands: Vec<Command>| sandbox.act(&commands)),
         example: Signal::stored(words::EXAMPLE.to_owned()),
         no_steps: Some(words::NO_STEPS),
         clear: Trigger::new(),

@@ -1,8 +1,7 @@
 //! The sandbox inside the lesson editor. It continues a script, and reports what has been done since that script's end.
 
 use kafka_lab_model::ids::Tick;
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::{Command, Script};
 use leptos::prelude::*;
 
 use super::page::LiveSandbox;
@@ -45,10 +44,10 @@ impl Recorder {
     /// Goes to the end of this script, and restores whatever the draft had recorded after it.
     pub fn load(self, draft: usize, text: &str) {
         self.sandbox.stop_saving();
-        let script = Scenario::parse(text).scenario;
+        let script = Script::parse(text).script;
         let (session, end) = (Session::new(&script, None), Tick(script.duration_ms()));
         self.base.set_value((text.to_owned(), draft));
-        self.sandbox.saving.marked_actions.set_value(actions(session.live().scenario()).len());
+        self.sandbox.saving.marked_actions.set_value(actions(session.live().script()).len());
         self.sandbox.load(session);
         self.sandbox.recording_from.set(Some(end));
         self.sandbox.seek(end);
@@ -86,9 +85,8 @@ impl Recorder {
     /// The number of recorded commands other than waits, and the recorded milliseconds.
     pub fn extent(self) -> (usize, i64) {
         let session = self.sandbox.session.read();
-        let is_shown = |(_, line): &&Action| {
-            !matches!(session.live().scenario().lines[*line].statement.as_command(), Some(Command::Name { .. }))
-        };
+        let is_shown =
+            |(_, line): &&Action| !matches!(session.live().script().lines[*line].command, Command::Name { .. });
         (
             self.recorded(&session).iter().filter(is_shown).count(),
             (session.live().now().0 - self.sandbox.earliest().0).max(0),
@@ -106,7 +104,7 @@ impl Recorder {
         if session.live().now() <= start {
             session.seek(start.plus_ms(STEP_MS_MIN));
         }
-        print(session.live().scenario(), &self.recorded(&session), start, session.live().now())
+        print(session.live().script(), &self.recorded(&session), start, session.live().now())
     }
 
     /// The recording has been appended to the script, so the next one starts here.
@@ -119,7 +117,7 @@ impl Recorder {
     }
 
     fn recorded(self, session: &Session) -> Vec<Action> {
-        let new = actions(session.live().scenario()).into_iter().skip(self.sandbox.saving.marked_actions.get_value());
+        let new = actions(session.live().script()).into_iter().skip(self.sandbox.saving.marked_actions.get_value());
         new.filter(|(at, _)| *at <= session.live().now()).collect()
     }
 }
@@ -127,17 +125,17 @@ impl Recorder {
 /// A command other than a wait: its time, and its index in the script.
 type Action = (Tick, usize);
 
-fn actions(script: &Scenario) -> Vec<Action> {
+fn actions(script: &Script) -> Vec<Action> {
     let mut now = Tick::ZERO;
-    let timed = script.statements().enumerate().filter_map(|(index, statement)| {
-        now = now.plus_ms(statement.wait_ms().unwrap_or(0).into());
-        statement.wait_ms().is_none().then_some((now, index))
+    let timed = script.commands().enumerate().filter_map(|(index, command)| {
+        now = now.plus_ms(command.wait_ms().unwrap_or(0).into());
+        command.wait_ms().is_none().then_some((now, index))
     });
     timed.collect()
 }
 
 /// The actions, with the waits that fill the time from `now` to `end`.
-fn print(script: &Scenario, actions: &[Action], mut now: Tick, end: Tick) -> String {
+fn print(script: &Script, actions: &[Action], mut now: Tick, end: Tick) -> String {
     let (printed, mut lines) = (script.printed_lines(), Vec::new());
     for (at, line) in actions.iter().map(|(at, index)| (*at, printed[*index].clone())).chain([(end, None)]) {
         match at.0 - std::mem::replace(&mut now, at).0 {
@@ -152,7 +150,7 @@ fn print(script: &Scenario, actions: &[Action], mut now: Tick, end: Tick) -> Str
 
 /// The session so far as a script, in which a blank line precedes each group of the reader's changes.
 pub(super) fn split_at_changes(session: &Session) -> String {
-    let (script, now) = (session.live().scenario(), session.live().now());
+    let (script, now) = (session.live().script(), session.live().now());
     let mut groups: Vec<(Tick, Vec<Action>)> = vec![(Tick::ZERO, Vec::new())];
     for (at, index) in actions(script).into_iter().filter(|(at, _)| *at <= now) {
         let is_change = session.change_times().any(|time| time == at);
@@ -173,6 +171,7 @@ mod tests {
 
     use super::*;
     use crate::words::STARTS;
+    use kafka_lab_sim::timeline::Run;
 
     #[test]
     fn every_starting_point_replays_to_what_the_sandbox_showed() {
@@ -185,7 +184,7 @@ mod tests {
             let text = split_at_changes(&session);
             assert!(text.contains("\n\ncrash 1\nwait 500\n") && text.ends_with("22s\n\nstart 1\nwait 1s"), "{text}");
             let mut replayed = Summarizer::default();
-            Scenario::parse(&text).scenario.play().events().iter().for_each(|event| replayed.push(event));
+            Run::play(&Script::parse(&text).script).events().iter().for_each(|event| replayed.push(event));
             assert_eq!(replayed.counts(), session.live().summarizer().counts(), "{}", start.name);
         }
     }

@@ -99,7 +99,7 @@ impl Replay {
     /// Plays the whole run again with a remedy, and compares the two around the finding.
     pub(super) fn with_fix(session: &Session, fix: Fix) -> Self {
         let (counted_at, rules) = (session.live().now(), session.live().world().rules().cloned());
-        let clusters = [session.simulation.fork(), Simulation::new(&fix.scenario, rules)];
+        let clusters = [session.simulation.fork(), Simulation::new(&fix.script, rules)];
         let (changed_at, until) = (fix.finding.tick, counted_at.min(fix.finding.tick.plus_ms(COMPARED_MS_MIN)));
         let comparison = Some(PendingComparison { clusters, changed_at, counted_at, fix: Some(fix) });
         Replay {

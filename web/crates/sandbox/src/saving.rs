@@ -3,7 +3,7 @@
 use kafka_lab_model::ids::Tick;
 use kafka_lab_parts::LINK_PARAMETER;
 use kafka_lab_shell::player::Journal;
-use kafka_lab_view::link::live;
+use kafka_lab_view::link;
 use leptos::prelude::*;
 
 use super::session::Session;
@@ -80,7 +80,7 @@ pub(super) fn RestoreButton(sandbox: Sandbox) -> impl IntoView {
 }
 
 fn is_link(query: &Query) -> bool {
-    query.get(live::SCRIPT).or(query.get(LINK_PARAMETER)).or(query.get(super::START)).is_some()
+    query.get(link::LIVE_SCRIPT).or(query.get(LINK_PARAMETER)).or(query.get(super::START)).is_some()
 }
 
 impl Sandbox {

@@ -4,9 +4,8 @@ use kafka_lab_model::ids::Tick;
 use kafka_lab_model::seam::SharedRules;
 use kafka_lab_shell::Status;
 use kafka_lab_shell::player::{Action, Player};
-use kafka_lab_sim::command::Command;
+use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::event::Refusal;
-use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_view::actions::menu::{Menu, Target, parse_lines, possible_menu};
 use kafka_lab_view::cluster::ClusterFrame;
 use kafka_lab_view::live::LiveCluster;
@@ -29,13 +28,13 @@ struct Change {
 
 impl Session {
     /// Starts a script at time 0.
-    pub(super) fn new(script: &Scenario, rules: Option<SharedRules>) -> Self {
+    pub(super) fn new(script: &Script, rules: Option<SharedRules>) -> Self {
         Session { simulation: Simulation::new(script, rules), horizon: Tick::ZERO, changes: Vec::new() }
     }
 
     /// Plays a starting point to its end.
     pub(super) fn start(text: &str, rules: Option<SharedRules>) -> Self {
-        let script = Scenario::parse(text).scenario;
+        let script = Script::parse(text).script;
         let mut session = Session::new(&script, rules);
         session.seek(Tick(script.duration_ms()));
         session
@@ -86,11 +85,7 @@ impl Session {
 
     /// Whether one of Kafka's tools has connected by now. A script can't express that.
     pub(super) fn has_used_tools(&self) -> bool {
-        self.live()
-            .scenario()
-            .statements()
-            .take(self.live().run().line())
-            .any(|it| matches!(it, Statement::External(_)))
+        self.live().script().commands().take(self.live().run().line()).any(|it| matches!(it, Command::External(_)))
     }
 
     pub(super) fn horizon(&self) -> Tick {
@@ -129,11 +124,11 @@ impl Session {
     }
 
     pub(super) fn menu(&self, target: Target) -> Menu {
-        possible_menu(self.live().scenario(), self.live().world(), target)
+        possible_menu(self.live().script(), self.live().world(), target)
     }
 
-    pub(super) fn parse(&self, lines: &str) -> Option<Vec<Statement>> {
-        parse_lines(self.live().scenario(), self.live().world(), lines)
+    pub(super) fn parse(&self, lines: &str) -> Option<Vec<Command>> {
+        parse_lines(self.live().script(), self.live().world(), lines)
     }
 
     /// Keeps the changes so far from being undone.
@@ -141,17 +136,17 @@ impl Session {
         self.changes.clear();
     }
 
-    /// Applies all of the statements as one change, or none of them. The clock may end up earlier.
-    pub(super) fn act(&mut self, statements: &[Statement]) -> Result<(), Refusal> {
-        try_first_step(self.live().world(), statements)?;
+    /// Applies all of the commands as one change, or none of them. The clock may end up earlier.
+    pub(super) fn act(&mut self, commands: &[Command]) -> Result<(), Refusal> {
+        try_first_step(self.live().world(), commands)?;
         self.begin_change();
         let Simulation { live, terminals } = &mut self.simulation;
         match terminals {
             Some(terminals) => {
-                let lines = print_insertion(live, statements);
+                let lines = print_insertion(live, commands);
                 terminals.insert(live, Action::Script(lines));
             }
-            None => live.execute(statements),
+            None => live.execute(commands),
         }
         Ok(())
     }
@@ -171,7 +166,7 @@ impl Session {
     }
 
     /// A change at time 0, where the clock ends up.
-    pub(super) fn replace_script(&mut self, script: &Scenario) {
+    pub(super) fn replace_script(&mut self, script: &Script) {
         self.changes.push(Change { at: Tick::ZERO, before: self.document() });
         self.simulation.live.revert_to(script.clone(), Tick::ZERO);
     }
@@ -195,13 +190,13 @@ impl Session {
     }
 }
 
-/// The statements as they would be typed now. The script so far supplies the version and the names.
-fn print_insertion(live: &LiveCluster, statements: &[Statement]) -> String {
-    let played = live.scenario().statements().take(live.run().line());
-    let context = played.filter(|it| it.wait_ms().is_none() && !matches!(it, Statement::External(_)));
-    let printed = Scenario::of(0, context.chain(statements).cloned()).printed_lines();
-    let lines = printed.into_iter().rev().zip(statements.iter().rev()).rev();
+/// The commands as they would be typed now. The script so far supplies the version and the names.
+fn print_insertion(live: &LiveCluster, commands: &[Command]) -> String {
+    let played = live.script().commands().take(live.run().line());
+    let context = played.filter(|it| it.wait_ms().is_none() && !matches!(it, Command::External(_)));
+    let printed = Script::of(0, context.chain(commands).cloned()).printed_lines();
+    let lines = printed.into_iter().rev().zip(commands.iter().rev()).rev();
     // A name gets its id when the line is played, because a change before it may take this one.
-    let lines = lines.filter(|(_, statement)| !matches!(statement.as_command(), Some(Command::Name { .. })));
+    let lines = lines.filter(|(_, command)| !matches!(command, Command::Name { .. }));
     lines.filter_map(|(line, _)| line).collect::<Vec<_>>().join("\n")
 }

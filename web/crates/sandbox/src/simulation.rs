@@ -4,7 +4,7 @@ use kafka_lab_model::ids::Tick;
 use kafka_lab_model::seam::SharedRules;
 use kafka_lab_shell::Policy;
 use kafka_lab_shell::player::{Action, Journal, Player};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_view::cluster::ClusterFrame;
 use kafka_lab_view::live::LiveCluster;
 
@@ -29,7 +29,7 @@ pub(super) struct Simulation {
 }
 
 impl Simulation {
-    pub(super) fn new(script: &Scenario, rules: Option<SharedRules>) -> Self {
+    pub(super) fn new(script: &Script, rules: Option<SharedRules>) -> Self {
         Simulation { live: LiveCluster::start(script, rules), terminals: None }
     }
 
@@ -44,7 +44,7 @@ impl Simulation {
 
     /// The script, followed by the terminals' journal if there is one.
     pub(super) fn document(&self) -> String {
-        self.terminals.as_ref().map_or_else(|| self.live.scenario().to_string(), |terminals| terminals.document())
+        self.terminals.as_ref().map_or_else(|| self.live.script().to_string(), |terminals| terminals.document())
     }
 
     pub(super) fn seek(&mut self, to: Tick) {
@@ -72,7 +72,7 @@ impl Simulation {
     }
 }
 
-fn parse_saved(text: &str) -> Option<Scenario> {
-    let parsed = Scenario::parse_saved(text);
-    parsed.problems.is_empty().then_some(parsed.scenario)
+fn parse_saved(text: &str) -> Option<Script> {
+    let parsed = Script::parse_saved(text);
+    parsed.problems.is_empty().then_some(parsed.script)
 }

@@ -4,14 +4,12 @@ use kafka_lab_model::ids::PartitionId;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::seam::SharedRules;
 use kafka_lab_shell::player::Journal;
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_view::actions::menu::words as menu_words;
 use kafka_lab_view::close_up::Focus;
-use kafka_lab_view::link::{self, live};
+use kafka_lab_view::link;
 use kafka_lab_view::record_card::RecordLocation;
 use kafka_lab_view::refusal::describe_refusal;
-use kafka_lab_view::shared_run;
 use leptos::prelude::*;
 
 use super::drill::OnCall;
@@ -76,7 +74,7 @@ pub(super) struct Sandbox {
 impl Sandbox {
     pub(super) fn new() -> Self {
         Sandbox {
-            session: RwSignal::new(Session::new(&Scenario::default(), None)),
+            session: RwSignal::new(Session::new(&Script::default(), None)),
             playing: RwSignal::new(false),
             speed: RwSignal::new(1.0),
             seeking: RwSignal::new(None),
@@ -145,9 +143,9 @@ impl Sandbox {
                 return self.status.set(format!("{}: {}.", words::BAD_LINK, words::BAD_JOURNAL));
             };
             self.load(session);
-            return self.seek(shared_run::live_time(query.get(live::TIME)));
+            return self.seek(link::live_time(query.get(link::LIVE_TIME)));
         }
-        match query.get(live::SCRIPT).map(|script| shared_run::unpack_live(script, query.get(live::TIME))) {
+        match query.get(link::LIVE_SCRIPT).map(|script| link::unpack_live(script, query.get(link::LIVE_TIME))) {
             Some(Ok((script, time))) => {
                 self.load(Session::new(&script, self.rules.get_untracked()));
                 self.seek(time);
@@ -184,7 +182,7 @@ impl Sandbox {
     pub(super) fn route(self) -> Route {
         let script = link::write_document(&self.session.read_untracked().document());
         let parameters =
-            vec![(live::SCRIPT.to_owned(), script), (live::TIME.to_owned(), self.shown_time().0.to_string())];
+            vec![(link::LIVE_SCRIPT.to_owned(), script), (link::LIVE_TIME.to_owned(), self.shown_time().0.to_string())];
         Route::Sandbox { query: with_rules(parameters, self.session.read_untracked().live().world()) }
     }
 
@@ -248,17 +246,17 @@ impl Sandbox {
         self.progress().is_some() || self.shell.is_busy()
     }
 
-    /// Carries out statements now, or says why not. A `wait` only moves the clock.
-    pub(super) fn act(self, statements: &[Statement]) -> Result<(), String> {
-        match statements {
+    /// Carries out commands now, or says why not. A `wait` only moves the clock.
+    pub(super) fn act(self, commands: &[Command]) -> Result<(), String> {
+        match commands {
             [] => Ok(()),
-            [Statement::Command(Command::Wait { ms })] if untrack(|| self.limit()).is_none() => {
+            [Command::Wait { ms }] if untrack(|| self.limit()).is_none() => {
                 self.skip(i64::from(*ms));
                 Ok(())
             }
-            _ if statements.iter().any(Statement::counts_steps) => Err(words::NO_STEPS.to_owned()),
+            _ if commands.iter().any(Command::counts_steps) => Err(words::NO_STEPS.to_owned()),
             _ => self.change(|session| {
-                session.act(statements).map_err(|refusal| describe_refusal(session.live().world(), statements, refusal))
+                session.act(commands).map_err(|refusal| describe_refusal(session.live().world(), commands, refusal))
             }),
         }
     }
@@ -285,9 +283,8 @@ impl Sandbox {
     /// Carries out a menu item. The cluster may have changed since its menu opened.
     pub(super) fn choose(self, lines: &str) {
         self.popup.set(None);
-        let statements = self.session.read_untracked().parse(lines);
-        let result =
-            statements.ok_or_else(|| menu_words::NOTHING.to_owned()).and_then(|statements| self.act(&statements));
+        let commands = self.session.read_untracked().parse(lines);
+        let result = commands.ok_or_else(|| menu_words::NOTHING.to_owned()).and_then(|commands| self.act(&commands));
         self.status.set(result.err().unwrap_or_else(|| words::echo(lines)));
     }
 
@@ -322,7 +319,7 @@ impl Sandbox {
 
     pub(super) fn keep_fix(self, fix: &Fix) {
         let result = self.change(|session| {
-            session.replace_script(&fix.scenario);
+            session.replace_script(&fix.script);
             Ok(())
         });
         self.status.set(result.err().unwrap_or_else(|| format!("{}.", fix.remedy.text)));
@@ -340,5 +337,5 @@ fn linked_start(query: &Query) -> words::Start {
 }
 
 fn linked_journal(query: &Query) -> Option<String> {
-    link::read_document(query.get(live::SCRIPT)?).ok().filter(|document| Journal::is_in(document))
+    link::read_document(query.get(link::LIVE_SCRIPT)?).ok().filter(|document| Journal::is_in(document))
 }

@@ -4,14 +4,13 @@ use std::collections::BTreeSet;
 
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::random::{Purpose, draw};
-use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::{HELP, Scenario};
+use kafka_lab_sim::command::{HELP, Script};
+use kafka_lab_sim::event::{EventKind, ProcessEvent};
 use kafka_lab_sim::timeline::{Run, Timeline};
 use kafka_lab_sim::world::{Watch, World};
 use kafka_lab_view::actions::menu::{Target, menu, parse_lines};
 use kafka_lab_view::link;
-use kafka_lab_view::refusal::try_statements;
-use kafka_lab_view::shared_run;
+use kafka_lab_view::refusal::try_commands;
 use kafka_lab_view::summary::Summary;
 
 use super::replay::{Excerpt, Inspection, Replay};
@@ -58,9 +57,9 @@ fn inspect(session: &Session, inspection: Inspection) -> Excerpt {
 
 /// Plays the session's link as the command-line program does.
 pub(super) fn assert_equals_its_link(session: &Session) -> Run {
-    let (live, text) = (session.live(), session.live().scenario().to_string());
+    let (live, text) = (session.live(), session.live().script().to_string());
     let address = format!("?live={}&ms={}", link::write_document(&text), live.now().0);
-    let run = shared_run::read_live(&address).unwrap().shared.unwrap().scenario.play();
+    let run = Run::play(&link::read_live(&address).unwrap().shared.unwrap().script);
     let mut world = live.world().clone();
     world.tick = live.now();
     assert!(world.has_same_state(run.end()), "{text}");
@@ -80,7 +79,7 @@ fn assert_invariants(run: &Run) {
         let step = &run.events()[from..run.next_boundary(from + 1)];
         step.iter().for_each(|event| world.apply_event(event));
         for (violation, given_up) in watch.judge_step(&mut world, step) {
-            assert!(!violation.because(given_up).is_empty(), "{violation:?} at {}\n{}", world.tick, run.scenario());
+            assert!(!violation.because(given_up).is_empty(), "{violation:?} at {}\n{}", world.tick, run.script());
         }
         from += step.len();
     }
@@ -89,7 +88,7 @@ fn assert_invariants(run: &Run) {
 #[test]
 fn every_starting_point_has_records_flowing() {
     for Start { name, script, .. } in STARTS {
-        assert_eq!(Scenario::parse(script).problems, [], "{name}");
+        assert_eq!(Script::parse(script).problems, [], "{name}");
         let run = record(&Session::start(script, None));
         assert!(!run.events().iter().any(|event| matches!(event.kind, EventKind::Refused(_))), "{name}");
         let summary = Summary::of(&run, run.len());
@@ -147,7 +146,8 @@ fn a_change_in_the_past_keeps_later_actions_and_can_be_compared_and_undone() {
     session.seek(end);
     let run = assert_equals_its_link(&session);
     assert!(record(&session).events() == run.events());
-    let crash = run.events().iter().find(|event| matches!(event.kind, EventKind::Crashed { .. }));
+    let crash =
+        run.events().iter().find(|event| matches!(event.kind, EventKind::Process(ProcessEvent::Crashed { .. })));
     assert_eq!(crash.unwrap().tick, Tick(35_000));
 
     let excerpt = inspect(&session, Inspection::Comparison);
@@ -170,14 +170,14 @@ fn an_old_loss_is_explained_by_an_excerpt_that_can_be_forked() {
     let loss = session.live().summarizer().summary(session.live().world()).findings.remove(0);
     let Excerpt { inspection, run, .. } = inspect(&session, Inspection::Event(loss.event, loss.tick, None));
     let Inspection::Event(id, ..) = inspection else { unreachable!() };
-    let (whole, event) = (run.scenario().play(), &run.events()[id.0 as usize]);
+    let (whole, event) = (Run::play(&run.script()), &run.events()[id.0 as usize]);
     assert!(run.is_excerpt() && run.end().has_same_state(whole.end()));
     assert!(event.kind == whole.events()[loss.event.0 as usize].kind && event.trigger.is_some());
 
     let mut timeline = Timeline::of_runs(run, None);
-    let (fork, _) = timeline.fork_with(Timeline::TRUNK, 500, &session.parse("send checkout partition=2").unwrap());
+    let (fork, _) = timeline.fork(Timeline::TRUNK, 500, &session.parse("send checkout partition=2").unwrap());
     let fork = timeline.run(fork);
-    assert!(fork.is_excerpt() && fork.end().has_same_state(fork.scenario().play().end()));
+    assert!(fork.is_excerpt() && fork.end().has_same_state(Run::play(&fork.script()).end()));
 }
 
 #[test]
@@ -224,14 +224,13 @@ fn every_example_in_help_works_in_the_default_sandbox() {
             assert!(lines.lines().any(|line| line.split_whitespace().next() == Some(word)), "{text}");
             for (index, line) in lines.trim().lines().enumerate() {
                 live.seek(live.now().plus_ms(if index > 0 { typing_ms } else { 0 }));
-                let statements = parse_lines(live.scenario(), live.world(), line).expect(line);
-                if let Some(ms) = statements[0].wait_ms() {
+                let commands = parse_lines(live.script(), live.world(), line).expect(line);
+                if let Some(ms) = commands[0].wait_ms() {
                     live.seek(live.now().plus_ms(ms.into()));
                 } else {
-                    failures.extend(
-                        try_statements(live.world().clone(), &statements).err().map(|it| (line.to_owned(), it)),
-                    );
-                    live.execute(&statements);
+                    failures
+                        .extend(try_commands(live.world().clone(), &commands).err().map(|it| (line.to_owned(), it)));
+                    live.execute(&commands);
                 }
             }
             assert!(!live.frame().describe().contains("blocked"), "{text}");

@@ -47,7 +47,7 @@ fn running(shop: Shop, scope: Scope) -> AnyView {
             Err((part, _)) => lineup.set(part, Author::Kafka, ""),
         }
     };
-    let (run, mut playthrough) = (RwSignal::new(None), Playthrough::new(&shop.script.scenario(), &code));
+    let (run, mut playthrough) = (RwSignal::new(None), Playthrough::new(&shop.script.script(), &code));
     Slices::default().run(move || playthrough.step().map(|done| run.set(Some(done))).is_none());
     let shown = move || match run.get() {
         Some(run) => untrack(|| playing(&shop, run, lineup.clone(), scope)),

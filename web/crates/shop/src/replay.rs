@@ -7,7 +7,7 @@ use kafka_lab_content::shop::{CaptionedScript, Shop};
 use kafka_lab_model::ids::{Endpoint, PartitionId};
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::attack::ensemble::Judgement;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, ProducerEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Decision, World};
 use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, Lesson, Note};
@@ -187,7 +187,9 @@ impl Replay {
 fn writes(run: &Run) -> BTreeSet<(Endpoint, PartitionId)> {
     let only = run.end().partitions_of_users().first().copied();
     let each = run.events().iter().filter_map(|event| match event.kind {
-        EventKind::RecordAccumulated { producer, .. } => Some((producer.into(), event.partition.or(only)?)),
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { .. }) => {
+            Some((producer.into(), event.partition.or(only)?))
+        }
         _ => None,
     });
     each.collect()

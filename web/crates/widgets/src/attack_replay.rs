@@ -4,8 +4,8 @@
 mod words;
 
 use kafka_lab_sim::client::NodeIds;
-use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::event::{ConsumerEvent, EventKind, ProducerEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::link;
 use leptos::prelude::*;
@@ -38,9 +38,8 @@ pub(crate) fn AttackReplay(
     on_close: Callback<()>,
 ) -> impl IntoView {
     close_on_back(move || on_close.run(()));
-    let script =
-        node_ids.map_or_else(|| Scenario::parse(&script).scenario, |ids| Scenario::parse_renumbered(&script, ids));
-    let (run, sides) = (script.play(), vec![Side::new("", &script)]);
+    let script = node_ids.map_or_else(|| Script::parse(&script).script, |ids| Script::parse_renumbered(&script, ids));
+    let (run, sides) = (Run::play(&script), vec![Side::new("", &script)]);
     let records = Some(received(&run)).filter(|records| (1..=RECEIVED_MAX).contains(&records.len()));
     window().scroll_to_with_x_and_y(0.0, 0.0);
     focus_soon(".canvas-watch h2");
@@ -78,8 +77,8 @@ fn received(run: &Run) -> Vec<String> {
     let (mut sent, mut got) = (Vec::new(), Vec::new());
     for event in run.events() {
         match &event.kind {
-            EventKind::RecordAccumulated { record, .. } => sent.push(record),
-            EventKind::RecordsRead { records, .. } => {
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => sent.push(record),
+            EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => {
                 got.extend(records.iter().filter_map(|(_, name)| sent.iter().copied().find(|sent| sent.name == *name)));
             }
             _ => {}

@@ -1,6 +1,6 @@
 //! A finding's remedies, each with a button that replays the run with it, and the outcome of that replay.
 
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::remedy::{Outcome, Remedy, propose};
 use kafka_lab_view::summary::{Finding, Summary};
@@ -14,20 +14,20 @@ use web_platform::words::drawer as say;
 pub struct Fix {
     pub finding: Finding,
     pub remedy: Remedy,
-    pub scenario: Scenario,
+    pub script: Script,
 }
 
 pub fn remedy_buttons(
     finding: &Finding,
     summary: &Summary,
     world: &World,
-    scenario: &Scenario,
+    script: &Script,
     on_try: impl Fn(Fix) + Copy + 'static,
 ) -> AnyView {
     let rows = propose(finding, summary, world).into_iter().filter_map(|remedy| {
         let (text, label) =
             (with_identifiers(&format!("{}.", remedy.text)), format!("{}: {}", say::TRY_THIS, remedy.text));
-        let fix = Fix { finding: finding.clone(), scenario: remedy.apply(scenario, world.names())?, remedy };
+        let fix = Fix { finding: finding.clone(), script: remedy.apply(script, world.names())?, remedy };
         Some(view! {
             <p class="remedy">
                 <button class="button" type="button" aria-label=label on:click=move |_| on_try(fix.clone())>

@@ -1,6 +1,6 @@
 //! The notes at the top of a linked script, such as how it differs from the cluster that was pasted.
 
-use kafka_lab_view::link::{self, live};
+use kafka_lab_view::link;
 use leptos::prelude::*;
 
 use web_platform::route::Query;
@@ -12,7 +12,7 @@ pub(crate) fn prepend(notes: &[String], script: &str) -> String {
 }
 
 pub fn of_link(query: &Query) -> Vec<String> {
-    let document = query.get(live::SCRIPT).and_then(|it| link::read_document(it).ok()).unwrap_or_default();
+    let document = query.get(link::LIVE_SCRIPT).and_then(|it| link::read_document(it).ok()).unwrap_or_default();
     document.lines().map_while(|line| line.strip_prefix(PREFIX)).map(str::to_owned).collect()
 }
 

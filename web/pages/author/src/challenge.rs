@@ -132,7 +132,7 @@ fn split(condition: &str) -> [&str; 3] {
 #[cfg(test)]
 mod tests {
     use kafka_lab_content::lesson::Runs;
-    use kafka_lab_view::goal::Criteria;
+    use kafka_lab_view::goal::Goal;
 
     use super::*;
     use web_sandbox::words::STARTS;
@@ -149,7 +149,7 @@ mod tests {
         offers.sort_by_key(|offer| offer.choice.value != "group-lag billing");
         add_goal(&mut challenge, &offers);
         let conditions: Vec<_> = challenge.goals.into_iter().map(|goal| goal.condition).collect();
-        let goal = Criteria::parse_with_names(&conditions, start.world.names()).unwrap();
+        let goal = Goal::parse_with_names(&conditions, start.world.names()).unwrap();
         assert!(goal.is_reached(&start, &solved));
         for commands in ["crash checkout", "crash billing-1\ncrash billing-2"] {
             assert!(!goal.is_reached(&start, &after(commands)), "{commands}");

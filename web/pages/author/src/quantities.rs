@@ -81,7 +81,7 @@ fn offer(subject: String, question: &str, before: &Sight, after: &Sight) -> Opti
 #[cfg(test)]
 mod tests {
     use kafka_lab_content::lesson::Runs;
-    use kafka_lab_view::goal::Criteria;
+    use kafka_lab_view::goal::Goal;
 
     use super::*;
     use web_sandbox::words::STARTS;
@@ -98,6 +98,6 @@ mod tests {
         }
         assert_eq!(offers[0].choice.label, "Number of in-sync replicas of orders-0: 3 \u{2192} 2");
         let goals: Vec<_> = offers.into_iter().map(|offer| offer.goal).collect();
-        assert!(Criteria::parse_with_names(&goals, run.end().names()).unwrap().is_reached(&before, &after));
+        assert!(Goal::parse_with_names(&goals, run.end().names()).unwrap().is_reached(&before, &after));
     }
 }

@@ -2,7 +2,7 @@
 
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::attack::Level;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, ProducerEvent};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
@@ -64,7 +64,9 @@ pub(crate) fn certificate(day: Day) -> AnyView {
 fn trial(day: Day, index: usize) -> Option<Trial> {
     let (chapter, run) = (day.chapter(index), day.judgement(index)?.run);
     let keys = run.events().iter().filter_map(|event| match &event.kind {
-        EventKind::RecordAccumulated { record, .. } => Some(record.key.as_deref().map(str::to_owned)),
+        EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
+            Some(record.key.as_deref().map(str::to_owned))
+        }
         _ => None,
     });
     Some(Trial { time: chapter.time, title: chapter.title, keys: keys.collect() })

@@ -1,5 +1,6 @@
 //! The prerendered page: the chapters, and the first one's picture under Kafka's rules.
 
+use kafka_lab_sim::timeline::Run;
 use std::sync::Arc;
 
 use kafka_lab_content::shop::OpeningDay;
@@ -16,7 +17,7 @@ pub(crate) fn outline(day: &OpeningDay) -> AnyView {
     let chapters = day.chapters.iter().map(|it| format!("{} {}. {}", it.time, it.title, it.promise));
     let chapters = chapters.map(|text| view! { <li>{text}</li> });
     let first = &day.chapters[0];
-    let judgement = Judgement { run: Arc::new(first.script.scenario().play()), harm: None, blamed: Vec::new() };
+    let judgement = Judgement { run: Arc::new(Run::play(&first.script.script())), harm: None, blamed: Vec::new() };
     let svg = clip_still(&clip(first, &Judged { judgement, stop: None }, Act::After));
     view! {
         <div class="scene">

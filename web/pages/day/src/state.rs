@@ -345,6 +345,6 @@ impl Day {
         let (chapter, decided) = (self.chapter(index), self.hands.read_value()[index].clone());
         let decided = decided.filter(|(stop, _)| !code.replaces(stop.board.part()));
         let hand = decided.map(|(stop, answer)| Arc::new(stop.hand(&answer)) as SharedRules);
-        Ensemble::with_hand(&chapter.script.scenario(), &chapter.tested_parts(), code, hand)
+        Ensemble::with_hand(&chapter.script.script(), &chapter.tested_parts(), code, hand)
     }
 }

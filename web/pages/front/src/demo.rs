@@ -1,8 +1,7 @@
 //! The front page's cluster, in which every machine can be crashed. Nothing here depends on the browser.
 
 use kafka_lab_model::ids::{BrokerId, Endpoint, Tick};
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::world::Role;
 use kafka_lab_view::cluster::{
     BrokerBox, ClusterFrame, ClusterState, Entity, Health, Lesson, Note, ReplicaRole, controller_label,
@@ -25,7 +24,7 @@ pub(super) struct Demo {
 
 impl Demo {
     pub(super) fn new() -> Self {
-        let script = Scenario::parse(SCRIPT).scenario;
+        let script = Script::parse(SCRIPT).script;
         let mut cluster = LiveCluster::start(&script, None);
         cluster.seek(Tick(script.duration_ms()));
         Demo { cluster, victim: None, down: Vec::new() }
@@ -114,13 +113,13 @@ impl Demo {
 }
 
 /// A producer is a new process with the script's settings, which takes up the script's last traffic.
-fn restart(at: Endpoint) -> Vec<Statement> {
+fn restart(at: Endpoint) -> Vec<Command> {
     if !matches!(at, Endpoint::Producer(_)) {
         return vec![Command::Start { at }.into()];
     }
-    let script = Scenario::parse(SCRIPT).scenario;
-    let start = script.statements().find(|it| matches!(it.unscoped(), Some(Command::Producer { .. })));
-    let traffic = script.statements().filter(|it| matches!(it.unscoped(), Some(Command::Traffic { .. }))).last();
+    let script = Script::parse(SCRIPT).script;
+    let start = script.commands().find(|it| matches!(it.unscoped(), Command::Producer { .. }));
+    let traffic = script.commands().filter(|it| matches!(it.unscoped(), Command::Traffic { .. })).last();
     start.into_iter().chain(traffic).cloned().collect()
 }
 

@@ -6,7 +6,8 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::Tick;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::cluster::Lesson;
 use kafka_lab_view::fold::FoldedRun;
 use kafka_lab_view::frame::Terms;
@@ -88,5 +89,5 @@ fn summary(scene: &SceneText) -> Option<String> {
 }
 
 fn play(script: &str) -> FoldedRun {
-    FoldedRun::new(Arc::new(Scenario::parse(script).scenario.play()))
+    FoldedRun::new(Arc::new(Run::play(&Script::parse(script).script)))
 }

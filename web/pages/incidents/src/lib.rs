@@ -12,7 +12,7 @@ pub mod words;
 use std::sync::Arc;
 
 use kafka_lab_content::incidents::{FILE, Incident, Variant};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use leptos::prelude::*;
 
 use web_platform::content::{Content, with_file};
@@ -70,8 +70,8 @@ pub fn title(incident: &Incident) -> String {
     format!("{} \u{b7} {}", incident.title, web_platform::words::LAB)
 }
 
-fn script(variant: &Variant) -> Scenario {
-    Scenario::parse(&variant.script).scenario
+fn script(variant: &Variant) -> Script {
+    Script::parse(&variant.script).script
 }
 
 /// A variant's last picture.

@@ -1,9 +1,9 @@
 //! One incident: its two runs, its cause and its fix.
 
 use kafka_lab_content::incidents::Incident;
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::scenario::Scenario;
-use kafka_lab_view::link::{self, live};
+use kafka_lab_sim::command::{Command, Script};
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::link;
 use leptos::prelude::*;
 
 use super::{script, words};
@@ -83,7 +83,7 @@ fn tools(incident: &Incident, remote: RwSignal<Option<CueCommand>>) -> AnyView {
         .into_any()
 }
 
-fn section(heading: &'static str, text: &[Inline], button: &'static str, script: &Scenario) -> AnyView {
+fn section(heading: &'static str, text: &[Inline], button: &'static str, script: &Script) -> AnyView {
     view! {
         <section>
             <h2>{heading}</h2>
@@ -95,16 +95,16 @@ fn section(heading: &'static str, text: &[Inline], button: &'static str, script:
 }
 
 /// Opens at the first mark, with the incident still to come.
-pub(super) fn sandbox_route(script: &Scenario) -> Route {
-    let setup = script.statements().take_while(|it| !matches!(it.as_command(), Some(Command::Mark { .. })));
+pub(super) fn sandbox_route(script: &Script) -> Route {
+    let setup = script.commands().take_while(|it| !matches!(it, Command::Mark { .. }));
     let parameters = if script.duration_ms() > LIVE_MS_MAX {
-        let run = script.play();
+        let run = Run::play(script);
         let start = run.executed().get(setup.count()).map_or(0, |mark| mark.to);
         vec![(link::RUN.to_owned(), link::write(&run, start))]
     } else {
         vec![
-            (live::SCRIPT.to_owned(), link::write_document(&script.to_string())),
-            (live::TIME.to_owned(), setup.filter_map(|it| it.wait_ms().map(u64::from)).sum::<u64>().to_string()),
+            (link::LIVE_SCRIPT.to_owned(), link::write_document(&script.to_string())),
+            (link::LIVE_TIME.to_owned(), setup.filter_map(|it| it.wait_ms().map(u64::from)).sum::<u64>().to_string()),
         ]
     };
     Route::Sandbox { query: Query(parameters) }

@@ -1,8 +1,8 @@
 use kafka_lab_content::incidents::{CommonError, ERRORS_FILE, Variant, errors_in, is_weak_match, search};
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_view::link::{self, live};
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::link;
 use kafka_lab_view::live::LiveCluster;
-use kafka_lab_view::shared_run;
 use kafka_lab_view::summary::{Anomaly, Cause, Summary};
 
 use super::page::sandbox_route;
@@ -10,7 +10,7 @@ use super::{all, outcome, script};
 use web_drawing::pictures::cluster::picture;
 
 fn summary(variant: &Variant) -> Summary {
-    let run = script(variant).play();
+    let run = Run::play(&script(variant));
     let refused = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_)));
     assert!(refused.is_none() && !run.is_cut(), "{}: {refused:?}", variant.title);
     Summary::of(&run, run.len())
@@ -57,12 +57,12 @@ fn the_sandbox_link_plays_the_same_incident() {
         let (script, expected) = (script(&incident.broken), summary(&incident.broken).counts);
         let route = sandbox_route(&script);
         let query = route.query().unwrap();
-        let counts = if let Some(packed) = query.get(live::SCRIPT) {
-            let mut cluster = LiveCluster::start(&shared_run::unpack_live(packed, None).unwrap().0, None);
-            cluster.seek(script.play().end().tick);
+        let counts = if let Some(packed) = query.get(link::LIVE_SCRIPT) {
+            let mut cluster = LiveCluster::start(&link::unpack_live(packed, None).unwrap().0, None);
+            cluster.seek(Run::play(&script).end().tick);
             cluster.summarizer().counts()
         } else {
-            let run = shared_run::read(query.get(link::RUN).unwrap()).shared.unwrap().scenario.play();
+            let run = Run::play(&link::read(query.get(link::RUN).unwrap()).shared.unwrap().script);
             Summary::of(&run, run.len()).counts
         };
         assert_eq!(counts, expected, "{}", incident.slug);

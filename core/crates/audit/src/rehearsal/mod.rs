@@ -5,7 +5,7 @@ mod sample;
 use std::collections::BTreeSet;
 
 use kafka_lab_model::ids::Rack;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use serde::{Deserialize, Serialize};
 
 use crate::assemble::Model;
@@ -76,7 +76,7 @@ impl Rehearsal {
         let mut text = String::new();
         for (name, value) in options {
             let option = format!(" {name}={value:?}");
-            if Scenario::parse(&format!("version 4\n{line}{text}{option}")).problems.is_empty() {
+            if Script::parse(&format!("version 4\n{line}{text}{option}")).problems.is_empty() {
                 text += &option;
             } else {
                 self.add_note(&format!("A value of {name} that the lab can't use was replaced by the default."));

@@ -55,7 +55,7 @@ impl fmt::Display for Compression {
 }
 
 /// Whose clock a record's timestamp is (Kafka: `TimestampType`, `message.timestamp.type`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TimestampType {
     /// The producer's.
     CreateTime,

@@ -86,7 +86,6 @@ impl RecordBatch {
     }
 
     /// Subtracts the memory that the unpacked bytes and the decoded records take from a budget.
-    #[doc(hidden)]
     pub fn decode_within(bytes: &Bytes, budget_bytes: &mut u64) -> Result<RecordBatch, Problem> {
         let header = BatchHeader::decode(bytes)?;
         header.check(bytes)?;
@@ -152,7 +151,6 @@ impl RecordBatch {
     }
 
     /// The batch's header, followed by records that are already compressed as its attributes say.
-    #[doc(hidden)]
     #[must_use]
     pub fn encode_with_records(&self, records: &[u8]) -> Vec<u8> {
         let mut out = Vec::with_capacity(HEADER_BYTES + records.len());

@@ -28,7 +28,6 @@ pub use attributes::{Attributes, Compression, TimestampType};
 pub use batch::RecordBatch;
 pub use batch_header::{BatchHeader, HEADER_BYTES, LOG_OVERHEAD_BYTES, MAGIC, MAGIC_AT, NO_SEQUENCE};
 pub use batch_header::{sequence_after, sequence_before};
-#[doc(hidden)]
 pub use codec::compress::compress;
 pub use control::ControlRecord;
 pub use field::{Field, FieldName, FieldValue};
@@ -39,5 +38,4 @@ pub use quorum::{DirectoryId, Endpoint, LeaderChange, Voter};
 pub use record::{Header, Record};
 pub use records::Records;
 #[cfg(feature = "codecs")]
-#[doc(hidden)]
 pub use skim::{Passing, skim};

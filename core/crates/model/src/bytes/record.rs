@@ -123,7 +123,6 @@ impl Record {
     }
 
     /// Its encoded size in a batch with this base offset and timestamp.
-    #[doc(hidden)]
     #[must_use]
     pub fn encoded_len_in_batch(&self, offset: Offset, timestamp_ms: i64) -> usize {
         self.encoded_len(Base { offset, timestamp_ms })

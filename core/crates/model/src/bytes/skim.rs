@@ -12,7 +12,6 @@ const VARLONG_BYTES: u32 = 9;
 
 /// What is seen of a record in passing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Passing<'a> {
     /// As a reader is told it.
     pub timestamp_ms: i64,
@@ -22,7 +21,6 @@ pub struct Passing<'a> {
 }
 
 impl<'a> Passing<'a> {
-    #[doc(hidden)]
     pub fn key(&self) -> Option<&'a [u8]> {
         self.batch.get(self.key.clone()?)
     }
@@ -30,7 +28,6 @@ impl<'a> Passing<'a> {
 
 /// Hands out each record; says how many there were. None as soon as anything is unusual: the batch is compressed, or a
 /// record is not as it should be. Then [`super::Records`] says what it is, and what was handed out counts for nothing.
-#[doc(hidden)]
 pub fn skim<'a>(header: &BatchHeader, batch: &'a [u8], mut see: impl FnMut(Passing<'a>)) -> Option<u32> {
     let count = u32::try_from(header.record_count).ok()?;
     if header.attributes.compression() != Ok(Compression::None) {

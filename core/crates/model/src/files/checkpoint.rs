@@ -8,7 +8,6 @@ use crate::text;
 /// The version that Kafka writes, and the only one.
 const VERSION: i32 = 0;
 /// What a problem is about where an entry has the right number of words, and one of them is no number.
-#[doc(hidden)]
 pub const NUMBER: &str = "number";
 
 /// A line of a checkpoint.

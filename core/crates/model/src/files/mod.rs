@@ -21,7 +21,6 @@ mod time_index;
 mod transaction_index;
 mod uuid;
 
-#[doc(hidden)]
 pub use checkpoint::NUMBER;
 pub use checkpoint::{Checkpoint, CheckpointEntry};
 #[cfg(feature = "json")]

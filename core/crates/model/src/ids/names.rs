@@ -34,7 +34,6 @@ pub enum NameKind {
     InstanceId,
     /// A topic whose name is too long for a [`TopicName`]. Its handle is its placeholder.
     Topic,
-    #[doc(hidden)]
     Broker,
 }
 
@@ -141,7 +140,6 @@ impl Names {
     }
 
     /// The long name behind a topic's handle.
-    #[doc(hidden)]
     #[must_use]
     pub fn topic(&self, handle: TopicName) -> Option<&str> {
         self.0.as_ref()?.topics.get(&handle).map(String::as_str)
@@ -154,7 +152,6 @@ impl Names {
     }
 
     /// The index whose resolved text is exactly `name`. So `g1` has one, but `g01` doesn't unless it is in the table.
-    #[doc(hidden)]
     #[must_use]
     pub fn index_of(&self, kind: NameKind, name: &str) -> Option<u8> {
         let numbered = || kind.number(name).filter(|index| self.resolve(NameId { kind, index: *index }) == name);
@@ -162,7 +159,6 @@ impl Names {
     }
 
     /// Gives an id another name, and moves it to the end of the table.
-    #[doc(hidden)]
     pub fn rebind(&mut self, id: NameId, name: &str) {
         Arc::make_mut(self.0.get_or_insert_default()).by_id.retain(|(other, _)| *other != id);
         self.insert(id, name);
@@ -173,14 +169,12 @@ impl Names {
     }
 
     /// Whether the cluster has its own node ids.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_brokers(&self) -> bool {
         self.iter().any(|(id, _)| id.kind == NameKind::Broker)
     }
 
     /// Looks up a node id, or a broker's number if there are none.
-    #[doc(hidden)]
     #[must_use]
     pub fn broker(&self, text: &str) -> Option<BrokerId> {
         let number = || text.parse().ok().filter(|number| !self.has_brokers() && !NAMED_BROKERS.contains(number));

@@ -45,7 +45,6 @@ impl TopicName {
     pub(super) const HANDLE_PREFIX_LEN: usize = 14;
 
     /// Accepts every name that Kafka does. A long one becomes its start and its hash, which `Names::resolve` expands.
-    #[doc(hidden)]
     #[must_use]
     pub fn handle(name: &str) -> Option<TopicName> {
         if name.len() <= Self::INLINE_MAX {

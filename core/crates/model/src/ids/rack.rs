@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 use std::fmt;
-use std::hash::{Hash, Hasher};
 use std::sync::{Mutex, PoisonError};
 use tinystr::TinyAsciiStr;
 
 /// What a broker's `broker.rack` says: a rack, or a zone of a cloud. 25 characters at most, which fits every
 /// zone of AWS, Azure and Google Cloud.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rack(&'static Name);
 
 type Name = TinyAsciiStr<25>;
@@ -40,12 +39,5 @@ impl Rack {
 impl fmt::Display for Rack {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.fmt(f)
-    }
-}
-
-impl Hash for Rack {
-    /// Runs' hashes are released, and in them a name of up to eight characters is padded to eight.
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if self.0.len() <= 8 { self.0.resize::<8>().hash(state) } else { self.0.hash(state) }
     }
 }

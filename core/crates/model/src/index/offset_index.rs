@@ -102,7 +102,6 @@ impl OffsetIndex {
 }
 
 /// An entry as it stands: how far the offset lies above the base, and the position.
-#[doc(hidden)]
 pub fn raw_entry(&[o0, o1, o2, o3, p0, p1, p2, p3]: &[u8; OFFSET_ENTRY_BYTES]) -> (i32, i32) {
     (i32::from_be_bytes([o0, o1, o2, o3]), i32::from_be_bytes([p0, p1, p2, p3]))
 }
@@ -113,7 +112,6 @@ pub(crate) fn relative(offset: Offset, base_offset: Offset) -> i32 {
 }
 
 /// The offset that an index file means. A name can say any base; Java's sum wraps around, and so does this.
-#[doc(hidden)]
 pub fn absolute(above_base: i32, base_offset: Offset) -> Offset {
     Offset(base_offset.0.wrapping_add(above_base.into()))
 }

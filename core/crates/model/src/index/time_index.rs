@@ -22,7 +22,6 @@ pub struct TimeEntry {
 
 impl TimeEntry {
     /// An entry as it stands in the file.
-    #[doc(hidden)]
     pub fn read(entry: &[u8; TIME_ENTRY_BYTES], base_offset: Offset) -> TimeEntry {
         let [t0, t1, t2, t3, t4, t5, t6, t7, o0, o1, o2, o3] = *entry;
         TimeEntry {

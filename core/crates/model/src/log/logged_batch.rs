@@ -8,7 +8,6 @@ use crate::rules::producer_state::{Content, LoggedBatch};
 ///
 /// # Errors
 /// A control batch does not begin with a record that can be read as one.
-#[doc(hidden)]
 pub fn logged_batch(batch: &RecordBatch) -> Result<Option<LoggedBatch>, Problem> {
     if batch.producer_id.0 < 0 {
         return Ok(None);

@@ -14,7 +14,6 @@ mod scan;
 mod segment;
 
 pub use crate::index::offset_index::{OFFSET_ENTRY_BYTES, OffsetEntry, OffsetIndex};
-#[doc(hidden)]
 pub use crate::index::offset_index::{absolute, raw_entry};
 pub use crate::index::time_index::{TIME_ENTRY_BYTES, TimeEntry, TimeIndex};
 pub use consume::{
@@ -23,10 +22,8 @@ pub use consume::{
 #[cfg(feature = "codecs")]
 pub use folder::{FolderFault, FolderFile, FolderSettings, partition_folder};
 pub use indexes::SegmentIndexes;
-#[doc(hidden)]
 pub use logged_batch::logged_batch;
 #[cfg(feature = "codecs")]
-#[doc(hidden)]
 pub use producers::{logged_bytes, restored};
 pub use recovery::{CutReason, Recovered};
 pub use scan::{BatchSummary, Scan};

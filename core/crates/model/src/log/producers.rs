@@ -17,7 +17,6 @@ const NO_OFFSET: Offset = Offset(-1);
 /// # Errors
 /// As there, or that record can't be read.
 #[cfg(feature = "codecs")]
-#[doc(hidden)]
 pub fn logged_bytes(header: &BatchHeader, bytes: &Bytes) -> Result<Option<LoggedBatch>, Problem> {
     let marker = match header.attributes.is_control() {
         true => Records::new(header, bytes)?.next().transpose()?,
@@ -42,7 +41,6 @@ pub(super) fn snapshot(state: &ProducerState) -> ProducerSnapshot {
 
 /// What is known of the producers where a snapshot was taken.
 #[cfg(feature = "codecs")]
-#[doc(hidden)]
 pub fn restored(snapshot: &ProducerSnapshot) -> ProducerState {
     let mut state = ProducerState::default();
     for entry in &snapshot.entries {

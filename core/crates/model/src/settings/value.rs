@@ -254,7 +254,6 @@ fn decimal(text: &str) -> Option<String> {
 }
 
 /// Milliseconds of a duration as ISO 8601 writes it, if it is not negative.
-#[doc(hidden)]
 pub fn duration_ms(text: &str) -> Option<u64> {
     u64::try_from(duration_ns(text)? / 1_000_000).ok()
 }

@@ -53,7 +53,7 @@ pub(crate) fn refutation(part: Part, source: &str) -> Refutation {
     let promise = refutation.promise;
 
     let script = Script::parse(&refutation.script.to_string()).script;
-    let run = Run::play_with(&script, code.rules());
+    let run = Run::play_with(&script, Some(code.rules()));
     let replayed = violations_in(judge(part), &run)
         .into_iter()
         .find(|it| it.promise == promise)

@@ -2,7 +2,7 @@ use super::metered::SLICE_OPERATIONS;
 use super::testing::{EXHAUSTIVE, assert_refuted, compile, summary};
 use super::*;
 use crate::{Question, Value};
-use kafka_lab_sim::event::{Event, EventKind};
+use kafka_lab_sim::event::{Event, EventKind, ProcessEvent, ProducerEvent};
 use kafka_lab_sim::world::World;
 
 const PART: Part = Part::HighWatermark;
@@ -37,8 +37,10 @@ impl Judge for NoAcknowledgements {
 
     fn check(&self, run: &Run) -> Vec<Violation> {
         let violation = |(moment, event): (usize, &Arc<Event>)| match event.kind {
-            EventKind::Crashed { .. } => Some(Violation::new(1, "It crashed.", moment)),
-            EventKind::Acknowledged { .. } => Some(Violation::new(0, "It was acknowledged.", moment)),
+            EventKind::Process(ProcessEvent::Crashed { .. }) => Some(Violation::new(1, "It crashed.", moment)),
+            EventKind::Producer(_, ProducerEvent::Acknowledged { .. }) => {
+                Some(Violation::new(0, "It was acknowledged.", moment))
+            }
             _ => None,
         };
         (1..).zip(run.events()).filter_map(violation).collect()

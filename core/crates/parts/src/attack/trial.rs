@@ -3,7 +3,7 @@
 use super::Case;
 use super::metered::Metered;
 use kafka_lab_model::seam::SharedRules;
-use kafka_lab_sim::scenario::{Line, Scenario};
+use kafka_lab_sim::command::{Line, Script};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 use std::sync::Arc;
@@ -41,17 +41,17 @@ impl Trial {
     }
 
     /// Keeps causes and snapshots. `rules` must get their answers from `meter`.
-    pub(super) fn of_scenario(scenario: &Scenario, rules: SharedRules, meter: Arc<Metered>) -> Self {
-        Trial { meter: Some(meter), ..Trial::start(scenario.clone(), |seed| World::new(seed).with_rules(rules)) }
+    pub(super) fn of_script(script: &Script, rules: SharedRules, meter: Arc<Metered>) -> Self {
+        Trial { meter: Some(meter), ..Trial::start(script.clone(), |seed| World::new(seed).with_rules(rules)) }
     }
 
     fn new(case: &Case, world: impl FnOnce(u64) -> World) -> Self {
-        Trial::start(Scenario::from(&case.script()), world)
+        Trial::start(case.script(), world)
     }
 
-    fn start(mut scenario: Scenario, world: impl FnOnce(u64) -> World) -> Self {
-        let lines = std::mem::take(&mut scenario.lines);
-        Trial { lines, run: scenario.play_in(world(scenario.seed), RUN_EVENTS_MAX), meter: None }
+    fn start(mut script: Script, world: impl FnOnce(u64) -> World) -> Self {
+        let lines = std::mem::take(&mut script.lines);
+        Trial { lines, run: Run::play_in(world(script.seed), &script, RUN_EVENTS_MAX), meter: None }
     }
 
     /// Plays a slice, or returns the finished run. It never does both, so judging gets a slice of its own.

@@ -8,7 +8,7 @@ use kafka_lab_model::bytes::Record;
 use kafka_lab_model::format::readable;
 use kafka_lab_model::ids::{Endpoint, Offset};
 use kafka_lab_model::seam::{MemberInput, Part, Question, Value};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, NetworkEvent};
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::{Body, Decision, World};
 use kafka_lab_view::words::endpoint_name;
@@ -222,7 +222,7 @@ impl LogEntry {
 /// The producer and the last record of the latest write that reached the caller.
 fn latest_write(run: &Run, call: &Decision) -> Option<(Endpoint, LogEntry)> {
     run.events()[..call.moment].iter().rev().find_map(|event| {
-        let EventKind::MessageDelivered { message } = &event.kind else { return None };
+        let EventKind::Network(NetworkEvent::MessageDelivered { message }) = &event.kind else { return None };
         message.parts().find_map(|(partition, body)| match body {
             Body::Produce { batch, .. } if (partition, message.id.to) == (call.partition, call.by) => {
                 Some((message.id.from, LogEntry::of(batch.batch.records.last()?)))

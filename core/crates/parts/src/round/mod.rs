@@ -15,7 +15,7 @@ pub use hand::Hand;
 use std::sync::Arc;
 
 use kafka_lab_model::seam::Part;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::cast::Cast;
@@ -113,7 +113,7 @@ impl Turn {
 }
 
 fn play(script: &str, hand: Hand) -> Run {
-    let parsed = Scenario::parse(script);
+    let parsed = Script::parse(script);
     debug_assert!(parsed.problems.is_empty(), "{:?} in:\n{script}", parsed.problems);
-    parsed.scenario.play_in(World::new(parsed.scenario.seed).with_rules(Arc::new(hand)), EVENTS_MAX)
+    Run::play_in(World::new(parsed.script.seed).with_rules(Arc::new(hand)), &parsed.script, EVENTS_MAX)
 }

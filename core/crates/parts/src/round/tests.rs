@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Offset};
 use kafka_lab_model::seam::{Question, Rules};
 use kafka_lab_sim::command::Acks;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{ConsumerEvent, EventKind, LogEvent, ReplicaEvent};
 use kafka_lab_sim::world::{BrokerView, PartitionView};
 use kafka_lab_view::summary::Summarizer;
 
@@ -126,7 +126,9 @@ fn shows_harm(stop: &Stop, run: &Run) -> bool {
     match stop.board.question() {
         Question::HighWatermark { current, .. } => {
             let moved = later().find_map(|event| match event {
-                EventKind::HighWatermarkAdvanced { broker, to, .. } if stop.calls[0].by == (*broker).into() => {
+                EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { broker, to, .. })
+                    if stop.calls[0].by == (*broker).into() =>
+                {
                     Some(*to)
                 }
                 _ => None,
@@ -136,7 +138,7 @@ fn shows_harm(stop: &Stop, run: &Run) -> bool {
         }
         Question::ChooseLeader { isr, live, .. } => {
             let elected = later().find_map(|event| match event {
-                EventKind::BecameLeader { broker, .. } => Some(*broker),
+                EventKind::Replica(ReplicaEvent::BecameLeader { broker, .. }) => Some(*broker),
                 _ => None,
             });
             let was_prompt = elected.is_some_and(|id| live.contains(&id));
@@ -144,7 +146,7 @@ fn shows_harm(stop: &Stop, run: &Run) -> bool {
             counts.lost > 0 || chose_the_dead || !isr.is_empty() && !was_prompt
         }
         Question::HandleWrite { acks, isr_size, min_isr, .. } if *acks == Acks::All && isr_size < min_isr => {
-            later().any(|event| matches!(event, EventKind::BatchAppended { .. }))
+            later().any(|event| matches!(event, EventKind::Log(LogEvent::BatchAppended { .. })))
         }
         Question::HandleWrite { .. } => counts.lost > 0 || counts.acknowledged < counts.sent,
         Question::TruncateTo { .. } => {
@@ -170,7 +172,9 @@ fn shows_harm(stop: &Stop, run: &Run) -> bool {
             let share = *partitions as usize / members.len();
             let is_even =
                 readers.iter().all(|it| it.is_some() && readers.iter().filter(|other| *other == it).count() == share);
-            let handed_over = later().filter(|event| matches!(event, EventKind::PartitionAssigned { .. })).count();
+            let handed_over = later()
+                .filter(|event| matches!(event, EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. })))
+                .count();
             !is_even || handed_over > members.iter().map(|member| share.saturating_sub(member.owned.len())).sum()
         }
         Question::CheckBatch { epoch, producer, .. } if producer.as_ref().is_some_and(|it| it.epoch > *epoch) => {
@@ -185,8 +189,8 @@ fn shows_harm(stop: &Stop, run: &Run) -> bool {
 fn last_reader(run: &Run, partition: u16) -> Option<ConsumerIndex> {
     let mut last = run.events().iter().rev().filter(|it| it.partition.map_or(0, |id| id.index) == partition);
     last.find_map(|event| match event.kind {
-        EventKind::PartitionAssigned { consumer, .. } => Some(Some(consumer)),
-        EventKind::PartitionRevoked { .. } => Some(None),
+        EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { .. }) => Some(Some(consumer)),
+        EventKind::Consumer(_, ConsumerEvent::PartitionRevoked { .. }) => Some(None),
         _ => None,
     })?
 }

@@ -61,7 +61,7 @@ fn retention_is_checked_while_idle_time_is_skipped() {
     let script = script("cluster brokers=3 controllers=1 retention.ms=86400000\nproducer p1\nsend p1 value=1\nwait 2d");
     assert_eq!(equivalence::compare(&script, &Code::reference()).unwrap()[Part::SegmentsToDelete as usize], 3);
     let hasty = code(Part::SegmentsToDelete, "if segments[0].newest_age_ms > 3600000 { 1 } else { 0 }");
-    assert_eq!(Run::play_with(&script, hasty.rules()).end().decisions()[0].tick, Tick(3_630_000));
+    assert_eq!(Run::play_with(&script, Some(hasty.rules())).end().decisions()[0].tick, Tick(3_630_000));
     assert!(equivalence::compare(&script, &hasty).is_err());
 }
 
@@ -118,7 +118,7 @@ fn arbitrary_answers_play_to_the_end_and_can_be_shown() {
                 }
             }
         }
-        let mut live = LiveCluster::with_rules(&equivalence::script(seed, 20), rules);
+        let mut live = LiveCluster::start(&equivalence::script(seed, 20), Some(rules));
         for second in 0..10 {
             live.seek(Tick(second * 1_000));
             _ = live.frame();
@@ -135,7 +135,7 @@ fn truncating_to_the_high_watermark_loses_an_acknowledged_record() {
         crash 1\ncrash 2\nfence 1\nwait 100\nfence 2\nwait 1000";
     let records = |run: Run| run.end().default_partition().leader().map(|(leader, _)| leader.log.log_end().0);
     assert_eq!(records(Run::play(&script(failover))), Some(1));
-    let run = Run::play_with(&script(failover), code(Part::TruncateTo, "high_watermark").rules());
+    let run = Run::play_with(&script(failover), Some(code(Part::TruncateTo, "high_watermark").rules()));
     assert_eq!(Summary::of(&run, run.len()).findings[0].cause, Cause::CustomRule(Part::TruncateTo));
     assert_eq!(records(run), Some(0));
 }
@@ -143,13 +143,13 @@ fn truncating_to_the_high_watermark_loses_an_acknowledged_record() {
 #[test]
 fn an_error_stops_runs_and_live_clusters_at_its_first_call() {
     let (script, rules) = (script(ONE_WRITE), code(Part::HighWatermark, "leader_end + 1").rules());
-    let run = Run::play_with(&script, rules.clone());
+    let run = Run::play_with(&script, Some(rules.clone()));
     let failed = run.end().failed_decision().unwrap();
     assert_eq!((run.limit_reached(), run.end().decisions().len()), (Some(Limit::CodeError), 1));
     assert_eq!(run.next_boundary(failed.moment), run.len());
     assert!(describe_limit(&run).unwrap().ends_with("returned `1`, but it must return an offset from 0 to 0."));
 
-    let mut live = LiveCluster::with_rules(&script, rules);
+    let mut live = LiveCluster::start(&script, Some(rules));
     live.seek(Tick(60_000));
     assert_eq!((live.is_at_limit(), live.now()), (true, failed.tick));
 }
@@ -160,15 +160,17 @@ fn forks_rewinds_and_recordings_keep_the_rules() {
     let is_stuck = |world: &World| world.default_partition().leader().unwrap().0.high_watermark.0 == 0;
     assert!(!is_stuck(Run::play(&script).end()));
 
-    let run = Arc::new(Run::play_with(&script, rules.clone()));
+    let run = Arc::new(Run::play_with(&script, Some(rules.clone())));
     let mut timeline = Timeline::of_runs(run.clone(), None);
-    for branch in [timeline.fork(Timeline::TRUNK, run.len(), &[Command::Wait { ms: 5 }]).0, timeline.add(&script)] {
+    for branch in
+        [timeline.fork(Timeline::TRUNK, run.len(), &[Command::Wait { ms: 5 }]).0, timeline.add_script(&script, None)]
+    {
         assert!(is_stuck(timeline.run(branch).end()));
         assert_eq!(timeline.run(branch).end().decisions(), run.end().decisions());
     }
 
-    let mut live = LiveCluster::with_rules(&script, rules);
-    live.revert(script, Tick::ZERO);
+    let mut live = LiveCluster::start(&script, Some(rules));
+    live.revert_to(script, Tick::ZERO);
     live.seek(Tick(2_000));
     assert!(is_stuck(live.world()));
     let mut recorder = live.recorder(Tick::ZERO);

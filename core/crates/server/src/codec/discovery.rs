@@ -22,7 +22,7 @@ pub(super) fn api_versions(request: wire::ApiVersionsRequest, version: i16) -> C
     let is_valid = version < 3 || is_word(&request.client_software_name) && is_word(&request.client_software_version);
     admin_call(api::admin::ApiVersionsRequest, move |result, _| {
         if !is_valid {
-            return message!(wire::ApiVersionsResponse { error_code: api::Errors::InvalidRequest.code() });
+            return message!(wire::ApiVersionsResponse { error_code: api::ErrorCode::InvalidRequest.code() });
         }
         let api_keys = map(super::served_apis(), |(key, versions)| {
             // Kafka does this too, because older librdkafka wouldn't compress otherwise (KAFKA-18659).
@@ -129,7 +129,7 @@ pub(super) fn find_coordinator(
         api::FindCoordinatorRequest { key_type: key_type.unwrap_or(api::CoordinatorType::Group), keys: keys.clone() };
     call(request, variant!(FindCoordinator), move |results, context| {
         let mut coordinators = map(zip(keys, results), |(key, result)| {
-            let result = key_type.map_or(Err(api::Errors::InvalidRequest.into()), |_| *result);
+            let result = key_type.map_or(Err(api::ErrorCode::InvalidRequest.into()), |_| *result);
             let (node, error_code) = (result.unwrap_or(-1), code(&result));
             let (host, port) = context.address(node);
             message!(Coordinator { key: key.into(), node_id: node.into(), host, port, error_code, error_message: None })

@@ -23,12 +23,12 @@ fn isolation_level(id: i8) -> Result<api::IsolationLevel, CodecError> {
 fn decode_batch(bytes: &[u8], version: i16, budget_bytes: &mut u64) -> api::ApiResult<api::Batch> {
     let batch = api::Batch::decode_produced(bytes, budget_bytes)?;
     let is_too_new = version < 7 && batch.decoded().attributes.compression() == Ok(Compression::Zstd);
-    if is_too_new { Err(api::Errors::UnsupportedCompressionType.into()) } else { Ok(batch) }
+    if is_too_new { Err(api::ErrorCode::UnsupportedCompressionType.into()) } else { Ok(batch) }
 }
 
 /// A batch that can't be decoded is sent on as an empty one, so that errors which Kafka finds earlier still come first.
 fn first_error(undecoded: api::ApiError, of_empty: api::ApiError) -> api::ApiError {
-    use api::Errors::*;
+    use api::ErrorCode::*;
     match (undecoded.error, of_empty.error) {
         (_, UnknownTopicOrPartition | UnknownTopicId) => of_empty,
         (InvalidRecord | UnsupportedCompressionType, _) | (_, InvalidRecord) => undecoded,
@@ -49,7 +49,7 @@ pub(super) fn produce(request: wire::ProduceRequest, version: i16) -> Converted<
     if acks == 0 && !undecoded.is_empty() && undecoded.iter().all(Option::is_some) {
         return Err(CodecError::Malformed("a batch with acks=0 is corrupt or too large"));
     }
-    let too_large = undecoded.iter().flatten().find(|it| it.error == api::Errors::MessageTooLarge);
+    let too_large = undecoded.iter().flatten().find(|it| it.error == api::ErrorCode::MessageTooLarge);
     let warning = too_large.and_then(|it| it.message).map(|reason| format!("refused a client's Produce: {reason}"));
     let partitions = map(batches, |(name, batch)| (name, batch.unwrap_or_else(|_| api::Batch::empty())));
     let request = api::ProduceRequest { transactional_id: transactional_id.map(string), acks, timeout_ms, partitions };
@@ -101,13 +101,13 @@ pub(super) fn fetch(request: wire::FetchRequest, _: i16) -> Converted<wire::Fetc
     // Epoch 0 asks for a new session, and -1 for none.
     let needs_session = !matches!(request.session_epoch, 0 | -1);
     let partitions = if needs_session { Vec::new() } else { keep_last(partitions) };
-    let error_code = if needs_session { api::Errors::FetchSessionIdNotFound.code() } else { 0 };
+    let error_code = if needs_session { api::ErrorCode::FetchSessionIdNotFound.code() } else { 0 };
     let (names, isolation_level) = (keys(&partitions), isolation_level(request.isolation_level)?);
     let rack_id = Some(string(request.rack_id)).filter(|rack| !rack.is_empty());
     let request = api::FetchRequest { isolation_level, rack_id, max_wait_ms, min_bytes, max_bytes, partitions };
     call(request, variant!(Fetch), move |results, _| {
         // A broker adds the partitions that it doesn't know after it has read the others.
-        let unknown = [api::Errors::UnknownTopicOrPartition, api::Errors::UnknownTopicId];
+        let unknown = [api::ErrorCode::UnknownTopicOrPartition, api::ErrorCode::UnknownTopicId];
         let is_unknown = |result: &api::ApiResult<_>| matches!(result, Err(it) if unknown.contains(&it.error));
         let mut results = Vec::from_iter(zip(names, results));
         results.sort_by_key(|(_, result)| is_unknown(result));
@@ -158,7 +158,7 @@ pub(super) fn list_offsets(request: wire::ListOffsetsRequest, version: i16) -> C
         Rejected::split(map(
             partitions,
             |(it, is_repeated)| {
-                if is_repeated { Err(api::Errors::InvalidRequest.into()) } else { Ok(it) }
+                if is_repeated { Err(api::ErrorCode::InvalidRequest.into()) } else { Ok(it) }
             },
         ));
     call(api::ListOffsetsRequest { isolation_level, partitions }, variant!(ListOffsets), move |results, _| {

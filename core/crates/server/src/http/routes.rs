@@ -11,9 +11,8 @@ use hyper::body::Incoming;
 use hyper::header::{ALLOW, CONTENT_TYPE, HeaderValue};
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::text;
-use kafka_lab_sim::command::{Expected, Problem};
+use kafka_lab_sim::command::{Command, Expected, Problem};
 use kafka_lab_sim::gateway::ExecuteError;
-use kafka_lab_sim::scenario::Statement;
 use kafka_lab_view::actions::menu::possible_menu;
 use kafka_lab_view::words::refused;
 use serde::Serialize;
@@ -168,10 +167,10 @@ fn execute(engine: &mut Engine, lines: &str) -> Result<Vec<String>, Error> {
     let warnings = Vec::from_iter(parsed.problems.iter().filter(|it| it.is_warning()).filter_map(Problem::advice));
     warnings.iter().for_each(|warning| engine.warn(warning.clone()));
     let gateway = &mut engine.gateway;
-    if parsed.scenario.statements().any(Statement::counts_steps) {
+    if parsed.script.commands().any(Command::counts_steps) {
         return Err(bad_request("a running cluster can't be stepped; wait for a time instead"));
     }
-    if parsed.scenario.lines.is_empty() && parsed.problems.is_empty() {
+    if parsed.script.lines.is_empty() && parsed.problems.is_empty() {
         return Err(bad_request("the body has no command; send script lines such as `crash 1`"));
     }
     gateway.schedule(lines).map(|()| warnings).map_err(|error| match error {

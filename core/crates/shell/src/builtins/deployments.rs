@@ -111,7 +111,7 @@ fn validate(process: &Process, lines: &str) -> Outcome {
         let reason = problem.split_once(": ").map_or(&*problem, |(_, reason)| reason);
         return Err(Failure::Lab(format!("Nothing was changed: {reason}")));
     }
-    check_policy(process, &parsed.scenario)
+    check_policy(process, &parsed.script)
 }
 
 fn execute(process: &Process, lines: &str) -> Outcome {

@@ -4,8 +4,9 @@ use super::{BUILTINS, deployments, lab, options, synopsis};
 use crate::failure::{Failure, Outcome};
 use crate::process::Process;
 use crate::tools;
+use kafka_lab_sim::command::HELP;
 use kafka_lab_sim::command::reference::CommandDoc;
-use kafka_lab_sim::scenario::{HELP, example};
+use kafka_lab_sim::examples::example;
 
 const ON_CALL: [(&str, &str); 6] = [
     ("settings CLIENT|GROUP", "Shows an application's settings."),
@@ -27,7 +28,7 @@ pub(super) fn overview(process: &Process) {
     tools::TOOLS.iter().for_each(|tool| outln!(process, "  {:<33}{}", format!("{}.sh", tool.name), tool.summary));
     let gateway = process.host.gateway.borrow();
     let allowed = HELP.iter().filter(|it| {
-        !is_on_call || lab::check_policy(process, &gateway.parse(&example(it, gateway.world())).scenario).is_ok()
+        !is_on_call || lab::check_policy(process, &gateway.parse(&example(it, gateway.world())).script).is_ok()
     });
     let lab: Vec<_> = allowed.map(|it| it.word).filter(|word| !lab::UNAVAILABLE.contains(word)).collect();
     for (title, names) in

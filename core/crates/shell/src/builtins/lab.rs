@@ -7,9 +7,8 @@ use crate::process::Process;
 use crate::terminal::SessionMode;
 use crate::tools;
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_sim::command::{Command, Expected};
+use kafka_lab_sim::command::{Command, Expected, Script};
 use kafka_lab_sim::gateway::ExecuteError;
-use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_sim::world::{self, World};
 use kafka_lab_view::words::refused;
 
@@ -27,9 +26,7 @@ pub(super) async fn execute(process: &Process, name: &str, args: &[&str], typed:
     let line =
         if needs_shell { tools::join([name].iter().chain(args).map(|it| requote(it)), " ") } else { typed.join(" ") };
     let parsed = process.host.gateway.borrow().parse(&line);
-    if UNAVAILABLE.contains(&name)
-        || line.contains(['\n', '\r'])
-        || parsed.scenario.statements().any(Statement::counts_steps)
+    if UNAVAILABLE.contains(&name) || line.contains(['\n', '\r']) || parsed.script.commands().any(Command::counts_steps)
     {
         return unsupported(format!("`{line}` in the shell"));
     }
@@ -44,13 +41,13 @@ pub(super) async fn execute(process: &Process, name: &str, args: &[&str], typed:
         }
         process.note(problem.to_string().trim_start_matches("line 1, "));
     }
-    if let Some(ms) = parsed.scenario.statements().find_map(Statement::wait_ms) {
+    if let Some(ms) = parsed.script.commands().find_map(Command::wait_ms) {
         return super::sleep(process, ms.into()).await;
     }
-    check_policy(process, &parsed.scenario)?;
-    let commands = || parsed.scenario.statements().filter_map(Statement::as_command);
+    check_policy(process, &parsed.script)?;
+    let commands = || parsed.script.commands();
     commands().try_for_each(|command| check_stopped(process.host.gateway.borrow().world(), command))?;
-    let receipt = Receipt::new(process.host.gateway.borrow().world(), &parsed.scenario);
+    let receipt = Receipt::new(process.host.gateway.borrow().world(), &parsed.script);
     let result = process.host.gateway.borrow_mut().execute(&line);
     if let Err(ExecuteError::Refused(refusal)) = result {
         process.note(&format!("{name}: {}", process.host.gateway.borrow().world().names().resolve(refused(refusal))));
@@ -71,9 +68,9 @@ pub(super) async fn execute(process: &Process, name: &str, args: &[&str], typed:
     Ok(())
 }
 
-pub(super) fn check_policy(process: &Process, lines: &Scenario) -> Outcome {
+pub(super) fn check_policy(process: &Process, lines: &Script) -> Outcome {
     let (policy, gateway) = (process.host.policy.borrow(), process.host.gateway.borrow());
-    let reason = lines.statements().find_map(|statement| policy.as_ref()?(gateway.world(), statement));
+    let reason = lines.commands().find_map(|command| policy.as_ref()?(gateway.world(), command));
     reason.map_or(Ok(()), |reason| Err(Failure::Lab(reason.to_owned())))
 }
 

@@ -3,8 +3,8 @@
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_sim::command::reference::{CLUSTER_DEFAULTS, CommandDoc, DefaultValue, OptionDoc};
 use kafka_lab_sim::command::{Command, ProducerSettings, TopicChange};
+use kafka_lab_sim::examples::example;
 use kafka_lab_sim::gateway::Gateway;
-use kafka_lab_sim::scenario::example;
 use kafka_lab_view::actions::menu::settings::client_options;
 use kafka_lab_view::words::sentence_case;
 
@@ -74,8 +74,8 @@ pub(crate) fn name(option: &OptionDoc) -> &'static str {
 
 /// The reference has the defaults of script version 1, so these `name=value` pairs correct it.
 fn defaults(gateway: &Gateway, verb: &str) -> String {
-    let parsed = gateway.parse("producer p1").scenario;
-    let Some(Command::Producer { settings, .. }) = parsed.statements().find_map(|it| it.as_command()) else {
+    let parsed = gateway.parse("producer p1").script;
+    let Some(Command::Producer { settings, .. }) = parsed.commands().next() else {
         return String::new();
     };
     match verb {

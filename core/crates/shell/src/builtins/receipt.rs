@@ -3,8 +3,7 @@
 use crate::failure::{Failure, Outcome};
 use crate::process::Process;
 use kafka_lab_model::ids::{ProducerIndex, RecordId};
-use kafka_lab_sim::command::{Acks, Command, Schedule};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::{Acks, Command, Schedule, Script};
 use kafka_lab_sim::world::World;
 use kafka_lab_view::words::count;
 use std::ops::RangeInclusive;
@@ -20,8 +19,8 @@ pub(super) struct Receipt {
 
 impl Receipt {
     /// For a line that is about to be executed, if it is a `send`.
-    pub(super) fn new(world: &World, line: &Scenario) -> Option<Self> {
-        let (producer, count) = match *line.statements().last()?.unscoped()? {
+    pub(super) fn new(world: &World, line: &Script) -> Option<Self> {
+        let (producer, count) = match *line.commands().last()?.unscoped() {
             Command::Send { producer, .. } => (producer, 1),
             Command::SendMany { producer, count, .. } => (producer, count),
             _ => return None,

@@ -29,7 +29,7 @@ pub(crate) struct Admin<'a> {
 
 /// The result for a request with one item.
 pub(crate) fn only<T>(mut results: Vec<AdminResult<T>>) -> AdminResult<T> {
-    results.pop().unwrap_or(Err(Errors::UnknownServerError.into()))
+    results.pop().unwrap_or(Err(ErrorCode::UnknownServerError.into()))
 }
 
 pub(crate) fn partitions_of(topic: &TopicMetadata) -> impl Iterator<Item = (PartitionName, &PartitionMetadata)> {
@@ -71,7 +71,7 @@ fn timed_out(api_key: ApiKey, was_sent: bool) -> AdminError {
     } else {
         format!("Timed out waiting for a node assignment. Call: {call}")
     };
-    AdminError { error: Errors::RequestTimedOut, message: Some(message) }
+    AdminError { error: ErrorCode::RequestTimedOut, message: Some(message) }
 }
 
 impl<'a> Admin<'a> {
@@ -111,8 +111,8 @@ impl<'a> Admin<'a> {
                 let node = self.locate(route).await;
                 let response = self.client.call(node, request.clone()).await;
                 let error = response.first_error().map(|it| it.error);
-                was_sent = error != Some(Errors::NetworkException);
-                let is_wrong_broker = matches!((route, error), (Route::Node(_), Some(Errors::NotLeaderOrFollower)));
+                was_sent = error != Some(ErrorCode::NetworkException);
+                let is_wrong_broker = matches!((route, error), (Route::Node(_), Some(ErrorCode::NotLeaderOrFollower)));
                 if let Some(node) = node.filter(|_| is_wrong_broker || !error.is_some_and(is_retriable)) {
                     return (node, response);
                 }
@@ -233,7 +233,7 @@ impl<'a> Admin<'a> {
             Response::ListOffsets(results) => {
                 Ok(results.iter().map(|found| Ok((*found)?.map(|it| it.offset))).collect())
             }
-            _ => Err(Errors::UnknownServerError.into()),
+            _ => Err(ErrorCode::UnknownServerError.into()),
         };
         self.call_leaders(
             partitions,

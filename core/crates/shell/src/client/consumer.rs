@@ -221,7 +221,7 @@ impl<'a> Consumer<'a> {
                 .filter(|it| it.1.offset.is_some())
                 .collect();
             let Response::Fetch(results) = self.client.call(node, self.fetch_request(&ready)).await else {
-                return Err(Exception::of(Errors::UnknownServerError));
+                return Err(Exception::of(ErrorCode::UnknownServerError));
             };
             let mut has_failed = ready.len() < names.len();
             for ((name, from), result) in ready.iter().copied().zip(&results) {
@@ -231,9 +231,9 @@ impl<'a> Consumer<'a> {
                     _ if self.position(name) != Some(from) => {}
                     Ok(fetched) if !self.deliver(name, fetched, handler).await => return Ok(()),
                     Ok(_) => {}
-                    Err(it) if it.error == Errors::OffsetOutOfRange => self.seek(name, Position::UNKNOWN),
+                    Err(it) if it.error == ErrorCode::OffsetOutOfRange => self.seek(name, Position::UNKNOWN),
                     // The remote store is down or too slow.
-                    Err(it) if it.error == Errors::UnknownServerError && failed_attempts == 0 => {
+                    Err(it) if it.error == ErrorCode::UnknownServerError && failed_attempts == 0 => {
                         let offset = from.offset.unwrap_or(Offset::ZERO);
                         let message =
                             format!("Unknown server error while fetching offset {offset} for topic-partition {name}");

@@ -41,11 +41,11 @@ impl Consumer<'_> {
                 };
                 let Err(error) = result else { continue };
                 match error.error {
-                    Errors::MemberIdRequired | Errors::RebalanceInProgress => {}
-                    Errors::UnknownMemberId | Errors::IllegalGeneration | Errors::FencedMemberEpoch => {
+                    ErrorCode::MemberIdRequired | ErrorCode::RebalanceInProgress => {}
+                    ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration | ErrorCode::FencedMemberEpoch => {
                         self.lose_partitions(error.error)
                     }
-                    Errors::GroupIdNotFound if self.identity().generation_or_epoch > 0 => {
+                    ErrorCode::GroupIdNotFound if self.identity().generation_or_epoch > 0 => {
                         self.lose_partitions(error.error)
                     }
                     _ => return Err(self.fail(error)),
@@ -59,13 +59,16 @@ impl Consumer<'_> {
     fn fail(&self, error: ApiError) -> Exception {
         let MemberIdentity { group_id, member_id, generation_or_epoch: epoch, .. } = self.identity();
         match (error.error, self.is_classic()) {
-            (Errors::InconsistentGroupProtocol | Errors::InvalidSessionTimeout | Errors::InvalidGroupId, true) => {
+            (
+                ErrorCode::InconsistentGroupProtocol | ErrorCode::InvalidSessionTimeout | ErrorCode::InvalidGroupId,
+                true,
+            ) => {
                 let message = format!("JoinGroup failed due to fatal error: {}", Exception::of(error.error).message);
                 self.client.log("ERROR", "clients.consumer.internals.ConsumerCoordinator", &message);
                 Exception::of(error)
             }
             // The engine's message can't name the group.
-            (Errors::GroupIdNotFound, false) => {
+            (ErrorCode::GroupIdNotFound, false) => {
                 let error = error.error.because(format!("Group {group_id} is not a consumer group."));
                 self.client.fail_heartbeat("Consumer", &member_id, epoch, error)
             }
@@ -73,11 +76,11 @@ impl Consumer<'_> {
         }
     }
 
-    fn lose_partitions(&self, error: Errors) {
+    fn lose_partitions(&self, error: ErrorCode) {
         self.positions.take();
         let mut member = self.member.borrow_mut();
         member.generation_or_epoch = -1;
-        if error == Errors::UnknownMemberId {
+        if error == ErrorCode::UnknownMemberId {
             member.member_id.clear();
         }
     }
@@ -128,14 +131,14 @@ impl Consumer<'_> {
             protocols: self.assignors.iter().map(|it| (it.name().to_owned(), subscription.encode())).collect(),
         };
         let Response::JoinGroup { member_id, result } = self.client.call_coordinator(join).await else {
-            return Err(Errors::UnknownServerError.into());
+            return Err(ErrorCode::UnknownServerError.into());
         };
         if !member_id.is_empty() {
             self.member.borrow_mut().member_id = member_id;
         }
         let generation = result?;
         self.member.borrow_mut().generation_or_epoch = generation.generation_id;
-        let assignments = assign(&self.client, &generation).await.ok_or(Errors::RebalanceInProgress)?;
+        let assignments = assign(&self.client, &generation).await.ok_or(ErrorCode::RebalanceInProgress)?;
         let sync = SyncGroupRequest {
             member: self.identity(),
             protocol_type: Some("consumer".into()),
@@ -143,7 +146,7 @@ impl Consumer<'_> {
             assignments,
         };
         let Response::SyncGroup(result) = self.client.call_coordinator(sync).await else {
-            return Err(Errors::UnknownServerError.into());
+            return Err(ErrorCode::UnknownServerError.into());
         };
         let assigned = decode_assignment(&result?.assignment);
         let has_revoked = self.revoke_all_but(&assigned).await;
@@ -180,7 +183,7 @@ impl Consumer<'_> {
             let Response::ConsumerGroupHeartbeat(result) =
                 self.client.call_coordinator(self.heartbeat(self.identity())).await
             else {
-                return Err(Errors::UnknownServerError.into());
+                return Err(ErrorCode::UnknownServerError.into());
             };
             let update = result?;
             self.member.borrow_mut().generation_or_epoch = update.member_epoch;
@@ -225,7 +228,7 @@ impl Consumer<'_> {
         let error =
             self.client.call_coordinator(OffsetCommitRequest { member: self.identity(), offsets }).await.first_error();
         if let Some(error) =
-            error.filter(|it| !matches!(it.error, Errors::RebalanceInProgress | Errors::StaleMemberEpoch))
+            error.filter(|it| !matches!(it.error, ErrorCode::RebalanceInProgress | ErrorCode::StaleMemberEpoch))
         {
             self.client.log(
                 "WARN",

@@ -17,8 +17,8 @@ use config::Config;
 use kafka_lab_model::files::Uuid;
 use kafka_lab_sim::client::admin::AdminError;
 use kafka_lab_sim::client::{
-    ApiResult, ConnectionError, ConnectionId, CoordinatorType, Errors, FindCoordinatorRequest, MetadataRequest, NodeId,
-    Request, RequestHeader, Response, TopicMetadata, TopicRef,
+    ApiResult, ConnectionError, ConnectionId, CoordinatorType, ErrorCode, FindCoordinatorRequest, MetadataRequest,
+    NodeId, Request, RequestHeader, Response, TopicMetadata, TopicRef,
 };
 use kafka_lab_sim::gateway::Output;
 use std::cell::{Cell, RefCell};
@@ -41,8 +41,8 @@ pub(crate) fn address_of(host: &Host, node: NodeId) -> String {
     addresses(host).into_iter().find(|(other, _)| *other == node).map(|(_, address)| address).unwrap_or_default()
 }
 
-fn is_retriable(error: Errors) -> bool {
-    use Errors::*;
+fn is_retriable(error: ErrorCode) -> bool {
+    use ErrorCode::*;
     matches!(
         error,
         NetworkException
@@ -195,7 +195,7 @@ impl<'a> Client<'a> {
     }
 
     /// After an error, the connection can't be used again.
-    async fn round_trip(&self, connection: &Connection<'a>, request: &Request) -> Result<Response, Errors> {
+    async fn round_trip(&self, connection: &Connection<'a>, request: &Request) -> Result<Response, ErrorCode> {
         self.correlation_id.update(|id| id.wrapping_add(1));
         let api_version = match request {
             // The last version that names topics.
@@ -217,8 +217,8 @@ impl<'a> Client<'a> {
                 self.trace.on_response(self.process, connection.node, request, &envelope.response);
                 return Ok(Arc::unwrap_or_clone(envelope.response));
             }
-            Some(Output::Closed(..)) => Errors::NetworkException,
-            None => Errors::RequestTimedOut,
+            Some(Output::Closed(..)) => ErrorCode::NetworkException,
+            None => ErrorCode::RequestTimedOut,
         };
         self.demote(connection.node);
         Err(error)
@@ -227,7 +227,7 @@ impl<'a> Client<'a> {
     async fn call(&self, node: Option<NodeId>, request: impl Into<Request>) -> Response {
         match node.and_then(|node| self.connect_or_warn(node)) {
             Some(connection) => self.exchange(connection, request.into()).await,
-            None => request.into().error_response(Errors::NetworkException.into()),
+            None => request.into().error_response(ErrorCode::NetworkException.into()),
         }
     }
 
@@ -252,14 +252,14 @@ impl<'a> Client<'a> {
         loop {
             match self.metadata(Some(&[topic]), may_create).await.and_then(|mut topics| topics.pop()) {
                 Some(Ok(metadata)) => return Ok(metadata),
-                Some(Err(error)) if failed_attempts == 0 || error.error == Errors::InvalidTopicException => {
+                Some(Err(error)) if failed_attempts == 0 || error.error == ErrorCode::InvalidTopicException => {
                     let (id, name) = (self.correlation_id.get(), error.error.name());
                     let message = format!(
                         "The metadata response from the cluster reported a recoverable issue with correlation id {id} \
                          : {{{topic}={name}}}"
                     );
                     self.log("WARN", "clients.NetworkClient", &message);
-                    if error.error == Errors::InvalidTopicException {
+                    if error.error == ErrorCode::InvalidTopicException {
                         self.log(
                             "ERROR",
                             "clients.Metadata",
@@ -277,7 +277,7 @@ impl<'a> Client<'a> {
 
     /// Logs an error that ends a membership. `kind` is `Consumer` or `Share`.
     fn fail_heartbeat(&self, kind: &str, member_id: &str, epoch: i32, error: AdminError) -> Exception {
-        use Errors::*;
+        use ErrorCode::*;
         let is_expected = matches!(error.error, InvalidRequest | GroupMaxSizeReached | UnsupportedAssignor);
         let cause = format!("{}{}", if is_expected { "" } else { "unexpected error " }, error.error.name());
         let exception = Exception::of(error);

@@ -10,7 +10,7 @@ use kafka_lab_model::ids::{Offset, ProducerEpoch, ProducerId, ProducerIdAndEpoch
 use kafka_lab_model::rules::partition_for_key::partition_for_key;
 use kafka_lab_model::settings::{self, Idempotence, Scope};
 use kafka_lab_sim::client::admin::PartitionName;
-use kafka_lab_sim::client::{Batch, Errors, InitProducerIdRequest, ProduceRequest, Response, TopicMetadata};
+use kafka_lab_sim::client::{Batch, ErrorCode, InitProducerIdRequest, ProduceRequest, Response, TopicMetadata};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
@@ -67,13 +67,13 @@ fn size_upper_bound(record: &Record) -> usize {
 }
 
 /// Responses have no errors for single records, but this producer's can only be invalid for lack of a key.
-fn record_exception(error: Errors, partition: &PartitionName, record: &Record) -> Exception {
+fn record_exception(error: ErrorCode, partition: &PartitionName, record: &Record) -> Exception {
     match error {
-        Errors::InvalidRecord if record.key.is_some() => Exception::kafka(
+        ErrorCode::InvalidRecord if record.key.is_some() => Exception::kafka(
             "common.KafkaException",
             "Failed to append record because it was part of a batch which had one more more invalid records",
         ),
-        Errors::InvalidRecord => Exception::with_message(
+        ErrorCode::InvalidRecord => Exception::with_message(
             error,
             format!("Compacted topic cannot accept message without key in topic partition {partition}"),
         ),
@@ -142,7 +142,8 @@ impl<'a> Producer<'a> {
         let (block_ms, max_bytes) = (config.number("max.block.ms"), config.int("max.request.size") as usize);
         let missing = format!("Topic {} not present in metadata after {block_ms} ms.", self.topic);
         let metadata = host.before(host.after(block_ms), self.metadata(Clone::clone)).await;
-        let topic = match metadata.unwrap_or_else(|| Err(Exception::with_message(Errors::RequestTimedOut, missing))) {
+        let topic = match metadata.unwrap_or_else(|| Err(Exception::with_message(ErrorCode::RequestTimedOut, missing)))
+        {
             Ok(topic) => topic,
             Err(error) => return records.into_iter().map(|record| (record, error.clone())).collect(),
         };
@@ -154,7 +155,7 @@ impl<'a> Producer<'a> {
                     "The message is {bytes} bytes when serialized which is larger than {max_bytes}, which is the value \
                      of the max.request.size configuration."
                 );
-                failures.push((record, Exception::with_message(Errors::MessageTooLarge, message)));
+                failures.push((record, Exception::with_message(ErrorCode::MessageTooLarge, message)));
             } else {
                 let partition = self.choose_partition(&topic, &record).cast_signed();
                 by_leader.entry(leader_of(&topic, partition)).or_default().entry(partition).or_default().push(record);
@@ -201,7 +202,7 @@ impl<'a> Producer<'a> {
                 } else {
                     None
                 };
-                if result == Some(Err(Errors::MessageTooLarge)) && count > 1 {
+                if result == Some(Err(ErrorCode::MessageTooLarge)) && count > 1 {
                     max_count = count / 2;
                     continue;
                 }
@@ -211,7 +212,7 @@ impl<'a> Producer<'a> {
                     );
                     let exception = |record| match result {
                         Some(Err(error)) => record_exception(error, &name, record),
-                        _ => Exception::with_message(Errors::RequestTimedOut, &expiry),
+                        _ => Exception::with_message(ErrorCode::RequestTimedOut, &expiry),
                     };
                     self.bump_epoch(partition);
                     failures.extend(rest[..count].iter().map(|record| (record.clone(), exception(record))));
@@ -265,14 +266,14 @@ impl<'a> Producer<'a> {
         })
     }
 
-    async fn send_batch(&self, name: &PartitionName, records: &[Record]) -> Result<(), Errors> {
+    async fn send_batch(&self, name: &PartitionName, records: &[Record]) -> Result<(), ErrorCode> {
         self.await_producer_id().await;
         let (mut retries_left, mut failed_attempts) = (self.client.config.number("retries"), 0);
         loop {
             let leader = self.metadata(|topic| leader_of(topic, name.partition)).await.ok().flatten();
             // Waiting for a leader or a connection doesn't use up a retry.
             if let Some(connection) = leader.and_then(|node| self.client.connect_or_warn(node)) {
-                let request = self.request(name, records).ok_or(Errors::MessageTooLarge)?;
+                let request = self.request(name, records).ok_or(ErrorCode::MessageTooLarge)?;
                 let Some(error) =
                     self.client.exchange(connection, request.into()).await.first_error().map(|it| it.error)
                 else {
@@ -281,8 +282,8 @@ impl<'a> Producer<'a> {
                 };
                 match error {
                     _ if retries_left == 0 => return Err(error),
-                    Errors::OutOfOrderSequenceNumber => self.bump_epoch(name.partition),
-                    Errors::UnknownTopicOrPartition | Errors::UnknownTopicId => {}
+                    ErrorCode::OutOfOrderSequenceNumber => self.bump_epoch(name.partition),
+                    ErrorCode::UnknownTopicOrPartition | ErrorCode::UnknownTopicId => {}
                     _ if is_retriable(error) => {}
                     _ => return Err(error),
                 }

@@ -75,7 +75,7 @@ fn validate(properties: &Properties) -> Result<AcquireMode, Exception> {
     if properties.get("group.id").is_none_or(|group| group.trim().is_empty()) {
         let cause = "You must provide a valid group.id in the consumer configuration.";
         return Err(Exception::kafka("common.KafkaException", "Failed to construct Kafka share consumer")
-            .caused_by(Exception::with_message(Errors::InvalidGroupId, cause)));
+            .caused_by(Exception::with_message(ErrorCode::InvalidGroupId, cause)));
     }
     match properties.get("share.acquire.mode").map_or("batch_optimized", |mode| mode.trim()) {
         mode if mode.eq_ignore_ascii_case("batch_optimized") => Ok(AcquireMode::BatchOptimized),
@@ -150,7 +150,7 @@ impl<'a> ShareConsumer<'a> {
     fn forget_leader(&self, node: NodeId) {
         let mut metadata = self.metadata.borrow_mut();
         for partition in metadata.iter_mut().flat_map(|it| &mut it.partitions).filter(|it| it.leader == Ok(node)) {
-            partition.leader = Err(Errors::LeaderNotAvailable.into());
+            partition.leader = Err(ErrorCode::LeaderNotAvailable.into());
         }
     }
 
@@ -173,7 +173,7 @@ impl<'a> ShareConsumer<'a> {
                     self.assignment.replace(update.assignment.unwrap_or_else(|| self.assignment.take()));
                     self.client.host.sleep(update.heartbeat_interval_ms.max(1).into()).await;
                 }
-                Err(it) if matches!(it.error, Errors::UnknownMemberId | Errors::FencedMemberEpoch) => {
+                Err(it) if matches!(it.error, ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch) => {
                     self.member_epoch.set(0);
                     self.assignment.take();
                     self.client.back_off(0).await;

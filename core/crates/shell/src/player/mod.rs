@@ -1,7 +1,7 @@
 //! Terminals on a cluster that can be rewound.
 //!
 //! A running tool is a future, which no checkpoint can copy. So the shell only moves forwards, and leaves its requests
-//! in the cluster's scenario and its output on timed screens. Rewinding reads those. A change to the past starts a new
+//! in the cluster's script and its output on timed screens. Rewinding reads those. A change to the past starts a new
 //! shell from the last time that nothing was running, and plays the [`Journal`] from there.
 
 mod consoles;
@@ -26,7 +26,7 @@ use consoles::Consoles;
 use journal::Entry;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::seam::SharedRules;
-use kafka_lab_sim::scenario::{Line, Scenario, Statement};
+use kafka_lab_sim::command::{Command, Line, Script};
 use kafka_lab_view::cluster::ClusterFrame;
 use kafka_lab_view::live::{LiveCluster, Playhead};
 use std::rc::Rc;
@@ -59,7 +59,7 @@ struct Checkpoint {
     shell: Snapshot,
     screens: Vec<usize>,
     consoles: [usize; 2],
-    /// The scenario's line in progress, and the lines from there on.
+    /// The script's line in progress, and the lines from there on.
     line: usize,
     rest: Vec<Line>,
 }
@@ -67,7 +67,7 @@ struct Checkpoint {
 impl Player {
     /// Starts with an empty journal.
     pub fn attach(live: &mut LiveCluster) -> Self {
-        let script = live.scenario().to_string().trim_end().to_owned();
+        let script = live.script().to_string().trim_end().to_owned();
         Player::new(Journal { script, entries: Vec::new() }, live)
     }
 
@@ -75,8 +75,8 @@ impl Player {
     #[must_use]
     pub fn open(document: &str, rules: Option<SharedRules>) -> Option<(Self, LiveCluster)> {
         let journal = Journal::parse(document)?;
-        let parsed = Some(Scenario::parse_saved(&journal.script)).filter(|parsed| parsed.problems.is_empty())?;
-        let mut live = LiveCluster::start(&parsed.scenario, rules);
+        let parsed = Some(Script::parse_saved(&journal.script)).filter(|parsed| parsed.problems.is_empty())?;
+        let mut live = LiveCluster::start(&parsed.script, rules);
         Some((Player::new(journal, &mut live), live))
     }
 
@@ -154,7 +154,7 @@ impl Player {
             let (mut at, lines) = (now, script.lines().collect::<Vec<_>>());
             for step in lines.chunk_by(|a, b| !a.starts_with("wait ") && !b.starts_with("wait ")) {
                 if step[0].starts_with("wait ") {
-                    at = at.plus_ms(Scenario::parse(step[0]).scenario.duration_ms());
+                    at = at.plus_ms(Script::parse(step[0]).script.duration_ms());
                 } else {
                     add(at, Action::Script(step.join("\n")));
                 }
@@ -191,8 +191,8 @@ impl Player {
         self.shell = self.restore_shell(checkpoint.shell.clone());
         self.tabs.iter_mut().zip(&checkpoint.screens).for_each(|(tab, len)| tab.roll_back(*len));
         self.consoles.truncate(checkpoint.consoles);
-        let lines = [&live.scenario().lines[..checkpoint.line], &checkpoint.rest].concat();
-        live.revert_to(Scenario { seed: live.scenario().seed, lines }, self.frontier);
+        let lines = [&live.script().lines[..checkpoint.line], &checkpoint.rest].concat();
+        live.revert_to(Script { seed: live.script().seed, lines }, self.frontier);
     }
 
     fn play_due(&mut self, live: &mut LiveCluster) {
@@ -223,9 +223,9 @@ impl Player {
     }
 
     fn with_run(&mut self, head: &mut Playhead<'_>, work: impl FnOnce(&mut Self)) {
-        self.shell.host.gateway.borrow_mut().borrow_run(head.run, head.scenario);
+        self.shell.host.gateway.borrow_mut().borrow_run(head.run, head.script);
         work(self);
-        let events = self.shell.host.gateway.borrow_mut().return_run(head.run, head.scenario);
+        let events = self.shell.host.gateway.borrow_mut().return_run(head.run, head.script);
         events.iter().for_each(|event| head.observe(event));
     }
 
@@ -235,7 +235,7 @@ impl Player {
             Action::Script(lines) => {
                 // Only the journal's times move the clock. A line can be refused after a change before it.
                 let parsed = shell.gateway().parse(lines);
-                if parsed.scenario.statements().find_map(Statement::wait_ms).is_none() {
+                if parsed.script.commands().find_map(Command::wait_ms).is_none() {
                     _ = shell.host.gateway.borrow_mut().execute(lines);
                     shell.poll();
                 }
@@ -274,7 +274,7 @@ impl Player {
             screens: self.tabs.iter().map(|tab| tab.screen.len()).collect(),
             consoles: self.consoles.lengths(),
             line: head.run.line(),
-            rest: head.scenario.lines[head.run.line()..].to_vec(),
+            rest: head.script.lines[head.run.line()..].to_vec(),
         }));
     }
 }
@@ -283,7 +283,7 @@ impl Player {
 #[must_use]
 pub fn complete(player: Option<&Player>, live: &LiveCluster, line: &str) -> Vec<(String, String)> {
     let shell = Shell::restore(player.map(|player| player.shell.snapshot()).unwrap_or_default());
-    shell.host.gateway.borrow_mut().borrow_run(&mut live.run().clone(), &mut live.scenario().clone());
+    shell.host.gateway.borrow_mut().borrow_run(&mut live.run().clone(), &mut live.script().clone());
     let options = describe_options(&shell.host, line);
     let tool = line.split_whitespace().rev().find_map(tools::find);
     let describe = |word: String| {

@@ -3,8 +3,8 @@
 use super::{SessionId, Shell};
 use crate::terminal::{SessionMode, Status};
 use kafka_lab_model::ids::Tick;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::gateway::Gateway;
-use kafka_lab_sim::scenario::Scenario;
 use std::collections::BTreeMap;
 
 pub const TABS_MAX: u8 = 6;
@@ -27,7 +27,7 @@ impl SessionId {
 impl Shell {
     /// Its gateway has no cluster until it borrows one.
     pub(crate) fn restore(snapshot: Snapshot) -> Self {
-        let mut shell = Shell::new(Gateway::start(&Scenario::default(), Tick::ZERO));
+        let mut shell = Shell::new(Gateway::start(&Script::default(), Tick::ZERO));
         (0..TABS_MAX).for_each(|tab| shell.reset(tab));
         shell.host.files.replace(snapshot.files);
         shell.host.draws.set(snapshot.draws);

@@ -5,7 +5,7 @@ use super::{Args, Tool, connect, json, message_and_trace};
 use crate::failure::{Exception, Outcome, command_failed};
 use crate::process::Process;
 use kafka_lab_model::ids::Offset;
-use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::ErrorCode;
 use kafka_lab_sim::client::admin::{AdminApi, DeleteRecordsRequest, PartitionName};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -35,7 +35,7 @@ async fn run(process: &Process, args: &Args) -> Outcome {
     };
     outln!(process, "Executing records delete operation\nRecords delete operation completed:");
     for (name, result) in admin.call_leaders(offsets.keys().cloned(), request, DeleteRecordsRequest::read).await {
-        if let Some(error) = result.as_ref().err().filter(|it| it.error != Errors::RequestTimedOut) {
+        if let Some(error) = result.as_ref().err().filter(|it| it.error != ErrorCode::RequestTimedOut) {
             let message = format!(
                 "DeleteRecords request for topic partition {name} failed due to an unexpected error {}",
                 error.error.name()

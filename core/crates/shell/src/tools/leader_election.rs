@@ -5,7 +5,7 @@ use super::{Args, Tool, json, message_and_trace};
 use crate::client::admin::{Admin, Route};
 use crate::failure::{Exception, Outcome, command_failed, operation_failed, terse};
 use crate::process::Process;
-use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::ErrorCode;
 use kafka_lab_sim::client::admin::{ElectLeadersRequest, PartitionName};
 use kafka_lab_sim::command::ElectionType;
 
@@ -82,7 +82,7 @@ async fn run(process: &Process, args: &Args) -> Outcome {
     let is_for_all = partitions.is_none();
     let request = ElectLeadersRequest { election_type, partitions, timeout_ms: admin.timeout_ms() };
     let response = admin.call(Route::Any, request).await;
-    if response.as_ref().is_err_and(|it| it.error == Errors::RequestTimedOut) {
+    if response.as_ref().is_err_and(|it| it.error == ErrorCode::RequestTimedOut) {
         outln!(process, "Timeout waiting for election results");
         return command_failed("Timeout waiting for election results");
     }
@@ -90,7 +90,7 @@ async fn run(process: &Process, args: &Args) -> Outcome {
     for (name, result) in response? {
         match result {
             Ok(()) => elected.push(name),
-            Err(it) if it.error == Errors::ElectionNotNeeded => unchanged.extend((!is_for_all).then_some(name)),
+            Err(it) if it.error == ErrorCode::ElectionNotNeeded => unchanged.extend((!is_for_all).then_some(name)),
             Err(error) => failed.push((name, Exception::of(error))),
         }
     }

@@ -12,7 +12,7 @@ use kafka_lab_model::java::in_order_of_java;
 use kafka_lab_model::rules::partition_for_group::java_hash;
 use kafka_lab_model::settings::Scope;
 use kafka_lab_sim::client::admin::*;
-use kafka_lab_sim::client::{Errors, NodeId, PartitionMetadata, TopicMetadata, TopicRef};
+use kafka_lab_sim::client::{ErrorCode, NodeId, PartitionMetadata, TopicMetadata, TopicRef};
 
 pub(super) const TOOL: Tool = Tool {
     name: "kafka-topics",
@@ -165,7 +165,7 @@ fn parse_setting(pair: &str) -> Outcome<(String, String)> {
         Some(Ok(value)) => Ok((name.trim().to_owned(), value)),
         Some(Err(message)) => Err(Exception::config(message).into()),
         None => {
-            Err(Exception::with_message(Errors::InvalidConfig, format!("Unknown topic config name: {name}")).into())
+            Err(Exception::with_message(ErrorCode::InvalidConfig, format!("Unknown topic config name: {name}")).into())
         }
     }
 }
@@ -193,7 +193,7 @@ async fn create(process: &Process, args: &Args, admin: &Admin<'_>) -> Outcome {
     let request = CreateTopicsRequest { topics: vec![topic], validate_only: false, timeout_ms: admin.timeout_ms() };
     match only(admin.call(Route::Any, request).await?) {
         Ok(_) => outln!(process, "Created topic {name}."),
-        Err(it) if it.error == Errors::TopicAlreadyExists && args.has("if-not-exists") => return Ok(()),
+        Err(it) if it.error == ErrorCode::TopicAlreadyExists && args.has("if-not-exists") => return Ok(()),
         Err(error) => return Err(error.into()),
     }
     note_unsimulated(process, &ConfigResource::Topic(name.to_owned()), configs.iter().map(|(name, _)| name));
@@ -204,7 +204,7 @@ async fn describe(process: &Process, args: &Args, admin: &Admin<'_>, topics: &[T
     let resources = topics.iter().map(|topic| ConfigResource::Topic(topic.name.clone())).collect();
     let configs = admin.call(Route::Any, DescribeConfigsRequest { resources }).await?;
     let reassignments = match admin.reassignments().await {
-        Err(it) if it.error == Errors::UnsupportedVersion => Default::default(),
+        Err(it) if it.error == ErrorCode::UnsupportedVersion => Default::default(),
         result => result?,
     };
     let (filters, only_overrides) = (args.among(&FILTERS), args.has("topics-with-overrides"));

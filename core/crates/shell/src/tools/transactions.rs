@@ -7,7 +7,7 @@ use crate::failure::{Exception, Failure, Outcome, terse};
 use crate::process::Process;
 use kafka_lab_model::ids::{Offset, ProducerEpoch, ProducerId, ProducerIdAndEpoch};
 use kafka_lab_sim::client::admin::*;
-use kafka_lab_sim::client::{Errors, InitProducerIdRequest, NodeId};
+use kafka_lab_sim::client::{ErrorCode, InitProducerIdRequest, NodeId};
 
 pub(super) const TOOL: Tool = Tool {
     name: "kafka-transactions",
@@ -87,7 +87,7 @@ async fn producers(admin: &Admin<'_>, name: &PartitionName, broker: Option<NodeI
         broker.map_or((Route::Leader(name), "leader".into()), |id| (Route::Node(id), format!("broker {id}")));
     let mut result =
         admin.call(route, DescribeProducersRequest { partitions: vec![name.clone()] }).await.and_then(only);
-    if let (Err(error @ AdminError { error: Errors::NotLeaderOrFollower, .. }), Some(node)) = (&mut result, broker) {
+    if let (Err(error @ AdminError { error: ErrorCode::NotLeaderOrFollower, .. }), Some(node)) = (&mut result, broker) {
         let message = format!(
             "Not leader error in `DescribeProducers` response for partition {name} for brokerId {node} set in options"
         );
@@ -114,7 +114,7 @@ async fn list(process: &Process, args: &Args, admin: &Admin<'_>) -> Outcome {
 
 async fn describe(process: &Process, admin: &Admin<'_>, id: &str) -> Outcome {
     let fail = |mut error: AdminError| {
-        if error.error == Errors::TransactionalIdNotFound {
+        if error.error == ErrorCode::TransactionalIdNotFound {
             error.message = Some(format!(
                 "DescribeTransactions request for transactionalId `{id}` failed because the ID could not be found"
             ));
@@ -163,7 +163,7 @@ async fn find_hanging(process: &Process, args: &Args, admin: &Admin<'_>) -> Outc
         }
         (None, Some(_), _) => return terse("The --partition argument requires --topic to be provided"),
         (Some(topic), ..) if !partitions.contains_key(&PartitionName::new(topic, index.unwrap_or(0))) => {
-            return Err(failed_to("describe 1 topics", Errors::UnknownTopicOrPartition.into()));
+            return Err(failed_to("describe 1 topics", ErrorCode::UnknownTopicOrPartition.into()));
         }
         _ => {}
     }

@@ -1,6 +1,6 @@
 //! A record batch in a request or a response.
 
-use super::{ApiResult, Errors};
+use super::{ApiResult, ErrorCode};
 use crate::batch::StoredBatch;
 use crate::bytes::{Bytes, Compression, Fault, HEADER_BYTES, Problem, RecordBatch};
 use std::sync::Arc;
@@ -24,14 +24,15 @@ impl Batch {
     /// # Errors
     /// What a broker answers for that partition.
     pub fn decode_produced(bytes: &[u8], budget_bytes: &mut u64) -> ApiResult<Batch> {
-        let too_large = Errors::MessageTooLarge.with_message("the records take too much memory once they are unpacked");
+        let too_large =
+            ErrorCode::MessageTooLarge.with_message("the records take too much memory once they are unpacked");
         if *budget_bytes == 0 {
             return Err(too_large);
         }
         Batch::decode_within(bytes, budget_bytes).map_err(|problem| match problem.fault {
             Fault::UnpacksTooFar { .. } => too_large,
-            Fault::Crc { .. } => Errors::CorruptMessage.into(),
-            _ => Errors::InvalidRecord.with_message("a partition takes exactly one valid batch of format 2"),
+            Fault::Crc { .. } => ErrorCode::CorruptMessage.into(),
+            _ => ErrorCode::InvalidRecord.with_message("a partition takes exactly one valid batch of format 2"),
         })
     }
 

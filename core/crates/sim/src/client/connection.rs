@@ -32,7 +32,6 @@ impl ConnectionId {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum ConnectionError {
     UnknownNode(NodeId),
     /// The broker is down, or still starting.
@@ -70,7 +69,6 @@ impl fmt::Display for ConnectionError {
 impl std::error::Error for ConnectionError {}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum CloseReason {
     ByClient,
     BrokerDown,

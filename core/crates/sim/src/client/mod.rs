@@ -13,7 +13,7 @@ mod response;
 
 pub use batch::Batch;
 pub use connection::*;
-pub use error::{ApiError, ApiResult, Errors};
+pub use error::{ApiError, ApiResult, ErrorCode};
 pub use node_ids::{MAX_BROKERS, NodeId, NodeIds};
 pub(crate) use pattern::whole_name_pattern;
 pub use request::*;

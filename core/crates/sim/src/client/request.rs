@@ -35,14 +35,12 @@ macro_rules! requests {
         $($admin:ident = $admin_key:literal, $admin_versions:expr;)+
     ) => {
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[non_exhaustive]
         pub enum Request {
             $($name($body),)+
             Admin(ApiKey, Arc<AdminRequest>),
         }
 
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-        #[non_exhaustive]
         pub enum ApiKey {
             $($name = $key,)+
             $($admin = $admin_key,)+
@@ -170,7 +168,6 @@ pub struct FindCoordinatorRequest {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum CoordinatorType {
     Group,
     Transaction,

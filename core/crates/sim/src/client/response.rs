@@ -1,12 +1,11 @@
 //! Responses. A list of results has one for each item of the request, in the same order.
 
 use super::admin::{AdminResponse, AdminResult};
-use super::{ApiError, ApiResult, Batch, Errors, NodeId, OffsetAndMetadata, Request, TopicPartition, Uuid};
+use super::{ApiError, ApiResult, Batch, ErrorCode, NodeId, OffsetAndMetadata, Request, TopicPartition, Uuid};
 use crate::ids::{LeaderEpoch, Offset, ProducerId, ProducerIdAndEpoch};
 use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Response {
     Produce(Vec<ApiResult<AppendInfo>>),
     Fetch(Vec<ApiResult<FetchedPartition>>),
@@ -35,7 +34,7 @@ pub enum Response {
     ConsumerGroupHeartbeat(ApiResult<MemberUpdate>),
     /// Read it with [`AdminApi::read`](super::admin::AdminApi::read).
     Admin {
-        first_error: Option<Errors>,
+        first_error: Option<ErrorCode>,
         result: Arc<AdminResult<AdminResponse>>,
     },
 }

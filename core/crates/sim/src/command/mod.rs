@@ -11,9 +11,8 @@ pub(crate) mod features;
 pub(crate) mod parse;
 mod print;
 mod producer;
-#[doc(hidden)]
 pub mod reference;
-pub(crate) mod statement;
+mod script;
 pub(crate) mod topic;
 pub(crate) mod version;
 pub(crate) mod words;
@@ -25,18 +24,21 @@ pub use complete::{Known, complete, complete_with_names};
 pub(crate) use consumer::parse::read_reset;
 pub use consumer::*;
 pub(crate) use features::write_settings;
-#[doc(hidden)]
 pub use parse::read_partition;
-pub use parse::{Expected, Parsed, Problem};
-pub(crate) use producer::Timestamp;
+pub use parse::{DeferredCommand, Expected, Problem, has_line};
 pub use producer::*;
+pub use script::{Line, Parsed, Script};
+pub use topic::partition::NewPartition;
 pub use topic::*;
-pub use version::{VERSION, VERSION_WITH_IDEMPOTENCE, VERSION_WITH_KAFKA_DEFAULTS};
-pub use words::{COMMANDS, CommandHelp};
+pub use version::{VERSION, VERSION_WITH_IDEMPOTENCE, VERSION_WITH_KAFKA_DEFAULTS, VERSION_WITHOUT_DEFAULT_TOPIC};
+pub use words::{CommandHelp, HELP};
 
+use crate::application::{DatabaseName, DatabaseRole, HandlerSettings};
+use crate::client::{ExternalInput, NodeIds};
+use crate::host::Address;
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, NameId, Offset, PartitionId, ProducerIndex, Rack,
-    TopicName,
+    BrokerId, ConsumerIndex, Endpoint, GroupIndex, MessageId, MessageKind, NameId, Offset, PartitionId, ProducerIndex,
+    Rack, TopicName,
 };
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
@@ -44,50 +46,20 @@ use crate::rules::fold::Program;
 use crate::rules::storage::StorageRule;
 use crate::rules::truncation_rule::TruncationRule;
 pub use crate::transactions::TransactionVersion;
-
-/// A parsed script: what a run is made of.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Script {
-    /// Seeds every draw of the world.
-    pub seed: u64,
-    pub lines: Vec<ScriptLine>,
-}
-
-/// A command and where it stood.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScriptLine {
-    /// 1 for the first line of the text; 0 if it came from no text.
-    pub number: u32,
-    pub command: Command,
-}
-
-impl Script {
-    /// A script of these commands, without a text behind it.
-    #[must_use]
-    pub fn of(seed: u64, commands: Vec<Command>) -> Self {
-        let lines = commands.into_iter().map(|command| ScriptLine { number: 0, command }).collect();
-        Script { seed, lines }
-    }
-
-    /// Adds a command. Steps that follow each other are one line.
-    pub fn push(&mut self, command: Command) {
-        let last = self.lines.last_mut().map(|line| &mut line.command);
-        match (last, command) {
-            (Some(Command::Step { count }), Command::Step { count: more }) => *count += more,
-            (_, command) => self.lines.push(ScriptLine { number: 0, command }),
-        }
-    }
-
-    pub fn commands(&self) -> impl Iterator<Item = &Command> {
-        self.lines.iter().map(|line| &line.command)
-    }
-}
+use faults::FaultRule;
+use features::Acknowledge;
+use features::settings::{BrokerFeatures, ClientSettings, GroupSettings, PageCacheSettings, ShareConsumerSettings};
+use std::sync::Arc;
 
 /// What can be asked of a world.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Puts up the brokers and their one partition, which broker 1 leads in epoch 0. The first command of a script.
-    Cluster(ClusterSettings),
+    /// Starts the brokers. The first command of a script.
+    Cluster {
+        settings: ClusterSettings,
+        /// See [`Script::version`]. It has no effect on a run.
+        version: u32,
+    },
     /// Latency of every link, one way; each message draws up to `jitter_ms` more.
     Network {
         latency_ms: u32,
@@ -102,11 +74,40 @@ pub enum Command {
     Producer {
         id: ProducerIndex,
         settings: ProducerSettings,
+        client: ClientSettings,
     },
     /// Adds a consumer: a member of a group, or one of its own. Where it begins is looked up without a message.
     Consumer {
         id: ConsumerIndex,
         settings: ConsumerSettings,
+        client: ClientSettings,
+    },
+    ShareConsumer {
+        id: ConsumerIndex,
+        group: GroupIndex,
+        topic: Option<TopicName>,
+        settings: ShareConsumerSettings,
+    },
+    ShareGroup {
+        group: GroupIndex,
+        settings: GroupSettings,
+    },
+    Acknowledge(Acknowledge),
+    /// Gives a consumer a handler for its records.
+    Process {
+        consumer: ConsumerIndex,
+        settings: Arc<HandlerSettings>,
+    },
+    /// `save` or `relay`.
+    UseDatabase {
+        producer: ProducerIndex,
+        database: DatabaseName,
+        role: DatabaseRole,
+    },
+    /// Restarts the consumer whenever it has crashed.
+    Supervise {
+        consumer: ConsumerIndex,
+        delay_ms: u32,
     },
     /// Who decides when messages arrive and followers fetch.
     Schedule(Schedule),
@@ -258,6 +259,8 @@ pub enum Command {
     },
     /// The controller elects (`kafka-leader-election`).
     Elect(ElectionType),
+    /// `elect preferred topic=*`.
+    ElectAll(ElectionType),
     /// The controller takes a broker for dead, as when its session has run out.
     Fence {
         broker: BrokerId,
@@ -307,6 +310,20 @@ pub enum Command {
     Drop {
         message: MessageId,
     },
+    /// `deliver fetch.2-1`: delivers the oldest such message in flight.
+    DeliverOldest {
+        kind: MessageKind,
+        link: Link,
+    },
+    /// `drop fetch.2-1`.
+    DropOldest {
+        kind: MessageKind,
+        link: Link,
+    },
+    AddFault(Arc<FaultRule>),
+    ReleaseFault(String),
+    /// Without a name, it clears all rules.
+    ClearFault(Option<String>),
     /// Virtual time passes; what is due in it happens.
     Wait {
         ms: u32,
@@ -320,16 +337,17 @@ pub enum Command {
     Step {
         count: u32,
     },
-    /// A command that is about another partition than t1-0, or a record for a partition that is chosen.
+    /// A command with its `topic=` or `partition=`.
     On {
-        partition: PartitionId,
+        scope: Scope,
         command: Box<Command>,
     },
-    /// A command that is about another topic than t1: a record for it, a consumer of it, its settings.
-    OnTopic {
-        topic: TopicName,
-        command: Box<Command>,
-    },
+    /// `crash leader(orders-0)`: the broker is looked up when the line runs.
+    Deferred(DeferredCommand),
+    /// An input from outside the simulation. It has no text form.
+    External(ExternalInput),
+    /// Creates a topic's next partition in a given state.
+    AddPartition(Arc<NewPartition>),
     /// Creates a topic with this many partitions, or adds partitions to one (`kafka-topics`), through the controller.
     Topic {
         topic: TopicName,
@@ -374,16 +392,109 @@ pub enum Command {
     FreeDisk {
         broker: BrokerId,
     },
+    ResizeDisk {
+        broker: BrokerId,
+        bytes: u64,
+    },
+    PageCache {
+        broker: BrokerId,
+        settings: PageCacheSettings,
+    },
+    RemoteStore {
+        is_up: bool,
+        latency_ms: Option<u32>,
+    },
+    NodeIds(NodeIds),
+    Advertise {
+        broker: BrokerId,
+        address: Address,
+    },
+}
+
+/// What a command's `topic=` and `partition=` name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    Topic(TopicName),
+    Partition(PartitionId),
+    /// `partition=2`, whose topic is inferred when the command runs.
+    Index(u16),
+}
+
+impl Scope {
+    #[must_use]
+    pub fn topic(self) -> Option<TopicName> {
+        match self {
+            Scope::Topic(topic) | Scope::Partition(PartitionId { topic, .. }) => Some(topic),
+            Scope::Index(_) => None,
+        }
+    }
+}
+
+impl From<TopicName> for Scope {
+    fn from(topic: TopicName) -> Self {
+        Scope::Topic(topic)
+    }
+}
+
+impl From<PartitionId> for Scope {
+    fn from(partition: PartitionId) -> Self {
+        Scope::Partition(partition)
+    }
 }
 
 impl Command {
+    /// A producer without a zone or compression.
+    #[must_use]
+    pub fn producer(id: ProducerIndex, settings: ProducerSettings) -> Self {
+        Command::Producer { id, settings, client: ClientSettings::default() }
+    }
+
+    /// A consumer without a zone, a rack or slow records.
+    #[must_use]
+    pub fn consumer(id: ConsumerIndex, settings: ConsumerSettings) -> Self {
+        Command::Consumer { id, settings, client: ClientSettings::default() }
+    }
+
+    /// The same command for a topic or a partition.
+    #[must_use]
+    pub fn on(self, scope: impl Into<Scope>) -> Self {
+        Command::On { scope: scope.into(), command: Box::new(self) }
+    }
+
     /// The command without its `topic=` or `partition=`.
-    #[doc(hidden)]
     #[must_use]
     pub fn unscoped(&self) -> &Command {
         match self {
-            Command::On { command, .. } | Command::OnTopic { command, .. } => command.unscoped(),
+            Command::On { command, .. } => command.unscoped(),
             command => command,
+        }
+    }
+
+    /// The topic in its `topic=` or `partition=`.
+    #[must_use]
+    pub fn named_topic(&self) -> Option<TopicName> {
+        if let Command::On { scope, .. } = self { scope.topic() } else { None }
+    }
+
+    /// The length of a `wait`.
+    #[must_use]
+    pub fn wait_ms(&self) -> Option<u32> {
+        if let Command::Wait { ms } = self { Some(*ms) } else { None }
+    }
+
+    /// Such a command has no known duration, so a live run can't place it on its clock.
+    #[must_use]
+    pub fn counts_steps(&self) -> bool {
+        matches!(self, Command::Step { .. } | Command::WaitSteps { .. })
+    }
+
+    /// Whether it has settings of the optional features.
+    pub(crate) fn configures_features(&self) -> bool {
+        match self.unscoped() {
+            Command::Cluster { settings, .. } => settings.broker.features != BrokerFeatures::default(),
+            Command::Topic { settings, .. } | Command::Config(settings) => *settings != settings.in_metadata(),
+            Command::Producer { client, .. } | Command::Consumer { client, .. } => !client.is_empty(),
+            _ => false,
         }
     }
 }

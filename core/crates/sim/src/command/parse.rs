@@ -10,9 +10,7 @@ mod problem;
 mod script;
 mod unknown;
 
-use super::{Command, ElectionType, MAX_BROKERS, Schedule, Script};
-use crate::command::statement::Statement;
-use crate::command::topic::partition::NewPartition;
+use super::{Command, ElectionType, MAX_BROKERS, Schedule, Scope};
 use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
 use crate::host::Address;
 use crate::ids::{BrokerId, Endpoint, MessageKind, Names, Offset, PartitionId, TopicName};
@@ -20,7 +18,8 @@ use crate::rules::commit_rule::CommitRule;
 use crate::rules::fences::Fences;
 use crate::rules::truncation_rule::TruncationRule;
 pub use aliases::aliases;
-pub(crate) use deferred::{BrokerRole, DeferredCommand, deferred_commands};
+pub use deferred::DeferredCommand;
+pub(crate) use deferred::{BrokerRole, deferred_commands};
 pub use duration::format_ms;
 pub(super) use duration::parse_ms;
 pub(super) use line::{Arguments, Read};
@@ -32,48 +31,7 @@ pub use problem::{Expected, Problem};
 pub(crate) use script::Parser;
 pub use script::{LINES_MAX, has_line, parameters};
 
-/// What a text said, and what of it could not be understood.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Parsed {
-    /// The lines that were understood, in order.
-    pub script: Script,
-    /// In the order of the text.
-    pub problems: Vec<Problem>,
-}
-
 pub(super) const DEFAULT_LATENCY_MS: u32 = 10;
-
-/// New syntax gets an arm here.
-fn statement(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> {
-    Ok(match word {
-        "deliver" if let Some((kind, link)) = oldest_message(rest) => Statement::DeliverOldest { kind, link },
-        "drop" if let Some((kind, link)) = oldest_message(rest) => Statement::DropOldest { kind, link },
-        "node-ids" if rest.names.declared.has_brokers() => {
-            return Err(rest.problem_at_verb(Expected::Rule("it only once, if it comes before `cluster`")));
-        }
-        "node-ids" => Statement::NodeIds(rest.fits(NODE_IDS, |text| text.parse().ok())?),
-        "partition" => Statement::AddPartition(NewPartition::parse(rest)?.into()),
-        "elect" if rest.tokens.iter().any(|token| token.is_option("topic") && token.text == "*") => {
-            rest.text("topic")?;
-            Statement::ElectAll(election(rest)?)
-        }
-        "process" => super::application::parse::process(rest)?,
-        "save" => super::application::parse::save(rest)?,
-        "relay" => super::application::parse::relay(rest)?,
-        "advertise" => Statement::Advertise { broker: broker(rest)?, address: rest.fits(ADDRESS, Address::parse)? },
-        "resize-disk" => {
-            Statement::ResizeDisk { broker: broker(rest)?, bytes: rest.needed_number("bytes", 1, i64::MAX)? }
-        }
-        "supervise" => {
-            Statement::Supervise { consumer: consumer(rest)?, delay_ms: rest.needed_number("delay.ms", 1, 86_400_000)? }
-        }
-        _ if let Some(statement) = super::faults::parse::statement(word, rest)? => Statement::Fault(statement),
-        _ => match super::features::statement(word, rest)? {
-            Some(statement) => Statement::Feature(statement),
-            None => scoped_command(word, rest, version)?,
-        },
-    })
-}
 
 const ADDRESS: Expected = Expected::Rule("a host that clients can reach and its port, such as kafka-2:9092");
 const NODE_IDS: Expected = Expected::Rule("up to 12 different ids from 0 to 2147483647, such as 1001,1002,1003");
@@ -82,7 +40,11 @@ pub(super) const NEEDS_VERSION_4: Expected =
     Expected::Rule("`version 4` at the top of the script, which this line needs");
 
 /// A command, with the topic or partition that it is about.
-fn scoped_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Statement> {
+fn scoped_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
+    if word == "elect" && rest.tokens.iter().any(|token| token.is_option("topic") && token.text == "*") {
+        rest.text("topic")?;
+        return Ok(Command::ElectAll(election(rest)?));
+    }
     let infers_topics = version >= VERSION_WITHOUT_DEFAULT_TOPIC;
     let is_new = HAVE_TOPIC_FROM_VERSION_4.contains(&word);
     if is_new && !infers_topics && rest.has("topic") {
@@ -92,17 +54,12 @@ fn scoped_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Statem
     let is_bare = rest.tokens.iter().any(|token| token.is_option("partition") && !token.text.contains('-'));
     let partition = if HAVE_PARTITION.contains(&word) { partition(rest, topic)? } else { None };
     let command = command(word, rest, version)?;
-    let settings = super::features::added_settings(word, rest)?;
-    if settings.is_empty() && command == Command::Config(super::TopicChange::default()) {
-        return Err(rest.problem_at_end(Expected::Option("min.insync.replicas")));
-    }
-    let (command, index) = match (partition, topic) {
-        (Some(PartitionId { index, .. }), None) if is_bare && infers_topics => (command, Some(index)),
-        (Some(partition), _) => (Command::On { partition, command: Box::new(command) }, None),
-        (None, Some(topic)) => (Command::OnTopic { topic, command: Box::new(command) }, None),
-        (None, None) => (command, None),
-    };
-    Ok(Statement::with_options(command, index, settings))
+    Ok(match (partition, topic) {
+        (Some(partition), None) if is_bare && infers_topics => command.on(Scope::Index(partition.index)),
+        (Some(partition), _) => command.on(partition),
+        (None, Some(topic)) => command.on(topic),
+        (None, None) => command,
+    })
 }
 
 /// The commands that can be about a partition.
@@ -142,7 +99,6 @@ pub(super) fn partition(rest: &mut Arguments, topic: Option<TopicName>) -> Read<
 }
 
 /// As in `orders-0`; a number alone is a partition of the first topic.
-#[doc(hidden)]
 pub fn read_partition(text: &str) -> Option<PartitionId> {
     match text.rsplit_once('-') {
         Some((name, index)) => partition_in(TopicName::handle(name)?, index),
@@ -172,6 +128,15 @@ fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
     if let Some(command) = super::consumer::parse::command(word, rest)? {
         return Ok(command);
     }
+    if let Some(command) = super::application::parse::command(word, rest)? {
+        return Ok(command);
+    }
+    if let Some(command) = super::faults::parse::command(word, rest)? {
+        return Ok(command);
+    }
+    if let Some(command) = super::features::command(word, rest)? {
+        return Ok(command);
+    }
     Ok(match word {
         "network" => Command::Network {
             latency_ms: rest.number("latency.ms", 0, 600_000)?.unwrap_or(DEFAULT_LATENCY_MS),
@@ -183,6 +148,14 @@ fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
             "hand" => Some(Schedule::ByHand),
             _ => None,
         })?),
+        "node-ids" if rest.names.declared.has_brokers() => {
+            return Err(rest.problem_at_verb(Expected::Rule("it only once, if it comes before `cluster`")));
+        }
+        "node-ids" => Command::NodeIds(rest.fits(NODE_IDS, |text| text.parse().ok())?),
+        "advertise" => Command::Advertise { broker: broker(rest)?, address: rest.fits(ADDRESS, Address::parse)? },
+        "resize-disk" => {
+            Command::ResizeDisk { broker: broker(rest)?, bytes: rest.needed_number("bytes", 1, i64::MAX)? }
+        }
         "fetch" => Command::Fetch { broker: broker(rest)? },
         "commit-rule" => Command::CommitRule(rest.word(&["leader", "majority", "isr", "all"], read_commit_rule)?),
         "truncation-rule" => Command::TruncationRule(
@@ -214,6 +187,8 @@ fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
         "delete-records" => Command::DeleteRecords { before: rest.number("before", 0, i64::MAX)?.map(Offset) },
         "hold" => Command::Hold { link: link(rest)? },
         "release" => Command::Release { link: link(rest)? },
+        "deliver" if let Some((kind, link)) = oldest_message(rest) => Command::DeliverOldest { kind, link },
+        "drop" if let Some((kind, link)) = oldest_message(rest) => Command::DropOldest { kind, link },
         "deliver" => Command::Deliver { message: message(rest)? },
         "drop" => Command::Drop { message: message(rest)? },
         "wait" => {

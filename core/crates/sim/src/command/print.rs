@@ -1,15 +1,14 @@
-//! Commands as text: the mirror of `parse.rs`, in the same order.
+//! Commands as text: the mirror of `parse.rs`.
 
-use super::faults::FaultStatement;
 use super::parse::Parser;
-use super::{Command, ElectionType, Link, Schedule, version};
-use crate::command::statement::{Scenario, Statement};
+use super::{Command, ElectionType, Link, Schedule, Scope, version};
+use crate::command::Script;
 use crate::ids::BrokerId;
 use crate::ids::names::{MARKER, NAMED};
 use crate::rules::fences::Fences;
 use std::fmt;
 
-impl fmt::Display for Scenario {
+impl fmt::Display for Script {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "version {}", self.version())?;
         writeln!(f, "seed {}", self.seed)?;
@@ -17,59 +16,23 @@ impl fmt::Display for Scenario {
     }
 }
 
-impl Scenario {
+impl Script {
     /// The text of each line, with names. It is `None` for a [`Command::Name`] that the next command implies.
     #[must_use]
     pub fn printed_lines(&self) -> Vec<Option<String>> {
         let version = self.version();
         let (mut parser, mut printed) = (Parser::new(version), Vec::new());
-        for chunk in
-            self.lines.split_inclusive(|line| !matches!(line.statement, Statement::Command(Command::Name { .. })))
-        {
-            let statements = || chunk.iter().map(|line| &line.statement);
+        for chunk in self.lines.split_inclusive(|line| !matches!(line.command, Command::Name { .. })) {
+            let commands = || chunk.iter().map(|line| &line.command);
             let Some((last, declarations)) = chunk.split_last() else { continue };
             let before = (!declarations.is_empty()).then(|| parser.clone());
-            statements().for_each(|statement| parser.observe(statement));
-            let text = parser.names().resolve(version::print(version, &last.statement));
-            let is_implied = before.is_some_and(|parser| parser.parse(&text).scenario.statements().eq(statements()));
-            printed.extend(declarations.iter().map(|line| (!is_implied).then(|| line.statement.to_string())));
+            commands().for_each(|command| parser.observe(command));
+            let text = parser.names().resolve(version::print(version, &last.command));
+            let is_implied = before.is_some_and(|parser| parser.parse(&text).script.commands().eq(commands()));
+            printed.extend(declarations.iter().map(|line| (!is_implied).then(|| line.command.to_string())));
             printed.push(Some(text));
         }
         printed
-    }
-}
-
-impl fmt::Display for Statement {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Statement::Command(command) => command.fmt(f),
-            Statement::NodeIds(ids) => write!(f, "node-ids {ids}"),
-            Statement::AddPartition(new) => new.fmt(f),
-            Statement::ElectAll(kind) => write!(f, "{} topic=*", Command::Elect(*kind)),
-            Statement::Process { consumer, settings } => write!(f, "process {consumer}{settings}"),
-            Statement::UseDatabase { producer, database, role } => {
-                write!(f, "{} {producer} database={database} {role}", self.word())
-            }
-            Statement::Advertise { broker, address } => write!(f, "advertise {broker} {address}"),
-            Statement::ResizeDisk { broker, bytes } => write!(f, "resize-disk {broker} bytes={bytes}"),
-            Statement::Supervise { consumer, delay_ms } => write!(f, "supervise {consumer} delay.ms={delay_ms}"),
-            Statement::Feature(statement) => write!(f, "{} {statement}", self.word()),
-            Statement::Fault(FaultStatement::Add(rule)) => write!(f, "fault {rule}"),
-            Statement::Fault(FaultStatement::Release(name) | FaultStatement::Clear(Some(name))) => {
-                write!(f, "{} {name}", self.word())
-            }
-            Statement::Fault(FaultStatement::Clear(None)) => f.write_str(self.word()),
-            Statement::Deferred(command) => command.fmt(f),
-            // The parser rejects this line, so a script never loses a request unnoticed.
-            Statement::External(_) => f.write_str(self.word()),
-            Statement::WithOptions { command, index: None, settings } => write!(f, "{command}{settings}"),
-            Statement::WithOptions { command, index: Some(index), settings } => {
-                write!(f, "{command} partition={index}{settings}")
-            }
-            Statement::DeliverOldest { kind, link } | Statement::DropOldest { kind, link } => {
-                write!(f, "{} {}.{link}", self.word(), kind.word())
-            }
-        }
     }
 }
 
@@ -77,13 +40,24 @@ impl fmt::Display for Command {
     #[expect(clippy::too_many_lines, reason = "one arm per command")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Command::Cluster(settings) => settings.fmt(f),
+            Command::Cluster { settings, .. } => settings.fmt(f),
             Command::Network { latency_ms, jitter_ms } => {
                 write!(f, "network latency.ms={latency_ms} jitter.ms={jitter_ms}")
             }
             Command::Link { link, latency_ms } => write!(f, "link {link} latency.ms={latency_ms}"),
-            Command::Producer { id, settings } => write!(f, "producer {id} {settings}"),
-            Command::Consumer { id, settings } => write!(f, "consumer {id} {settings}"),
+            Command::Producer { id, settings, client } => write!(f, "producer {id} {settings}{client}"),
+            Command::Consumer { id, settings, client } => write!(f, "consumer {id} {settings}{client}"),
+            Command::ShareConsumer { id, group, topic, settings } => {
+                write!(f, "share-consumer {id} group={group}{settings}")?;
+                topic.map_or(Ok(()), |topic| write!(f, " topic={topic}"))
+            }
+            Command::ShareGroup { group, settings } => write!(f, "share-group {group}{settings}"),
+            Command::Acknowledge(acknowledge) => acknowledge.fmt(f),
+            Command::Process { consumer, settings } => write!(f, "process {consumer}{settings}"),
+            Command::UseDatabase { producer, database, role } => {
+                write!(f, "{} {producer} database={database} {role}", self.word())
+            }
+            Command::Supervise { consumer, delay_ms } => write!(f, "supervise {consumer} delay.ms={delay_ms}"),
             Command::Schedule(schedule) => write!(f, "schedule {schedule}"),
             Command::Send { producer, key, value } => {
                 write!(f, "send {producer} key={} value={}", Value(key.as_deref()), Value(value.as_deref()))
@@ -127,6 +101,19 @@ impl fmt::Display for Command {
             Command::Reassign { replicas } => write!(f, "reassign {}", Replicas(replicas)),
             Command::Elect(ElectionType::Preferred) => f.write_str("elect preferred"),
             Command::Elect(ElectionType::Unclean) => f.write_str("elect unclean"),
+            Command::ElectAll(kind) => write!(f, "{} topic=*", Command::Elect(*kind)),
+            Command::NodeIds(ids) => write!(f, "node-ids {ids}"),
+            Command::Advertise { broker, address } => write!(f, "advertise {broker} {address}"),
+            Command::ResizeDisk { broker, bytes } => write!(f, "resize-disk {broker} bytes={bytes}"),
+            Command::PageCache { broker, settings } => write!(
+                f,
+                "page-cache {broker} bytes={} disk.bytes.per.second={}",
+                settings.capacity_bytes, settings.disk_bytes_per_second
+            ),
+            Command::RemoteStore { is_up, latency_ms } => {
+                write!(f, "remote-store {}", if *is_up { "up" } else { "down" })?;
+                latency_ms.map_or(Ok(()), |ms| write!(f, " latency.ms={ms}"))
+            }
             Command::AddBroker { broker, rack } => {
                 f.write_str("add-broker")?;
                 broker.map_or(Ok(()), |broker| write!(f, " {broker}"))?;
@@ -153,11 +140,22 @@ impl fmt::Display for Command {
             Command::Release { link } => write!(f, "release {link}"),
             Command::Deliver { message } => write!(f, "deliver {message}"),
             Command::Drop { message } => write!(f, "drop {message}"),
+            Command::DeliverOldest { kind, link } | Command::DropOldest { kind, link } => {
+                write!(f, "{} {}.{link}", self.word(), kind.word())
+            }
+            Command::AddFault(rule) => write!(f, "fault {rule}"),
+            Command::ReleaseFault(name) | Command::ClearFault(Some(name)) => write!(f, "{} {name}", self.word()),
+            Command::ClearFault(None) => f.write_str(self.word()),
             Command::Wait { ms } => write!(f, "wait {ms}"),
             Command::WaitSteps { ms, steps } => write!(f, "wait {ms} steps={steps}"),
             Command::Step { count } => write!(f, "step {count}"),
-            Command::On { partition, command } => write!(f, "{command} partition={partition}"),
-            Command::OnTopic { topic, command } => write!(f, "{command} topic={topic}"),
+            Command::On { scope: Scope::Partition(partition), command } => write!(f, "{command} partition={partition}"),
+            Command::On { scope: Scope::Topic(topic), command } => write!(f, "{command} topic={topic}"),
+            Command::On { scope: Scope::Index(index), command } => write!(f, "{command} partition={index}"),
+            Command::Deferred(command) => command.fmt(f),
+            // The parser rejects this line, so a script never loses a request unnoticed.
+            Command::External(_) => f.write_str(self.word()),
+            Command::AddPartition(new) => new.fmt(f),
             Command::Topic { topic, partitions, replication_factor, settings } => {
                 write!(f, "topic {topic}")?;
                 if *partitions > 0 {

@@ -2,9 +2,8 @@
 
 use super::parse::{Arguments, Parser, Read};
 use super::topic::parse::PARTITIONS_MOST;
-use super::{Command, Expected, MAX_BROKERS, TopicChange};
-use crate::command::features::settings::AddedSettings;
-use crate::command::statement::{Scenario, Statement};
+use super::{ClusterSettings, Command, Expected, MAX_BROKERS, TopicChange};
+use crate::command::Script;
 use crate::ids::TopicName;
 
 /// The first version. A single command is printed in it.
@@ -16,7 +15,7 @@ pub const VERSION_WITH_IDEMPOTENCE: u32 = 2;
 /// Kafka's defaults throughout, and a controller.
 pub const VERSION_WITH_KAFKA_DEFAULTS: u32 = 3;
 
-/// No topic `t1`, and statements that aren't commands. A script that names no version is read in this one.
+/// No topic `t1`, and more commands. A script that names no version is read in this one.
 pub const VERSION_WITHOUT_DEFAULT_TOPIC: u32 = 4;
 
 /// The options of `cluster` whose defaults change in version 3.
@@ -30,23 +29,57 @@ pub const CLUSTER_DEFAULTS: [(&str, &str); 7] = [
     ("transaction.state.log.replication.factor", "3"),
 ];
 
-impl super::ClusterSettings {
-    pub(crate) fn shuffles_replicas(&self) -> bool {
-        self.script_version >= VERSION_WITHOUT_DEFAULT_TOPIC
+impl Command {
+    /// Starts a cluster with exactly these settings.
+    #[must_use]
+    pub fn cluster(settings: ClusterSettings) -> Self {
+        Command::Cluster { settings, version: VERSION }
     }
 
-    pub(crate) fn limits_fetch_bytes(&self) -> bool {
-        self.script_version >= VERSION_WITHOUT_DEFAULT_TOPIC
+    /// Starts a cluster with the settings that a script of this version implies.
+    #[must_use]
+    pub fn cluster_in(version: u32, mut settings: ClusterSettings) -> Self {
+        if version < VERSION_WITH_KAFKA_DEFAULTS {
+            return Command::cluster(settings);
+        }
+        if version >= VERSION_WITHOUT_DEFAULT_TOPIC {
+            settings.partitions = 0;
+            settings.shuffles_replicas = true;
+            settings.can_auto_create_topics = true;
+            settings.limits_fetch_bytes = true;
+        }
+        Command::Cluster { settings, version }
     }
 }
 
-impl Scenario {
+/// Whether earlier versions reject the command.
+pub(super) fn needs_version_4(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::DeliverOldest { .. }
+            | Command::DropOldest { .. }
+            | Command::NodeIds(_)
+            | Command::AddPartition(_)
+            | Command::ElectAll(_)
+            | Command::Process { .. }
+            | Command::UseDatabase { .. }
+            | Command::Advertise { .. }
+            | Command::ResizeDisk { .. }
+            | Command::Supervise { .. }
+            | Command::AddFault(_)
+            | Command::ReleaseFault(_)
+            | Command::ClearFault(_)
+            | Command::Deferred(_)
+    )
+}
+
+impl Script {
     /// The version that the script is printed in, and that added lines are read in: the one that its cluster was
     /// declared in if that is 3 or later, and otherwise 1.
     #[must_use]
     pub fn version(&self) -> u32 {
-        let version = self.statements().find_map(|statement| match statement.as_command()? {
-            Command::Cluster(settings) => Some(settings.script_version),
+        let version = self.commands().find_map(|command| match command {
+            Command::Cluster { version, .. } => Some(*version),
             _ => None,
         });
         version.unwrap_or(VERSION)
@@ -94,20 +127,13 @@ pub(super) fn take_first_topic(rest: &mut Arguments) -> Read<[Command; 2]> {
     Ok([topic, Command::Wait { ms: READY_MS }])
 }
 
-/// Prints a statement so that it means the same in this version.
-pub(super) fn print(version: u32, statement: &Statement) -> String {
-    if let Statement::WithOptions { command, index, settings } = statement
-        && !settings.is_empty()
-    {
-        let plain = Statement::with_options(command.clone(), *index, AddedSettings::default());
-        return format!("{}{settings}", print(version, &plain));
-    }
-    let line = statement.to_string();
-    let Some(command) = statement.unscoped() else { return line };
-    match command {
+/// Prints a command so that it means the same in this version.
+pub(super) fn print(version: u32, command: &Command) -> String {
+    let line = command.to_string();
+    match command.unscoped() {
         _ if version < VERSION_WITH_KAFKA_DEFAULTS => line,
-        Command::Cluster(_) => {
-            without_defaults(version, &spell_out(line, &[("controllers", "0"), ("topic.defaults", "false")]), statement)
+        Command::Cluster { .. } => {
+            without_defaults(version, &spell_out(line, &[("controllers", "0"), ("topic.defaults", "false")]), command)
         }
         Command::Producer { settings, .. } if !settings.idempotence => {
             spell_out(line, &[("enable.idempotence", "false"), ("retries", "0")])
@@ -130,11 +156,11 @@ fn spell_out(mut line: String, defaults: &[(&str, &str)]) -> String {
 }
 
 /// Drops every option that makes no difference in this version.
-fn without_defaults(version: u32, line: &str, statement: &Statement) -> String {
+fn without_defaults(version: u32, line: &str, command: &Command) -> String {
     let mut words: Vec<&str> = line.split(' ').collect();
     for at in (1..words.len()).rev() {
         let word = words.remove(at);
-        if Parser::new(version).parse(&words.join(" ")).scenario.statements().ne([statement]) {
+        if Parser::new(version).parse(&words.join(" ")).script.commands().ne([command]) {
             words.insert(at, word);
         }
     }

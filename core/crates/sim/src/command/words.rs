@@ -5,9 +5,6 @@
 use super::Command;
 use super::reference::{CommandDoc, Section, options};
 use crate::application::DatabaseRole;
-use crate::command::faults::FaultStatement;
-use crate::command::features::statement::FeatureStatement;
-use crate::command::statement::Statement;
 
 /// One command, for people.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,11 +16,11 @@ pub struct CommandHelp {
 
 /// Expands to separate items, so that a program only links the text that it uses.
 ///
-/// An entry starts with its variant of [`Command`], its `[Statement]` pattern, or both. `session` replaces the
+/// An entry starts with its variant of [`Command`], and a field if that decides the word. `session` replaces the
 /// example in a running cluster of version 4, where `p1`, `c1` and `t1` stand for names that exist.
 macro_rules! commands {
     ($(
-        $($variant:ident)? $([$statement:pat])? => $word:literal in $section:ident $(with $($set:ident),+)? {
+        $variant:ident $({ $field:ident: $value:pat })? => $word:literal in $section:ident $(with $($set:ident),+)? {
             example: $usage:literal,
             $(session: $session:literal,)?
             summary: $says:literal,
@@ -34,10 +31,6 @@ macro_rules! commands {
 
         /// Every command, in the order in which a script meets them.
         pub const HELP: &[CommandHelp] = &[$(CommandHelp { word: $word, usage: $usage, says: $says }),+];
-
-        /// Every [`Command`], in the order in which a script meets them.
-        pub const COMMANDS: [CommandHelp; RELEASED] = *HELP.first_chunk().expect("new entries come last");
-        const RELEASED: usize = [$($(stringify!($variant),)?)+].len();
 
         pub(crate) const SESSIONS: &[(&str, &str)] = &[$($(($word, $session),)?)+];
 
@@ -55,23 +48,15 @@ macro_rules! commands {
             pub fn word(&self) -> &'static str {
                 match self {
                     Command::WaitSteps { .. } => "wait",
-                    Command::On { command, .. } | Command::OnTopic { command, .. } => command.word(),
+                    Command::On { command, .. } => command.word(),
                     Command::CommitOffset { .. } => "commit",
                     Command::SendMany { .. } => "send",
-                    $($(Command::$variant { .. } => $word,)?)+
-                }
-            }
-        }
-
-        impl Statement {
-            /// The first word of its line in a script.
-            #[must_use]
-            pub fn word(&self) -> &'static str {
-                match self {
-                    Statement::Command(command) | Statement::WithOptions { command, .. } => command.word(),
-                    Statement::Deferred(command) => command.word(),
-                    Statement::External(_) => "external-client",
-                    $($($statement => $word,)?)+
+                    Command::ElectAll(_) => "elect",
+                    Command::DeliverOldest { .. } => "deliver",
+                    Command::DropOldest { .. } => "drop",
+                    Command::Deferred(command) => command.word(),
+                    Command::External(_) => "external-client",
+                    $(Command::$variant { $($field: $value,)? .. } => $word,)+
                 }
             }
         }
@@ -289,7 +274,7 @@ commands! {
         example: "drop-next fetch 2-1",
         summary: "drops the next message of this kind on a link",
     }
-    Elect [Statement::ElectAll(_)] => "elect" in Cluster with TOPIC_OF_PARTITION, PARTITION {
+    Elect => "elect" in Cluster with TOPIC_OF_PARTITION, PARTITION {
         example: "elect preferred",
         summary: "triggers a preferred or unclean leader election",
         details: "For a single partition, it is refused if it would change nothing. In version 4, `topic=*` means \
@@ -367,12 +352,12 @@ commands! {
         example: "release 2-1",
         summary: "releases held messages",
     }
-    Deliver [Statement::DeliverOldest { .. }] => "deliver" in Network {
+    Deliver => "deliver" in Network {
         example: "deliver fetch.2-1.4",
         session: "hold 2-1\nwait 1s\ndeliver fetch.2-1\nrelease 2-1",
         summary: "delivers one message now",
     }
-    Drop [Statement::DropOldest { .. }] => "drop" in Network {
+    Drop => "drop" in Network {
         example: "drop fetch.2-1.4",
         session: "hold 2-1\nwait 1s\ndrop fetch.2-1\nrelease 2-1",
         summary: "drops one message",
@@ -396,18 +381,18 @@ commands! {
         example: "mark name",
         summary: "names this point in the script",
     }
-    [Statement::NodeIds(_)] => "node-ids" in Cluster {
+    NodeIds => "node-ids" in Cluster {
         example: "node-ids 1001,1002,1003",
         summary: "gives the brokers other ids than 1, 2, 3…",
         details: "Needs version 4. Later brokers count on from the last id. Before `cluster`, it sets the ids for \
                   everything, as in `crash 1002`. After it, only external clients see them.",
     }
-    [Statement::AddPartition(_)] => "partition" in Cluster with NEW_PARTITION, TOPIC_SETTINGS {
+    AddPartition => "partition" in Cluster with NEW_PARTITION, TOPIC_SETTINGS {
         example: "partition refunds-0 replicas=2,3,1",
         summary: "creates a topic's next partition, with the given replicas, leader and ISR",
         details: "Needs version 4. Partition 0 creates the topic, and only its line's topic settings apply.",
     }
-    [Statement::Process { .. }] => "process" in Applications with PROCESS, PROCESS_OUTPUT, PROCESS_AGGREGATE,
+    Process => "process" in Applications with PROCESS, PROCESS_OUTPUT, PROCESS_AGGREGATE,
         PROCESS_SUM, PROCESS_WINDOW, PROCESS_DATABASE, PROCESS_SERVICE, PROCESS_RETRY {
         example: "process c1 fail.on=bad",
         session: "process c1 database=ledger write=upsert",
@@ -415,47 +400,47 @@ commands! {
         details: "Needs version 4. A second `process` replaces the settings. See [Pipelines](pipelines.md) and \
                   [Streams and tables](streams.md).",
     }
-    [Statement::UseDatabase { role: DatabaseRole::Saves(_), .. }] => "save" in Applications with SAVE {
+    UseDatabase { role: DatabaseRole::Saves(_) } => "save" in Applications with SAVE {
         example: "save p1 database=shop",
         summary: "makes a producer's application save each record in its database first",
         details: "Needs version 4.",
     }
-    [Statement::UseDatabase { role: DatabaseRole::Relays(_), .. }] => "relay" in Applications with RELAY {
+    UseDatabase { role: DatabaseRole::Relays(_) } => "relay" in Applications with RELAY {
         example: "relay p2 database=shop",
         session: "save p1 database=shop mode=outbox\nproducer outbox\nrelay outbox database=shop",
         summary: "makes a producer send the records in a database's outbox",
         details: "Needs version 4. It deletes up to 100 rows at a time, once all of them are acknowledged.",
     }
-    [Statement::Supervise { .. }] => "supervise" in Consumers with SUPERVISE {
+    Supervise => "supervise" in Consumers with SUPERVISE {
         example: "supervise c1 delay.ms=10s",
         summary: "restarts a consumer after each crash",
         details: "Needs version 4. `close` stops the consumer, even while it is waiting to be restarted.",
     }
-    [Statement::Advertise { .. }] => "advertise" in Cluster {
+    Advertise => "advertise" in Cluster {
         example: "advertise 2 kafka-2:9092",
         summary: "sets a broker's advertised.listeners, from its next start",
         details: "Needs version 4. At time 0, it applies at once. Simulated clients only reach broker N at \
                   `kafka-N:9092`, but can always bootstrap. Brokers and Kafka's tools aren't affected.",
     }
-    [Statement::ResizeDisk { .. }] => "resize-disk" in Cluster with RESIZE_DISK {
+    ResizeDisk => "resize-disk" in Cluster with RESIZE_DISK {
         example: "resize-disk 2 bytes=5000000",
         summary: "sets the capacity of a broker's disk",
         details: "Needs version 4. Once its segments fill the disk, the broker halts as after `fill-disk`.",
     }
-    [Statement::Feature(FeatureStatement::ShareConsumer { .. })] => "share-consumer" in Consumers
+    ShareConsumer => "share-consumer" in Consumers
         with CLIENT, SHARE_CONSUMER, TOPIC, ZONE, SLOW_RECORDS {
         example: "share-consumer c2 group=g2",
         session: "share-consumer worker group.id=workers topic=t1",
         summary: "adds a member of a share group",
         details: "The other consumer commands work on it too, except for those that set a position.",
     }
-    [Statement::Feature(FeatureStatement::ShareGroup { .. })] => "share-group" in Consumers with SHARE_GROUP {
+    ShareGroup => "share-group" in Consumers with SHARE_GROUP {
         example: "share-group g2 share.auto.offset.reset=earliest",
         session: "share-group workers share.auto.offset.reset=earliest",
         summary: "changes a share group's settings",
         details: "The group needn't exist yet.",
     }
-    [Statement::Feature(FeatureStatement::Acknowledge(_))] => "acknowledge" in Consumers with ACKNOWLEDGE {
+    Acknowledge => "acknowledge" in Consumers with ACKNOWLEDGE {
         example: "acknowledge c1 accept",
         session: "share-group reviews share.auto.offset.reset=earliest\n\
                   share-consumer clerk group.id=reviews topic=t1 poll=hand share.acknowledgement.mode=explicit\n\
@@ -463,27 +448,27 @@ commands! {
         summary: "accepts, releases, rejects or renews a share consumer's records",
         details: "Needs `share.acknowledgement.mode=explicit`. The next poll returns renewed records again.",
     }
-    [Statement::Feature(FeatureStatement::RemoteStore { .. })] => "remote-store" in Faults with REMOTE_STORE {
+    RemoteStore => "remote-store" in Faults with REMOTE_STORE {
         example: "remote-store down",
         summary: "takes the remote store down, or brings it up",
         details: "It only affects tiered topics.",
     }
-    [Statement::Feature(FeatureStatement::PageCache { .. })] => "page-cache" in Cluster with PAGE_CACHE {
+    PageCache => "page-cache" in Cluster with PAGE_CACHE {
         example: "page-cache 1 bytes=100000 disk.bytes.per.second=50000",
         summary: "gives a broker a page cache, or resizes it",
         details: "A new cache is empty, so the broker's logs are flushed first. Without one, reads take no time.",
     }
-    [Statement::Fault(FaultStatement::Add(_))] => "fault" in Network with FAULT {
+    AddFault => "fault" in Network with FAULT {
         example: "fault slow-commit hold api=OffsetCommit",
         summary: "adds a rule that holds, delays, drops or fails clients' requests, or runs commands at one",
         details: "Needs version 4. See [Faults at a request](faults.md).",
     }
-    [Statement::Fault(FaultStatement::Release(_))] => "release-fault" in Network {
+    ReleaseFault => "release-fault" in Network {
         example: "release-fault slow-commit",
         session: "fault slow-fetch hold api=Fetch\nwait 1s\nrelease-fault slow-fetch",
         summary: "releases what a rule is holding or delaying, and keeps the rule",
     }
-    [Statement::Fault(FaultStatement::Clear(_))] => "clear-fault" in Network {
+    ClearFault => "clear-fault" in Network {
         example: "clear-fault slow-commit",
         session: "fault slow-write hold api=Produce\nwait 1s\nclear-fault slow-write",
         summary: "removes a rule and releases what it is holding; without a name, all rules",

@@ -310,7 +310,6 @@ impl Deployment {
         &self.lanes
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn member(&self, at: usize) -> &Member {
         &self.members[at].member

@@ -46,7 +46,7 @@ impl Rollout {
                 auto_offset_reset: OffsetReset::Earliest,
                 ..ConsumerSettings::default()
             };
-            let _ = writeln!(script, "{}", Command::Consumer { id, settings });
+            let _ = writeln!(script, "{}", Command::consumer(id, settings));
         }
         script.push_str(&self.records());
         let _ = writeln!(script, "wait {}\nmark show", SETTLES_MS * 2);

@@ -8,7 +8,6 @@ use crate::state::connection::Validated;
 use std::sync::Arc;
 
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ConnectionEvent {
     pub connection: ConnectionId,
     pub broker: BrokerId,
@@ -16,7 +15,6 @@ pub struct ConnectionEvent {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ConnectionEventKind {
     /// Whatever had this handle before is unloaded.
     NameBound {

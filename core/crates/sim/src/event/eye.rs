@@ -1,8 +1,11 @@
 //! What an event is to somebody who watches: about one partition or all of them, and worth a look or not.
 
-use super::EventKind;
+use super::{
+    BrokerEvent, ClientEvent, ClusterEvent, ConsumerEvent, ControllerEvent, EventKind, GroupEvent, LogEvent,
+    NetworkEvent, ReplicaEvent, TransactionEvent,
+};
+use crate::features::{CacheEvent, FaultEvent, ShareCause, ShareEvent};
 use crate::groups::GroupTurn;
-use crate::groups::member::MemberTurn;
 use crate::rules::quorum_voting::QuorumTurn;
 use crate::state::{MetadataRecord, Wants};
 
@@ -11,18 +14,14 @@ impl EventKind {
     #[must_use]
     pub fn is_of_partition(&self) -> bool {
         match self {
-            EventKind::RecordAccumulated { .. }
-            | EventKind::Acknowledged { .. }
-            | EventKind::SendWillBeRetried { .. }
-            | EventKind::SentWithoutAnswer { .. }
-            | EventKind::FollowerSeen { .. } => true,
-            EventKind::MetadataReplayed { record, .. } | EventKind::MetadataCopied { record, .. } => {
+            EventKind::Replica(ReplicaEvent::FollowerSeen { .. }) => true,
+            EventKind::Broker(BrokerEvent::MetadataReplayed { record, .. })
+            | EventKind::Controller(ControllerEvent::MetadataCopied { record, .. }) => {
                 matches!(**record, MetadataRecord::Partition(_) | MetadataRecord::PartitionChange { .. })
             }
-            EventKind::SendFailed { error, .. } => !error.is_raised_by_send(),
-            EventKind::Producer { event, .. } => event.is_of_partition(),
+            EventKind::Producer(_, event) => event.is_of_partition(),
             // A member of a group gets its partitions later.
-            EventKind::ConsumerAdded { settings, .. } if settings.member.is_some() => false,
+            EventKind::Consumer(_, ConsumerEvent::ConsumerAdded { settings, .. }) if settings.member.is_some() => false,
             kind => kind.subjects().first().is_some_and(|subject| subject.is_of_partition()),
         }
     }
@@ -32,57 +31,60 @@ impl EventKind {
     pub fn is_bookkeeping(&self) -> bool {
         match self {
             EventKind::Commanded(_)
-            | EventKind::Cluster(super::ClusterEvent::StatementStarted { .. })
-            | EventKind::NetworkSet { .. }
-            | EventKind::LinkSet { .. }
-            | EventKind::ScheduleSet(_)
-            | EventKind::RecordsFetched { .. }
-            | EventKind::SentWithoutAnswer { .. }
-            | EventKind::BackOffEnded { .. }
-            | EventKind::AskLater { .. }
-            | EventKind::FollowerSeen { .. }
-            | EventKind::PartAnswered { .. }
-            | EventKind::StuckTo { .. }
-            | EventKind::HeartbeatNoted { .. }
-            | EventKind::MetadataRequestParked { .. }
-            | EventKind::MetadataCommitted { .. }
-            | EventKind::MetadataCopied { .. }
-            | EventKind::MetadataReplayed { .. }
-            | EventKind::MetadataMarkLearned { .. }
-            | EventKind::QuorumTurned {
-                turn:
-                    QuorumTurn::NotedFetch { .. }
-                    | QuorumTurn::HeardLeader
-                    | QuorumTurn::Reminded
-                    | QuorumTurn::EnteredEpoch
-                    | QuorumTurn::BecameProspective
-                    | QuorumTurn::CountedVote { .. }
-                    | QuorumTurn::GaveUp
-                    | QuorumTurn::HeardResignation,
-                ..
-            }
-            | EventKind::ControllerKnown { .. }
-            | EventKind::DutiesPlanned { .. }
-            | EventKind::MarkCheckpointed { .. }
-            | EventKind::PositionValidated { .. }
-            | EventKind::AutoCommitted { .. }
-            | EventKind::MemberTurned { turn: MemberTurn::Beats, .. }
-            | EventKind::GroupTurned { turn: GroupTurn::Heard, .. }
-            | EventKind::ProducerTurned { news: false, .. }
-            | EventKind::TransactionTurned { news: false, .. }
-            | EventKind::BatchReleased { .. }
-            | EventKind::Cluster(super::ClusterEvent::TopicIdLearned { .. })
+            | EventKind::Network(NetworkEvent::NetworkSet { .. } | NetworkEvent::LinkSet { .. })
+            | EventKind::Cluster(ClusterEvent::ScheduleSet(_))
+            | EventKind::Replica(ReplicaEvent::BackOffEnded { .. })
+            | EventKind::Network(NetworkEvent::AskLater { .. })
+            | EventKind::Replica(ReplicaEvent::FollowerSeen { .. } | ReplicaEvent::PartAnswered { .. })
+            | EventKind::Controller(
+                ControllerEvent::HeartbeatNoted { .. }
+                | ControllerEvent::MetadataRequestParked { .. }
+                | ControllerEvent::MetadataCommitted { .. }
+                | ControllerEvent::MetadataCopied { .. },
+            )
+            | EventKind::Broker(BrokerEvent::MetadataReplayed { .. })
+            | EventKind::Controller(
+                ControllerEvent::MetadataMarkLearned { .. }
+                | ControllerEvent::QuorumTurned {
+                    turn:
+                        QuorumTurn::NotedFetch { .. }
+                        | QuorumTurn::HeardLeader
+                        | QuorumTurn::Reminded
+                        | QuorumTurn::EnteredEpoch
+                        | QuorumTurn::BecameProspective
+                        | QuorumTurn::CountedVote { .. }
+                        | QuorumTurn::GaveUp
+                        | QuorumTurn::HeardResignation,
+                    ..
+                },
+            )
+            | EventKind::Broker(BrokerEvent::ControllerKnown { .. } | BrokerEvent::DutiesPlanned { .. })
+            | EventKind::Log(LogEvent::MarkCheckpointed { .. })
+            | EventKind::Group(GroupEvent::GroupTurned { turn: GroupTurn::Heard, .. })
+            | EventKind::Transaction(
+                TransactionEvent::TransactionTurned { news: false, .. } | TransactionEvent::BatchReleased { .. },
+            )
+            | EventKind::Client(ClientEvent::TopicIdLearned { .. })
             | EventKind::TimePassed { .. } => true,
-            EventKind::MessageSent { message, .. }
-            | EventKind::MessageDelivered { message }
-            | EventKind::MessageDropped { message } => message.is_quiet(),
+            EventKind::Network(
+                NetworkEvent::MessageSent { message, .. }
+                | NetworkEvent::MessageDelivered { message }
+                | NetworkEvent::MessageDropped { message },
+            ) => message.is_quiet(),
             // The story shows commits, so it has to say that some are left out.
             EventKind::Routine(super::RoutineEvent::Postponed(postponement)) => postponement.commits() == 0,
-            EventKind::Routine(super::RoutineEvent::Feature(event)) => event.is_bookkeeping(),
+            EventKind::Share(_, ShareEvent::RecordsChanged { cause, records, .. }) => {
+                records.is_empty() && *cause == ShareCause::Unloaded
+            }
+            EventKind::Cache(_, CacheEvent::Read { batches, .. }) => batches.iter().all(|batch| batch.is_hit),
+            EventKind::Fault(event) => matches!(event, FaultEvent::Matched { .. } | FaultEvent::CommandRefused(_)),
+            EventKind::Noted(_) | EventKind::Cache(_, CacheEvent::ResponseReleased { .. }) => true,
             EventKind::Routine(_) => true,
             EventKind::Consumer(_, event) => event.is_bookkeeping(),
-            EventKind::Producer { event, .. } => event.is_bookkeeping(),
-            EventKind::RequestParked { waiting, .. } => matches!(waiting.wants, Wants::Records { .. }),
+            EventKind::Producer(_, event) => event.is_bookkeeping(),
+            EventKind::Replica(ReplicaEvent::RequestParked { waiting, .. }) => {
+                matches!(waiting.wants, Wants::Records { .. })
+            }
             _ => false,
         }
     }

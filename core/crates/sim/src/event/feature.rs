@@ -1,22 +1,70 @@
-//! How the events and refusals of the optional features fit into the released types.
+//! What the optional features' events are about.
 
-use super::{ClusterRefusal, EventKind, Refusal, RoutineEvent, Subject};
-use crate::features::{FaultRefusal, FeatureEvent, FeatureRefusal, ShareEvent, TierEvent, TierProblem};
+use super::{EventKind, Subject};
+use crate::features::{FaultEvent, ShareEvent, TierEvent, ZoneEvent};
 use crate::ids::Endpoint;
 
 impl EventKind {
-    #[doc(hidden)]
+    /// Whether it belongs to one of the optional features.
     #[must_use]
-    pub fn feature(&self) -> Option<&FeatureEvent> {
-        if let EventKind::Routine(RoutineEvent::Feature(event)) = self { Some(event) } else { None }
+    pub fn is_of_features(&self) -> bool {
+        matches!(
+            self,
+            Self::Share(..) | Self::Tier(_) | Self::Zone(_) | Self::Cache(..) | Self::Fault(_) | Self::Noted(_)
+        )
     }
-}
 
-impl FeatureEvent {
-    pub(super) fn subjects(&self) -> Vec<Subject> {
+    /// The broker or client at which a feature's event happens.
+    #[must_use]
+    pub fn feature_actor(&self) -> Option<Endpoint> {
+        use {ShareEvent as S, TierEvent as T, ZoneEvent as Z};
+        match self {
+            Self::Share(_, S::Joined { member, .. } | S::Assigned { member, .. } | S::Left { member, .. }) => {
+                Some(member.client)
+            }
+            Self::Share(
+                _,
+                S::ConsumerStarted { consumer, .. }
+                | S::Polled { consumer, .. }
+                | S::HandlerFailed { consumer, .. }
+                | S::AcknowledgementSent { consumer, .. }
+                | S::AcknowledgementFailed { consumer, .. },
+            )
+            | Self::Zone(Z::ReplicaPreferred { consumer, .. } | Z::ReturnedToLeader { consumer, .. }) => {
+                Some((*consumer).into())
+            }
+            Self::Share(_, S::Loaded { broker, .. } | S::RecordsChanged { broker, .. })
+            | Self::Zone(Z::Redirected { leader: broker, .. })
+            | Self::Cache(broker, _)
+            | Self::Tier(
+                T::CopyStarted { broker, .. }
+                | T::Copied { broker, .. }
+                | T::CopyFailed { broker, .. }
+                | T::Rolled { broker, .. }
+                | T::LocalDeleted { broker, .. }
+                | T::RemoteDeleted { broker, .. }
+                | T::RemoteRead { broker, .. }
+                | T::RemoteReadFailed { broker, .. }
+                | T::OffsetMoved { leader: broker, .. }
+                | T::ReplicaRebuilt { broker, .. },
+            ) => Some((*broker).into()),
+            Self::Fault(FaultEvent::Fired { request, .. }) => Some(request.to),
+            _ => None,
+        }
+    }
+
+    /// How many records a share group's event lists.
+    pub(crate) fn share_record_count(&self) -> usize {
+        match self {
+            Self::Share(_, ShareEvent::RecordsChanged { records, .. }) => records.len(),
+            Self::Share(_, ShareEvent::Polled { records, .. }) => records.len(),
+            _ => 0,
+        }
+    }
+
+    pub(super) fn feature_subjects(&self) -> Vec<Subject> {
         use ShareEvent::{Assigned, ConsumerStarted, Joined, Left};
-        match (self, self.actor()) {
-            (Self::Fault(_), _) => Vec::new(),
+        match (self, self.feature_actor()) {
             (Self::Tier(TierEvent::ReplicaRebuilt { broker, .. }), _) => {
                 vec![Subject::Log(*broker), Subject::Segments(*broker), Subject::HighWatermark(*broker)]
             }
@@ -29,23 +77,5 @@ impl FeatureEvent {
             (_, Some(Endpoint::Consumer(id))) => vec![Subject::Position(id)],
             _ => Vec::new(),
         }
-    }
-}
-
-impl From<FeatureRefusal> for Refusal {
-    fn from(refusal: FeatureRefusal) -> Self {
-        ClusterRefusal::Feature(refusal).into()
-    }
-}
-
-impl From<FaultRefusal> for Refusal {
-    fn from(refusal: FaultRefusal) -> Self {
-        ClusterRefusal::Fault(refusal).into()
-    }
-}
-
-impl From<TierProblem> for Refusal {
-    fn from(problem: TierProblem) -> Self {
-        FeatureRefusal::Tiering(problem).into()
     }
 }

@@ -1,25 +1,42 @@
 //! What happened. A world changes by events and by nothing else, so a run *is* its list of events.
 
+mod broker;
+mod client;
 mod cluster;
 mod connection;
 mod consumer;
+mod controller;
 mod entry;
 mod eye;
 mod feature;
+mod group;
 mod kind;
+mod log;
+mod network;
+mod process;
 mod producer;
 mod refusal;
+mod replica;
 mod routine;
 mod subject;
+mod transaction;
 
-pub use cluster::{ClusterEvent, ClusterRefusal};
-#[doc(hidden)]
+pub use broker::BrokerEvent;
+pub use client::ClientEvent;
+pub use cluster::ClusterEvent;
 pub use connection::{ConnectionEvent, ConnectionEventKind};
 pub use consumer::ConsumerEvent;
+pub use controller::ControllerEvent;
 pub use entry::{Event, PendingSend};
+pub use group::GroupEvent;
 pub use kind::EventKind;
+pub use log::LogEvent;
+pub use network::NetworkEvent;
+pub use process::ProcessEvent;
 pub use producer::ProducerEvent;
 pub use refusal::Refusal;
+pub use replica::ReplicaEvent;
 pub(crate) use routine::{Appended, Postponed, Route};
 pub use routine::{Postponement, RoutineEvent};
 pub use subject::Subject;
+pub use transaction::TransactionEvent;

@@ -1,7 +1,12 @@
 //! Commands that could not be done.
 
+use crate::application::ApplicationRefusal;
+use crate::client::ConnectionError;
+use crate::command::Link;
+use crate::features::{FaultRefusal, FeatureRefusal, TierProblem};
 use crate::ids::{
-    BrokerId, ConsumerIndex, ControllerId, Endpoint, MessageId, Offset, PartitionId, ProducerIndex, TopicName,
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, Tick,
+    TopicName,
 };
 use crate::state::NoOffset;
 use crate::transactions::ProducerStep;
@@ -78,5 +83,65 @@ pub enum Refusal {
     NothingDue,
     /// The consumer has no partition to commit an offset for.
     NoAssignment(ConsumerIndex),
-    Cluster(super::ClusterRefusal),
+    BrokerExists(BrokerId),
+    TooManyBrokers,
+    LastBroker(BrokerId),
+    /// The broker exists, but the controller doesn't know it yet.
+    NotRegistered(BrokerId),
+    /// A topic has more replicas than there are brokers to spread them over.
+    TooFewTargets {
+        topic: TopicName,
+        replication_factor: u8,
+    },
+    AlreadySpread,
+    /// Deleting an internal topic isn't simulated.
+    InternalTopic(TopicName),
+    DiskAlreadyFull(BrokerId),
+    DiskNotFull(BrokerId),
+    /// The command needs a topic, and there is none.
+    NoTopics,
+    /// The command could mean `count` topics. A refusal is `Copy`, so it only has the first few.
+    AmbiguousTopic {
+        topics: [Option<TopicName>; 3],
+        count: usize,
+        partition: Option<u16>,
+    },
+    /// The command is for one partition, and the topic has `count`.
+    AmbiguousPartition {
+        topic: TopicName,
+        count: usize,
+    },
+    Connection(ConnectionError),
+    Application(ApplicationRefusal),
+    Feature(FeatureRefusal),
+    Fault(FaultRefusal),
+    /// A broker keeps its `node.id` while an external client is connected.
+    NodeIdInUse(BrokerId),
+    /// It is negative, or too far ahead.
+    InvalidTimestamp(Tick),
+    /// The consumer isn't assigned this partition, or any.
+    NotAssigned(ConsumerIndex, Option<PartitionId>),
+    /// The link has no message of this kind.
+    NothingInFlight {
+        kind: MessageKind,
+        link: Link,
+    },
+}
+
+impl From<FeatureRefusal> for Refusal {
+    fn from(refusal: FeatureRefusal) -> Self {
+        Refusal::Feature(refusal)
+    }
+}
+
+impl From<FaultRefusal> for Refusal {
+    fn from(refusal: FaultRefusal) -> Self {
+        Refusal::Fault(refusal)
+    }
+}
+
+impl From<TierProblem> for Refusal {
+    fn from(problem: TierProblem) -> Self {
+        FeatureRefusal::Tiering(problem).into()
+    }
 }

@@ -5,7 +5,6 @@ use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId, Tick};
 use crate::state::Wants;
 
 #[derive(Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum RoutineEvent {
     /// One `FollowerSeen` for each of these partitions, in all of which the follower is at the log end.
     FollowerSeen { leader: BrokerId, follower: BrokerId, partitions: Vec<PartitionId> },
@@ -13,15 +12,12 @@ pub enum RoutineEvent {
     FetchParked { broker: BrokerId, request: MessageId, until: Tick, partitions: Vec<(PartitionId, Wants)> },
     /// A loop of a quiet cluster skips a number of its periods.
     Postponed(Postponement),
-    /// Not routine. [`EventKind`](super::EventKind) is released, and its one open type, `ClusterEvent`, as `Copy`.
-    Feature(Box<crate::features::FeatureEvent>),
 }
 
 /// A kind of request, with its sender and receiver.
 pub(crate) type Route = (MessageKind, Endpoint, Endpoint);
 
 #[derive(Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Postponement {
     pub period_ms: i64,
     pub periods: u32,
@@ -63,7 +59,6 @@ impl Postponement {
 impl RoutineEvent {
     pub(super) fn subjects(&self) -> Vec<Subject> {
         match self {
-            RoutineEvent::Feature(event) => event.subjects(),
             RoutineEvent::FetchParked { request, .. } => vec![Subject::Message(*request)],
             RoutineEvent::FollowerSeen { .. } | RoutineEvent::Postponed(_) => Vec::new(),
         }

@@ -1,10 +1,12 @@
 //! What an event is about. "Who touched this last?" and "where do two runs first differ?" are asked by subject.
 
-use super::EventKind;
+use super::{
+    BrokerEvent, ClientEvent, ClusterEvent, ConsumerEvent, ControllerEvent, EventKind, GroupEvent, LogEvent,
+    NetworkEvent, ProcessEvent, ReplicaEvent,
+};
 use crate::command::Link;
 use crate::ids::{
-    BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupId, GroupIndex, MessageId, MessageKind, ProducerIndex,
-    RecordId, TransactionalId,
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, MessageId, ProducerIndex, RecordId, TransactionalId,
 };
 use crate::state::MetadataRecord;
 
@@ -114,24 +116,6 @@ impl Subject {
     }
 }
 
-/// What a metadata record is about.
-fn metadata_subjects(record: &MetadataRecord) -> Vec<Subject> {
-    match record {
-        MetadataRecord::LeaderChange { .. } => vec![Subject::MetadataCommit],
-        MetadataRecord::RegisterBroker { broker, .. }
-        | MetadataRecord::UnregisterBroker { broker }
-        | MetadataRecord::BrokerRegistrationChange { broker, .. } => {
-            vec![Subject::Registration(*broker)]
-        }
-        MetadataRecord::Partition(_) | MetadataRecord::PartitionChange { .. } => vec![Subject::Partition],
-        MetadataRecord::Config(_)
-        | MetadataRecord::LogConfig(_)
-        | MetadataRecord::InternalTopicConfig { .. }
-        | MetadataRecord::MaxMessageBytes(_)
-        | MetadataRecord::RemoveTopic { .. } => vec![Subject::TopicSettings],
-    }
-}
-
 impl EventKind {
     /// What this event changed, the most telling subject first; empty for what changes nothing.
     #[must_use]
@@ -140,184 +124,21 @@ impl EventKind {
             EventKind::Commanded(_) | EventKind::Refused(_) | EventKind::TimePassed { .. } => Vec::new(),
             EventKind::Routine(event) => event.subjects(),
             EventKind::Cluster(event) => event.subjects(),
-            EventKind::ClusterStarted(_) => vec![Subject::Cluster],
-            EventKind::NetworkSet { .. } | EventKind::ScheduleSet(_) => vec![Subject::Network],
-            EventKind::StorageSet(_) => vec![Subject::Storage],
-            EventKind::CommitRuleSet(_) | EventKind::FencingSet(_) => vec![Subject::CommitRule],
-            EventKind::TruncationRuleSet(_) => vec![Subject::TruncationRule],
-            EventKind::LinkSet { link, .. } | EventKind::LinkHeld { link } | EventKind::LinkReleased { link } => {
-                vec![Subject::Link(*link)]
+            EventKind::Network(event) => event.subjects(),
+            EventKind::Process(event) => event.subjects(),
+            EventKind::Broker(event) => event.subjects(),
+            EventKind::Replica(event) => event.subjects(),
+            EventKind::Log(event) => event.subjects(),
+            EventKind::Controller(event) => event.subjects(),
+            EventKind::Client(event) => event.subjects(),
+            EventKind::Group(event) => event.subjects(),
+            EventKind::Transaction(event) => event.subjects(),
+            EventKind::Producer(producer, event) => event.subjects(*producer),
+            EventKind::Consumer(consumer, event) => event.subjects(*consumer),
+            EventKind::Share(..) | EventKind::Tier(_) | EventKind::Zone(_) | EventKind::Cache(..) => {
+                self.feature_subjects()
             }
-            EventKind::PartAnswered { request, .. } => vec![Subject::Message(*request)],
-            EventKind::DuplicateFound { records, .. } => {
-                records.iter().map(|record| Subject::Record(*record)).collect()
-            }
-            EventKind::ProducerAdded { producer, .. }
-            | EventKind::ProducerIdAssigned { producer, .. }
-            | EventKind::StuckTo { producer, .. }
-            | EventKind::ProducerTurned { producer, .. }
-            | EventKind::FlushAsked { producer } => vec![Subject::Producer(*producer)],
-            EventKind::Producer { producer, event } => event.subjects(*producer),
-            EventKind::TransactionTurned { id, .. } => vec![Subject::Transaction(*id)],
-            EventKind::BatchHeld { broker, held } => {
-                vec![Subject::Waiting(*broker), Subject::Message(held.produced.request)]
-            }
-            EventKind::ProducersExpired { broker } => vec![Subject::Segments(*broker)],
-            EventKind::BatchReleased { broker, request } => vec![Subject::Waiting(*broker), Subject::Message(*request)],
-            EventKind::RecordAccumulated { producer, record } => {
-                vec![Subject::Record(record.name), Subject::Producer(*producer)]
-            }
-            EventKind::MessageSent { message, .. } => vec![Subject::Message(message.id)],
-            EventKind::MessageDelivered { message } => match (message.id.kind, message.id.to) {
-                (MessageKind::FetchResponse, Endpoint::Broker(follower)) => {
-                    vec![Subject::Message(message.id), Subject::Fetcher(follower)]
-                }
-                _ => vec![Subject::Message(message.id)],
-            },
-            EventKind::MessageDropped { message } => vec![Subject::Message(message.id)],
-            EventKind::BatchAppended { broker, .. } | EventKind::BatchCopied { broker, .. } => {
-                vec![Subject::Log(*broker)]
-            }
-            EventKind::FollowerNoted { follower, .. } => vec![Subject::FollowerEnd(*follower)],
-            EventKind::FollowerSeen { .. } => Vec::new(),
-            EventKind::HighWatermarkAdvanced { broker, .. } | EventKind::HighWatermarkLearned { broker, .. } => {
-                vec![Subject::HighWatermark(*broker)]
-            }
-            EventKind::LogStartMoved { broker, .. } => vec![Subject::LogStart(*broker)],
-            EventKind::SegmentRolled { broker, .. } | EventKind::CleaningBegan { broker, .. } => {
-                vec![Subject::Segments(*broker)]
-            }
-            EventKind::LogCleaned { broker, .. } => vec![Subject::Log(*broker), Subject::Segments(*broker)],
-            EventKind::SegmentsDeleted { broker, .. } => vec![Subject::LogStart(*broker), Subject::Segments(*broker)],
-            EventKind::RequestParked { broker, waiting } => {
-                vec![Subject::Waiting(*broker), Subject::Message(waiting.request)]
-            }
-            EventKind::Acknowledged { producer, records, .. }
-            | EventKind::SendFailed { producer, records, .. }
-            | EventKind::SentWithoutAnswer { producer, records }
-            | EventKind::ProducerEnded { producer, unsent: records } => {
-                let records = records.iter().map(|record| Subject::Record(*record));
-                records.chain([Subject::Producer(*producer)]).collect()
-            }
-            EventKind::SendWillBeRetried { producer, again, .. } => {
-                let records = again.batch.names.iter().map(|record| Subject::Record(*record));
-                records.chain([Subject::Producer(*producer)]).collect()
-            }
-            kind => kind.subjects_of_reading(),
-        }
-    }
-
-    /// Of consumers.
-    fn subjects_of_reading(&self) -> Vec<Subject> {
-        match self {
-            EventKind::ConsumerStopped { consumer, .. } | EventKind::AutoCommitted { consumer } => {
-                vec![Subject::Position(*consumer)]
-            }
-            EventKind::RowChanged { consumer, .. } | EventKind::RowLeft { consumer, .. } => {
-                vec![Subject::Table(*consumer)]
-            }
-            EventKind::ProgramDeployed { consumer, .. } => {
-                vec![Subject::Table(*consumer), Subject::Position(*consumer)]
-            }
-            EventKind::ConsumerAdded { consumer, .. }
-            | EventKind::RecordsRead { consumer, .. }
-            | EventKind::PositionReset { consumer, .. }
-            | EventKind::PositionSought { consumer, .. }
-            | EventKind::ConsumerRestarted { consumer, .. }
-            | EventKind::RecordsSkipped { consumer, .. }
-            | EventKind::RecordsFetched { consumer, .. } => vec![Subject::Position(*consumer)],
-            EventKind::OffsetCommitted { consumer, .. }
-            | EventKind::CommitRefused { consumer, .. }
-            | EventKind::CommitConfirmed { consumer, .. } => {
-                vec![Subject::CommittedOffset(*consumer)]
-            }
-            EventKind::OffsetExpired { group, .. } | EventKind::OffsetLoaded { group, .. } => match group {
-                GroupId::Alone(consumer) => vec![Subject::CommittedOffset(*consumer)],
-                GroupId::Named(group) => vec![Subject::Group(*group)],
-            },
-            EventKind::Consumer(consumer, event) => vec![event.subject(*consumer)],
-            EventKind::MemberTurned { consumer, .. } => vec![Subject::Member(*consumer)],
-            EventKind::PartitionAssigned { consumer, .. } | EventKind::PartitionRevoked { consumer, .. } => {
-                vec![Subject::Position(*consumer)]
-            }
-            EventKind::GroupTurned { group, .. } => vec![Subject::Group(*group)],
-            kind => kind.subjects_in_cluster(),
-        }
-    }
-
-    /// Of machines, metadata and roles.
-    fn subjects_in_cluster(&self) -> Vec<Subject> {
-        match self {
-            // Not the request: its receiver doesn't notice, and still answers for reasons of its own.
-            EventKind::RequestGivenUp { request, .. } => match request.from {
-                Endpoint::Broker(follower) => vec![Subject::Fetcher(follower)],
-                client => vec![Subject::Leader(client)],
-            },
-            EventKind::BackOffEnded { broker } => vec![Subject::Fetcher(*broker)],
-            EventKind::LinkCut { link } | EventKind::LinkHealed { link } | EventKind::NextWillBeLost { link, .. } => {
-                vec![Subject::Link(*link)]
-            }
-            EventKind::Crashed { at: Endpoint::Broker(broker), .. } => {
-                vec![Subject::Process(Endpoint::Broker(*broker)), Subject::Log(*broker), Subject::Role(*broker)]
-            }
-            EventKind::Started { at: Endpoint::Broker(broker) } => {
-                vec![Subject::Process(Endpoint::Broker(*broker)), Subject::HighWatermark(*broker)]
-            }
-            EventKind::Crashed { at, .. }
-            | EventKind::Started { at }
-            | EventKind::Froze { at }
-            | EventKind::Thawed { at } => vec![Subject::Process(*at)],
-            EventKind::Stopped { broker } => {
-                vec![Subject::Process(Endpoint::Broker(*broker)), Subject::Role(*broker)]
-            }
-            EventKind::StopAsked { broker } => vec![Subject::Process(Endpoint::Broker(*broker))],
-            EventKind::DiskWiped { broker } | EventKind::ReplicaDeleted { broker } => {
-                vec![Subject::Log(*broker), Subject::Disk(*broker)]
-            }
-            EventKind::DiskSlowed { broker, .. }
-            | EventKind::Flushed { broker, .. }
-            | EventKind::MarkCheckpointed { broker, .. } => vec![Subject::Disk(*broker)],
-            EventKind::ClockSet { broker, .. } => vec![Subject::Clock(*broker)],
-            EventKind::MetadataAppended { record, .. } => metadata_subjects(record),
-            EventKind::MetadataCommitted { .. } => vec![Subject::MetadataCommit],
-            EventKind::QuorumTurned { controller, .. }
-            | EventKind::MetadataCopied { controller, .. }
-            | EventKind::MetadataTruncated { controller, .. }
-            | EventKind::MetadataMarkLearned { controller, .. } => vec![Subject::Quorum(*controller)],
-            EventKind::ControllerActivated { controller } => {
-                vec![Subject::Quorum(*controller), Subject::MetadataCommit]
-            }
-            EventKind::MetadataReplayed { broker, .. } => vec![Subject::Image(*broker)],
-            EventKind::HeartbeatNoted { broker, .. } => vec![Subject::Session(*broker)],
-            EventKind::MetadataRequestParked { waiting, .. } => vec![Subject::Message(waiting.request)],
-            EventKind::Registered { broker, .. }
-            | EventKind::MetadataCaughtUp { broker }
-            | EventKind::ControllerKnown { broker, .. }
-            | EventKind::DutiesPlanned { broker, .. } => vec![Subject::Duties(*broker)],
-            EventKind::BecameLeader { broker, .. } => vec![Subject::Role(*broker), Subject::Isr],
-            EventKind::BecameFollower { broker, .. } => vec![Subject::Role(*broker), Subject::Fetcher(*broker)],
-            EventKind::LostRole { broker } => vec![Subject::Role(*broker)],
-            EventKind::LogTruncated { broker, .. } => vec![Subject::Log(*broker)],
-            EventKind::IsrProposed { .. } | EventKind::IsrCommitted { .. } | EventKind::IsrRefused { .. } => {
-                vec![Subject::Isr]
-            }
-            EventKind::EpochEndTold { broker, .. } => vec![Subject::Fetcher(*broker)],
-            EventKind::LeaderLearnt { client, .. } | EventKind::LeaderDoubted { client } => {
-                vec![Subject::Leader(*client)]
-            }
-            EventKind::PositionValidated { consumer } | EventKind::TruncationDetected { consumer, .. } => {
-                vec![Subject::Position(*consumer)]
-            }
-            EventKind::AskLater { request, .. } => match (request.kind, request.from) {
-                (MessageKind::Fetch | MessageKind::OffsetForLeaderEpoch, Endpoint::Broker(broker)) => {
-                    vec![Subject::Message(*request), Subject::Fetcher(broker)]
-                }
-                (_, Endpoint::Broker(broker)) => vec![Subject::Message(*request), Subject::Duties(broker)],
-                (_, Endpoint::Controller(id)) => vec![Subject::Message(*request), Subject::Quorum(id)],
-                _ => vec![Subject::Message(*request)],
-            },
-            // All others are named above.
-            _ => Vec::new(),
+            EventKind::Fault(_) | EventKind::Noted(_) => Vec::new(),
         }
     }
 
@@ -325,50 +146,77 @@ impl EventKind {
     #[must_use]
     pub fn decided_by(&self) -> Vec<Subject> {
         match self {
-            EventKind::BatchAppended { broker, .. } | EventKind::BatchCopied { broker, .. } => {
+            EventKind::Log(LogEvent::BatchAppended { broker, .. } | LogEvent::BatchCopied { broker, .. }) => {
                 vec![Subject::Log(*broker)]
             }
-            EventKind::HighWatermarkAdvanced { broker, ends, .. } => {
+            EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { broker, ends, .. }) => {
                 let followers = ends.iter().filter(|(id, _)| id != broker);
                 [Subject::Log(*broker)].into_iter().chain(followers.map(|(id, _)| Subject::FollowerEnd(*id))).collect()
             }
-            EventKind::HighWatermarkLearned { broker, .. } => {
+            EventKind::Replica(ReplicaEvent::HighWatermarkLearned { broker, .. }) => {
                 vec![Subject::Log(*broker), Subject::HighWatermark(*broker)]
             }
-            EventKind::MessageDelivered { message } | EventKind::MessageDropped { message } => {
+            EventKind::Network(
+                NetworkEvent::MessageDelivered { message } | NetworkEvent::MessageDropped { message },
+            ) => {
                 vec![Subject::Message(message.id), Subject::Link(message.link()), Subject::Process(message.id.to)]
             }
-            EventKind::LogTruncated { broker, .. } => vec![Subject::Role(*broker), Subject::Log(*broker)],
-            EventKind::BecameLeader { broker, .. } | EventKind::BecameFollower { broker, .. } => {
+            EventKind::Log(LogEvent::LogTruncated { broker, .. }) => {
+                vec![Subject::Role(*broker), Subject::Log(*broker)]
+            }
+            EventKind::Replica(
+                ReplicaEvent::BecameLeader { broker, .. } | ReplicaEvent::BecameFollower { broker, .. },
+            ) => {
                 vec![Subject::Image(*broker), Subject::Log(*broker)]
             }
-            EventKind::IsrProposed { .. } | EventKind::IsrCommitted { .. } => vec![Subject::Isr],
-            EventKind::MetadataAppended { record, .. } => match &**record {
+            EventKind::Replica(ReplicaEvent::IsrProposed { .. } | ReplicaEvent::IsrCommitted { .. }) => {
+                vec![Subject::Isr]
+            }
+            EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) => match &**record {
                 MetadataRecord::BrokerRegistrationChange { broker, .. } => {
                     vec![Subject::Session(*broker), Subject::Registration(*broker)]
                 }
                 MetadataRecord::PartitionChange { .. } => vec![Subject::Partition],
                 _ => Vec::new(),
             },
-            EventKind::MetadataReplayed { .. } | EventKind::MetadataMarkLearned { .. } => vec![Subject::MetadataCommit],
-            EventKind::MetadataTruncated { controller, .. } => vec![Subject::Quorum(*controller)],
-            EventKind::TruncationDetected { consumer, .. } => vec![Subject::Position(*consumer)],
-            EventKind::Cluster(event) => event.decided_by(),
-            EventKind::LogStartMoved { .. } => vec![Subject::Storage],
-            EventKind::SegmentRolled { broker, .. }
-            | EventKind::SegmentsDeleted { broker, .. }
-            | EventKind::CleaningBegan { broker, .. }
-            | EventKind::LogCleaned { broker, .. } => {
+            EventKind::Broker(BrokerEvent::MetadataReplayed { .. })
+            | EventKind::Controller(ControllerEvent::MetadataMarkLearned { .. }) => vec![Subject::MetadataCommit],
+            EventKind::Controller(ControllerEvent::MetadataTruncated { controller, .. }) => {
+                vec![Subject::Quorum(*controller)]
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::TruncationDetected { .. }) => {
+                vec![Subject::Position(*consumer)]
+            }
+            EventKind::Broker(BrokerEvent::LogDirFailed { .. })
+            | EventKind::Process(ProcessEvent::StartFailed { .. })
+            | EventKind::Cluster(ClusterEvent::InternalTopicMissing { .. }) => self.subjects(),
+            EventKind::Client(ClientEvent::AddressUnreachable { broker, .. }) => {
+                vec![Subject::Process((*broker).into())]
+            }
+            EventKind::Log(LogEvent::LogDeleted { .. }) => vec![Subject::MetadataCommit],
+            EventKind::Group(GroupEvent::CoordinatorBelowMinIsr { .. }) => vec![Subject::Isr, Subject::TopicSettings],
+            EventKind::Log(LogEvent::LogStartMoved { .. }) => vec![Subject::Storage],
+            EventKind::Log(
+                LogEvent::SegmentRolled { broker, .. }
+                | LogEvent::SegmentsDeleted { broker, .. }
+                | LogEvent::CleaningBegan { broker, .. }
+                | LogEvent::LogCleaned { broker, .. },
+            ) => {
                 vec![Subject::Log(*broker), Subject::Segments(*broker), Subject::TopicSettings]
             }
-            EventKind::RecordsRead { consumer, .. } => vec![Subject::Position(*consumer)],
-            EventKind::ConsumerRestarted { consumer, .. } => vec![Subject::CommittedOffset(*consumer)],
-            EventKind::OffsetExpired { .. } | EventKind::OffsetLoaded { .. } => self.subjects(),
-            EventKind::PartitionAssigned { consumer, .. }
-            | EventKind::PartitionRevoked { consumer, .. }
-            | EventKind::CommitRefused { consumer, .. } => vec![Subject::Member(*consumer)],
-            EventKind::RowChanged { consumer, .. } => vec![Subject::Table(*consumer)],
-            EventKind::PositionReset { .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { .. }) => vec![Subject::Position(*consumer)],
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerRestarted { .. }) => {
+                vec![Subject::CommittedOffset(*consumer)]
+            }
+            EventKind::Group(GroupEvent::OffsetExpired { .. } | GroupEvent::OffsetLoaded { .. }) => self.subjects(),
+            EventKind::Consumer(
+                consumer,
+                ConsumerEvent::PartitionAssigned { .. }
+                | ConsumerEvent::PartitionRevoked { .. }
+                | ConsumerEvent::CommitRefused { .. },
+            ) => vec![Subject::Member(*consumer)],
+            EventKind::Consumer(consumer, ConsumerEvent::RowChanged { .. }) => vec![Subject::Table(*consumer)],
+            EventKind::Consumer(_, ConsumerEvent::PositionReset { .. }) => {
                 vec![Subject::LogStart(BrokerId(1)), Subject::HighWatermark(BrokerId(1))]
             }
             _ => Vec::new(),

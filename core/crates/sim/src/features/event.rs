@@ -1,28 +1,18 @@
 //! What the optional features do. An event with offsets is about its `Event::partition`.
 
 use super::{
-    AcknowledgeType, BatchRead, ClientOptions, DelayedFetch, Delivery, FaultEvent, GroupName, GroupOverrides,
-    HeldResponse, InFlightRecord, MemberId, PageCacheSettings, ReadReplica, Remark, RemoteSegment, RemoteStore,
-    SessionKey, ShareConsumer, ShareMessage, SharePartition, ShareSession, TierSettings,
+    AcknowledgeType, BatchRead, ClientOptions, DelayedFetch, Delivery, GroupName, GroupOverrides, HeldResponse,
+    InFlightRecord, MemberId, PageCacheSettings, ReadReplica, RemoteSegment, RemoteStore, SessionKey, ShareConsumer,
+    ShareMessage, SharePartition, ShareSession, TierSettings,
 };
-use crate::client::Errors;
+use crate::client::ErrorCode;
 use crate::command::ConsumerSettings;
 use crate::ids::{
     BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, Offset, PartitionId, RecordId, Tick, TopicName,
 };
+use crate::state::Withheld;
 use crate::state::admin::ConfigUpdate;
 use std::sync::Arc;
-
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum FeatureEvent {
-    Share(GroupName, ShareEvent),
-    Tier(TierEvent),
-    Zone(ZoneEvent),
-    Cache(BrokerId, CacheEvent),
-    Fault(FaultEvent),
-    /// Bookkeeping: a broker or client notes something that changes no outcome by itself.
-    Noted(Note),
-}
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
@@ -44,7 +34,7 @@ pub enum FetchNote {
     Delayed(DelayedFetch),
     Resumed,
     /// It fails in the same way as the last one.
-    FailedAgain(Remark),
+    FailedAgain(Withheld),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -100,7 +90,7 @@ pub enum ShareEvent {
         consumer: ConsumerIndex, broker: BrokerId, records: Vec<(Delivery, AcknowledgeType)>, kept: Vec<Delivery>,
     },
     /// `index` is the request's place in [`ShareConsumer::in_flight`].
-    AcknowledgementFailed { consumer: ConsumerIndex, index: usize, offsets: Vec<Offset>, error: Errors },
+    AcknowledgementFailed { consumer: ConsumerIndex, index: usize, offsets: Vec<Offset>, error: ErrorCode },
     /// An operator has set the start offset, or deleted it.
     OffsetAltered { to: Option<Offset> },
     Deleted,
@@ -194,70 +184,6 @@ impl ShareEvent {
             Self::Loaded { start_offset, .. } => Some(*start_offset),
             Self::RecordsChanged { window, .. } => Some(window.start_offset()),
             _ => None,
-        }
-    }
-}
-
-impl FeatureEvent {
-    /// The broker or client at which it happens.
-    #[must_use]
-    pub fn actor(&self) -> Option<Endpoint> {
-        use {ShareEvent as S, TierEvent as T, ZoneEvent as Z};
-        match self {
-            Self::Share(_, S::Joined { member, .. } | S::Assigned { member, .. } | S::Left { member, .. }) => {
-                Some(member.client)
-            }
-            Self::Share(
-                _,
-                S::ConsumerStarted { consumer, .. }
-                | S::Polled { consumer, .. }
-                | S::HandlerFailed { consumer, .. }
-                | S::AcknowledgementSent { consumer, .. }
-                | S::AcknowledgementFailed { consumer, .. },
-            )
-            | Self::Zone(Z::ReplicaPreferred { consumer, .. } | Z::ReturnedToLeader { consumer, .. }) => {
-                Some((*consumer).into())
-            }
-            Self::Share(_, S::Loaded { broker, .. } | S::RecordsChanged { broker, .. })
-            | Self::Zone(Z::Redirected { leader: broker, .. })
-            | Self::Cache(broker, _)
-            | Self::Tier(
-                T::CopyStarted { broker, .. }
-                | T::Copied { broker, .. }
-                | T::CopyFailed { broker, .. }
-                | T::Rolled { broker, .. }
-                | T::LocalDeleted { broker, .. }
-                | T::RemoteDeleted { broker, .. }
-                | T::RemoteRead { broker, .. }
-                | T::RemoteReadFailed { broker, .. }
-                | T::OffsetMoved { leader: broker, .. }
-                | T::ReplicaRebuilt { broker, .. },
-            ) => Some((*broker).into()),
-            Self::Fault(FaultEvent::Fired { request, .. }) => Some(request.to),
-            Self::Fault(_)
-            | Self::Share(_, S::Configured(_) | S::OffsetAltered { .. } | S::Deleted)
-            | Self::Tier(T::Configured { .. } | T::StoreChanged(_))
-            | Self::Noted(_) => None,
-        }
-    }
-
-    /// How many records it lists.
-    pub(crate) fn record_count(&self) -> usize {
-        match self {
-            Self::Share(_, ShareEvent::RecordsChanged { records, .. }) => records.len(),
-            Self::Share(_, ShareEvent::Polled { records, .. }) => records.len(),
-            _ => 0,
-        }
-    }
-
-    pub(crate) fn is_bookkeeping(&self) -> bool {
-        match self {
-            Self::Share(_, ShareEvent::RecordsChanged { cause, records, .. }) => {
-                records.is_empty() && *cause == ShareCause::Unloaded
-            }
-            Self::Cache(_, CacheEvent::Read { batches, .. }) => batches.iter().all(|batch| batch.is_hit),
-            Self::Fault(event) => matches!(event, FaultEvent::Matched { .. } | FaultEvent::CommandRefused(_)),
-            _ => matches!(self, Self::Noted(_) | Self::Cache(_, CacheEvent::ResponseReleased { .. })),
         }
     }
 }

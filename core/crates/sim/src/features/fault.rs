@@ -1,7 +1,7 @@
 //! What fault rules do, and why one is refused.
 
 use crate::client::ApiKey;
-pub use crate::command::faults::{FaultAction, FaultRule, FaultStatement, RequestFilter, Stage};
+pub use crate::command::faults::{FaultAction, FaultRule, RequestFilter, Stage};
 use crate::ids::MessageId;
 pub use crate::state::faults::{ArmedRule, Faults, Interception, InterceptionState};
 use std::sync::Arc;

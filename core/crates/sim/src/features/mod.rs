@@ -1,8 +1,7 @@
 //! The state and events of the optional features: share groups, tiered storage, fetching from followers, compression,
 //! the page cache and fault rules.
 //!
-//! Their settings and statements are in `command/features/`, and the handlers in `world/features/`.
-//! `kafka-lab` doesn't re-export this module.
+//! Their settings are in `command/features/`, and the handlers in `world/features/`.
 //!
 //! The engine compresses, but never decompresses: a batch keeps its decoded records, and logs and requests hold the
 //! compressed bytes beside it. So every build only needs the gzip and LZ4 writers.
@@ -15,8 +14,8 @@ mod share;
 mod tier;
 mod zone;
 
+pub use crate::command::features::Acknowledge;
 pub use crate::command::features::settings::*;
-pub use crate::command::features::statement::*;
 pub use crate::rules::share_partition::{
     AcknowledgeType, AcquireMode, ArchiveReason, Checkpoint, InFlightRecord, MemberId, RecordState, ShareLimits,
     SharePartition,
@@ -30,8 +29,8 @@ pub use share::*;
 pub use tier::*;
 pub use zone::*;
 
-use crate::fingerprint::HashedIfSet;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, PartitionId, TopicName};
+use crate::state::Withheld;
 use rpds::RedBlackTreeMapSync as Map;
 
 /// What the features add to a world. A copy shares all of its maps.
@@ -53,8 +52,9 @@ pub struct FeatureState {
     pub clients: Map<Endpoint, ClientOptions>,
     /// Consumers' fetches that wait at a follower, or for the remote store.
     pub delayed_fetches: Map<MessageId, DelayedFetch>,
-    pub(crate) remarks: Map<(Endpoint, PartitionId), (MessageId, Remark)>,
+    /// The latest fetch of each client that got no records from a partition, and why.
+    pub(crate) withheld: Map<(Endpoint, PartitionId), (MessageId, Withheld)>,
     pub cross_zone: ZoneBytes,
     pub same_zone: ZoneBytes,
-    pub(crate) page_caches: HashedIfSet<Map<BrokerId, PageCache>>,
+    pub(crate) page_caches: Map<BrokerId, PageCache>,
 }

@@ -1,7 +1,7 @@
 //! The state of share groups: at their coordinator, at partition leaders and in simulated consumers.
 
 use super::{Acknowledge, AcknowledgeType, AcquireMode, InFlightRecord, MemberId, SharePartition};
-use crate::client::{ConnectionId, Errors};
+use crate::client::{ConnectionId, ErrorCode};
 use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset, PartitionId, RecordId, Tick, TopicName};
 use crate::state::StoredBatch;
 use rpds::{RedBlackTreeMapSync, VectorSync};
@@ -154,7 +154,7 @@ pub enum ShareBody {
     /// To the broker, for one partition.
     Acknowledge(Vec<(Delivery, AcknowledgeType)>),
     /// To the consumer.
-    Acknowledged(Vec<(Delivery, AcknowledgeType)>, Option<Errors>),
+    Acknowledged(Vec<(Delivery, AcknowledgeType)>, Option<ErrorCode>),
 }
 
 impl Acknowledge {

@@ -50,7 +50,6 @@ pub struct RemoteLog {
 
 impl ReplicaLog {
     /// In a tiered topic, the first offset on this broker's disk.
-    #[doc(hidden)]
     #[must_use]
     pub fn local_start(&self) -> Offset {
         self.segments.iter().next().map_or(self.log_start, |first| first.base.max(self.log_start))

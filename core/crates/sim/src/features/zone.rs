@@ -20,18 +20,3 @@ pub struct DelayedFetch {
     pub remote_reads: Vec<(PartitionId, Offset)>,
     pub(crate) partitions: Vec<(PartitionId, Wants)>,
 }
-
-/// What a fetch response without records says, for which the released `Fetched` has no room.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Remark {
-    PreferredReadReplica(BrokerId),
-    OffsetMovedToTieredStorage,
-    RemoteReadFailed,
-    RemoteReadTimedOut,
-}
-
-impl Remark {
-    pub(crate) fn of_failed_read(is_store_down: bool) -> Self {
-        if is_store_down { Remark::RemoteReadFailed } else { Remark::RemoteReadTimedOut }
-    }
-}

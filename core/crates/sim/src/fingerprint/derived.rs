@@ -5,12 +5,11 @@
 //! checks this). The values may change with the compiler or the byte order: don't store them. Links, which are stored,
 //! feed a [`Fingerprint`] directly.
 
-use super::{Fingerprint, Fingerprinted};
+use super::Fingerprint;
 use std::hash::{Hash, Hasher};
 
 impl Fingerprint {
     /// Feeds every field of `value`.
-    #[doc(hidden)]
     pub fn value(&mut self, value: &impl Hash) {
         value.hash(&mut PortableHasher(self));
     }
@@ -49,26 +48,5 @@ impl Hasher for PortableHasher<'_> {
 
     fn write_isize(&mut self, number: isize) {
         self.0.number(number as i64);
-    }
-}
-
-impl<T: Fingerprinted> Fingerprinted for Option<T> {
-    fn feed(&self, into: &mut Fingerprint) {
-        into.flag(self.is_some());
-        if let Some(value) = self {
-            value.feed(into);
-        }
-    }
-}
-
-/// A value that leaves a hash unchanged while it is the default, so that runs which don't use it keep theirs.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct HashedIfSet<T>(pub T);
-
-impl<T: Default + PartialEq + Hash> Hash for HashedIfSet<T> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if self.0 != T::default() {
-            self.0.hash(state);
-        }
     }
 }

@@ -2,8 +2,6 @@
 
 mod derived;
 
-pub(crate) use derived::HashedIfSet;
-
 /// Takes words in, gives 64 bits out. Not for secrets.
 #[derive(Clone, Debug)]
 pub struct Fingerprint {
@@ -59,16 +57,5 @@ impl Fingerprint {
         let mut end = self.clone();
         end.word(self.length_bytes);
         end.state ^ (end.state >> 32)
-    }
-}
-
-/// What has a fingerprint.
-pub trait Fingerprinted {
-    fn feed(&self, into: &mut Fingerprint);
-
-    fn fingerprint(&self) -> u64 {
-        let mut into = Fingerprint::default();
-        self.feed(&mut into);
-        into.finish()
     }
 }

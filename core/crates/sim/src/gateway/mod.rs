@@ -10,11 +10,10 @@ use crate::client::{
     Batch, CloseReason, ConnectionError, ConnectionId, ExternalInput, Input, NodeId, Request, RequestHeader,
     ResponseEnvelope,
 };
-use crate::command::{Command, Problem};
-use crate::event::{ClusterRefusal, ConnectionEventKind, Event, EventKind, ProducerEvent, Refusal};
-use crate::features::{FaultEvent, FeatureEvent};
+use crate::command::{Command, Parsed, Problem, Script};
+use crate::event::{ConnectionEventKind, Event, EventKind, ProducerEvent, Refusal};
+use crate::features::FaultEvent;
 use crate::ids::{BrokerId, Offset, PartitionId, Tick, TopicName};
-use crate::scenario::{ParsedScenario, Scenario, Statement};
 use crate::timeline::LiveRun;
 use crate::world::World;
 use std::collections::VecDeque;
@@ -36,16 +35,16 @@ pub enum ExecuteError {
     RunStopped,
 }
 
-/// Every call becomes a statement of a [`LiveRun`], so playing [`Gateway::take_inputs`] repeats the run.
+/// Every call becomes a command of a [`LiveRun`], so playing [`Gateway::take_inputs`] repeats the run.
 #[derive(Clone, Debug)]
 pub struct Gateway {
     run: LiveRun,
     /// Decides how later lines are parsed.
-    script: Scenario,
+    script: Script,
     /// The inputs that haven't been taken, and the rest of the script.
-    inputs: Scenario,
+    inputs: Script,
     /// From [`Gateway::schedule`], soonest first.
-    scheduled: VecDeque<(Tick, Statement)>,
+    scheduled: VecDeque<(Tick, Command)>,
     mode: Mode,
     inbox: Inbox,
 }
@@ -73,10 +72,10 @@ struct Inbox {
 impl Inbox {
     fn observe(&mut self, event: &Event) {
         match &event.kind {
-            kind if let Some(FeatureEvent::Fault(FaultEvent::Fired { .. })) = kind.feature() => self.is_in_rule = true,
+            EventKind::Fault(FaultEvent::Fired { .. }) => self.is_in_rule = true,
             EventKind::Refused(refusal) if self.is_in_rule => _ = self.rule_refusal.get_or_insert(*refusal),
             EventKind::Refused(refusal) => _ = self.refusal.get_or_insert(*refusal),
-            EventKind::Producer { event, .. } if let ProducerEvent::External(event) = &**event => match &event.kind {
+            EventKind::Producer(_, ProducerEvent::External(event)) => match &event.kind {
                 ConnectionEventKind::ResponseReceived(it) => {
                     self.outputs.push(Output::Response(event.connection, it.clone()))
                 }
@@ -88,27 +87,27 @@ impl Inbox {
     }
 }
 
-fn external(input: Input) -> Statement {
-    Statement::External(ExternalInput(input))
+fn external(input: Input) -> Command {
+    Command::External(ExternalInput(input))
 }
 
-fn is_name(statement: &Statement) -> bool {
-    matches!(statement.as_command(), Some(Command::Name { .. }))
+fn is_name(command: &Command) -> bool {
+    matches!(command, Command::Name { .. })
 }
 
 impl Gateway {
     /// Plays a script up to its first wait; the rest follows as time advances. For records with real timestamps,
     /// `now` is the Unix time.
     #[must_use]
-    pub fn start(script: &Scenario, now: Tick) -> Self {
+    pub fn start(script: &Script, now: Tick) -> Self {
         Gateway::new(LiveRun::new(script.seed), Mode::Recorded, script, now)
     }
 
-    fn new(run: LiveRun, mode: Mode, script: &Scenario, now: Tick) -> Self {
+    fn new(run: LiveRun, mode: Mode, script: &Script, now: Tick) -> Self {
         // Names come first, so that a group has one handle even if an external client uses it before the script does.
-        let statements = script.statements().filter(|it| !it.counts_steps()).cloned();
-        let (names, rest): (Vec<_>, Vec<_>) = statements.partition(is_name);
-        let inputs = Scenario::of(script.seed, [vec![external(Input::StartClock(now))], names, rest].concat());
+        let commands = script.commands().filter(|it| !it.counts_steps()).cloned();
+        let (names, rest): (Vec<_>, Vec<_>) = commands.partition(is_name);
+        let inputs = Script::of(script.seed, [vec![external(Input::StartClock(now))], names, rest].concat());
         let mut gateway =
             Gateway { run, script: script.clone(), inputs, scheduled: VecDeque::new(), mode, inbox: Inbox::default() };
         gateway.advance_to(now);
@@ -152,7 +151,7 @@ impl Gateway {
 
     /// Parses script lines as [`Gateway::execute`] would.
     #[must_use]
-    pub fn parse(&self, text: &str) -> ParsedScenario {
+    pub fn parse(&self, text: &str) -> Parsed {
         self.parsing_context().parse_insertion(self.world().names(), text)
     }
 
@@ -162,9 +161,9 @@ impl Gateway {
     }
 
     pub fn advance_to(&mut self, time: Tick) {
-        while let Some((at, statement)) = self.scheduled.pop_front_if(|(at, _)| *at <= time) {
+        while let Some((at, command)) = self.scheduled.pop_front_if(|(at, _)| *at <= time) {
             self.play_to(at);
-            self.run.insert(&mut self.inputs, &[statement]);
+            self.run.insert(&mut self.inputs, &[command]);
         }
         self.play_to(time);
     }
@@ -211,10 +210,10 @@ impl Gateway {
     /// If a line is invalid or refused.
     pub fn execute(&mut self, text: &str) -> Result<(), ExecuteError> {
         let mut result = Ok(());
-        for statement in self.statements(text)? {
-            match statement.wait_ms() {
+        for command in self.commands(text)? {
+            match command.wait_ms() {
                 Some(ms) => self.advance_to(self.now().plus_ms(ms.into())),
-                None => result = result.and(self.insert(statement)),
+                None => result = result.and(self.insert(command)),
             }
         }
         result
@@ -224,33 +223,33 @@ impl Gateway {
         std::mem::take(&mut self.inbox.outputs)
     }
 
-    /// The statements since the last call. They hold every produced batch, so a long run has to take them regularly.
-    pub fn take_inputs(&mut self) -> Vec<Statement> {
+    /// The commands since the last call. They hold every produced batch, so a long run has to take them regularly.
+    pub fn take_inputs(&mut self) -> Vec<Command> {
         let lines = self.run.take_played(&mut self.inputs, &mut |event| self.inbox.observe(event));
-        lines.into_iter().map(|line| line.statement).collect()
+        lines.into_iter().map(|line| line.command).collect()
     }
 
-    fn statements(&self, text: &str) -> Result<Vec<Statement>, ExecuteError> {
+    fn commands(&self, text: &str) -> Result<Vec<Command>, ExecuteError> {
         let parsed = self.parse(text);
         match parsed.problems.into_iter().find(|problem| !problem.is_warning()) {
             Some(problem) => Err(ExecuteError::Parse(problem)),
-            None => Ok(parsed.scenario.lines.into_iter().map(|line| line.statement).collect()),
+            None => Ok(parsed.script.lines.into_iter().map(|line| line.command).collect()),
         }
     }
 
     fn submit(&mut self, input: Input) -> Result<(), ConnectionError> {
         self.insert(external(input)).map_err(|error| match error {
-            ExecuteError::Refused(Refusal::Cluster(ClusterRefusal::Connection(error))) => error,
+            ExecuteError::Refused(Refusal::Connection(error)) => error,
             _ => ConnectionError::RunStopped,
         })
     }
 
-    fn insert(&mut self, statement: Statement) -> Result<(), ExecuteError> {
+    fn insert(&mut self, command: Command) -> Result<(), ExecuteError> {
         if self.run.is_cut() {
             return Err(ExecuteError::RunStopped);
         }
         (self.inbox.refusal, self.inbox.is_in_rule) = (None, false);
-        self.run.insert(&mut self.inputs, &[statement]);
+        self.run.insert(&mut self.inputs, &[command]);
         self.advance_to(self.now());
         self.inbox.refusal.take().map_or(Ok(()), |refusal| Err(ExecuteError::Refused(refusal)))
     }

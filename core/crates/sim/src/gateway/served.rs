@@ -2,9 +2,9 @@
 
 use super::{ExecuteError, Gateway, Mode, is_name};
 use crate::client::NodeId;
+use crate::command::Script;
 use crate::event::Event;
 use crate::ids::Tick;
-use crate::scenario::Scenario;
 use crate::seam::SharedRules;
 use crate::timeline::LiveRun;
 use crate::world::World;
@@ -29,7 +29,7 @@ impl Gateway {
     /// Like [`Gateway::start`], but it keeps no inputs, and links have no latency unless the script sets one. The
     /// caller has to [take the events](Gateway::take_events) regularly.
     #[must_use]
-    pub fn serve(script: &Scenario, now: Tick, options: ServeOptions) -> Self {
+    pub fn serve(script: &Script, now: Tick, options: ServeOptions) -> Self {
         let run = LiveRun::of(World::served(script.seed, options.id_salt, options.memory_bytes_max), options.rules);
         Gateway::new(run, Mode::Served, script, now)
     }
@@ -45,11 +45,11 @@ impl Gateway {
     /// If a line is invalid, or one before the first wait is refused. See [`Gateway::take_refusal`] for the others.
     pub fn schedule(&mut self, text: &str) -> Result<(), ExecuteError> {
         let (mut at, mut result) = (self.now(), Ok(()));
-        for statement in self.statements(text)? {
-            match statement.wait_ms() {
+        for command in self.commands(text)? {
+            match command.wait_ms() {
                 Some(ms) => at = at.plus_ms(ms.into()),
-                None if at == self.now() || is_name(&statement) => result = result.and(self.insert(statement)),
-                None => self.scheduled.insert(self.scheduled.partition_point(|it| it.0 <= at), (at, statement)),
+                None if at == self.now() || is_name(&command) => result = result.and(self.insert(command)),
+                None => self.scheduled.insert(self.scheduled.partition_point(|it| it.0 <= at), (at, command)),
             }
         }
         result

@@ -8,7 +8,6 @@ use super::{GroupAnswer, GroupRecord, GroupRequest, Who};
 use crate::assignors::{Assignment, Assignor, Group, assign};
 use crate::client::admin::{GroupDescription, GroupListing};
 use crate::command::Timings;
-use crate::fingerprint::HashedIfSet;
 use crate::ids::{Endpoint, MessageId, Names, PartitionId, Tick, TopicName};
 use crate::pairs::InOrder;
 use crate::records::{TopicIds, TopicSizes};
@@ -48,7 +47,7 @@ pub struct Coordinated {
     unwritten: Vec<GroupRecord>,
     /// Answers that go out once that is committed.
     held: BTreeMap<MessageId, GroupAnswer>,
-    timings: HashedIfSet<Timings>,
+    timings: Timings,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -95,7 +94,7 @@ impl Coordinated {
 
     fn of(group: EitherGroup, timings: Timings, empty_since: Option<Tick>) -> Self {
         let (waiting, unwritten, held) = (BTreeMap::new(), Vec::new(), BTreeMap::new());
-        Coordinated { group, waiting, asked: 0, empty_since, unwritten, held, timings: HashedIfSet(timings) }
+        Coordinated { group, waiting, asked: 0, empty_since, unwritten, held, timings: timings }
     }
 
     /// What has changed with the last request, or by time, and must outlast this coordinator.
@@ -227,21 +226,17 @@ impl Coordinated {
                 let moved = group.move_out();
                 let answers = self.answers();
                 self.unwritten.extend(self.tombstones());
-                self.group = EitherGroup::Consumer(ConsumerGroup::move_in(
-                    moved,
-                    self.timings.0.consumer(),
-                    now,
-                    &named(topics),
-                ));
+                self.group =
+                    EitherGroup::Consumer(ConsumerGroup::move_in(moved, self.timings.consumer(), now, &named(topics)));
                 return answers;
             }
             (EitherGroup::Classic(_), GroupRequest::Consumer(beat)) if is_empty && beat.epoch == 0 => {
                 self.unwritten.extend(self.tombstones());
-                self.group = EitherGroup::Consumer(ConsumerGroup::new(self.timings.0.consumer(), now));
+                self.group = EitherGroup::Consumer(ConsumerGroup::new(self.timings.consumer(), now));
             }
             (EitherGroup::Consumer(_), GroupRequest::Join(join)) if is_empty && join.member.is_empty() => {
                 self.unwritten.extend(self.tombstones());
-                self.group = EitherGroup::Classic(ClassicGroup::new(self.timings.0.classic(), now));
+                self.group = EitherGroup::Classic(ClassicGroup::new(self.timings.classic(), now));
             }
             _ => {}
         }
@@ -252,7 +247,7 @@ impl Coordinated {
     fn fall_back(&mut self, now: Tick) {
         let EitherGroup::Consumer(group) = &mut self.group else { return };
         if let Some((moved, rebalances)) = group.move_out() {
-            self.group = EitherGroup::Classic(ClassicGroup::move_in(moved, rebalances, self.timings.0.classic(), now));
+            self.group = EitherGroup::Classic(ClassicGroup::move_in(moved, rebalances, self.timings.classic(), now));
             self.note_records();
         }
     }
@@ -376,7 +371,6 @@ impl Coordinated {
     }
 
     /// When a member's session expires, and its timeout in milliseconds.
-    #[doc(hidden)]
     #[must_use]
     pub fn session(&self, member: &str) -> Option<(Tick, i64)> {
         match &self.group {
@@ -386,7 +380,6 @@ impl Coordinated {
     }
 
     /// The id and client id of a member that a rebalance is waiting for.
-    #[doc(hidden)]
     #[must_use]
     pub fn awaited_member(&self) -> Option<(&str, &str)> {
         match &self.group {
@@ -395,7 +388,6 @@ impl Coordinated {
         }
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn describe(&self, name: &str, names: &Names) -> GroupDescription {
         let listing = |is_classic, protocol_type: &str| GroupListing {

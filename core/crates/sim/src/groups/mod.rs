@@ -2,7 +2,6 @@
 //! and time go in, and what is to be done comes out.
 
 pub mod classic;
-mod compat;
 pub mod consumer;
 mod coordinated;
 mod lane;

@@ -80,7 +80,7 @@ impl Program {
                     vec![
                         step(TransactionStep::Begin),
                         seek,
-                        Command::OnTopic { topic: results().topic, command: Box::new(send) },
+                        send.on(results().topic),
                         Command::SendOffsets { producer, consumer: self.consumer },
                         end,
                     ],

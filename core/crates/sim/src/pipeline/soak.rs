@@ -134,7 +134,7 @@ impl Running {
             if !ended {
                 self.perform(Command::Crash { at: producer.into(), keep: None });
             }
-            settings.into_iter().for_each(|settings| self.perform(Command::Producer { id: producer, settings }));
+            settings.into_iter().for_each(|settings| self.perform(Command::producer(producer, settings)));
             self.state.programs.iter_mut().skip(number).take(1).for_each(|at| *at = Program { next: None, ..program });
             return;
         }

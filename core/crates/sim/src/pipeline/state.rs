@@ -160,7 +160,7 @@ impl PipelineState {
             }
         }
         recording.forget();
-        self.world.perform(command, recording);
+        self.world.execute(command, recording);
     }
 
     fn arrives_at_once(&self) -> Option<MessageId> {

@@ -3,7 +3,6 @@
 //! A seed names a run. Half of the runs keep every premise; each other one gives up a premise, to see it named.
 
 mod faults;
-#[doc(hidden)]
 pub mod features;
 mod plan;
 mod shorten;
@@ -11,7 +10,7 @@ mod shorten;
 pub use shorten::{shorten, still_violates};
 
 use crate::command::{Command, Script};
-use crate::event::EventKind;
+use crate::event::{ConsumerEvent, ControllerEvent, EventKind, LogEvent, ProcessEvent, ProducerEvent, ReplicaEvent};
 use crate::sample::Draws;
 use crate::world::{Premise, Premises, Property, Recording, Violation, Watch, World};
 use plan::{GROUP_FORMS_MS, GROUP_PATIENCE, Plan};
@@ -49,15 +48,15 @@ pub struct Reached {
 impl Reached {
     fn count(&mut self, kind: &EventKind) {
         match kind {
-            EventKind::BecameLeader { .. } => self.leaders += 1,
-            EventKind::BatchAppended { .. } => self.appended += 1,
-            EventKind::Acknowledged { .. } => self.acknowledged += 1,
-            EventKind::RecordsRead { .. } => self.read += 1,
-            EventKind::LogTruncated { .. } => self.truncated += 1,
-            EventKind::IsrCommitted { .. } => self.isr_changes += 1,
-            EventKind::Crashed { .. } => self.crashes += 1,
-            EventKind::ControllerActivated { .. } => self.controllers += 1,
-            EventKind::PartitionAssigned { .. } => self.assigned += 1,
+            EventKind::Replica(ReplicaEvent::BecameLeader { .. }) => self.leaders += 1,
+            EventKind::Log(LogEvent::BatchAppended { .. }) => self.appended += 1,
+            EventKind::Producer(_, ProducerEvent::Acknowledged { .. }) => self.acknowledged += 1,
+            EventKind::Consumer(_, ConsumerEvent::RecordsRead { .. }) => self.read += 1,
+            EventKind::Log(LogEvent::LogTruncated { .. }) => self.truncated += 1,
+            EventKind::Replica(ReplicaEvent::IsrCommitted { .. }) => self.isr_changes += 1,
+            EventKind::Process(ProcessEvent::Crashed { .. }) => self.crashes += 1,
+            EventKind::Controller(ControllerEvent::ControllerActivated { .. }) => self.controllers += 1,
+            EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. }) => self.assigned += 1,
             _ => {}
         }
     }
@@ -103,7 +102,6 @@ pub fn soak(seed: u64, steps: u32) -> Soaked {
 }
 
 /// Like [`soak`], in a new world that may have custom rules. Also returns the world at the end.
-#[doc(hidden)]
 #[must_use]
 pub fn soak_in(world: World, steps: u32) -> (Soaked, World) {
     let mut draws = Draws::new(world.seed);
@@ -138,7 +136,6 @@ pub fn judge(script: &Script) -> Soaked {
 }
 
 /// Like [`judge`], in a new world that may have custom rules. Also returns the world at the end.
-#[doc(hidden)]
 #[must_use]
 pub fn judge_in(world: World, script: &Script) -> (Soaked, World) {
     let mut judged = Judged::new(world);
@@ -194,7 +191,7 @@ impl Judged {
 
     fn perform_one(&mut self, command: &Command) {
         self.recording.forget();
-        self.world.perform(command, &mut self.recording);
+        self.world.execute(command, &mut self.recording);
         let events = &self.recording.events;
         // What was refused is no step.
         if !matches!(events.last().map(|event| &event.kind), Some(EventKind::Refused(_))) {

@@ -95,7 +95,7 @@ impl Plan {
         let default = ClusterSettings { offsets_partitions, log, ..default };
         let cluster = ClusterSettings { controllers: self.controllers, topic, elr, lag_max_ms, ..default };
         let network = Command::Network { latency_ms: 1 + draws.number(40), jitter_ms: draws.number(30) };
-        let mut lines = vec![Command::Cluster(cluster), network];
+        let mut lines = vec![Command::cluster(cluster), network];
         if self.mover != Mover::Clock {
             lines.push(Command::Schedule(Schedule::ByHand));
         }
@@ -125,7 +125,7 @@ impl Plan {
             let (linger_ms, retries) = (draws.number(2) * 5, [0, 0, 5][usize::from(draws.small(3))]);
             let max_in_flight = [5, 5, 1, 2][usize::from(draws.small(4))];
             let settings = ProducerSettings { acks, linger_ms, retries, max_in_flight, ..ProducerSettings::default() };
-            lines.push(Command::Producer { id: ProducerIndex(id), settings });
+            lines.push(Command::producer(ProducerIndex(id), settings));
         }
         let settings = ConsumerSettings {
             polls: if self.mover == Mover::Clock { Polls::InALoop } else { Polls::ByHand },
@@ -133,7 +133,7 @@ impl Plan {
             max_poll_records: 1 + draws.number(5),
             ..ConsumerSettings::default()
         };
-        lines.push(Command::Consumer { id: ConsumerIndex(1), settings });
+        lines.push(Command::consumer(ConsumerIndex(1), settings));
         lines
     }
 
@@ -214,7 +214,7 @@ fn members(draws: &mut Draws) -> Vec<Command> {
     let member = |id| {
         let protocol = if is_mixed { protocol(draws) } else { membership.protocol };
         let member = Some(Membership { protocol, ..membership }.normalized());
-        Command::Consumer { id, settings: ConsumerSettings { member, ..settings } }
+        Command::consumer(id, ConsumerSettings { member, ..settings })
     };
     MEMBERS.map(member).to_vec()
 }
@@ -332,9 +332,7 @@ fn somewhere(draws: &mut Draws, world: &World, command: Command) -> Command {
     match world.partitions().as_slice() {
         [_] => command,
         all => match pick(draws, all.iter()) {
-            Some(partition) if *partition != PartitionId::FIRST => {
-                Command::On { partition: *partition, command: Box::new(command) }
-            }
+            Some(partition) if *partition != PartitionId::FIRST => command.on(*partition),
             _ => command,
         },
     }

@@ -1,12 +1,11 @@
 //! A broker, and what it keeps as leader or follower.
 
+use super::ErrorCode;
 use super::asking::{Asked, Asking};
 use super::compaction::Compaction;
 use super::log::ReplicaLog;
-use super::message::ErrorCode;
 use super::metadata::Image;
 use super::transaction::{CoordinatedTransaction, HeldBatch};
-use crate::fingerprint::HashedIfSet;
 use crate::groups::Coordinated;
 use crate::host::BrokerHost;
 use crate::ids::{
@@ -33,15 +32,13 @@ pub enum Process {
     },
 }
 
-/// A broker, and its replica of the partition that the world shows: `broker.log` is that replica's.
+/// A broker. Its replicas are in their partitions' states.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Broker {
     pub id: BrokerId,
     pub process: Process,
     /// `broker.rack`.
     pub rack: Option<Rack>,
-    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
-    pub replica: Replica,
     /// How far its clock is ahead of the world's.
     pub clock_ahead_ms: i64,
     /// The metadata as far as it has replayed it.
@@ -54,7 +51,7 @@ pub struct Broker {
     /// The same of transactional ids.
     pub transactions: LiteMap<TransactionalId, Arc<CoordinatedTransaction>>,
     pub(crate) disk_space: DiskSpace,
-    pub(crate) host: HashedIfSet<BrokerHost>,
+    pub(crate) host: BrokerHost,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

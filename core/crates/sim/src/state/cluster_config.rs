@@ -3,7 +3,6 @@
 use super::MetadataRecord;
 use crate::client::NodeIds;
 use crate::command::{BrokerConfig, CleanupPolicy, ClusterSettings, LogSettings, TopicSettings};
-use crate::fingerprint::HashedIfSet;
 use crate::ids::{BrokerId, PartitionId, TopicName};
 use crate::state::admin::DynamicConfigs;
 use std::sync::Arc;
@@ -18,11 +17,12 @@ pub(crate) struct ClusterConfig {
     /// Whether followers and simulated consumers fetch with Kafka's default byte limits.
     pub limits_fetch_bytes: bool,
     pub shuffles_replicas: bool,
+    pub auto_creates_topics: bool,
     pub node_ids: NodeIds,
     /// Replicas that don't fetch until their broker restarts.
-    pub stalled_replicas: HashedIfSet<Vec<(PartitionId, BrokerId)>>,
+    pub stalled_replicas: Vec<(PartitionId, BrokerId)>,
     /// Set by the first admin request that changes a setting.
-    pub dynamic: HashedIfSet<Option<Arc<DynamicConfigs>>>,
+    pub dynamic: Option<Arc<DynamicConfigs>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -71,10 +71,11 @@ impl ClusterConfig {
             log_defaults,
             internal_topics,
             node_ids: NodeIds::default(),
-            stalled_replicas: HashedIfSet::default(),
-            dynamic: HashedIfSet::default(),
-            shuffles_replicas: settings.shuffles_replicas(),
-            limits_fetch_bytes: settings.limits_fetch_bytes(),
+            stalled_replicas: Default::default(),
+            dynamic: Default::default(),
+            shuffles_replicas: settings.shuffles_replicas,
+            auto_creates_topics: settings.can_auto_create_topics && !broker.forbids_auto_creation,
+            limits_fetch_bytes: settings.limits_fetch_bytes,
         }
     }
 

@@ -53,7 +53,6 @@ pub struct GoneRecord {
 
 impl GoneRecord {
     /// The reason for a record of an aborted transaction, which never enters the offset map.
-    #[doc(hidden)]
     pub const ABORTED: RecordRetention = RecordRetention::NotMapped;
 }
 

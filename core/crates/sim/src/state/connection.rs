@@ -1,6 +1,6 @@
 //! The open connections of external clients.
 
-use super::RequestContext;
+use super::RequestFields;
 use super::admin::DelayedRequest;
 use crate::client::{ApiResult, ConnectionId, Envelope, ResponseEnvelope};
 use crate::command::Link;
@@ -14,7 +14,7 @@ use std::sync::Arc;
 pub struct Validated {
     /// For each partition in the request: its id, or why it wasn't passed on.
     pub(crate) partitions: Vec<ApiResult<PartitionId>>,
-    pub(crate) context: Option<Arc<RequestContext>>,
+    pub(crate) fields: Option<Arc<RequestFields>>,
 }
 
 impl Validated {

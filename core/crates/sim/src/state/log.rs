@@ -138,7 +138,6 @@ impl ReplicaLog {
     }
 
     /// The size of one of its batches, on disk and on the wire.
-    #[doc(hidden)]
     #[must_use]
     pub fn size_bytes(&self, batch: &StoredBatch) -> u64 {
         let last = batch.last_offset();

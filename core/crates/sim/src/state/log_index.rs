@@ -50,7 +50,6 @@ impl Hash for IndexCache {
 
 impl ReplicaLog {
     /// The aborted transactions that overlap these offsets, in the order of their markers.
-    #[doc(hidden)]
     #[must_use]
     pub fn aborted(&self, from: Offset, end: Offset) -> Vec<AbortedTxn> {
         self.index.with(|index| {

@@ -1,8 +1,10 @@
 //! What travels between the ends. Field names are those of Kafka's protocol.
 
+use super::RequestFields;
 use super::metadata::Written;
 use super::transaction::TxnOffsets;
 use crate::batch::StoredBatch;
+use crate::client::ErrorCode;
 use crate::command::{Acks, Link};
 use crate::groups::{GroupAnswer, GroupRequest, Who};
 use crate::ids::{
@@ -26,9 +28,15 @@ pub struct Message {
     pub body: Body,
     /// Brings nothing new: a fetch that repeats the last one, an answer without records or news.
     pub routine: bool,
+    /// Only a client's request has them.
+    pub(crate) fields: Option<Arc<RequestFields>>,
 }
 
 impl Message {
+    pub(crate) fn fields(&self) -> &RequestFields {
+        self.fields.as_deref().unwrap_or_else(|| RequestFields::empty())
+    }
+
     #[must_use]
     pub fn link(&self) -> Link {
         Link { from: self.id.from, to: self.id.to }
@@ -284,158 +292,20 @@ pub struct Fetched {
     pub diverging: Option<(LeaderEpoch, Offset)>,
     /// For a reader of committed records: what it has to skip.
     pub aborted: Vec<AbortedTxn>,
+    pub withheld: Option<Withheld>,
 }
 
-/// Kafka's error codes, those that this world can answer (`Errors.java`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ErrorCode {
-    OffsetOutOfRange,
-    NotLeaderOrFollower,
-    RequestTimedOut,
-    NotEnoughReplicas,
-    NotEnoughReplicasAfterAppend,
-    FencedLeaderEpoch,
-    UnknownLeaderEpoch,
-    /// The connection broke.
-    NetworkException,
-    /// A compacted topic takes no record without a key.
-    InvalidRecord,
-    /// Something before this batch of the producer is missing.
-    OutOfOrderSequenceNumber,
-    InvalidProducerEpoch,
-    InvalidTxnState,
-    InvalidProducerIdMapping,
-    ConcurrentTransactions,
-    ProducerFenced,
-    /// The transaction can only be aborted.
-    TransactionAbortable,
-    /// `TransactionAbortedException`, the client's own: it has not sent the records, and won't.
-    TransactionAborted,
-    NotCoordinator,
-    IllegalGeneration,
-    UnknownMemberId,
-    RebalanceInProgress,
-    FencedInstanceId,
-    StaleMemberEpoch,
-    /// The leader's log directory has failed.
-    KafkaStorageError,
-    /// The topic was deleted, and possibly created again.
-    UnknownTopicId,
-    /// The batch exceeds the topic's `max.message.bytes`.
-    MessageTooLarge,
-    /// Raised by the producer, like those that follow: the record exceeds `max.request.size`.
-    RecordTooLarge,
-    /// The record exceeds `buffer.memory`.
-    RecordExceedsBuffer,
-    /// `batch.size` exceeds `buffer.memory`.
-    BatchExceedsBuffer,
-    /// No memory became free within `max.block.ms`.
-    BufferExhausted,
-    /// The topic or partition didn't appear in the metadata within `max.block.ms`.
-    MetadataTimeout,
-    /// `delivery.timeout.ms` ran out after the batch was sent, so it may have been stored.
-    DeliveryTimeout,
-    /// `delivery.timeout.ms` ran out before the batch was ever sent.
-    ExpiredUnsent,
+/// Why a fetch response has no records, although its partition does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Withheld {
+    PreferredReadReplica(BrokerId),
+    OffsetMovedToTieredStorage,
+    RemoteReadFailed,
+    RemoteReadTimedOut,
 }
 
-impl ErrorCode {
-    /// The number on the wire.
-    #[must_use]
-    pub fn code(self) -> i16 {
-        match self {
-            ErrorCode::OffsetOutOfRange => 1,
-            ErrorCode::NotLeaderOrFollower => 6,
-            ErrorCode::RequestTimedOut => 7,
-            ErrorCode::NotEnoughReplicas => 19,
-            ErrorCode::NotEnoughReplicasAfterAppend => 20,
-            ErrorCode::FencedLeaderEpoch => 74,
-            ErrorCode::UnknownLeaderEpoch => 75,
-            ErrorCode::NetworkException => 13,
-            ErrorCode::InvalidRecord => 87,
-            ErrorCode::OutOfOrderSequenceNumber => 45,
-            ErrorCode::InvalidProducerEpoch => 47,
-            ErrorCode::InvalidTxnState => 48,
-            ErrorCode::InvalidProducerIdMapping => 49,
-            ErrorCode::ConcurrentTransactions => 51,
-            ErrorCode::ProducerFenced => 90,
-            ErrorCode::TransactionAbortable => 120,
-            ErrorCode::MessageTooLarge => 10,
-            ErrorCode::TransactionAborted
-            | ErrorCode::RecordTooLarge
-            | ErrorCode::RecordExceedsBuffer
-            | ErrorCode::BatchExceedsBuffer
-            | ErrorCode::BufferExhausted
-            | ErrorCode::MetadataTimeout
-            | ErrorCode::DeliveryTimeout
-            | ErrorCode::ExpiredUnsent => -1,
-            ErrorCode::NotCoordinator => 16,
-            ErrorCode::IllegalGeneration => 22,
-            ErrorCode::UnknownMemberId => 25,
-            ErrorCode::RebalanceInProgress => 27,
-            ErrorCode::FencedInstanceId => 82,
-            ErrorCode::StaleMemberEpoch => 113,
-            ErrorCode::KafkaStorageError => 56,
-            ErrorCode::UnknownTopicId => 100,
-        }
-    }
-
-    /// Whether a client tries again (Kafka: `RetriableException`, and `TransactionManager.canRetry` for what is out of
-    /// order).
-    #[must_use]
-    pub fn may_pass(self) -> bool {
-        !matches!(
-            self,
-            ErrorCode::InvalidRecord
-                | ErrorCode::InvalidProducerEpoch
-                | ErrorCode::InvalidTxnState
-                | ErrorCode::InvalidProducerIdMapping
-                | ErrorCode::ProducerFenced
-                | ErrorCode::TransactionAbortable
-                | ErrorCode::MessageTooLarge
-        ) && self.code() >= 0
-    }
-
-    /// Whether `send()` itself fails with it, before the record is in any partition's batch.
-    #[must_use]
-    pub fn is_raised_by_send(self) -> bool {
-        use ErrorCode::{BatchExceedsBuffer, BufferExhausted, MetadataTimeout, RecordExceedsBuffer, RecordTooLarge};
-        matches!(self, BatchExceedsBuffer | BufferExhausted | MetadataTimeout | RecordExceedsBuffer | RecordTooLarge)
-    }
-
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        match self {
-            ErrorCode::OffsetOutOfRange => "OFFSET_OUT_OF_RANGE",
-            ErrorCode::NotLeaderOrFollower => "NOT_LEADER_OR_FOLLOWER",
-            ErrorCode::RequestTimedOut => "REQUEST_TIMED_OUT",
-            ErrorCode::NotEnoughReplicas => "NOT_ENOUGH_REPLICAS",
-            ErrorCode::NotEnoughReplicasAfterAppend => "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
-            ErrorCode::FencedLeaderEpoch => "FENCED_LEADER_EPOCH",
-            ErrorCode::UnknownLeaderEpoch => "UNKNOWN_LEADER_EPOCH",
-            ErrorCode::NetworkException => "NETWORK_EXCEPTION",
-            ErrorCode::InvalidRecord => "INVALID_RECORD",
-            ErrorCode::OutOfOrderSequenceNumber => "OUT_OF_ORDER_SEQUENCE_NUMBER",
-            ErrorCode::InvalidProducerEpoch => "INVALID_PRODUCER_EPOCH",
-            ErrorCode::InvalidTxnState => "INVALID_TXN_STATE",
-            ErrorCode::InvalidProducerIdMapping => "INVALID_PRODUCER_ID_MAPPING",
-            ErrorCode::ConcurrentTransactions => "CONCURRENT_TRANSACTIONS",
-            ErrorCode::ProducerFenced => "PRODUCER_FENCED",
-            ErrorCode::TransactionAbortable => "TRANSACTION_ABORTABLE",
-            ErrorCode::TransactionAborted => "TransactionAbortedException",
-            ErrorCode::NotCoordinator => "NOT_COORDINATOR",
-            ErrorCode::IllegalGeneration => "ILLEGAL_GENERATION",
-            ErrorCode::UnknownMemberId => "UNKNOWN_MEMBER_ID",
-            ErrorCode::RebalanceInProgress => "REBALANCE_IN_PROGRESS",
-            ErrorCode::FencedInstanceId => "FENCED_INSTANCE_ID",
-            ErrorCode::StaleMemberEpoch => "STALE_MEMBER_EPOCH",
-            ErrorCode::KafkaStorageError => "KAFKA_STORAGE_ERROR",
-            ErrorCode::UnknownTopicId => "UNKNOWN_TOPIC_ID",
-            ErrorCode::MessageTooLarge => "MESSAGE_TOO_LARGE",
-            ErrorCode::RecordTooLarge | ErrorCode::RecordExceedsBuffer => "RecordTooLargeException",
-            ErrorCode::BatchExceedsBuffer => "IllegalArgumentException",
-            ErrorCode::BufferExhausted => "BufferExhaustedException",
-            ErrorCode::MetadataTimeout | ErrorCode::DeliveryTimeout | ErrorCode::ExpiredUnsent => "TimeoutException",
-        }
+impl Withheld {
+    pub(crate) fn of_failed_read(is_store_down: bool) -> Self {
+        if is_store_down { Withheld::RemoteReadFailed } else { Withheld::RemoteReadTimedOut }
     }
 }

@@ -124,28 +124,18 @@ impl RegisteredBroker {
     }
 }
 
-/// The metadata as somebody knows it who has replayed the log up to `end`: the brokers, and the partition that the
-/// world shows.
+/// The brokers according to the metadata log up to `end`. What it says about a partition is in a `Known`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Image {
     /// Records below this are replayed.
     pub end: Offset,
     pub brokers: LiteMap<BrokerId, RegisteredBroker>,
-    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
-    pub partition: Registration,
-    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
-    pub topic: TopicSettings,
-    /// None: nobody has said anything of it, and the log stays as it is.
-    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
-    pub log: Option<LogSettings>,
 }
 
 impl Image {
-    #[cfg_attr(clippy, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
     #[must_use]
     pub fn empty() -> Self {
-        let (brokers, topic) = (LiteMap::new(), TopicSettings::default());
-        Image { end: Offset::ZERO, brokers, partition: Registration::unknown(), topic, log: None }
+        Image { end: Offset::ZERO, brokers: LiteMap::new() }
     }
 
     /// The brokers that a log registers, without any partition.
@@ -217,7 +207,6 @@ pub(crate) fn bootstrap(settings: &ClusterSettings) -> Vec<Written> {
 
 /// The partitions that a cluster comes with, those of its first topic and of Kafka's own, and the replicas of each.
 #[must_use]
-#[doc(hidden)]
 pub fn first_partitions(settings: &ClusterSettings) -> Vec<(PartitionId, Vec<BrokerId>)> {
     let usable = |id| UsableBroker { id, rack: settings.rack_of(id), fenced: false };
     let brokers: Vec<UsableBroker> = settings.broker_ids().map(usable).collect();
@@ -227,7 +216,7 @@ pub fn first_partitions(settings: &ClusterSettings) -> Vec<(PartitionId, Vec<Bro
     let of_topic = |(topic, partitions, replication_factor): (TopicName, u16, u8)| {
         // The event that starts a cluster has no seed, so its internal topics are placed alike in every run.
         let seed = u64::from(topic == TopicName::TRANSACTIONS);
-        let shuffle = settings.shuffles_replicas().then_some(Shuffle { seed, draws_start: false });
+        let shuffle = settings.shuffles_replicas.then_some(Shuffle { seed, draws_start: false });
         let placed = match place_replicas_with(&brokers, &[], replication_factor, partitions, shuffle) {
             Placement::On(placed) => placed,
             Placement::TooFewBrokers | Placement::AllFenced => Vec::new(),

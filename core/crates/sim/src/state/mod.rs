@@ -6,13 +6,11 @@ mod broker;
 mod client_metadata;
 mod cluster_config;
 mod compaction;
-mod compat;
 pub(crate) mod connection;
 pub(crate) mod consumer;
 mod controller;
 pub(crate) mod faults;
 pub(crate) mod fetch_session;
-mod fingerprints;
 mod ledger;
 mod log;
 mod log_index;
@@ -23,7 +21,7 @@ mod parted;
 mod partition;
 mod premise;
 mod producer;
-mod request_context;
+mod request_fields;
 mod segments;
 mod topic;
 mod transaction;
@@ -31,8 +29,7 @@ mod transaction;
 pub use crate::application::Destination;
 pub(crate) use crate::batch::record;
 pub use crate::batch::{PendingSend, StoredBatch};
-#[doc(hidden)]
-pub use crate::client::{IsolationLevel, OffsetAndMetadata};
+pub use crate::client::{ErrorCode, IsolationLevel, OffsetAndMetadata};
 pub use asking::{Asked, Asking};
 pub(crate) use broker::DiskSpace;
 pub use broker::{AnsweredPart, Broker, Disk, Duties, Following, Leading, Process, Replica, Role, Waiting, Wants};
@@ -40,18 +37,16 @@ pub use client_metadata::LeaderKnown;
 pub(crate) use client_metadata::{ClientMetadata, MetadataRefresh};
 pub(crate) use cluster_config::ClusterConfig;
 pub use compaction::{CleanedLog, CleanedSegment, Compaction, GoneRecord, RunningCleaning};
-pub use compat::{Queue, Sent, UnsentRecords};
 pub(crate) use consumer::{CommitKind, CommitOffset, CommitState, FetchState, Fetcher, InFlightFetch, Restore};
 pub use consumer::{Consumer, Folded, GroupMembership, NoOffset, PendingCommit, Place, ResetCause};
 pub use controller::{Controller, MetadataWaiting, MetadataWants, Session};
 pub use ledger::Ledger;
 pub use log::ReplicaLog;
 pub use message::{
-    Body, ControllerError, ErrorCode, Fetched, HeartbeatAnswer, Message, MetadataFetched, Part, QuorumFetched,
-    QuorumRefusal,
+    Body, ControllerError, Fetched, HeartbeatAnswer, Message, MetadataFetched, Part, QuorumFetched, QuorumRefusal,
+    Withheld,
 };
 pub(crate) use metadata::bootstrap;
-#[doc(hidden)]
 pub use metadata::first_partitions;
 pub use metadata::{Image, MetadataRecord, RegisteredBroker, TopicId, Written};
 pub(crate) use network::UnansweredRequest;
@@ -60,7 +55,7 @@ pub use partition::{Known, PartitionState};
 pub use premise::{Premise, Premises};
 pub use producer::{Again, BlockedOn, BlockedSend, BlockingCall, Call, Producer, SendCall, Sticky, Traffic};
 pub(crate) use producer::{Application, BatchDeque, DrainedBatch, RecordAccumulator, max_batch_bytes, retry_at};
-pub(crate) use request_context::{FetchParams, RequestContext};
+pub(crate) use request_fields::{FetchParams, RequestFields};
 pub use segments::{Segment, Segments};
 pub use topic::Topic;
 pub use transaction::{

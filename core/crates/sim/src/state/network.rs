@@ -1,9 +1,8 @@
 //! The network, and what is on the way.
 
 use super::message::Message;
-use super::{RequestContext, TopicId};
+use super::{RequestFields, TopicId};
 use crate::command::Link;
-use crate::fingerprint::HashedIfSet;
 use crate::ids::{Endpoint, MessageId, MessageKind, Tick, TopicName};
 use crate::state::connection::Connections;
 use crate::state::faults::Faults;
@@ -29,7 +28,7 @@ pub struct Network {
     /// Client requests that a broker has yet to respond to.
     pub(crate) unanswered: LiteMap<MessageId, UnansweredRequest>,
     pub(crate) external: Connections,
-    pub(crate) faults: HashedIfSet<Faults>,
+    pub(crate) faults: Faults,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -38,7 +37,7 @@ pub(crate) struct UnansweredRequest {
     pub connection: u32,
     /// The broker is working on it.
     pub is_read: bool,
-    pub context: Arc<RequestContext>,
+    pub fields: Arc<RequestFields>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -48,6 +47,4 @@ pub struct OnTheWay {
     pub due: Tick,
     /// For a metadata response: the sender's ids for topics that it has seen deleted.
     pub(crate) topic_ids: Vec<(TopicName, TopicId)>,
-    /// For a client's request.
-    pub(crate) context: Option<Arc<RequestContext>>,
 }

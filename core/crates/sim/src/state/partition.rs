@@ -1,14 +1,11 @@
 //! The state of one partition, across all brokers, controllers and clients.
 
 use super::broker::Replica;
-use super::compat::Queue;
 use super::consumer::Place;
 use super::ledger::Ledger;
 use super::metadata::{MetadataRecord, TopicId, Written};
 use crate::command::{LogSettings, TopicSettings};
-use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, GroupId, LeaderEpoch, MessageId, Offset, PartitionId, ProducerIndex, Tick,
-};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, LeaderEpoch, MessageId, Offset, PartitionId, Tick};
 use crate::rules::election::Registration;
 use litemap::LiteMap;
 use std::hash::{Hash, Hasher};
@@ -19,9 +16,6 @@ pub struct PartitionState {
     pub replicas: LiteMap<BrokerId, Replica>,
     /// As each broker and each controller has it in its image.
     pub known: LiteMap<Endpoint, Known>,
-    /// A read-only copy of the queue of each producer that has incomplete batches for this partition.
-    #[cfg_attr(clippy, deprecated = "use `PartitionView::producer`")]
-    pub queues: LiteMap<ProducerIndex, Queue>,
     pub places: LiteMap<ConsumerIndex, Place>,
     pub committed: LiteMap<GroupId, Offset>,
     pub committed_at: LiteMap<GroupId, Tick>,
@@ -98,7 +92,7 @@ impl Known {
 
 impl PartialEq for PartitionState {
     fn eq(&self, other: &Self) -> bool {
-        self.without_copies() == other.without_copies()
+        self.without_sessions() == other.without_sessions()
     }
 }
 
@@ -106,16 +100,14 @@ impl Eq for PartitionState {}
 
 impl Hash for PartitionState {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.without_copies().hash(state);
+        self.without_sessions().hash(state);
     }
 }
 
 impl PartitionState {
-    /// Every field except `queues`. The pattern is exhaustive, so a new field can't be forgotten.
-    #[cfg_attr(clippy, expect(deprecated, reason = "the pattern names every field"))]
-    fn without_copies(&self) -> impl Eq + Hash {
+    /// Every field except `sessions`. The pattern is exhaustive, so a new field can't be forgotten.
+    fn without_sessions(&self) -> impl Eq + Hash {
         let PartitionState {
-            queues: _,
             sessions: _,
             replicas,
             known,

@@ -1,23 +1,22 @@
-//! Plays a scenario by the clock, without keeping its events. A clone is a cheap checkpoint.
+//! Plays a script by the clock, without keeping its events. A clone is a cheap checkpoint.
 
 use super::Run;
 use super::run::Executed;
-use crate::command::Command;
-use crate::command::statement::{Line, Scenario, Statement};
+use crate::command::{Command, Line, Script};
 use crate::event::Event;
 use crate::ids::Tick;
 use crate::seam::SharedRules;
 use crate::world::{OpenWait, World};
 use std::sync::Arc;
 
-/// A position in a scenario. The caller owns the scenario, and may change whatever comes after that position.
+/// A position in a script. The caller owns the script, and may change whatever comes after that position.
 ///
-/// Invariant: it emits the same events as [`Scenario::play`], apart from their causes.
+/// Invariant: it emits the same events as [`Script::play`], apart from their causes.
 #[derive(Clone, Debug)]
 pub struct LiveRun {
     /// Has no events unless it is recording.
     run: Run,
-    /// The index of the scenario line in progress.
+    /// The index of the script line in progress.
     line: usize,
     wait: Option<OpenWait>,
     now: Tick,
@@ -61,8 +60,7 @@ impl LiveRun {
         self.now
     }
 
-    /// The index of the scenario line in progress.
-    #[doc(hidden)]
+    /// The index of the script line in progress.
     #[must_use]
     pub fn line(&self) -> usize {
         self.line
@@ -80,23 +78,23 @@ impl LiveRun {
         self.is_cut
     }
 
-    /// Plays up to and including `to`, appending waits to a scenario that ends earlier.
-    pub fn play_to(&mut self, scenario: &mut Scenario, to: Tick, on_discard: &mut dyn FnMut(&Event)) {
-        self.play_sharing_events(scenario, to, &mut |event| on_discard(event));
+    /// Plays up to and including `to`, appending waits to a script that ends earlier.
+    pub fn play_to(&mut self, script: &mut Script, to: Tick, on_discard: &mut dyn FnMut(&Event)) {
+        self.play_sharing_events(script, to, &mut |event| on_discard(event));
     }
 
     pub(crate) fn play_sharing_events(
         &mut self,
-        scenario: &mut Scenario,
+        script: &mut Script,
         to: Tick,
         on_discard: &mut dyn FnMut(&Arc<Event>),
     ) {
         let mut has_arrived = false;
         while !has_arrived && !self.is_cut {
             match self.wait {
-                None => self.begin_line(scenario),
+                None => self.begin_line(script),
                 Some(wait) => {
-                    let ends = wait.started.plus_ms(self.wait_ms(scenario).into());
+                    let ends = wait.started.plus_ms(self.wait_ms(script).into());
                     OpenWait::advance(&mut self.run.end, &mut self.run.recording, to.min(ends));
                     self.now = self.now.max(if self.run.is_cut() { self.run.end.tick } else { to.min(ends) });
                     has_arrived = self.now < ends;
@@ -114,83 +112,83 @@ impl LiveRun {
         }
     }
 
-    /// Inserts statements into the scenario at `now`. Later statements keep their times.
-    pub fn insert(&self, scenario: &mut Scenario, statements: &[Statement]) {
+    /// Inserts commands into the script at `now`. Later commands keep their times.
+    pub fn insert(&self, script: &mut Script, commands: &[Command]) {
         let Some(wait) = self.wait else { return };
-        self.split_wait(scenario, u32::try_from(self.now.0 - wait.started.0).unwrap_or(0));
-        for statement in statements.iter().rev().filter(|statement| !statement.counts_steps()) {
-            scenario.lines.insert(self.line + 1, Line::unnumbered(statement.clone()));
+        self.split_wait(script, u32::try_from(self.now.0 - wait.started.0).unwrap_or(0));
+        for command in commands.iter().rev().filter(|command| !command.counts_steps()) {
+            script.lines.insert(self.line + 1, Line::unnumbered(command.clone()));
         }
     }
 
-    /// When the scenario's next line runs.
-    pub(crate) fn next_line_at(&self, scenario: &Scenario) -> Option<Tick> {
-        Some(self.wait?.started.plus_ms(self.wait_ms(scenario).into()))
+    /// When the script's next line runs.
+    pub(crate) fn next_line_at(&self, script: &Script) -> Option<Tick> {
+        Some(self.wait?.started.plus_ms(self.wait_ms(script).into()))
     }
 
     /// Removes the lines that have been played, including the part of a wait that has passed.
-    pub(crate) fn take_played(&mut self, scenario: &mut Scenario, on_discard: &mut dyn FnMut(&Event)) -> Vec<Line> {
-        self.insert(scenario, &[]);
-        self.play_to(scenario, self.now, on_discard);
-        self.take_finished(scenario)
+    pub(crate) fn take_played(&mut self, script: &mut Script, on_discard: &mut dyn FnMut(&Event)) -> Vec<Line> {
+        self.insert(script, &[]);
+        self.play_to(script, self.now, on_discard);
+        self.take_finished(script)
     }
 
     /// Removes the lines before the one in progress.
-    pub(crate) fn take_finished(&mut self, scenario: &mut Scenario) -> Vec<Line> {
-        scenario.lines.drain(..std::mem::take(&mut self.line)).collect()
+    pub(crate) fn take_finished(&mut self, script: &mut Script) -> Vec<Line> {
+        script.lines.drain(..std::mem::take(&mut self.line)).collect()
     }
 
     /// Keeps events and their causes, starting with the wait that contains `from`. That wait must not have begun.
-    pub fn arm_recording(&mut self, scenario: &Scenario, from: Tick) {
+    pub fn arm_recording(&mut self, script: &Script, from: Tick) {
         self.mode = Mode::Armed(from);
         if self.world().event_count() == 0 && from.0 < Self::WAIT_MS_MAX.into() {
-            self.start_recording(scenario);
+            self.start_recording(script);
         }
     }
 
     /// The recording, and the number of events before it. Its own events are numbered from 0.
     #[must_use]
-    pub fn finish_recording(mut self, scenario: &Scenario) -> (Run, usize) {
+    pub fn finish_recording(mut self, script: &Script) -> (Run, usize) {
         self.end_wait();
         let discarded = match self.mode {
             Mode::Recording { discarded } => discarded,
-            _ => self.start_recording(scenario),
+            _ => self.start_recording(script),
         };
         (self.run, discarded)
     }
 
-    fn start_recording(&mut self, scenario: &Scenario) -> usize {
+    fn start_recording(&mut self, script: &Script) -> usize {
         let discarded = self.world().event_count();
-        self.run = Run::starting_at(self.world().with_new_history(), &scenario.lines[..self.line]);
+        self.run = Run::starting_at(self.world().with_new_history(), &script.lines[..self.line]);
         self.mode = Mode::Recording { discarded };
         discarded
     }
 
-    fn wait_ms(&self, scenario: &Scenario) -> u32 {
-        scenario.lines[self.line].statement.wait_ms().unwrap_or(0)
+    fn wait_ms(&self, script: &Script) -> u32 {
+        script.lines[self.line].command.wait_ms().unwrap_or(0)
     }
 
-    fn split_wait(&self, scenario: &mut Scenario, after_ms: u32) {
-        let rest = Command::Wait { ms: self.wait_ms(scenario) - after_ms };
-        scenario.lines[self.line] = Line::unnumbered(Command::Wait { ms: after_ms });
-        scenario.lines.insert(self.line + 1, Line::unnumbered(rest));
+    fn split_wait(&self, script: &mut Script, after_ms: u32) {
+        let rest = Command::Wait { ms: self.wait_ms(script) - after_ms };
+        script.lines[self.line] = Line::unnumbered(Command::Wait { ms: after_ms });
+        script.lines.insert(self.line + 1, Line::unnumbered(rest));
     }
 
-    fn begin_line(&mut self, scenario: &mut Scenario) {
-        if self.line == scenario.lines.len() {
-            scenario.lines.push(Line::unnumbered(Command::Wait { ms: Self::WAIT_MS_MAX }));
+    fn begin_line(&mut self, script: &mut Script) {
+        if self.line == script.lines.len() {
+            script.lines.push(Line::unnumbered(Command::Wait { ms: Self::WAIT_MS_MAX }));
         }
-        let Some(ms) = scenario.lines[self.line].statement.wait_ms() else {
-            self.run.execute(scenario.lines[self.line].clone());
+        let Some(ms) = script.lines[self.line].command.wait_ms() else {
+            self.run.extend(script.lines[self.line].clone());
             self.now = self.now.max(self.world().tick);
             self.line += 1;
             return;
         };
         if ms > Self::WAIT_MS_MAX {
-            self.split_wait(scenario, Self::WAIT_MS_MAX);
+            self.split_wait(script, Self::WAIT_MS_MAX);
         }
-        if matches!(self.mode, Mode::Armed(from) if from < self.now.plus_ms(self.wait_ms(scenario).into())) {
-            self.start_recording(scenario);
+        if matches!(self.mode, Mode::Armed(from) if from < self.now.plus_ms(self.wait_ms(script).into())) {
+            self.start_recording(script);
         }
         self.wait = Some(OpenWait::begin(&mut self.run.end, &mut self.run.recording));
     }

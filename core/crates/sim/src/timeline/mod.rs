@@ -6,12 +6,11 @@ mod pair;
 pub(crate) mod run;
 
 pub use difference::{Difference, differences, first_difference};
-#[doc(hidden)]
 pub use live::LiveRun;
 pub use pair::{Pair, Side, Sides, Step};
-pub use run::{EVENTS_MOST, Limit, Moment, Performed, Run, Walk};
+pub use run::{EVENTS_MOST, Executed, Limit, Moment, Run, Walk};
 
-use crate::command::statement::{Scenario, Statement};
+use crate::command::{Command, Script};
 use crate::world::World;
 use std::sync::Arc;
 
@@ -35,8 +34,12 @@ pub struct Timeline {
 }
 
 impl Timeline {
+    #[must_use]
+    pub fn new(script: &Script) -> Self {
+        Timeline::of_runs(Arc::new(Run::play(script)), None)
+    }
+
     /// A timeline of runs that were already played: the trunk, and optionally branch 1 with its fork point.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_runs(trunk: Arc<Run>, fork: Option<(Arc<Run>, Moment)>) -> Self {
         let fork = fork.map(|(run, moment)| Branch { run, parent: Some((Timeline::TRUNK, moment)) });
@@ -63,44 +66,40 @@ impl Timeline {
         &self.branches
     }
 
-    /// [`Timeline::fork`] for any statements.
-    #[doc(hidden)]
-    pub fn fork_with(&mut self, from: BranchId, moment: Moment, statements: &[Statement]) -> (BranchId, Moment) {
+    /// Adds a branch that is like `from` up to the end of the handler at `moment`, then has these commands, and then
+    /// whatever was still to come. Returns the branch, and the moment at which the commands begin.
+    pub fn fork(&mut self, from: BranchId, moment: Moment, commands: &[Command]) -> (BranchId, Moment) {
         let parent = Arc::clone(self.run(from));
-        let (scenario, parted) = parent.forked_scenario(moment, statements);
-        let run = Arc::new(parent.play_fork(&scenario));
+        let (script, parted) = parent.forked_script(moment, commands);
+        let run = Arc::new(parent.play_fork(&script));
         let id = BranchId(u32::try_from(self.branches.len()).unwrap_or(u32::MAX));
         self.branches.push(Branch { run, parent: Some((from, parted)) });
         (id, parted)
     }
 
-    /// Adds a branch for a scenario that leaves the run of `from` at this moment.
-    #[doc(hidden)]
-    pub fn branch_off(&mut self, from: BranchId, moment: Moment, scenario: &Scenario) -> BranchId {
-        self.add_resumed(from, moment, Arc::new(self.run(from).resume(scenario)))
+    /// Adds a branch for a script that leaves the run of `from` at this moment.
+    pub fn branch_off(&mut self, from: BranchId, moment: Moment, script: &Script) -> BranchId {
+        self.add_resumed(from, moment, Arc::new(self.run(from).resume(script)))
     }
 
     /// Adds a run that was resumed from another branch's at this moment.
-    #[doc(hidden)]
     pub fn add_resumed(&mut self, from: BranchId, moment: Moment, run: Arc<Run>) -> BranchId {
         let id = BranchId(u32::try_from(self.branches.len()).unwrap_or(u32::MAX));
         self.branches.push(Branch { run, parent: Some((from, moment)) });
         id
     }
 
-    /// Like [`Timeline::add`], for a run that was already played.
-    #[doc(hidden)]
+    /// Adds a run that comes from no other branch.
     pub fn add_run(&mut self, run: Arc<Run>) -> BranchId {
         let id = BranchId(u32::try_from(self.branches.len()).unwrap_or(u32::MAX));
         self.branches.push(Branch { run, parent: None });
         id
     }
 
-    /// Plays a scenario as a new branch. It parted from its `parent` at that moment, or where the shorter run ends.
-    #[doc(hidden)]
-    pub fn add_scenario(&mut self, scenario: &Scenario, parent: Option<(BranchId, Moment)>) -> BranchId {
+    /// Plays a script as a new branch. It parted from its `parent` at that moment, or where the shorter run ends.
+    pub fn add_script(&mut self, script: &Script, parent: Option<(BranchId, Moment)>) -> BranchId {
         let origin = self.run(parent.map_or(Timeline::TRUNK, |(from, _)| from));
-        let run = scenario.play_in(World::new(scenario.seed).with_rules_of(origin.end()), EVENTS_MOST);
+        let run = Run::play_in(World::new(script.seed).with_rules_of(origin.end()), script, EVENTS_MOST);
         let parent = parent.map(|(from, moment)| (from, moment.min(origin.len()).min(run.len())));
         let id = self.add_run(Arc::new(run));
         if let Some(branch) = self.branches.last_mut() {

@@ -1,11 +1,10 @@
 //! One run: its events, and every world on the way.
 
-use crate::command::statement::{Line, Scenario, Statement};
-use crate::command::{Command, ScriptLine};
+use crate::command::{Command, Line, Script};
 use crate::event::{Event, EventKind, RoutineEvent};
 use crate::seam::SharedRules;
 use crate::world::{HISTORY_MIB_MAX, Recording, World};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 /// A place in a run: how many events have happened. 0 is before the first.
 pub type Moment = usize;
@@ -15,25 +14,13 @@ pub const EVENTS_MOST: usize = if cfg!(target_family = "wasm") { 500_000 } else 
 
 /// A limit that stopped a run before the end of its script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Limit {
     /// This many events.
     Events(usize),
     /// This many MiB of recorded history.
     HistoryMib(u64),
     /// A custom rule gave no usable answer.
-    #[doc(hidden)]
     CodeError,
-}
-
-/// A command and when it was carried out.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Performed {
-    pub line: ScriptLine,
-    /// The moment just before it.
-    pub from: Moment,
-    /// The moment at which it was done.
-    pub to: Moment,
 }
 
 /// A script, played to its end.
@@ -42,64 +29,57 @@ pub struct Run {
     seed: u64,
     pub(super) recording: Recording,
     pub(super) executed: Vec<Executed>,
-    /// The cache of [`Run::performed`].
-    pub(crate) performed: OnceLock<Vec<Performed>>,
     pub(super) end: World,
 }
 
-impl Scenario {
-    /// The same scenario gives the same run, everywhere.
+impl Run {
+    /// Plays a script from nothing. The same script gives the same run, everywhere.
     #[must_use]
-    pub fn play(&self) -> Run {
-        self.play_with(None)
+    pub fn play(script: &Script) -> Self {
+        Run::play_with(script, None)
     }
 
     /// Plays with another limit on the number of events.
     #[must_use]
-    pub fn play_at_most(&self, events_max: usize) -> Run {
-        self.play_in(World::new(self.seed), events_max)
+    pub fn play_at_most(script: &Script, events_max: usize) -> Self {
+        Run::play_in(World::new(script.seed), script, events_max)
     }
 
     /// Plays with custom rules if there are any. The run's forks use them too.
     #[must_use]
-    pub fn play_with(&self, rules: Option<SharedRules>) -> Run {
-        self.play_in(rules.into_iter().fold(World::new(self.seed), World::with_rules), EVENTS_MOST)
+    pub fn play_with(script: &Script, rules: Option<SharedRules>) -> Self {
+        Run::play_in(rules.into_iter().fold(World::new(script.seed), World::with_rules), script, EVENTS_MOST)
     }
 
     /// Plays in a world in which nothing has happened yet.
     #[must_use]
-    pub fn play_in(&self, world: World, events_max: usize) -> Run {
+    pub fn play_in(world: World, script: &Script, events_max: usize) -> Self {
         let mut run = Run::starting_at(world, &[]);
         run.recording.events_most = events_max;
-        run.play_rest(self)
+        run.play_rest(script)
     }
-}
 
-impl Run {
     /// A run without events. The lines that led to `world` stay in its script.
     pub(super) fn starting_at(world: World, earlier: &[Line]) -> Self {
         let recording = Recording { snapshots: vec![world.clone()], ..Recording::at_most(EVENTS_MOST) };
         let executed = earlier.iter().map(|line| Executed { line: line.clone(), from: 0, to: 0 }).collect();
-        Run { seed: world.seed, recording, executed, performed: OnceLock::new(), end: world }
+        Run { seed: world.seed, recording, executed, end: world }
     }
 
-    fn play_rest(mut self, scenario: &Scenario) -> Self {
-        self.end.pause_copies();
-        for line in &scenario.lines[self.executed.len()..] {
+    fn play_rest(mut self, script: &Script) -> Self {
+        for line in &script.lines[self.executed.len()..] {
             if self.is_cut() {
                 break;
             }
-            self.execute(line.clone());
+            self.extend(line.clone());
         }
-        self.end.resume_copies();
         self
     }
 
-    /// Plays a scenario with this run's seed, without repeating the lines with which both begin.
-    #[doc(hidden)]
+    /// Plays a script with this run's seed, without repeating the lines with which both begin.
     #[must_use]
-    pub fn resume(&self, scenario: &Scenario) -> Self {
-        let shared = self.executed.iter().zip(&scenario.lines).take_while(|(own, line)| own.line == **line).count();
+    pub fn resume(&self, script: &Script) -> Self {
+        let shared = self.executed.iter().zip(&script.lines).take_while(|(own, line)| own.line == **line).count();
         let executed = self.executed[..shared].to_vec();
         let moment = executed.last().map_or(0, |last| last.to);
         let Recording { events, steps, snapshots, events_most } = &self.recording;
@@ -109,36 +89,25 @@ impl Run {
             snapshots: snapshots.iter().take_while(|world| world.event_count() <= moment).cloned().collect(),
             events_most: *events_most,
         };
-        Run { seed: self.seed, recording, executed, performed: OnceLock::new(), end: self.world_at(moment) }
-            .play_rest(scenario)
+        Run { seed: self.seed, recording, executed, end: self.world_at(moment) }.play_rest(script)
     }
 
-    /// Plays a [`Run::forked_scenario`] from where this run starts.
-    pub(super) fn play_fork(&self, scenario: &Scenario) -> Self {
+    /// Plays a [`Run::forked_script`] from where this run starts.
+    pub(super) fn play_fork(&self, script: &Script) -> Self {
         let earlier = self.executed.partition_point(|executed| executed.to == 0);
-        Run::starting_at(self.world_at(0), &scenario.lines[..earlier]).play_rest(scenario)
+        Run::starting_at(self.world_at(0), &script.lines[..earlier]).play_rest(script)
     }
 
     /// Whether its events only start partway through its script.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_excerpt(&self) -> bool {
         self.executed.first().is_some_and(|executed| executed.to == 0)
     }
 
-    /// Plays one more line, for a caller that shows progress in between.
-    #[doc(hidden)]
-    pub fn extend(&mut self, line: Line) {
-        self.end.pause_copies();
-        self.execute(line);
-        self.end.resume_copies();
-    }
-
     /// Extends the run by one line.
-    pub(crate) fn execute(&mut self, line: Line) {
-        self.performed.take();
+    pub fn extend(&mut self, line: Line) {
         let from = self.len();
-        self.end.execute(&line.statement, &mut self.recording);
+        self.end.execute(&line.command, &mut self.recording);
         self.executed.push(Executed { line, from, to: self.len() });
     }
 
@@ -185,7 +154,6 @@ impl Run {
         self.recording.events.get(index)
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn executed(&self) -> &[Executed] {
         &self.executed
@@ -203,19 +171,20 @@ impl Run {
         let moment = moment.min(self.len());
         let snapshot = self.recording.snapshot_before(moment).filter(|_| moment < self.len());
         let mut world = snapshot.unwrap_or(&self.end).clone();
-        world.apply_events(&self.events()[world.event_count()..moment]);
+        for event in &self.events()[world.event_count()..moment] {
+            world.apply_event(event);
+        }
         world
     }
 
     /// The moment that a `mark` names.
     #[must_use]
     pub fn moment_of_mark(&self, name: &str) -> Option<Moment> {
-        let mark = Statement::from(Command::Mark { name: name.to_owned() });
-        self.executed.iter().find(|executed| executed.line.statement == mark).map(|executed| executed.to)
+        let mark = Command::Mark { name: name.to_owned() };
+        self.executed.iter().find(|executed| executed.line.command == mark).map(|executed| executed.to)
     }
 
     /// The line that was at work just before this moment.
-    #[doc(hidden)]
     #[must_use]
     pub fn executed_at(&self, moment: Moment) -> Option<&Executed> {
         let after = self.executed.partition_point(|executed| executed.from < moment);
@@ -223,10 +192,9 @@ impl Run {
     }
 
     /// The script that this run was played from.
-    #[doc(hidden)]
     #[must_use]
-    pub fn scenario(&self) -> Scenario {
-        Scenario { seed: self.seed, lines: self.executed.iter().map(|executed| executed.line.clone()).collect() }
+    pub fn script(&self) -> Script {
+        Script { seed: self.seed, lines: self.executed.iter().map(|executed| executed.line.clone()).collect() }
     }
 
     /// The first moment at or after `moment` that lies between two handlers.
@@ -240,23 +208,21 @@ impl Run {
         steps.get(at).and_then(|step| usize::try_from(*step).ok()).unwrap_or(self.len())
     }
 
-    /// The script of a run that is as this one up to `moment`, then does `statements`, then what this one still did;
+    /// The script of a run that is as this one up to `moment`, then does `commands`, then what this one still did;
     /// and the moment where the two part. A wait that is under way is split in two.
-    #[doc(hidden)]
     #[must_use]
-    pub fn forked_scenario(&self, moment: Moment, statements: &[Statement]) -> (Scenario, Moment) {
+    pub fn forked_script(&self, moment: Moment, commands: &[Command]) -> (Script, Moment) {
         let (mut lines, rest, parted) = self.cut(moment);
-        lines.extend(statements.iter().cloned().map(Line::unnumbered));
+        lines.extend(commands.iter().cloned().map(Line::unnumbered));
         lines.extend(rest);
-        (Scenario { seed: self.seed, lines }, parted)
+        (Script { seed: self.seed, lines }, parted)
     }
 
     /// The script of what had been done at `moment`, or at the end of the handler that it lies in; and that moment.
-    #[doc(hidden)]
     #[must_use]
-    pub fn scenario_to(&self, moment: Moment) -> (Scenario, Moment) {
+    pub fn script_to(&self, moment: Moment) -> (Script, Moment) {
         let (lines, _, parted) = self.cut(moment);
-        (Scenario { seed: self.seed, lines }, parted)
+        (Script { seed: self.seed, lines }, parted)
     }
 
     /// What had been done at the end of the handler that `moment` lies in, and what was still to come.
@@ -280,7 +246,7 @@ impl Run {
     fn split(&self, executed: &Executed, moment: Moment) -> (Command, Option<Command>) {
         let inside = |step: &&u32| usize::try_from(**step).is_ok_and(|step| step > executed.from && step <= moment);
         let steps = u32::try_from(self.recording.steps.iter().filter(inside).count()).unwrap_or(u32::MAX);
-        let Some(command) = executed.line.statement.as_command() else { return (Command::Step { count: steps }, None) };
+        let command = &executed.line.command;
         let after = match *command {
             Command::Wait { ms } => {
                 let elapsed = self.world_at(moment).tick.0 - self.world_at(executed.from).tick.0;
@@ -332,7 +298,9 @@ impl Walk {
         if self.at > moment || self.at < nearest_snapshot {
             self.world = self.run.world_at(moment);
         } else {
-            self.world.apply_events(&self.run.events()[self.at..moment]);
+            for event in &self.run.events()[self.at..moment] {
+                self.world.apply_event(event);
+            }
         }
         self.at = moment;
         &self.world

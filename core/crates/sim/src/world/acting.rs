@@ -2,17 +2,48 @@
 
 use super::{Acting, Asking, Consumer, Message, Process, Producer, Recording, World};
 use crate::client::CloseReason;
-use crate::command::{Command, ConsumerSettings};
-use crate::event::{EventKind, Refusal};
-use crate::features::AddedSettings;
+use crate::command::{Command, ConsumerSettings, DeferredCommand, Link, Scope};
+use crate::event::{BrokerEvent, ClusterEvent, EventKind, NetworkEvent, Refusal};
+use crate::features::FaultRefusal;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, PartitionId, ProducerIndex};
 use crate::state::{Call, Destination};
 use std::sync::Arc;
 
 impl World {
     /// Carries out a command. What happens is added to the recording and has changed the world.
-    pub fn perform(&mut self, command: &Command, recording: &mut Recording) {
-        self.act(self.entry_partition(), recording, |acting| acting.perform(command));
+    ///
+    /// It emits at least one event, which is how links find its moments.
+    pub fn execute(&mut self, command: &Command, recording: &mut Recording) {
+        match command {
+            Command::External(input) => self.handle_external_input(input, recording),
+            Command::Deferred(deferred) if let Ok(commands) = self.resolve_deferred(deferred) => {
+                for command in &commands {
+                    self.execute(command, recording);
+                }
+            }
+            _ => self.act(PartitionId::FIRST, recording, |acting| acting.perform(command)),
+        }
+    }
+
+    fn resolve_deferred(&self, command: &DeferredCommand) -> Result<Vec<Command>, Refusal> {
+        let commands = command.resolve(&self.names, |role| self.broker_in_role(role))?;
+        commands.ok_or(FaultRefusal::StaleCommand.into())
+    }
+
+    /// The command with the message or topic that it leaves to the world, or `None` if it is complete.
+    fn complete(&self, command: &Command) -> Result<Option<Command>, Refusal> {
+        match *command {
+            Command::DeliverOldest { kind, link } => Ok(Some(Command::Deliver { message: self.oldest(kind, link)? })),
+            Command::DropOldest { kind, link } => Ok(Some(Command::Drop { message: self.oldest(kind, link)? })),
+            Command::Deferred(ref deferred) => self.resolve_deferred(deferred).map(|_| None),
+            _ => self.with_inferred_topic(command),
+        }
+    }
+
+    fn oldest(&self, kind: MessageKind, link: Link) -> Result<MessageId, Refusal> {
+        let matching =
+            self.network.on_the_way.keys().filter(|id| (id.kind, id.from, id.to) == (kind, link.from, link.to));
+        matching.min_by_key(|id| id.count).copied().ok_or(Refusal::NothingInFlight { kind, link })
     }
 
     /// The way into the engine: runs a handler, then brings what is derived from the partitions up to date.
@@ -23,7 +54,6 @@ impl World {
         handler: impl FnOnce(&mut Acting<'_>) -> T,
     ) -> T {
         let result = handler(&mut Acting::new(self, partition, recording));
-        self.refresh_copies();
         self.due_queue.update(&self.partitions, self.fetchers());
         result
     }
@@ -44,64 +74,60 @@ impl World {
 
 impl Acting<'_> {
     pub(super) fn perform(&mut self, command: &Command) {
-        self.perform_with(command, &AddedSettings::default());
-    }
-
-    pub(super) fn perform_with(&mut self, command: &Command, settings: &AddedSettings) {
-        let inferred = self.world.with_inferred_topic(command);
-        let command = if let Ok(Some(scoped)) = &inferred { scoped } else { command };
-        self.attempt(EventKind::Commanded(command.clone()), |acting| match &inferred {
-            Ok(_) if acting.world.features().is_some() || !settings.is_empty() || command.uses_features() => {
-                acting.carry_out_with(command, settings)
-            }
-            Ok(_) => acting.carry_out(command),
-            Err(refusal) => Err(*refusal),
-        });
-        self.report_missing_topics(command);
-        self.end_step();
-    }
-
-    /// Emits the event that opens a statement, then runs its handler and reports a refusal.
-    pub(super) fn attempt(&mut self, opening: EventKind, handler: impl FnOnce(&mut Self) -> Result<(), Refusal>) {
-        self.emit_then(opening);
+        let completed = self.world.complete(command);
+        let command = if let Ok(Some(completed)) = &completed { completed } else { command };
+        self.emit_then(EventKind::Commanded(command.clone()));
         let asked = self.trigger;
-        if let Err(refusal) = handler(self) {
+        let sets_up = matches!(
+            command,
+            Command::Cluster { .. } | Command::NodeIds(_) | Command::Mark { .. } | Command::Name { .. }
+        );
+        let result = match &completed {
+            _ if self.world.brokers.is_empty() && !sets_up => Err(Refusal::NoCluster),
+            Err(refusal) => Err(*refusal),
+            Ok(_) if self.world.features().is_some() || command.configures_features() => {
+                self.carry_out_with_features(command)
+            }
+            Ok(_) => self.carry_out(command),
+        };
+        if let Err(refusal) = result {
             self.trigger = asked;
             self.emit(EventKind::Refused(refusal));
         }
+        self.report_missing_topics(command);
+        self.end_step();
     }
 
     /// Every command has its line here, so that none is asked for in vain.
     #[expect(clippy::too_many_lines, reason = "a list: every command stands in it once")]
     pub(super) fn carry_out(&mut self, command: &Command) -> Result<(), Refusal> {
-        let sets_up = matches!(command, Command::Cluster(_) | Command::Mark { .. } | Command::Name { .. });
-        if self.world.brokers.is_empty() && !sets_up {
-            return Err(Refusal::NoCluster);
-        }
         match command {
-            Command::Cluster(settings) if self.world.brokers.is_empty() => {
+            Command::Cluster { settings, .. } if self.world.brokers.is_empty() => {
                 let mut settings = *settings;
-                settings.broker.has_named_brokers.0 = self.world.names.has_brokers();
-                self.emit(EventKind::ClusterStarted(settings));
+                settings.broker.has_named_brokers = self.world.names.has_brokers();
+                self.emit(EventKind::Cluster(ClusterEvent::ClusterStarted(settings)));
             }
-            Command::Cluster(_) => return Err(Refusal::ClusterExists),
+            Command::Cluster { .. } => return Err(Refusal::ClusterExists),
             Command::Network { latency_ms, jitter_ms } => {
-                self.emit(EventKind::NetworkSet { latency_ms: *latency_ms, jitter_ms: *jitter_ms });
+                self.emit(EventKind::Network(NetworkEvent::NetworkSet {
+                    latency_ms: *latency_ms,
+                    jitter_ms: *jitter_ms,
+                }));
             }
             Command::Link { link, latency_ms } => {
-                self.emit(EventKind::LinkSet { link: *link, latency_ms: *latency_ms });
+                self.emit(EventKind::Network(NetworkEvent::LinkSet { link: *link, latency_ms: *latency_ms }));
             }
             Command::Schedule(schedule) => {
-                self.emit(EventKind::ScheduleSet(*schedule));
+                self.emit(EventKind::Cluster(ClusterEvent::ScheduleSet(*schedule)));
             }
             Command::Storage(rule) => {
-                self.emit(EventKind::StorageSet(*rule));
+                self.emit(EventKind::Cluster(ClusterEvent::StorageSet(*rule)));
             }
             Command::Hold { link } => {
-                self.emit(EventKind::LinkHeld { link: *link });
+                self.emit(EventKind::Network(NetworkEvent::LinkHeld { link: *link }));
             }
             Command::Release { link } => {
-                self.emit(EventKind::LinkReleased { link: *link });
+                self.emit(EventKind::Network(NetworkEvent::LinkReleased { link: *link }));
             }
             Command::Deliver { message } => {
                 self.world.is_on_the_way(*message)?;
@@ -112,8 +138,16 @@ impl Acting<'_> {
             }
             Command::Drop { message } => {
                 let message = self.world.is_on_the_way(*message)?;
-                self.emit(EventKind::MessageDropped { message });
+                self.emit(EventKind::Network(NetworkEvent::MessageDropped { message }));
             }
+            Command::DeliverOldest { .. }
+            | Command::DropOldest { .. }
+            | Command::On { scope: Scope::Index(_), .. }
+            | Command::Deferred(_)
+            | Command::External(_) => unreachable!("`World::execute` resolves these"),
+            Command::AddFault(rule) => self.add_fault_rule(rule)?,
+            Command::ReleaseFault(name) => self.release_fault_rule(name)?,
+            Command::ClearFault(name) => self.clear_fault_rules(name.as_deref())?,
             Command::Wait { ms } => self.wait(*ms, None),
             Command::WaitSteps { ms, steps } => self.wait(*ms, Some(*steps)),
             Command::Step { count } => {
@@ -122,23 +156,27 @@ impl Acting<'_> {
                 }
             }
             Command::Mark { .. } | Command::Name { .. } => {}
-            Command::Producer { id, settings } => self.add_producer(*id, *settings)?,
+            Command::Producer { id, settings, .. } => self.add_producer(*id, *settings)?,
             Command::Transaction { producer, step } => self.call_producer(*producer, Call::Transaction(*step))?,
             Command::SendOffsets { producer, consumer } => self.send_offsets(*producer, *consumer)?,
             Command::Send { .. } | Command::SendMany { .. } | Command::Traffic { .. } => {
                 self.send_command(command, Destination { topic: self.partition.topic, partition: None })?
             }
             // A producer waits for a topic that doesn't exist.
-            Command::OnTopic { topic, command } if command.sends_records() => {
+            Command::On { scope: Scope::Topic(topic), command } if command.sends_records() => {
                 self.send_command(command, Destination { topic: *topic, partition: None })?
             }
             // So does a consumer.
-            Command::OnTopic { topic, command } if let Command::Consumer { id, settings } = **command => {
+            Command::On { scope: Scope::Topic(topic), command }
+                if let Command::Consumer { id, settings, .. } = **command =>
+            {
                 self.on(PartitionId { topic: *topic, index: 0 }, |acting| acting.add_consumer(id, settings))?;
             }
-            Command::On { partition, command } => self.carry_out_on(*partition, command)?,
-            Command::OnTopic { topic, command } if self.world.infers_topics => self.carry_out_in(*topic, command)?,
-            Command::OnTopic { topic, command } => {
+            Command::On { scope: Scope::Partition(partition), command } => self.carry_out_on(*partition, command)?,
+            Command::On { scope: Scope::Topic(topic), command } if self.world.infers_topics => {
+                self.carry_out_in(*topic, command)?
+            }
+            Command::On { scope: Scope::Topic(topic), command } => {
                 let first = PartitionId { topic: *topic, index: 0 };
                 if !self.world.partitions.contains_key(&first) {
                     return Err(Refusal::NoSuchTopic(*topic));
@@ -148,10 +186,11 @@ impl Acting<'_> {
             Command::Topic { topic, partitions, replication_factor, settings } => {
                 self.create_partitions(*topic, *partitions, *replication_factor, *settings)?;
             }
+            Command::AddPartition(new) => self.add_partition(new)?,
             Command::RemoveProducer { producer } => self.call_producer(*producer, Call::Close)?,
             Command::Flush { producer } => self.call_producer(*producer, Call::Flush)?,
             Command::Fetch { broker } => self.fetch_now(*broker)?,
-            Command::Consumer { id, settings } => self.add_consumer(*id, *settings)?,
+            Command::Consumer { id, settings, .. } => self.add_consumer(*id, *settings)?,
             Command::Poll { consumer } => self.poll_now(*consumer)?,
             Command::Commit { consumer } => self.commit_now(*consumer)?,
             Command::Seek { consumer, offset } => self.seek_all(*consumer, *offset)?,
@@ -160,16 +199,31 @@ impl Acting<'_> {
             Command::Deploy { consumer, program } => self.deploy(*consumer, *program)?,
             Command::Close { consumer } => self.close(*consumer)?,
             Command::Restart { consumer } => self.restart(*consumer)?,
+            Command::ShareConsumer { id, group, topic, settings } => {
+                self.add_share_consumer(*id, *group, *topic, settings)?;
+                self.set_client_options((*id).into(), &settings.client(), !settings.is_empty());
+            }
+            Command::ShareGroup { group, settings } => self.configure_share_group(*group, settings)?,
+            Command::Acknowledge(acknowledge) => self.acknowledge_by_hand(*acknowledge)?,
+            Command::Process { consumer, settings } => self.set_handler(*consumer, settings)?,
+            Command::UseDatabase { producer, database, role } => self.use_database(*producer, *database, *role)?,
+            Command::Supervise { consumer, delay_ms } => self.supervise(*consumer, *delay_ms)?,
 
             // What goes wrong, what an operator does, and what a broker is told to do by hand.
             Command::CommitRule(rule) => {
-                self.emit(EventKind::CommitRuleSet(*rule));
+                self.emit(EventKind::Cluster(ClusterEvent::CommitRuleSet(*rule)));
             }
             Command::TruncationRule(rule) => {
-                self.emit(EventKind::TruncationRuleSet(*rule));
+                self.emit(EventKind::Cluster(ClusterEvent::TruncationRuleSet(*rule)));
             }
             Command::Config(change) => self.configure(*change)?,
             Command::Elect(kind) => self.elect(*kind)?,
+            Command::ElectAll(kind) => self.elect_all(*kind)?,
+            Command::NodeIds(ids) => self.set_node_ids(*ids)?,
+            Command::Advertise { broker, address } => self.advertise(*broker, *address)?,
+            Command::ResizeDisk { broker, bytes } => self.resize_disk(*broker, *bytes)?,
+            Command::PageCache { broker, settings } => self.configure_page_cache(*broker, *settings)?,
+            Command::RemoteStore { is_up, latency_ms } => self.set_remote_store(*is_up, *latency_ms),
             Command::Reassign { replicas } => self.reassign(replicas)?,
             Command::AddBroker { broker, rack } => self.add_broker(*broker, *rack)?,
             Command::RemoveBroker { broker } => self.remove_broker(*broker)?,
@@ -187,14 +241,14 @@ impl Acting<'_> {
             Command::Sync { broker } => self.sync(*broker)?,
             Command::SlowDisk { broker, ms } => {
                 self.world.machine(Endpoint::Broker(*broker))?;
-                self.emit(EventKind::DiskSlowed { broker: *broker, ms: *ms });
+                self.emit(EventKind::Broker(BrokerEvent::DiskSlowed { broker: *broker, ms: *ms }));
             }
             Command::Clock { broker, ahead_ms } => {
                 self.world.machine(Endpoint::Broker(*broker))?;
-                self.emit(EventKind::ClockSet { broker: *broker, ahead_ms: *ahead_ms });
+                self.emit(EventKind::Broker(BrokerEvent::ClockSet { broker: *broker, ahead_ms: *ahead_ms }));
             }
             Command::Fencing(fences) => {
-                self.emit(EventKind::FencingSet(*fences));
+                self.emit(EventKind::Cluster(ClusterEvent::FencingSet(*fences)));
             }
             Command::Disconnect { link } => {
                 self.close_connections(CloseReason::Reset, &|it| [*link, link.back()].contains(&it.link()));
@@ -203,7 +257,7 @@ impl Acting<'_> {
             Command::Cut { link, both_ways } => self.cut(*link, *both_ways),
             Command::Heal { link, both_ways } => self.heal(*link, *both_ways),
             Command::DropNext { kind, link } => {
-                self.emit(EventKind::NextWillBeLost { kind: *kind, link: *link });
+                self.emit(EventKind::Network(NetworkEvent::NextWillBeLost { kind: *kind, link: *link }));
             }
             Command::Learn { broker } => {
                 self.duty(*broker, MessageKind::FetchMetadata)?;
@@ -272,7 +326,7 @@ impl Acting<'_> {
             return Err(Refusal::NoSuchPartition(partition));
         }
         self.on(partition, |acting| match command {
-            Command::Consumer { id, settings } => {
+            Command::Consumer { id, settings, .. } => {
                 acting.add_consumer(*id, ConsumerSettings { assigned: true, ..*settings })
             }
             Command::Seek { consumer, offset } => acting.seek(*consumer, *offset),

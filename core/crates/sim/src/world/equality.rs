@@ -1,7 +1,7 @@
 //! Compares and hashes the state of a cluster, regardless of the events that led to it.
 
 use super::World;
-use crate::fingerprint::{Fingerprint, Fingerprinted, HashedIfSet};
+use crate::fingerprint::Fingerprint;
 use std::hash::Hash;
 
 impl World {
@@ -17,11 +17,12 @@ impl World {
     /// may change between releases.
     #[must_use]
     pub fn hash(&self) -> u64 {
-        self.fingerprint()
+        let mut fingerprint = Fingerprint::default();
+        fingerprint.value(&self.without_sessions().state());
+        fingerprint.finish()
     }
 
     /// Every field except the history and the caches. The pattern is exhaustive, so a new field can't be forgotten.
-    #[cfg_attr(clippy, expect(deprecated, reason = "the pattern names every field"))]
     fn state(&self) -> impl Eq + Hash {
         let World {
             seed,
@@ -33,29 +34,19 @@ impl World {
             producers,
             consumers,
             network,
-            ledger,
             next_producer_id,
             names,
             infers_topics,
-            shown,
             partitions,
             client_metadata,
             stores,
             features,
-            copies: _,
             fetch_sessions: _,
             due_queue: _,
             active_partitions: _,
             history: _,
         } = self;
         let nodes = (brokers, controllers, producers, consumers, names, stores, features);
-        let schedule = (schedule, HashedIfSet(*infers_topics));
-        (seed, tick, schedule, topic, nodes, network, ledger, next_producer_id, shown, partitions, client_metadata)
-    }
-}
-
-impl Fingerprinted for World {
-    fn feed(&self, into: &mut Fingerprint) {
-        into.value(&self.without_sessions().state());
+        (seed, tick, schedule, infers_topics, topic, nodes, network, next_producer_id, partitions, client_metadata)
     }
 }

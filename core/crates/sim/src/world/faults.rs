@@ -3,7 +3,7 @@
 use super::{Acting, Process, World};
 use crate::client::CloseReason;
 use crate::command::Link;
-use crate::event::{ClusterEvent, EventKind, Refusal};
+use crate::event::{BrokerEvent, EventKind, LogEvent, NetworkEvent, ProcessEvent, Refusal};
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset};
 use std::sync::Arc;
 
@@ -63,7 +63,7 @@ impl Acting<'_> {
             }
             log_end = broker.log.end_if_cut(log_end);
         }
-        self.emit_then(EventKind::Crashed { at, log_end, lost_power: keep.is_some() });
+        self.emit_then(EventKind::Process(ProcessEvent::Crashed { at, log_end, lost_power: keep.is_some() }));
         self.connections_break(at);
         if let Endpoint::Consumer(id) = at {
             self.end_handler_producer(id, false);
@@ -78,7 +78,9 @@ impl Acting<'_> {
         let messages = self.world.network.on_the_way.values().map(|travel| Arc::clone(&travel.message));
         let messages: Vec<_> = messages.filter(|message| lost(&message.id)).collect();
         for message in messages {
-            self.on(message.partition, |acting| acting.emit(EventKind::MessageDropped { message }));
+            self.on(message.partition, |acting| {
+                acting.emit(EventKind::Network(NetworkEvent::MessageDropped { message }))
+            });
         }
         self.close_connections(CloseReason::BrokerDown, &|it| it.link().to == at);
         for request in self.view().requests_to(at) {
@@ -93,7 +95,7 @@ impl Acting<'_> {
 
     pub(super) fn stop(&mut self, id: BrokerId) -> Result<(), Refusal> {
         self.world.running(Endpoint::Broker(id))?;
-        self.emit_then(EventKind::StopAsked { broker: id });
+        self.emit_then(EventKind::Process(ProcessEvent::StopAsked { broker: id }));
         if self.world.controllers.is_empty() {
             self.stop_cleanly(id);
         } else if self.world.runs_by_itself() {
@@ -105,7 +107,7 @@ impl Acting<'_> {
     /// Leave is given: what leads nothing any more writes all down and ends.
     pub(super) fn stop_cleanly(&mut self, id: BrokerId) {
         self.on_each(|acting| acting.turn_away(id));
-        self.emit_then(EventKind::Stopped { broker: id });
+        self.emit_then(EventKind::Process(ProcessEvent::Stopped { broker: id }));
         self.connections_break(Endpoint::Broker(id));
     }
 
@@ -118,10 +120,10 @@ impl Acting<'_> {
                 if let Endpoint::Broker(broker) = at
                     && self.world.is_disk_full(broker)
                 {
-                    self.emit(ClusterEvent::StartFailed { broker }.into());
+                    self.emit(EventKind::Process(ProcessEvent::StartFailed { broker }));
                     return Ok(());
                 }
-                self.emit_then(EventKind::Started { at });
+                self.emit_then(EventKind::Process(ProcessEvent::Started { at }));
                 match at {
                     Endpoint::Broker(id) if self.world.controllers.is_empty() => {
                         self.on_each(|acting| acting.take_up_role(id))
@@ -141,14 +143,14 @@ impl Acting<'_> {
 
     pub(super) fn freeze(&mut self, at: Endpoint) -> Result<(), Refusal> {
         self.world.running(at)?;
-        self.emit(EventKind::Froze { at });
+        self.emit(EventKind::Process(ProcessEvent::Froze { at }));
         Ok(())
     }
 
     pub(super) fn thaw(&mut self, at: Endpoint) -> Result<(), Refusal> {
         match self.world.machine(at)? {
             Process::Frozen => {
-                self.emit(EventKind::Thawed { at });
+                self.emit(EventKind::Process(ProcessEvent::Thawed { at }));
                 Ok(())
             }
             Process::Up => Err(Refusal::Running(at)),
@@ -160,7 +162,7 @@ impl Acting<'_> {
         let at = Endpoint::Broker(id);
         match self.world.machine(at)? {
             Process::Down { .. } => {
-                self.emit(EventKind::DiskWiped { broker: id });
+                self.emit(EventKind::Broker(BrokerEvent::DiskWiped { broker: id }));
                 Ok(())
             }
             Process::Up | Process::Frozen => Err(Refusal::Running(at)),
@@ -174,22 +176,22 @@ impl Acting<'_> {
                 return;
             }
             let to = acting.view().broker(id).map_or(Offset::ZERO, |broker| broker.log.log_end());
-            acting.emit(EventKind::Flushed { broker: id, to });
+            acting.emit(EventKind::Log(LogEvent::Flushed { broker: id, to }));
         });
         Ok(())
     }
 
     pub(super) fn cut(&mut self, link: Link, both_ways: bool) {
-        self.emit(EventKind::LinkCut { link });
+        self.emit(EventKind::Network(NetworkEvent::LinkCut { link }));
         if both_ways {
-            self.emit(EventKind::LinkCut { link: link.back() });
+            self.emit(EventKind::Network(NetworkEvent::LinkCut { link: link.back() }));
         }
     }
 
     pub(super) fn heal(&mut self, link: Link, both_ways: bool) {
-        self.emit(EventKind::LinkHealed { link });
+        self.emit(EventKind::Network(NetworkEvent::LinkHealed { link }));
         if both_ways {
-            self.emit(EventKind::LinkHealed { link: link.back() });
+            self.emit(EventKind::Network(NetworkEvent::LinkHealed { link: link.back() }));
         }
     }
 }

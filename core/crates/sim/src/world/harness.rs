@@ -5,14 +5,14 @@
 
 use super::{Acting, Body, Broker, ErrorCode, Fetched, Recording, Replica, StoredBatch, World};
 use crate::command::{Acks, Command, Script};
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent, NetworkEvent, ReplicaEvent};
 use crate::ids::{
     BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, Tick,
     TransactionalId,
 };
 use crate::rules::roll::Roll;
 use crate::rules::truncation::TruncationPoint;
-use crate::state::{InTransaction, Message, RequestContext, TxnOffsets};
+use crate::state::{InTransaction, Message, RequestFields, TxnOffsets};
 use crate::transactions::{TransactionAnswer, TransactionRequest, TxnMarker};
 use std::sync::Arc;
 
@@ -60,7 +60,7 @@ impl Harness {
     }
 
     fn perform(&mut self, command: &Command) {
-        self.world.perform(command, &mut self.recording);
+        self.world.execute(command, &mut self.recording);
     }
 
     fn act<T>(&mut self, act: impl FnOnce(&mut Acting<'_>) -> T) -> T {
@@ -86,17 +86,22 @@ impl Harness {
     }
 
     /// Hands a request to the broker as if it had just been read from a connection.
-    fn submit(&mut self, id: MessageId, partition: PartitionId, body: Body, context: RequestContext) {
-        let (message, context) = (Message { id, partition, body, routine: false }, Arc::new(context));
-        self.world.network.begin_request(id, &context);
-        self.act(|acting| acting.on(partition, |acting| acting.handle_request(BROKER, &message, &context)));
+    fn submit(&mut self, id: MessageId, partition: PartitionId, body: Body, fields: RequestFields) {
+        let fields = Arc::new(fields);
+        self.world.network.begin_request(id, &fields);
+        let message = Message { id, partition, body, routine: false, fields: Some(fields) };
+        self.act(|acting| acting.on(partition, |acting| acting.handle_request(BROKER, &message)));
     }
 
     /// The reply to a request, once everything that takes no time has happened.
     fn reply_to(&mut self, request: MessageId) -> Option<&Body> {
         self.wait_until(self.world.tick);
         self.recording.events.iter().find_map(|event| match &event.kind {
-            EventKind::MessageSent { message, .. } if message.body.request() == Some(request) => Some(&message.body),
+            EventKind::Network(NetworkEvent::MessageSent { message, .. })
+                if message.body.request() == Some(request) =>
+            {
+                Some(&message.body)
+            }
             _ => None,
         })
     }
@@ -121,7 +126,7 @@ impl Harness {
     ) -> Option<Result<Appended, ErrorCode>> {
         let (request, batch) = (self.next_request(MessageKind::Produce, CLIENT), Arc::new(batch));
         let body = Body::Produce { batch, acks: Acks::Leader, timeout_ms: u32::MAX };
-        self.submit(request, partition, body, RequestContext { transaction, ..RequestContext::default() });
+        self.submit(request, partition, body, RequestFields { transaction, ..RequestFields::default() });
         self.act(|acting| {
             acting.on(partition, |acting| {
                 let held = acting.view().leading(BROKER).and_then(|(_, leading)| leading.held.last()?.asked);
@@ -131,17 +136,20 @@ impl Harness {
             });
         });
         let Body::ProduceResponse { answer, .. } = *self.reply_to(request)? else { return None };
-        let is_duplicate =
-            self.recording.events.iter().any(|event| matches!(event.kind, EventKind::DuplicateFound { .. }));
+        let is_duplicate = self
+            .recording
+            .events
+            .iter()
+            .any(|event| matches!(event.kind, EventKind::Log(LogEvent::DuplicateFound { .. })));
         Some(answer.map(|base| Appended { base, is_duplicate }))
     }
 
     /// `TxnOffsetCommit`.
     pub fn commit_offsets(&mut self, transaction: InTransaction, said: TxnOffsets) -> Option<Result<(), ErrorCode>> {
         let request = self.next_request(MessageKind::TxnOffsetCommit, CLIENT);
-        let context = self.world.commit_context(said.consumer, &said.offsets);
+        let fields = self.world.commit_fields(said.consumer, &said.offsets);
         let body = Body::TxnOffsetCommit { id: transaction.id, said: Arc::new(said) };
-        self.submit(request, PartitionId::FIRST, body, RequestContext { transaction: Some(transaction), ..context });
+        self.submit(request, PartitionId::FIRST, body, RequestFields { transaction: Some(transaction), ..fields });
         let Body::TxnOffsetCommitResponse { answer, .. } = self.reply_to(request)? else { return None };
         Some(*answer)
     }
@@ -151,7 +159,7 @@ impl Harness {
         let request = self.next_request(MessageKind::Fetch, consumer.into());
         let (offset, most_records) = (Offset::ZERO, u32::MAX);
         let body = Body::Fetch { offset, leader_epoch: None, last_fetched: None, broker_epoch: -1, most_records };
-        self.submit(request, partition, body, self.world.fetch_context(consumer));
+        self.submit(request, partition, body, self.world.fetch_fields(consumer));
         let Body::FetchResponse { answer, .. } = self.reply_to(request)? else { return None };
         answer.clone().ok()
     }
@@ -174,12 +182,16 @@ impl Harness {
     pub fn set_high_watermark(&mut self, to: Offset) {
         let from = self.replica(PartitionId::FIRST).map_or(Offset::ZERO, |replica| replica.high_watermark);
         let to = to.clamp(Offset::ZERO, self.log_end());
-        self.act(|acting| acting.emit(EventKind::HighWatermarkLearned { broker: BROKER, from, to }));
+        self.act(|acting| {
+            acting.emit(EventKind::Replica(ReplicaEvent::HighWatermarkLearned { broker: BROKER, from, to }))
+        });
     }
 
     pub fn roll(&mut self) {
         let base = self.log_end();
-        self.act(|acting| acting.emit(EventKind::SegmentRolled { broker: BROKER, base, why: Roll::Size }));
+        self.act(|acting| {
+            acting.emit(EventKind::Log(LogEvent::SegmentRolled { broker: BROKER, base, why: Roll::Size }))
+        });
     }
 
     pub fn truncate(&mut self, to: Offset) {

@@ -12,7 +12,6 @@ mod acting;
 mod application;
 mod apply;
 mod broker;
-mod compat;
 mod consumer;
 mod controller;
 mod coordinator;
@@ -22,7 +21,6 @@ mod external;
 mod fault_rules;
 mod faults;
 pub(crate) mod features;
-#[doc(hidden)]
 pub mod harness;
 mod idle;
 mod invariants;
@@ -37,7 +35,6 @@ mod recording;
 mod roles;
 mod seam;
 mod served;
-mod statements;
 mod topic_ids;
 mod topic_inference;
 mod touches;
@@ -48,13 +45,12 @@ pub use crate::state::{
     Again, Asked, Asking, Body, Broker, CleanedLog, Compaction, Consumer, Controller, ControllerError, Disk, Duties,
     ErrorCode, Fetched, Folded, Following, HeartbeatAnswer, Image, LeaderKnown, Leading, Ledger, Message,
     MetadataFetched, MetadataRecord, MetadataWaiting, MetadataWants, Network, NoOffset, OnTheWay, Part, PartitionState,
-    Premise, Premises, Process, Producer, Queue, QuorumFetched, QuorumRefusal, RegisteredBroker, Replica, ReplicaLog,
-    Role, RunningCleaning, Segment, Segments, Sent, Session, StoredBatch, Topic, TopicId, Waiting, Wants, Written,
+    Premise, Premises, Process, Producer, QuorumFetched, QuorumRefusal, RegisteredBroker, Replica, ReplicaLog, Role,
+    RunningCleaning, Segment, Segments, Session, StoredBatch, Topic, TopicId, Waiting, Wants, Written,
 };
 pub use broker::cleaning::CLEANING_MS;
 pub use consumer::readers::Turn;
 pub use coordinator::offsets::OFFSETS_COMMIT_TIMEOUT_MS;
-#[doc(hidden)]
 pub use idle::SKIPPING_WAIT_MS_MIN;
 pub use invariants::check::{Property, Violation};
 pub use invariants::watch::Watch;
@@ -64,13 +60,11 @@ pub use producer::producers::{PRODUCER_ID_CHECK_MS, PRODUCER_ID_EXPIRATION_MS};
 pub use producer_view::ProducerView;
 pub(crate) use recording::HISTORY_MIB_MAX;
 pub use recording::{Recording, SNAPSHOT_EVERY};
-#[doc(hidden)]
 pub use seam::Decision;
 
 use crate::command::{Schedule, Timings};
 use crate::event::{Event, EventKind, Subject};
 use crate::features::FeatureState;
-use crate::fingerprint::HashedIfSet;
 use crate::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, Names, PartitionId, ProducerId, ProducerIndex, Tick,
 };
@@ -112,18 +106,14 @@ pub struct World {
     pub producers: LiteMap<ProducerIndex, Producer>,
     pub consumers: LiteMap<ConsumerIndex, Consumer>,
     pub network: Network,
-    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
-    pub ledger: Ledger,
     /// The first that no producer has had.
     pub next_producer_id: ProducerId,
     partitions: partition_map::PartitionMap,
     client_metadata: LiteMap<Endpoint, ClientMetadata>,
-    stores: HashedIfSet<application::Stores>,
-    features: HashedIfSet<Option<Arc<FeatureState>>>,
+    stores: application::Stores,
+    features: Option<Arc<FeatureState>>,
     names: Names,
-    shown: compat::Shown,
-    copies: compat::Copies,
-    /// See [`World::infers_topics`].
+    /// The cluster started without a default topic.
     infers_topics: bool,
     fetch_sessions: FetchSessions,
     due_queue: due::QueueCache,
@@ -157,7 +147,6 @@ struct History {
 
 impl World {
     /// Before anything has happened.
-    #[cfg_attr(clippy, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
     #[must_use]
     pub fn new(seed: u64) -> Self {
         World {
@@ -180,17 +169,14 @@ impl World {
                 counts: LiteMap::new(),
                 unanswered: LiteMap::new(),
                 external: crate::state::connection::Connections::default(),
-                faults: HashedIfSet::default(),
+                faults: Default::default(),
             },
-            ledger: Ledger::default(),
             next_producer_id: ProducerId(0),
             partitions: partition_map::PartitionMap::new(),
             client_metadata: LiteMap::new(),
-            stores: HashedIfSet::default(),
-            features: HashedIfSet(None),
+            stores: Default::default(),
+            features: None,
             names: Names::default(),
-            shown: compat::Shown::FIRST,
-            copies: compat::Copies::default(),
             infers_topics: false,
             fetch_sessions: FetchSessions::default(),
             due_queue: due::QueueCache::default(),
@@ -206,25 +192,22 @@ impl World {
     }
 
     fn timings(&self) -> Timings {
-        self.topic.config.broker.timings.0
+        self.topic.config.broker.timings
     }
 
     /// `group.consumer.session.timeout.ms`.
-    #[doc(hidden)]
     #[must_use]
     pub fn consumer_session_ms(&self) -> u32 {
         self.timings().consumer_session_ms
     }
 
     /// `broker.session.timeout.ms`.
-    #[doc(hidden)]
     #[must_use]
     pub fn broker_session_ms(&self) -> i64 {
         self.timings().broker_session_ms.into()
     }
 
     /// `broker.heartbeat.interval.ms`.
-    #[doc(hidden)]
     #[must_use]
     pub fn broker_heartbeat_ms(&self) -> i64 {
         self.timings().broker_heartbeat_ms.into()
@@ -302,7 +285,7 @@ impl<'a> Acting<'a> {
             rests_on,
             names: self.world.names.clone(),
         };
-        self.world.apply(&event);
+        self.world.apply_event(&event);
         self.recording.events.push(Arc::new(event));
         if has_causes {
             self.snapshot_if_due();

@@ -96,10 +96,6 @@ impl PartitionMap {
         Some(&self.entries[self.search(id).ok()?].1)
     }
 
-    pub(super) fn get_mut(&mut self, id: &PartitionId) -> Option<&mut PartitionState> {
-        Some(self.at_mut(self.search(id).ok()?))
-    }
-
     pub(super) fn at(&self, index: usize) -> (PartitionId, &PartitionState) {
         let (id, state, _) = &self.entries[index];
         (*id, state)

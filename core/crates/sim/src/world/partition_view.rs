@@ -15,7 +15,6 @@ use std::sync::Arc;
 
 /// One partition of a world, from [`World::partition`].
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct PartitionView<'a> {
     pub world: &'a World,
     pub id: PartitionId,
@@ -24,10 +23,8 @@ pub struct PartitionView<'a> {
 
 /// A broker with its replica of one partition, to which it dereferences.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct BrokerView<'a> {
     pub id: BrokerId,
-    #[doc(hidden)]
     pub node: &'a Broker,
     pub replica: &'a Replica,
     /// The partition's metadata, as far as this broker has replayed it.
@@ -36,7 +33,6 @@ pub struct BrokerView<'a> {
 
 /// A consumer with its place in one partition, to which it dereferences.
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub struct ConsumerView<'a> {
     pub id: ConsumerIndex,
     pub node: &'a Consumer,
@@ -45,7 +41,6 @@ pub struct ConsumerView<'a> {
 
 /// A controller with its metadata for one partition.
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub struct ControllerView<'a> {
     pub node: &'a Controller,
     pub view: PartitionView<'a>,
@@ -77,17 +72,14 @@ impl<'a> PartitionView<'a> {
         self.state.places.get(&id)
     }
 
-    #[doc(hidden)]
     pub fn consumer(self, id: ConsumerIndex) -> Option<ConsumerView<'a>> {
         Some(ConsumerView { id, node: self.world.consumers.get(&id)?, place: self.place(id)? })
     }
 
-    #[doc(hidden)]
     pub fn consumers(self) -> impl Iterator<Item = ConsumerView<'a>> {
         self.state.places.keys().filter_map(move |id| self.consumer(*id))
     }
 
-    #[doc(hidden)]
     pub fn controller(self, id: ControllerId) -> Option<ControllerView<'a>> {
         Some(ControllerView {
             view: self,
@@ -96,12 +88,10 @@ impl<'a> PartitionView<'a> {
         })
     }
 
-    #[doc(hidden)]
     pub fn controllers(self) -> impl Iterator<Item = ControllerView<'a>> {
         self.world.controllers.keys().filter_map(move |id| self.controller(*id))
     }
 
-    #[doc(hidden)]
     pub fn active_controller(self) -> Option<ControllerView<'a>> {
         self.controller(self.world.active_controller()?.id)
     }
@@ -128,21 +118,19 @@ impl<'a> PartitionView<'a> {
         }
         let kept =
             self.state.replicas.values().find_map(|replica| replica.log.compressed_records(batch)).or_else(|| {
-                let mut in_requests = self.world.network.unanswered.values().flat_map(|it| &it.context.compressed);
+                let mut in_requests = self.world.network.unanswered.values().flat_map(|it| &it.fields.compressed);
                 in_requests.find(|(span, _)| batch.record_span() == Some(*span)).map(|(_, records)| records)
             });
         kept.cloned().or_else(|| batch.compress())
     }
 
     /// The size of a batch in a message or a log.
-    #[doc(hidden)]
     #[must_use]
     pub fn batch_size_bytes(self, batch: &StoredBatch) -> u64 {
         batch.size_bytes(self.compressed_records(batch).as_ref())
     }
 
     /// The bytes of a batch in a message or a log.
-    #[doc(hidden)]
     #[must_use]
     pub fn encode_batch(self, batch: &Arc<StoredBatch>) -> Vec<u8> {
         Batch { stored: Arc::clone(batch), compressed: self.compressed_records(batch) }.encode()
@@ -162,7 +150,6 @@ impl<'a> PartitionView<'a> {
 
 impl<'a> BrokerView<'a> {
     /// Where it keeps its request of this kind.
-    #[doc(hidden)]
     #[must_use]
     pub fn request(self, kind: MessageKind) -> Option<&'a Asking> {
         self.node.duty(kind).or_else(|| self.replica.asking(kind))

@@ -9,6 +9,17 @@ use std::fmt::Display;
 use std::sync::LazyLock;
 
 impl World {
+    /// The partition that is meant where a command or a goal names none.
+    #[must_use]
+    pub fn default_partition(&self) -> PartitionView<'_> {
+        let first = self.partition(PartitionId::FIRST);
+        if !self.infers_topics || !first.is_deleted() {
+            return first;
+        }
+        // There is no `t1`, so the first topic takes its place.
+        self.partition_views().find(|view| !view.id.topic.is_internal() && !view.is_deleted()).unwrap_or(first)
+    }
+
     /// Borrows one partition. If it doesn't exist, the view has no replicas and no clients.
     #[must_use]
     pub fn partition(&self, id: PartitionId) -> PartitionView<'_> {
@@ -22,20 +33,17 @@ impl World {
     }
 
     /// Grows with every change to a partition. It is never 0.
-    #[doc(hidden)]
     #[must_use]
     pub fn revision(&self) -> u64 {
         self.partitions.revision()
     }
 
     /// The partitions that may have changed since this world had that [`World::revision`], in ascending order.
-    #[doc(hidden)]
     pub fn partitions_changed_since(&self, revision: u64) -> impl Iterator<Item = PartitionView<'_>> {
         self.partitions.changed_since(revision).map(|(id, state)| PartitionView { world: self, id, state })
     }
 
     /// The leader of a partition, according to a client's metadata.
-    #[doc(hidden)]
     #[must_use]
     pub fn leader_known_to(&self, client: Endpoint, partition: PartitionId) -> Option<BrokerId> {
         self.client_metadata.get(&client)?.leader(partition).leader
@@ -88,7 +96,6 @@ impl World {
     }
 
     /// The log of a partition as its leader has it: of those that think they lead, the one with the latest epoch.
-    #[doc(hidden)]
     pub fn leader_of(&self, partition: PartitionId) -> Option<(BrokerId, &Replica)> {
         self.partition(partition).leader().map(|(leader, _)| (leader.id, leader.replica))
     }
@@ -100,7 +107,6 @@ impl World {
     }
 
     /// How a broker leads a partition, if it does.
-    #[doc(hidden)]
     pub fn leads(&self, id: BrokerId, partition: PartitionId) -> Option<&Leading> {
         match &self.replica(id, partition)?.role {
             Role::Leader(leading) => Some(leading),

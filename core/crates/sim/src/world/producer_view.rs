@@ -7,7 +7,6 @@ use crate::rules::linger::Ready;
 use crate::rules::producer_sequences::Sequences;
 use crate::state::{Asked, BatchDeque, LeaderKnown, Producer, StoredBatch, retry_at};
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct ProducerView<'a> {
     pub id: ProducerIndex,
@@ -18,14 +17,12 @@ pub struct ProducerView<'a> {
 }
 
 impl<'a> PartitionView<'a> {
-    #[doc(hidden)]
     #[must_use]
     pub fn producer(self, id: ProducerIndex) -> Option<ProducerView<'a>> {
         let (node, leader) = (self.world.producers.get(&id)?, self.leader_known(id.into())?);
         Some(ProducerView { id, node, partition: self.id, leader, deque: node.accumulator.deque(self.id) })
     }
 
-    #[doc(hidden)]
     pub fn producers(self) -> impl Iterator<Item = ProducerView<'a>> {
         self.world.producers.keys().filter_map(move |id| self.producer(*id))
     }
@@ -33,7 +30,6 @@ impl<'a> PartitionView<'a> {
 
 impl World {
     /// A producer in each partition for which it has incomplete batches.
-    #[doc(hidden)]
     pub fn producer_views(&self, id: ProducerIndex) -> impl Iterator<Item = ProducerView<'_>> {
         let deques = self.producers.get(&id).into_iter().flat_map(|producer| producer.accumulator.deques());
         deques.filter_map(move |(partition, _)| self.partition(*partition).producer(id))

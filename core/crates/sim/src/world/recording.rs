@@ -2,7 +2,10 @@
 
 use super::{Acting, Body, World};
 use crate::application::{DatabaseEvent, HandlerEvent, Outcome};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent, RoutineEvent};
+use crate::event::{
+    BrokerEvent, ConsumerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent, ProcessEvent, ProducerEvent,
+    RoutineEvent,
+};
 use crate::ids::PartitionId;
 use crate::state::PartitionState;
 use std::sync::Arc;
@@ -69,7 +72,6 @@ impl World {
     }
 
     /// An estimate of the memory that a recording of this world takes, or that a live world takes by itself.
-    #[doc(hidden)]
     #[must_use]
     pub fn memory_bytes(&self) -> u64 {
         // Each partition has an entry for every broker and client, and snapshots keep a few copies of it.
@@ -82,7 +84,6 @@ impl World {
     }
 
     /// A new world with this one's seed and rules, whose run has to fit into the memory that this one leaves.
-    #[doc(hidden)]
     #[must_use]
     pub fn sibling(&self) -> World {
         let mut world = self.rules().cloned().into_iter().fold(World::new(self.seed), World::with_rules);
@@ -91,7 +92,6 @@ impl World {
     }
 
     /// How much memory a live world's logs have released so far. An earlier copy of the world may still hold it.
-    #[doc(hidden)]
     #[must_use]
     pub fn freed_bytes(&self) -> u64 {
         self.history.freed_bytes
@@ -128,17 +128,20 @@ impl World {
         };
         match event {
             _ if !self.history.is_live => None,
-            EventKind::BatchAppended { .. }
-            | EventKind::BatchCopied { .. }
-            | EventKind::SegmentsDeleted { .. }
-            | EventKind::LogStartMoved { .. }
-            | EventKind::LogTruncated { .. }
-            | EventKind::LogCleaned { .. }
-            | EventKind::ReplicaDeleted { .. }
-            | EventKind::Cluster(ClusterEvent::LogDeleted { .. }) => Some(bytes(self.partition(partition).state)),
-            EventKind::Crashed { .. }
-            | EventKind::DiskWiped { .. }
-            | EventKind::Cluster(ClusterEvent::BrokerRemoved { .. }) => Some(self.partitions.values().map(bytes).sum()),
+            EventKind::Log(
+                LogEvent::BatchAppended { .. }
+                | LogEvent::BatchCopied { .. }
+                | LogEvent::SegmentsDeleted { .. }
+                | LogEvent::LogStartMoved { .. }
+                | LogEvent::LogTruncated { .. }
+                | LogEvent::LogCleaned { .. }
+                | LogEvent::ReplicaDeleted { .. }
+                | LogEvent::LogDeleted { .. },
+            ) => Some(bytes(self.partition(partition).state)),
+            EventKind::Process(ProcessEvent::Crashed { .. })
+            | EventKind::Broker(BrokerEvent::DiskWiped { .. } | BrokerEvent::BrokerRemoved { .. }) => {
+                Some(self.partitions.values().map(bytes).sum())
+            }
             _ => None,
         }
     }
@@ -153,20 +156,21 @@ pub(super) fn recorded_bytes(event: &EventKind) -> u64 {
     const RECORD: usize = 400;
     let text = |text: &Option<String>| text.as_ref().map_or(0, String::len);
     let payload = match event {
-        EventKind::MessageSent { message, .. } => match &message.body {
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) => match &message.body {
             Body::Parts(parts) => MESSAGE + parts.len() * PARTITION,
             _ => MESSAGE,
         },
         EventKind::Routine(RoutineEvent::FetchParked { partitions, .. }) => partitions.len() * PARTITION,
         // The event, the accumulator and the batch each hold a copy.
-        EventKind::RecordAccumulated { record, .. } => {
+        EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
             RECORD + SEND_BYTES + 3 * (text(&record.key) + text(&record.value))
         }
-        EventKind::BatchAppended { batch, .. } => batch.names.len() * (RECORD + ENTRY_BYTES),
-        EventKind::BatchCopied { batch, .. } => batch.names.len() * REPLICA_BYTES,
-        EventKind::RecordsRead { records, .. } => records.len() * READ_BYTES,
-        EventKind::GroupTurned { .. } | EventKind::MemberTurned { .. } => 4_000,
-        _ if let Some(event) = event.feature() => 1_500 + event.record_count() * RECORD,
+        EventKind::Log(LogEvent::BatchAppended { batch, .. }) => batch.names.len() * (RECORD + ENTRY_BYTES),
+        EventKind::Log(LogEvent::BatchCopied { batch, .. }) => batch.names.len() * REPLICA_BYTES,
+        EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => records.len() * READ_BYTES,
+        EventKind::Group(GroupEvent::GroupTurned { .. })
+        | EventKind::Consumer(_, ConsumerEvent::MemberTurned { .. }) => 4_000,
+        _ if event.is_of_features() => 1_500 + event.share_record_count() * RECORD,
         _ => stored_bytes(event),
     };
     u64::try_from(EVENT + payload).unwrap_or(u64::MAX)
@@ -175,11 +179,13 @@ pub(super) fn recorded_bytes(event: &EventKind) -> u64 {
 /// The memory that an event leaves in use after it is discarded: in ledgers and a run's summary.
 pub(super) fn retained_bytes(event: &EventKind) -> u64 {
     let bytes = match event {
-        EventKind::RecordAccumulated { record, .. } => 300 + SEND_BYTES + record.key.as_ref().map_or(0, String::len),
-        EventKind::LogCleaned { cleaned, .. } => cleaned.gone.len() * 40,
-        EventKind::RecordsRead { records, .. } => records.len() * READ_BYTES,
-        EventKind::SendFailed { records, .. } => records.len() * 400,
-        _ if let Some(event) = event.feature() => event.record_count() * 150,
+        EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
+            300 + SEND_BYTES + record.key.as_ref().map_or(0, String::len)
+        }
+        EventKind::Log(LogEvent::LogCleaned { cleaned, .. }) => cleaned.gone.len() * 40,
+        EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => records.len() * READ_BYTES,
+        EventKind::Producer(_, ProducerEvent::SendFailed { records, .. }) => records.len() * 400,
+        _ if event.is_of_features() => event.share_record_count() * 150,
         _ => stored_bytes(event),
     };
     u64::try_from(bytes).unwrap_or(u64::MAX)
@@ -204,10 +210,9 @@ pub(super) fn stored_bytes(event: &EventKind) -> usize {
             }
             _ => 0,
         },
-        EventKind::Producer { event, .. } => match &**event {
-            ProducerEvent::Database(_, DatabaseEvent::RowSaved { row, .. }) => 2 * (ENTRY + row.size_bytes()),
-            _ => 0,
-        },
+        EventKind::Producer(_, ProducerEvent::Database(_, DatabaseEvent::RowSaved { row, .. })) => {
+            2 * (ENTRY + row.size_bytes())
+        }
         _ => 0,
     }
 }
@@ -225,7 +230,7 @@ impl Acting<'_> {
         // Measuring a world is too slow to repeat for every event.
         let is_checked = since.checked_sub(spacing).is_some_and(|late| late % (4 * SNAPSHOT_EVERY) == 0);
         if is_checked && since * SNAPSHOT_BYTES_PER_EVENT >= self.world.unshared_bytes() {
-            self.recording.snapshots.push(self.world.snapshot());
+            self.recording.snapshots.push(self.world.clone());
         }
     }
 

@@ -9,7 +9,6 @@ use crate::rules::election::Registration;
 
 impl World {
     /// A partition's leader, replicas and ISR, from the active controller or else from the best-informed broker.
-    #[doc(hidden)]
     #[must_use]
     pub fn registration(&self, partition: PartitionId) -> Option<&Registration> {
         let view = self.partition(partition);

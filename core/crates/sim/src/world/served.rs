@@ -48,7 +48,6 @@ impl World {
         self.seed ^ self.history.id_salt
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn is_served(&self) -> bool {
         self.history.memory_bytes_max.is_some()

@@ -4,9 +4,9 @@
 
 use super::{Acting, Body, ErrorCode, OnTheWay, PartitionView, TopicId, World};
 use crate::command::Polls;
-use crate::event::{ClusterEvent, EventKind};
+use crate::event::{ClientEvent, ConsumerEvent, EventKind};
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, MessageKind, TopicName};
-use crate::state::RequestContext;
+use crate::state::RequestFields;
 
 impl World {
     /// The ids that a metadata response carries. Topics that have never been deleted are left out.
@@ -28,13 +28,13 @@ impl PartitionView<'_> {
 
     /// Refuses a request whose sender means another topic of this name than its receiver has.
     pub(super) fn check_topic_id(self, request: MessageId) -> Result<(), ErrorCode> {
-        self.check_topic_id_in(request, || self.world.request_context(request))
+        self.check_topic_id_in(request, || self.world.request_fields(request))
     }
 
     pub(super) fn check_topic_id_in<'a>(
         self,
         request: MessageId,
-        context: impl FnOnce() -> &'a RequestContext,
+        fields: impl FnOnce() -> &'a RequestFields,
     ) -> Result<(), ErrorCode> {
         let Some(receiver) = self.state.known.get(&request.to) else { return Ok(()) };
         if receiver.topic_id.max(self.state.topic_id) == TopicId::FIRST {
@@ -44,7 +44,7 @@ impl PartitionView<'_> {
             // A broker forgets its requests along with its replica, so one that it still awaits has its current id.
             Endpoint::Broker(_) if !self.state.awaits(request) => None,
             Endpoint::Broker(_) => self.state.known.get(&request.from).map(|known| known.topic_id),
-            _ => Some(context().topic_ids.get(&self.id).copied().unwrap_or(TopicId::FIRST)),
+            _ => Some(fields().topic_ids.get(&self.id).copied().unwrap_or(TopicId::FIRST)),
         };
         let is_same = receiver.partition.is_known() && sender == Some(receiver.topic_id);
         if is_same { Ok(()) } else { Err(ErrorCode::UnknownTopicId) }
@@ -105,10 +105,15 @@ impl Acting<'_> {
         let standalone = consumer.filter(|at| at.node.settings.member.is_none() && !at.node.settings.assigned);
         let revoked = standalone.filter(|_| is_assigned && leader.is_none()).map(|at| at.id);
         if is_new_id || needs_refresh != cached.stale {
-            self.emit(ClusterEvent::TopicIdLearned { client, topic_id, forgets_leader, needs_refresh }.into());
+            self.emit(EventKind::Client(ClientEvent::TopicIdLearned {
+                client,
+                topic_id,
+                forgets_leader,
+                needs_refresh,
+            }));
         }
         if let Some(consumer) = revoked {
-            self.emit(EventKind::PartitionRevoked { consumer, lost: false });
+            self.emit(EventKind::Consumer(consumer, ConsumerEvent::PartitionRevoked { lost: false }));
         }
         resumes
     }

@@ -1,13 +1,13 @@
 //! What a command means if it names no topic or partition, in a cluster that started without `t1`.
 
 use super::{Acting, World};
-use crate::command::{Command, ElectionType};
-use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
+use crate::command::{Command, ElectionType, Scope};
+use crate::event::{ControllerEvent, EventKind, Refusal};
 use crate::ids::{PartitionId, TopicName};
 
 /// How much of a topic a command acts on, unless it names a partition.
 #[derive(Clone, Copy)]
-enum Scope {
+enum Extent {
     Topic,
     EachPartition,
     /// Its offsets or replicas only make sense for one.
@@ -15,36 +15,34 @@ enum Scope {
 }
 
 /// `None` for a command that needs no topic.
-fn scope(command: &Command) -> Option<Scope> {
+fn extent(command: &Command) -> Option<Extent> {
     Some(match command {
         Command::Traffic { rate, .. } if rate.thousandths == 0 => return None,
         Command::Send { .. }
         | Command::SendMany { .. }
         | Command::Traffic { .. }
         | Command::Consumer { .. }
-        | Command::Config(_) => Scope::Topic,
+        | Command::Config(_) => Extent::Topic,
         Command::Elect(_)
         | Command::Fetch { .. }
         | Command::CheckIsr { .. }
         | Command::Checkpoint { .. }
-        | Command::CheckRetention { .. } => Scope::EachPartition,
+        | Command::CheckRetention { .. } => Extent::EachPartition,
         Command::Reassign { .. } | Command::DeleteRecords { .. } | Command::Crash { keep: Some(_), .. } => {
-            Scope::OnePartition
+            Extent::OnePartition
         }
         _ => return None,
     })
 }
 
 impl World {
-    /// Whether the cluster started without a topic, as in script version 4.
-    #[doc(hidden)]
+    /// Whether the cluster started without `t1`, so that a command without a topic has it inferred.
     #[must_use]
     pub fn infers_topics(&self) -> bool {
         self.infers_topics
     }
 
     /// The topics that exist, without the internal ones, in ascending order.
-    #[doc(hidden)]
     #[must_use]
     pub fn user_topics(&self) -> Vec<TopicName> {
         self.partitions_of_users().into_iter().filter(|id| id.index == 0).map(|id| id.topic).collect()
@@ -52,10 +50,14 @@ impl World {
 
     /// The command with its `topic=` filled in, or `None` if it is complete.
     pub(super) fn with_inferred_topic(&self, command: &Command) -> Result<Option<Command>, Refusal> {
-        if !self.infers_topics || scope(command).is_none() {
+        if let Command::On { scope: Scope::Index(index), command } = command {
+            let partition = PartitionId { topic: self.infer_topic(command, Some(*index))?, index: *index };
+            return Ok(Some(command.clone().on(partition)));
+        }
+        if !self.infers_topics || extent(command).is_none() {
             return Ok(None);
         }
-        Ok(Some(Command::OnTopic { topic: self.infer_topic(command, None)?, command: Box::new(command.clone()) }))
+        Ok(Some(command.clone().on(self.infer_topic(command, None)?)))
     }
 
     /// The client's own topic, or else the only one. `partition` is the number that the line has, if any.
@@ -66,12 +68,12 @@ impl World {
             matches!(command, Command::Consumer { settings, .. } if settings.member.is_some_and(|it| it.every_topic));
         match candidates[..] {
             // A client whose topic was deleted isn't redirected to another.
-            [] => Err(own.first().map_or(ClusterRefusal::NoTopics.into(), |topic| Refusal::NoSuchTopic(*topic))),
+            [] => Err(own.first().map_or(Refusal::NoTopics, |topic| Refusal::NoSuchTopic(*topic))),
             [only] => Ok(only),
             [any, ..] if reads_all && partition.is_none() => Ok(any),
             [first, second, ..] => {
                 let topics = [Some(first), Some(second), candidates.get(2).copied()];
-                Err(ClusterRefusal::AmbiguousTopic { topics, count: candidates.len(), partition }.into())
+                Err(Refusal::AmbiguousTopic { topics, count: candidates.len(), partition })
             }
         }
     }
@@ -120,19 +122,19 @@ impl Acting<'_> {
     pub(super) fn carry_out_in(&mut self, topic: TopicName, command: &Command) -> Result<(), Refusal> {
         let mut partitions: Vec<_> =
             self.world.partitions_of(topic).filter(|id| !self.world.partition(*id).is_deleted()).collect();
-        match (scope(command), partitions.len()) {
+        match (extent(command), partitions.len()) {
             (_, 0) => return Err(Refusal::NoSuchTopic(topic)),
-            (Some(Scope::OnePartition), count @ 2..) => {
-                return Err(ClusterRefusal::AmbiguousPartition { topic, count }.into());
+            (Some(Extent::OnePartition), count @ 2..) => {
+                return Err(Refusal::AmbiguousPartition { topic, count });
             }
-            (Some(Scope::EachPartition), _) => {}
+            (Some(Extent::EachPartition), _) => {}
             _ => partitions.truncate(1),
         }
         // `kafka-leader-election` counts ELECTION_NOT_NEEDED as success.
         if let Command::Elect(kind) = *command {
             partitions.retain(|partition| self.world.needs_election(*partition, kind));
             if partitions.is_empty() {
-                self.emit(ClusterEvent::ElectionNotNeeded { topic, kind }.into());
+                self.emit(EventKind::Controller(ControllerEvent::ElectionNotNeeded { topic, kind }));
             }
         }
         self.carry_out_in_each(partitions, command)
@@ -143,7 +145,7 @@ impl Acting<'_> {
         let mut partitions = self.world.partitions();
         partitions.retain(|id| !self.world.partition(*id).is_deleted() && self.world.needs_election(*id, kind));
         for topic in self.world.user_topics().into_iter().filter(|_| partitions.is_empty()) {
-            self.emit(ClusterEvent::ElectionNotNeeded { topic, kind }.into());
+            self.emit(EventKind::Controller(ControllerEvent::ElectionNotNeeded { topic, kind }));
         }
         self.carry_out_in_each(partitions, &Command::Elect(kind))
     }

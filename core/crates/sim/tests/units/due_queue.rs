@@ -1,16 +1,14 @@
 //! The queue of what is due next agrees with a scan of every partition.
 
 use crate::command::Script;
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent, ReplicaEvent};
 use crate::ids::BrokerId;
-use crate::scenario::Scenario;
 use crate::timeline::{EVENTS_MOST, Run};
 use crate::world::World;
 
 /// Plays the script, then checks a queue that is built from a snapshot and updated by replayed events.
 fn check(script: &Script) -> Run {
-    let scenario = Scenario::from(script);
-    let run = scenario.play_in(World::new(scenario.seed).with_checked_queue(), EVENTS_MOST);
+    let run = Run::play_in(World::new(script.seed).with_checked_queue(), script, EVENTS_MOST);
     let middle = run.len() / 2;
     let mut world = run.world_at(middle);
     for event in run.events().iter().skip(middle).take(100) {
@@ -44,9 +42,9 @@ fn the_queue_agrees_with_a_scan_on_periodic_checks() {
         let cluster = format!("version 2\ncluster brokers=1 partitions=2 segment.ms=1000 {setting}");
         format!("{cluster}\nproducer p1\n{sends}wait 90000000")
     };
-    happens(&aged("retention.ms=60000"), |kind| matches!(kind, EventKind::SegmentsDeleted { .. }));
-    happens(&aged("cleanup.policy=compact"), |kind| matches!(kind, EventKind::LogCleaned { .. }));
-    happens(&aged(""), |kind| matches!(kind, EventKind::ProducersExpired { .. }));
+    happens(&aged("retention.ms=60000"), |kind| matches!(kind, EventKind::Log(LogEvent::SegmentsDeleted { .. })));
+    happens(&aged("cleanup.policy=compact"), |kind| matches!(kind, EventKind::Log(LogEvent::LogCleaned { .. })));
+    happens(&aged(""), |kind| matches!(kind, EventKind::Log(LogEvent::ProducersExpired { .. })));
     let restart = "version 2\ncluster brokers=2 controllers=1 partitions=4\ncrash 2\nwait 15000\nstart 2\nwait 290000";
-    happens(restart, |kind| matches!(kind, EventKind::BecameLeader { broker: BrokerId(2), .. }));
+    happens(restart, |kind| matches!(kind, EventKind::Replica(ReplicaEvent::BecameLeader { broker: BrokerId(2), .. })));
 }

@@ -1,7 +1,6 @@
 //! This crate's unit tests. As an integration test, they don't make Cargo compile the crate a second time.
 
 mod classic_group;
-mod compat;
 mod completion;
 mod defaults;
 mod due_queue;
@@ -18,5 +17,5 @@ mod transactional_producer;
 
 use kafka_lab_model::{assignors, ids, settings};
 use kafka_lab_sim::{
-    command, deployment, event, features, fingerprint, groups, sample, scenario, soak, timeline, transactions, world,
+    command, deployment, event, features, fingerprint, groups, sample, soak, timeline, transactions, world,
 };

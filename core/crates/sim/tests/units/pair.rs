@@ -61,7 +61,7 @@ fn up_to_a_fork_the_steps_are_shared_and_what_does_not_change_is_shared_after_it
     );
     assert_eq!(script.problems, []);
     let mut timeline = Timeline::new(&script.script);
-    let moment = timeline.run(Timeline::TRUNK).performed()[4].to;
+    let moment = timeline.run(Timeline::TRUNK).executed()[4].to;
     let act = Script::parse("send p1 key=z value=9\nflush p1\n").script;
     let (fork, parted) = timeline.fork(Timeline::TRUNK, moment, &act.commands().cloned().collect::<Vec<_>>());
     let pair = Pair::new(Arc::clone(timeline.run(Timeline::TRUNK)), Arc::clone(timeline.run(fork)));

@@ -1,9 +1,9 @@
 //! The reference of the script language agrees with its parser.
 
 use crate::command::reference::*;
-use crate::command::{Command, ConsumerSettings, TopicChange};
+use crate::command::{Command, ConsumerSettings, Script, TopicChange};
 use crate::features::ShareConsumer;
-use crate::scenario::{Scenario, Statement};
+use crate::timeline::Run;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -27,24 +27,23 @@ fn fill_in(settings: &mut TopicChange) {
 }
 
 /// Parses a line, and fills in the settings that the simulation would otherwise fill in later.
-fn parse_with_defaults(line: &str) -> Option<Statement> {
-    let parse = |version| Scenario::parse(&format!("version {version}\n{line}")).scenario.lines.pop();
-    let mut statement = parse(1).or_else(|| parse(4))?.statement;
-    if let Statement::AddPartition(new) = &mut statement {
+fn parse_with_defaults(line: &str) -> Option<Command> {
+    let parse = |version| Script::parse(&format!("version {version}\n{line}")).script.lines.pop();
+    let mut command = parse(1).or_else(|| parse(4))?.command;
+    if let Command::AddPartition(new) = &mut command {
         fill_in(&mut Arc::make_mut(new).settings);
     }
-    let Statement::Command(command) = &mut statement else { return Some(statement) };
-    match command {
-        Command::Cluster(cluster) => cluster.log = Some(cluster.log.unwrap_or_default()),
+    match &mut command {
+        Command::Cluster { settings: cluster, .. } => cluster.log = Some(cluster.log.unwrap_or_default()),
         Command::Topic { settings, .. } => fill_in(settings),
         _ => {}
     }
-    Some(statement)
+    Some(command)
 }
 
-/// A share consumer's statement only has the options that were given, so its defaults show in the world.
+/// A share consumer's command only has the options that were given, so its defaults show in the world.
 fn started_consumer(line: &str) -> (ConsumerSettings, ShareConsumer) {
-    let run = Scenario::parse(&format!("version 3\ncluster brokers=1\n{line}")).scenario.play();
+    let run = Run::play(&Script::parse(&format!("version 3\ncluster brokers=1\n{line}")).script);
     let consumer = run.end().consumers.values().next().expect(line);
     (consumer.settings, run.end().share_consumer(consumer.id).expect(line).clone())
 }

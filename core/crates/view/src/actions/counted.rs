@@ -6,7 +6,7 @@ use kafka_lab_sim::application::Windows;
 
 use super::{Action, words};
 use crate::cluster::records_from;
-use crate::command::{Command, Keys, RecordTemplate, Values};
+use crate::command::{Command, Keys, RecordTemplate, Timestamp, Values};
 use crate::ids::{Offset, ProducerIndex, Tick};
 use crate::queries::{counter_of, minutes, store_of};
 use crate::world::World;
@@ -26,8 +26,8 @@ pub(super) fn sends(producer: ProducerIndex, world: &World) -> Option<Vec<Action
     world.producers.get(&producer).filter(|it| !it.ended && aggregate.repartition.is_none())?;
     let records = world.leader_of(partition).into_iter().flat_map(|(_, it)| records_from(&it.log, Offset::ZERO));
     let keys = BTreeSet::from_iter(records.filter_map(|(_, record)| str::from_utf8(record.key.as_deref()?).ok()));
-    let action = |label: String, command| {
-        let send = Command::OnTopic { topic: partition.topic, command: Box::new(command) };
+    let action = |label: String, command: Command| {
+        let send = command.on(partition.topic);
         Action::by(producer.into(), &label, vec![send, Command::Flush { producer }])
     };
     let value = Some("1".to_owned());
@@ -38,8 +38,12 @@ pub(super) fn sends(producer: ProducerIndex, world: &World) -> Option<Vec<Action
     let stream_time = store_of(counter, partition).and_then(|store| store.stream_time);
     let late = aggregate.windows.zip(stream_time).into_iter().flat_map(late_times).map(|timestamp| {
         let key = keys.first().map(|&key| key.to_owned());
-        let records = RecordTemplate { keys: Keys::Fixed(key), values: Values::Fixed(value.clone()) };
-        let send = Command::SendMany { producer, count: 1, records: records.at(timestamp) };
+        let records = RecordTemplate {
+            keys: Keys::Fixed(key),
+            values: Values::Fixed(value.clone()),
+            timestamp: Some(Timestamp::At(timestamp)),
+        };
+        let send = Command::SendMany { producer, count: 1, records };
         action(format!("{} one from {}", words::SEND, minutes(timestamp)), send)
     });
     Some(on_time.chain(late).collect())

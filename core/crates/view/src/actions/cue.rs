@@ -21,7 +21,7 @@ impl Cue {
     #[must_use]
     pub fn between(run: &Run, moments: Range<usize>) -> Option<Self> {
         let lines = run.executed().iter().filter(|line| moments.contains(&line.from));
-        let commands: Vec<_> = lines.filter_map(|line| line.line.statement.unscoped()).collect();
+        let commands: Vec<_> = lines.map(|line| line.line.command.unscoped()).collect();
         let mut cue = [fault, delay, work].into_iter().find_map(|describe| {
             commands.iter().find_map(|command| {
                 describe(command).map(|(target, label)| Cue { target, label, command: (*command).clone() })
@@ -145,11 +145,11 @@ fn work(command: &Command) -> Description {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::Scenario;
+    use crate::command::Script;
 
     fn label(lines: &str) -> Option<String> {
         let script = format!("version 1\ncluster brokers=3\nproducer shop\nmark here\n{}", lines.replace("; ", "\n"));
-        let run = Scenario::parse(&script).scenario.play();
+        let run = Run::play(&Script::parse(&script).script);
         Cue::between(&run, run.moment_of_mark("here")?..run.len()).map(|cue| cue.label)
     }
 

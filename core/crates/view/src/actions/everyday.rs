@@ -86,7 +86,7 @@ pub(super) fn write(frame: &Frame, producer: ProducerIndex, world: &World) -> Ve
     }
     let mut acts = send(frame, producer, world);
     if lingers {
-        acts.iter_mut().for_each(|act| act.statements.truncate(1));
+        acts.iter_mut().for_each(|act| act.commands.truncate(1));
         let has_open = frame.actors.iter().any(|actor| actor.id == producer.into() && !actor.pending.is_empty());
         let at = |does, command| Action::by(producer.into(), does, vec![command]);
         let end = at(words::END_PROGRAM, Command::Crash { at: producer.into(), keep: None });
@@ -116,7 +116,7 @@ pub(super) fn record(frame: &Frame, world: &World, producer: ProducerIndex, entr
         _ => topics.first().copied().filter(|_| !topics.contains(&TopicName::FIRST)),
     };
     let send = match topic.filter(|topic| *topic != TopicName::FIRST) {
-        Some(topic) => Command::OnTopic { topic, command: Box::new(send) },
+        Some(topic) => send.on(topic),
         None => send,
     };
     let label = match value {

@@ -103,10 +103,7 @@ fn at_broker(id: BrokerId, world: &World) -> Vec<(&'static str, Command)> {
         let (partition, crash) =
             (world.default_partition().id, Command::Crash { at: id.into(), keep: Some(disk.flushed) });
         // Version 4 has to be told which partition the offset is in.
-        (
-            words::LOSE_POWER,
-            if world.infers_topics() { Command::On { partition, command: Box::new(crash) } } else { crash },
-        )
+        (words::LOSE_POWER, if world.infers_topics() { crash.on(partition) } else { crash })
     }));
     let is_slow = disk.is_some_and(|(disk, _)| disk.slow_ms > 0);
     let (does, ms) = if is_slow { (words::FAST_DISK, 0) } else { (words::SLOW_DISK, SLOW_DISK_MS) };

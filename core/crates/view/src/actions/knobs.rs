@@ -55,7 +55,7 @@ pub(super) fn acks(like: ProducerIndex, world: &World) -> impl Iterator<Item = (
         // Idempotence and transactions need acks=all.
         let settings = settings.filter(|settings| settings.acks != acks && settings.transactional_id.is_none())?;
         let settings = ProducerSettings { acks, idempotence: false, ..settings };
-        Some((format!("start {id} with acks={acks}"), Command::Producer { id, settings }))
+        Some((format!("start {id} with acks={acks}"), Command::producer(id, settings)))
     })
 }
 
@@ -69,7 +69,7 @@ pub(super) fn batches(of: ProducerIndex, world: &World) -> Vec<(String, Vec<Comm
     const LINGERS_MS: [u32; 4] = [0, 5, 25, 100];
     const SIZES_BYTES: [u32; 2] = [100, 16_384];
     let Some(now) = world.producers.get(&of).map(|producer| producer.settings) else { return Vec::new() };
-    let again = |settings| vec![Command::Crash { at: of.into(), keep: None }, Command::Producer { id: of, settings }];
+    let again = |settings| vec![Command::Crash { at: of.into(), keep: None }, Command::producer(of, settings)];
     let lingers = LINGERS_MS
         .into_iter()
         .filter(|linger_ms| *linger_ms != now.linger_ms)
@@ -83,12 +83,13 @@ pub(super) fn batches(of: ProducerIndex, world: &World) -> Vec<(String, Vec<Comm
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kafka_lab_sim::scenario::Scenario;
+    use kafka_lab_sim::command::Script;
+    use kafka_lab_sim::timeline::Run;
 
     fn world(text: &str) -> World {
-        let parsed = Scenario::parse(&format!("version 1\n{text}"));
+        let parsed = Script::parse(&format!("version 1\n{text}"));
         assert_eq!(parsed.problems, []);
-        parsed.scenario.play().end().clone()
+        Run::play(&parsed.script).end().clone()
     }
 
     fn said(acts: impl IntoIterator<Item = (String, Command)>) -> Vec<String> {

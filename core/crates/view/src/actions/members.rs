@@ -27,7 +27,7 @@ pub(super) fn another(world: &World) -> Option<Action> {
     let mut settings = last.settings;
     // With the same `group.instance.id`, it would replace the last member instead of joining it.
     settings.member.iter_mut().for_each(|member| member.instance_id = None);
-    let start = Command::Consumer { id, settings };
+    let start = Command::consumer(id, settings);
     let does = format!("{} {id}", words::START);
     Some(Action::on(words::GROUP, &does, vec![start]))
 }

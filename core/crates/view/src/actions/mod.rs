@@ -26,8 +26,7 @@ use crate::command::{Command, ElectionType, TopicChange};
 use crate::event::Event;
 use crate::frame::{Term, Terms, term_of_event};
 use crate::ids::{Endpoint, MessageKind};
-use crate::refusal::try_statements;
-use crate::scenario::Statement;
+use crate::refusal::try_commands;
 use crate::words::{Noun, endpoint_name, story};
 use crate::world::World;
 
@@ -56,14 +55,13 @@ pub struct Action {
     pub owner: String,
     /// The text on its button, which is next to the owner.
     pub label: String,
-    pub statements: Vec<Statement>,
+    pub commands: Vec<Command>,
 }
 
 impl Action {
     #[must_use]
     pub fn on(owner: &str, label: &str, commands: Vec<Command>) -> Self {
-        let statements = commands.into_iter().map(Statement::from).collect();
-        Action { kind: Kind::Command, owner: owner.into(), label: label.into(), statements }
+        Action { kind: Kind::Command, owner: owner.into(), label: label.into(), commands }
     }
 
     #[must_use]
@@ -89,7 +87,7 @@ impl Action {
     /// Its first command, without the topic or partition that it names.
     #[must_use]
     pub fn command(&self) -> Option<&Command> {
-        self.statements.first()?.unscoped()
+        self.commands.first().map(Command::unscoped)
     }
 
     #[must_use]
@@ -103,9 +101,9 @@ impl Action {
     /// Whether the engine would refuse none of it. Waits at its end are never refused, so they aren't played.
     #[must_use]
     pub fn is_possible(&self, world: &World) -> bool {
-        match self.statements.iter().rposition(|statement| statement.wait_ms().is_none()) {
-            Some(last) => try_statements(world.clone(), &self.statements[..=last]).is_ok(),
-            None => !self.statements.is_empty(),
+        match self.commands.iter().rposition(|command| command.wait_ms().is_none()) {
+            Some(last) => try_commands(world.clone(), &self.commands[..=last]).is_ok(),
+            None => !self.commands.is_empty(),
         }
     }
 

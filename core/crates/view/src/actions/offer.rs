@@ -69,7 +69,7 @@ impl Offer<'_> {
     pub fn on(self, target: Target) -> Vec<Action> {
         let mut offered: Vec<Action> = Vec::new();
         for action in self.candidates(target).into_iter().filter_map(|action| self.accept(action)) {
-            if offered.iter().all(|other| other.statements != action.statements) {
+            if offered.iter().all(|other| other.commands != action.commands) {
                 offered.push(action);
             }
         }
@@ -146,7 +146,7 @@ impl Offer<'_> {
         let (leader, _) = partition.leader()?;
         let offset = offset.min(leader.high_watermark).max(leader.log.log_start);
         partition.place(consumer).filter(|place| place.position != offset)?;
-        let seek = Command::On { partition: partition.id, command: Box::new(Command::Seek { consumer, offset }) };
+        let seek = Command::Seek { consumer, offset }.on(partition.id);
         self.accept(Action::by(consumer.into(), &format!("move to offset {offset}"), vec![seek]))
     }
 
@@ -231,9 +231,9 @@ impl Offer<'_> {
             _ => true,
         });
         let rewind =
-            |(partition, _)| self.seek(id, &TapeId::Partition(partition), Offset::ZERO).map(|action| action.statements);
-        let statements = self.world.places(id).filter_map(rewind).flatten().collect();
-        actions.push(Action { statements, ..Action::by(id.into(), "go back to the start", Vec::new()) });
+            |(partition, _)| self.seek(id, &TapeId::Partition(partition), Offset::ZERO).map(|action| action.commands);
+        let commands = self.world.places(id).filter_map(rewind).flatten().collect();
+        actions.push(Action { commands, ..Action::by(id.into(), "go back to the start", Vec::new()) });
         actions
     }
 

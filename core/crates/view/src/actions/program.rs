@@ -8,7 +8,6 @@ use super::{Action, Kind, process};
 use crate::command::Command;
 use crate::ids::{ConsumerIndex, Endpoint, ProducerIndex};
 use crate::queries::Health;
-use crate::scenario::Statement;
 use crate::words::endpoint_name;
 use crate::world::World;
 
@@ -41,8 +40,8 @@ pub(super) fn as_one_process(producer: ProducerIndex, mut actions: Vec<Action>, 
         _ => true,
     });
     for restart in actions.iter_mut().filter(|action| action.kind == Kind::Restart) {
-        restart.statements[0] = Command::Crash { at, keep: None }.into();
-        restart.statements.push(Command::Start { at }.into());
+        restart.commands[0] = Command::Crash { at, keep: None }.into();
+        restart.commands.push(Command::Start { at }.into());
     }
     let owner = endpoint_name(producer.into());
     actions.extend(process::lifecycle(at).into_iter().map(|action| Action { owner: owner.clone(), ..action }));
@@ -50,13 +49,13 @@ pub(super) fn as_one_process(producer: ProducerIndex, mut actions: Vec<Action>, 
 }
 
 /// Lets every program whose calls the script has made carry on by itself.
-pub(crate) fn take_overs(world: &World) -> Vec<Statement> {
+pub(crate) fn take_overs(world: &World) -> Vec<Command> {
     let handlers = world.consumers.values().filter_map(|it| Some((it.id, &it.handler()?.settings)));
     let manual = handlers.filter(|(_, settings)| settings.is_manual);
     manual
         .map(|(consumer, settings)| {
             let settings = Arc::new(HandlerSettings { is_manual: false, ..(**settings).clone() });
-            Statement::Process { consumer, settings }
+            Command::Process { consumer, settings }
         })
         .collect()
 }

@@ -31,7 +31,7 @@ pub(super) fn calls(producer: ProducerIndex) -> [Action; 3] {
 pub(super) fn program(frame: &Frame, producer: ProducerIndex, world: &World) -> Vec<Action> {
     let act = |does: &str, commands| Action::by(producer.into(), does, commands);
     let Some(at) = world.producers.get(&producer) else { return Vec::new() };
-    let again = Command::Producer { id: producer, settings: at.settings };
+    let again = Command::producer(producer, at.settings);
     if at.ended {
         return vec![act(words::START, vec![again])];
     }

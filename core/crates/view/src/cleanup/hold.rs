@@ -11,7 +11,6 @@ use crate::world::{BrokerView, PartitionView, World};
 
 /// The rule that a record is waiting for. Settings have their current values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Hold {
     /// The cleanup policy lacks `compact`.
     NotCompacted,

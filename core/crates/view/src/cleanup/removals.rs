@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use rpds::QueueSync;
 
-use crate::event::{ClusterEvent, Event, EventKind};
+use crate::event::{ControllerEvent, Event, EventKind, LogEvent};
 use crate::ids::{BrokerId, Offset, PartitionId, Tick};
 use crate::rules::record_retention::RecordRetention;
 use crate::rules::retention::Verdict;
@@ -50,17 +50,21 @@ impl Removals {
             }
         };
         match event.kind {
-            EventKind::SegmentsDeleted { broker, to, why, .. } => {
+            EventKind::Log(LogEvent::SegmentsDeleted { broker, to, why, .. }) => {
                 add(broker, Offset::ZERO..to, Remover::Retention(why))
             }
-            EventKind::LogStartMoved { broker, from, to } => add(broker, from..to, Remover::LogStartMoved),
-            EventKind::LogTruncated { broker, from, to, .. } if to < from => add(broker, to..from, Remover::Truncation),
-            EventKind::LogCleaned { broker, ref cleaned } => {
+            EventKind::Log(LogEvent::LogStartMoved { broker, from, to }) => {
+                add(broker, from..to, Remover::LogStartMoved)
+            }
+            EventKind::Log(LogEvent::LogTruncated { broker, from, to, .. }) if to < from => {
+                add(broker, to..from, Remover::Truncation)
+            }
+            EventKind::Log(LogEvent::LogCleaned { broker, ref cleaned }) => {
                 for run in cleaned.gone.chunk_by(|one, next| one.why == next.why && one.offset.plus(1) == next.offset) {
                     add(broker, run[0].offset..run[0].offset.plus(run.len() as i64), Remover::Cleaner(run[0].why));
                 }
             }
-            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
+            EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => {
                 self.0 = self.0.iter().filter(|removal| removal.partition.topic != topic).cloned().collect();
             }
             _ => {}

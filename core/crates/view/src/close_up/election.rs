@@ -1,7 +1,7 @@
 //! The controllers' latest election in a step: who stands, and whose votes it has.
 
 use super::Scene;
-use crate::event::EventKind;
+use crate::event::{ControllerEvent, EventKind};
 use crate::ids::ControllerId;
 use crate::rules::quorum_election::majority;
 use crate::rules::quorum_voting::QuorumTurn;
@@ -32,7 +32,9 @@ impl Scene<'_> {
     pub(super) fn election(self) -> Option<Election> {
         let (mut all, needed) = (Vec::<Election>::new(), majority(self.world.controllers.len()));
         for event in self.step_events() {
-            let EventKind::QuorumTurned { controller, turn, .. } = event.kind else { continue };
+            let EventKind::Controller(ControllerEvent::QuorumTurned { controller, turn, .. }) = event.kind else {
+                continue;
+            };
             match turn {
                 // A pre-vote binds nobody, so it only has the candidate's own vote.
                 QuorumTurn::BecameProspective | QuorumTurn::BecameCandidate => {

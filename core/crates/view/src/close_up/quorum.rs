@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::{Body, Election, Scene};
 use crate::cluster::{Health, Tone, metadata};
-use crate::event::EventKind;
+use crate::event::{ControllerEvent, EventKind};
 use crate::ids::{BrokerId, Offset};
 use crate::narration::{count, metadata_label};
 use crate::record_card::is_committed;
@@ -60,7 +60,7 @@ impl Scene<'_> {
         let controllers = || self.world.controllers.values();
         let end = controllers().map(|it| it.log_end().0).max().unwrap_or(0);
         let appended = self.step_events().iter().find_map(|event| match event.kind {
-            EventKind::MetadataAppended { offset, .. } => Some(offset.0),
+            EventKind::Controller(ControllerEvent::MetadataAppended { offset, .. }) => Some(offset.0),
             _ => None,
         });
         let counts = self.fold.summarizer.counts();

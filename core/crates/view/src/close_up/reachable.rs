@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use super::Scene;
 use crate::command::Link;
-use crate::event::EventKind;
+use crate::event::{EventKind, NetworkEvent, ProcessEvent, ReplicaEvent};
 use crate::groups::{Lane, Span};
 use crate::ids::{ConsumerIndex, Endpoint, PartitionId, Tick};
 use crate::queries::metadata;
@@ -39,18 +39,26 @@ impl Scene<'_> {
         for event in self.events {
             let is_here = || event.partition.unwrap_or(PartitionId::FIRST) == partition;
             match event.kind {
-                EventKind::BecameLeader { broker, .. } if is_here() => leader = Some(broker.into()),
-                EventKind::BecameFollower { broker, .. } | EventKind::LostRole { broker } if is_here() => {
+                EventKind::Replica(ReplicaEvent::BecameLeader { broker, .. }) if is_here() => {
+                    leader = Some(broker.into())
+                }
+                EventKind::Replica(ReplicaEvent::BecameFollower { broker, .. } | ReplicaEvent::LostRole { broker })
+                    if is_here() =>
+                {
                     leader = leader.filter(|id| *id != broker.into());
                 }
-                EventKind::Stopped { broker } => leader = leader.filter(|id| *id != broker.into()),
-                EventKind::Crashed { at, .. } => leader = leader.filter(|id| *id != at),
-                EventKind::Froze { at } => _ = frozen.insert(at),
-                EventKind::Thawed { at } | EventKind::Started { at } => _ = frozen.remove(&at),
-                EventKind::LinkCut { link } => _ = cut.insert(link),
-                EventKind::LinkHealed { link } => _ = cut.remove(&link),
-                EventKind::LinkHeld { link } => _ = held.insert(link),
-                EventKind::LinkReleased { link } => _ = held.remove(&link),
+                EventKind::Process(ProcessEvent::Stopped { broker }) => {
+                    leader = leader.filter(|id| *id != broker.into())
+                }
+                EventKind::Process(ProcessEvent::Crashed { at, .. }) => leader = leader.filter(|id| *id != at),
+                EventKind::Process(ProcessEvent::Froze { at }) => _ = frozen.insert(at),
+                EventKind::Process(ProcessEvent::Thawed { at } | ProcessEvent::Started { at }) => {
+                    _ = frozen.remove(&at)
+                }
+                EventKind::Network(NetworkEvent::LinkCut { link }) => _ = cut.insert(link),
+                EventKind::Network(NetworkEvent::LinkHealed { link }) => _ = cut.remove(&link),
+                EventKind::Network(NetworkEvent::LinkHeld { link }) => _ = held.insert(link),
+                EventKind::Network(NetworkEvent::LinkReleased { link }) => _ = held.remove(&link),
                 _ => continue,
             }
             let is_reachable = leader.is_some_and(|leader| {

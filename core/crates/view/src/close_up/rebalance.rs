@@ -7,7 +7,7 @@ use kafka_lab_model::assignors::Assignor;
 use super::{Body, Scene};
 use crate::cluster::{Health, Tone};
 use crate::command::{GroupProtocol, Membership, OffsetReset};
-use crate::event::{ConsumerEvent, EventKind};
+use crate::event::{ConsumerEvent, EventKind, GroupEvent, NetworkEvent, ProcessEvent};
 use crate::groups::GroupPhase;
 use crate::groups::member::{MemberTurn, Step};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageKind, PartitionId, Tick};
@@ -78,7 +78,7 @@ impl Scene<'_> {
             members.iter().filter_map(|it| it.settings.member).all(|it| it.protocol == GroupProtocol::Classic);
         let (phase, generation) = self.world.group_state(group).unwrap_or((GroupPhase::Empty, 0));
         let mut generations = Vec::from_iter(self.events.iter().filter_map(|event| match &event.kind {
-            EventKind::GroupTurned { group: of, coordinated, .. } if *of == group => {
+            EventKind::Group(GroupEvent::GroupTurned { group: of, coordinated, .. }) if *of == group => {
                 Some((event.tick, coordinated.epoch()))
             }
             _ => None,
@@ -95,7 +95,9 @@ impl Scene<'_> {
             (at.0, self.world.names().resolve(format!("{id} {verb}")))
         });
         let crashes = self.step_events().iter().filter_map(|event| match event.kind {
-            EventKind::Crashed { at: Endpoint::Broker(id), .. } => Some((event.tick.0, format!("broker {id} crashes"))),
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Broker(id), .. }) => {
+                Some((event.tick.0, format!("broker {id} crashes")))
+            }
             _ => None,
         });
         let mut changes = Vec::from_iter(changes.chain(crashes));
@@ -139,18 +141,25 @@ impl Scene<'_> {
             let (mut is_out, mut given_up) = (false, Vec::new());
             for event in self.step_events() {
                 let has_left = match event.kind {
-                    EventKind::PartitionRevoked { consumer, .. } if consumer == id && !is_out => {
+                    EventKind::Consumer(consumer, ConsumerEvent::PartitionRevoked { .. })
+                        if consumer == id && !is_out =>
+                    {
                         given_up.extend(event.partition.map(|partition| (partition, event.tick.0)));
                         false
                     }
-                    EventKind::MemberTurned { consumer, turn: MemberTurn::Joins, .. } if consumer == id => {
+                    EventKind::Consumer(consumer, ConsumerEvent::MemberTurned { turn: MemberTurn::Joins, .. })
+                        if consumer == id =>
+                    {
                         all.append(&mut given_up);
                         is_out = false;
                         false
                     }
-                    EventKind::MemberTurned { consumer, turn: MemberTurn::FellOut | MemberTurn::Ended, .. }
-                    | EventKind::Consumer(consumer, ConsumerEvent::Closed) => consumer == id,
-                    EventKind::Crashed { at, .. } => at == id.into(),
+                    EventKind::Consumer(
+                        consumer,
+                        ConsumerEvent::MemberTurned { turn: MemberTurn::FellOut | MemberTurn::Ended, .. }
+                        | ConsumerEvent::Closed,
+                    ) => consumer == id,
+                    EventKind::Process(ProcessEvent::Crashed { at, .. }) => at == id.into(),
                     _ => false,
                 };
                 if has_left {
@@ -199,15 +208,22 @@ impl Scene<'_> {
         let (id, mut latest, mut busy, mut is_refused) = (consumer.id, None, Vec::new(), false);
         for event in self.step_events() {
             match &event.kind {
-                EventKind::RecordsRead { consumer, records, busy_until, .. } if *consumer == id => {
+                EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, busy_until, .. })
+                    if *consumer == id =>
+                {
                     latest = event.partition.zip(records.last().map(|(offset, _)| offset.0)).or(latest);
                     busy.extend(
                         (busy_until.0 - event.tick.0 >= BUSY_MS)
                             .then(|| event.tick.max(start).0..busy_until.0.min(self.now.0)),
                     );
                 }
-                EventKind::CommitRefused { consumer, .. } if *consumer == id => is_refused = true,
-                EventKind::CommitConfirmed { consumer, .. } | EventKind::PartitionAssigned { consumer, .. } => {
+                EventKind::Consumer(consumer, ConsumerEvent::CommitRefused { .. }) if *consumer == id => {
+                    is_refused = true
+                }
+                EventKind::Consumer(
+                    consumer,
+                    ConsumerEvent::CommitConfirmed { .. } | ConsumerEvent::PartitionAssigned { .. },
+                ) => {
                     is_refused &= *consumer != id;
                 }
                 _ => {}
@@ -228,7 +244,7 @@ impl Scene<'_> {
         };
         let body = self.body(id).saying(status, tone);
         let heard_at = self.events.iter().rev().find_map(|event| match &event.kind {
-            EventKind::MessageDelivered { message }
+            EventKind::Network(NetworkEvent::MessageDelivered { message })
                 if message.id.kind == MessageKind::GroupHeartbeat && message.id.from == id.into() =>
             {
                 Some(event.tick.0)

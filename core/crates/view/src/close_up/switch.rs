@@ -5,8 +5,7 @@ use std::sync::Arc;
 use kafka_lab_sim::application::Operator;
 
 use super::{Fence, Kind};
-use crate::command::{Command, GroupProtocol, Membership, Strategies};
-use crate::scenario::{Line, Scenario, Statement};
+use crate::command::{Command, GroupProtocol, Line, Membership, Scope, Script, Strategies};
 use crate::timeline::{Moment, Run};
 use crate::world::World;
 use kafka_lab_model::assignors::Assignor;
@@ -62,18 +61,16 @@ impl Switch {
     /// The run up to a moment, with this protocol or grace period throughout, or with this fence toggled from its first
     /// mark on.
     #[must_use]
-    pub fn replay(self, run: &Run, moment: Moment) -> Scenario {
-        let (mut scenario, moment) = run.scenario_to(moment);
+    pub fn replay(self, run: &Run, moment: Moment) -> Script {
+        let (mut script, moment) = run.script_to(moment);
         let tick_at = |moment: Moment| run.event(moment.saturating_sub(1)).map_or(0, |event| event.tick.0);
-        for (line, executed) in scenario.lines.iter_mut().zip(run.executed()) {
-            if let (Switch::Grace { ms }, Statement::Process { settings, .. }) = (self, &mut line.statement)
+        for (line, executed) in script.lines.iter_mut().zip(run.executed()) {
+            if let (Switch::Grace { ms }, Command::Process { settings, .. }) = (self, &mut line.command)
                 && let Operator::Aggregate(aggregate) = &mut Arc::make_mut(settings).operator
             {
                 aggregate.windows.iter_mut().for_each(|windows| windows.grace_ms = ms);
             }
-            let (Statement::Command(command) | Statement::WithOptions { command, .. }) = &mut line.statement else {
-                continue;
-            };
+            let command = &mut line.command;
             match command {
                 // Another run takes other steps in the same time.
                 Command::Step { .. } | Command::WaitSteps { .. } => {
@@ -86,16 +83,16 @@ impl Switch {
         if let Switch::Fence(fence) = self {
             let mut fences = run.world_at(moment).topic.fences;
             *fence.switch(&mut fences) ^= true;
-            scenario.lines.retain(|line| !matches!(line.statement.as_command(), Some(Command::Fencing(_))));
-            let first = scenario.statements().position(|it| matches!(it.as_command(), Some(Command::Mark { .. })));
-            scenario.lines.insert(first.unwrap_or(scenario.lines.len()), Line::unnumbered(Command::Fencing(fences)));
+            script.lines.retain(|line| !matches!(line.command, Command::Fencing(_)));
+            let first = script.commands().position(|it| matches!(it, Command::Mark { .. }));
+            script.lines.insert(first.unwrap_or(script.lines.len()), Line::unnumbered(Command::Fencing(fences)));
         }
-        scenario
+        script
     }
 
     fn configure(self, command: &mut Command, world: &World) {
         let member = match command {
-            Command::OnTopic { command, .. } => return self.configure(command, world),
+            Command::On { scope: Scope::Topic(_), command } => return self.configure(command, world),
             Command::Consumer { settings, .. } => &mut settings.member,
             _ => return,
         };

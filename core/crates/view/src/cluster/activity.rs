@@ -4,7 +4,10 @@ use super::log_changes::LogChanges;
 use super::transfers::Transfers;
 use super::{Census, Client, Entity, History, Sample, Source, TREND_SAMPLES};
 use crate::command::Link;
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent};
+use crate::event::{
+    BrokerEvent, ClusterEvent, ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent,
+    ProcessEvent, ProducerEvent, ReplicaEvent,
+};
 use crate::frame::FirstKeys;
 use crate::groups::{GroupPhase, GroupTurn};
 use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId, Tick};
@@ -67,12 +70,12 @@ impl Activity {
             self.log_changes.push(event, partition, |broker| self.leaders.get(&partition) == Some(&broker));
         }
         match &event.kind {
-            EventKind::ClusterStarted(settings) => {
+            EventKind::Cluster(ClusterEvent::ClusterStarted(settings)) => {
                 for (partition, replicas) in first_partitions(settings) {
                     self.leaders.extend(replicas.first().map(|leader| (partition, *leader)));
                 }
             }
-            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
+            EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => {
                 self.leaders.retain(|partition, _| partition.topic != *topic);
             }
             _ => {}
@@ -163,38 +166,45 @@ impl Activity {
     fn change(&mut self, kind: &EventKind, partition: PartitionId) -> Option<Change> {
         use Transition::{Activated, Added, Crashed, Froze, Removed, Started, Stopped, Thawed};
         Some(match *kind {
-            EventKind::Crashed { at, .. } => Change::Process(at, Crashed),
-            EventKind::ProducerEnded { producer, .. } => Change::Process(producer.into(), Crashed),
-            EventKind::Producer { producer, ref event } if matches!(**event, ProducerEvent::Closed) => {
-                Change::Process(producer.into(), Stopped)
+            EventKind::Process(ProcessEvent::Crashed { at, .. }) => Change::Process(at, Crashed),
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => {
+                Change::Process(producer.into(), Crashed)
             }
-            EventKind::Stopped { broker } => Change::Process(broker.into(), Stopped),
+            EventKind::Producer(producer, ProducerEvent::Closed) => Change::Process(producer.into(), Stopped),
+            EventKind::Process(ProcessEvent::Stopped { broker }) => Change::Process(broker.into(), Stopped),
             EventKind::Consumer(id, ConsumerEvent::Closed) => Change::Process(id.into(), Stopped),
-            EventKind::Started { at } => Change::Process(at, Started),
-            EventKind::Froze { at } => Change::Process(at, Froze),
-            EventKind::Thawed { at } => Change::Process(at, Thawed),
-            EventKind::ControllerActivated { controller } => Change::Process(controller.into(), Activated),
-            EventKind::Cluster(ClusterEvent::BrokerAdded { broker, .. }) => Change::Process(broker.into(), Added),
-            EventKind::Cluster(ClusterEvent::BrokerRemoved { broker, .. }) => Change::Process(broker.into(), Removed),
-            EventKind::LinkCut { link } => Change::LinkCut(link),
-            EventKind::LinkHealed { link } => Change::LinkHealed(link),
-            EventKind::BecameLeader { broker: new, .. } if !partition.topic.is_internal() => {
+            EventKind::Process(ProcessEvent::Started { at }) => Change::Process(at, Started),
+            EventKind::Process(ProcessEvent::Froze { at }) => Change::Process(at, Froze),
+            EventKind::Process(ProcessEvent::Thawed { at }) => Change::Process(at, Thawed),
+            EventKind::Controller(ControllerEvent::ControllerActivated { controller }) => {
+                Change::Process(controller.into(), Activated)
+            }
+            EventKind::Broker(BrokerEvent::BrokerAdded { broker, .. }) => Change::Process(broker.into(), Added),
+            EventKind::Broker(BrokerEvent::BrokerRemoved { broker, .. }) => Change::Process(broker.into(), Removed),
+            EventKind::Network(NetworkEvent::LinkCut { link }) => Change::LinkCut(link),
+            EventKind::Network(NetworkEvent::LinkHealed { link }) => Change::LinkHealed(link),
+            EventKind::Replica(ReplicaEvent::BecameLeader { broker: new, .. }) if !partition.topic.is_internal() => {
                 let old = self.leaders.insert(partition, new).filter(|old| *old != new)?;
                 Change::Elected { partition, old, new }
             }
-            EventKind::LogTruncated { broker, from, to, .. } if to < from && !partition.topic.is_internal() => {
+            EventKind::Log(LogEvent::LogTruncated { broker, from, to, .. })
+                if to < from && !partition.topic.is_internal() =>
+            {
                 Change::Truncated { partition, broker, records: from.0 - to.0, to: to.0 }
             }
-            EventKind::GroupTurned { group, turn: GroupTurn::Phase | GroupTurn::Epoch, ref coordinated, .. } => {
-                match coordinated.state() {
-                    GroupPhase::Stable => Change::Rebalanced(group),
-                    GroupPhase::Empty => {
-                        self.changes.retain(|(_, change)| !matches!(change, Change::Rebalancing(of) if *of == group));
-                        return None;
-                    }
-                    _ => Change::Rebalancing(group),
+            EventKind::Group(GroupEvent::GroupTurned {
+                group,
+                turn: GroupTurn::Phase | GroupTurn::Epoch,
+                ref coordinated,
+                ..
+            }) => match coordinated.state() {
+                GroupPhase::Stable => Change::Rebalanced(group),
+                GroupPhase::Empty => {
+                    self.changes.retain(|(_, change)| !matches!(change, Change::Rebalancing(of) if *of == group));
+                    return None;
                 }
-            }
+                _ => Change::Rebalancing(group),
+            },
             _ => return None,
         })
     }

@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use kafka_lab_sim::features::{CacheEvent, FeatureEvent};
+use kafka_lab_sim::event::{ConsumerEvent, EventKind, NetworkEvent};
+use kafka_lab_sim::features::CacheEvent;
 
-use crate::event::{Event, EventKind};
+use crate::event::Event;
 use crate::ids::{Endpoint, MessageKind, PartitionId, ProducerIndex, Tick};
 use crate::world::{Body, StoredBatch};
 
@@ -22,7 +23,7 @@ pub struct ReadBytes {
 impl ReadBytes {
     /// Who an event reads for, and how much.
     pub(crate) fn of(event: &EventKind) -> Option<(Endpoint, ReadBytes)> {
-        let FeatureEvent::Cache(_, CacheEvent::Read { client, batches }) = event.feature()? else { return None };
+        let EventKind::Cache(_, CacheEvent::Read { client, batches }) = event else { return None };
         let bytes = |is_hit| batches.iter().filter(|it| it.is_hit == is_hit).map(|it| it.size_bytes).sum();
         Some((*client, ReadBytes { memory: bytes(true), disk: bytes(false) }))
     }
@@ -77,7 +78,9 @@ impl Waits {
 /// The batches that an event sends from a producer.
 pub(crate) fn produced(event: &EventKind) -> impl Iterator<Item = (PartitionId, ProducerIndex, &Arc<StoredBatch>)> {
     let message = match event {
-        EventKind::MessageSent { message, .. } if message.id.kind == MessageKind::Produce => Some(message),
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) if message.id.kind == MessageKind::Produce => {
+            Some(message)
+        }
         _ => None,
     };
     message.into_iter().flat_map(|message| {
@@ -111,10 +114,10 @@ impl ByteFlow {
             copies.insert(0, (id.into(), Arc::clone(batch)));
         }
         match &event.kind {
-            EventKind::RecordsFetched { consumer, batches } => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsFetched { batches }) => {
                 batches.iter().for_each(|batch| self.note_copy(partition, (*consumer).into(), batch));
             }
-            EventKind::PositionSought { .. } => {
+            EventKind::Consumer(_, ConsumerEvent::PositionSought { .. }) => {
                 self.reads.forget_old(event.tick);
                 self.reads_before_seek.insert(partition, self.reads.clone());
             }

@@ -2,7 +2,7 @@
 
 use super::byte_flow::ReadBytes;
 use super::census::Census;
-use crate::event::{Event, EventKind};
+use crate::event::{Event, EventKind, LogEvent};
 use crate::ids::Tick;
 use crate::queries::has_page_cache;
 use crate::world::World;
@@ -105,7 +105,7 @@ pub struct History {
 
 impl History {
     pub fn push(&mut self, event: &Event) {
-        if let EventKind::BatchAppended { batch, .. } = &event.kind
+        if let EventKind::Log(LogEvent::BatchAppended { batch, .. }) = &event.kind
             && !batch.batch.attributes.is_control()
             && !event.partition.is_some_and(|partition| partition.topic.is_internal())
         {

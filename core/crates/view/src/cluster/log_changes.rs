@@ -3,10 +3,9 @@
 use super::Note;
 use super::activity::RECENT_MS;
 use crate::command::Command;
-use crate::event::{Event, EventKind};
+use crate::event::{Event, EventKind, LogEvent};
 use crate::ids::{BrokerId, PartitionId, ProducerIndex, Tick};
 use crate::narration::count;
-use crate::scenario::Statement;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogChanges {
@@ -27,12 +26,12 @@ impl LogChanges {
     fn note_for(&mut self, kind: &EventKind, leads: impl Fn(BrokerId) -> bool) -> Option<Note> {
         match kind {
             EventKind::Commanded(command) => {
-                if let Command::Send { producer, key, value } = Statement::from(command.clone()).unscoped()? {
+                if let Command::Send { producer, key, value } = command.unscoped() {
                     self.pending = Some((*producer, [key.clone(), value.clone()]));
                 }
                 None
             }
-            EventKind::BatchAppended { batch, .. } => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) => {
                 let (producer, fields) = self.pending.as_ref()?;
                 let fields = fields.each_ref().map(|text| text.as_deref().map(str::as_bytes));
                 let mut records = batch.batch.records.iter().zip(&batch.names);
@@ -41,12 +40,12 @@ impl LogChanges {
                 self.pending = None;
                 Some(Note::Sent(record.offset.0))
             }
-            EventKind::LogCleaned { broker, cleaned } if leads(*broker) && !cleaned.gone.is_empty() => {
+            EventKind::Log(LogEvent::LogCleaned { broker, cleaned }) if leads(*broker) && !cleaned.gone.is_empty() => {
                 Some(Note::Compacted(cleaned.gone.len()))
             }
-            EventKind::SegmentsDeleted { broker, to, .. } | EventKind::LogStartMoved { broker, to, .. } => {
-                leads(*broker).then_some(Note::DeletedBelow(to.0))
-            }
+            EventKind::Log(
+                LogEvent::SegmentsDeleted { broker, to, .. } | LogEvent::LogStartMoved { broker, to, .. },
+            ) => leads(*broker).then_some(Note::DeletedBelow(to.0)),
             _ => None,
         }
     }

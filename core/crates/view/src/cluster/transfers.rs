@@ -4,10 +4,10 @@
 //! of the hops that it depended on: producer to leader, then to followers, then to consumers.
 
 use super::KeyHash;
-use crate::event::{Event, EventKind};
+use crate::event::{Event, EventKind, LogEvent, NetworkEvent, ProcessEvent, ProducerEvent};
 use crate::ids::{Endpoint, PartitionId, Tick};
 use crate::world::{Body, Message, StoredBatch};
-use kafka_lab_sim::features::{FeatureEvent, ShareEvent};
+use kafka_lab_sim::features::ShareEvent;
 use std::ops::Range;
 use std::slice;
 use std::sync::Arc;
@@ -65,22 +65,22 @@ impl Transfers {
     pub(super) fn push(&mut self, event: &Event, partition: PartitionId) {
         match &event.kind {
             // Only the append tells that a produce request was accepted, and at which offsets.
-            EventKind::BatchAppended { broker, batch } => {
+            EventKind::Log(LogEvent::BatchAppended { broker, batch }) => {
                 if let Some(record) = batch.names.first() {
                     self.add(event, (record.producer.into(), (*broker).into()), partition, slice::from_ref(batch));
                 }
             }
-            EventKind::MessageDelivered { message } => self.add_message(event, message, false),
-            EventKind::MessageDropped { message } => self.add_message(event, message, true),
+            EventKind::Network(NetworkEvent::MessageDelivered { message }) => self.add_message(event, message, false),
+            EventKind::Network(NetworkEvent::MessageDropped { message }) => self.add_message(event, message, true),
             // A replay must not suggest that a dead process or link is still working.
-            EventKind::Crashed { at, .. } | EventKind::Froze { at } => self.cancel(*at),
-            EventKind::Stopped { broker } => self.cancel((*broker).into()),
-            EventKind::ProducerEnded { producer, .. } => self.cancel((*producer).into()),
-            EventKind::LinkCut { link } | EventKind::LinkHeld { link } => {
+            EventKind::Process(ProcessEvent::Crashed { at, .. } | ProcessEvent::Froze { at }) => self.cancel(*at),
+            EventKind::Process(ProcessEvent::Stopped { broker }) => self.cancel((*broker).into()),
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => self.cancel((*producer).into()),
+            EventKind::Network(NetworkEvent::LinkCut { link } | NetworkEvent::LinkHeld { link }) => {
                 self.recent.retain(|transfer| (transfer.from, transfer.to) != (link.from, link.to));
             }
             other => {
-                if let Some(FeatureEvent::Share(_, ShareEvent::Polled { consumer, records })) = other.feature()
+                if let EventKind::Share(_, ShareEvent::Polled { consumer, records }) = other
                     && let Some(last) = records.last()
                 {
                     self.add(event, (last.broker.into(), (*consumer).into()), partition, slice::from_ref(&last.batch));
@@ -131,7 +131,7 @@ impl Transfers {
             offsets: first.base_offset().0..last.next_offset().0,
             keys: data().flat_map(|stored| &stored.batch.records).rev().take(KEYS_MAX).map(KeyHash::of).collect(),
             start: now,
-            dropped: matches!(event.kind, EventKind::MessageDropped { .. }),
+            dropped: matches!(event.kind, EventKind::Network(NetworkEvent::MessageDropped { .. })),
         };
         let earlier = self.recent.iter().filter(|earlier| transfer.depends_on(earlier));
         transfer.start = earlier.map(Transfer::end).fold(now, Tick::max);

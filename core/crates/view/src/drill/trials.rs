@@ -88,7 +88,7 @@ impl Trials {
         let Some(plan) = self.plans.last() else { return false };
         let copy = self.copy.get_or_insert_with(|| {
             let mut copy = self.start.clone();
-            copy.execute(&parse_lines(copy.scenario(), copy.world(), &plan.script).unwrap_or_default());
+            copy.execute(&parse_lines(copy.script(), copy.world(), &plan.script).unwrap_or_default());
             copy
         });
         let end = self.before.at.plus_ms(plan.duration_ms);

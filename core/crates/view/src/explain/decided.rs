@@ -4,7 +4,10 @@
 //! small values of that moment, and the decision that comes out is the one that was taken.
 
 use crate::command::Acks;
-use crate::event::{Event, EventKind, PendingSend, Subject};
+use crate::event::{
+    ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent, PendingSend, ProducerEvent,
+    ReplicaEvent, Subject,
+};
 use crate::format::readable;
 use crate::ids::{BrokerId, EventId, LeaderEpoch, MessageId, Offset, PartitionId, ProducerIndex};
 use crate::rules::acknowledge::{answer_waiting, may_acknowledge, may_append};
@@ -68,31 +71,31 @@ fn decided_by_kafka(run: &Run, id: EventId) -> Option<Decided> {
     let world = run.world_at(index);
     let before = world.partition(here);
     match &event.kind {
-        EventKind::BatchAppended { broker, batch } => {
+        EventKind::Log(LogEvent::BatchAppended { broker, batch }) => {
             let records = u32::try_from(batch.names.len()).ok()?;
             let log_end = before.broker(*broker)?.log.log_end();
             said("assign_offsets", &assign_offsets(log_end, records))
         }
-        EventKind::BatchCopied { broker, batch } => {
+        EventKind::Log(LogEvent::BatchCopied { broker, batch }) => {
             let log_end = before.broker(*broker)?.log.log_end();
             said("copy_batch", &copy_batch(log_end, batch.base_offset(), batch.last_offset()))
         }
-        EventKind::FollowerNoted { leader, .. } => {
+        EventKind::Replica(ReplicaEvent::FollowerNoted { leader, .. }) => {
             let world = run.world_at(index + 1);
             let after = world.partition(here);
             let (leader, leading) = after.leading(*leader)?;
             said("advance_high_watermark", &after.decide_high_watermark(leader, leading))
         }
-        EventKind::HighWatermarkAdvanced { broker, .. } => {
+        EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { broker, .. }) => {
             let (leader, leading) = before.leading(*broker)?;
             said("advance_high_watermark", &before.decide_high_watermark(leader, leading))
         }
-        EventKind::HighWatermarkLearned { broker, from, .. } => {
+        EventKind::Replica(ReplicaEvent::HighWatermarkLearned { broker, from, .. }) => {
             let log = &before.broker(*broker)?.log;
             let told = told_mark(run, event)?;
             said("learn_high_watermark", &learn_high_watermark(*from, told, log.log_start, log.log_end()))
         }
-        EventKind::IsrProposed { broker, isr } => {
+        EventKind::Replica(ReplicaEvent::IsrProposed { broker, isr }) => {
             let (leader, leading) = before.leading(*broker)?;
             let partition = before.partition_at(leader, leading);
             let now_ms = event.tick.0 + leader.node.clock_ahead_ms;
@@ -101,35 +104,44 @@ fn decided_by_kafka(run: &Run, id: EventId) -> Option<Decided> {
                 None => said("shrink", &shrink(leading.isr, partition.late(now_ms))),
             }
         }
-        EventKind::SegmentsDeleted { why, .. } => said("judge_segment", why),
-        EventKind::SegmentRolled { why, .. } => said("should_roll", why),
-        EventKind::CleaningBegan { why, .. } => said("judge_log", why),
-        EventKind::LogCleaned { cleaned, .. } => said("judge_record", &first_judged(&cleaned.gone)?.why),
-        EventKind::OffsetCommitted { offset, .. } => by_commit(before, *offset),
-        EventKind::RowChanged { consumer, offset, key, .. } | EventKind::RowLeft { consumer, offset, key, .. } => {
+        EventKind::Log(LogEvent::SegmentsDeleted { why, .. }) => said("judge_segment", why),
+        EventKind::Log(LogEvent::SegmentRolled { why, .. }) => said("should_roll", why),
+        EventKind::Log(LogEvent::CleaningBegan { why, .. }) => said("judge_log", why),
+        EventKind::Log(LogEvent::LogCleaned { cleaned, .. }) => said("judge_record", &first_judged(&cleaned.gone)?.why),
+        EventKind::Group(GroupEvent::OffsetCommitted { offset, .. }) => by_commit(before, *offset),
+        EventKind::Consumer(
+            consumer,
+            ConsumerEvent::RowChanged { offset, key, .. } | ConsumerEvent::RowLeft { offset, key, .. },
+        ) => {
             let consumer = world.consumers.get(consumer)?;
             let value = value_at(before, *offset)?;
             said("fold", &fold(consumer.settings.program?, consumer.table.get(key).copied(), value.as_deref()))
         }
-        EventKind::RequestParked { waiting, .. } => parked(before, waiting),
-        EventKind::MetadataAppended { record, .. } => match &**record {
+        EventKind::Replica(ReplicaEvent::RequestParked { waiting, .. }) => parked(before, waiting),
+        EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) => match &**record {
             MetadataRecord::PartitionChange { elected, .. } => said("elect_leader", elected.as_ref()?),
             _ => None,
         },
-        EventKind::BecameLeader { broker, leading } => {
+        EventKind::Replica(ReplicaEvent::BecameLeader { broker, leading }) => {
             said("elect_leader", &election_of(run, event, *broker, leading)?)
         }
-        EventKind::QuorumTurned { controller, turn: QuorumTurn::BecameLeader, .. } => {
+        EventKind::Controller(ControllerEvent::QuorumTurned { controller, turn: QuorumTurn::BecameLeader, .. }) => {
             said("count_votes", &world.controllers.get(controller)?.voter.outcome())
         }
-        EventKind::BecameFollower { broker, .. } => {
+        EventKind::Replica(ReplicaEvent::BecameFollower { broker, .. }) => {
             let latest = before.broker(*broker)?.epochs.entries().last().map(|entry| entry.epoch);
             said("begin_to_follow", &begin_to_follow(world.topic.truncation_rule, latest))
         }
-        EventKind::LogTruncated { point, .. } if !was_out_of_range(run, event) => said("truncation_point", point),
-        EventKind::RecordAccumulated { producer, record } => by_key(&world, here, *producer, record),
-        EventKind::MessageSent { message, .. } => of_message(run, &world, message),
-        EventKind::DuplicateFound { .. } => Some(Decided { rule: "check_batch", variant: "Duplicate".to_owned() }),
+        EventKind::Log(LogEvent::LogTruncated { point, .. }) if !was_out_of_range(run, event) => {
+            said("truncation_point", point)
+        }
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) => {
+            by_key(&world, here, *producer, record)
+        }
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) => of_message(run, &world, message),
+        EventKind::Log(LogEvent::DuplicateFound { .. }) => {
+            Some(Decided { rule: "check_batch", variant: "Duplicate".to_owned() })
+        }
         kind => of_group(kind),
     }
 }
@@ -145,7 +157,7 @@ fn parked(before: PartitionView<'_>, waiting: &Waiting) -> Option<Decided> {
 
 /// Who reads which partition is a plain value, worked out by a member or by the coordinator.
 fn of_group(kind: &EventKind) -> Option<Decided> {
-    let is_assigned = matches!(kind, EventKind::PartitionAssigned { .. });
+    let is_assigned = matches!(kind, EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. }));
     is_assigned.then(|| Decided { rule: "assign", variant: String::new() })
 }
 
@@ -168,7 +180,7 @@ fn by_key(before: &World, here: PartitionId, producer: ProducerIndex, record: &P
 fn election_of(run: &Run, became: &Event, broker: BrokerId, leading: &Leading) -> Option<Elected> {
     let is_before = |event: &&Arc<Event>| event.id < became.id && event.partition == became.partition;
     run.events().iter().filter(is_before).rev().find_map(|event| match &event.kind {
-        EventKind::MetadataAppended { record, .. } => match &**record {
+        EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) => match &**record {
             MetadataRecord::PartitionChange { partition, elected }
                 if (partition.leader, partition.leader_epoch) == (Some(broker), leading.epoch) =>
             {
@@ -196,7 +208,11 @@ fn was_out_of_range(run: &Run, event: &Event) -> bool {
 /// What the message said whose delivery triggered this event.
 fn delivered_trigger<'a>(run: &'a Run, event: &Event) -> Option<&'a Body> {
     let trigger = run.event(usize::try_from(event.trigger?.0).ok()?)?;
-    if let EventKind::MessageDelivered { message } = &trigger.kind { Some(&message.body) } else { None }
+    if let EventKind::Network(NetworkEvent::MessageDelivered { message }) = &trigger.kind {
+        Some(&message.body)
+    } else {
+        None
+    }
 }
 
 /// The rule that let a message go; of one about several partitions, the first part's.
@@ -292,7 +308,7 @@ pub fn deciding_event(run: &Run, subject: Subject, moment: usize) -> Option<Even
     let bearing = happened.iter().rev().find(|event| bears_on(run, &event.kind, subject))?;
     match &bearing.kind {
         // What a delivered answer says was settled when it was sent.
-        EventKind::MessageDelivered { message } => {
+        EventKind::Network(NetworkEvent::MessageDelivered { message }) => {
             let sent = happened.iter().find(|event| sends(event, message.id));
             sent.map(|event| event.id)
         }
@@ -306,17 +322,22 @@ fn bears_on(run: &Run, kind: &EventKind, subject: Subject) -> bool {
     }
     let leader = run.end().default_partition().leader().map(|(leader, _)| leader.id);
     match (kind, subject) {
-        (EventKind::FollowerNoted { leader: id, .. }, Subject::HighWatermark(asked)) => *id == asked,
-        (EventKind::BatchAppended { broker, .. }, Subject::HighWatermark(asked)) => *broker == asked,
-        (EventKind::MessageDelivered { message }, Subject::Log(asked))
+        (EventKind::Replica(ReplicaEvent::FollowerNoted { leader: id, .. }), Subject::HighWatermark(asked)) => {
+            *id == asked
+        }
+        (EventKind::Log(LogEvent::BatchAppended { broker, .. }), Subject::HighWatermark(asked)) => *broker == asked,
+        (EventKind::Network(NetworkEvent::MessageDelivered { message }), Subject::Log(asked))
             if matches!(message.body, Body::OffsetForLeaderEpochResponse { .. }) =>
         {
             message.id.to == asked.into()
         }
-        (EventKind::MessageDelivered { message }, Subject::HighWatermark(asked) | Subject::Log(asked)) => {
+        (
+            EventKind::Network(NetworkEvent::MessageDelivered { message }),
+            Subject::HighWatermark(asked) | Subject::Log(asked),
+        ) => {
             Some(asked) != leader && matches!(message.body, Body::FetchResponse { .. }) && message.id.to == asked.into()
         }
-        (EventKind::MessageDelivered { message }, Subject::Position(asked)) => {
+        (EventKind::Network(NetworkEvent::MessageDelivered { message }), Subject::Position(asked)) => {
             matches!(message.body, Body::FetchResponse { .. }) && message.id.to == asked.into()
         }
         _ => false,
@@ -325,13 +346,13 @@ fn bears_on(run: &Run, kind: &EventKind, subject: Subject) -> bool {
 
 fn sending_of(run: &Run, id: MessageId) -> Option<&Message> {
     run.events().iter().find_map(|event| match &event.kind {
-        EventKind::MessageSent { message, .. } if message.id == id => Some(message.as_ref()),
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) if message.id == id => Some(message.as_ref()),
         _ => None,
     })
 }
 
 fn sends(event: &Event, id: MessageId) -> bool {
-    matches!(&event.kind, EventKind::MessageSent { message, .. } if message.id == id)
+    matches!(&event.kind, EventKind::Network(NetworkEvent::MessageSent { message, .. }) if message.id == id)
 }
 
 /// The variant's name, as `derive(Debug)` prints it first.
@@ -426,7 +447,7 @@ mod tests {
             let run = Run::play(&Script::parse(&script).script);
             let of_elections = run.events().iter().filter_map(|event| {
                 let decided = decided(&run, event.id).filter(|decided| decided.rule == "elect_leader")?;
-                let leads = matches!(event.kind, EventKind::BecameLeader { .. });
+                let leads = matches!(event.kind, EventKind::Replica(ReplicaEvent::BecameLeader { .. }));
                 Some(format!("{}{}", if leads { "leads: " } else { "" }, decided.variant))
             });
             of_elections.collect()
@@ -449,7 +470,7 @@ mod tests {
         );
         let leader = deciding_event(&run, Subject::HighWatermark(BrokerId(1)), run.len());
         let event = leader.and_then(|id| run.event(usize::try_from(id.0).ok()?)).expect("there is one");
-        assert!(matches!(event.kind, EventKind::HighWatermarkAdvanced { .. }), "{event:?}");
+        assert!(matches!(event.kind, EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { .. })), "{event:?}");
     }
 
     #[test]
@@ -457,7 +478,10 @@ mod tests {
         let script = "version 1\ncluster brokers=3 controllers=1 replica.lag.time.max.ms=10000\n\
             producer p1 linger.ms=0\nwait 1000\ncut 3-1\nsend p1 value=+1\nwait 20000\nheal 3-1\nwait 40000\n";
         let run = Run::play(&Script::parse(script).script);
-        let proposed = run.events().iter().filter(|event| matches!(event.kind, EventKind::IsrProposed { .. }));
+        let proposed = run
+            .events()
+            .iter()
+            .filter(|event| matches!(event.kind, EventKind::Replica(ReplicaEvent::IsrProposed { .. })));
         assert_eq!(decisions(&run, proposed), ["shrink Propose", "may_join Propose"]);
     }
 }

@@ -32,7 +32,6 @@ pub fn questions(world: &World, about: About<'_>) -> Vec<Question> {
 }
 
 /// Like [`questions`], for any partition.
-#[doc(hidden)]
 #[must_use]
 pub fn questions_in(view: PartitionView<'_>, about: About<'_>) -> Vec<Question> {
     let mut questions = match about {

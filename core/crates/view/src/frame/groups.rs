@@ -57,7 +57,6 @@ pub(super) fn frame(view: PartitionView<'_>) -> Option<Frame> {
 }
 
 /// One group's lanes for the topics that it reads, even in a cluster that supports transactions.
-#[doc(hidden)]
 #[must_use]
 pub fn of_group(world: &World, group: GroupIndex) -> Option<Frame> {
     let mut frame = world.groups().contains(&group).then(|| frame_of(world.default_partition(), vec![group]))?;

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::bytes::Record;
-use crate::event::{Event, EventKind};
+use crate::event::{Event, EventKind, LogEvent, ProducerEvent};
 use crate::ids::PartitionId;
 use crate::world::World;
 
@@ -43,7 +43,6 @@ impl KeyColours {
     pub const USUAL: &'static KeyColours = &KeyColours(Vec::new());
 
     /// For one compacted log, with its keys in order.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_log(keys: &[KeyHash]) -> Self {
         let mut colours = KeyColours::default();
@@ -82,11 +81,11 @@ impl FirstKeys {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         match &event.kind {
             _ if partition.topic.is_internal() => {}
-            EventKind::RecordAccumulated { record, .. } => {
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
                 self.add(partition, record.key.iter().map(|key| KeyHash::new(key.as_bytes())));
             }
             // A real client's records are first seen here.
-            EventKind::BatchAppended { batch, .. } if !batch.batch.attributes.is_control() => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) if !batch.batch.attributes.is_control() => {
                 self.add(partition, batch.batch.records.iter().filter_map(KeyHash::of));
             }
             _ => {}

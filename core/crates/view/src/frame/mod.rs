@@ -13,7 +13,6 @@ mod lanes;
 mod links;
 mod metadata;
 mod of_world;
-#[doc(hidden)]
 pub mod picture;
 mod space_time;
 mod standing;
@@ -68,7 +67,6 @@ pub struct Frame {
     pub ruler: Option<(Offset, Offset)>,
     /// For displaying the frame's ids. Its sentences and labels already use them.
     pub names: Names,
-    #[doc(hidden)]
     pub picture: picture::Picture,
 }
 
@@ -107,7 +105,6 @@ pub enum TapeId {
 
 impl TapeId {
     /// The log's partition, and the broker that has the log; none for a file. `view` is the frame's partition.
-    #[doc(hidden)]
     #[must_use]
     pub fn locate<'a>(&self, view: PartitionView<'a>) -> Option<(PartitionView<'a>, BrokerId)> {
         match self {

@@ -3,7 +3,7 @@
 //! It goes by messages sent, delivered and dropped, and by where an event's trigger happened; it knows no kind of
 //! message and no role. Where a moment stands along time is the drawer's business: here are the events, in order.
 
-use crate::event::{Event, EventKind, Subject};
+use crate::event::{Event, EventKind, NetworkEvent, Subject};
 use crate::ids::{Endpoint, EventId, MessageId, Tick};
 use crate::narration::message_label;
 use crate::timeline::{Moment, Run};
@@ -88,9 +88,9 @@ impl SpaceTime {
         // By message, the line that has not ended; what is on its way at one time is little.
         let mut open: Vec<(MessageId, usize)> = Vec::new();
         for (event, place) in run.events().iter().zip(places) {
-            let delivered = matches!(event.kind, EventKind::MessageDelivered { .. });
+            let delivered = matches!(event.kind, EventKind::Network(NetworkEvent::MessageDelivered { .. }));
             match &event.kind {
-                EventKind::MessageSent { message, .. } => {
+                EventKind::Network(NetworkEvent::MessageSent { message, .. }) => {
                     open.push((message.id, diagram.lines.len()));
                     diagram.lines.push(Line {
                         message: message.id,
@@ -101,7 +101,9 @@ impl SpaceTime {
                         routine: message.routine,
                     });
                 }
-                EventKind::MessageDelivered { message } | EventKind::MessageDropped { message } => {
+                EventKind::Network(
+                    NetworkEvent::MessageDelivered { message } | NetworkEvent::MessageDropped { message },
+                ) => {
                     if let Some(at) = open.iter().position(|(id, _)| *id == message.id) {
                         let (_, line) = open.swap_remove(at);
                         diagram.lines[line].ended = Some(Ended { event: event.id, at: event.tick, delivered });
@@ -229,7 +231,7 @@ fn endpoints(run: &Run) -> Vec<Endpoint> {
     all.extend(end.producers.keys().map(|id| Endpoint::Producer(*id)));
     all.extend(end.consumers.keys().map(|id| Endpoint::Consumer(*id)));
     for event in run.events() {
-        if let EventKind::MessageSent { message, .. } = &event.kind {
+        if let EventKind::Network(NetworkEvent::MessageSent { message, .. }) = &event.kind {
             for end in [message.id.from, message.id.to] {
                 if !all.contains(&end) {
                     all.push(end);
@@ -255,8 +257,10 @@ fn places(events: &[Arc<Event>]) -> Vec<Option<Endpoint>> {
     let mut places: Vec<Option<Endpoint>> = Vec::with_capacity(events.len());
     for event in events {
         let place = match &event.kind {
-            EventKind::MessageSent { message, .. } => Some(message.id.from),
-            EventKind::MessageDelivered { message } | EventKind::MessageDropped { message } => Some(message.id.to),
+            EventKind::Network(NetworkEvent::MessageSent { message, .. }) => Some(message.id.from),
+            EventKind::Network(
+                NetworkEvent::MessageDelivered { message } | NetworkEvent::MessageDropped { message },
+            ) => Some(message.id.to),
             kind => {
                 let triggered = event.trigger.and_then(|id| places.get(place_of(id)).copied().flatten());
                 triggered.or_else(|| kind.subjects().into_iter().find_map(end_of))
@@ -330,6 +334,7 @@ fn passed(window: &SpaceTimeWindow) -> Vec<Passed> {
 mod tests {
     use super::*;
     use crate::command::Script;
+    use crate::event::ReplicaEvent;
     use crate::words::describe_space_time;
     use expect_test::expect;
     use kafka_lab_sim::sample;
@@ -432,9 +437,18 @@ mod tests {
             let ended = |delivered| {
                 diagram.lines.iter().filter_map(|line| line.ended).filter(|ended| ended.delivered == delivered).count()
             };
-            assert_eq!(diagram.lines.len(), count(|kind| matches!(kind, EventKind::MessageSent { .. })));
-            assert_eq!(ended(true), count(|kind| matches!(kind, EventKind::MessageDelivered { .. })));
-            assert_eq!(ended(false), count(|kind| matches!(kind, EventKind::MessageDropped { .. })));
+            assert_eq!(
+                diagram.lines.len(),
+                count(|kind| matches!(kind, EventKind::Network(NetworkEvent::MessageSent { .. })))
+            );
+            assert_eq!(
+                ended(true),
+                count(|kind| matches!(kind, EventKind::Network(NetworkEvent::MessageDelivered { .. })))
+            );
+            assert_eq!(
+                ended(false),
+                count(|kind| matches!(kind, EventKind::Network(NetworkEvent::MessageDropped { .. })))
+            );
             let known = |end: &Endpoint| diagram.endpoints.contains(end);
             assert!(diagram.lines.iter().all(|line| known(&line.message.from) && known(&line.message.to)));
             assert!(diagram.marks.iter().all(|mark| known(&mark.at)));
@@ -444,7 +458,10 @@ mod tests {
     #[test]
     fn a_chain_leads_back_to_a_command_and_holds_what_its_links_rested_on() {
         let run = run(ONE_RECORD);
-        let moved = run.events().iter().find(|event| matches!(event.kind, EventKind::HighWatermarkAdvanced { .. }));
+        let moved = run
+            .events()
+            .iter()
+            .find(|event| matches!(event.kind, EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { .. })));
         let moved = moved.expect("the mark moves");
         let chain = chain(&run, moved.id);
         assert!(chain.windows(2).all(|pair| pair[0] < pair[1]), "{chain:?}");

@@ -3,7 +3,10 @@
 use super::{
     Cell, CellKind, CellState, Frame, FrameDifference, Membership, ReaderMarkKind, Tape, TapeId, TapeMark, Term, Terms,
 };
-use crate::event::EventKind;
+use crate::event::{
+    BrokerEvent, ClientEvent, ConsumerEvent, ControllerEvent, EventKind, GroupEvent, LogEvent, NetworkEvent,
+    ProducerEvent, ReplicaEvent, TransactionEvent,
+};
 use crate::ids::{Endpoint, TopicName};
 use crate::narration::{Noun, without_high_watermark};
 
@@ -68,22 +71,24 @@ impl Frame {
 #[must_use]
 pub fn term_of_event(kind: &EventKind) -> Option<Term> {
     match kind {
-        EventKind::ProducerAdded { .. } => Some(Term::Acks),
-        EventKind::RecordAccumulated { .. } | EventKind::FlushAsked { .. } | EventKind::ProducerEnded { .. } => {
-            Some(Term::Batch)
-        }
-        EventKind::LeaderLearnt { .. }
-        | EventKind::LeaderDoubted { .. }
-        | EventKind::BecameLeader { .. }
-        | EventKind::BecameFollower { .. }
-        | EventKind::LostRole { .. } => Some(Term::Leader),
-        EventKind::MetadataAppended { .. }
-        | EventKind::Registered { .. }
-        | EventKind::MetadataCaughtUp { .. }
-        | EventKind::ControllerKnown { .. } => Some(Term::Controller),
-        EventKind::MessageSent { message, .. }
-        | EventKind::MessageDelivered { message }
-        | EventKind::MessageDropped { message } => {
+        EventKind::Producer(_, ProducerEvent::ProducerAdded { .. }) => Some(Term::Acks),
+        EventKind::Producer(
+            _,
+            ProducerEvent::RecordAccumulated { .. } | ProducerEvent::FlushAsked | ProducerEvent::ProducerEnded { .. },
+        ) => Some(Term::Batch),
+        EventKind::Client(ClientEvent::LeaderLearnt { .. } | ClientEvent::LeaderDoubted { .. })
+        | EventKind::Replica(
+            ReplicaEvent::BecameLeader { .. } | ReplicaEvent::BecameFollower { .. } | ReplicaEvent::LostRole { .. },
+        ) => Some(Term::Leader),
+        EventKind::Controller(ControllerEvent::MetadataAppended { .. })
+        | EventKind::Broker(
+            BrokerEvent::Registered { .. } | BrokerEvent::MetadataCaughtUp { .. } | BrokerEvent::ControllerKnown { .. },
+        ) => Some(Term::Controller),
+        EventKind::Network(
+            NetworkEvent::MessageSent { message, .. }
+            | NetworkEvent::MessageDelivered { message }
+            | NetworkEvent::MessageDropped { message },
+        ) => {
             let is_one = |end: Endpoint| matches!(end, Endpoint::Controller(_));
             match is_one(message.id.from) || is_one(message.id.to) {
                 true => Some(Term::Controller),
@@ -91,23 +96,26 @@ pub fn term_of_event(kind: &EventKind) -> Option<Term> {
                 false => Some(Term::Batch),
             }
         }
-        EventKind::EpochEndTold { .. } => Some(Term::LeaderEpoch),
-        EventKind::RequestGivenUp { request, .. } => {
+        EventKind::Replica(ReplicaEvent::EpochEndTold { .. }) => Some(Term::LeaderEpoch),
+        EventKind::Network(NetworkEvent::RequestGivenUp { request, .. }) => {
             matches!(request.to, Endpoint::Controller(_)).then_some(Term::Controller)
         }
-        EventKind::SegmentRolled { .. } | EventKind::SegmentsDeleted { .. } => Some(Term::Segment),
-        EventKind::CleaningBegan { .. } | EventKind::LogCleaned { .. } => Some(Term::Compaction),
-        EventKind::OffsetCommitted { .. }
-        | EventKind::OffsetExpired { .. }
-        | EventKind::OffsetLoaded { .. }
-        | EventKind::CommitConfirmed { .. } => Some(Term::CommittedOffset),
-        EventKind::HighWatermarkAdvanced { .. } | EventKind::HighWatermarkLearned { .. } => Some(Term::HighWatermark),
-        EventKind::GroupTurned { .. } | EventKind::MemberTurned { .. } => Some(Term::ConsumerGroup),
-        EventKind::ProducerIdAssigned { .. } | EventKind::ProducersExpired { .. } => Some(Term::ProducerId),
-        EventKind::ProducerTurned { .. }
-        | EventKind::TransactionTurned { .. }
-        | EventKind::BatchHeld { .. }
-        | EventKind::RecordsSkipped { .. } => Some(Term::Transaction),
+        EventKind::Log(LogEvent::SegmentRolled { .. } | LogEvent::SegmentsDeleted { .. }) => Some(Term::Segment),
+        EventKind::Log(LogEvent::CleaningBegan { .. } | LogEvent::LogCleaned { .. }) => Some(Term::Compaction),
+        EventKind::Group(
+            GroupEvent::OffsetCommitted { .. } | GroupEvent::OffsetExpired { .. } | GroupEvent::OffsetLoaded { .. },
+        )
+        | EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. }) => Some(Term::CommittedOffset),
+        EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { .. } | ReplicaEvent::HighWatermarkLearned { .. }) => {
+            Some(Term::HighWatermark)
+        }
+        EventKind::Group(GroupEvent::GroupTurned { .. })
+        | EventKind::Consumer(_, ConsumerEvent::MemberTurned { .. }) => Some(Term::ConsumerGroup),
+        EventKind::Producer(_, ProducerEvent::ProducerIdAssigned { .. })
+        | EventKind::Log(LogEvent::ProducersExpired { .. }) => Some(Term::ProducerId),
+        EventKind::Producer(_, ProducerEvent::ProducerTurned { .. })
+        | EventKind::Transaction(TransactionEvent::TransactionTurned { .. } | TransactionEvent::BatchHeld { .. })
+        | EventKind::Consumer(_, ConsumerEvent::RecordsSkipped { .. }) => Some(Term::Transaction),
         _ => None,
     }
 }
@@ -207,7 +215,10 @@ mod tests {
     #[test]
     fn the_story_names_no_epoch_before_epochs_are_explained() {
         let run = Run::play(&Script::parse("version 1\ncluster brokers=2 controllers=1\ncrash 1\nwait 12000\n").script);
-        let elected = run.events().iter().rfind(|event| matches!(event.kind, EventKind::BecameLeader { .. }));
+        let elected = run
+            .events()
+            .iter()
+            .rfind(|event| matches!(event.kind, EventKind::Replica(ReplicaEvent::BecameLeader { .. })));
         let told = |terms| crate::words::story(elected.expect("broker 2 takes over")).keep_to(terms).to_string();
         assert_eq!(told(Terms::ALL), "Broker 2 is now the leader. Its epoch, 1, begins at offset 0.");
         assert_eq!(told(Terms::ALL.without(Term::LeaderEpoch)), "Broker 2 is now the leader.");

@@ -2,7 +2,9 @@
 
 use super::{Fate, Sight};
 use crate::command::Acks;
-use crate::event::EventKind;
+use crate::event::{
+    ClusterEvent, ControllerEvent, EventKind, LogEvent, NetworkEvent, ProcessEvent, ProducerEvent, ReplicaEvent,
+};
 use crate::ids::{
     BrokerId, BrokerSet, Endpoint, LeaderEpoch, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, RecordId,
     Tick,
@@ -42,7 +44,7 @@ fn bit(id: BrokerId) -> i64 {
 /// The fewest replicas that held a record under acks=all when its producer was told that it is stored.
 pub(super) fn fewest_copies(sight: &Sight) -> Option<usize> {
     let told = sight.happened().iter().enumerate().filter_map(|(moment, event)| match &event.kind {
-        EventKind::Acknowledged { producer, base, .. } => {
+        EventKind::Producer(producer, ProducerEvent::Acknowledged { base, .. }) => {
             let settings = sight.world.producers.get(producer)?.settings;
             (settings.acks == Acks::All).then_some((moment, event.partition.unwrap_or(PartitionId::FIRST), *base))
         }
@@ -80,11 +82,11 @@ pub(super) fn mark_stood_ms(sight: &Sight) -> i64 {
         }
         let (stands_since, log_end) = partitions.entry(partition).or_default();
         match &event.kind {
-            EventKind::BatchAppended { batch, .. } => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) => {
                 *log_end = batch.next_offset();
                 stands_since.get_or_insert(event.tick);
             }
-            EventKind::HighWatermarkAdvanced { to, .. } => {
+            EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { to, .. }) => {
                 longest = longest.max(stands_since.map_or(0, |since| event.tick.0 - since.0));
                 *stands_since = (*to < *log_end).then_some(event.tick);
             }
@@ -96,12 +98,17 @@ pub(super) fn mark_stood_ms(sight: &Sight) -> i64 {
 
 /// The broker processes that ended, by themselves or not.
 pub(super) fn crashes(sight: &Sight) -> usize {
-    sight.count(|kind| matches!(kind, EventKind::Crashed { at: Endpoint::Broker(_), .. } | EventKind::Stopped { .. }))
+    sight.count(|kind| {
+        matches!(
+            kind,
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Broker(_), .. } | ProcessEvent::Stopped { .. })
+        )
+    })
 }
 
 /// The broker processes that ended without stopping first.
 pub(super) fn killed(sight: &Sight) -> usize {
-    sight.count(|kind| matches!(kind, EventKind::Crashed { at: Endpoint::Broker(_), .. }))
+    sight.count(|kind| matches!(kind, EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Broker(_), .. })))
 }
 
 /// Do enough controllers run to elect one of them?
@@ -128,11 +135,13 @@ pub(super) fn knobs_turned(sight: &Sight) -> Option<usize> {
     let partition = sight.partition().id;
     let (started, replication_factor) =
         sight.happened().iter().zip(1..).find_map(|(event, moment)| match &event.kind {
-            EventKind::ClusterStarted(settings) if settings.partitions > 0 => {
+            EventKind::Cluster(ClusterEvent::ClusterStarted(settings)) if settings.partitions > 0 => {
                 Some((settings.topic, settings.replication_factor.into()))
             }
             // In version 4, the first record about a partition is part of its creation.
-            EventKind::MetadataAppended { .. } if sight.world.infers_topics() && event.partition == Some(partition) => {
+            EventKind::Controller(ControllerEvent::MetadataAppended { .. })
+                if sight.world.infers_topics() && event.partition == Some(partition) =>
+            {
                 let world = sight.run.world_at(sight.run.next_boundary(moment));
                 let known = world.partition(partition).active_controller()?.known;
                 Some((known.topic, known.partition.replicas.len()))
@@ -157,10 +166,13 @@ pub(super) fn fate(sight: &Sight, producer: ProducerIndex) -> Option<Fate> {
     let count = sight.world.producers.get(&producer)?.given;
     let last = (count > 0).then_some(RecordId { producer, count })?;
     let told = sight.happened().iter().rev().find_map(|event| match &event.kind {
-        EventKind::Acknowledged { records, .. } => records.contains(&last).then_some(Fate::Acknowledged),
-        EventKind::SendFailed { records, .. } | EventKind::ProducerEnded { unsent: records, .. } => {
-            records.contains(&last).then_some(Fate::Failed)
+        EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {
+            records.contains(&last).then_some(Fate::Acknowledged)
         }
+        EventKind::Producer(
+            _,
+            ProducerEvent::SendFailed { records, .. } | ProducerEvent::ProducerEnded { unsent: records, .. },
+        ) => records.contains(&last).then_some(Fate::Failed),
         _ => None,
     });
     Some(told.unwrap_or(Fate::Waits))
@@ -169,7 +181,9 @@ pub(super) fn fate(sight: &Sight, producer: ProducerIndex) -> Option<Fate> {
 /// How many requests with records a producer has sent.
 pub(super) fn requests(sight: &Sight, producer: ProducerIndex) -> usize {
     let is_one = |id: &MessageId| id.kind == MessageKind::Produce && id.from == Endpoint::Producer(producer);
-    sight.count(|kind| matches!(kind, EventKind::MessageSent { message, .. } if is_one(&message.id)))
+    sight.count(
+        |kind| matches!(kind, EventKind::Network(NetworkEvent::MessageSent { message, .. }) if is_one(&message.id)),
+    )
 }
 
 /// The rules that were not Kafka's at some time of the run.

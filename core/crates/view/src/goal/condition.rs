@@ -1,16 +1,15 @@
 //! Goals: conditions over numbers of a run, all of which must hold.
 
-use super::{Measure, OfFeature, OfGroup, Quantity, Sight};
+use super::{OfFeature, OfGroup, Quantity, Sight};
 use crate::ids::{ConsumerIndex, Names};
 use crate::rules::fold::Program;
 use std::fmt;
 
 /// One thing that must be so: `wrong-rows c1 = 0`, `log-end 1 = at-start`, `runs c1 balances-v2`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Criterion {
+pub enum Condition {
     /// A number stands so to another.
-    Number { left: Measure, comparison: Comparison, right: Target },
+    Number { left: Quantity, comparison: Comparison, right: Target },
     /// The consumer runs this program now.
     Runs { consumer: ConsumerIndex, program: Program },
 }
@@ -19,7 +18,7 @@ pub enum Criterion {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
     Number(i64),
-    Measure(Measure),
+    Quantity(Quantity),
     /// What it was where the challenge began.
     AtStart,
 }
@@ -71,38 +70,38 @@ impl Comparison {
 
 /// Conditions that must all hold.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct Criteria(pub Vec<Criterion>);
+pub struct Goal(pub Vec<Condition>);
 
-impl Criterion {
+impl Condition {
     /// Whether it can hold again once it no longer does. What is counted over the whole run only grows.
     #[must_use]
     pub fn can_return(&self) -> bool {
-        let Criterion::Number { left, comparison, .. } = self else { return true };
+        let Condition::Number { left, comparison, .. } = self else { return true };
         let is_upper = matches!(comparison, Comparison::Equal | Comparison::Less | Comparison::AtMost);
         let only_grows = matches!(
-            left,
-            Measure::Feature(
-                OfFeature::Archived(_) | OfFeature::Copied(_) | OfFeature::Done(_) | OfFeature::Redelivered(_),
-                _
-            ) | Measure::Quantity(
-                Quantity::LogStart(_)
-                    | Quantity::Crashes
-                    | Quantity::Killed
-                    | Quantity::Failed
-                    | Quantity::MarkStood
-                    | Quantity::WrongRules
-                    | Quantity::Read(_)
-                    | Quantity::Acknowledged
-                    | Quantity::Requests(_)
-                    | Quantity::Vanished
-                    | Quantity::OfGroup(
-                        OfGroup::Generation
-                            | OfGroup::Rebalances
-                            | OfGroup::Starts(_)
-                            | OfGroup::Refused
-                            | OfGroup::DoneTwice
-                    )
+            left.unscoped(),
+            Quantity::OfFeature(
+                OfFeature::Archived(_) | OfFeature::Copied(_) | OfFeature::Done(_) | OfFeature::Redelivered(_)
             )
+        ) || matches!(
+            left,
+            Quantity::LogStart(_)
+                | Quantity::Crashes
+                | Quantity::Killed
+                | Quantity::Failed
+                | Quantity::MarkStood
+                | Quantity::WrongRules
+                | Quantity::Read(_)
+                | Quantity::Acknowledged
+                | Quantity::Requests(_)
+                | Quantity::Vanished
+                | Quantity::OfGroup(
+                    OfGroup::Generation
+                        | OfGroup::Rebalances
+                        | OfGroup::Starts(_)
+                        | OfGroup::Refused
+                        | OfGroup::DoneTwice
+                )
         );
         !(is_upper && only_grows)
     }
@@ -129,22 +128,22 @@ pub struct Outcome {
     pub right: Option<i64>,
 }
 
-impl Criteria {
+impl Goal {
     /// Reads one condition a line; the first line that is none stops it.
     ///
     /// # Errors
     /// The line that is no condition.
-    pub fn parse(lines: &[String]) -> Result<Criteria, GoalProblem> {
-        Criteria::parse_with_names(lines, &Names::default())
+    pub fn parse(lines: &[String]) -> Result<Goal, GoalProblem> {
+        Goal::parse_with_names(lines, &Names::default())
     }
 
-    /// Like [`Criteria::parse`], for a run that has these names.
+    /// Like [`Goal::parse`], for a run that has these names.
     ///
     /// # Errors
     /// The first line that isn't a condition.
-    pub fn parse_with_names(lines: &[String], names: &Names) -> Result<Criteria, GoalProblem> {
-        let read = |line: &String| Criterion::parse(line, names).ok_or_else(|| GoalProblem { found: line.clone() });
-        lines.iter().map(read).collect::<Result<_, _>>().map(Criteria)
+    pub fn parse_with_names(lines: &[String], names: &Names) -> Result<Goal, GoalProblem> {
+        let read = |line: &String| Condition::parse(line, names).ok_or_else(|| GoalProblem { found: line.clone() });
+        lines.iter().map(read).collect::<Result<_, _>>().map(Goal)
     }
 
     /// How each condition stands now, in a run that was handed over at `start`.
@@ -160,42 +159,42 @@ impl Criteria {
     }
 }
 
-impl Criterion {
-    pub(crate) fn parse(line: &str, names: &Names) -> Option<Criterion> {
+impl Condition {
+    pub(crate) fn parse(line: &str, names: &Names) -> Option<Condition> {
         if let Some(rest) = line.strip_prefix("runs ") {
             let (consumer, program) = rest.split_once(' ')?;
             let consumer = names.consumer(consumer)?;
             let program = Program::ALL.into_iter().find(|other| other.word() == program)?;
-            return Some(Criterion::Runs { consumer, program });
+            return Some(Condition::Runs { consumer, program });
         }
         let split = |comparison: Comparison| {
             let (left, right) = line.split_once(&format!(" {} ", comparison.sign()))?;
             Some((comparison, left, right))
         };
         let (comparison, left, right) = Comparison::ALL.into_iter().find_map(split)?;
-        let left = Measure::parse_with_names(left, names)?;
-        let is_member = matches!(left.quantity(), Some(Quantity::OfGroup(OfGroup::Reader(_) | OfGroup::Assigner)));
+        let left = Quantity::parse_with_names(left, names)?;
+        let is_member = matches!(left, Quantity::OfGroup(OfGroup::Reader(_) | OfGroup::Assigner));
         let right = match (right, names.consumer(right)) {
             ("at-start", _) => Target::AtStart,
             (_, Some(member)) if is_member => Target::Number(member.0.into()),
             (other, _) => match other.parse() {
                 Ok(number) => Target::Number(number),
-                Err(_) => Target::Measure(Measure::parse_with_names(other, names)?),
+                Err(_) => Target::Quantity(Quantity::parse_with_names(other, names)?),
             },
         };
-        Some(Criterion::Number { left, comparison, right })
+        Some(Condition::Number { left, comparison, right })
     }
 
     fn outcome(&self, start: &Sight, now: &Sight) -> Outcome {
         match self {
-            Criterion::Runs { consumer, program } => {
+            Condition::Runs { consumer, program } => {
                 let runs = now.world.consumers.get(consumer).and_then(|consumer| consumer.settings.program);
                 Outcome { holds: runs == Some(*program), left: None, right: None }
             }
-            Criterion::Number { left, comparison, right } => {
+            Condition::Number { left, comparison, right } => {
                 let right = match right {
                     Target::Number(number) => Some(*number),
-                    Target::Measure(quantity) => quantity.read(now),
+                    Target::Quantity(quantity) => quantity.read(now),
                     Target::AtStart => left.read(start),
                 };
                 let left = left.read(now);
@@ -206,15 +205,15 @@ impl Criterion {
     }
 }
 
-impl fmt::Display for Criterion {
+impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Criterion::Runs { consumer, program } => write!(f, "runs {consumer} {}", program.word()),
-            Criterion::Number { left, comparison, right } => {
+            Condition::Runs { consumer, program } => write!(f, "runs {consumer} {}", program.word()),
+            Condition::Number { left, comparison, right } => {
                 write!(f, "{left} {} ", comparison.sign())?;
                 match right {
                     Target::Number(number) => write!(f, "{number}"),
-                    Target::Measure(quantity) => write!(f, "{quantity}"),
+                    Target::Quantity(quantity) => write!(f, "{quantity}"),
                     Target::AtStart => f.write_str("at-start"),
                 }
             }
@@ -244,19 +243,19 @@ mod tests {
     fn reached(more: &str, lines: &[&str]) -> bool {
         let lines: Vec<String> = lines.iter().map(|line| (*line).to_owned()).collect();
         let (start, now) = sights(more);
-        Criteria::parse(&lines).expect("a goal").is_reached(&start, &now)
+        Goal::parse(&lines).expect("a goal").is_reached(&start, &now)
     }
 
     #[test]
     fn what_is_written_is_read_again() {
         for line in ["wrong-rows c1 = 0", "log-end 1 = at-start", "position c1 >= parted c1.c2", "runs c2 orders"] {
             assert_eq!(
-                Criterion::parse(line, &Names::default()).map(|condition| condition.to_string()).as_deref(),
+                Condition::parse(line, &Names::default()).map(|condition| condition.to_string()).as_deref(),
                 Some(line)
             );
         }
         for line in ["", "wrong-rows c1", "wrong-rows c1 = many", "runs c1 excel", "lag 1 = 0", "1 = 1"] {
-            assert_eq!(Criterion::parse(line, &Names::default()), None, "{line}");
+            assert_eq!(Condition::parse(line, &Names::default()), None, "{line}");
         }
     }
 
@@ -288,7 +287,7 @@ mod tests {
         let run = Arc::new(Run::play(&parsed.script));
         let (start, now) = (Sight::new(&run, 0), Sight::new(&run, usize::MAX));
         for line in lines {
-            let goal = Criteria::parse(&[(*line).to_owned()]).expect("a goal");
+            let goal = Goal::parse(&[(*line).to_owned()]).expect("a goal");
             assert!(goal.is_reached(&start, &now), "{line}: {:?}", goal.outcomes(&start, &now));
         }
     }
@@ -377,7 +376,7 @@ mod tests {
 
     #[test]
     fn an_upper_limit_on_a_growing_count_cant_be_met_again() {
-        let can_return = |line| Criterion::parse(line, &Names::default()).expect(line).can_return();
+        let can_return = |line| Condition::parse(line, &Names::default()).expect(line).can_return();
         assert_eq!(["copied 3 <= 8", "log-start 1 = 0", "done g1 = 1"].map(can_return), [false; 3]);
         assert_eq!(["copied 3 >= 8", "local-records 1 <= 8"].map(can_return), [true; 2]);
     }

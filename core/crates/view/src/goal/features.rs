@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use kafka_lab_sim::features::{FeatureEvent, TierEvent};
+use kafka_lab_sim::event::{ConsumerEvent, EventKind, LogEvent};
+use kafka_lab_sim::features::TierEvent;
 
 use super::{Sight, reference};
 use crate::cluster::byte_flow::{ReadBytes, Waits, produced};
 use crate::cluster::features::ShareLag;
-use crate::event::EventKind;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, Offset, ProducerIndex};
 use crate::narration::Sentence;
 use crate::queries::{BatchSize, read_source};
@@ -16,7 +16,6 @@ use crate::world::Role;
 
 /// The table in `reference.rs` defines each of these.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum OfFeature {
     Done(GroupIndex),
     Locked(GroupIndex),
@@ -179,7 +178,7 @@ fn copied(sight: &Sight, follower: BrokerId) -> usize {
     let partition = sight.partition().id;
     let here = sight.happened().iter().filter(|event| event.partition.is_none_or(|id| id == partition));
     let records = here.map(|event| match &event.kind {
-        EventKind::BatchCopied { broker, batch } if *broker == follower => batch.names.len(),
+        EventKind::Log(LogEvent::BatchCopied { broker, batch }) if *broker == follower => batch.names.len(),
         _ => 0,
     });
     records.sum()
@@ -187,7 +186,7 @@ fn copied(sight: &Sight, follower: BrokerId) -> usize {
 
 /// How many records were read for this consumer, and how long that took.
 fn remote_read(event: &EventKind, id: ConsumerIndex) -> Option<(i64, i64)> {
-    let FeatureEvent::Tier(TierEvent::RemoteRead { client, from, to, took_ms, .. }) = event.feature()? else {
+    let EventKind::Tier(TierEvent::RemoteRead { client, from, to, took_ms, .. }) = event else {
         return None;
     };
     (*client == Endpoint::Consumer(id)).then_some((to.0 - from.0, *took_ms))
@@ -197,7 +196,9 @@ fn last_remote_wait_ms(sight: &Sight, id: ConsumerIndex) -> i64 {
     let (mut pending_ms, mut last_ms) = (0, 0);
     for event in sight.happened() {
         match &event.kind {
-            EventKind::RecordsFetched { consumer, batches, .. } if *consumer == id && !batches.is_empty() => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsFetched { batches, .. })
+                if *consumer == id && !batches.is_empty() =>
+            {
                 last_ms = std::mem::take(&mut pending_ms);
             }
             other => pending_ms = remote_read(other, id).map_or(pending_ms, |(_, ms)| ms),

@@ -2,7 +2,7 @@
 
 use super::{Fate, Quantity, Sight, reference, work};
 use crate::cluster::group_lag;
-use crate::event::{EventKind, Subject};
+use crate::event::{ConsumerEvent, EventKind, NetworkEvent, Subject};
 use crate::groups::{GroupPhase, GroupRequest};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId, Tick};
 use crate::narration::{Noun, Sentence, partition_name};
@@ -39,10 +39,8 @@ pub enum OfGroup {
     /// How many records the group has committed, though no member has processed them.
     Missed,
     /// What the group has to do, as a lesson's picture shows it. Despite the name, commits don't matter.
-    #[doc(hidden)]
     Lag(GroupIndex),
     /// The cluster view's counter of duplicated records.
-    #[doc(hidden)]
     Duplicated,
 }
 
@@ -79,7 +77,9 @@ impl OfGroup {
                 Some(i64::from(generation) + i64::from(phase == GroupPhase::PreparingRebalance))
             }
             OfGroup::Assigner => assigner(sight).map(|member| i64::from(member.0)),
-            OfGroup::Refused => counted(sight.count(|kind| matches!(kind, EventKind::CommitRefused { .. }))),
+            OfGroup::Refused => {
+                counted(sight.count(|kind| matches!(kind, EventKind::Consumer(_, ConsumerEvent::CommitRefused { .. }))))
+            }
             OfGroup::DoneTwice => counted(work::of_all(sight).values().filter(|done| **done > 1).count()),
             OfGroup::Lag(group) => group_lag(world, sight.summarizer(), group),
             OfGroup::Duplicated => counted(sight.summarizer().counts().duplicated),
@@ -175,7 +175,7 @@ fn committed(world: &World, group: GroupIndex, partition: PartitionId) -> Option
 
 fn assigner(sight: &Sight) -> Option<ConsumerIndex> {
     sight.happened().iter().rev().find_map(|event| {
-        let EventKind::MessageSent { message, .. } = &event.kind else { return None };
+        let EventKind::Network(NetworkEvent::MessageSent { message, .. }) = &event.kind else { return None };
         let Body::Group { said, .. } = &message.body else { return None };
         match (&**said, message.id.from) {
             (GroupRequest::Sync { assignments, .. }, Endpoint::Consumer(member)) if !assignments.is_empty() => {
@@ -188,8 +188,10 @@ fn assigner(sight: &Sight) -> Option<ConsumerIndex> {
 
 fn last_commit(sight: &Sight, member: ConsumerIndex) -> Option<Fate> {
     sight.happened().iter().rev().find_map(|event| match &event.kind {
-        EventKind::CommitConfirmed { consumer, .. } if *consumer == member => Some(Fate::Acknowledged),
-        EventKind::CommitRefused { consumer, .. } if *consumer == member => Some(Fate::Failed),
+        EventKind::Consumer(consumer, ConsumerEvent::CommitConfirmed { .. }) if *consumer == member => {
+            Some(Fate::Acknowledged)
+        }
+        EventKind::Consumer(consumer, ConsumerEvent::CommitRefused { .. }) if *consumer == member => Some(Fate::Failed),
         _ => None,
     })
 }

@@ -7,10 +7,8 @@ mod cluster;
 mod condition;
 mod features;
 mod groups;
-mod measure;
 mod partitions;
 mod quantity;
-#[doc(hidden)]
 pub mod reference;
 mod tables;
 #[cfg(test)]
@@ -19,17 +17,10 @@ pub(crate) mod transactions;
 pub(crate) mod words;
 pub(crate) mod work;
 
-#[cfg_attr(clippy, expect(deprecated, reason = "their released paths"))]
-pub use crate::compat::goal::{Condition, Goal, Right};
-pub use condition::{Comparison, GoalProblem, Outcome};
+pub use condition::{Comparison, Condition, Goal, GoalProblem, Outcome, Target};
+pub use features::OfFeature;
 pub use groups::OfGroup;
 pub use quantity::{Fate, Quantity};
-#[doc(hidden)]
-pub use {
-    condition::{Criteria, Criterion, Target},
-    features::OfFeature,
-    measure::Measure,
-};
 
 use crate::event::{Event, EventKind};
 use crate::ids::{PartitionId, TopicName};
@@ -69,7 +60,7 @@ impl Sight {
         }
     }
 
-    /// A bare number is parsed as a partition of `t1`. In version 4 it is one of the only topic, if there is one.
+    /// A bare number is parsed as a partition of `t1`. Without `t1`, it is one of the only topic, if there is one.
     fn resolve(&self, id: PartitionId) -> Option<PartitionId> {
         if id.topic != TopicName::FIRST || !self.world.infers_topics() {
             return Some(id);

@@ -2,7 +2,7 @@
 
 use super::Sight;
 use crate::command::{Acks, Command};
-use crate::event::EventKind;
+use crate::event::{EventKind, ProducerEvent};
 use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex};
 use crate::rules::librdkafka_partition::librdkafka_partition;
 use crate::world::{PartitionView, Replica, World};
@@ -32,7 +32,7 @@ pub(super) fn committed(world: &World, consumer: ConsumerIndex) -> Option<i64> {
 /// The partition that got a producer's last record, by number; none before the first.
 pub(super) fn of_last_record(sight: &Sight, of: ProducerIndex) -> Option<u16> {
     sight.happened().iter().rev().find_map(|event| match &event.kind {
-        EventKind::RecordAccumulated { producer, .. } if *producer == of => {
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { .. }) if *producer == of => {
             Some(event.partition.map_or(0, |partition| partition.index))
         }
         _ => None,
@@ -50,7 +50,7 @@ pub(super) fn directed(sight: &Sight) -> usize {
 /// The partition that librdkafka would have chosen by default for the key of a producer's last record.
 pub(super) fn by_librdkafka(sight: &Sight, of: ProducerIndex) -> Option<u32> {
     let (key, topic) = sight.happened().iter().rev().find_map(|event| match &event.kind {
-        EventKind::RecordAccumulated { producer, record } if *producer == of => {
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) if *producer == of => {
             Some((record.key.as_ref(), event.partition.unwrap_or(PartitionId::FIRST).topic))
         }
         _ => None,

@@ -1,10 +1,10 @@
 //! Something in a run that has a number.
 
-use super::{Measure, OfGroup, Sight, cluster, partitions, reference, tables, transactions, work};
+use super::{OfFeature, OfGroup, Sight, cluster, partitions, reference, tables, transactions, words, work};
 use crate::command::Acks;
 use crate::event::Subject;
 use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex};
-use crate::narration::Noun;
+use crate::narration::{Noun, Sentence};
 use crate::world::{Consumer, Replica, World};
 use std::fmt;
 
@@ -131,11 +131,16 @@ pub enum Quantity {
     Undecided,
     OfGroup(OfGroup),
     /// A quantity about the replicas of `t1-0`, for another partition: `leader@orders-2`.
-    #[doc(hidden)]
     In(PartitionId, Box<Quantity>),
     /// How many running producers have traffic.
-    #[doc(hidden)]
     Senders,
+    OfFeature(OfFeature),
+}
+
+impl From<OfFeature> for Quantity {
+    fn from(feature: OfFeature) -> Self {
+        Quantity::OfFeature(feature)
+    }
 }
 
 impl Quantity {
@@ -148,11 +153,10 @@ impl Quantity {
     /// Like [`Quantity::parse`], for a run that has these names.
     #[must_use]
     pub fn parse_with_names(text: &str, names: &Names) -> Option<Quantity> {
-        Measure::parse_with_names(text, names)?.quantity().cloned()
+        reference::parse(text, names)
     }
 
     /// The quantity without its `@PARTITION`.
-    #[doc(hidden)]
     #[must_use]
     pub fn unscoped(&self) -> &Quantity {
         if let Quantity::In(_, quantity) = self { quantity } else { self }
@@ -235,6 +239,7 @@ impl Quantity {
             Quantity::Duplicates => Some(counted(transactions::duplicates(world))),
             Quantity::Undecided => partitions::sum(world, transactions::undecided),
             Quantity::OfGroup(of) => of.read(sight),
+            Quantity::OfFeature(of) => of.read(sight),
             Quantity::In(partition, quantity) => quantity.read_in(*partition, sight),
         }
     }
@@ -277,10 +282,23 @@ impl Quantity {
     pub fn brokers(&self, value: i64) -> Option<BrokerSet> {
         match self.unscoped() {
             Quantity::InSync => Some(cluster::of_number(value)),
-            Quantity::Leader if value == 0 => Some(BrokerSet::EMPTY),
-            Quantity::Leader => u8::try_from(value).ok().map(|id| BrokerSet::EMPTY.with(BrokerId(id))),
+            Quantity::Leader | Quantity::OfFeature(OfFeature::ReadsFrom(_)) if value == 0 => Some(BrokerSet::EMPTY),
+            Quantity::Leader | Quantity::OfFeature(OfFeature::ReadsFrom(_)) => {
+                u8::try_from(value).ok().map(|id| BrokerSet::EMPTY.with(BrokerId(id)))
+            }
             _ => None,
         }
+    }
+
+    /// What it counts.
+    #[must_use]
+    pub fn describe(&self) -> Sentence {
+        words::quantity(self)
+    }
+
+    #[must_use]
+    pub fn format_value(&self, value: i64) -> String {
+        words::value(self, value)
     }
 
     /// Whose colour its number wears.
@@ -372,8 +390,9 @@ impl fmt::Display for Quantity {
             Quantity::Lag(id) => write!(f, "lag {id}"),
             Quantity::Homes(key) => write!(f, "homes {key}"),
             Quantity::OfGroup(of) => of.fmt(f),
+            Quantity::OfFeature(of) => of.fmt(f),
             Quantity::In(partition, quantity) => write!(f, "{quantity}@{partition}"),
-            alone => f.write_str(reference::name_of(&alone.clone().into())),
+            alone => f.write_str(reference::name_of(alone)),
         }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! After changing it, regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test --test it manual::`.
 
-use super::{Measure, OfFeature, OfGroup, Quantity};
+use super::{OfFeature, OfGroup, Quantity};
 use crate::command::read_partition;
 use crate::ids::{BrokerId, ConsumerIndex, GroupIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex};
 
@@ -17,19 +17,19 @@ pub struct QuantityDoc {
 
 /// What follows a quantity's name, and how to build the quantity from it.
 enum Argument {
-    None(fn() -> Measure),
-    Broker(fn(BrokerId) -> Measure),
-    Producer(fn(ProducerIndex) -> Measure),
-    Consumer(fn(ConsumerIndex) -> Measure),
-    Group(fn(GroupIndex) -> Measure),
-    GroupOffset(fn((GroupIndex, Offset)) -> Measure),
-    Partition(fn(PartitionId) -> Measure),
-    Key(fn(String) -> Measure),
-    TwoBrokers(fn((BrokerId, BrokerId)) -> Measure),
-    BrokerEpoch(fn((BrokerId, LeaderEpoch)) -> Measure),
-    TwoConsumers(fn((ConsumerIndex, ConsumerIndex)) -> Measure),
-    ConsumerKey(fn((ConsumerIndex, String)) -> Measure),
-    PartitionKey(fn((PartitionId, String)) -> Measure),
+    None(fn() -> Quantity),
+    Broker(fn(BrokerId) -> Quantity),
+    Producer(fn(ProducerIndex) -> Quantity),
+    Consumer(fn(ConsumerIndex) -> Quantity),
+    Group(fn(GroupIndex) -> Quantity),
+    GroupOffset(fn((GroupIndex, Offset)) -> Quantity),
+    Partition(fn(PartitionId) -> Quantity),
+    Key(fn(String) -> Quantity),
+    TwoBrokers(fn((BrokerId, BrokerId)) -> Quantity),
+    BrokerEpoch(fn((BrokerId, LeaderEpoch)) -> Quantity),
+    TwoConsumers(fn((ConsumerIndex, ConsumerIndex)) -> Quantity),
+    ConsumerKey(fn((ConsumerIndex, String)) -> Quantity),
+    PartitionKey(fn((PartitionId, String)) -> Quantity),
 }
 
 impl Argument {
@@ -51,7 +51,7 @@ impl Argument {
         }
     }
 
-    fn parse(&self, text: Option<&str>, names: &Names) -> Option<Measure> {
+    fn parse(&self, text: Option<&str>, names: &Names) -> Option<Quantity> {
         let Some(text) = text else {
             return if let Argument::None(build) = self { Some(build()) } else { None };
         };
@@ -83,25 +83,26 @@ impl Argument {
     }
 }
 
-pub(super) fn parse(text: &str, names: &Names) -> Option<Measure> {
+pub(super) fn parse(text: &str, names: &Names) -> Option<Quantity> {
     let scoped = text.split_once('@').and_then(|(quantity, partition)| {
-        Some(parse_in(&SYNTAX[..SECTION_SIZES[0]], quantity, names)?.in_partition(read_partition(partition)?))
+        let quantity = parse_in(&SYNTAX[..SECTION_SIZES[0]], quantity, names)?;
+        Some(Quantity::In(read_partition(partition)?, Box::new(quantity)))
     });
     scoped.or_else(|| parse_in(SYNTAX, text, names))
 }
 
-fn parse_in(syntax: &[(&str, Argument)], text: &str, names: &Names) -> Option<Measure> {
+fn parse_in(syntax: &[(&str, Argument)], text: &str, names: &Names) -> Option<Quantity> {
     let (word, rest) = text.split_once(' ').map_or((text, None), |(word, rest)| (word, Some(rest)));
     syntax.iter().filter(|(name, _)| *name == word).find_map(|(_, argument)| argument.parse(rest, names))
 }
 
 /// The name of a quantity that takes no argument.
-pub(super) fn name_of(quantity: &Measure) -> &'static str {
+pub(super) fn name_of(quantity: &Quantity) -> &'static str {
     let entry = SYNTAX.iter().find(|(_, argument)| argument.parse(None, &Names::default()).as_ref() == Some(quantity));
     entry.map_or("", |(name, _)| name)
 }
 
-/// An [`Argument`] whose constructor's result is converted to a [`Measure`].
+/// An [`Argument`] whose constructor's result is converted to a [`Quantity`].
 macro_rules! argument {
     (None, $build:expr) => {
         Argument::None(|| $build().into())
@@ -333,7 +334,7 @@ mod tests {
         for QuantityDoc { word, argument, .. } in QUANTITIES {
             let syntax = format!("{word} {argument}").trim_end().to_owned();
             let text = samples.iter().fold(syntax, |text, (placeholder, sample)| text.replace(placeholder, sample));
-            let quantity = Measure::parse(&text).expect(&text);
+            let quantity = Quantity::parse(&text).expect(&text);
             assert_eq!(quantity.to_string(), text);
             assert!(!quantity.describe().is_empty(), "{text}");
         }

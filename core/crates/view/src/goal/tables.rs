@@ -2,7 +2,7 @@
 
 use super::Sight;
 use crate::bytes::Record;
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent};
 use crate::format::readable;
 use crate::ids::{ConsumerIndex, Offset, PartitionId};
 use crate::rules::fold::{Fold, Program, fold};
@@ -49,7 +49,7 @@ pub(super) fn wrong_rows(sight: &Sight, consumer: ConsumerIndex) -> Option<i64> 
     let partitions = assigned(sight, consumer.id)?;
     let mut truth = Table::new();
     for event in sight.happened() {
-        let EventKind::BatchAppended { broker, batch } = &event.kind else { continue };
+        let EventKind::Log(LogEvent::BatchAppended { broker, batch }) = &event.kind else { continue };
         let Some(partition) = partitions.get(&event.partition.unwrap_or(PartitionId::FIRST)) else { continue };
         let leader = partition.leader()?.0.id;
         for (record, name) in batch.batch.records.iter().zip(&batch.names) {

@@ -2,7 +2,7 @@
 
 use super::Sight;
 use crate::bytes::Record;
-use crate::event::EventKind;
+use crate::event::{ConsumerEvent, EventKind};
 use crate::ids::{ConsumerIndex, Offset, PartitionId};
 use crate::world::{PartitionView, World};
 
@@ -31,7 +31,7 @@ pub(super) fn duplicates(world: &World) -> usize {
 /// How many records that polls have returned to a consumer are in transactions that were aborted.
 pub(super) fn read_aborted(sight: &Sight, of: ConsumerIndex) -> usize {
     let read = sight.happened().iter().filter_map(|event| match &event.kind {
-        EventKind::RecordsRead { consumer, records, .. } if *consumer == of => {
+        EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) if *consumer == of => {
             Some((event.partition.unwrap_or(PartitionId::FIRST), records))
         }
         _ => None,

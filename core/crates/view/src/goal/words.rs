@@ -1,6 +1,6 @@
 //! Numbers of a run and conditions over them, in words.
 
-use super::{Comparison, Criterion, Fate, Outcome, Quantity, Target};
+use super::{Comparison, Condition, Fate, Outcome, Quantity, Target};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex};
 use crate::narration::names::{broker, endpoint, high_watermark, subject};
 use crate::narration::time::duration;
@@ -13,6 +13,7 @@ pub fn quantity(quantity: &Quantity) -> Sentence {
     let at = |id: &BrokerId, what: &str| subject(*id).say(what);
     let of = |id: &ConsumerIndex, what: &str| Sentence::new().span(reader(*id)).say(what);
     match quantity {
+        Quantity::OfFeature(of) => of.words(),
         Quantity::LogStart(id) => at(id, "'s log start"),
         Quantity::HighWatermark(id) => at(id, "'s ").span(high_watermark()),
         Quantity::LogEnd(id) => at(id, "'s log end offset"),
@@ -151,7 +152,7 @@ pub fn value(quantity: &Quantity, value: i64) -> String {
         return word;
     }
     match quantity.brokers(value) {
-        Some(brokers) if brokers.is_empty() && *quantity.unscoped() == Quantity::Leader => String::from("nobody"),
+        Some(brokers) if brokers.is_empty() && *quantity.unscoped() != Quantity::InSync => String::from("nobody"),
         Some(brokers) if brokers.is_empty() => String::from("none"),
         Some(brokers) => brokers.iter().map(|id| id.to_string()).collect::<Vec<_>>().join(", "),
         None => value.to_string(),
@@ -159,15 +160,14 @@ pub fn value(quantity: &Quantity, value: i64) -> String {
 }
 
 /// What must be so, and what is so now: "wrong rows in consumer c1's table: 2, should be 0".
-#[doc(hidden)]
 #[must_use]
-pub fn criterion(condition: &Criterion, outcome: Outcome) -> Sentence {
+pub fn condition(condition: &Condition, outcome: Outcome) -> Sentence {
     match condition {
-        Criterion::Runs { consumer, program } => {
+        Condition::Runs { consumer, program } => {
             let who = subject(*consumer);
             who.say(if outcome.holds { " runs " } else { " should run " }).noun(Noun::Data, program.word())
         }
-        Criterion::Number { left, comparison, right } => {
+        Condition::Number { left, comparison, right } => {
             let so_far = left.describe().say(": ").noun(Noun::Data, number(outcome.left));
             if outcome.holds {
                 return so_far;
@@ -182,7 +182,7 @@ fn compared(sentence: Sentence, right: &Target, value: Option<i64>) -> Sentence 
     match right {
         Target::Number(_) => sentence,
         Target::AtStart => sentence.say(" (its value at the start)"),
-        Target::Measure(other) => {
+        Target::Quantity(other) => {
             let mut sentence = sentence.say(" (");
             sentence.spans.extend(other.describe().spans);
             sentence.say(")")
@@ -191,7 +191,6 @@ fn compared(sentence: Sentence, right: &Target, value: Option<i64>) -> Sentence 
 }
 
 /// What precedes the target value, such as "at least ".
-#[doc(hidden)]
 #[must_use]
 pub fn comparison(comparison: Comparison) -> &'static str {
     match comparison {
@@ -211,11 +210,11 @@ fn number(value: Option<i64>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::goal::Criteria;
+    use crate::goal::Goal;
 
     fn said(line: &str, holds: bool, left: Option<i64>, right: Option<i64>) -> String {
-        let goal = Criteria::parse(&[line.to_owned()]).expect("a goal");
-        criterion(&goal.0[0], Outcome { holds, left, right }).to_string()
+        let goal = Goal::parse(&[line.to_owned()]).expect("a goal");
+        condition(&goal.0[0], Outcome { holds, left, right }).to_string()
     }
 
     #[test]

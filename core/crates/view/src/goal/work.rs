@@ -2,11 +2,11 @@
 //! it is done, the rest is left.
 
 use super::Sight;
-use crate::event::{Event, EventKind};
+use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::ids::{ConsumerIndex, Offset, PartitionId};
 use crate::summary::Summarizer;
 use crate::world::World;
-use kafka_lab_sim::features::{FeatureEvent, ShareEvent};
+use kafka_lab_sim::features::ShareEvent;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -49,15 +49,13 @@ pub(super) fn of_all(sight: &Sight) -> BTreeMap<Place, u32> {
 /// The offset of the first record that its last poll gave it.
 pub(super) fn got(sight: &Sight, of: ConsumerIndex) -> Option<Offset> {
     sight.happened().iter().rev().find_map(|event| match &event.kind {
-        EventKind::RecordsRead { consumer, records, .. } if *consumer == of => {
+        EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) if *consumer == of => {
             records.first().map(|(offset, _)| *offset)
         }
-        other => match other.feature()? {
-            FeatureEvent::Share(_, ShareEvent::Polled { consumer, records }) if *consumer == of => {
-                records.first().map(|delivery| delivery.offset)
-            }
-            _ => None,
-        },
+        EventKind::Share(_, ShareEvent::Polled { consumer, records }) if *consumer == of => {
+            records.first().map(|delivery| delivery.offset)
+        }
+        _ => None,
     })
 }
 
@@ -80,7 +78,9 @@ pub(super) fn skipped(sight: &Sight, consumer: ConsumerIndex) -> usize {
 pub(crate) fn progress(events: &[Arc<Event>], world: &World, consumer: ConsumerIndex) -> BTreeMap<Place, Work> {
     let mut all = work(&Summarizer::with_history(events), consumer);
     for event in events {
-        let EventKind::ConsumerAdded { consumer: added, position: start, .. } = event.kind else { continue };
+        let EventKind::Consumer(added, ConsumerEvent::ConsumerAdded { position: start, .. }) = event.kind else {
+            continue;
+        };
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         let place = world.places(consumer).find(|(other, _)| added == consumer && *other == partition);
         for offset in start.0..place.map_or(start, |(_, place)| place.position).0 {

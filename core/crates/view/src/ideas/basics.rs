@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{Context, draw};
-use crate::event::{Event, EventKind};
+use crate::event::{ConsumerEvent, Event, EventKind, LogEvent, ProducerEvent};
 use crate::frame::Frame;
 use crate::frame::picture::{Annotation, Instrument, Parcel, ParcelState, Tone};
 use crate::ids::{ConsumerIndex, Endpoint, ProducerIndex};
@@ -23,7 +23,7 @@ pub(super) fn records_only(context: &Context<'_>, _: &[&str], frame: &mut Frame)
         }
     }
     let written = context.step_events().iter().rev().find_map(|event| match &event.kind {
-        EventKind::BatchAppended { batch, .. } => batch.names.last().copied(),
+        EventKind::Log(LogEvent::BatchAppended { batch, .. }) => batch.names.last().copied(),
         _ => None,
     });
     for tape in &frame.tapes {
@@ -43,7 +43,9 @@ pub(super) fn received(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 
 fn show_received(events: &[Arc<Event>], verb: &str, id: ConsumerIndex, frame: &mut Frame) {
     let read = events.iter().flat_map(|event| match &event.kind {
-        EventKind::RecordsRead { consumer, records, .. } if *consumer == id => records.as_slice(),
+        EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) if *consumer == id => {
+            records.as_slice()
+        }
         _ => &[],
     });
     let cells = || frame.tapes.iter().flat_map(|tape| &tape.cells);
@@ -71,17 +73,21 @@ fn sent_by(context: &Context<'_>, id: ProducerIndex) -> Vec<Parcel> {
     let mut parcels: Vec<Parcel> = Vec::new();
     for (index, event) in context.events().iter().enumerate() {
         let (records, state, note) = match &event.kind {
-            EventKind::RecordAccumulated { producer, record } if *producer == id => {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) if *producer == id => {
                 let (key, value, state) = (record.key.clone(), record.value.clone(), ParcelState::Waiting);
                 parcels.push(Parcel { record: Some(record.name), key, value, state, note: "waiting".into() });
                 continue;
             }
-            EventKind::ProducerEnded { producer, .. } if *producer == id => {
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) if *producer == id => {
                 parcels.clear();
                 continue;
             }
-            EventKind::Acknowledged { records, .. } => (records, ParcelState::Highlighted(Tone::Good), "stored"),
-            EventKind::SendFailed { records, .. } => (records, ParcelState::Refused, "failed"),
+            EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {
+                (records, ParcelState::Highlighted(Tone::Good), "stored")
+            }
+            EventKind::Producer(_, ProducerEvent::SendFailed { records, .. }) => {
+                (records, ParcelState::Refused, "failed")
+            }
             _ => continue,
         };
         let is_settled = |parcel: &Parcel| parcel.record.is_some_and(|record| records.contains(&record));

@@ -2,7 +2,7 @@
 
 use super::{Context, draw, parcels};
 use crate::command::Command;
-use crate::event::EventKind;
+use crate::event::{EventKind, ProducerEvent};
 use crate::frame::picture::{Host, Instrument, Parcel, ParcelState, Tone};
 use crate::frame::{Actor, FlyingMessage, Frame, TapeId};
 use crate::ids::{ConsumerIndex, Endpoint, ProducerIndex};
@@ -65,7 +65,7 @@ pub(super) fn keep_writer(context: &Context<'_>, messages: Vec<FlyingMessage>, f
         return;
     }
     let writer = context.events().iter().rev().find_map(|event| match event.kind {
-        EventKind::RecordAccumulated { producer, .. } => Some(Endpoint::from(producer)),
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { .. }) => Some(Endpoint::from(producer)),
         _ => None,
     });
     let Some(id) = writer else { return };

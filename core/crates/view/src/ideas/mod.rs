@@ -45,7 +45,7 @@ impl<'a> Context<'a> {
     /// The same, as if the step had begun with the latest action. An action is the commands between two waits.
     fn since_last_action(&self) -> Context<'a> {
         let begun = self.run.executed().iter().rev().skip_while(|executed| executed.from >= self.moment);
-        let lines = begun.map(|executed| (executed.from, executed.line.statement.wait_ms().is_some()));
+        let lines = begun.map(|executed| (executed.from, executed.line.command.wait_ms().is_some()));
         let action = lines.skip_while(|(_, is_wait)| *is_wait).take_while(|(_, is_wait)| !is_wait).last();
         Context { step_start: action.map_or(0, |(from, _)| from).max(self.step_start), ..*self }
     }

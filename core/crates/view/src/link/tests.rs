@@ -3,6 +3,7 @@
 use super::*;
 use crate::command::{Command, Script};
 use crate::timeline::Timeline;
+use crate::world::World;
 use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::sample;
 use std::sync::Arc;
@@ -16,7 +17,7 @@ fn a_link_opens_at_the_moment_that_it_was_made_at() {
     for seed in 0..60 {
         let run = run(seed);
         for moment in [0, 1, run.len() / 3, run.len() / 2, run.len()] {
-            let Read { shared, problems } = read(&write(&run, moment));
+            let Decoded { shared, problems } = read(&write(&run, moment));
             assert_eq!(problems, []);
             let shared = shared.expect("whole");
             assert!(shared.script.commands().eq(run.script().commands()));
@@ -56,7 +57,7 @@ fn a_link_to_a_fork_brings_both_runs_back_and_where_they_part() {
         let parted = (seed % 5 > 0).then_some(at);
         let (here, there) = (At { run: &fork, moment: fork.len() }, At { run: &trunk, moment: trunk.len() / 2 });
         let link = write_beside(here, there, parted);
-        let Read { shared, problems } = read(&link);
+        let Decoded { shared, problems } = read(&link);
         assert_eq!(problems, []);
         let shared = shared.expect("whole");
         assert!(shared.script.commands().eq(fork.script().commands()));
@@ -78,7 +79,7 @@ fn of_a_damaged_link_to_a_fork_the_run_beside_it_comes_whole_or_not_at_all() {
     let link = write_beside(here, there, Some(parted));
     let mut seen = [0, 0];
     for end in 0..link.len() {
-        let Read { shared, problems } = read(&link[..end]);
+        let Decoded { shared, problems } = read(&link[..end]);
         assert!(!problems.is_empty(), "cut at {end}");
         let Some(shared) = shared else { continue };
         let commands: Vec<Command> = shared.script.commands().cloned().collect();
@@ -92,7 +93,7 @@ fn of_a_damaged_link_to_a_fork_the_run_beside_it_comes_whole_or_not_at_all() {
     assert!(seen.iter().all(|count| *count > 0), "{seen:?}");
     // The text is whole, and only the checksum in front of it is not.
     let digit = if &link[2..3] == "0" { "1" } else { "0" };
-    let Read { shared, problems } = read(&format!("2.{digit}{}", &link[3..]));
+    let Decoded { shared, problems } = read(&format!("2.{digit}{}", &link[3..]));
     let beside = shared.and_then(|shared| shared.beside).expect("whole");
     assert!(beside.shared.script.commands().cloned().eq(of(&trunk)) && !problems.is_empty());
 }
@@ -121,7 +122,7 @@ fn of_a_cut_link_the_longest_good_part_comes_back() {
     let link = write(&run, 3);
     let mut most = 0;
     for end in 0..link.len() {
-        let Read { shared, problems } = read(&link[..end]);
+        let Decoded { shared, problems } = read(&link[..end]);
         assert!(!problems.is_empty(), "cut at {end}");
         let commands: Vec<_> = shared.iter().flat_map(|shared| shared.script.commands()).cloned().collect();
         assert!(run.script().commands().cloned().collect::<Vec<_>>().starts_with(&commands), "cut at {end}");
@@ -144,7 +145,7 @@ fn ten_thousand_damaged_links_never_play_what_was_not_sent() {
             damaged[at] = alphabet[to];
         }
         let text: String = damaged.iter().collect();
-        let Read { shared, problems } = read(&text);
+        let Decoded { shared, problems } = read(&text);
         let commands: Vec<_> = shared.iter().flat_map(|shared| shared.script.commands()).cloned().collect();
         assert!(own.starts_with(&commands), "trial {trial}: {text}");
         assert!(!problems.is_empty() || commands == own, "trial {trial}: {text}");
@@ -156,7 +157,7 @@ fn ten_thousand_damaged_links_never_play_what_was_not_sent() {
 fn a_link_into_idle_time_opens_at_its_moment_whether_or_not_its_engine_skipped_it() {
     let script =
         Script::parse("version 1\ncluster brokers=2 controllers=1\nproducer p1\nsend p1\nwait 5m\ncrash 1").script;
-    let played = Run::play_without_skipping(&script, usize::MAX);
+    let played = Run::play_in(World::new(script.seed).without_skipping(), &script, usize::MAX);
     let moment = played.next_boundary(played.len() / 2);
     let saved = played.world_at(moment);
     for place in [Place::of(&played, moment), Place::Events(moment)] {

@@ -6,32 +6,27 @@
 //! So an hour fits in memory. The inspector gets an excerpt, which is an ordinary `Run`. A hop is shorter than an
 //! animation frame, so the cluster view replays each delivery slowly after it has happened.
 
-mod compat;
-
 use crate::close_up::{CloseUp, Focus};
 use crate::cluster::{ClusterFrame, Fold, Logger, ProcessLogs, SAMPLE_INTERVAL_MS, Sample, TREND_INTERVAL_MS};
-use crate::command::{Command, Script};
+use crate::command::{Command, Line, Script};
 use crate::event::Event;
 use crate::ids::Tick;
 use crate::metrics::Meter;
-use crate::scenario::{Line, Scenario, Statement};
 use crate::seam::SharedRules;
 use crate::summary::Summarizer;
 use crate::timeline::{LiveRun, Run};
 use crate::world::World;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 /// A multiple of [`TREND_INTERVAL_MS`].
 const CHECKPOINT_MS: i64 = 1_000;
 /// How much of the memory that retention has freed may stay in use by checkpoints.
 const PINNED_BYTES_MAX: u64 = 128 << 20;
 
-/// A scenario and a clock. The clock can run past the end of the scenario, which then grows.
+/// A script and a clock. The clock can run past the end of the script, which then grows.
 #[derive(Clone, Debug)]
 pub struct LiveCluster {
-    scenario: Scenario,
-    /// The cache of [`LiveCluster::script`]. Whatever may change `scenario` clears it.
-    script: OnceLock<Script>,
+    script: Script,
     state: State,
     /// Oldest first.
     checkpoints: Vec<Arc<State>>,
@@ -45,23 +40,23 @@ struct State {
 }
 
 impl State {
-    fn new(scenario: &mut Scenario, rules: Option<SharedRules>, logger: Option<Logger>) -> Self {
+    fn new(script: &mut Script, rules: Option<SharedRules>, logger: Option<Logger>) -> Self {
         let fold = Fold { logs: ProcessLogs::new(logger), ..Fold::default() };
-        let mut state = State { run: LiveRun::with_rules(scenario.seed, rules), fold, meter: Meter::default() };
-        state.playhead(scenario).play_to(Tick::ZERO);
+        let mut state = State { run: LiveRun::with_rules(script.seed, rules), fold, meter: Meter::default() };
+        state.playhead(script).play_to(Tick::ZERO);
         state
     }
 
-    fn playhead<'a>(&'a mut self, scenario: &'a mut Scenario) -> Playhead<'a> {
-        Playhead { run: &mut self.run, scenario, fold: &mut self.fold, meter: &mut self.meter }
+    fn playhead<'a>(&'a mut self, script: &'a mut Script) -> Playhead<'a> {
+        Playhead { run: &mut self.run, script, fold: &mut self.fold, meter: &mut self.meter }
     }
 }
 
-/// A cluster's run and scenario, for a caller that inserts statements while the clock advances.
+/// A cluster's run and script, for a caller that inserts commands while the clock advances.
 #[derive(Debug)]
 pub struct Playhead<'a> {
     pub run: &'a mut LiveRun,
-    pub scenario: &'a mut Scenario,
+    pub script: &'a mut Script,
     fold: &'a mut Fold,
     meter: &'a mut Meter,
 }
@@ -72,7 +67,7 @@ impl Playhead<'_> {
     }
 
     pub(crate) fn play_observing(&mut self, to: Tick, observe: &mut dyn FnMut(&Event)) {
-        self.run.play_to(self.scenario, to, &mut |event| {
+        self.run.play_to(self.script, to, &mut |event| {
             self.fold.push(event);
             self.meter.note_counts(event);
             observe(event);
@@ -89,14 +84,9 @@ impl Playhead<'_> {
 impl LiveCluster {
     /// Starts at time 0, with custom rules if there are any. Statements that count steps are left out.
     #[must_use]
-    pub fn start(scenario: &Scenario, rules: Option<SharedRules>) -> Self {
-        let mut scenario = Scenario::of(scenario.seed, scenario.statements().filter(|it| !it.counts_steps()).cloned());
-        LiveCluster {
-            state: State::new(&mut scenario, rules, None),
-            scenario,
-            script: OnceLock::new(),
-            checkpoints: Vec::new(),
-        }
+    pub fn start(script: &Script, rules: Option<SharedRules>) -> Self {
+        let mut script = Script::of(script.seed, script.commands().filter(|it| !it.counts_steps()).cloned());
+        LiveCluster { state: State::new(&mut script, rules, None), script, checkpoints: Vec::new() }
     }
 
     #[must_use]
@@ -116,8 +106,8 @@ impl LiveCluster {
 
     /// Includes what is still to come.
     #[must_use]
-    pub fn scenario(&self) -> &Scenario {
-        &self.scenario
+    pub fn script(&self) -> &Script {
+        &self.script
     }
 
     #[must_use]
@@ -178,7 +168,6 @@ impl LiveCluster {
 
     /// Like [`LiveCluster::seek`], but `play` plays each stretch. It may only insert after the last checkpoint.
     pub fn seek_with(&mut self, to: Tick, play: &mut dyn FnMut(&mut Playhead<'_>, Tick)) {
-        self.script.take();
         self.jump_towards(to);
         while self.now() < to && !self.is_at_limit() {
             let now = self.now();
@@ -193,20 +182,20 @@ impl LiveCluster {
                 self.state.fold.activity.sample_metrics(self.state.run.world(), now);
             }
             let next = to.min(now.plus_ms(TREND_INTERVAL_MS - now.0 % TREND_INTERVAL_MS));
-            play(&mut self.state.playhead(&mut self.scenario), next);
+            play(&mut self.state.playhead(&mut self.script), next);
         }
     }
 
-    /// Executes statements now, or after the waits that precede them. Those already in the scenario keep their times.
-    pub fn execute(&mut self, statements: &[Statement]) {
+    /// Executes commands now, or after the waits that precede them. Those already in the script keep their times.
+    pub fn execute(&mut self, commands: &[Command]) {
         let mut head = self.edit();
-        let (immediate, later) = statements.split_at(statements.iter().take_while(|it| it.wait_ms().is_none()).count());
-        head.run.insert(head.scenario, immediate);
+        let (immediate, later) = commands.split_at(commands.iter().take_while(|it| it.wait_ms().is_none()).count());
+        head.run.insert(head.script, immediate);
         let mut at = head.run.now();
-        for statement in later {
-            match statement.wait_ms() {
+        for command in later {
+            match command.wait_ms() {
                 Some(ms) => at = at.plus_ms(ms.into()),
-                None => schedule(head.scenario, at, statement),
+                None => schedule(head.script, at, command),
             }
         }
         head.play_to(head.run.now());
@@ -214,15 +203,14 @@ impl LiveCluster {
 
     /// Prepares for insertions at the current time, by dropping the checkpoints that they would invalidate.
     pub fn edit(&mut self) -> Playhead<'_> {
-        self.script.take();
         let now = self.now();
         self.checkpoints.retain(|state| state.run.now() < now);
-        self.state.playhead(&mut self.scenario)
+        self.state.playhead(&mut self.script)
     }
 
-    /// Goes back to the scenario that it had before an insertion. The clock ends up at or before that insertion.
-    pub fn revert_to(&mut self, scenario: Scenario, inserted_at: Tick) {
-        self.scenario = scenario;
+    /// Goes back to the script that it had before an insertion. The clock ends up at or before that insertion.
+    pub fn revert_to(&mut self, script: Script, inserted_at: Tick) {
+        self.script = script;
         self.checkpoints.retain(|state| state.run.now() < inserted_at);
         self.restore(inserted_at);
     }
@@ -231,11 +219,11 @@ impl LiveCluster {
     #[must_use]
     pub fn recorder(&self, from: Tick) -> Recorder {
         let checkpoint = self.checkpoint_before(from.plus_ms(-i64::from(LiveRun::WAIT_MS_MAX)));
-        let from_start = || LiveRun::with_rules(self.scenario.seed, self.world().rules().cloned());
+        let from_start = || LiveRun::with_rules(self.script.seed, self.world().rules().cloned());
         let mut run = checkpoint.map_or_else(from_start, |state| state.run.clone());
-        run.arm_recording(&self.scenario, from);
+        run.arm_recording(&self.script, from);
         let meter = checkpoint.map(|state| state.meter.clone()).unwrap_or_default();
-        Recorder { run, scenario: self.scenario.clone(), meter }
+        Recorder { run, script: self.script.clone(), meter }
     }
 
     fn checkpoint_before(&self, at: Tick) -> Option<&State> {
@@ -243,10 +231,8 @@ impl LiveCluster {
     }
 
     fn restore(&mut self, at: Tick) {
-        self.script.take();
         let (rules, logger) = (self.world().rules().cloned(), self.logs().logger);
-        self.state =
-            self.checkpoint_before(at).cloned().unwrap_or_else(|| State::new(&mut self.scenario, rules, logger));
+        self.state = self.checkpoint_before(at).cloned().unwrap_or_else(|| State::new(&mut self.script, rules, logger));
     }
 
     fn save_checkpoint(&mut self) {
@@ -264,22 +250,22 @@ impl LiveCluster {
     }
 }
 
-/// Inserts a statement after everything else that happens at that time.
-pub(crate) fn schedule(scenario: &mut Scenario, at: Tick, statement: &Statement) {
+/// Inserts a command after everything else that happens at that time.
+pub(crate) fn schedule(script: &mut Script, at: Tick, command: &Command) {
     let wait =
         |ms: i64| (ms > 0).then(|| Line::unnumbered(Command::Wait { ms: u32::try_from(ms).unwrap_or(u32::MAX) }));
     let (mut index, mut remaining_ms, mut rest_ms) = (0, at.0, 0);
-    while let Some(line) = scenario.lines.get(index) {
-        let ms = i64::from(line.statement.wait_ms().unwrap_or(0));
+    while let Some(line) = script.lines.get(index) {
+        let ms = i64::from(line.command.wait_ms().unwrap_or(0));
         if ms > remaining_ms {
             rest_ms = ms - remaining_ms;
-            scenario.lines.remove(index);
+            script.lines.remove(index);
             break;
         }
         (index, remaining_ms) = (index + 1, remaining_ms - ms);
     }
-    for line in [wait(rest_ms), Some(Line::unnumbered(statement.clone())), wait(remaining_ms)].into_iter().flatten() {
-        scenario.lines.insert(index, line);
+    for line in [wait(rest_ms), Some(Line::unnumbered(command.clone())), wait(remaining_ms)].into_iter().flatten() {
+        script.lines.insert(index, line);
     }
 }
 
@@ -293,7 +279,7 @@ fn is_kept(checkpoint: u64, current: u64, last: u64, sparseness: u64) -> bool {
 #[derive(Debug)]
 pub struct Recorder {
     run: LiveRun,
-    scenario: Scenario,
+    script: Script,
     meter: Meter,
 }
 
@@ -304,7 +290,7 @@ impl Recorder {
     }
 
     pub fn advance(&mut self, to: Tick) {
-        self.run.play_to(&mut self.scenario, to, &mut |event| self.meter.note(event));
+        self.run.play_to(&mut self.script, to, &mut |event| self.meter.note(event));
     }
 
     /// The metrics' counts from before the excerpt.
@@ -316,7 +302,7 @@ impl Recorder {
     /// The excerpt, and the number of events before it.
     #[must_use]
     pub fn finish(self) -> (Run, usize) {
-        self.run.finish_recording(&self.scenario)
+        self.run.finish_recording(&self.script)
     }
 }
 

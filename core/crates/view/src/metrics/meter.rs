@@ -1,7 +1,10 @@
 //! What has to be counted or remembered on the way, since no world holds it.
 
 use super::Metric;
-use crate::event::{ConsumerEvent, Event, EventKind};
+use crate::event::{
+    ClusterEvent, ConsumerEvent, ControllerEvent, Event, EventKind, LogEvent, NetworkEvent, ProcessEvent,
+    ProducerEvent, ReplicaEvent,
+};
 use crate::ids::{BrokerId, BrokerSet, Endpoint, MessageKind, Offset, PartitionId};
 use crate::state::first_partitions;
 use crate::timeline::{Moment, Run};
@@ -36,7 +39,6 @@ impl Meter {
     }
 
     /// Like [`Meter::at`], for an excerpt that starts with these counts.
-    #[doc(hidden)]
     #[must_use]
     pub fn after(mut self, run: &Run, moment: Moment) -> Meter {
         run.events().iter().take(moment).for_each(|event| self.note(event));
@@ -45,7 +47,7 @@ impl Meter {
 
     /// A cheaper [`Meter::note`], which skips the high watermarks that the next fetch would replace anyway.
     pub(crate) fn note_counts(&mut self, event: &Event) {
-        if !matches!(event.kind, EventKind::MessageDelivered { .. }) {
+        if !matches!(event.kind, EventKind::Network(NetworkEvent::MessageDelivered { .. })) {
             self.note(event);
         }
     }
@@ -82,50 +84,54 @@ impl Meter {
     pub fn note(&mut self, event: &Event) {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         match &event.kind {
-            EventKind::ClusterStarted(settings) => {
+            EventKind::Cluster(ClusterEvent::ClusterStarted(settings)) => {
                 for (partition, replicas) in first_partitions(settings) {
                     let of = self.of(partition);
                     of.isr.extend(replicas.first().map(|leader| (*leader, replicas.iter().copied().collect())));
                 }
             }
-            EventKind::Crashed { at, .. } => self.forget(*at),
+            EventKind::Process(ProcessEvent::Crashed { at, .. }) => self.forget(*at),
             EventKind::Consumer(consumer, ConsumerEvent::Closed) => self.forget(Endpoint::Consumer(*consumer)),
-            EventKind::ProducerEnded { producer, .. } => self.forget(Endpoint::Producer(*producer)),
-            EventKind::Stopped { broker } => self.forget(Endpoint::Broker(*broker)),
-            EventKind::MessageSent { message, .. } if message.id.kind == MessageKind::ProduceResponse => {
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => {
+                self.forget(Endpoint::Producer(*producer))
+            }
+            EventKind::Process(ProcessEvent::Stopped { broker }) => self.forget(Endpoint::Broker(*broker)),
+            EventKind::Network(NetworkEvent::MessageSent { message, .. })
+                if message.id.kind == MessageKind::ProduceResponse =>
+            {
                 message.parts().for_each(|(_, body)| self.sent(message.id.from, body));
             }
-            EventKind::MessageDelivered { message } => {
+            EventKind::Network(NetworkEvent::MessageDelivered { message }) => {
                 message.parts().for_each(|(partition, body)| self.of(partition).delivered(message.id.to, body));
             }
-            EventKind::BatchAppended { broker, batch } => {
+            EventKind::Log(LogEvent::BatchAppended { broker, batch }) => {
                 self.add(Metric::MessagesIn, Endpoint::Broker(*broker), batch.names.len());
             }
-            EventKind::BecameLeader { broker, leading } => {
+            EventKind::Replica(ReplicaEvent::BecameLeader { broker, leading }) => {
                 let of = self.of(partition);
                 of.told.remove(&Endpoint::Broker(*broker));
                 of.proposed.remove(broker);
                 of.isr.insert(*broker, leading.isr.committed);
             }
             // The fetcher is a new one.
-            EventKind::BecameFollower { broker, .. } | EventKind::LostRole { broker } => {
+            EventKind::Replica(ReplicaEvent::BecameFollower { broker, .. } | ReplicaEvent::LostRole { broker }) => {
                 self.of(partition).told.remove(&Endpoint::Broker(*broker));
             }
-            EventKind::IsrProposed { broker, isr } => {
+            EventKind::Replica(ReplicaEvent::IsrProposed { broker, isr }) => {
                 self.of(partition).proposed.insert(*broker, *isr);
             }
-            EventKind::IsrCommitted { broker, isr, .. } => {
+            EventKind::Replica(ReplicaEvent::IsrCommitted { broker, isr, .. }) => {
                 let metric = self.of(partition).isr_committed(*broker, *isr);
                 metric.into_iter().for_each(|metric| self.add(metric, Endpoint::Broker(*broker), 1));
             }
-            EventKind::MetadataAppended { controller, record, .. } => {
+            EventKind::Controller(ControllerEvent::MetadataAppended { controller, record, .. }) => {
                 let metrics = self.of(partition).elected(record);
                 metrics.into_iter().flatten().for_each(|metric| self.add(metric, Endpoint::Controller(*controller), 1));
             }
-            EventKind::SendFailed { producer, records, .. } => {
+            EventKind::Producer(producer, ProducerEvent::SendFailed { records, .. }) => {
                 self.add(Metric::RecordErrors, Endpoint::Producer(*producer), records.len());
             }
-            EventKind::ConsumerRestarted { consumer, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerRestarted { .. }) => {
                 self.of(partition).told.remove(&Endpoint::Consumer(*consumer));
             }
             _ => {}

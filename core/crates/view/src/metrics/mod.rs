@@ -9,7 +9,6 @@ mod rate;
 mod table;
 
 pub use meter::Meter;
-#[doc(hidden)]
 pub use rate::Rates;
 pub use table::{Known, METRICS};
 
@@ -95,7 +94,6 @@ pub fn series(run: &Run, metric: Metric) -> Vec<Point> {
 }
 
 /// Like [`series`], for an excerpt that starts with these counts.
-#[doc(hidden)]
 #[must_use]
 pub fn series_from(mut meter: Meter, run: &Run, metric: Metric) -> Vec<Point> {
     let mut world = run.world_at(0);

@@ -2,7 +2,7 @@
 
 use super::Sentence;
 use super::names::{offset, offsets, subject};
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent};
 use crate::rules::dirtiest_log::Cleaning;
 use crate::rules::retention::Verdict;
 use crate::rules::roll::Roll;
@@ -13,10 +13,10 @@ pub(crate) fn percent(millionths: u32) -> String {
 
 pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::LogStartMoved { broker: id, to, .. } => {
+        EventKind::Log(LogEvent::LogStartMoved { broker: id, to, .. }) => {
             subject(*id).say(" deletes everything before offset ").span(offset(*to)).say(". Its log now starts there.")
         }
-        EventKind::SegmentRolled { broker: id, base, why } => {
+        EventKind::Log(LogEvent::SegmentRolled { broker: id, base, why }) => {
             subject(*id).say(" starts a new segment at offset ").span(offset(*base)).say(match why {
                 Roll::Stay | Roll::Size => " because the previous one is full.",
                 Roll::Time => " because the previous one is older than segment.ms.",
@@ -24,7 +24,7 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
                 Roll::OffsetsTooFar => " because the previous segment's index can't hold an offset that large.",
             })
         }
-        EventKind::SegmentsDeleted { broker: id, files, to, why } => subject(*id)
+        EventKind::Log(LogEvent::SegmentsDeleted { broker: id, files, to, why }) => subject(*id)
             .say(match files.len() {
                 1 => String::from(" deletes a segment because "),
                 count => format!(" deletes {count} segments because "),
@@ -38,7 +38,7 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
             .say(" The log now starts at offset ")
             .span(offset(*to))
             .say(", and the files will be removed a minute later."),
-        EventKind::CleaningBegan { broker: id, cleaning, why } => subject(*id)
+        EventKind::Log(LogEvent::CleaningBegan { broker: id, cleaning, why }) => subject(*id)
             .say(match why {
                 Cleaning::DirtyEnough => " starts compacting its log because enough of it is dirty.",
                 Cleaning::Overdue | Cleaning::Waits => {
@@ -48,7 +48,7 @@ pub(super) fn in_aging_logs(kind: &EventKind) -> Option<Sentence> {
             .say(" It scans ")
             .say(offsets(cleaning.first_dirty, cleaning.upper_bound.plus(-1)))
             .say(" to find each key's latest offset."),
-        EventKind::LogCleaned { broker: id, cleaned } => {
+        EventKind::Log(LogEvent::LogCleaned { broker: id, cleaned }) => {
             let says = subject(*id).say(" has compacted its log.");
             match cleaned.gone.len() {
                 0 => says.say(" There was nothing to remove."),

@@ -6,7 +6,10 @@ use super::names::{
 use super::time::duration;
 use super::{Noun, Sentence, Span, Term};
 use crate::command::LogChange;
-use crate::event::EventKind;
+use crate::event::{
+    BrokerEvent, ClientEvent, ClusterEvent, ConsumerEvent, ControllerEvent, EventKind, LogEvent, NetworkEvent,
+    ProcessEvent, ReplicaEvent,
+};
 use crate::ids::{Endpoint, LeaderEpoch, Offset, PartitionId};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::election::Registration;
@@ -25,51 +28,62 @@ pub(super) fn in_cluster(kind: &EventKind) -> Option<Sentence> {
 
 fn at_machines(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::Crashed { at: at @ Endpoint::Consumer(_), .. } => subject(*at).say(" crashes."),
-        EventKind::Crashed { at, lost_power: false, .. } => {
+        EventKind::Process(ProcessEvent::Crashed { at: at @ Endpoint::Consumer(_), .. }) => {
+            subject(*at).say(" crashes.")
+        }
+        EventKind::Process(ProcessEvent::Crashed { at, lost_power: false, .. }) => {
             subject(*at).say(" crashes. Its process is gone, but the operating system still has the data it wrote.")
         }
-        EventKind::Crashed { at, log_end: Offset::ZERO, lost_power: true } => {
+        EventKind::Process(ProcessEvent::Crashed { at, log_end: Offset::ZERO, lost_power: true }) => {
             subject(*at).say(" loses power. No record was on its disk, so its log is now empty.")
         }
-        EventKind::Crashed { at, log_end, lost_power: true } => subject(*at)
+        EventKind::Process(ProcessEvent::Crashed { at, log_end, lost_power: true }) => subject(*at)
             .say(" loses power. Only what was on its disk is left, so its log now ends at offset ")
             .span(offset(*log_end))
             .say("."),
-        EventKind::Cluster(event) => return super::operations::sentence(*event),
-        EventKind::Stopped { broker: id } => subject(*id).say(" writes everything to disk and stops."),
-        EventKind::Started { at: at @ Endpoint::Producer(_) } => subject(*at).say("'s program starts again."),
-        EventKind::Started { at } => subject(*at).say(" starts."),
-        EventKind::Froze { at } => subject(*at).say(" freezes. Its connections stay open."),
-        EventKind::Thawed { at } => subject(*at).say(" resumes as if nothing had happened."),
-        EventKind::StopAsked { broker: id } => {
+        EventKind::Process(ProcessEvent::Stopped { broker: id }) => {
+            subject(*id).say(" writes everything to disk and stops.")
+        }
+        EventKind::Process(ProcessEvent::Started { at: at @ Endpoint::Producer(_) }) => {
+            subject(*at).say("'s program starts again.")
+        }
+        EventKind::Process(ProcessEvent::Started { at }) => subject(*at).say(" starts."),
+        EventKind::Process(ProcessEvent::Froze { at }) => subject(*at).say(" freezes. Its connections stay open."),
+        EventKind::Process(ProcessEvent::Thawed { at }) => subject(*at).say(" resumes as if nothing had happened."),
+        EventKind::Process(ProcessEvent::StopAsked { broker: id }) => {
             subject(*id).say(" wants to stop, and asks the controller for permission.")
         }
-        EventKind::DiskWiped { broker: id } => subject(*id).say("'s disk is wiped."),
-        EventKind::ReplicaDeleted { broker: id } => subject(*id).say(" is no longer a replica, and deletes its copy."),
-        EventKind::DiskSlowed { broker: id, ms: 0 } => subject(*id).say(" writes at its usual speed again."),
-        EventKind::DiskSlowed { broker: id, ms } => {
+        EventKind::Broker(BrokerEvent::DiskWiped { broker: id }) => subject(*id).say("'s disk is wiped."),
+        EventKind::Log(LogEvent::ReplicaDeleted { broker: id }) => {
+            subject(*id).say(" is no longer a replica, and deletes its copy.")
+        }
+        EventKind::Broker(BrokerEvent::DiskSlowed { broker: id, ms: 0 }) => {
+            subject(*id).say(" writes at its usual speed again.")
+        }
+        EventKind::Broker(BrokerEvent::DiskSlowed { broker: id, ms }) => {
             subject(*id).say(" has a slow disk. Each write takes ").noun(Noun::Data, duration(i64::from(*ms))).say(".")
         }
-        EventKind::Flushed { broker: id, to } => {
+        EventKind::Log(LogEvent::Flushed { broker: id, to }) => {
             subject(*id).say(" has everything before offset ").span(offset(*to)).say(" on its disk.")
         }
-        EventKind::MarkCheckpointed { broker: id, to } => {
+        EventKind::Log(LogEvent::MarkCheckpointed { broker: id, to }) => {
             subject(*id).say(" saves its ").span(high_watermark()).say(", ").span(offset(*to)).say(", to disk.")
         }
-        EventKind::ClockSet { broker: id, ahead_ms: 0 } => subject(*id).say("'s clock is correct again."),
-        EventKind::ClockSet { broker: id, ahead_ms } => subject(*id)
+        EventKind::Broker(BrokerEvent::ClockSet { broker: id, ahead_ms: 0 }) => {
+            subject(*id).say("'s clock is correct again.")
+        }
+        EventKind::Broker(BrokerEvent::ClockSet { broker: id, ahead_ms }) => subject(*id)
             .say("'s clock is ")
             .noun(Noun::Data, duration(ahead_ms.saturating_abs()))
             .say(if *ahead_ms < 0 { " behind." } else { " ahead." }),
-        EventKind::DutiesPlanned { broker: id, next_isr_check, .. } => subject(*id)
+        EventKind::Broker(BrokerEvent::DutiesPlanned { broker: id, next_isr_check, .. }) => subject(*id)
             .say(" runs its periodic checks. The next check for lagging replicas is at ")
             .noun(Noun::Data, duration(next_isr_check.0))
             .say("."),
-        EventKind::AskLater { request, until: Some(until) } => {
+        EventKind::Network(NetworkEvent::AskLater { request, until: Some(until) }) => {
             subject(request.from).say(" will retry at ").noun(Noun::Data, duration(until.0)).say(".")
         }
-        EventKind::AskLater { request, until: None } => {
+        EventKind::Network(NetworkEvent::AskLater { request, until: None }) => {
             subject(request.from).say(" waits for new metadata before it retries.")
         }
         _ => return None,
@@ -79,31 +93,31 @@ fn at_machines(kind: &EventKind) -> Option<Sentence> {
 fn at_links(kind: &EventKind) -> Option<Sentence> {
     let say = Sentence::new();
     Some(match kind {
-        EventKind::LinkCut { link } => say
+        EventKind::Network(NetworkEvent::LinkCut { link }) => say
             .say("from now on, no message from ")
             .span(endpoint(link.from))
             .say(" reaches ")
             .span(endpoint(link.to))
             .say("."),
-        EventKind::LinkHealed { link } => say
+        EventKind::Network(NetworkEvent::LinkHealed { link }) => say
             .say("messages from ")
             .span(endpoint(link.from))
             .say(" get through to ")
             .span(endpoint(link.to))
             .say(" again."),
-        EventKind::NextWillBeLost { kind, link } => say
+        EventKind::Network(NetworkEvent::NextWillBeLost { kind, link }) => say
             .say("the next ")
             .noun(Noun::Data, kind.word())
             .say(" from ")
             .then(route(link.from, link.to))
             .say(" will be lost."),
-        EventKind::CommitRuleSet(rule) => say.say(match rule {
+        EventKind::Cluster(ClusterEvent::CommitRuleSet(rule)) => say.say(match rule {
             CommitRule::LeaderOnly => "a record now counts as committed once the leader has it.",
             CommitRule::Majority => "a record now counts as committed once a majority of the replicas have it.",
             CommitRule::InSyncReplicas => "a record now counts as committed once every in-sync replica has it.",
             CommitRule::AllReplicas => "a record now counts as committed once every replica has it.",
         }),
-        EventKind::TruncationRuleSet(rule) => say.say(match rule {
+        EventKind::Cluster(ClusterEvent::TruncationRuleSet(rule)) => say.say(match rule {
             TruncationRule::ToHighWatermark => {
                 "from now on, a replica with a new leader first truncates its log at its own high watermark."
             }
@@ -113,17 +127,17 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
             TruncationRule::Kip279 => "from now on, the leader's reply also says which epoch it refers to (KIP-279).",
             TruncationRule::Kip320 => "from now on, every fetch includes the leader epoch (KIP-320).",
         }),
-        EventKind::LeaderLearnt { client, leader: Some(leader), epoch } => {
+        EventKind::Client(ClientEvent::LeaderLearnt { client, leader: Some(leader), epoch }) => {
             subject(*client).say(" learns that ").span(broker(*leader)).say(" leads").span(in_epoch(*epoch)).say(".")
         }
-        EventKind::LeaderLearnt { client, leader: None, .. } => {
+        EventKind::Client(ClientEvent::LeaderLearnt { client, leader: None, .. }) => {
             subject(*client).say(" learns that there is no leader.")
         }
-        EventKind::LeaderDoubted { client } => subject(*client).say(" asks who the leader is."),
-        EventKind::PositionValidated { consumer } => {
+        EventKind::Client(ClientEvent::LeaderDoubted { client }) => subject(*client).say(" asks who the leader is."),
+        EventKind::Consumer(consumer, ConsumerEvent::PositionValidated) => {
             subject(*consumer).say(" learns that everything it has read is in the new leader's log.")
         }
-        EventKind::TruncationDetected { consumer, from, to } => subject(*consumer)
+        EventKind::Consumer(consumer, ConsumerEvent::TruncationDetected { from, to }) => subject(*consumer)
             .say(" has read ")
             .say(offsets(*to, from.plus(-1)))
             .say(", but that data isn't in the new leader's log. The consumer goes back to offset ")
@@ -135,7 +149,7 @@ fn at_links(kind: &EventKind) -> Option<Sentence> {
 
 fn in_metadata(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::MetadataAppended { controller, record, .. } => {
+        EventKind::Controller(ControllerEvent::MetadataAppended { controller, record, .. }) => {
             let controller = subject(*controller);
             match &**record {
                 MetadataRecord::BrokerRegistrationChange { broker: id, fenced: true, shutting_down: false } => {
@@ -155,29 +169,31 @@ fn in_metadata(kind: &EventKind) -> Option<Sentence> {
                 }
             }
         }
-        EventKind::MetadataCommitted { controller, to } => {
+        EventKind::Controller(ControllerEvent::MetadataCommitted { controller, to }) => {
             let knows = subject(*controller).say(" knows that a majority has the metadata before offset ");
             knows.span(offset(*to)).say(".")
         }
-        EventKind::MetadataReplayed { broker: id, record, .. } => {
+        EventKind::Broker(BrokerEvent::MetadataReplayed { broker: id, record, .. }) => {
             subject(*id).say(" learns from the metadata: ").then(record_in_words(record)).say(".")
         }
-        EventKind::MetadataCaughtUp { broker: id } => subject(*id).say(" has caught up with the metadata."),
-        EventKind::HeartbeatNoted { controller, broker: id, .. } => {
+        EventKind::Broker(BrokerEvent::MetadataCaughtUp { broker: id }) => {
+            subject(*id).say(" has caught up with the metadata.")
+        }
+        EventKind::Controller(ControllerEvent::HeartbeatNoted { controller, broker: id, .. }) => {
             subject(*controller).say(" hears from ").span(broker(*id)).say(".")
         }
-        EventKind::MetadataRequestParked { controller, waiting } => {
+        EventKind::Controller(ControllerEvent::MetadataRequestParked { controller, waiting }) => {
             let waits = subject(*controller).say(" keeps ").span(endpoint(waiting.request.from)).say(" waiting");
             waits.say(match waiting.wants {
                 MetadataWants::Records { .. } | MetadataWants::Voter { .. } => " until there is new metadata.",
                 MetadataWants::Commit { .. } => " until a majority of the controllers have this change.",
             })
         }
-        EventKind::Registered { broker: id, epoch } => {
+        EventKind::Broker(BrokerEvent::Registered { broker: id, epoch }) => {
             let epoch = format!(" with broker epoch {epoch}");
             subject(*id).say(" is registered").noun(Noun::Aside(Term::MetadataLog), epoch).say(".")
         }
-        EventKind::ControllerKnown { broker: id, controller } => {
+        EventKind::Broker(BrokerEvent::ControllerKnown { broker: id, controller }) => {
             subject(*id).say(" now talks to ").span(endpoint((*controller).into())).say(".")
         }
         _ => return None,
@@ -269,18 +285,20 @@ fn partition_in_words(partition: &Registration) -> Sentence {
 
 fn in_roles(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::BecameLeader { broker: id, leading } => {
+        EventKind::Replica(ReplicaEvent::BecameLeader { broker: id, leading }) => {
             let begins = format!(" Its epoch, {}, begins at offset {}.", leading.epoch, leading.epoch_start);
             subject(*id).say(" is now the leader.").noun(Noun::Aside(Term::LeaderEpoch), begins)
         }
-        EventKind::BecameFollower { broker: id, following } => {
+        EventKind::Replica(ReplicaEvent::BecameFollower { broker: id, following }) => {
             subject(*id).say(" now follows ").span(broker(following.leader)).span(in_epoch(following.epoch)).say(".")
         }
-        EventKind::LostRole { broker: id } => subject(*id).say(" is currently neither a leader nor a follower."),
-        EventKind::LogTruncated { broker: id, from, to, .. } if from == to => {
+        EventKind::Replica(ReplicaEvent::LostRole { broker: id }) => {
+            subject(*id).say(" is currently neither a leader nor a follower.")
+        }
+        EventKind::Log(LogEvent::LogTruncated { broker: id, from, to, .. }) if from == to => {
             subject(*id).say(" drops an epoch that had no records. Its log ends at offset ").span(offset(*to)).say(".")
         }
-        EventKind::LogTruncated { broker: id, from, to, point } => {
+        EventKind::Log(LogEvent::LogTruncated { broker: id, from, to, point }) => {
             let cuts = subject(*id).say(" truncates its log at offset ").span(offset(*to));
             let last = from.plus(-1);
             let gone = match last > *to {
@@ -293,11 +311,11 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
                 _ => cuts.say(gone).noun(Noun::Aside(Term::LeaderEpoch), why),
             }
         }
-        EventKind::IsrProposed { broker: id, isr } => subject(*id)
+        EventKind::Replica(ReplicaEvent::IsrProposed { broker: id, isr }) => subject(*id)
             .say(" asks the controller to change the in-sync replicas to ")
             .noun(Noun::Data, brokers(*isr))
             .say("."),
-        EventKind::IsrCommitted { broker: id, isr, .. } => {
+        EventKind::Replica(ReplicaEvent::IsrCommitted { broker: id, isr, .. }) => {
             let mut ids = isr.iter();
             match (ids.next(), ids.next()) {
                 (Some(only), None) if only == *id => {
@@ -310,16 +328,16 @@ fn in_roles(kind: &EventKind) -> Option<Sentence> {
                     .say("."),
             }
         }
-        EventKind::IsrRefused { broker: id, .. } => {
+        EventKind::Replica(ReplicaEvent::IsrRefused { broker: id, .. }) => {
             subject(*id).say(" learns that the controller has refused its change to the in-sync replicas.")
         }
-        EventKind::EpochEndTold { broker: id, ask_next: Some(epoch) } => {
+        EventKind::Replica(ReplicaEvent::EpochEndTold { broker: id, ask_next: Some(epoch) }) => {
             subject(*id).say(format!(" has to ask about epoch {epoch} next."))
         }
-        EventKind::EpochEndTold { broker: id, ask_next: None } => {
+        EventKind::Replica(ReplicaEvent::EpochEndTold { broker: id, ask_next: None }) => {
             subject(*id).say(" now knows where to resume fetching.")
         }
-        EventKind::FollowerSeen { leader, follower, .. } => {
+        EventKind::Replica(ReplicaEvent::FollowerSeen { leader, follower, .. }) => {
             subject(*leader).say(" sees ").span(broker(*follower)).say(" ask for the same offset again.")
         }
         _ => return None,

@@ -34,7 +34,6 @@ pub(super) fn sentence(client: Sentence, event: &ConnectionEvent) -> Option<Sent
             (" is disconnected by ".into(), ", because a produce with acks=0 has failed.")
         }
         Kind::Closed(_) => (" loses its connection to ".into(), "."),
-        _ => return None,
     };
     Some(client.say(before).span(broker(event.broker)).say(after))
 }

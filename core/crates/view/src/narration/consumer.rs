@@ -6,17 +6,14 @@ use crate::event::ConsumerEvent;
 use crate::groups::member::FatalGroupError;
 use crate::state::ErrorCode;
 
-pub(super) fn event(who: Sentence, event: &ConsumerEvent) -> Sentence {
-    match event {
+pub(super) fn event(who: Sentence, event: &ConsumerEvent) -> Option<Sentence> {
+    Some(match event {
         ConsumerEvent::Created(_) => who.say(" starts."),
         ConsumerEvent::AwaitsReset(_) => who.say(" waits for a leader that can tell it where to start reading."),
         ConsumerEvent::CoordinatorUnavailable => who.say(" can't find a group coordinator, and keeps looking."),
         ConsumerEvent::CommitQueued(_) => who.say(" has offsets to commit."),
         ConsumerEvent::CommitWillBeRetried { error, .. } => {
             who.say("'s commit failed (").noun(Noun::Danger, error.name()).say("), so it will retry.")
-        }
-        ConsumerEvent::CommitTopicUnknown { .. } => {
-            who.say("'s commit failed (").noun(Noun::Danger, "UNKNOWN_TOPIC_OR_PARTITION").say("), so it will retry.")
         }
         ConsumerEvent::AwaitsTopic(topic) => {
             who.say(" waits for topic ").noun(Noun::Danger, topic).say(", which doesn't exist.")
@@ -31,8 +28,8 @@ pub(super) fn event(who: Sentence, event: &ConsumerEvent) -> Sentence {
         ConsumerEvent::Supervised { delay_ms } => {
             who.say(" will be restarted ").noun(Noun::Data, duration((*delay_ms).into())).say(" after each crash.")
         }
-        _ => who.say(" changes state."),
-    }
+        _ => return None,
+    })
 }
 
 pub(super) fn commit_failed(who: Sentence, error: ErrorCode) -> Sentence {

@@ -3,10 +3,11 @@
 use super::names::{broker, endpoint, offset, offsets, subject};
 use super::{Sentence, count, duration};
 use crate::ids::{BrokerId, MessageId, Offset};
-use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::ErrorCode;
+use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::features::{
-    ArchiveReason, BatchRead, CacheEvent, FeatureEvent, FeatureRefusal, Note, RecordChange, RecordState, RemoteSegment,
-    ReturnCause, ShareCause, ShareEvent, ShareProblem, TierEvent, TierProblem, ZoneEvent,
+    ArchiveReason, BatchRead, CacheEvent, FeatureRefusal, Note, RecordChange, RecordState, RemoteSegment, ReturnCause,
+    ShareCause, ShareEvent, ShareProblem, TierEvent, TierProblem, ZoneEvent,
 };
 
 pub(super) fn refusal(refusal: FeatureRefusal) -> String {
@@ -54,22 +55,23 @@ fn plain(text: impl Into<String>) -> Sentence {
     Sentence::new().say(text)
 }
 
-pub(super) fn sentence(event: &FeatureEvent) -> Sentence {
+pub(super) fn sentence(event: &EventKind) -> Sentence {
     match *event {
-        FeatureEvent::Share(ref group, ref event) => share(group, event),
-        FeatureEvent::Tier(ref event) => tier(event),
-        FeatureEvent::Zone(event) => zone(event),
-        FeatureEvent::Cache(id, ref event) => cache(id, event),
-        FeatureEvent::Fault(ref event) => super::faults::sentence(event),
-        FeatureEvent::Noted(
+        EventKind::Share(ref group, ref event) => share(group, event),
+        EventKind::Tier(ref event) => tier(event),
+        EventKind::Zone(event) => zone(event),
+        EventKind::Cache(id, ref event) => cache(id, event),
+        EventKind::Fault(ref event) => super::faults::sentence(event),
+        EventKind::Noted(
             Note::BrokersConfigured | Note::TopicConfigured(_) | Note::ClientConfigured(..) | Note::Rebalanced(_),
         ) => plain("the change takes effect."),
-        FeatureEvent::Noted(Note::Fetch(id, ..)) => subject(id).say(" works on a fetch."),
-        FeatureEvent::Noted(Note::Session(ref key, _)) => subject(key.broker).say(" updates a share session."),
-        FeatureEvent::Noted(Note::Heartbeat(_, ref member, _)) => {
+        EventKind::Noted(Note::Fetch(id, ..)) => subject(id).say(" works on a fetch."),
+        EventKind::Noted(Note::Session(ref key, _)) => subject(key.broker).say(" updates a share session."),
+        EventKind::Noted(Note::Heartbeat(_, ref member, _)) => {
             plain("the coordinator notes when it last heard from ").span(endpoint(member.client)).say(".")
         }
-        FeatureEvent::Noted(Note::Client(id, _)) => subject(id).say(" keeps track of its requests."),
+        EventKind::Noted(Note::Client(id, _)) => subject(id).say(" keeps track of its requests."),
+        _ => Sentence::new(),
     }
 }
 
@@ -150,7 +152,7 @@ fn share(group: &str, event: &ShareEvent) -> Sentence {
         ShareEvent::AcknowledgementFailed { consumer: id, offsets, error, .. } => subject(*id)
             .say(format!(" fails to acknowledge {} ({})", offset_list(offsets), error.name()))
             .say(match error {
-                Errors::NotLeaderOrFollower | Errors::UnknownTopicOrPartition => {
+                ErrorCode::NotLeaderOrFollower | ErrorCode::UnknownTopicOrPartition => {
                     ", because the delivering broker has lost the partition."
                 }
                 _ => ".",

@@ -6,7 +6,9 @@
 use super::partitions::{with_partitions, without_partition};
 use super::{Noun, Span, count, story};
 use crate::command::Command;
-use crate::event::{Event, EventKind};
+use crate::event::{
+    ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent, ProducerEvent, ReplicaEvent,
+};
 use crate::ids::{Endpoint, MessageKind};
 use crate::world::{Body, Message};
 use std::collections::BTreeMap;
@@ -26,7 +28,6 @@ pub enum Passage<'a> {
 
 /// A stretch of the story that only repeats earlier lines.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Fold<'a> {
     pub events: Vec<&'a Event>,
     /// Each pattern other than routine traffic: its last occurrence and its count.
@@ -95,24 +96,28 @@ fn routine(event: &Event) -> Option<Pattern> {
         Pattern::Routine(step, Some(message.id.kind), [message.id.from, message.id.to].into_iter().find(is_client))
     };
     let (step, client) = match &event.kind {
-        EventKind::MessageSent { message, .. } if message.parts().all(|(_, body)| is_routine(body)) => {
+        EventKind::Network(NetworkEvent::MessageSent { message, .. })
+            if message.parts().all(|(_, body)| is_routine(body)) =>
+        {
             return Some(of_message("send", message));
         }
-        EventKind::MessageDelivered { message } => return Some(of_message("deliver", message)),
-        EventKind::RecordAccumulated { producer, .. } => ("accumulate", Some((*producer).into())),
-        EventKind::Acknowledged { producer, .. } => ("acknowledge", Some((*producer).into())),
-        EventKind::RecordsRead { consumer, .. } => ("read", Some((*consumer).into())),
-        EventKind::RowChanged { consumer, .. } | EventKind::RowLeft { consumer, .. } => {
+        EventKind::Network(NetworkEvent::MessageDelivered { message }) => return Some(of_message("deliver", message)),
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { .. }) => {
+            ("accumulate", Some((*producer).into()))
+        }
+        EventKind::Producer(producer, ProducerEvent::Acknowledged { .. }) => ("acknowledge", Some((*producer).into())),
+        EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { .. }) => ("read", Some((*consumer).into())),
+        EventKind::Consumer(consumer, ConsumerEvent::RowChanged { .. } | ConsumerEvent::RowLeft { .. }) => {
             ("apply", Some((*consumer).into()))
         }
-        EventKind::BatchAppended { .. } => ("append", None),
-        EventKind::BatchCopied { .. } => ("copy", None),
-        EventKind::FollowerNoted { .. } => ("note", None),
-        EventKind::RequestParked { .. } => ("park", None),
-        EventKind::HighWatermarkAdvanced { .. } => ("advance", None),
-        EventKind::HighWatermarkLearned { .. } => ("learn", None),
-        EventKind::OffsetCommitted { .. } => ("commit", None),
-        EventKind::CommitConfirmed { .. } => ("confirm", None),
+        EventKind::Log(LogEvent::BatchAppended { .. }) => ("append", None),
+        EventKind::Log(LogEvent::BatchCopied { .. }) => ("copy", None),
+        EventKind::Replica(ReplicaEvent::FollowerNoted { .. }) => ("note", None),
+        EventKind::Replica(ReplicaEvent::RequestParked { .. }) => ("park", None),
+        EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { .. }) => ("advance", None),
+        EventKind::Replica(ReplicaEvent::HighWatermarkLearned { .. }) => ("learn", None),
+        EventKind::Group(GroupEvent::OffsetCommitted { .. }) => ("commit", None),
+        EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. }) => ("confirm", None),
         _ => return None,
     };
     Some(Pattern::Routine(step, None, client))
@@ -129,8 +134,16 @@ fn is_routine(body: &Body) -> bool {
 
 /// The event's sentence without its numbers and records. Who acts is kept, and so is who is in an ISR.
 fn outline(event: &Event) -> String {
-    let quotes_records = matches!(event.kind, EventKind::SendWillBeRetried { .. } | EventKind::MessageDropped { .. });
-    let lists_brokers = matches!(event.kind, EventKind::MetadataAppended { .. } | EventKind::IsrCommitted { .. });
+    let quotes_records = matches!(
+        event.kind,
+        EventKind::Producer(_, ProducerEvent::SendWillBeRetried { .. })
+            | EventKind::Network(NetworkEvent::MessageDropped { .. })
+    );
+    let lists_brokers = matches!(
+        event.kind,
+        EventKind::Controller(ControllerEvent::MetadataAppended { .. })
+            | EventKind::Replica(ReplicaEvent::IsrCommitted { .. })
+    );
     let mut text = String::new();
     for span in without_partition(event, story(event)).spans {
         match span {
@@ -162,9 +175,9 @@ impl fmt::Display for Passage<'_> {
         let (mut sent, mut acknowledged, mut read) = (0, 0, 0);
         for event in events {
             match &event.kind {
-                EventKind::RecordAccumulated { .. } => sent += 1,
-                EventKind::Acknowledged { records, .. } => acknowledged += records.len(),
-                EventKind::RecordsRead { records, .. } => read += records.len(),
+                EventKind::Producer(_, ProducerEvent::RecordAccumulated { .. }) => sent += 1,
+                EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => acknowledged += records.len(),
+                EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => read += records.len(),
                 _ => {}
             }
         }

@@ -2,7 +2,7 @@
 
 use super::names::{endpoint, in_words, offset, subject};
 use super::{Noun, Sentence};
-use crate::event::{EventKind, Refusal};
+use crate::event::{ConsumerEvent, EventKind, GroupEvent, Refusal};
 use crate::groups::consumer::Reply;
 use crate::groups::member::{ExitReason, Member, MemberTurn};
 use crate::groups::{Coordinated, GroupAnswer, GroupPhase, GroupRequest, GroupTurn};
@@ -11,34 +11,41 @@ use crate::state::{ErrorCode, NoOffset};
 
 pub(super) fn in_groups(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::MemberTurned { consumer, turn, member: is } => turned(subject(*consumer), *turn, is),
-        EventKind::PartitionAssigned { consumer, unstable: true, .. } => {
+        EventKind::Consumer(consumer, ConsumerEvent::MemberTurned { turn, member: is }) => {
+            turned(subject(*consumer), *turn, is)
+        }
+        EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { unstable: true, .. }) => {
             subject(*consumer).say(" waits, because its starting offset depends on a transaction that is still open.")
         }
-        EventKind::PartitionAssigned { consumer, position, .. } => {
+        EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { position, .. }) => {
             subject(*consumer).say(" gets the partition, and reads it from offset ").span(offset(*position)).say(".")
         }
-        EventKind::PartitionRevoked { consumer, lost: false } => subject(*consumer).say(" gives up the partition."),
-        EventKind::PartitionRevoked { consumer, lost: true } => {
+        EventKind::Consumer(consumer, ConsumerEvent::PartitionRevoked { lost: false }) => {
+            subject(*consumer).say(" gives up the partition.")
+        }
+        EventKind::Consumer(consumer, ConsumerEvent::PartitionRevoked { lost: true }) => {
             subject(*consumer).say(" has lost the partition. Another consumer may already be reading it.")
         }
-        EventKind::GroupTurned { broker: id, group, turn, coordinated } => {
+        EventKind::Group(GroupEvent::GroupTurned { broker: id, group, turn, coordinated }) => {
             group_turned(subject(*id), &group.to_string(), *turn, coordinated)
         }
-        EventKind::CommitRefused { consumer, error } => super::consumer::commit_failed(subject(*consumer), *error),
-        EventKind::Consumer(consumer, event) => super::consumer::event(subject(*consumer), event),
-        EventKind::ConsumerStopped { consumer, why: NoOffset::LogTruncation } => subject(*consumer)
-            .say(" stops with a LogTruncationException. The new leader lacks records that it has read, and ")
-            .noun(Noun::Data, "auto.offset.reset=none")
-            .say(" doesn't let it go back."),
-        EventKind::OffsetLoaded { broker: id, group, committed } => {
+        EventKind::Consumer(consumer, ConsumerEvent::CommitRefused { error }) => {
+            super::consumer::commit_failed(subject(*consumer), *error)
+        }
+        EventKind::Consumer(consumer, ConsumerEvent::ConsumerStopped { why: NoOffset::LogTruncation }) => {
+            subject(*consumer)
+                .say(" stops with a LogTruncationException. The new leader lacks records that it has read, and ")
+                .noun(Noun::Data, "auto.offset.reset=none")
+                .say(" doesn't let it go back.")
+        }
+        EventKind::Group(GroupEvent::OffsetLoaded { broker: id, group, committed }) => {
             let finds = subject(*id).say(" takes over group ").noun(Noun::Data, group);
             match committed {
                 Some((committed, _)) => finds.say(", which has committed offset ").span(offset(*committed)).say("."),
                 None => finds.say(", which has no committed offset for this partition."),
             }
         }
-        EventKind::OffsetExpired { broker: id, group, offset: committed } => {
+        EventKind::Group(GroupEvent::OffsetExpired { broker: id, group, offset: committed }) => {
             let says = subject(*id).say(" forgets offset ").span(offset(*committed));
             let says = says.say(", committed by ");
             let says = match group {
@@ -47,6 +54,7 @@ pub(super) fn in_groups(kind: &EventKind) -> Option<Sentence> {
             };
             says.say(", because the offset hasn't been used within offsets.retention.minutes.")
         }
+        EventKind::Consumer(consumer, event) => super::consumer::event(subject(*consumer), event)?,
         _ => return None,
     })
 }

@@ -7,7 +7,7 @@ use super::story::story_with_roles;
 use super::time::duration;
 use super::{Noun, Sentence};
 use crate::command::Command;
-use crate::event::{Event, EventKind};
+use crate::event::{BrokerEvent, ControllerEvent, Event, EventKind};
 use crate::timeline::Run;
 use crate::world::MetadataRecord;
 
@@ -20,9 +20,11 @@ pub fn story_in(run: &Run, event: &Event) -> Sentence {
 
 /// The `fence` command skips the session timeout, which no real controller does.
 fn shortcut(run: &Run, event: &Event) -> Sentence {
-    let EventKind::MetadataAppended { record, .. } = &event.kind else { return Sentence::new() };
+    let EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) = &event.kind else {
+        return Sentence::new();
+    };
     let executed = usize::try_from(event.id.0).ok().and_then(|moment| run.executed_at(moment));
-    match (&**record, executed.and_then(|executed| executed.line.statement.as_command())) {
+    match (&**record, executed.map(|executed| &executed.line.command)) {
         (MetadataRecord::BrokerRegistrationChange { fenced: true, .. }, Some(Command::Fence { .. })) => {
             let wait = duration(run.end().broker_session_ms());
             Sentence::new().say(format!(" This is a shortcut. A real controller first waits {wait} for a heartbeat."))
@@ -34,7 +36,9 @@ fn shortcut(run: &Run, event: &Event) -> Sentence {
 /// What the check found, if this event begins one that keeps a replica which the next check would remove.
 #[must_use]
 pub fn lag_check(run: &Run, event: &Event) -> Option<Sentence> {
-    let EventKind::DutiesPlanned { broker: id, next_isr_check, .. } = event.kind else { return None };
+    let EventKind::Broker(BrokerEvent::DutiesPlanned { broker: id, next_isr_check, .. }) = event.kind else {
+        return None;
+    };
     let world = run.world_at(usize::try_from(event.id.0).ok()?);
     let (leader, leading) =
         world.default_partition().leading(id).filter(|(leader, _)| leader.node.duties.next_isr_check <= event.tick)?;

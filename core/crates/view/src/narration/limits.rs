@@ -1,7 +1,7 @@
 //! Why a run stopped before the end of its script.
 
 use super::{count, counted, duration};
-use crate::event::EventKind;
+use crate::event::{EventKind, ProducerEvent};
 use crate::timeline::{Limit, Run};
 
 /// The advice depends on what the run was doing in this many of its last events.
@@ -34,7 +34,12 @@ const MANY_PARTITIONS: usize = 2_000;
 
 fn advice(run: &Run) -> &'static str {
     let mut recent = run.events().iter().rev().take(RECENT_EVENTS);
-    if recent.any(|event| matches!(event.kind, EventKind::RecordAccumulated { .. } | EventKind::Acknowledged { .. })) {
+    if recent.any(|event| {
+        matches!(
+            event.kind,
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { .. } | ProducerEvent::Acknowledged { .. })
+        )
+    }) {
         "Send less: lower `rate`, `count` or `bytes`, or stop the traffic with `rate=0` before a long wait."
     } else if run.end().partitions().len() > MANY_PARTITIONS {
         "The cluster is too large. Use fewer partitions, brokers or consumers."

@@ -2,17 +2,19 @@
 
 use super::names::partition_first;
 use super::{Noun, Sentence, Span, count, says_nothing_new};
-use crate::event::{Event, EventKind};
+use crate::event::{Event, EventKind, NetworkEvent};
 use crate::ids::{MessageKind, PartitionId};
 
 /// Adds the partitions of a message to its [`story`](super::story), for readers who have no stage to see them on.
 #[must_use]
 pub fn with_partitions(event: &Event, story: Sentence) -> Sentence {
     let message = match &event.kind {
-        EventKind::MessageSent { message, .. }
-        | EventKind::MessageDelivered { message }
-        | EventKind::MessageDropped { message } => message,
-        EventKind::RequestGivenUp { request, .. } if !is_about_partitions(request.kind) => {
+        EventKind::Network(
+            NetworkEvent::MessageSent { message, .. }
+            | NetworkEvent::MessageDelivered { message }
+            | NetworkEvent::MessageDropped { message },
+        ) => message,
+        EventKind::Network(NetworkEvent::RequestGivenUp { request, .. }) if !is_about_partitions(request.kind) => {
             return without_partition(event, story);
         }
         _ => return story,

@@ -9,23 +9,23 @@ use crate::world::ErrorCode;
 
 pub(super) fn at_producers(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::StuckTo { producer, sticky } => subject(*producer)
+        EventKind::Producer(producer, ProducerEvent::StuckTo { sticky }) => subject(*producer)
             .say(" sends keyless records to partition ")
             .noun(Noun::Data, sticky.index)
             .say(" for now."),
-        EventKind::ProducerAdded { producer, settings } => {
+        EventKind::Producer(producer, ProducerEvent::ProducerAdded { settings }) => {
             subject(*producer).say(" starts with ").noun(Noun::Data, format!("acks={}", settings.acks)).say(".")
         }
-        EventKind::ProducerIdAssigned { producer, identity } => subject(*producer)
+        EventKind::Producer(producer, ProducerEvent::ProducerIdAssigned { identity }) => subject(*producer)
             .say(" now uses producer id ")
             .noun(Noun::Data, identity.id)
             .noun(Noun::Aside(Term::ProducerEpoch), format!(", epoch {}", identity.epoch))
             .say("."),
-        EventKind::RecordAccumulated { producer, record } => subject(*producer)
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) => subject(*producer)
             .say(" puts ")
             .noun(Noun::Data, key_and_value(record.key.as_deref(), record.value.as_deref()))
             .say(" into its open batch."),
-        EventKind::ProducerEnded { producer, unsent } => {
+        EventKind::Producer(producer, ProducerEvent::ProducerEnded { unsent }) => {
             let ends = subject(*producer).say("'s program ends abruptly");
             match unsent.len() {
                 0 => ends.say("."),
@@ -33,13 +33,13 @@ pub(super) fn at_producers(kind: &EventKind) -> Option<Sentence> {
                 several => ends.say(format!(", with {several} records unsent. They existed nowhere else.")),
             }
         }
-        EventKind::FlushAsked { producer } => {
+        EventKind::Producer(producer, ProducerEvent::FlushAsked) => {
             subject(*producer).say("'s program calls flush(), so no record is held back.")
         }
-        EventKind::Acknowledged { producer, records, base } => {
+        EventKind::Producer(producer, ProducerEvent::Acknowledged { records, base }) => {
             subject(*producer).say(" learns that ").say(stands(records, *base)).say(".")
         }
-        EventKind::SendFailed { producer, records, error: code } => subject(*producer)
+        EventKind::Producer(producer, ProducerEvent::SendFailed { records, error: code }) => subject(*producer)
             .say(" gives up on ")
             .say(super::names::records(records.len()))
             .say(" (")
@@ -47,18 +47,18 @@ pub(super) fn at_producers(kind: &EventKind) -> Option<Sentence> {
             .say(").")
             .then(exceeded_limit(*code))
             .say(may_be_stored(*code, records)),
-        EventKind::SendWillBeRetried { producer, again, error: code } => subject(*producer)
+        EventKind::Producer(producer, ProducerEvent::SendWillBeRetried { again, error: code }) => subject(*producer)
             .say("'s write of ")
             .noun(Noun::Data, label_of_batch(&again.batch))
             .say(" failed (")
             .span(error(*code))
             .say("), so the producer will retry.")
             .say(may_be_stored(*code, &again.batch.names)),
-        EventKind::SentWithoutAnswer { producer, records } => subject(*producer)
+        EventKind::Producer(producer, ProducerEvent::SentWithoutAnswer { records }) => subject(*producer)
             .say(" doesn't wait for a reply, so it forgets about ")
             .say(if records.len() == 1 { "the record" } else { "the records" })
             .say("."),
-        EventKind::Producer { producer, event } => describe(*producer, event)?,
+        EventKind::Producer(producer, event) => describe(*producer, event)?,
         _ => return None,
     })
 }

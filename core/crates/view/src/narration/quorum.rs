@@ -2,7 +2,7 @@
 
 use super::names::{endpoint, metadata_records, offset, records, subject};
 use super::{Noun, Sentence};
-use crate::event::EventKind;
+use crate::event::{ControllerEvent, EventKind};
 use crate::ids::ControllerId;
 use crate::rules::quorum_fetch::QuorumFetchCheck;
 use crate::rules::quorum_voter::QuorumVoter;
@@ -12,23 +12,27 @@ use crate::world::{QuorumFetched, QuorumRefusal};
 /// What happened, if it is of this kind.
 pub(super) fn in_quorum(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::QuorumTurned { controller, turn, voter } => turned(*controller, *turn, voter),
-        EventKind::MetadataCopied { controller, offset: at, epoch, .. } => subject(*controller)
-            .say(" copies the metadata at offset ")
-            .span(offset(*at))
-            .say(", from epoch ")
-            .noun(Noun::Data, epoch)
-            .say(". It isn't committed yet."),
-        EventKind::MetadataTruncated { controller, from, to } => subject(*controller)
+        EventKind::Controller(ControllerEvent::QuorumTurned { controller, turn, voter }) => {
+            turned(*controller, *turn, voter)
+        }
+        EventKind::Controller(ControllerEvent::MetadataCopied { controller, offset: at, epoch, .. }) => {
+            subject(*controller)
+                .say(" copies the metadata at offset ")
+                .span(offset(*at))
+                .say(", from epoch ")
+                .noun(Noun::Data, epoch)
+                .say(". It isn't committed yet.")
+        }
+        EventKind::Controller(ControllerEvent::MetadataTruncated { controller, from, to }) => subject(*controller)
             .say(" drops ")
             .say(records(usize::try_from(from.0 - to.0).unwrap_or(0)))
             .say(", starting at offset ")
             .span(offset(*to))
             .say(". The active controller's log differs there, but nothing committed is lost."),
-        EventKind::MetadataMarkLearned { controller, to } => {
+        EventKind::Controller(ControllerEvent::MetadataMarkLearned { controller, to }) => {
             subject(*controller).say(" learns that the metadata before offset ").span(offset(*to)).say(" is committed.")
         }
-        EventKind::ControllerActivated { controller } => subject(*controller)
+        EventKind::Controller(ControllerEvent::ControllerActivated { controller }) => subject(*controller)
             .say(" is now the active controller, because a majority has a record from its epoch. ")
             .say("Every broker gets a full session timeout to send a heartbeat."),
         _ => return None,

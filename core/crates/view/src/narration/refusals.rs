@@ -1,14 +1,15 @@
 //! Why a command could not be done, and what to do instead.
 
 use super::endpoint_name;
+use crate::command::MAX_BROKERS;
 use crate::event::Refusal;
+use crate::ids::TopicName;
 
 /// Why a command could not be done, without a full stop.
 #[must_use]
 #[expect(clippy::too_many_lines, reason = "a list: every refusal stands in it once")]
 pub fn refused(refusal: Refusal) -> String {
     match refusal {
-        Refusal::Cluster(refusal) => super::operations::refused(refusal),
         Refusal::NoCluster => String::from("there is no cluster yet; start one with `cluster brokers=2`"),
         Refusal::ClusterExists => String::from("there is already a cluster; a script can only have one"),
         Refusal::NoSuchBroker(id) => format!("there is no broker {id}; `cluster brokers=3` creates brokers 1 to 3"),
@@ -85,5 +86,57 @@ pub fn refused(refusal: Refusal) -> String {
         Refusal::NothingDue => {
             String::from("nothing is scheduled to happen; send something, or let time pass with `wait`")
         }
+
+        Refusal::BrokerExists(id) => format!("there is already a broker {id}; `add-broker` picks a free number"),
+        Refusal::TooManyBrokers => format!("a cluster can have at most {MAX_BROKERS} brokers; remove one first"),
+        Refusal::LastBroker(id) => format!("broker {id} is the only broker; add another one first"),
+        Refusal::NotRegistered(id) => format!("broker {id} hasn't registered yet; `wait 1s` first"),
+        Refusal::TooFewTargets { topic, replication_factor } => format!(
+            "{topic} has a replication factor of {replication_factor}, and each replica needs its own running \
+             broker; add brokers, or drop replicas with `reassign`"
+        ),
+        Refusal::AlreadySpread => String::from("no replica would move; name other brokers, or use `reassign`"),
+        Refusal::InternalTopic(topic) => {
+            format!("{topic} is an internal topic, and deleting it isn't simulated")
+        }
+        Refusal::DiskAlreadyFull(id) => {
+            format!("broker {id}'s disk is already full; `free-disk {id}` makes room")
+        }
+        Refusal::DiskNotFull(id) => format!("broker {id}'s disk isn't full; `fill-disk {id}` fills it"),
+        Refusal::Connection(error) => error.to_string(),
+        Refusal::NodeIdInUse(id) => format!("broker {id} can't change its node id while clients are connected"),
+        Refusal::InvalidTimestamp(time) if time.0 < 0 => format!(
+            "a timestamp can't be negative, and the clock starts at 0; `wait {}s` first",
+            time.0.unsigned_abs().div_ceil(1_000)
+        ),
+        Refusal::InvalidTimestamp(_) => {
+            String::from("a broker rejects a timestamp that is more than an hour ahead (INVALID_TIMESTAMP)")
+        }
+        Refusal::NotAssigned(id, None) => {
+            format!("consumer {id} has no partitions (IllegalStateException); wait until it is assigned some")
+        }
+        Refusal::NotAssigned(id, Some(partition)) => {
+            format!("consumer {id} isn't assigned {partition} (IllegalStateException); choose one of its partitions")
+        }
+        Refusal::Application(refusal) => super::applications::refusal(refusal),
+        Refusal::Fault(refusal) => super::faults::refusal(refusal),
+        Refusal::Feature(refusal) => super::features::refusal(refusal),
+        Refusal::NoTopics => String::from("there is no topic; `topic orders partitions=3` creates one"),
+        Refusal::AmbiguousTopic { topics, count, partition } => which_topic(&topics, count, partition),
+        Refusal::AmbiguousPartition { topic, count } => {
+            format!("which partition? {topic} has {count}; add one of `partition=0` to `partition={}`", count - 1)
+        }
+        Refusal::NothingInFlight { kind, link } => {
+            format!("no {} is in flight on {link}; `hold {link}` and `wait` to catch one", kind.word())
+        }
     }
+}
+
+fn which_topic(topics: &[Option<TopicName>], count: usize, partition: Option<u16>) -> String {
+    let option =
+        |topic| partition.map_or_else(|| format!("`topic={topic}`"), |index| format!("`partition={topic}-{index}`"));
+    let mut options: Vec<_> = topics.iter().flatten().map(option).collect();
+    let last =
+        if count > options.len() { format!("another of the {count}") } else { options.pop().unwrap_or_default() };
+    format!("which topic? Use {} or {last}", options.join(", "))
 }

@@ -1,7 +1,7 @@
 //! Which colour a broker wears: that of its role in the moment that a sentence is about.
 
 use super::{Noun, Sentence, Span};
-use crate::event::{Event, EventKind};
+use crate::event::{ClientEvent, ClusterEvent, Event, EventKind, LogEvent, NetworkEvent, ReplicaEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind};
 use crate::timeline::Run;
 use crate::world::PartitionView;
@@ -51,11 +51,15 @@ pub(super) fn roles_in_run(run: &Run, event: &Event) -> impl Fn(BrokerId) -> Opt
 
 fn message_of(kind: &EventKind) -> Option<MessageId> {
     match kind {
-        EventKind::MessageSent { message, .. }
-        | EventKind::MessageDelivered { message }
-        | EventKind::MessageDropped { message } => Some(message.id),
-        EventKind::RequestParked { waiting, .. } => Some(waiting.request),
-        EventKind::RequestGivenUp { request, .. } | EventKind::AskLater { request, .. } => Some(*request),
+        EventKind::Network(
+            NetworkEvent::MessageSent { message, .. }
+            | NetworkEvent::MessageDelivered { message }
+            | NetworkEvent::MessageDropped { message },
+        ) => Some(message.id),
+        EventKind::Replica(ReplicaEvent::RequestParked { waiting, .. }) => Some(waiting.request),
+        EventKind::Network(NetworkEvent::RequestGivenUp { request, .. } | NetworkEvent::AskLater { request, .. }) => {
+            Some(*request)
+        }
         _ => None,
     }
 }
@@ -63,25 +67,29 @@ fn message_of(kind: &EventKind) -> Option<MessageId> {
 /// The one that leads and the one that follows, as far as it can be told.
 fn pair(kind: &EventKind) -> (Option<BrokerId>, Option<BrokerId>) {
     match kind {
-        EventKind::ClusterStarted(_) => (Some(BrokerId(1)), None),
+        EventKind::Cluster(ClusterEvent::ClusterStarted(_)) => (Some(BrokerId(1)), None),
         _ if let Some(message) = message_of(kind) => between(message),
-        EventKind::FollowerNoted { leader, follower, .. } | EventKind::FollowerSeen { leader, follower, .. } => {
-            (Some(*leader), Some(*follower))
+        EventKind::Replica(
+            ReplicaEvent::FollowerNoted { leader, follower, .. } | ReplicaEvent::FollowerSeen { leader, follower, .. },
+        ) => (Some(*leader), Some(*follower)),
+        EventKind::Log(LogEvent::BatchAppended { broker, .. } | LogEvent::DuplicateFound { broker, .. })
+        | EventKind::Replica(
+            ReplicaEvent::HighWatermarkAdvanced { broker, .. }
+            | ReplicaEvent::BecameLeader { broker, .. }
+            | ReplicaEvent::IsrProposed { broker, .. }
+            | ReplicaEvent::IsrCommitted { broker, .. }
+            | ReplicaEvent::IsrRefused { broker, .. },
+        ) => (Some(*broker), None),
+        EventKind::Client(ClientEvent::LeaderLearnt { leader, .. }) => (*leader, None),
+        EventKind::Replica(ReplicaEvent::BecameFollower { broker, following }) => {
+            (Some(following.leader), Some(*broker))
         }
-        EventKind::BatchAppended { broker, .. }
-        | EventKind::DuplicateFound { broker, .. }
-        | EventKind::HighWatermarkAdvanced { broker, .. }
-        | EventKind::BecameLeader { broker, .. }
-        | EventKind::IsrProposed { broker, .. }
-        | EventKind::IsrCommitted { broker, .. }
-        | EventKind::IsrRefused { broker, .. } => (Some(*broker), None),
-        EventKind::LeaderLearnt { leader, .. } => (*leader, None),
-        EventKind::BecameFollower { broker, following } => (Some(following.leader), Some(*broker)),
-        EventKind::BatchCopied { broker, .. }
-        | EventKind::HighWatermarkLearned { broker, .. }
-        | EventKind::LogTruncated { broker, .. }
-        | EventKind::EpochEndTold { broker, .. }
-        | EventKind::BackOffEnded { broker } => (None, Some(*broker)),
+        EventKind::Log(LogEvent::BatchCopied { broker, .. })
+        | EventKind::Replica(ReplicaEvent::HighWatermarkLearned { broker, .. })
+        | EventKind::Log(LogEvent::LogTruncated { broker, .. })
+        | EventKind::Replica(ReplicaEvent::EpochEndTold { broker, .. } | ReplicaEvent::BackOffEnded { broker }) => {
+            (None, Some(*broker))
+        }
         // Of all others a broker's role cannot be told, or they name none.
         _ => (None, None),
     }

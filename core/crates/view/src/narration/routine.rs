@@ -5,7 +5,6 @@ use crate::event::RoutineEvent;
 
 pub(super) fn routine(event: &RoutineEvent) -> Sentence {
     Sentence::new().say(match event {
-        RoutineEvent::Feature(event) => return super::features::sentence(event),
         RoutineEvent::Postponed(skip) if skip.commits() > 0 => {
             format!("The cluster is idle, so the lab skips repeated auto-commits: {} in all.", skip.commits())
         }

@@ -9,7 +9,7 @@ use super::roles::roles_in;
 use super::time::duration;
 use super::{Noun, Sentence, Span};
 use crate::command::{ClusterSettings, Command, OffsetReset, Schedule};
-use crate::event::{Event, EventKind};
+use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent, ReplicaEvent};
 use crate::ids::{BrokerId, Endpoint, MessageKind, Offset, PartitionId, TopicName};
 use crate::rules::fold::Fold;
 use crate::rules::storage::StorageRule;
@@ -27,14 +27,15 @@ pub(super) fn story_with_roles(event: &Event, roles: &dyn Fn(BrokerId) -> Option
         EventKind::Commanded(command) => commanded(command),
         EventKind::Refused(refusal) => say.say("that can't be done: ").say(refused(*refusal)).say("."),
         EventKind::TimePassed { ms } => say.say("nothing happens for ").noun(Noun::Data, duration(*ms)).say("."),
-        EventKind::MessageSent { message, .. } => sent(message),
-        EventKind::MessageDelivered { message } => delivered(message),
-        EventKind::MessageDropped { message } => say
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) => sent(message),
+        EventKind::Network(NetworkEvent::MessageDelivered { message }) => delivered(message),
+        EventKind::Network(NetworkEvent::MessageDropped { message }) => say
             .say("the message “")
             .noun(Noun::Data, message_label(message))
             .say("” from ")
             .then(route(message.id.from, message.id.to))
             .say(" is lost."),
+        kind if kind.is_of_features() => super::features::sentence(kind),
         kind => set_up(kind)
             .or_else(|| super::producers::at_producers(kind))
             .or_else(|| at_consumers(kind))
@@ -45,6 +46,7 @@ pub(super) fn story_with_roles(event: &Event, roles: &dyn Fn(BrokerId) -> Option
             .or_else(|| super::transactions::in_transactions(kind))
             .or_else(|| super::cluster::in_cluster(kind))
             .or_else(|| super::quorum::in_quorum(kind))
+            .or_else(|| super::operations::sentence(kind))
             .unwrap_or_default(),
     };
     let sentence = capital(sentence).with_roles(roles).with_names(&event.names);
@@ -64,21 +66,24 @@ fn commanded(command: &Command) -> Sentence {
 fn set_up(kind: &EventKind) -> Option<Sentence> {
     let say = Sentence::new();
     Some(match kind {
-        EventKind::ClusterStarted(ClusterSettings { brokers, partitions: 0, .. }) => {
+        EventKind::Cluster(ClusterEvent::ClusterStarted(ClusterSettings { brokers, partitions: 0, .. })) => {
             say.noun(Noun::Data, brokers).say(if *brokers == 1 { " broker starts." } else { " brokers start." })
         }
-        EventKind::ClusterStarted(ClusterSettings { brokers: 1, .. }) => {
+        EventKind::Cluster(ClusterEvent::ClusterStarted(ClusterSettings { brokers: 1, .. })) => {
             say.span(broker(BrokerId(1))).say(" starts. It is the only broker, so it is the leader.")
         }
-        EventKind::ClusterStarted(ClusterSettings {
-            brokers, replication_factor, partitions: several @ 2.., ..
-        }) => say.noun(Noun::Data, brokers).say(" brokers start. The topic has ").noun(Noun::Data, several).say(
+        EventKind::Cluster(ClusterEvent::ClusterStarted(ClusterSettings {
+            brokers,
+            replication_factor,
+            partitions: several @ 2..,
+            ..
+        })) => say.noun(Noun::Data, brokers).say(" brokers start. The topic has ").noun(Noun::Data, several).say(
             match replication_factor {
                 1 => String::from(" partitions. There is one copy of each."),
                 copies => format!(" partitions. There are {copies} copies of each, and the leaders are spread out."),
             },
         ),
-        EventKind::ClusterStarted(ClusterSettings { brokers, replication_factor, .. }) => {
+        EventKind::Cluster(ClusterEvent::ClusterStarted(ClusterSettings { brokers, replication_factor, .. })) => {
             let say = say.noun(Noun::Data, brokers).say(" brokers start. ");
             let leads = |say: Sentence| say.span(broker(BrokerId(1))).say(" leads it.");
             match *replication_factor {
@@ -87,32 +92,36 @@ fn set_up(kind: &EventKind) -> Option<Sentence> {
                 some => leads(say.say(format!("The first {some} each have a replica of the partition, and "))),
             }
         }
-        EventKind::NetworkSet { latency_ms, jitter_ms: 0 } => {
+        EventKind::Network(NetworkEvent::NetworkSet { latency_ms, jitter_ms: 0 }) => {
             say.say("messages take ").noun(Noun::Data, format!("{latency_ms} ms")).say(".")
         }
-        EventKind::NetworkSet { latency_ms, jitter_ms } => say
+        EventKind::Network(NetworkEvent::NetworkSet { latency_ms, jitter_ms }) => say
             .say("messages take ")
             .noun(Noun::Data, format!("{latency_ms} to {} ms", latency_ms + jitter_ms))
             .say("."),
-        EventKind::LinkSet { link, latency_ms } => say
+        EventKind::Network(NetworkEvent::LinkSet { link, latency_ms }) => say
             .say("messages from ")
             .then(route(link.from, link.to))
             .say(" take ")
             .noun(Noun::Data, format!("{latency_ms} ms"))
             .say("."),
-        EventKind::ScheduleSet(Schedule::Automatic) => say.say("messages now arrive automatically."),
-        EventKind::ScheduleSet(Schedule::ByHand) => say.say("messages now only arrive when you deliver them."),
-        EventKind::FencingSet(fences) => say.say(super::transactions::fencing(*fences)),
-        EventKind::StorageSet(StorageRule::Keep) => {
+        EventKind::Cluster(ClusterEvent::ScheduleSet(Schedule::Automatic)) => {
+            say.say("messages now arrive automatically.")
+        }
+        EventKind::Cluster(ClusterEvent::ScheduleSet(Schedule::ByHand)) => {
+            say.say("messages now only arrive when you deliver them.")
+        }
+        EventKind::Cluster(ClusterEvent::FencingSet(fences)) => say.say(super::transactions::fencing(*fences)),
+        EventKind::Cluster(ClusterEvent::StorageSet(StorageRule::Keep)) => {
             say.say("the log now keeps records after they are read. A commit only saves an offset.")
         }
-        EventKind::StorageSet(StorageRule::DeleteOnAcknowledge) => {
+        EventKind::Cluster(ClusterEvent::StorageSet(StorageRule::DeleteOnAcknowledge)) => {
             say.say("from now on, a record is deleted for everyone as soon as one reader commits it.")
         }
-        EventKind::LinkHeld { link } => {
+        EventKind::Network(NetworkEvent::LinkHeld { link }) => {
             say.say("messages from ").then(route(link.from, link.to)).say(" are held back.")
         }
-        EventKind::LinkReleased { link } => {
+        EventKind::Network(NetworkEvent::LinkReleased { link }) => {
             say.say("messages from ").then(route(link.from, link.to)).say(" get through again.")
         }
         _ => return None,
@@ -135,16 +144,16 @@ fn request_words(kind: MessageKind) -> &'static str {
 fn at_consumers(kind: &EventKind) -> Option<Sentence> {
     let say = Sentence::new();
     Some(match kind {
-        EventKind::ConsumerAdded { consumer, settings, .. } if settings.member.is_some() => {
+        EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { settings, .. }) if settings.member.is_some() => {
             subject(*consumer).say(" starts.")
         }
-        EventKind::ConsumerAdded { consumer, position, .. } => {
+        EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { position, .. }) => {
             subject(*consumer).say(" starts at offset ").span(offset(*position)).say(".")
         }
-        EventKind::RecordsFetched { consumer, batches } => {
+        EventKind::Consumer(consumer, ConsumerEvent::RecordsFetched { batches }) => {
             subject(*consumer).say(" has ").say(records_in(batches)).say(" in memory.")
         }
-        EventKind::RecordsRead { consumer, records: read, position, .. } => {
+        EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records: read, position, .. }) => {
             let what = match (read.first(), read.last()) {
                 (Some((first, _)), Some((last, _))) => offsets(*first, *last),
                 _ => records(0),
@@ -152,7 +161,7 @@ fn at_consumers(kind: &EventKind) -> Option<Sentence> {
             let reads = subject(*consumer).say(" reads ").say(what);
             reads.say(". Its position is now ").span(offset(*position)).say(", the next offset it will read.")
         }
-        EventKind::PositionReset { consumer, from, to, reset } => say
+        EventKind::Consumer(consumer, ConsumerEvent::PositionReset { from, to, reset }) => say
             .say("offset ")
             .span(offset(*from))
             .say(" isn't in the log, so ")
@@ -166,30 +175,34 @@ fn at_consumers(kind: &EventKind) -> Option<Sentence> {
             .say(". That is what ")
             .noun(Noun::Data, format!("auto.offset.reset={reset}"))
             .say(" tells it to do."),
-        EventKind::ConsumerStopped { consumer, why: NoOffset::OutOfRange } => subject(*consumer)
-            .say(" stops with an OffsetOutOfRangeException. The offset it wants isn't in the log, and ")
-            .noun(Noun::Data, "auto.offset.reset=none")
-            .say(" doesn't let it look elsewhere."),
-        EventKind::ConsumerStopped { consumer, why: NoOffset::NeverCommitted } => subject(*consumer)
-            .say(" stops with a NoOffsetForPartitionException. It has no committed offset, and ")
-            .noun(Noun::Data, "auto.offset.reset=none")
-            .say(" doesn't say where to begin."),
-        EventKind::AutoCommitted { consumer } => {
+        EventKind::Consumer(consumer, ConsumerEvent::ConsumerStopped { why: NoOffset::OutOfRange }) => {
+            subject(*consumer)
+                .say(" stops with an OffsetOutOfRangeException. The offset it wants isn't in the log, and ")
+                .noun(Noun::Data, "auto.offset.reset=none")
+                .say(" doesn't let it look elsewhere.")
+        }
+        EventKind::Consumer(consumer, ConsumerEvent::ConsumerStopped { why: NoOffset::NeverCommitted }) => {
+            subject(*consumer)
+                .say(" stops with a NoOffsetForPartitionException. It has no committed offset, and ")
+                .noun(Noun::Data, "auto.offset.reset=none")
+                .say(" doesn't say where to begin.")
+        }
+        EventKind::Consumer(consumer, ConsumerEvent::AutoCommitted) => {
             subject(*consumer).say(" automatically commits the offsets from earlier polls.")
         }
-        EventKind::PositionSought { consumer, from, to } => subject(*consumer)
+        EventKind::Consumer(consumer, ConsumerEvent::PositionSought { from, to }) => subject(*consumer)
             .say(if to < from { " jumps back from offset " } else { " jumps from offset " })
             .span(offset(*from))
             .say(" to ")
             .span(offset(*to))
             .say(". The broker isn't told."),
-        EventKind::CommitConfirmed { consumer, offset: to } => {
+        EventKind::Consumer(consumer, ConsumerEvent::CommitConfirmed { offset: to }) => {
             subject(*consumer).say(" learns that its committed offset, ").span(offset(*to)).say(", was saved.")
         }
-        EventKind::ConsumerRestarted { consumer, from, to } if from == to => {
+        EventKind::Consumer(consumer, ConsumerEvent::ConsumerRestarted { from, to }) if from == to => {
             subject(*consumer).say(" restarts, and continues at offset ").span(offset(*to)).say(".")
         }
-        EventKind::ConsumerRestarted { consumer, from, to } => subject(*consumer)
+        EventKind::Consumer(consumer, ConsumerEvent::ConsumerRestarted { from, to }) => subject(*consumer)
             .say(" restarts. It has forgotten its position, ")
             .span(offset(*from))
             .say(", and continues at offset ")
@@ -201,7 +214,7 @@ fn at_consumers(kind: &EventKind) -> Option<Sentence> {
 
 fn in_tables(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::RowChanged { consumer, offset: at, key, from, to } => {
+        EventKind::Consumer(consumer, ConsumerEvent::RowChanged { offset: at, key, from, to }) => {
             let applies = subject(*consumer)
                 .say(" applies the record at offset ")
                 .span(offset(*at))
@@ -216,7 +229,7 @@ fn in_tables(kind: &EventKind) -> Option<Sentence> {
                 (_, None) => applies.say("'s row is removed."),
             }
         }
-        EventKind::RowLeft { consumer, offset: at, key, why } => subject(*consumer)
+        EventKind::Consumer(consumer, ConsumerEvent::RowLeft { offset: at, key, why }) => subject(*consumer)
             .say(match why {
                 Fold::DropRefund => " ignores the refund at offset ",
                 _ => " ignores the record at offset ",
@@ -228,7 +241,7 @@ fn in_tables(kind: &EventKind) -> Option<Sentence> {
             })
             .noun(Noun::Data, key)
             .say(" doesn't change."),
-        EventKind::ProgramDeployed { consumer, program, to } => subject(*consumer)
+        EventKind::Consumer(consumer, ConsumerEvent::ProgramDeployed { program, to }) => subject(*consumer)
             .say(" now runs ")
             .noun(Noun::Data, program.word())
             .say(". It starts with an empty table, at offset ")
@@ -240,60 +253,64 @@ fn in_tables(kind: &EventKind) -> Option<Sentence> {
 
 fn at_brokers(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::BatchAppended { broker: id, batch } if batch.batch.attributes.is_control() => {
+        EventKind::Log(LogEvent::BatchAppended { broker: id, batch }) if batch.batch.attributes.is_control() => {
             let marker = super::transactions::marker_in(batch);
             subject(*id).say(format!(" writes {marker} at offset ")).span(offset(batch.base_offset())).say(".")
         }
-        EventKind::BatchAppended { broker: id, batch } => subject(*id)
+        EventKind::Log(LogEvent::BatchAppended { broker: id, batch }) => subject(*id)
             .say(" writes ")
             .say(records(batch.names.len()))
             .say(" at the end of its log, at ")
             .say(offsets(batch.base_offset(), batch.last_offset()))
             .say(if batch.batch.attributes.is_transactional() { ", as part of an open transaction." } else { "." }),
-        EventKind::DuplicateFound { broker: id, records: names, base } => subject(*id)
+        EventKind::Log(LogEvent::DuplicateFound { broker: id, records: names, base }) => subject(*id)
             .say(" already has this batch, at ")
             .say(offsets(*base, base.plus(i64::try_from(names.len()).unwrap_or(1) - 1)))
             .say(". It recognises the sequence numbers, so it writes nothing."),
-        EventKind::BatchCopied { broker: id, batch } => subject(*id)
+        EventKind::Log(LogEvent::BatchCopied { broker: id, batch }) => subject(*id)
             .say(" adds ")
             .say(records(batch.names.len()))
             .say(" from the leader to its copy of the log, at ")
             .say(offsets(batch.base_offset(), batch.last_offset()))
             .say("."),
-        EventKind::FollowerNoted { leader, follower, log_end, .. } => {
+        EventKind::Replica(ReplicaEvent::FollowerNoted { leader, follower, log_end, .. }) => {
             let knows = subject(*leader).say(" learns that ").span(broker(*follower));
             match *log_end {
                 Offset::ZERO => knows.say(" has no records yet."),
                 end => knows.say(" has everything before offset ").span(offset(end)).say("."),
             }
         }
-        EventKind::HighWatermarkAdvanced { broker: id, to, ends, .. } => high_watermark_moved(subject(*id), *to, ends),
-        EventKind::HighWatermarkLearned { broker: id, to, .. } => subject(*id)
+        EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { broker: id, to, ends, .. }) => {
+            high_watermark_moved(subject(*id), *to, ends)
+        }
+        EventKind::Replica(ReplicaEvent::HighWatermarkLearned { broker: id, to, .. }) => subject(*id)
             .say(" learns the leader's ")
             .span(high_watermark())
             .say(" and sets its own to ")
             .span(offset(*to))
             .say("."),
         EventKind::Routine(event) => super::routine::routine(event),
-        EventKind::RequestParked { broker: id, waiting } => parked(*id, waiting),
-        EventKind::PartAnswered { broker: id, request, .. } => subject(*id)
+        EventKind::Replica(ReplicaEvent::RequestParked { broker: id, waiting }) => parked(*id, waiting),
+        EventKind::Replica(ReplicaEvent::PartAnswered { broker: id, request, .. }) => subject(*id)
             .say(" has finished this part of request ")
             .noun(Noun::Data, request)
             .say(". The other parts aren't done yet."),
-        EventKind::OffsetCommitted { broker: id, consumer, offset: to } => subject(*id)
+        EventKind::Group(GroupEvent::OffsetCommitted { broker: id, consumer, offset: to }) => subject(*id)
             .say(" saves ")
             .span(offset(*to))
             .say(" as ")
             .span(endpoint(Endpoint::Consumer(*consumer)))
             .say("'s committed offset."),
-        EventKind::RequestGivenUp { request, error: ErrorCode::NetworkException, .. } => subject(request.from)
-            .say("'s connection to ")
-            .span(endpoint(request.to))
-            .say(format!(" is gone, so its last {} will get no reply.", request_words(request.kind))),
-        EventKind::RequestGivenUp { request, .. } => {
+        EventKind::Network(NetworkEvent::RequestGivenUp { request, error: ErrorCode::NetworkException, .. }) => {
+            subject(request.from)
+                .say("'s connection to ")
+                .span(endpoint(request.to))
+                .say(format!(" is gone, so its last {} will get no reply.", request_words(request.kind)))
+        }
+        EventKind::Network(NetworkEvent::RequestGivenUp { request, .. }) => {
             subject(request.from).say(format!(" stops waiting for the reply to its {}.", request_words(request.kind)))
         }
-        EventKind::BackOffEnded { broker: id } => subject(*id).say(" is ready to retry."),
+        EventKind::Replica(ReplicaEvent::BackOffEnded { broker: id }) => subject(*id).say(" is ready to retry."),
         _ => return None,
     })
 }

@@ -2,7 +2,7 @@
 
 use super::names::{in_words, offsets, records, subject};
 use super::{Noun, Sentence, Term};
-use crate::event::{EventKind, Refusal};
+use crate::event::{ConsumerEvent, EventKind, LogEvent, ProducerEvent, Refusal, TransactionEvent};
 use crate::ids::{MessageKind, ProducerIdAndEpoch, ProducerIndex};
 use crate::pipeline::Promise;
 use crate::rules::fences::Fences;
@@ -12,26 +12,36 @@ use crate::world::ProducerView;
 
 pub(super) fn in_transactions(kind: &EventKind) -> Option<Sentence> {
     Some(match kind {
-        EventKind::ProducerTurned { producer, transacting, .. } => turned(subject(*producer), transacting),
+        EventKind::Producer(producer, ProducerEvent::ProducerTurned { transacting, .. }) => {
+            turned(subject(*producer), transacting)
+        }
         // Its state is the same as before, so nothing is decided here.
-        EventKind::TransactionTurned { broker: id, id: transactional_id, news: false, .. } => {
+        EventKind::Transaction(TransactionEvent::TransactionTurned {
+            broker: id,
+            id: transactional_id,
+            news: false,
+            ..
+        }) => {
             let updates = subject(*id).say(" updates what it knows about ");
             updates.noun(Noun::Data, transactional_id).say("'s transaction.")
         }
-        EventKind::TransactionTurned { broker: id, id: transactional_id, coordinated, .. } => {
-            coordinated_turned(subject(*id), &transactional_id.to_string(), coordinated)
-        }
-        EventKind::BatchHeld { broker: id, held } => subject(*id)
+        EventKind::Transaction(TransactionEvent::TransactionTurned {
+            broker: id,
+            id: transactional_id,
+            coordinated,
+            ..
+        }) => coordinated_turned(subject(*id), &transactional_id.to_string(), coordinated),
+        EventKind::Transaction(TransactionEvent::BatchHeld { broker: id, held }) => subject(*id)
             .say(" has received ")
             .say(records(held.produced.batch.names.len()))
             .say(". Before it writes, it asks the coordinator about the transaction."),
-        EventKind::BatchReleased { broker: id, .. } => {
+        EventKind::Transaction(TransactionEvent::BatchReleased { broker: id, .. }) => {
             subject(*id).say(" has heard from the transaction's coordinator.")
         }
-        EventKind::ProducersExpired { broker: id } => {
+        EventKind::Log(LogEvent::ProducersExpired { broker: id }) => {
             subject(*id).say(" forgets the producer ids that have been idle for a day.")
         }
-        EventKind::RecordsSkipped { consumer, from, to } => subject(*consumer)
+        EventKind::Consumer(consumer, ConsumerEvent::RecordsSkipped { from, to }) => subject(*consumer)
             .say(format!(" skips {}, where there is nothing for it to read.", offsets(*from, to.plus(-1)))),
         _ => return None,
     })

@@ -7,7 +7,9 @@ use kafka_lab_sim::application::{HandlerEvent, Outcome};
 
 use crate::cluster::{metadata, records_from};
 use crate::command::{Command, Polls};
-use crate::event::{ConsumerEvent, Event, EventKind};
+use crate::event::{
+    BrokerEvent, ConsumerEvent, ControllerEvent, Event, EventKind, LogEvent, ProcessEvent, ProducerEvent, ReplicaEvent,
+};
 use crate::groups::GroupPhase;
 use crate::ids::{BrokerId, ConsumerIndex, ControllerId, GroupIndex, Offset, PartitionId, ProducerIndex, RecordId};
 use crate::queries::{has_traffic, is_abort_marker, left_to_read, readable_replica, writes_changelog};
@@ -122,12 +124,18 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
     // Among steady traffic, only the record that was sent by hand is news.
     let is_wait = |event: &Arc<Event>| matches!(event.kind, EventKind::Commanded(Command::Wait { .. }));
     let mut sent = events.iter().take_while(|event| !is_wait(event)).filter_map(|it| {
-        if let EventKind::RecordAccumulated { record, .. } = &it.kind { Some(record.name) } else { None }
+        if let EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) = &it.kind {
+            Some(record.name)
+        } else {
+            None
+        }
     });
     let own = sent.next();
     let only_own = own.filter(|_| sent.next().is_none());
     let is_own = |event: &Event| match &event.kind {
-        EventKind::Acknowledged { records, .. } => own.is_some_and(|id| records.contains(&id)),
+        EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {
+            own.is_some_and(|id| records.contains(&id))
+        }
         _ => false,
     };
     let events = Vec::from_iter(
@@ -160,7 +168,7 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
     };
     // The summary follows a handler's input, so it doesn't count an output that fails.
     let is_failed_output = |it: &Event| match it.kind {
-        EventKind::SendFailed { producer, .. } => after.handler_with(producer).is_some(),
+        EventKind::Producer(producer, ProducerEvent::SendFailed { .. }) => after.handler_with(producer).is_some(),
         _ => false,
     };
     let told: [&dyn Fn(&Event) -> bool; 4] = [&is_failed_output, &is_exception, &is_restore, &speaks_for_itself];
@@ -222,12 +230,12 @@ impl Effect {
 fn removed(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event]) -> Option<Effect> {
     let ((id, now), (_, then)) = (readable_replica(after)?, readable_replica(before)?);
     let removers = events.iter().filter_map(|event| match event.kind {
-        EventKind::SegmentsDeleted { broker, why: Verdict::TooOld, .. } if broker == id => {
+        EventKind::Log(LogEvent::SegmentsDeleted { broker, why: Verdict::TooOld, .. }) if broker == id => {
             Some(Remover::Age { retention_ms: after.broker(id)?.known.log?.retention_ms })
         }
-        EventKind::SegmentsDeleted { broker, .. } if broker == id => Some(Remover::Retention),
-        EventKind::LogCleaned { broker, .. } if broker == id => Some(Remover::Cleaner),
-        EventKind::LogStartMoved { broker, .. } if broker == id => Some(Remover::Deletion),
+        EventKind::Log(LogEvent::SegmentsDeleted { broker, .. }) if broker == id => Some(Remover::Retention),
+        EventKind::Log(LogEvent::LogCleaned { broker, .. }) if broker == id => Some(Remover::Cleaner),
+        EventKind::Log(LogEvent::LogStartMoved { broker, .. }) if broker == id => Some(Remover::Deletion),
         _ => None,
     });
     let by = removers.min_by_key(|by| *by == Remover::Deletion)?;
@@ -259,8 +267,9 @@ fn fenced(view: PartitionView<'_>) -> Option<Effect> {
 
 fn elected(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event]) -> Option<Effect> {
     let (leader, old) = (running_leader(after)?, running_leader(before));
-    let event =
-        events.iter().rfind(|it| matches!(it.kind, EventKind::BecameLeader { broker, .. } if broker == leader))?;
+    let event = events.iter().rfind(
+        |it| matches!(it.kind, EventKind::Replica(ReplicaEvent::BecameLeader { broker, .. }) if broker == leader),
+    )?;
     let after_ms = event.tick.0 - before.world.tick.0;
     (old != Some(leader) && metadata(after)?.partition.replicas.len() > 1).then(|| Effect::Elected {
         partitions: vec![after.id],
@@ -287,7 +296,9 @@ fn reassigned(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Ev
         view.place(id).is_some_and(|it| it.assigned) && view.world.process(id.into()) == Process::Up
     };
     events.iter().rev().find_map(|event| match event.kind {
-        EventKind::PartitionAssigned { consumer, .. } if reads(after, consumer) && !reads(before, consumer) => {
+        EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { .. })
+            if reads(after, consumer) && !reads(before, consumer) =>
+        {
             after.world.consumers.get(&consumer)?.membership.as_ref()?;
             Some(Effect::Reassigned {
                 consumer,
@@ -327,7 +338,7 @@ fn strayed(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event
     let leader = running_leader(after).filter(|id| running_leader(before) == Some(*id))?;
     let (mut deposed, mut records) = (None, BTreeSet::new());
     for event in events {
-        if let EventKind::BatchAppended { broker, batch } = &event.kind
+        if let EventKind::Log(LogEvent::BatchAppended { broker, batch }) = &event.kind
             && *broker != leader
             && before.leading(*broker).is_some()
         {
@@ -343,7 +354,7 @@ fn transaction_ends(before: PartitionView<'_>, events: &[&Event]) -> Vec<Effect>
     let mut ends: Vec<_> = events.iter().filter_map(|event| ends_transaction(event)).collect();
     let marker = events.iter().find(|event| ends_transaction(event).is_some());
     if let Some(&Effect::Committed { partition }) = ends.first()
-        && let Some(EventKind::BatchAppended { batch: marker, .. }) = marker.map(|event| &event.kind)
+        && let Some(EventKind::Log(LogEvent::BatchAppended { batch: marker, .. })) = marker.map(|event| &event.kind)
         && let Some((leader, _)) = before.leader()
         && let Some((first, Unstable::Open(_))) = leader.first_unstable
         && let Some((batch, _)) = records_from(&leader.log, first).next()
@@ -356,7 +367,9 @@ fn transaction_ends(before: PartitionView<'_>, events: &[&Event]) -> Vec<Effect>
 }
 
 fn ends_transaction(event: &Event) -> Option<Effect> {
-    let (EventKind::BatchAppended { batch, .. }, partition) = (&event.kind, partition_of(event)) else { return None };
+    let (EventKind::Log(LogEvent::BatchAppended { batch, .. }), partition) = (&event.kind, partition_of(event)) else {
+        return None;
+    };
     let effect =
         || if is_abort_marker(batch) { Effect::Aborted { partition } } else { Effect::Committed { partition } };
     (batch.batch.attributes.is_control() && !partition.topic.is_internal()).then(effect)
@@ -365,13 +378,15 @@ fn ends_transaction(event: &Event) -> Option<Effect> {
 fn of_event(event: &Event, own: Option<RecordId>, before: &World, after: &World) -> Option<Effect> {
     let partition = partition_of(event);
     Some(match event.kind {
-        EventKind::LogTruncated { broker, from, to, .. } => {
+        EventKind::Log(LogEvent::LogTruncated { broker, from, to, .. }) => {
             Effect::Truncated { broker, records: (from.0 - to.0) as usize }
         }
-        EventKind::MetadataTruncated { controller, from, to } => {
+        EventKind::Controller(ControllerEvent::MetadataTruncated { controller, from, to }) => {
             Effect::MetadataDropped { controller, records: (from.0 - to.0) as usize }
         }
-        EventKind::Acknowledged { producer, ref records, base } if !writes_changelog(after, producer) => {
+        EventKind::Producer(producer, ProducerEvent::Acknowledged { ref records, base })
+            if !writes_changelog(after, producer) =>
+        {
             let epoch_in = |log| {
                 let (batch, _) = records_from(log, base).next()?;
                 (batch.name_at(base) == records.first().copied()).then(|| batch.leader_epoch())
@@ -384,7 +399,7 @@ fn of_event(event: &Event, own: Option<RecordId>, before: &World, after: &World)
             let own = index.map(|index| (partition, Offset(base.0 + index as i64)));
             Effect::Stored { producer, records: records.len(), last: (partition, base), copies, own }
         }
-        EventKind::RecordsRead { consumer, ref records, .. } => {
+        EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { ref records, .. }) => {
             let buffer = before.partition(partition).place(consumer).map_or(&[][..], |place| &place.buffer);
             let buffered = records.iter().filter(|(_, name)| buffer.iter().any(|it| it.names.contains(name))).count();
             Effect::Read { consumer, records: records.len(), buffered, last: records.last()?.0 }
@@ -399,53 +414,53 @@ pub(super) fn is_exception(event: &Event) -> bool {
 }
 
 fn speaks_for_itself(event: &Event) -> bool {
-    use EventKind::*;
     match &event.kind {
-        Refused(_) | CommitRefused { .. } | DuplicateFound { .. } | PositionReset { .. } | SentWithoutAnswer { .. } => {
-            true
-        }
-        Consumer(_, ConsumerEvent::Handler(event)) => matches!(
+        EventKind::Refused(_)
+        | EventKind::Consumer(_, ConsumerEvent::CommitRefused { .. })
+        | EventKind::Log(LogEvent::DuplicateFound { .. })
+        | EventKind::Consumer(_, ConsumerEvent::PositionReset { .. })
+        | EventKind::Producer(_, ProducerEvent::SentWithoutAnswer { .. }) => true,
+        EventKind::Consumer(_, ConsumerEvent::Handler(event)) => matches!(
             **event,
             HandlerEvent::Processed { outcome: Outcome::Counted { .. } | Outcome::Late { .. }, .. }
                 | HandlerEvent::RestoreFinished { .. }
                 | HandlerEvent::Threw(_)
         ),
-        kind => kind.feature().is_some() && !kind.is_bookkeeping(),
+        kind => kind.is_of_features() && !kind.is_bookkeeping(),
     }
 }
 
 /// Whether an event changes what a learner sees. Steady traffic's own events don't count.
 pub(crate) fn is_effect(event: &Event, has_traffic: bool) -> bool {
-    use EventKind::*;
     match &event.kind {
         _ if partition_of(event).topic.is_internal() => false,
-        LogTruncated { from, to, .. } | MetadataTruncated { from, to, .. } => from > to,
-        Refused(_)
-        | SendFailed { .. }
-        | LogCleaned { .. }
-        | SegmentsDeleted { .. }
-        | LogStartMoved { .. }
-        | BecameLeader { .. }
-        | ControllerActivated { .. }
-        | IsrCommitted { .. }
-        | CommitRefused { .. }
-        | ConsumerStopped { .. }
-        | DuplicateFound { .. }
-        | PositionReset { .. }
-        | PartitionAssigned { .. }
-        | PartitionRevoked { .. }
-        | MetadataAppended { .. }
-        | MetadataCopied { .. }
-        | MetadataReplayed { .. }
-        | Stopped { .. } => true,
+        EventKind::Log(LogEvent::LogTruncated { from, to, .. })
+        | EventKind::Controller(ControllerEvent::MetadataTruncated { from, to, .. }) => from > to,
+        EventKind::Refused(_)
+        | EventKind::Producer(_, ProducerEvent::SendFailed { .. })
+        | EventKind::Log(
+            LogEvent::LogCleaned { .. } | LogEvent::SegmentsDeleted { .. } | LogEvent::LogStartMoved { .. },
+        )
+        | EventKind::Replica(ReplicaEvent::BecameLeader { .. })
+        | EventKind::Controller(ControllerEvent::ControllerActivated { .. })
+        | EventKind::Replica(ReplicaEvent::IsrCommitted { .. })
+        | EventKind::Consumer(_, ConsumerEvent::CommitRefused { .. } | ConsumerEvent::ConsumerStopped { .. })
+        | EventKind::Log(LogEvent::DuplicateFound { .. })
+        | EventKind::Consumer(
+            _,
+            ConsumerEvent::PositionReset { .. }
+            | ConsumerEvent::PartitionAssigned { .. }
+            | ConsumerEvent::PartitionRevoked { .. },
+        )
+        | EventKind::Controller(ControllerEvent::MetadataAppended { .. } | ControllerEvent::MetadataCopied { .. })
+        | EventKind::Broker(BrokerEvent::MetadataReplayed { .. })
+        | EventKind::Process(ProcessEvent::Stopped { .. }) => true,
         _ if has_traffic => false,
-        RecordsRead { records, .. } => !records.is_empty(),
-        Acknowledged { .. }
-        | BatchAppended { .. }
-        | BatchCopied { .. }
-        | HighWatermarkAdvanced { .. }
-        | HighWatermarkLearned { .. }
-        | CommitConfirmed { .. } => true,
+        EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => !records.is_empty(),
+        EventKind::Producer(_, ProducerEvent::Acknowledged { .. })
+        | EventKind::Log(LogEvent::BatchAppended { .. } | LogEvent::BatchCopied { .. })
+        | EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { .. } | ReplicaEvent::HighWatermarkLearned { .. })
+        | EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. }) => true,
         _ => speaks_for_itself(event),
     }
 }

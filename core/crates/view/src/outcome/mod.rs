@@ -18,7 +18,7 @@ pub use words::{Report, kafka_default, untaught_term};
 
 use std::mem::discriminant;
 
-use crate::event::EventKind;
+use crate::event::{EventKind, ProducerEvent};
 use crate::fold::FoldedRun;
 use crate::ids::{ConsumerIndex, GroupId, PartitionId, ProducerIndex};
 use crate::queries::has_traffic;
@@ -177,7 +177,11 @@ impl Change {
     fn rank(&self) -> u8 {
         match self {
             Change::Effect(Effect::Erased { .. }) => 0,
-            Change::Effect(Effect::Event(event)) if matches!(event.kind, EventKind::SendFailed { .. }) => 2,
+            Change::Effect(Effect::Event(event))
+                if matches!(event.kind, EventKind::Producer(_, ProducerEvent::SendFailed { .. })) =>
+            {
+                2
+            }
             Change::Effect(Effect::Event(event)) if effects::is_exception(event) => 2,
             _ if self.is_retention() => 0,
             Change::Harm(finding) if finding.kind < FindingKind::Stuck => 1,

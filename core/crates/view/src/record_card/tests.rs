@@ -3,14 +3,15 @@
 use std::sync::Arc;
 
 use super::*;
+use crate::command::Script;
 use crate::fold::FoldedRun;
 use crate::ids::Tick;
-use crate::scenario::Scenario;
+use crate::timeline::Run;
 
 fn play(script: &str) -> FoldedRun {
-    let parsed = Scenario::parse(&format!("version 1\n{script}"));
+    let parsed = Script::parse(&format!("version 1\n{script}"));
     assert_eq!(parsed.problems, []);
-    FoldedRun::new(Arc::new(parsed.scenario.play()))
+    FoldedRun::new(Arc::new(Run::play(&parsed.script)))
 }
 
 #[test]

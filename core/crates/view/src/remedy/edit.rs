@@ -1,12 +1,11 @@
-//! Applies a remedy to a script's statements.
+//! Applies a remedy to a script's commands.
 
 use kafka_lab_sim::application::DatabaseRole;
 
 use super::{Options, Remedy};
-use crate::command::{Command, TopicChange};
+use crate::command::{Command, Line, Script, TopicChange, VERSION_WITHOUT_DEFAULT_TOPIC};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupIndex, Names, Offset, ProducerIndex, Tick, TopicName};
 use crate::live::schedule;
-use crate::scenario::{FeatureStatement, Line, Scenario, Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 
 /// Lets the controller finish a topic's last change before the next.
 const CONFIG_DELAY_MS: i64 = 1;
@@ -16,21 +15,21 @@ const CREATION_OPTIONS: [(&str, &str); 2] =
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Edit {
-    /// On every such statement.
+    /// On every such command.
     Set(Selector, Options),
-    /// A topic without a statement of its own is changed just after it was last `configured`.
+    /// A topic without a command of its own is changed just after it was last `configured`.
     SetTopic { topic: TopicName, options: Options, configured: Option<Tick> },
-    /// New lines, after the first such statement. They are text, because the parser hands out the ids of new names.
+    /// New lines, after the first such command. They are text, because the parser hands out the ids of new names.
     Append { after: Selector, script: String },
-    /// The last such statement.
+    /// The last such command.
     Replace(Selector, Box<Command>),
-    /// Every such statement.
+    /// Every such command.
     Remove(Selector),
     /// New lines, also inside a wait.
     Schedule { at: Tick, script: String },
 }
 
-/// The statements of one kind that are about one thing.
+/// The commands of one kind that are about one thing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Selector {
     Cluster,
@@ -39,7 +38,7 @@ pub(super) enum Selector {
     /// `None` for those that name no topic.
     Config(Option<TopicName>),
     Producer(ProducerIndex),
-    /// Those `send` and `traffic` statements that can have a timestamp.
+    /// Those `send` and `traffic` commands that can have a timestamp.
     Send(ProducerIndex),
     Save(ProducerIndex),
     Consumer(ConsumerIndex),
@@ -52,23 +51,15 @@ pub(super) enum Selector {
 }
 
 impl Selector {
-    fn of(statement: &Statement) -> Option<Self> {
-        match statement {
-            Statement::Command(command) | Statement::WithOptions { command, .. } => Selector::of_command(command, None),
-            Statement::AddPartition(new) => Some(Selector::Partition(new.id().topic)),
-            Statement::Feature(FeatureStatement::ShareConsumer { id, .. }) => Some(Selector::Consumer(*id)),
-            Statement::Process { consumer, .. } => Some(Selector::Process(*consumer)),
-            Statement::UseDatabase { producer, role: DatabaseRole::Saves(_), .. } => Some(Selector::Save(*producer)),
-            Statement::Feature(FeatureStatement::ShareGroup { group, .. }) => Some(Selector::ShareGroup(*group)),
-            _ => None,
-        }
-    }
-
-    fn of_command(command: &Command, topic: Option<TopicName>) -> Option<Self> {
-        Some(match *command {
-            Command::On { partition, ref command } => Selector::of_command(command, Some(partition.topic))?,
-            Command::OnTopic { topic, ref command } => Selector::of_command(command, Some(topic))?,
-            Command::Cluster(_) => Selector::Cluster,
+    fn of(command: &Command) -> Option<Self> {
+        let topic = command.named_topic();
+        Some(match *command.unscoped() {
+            Command::AddPartition(ref new) => Selector::Partition(new.id().topic),
+            Command::ShareConsumer { id, .. } => Selector::Consumer(id),
+            Command::Process { consumer, .. } => Selector::Process(consumer),
+            Command::UseDatabase { producer, role: DatabaseRole::Saves(_), .. } => Selector::Save(producer),
+            Command::ShareGroup { group, .. } => Selector::ShareGroup(group),
+            Command::Cluster { .. } => Selector::Cluster,
             Command::Topic { topic, .. } => Selector::Topic(topic),
             Command::Config(_) => Selector::Config(topic),
             Command::Producer { id, .. } => Selector::Producer(id),
@@ -86,15 +77,15 @@ impl Selector {
 impl Remedy {
     /// `names` are those at the end of the run. Returns `None` if no line changes, or if a changed line is invalid.
     #[must_use]
-    pub fn apply(&self, original: &Scenario, names: &Names) -> Option<Scenario> {
-        let mut editor = Editor { scenario: original.clone(), names: names.clone() };
+    pub fn apply(&self, original: &Script, names: &Names) -> Option<Script> {
+        let mut editor = Editor { script: original.clone(), names: names.clone() };
         self.edits.iter().try_for_each(|edit| editor.apply(edit))?;
-        Some(editor.scenario).filter(|changed| changed.statements().ne(original.statements()))
+        Some(editor.script).filter(|changed| changed.commands().ne(original.commands()))
     }
 }
 
 struct Editor {
-    scenario: Scenario,
+    script: Script,
     names: Names,
 }
 
@@ -104,37 +95,35 @@ impl Editor {
             Edit::Set(selector, options) => self.set(*selector, options)?,
             Edit::SetTopic { topic, options, configured } => self.set_topic(*topic, options, *configured)?,
             Edit::Append { after, script } => {
-                let (index, statements) = (self.find(*after).first()? + 1, self.parse(script)?);
-                self.scenario.lines.splice(index..index, statements.into_iter().map(Line::unnumbered));
+                let (index, commands) = (self.find(*after).first()? + 1, self.parse(script)?);
+                self.script.lines.splice(index..index, commands.into_iter().map(Line::unnumbered));
             }
             Edit::Replace(selector, command) => {
                 let index = self.find(*selector).pop()?;
-                self.scenario.lines[index] = Line::unnumbered((**command).clone());
+                self.script.lines[index] = Line::unnumbered((**command).clone());
             }
-            Edit::Remove(selector) => {
-                self.scenario.lines.retain(|line| Selector::of(&line.statement) != Some(*selector))
-            }
+            Edit::Remove(selector) => self.script.lines.retain(|line| Selector::of(&line.command) != Some(*selector)),
             Edit::Schedule { at, script } => {
-                self.parse(script)?.iter().for_each(|statement| schedule(&mut self.scenario, *at, statement));
+                self.parse(script)?.iter().for_each(|command| schedule(&mut self.script, *at, command));
             }
         }
         Some(())
     }
 
     fn set(&mut self, selector: Selector, options: &Options) -> Option<()> {
-        let length = self.scenario.lines.len();
+        let length = self.script.lines.len();
         for index in self.find(selector) {
-            // Each name that an earlier change introduced has added a statement.
-            let index = index + self.scenario.lines.len() - length;
-            let statements = self.scenario.amend(&self.names, &self.scenario.lines[index].statement, options)?;
-            self.declare(&statements);
-            self.scenario.lines.splice(index..=index, statements.into_iter().map(Line::unnumbered));
+            // Each name that an earlier change introduced has added a command.
+            let index = index + self.script.lines.len() - length;
+            let commands = self.script.amend(&self.names, &self.script.lines[index].command, options)?;
+            self.declare(&commands);
+            self.script.lines.splice(index..=index, commands.into_iter().map(Line::unnumbered));
         }
         Some(())
     }
 
     fn set_topic(&mut self, topic: TopicName, options: &Options, configured: Option<Tick>) -> Option<()> {
-        let infers_topics = self.scenario.version() >= VERSION_WITHOUT_DEFAULT_TOPIC;
+        let infers_topics = self.script.version() >= VERSION_WITHOUT_DEFAULT_TOPIC;
         let is_default = topic == TopicName::FIRST && !infers_topics;
         let creation = if is_default { Selector::Cluster } else { Selector::Topic(topic) };
         let is_created = !self.find(creation).is_empty();
@@ -153,11 +142,11 @@ impl Editor {
         if is_default || infers_topics {
             self.set(Selector::Config(None), options)?;
         }
-        let has_tools = self.scenario.statements().any(|statement| matches!(statement, Statement::External(_)));
+        let has_tools = self.script.commands().any(|command| matches!(command, Command::External(_)));
         if let Some(at) = configured.filter(|_| has_tools || !is_created) {
-            let config = Command::OnTopic { topic, command: Box::new(Command::Config(TopicChange::default())) };
-            for statement in self.scenario.amend(&self.names, &config.into(), options)? {
-                schedule(&mut self.scenario, at.plus_ms(CONFIG_DELAY_MS), &statement);
+            let config = Command::Config(TopicChange::default()).on(topic);
+            for command in self.script.amend(&self.names, &config, options)? {
+                schedule(&mut self.script, at.plus_ms(CONFIG_DELAY_MS), &command);
             }
         }
         Some(())
@@ -166,27 +155,27 @@ impl Editor {
     /// A `partition` line names its replicas, so it gets the first brokers that it lacks.
     fn add_replicas(&mut self, topic: TopicName, count: u8) -> Option<()> {
         for index in self.find(Selector::Partition(topic)) {
-            let Statement::AddPartition(new) = &mut self.scenario.lines[index].statement else { return None };
+            let Command::AddPartition(new) = &mut self.script.lines[index].command else { return None };
             *new = new.with_replicas((1..=count).map(BrokerId), count.into()).into();
         }
         Some(())
     }
 
     fn find(&self, selector: Selector) -> Vec<usize> {
-        let statements = self.scenario.statements().enumerate();
-        statements.filter(|(_, it)| Selector::of(it) == Some(selector)).map(|(index, _)| index).collect()
+        let commands = self.script.commands().enumerate();
+        commands.filter(|(_, it)| Selector::of(it) == Some(selector)).map(|(index, _)| index).collect()
     }
 
-    fn parse(&mut self, text: &str) -> Option<Vec<Statement>> {
-        let parsed = self.scenario.parse_insertion(&self.names, text);
-        let statements = Vec::from_iter(parsed.scenario.statements().cloned());
-        self.declare(&statements);
-        parsed.problems.is_empty().then_some(statements)
+    fn parse(&mut self, text: &str) -> Option<Vec<Command>> {
+        let parsed = self.script.parse_insertion(&self.names, text);
+        let commands = Vec::from_iter(parsed.script.commands().cloned());
+        self.declare(&commands);
+        parsed.problems.is_empty().then_some(commands)
     }
 
-    fn declare(&mut self, statements: &[Statement]) {
-        for statement in statements {
-            if let Some(Command::Name { id, name }) = statement.as_command() {
+    fn declare(&mut self, commands: &[Command]) {
+        for command in commands {
+            if let Command::Name { id, name } = command {
                 self.names.insert(*id, name);
             }
         }

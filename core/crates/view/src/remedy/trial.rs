@@ -1,7 +1,6 @@
 //! Plays a changed script in small steps, so that its caller can show progress and stop.
 
-use crate::command::Command;
-use crate::scenario::{Line, Scenario};
+use crate::command::{Command, Line, Script};
 use crate::timeline::Run;
 
 /// A wait with traffic is played in this many steps, unless that makes them shorter than the minimum.
@@ -21,10 +20,10 @@ pub struct Trial {
 impl Trial {
     /// It uses any custom rules of the `original` run, and shares its memory limit.
     #[must_use]
-    pub fn new(scenario: &Scenario, original: &Run) -> Self {
-        let run = Scenario::of(scenario.seed, []).play_in(original.end().sibling(), crate::timeline::EVENTS_MOST);
-        let remaining = scenario.lines.iter().rev().cloned().collect();
-        Trial { run, remaining, duration_ms: scenario.duration_ms(), step_ms: None }
+    pub fn new(script: &Script, original: &Run) -> Self {
+        let run = Run::play_in(original.end().sibling(), &Script::of(script.seed, []), crate::timeline::EVENTS_MOST);
+        let remaining = script.lines.iter().rev().cloned().collect();
+        Trial { run, remaining, duration_ms: script.duration_ms(), step_ms: None }
     }
 
     /// Returns whether there was anything left to play.
@@ -33,7 +32,7 @@ impl Trial {
         let has_traffic = self.run.end().producers.values().any(|producer| producer.traffic().is_some());
         let begun = self.step_ms.take();
         // An idle wait stays whole, because the engine then skips most of it.
-        if let Some(ms) = line.statement.wait_ms().filter(|_| has_traffic) {
+        if let Some(ms) = line.command.wait_ms().filter(|_| has_traffic) {
             let step_ms = begun.unwrap_or(STEP_MS_MIN.max(ms / STEPS_PER_WAIT));
             if ms > step_ms {
                 self.remaining.push(Line::unnumbered(Command::Wait { ms: ms - step_ms }));

@@ -10,8 +10,8 @@ use super::{Loss, Observer, Report};
 use crate::actions::menu::{Target, possible_menu};
 use crate::bytes::{Record, RecordBatch};
 use crate::cluster::Entity;
+use crate::command::Script;
 use crate::ids::{BrokerId, Offset, PartitionId, ProducerEpoch, ProducerId, ProducerIndex, Tick, TopicName};
-use crate::scenario::Scenario;
 use crate::summary::{FindingKind, Summary};
 use crate::timeline::Run;
 
@@ -29,9 +29,9 @@ impl Served {
     fn new(topic_options: &str) -> Self {
         let script =
             format!("version 4\ncluster brokers=3\ntopic orders partitions=1 replication.factor=3 {topic_options}");
-        let parsed = Scenario::parse(&script);
+        let parsed = Script::parse(&script);
         assert_eq!(parsed.problems, []);
-        let gateway = Gateway::serve(&parsed.scenario, START, ServeOptions::default());
+        let gateway = Gateway::serve(&parsed.script, START, ServeOptions::default());
         let mut served =
             Served { gateway, observer: Observer::new(START), acknowledged: BTreeSet::new(), sent: Vec::new() };
         served.run("wait 1s");

@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use kafka_lab_sim::client::admin::AdminRequest;
 use kafka_lab_sim::client::{
-    ApiKey, CloseReason, ConnectionId, EXTERNAL_PRODUCER, Envelope, Errors, Request, Response,
+    ApiKey, CloseReason, ConnectionId, EXTERNAL_PRODUCER, Envelope, ErrorCode, Request, Response,
 };
-use kafka_lab_sim::event::{ConnectionEvent, ConnectionEventKind};
-use kafka_lab_sim::features::{FeatureEvent, ShareEvent};
+use kafka_lab_sim::event::{ConnectionEvent, ConnectionEventKind, ControllerEvent, EventKind, LogEvent};
+use kafka_lab_sim::features::ShareEvent;
 
 use super::refetches::Refetches;
 use crate::bytes::Record;
 use crate::command::{Acks, ConsumerSettings};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent};
+use crate::event::{ConsumerEvent, Event, ProducerEvent};
 use crate::external::{ClientState, Delivery, offset_ranges};
 use crate::ids::{BrokerId, ConsumerIndex, NameKind, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 use crate::summary::ledger::{Acknowledgement, Ledger, RecordExcerpt, Writer};
@@ -37,7 +37,7 @@ pub struct Requests {
 pub struct LastResponse {
     pub broker: BrokerId,
     pub latency_ms: i64,
-    pub error: Option<Errors>,
+    pub error: Option<ErrorCode>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -170,10 +170,10 @@ impl Traffic {
     pub(super) fn push(&mut self, event: &Event, ledger: &mut Ledger) {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         match &event.kind {
-            EventKind::Producer { producer, event: detail } if let ProducerEvent::External(detail) = &**detail => {
+            EventKind::Producer(producer, ProducerEvent::External(detail)) => {
                 self.push_external(event, (*producer, detail), ledger);
             }
-            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
+            EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => {
                 self.refetches.forget_topic(*topic);
                 for Roles { producer, consumer, positions, deliveries, .. } in
                     self.clients.values_mut().map(|it| &mut it.roles)
@@ -185,24 +185,28 @@ impl Traffic {
                     deliveries.retain(|id, _| id.topic != *topic);
                 }
             }
-            &EventKind::ProducerAdded { producer: handle, ref settings } => {
+            &EventKind::Producer(handle, ProducerEvent::ProducerAdded { ref settings }) => {
                 self.simulated.insert(handle, Writer { handle, name: handle.to_string().into(), acks: settings.acks });
             }
-            EventKind::ConsumerAdded { consumer, settings, .. } => self.add_member(event, *consumer, settings),
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { settings, .. }) => {
+                self.add_member(event, *consumer, settings)
+            }
             EventKind::Consumer(consumer, ConsumerEvent::Created(settings)) => {
                 self.add_member(event, *consumer, settings)
             }
             _ if partition.topic.is_internal() => {}
-            EventKind::BatchAppended { batch, .. } => self.refetches.appended(partition, batch.base_offset()),
-            EventKind::RecordsRead { consumer, records, .. } => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) => {
+                self.refetches.appended(partition, batch.base_offset())
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) => {
                 self.fetched += records.len();
                 let ranges = offset_ranges(records.iter().map(|(offset, _)| *offset));
                 self.refetches.add(self.members.get(consumer).map_or(&[], std::slice::from_ref), partition, &ranges);
             }
-            kind if let Some(FeatureEvent::Share(group, ShareEvent::Polled { records, .. })) = kind.feature() => {
+            EventKind::Share(group, ShareEvent::Polled { records, .. }) => {
                 self.refetches.add(&[group.to_string()], partition, &offset_ranges(records.iter().map(|it| it.offset)));
             }
-            EventKind::Acknowledged { records, base, .. }
+            EventKind::Producer(_, ProducerEvent::Acknowledged { records, base, .. })
                 if let Some(&first_record) = records.first()
                     && let Some(writer) = self.writer_of(first_record) =>
             {

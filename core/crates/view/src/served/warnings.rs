@@ -4,16 +4,16 @@ use super::report::printable;
 use crate::event::{Event, EventKind, ProducerEvent};
 use crate::words::story;
 use kafka_lab_sim::client::admin::{AdminRequest, AdminResponse, AdminResult, ConfigResource};
-use kafka_lab_sim::client::{Errors, OVERFLOW_CLIENT_ID, Request, Response};
+use kafka_lab_sim::client::{ErrorCode, OVERFLOW_CLIENT_ID, Request, Response};
 use kafka_lab_sim::event::ConnectionEventKind;
-use kafka_lab_sim::features::{FaultEvent, FeatureEvent};
+use kafka_lab_sim::features::FaultEvent;
 
 /// Each is worded so that it repeats for the same cause.
 #[must_use]
 pub fn warnings(event: &Event) -> Vec<String> {
     let kind = match &event.kind {
-        EventKind::Producer { event, .. } if let ProducerEvent::External(event) = &**event => &event.kind,
-        kind if let Some(FeatureEvent::Fault(FaultEvent::Overflowed { .. })) = kind.feature() => {
+        EventKind::Producer(_, ProducerEvent::External(event)) => &event.kind,
+        EventKind::Fault(FaultEvent::Overflowed { .. }) => {
             return vec![story(event).to_string()];
         }
         _ => return Vec::new(),
@@ -61,10 +61,10 @@ fn settings(request: &AdminRequest) -> Vec<(ConfigResource, &str)> {
 fn policy_violation(response: &Response) -> Option<&str> {
     fn first<'a, T: 'a>(results: impl IntoIterator<Item = &'a AdminResult<T>>) -> Option<&'a str> {
         let errors = results.into_iter().filter_map(|result| result.as_ref().err());
-        errors.filter(|it| it.error == Errors::PolicyViolation).find_map(|it| it.message.as_deref())
+        errors.filter(|it| it.error == ErrorCode::PolicyViolation).find_map(|it| it.message.as_deref())
     }
     let Response::Admin { result, .. } = response else {
-        return response.first_error().filter(|it| it.error == Errors::PolicyViolation)?.message;
+        return response.first_error().filter(|it| it.error == ErrorCode::PolicyViolation)?.message;
     };
     match &**result {
         Ok(AdminResponse::CreateTopics(results)) => first(results),

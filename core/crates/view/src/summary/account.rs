@@ -20,7 +20,6 @@ pub(super) enum WriteState {
 
 /// Every record that a producer was given is in exactly one of these counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WriteCounts {
     /// In the producer's buffer, on the network, or waiting for an acknowledgement.
     pub pending: usize,
@@ -69,7 +68,6 @@ pub(super) enum ReadState {
 
 /// Every record that was stored in a group's partitions is in exactly one of these counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReadCounts {
     /// The group can still read it.
     pub waiting: usize,
@@ -100,9 +98,7 @@ impl ReadCounts {
     }
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RowCounts {
     /// Including the duplicates.
     pub rows: usize,
@@ -111,9 +107,7 @@ pub struct RowCounts {
 }
 
 /// Each record that a filter, a branch, a lookup or a count has taken is in one of these, apart from `overcounts`.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OperatorCounts {
     pub passed: usize,
     pub filtered: usize,
@@ -130,9 +124,7 @@ pub struct OperatorCounts {
 }
 
 /// Each record in a share group's partitions is in one of these counts, apart from `redelivered`.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ShareCounts {
     pub accepted: usize,
     pub locked: usize,
@@ -163,9 +155,7 @@ impl ShareCounts {
 }
 
 /// Where a tiered topic's records and markers are, going by its leaders' disks.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TierCounts {
     pub only_remote: usize,
     pub both: usize,
@@ -174,28 +164,19 @@ pub struct TierCounts {
 
 /// Where every record is, for its producer and for each group that subscribes to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Account {
     pub producers: Vec<(ProducerIndex, WriteCounts)>,
     pub groups: Vec<(GroupId, ReadCounts)>,
-    #[doc(hidden)]
     pub operators: Vec<(GroupId, OperatorCounts)>,
-    #[doc(hidden)]
     pub databases: Vec<(DatabaseName, RowCounts)>,
-    #[doc(hidden)]
     pub shares: Vec<(GroupName, ShareCounts)>,
-    #[doc(hidden)]
     pub tiers: Vec<(TopicName, TierCounts)>,
     /// How many different records each dead-letter topic has stored.
-    #[doc(hidden)]
     pub dead_letters: Vec<(TopicName, usize)>,
     /// How many of a producer's records are further attempts at an earlier one.
-    #[doc(hidden)]
     pub resent: Vec<(ProducerIndex, usize)>,
     /// The size of a producer's batches before and after compression.
-    #[doc(hidden)]
     pub compression: Vec<(ProducerIndex, Compression, [u64; 2])>,
     /// Only if a client has a zone.
-    #[doc(hidden)]
     pub cross_zone: Option<ZoneBytes>,
 }

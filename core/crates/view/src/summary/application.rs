@@ -12,7 +12,7 @@ use super::log::EntryId;
 use super::overdue::GRACE_MS;
 use super::{Cause, GroupCause, partition_of};
 use crate::command::{ConsumerSettings, GroupProtocol};
-use crate::event::{ConsumerEvent, Event, EventKind};
+use crate::event::{ConsumerEvent, Event, EventKind, NetworkEvent, ProcessEvent};
 use crate::groups::member::{ExitReason, FatalGroupError, MemberTurn};
 use crate::ids::{ConsumerIndex, GroupId, MessageKind, Offset, PartitionId, Tick, TopicName};
 use crate::rules::fold::Fold;
@@ -170,38 +170,46 @@ impl Application {
     pub(super) fn push(&mut self, event: &Event) -> Option<Reason> {
         let (consumer, auto_commit_ms) = (self.id, self.settings.auto_commit_ms);
         match &event.kind {
-            EventKind::Started { .. } => *self = Application::new(consumer, self.settings, event.into(), Some(self)),
-            EventKind::Crashed { .. } if self.frozen_at.is_none() => self.silent_since = Some(event.into()),
+            EventKind::Process(ProcessEvent::Started { .. }) => {
+                *self = Application::new(consumer, self.settings, event.into(), Some(self))
+            }
+            EventKind::Process(ProcessEvent::Crashed { .. }) if self.frozen_at.is_none() => {
+                self.silent_since = Some(event.into())
+            }
             EventKind::Consumer(_, ConsumerEvent::Closed) if self.settings.member?.is_static => {
                 self.silent_since = Some(event.into())
             }
-            EventKind::Froze { .. } => (self.frozen_at, self.silent_since) = (Some(event.tick), Some(event.into())),
-            EventKind::Thawed { .. } => {
+            EventKind::Process(ProcessEvent::Froze { .. }) => {
+                (self.frozen_at, self.silent_since) = (Some(event.tick), Some(event.into()))
+            }
+            EventKind::Process(ProcessEvent::Thawed { .. }) => {
                 self.silent_since = None;
                 let paused_ms = event.tick.0 - self.frozen_at.take()?.0;
                 self.tasks.iter_mut().flat_map(|task| &mut task.done_at).for_each(|at| at.0 += paused_ms);
             }
             EventKind::Consumer(_, ConsumerEvent::WorkTimeSet { ms }) => self.settings.work_ms = *ms,
-            EventKind::ConsumerStopped { .. } => self.stopped = event.into(),
-            EventKind::RowLeft { why: Fold::DropRefund, .. } => _ = self.dropped_row.get_or_insert(event.into()),
-            EventKind::MemberTurned { turn: MemberTurn::FindsPartitions, .. } => {
+            EventKind::Consumer(_, ConsumerEvent::ConsumerStopped { .. }) => self.stopped = event.into(),
+            EventKind::Consumer(_, ConsumerEvent::RowLeft { why: Fold::DropRefund, .. }) => {
+                _ = self.dropped_row.get_or_insert(event.into())
+            }
+            EventKind::Consumer(_, ConsumerEvent::MemberTurned { turn: MemberTurn::FindsPartitions, .. }) => {
                 self.found_partitions = Some(event.into())
             }
-            EventKind::MemberTurned { turn: MemberTurn::Ended, member, .. } => {
+            EventKind::Consumer(_, ConsumerEvent::MemberTurned { turn: MemberTurn::Ended, member, .. }) => {
                 self.fatal_error = member.fatal_error().and_then(|error| Some(self.rejected(error)?.at(event)));
                 // Closing revokes its partitions next, which isn't a rebalance.
                 let closed = Cause::StoppedBeforeCommit { consumer, auto_commit_ms }.at(event);
                 self.interrupt(None, self.fatal_error.unwrap_or(closed));
                 return self.fatal_error;
             }
-            EventKind::MemberTurned { turn: MemberTurn::FellOut, member, .. }
+            EventKind::Consumer(_, ConsumerEvent::MemberTurned { turn: MemberTurn::FellOut, member, .. })
                 if member.exit_reason() == ExitReason::PollTimeout =>
             {
                 let reason = self.missed_poll(member.settings.max_poll_interval_ms).at(event);
                 self.interrupt(None, reason);
                 return Some(reason);
             }
-            EventKind::PartitionRevoked { lost, .. } => {
+            EventKind::Consumer(_, ConsumerEvent::PartitionRevoked { lost, .. }) => {
                 let cause = if *lost { self.expelled() } else { Cause::RevokedBeforeCommit { auto_commit_ms } };
                 self.interrupt(Some(partition_of(event)), cause.at(event));
             }
@@ -213,19 +221,31 @@ impl Application {
     fn track_commits(&mut self, event: &Event) {
         let consumer = self.id;
         let failure = match event.kind {
-            EventKind::MessageSent { ref message, .. } if message.id.kind != MessageKind::OffsetCommit => return,
-            EventKind::MessageSent { .. } | EventKind::Consumer(_, ConsumerEvent::CommitQueued(_)) => {
+            EventKind::Network(NetworkEvent::MessageSent { ref message, .. })
+                if message.id.kind != MessageKind::OffsetCommit =>
+            {
+                return;
+            }
+            EventKind::Network(NetworkEvent::MessageSent { .. })
+            | EventKind::Consumer(_, ConsumerEvent::CommitQueued(_)) => {
                 return self.last_commit = Some(event.into());
             }
-            EventKind::CommitConfirmed { .. } => return (self.commit_failure, self.last_commit) = (None, None),
-            EventKind::Consumer(_, ConsumerEvent::CommitTopicUnknown { .. }) => {
-                Cause::CommitForDeletedTopic { consumer }
+            EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. }) => {
+                return (self.commit_failure, self.last_commit) = (None, None);
             }
-            EventKind::CommitRefused { error: ErrorCode::UnknownMemberId, .. } if self.settings.assigned => {
+            EventKind::Consumer(
+                _,
+                ConsumerEvent::CommitWillBeRetried { error: ErrorCode::UnknownTopicOrPartition, .. },
+            ) => Cause::CommitForDeletedTopic { consumer },
+            EventKind::Consumer(_, ConsumerEvent::CommitRefused { error: ErrorCode::UnknownMemberId, .. })
+                if self.settings.assigned =>
+            {
                 Cause::CommitOutsideGroup { consumer }
             }
-            EventKind::CommitRefused { error, .. }
-            | EventKind::Consumer(_, ConsumerEvent::CommitWillBeRetried { error, .. }) => {
+            EventKind::Consumer(
+                _,
+                ConsumerEvent::CommitRefused { error, .. } | ConsumerEvent::CommitWillBeRetried { error, .. },
+            ) => {
                 self.last_commit = Some(event.into());
                 Cause::CommitFailed { consumer, error: Some(error) }
             }

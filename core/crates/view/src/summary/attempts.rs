@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use kafka_lab_sim::features::{FaultAction, FaultEvent, FeatureEvent};
+use kafka_lab_sim::event::{EventKind, LogEvent, NetworkEvent, ProcessEvent, ProducerEvent, ReplicaEvent};
+use kafka_lab_sim::features::{FaultAction, FaultEvent};
 use rpds::RedBlackTreeMapSync;
 
 use super::cause::Awaited;
@@ -12,7 +13,7 @@ use super::finding::{Origin, Stamp};
 use super::replication::{Replication, fetch_path};
 use super::{Cause, Summarizer, partition_of};
 use crate::command::{Acks, Link};
-use crate::event::{Event, EventKind};
+use crate::event::Event;
 use crate::ids::{
     BrokerId, Endpoint, EventId, MessageId, MessageKind, Offset, PartitionId, ProducerIndex, RecordId, Tick,
 };
@@ -179,7 +180,7 @@ impl Summarizer {
     pub(super) fn track_attempts(&mut self, event: &Event) {
         let (attempts, now) = (&mut self.attempts, event.tick);
         match &event.kind {
-            EventKind::MessageSent { message, .. } => match message.id.kind {
+            EventKind::Network(NetworkEvent::MessageSent { message, .. }) => match message.id.kind {
                 MessageKind::Produce => attempts.send(message, now),
                 MessageKind::ProduceResponse => {
                     let request = message.body.request();
@@ -187,10 +188,12 @@ impl Summarizer {
                 }
                 _ => {}
             },
-            EventKind::MessageDelivered { message } if message.id.kind == MessageKind::Produce => {
+            EventKind::Network(NetworkEvent::MessageDelivered { message })
+                if message.id.kind == MessageKind::Produce =>
+            {
                 attempts.update(message.id.from, |it| it.request == message.id, |it| it.arrived = Some(now));
             }
-            EventKind::MessageDropped { message }
+            EventKind::Network(NetworkEvent::MessageDropped { message })
                 if matches!(message.id.kind, MessageKind::Produce | MessageKind::ProduceResponse)
                     && let Some(fault) =
                         self.faults.behind_drop(Link { from: message.id.from, to: message.id.to }, event) =>
@@ -205,35 +208,43 @@ impl Summarizer {
                     attempts.evidence.insert_mut(event.id, vec![Evidence::Fault(fault)]);
                 }
             }
-            EventKind::BatchAppended { broker, batch } => {
+            EventKind::Log(LogEvent::BatchAppended { broker, batch }) => {
                 attempts.stored(event, *broker, &batch.names, batch.last_offset());
             }
-            EventKind::DuplicateFound { broker, records, base } => attempts.stored(event, *broker, records, *base),
-            EventKind::Crashed { at: Endpoint::Broker(broker), .. } | EventKind::Stopped { broker } => {
+            EventKind::Log(LogEvent::DuplicateFound { broker, records, base }) => {
+                attempts.stored(event, *broker, records, *base)
+            }
+            EventKind::Process(
+                ProcessEvent::Crashed { at: Endpoint::Broker(broker), .. } | ProcessEvent::Stopped { broker },
+            ) => {
                 let crash = self.faults.downtime((*broker).into()).map(|fault| (fault, now));
                 let all = attempts.queues.values_mut().flat_map(BTreeMap::values_mut).flat_map(|it| &mut it.in_flight);
                 for attempt in all.filter(|it| it.broker == *broker && it.arrived.is_some() && it.answered.is_none()) {
                     attempt.killed_by = attempt.killed_by.or(crash);
                 }
             }
-            EventKind::Acknowledged { records, .. } => self.finish_attempt(event, records, None),
-            EventKind::SendWillBeRetried { again, error, .. } => {
+            EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {
+                self.finish_attempt(event, records, None)
+            }
+            EventKind::Producer(_, ProducerEvent::SendWillBeRetried { again, error, .. }) => {
                 self.finish_attempt(event, &again.batch.names, Some(*error));
             }
-            EventKind::SendFailed { records, error, .. } => self.finish_attempt(event, records, Some(*error)),
-            EventKind::ProducerEnded { producer, .. } => {
+            EventKind::Producer(_, ProducerEvent::SendFailed { records, error, .. }) => {
+                self.finish_attempt(event, records, Some(*error))
+            }
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => {
                 let mut pending = self.producers.pending(*producer);
                 let evidence = pending.find_map(|send| self.behind_write(*producer, send.partition, send.created, now));
                 drop(pending);
                 self.note_evidence(event, evidence);
                 self.attempts.queues.remove(producer);
             }
-            EventKind::BecameLeader { broker, leading } => {
+            EventKind::Replica(ReplicaEvent::BecameLeader { broker, leading }) => {
                 let faults = self.behind_uncopied(event, *broker, leading.epoch_start).unwrap_or_default();
                 self.note_evidence(event, faults.into_iter().map(Evidence::Fault));
             }
-            kind if let Some(FeatureEvent::Fault(FaultEvent::Fired { request, rule, .. })) = kind.feature()
-                && let Some(id) = self.faults.find_active(|fault| fault == Fault::Rule((*rule.name).into())) =>
+            EventKind::Fault(FaultEvent::Fired { request, rule, .. })
+                if let Some(id) = self.faults.find_active(|fault| fault == Fault::Rule((*rule.name).into())) =>
             {
                 attempts.intercept(*request, &rule.action, id, now);
             }
@@ -270,7 +281,9 @@ impl Summarizer {
     fn behind_error(&self, event: &Event, first: RecordId, error: ErrorCode) -> Option<Evidence> {
         let (producer, partition, now) = (first.producer, partition_of(event), event.tick);
         let (queues, send) = (self.attempts.queues.get(&producer), self.producers.sends.get(&first));
-        if matches!(event.kind, EventKind::SendWillBeRetried { .. }) && send?.retry.is_some_and(|it| it.0 == error) {
+        if matches!(event.kind, EventKind::Producer(_, ProducerEvent::SendWillBeRetried { .. }))
+            && send?.retry.is_some_and(|it| it.0 == error)
+        {
             return None;
         }
         match error {

@@ -4,7 +4,10 @@ use super::finding::{Reason, Stamp};
 use super::log::{Cleanup, EntryId, Granularity, Log, LogChange, Removal};
 use super::{Cause, partition_of};
 use crate::command::{Acks, Link, LogSettings, TopicSettings};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
+use crate::event::{
+    BrokerEvent, ClusterEvent, ConsumerEvent, ControllerEvent, Event, EventKind, LogEvent, NetworkEvent, ProcessEvent,
+    ReplicaEvent,
+};
 use crate::ids::{BrokerId, BrokerSet, Endpoint, Offset, PartitionId, TopicName};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::election::Elected;
@@ -13,7 +16,7 @@ use crate::rules::retention::Verdict;
 use crate::rules::truncation_rule::TruncationRule;
 use crate::state::TopicId;
 use crate::world::MetadataRecord;
-use kafka_lab_sim::features::{FeatureEvent, TierEvent};
+use kafka_lab_sim::features::TierEvent;
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
@@ -94,7 +97,7 @@ impl Cluster {
     pub(super) fn push(&mut self, event: &Event) -> Option<LogChange> {
         let at = Stamp::from(event);
         match &event.kind {
-            EventKind::ClusterStarted(cluster) => {
+            EventKind::Cluster(ClusterEvent::ClusterStarted(cluster)) => {
                 let topic = Topic {
                     settings: cluster.topic,
                     log: cluster.log.unwrap_or_default(),
@@ -106,11 +109,15 @@ impl Cluster {
                 self.offsets_retention_minutes = cluster.broker.offsets_retention_minutes;
                 self.topics.insert(TopicName::FIRST, topic);
             }
-            EventKind::CommitRuleSet(rule) => self.commit_rule = *rule,
-            EventKind::TruncationRuleSet(rule) => self.truncation_rule = *rule,
-            EventKind::MetadataAppended { record, .. } => self.metadata_changed(event, record),
-            EventKind::LinkCut { link } | EventKind::LinkHeld { link } => _ = self.link_faults.insert(*link, at),
-            EventKind::Crashed { at: process, lost_power, .. } => {
+            EventKind::Cluster(ClusterEvent::CommitRuleSet(rule)) => self.commit_rule = *rule,
+            EventKind::Cluster(ClusterEvent::TruncationRuleSet(rule)) => self.truncation_rule = *rule,
+            EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) => {
+                self.metadata_changed(event, record)
+            }
+            EventKind::Network(NetworkEvent::LinkCut { link } | NetworkEvent::LinkHeld { link }) => {
+                _ = self.link_faults.insert(*link, at)
+            }
+            EventKind::Process(ProcessEvent::Crashed { at: process, lost_power, .. }) => {
                 self.not_running.insert(*process, at);
                 if let (Endpoint::Broker(broker), true) = (process, lost_power) {
                     for partition in self.partitions.values_mut() {
@@ -118,25 +125,50 @@ impl Cluster {
                     }
                 }
             }
-            EventKind::StopAsked { broker } => _ = self.stop_requests.insert((*broker).into(), at),
-            EventKind::ConsumerAdded { consumer, .. } | EventKind::Consumer(consumer, ConsumerEvent::Created(_)) => {
+            EventKind::Process(ProcessEvent::StopAsked { broker }) => {
+                _ = self.stop_requests.insert((*broker).into(), at)
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { .. } | ConsumerEvent::Created(_)) => {
                 self.not_running.remove(&(*consumer).into());
             }
-            EventKind::Froze { at: process } => _ = self.not_running.insert(*process, at),
-            EventKind::Stopped { broker } => _ = self.not_running.insert((*broker).into(), at),
-            EventKind::Started { at: process } | EventKind::Thawed { at: process } => {
+            EventKind::Process(ProcessEvent::Froze { at: process }) => _ = self.not_running.insert(*process, at),
+            EventKind::Process(ProcessEvent::Stopped { broker }) => _ = self.not_running.insert((*broker).into(), at),
+            EventKind::Process(ProcessEvent::Started { at: process } | ProcessEvent::Thawed { at: process }) => {
                 self.not_running.remove(process);
-                if let EventKind::Started { .. } = event.kind {
+                if let EventKind::Process(ProcessEvent::Started { .. }) = event.kind {
                     self.stop_requests.remove(process);
                 }
             }
-            EventKind::DiskWiped { broker } | EventKind::Cluster(ClusterEvent::BrokerRemoved { broker, .. }) => {
+            EventKind::Broker(BrokerEvent::DiskWiped { broker } | BrokerEvent::BrokerRemoved { broker, .. }) => {
                 for partition in self.partitions.values_mut() {
                     partition.log.replica(*broker).truncate(Offset::ZERO, Removal::Erased, at);
                 }
             }
-            EventKind::Cluster(operation) => self.push_operation(*operation, at),
-            EventKind::MetadataReplayed { broker, record, .. } => {
+            EventKind::Controller(ControllerEvent::TopicDeleted { topic, next_id, .. }) => {
+                let cleanup = Cleanup::Deleted(Arc::new(Cause::TopicDeleted.at(at)));
+                for (_, partition) in self.partitions.iter_mut().filter(|(id, _)| id.topic == *topic) {
+                    partition.log.delete(&cleanup);
+                    *partition = Partition {
+                        log: std::mem::take(&mut partition.log),
+                        changed: Some(at),
+                        ..Partition::default()
+                    };
+                }
+                self.topics.entry(*topic).or_default().deletion = Some((*next_id, BrokerSet::EMPTY));
+            }
+            EventKind::Cluster(ClusterEvent::InternalTopicMissing { topic, replication_factor, .. }) => {
+                self.missing_topics.insert(
+                    *topic,
+                    Cause::InternalTopicMissing { topic: *topic, replication_factor: *replication_factor }.at(at),
+                );
+            }
+            EventKind::Broker(BrokerEvent::DiskResized { broker, bytes }) => {
+                self.disk_sizes.push((*broker, *bytes, at))
+            }
+            EventKind::Broker(BrokerEvent::LogDirFailed { broker }) => {
+                self.full_disks.push(Cause::DiskFull { broker: *broker }.at(at))
+            }
+            EventKind::Broker(BrokerEvent::MetadataReplayed { broker, record, .. }) => {
                 if let MetadataRecord::RemoveTopic { topic, next_id } = **record
                     && let Some((id, informed)) = &mut self.topics.entry(topic).or_default().deletion
                     && *id == next_id
@@ -152,37 +184,12 @@ impl Cluster {
         None
     }
 
-    fn push_operation(&mut self, operation: ClusterEvent, at: Stamp) {
-        match operation {
-            ClusterEvent::TopicDeleted { topic, next_id, .. } => {
-                let cleanup = Cleanup::Deleted(Arc::new(Cause::TopicDeleted.at(at)));
-                for (_, partition) in self.partitions.iter_mut().filter(|(id, _)| id.topic == topic) {
-                    partition.log.delete(&cleanup);
-                    *partition = Partition {
-                        log: std::mem::take(&mut partition.log),
-                        changed: Some(at),
-                        ..Partition::default()
-                    };
-                }
-                self.topics.entry(topic).or_default().deletion = Some((next_id, BrokerSet::EMPTY));
-            }
-            ClusterEvent::InternalTopicMissing { topic, replication_factor, .. } => {
-                self.missing_topics.insert(topic, Cause::InternalTopicMissing { topic, replication_factor }.at(at));
-            }
-            ClusterEvent::DiskResized { broker, bytes } => self.disk_sizes.push((broker, bytes, at)),
-            ClusterEvent::LogDirFailed { broker } => self.full_disks.push(Cause::DiskFull { broker }.at(at)),
-            _ => {}
-        }
-    }
-
     /// Whether this happens at a broker that hasn't learned of its topic's deletion.
     pub(super) fn is_in_deleted_log(&self, event: &Event) -> bool {
-        use EventKind::{BatchAppended, BatchCopied, BecameLeader, LogStartMoved, SegmentsDeleted};
-        let (BatchAppended { broker, .. }
-        | BatchCopied { broker, .. }
-        | BecameLeader { broker, .. }
-        | LogStartMoved { broker, .. }
-        | SegmentsDeleted { broker, .. }) = event.kind
+        let (EventKind::Log(LogEvent::BatchAppended { broker, .. } | LogEvent::BatchCopied { broker, .. })
+        | EventKind::Replica(ReplicaEvent::BecameLeader { broker, .. })
+        | EventKind::Log(LogEvent::LogStartMoved { broker, .. } | LogEvent::SegmentsDeleted { broker, .. })) =
+            event.kind
         else {
             return false;
         };
@@ -192,34 +199,34 @@ impl Cluster {
     fn push_to_log(&mut self, event: &Event) -> Option<LogChange> {
         let (at, unit) = (Stamp::from(event), self.granularity);
         match &event.kind {
-            kind if let Some(&FeatureEvent::Tier(TierEvent::ReplicaRebuilt { broker, leader, to, .. })) =
-                kind.feature() =>
-            {
-                self.partition(event).log.adopt(broker, leader, to);
+            EventKind::Tier(TierEvent::ReplicaRebuilt { broker, leader, to, .. }) => {
+                self.partition(event).log.adopt(*broker, *leader, *to);
             }
-            EventKind::BatchAppended { broker, batch } => {
+            EventKind::Log(LogEvent::BatchAppended { broker, batch }) => {
                 return self.partition(event).log.append(*broker, batch, at, unit);
             }
-            EventKind::BatchCopied { broker, batch } => self.partition(event).log.copy(*broker, batch, at, unit),
-            EventKind::BecameLeader { broker, leading } => {
+            EventKind::Log(LogEvent::BatchCopied { broker, batch }) => {
+                self.partition(event).log.copy(*broker, batch, at, unit)
+            }
+            EventKind::Replica(ReplicaEvent::BecameLeader { broker, leading }) => {
                 let partition = self.partition(event);
                 let change = partition.log.elect(*broker, leading.epoch, leading.epoch_start)?;
                 (partition.leader, partition.unclean) = (Some((*broker, at)), partition.pending_unclean.take());
                 partition.replicas = 1 + leading.followers.len();
                 return Some(change);
             }
-            EventKind::LogTruncated { broker, from, to, .. } => {
+            EventKind::Log(LogEvent::LogTruncated { broker, from, to, .. }) => {
                 let replica = self.partition(event).log.replica(*broker);
                 replica.recover(*from);
                 replica.truncate(*to, Removal::Truncated, at);
             }
-            EventKind::ReplicaDeleted { broker } => {
+            EventKind::Log(LogEvent::ReplicaDeleted { broker }) => {
                 self.partition(event).log.replica(*broker).truncate(Offset::ZERO, Removal::Erased, at);
             }
-            EventKind::LogStartMoved { broker, to, .. } => {
+            EventKind::Log(LogEvent::LogStartMoved { broker, to, .. }) => {
                 self.delete_before(event, *broker, *to, Cause::RecordsDeleted)
             }
-            EventKind::SegmentsDeleted { broker, to, why, .. } => {
+            EventKind::Log(LogEvent::SegmentsDeleted { broker, to, why, .. }) => {
                 let settings = self.topic(partition_of(event).topic).log;
                 let mut last = self.log(partition_of(event)).entries.range(super::log::ids(to.plus(-1)..*to));
                 let newest = last.next().map(|(_, entry)| entry.written);
@@ -237,7 +244,7 @@ impl Cluster {
                 };
                 self.delete_before(event, *broker, *to, cause);
             }
-            EventKind::LogCleaned { broker, cleaned } => {
+            EventKind::Log(LogEvent::LogCleaned { broker, cleaned }) => {
                 let ms = self.topic(partition_of(event).topic).log.delete_retention_ms;
                 let expired =
                     Cleanup::TombstoneExpired(Arc::new(Cause::TombstoneExpired { delete_retention_ms: ms }.at(at)));

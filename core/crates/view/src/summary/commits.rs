@@ -12,7 +12,7 @@ use super::finding::Stamp;
 use super::log::OFFSET_MAX;
 use super::{Cause, partition_of};
 use crate::command::{Command, OffsetReset};
-use crate::event::{ClusterEvent, Event, EventKind, ProducerEvent};
+use crate::event::{Event, EventKind, GroupEvent, LogEvent, NetworkEvent, ProducerEvent};
 use crate::ids::{
     ConsumerIndex, GroupId, GroupIndex, NameKind, Offset, PartitionId, ProducerId, TopicName, TransactionalId,
 };
@@ -46,10 +46,12 @@ impl Consumers {
     pub(super) fn track_commits(&mut self, event: &Event, cluster: &Cluster) {
         let (partition, at) = (partition_of(event), Stamp::from(event));
         let (group, offset, if_lower) = match event.kind {
-            EventKind::OffsetCommitted { consumer, offset, .. } if let Some(it) = self.applications.get(&consumer) => {
+            EventKind::Group(GroupEvent::OffsetCommitted { consumer, offset, .. })
+                if let Some(it) = self.applications.get(&consumer) =>
+            {
                 (it.group(), Some(offset), Cause::CommitRewound)
             }
-            EventKind::Cluster(ClusterEvent::GroupOffsetCommitted { group, offset, .. }) => {
+            EventKind::Group(GroupEvent::GroupOffsetCommitted { group, offset, .. }) => {
                 let log = cluster.log(partition);
                 let is_reset = self.commits.is_reset.get(&group) == Some(&true);
                 let progress = self.group(group).track(partition, log, at, OFFSET_MAX);
@@ -58,10 +60,10 @@ impl Consumers {
                 }
                 (group, Some(offset), Cause::CommitRewound)
             }
-            EventKind::OffsetLoaded { group, committed, .. } => {
+            EventKind::Group(GroupEvent::OffsetLoaded { group, committed, .. }) => {
                 (group, committed.map(|(offset, _)| offset), Cause::CommitRewound)
             }
-            EventKind::OffsetExpired { group, .. } => {
+            EventKind::Group(GroupEvent::OffsetExpired { group, .. }) => {
                 // The consumer that next resumes fills in its own reset policy.
                 let (retention_minutes, reset) = (cluster.offsets_retention_minutes, OffsetReset::Latest);
                 (group, None, Cause::OffsetsExpired { retention_minutes, reset })
@@ -69,7 +71,7 @@ impl Consumers {
             _ => return self.track_pending_commits(event),
         };
         let Some(progress) = self.groups.get_mut(&group).and_then(|it| it.progress.get_mut(&partition)) else { return };
-        if let EventKind::OffsetCommitted { consumer, offset, .. } = event.kind
+        if let EventKind::Group(GroupEvent::OffsetCommitted { consumer, offset, .. }) = event.kind
             && self.commits.explicit.get(&consumer) == Some(&offset)
         {
             progress.commit_explicitly(cluster.log(partition), offset);
@@ -91,24 +93,26 @@ impl Consumers {
             EventKind::Commanded(command) if let Command::CommitOffset { consumer, offset } = *command.unscoped() => {
                 self.commits.explicit.insert(consumer, offset);
             }
-            EventKind::MessageSent { message, .. } if let Body::TxnOffsetCommit { id, said } = &message.body => {
+            EventKind::Network(NetworkEvent::MessageSent { message, .. })
+                if let Body::TxnOffsetCommit { id, said } = &message.body =>
+            {
                 self.claim(*id, said, event.into());
             }
-            EventKind::BatchAppended { batch, .. } if partition_of(event).topic == TopicName::OFFSETS => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. })
+                if partition_of(event).topic == TopicName::OFFSETS =>
+            {
                 self.offsets_written(batch, partition_of(event), event.into());
             }
-            EventKind::Producer { event: detail, .. }
-                if let ProducerEvent::External(detail) = &**detail
-                    && let ConnectionEventKind::RequestSent { envelope, .. } = &detail.kind
+            EventKind::Producer(_, ProducerEvent::External(detail))
+                if let ConnectionEventKind::RequestSent { envelope, .. } = &detail.kind
                     && let Request::OffsetCommit(request) = &*envelope.request
                     && let Some(group) = event.names.group(&request.member.group_id) =>
             {
                 self.commits.is_reset.insert(GroupId::Named(group), request.member.generation_or_epoch < 0);
             }
             // The handle now stands for another group.
-            EventKind::Producer { event, .. }
-                if let ProducerEvent::External(event) = &**event
-                    && let ConnectionEventKind::NameBound { id, .. } = event.kind
+            EventKind::Producer(_, ProducerEvent::External(event))
+                if let ConnectionEventKind::NameBound { id, .. } = event.kind
                     && id.kind == NameKind::Group =>
             {
                 self.groups.remove(&GroupId::Named(GroupIndex(id.index)));

@@ -14,7 +14,7 @@ use super::outputs::Outputs;
 use super::progress::{Progress, Repeats};
 use super::{Cause, Client, GroupCause, partition_of};
 use crate::command::{ConsumerSettings, OffsetReset};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
+use crate::event::{ConsumerEvent, ControllerEvent, Event, EventKind, NetworkEvent, ProcessEvent};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, Offset, PartitionId, Tick};
 
 #[derive(Clone, Debug, Default)]
@@ -42,10 +42,10 @@ impl Consumers {
             self.track_position(event, id, cluster.log(partition_of(event)));
         }
         match event.kind {
-            EventKind::RecordsRead { consumer, ref records, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { ref records, .. }) => {
                 self.deliver(event, consumer, records, cluster, outputs)
             }
-            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
+            EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => {
                 let all = self.groups.iter_mut().flat_map(|(_, group)| group.progress.iter_mut());
                 all.filter(|(id, _)| id.topic == topic).for_each(|(_, progress)| progress.topic_deleted(event.into()));
             }
@@ -61,10 +61,13 @@ impl Consumers {
     fn track_process(&mut self, event: &Event, id: ConsumerIndex, cluster: &Cluster) {
         match &event.kind {
             // A consumer without a group is added once for each partition.
-            EventKind::ConsumerAdded { .. } if self.applications.get(&id).is_some_and(|it| it.is_alive) => {}
-            EventKind::ConsumerAdded { settings, .. } => self.subscribe(event, id, *settings, cluster),
+            EventKind::Consumer(_, ConsumerEvent::ConsumerAdded { .. })
+                if self.applications.get(&id).is_some_and(|it| it.is_alive) => {}
+            EventKind::Consumer(_, ConsumerEvent::ConsumerAdded { settings, .. }) => {
+                self.subscribe(event, id, *settings, cluster)
+            }
             EventKind::Consumer(_, ConsumerEvent::Created(settings)) => self.subscribe(event, id, **settings, cluster),
-            EventKind::Thawed { .. } => self.next_done_at = Some(event.tick),
+            EventKind::Process(ProcessEvent::Thawed { .. }) => self.next_done_at = Some(event.tick),
             _ => {}
         }
         let Some(application) = self.applications.get_mut(&id) else { return };
@@ -73,12 +76,14 @@ impl Consumers {
         }
         let Some(group) = self.groups.get_mut(&application.group()) else { return };
         match event.kind {
-            EventKind::Crashed { .. } | EventKind::Consumer(_, ConsumerEvent::Closed) => {
+            EventKind::Process(ProcessEvent::Crashed { .. }) | EventKind::Consumer(_, ConsumerEvent::Closed) => {
                 application.is_alive = false;
                 group.progress.iter_mut().for_each(|(_, progress)| _ = progress.readers.remove(&id));
             }
-            EventKind::ProgramDeployed { program, .. } => group.table = Some(program.into()),
-            EventKind::ConsumerRestarted { .. } => {}
+            EventKind::Consumer(_, ConsumerEvent::ProgramDeployed { program, .. }) => {
+                group.table = Some(program.into())
+            }
+            EventKind::Consumer(_, ConsumerEvent::ConsumerRestarted { .. }) => {}
             _ => return,
         }
         for task in application.stop(event.into()) {
@@ -115,20 +120,27 @@ impl Consumers {
             return;
         };
         let to = match event.kind {
-            EventKind::ConsumerAdded { position, .. } if application.settings.member.is_none() => position,
-            EventKind::PartitionAssigned { position: to, unstable: false, .. }
-            | EventKind::ConsumerRestarted { to, .. }
-            | EventKind::TruncationDetected { to, .. }
-            | EventKind::PositionReset { to, .. }
-            | EventKind::PositionSought { to, .. }
-            | EventKind::ProgramDeployed { to, .. } => to,
+            EventKind::Consumer(_, ConsumerEvent::ConsumerAdded { position, .. })
+                if application.settings.member.is_none() =>
+            {
+                position
+            }
+            EventKind::Consumer(
+                _,
+                ConsumerEvent::PartitionAssigned { position: to, unstable: false, .. }
+                | ConsumerEvent::ConsumerRestarted { to, .. }
+                | ConsumerEvent::TruncationDetected { to, .. }
+                | ConsumerEvent::PositionReset { to, .. }
+                | ConsumerEvent::PositionSought { to, .. }
+                | ConsumerEvent::ProgramDeployed { to, .. },
+            ) => to,
             _ => return group.progress.get_mut(&partition).into_iter().for_each(|it| it.track_reader(id, &event.kind)),
         };
         let (group_id, progress) = (group.id, group.track(partition, log, at, OFFSET_MAX));
         match event.kind {
-            EventKind::PositionSought { from, .. } => progress.allow_jump(log, from, to),
-            EventKind::ProgramDeployed { .. } => progress.allow_jump(log, to, to),
-            EventKind::PositionReset { from, reset, .. } => {
+            EventKind::Consumer(_, ConsumerEvent::PositionSought { from, .. }) => progress.allow_jump(log, from, to),
+            EventKind::Consumer(_, ConsumerEvent::ProgramDeployed { .. }) => progress.allow_jump(log, to, to),
+            EventKind::Consumer(_, ConsumerEvent::PositionReset { from, reset, .. }) => {
                 progress.setback = Some((from, Cause::OffsetOutOfRange { reset }.at(at)))
             }
             _ => {}
@@ -136,7 +148,7 @@ impl Consumers {
         application.assigned = at;
         let reason = progress.why_positioned(application.settings.auto_offset_reset, at);
         if let Cause::NoCommittedOffset { reset } = reason.cause
-            && !matches!(event.kind, EventKind::PositionSought { .. })
+            && !matches!(event.kind, EventKind::Consumer(_, ConsumerEvent::PositionSought { .. }))
         {
             match progress.owner.and_then(|owner| self.applications.get(&owner)) {
                 Some(previous) => progress.missed_commit = progress.missed_commit.or(previous.missed_commit(partition)),
@@ -145,10 +157,12 @@ impl Consumers {
         }
         progress.set_position(log, id, to, at, reason);
         match event.kind {
-            EventKind::PositionSought { .. } => {
+            EventKind::Consumer(_, ConsumerEvent::PositionSought { .. }) => {
                 progress.explain_rewind(id, GroupCause::Sought { consumer: id, to }.at(at))
             }
-            EventKind::TruncationDetected { .. } => progress.explain_rewind(id, Cause::PositionRewound.at(at)),
+            EventKind::Consumer(_, ConsumerEvent::TruncationDetected { .. }) => {
+                progress.explain_rewind(id, Cause::PositionRewound.at(at))
+            }
             _ => {}
         }
     }
@@ -253,14 +267,20 @@ impl Progress {
     fn track_reader(&mut self, id: ConsumerIndex, event: &EventKind) {
         let Some(reader) = self.readers.get_mut(&id) else { return };
         match event {
-            EventKind::RecordsFetched { batches, .. } => reader.buffer.clone_from(batches),
-            EventKind::RecordsRead { position: to, .. } | EventKind::RecordsSkipped { to, .. } => {
+            EventKind::Consumer(_, ConsumerEvent::RecordsFetched { batches, .. }) => reader.buffer.clone_from(batches),
+            EventKind::Consumer(
+                _,
+                ConsumerEvent::RecordsRead { position: to, .. } | ConsumerEvent::RecordsSkipped { to, .. },
+            ) => {
                 reader.position = *to;
                 reader.buffer.drain(..reader.buffer.partition_point(|batch| batch.next_offset() <= *to));
             }
-            EventKind::PartitionRevoked { .. }
-            | EventKind::PartitionAssigned { unstable: true, .. }
-            | EventKind::Consumer(_, ConsumerEvent::AwaitsReset(_)) => _ = self.readers.remove(&id),
+            EventKind::Consumer(
+                _,
+                ConsumerEvent::PartitionRevoked { .. }
+                | ConsumerEvent::PartitionAssigned { unstable: true, .. }
+                | ConsumerEvent::AwaitsReset(_),
+            ) => _ = self.readers.remove(&id),
             _ => {}
         }
     }
@@ -280,27 +300,19 @@ impl Progress {
 }
 
 fn consumer_of(event: &EventKind) -> Option<ConsumerIndex> {
-    use EventKind::*;
     let endpoint = match *event {
-        Crashed { at, .. } | Started { at } | Froze { at } | Thawed { at } => at,
-        MessageSent { ref message, .. } => message.id.from,
-        Consumer(consumer, _)
-        | ConsumerAdded { consumer, .. }
-        | ConsumerRestarted { consumer, .. }
-        | ConsumerStopped { consumer, .. }
-        | ProgramDeployed { consumer, .. }
-        | MemberTurned { consumer, .. }
-        | PartitionAssigned { consumer, .. }
-        | PartitionRevoked { consumer, .. }
-        | PositionReset { consumer, .. }
-        | PositionSought { consumer, .. }
-        | TruncationDetected { consumer, .. }
-        | RecordsFetched { consumer, .. }
-        | RecordsRead { consumer, .. }
-        | RecordsSkipped { consumer, .. }
-        | RowLeft { consumer, .. }
-        | CommitConfirmed { consumer, .. }
-        | CommitRefused { consumer, .. } => consumer.into(),
+        EventKind::Process(
+            ProcessEvent::Crashed { at, .. }
+            | ProcessEvent::Started { at }
+            | ProcessEvent::Froze { at }
+            | ProcessEvent::Thawed { at },
+        ) => at,
+        EventKind::Network(NetworkEvent::MessageSent { ref message, .. }) => message.id.from,
+        EventKind::Consumer(
+            _,
+            ConsumerEvent::RowChanged { .. } | ConsumerEvent::PositionValidated | ConsumerEvent::AutoCommitted,
+        ) => return None,
+        EventKind::Consumer(consumer, _) => consumer.into(),
         _ => return None,
     };
     if let Endpoint::Consumer(id) = endpoint { Some(id) } else { None }

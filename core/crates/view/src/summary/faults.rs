@@ -5,19 +5,19 @@
 use std::fmt;
 use std::ops::Range;
 
-use kafka_lab_sim::features::{FaultEvent, FeatureEvent};
+use kafka_lab_sim::event::{BrokerEvent, ClientEvent, EventKind, NetworkEvent, ProcessEvent};
+use kafka_lab_sim::features::FaultEvent;
 use kafka_lab_sim::host::Address;
 use rpds::VectorSync;
 
 use super::Cause;
 use super::finding::{Origin, Stamp};
 use crate::command::{Command, Link};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
+use crate::event::{ConsumerEvent, Event};
 use crate::ids::{BrokerId, Endpoint, MessageKind, Tick};
 use crate::waits::Blocker;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Fault {
     Crashed(Endpoint),
     Stopped(Endpoint),
@@ -176,16 +176,18 @@ impl Faults {
     pub(super) fn push(&mut self, event: &Event) {
         use Fault::*;
         match event.kind {
-            EventKind::Crashed { at, .. } => {
+            EventKind::Process(ProcessEvent::Crashed { at, .. }) => {
                 self.end(event, |fault| fault == Froze(at));
                 self.begin(Crashed(at), event);
             }
-            EventKind::Stopped { broker } => self.take_effect(Stopped(broker.into()), event.tick),
-            EventKind::NextWillBeLost { kind, link } => self.to_lose.push((kind, link)),
+            EventKind::Process(ProcessEvent::Stopped { broker }) => {
+                self.take_effect(Stopped(broker.into()), event.tick)
+            }
+            EventKind::Network(NetworkEvent::NextWillBeLost { kind, link }) => self.to_lose.push((kind, link)),
             EventKind::Commanded(Command::Drop { message }) => {
                 self.to_lose.push((message.kind, Link { from: message.from, to: message.to }));
             }
-            EventKind::MessageDropped { ref message } => {
+            EventKind::Network(NetworkEvent::MessageDropped { ref message }) => {
                 let link = Link { from: message.id.from, to: message.id.to };
                 if self.to_lose.extract_if(.., |chosen| *chosen == (message.id.kind, link)).count() > 0 {
                     self.instant(MessageLost(link), event);
@@ -193,44 +195,42 @@ impl Faults {
                     self.take_effect(LinkCut(link), Tick::ZERO);
                 }
             }
-            EventKind::StopAsked { broker } => self.begin(Stopped(broker.into()), event),
-            EventKind::Froze { at } => self.begin(Froze(at), event),
+            EventKind::Process(ProcessEvent::StopAsked { broker }) => self.begin(Stopped(broker.into()), event),
+            EventKind::Process(ProcessEvent::Froze { at }) => self.begin(Froze(at), event),
             EventKind::Commanded(Command::Fence { broker }) => self.instant(Fenced(broker), event),
-            EventKind::DiskSlowed { broker, ms } => {
+            EventKind::Broker(BrokerEvent::DiskSlowed { broker, ms }) => {
                 self.end(event, |fault| fault.hop() == Some(Hop::Disk(broker)));
                 if ms > 0 {
                     self.begin(SlowDisk(broker, ms), event);
                 }
             }
-            EventKind::NetworkSet { latency_ms, .. } => self.latency_ms = Some(latency_ms),
-            EventKind::LinkSet { link, latency_ms } => {
+            EventKind::Network(NetworkEvent::NetworkSet { latency_ms, .. }) => self.latency_ms = Some(latency_ms),
+            EventKind::Network(NetworkEvent::LinkSet { link, latency_ms }) => {
                 self.end(event, |fault| matches!(fault, SlowLink(slow, _) if slow == link));
                 if latency_ms > self.latency_ms.unwrap_or(crate::world::LATENCY_MS) {
                     self.begin(SlowLink(link, latency_ms), event);
                 }
             }
-            EventKind::LinkCut { link } => self.begin(LinkCut(link), event),
-            EventKind::LinkHeld { link } => self.begin(LinkHeld(link), event),
-            EventKind::LinkHealed { link } => self.end(event, |fault| fault == LinkCut(link)),
-            EventKind::LinkReleased { link } => self.end(event, |fault| fault == LinkHeld(link)),
-            EventKind::Started { at } | EventKind::Thawed { at } => self.recover(at, event),
-            EventKind::ConsumerAdded { consumer, .. } | EventKind::Consumer(consumer, ConsumerEvent::Created(_)) => {
+            EventKind::Network(NetworkEvent::LinkCut { link }) => self.begin(LinkCut(link), event),
+            EventKind::Network(NetworkEvent::LinkHeld { link }) => self.begin(LinkHeld(link), event),
+            EventKind::Network(NetworkEvent::LinkHealed { link }) => self.end(event, |fault| fault == LinkCut(link)),
+            EventKind::Network(NetworkEvent::LinkReleased { link }) => self.end(event, |fault| fault == LinkHeld(link)),
+            EventKind::Process(ProcessEvent::Started { at } | ProcessEvent::Thawed { at }) => self.recover(at, event),
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { .. } | ConsumerEvent::Created(_)) => {
                 self.recover(consumer.into(), event);
             }
-            EventKind::Cluster(ClusterEvent::AddressUnreachable { broker, address, .. }) => {
+            EventKind::Client(ClientEvent::AddressUnreachable { broker, address, .. }) => {
                 self.begin(Listener(broker, address), event);
             }
-            EventKind::Cluster(ClusterEvent::AddressConfigured { broker, .. }) => {
+            EventKind::Broker(BrokerEvent::AddressConfigured { broker, .. }) => {
                 self.end(event, |fault| fault.hop() == Some(Hop::Listener(broker)));
             }
-            ref kind => match kind.feature() {
-                Some(FeatureEvent::Fault(FaultEvent::Added(rule))) => self.begin(Rule((*rule.name).into()), event),
-                Some(FeatureEvent::Fault(FaultEvent::Cleared(name))) => self.end(
-                    event,
-                    |fault| matches!(fault, Rule(rule) if name.as_deref().is_none_or(|name| rule == name.into())),
-                ),
-                _ => {}
-            },
+            EventKind::Fault(FaultEvent::Added(ref rule)) => self.begin(Rule((*rule.name).into()), event),
+            EventKind::Fault(FaultEvent::Cleared(ref name)) => self.end(
+                event,
+                |fault| matches!(fault, Rule(rule) if name.as_deref().is_none_or(|name| rule == name.into())),
+            ),
+            _ => {}
         }
     }
 

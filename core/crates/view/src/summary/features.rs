@@ -1,8 +1,7 @@
 //! The part of the fold that follows share groups, the remote store and page caches, and their lines in the account.
 
-use kafka_lab_sim::features::{
-    BatchRead, CacheEvent, ClientOptions, FeatureEvent, GroupName, Note, ShareEvent, TierEvent,
-};
+use kafka_lab_sim::event::{ControllerEvent, EventKind, LogEvent};
+use kafka_lab_sim::features::{BatchRead, CacheEvent, ClientOptions, GroupName, Note, ShareEvent, TierEvent};
 use rpds::RedBlackTreeMapSync;
 
 use super::account::{Account, ShareCounts, TierCounts};
@@ -10,7 +9,7 @@ use super::finding::{Findings, Reason, Stamp};
 use super::log::OFFSET_MAX;
 use super::shares::Tally;
 use super::{Cause, Client, Summarizer, partition_of};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
+use crate::event::{ConsumerEvent, Event};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId};
 use crate::world::{PartitionView, World};
 
@@ -80,32 +79,27 @@ impl Summarizer {
     pub(super) fn fold_features(&mut self, event: &Event) {
         let (partition, at, features) = (partition_of(event), Stamp::from(event), &mut self.features);
         match &event.kind {
-            EventKind::PositionSought { consumer, from, to, .. } if to < from => {
+            EventKind::Consumer(consumer, ConsumerEvent::PositionSought { from, to, .. }) if to < from => {
                 if let Some(reader @ CacheReader::Cached(_)) = features.cache_readers.get_mut(&(*consumer, partition)) {
                     *reader = CacheReader::Replaying;
                 }
             }
-            kind if let Some(event) = kind.feature() => match event {
-                FeatureEvent::Share(group, event) => self.fold_share(group, event, partition, at),
-                FeatureEvent::Tier(event) => self.fold_tier(event, at),
-                FeatureEvent::Cache(broker, CacheEvent::Read { client: Endpoint::Consumer(id), batches }) => {
-                    features.note_reads((*id, partition), *broker, batches, at);
-                }
-                FeatureEvent::Noted(Note::ClientConfigured(id, options)) => {
-                    features.clients.insert_mut(*id, options.clone())
-                }
-                _ => {}
-            },
+            EventKind::Share(group, event) => self.fold_share(group, event, partition, at),
+            EventKind::Tier(event) => self.fold_tier(event, at),
+            EventKind::Cache(broker, CacheEvent::Read { client: Endpoint::Consumer(id), batches }) => {
+                features.note_reads((*id, partition), *broker, batches, at);
+            }
+            EventKind::Noted(Note::ClientConfigured(id, options)) => features.clients.insert_mut(*id, options.clone()),
             EventKind::Consumer(id, ConsumerEvent::Handler(detail))
                 if let Some((_, group)) = features.members.iter().find(|(member, _)| member == id) =>
             {
                 let tally = features.tallies.iter_mut().find(|it| it.group == *group && it.partition == partition);
                 features.duplicated += usize::from(tally.is_some_and(|it| it.handle(*id, detail, at)));
             }
-            EventKind::Consumer(id, ConsumerEvent::Created(_)) | EventKind::ConsumerAdded { consumer: id, .. } => {
+            EventKind::Consumer(id, ConsumerEvent::Created(_) | ConsumerEvent::ConsumerAdded { .. }) => {
                 features.members.retain(|(member, _)| member != id);
             }
-            EventKind::RecordsFetched { consumer, batches, .. }
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsFetched { batches, .. })
                 if let Some(options) = features.clients.get(&Endpoint::from(*consumer))
                     && let Some(application) = self.consumers.applications.get_mut(consumer) =>
             {
@@ -115,10 +109,10 @@ impl Summarizer {
                     application.slow_records.extend(ms.map(|ms| (partition, record.offset, ms)));
                 }
             }
-            EventKind::SegmentsDeleted { .. } | EventKind::LogStartMoved { .. } => {
+            EventKind::Log(LogEvent::SegmentsDeleted { .. } | LogEvent::LogStartMoved { .. }) => {
                 features.tallies.iter_mut().filter(|it| it.partition == partition).for_each(|it| it.trimmed = at);
             }
-            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
+            EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => {
                 features.start_over(&|it| it.partition.topic == *topic);
             }
             _ => {}

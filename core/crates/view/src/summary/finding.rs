@@ -10,7 +10,6 @@ use std::collections::BTreeSet;
 
 /// What happened to a finding's records, most serious first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum FindingKind {
     /// They were acknowledged, but the leader's log doesn't have them.
     Lost,
@@ -45,7 +44,6 @@ pub enum Client {
 
 /// Everything of one kind that happened to one client for one reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Finding {
     pub kind: FindingKind,
     pub client: Option<Client>,
@@ -54,18 +52,13 @@ pub struct Finding {
     pub cause: Cause,
     /// The event that decided it, the first time that it happened.
     pub event: EventId,
-    #[doc(hidden)]
     pub tick: Tick,
     /// How many more attempts failed for these records, after the first for each.
-    #[doc(hidden)]
     pub retries: usize,
     /// The cause is why a handler's or a relay's write to this topic failed.
-    #[doc(hidden)]
     pub failed_write: Option<TopicName>,
-    #[doc(hidden)]
     pub culprit: Option<Culprit>,
     /// What led to the deciding event, from the nearest cause back to the first thing that went wrong.
-    #[doc(hidden)]
     pub origins: Vec<Origin>,
     /// Its producer would still be waiting for one of those faults.
     pub(crate) is_still_blocked: bool,
@@ -73,7 +66,6 @@ pub struct Finding {
 
 /// An earlier cause, with the event that shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Origin {
     pub cause: Cause,
     pub event: EventId,
@@ -114,7 +106,6 @@ impl Finding {
     }
 
     /// The events that show it: the deciding one, and then those that led to it.
-    #[doc(hidden)]
     #[must_use]
     pub fn events(&self) -> Vec<(EventId, Tick)> {
         let mut events = vec![(self.event, self.tick)];
@@ -137,7 +128,6 @@ impl Finding {
 
 /// The first record that a finding is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Culprit {
     /// Its reader can't get past it.
     Blocker { partition: PartitionId, offset: Offset, failures: usize },

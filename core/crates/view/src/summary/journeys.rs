@@ -91,14 +91,18 @@ pub(super) struct Journeys {
 impl Journeys {
     pub(super) fn push(&mut self, event: &Event, producers: &mut Producers) {
         match &event.kind {
-            EventKind::Producer { event: detail, .. }
-                if let ProducerEvent::Database(name, DatabaseEvent::RowRelayed { number, record, .. }) = **detail =>
-            {
+            &EventKind::Producer(
+                _,
+                ProducerEvent::Database(name, DatabaseEvent::RowRelayed { number, record, .. }),
+            ) => {
                 let (input, topic) = (Input::OutboxRow(name, number), partition_of(event).topic);
                 self.add_output(record, Output { input, topic, route: None }, event.into());
                 producers.link(record, input);
             }
-            EventKind::Acknowledged { records, .. } | EventKind::SentWithoutAnswer { records, .. } => {
+            EventKind::Producer(
+                _,
+                ProducerEvent::Acknowledged { records, .. } | ProducerEvent::SentWithoutAnswer { records, .. },
+            ) => {
                 for output in records.iter().filter_map(|id| self.outputs.get(id)) {
                     self.obstacles.remove_mut(&output.input);
                 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kafka_lab_sim::application::{DatabaseEvent, HandlerEvent, Outcome, RowWrite};
 
 use super::partition_of;
-use crate::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
+use crate::event::{ConsumerEvent, Event, EventKind, LogEvent, ProducerEvent};
 use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId};
 
 /// Where a record has taken effect outside Kafka.
@@ -34,22 +34,21 @@ impl Lineage {
     pub fn push(&mut self, event: &Event) {
         let partition = partition_of(event);
         match &event.kind {
-            EventKind::RecordAccumulated { record, .. } => self.enter(record.name),
-            EventKind::Producer { event, .. } => match &**event {
-                ProducerEvent::SendBlocked(blocked) => self.enter(blocked.record),
-                ProducerEvent::Database(_, DatabaseEvent::RowSaved { row, .. }) => {
-                    self.enter(row.origin);
-                    self.effects.push((Sink::SourceDatabase, row.origin));
-                }
-                ProducerEvent::Database(_, DatabaseEvent::RowRelayed { origin, record, .. }) => {
-                    self.derive(*record, Some(*origin));
-                }
-                _ => {}
-            },
-            EventKind::BatchAppended { batch, .. } => {
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => self.enter(record.name),
+            EventKind::Producer(_, ProducerEvent::SendBlocked(blocked)) => self.enter(blocked.record),
+            EventKind::Producer(_, ProducerEvent::Database(_, DatabaseEvent::RowSaved { row, .. })) => {
+                self.enter(row.origin);
+                self.effects.push((Sink::SourceDatabase, row.origin));
+            }
+            EventKind::Producer(_, ProducerEvent::Database(_, DatabaseEvent::RowRelayed { origin, record, .. })) => {
+                self.derive(*record, Some(*origin));
+            }
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) => {
                 self.appended.extend(batch.offsets_and_names().map(|(offset, record)| ((partition, offset), record)));
             }
-            EventKind::RecordsRead { consumer, records, .. } if !self.handlers.contains(consumer) => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. })
+                if !self.handlers.contains(consumer) =>
+            {
                 self.effects.extend(records.iter().map(|(_, record)| (Sink::Reader(*consumer), *record)));
             }
             EventKind::Consumer(id, ConsumerEvent::Handler(event)) => match **event {

@@ -25,7 +25,6 @@ mod journeys;
 mod lag;
 #[cfg(feature = "served")]
 pub(crate) mod ledger;
-#[doc(hidden)]
 pub mod lineage;
 mod log;
 mod lookups;
@@ -53,25 +52,20 @@ mod warnings;
 mod windows;
 
 pub use account::{Account, ReadCounts, WriteCounts};
-#[doc(hidden)]
 pub use account::{OperatorCounts, RowCounts, ShareCounts, TierCounts};
 pub use cause::Cause;
-#[doc(hidden)]
 pub use cause::{Awaited, GroupCause, StreamCause};
-#[doc(hidden)]
 pub use faults::{Fault, RuleName};
 pub use finding::{Client, Finding, FindingKind};
-#[doc(hidden)]
 pub use finding::{Culprit, Origin};
 pub use setting::Setting;
 pub(crate) use setting::{BlamedSetting, SettingName};
-#[doc(hidden)]
 pub use signals::{Anomaly, Signal};
 pub use spells::NoFailover;
 
 use crate::cleanup::Removals;
 use crate::command::Acks;
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
+use crate::event::{ConsumerEvent, Event, EventKind, LogEvent};
 use crate::ids::{BrokerId, ConsumerIndex, GroupId, GroupIndex, Offset, PartitionId, RecordId, Tick, TopicName};
 use crate::timeline::{Moment, Run};
 use crate::world::{PartitionView, World};
@@ -81,7 +75,6 @@ use std::sync::Arc;
 
 /// Totals over all topics except the internal ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Counts {
     /// Records given to a producer.
     pub sent: usize,
@@ -99,20 +92,17 @@ pub struct Counts {
     /// How often a record was processed again because its application went back on purpose.
     pub replayed: usize,
     /// How many of `sent` are a handler's or a relay's further attempts at the same record.
-    #[doc(hidden)]
     pub resent: usize,
 }
 
 /// What has gone wrong up to one moment of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Summary {
     pub counts: Counts,
     pub account: Account,
     /// Ordered by kind, then by deciding event.
     pub findings: Vec<Finding>,
     /// How often each was seen in the whole run.
-    #[doc(hidden)]
     pub signals: Vec<(Signal, usize)>,
     /// When each topic's settings last changed.
     pub(crate) configured: Vec<(TopicName, Tick)>,
@@ -201,10 +191,12 @@ impl Summarizer {
         self.transactions.push(event, &self.consumers);
         self.fold_features(event);
         self.count_skipped(event);
-        if let EventKind::SegmentsDeleted { .. }
-        | EventKind::LogStartMoved { .. }
-        | EventKind::LogCleaned { .. }
-        | EventKind::Cluster(ClusterEvent::LogDeleted { .. }) = event.kind
+        if let EventKind::Log(
+            LogEvent::SegmentsDeleted { .. }
+            | LogEvent::LogStartMoved { .. }
+            | LogEvent::LogCleaned { .. }
+            | LogEvent::LogDeleted { .. },
+        ) = event.kind
         {
             self.settle(partition);
         }
@@ -242,20 +234,17 @@ impl Summarizer {
         }
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn is_lost(&self, record: RecordId) -> bool {
         self.producers.sends.get(&record).is_some_and(|it| it.state() == account::WriteState::Lost)
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn removals(&self) -> &Removals {
         &self.removals
     }
 
     /// Whether the leader has this record at this offset, or had it until it was cleaned up.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_stored_at(&self, partition: PartitionId, offset: Offset, record: RecordId) -> bool {
         self.cluster.log(partition).has_stored(&(offset, record)) && !self.is_lost(record)
@@ -276,7 +265,6 @@ impl Summarizer {
     }
 
     /// How many of the records still in the logs went to a group's external clients instead of its simulated ones.
-    #[doc(hidden)]
     #[must_use]
     pub fn taken_externally(&self, group: GroupId) -> usize {
         let partitions = self.consumers.groups.get(&group).into_iter().flat_map(|it| it.progress.values());
@@ -284,7 +272,6 @@ impl Summarizer {
     }
 
     /// The offset that a consumer's group last committed.
-    #[doc(hidden)]
     #[must_use]
     pub fn committed_offset(&self, consumer: ConsumerIndex, partition: PartitionId) -> Option<Offset> {
         let group = self.consumers.groups.get(&self.consumers.applications.get(&consumer)?.group())?;
@@ -292,7 +279,6 @@ impl Summarizer {
     }
 
     /// Whether a broker is running, and has asked to stop.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_shutting_down(&self, broker: BrokerId) -> bool {
         self.cluster.stop_requests.contains_key(&broker.into()) && self.process_fault(broker.into()).is_none()

@@ -36,8 +36,7 @@ struct Attempts {
 
 impl Outboxes {
     pub(super) fn push(&mut self, event: &Event, producers: &Producers) {
-        let EventKind::Producer { producer, event: detail } = &event.kind else { return };
-        let ProducerEvent::Database(database, detail) = &**detail else { return };
+        let EventKind::Producer(producer, ProducerEvent::Database(database, detail)) = &event.kind else { return };
         let (rows, since) = self.backlogs.entry(*database).or_insert((0, event.into()));
         let attempts = self.attempts.entry(*database).or_default();
         match *detail {

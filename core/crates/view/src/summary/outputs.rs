@@ -10,7 +10,7 @@ use super::finding::{Reason, Stamp};
 use super::log::fingerprint;
 use super::progress::{Delivery, Repeats};
 use super::{Cause, partition_of};
-use crate::event::{Event, EventKind};
+use crate::event::{Event, EventKind, ProducerEvent};
 use crate::ids::{ProducerIndex, TransactionalId};
 use crate::transactions::ProducerStep;
 
@@ -40,12 +40,12 @@ impl Outputs {
             self.first_used.insert(id, event.into());
         }
         let step = match &event.kind {
-            EventKind::ProducerTurned { transacting, .. } => Some(transacting.step()),
+            EventKind::Producer(_, ProducerEvent::ProducerTurned { transacting, .. }) => Some(transacting.step()),
             _ => None,
         };
         let Some(open) = self.open.get_mut(&id).filter(|open| open.producer == producer) else {
             if step == Some(ProducerStep::InTransaction)
-                && matches!(event.kind, EventKind::ProducerTurned { news: true, .. })
+                && matches!(event.kind, EventKind::Producer(_, ProducerEvent::ProducerTurned { news: true, .. }))
             {
                 self.end(id, event.into());
                 self.open.insert(id, OpenTransaction { producer, is_committing: false, outputs: ListSync::default() });
@@ -53,7 +53,7 @@ impl Outputs {
             return;
         };
         match (&event.kind, step) {
-            (EventKind::RecordAccumulated { record, .. }, _) => {
+            (EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }), _) => {
                 let output = (fingerprint((partition_of(event).topic, &record.key, &record.value)), event.into());
                 open.outputs.push_front_mut(output);
                 let earlier = self.discarded_by_content.range(..output).next_back().copied();

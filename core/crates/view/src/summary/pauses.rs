@@ -13,7 +13,7 @@ use super::log::{EntryId, OFFSET_MAX, ids};
 use super::overdue::GRACE_MS;
 use super::{Awaited, Cause, Client, FindingKind, Summarizer, partition_of};
 use crate::command::Polls;
-use crate::event::{ConsumerEvent, Event, EventKind};
+use crate::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
 use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 
 /// A pause only counts as ended by something that happened this close to its end. It allows for a heartbeat.
@@ -71,8 +71,12 @@ impl Summarizer {
     /// Must see an event before the rest of the fold does.
     pub(super) fn track_pauses(&mut self, event: &Event) -> Option<()> {
         match &event.kind {
-            EventKind::Acknowledged { records, .. } => self.writes_resumed(event, *records.first()?),
-            EventKind::RecordsRead { consumer, records, .. } => self.reads_resumed(event, *consumer, records.first()?),
+            EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {
+                self.writes_resumed(event, *records.first()?)
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) => {
+                self.reads_resumed(event, *consumer, records.first()?)
+            }
             EventKind::Consumer(consumer, ConsumerEvent::Handler(detail))
                 if matches!(
                     **detail,

@@ -17,7 +17,9 @@ use super::log::{LogChange, fingerprint, ids};
 use super::send::{Outcome, SentRecord, Visibility};
 use super::{Cause, partition_of};
 use crate::command::{Acks, ProducerSettings};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, PendingSend, ProducerEvent};
+use crate::event::{
+    ConsumerEvent, ControllerEvent, Event, EventKind, LogEvent, NetworkEvent, PendingSend, ProducerEvent, ReplicaEvent,
+};
 use crate::ids::{MessageKind, Offset, PartitionId, ProducerIndex, RecordId, TopicName};
 use crate::world::{Body, ErrorCode, Message, StoredBatch};
 
@@ -63,48 +65,54 @@ impl Producers {
     /// Returns the records that failed, and why.
     pub(super) fn push<'a>(&mut self, event: &'a Event, cluster: &Cluster) -> Option<(&'a [RecordId], Reason)> {
         match &event.kind {
-            EventKind::ProducerAdded { producer, settings } => {
+            EventKind::Producer(producer, ProducerEvent::ProducerAdded { settings }) => {
                 let count = self.given.get(producer).map_or(0, |given| given + 1);
                 self.settings.insert_mut(RecordId { producer: *producer, count }, Arc::new(*settings));
             }
-            EventKind::RecordAccumulated { record, .. } => {
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
                 self.create(event, record.name);
                 self.update(record.name, &mut |it| {
                     (it.partition, it.accumulated, it.created) = (partition_of(event), true, event.into())
                 });
                 self.track_key(event, record, cluster);
             }
-            EventKind::MessageSent { message, .. } => {
+            EventKind::Network(NetworkEvent::MessageSent { message, .. }) => {
                 for (id, sequence) in produced(message) {
                     self.update(id, &mut |it| (it.sequence, it.in_transit) = (Some(sequence), it.in_transit + 1));
                 }
             }
-            EventKind::MessageDropped { message } | EventKind::MessageDelivered { message } => {
-                self.left_network(event, message)
-            }
-            EventKind::Producer { event: detail, .. }
-                if let ProducerEvent::BatchSplit(parts) = &**detail
-                    && let [whole] = &parts[..] =>
-            {
+            EventKind::Network(
+                NetworkEvent::MessageDropped { message } | NetworkEvent::MessageDelivered { message },
+            ) => self.left_network(event, message),
+            EventKind::Producer(_, ProducerEvent::BatchSplit(parts)) if let [whole] = &parts[..] => {
                 return self.split_in_vain(event, &whole.names, cluster);
             }
-            EventKind::Producer { producer, event: detail } => self.push_detail(event, *producer, detail),
-            EventKind::BatchAppended { batch, .. } if !batch.batch.attributes.is_control() => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) if !batch.batch.attributes.is_control() => {
                 self.appended(event, batch, cluster)
             }
-            EventKind::HighWatermarkAdvanced { from, to, .. } if self.counts.contains_key(&EXTERNAL_PRODUCER) => {
+            EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { from, to, .. })
+                if self.counts.contains_key(&EXTERNAL_PRODUCER) =>
+            {
                 for ((_, id), _) in cluster.log(partition_of(event)).entries.range(ids(*from..*to)) {
                     if self.sends.get(id).is_some_and(|it| matches!(it.outcome, Outcome::Unreplicated)) {
                         self.complete(&[*id], &Outcome::Acknowledged);
                     }
                 }
             }
-            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => self.forget_topic(*topic),
-            EventKind::SentWithoutAnswer { records, .. } => self.complete(records, &Outcome::Forgotten),
-            EventKind::Acknowledged { records, .. } => self.complete(records, &Outcome::Acknowledged),
-            EventKind::DuplicateFound { records, .. } => self.explain(event, records, Cause::MistakenForDuplicate),
-            EventKind::SendWillBeRetried { again, error, .. } => self.note_retry(event, &again.batch.names, *error),
-            EventKind::SendFailed { records, error, .. } => {
+            EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => self.forget_topic(*topic),
+            EventKind::Producer(_, ProducerEvent::SentWithoutAnswer { records, .. }) => {
+                self.complete(records, &Outcome::Forgotten)
+            }
+            EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {
+                self.complete(records, &Outcome::Acknowledged)
+            }
+            EventKind::Log(LogEvent::DuplicateFound { records, .. }) => {
+                self.explain(event, records, Cause::MistakenForDuplicate)
+            }
+            EventKind::Producer(_, ProducerEvent::SendWillBeRetried { again, error, .. }) => {
+                self.note_retry(event, &again.batch.names, *error)
+            }
+            EventKind::Producer(_, ProducerEvent::SendFailed { records, error, .. }) => {
                 return Some((records, self.fail(event, records, *error, cluster)?));
             }
             EventKind::Consumer(_, ConsumerEvent::Handler(detail))
@@ -113,7 +121,10 @@ impl Producers {
             {
                 self.sources.insert(producer, Source::Durable);
             }
-            EventKind::ProducerEnded { producer, .. } => self.crashed(event, *producer, cluster),
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => {
+                self.crashed(event, *producer, cluster)
+            }
+            EventKind::Producer(producer, detail) => self.push_detail(event, *producer, detail),
             _ => {}
         }
         None
@@ -273,7 +284,9 @@ impl Producers {
 
     fn left_network(&mut self, event: &Event, message: &Message) {
         for (id, _) in produced(message) {
-            if matches!(event.kind, EventKind::MessageDropped { .. }) && self.settings_of(id).acks == Acks::None {
+            if matches!(event.kind, EventKind::Network(NetworkEvent::MessageDropped { .. }))
+                && self.settings_of(id).acks == Acks::None
+            {
                 self.explain(event, &[id], Cause::RequestDropped);
             }
             self.update(id, &mut |send| send.in_transit = send.in_transit.saturating_sub(1));

@@ -10,7 +10,7 @@ use super::faults::{Fault, FaultId, Faults, Holdup, Hop, RECOVERY_MS, explains, 
 use super::finding::{Origin, Stamp};
 use super::{Cause, partition_of};
 use crate::command::Link;
-use crate::event::{ClusterEvent, Event, EventKind};
+use crate::event::{ClusterEvent, ControllerEvent, Event, EventKind, ReplicaEvent};
 use crate::ids::{BrokerId, BrokerSet, Endpoint, Offset, PartitionId, Tick};
 use crate::rules::election::Registration;
 use crate::state::first_partitions;
@@ -70,30 +70,32 @@ pub(super) struct Replication {
 impl Replication {
     pub(super) fn push(&mut self, event: &Event, cluster: &Cluster, faults: &Faults) {
         match event.kind {
-            EventKind::ClusterStarted(ref settings) => {
+            EventKind::Cluster(ClusterEvent::ClusterStarted(ref settings)) => {
                 self.lag_max_ms = settings.lag_max_ms.into();
                 for (partition, replicas) in first_partitions(settings) {
                     self.record(partition, Period::new(event, &Registration::created(replicas)));
                 }
             }
-            EventKind::MetadataAppended { controller, ref record, .. } => match &**record {
-                MetadataRecord::Partition(partition) | MetadataRecord::PartitionChange { partition, .. } => {
-                    self.change(event, (controller.into(), partition), cluster, faults);
+            EventKind::Controller(ControllerEvent::MetadataAppended { controller, ref record, .. }) => {
+                match &**record {
+                    MetadataRecord::Partition(partition) | MetadataRecord::PartitionChange { partition, .. } => {
+                        self.change(event, (controller.into(), partition), cluster, faults);
+                    }
+                    MetadataRecord::BrokerRegistrationChange { broker, fenced: false, .. } => {
+                        self.unfenced.insert(*broker, event.tick);
+                    }
+                    _ => {}
                 }
-                MetadataRecord::BrokerRegistrationChange { broker, fenced: false, .. } => {
-                    self.unfenced.insert(*broker, event.tick);
-                }
-                _ => {}
-            },
-            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
+            }
+            EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => {
                 // Whatever was wrong with its partitions ends here.
                 let deleted: Vec<_> = self.partitions.keys().copied().filter(|id| id.topic == topic).collect();
                 for partition in deleted {
                     self.record(partition, Period::new(event, &Registration::created(Vec::new())));
                 }
             }
-            EventKind::IsrProposed { isr, .. } => self.history(event).proposed = Some(isr),
-            EventKind::FollowerNoted { follower, log_end, .. } => {
+            EventKind::Replica(ReplicaEvent::IsrProposed { isr, .. }) => self.history(event).proposed = Some(isr),
+            EventKind::Replica(ReplicaEvent::FollowerNoted { follower, log_end, .. }) => {
                 let advances = self.history(event).advances.entry(follower).or_default();
                 while advances.pop_back_if(|(offsets, _)| offsets.end > log_end).is_some() {}
                 let known = advances.back().map(|(offsets, _)| offsets.end);

@@ -9,7 +9,9 @@ use litemap::LiteMap;
 use super::finding::{Findings, Reason, Stamp};
 use super::spells::NoFailover;
 use super::{Cause, Client, Finding, FindingKind, GroupCause, Summarizer, partition_of};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, ProducerEvent};
+use crate::event::{
+    ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, NetworkEvent, ProcessEvent, ProducerEvent,
+};
 use crate::groups::member::MemberTurn;
 use crate::groups::{GroupPhase, GroupTurn};
 use crate::ids::{
@@ -21,7 +23,6 @@ use crate::world::{MetadataRecord, World};
 pub(super) const FLAPS_MIN: usize = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Signal {
     OfflinePartitions,
     UnderReplicatedPartitions,
@@ -37,7 +38,6 @@ pub enum Signal {
 
 /// What was abnormal about a signal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Anomaly {
     /// The figures of these two are those of the worst partition. `ms` is its total.
     Offline {
@@ -134,28 +134,31 @@ impl Summarizer {
     pub(super) fn track_signals(&mut self, event: &Event) {
         let signals = &mut self.signals;
         match &event.kind {
-            EventKind::GroupTurned { broker, group, turn, coordinated } if *turn != GroupTurn::Heard => {
+            EventKind::Group(GroupEvent::GroupTurned { broker, group, turn, coordinated })
+                if *turn != GroupTurn::Heard =>
+            {
                 signals.group_turned(*group, *broker, (coordinated.state(), coordinated.epoch()), event.into());
             }
-            EventKind::Crashed { at: Endpoint::Consumer(id), .. }
-            | EventKind::Consumer(id, ConsumerEvent::Closed)
-            | EventKind::MemberTurned { consumer: id, turn: MemberTurn::FellOut, .. } => {
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Consumer(id), .. })
+            | EventKind::Consumer(
+                id,
+                ConsumerEvent::Closed | ConsumerEvent::MemberTurned { turn: MemberTurn::FellOut, .. },
+            ) => {
                 *signals.departures.entry(*id).or_default() += 1;
             }
-            EventKind::MessageDelivered { message } => {
+            EventKind::Network(NetworkEvent::MessageDelivered { message }) => {
                 signals.is_answering_metadata = message.id.kind == MessageKind::Metadata;
             }
-            EventKind::Producer { event: detail, .. }
-                if let ProducerEvent::External(connection) = &**detail
-                    && let ConnectionEventKind::RequestRead(api) = connection.kind =>
+            EventKind::Producer(_, ProducerEvent::External(connection))
+                if let ConnectionEventKind::RequestRead(api) = connection.kind =>
             {
                 signals.is_answering_metadata = api == ApiKey::Metadata;
                 signals.has_external_readers |= matches!(api, ApiKey::Fetch | ApiKey::ShareFetch);
             }
-            EventKind::Commanded(_) | EventKind::Cluster(ClusterEvent::StatementStarted { .. }) => {
+            EventKind::Commanded(_) => {
                 signals.is_answering_metadata = false;
             }
-            EventKind::MetadataAppended { record, .. }
+            EventKind::Controller(ControllerEvent::MetadataAppended { record, .. })
                 if signals.is_answering_metadata && matches!(**record, MetadataRecord::Partition(_)) =>
             {
                 let topic = partition_of(event).topic;
@@ -163,7 +166,9 @@ impl Summarizer {
                     signals.auto_created.entry(topic).or_insert(event.into());
                 }
             }
-            EventKind::RecordsRead { consumer, records, .. } => _ = self.track_order(event, *consumer, records),
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) => {
+                _ = self.track_order(event, *consumer, records)
+            }
             _ => {}
         }
     }

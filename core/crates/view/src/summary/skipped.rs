@@ -3,7 +3,9 @@
 use super::journeys::Input;
 use super::log::OFFSET_MAX;
 use super::{Summarizer, partition_of};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
+use crate::event::{
+    ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, LogEvent, ProcessEvent, ProducerEvent,
+};
 use crate::ids::{GroupId, Offset, PartitionId};
 
 impl Summarizer {
@@ -12,30 +14,40 @@ impl Summarizer {
     }
 
     pub(super) fn count_skipped(&mut self, event: &Event) {
-        use EventKind::*;
         while let Some(input) = self.producers.newly_discarded.pop() {
             let Input::Record(_, partition, offset, _) = input else { continue };
             self.consumers.has_discarded_output = true;
             self.recount(partition, Some(offset), Some(offset.plus(1)));
         }
         let unread_before = match &event.kind {
-            ProducerTurned { .. } if std::mem::take(&mut self.transactions.outputs.has_new_discards) => {
+            EventKind::Producer(_, ProducerEvent::ProducerTurned { .. })
+                if std::mem::take(&mut self.transactions.outputs.has_new_discards) =>
+            {
                 self.consumers.has_discarded_output = true;
                 return self.recount_scripted_transactions();
             }
-            Cluster(ClusterEvent::TopicDeleted { .. }) => return self.recount_all(Some(OFFSET_MAX)),
-            Crashed { .. } | Consumer(_, ConsumerEvent::Closed) => return self.recount_all(None),
-            SegmentsDeleted { to, .. } | LogStartMoved { to, .. } => Some(*to),
-            LogCleaned { cleaned, .. } => Some(cleaned.next_dirty),
-            RecordsRead { .. }
-            | OffsetCommitted { .. }
-            | OffsetLoaded { .. }
-            | PartitionAssigned { .. }
-            | PositionReset { .. }
-            | PositionSought { .. }
-            | ConsumerRestarted { .. }
-            | ConsumerAdded { .. }
-            | Consumer(..) => None,
+            EventKind::Controller(ControllerEvent::TopicDeleted { .. }) => return self.recount_all(Some(OFFSET_MAX)),
+            EventKind::Process(ProcessEvent::Crashed { .. }) | EventKind::Consumer(_, ConsumerEvent::Closed) => {
+                return self.recount_all(None);
+            }
+            EventKind::Log(LogEvent::SegmentsDeleted { to, .. } | LogEvent::LogStartMoved { to, .. }) => Some(*to),
+            EventKind::Log(LogEvent::LogCleaned { cleaned, .. }) => Some(cleaned.next_dirty),
+            EventKind::Consumer(_, ConsumerEvent::RecordsRead { .. })
+            | EventKind::Group(GroupEvent::OffsetCommitted { .. } | GroupEvent::OffsetLoaded { .. })
+            | EventKind::Consumer(
+                _,
+                ConsumerEvent::PartitionAssigned { .. }
+                | ConsumerEvent::PositionReset { .. }
+                | ConsumerEvent::PositionSought { .. }
+                | ConsumerEvent::ConsumerRestarted { .. }
+                | ConsumerEvent::ConsumerAdded { .. }
+                | ConsumerEvent::Created(_)
+                | ConsumerEvent::AwaitsReset(_)
+                | ConsumerEvent::Handler(_)
+                | ConsumerEvent::CommitQueued(_)
+                | ConsumerEvent::CommitAbandoned(_)
+                | ConsumerEvent::Closing,
+            ) => None,
             _ => return,
         };
         self.recount(partition_of(event), None, unread_before);

@@ -4,7 +4,7 @@ use super::consumers::Consumers;
 use super::finding::{Findings, Reason, Stamp};
 use super::outputs::Outputs;
 use super::{Cause, Client};
-use crate::event::{ClusterEvent, Event, EventKind, ProducerEvent};
+use crate::event::{ClusterEvent, Event, EventKind, NetworkEvent, ProducerEvent, TransactionEvent};
 use crate::ids::{Endpoint, MessageId, MessageKind, PartitionId, ProducerId, ProducerIndex, Tick, TransactionalId};
 use crate::transactions::{ProducerStep, TransactionError, TransactionMetadata, TransactionRequest, TransactionState};
 use crate::world::{Body, Message};
@@ -47,19 +47,24 @@ struct Timeout {
 
 impl Transactions {
     pub(super) fn push(&mut self, event: &Event, consumers: &Consumers) {
-        if let EventKind::RecordAccumulated { producer, .. }
-        | EventKind::ProducerTurned { producer, .. }
-        | EventKind::ProducerEnded { producer, .. } = event.kind
+        if let EventKind::Producer(
+            producer,
+            ProducerEvent::RecordAccumulated { .. }
+            | ProducerEvent::ProducerTurned { .. }
+            | ProducerEvent::ProducerEnded { .. },
+        ) = event.kind
             && let Some(id) = self.ids.get(&producer)
         {
             self.outputs.push(event, producer, *id);
         }
         match &event.kind {
-            EventKind::ClusterStarted(settings) => self.version = settings.transaction_version.level(),
-            EventKind::ProducerAdded { producer, settings } => {
+            EventKind::Cluster(ClusterEvent::ClusterStarted(settings)) => {
+                self.version = settings.transaction_version.level()
+            }
+            EventKind::Producer(producer, ProducerEvent::ProducerAdded { settings }) => {
                 self.ids.extend(settings.transactional_id.map(|id| (*producer, id)));
             }
-            EventKind::ProducerTurned { producer, news: true, transacting } => {
+            EventKind::Producer(producer, ProducerEvent::ProducerTurned { news: true, transacting }) => {
                 match (transacting.step(), self.ids.get(producer)) {
                     (ProducerStep::InTransaction, Some(id)) => {
                         self.transactions.entry(*id).or_default().begun = Some((*producer, event.into()));
@@ -75,22 +80,22 @@ impl Transactions {
                     _ => {}
                 }
             }
-            EventKind::MessageSent { message, .. } if message.id.kind == MessageKind::EndTxn => {
+            EventKind::Network(NetworkEvent::MessageSent { message, .. }) if message.id.kind == MessageKind::EndTxn => {
                 self.end_requests.insert(message.id, event.into());
             }
-            EventKind::MessageDelivered { message } if matches!(message.id.from, Endpoint::Producer(_)) => {
+            EventKind::Network(NetworkEvent::MessageDelivered { message })
+                if matches!(message.id.from, Endpoint::Producer(_)) =>
+            {
                 self.request_arrived(event, message);
             }
-            EventKind::Cluster(ClusterEvent::TransactionalIdExpired { id, expiration_ms, .. }) => {
+            EventKind::Transaction(TransactionEvent::TransactionalIdExpired { id, expiration_ms, .. }) => {
                 let cause = Cause::TransactionalIdExpired { expiration_ms: *expiration_ms };
                 self.transactions.entry(*id).or_default().expired = Some(cause.at(event));
             }
-            EventKind::Producer { producer, event: detail } => {
-                if let ProducerEvent::CallTimedOut { max_block_ms, .. } = **detail {
-                    self.warnings.push((*producer, Cause::CallTimedOut { max_block_ms }.at(event)));
-                }
+            EventKind::Producer(producer, ProducerEvent::CallTimedOut { max_block_ms, .. }) => {
+                self.warnings.push((*producer, Cause::CallTimedOut { max_block_ms: *max_block_ms }.at(event)));
             }
-            EventKind::TransactionTurned { id, coordinated, .. } => {
+            EventKind::Transaction(TransactionEvent::TransactionTurned { id, coordinated, .. }) => {
                 self.state_changed(event, *id, coordinated.transaction.metadata(), consumers);
             }
             _ => {}

@@ -8,9 +8,9 @@ use super::goal::{GoalState, Progress};
 use super::simulation::{SAMPLE_MS, Simulation};
 use super::{Control, ControlKind, Toy};
 use crate::cast::Cast;
+use crate::command::Script;
 use crate::ids::Endpoint;
 use crate::narration::endpoint_name;
-use crate::scenario::Scenario;
 
 /// Orders, holds and the goal are looked at this often. It divides [`SAMPLE_MS`].
 const STEP_MS: i64 = 50;
@@ -356,7 +356,7 @@ impl Game {
     pub fn problems(&self) -> Vec<String> {
         let toy = &self.toy;
         let scope = |name: &str| toy.stages.first().and_then(|it| self.progress.read(it, name)).or(self.value(name));
-        let scripts = self.scripts().into_iter().flat_map(|script| Scenario::parse(&script).problems);
+        let scripts = self.scripts().into_iter().flat_map(|script| Script::parse(&script).problems);
         let told = || toy.captions.iter().chain(&toy.holds).chain(toy.stages.iter().flat_map(|it| &it.hints));
         let conditions = toy.stages.iter().flat_map(|it| [&it.until, &it.unless]).chain(told().map(|it| &it.when));
         let conditions = conditions.chain(toy.controls.iter().map(|it| &it.when));

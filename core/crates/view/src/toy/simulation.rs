@@ -4,12 +4,11 @@ use std::collections::VecDeque;
 
 use super::tally::{Reads, Tally, remember};
 use super::{ChartKind, Toy};
-use crate::command::Command;
+use crate::command::{Command, Script};
 use crate::ids::{BrokerId, Endpoint, PartitionId, ProducerIndex, Tick};
 use crate::live::{LiveCluster, Playhead};
 use crate::queries::metadata;
 use crate::refusal::try_first_step;
-use crate::scenario::{Scenario, Statement};
 use crate::world::{PartitionView, Process, World};
 
 pub(super) const SAMPLE_MS: i64 = 250;
@@ -40,9 +39,9 @@ pub(super) struct Simulation {
 
 impl Simulation {
     pub(super) fn start(script: &str) -> Simulation {
-        let scenario = Scenario::parse(script).scenario;
-        let mut cluster = LiveCluster::start(&scenario, None);
-        cluster.seek(Tick(scenario.duration_ms()));
+        let script = Script::parse(script).script;
+        let mut cluster = LiveCluster::start(&script, None);
+        cluster.seek(Tick(script.duration_ms()));
         Simulation {
             writer: cluster.world().producers.keys().next().copied().unwrap_or(ProducerIndex(1)),
             cluster,
@@ -108,20 +107,20 @@ impl Simulation {
 
     /// Does nothing with a line that the engine would refuse. `typed_key` replaces the key of a record.
     pub(super) fn execute(&mut self, line: &str, typed_key: Option<&str>) {
-        let parsed = self.cluster.scenario().parse_insertion(self.world().names(), line);
-        let mut statements: Vec<Statement> = parsed.scenario.statements().cloned().collect();
-        for statement in &mut statements {
-            if let (Some(typed), Statement::Command(Command::Send { key, .. })) = (typed_key, statement) {
+        let parsed = self.cluster.script().parse_insertion(self.world().names(), line);
+        let mut commands: Vec<Command> = parsed.script.commands().cloned().collect();
+        for command in &mut commands {
+            if let (Some(typed), Command::Send { key, .. }) = (typed_key, command) {
                 *key = Some(typed.to_owned());
                 self.tally.typed = Some((typed.to_owned(), None));
             }
         }
-        if !parsed.problems.is_empty() || try_first_step(self.world(), &statements).is_err() {
+        if !parsed.problems.is_empty() || try_first_step(self.world(), &commands).is_err() {
             return;
         }
         let mut head = self.cluster.edit();
         let now = head.run.now();
-        head.run.insert(head.scenario, &statements);
+        head.run.insert(head.script, &commands);
         play(&mut head, now, &mut self.tally, self.writer);
         let started_after = self.tally.orders.back().map(|order| order.id);
         for id in self.cluster.world().consumers.keys() {

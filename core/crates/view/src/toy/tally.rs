@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use kafka_lab_sim::features::{FeatureEvent, TierEvent};
+use kafka_lab_sim::event::{ConsumerEvent, EventKind, LogEvent, ProducerEvent};
+use kafka_lab_sim::features::TierEvent;
 
-use crate::event::{Event, EventKind};
+use crate::event::Event;
 use crate::ids::{BrokerId, ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 
 /// How many orders and batches are remembered.
@@ -60,7 +61,7 @@ pub(super) struct Tally {
 impl Tally {
     pub(super) fn push(&mut self, event: &Event, writer: ProducerIndex) {
         match &event.kind {
-            EventKind::RecordAccumulated { producer, record } if *producer == writer => {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) if *producer == writer => {
                 let (id, key, value) = (record.name, record.key.clone(), record.value.clone());
                 if let Some((_, place @ None)) = self.typed.as_mut().filter(|(typed, _)| key.as_ref() == Some(typed)) {
                     *place = event.partition;
@@ -68,31 +69,37 @@ impl Tally {
                 let order = Order { id, key, value, placed_at: event.tick, settled_at: None, has_failed: false };
                 remember(&mut self.orders, order);
             }
-            EventKind::Acknowledged { records, .. } => self.settle(event.tick, false, |id| records.contains(&id)),
-            EventKind::SendFailed { records, .. } => self.settle(event.tick, true, |id| records.contains(&id)),
-            EventKind::ProducerEnded { producer, unsent } if *producer == writer => {
+            EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {
+                self.settle(event.tick, false, |id| records.contains(&id))
+            }
+            EventKind::Producer(_, ProducerEvent::SendFailed { records, .. }) => {
+                self.settle(event.tick, true, |id| records.contains(&id))
+            }
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { unsent }) if *producer == writer => {
                 self.dropped = unsent.len();
                 self.settle(event.tick, true, |_| true);
             }
-            EventKind::FlushAsked { producer } if *producer == writer => self.is_flushing = true,
-            EventKind::BatchAppended { batch, .. } => {
+            EventKind::Producer(producer, ProducerEvent::FlushAsked) if *producer == writer => self.is_flushing = true,
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) => {
                 if let Some(first) = batch.names.first().filter(|it| it.producer == writer) {
                     remember(&mut self.batches, (*first, batch.names.len()));
                 }
             }
-            EventKind::RecordsRead { consumer, records, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) => {
                 let reads = self.reads.entry(*consumer).or_default();
                 reads.total += records.len();
                 reads.old += records.iter().filter(|(_, id)| Some(*id) <= reads.started_after).count();
             }
-            EventKind::LogTruncated { broker, from, to, .. } if to < from => {
+            EventKind::Log(LogEvent::LogTruncated { broker, from, to, .. }) if to < from => {
                 self.cuts.insert(*broker, (event.tick, *to));
             }
-            kind if let Some(FeatureEvent::Tier(TierEvent::ReplicaRebuilt { to, .. })) = kind.feature() => {
+            EventKind::Tier(TierEvent::ReplicaRebuilt { to, .. }) => {
                 self.rebuilt_at = to.0;
             }
-            EventKind::LogCleaned { .. } => self.cleanings += 1,
-            EventKind::PositionReset { from, to, .. } if to > from => self.skipped_at = Some(event.tick),
+            EventKind::Log(LogEvent::LogCleaned { .. }) => self.cleanings += 1,
+            EventKind::Consumer(_, ConsumerEvent::PositionReset { from, to, .. }) if to > from => {
+                self.skipped_at = Some(event.tick)
+            }
             _ => {}
         }
         self.is_flushing = self.is_flushing && self.pending().next().is_some();

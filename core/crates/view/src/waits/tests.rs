@@ -1,14 +1,15 @@
 use super::*;
+use crate::command::Script;
 use crate::narration::waits::{Wording, wait_clause};
-use crate::scenario::Scenario;
+use crate::timeline::Run;
 
 const CLUSTER: &str = "version 4; cluster brokers=3 default.replication.factor=3 min.insync.replicas=2";
 const SHOP: &str = "partition orders-0 replicas=1,2,3; producer shop; consumer mailer topic=orders; wait 8s";
 
 fn play(parts: &[&str]) -> crate::timeline::Run {
-    let parsed = Scenario::parse(&parts.join("; ").replace("; ", "\n"));
+    let parsed = Script::parse(&parts.join("; ").replace("; ", "\n"));
     assert!(parsed.problems.is_empty(), "{:?}", parsed.problems);
-    parsed.scenario.play()
+    Run::play(&parsed.script)
 }
 
 /// The client's worst wait in words, and how many faults are behind it.

@@ -11,11 +11,7 @@ mod stream_causes;
 mod summary;
 mod why;
 
-#[cfg_attr(clippy, expect(deprecated, reason = "its released path"))]
-pub use crate::compat::controller_lines;
-#[cfg_attr(clippy, expect(deprecated, reason = "its released path"))]
-pub use crate::compat::goal::condition;
-pub use crate::goal::words::{comparison, criterion, fate, fate_sentence, quantity, value};
+pub use crate::goal::words::{comparison, condition, fate, fate_sentence, quantity, value};
 pub use crate::narration::*;
 pub(crate) use causes::explain as explain_cause;
 pub use differences::{DifferenceRow, frame_difference};

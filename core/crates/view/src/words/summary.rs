@@ -16,7 +16,6 @@ pub const NO_FINDINGS: &str = "No record was lost, duplicated, reordered, skippe
 
 /// A finding in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FindingText {
     /// One word, such as "Lost".
     pub label: &'static str,
@@ -96,7 +95,6 @@ pub fn describe_counts(counts: Counts) -> String {
 
 /// A line for each group, and for each producer, database or tiered topic that has records:
 /// "Group g1: 7 processed, 3 waiting."
-#[doc(hidden)]
 #[must_use]
 pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
     let line = |subject: String, states: &[(usize, &str)]| {
@@ -205,7 +203,6 @@ pub fn describe_finding(run: &Run, finding: &Finding) -> FindingText {
 }
 
 impl FindingText {
-    #[doc(hidden)]
     #[must_use]
     pub fn new(finding: &Finding, names: &Names) -> Self {
         FindingText::about(finding.client.map(client_name).unwrap_or_default(), finding, names)

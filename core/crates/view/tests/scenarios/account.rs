@@ -62,7 +62,7 @@ fn compare(script: &Script, seed: u64) -> Summary {
         (Summarizer::default(), SecondCount::new(script.seed), Summary::default());
     for (index, command) in script.commands().enumerate() {
         recording.forget();
-        world.perform(command, &mut recording);
+        world.execute(command, &mut recording);
         for event in &recording.events {
             summarizer.push(event);
             second.push(event);

@@ -11,7 +11,7 @@ const NEVER_RECOVER: [&str; 3] = ["/12-idle-producer-metadata.lab", "/buffer-ful
 
 pub(super) fn try_first_remedy(run: &Run, summary: &Summary, finding: &Finding) -> Option<(Remedy, Outcome)> {
     propose(finding, summary, run.end()).into_iter().find_map(|remedy| {
-        let replay = Trial::new(&remedy.apply(&run.scenario(), run.end().names())?, run).finish();
+        let replay = Trial::new(&remedy.apply(&run.script(), run.end().names())?, run).finish();
         let after = Summary::of(&replay, replay.len());
         let outcome = Outcome::new(finding, &remedy, [summary, &after], replay.end().names(), replay.is_cut());
         Some((remedy, outcome))

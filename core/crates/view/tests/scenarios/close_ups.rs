@@ -32,7 +32,7 @@ fn cluster(script: &str) -> ClusterFrame {
 fn choose(script: &str, owner: &str, label: &str) -> String {
     let (run, entity) = (play(script), cluster(script).state.nodes().find(|it| it.name == owner).expect(owner).entity);
     let items: Vec<_> = menu(run.end(), Target::Entity(entity)).rows.into_iter().flat_map(|row| row.items).collect();
-    items.iter().for_each(|it| assert!(parse_lines(&run.scenario(), run.end(), &it.script).is_some(), "{}", it.script));
+    items.iter().for_each(|it| assert!(parse_lines(&run.script(), run.end(), &it.script).is_some(), "{}", it.script));
     format!("{script}{}\nwait 6s\n", items.iter().find(|it| it.label == label).expect(label).script)
 }
 
@@ -135,8 +135,8 @@ fn the_menus_compress_slow_the_disk_and_replay() {
 
 #[test]
 fn the_graphs_count_bytes_from_memory_and_from_disk() {
-    let scenario = play(&format!("{CACHED}seek audit offset=0\nwait 2s")).scenario();
-    let mut live = LiveCluster::start(&scenario, None);
+    let script = play(&format!("{CACHED}seek audit offset=0\nwait 2s")).script();
+    let mut live = LiveCluster::start(&script, None);
     let mut rates = |ms| {
         live.seek(Tick(ms));
         let sample = live.samples().pop().expect("a sample");
@@ -156,7 +156,7 @@ fn a_process_is_only_offered_what_the_engine_accepts_in_its_state() {
         for (script, first) in [(ZONES, "Crash"), (&crashed, "Start"), (&frozen, "Unfreeze")] {
             let (run, target) = (play(script), Target::Entity(node.entity));
             let offered = labels(menu(run.end(), target));
-            assert_eq!(offered, labels(possible_menu(&run.scenario(), run.end(), target)), "{}", node.name);
+            assert_eq!(offered, labels(possible_menu(&run.script(), run.end(), target)), "{}", node.name);
             assert_eq!(offered[0], first, "{}", node.name);
             checked += 1;
         }

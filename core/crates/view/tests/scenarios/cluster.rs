@@ -5,7 +5,7 @@ use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_model::settings::Setting;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::command::reference::{CommandDoc, DefaultValue};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{ClientEvent, EventKind};
 use kafka_lab_sim::soak::judge;
 use kafka_lab_view::{frame, words};
 
@@ -50,7 +50,8 @@ fn clients_stop_asking_about_partitions_that_are_gone() {
         "version 2\ncluster brokers=1 controllers=1 partitions=3 offsets.topic.num.partitions=1
          consumer c1 group=g1\nconsumer c2\nwait 5s\ndelete-topic t1\ntopic t1 partitions=2\nwait 15s",
     );
-    let last = run.events().iter().rfind(|event| matches!(event.kind, EventKind::LeaderDoubted { .. }));
+    let last =
+        run.events().iter().rfind(|event| matches!(event.kind, EventKind::Client(ClientEvent::LeaderDoubted { .. })));
     assert!(last.is_some_and(|event| event.tick.0 < 10_000), "{last:?}");
 }
 
@@ -113,7 +114,7 @@ fn random_operations_break_no_invariant() {
         let run = play(&script);
         let judged = judge(&Script::parse(&script).script);
         assert!(judged.broken().is_none(), "{:?}\n{script}", judged.broken());
-        for performed in run.performed().iter().step_by(5) {
+        for performed in run.executed().iter().step_by(5) {
             let world = run.world_at(performed.to);
             assert_eq!(world.broken_promise(), None, "line {}\n{script}", performed.line.number);
             assert!(!words::describe(&frame::on_stage(&world, None)).is_empty(), "{script}");

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kafka_lab_model::random::{Purpose, draw};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::summary::{Cause, FindingKind, Summary};
 use kafka_lab_view::words::describe_summary;
@@ -163,12 +163,12 @@ fn operators_print_as_they_parse() {
     ];
     let counts = OPERATORS.map(|options| format!("aggregate=count {options}"));
     for options in others.into_iter().chain(counts.iter().map(String::as_str)) {
-        let parsed = Scenario::parse(&format!(
+        let parsed = Script::parse(&format!(
             "version 4\ncluster brokers=1\nprocess c1 producer=p1 output.topic=out {options}\nsend p1 late=5"
         ));
-        let printed = Scenario::parse(&parsed.scenario.to_string());
+        let printed = Script::parse(&parsed.script.to_string());
         assert_eq!((&parsed.problems, &printed.problems), (&vec![], &vec![]), "{options}");
-        assert!(printed.scenario.statements().eq(parsed.scenario.statements()), "{}", parsed.scenario);
+        assert!(printed.script.commands().eq(parsed.script.commands()), "{}", parsed.script);
     }
 }
 
@@ -187,7 +187,7 @@ fn operators_refuse_options_that_contradict_them() {
         ("aggregate=count grace.ms=1s", "window.ms"),
         ("keys=2 key.window=drop", "only one of"),
     ] {
-        let parsed = Scenario::parse(&format!("version 4\nprocess c1 producer=p1 output.topic=out {options}"));
+        let parsed = Script::parse(&format!("version 4\nprocess c1 producer=p1 output.topic=out {options}"));
         assert!(format!("{:?}", parsed.problems).contains(expected), "{options}: {:?}", parsed.problems);
     }
 }

@@ -1,6 +1,6 @@
 //! Links count events, so a script has to keep its events' number, times and causes.
 
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, NetworkEvent};
 use std::fmt::Write;
 
 use super::play;
@@ -42,7 +42,7 @@ fn idle_partitions_add_nothing_to_fetches() {
             ));
             let late = run.events().iter().filter(|event| event.tick.0 > 4_000);
             let parts = late.map(|event| match &event.kind {
-                EventKind::MessageSent { message, .. } => message.parts().count(),
+                EventKind::Network(NetworkEvent::MessageSent { message, .. }) => message.parts().count(),
                 _ => 0,
             });
             parts.sum::<usize>()

@@ -8,7 +8,7 @@ use std::mem::discriminant;
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, ProducerIndex};
 use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::command::{Command, Link, Schedule, Script};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{ConsumerEvent, EventKind, LogEvent, NetworkEvent, ProcessEvent, ProducerEvent};
 use kafka_lab_sim::soak::soak;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Recording, World};
@@ -28,7 +28,7 @@ pub(super) fn random_commands(seed: u64) -> Vec<Command> {
     for command in soak(seed, 200).script.commands() {
         let before = world.tick;
         recording.forget();
-        world.perform(command, &mut recording);
+        world.execute(command, &mut recording);
         let ms = u32::try_from(world.tick.0 - before.0).expect("a short step");
         match (command, commands.last_mut()) {
             _ if matches!(recording.events.last().map(|event| &event.kind), Some(EventKind::Refused(_))) => {}
@@ -86,8 +86,10 @@ impl Played {
             return [line].into();
         }
         let is_behind = |command: &Command| match (command, &self.run.events()[event].kind) {
-            (Command::DropNext { .. }, EventKind::MessageDropped { .. }) => true,
-            (Command::FillDisk { broker }, EventKind::Crashed { at, .. }) => *at == (*broker).into(),
+            (Command::DropNext { .. }, EventKind::Network(NetworkEvent::MessageDropped { .. })) => true,
+            (Command::FillDisk { broker }, EventKind::Process(ProcessEvent::Crashed { at, .. })) => {
+                *at == (*broker).into()
+            }
             _ => false,
         };
         (0..line).filter(|line| is_behind(&self.commands[*line])).collect()
@@ -106,13 +108,20 @@ impl Played {
 
     /// What happened to the records, and when.
     fn trace(&self) -> Vec<String> {
-        use EventKind::*;
         let events = self.run.events().iter().filter(|event| match &event.kind {
-            BatchAppended { batch, .. } => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) => {
                 event.partition.is_none_or(|id| !id.topic.is_internal()) && !batch.names.is_empty()
             }
             kind => {
-                matches!(kind, Acknowledged { .. } | SendFailed { .. } | SendWillBeRetried { .. } | RecordsRead { .. })
+                matches!(
+                    kind,
+                    EventKind::Producer(
+                        _,
+                        ProducerEvent::Acknowledged { .. }
+                            | ProducerEvent::SendFailed { .. }
+                            | ProducerEvent::SendWillBeRetried { .. }
+                    ) | EventKind::Consumer(_, ConsumerEvent::RecordsRead { .. })
+                )
             }
         });
         events.map(|event| format!("{} {}", event.tick, story(event))).collect()
@@ -126,8 +135,10 @@ impl Played {
         }
         // A lost request or reply always suffices, and a manual schedule can do harm without any fault.
         let is_loss = |origin: &Origin| match &self.run.events()[origin.event.0 as usize].kind {
-            EventKind::MessageDropped { message } => matches!(finding.client, Some(Client::Producer(id))
-                if [message.id.from, message.id.to].contains(&id.into())),
+            EventKind::Network(NetworkEvent::MessageDropped { message }) => {
+                matches!(finding.client, Some(Client::Producer(id))
+                if [message.id.from, message.id.to].contains(&id.into()))
+            }
             _ => false,
         };
         if finding.origins.iter().any(is_loss) || !self.is_needed(finding, &self.fault_lines()) {

@@ -3,8 +3,9 @@
 use super::play;
 use kafka_lab_model::ids::TopicName;
 use kafka_lab_sim::command::Script;
-use kafka_lab_sim::event::{Event, EventKind};
+use kafka_lab_sim::event::{ClientEvent, ConsumerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent};
 use kafka_lab_sim::timeline::{EVENTS_MOST, Run};
+use kafka_lab_sim::world::World;
 use kafka_lab_view::words::story;
 use std::sync::Arc;
 
@@ -38,13 +39,15 @@ wait 15000";
 /// Whether the event is neither routine nor part of an offset commit.
 fn is_news(event: &Event) -> bool {
     match &event.kind {
-        EventKind::OffsetExpired { .. } | EventKind::GroupTurned { .. } => !event.kind.is_bookkeeping(),
-        EventKind::MessageSent { .. }
-        | EventKind::MessageDelivered { .. }
-        | EventKind::OffsetCommitted { .. }
-        | EventKind::CommitConfirmed { .. }
-        | EventKind::LeaderDoubted { .. }
+        EventKind::Group(GroupEvent::OffsetExpired { .. } | GroupEvent::GroupTurned { .. }) => {
+            !event.kind.is_bookkeeping()
+        }
+        EventKind::Network(NetworkEvent::MessageSent { .. } | NetworkEvent::MessageDelivered { .. })
+        | EventKind::Group(GroupEvent::OffsetCommitted { .. })
+        | EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. })
+        | EventKind::Client(ClientEvent::LeaderDoubted { .. })
         | EventKind::Routine(_) => false,
+        kind if kind.is_of_features() => false,
         kind => !kind.is_bookkeeping() && event.partition.is_none_or(|partition| partition.topic != TopicName::OFFSETS),
     }
 }
@@ -70,7 +73,7 @@ fn skipped_and_played_idle_time_have_the_same_outcome() {
         let template = TEMPLATE.replace("mark idle", &format!("{traffic}mark idle"));
         let text = format!("{}\n# seed {seed}", super::choose(&template, seed));
         let skipped = play(&text);
-        let played = Run::play_without_skipping(&skipped.script(), EVENTS_MOST);
+        let played = Run::play_in(World::new(skipped.seed()).without_skipping(), &skipped.script(), EVENTS_MOST);
         shortened += u64::from(skipped.len() < played.len() * 3 / 4);
         assert_same(&news(skipped.events()), &news(played.events()), &text);
 
@@ -98,9 +101,10 @@ fn skipped_commits_roll_segments_on_time() {
          consumer c1 group=g1 enable.auto.commit=true auto.commit.interval.ms=1000
          wait 7m",
     );
-    let played = Run::play_without_skipping(&skipped.script(), EVENTS_MOST);
+    let played = Run::play_in(World::new(skipped.seed()).without_skipping(), &skipped.script(), EVENTS_MOST);
     let rolls = |run: &Run| -> Vec<_> {
-        let rolls = run.events().iter().filter(|event| matches!(event.kind, EventKind::SegmentRolled { .. }));
+        let rolls =
+            run.events().iter().filter(|event| matches!(event.kind, EventKind::Log(LogEvent::SegmentRolled { .. })));
         rolls.map(|event| format!("{} {:?}", event.tick, event.kind)).collect()
     };
     assert_eq!(rolls(&skipped), rolls(&played));
@@ -117,7 +121,8 @@ fn a_week_with_kafkas_defaults_needs_few_events() {
 #[test]
 fn a_fork_after_skipped_time_keeps_the_events_before_it() {
     let run = play("version 1\ncluster brokers=2 controllers=1 retention.ms=3600000\nproducer p1\nsend p1\nwait 2h");
-    let deleted = run.events().iter().position(|event| matches!(event.kind, EventKind::SegmentsDeleted { .. }));
+    let deleted =
+        run.events().iter().position(|event| matches!(event.kind, EventKind::Log(LogEvent::SegmentsDeleted { .. })));
     for moment in [deleted.expect("retention deletes the record") + 1, run.len() / 3] {
         let (script, parted) = run.forked_script(moment, &[]);
         let fork = Run::play(&Script::parse(&script.to_string()).script);

@@ -27,15 +27,15 @@ mod planted;
 mod producer;
 mod second_count;
 mod signals;
-mod statements;
 mod summary;
+mod version_4;
 
 use kafka_lab_model::random::{Purpose, draw};
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_view::frame::{Window, of_world};
-use kafka_lab_view::goal::{Criteria, Sight};
+use kafka_lab_view::goal::{Goal, Sight};
 use kafka_lab_view::summary::{Summarizer, Summary};
 use kafka_lab_view::words::{describe, describe_summary, story};
 use std::ops::Range;
@@ -44,9 +44,9 @@ use std::sync::Arc;
 
 /// Plays a script that must parse and run to its end.
 fn play(script: &str) -> Arc<Run> {
-    let parsed = Scenario::parse(script);
+    let parsed = Script::parse(script);
     assert_eq!(parsed.problems, [], "{script}");
-    let run = parsed.scenario.play();
+    let run = Run::play(&parsed.script);
     assert!(!run.is_cut(), "{script}");
     Arc::new(run)
 }
@@ -101,7 +101,7 @@ fn failures(script: &str, run: &Arc<Run>) -> Vec<String> {
             Some(describe(&of_world(&run.world_at(last.to), Window::ALL))).filter(|frame| !frame.contains(text))
         } else if let Some(conditions) = after("# goal: ") {
             let conditions: Vec<_> = conditions.split(", ").map(str::to_owned).collect();
-            let goal = Criteria::parse_with_names(&conditions, run.end().names()).expect(line);
+            let goal = Goal::parse_with_names(&conditions, run.end().names()).expect(line);
             let (start, now) = (Sight::new(run, 0), Sight::new(run, last.to));
             (!goal.is_reached(&start, &now)).then(|| format!("{:?}", goal.outcomes(&start, &now)))
         } else {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kafka_lab_model::ids::{RecordId, TopicName};
 use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::application::{DatabaseName, Row};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::summary::lineage::Lineage;
 use kafka_lab_view::summary::{Cause, FindingKind, Summary};
@@ -141,10 +141,10 @@ fn pipelines_print_as_they_parse() {
     let long_topic = "t".repeat(100);
     for seed in 0..32 {
         let design = Design { source: seed % 2, processor: seed / 2 % 4, sink: seed / 8 };
-        let parsed = Scenario::parse(&design.script(seed as u64).replace("approved", &long_topic));
-        let printed = Scenario::parse(&parsed.scenario.to_string());
+        let parsed = Script::parse(&design.script(seed as u64).replace("approved", &long_topic));
+        let printed = Script::parse(&parsed.script.to_string());
         assert_eq!((&parsed.problems, &printed.problems), (&vec![], &vec![]));
-        assert!(printed.scenario.statements().eq(parsed.scenario.statements()), "{}", parsed.scenario);
+        assert!(printed.script.commands().eq(parsed.script.commands()), "{}", parsed.script);
     }
 }
 
@@ -172,7 +172,7 @@ fn options_that_contradict_each_other_are_problems() {
         ("database=books write=with-offset commit=before", "commit=after"),
         ("producer=shop on.error=skip dead.letter.topic=dead", "only one of"),
     ] {
-        let problems = Scenario::parse(&format!("{SET_UP}consumer c1 topic=orders\nprocess c1 {options}")).problems;
+        let problems = Script::parse(&format!("{SET_UP}consumer c1 topic=orders\nprocess c1 {options}")).problems;
         assert!(problems.len() == 1 && problems[0].to_string().contains(expected), "{options}: {problems:?}");
     }
 }

@@ -7,7 +7,10 @@ use std::ops::Range;
 use kafka_lab_model::settings::SETTINGS;
 use kafka_lab_sim::application::HandlerEvent;
 use kafka_lab_sim::command::Command;
-use kafka_lab_sim::event::{ClusterEvent, ConsumerEvent, EventKind};
+use kafka_lab_sim::event::{
+    BrokerEvent, ConsumerEvent, ControllerEvent, EventKind, GroupEvent, LogEvent, NetworkEvent, ProcessEvent,
+    ProducerEvent, ReplicaEvent,
+};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::summary::{Anomaly, Awaited, Cause, Fault, Finding, GroupCause, Setting, Summary};
 use kafka_lab_view::words::{describe_summary, story};
@@ -89,39 +92,50 @@ fn case(seed: u64) -> Case {
 
 /// Whether an event is the kind that shows a cause, and is about the same things.
 fn shows(cause: Cause, kind: &EventKind, text: &str) -> bool {
-    use {Cause::*, EventKind as Event};
+    use Cause::*;
     match (cause, kind) {
-        (Cause::Fault(self::Fault::Crashed(node)), Event::Crashed { at, .. })
-        | (Cause::Fault(self::Fault::Froze(node)), Event::Froze { at }) => node == *at,
-        (Cause::Fault(self::Fault::Stopped(node)), Event::StopAsked { broker }) => node == (*broker).into(),
+        (Cause::Fault(self::Fault::Crashed(node)), EventKind::Process(ProcessEvent::Crashed { at, .. }))
+        | (Cause::Fault(self::Fault::Froze(node)), EventKind::Process(ProcessEvent::Froze { at })) => node == *at,
+        (Cause::Fault(self::Fault::Stopped(node)), EventKind::Process(ProcessEvent::StopAsked { broker })) => {
+            node == (*broker).into()
+        }
         (
             Cause::Fault(self::Fault::LinkCut(own) | self::Fault::LinkHeld(own)),
-            Event::LinkCut { link } | Event::LinkHeld { link },
+            EventKind::Network(NetworkEvent::LinkCut { link } | NetworkEvent::LinkHeld { link }),
         ) => own == *link,
-        (Cause::Fault(self::Fault::MessageLost(link)), Event::MessageDropped { message }) => {
-            link.from == message.id.from
-        }
+        (
+            Cause::Fault(self::Fault::MessageLost(link)),
+            EventKind::Network(NetworkEvent::MessageDropped { message }),
+        ) => link.from == message.id.from,
         (
             StoppedBeforeCommit { consumer, .. } | StoppedMidPoll { consumer } | AwaitedSession { consumer, .. },
-            Event::Crashed { at, .. },
+            EventKind::Process(ProcessEvent::Crashed { at, .. }),
         ) => *at == consumer.into(),
-        (Group(GroupCause::NeverCommitted { consumer, .. }), Event::Consumer(own, ConsumerEvent::Closed)) => {
+        (Group(GroupCause::NeverCommitted { consumer, .. }), EventKind::Consumer(own, ConsumerEvent::Closed)) => {
             consumer == *own
         }
-        (Cause::Fault(self::Fault::Fenced(broker)), Event::Commanded(command)) => *command == Command::Fence { broker },
+        (Cause::Fault(self::Fault::Fenced(broker)), EventKind::Commanded(command)) => {
+            *command == Command::Fence { broker }
+        }
         (Cause::Fault(self::Fault::Rule(name)), _) => text.contains(&format!("fault rule {name} starts")),
-        (Signal(Anomaly::Offline { .. }), Event::Crashed { .. }) => true,
+        (Signal(Anomaly::Offline { .. }), EventKind::Process(ProcessEvent::Crashed { .. })) => true,
         (Signal(Anomaly::Offline { .. }) | Awaited(self::Awaited::Eligible(_)), _) => text.contains("no leader"),
         (Signal(Anomaly::UnderReplicated { .. }), _) => text.contains("ISR"),
-        (Signal(Anomaly::AutoCreated { .. }), Event::MetadataAppended { .. })
-        | (Signal(Anomaly::Unordered { .. }), Event::RecordsRead { .. })
-        | (Signal(Anomaly::Rebalances { .. }), Event::GroupTurned { .. })
-        | (Signal(Anomaly::Unread { .. } | Anomaly::LagGrew { .. }), Event::BatchAppended { .. }) => true,
-        (NotRunning(node), Event::Crashed { at, .. } | Event::Froze { at }) => node == *at,
-        (ReplicaErased { broker, .. }, Event::DiskWiped { broker: own })
-        | (DiskFull { broker }, Event::Cluster(ClusterEvent::LogDirFailed { broker: own })) => broker == *own,
+        (Signal(Anomaly::AutoCreated { .. }), EventKind::Controller(ControllerEvent::MetadataAppended { .. }))
+        | (Signal(Anomaly::Unordered { .. }), EventKind::Consumer(_, ConsumerEvent::RecordsRead { .. }))
+        | (Signal(Anomaly::Rebalances { .. }), EventKind::Group(GroupEvent::GroupTurned { .. }))
+        | (Signal(Anomaly::Unread { .. } | Anomaly::LagGrew { .. }), EventKind::Log(LogEvent::BatchAppended { .. })) => {
+            true
+        }
+        (NotRunning(node), EventKind::Process(ProcessEvent::Crashed { at, .. } | ProcessEvent::Froze { at })) => {
+            node == *at
+        }
+        (ReplicaErased { broker, .. }, EventKind::Broker(BrokerEvent::DiskWiped { broker: own }))
+        | (DiskFull { broker }, EventKind::Broker(BrokerEvent::LogDirFailed { broker: own })) => broker == *own,
         (RetentionExceedsDisk { .. } | DiskFilledBy { .. }, _) => text.contains("disk is full"),
-        (UncleanElection { leader, .. }, Event::MetadataAppended { .. }) => text.contains(&format!("broker {leader}")),
+        (UncleanElection { leader, .. }, EventKind::Controller(ControllerEvent::MetadataAppended { .. })) => {
+            text.contains(&format!("broker {leader}"))
+        }
         (NoLeader { .. } | WasOffline { .. } | AllReplicasDown | NoCoordinator { .. }, _) => text.contains("no leader"),
         (BelowMinInSync { .. } | WasBelowMinInSync { .. }, _) => text.contains("ISR"),
         (NotEnoughReplicas { .. }, _) => text.contains("NOT_ENOUGH_REPLICAS"),
@@ -134,26 +148,40 @@ fn shows(cause: Cause, kind: &EventKind, text: &str) -> bool {
             | DelayOutlastsPoll { interval_ms, .. },
             _,
         ) => text.contains(&format!("max.poll.interval.ms={interval_ms}")),
-        (CommitsFirst { .. }, Event::Consumer(_, ConsumerEvent::Handler(event))) => {
+        (CommitsFirst { .. }, EventKind::Consumer(_, ConsumerEvent::Handler(event))) => {
             matches!(**event, HandlerEvent::Configured(_))
         }
         (DeadLettered { .. }, _) => text.contains("dead-letter"),
         (AwaitedRetries { .. } | BadRecordRetried { .. }, _) => text.contains("will try again"),
-        (InsertedAgain { .. } | OutputRepeated { .. }, Event::Crashed { .. } | Event::MemberTurned { .. })
-        | (NotReplicated { .. }, Event::BecameLeader { .. })
-        | (RequestDropped, Event::MessageDropped { .. })
-        | (ProducerCrashed { .. }, Event::ProducerEnded { .. })
-        | (Retried { .. } | Overtaken { .. }, Event::SendWillBeRetried { .. })
-        | (RetentionTime { .. }, Event::SegmentsDeleted { .. })
-        | (CommittedBeforeProcessing { .. }, Event::OffsetCommitted { .. })
-        | (NoCommittedOffset { .. }, Event::PartitionAssigned { .. })
-        | (OffsetsExpired { .. }, Event::OffsetExpired { .. })
-        | (MemberExpelled { .. }, Event::PartitionRevoked { lost: true, .. })
-        | (ReadsPaused { .. }, Event::RecordsRead { .. } | Event::Consumer(..))
-        | (WritesPaused { .. }, Event::Acknowledged { .. })
+        (
+            InsertedAgain { .. } | OutputRepeated { .. },
+            EventKind::Process(ProcessEvent::Crashed { .. })
+            | EventKind::Consumer(_, ConsumerEvent::MemberTurned { .. }),
+        )
+        | (NotReplicated { .. }, EventKind::Replica(ReplicaEvent::BecameLeader { .. }))
+        | (RequestDropped, EventKind::Network(NetworkEvent::MessageDropped { .. }))
+        | (ProducerCrashed { .. }, EventKind::Producer(_, ProducerEvent::ProducerEnded { .. }))
+        | (Retried { .. } | Overtaken { .. }, EventKind::Producer(_, ProducerEvent::SendWillBeRetried { .. }))
+        | (RetentionTime { .. }, EventKind::Log(LogEvent::SegmentsDeleted { .. }))
+        | (CommittedBeforeProcessing { .. }, EventKind::Group(GroupEvent::OffsetCommitted { .. }))
+        | (NoCommittedOffset { .. }, EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. }))
+        | (OffsetsExpired { .. }, EventKind::Group(GroupEvent::OffsetExpired { .. }))
+        | (MemberExpelled { .. }, EventKind::Consumer(_, ConsumerEvent::PartitionRevoked { lost: true, .. }))
+        | (
+            ReadsPaused { .. },
+            EventKind::Consumer(
+                _,
+                ConsumerEvent::RecordsRead { .. }
+                | ConsumerEvent::Created(_)
+                | ConsumerEvent::AwaitsReset(_)
+                | ConsumerEvent::Handler(_)
+                | ConsumerEvent::Closed,
+            ),
+        )
+        | (WritesPaused { .. }, EventKind::Producer(_, ProducerEvent::Acknowledged { .. }))
         | (
             OpenTransaction { .. } | TransactionAbandoned { .. } | StaleValue { .. } | ActiveSegmentNotCompacted { .. },
-            Event::BatchAppended { .. },
+            EventKind::Log(LogEvent::BatchAppended { .. }),
         ) => true,
         _ => false,
     }

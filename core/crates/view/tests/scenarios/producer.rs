@@ -4,7 +4,7 @@ use super::play;
 use kafka_lab_model::ids::ProducerIndex;
 use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::command::Script;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, ProducerEvent};
 
 const ACTIONS: &[&str] = &[
     "send p1 count=20 bytes=60",
@@ -43,9 +43,12 @@ fn every_send_completes_once_and_returns_its_memory() {
         let run = play(&script);
         let mut completed = Vec::new();
         for event in run.events() {
-            if let EventKind::Acknowledged { records, .. }
-            | EventKind::SendFailed { records, .. }
-            | EventKind::SentWithoutAnswer { records, .. } = &event.kind
+            if let EventKind::Producer(
+                _,
+                ProducerEvent::Acknowledged { records, .. }
+                | ProducerEvent::SendFailed { records, .. }
+                | ProducerEvent::SentWithoutAnswer { records, .. },
+            ) = &event.kind
             {
                 completed.extend(records.iter().map(|record| record.count));
             }
@@ -59,15 +62,6 @@ fn every_send_completes_once_and_returns_its_memory() {
         run.events()[run.len() / 2..].iter().for_each(|event| replayed.apply_event(event));
         assert!(replayed.has_same_state(run.end()), "{script}");
     }
-}
-
-#[test]
-#[cfg_attr(clippy, expect(deprecated, reason = "tests a released accessor"))]
-fn a_long_queue_can_be_read_in_full() {
-    let run = play("version 1\ncluster brokers=1\nproducer p1 batch.size=1000\ncrash 1\nsend p1 count=800 bytes=100");
-    let queue = &run.end().producers[&ProducerIndex(1)].queue;
-    assert!(queue.open.iter().map(|send| send.name.count).eq(1..=800));
-    assert!(queue.open_batches().map(<[_]>::len).eq([8; 100]));
 }
 
 #[test]

@@ -8,7 +8,7 @@ use kafka_lab_model::ids::{
 };
 use kafka_lab_model::rules::record_retention::RecordRetention;
 use kafka_lab_sim::command::{OffsetReset, ProducerSettings};
-use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
+use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind, LogEvent, ProcessEvent, ProducerEvent, ReplicaEvent};
 use kafka_lab_sim::world::{Body, ErrorCode, Process, World};
 use kafka_lab_view::summary::{ReadCounts, WriteCounts};
 
@@ -108,29 +108,32 @@ impl SecondCount {
         self.note_removals(event, partition);
         self.world.apply_event(event);
         match &event.kind {
-            EventKind::RecordAccumulated { record, .. } if partition.topic.is_internal() => {
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. })
+                if partition.topic.is_internal() =>
+            {
                 _ = self.internal.insert(record.name)
             }
-            EventKind::SendFailed { records, .. } if partition.topic.is_internal() => self.internal.extend(records),
-            EventKind::Producer { event, .. }
-                if let ProducerEvent::SendBlocked(blocked) = **event
-                    && partition.topic.is_internal() =>
-            {
+            EventKind::Producer(_, ProducerEvent::SendFailed { records, .. }) if partition.topic.is_internal() => {
+                self.internal.extend(records)
+            }
+            EventKind::Producer(_, ProducerEvent::SendBlocked(blocked)) if partition.topic.is_internal() => {
                 _ = self.internal.insert(blocked.record)
             }
-            EventKind::RecordAccumulated { producer, record } => {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) => {
                 _ = self.accepted.insert(record.name, self.world.producers[producer].settings)
             }
-            EventKind::Acknowledged { records, .. } => {
+            EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {
                 self.told.extend(records.iter().map(|id| (*id, Told::Acknowledged)))
             }
-            EventKind::SendFailed { records, error, .. } => {
+            EventKind::Producer(_, ProducerEvent::SendFailed { records, error, .. }) => {
                 let told = if *error == ErrorCode::TransactionAborted { Told::Aborted } else { Told::Failed };
                 self.told.extend(records.iter().map(|id| (*id, told)));
             }
             _ if partition.topic.is_internal() => {}
-            EventKind::BecameLeader { broker, leading } => self.copy_log(partition, leading.epoch, *broker),
-            EventKind::BatchAppended { broker, batch } => {
+            EventKind::Replica(ReplicaEvent::BecameLeader { broker, leading }) => {
+                self.copy_log(partition, leading.epoch, *broker)
+            }
+            EventKind::Log(LogEvent::BatchAppended { broker, batch }) => {
                 for (record, id) in batch.batch.records.iter().zip(&batch.names) {
                     let entry = (partition, record.offset, *id);
                     self.appended.insert(entry, (record.key.as_deref().map(<[u8]>::to_vec), record.value.is_some()));
@@ -145,11 +148,13 @@ impl SecondCount {
 
     fn note_removals(&mut self, event: &Event, partition: PartitionId) {
         let (broker, removed): (_, Vec<_>) = match &event.kind {
-            EventKind::SegmentsDeleted { broker, to, .. } | EventKind::LogStartMoved { broker, to, .. } => {
+            EventKind::Log(
+                LogEvent::SegmentsDeleted { broker, to, .. } | LogEvent::LogStartMoved { broker, to, .. },
+            ) => {
                 let before = self.log_of(partition, *broker).into_iter().filter(|it| it.1 < *to);
                 (broker, before.map(|it| (it, Removed::Deleted)).collect())
             }
-            EventKind::LogCleaned { broker, cleaned } => {
+            EventKind::Log(LogEvent::LogCleaned { broker, cleaned }) => {
                 let how = |why| if why == RecordRetention::Expired { Removed::Expired } else { Removed::Compacted };
                 (broker, cleaned.gone.iter().map(|it| ((partition, it.offset, it.record), how(it.why))).collect())
             }
@@ -184,30 +189,32 @@ impl SecondCount {
 
     fn note_reading(&mut self, event: &EventKind, partition: PartitionId) {
         match *event {
-            EventKind::ConsumerAdded { consumer, settings, position } => {
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { settings, position }) => {
                 self.subscribe(consumer);
                 if settings.member.is_none() {
                     self.move_to(consumer, partition, position);
                 }
             }
             EventKind::Consumer(consumer, ConsumerEvent::Created(_)) => self.subscribe(consumer),
-            EventKind::Crashed { at: Endpoint::Consumer(id), .. } | EventKind::Consumer(id, ConsumerEvent::Closed) => {
-                _ = self.queues.remove(&id)
-            }
-            EventKind::ConsumerRestarted { consumer, to, .. } => {
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Consumer(id), .. })
+            | EventKind::Consumer(id, ConsumerEvent::Closed) => _ = self.queues.remove(&id),
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerRestarted { to, .. }) => {
                 self.queues.remove(&consumer);
                 self.move_to(consumer, partition, to);
             }
-            EventKind::PartitionAssigned { consumer, position: to, unstable: false }
-            | EventKind::PositionReset { consumer, to, .. }
-            | EventKind::TruncationDetected { consumer, to, .. } => self.move_to(consumer, partition, to),
-            EventKind::PositionSought { consumer, from, to } => {
+            EventKind::Consumer(
+                consumer,
+                ConsumerEvent::PartitionAssigned { position: to, unstable: false }
+                | ConsumerEvent::PositionReset { to, .. }
+                | ConsumerEvent::TruncationDetected { to, .. },
+            ) => self.move_to(consumer, partition, to),
+            EventKind::Consumer(consumer, ConsumerEvent::PositionSought { from, to }) => {
                 let (readable, group) = (self.readable(partition), self.group(consumer));
                 group.excused.extend(readable.iter().filter(|it| (from..to).contains(&it.1)));
                 group.sought_back.extend(group.polled.iter().filter(|it| it.0 == partition && it.1 >= to));
                 self.move_to(consumer, partition, to);
             }
-            EventKind::RecordsRead { consumer, ref records, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { ref records, .. }) => {
                 for entry in records.iter().map(|(offset, id)| (partition, *offset, *id)) {
                     let (work_ms, group) = (self.world.consumers[&consumer].settings.work_ms, self.group(consumer));
                     group.polled.push(entry);

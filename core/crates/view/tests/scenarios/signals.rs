@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kafka_lab_model::ids::{BrokerId, Endpoint, GroupId, PartitionId};
 use kafka_lab_sim::command::Script;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{ClusterEvent, ControllerEvent, EventKind, GroupEvent, ProcessEvent};
 use kafka_lab_sim::groups::GroupPhase;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{MetadataRecord, World};
@@ -56,11 +56,11 @@ impl Dashboard {
         for event in run.events() {
             world.apply_event(event);
             match event.kind {
-                EventKind::ClusterStarted(_) => {
+                EventKind::Cluster(ClusterEvent::ClusterStarted(_)) => {
                     let isr = |id| Some((id, world.registration(id)?.isr.clone()));
                     dashboard.isrs = world.partition_views().filter_map(|view| isr(view.id)).collect();
                 }
-                EventKind::MetadataAppended { controller, ref record, .. }
+                EventKind::Controller(ControllerEvent::MetadataAppended { controller, ref record, .. })
                     if matches!(**record, MetadataRecord::Partition(_) | MetadataRecord::PartitionChange { .. }) =>
                 {
                     let id = event.partition.unwrap_or(PartitionId::FIRST);
@@ -74,11 +74,13 @@ impl Dashboard {
                         dashboard.under_replicated.insert(id);
                     }
                 }
-                EventKind::Crashed { at: Endpoint::Broker(broker), .. } | EventKind::Stopped { broker } => {
+                EventKind::Process(
+                    ProcessEvent::Crashed { at: Endpoint::Broker(broker), .. } | ProcessEvent::Stopped { broker },
+                ) => {
                     let is_led = |id: &PartitionId| world.registration(*id).is_some_and(|it| it.leader == Some(broker));
                     dashboard.offline.extend(world.partitions().into_iter().filter(is_led));
                 }
-                EventKind::GroupTurned { group, .. } => {
+                EventKind::Group(GroupEvent::GroupTurned { group, .. }) => {
                     let stable = world.group_state(group).filter(|(phase, _)| *phase == GroupPhase::Stable);
                     dashboard.generations.entry(GroupId::Named(group)).or_default().extend(stable.map(|it| it.1));
                 }

@@ -4,7 +4,7 @@ use super::play;
 use kafka_lab_model::ids::RecordId;
 use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::command::Script;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, LogEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::{sample, soak};
 use kafka_lab_view::goal::{Quantity, Sight};
@@ -115,10 +115,12 @@ fn losses_are_comparable(run: &Run) -> bool {
     let mut written: BTreeSet<RecordId> = BTreeSet::new();
     run.events().iter().filter(|event| event.partition.is_none_or(|id| !id.topic.is_internal())).all(|event| {
         match &event.kind {
-            EventKind::BatchAppended { batch, .. } => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) => {
                 batch.batch.attributes.is_control() || batch.names.iter().all(|id| written.insert(*id))
             }
-            EventKind::LogStartMoved { .. } | EventKind::SegmentsDeleted { .. } | EventKind::LogCleaned { .. } => false,
+            EventKind::Log(
+                LogEvent::LogStartMoved { .. } | LogEvent::SegmentsDeleted { .. } | LogEvent::LogCleaned { .. },
+            ) => false,
             EventKind::Commanded(command) => command.word() != "delete-topic",
             _ => true,
         }

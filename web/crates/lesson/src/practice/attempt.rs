@@ -95,7 +95,7 @@ impl Attempt {
         }
         let Some((parent, moment)) = self.lab.parent_of(branch) else { return Vec::new() };
         let mut moves = self.moves(parent);
-        moves.push((moment, self.lab.run_of(branch).scenario().to_string()));
+        moves.push((moment, self.lab.run_of(branch).script().to_string()));
         moves
     }
 }

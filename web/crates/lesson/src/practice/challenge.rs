@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::goal::{Criteria, Sight};
+use kafka_lab_view::goal::{Goal, Sight};
 use kafka_lab_view::ideas::loss_account;
 use leptos::prelude::*;
 
@@ -114,12 +114,11 @@ fn result(
     lab: Lab,
     ways: Ways,
     challenge: &ChallengeText,
-    goal: Criteria,
+    goal: Goal,
     was_shown: RwSignal<bool>,
 ) -> impl Fn() -> Option<AnyView> + Send + use<> {
     let (id, par) = (challenge.id.clone(), challenge.par);
-    let goals: Vec<Criteria> =
-        challenge.ways.iter().map(|way| Criteria::parse(&way.goal).unwrap_or_default()).collect();
+    let goals: Vec<Goal> = challenge.ways.iter().map(|way| Goal::parse(&way.goal).unwrap_or_default()).collect();
     let aim = goal.clone();
     // Which way was gone, by its place; 0 where there is one. What comes true for a moment only, while an act is shown,
     // is no result.
@@ -218,7 +217,7 @@ fn record_results(
 }
 
 /// Whether all is as it should be while an act is still shown: it counts once that has been.
-fn goal_is_near(stage: Stage, lab: Lab, goal: Criteria) -> Memo<bool> {
+fn goal_is_near(stage: Stage, lab: Lab, goal: Goal) -> Memo<bool> {
     Memo::new(move |_| !lab.is_settled() && stage.sights().is_some_and(|(start, now)| goal.is_reached(&start, &now)))
 }
 

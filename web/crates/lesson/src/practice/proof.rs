@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_sim::timeline::BranchId;
-use kafka_lab_view::goal::{Criteria, Criterion, Sight};
+use kafka_lab_view::goal::{Condition, Goal, Sight};
 use leptos::prelude::*;
 
 use crate::prose::inlines;
@@ -56,7 +56,7 @@ impl Stage {
     }
 
     /// Which parts of a goal were reached where it was opened, or after something was done since.
-    fn reached_before(self, goal: &Criteria) -> Memo<Vec<bool>> {
+    fn reached_before(self, goal: &Goal) -> Memo<Vec<bool>> {
         let goal = goal.clone();
         let acts = Memo::new(move |_| {
             let (begun, now) = (self.begun()?, self.lab.playback.moment.get().0);
@@ -89,9 +89,9 @@ impl Stage {
 }
 
 /// The conditions alone. The content compiler read each.
-pub(super) fn goal_of(texts: &[GoalText]) -> Criteria {
+pub(super) fn goal_of(texts: &[GoalText]) -> Goal {
     let conditions: Vec<String> = texts.iter().map(|text| text.condition.clone()).collect();
-    Criteria::parse(&conditions).unwrap_or_default()
+    Goal::parse(&conditions).unwrap_or_default()
 }
 
 /// What must be so, each with whether it is, as it stands now.
@@ -107,8 +107,8 @@ pub(super) fn Goals(stage: Stage, goals: Arc<[GoalText]>) -> impl IntoView {
 }
 
 /// The goals at one moment of a run. `reached` says which of them were met earlier.
-fn goals_at(goals: &[GoalText], goal: &Criteria, (start, now): (&Sight, &Sight), reached: &[bool]) -> AnyView {
-    let can_return = |place: usize| goal.0.get(place).is_none_or(Criterion::can_return);
+fn goals_at(goals: &[GoalText], goal: &Goal, (start, now): (&Sight, &Sight), reached: &[bool]) -> AnyView {
+    let can_return = |place: usize| goal.0.get(place).is_none_or(Condition::can_return);
     let outcomes = goal.outcomes(start, now);
     // A goal without a sentence of its own is only listed once nothing else is missing.
     let all_else_holds = goals.iter().zip(&outcomes).all(|(text, outcome)| outcome.holds || text.says.is_empty());

@@ -1,6 +1,6 @@
 //! The question of a beat: asked on the stage, judged by the run. Its code comes with the answer's controls.
 
-use kafka_lab_view::goal::{Measure, Sight};
+use kafka_lab_view::goal::{Quantity, Sight};
 use leptos::prelude::*;
 
 use super::{Step, Steps, Stretch};
@@ -61,8 +61,8 @@ impl Steps {
         look_at(".ask", ".beat.open");
     }
 
-    fn quantity(self, beat: usize) -> Option<Measure> {
-        self.beat(beat, |beat| beat.ask.as_ref().and_then(|ask| Measure::parse(&ask.subject))).flatten()
+    fn quantity(self, beat: usize) -> Option<Quantity> {
+        self.beat(beat, |beat| beat.ask.as_ref().and_then(|ask| Quantity::parse(&ask.subject))).flatten()
     }
 
     /// A moment of the lesson's run, to be read from.

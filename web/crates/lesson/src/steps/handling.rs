@@ -78,7 +78,7 @@ impl Steps {
         let (story, run) = (self.lab.lesson(), self.lab.run());
         let mut lines = story.executed().iter().take_while(|line| line.from < moment).zip(run.executed().iter());
         self.lab.forks().all(|(_, forked_at)| forked_at >= moment)
-            && lines.all(|(told, played)| told.line.statement == played.line.statement)
+            && lines.all(|(told, played)| told.line.command == played.line.command)
     }
 
     /// Loading a run clears the player's hold, which a question that is still ahead needs.

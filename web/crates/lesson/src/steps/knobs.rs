@@ -5,6 +5,7 @@ mod words;
 
 use std::sync::Arc;
 
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
 use kafka_lab_view::frame::picture::Knob;
 use kafka_lab_view::ideas::fates;
@@ -126,8 +127,8 @@ impl Knobs {
         let Some(id) = steps.beat(beat, |beat| beat.id.clone()) else { return };
         let mut turns = if steps.shows_rerun() { self.turns.get_value() } else { Turns::new() };
         turns.insert(knob, position);
-        let (script, _) = lab.lesson().scenario_to(steps.border(beat + 1).0);
-        let run = Arc::new(rerun(script, &id, &turns).play());
+        let (script, _) = lab.lesson().script_to(steps.border(beat + 1).0);
+        let run = Arc::new(Run::play(&rerun(script, &id, &turns)));
         let start = run.moment_of_mark(&id).unwrap_or_default();
         self.turns.set_value(turns);
 
@@ -156,8 +157,8 @@ fn outcome(steps: Steps, beat: usize, turns: &Turns) -> Option<AnyView> {
 
 /// What became of the step's records with the lesson's own settings.
 fn lesson_outcome(steps: Steps, beat: usize) -> String {
-    let (script, _) = steps.lab.lesson().scenario_to(steps.border(beat + 1).0);
-    fates(&script.play(), steps.border(beat).0).join(" ")
+    let (script, _) = steps.lab.lesson().script_to(steps.border(beat + 1).0);
+    fates(&Run::play(&script), steps.border(beat).0).join(" ")
 }
 
 fn name(knob: Knob) -> String {

@@ -8,15 +8,14 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{EventId, GroupIndex};
-use kafka_lab_sim::command::Problem;
+use kafka_lab_sim::command::{Command, Problem, Script};
 use kafka_lab_sim::event::{Event, Refusal};
-use kafka_lab_sim::scenario::{Scenario, Statement};
 use kafka_lab_sim::timeline::{BranchId, Run, Timeline};
 use kafka_lab_sim::world::World;
 use kafka_lab_view::actions::{Action, can_tell};
 use kafka_lab_view::goal::Sight;
 use kafka_lab_view::link::LinkProblem;
-use kafka_lab_view::refusal::try_statements;
+use kafka_lab_view::refusal::try_commands;
 use kafka_lab_view::words::{self, Sentence};
 
 use super::moves::moves;
@@ -84,15 +83,11 @@ pub struct Lab {
 
 type Outcome = Callback<(), Option<AnyView>>;
 
-fn statements(commands: &[impl Clone + Into<Statement>]) -> Vec<Statement> {
-    commands.iter().cloned().map(Into::into).collect()
-}
-
 impl Lab {
     /// Plays a script, and stands at its start.
     #[must_use]
     pub fn new(script: &str) -> Self {
-        Lab::of_run(Arc::new(Scenario::parse(script).scenario.play()))
+        Lab::of_run(Arc::new(Run::play(&Script::parse(script).script)))
     }
 
     #[must_use]
@@ -216,7 +211,7 @@ impl Lab {
     /// How many moves were made in the run since it was opened.
     #[must_use]
     pub fn acts_done(self) -> usize {
-        moves(&self.run().scenario()).saturating_sub(moves(&self.run_of(self.root()).scenario()))
+        moves(&self.run().script()).saturating_sub(moves(&self.run_of(self.root()).script()))
     }
 
     /// The moment that is shown, to be read from.
@@ -249,8 +244,8 @@ impl Lab {
     ///
     /// # Errors
     /// The first refusal.
-    pub fn can(self, commands: &[impl Clone + Into<Statement>]) -> Result<(), Refusal> {
-        try_statements(untrack(|| self.world()), &statements(commands))
+    pub fn can(self, commands: &[Command]) -> Result<(), Refusal> {
+        try_commands(untrack(|| self.world()), commands)
     }
 
     /// Whether what somebody did is still being shown.
@@ -283,12 +278,12 @@ impl Lab {
     }
 
     /// Forks the run at the moment that is shown, does this there, and plays it. No command: a fork like the lesson.
-    pub fn act(self, commands: &[impl Clone + Into<Statement>]) {
+    pub fn act(self, commands: &[Command]) {
         let from = self.branch.get_untracked();
         self.finish_act();
         let moment = self.playback.moment.get_untracked();
         self.leave_lesson();
-        let (branch, parted) = self.timeline.write_value().fork_with(from, moment.0, &statements(commands));
+        let (branch, parted) = self.timeline.write_value().fork(from, moment.0, commands);
         let run = self.run_of(branch);
         self.show(branch, Moment(parted));
         let begun = run.executed().iter().filter(|executed| executed.from >= parted);
@@ -325,9 +320,9 @@ impl Lab {
 
     /// Shows a saved fork of the run on the stage, unless its script can't be read.
     pub fn restore_fork(self, forked_at: Moment, script: &str, moment: Moment) -> Option<BranchId> {
-        let parsed = Some(Scenario::parse_saved(script)).filter(|parsed| parsed.problems.is_empty())?;
+        let parsed = Some(Script::parse_saved(script)).filter(|parsed| parsed.problems.is_empty())?;
         let parent = Some((self.branch.get_untracked(), forked_at.0));
-        let branch = self.timeline.write_value().add_scenario(&parsed.scenario, parent);
+        let branch = self.timeline.write_value().add_script(&parsed.script, parent);
         self.show(branch, moment);
         Some(branch)
     }
@@ -345,22 +340,22 @@ impl Lab {
     }
 
     /// Another script takes the lesson's place, and is shown at its end; what was forked from the lesson is gone.
-    pub fn begin_anew(self, script: &Scenario) {
-        self.timeline.set_value(Timeline::of_runs(Arc::new(script.play()), None));
+    pub fn begin_anew(self, script: &Script) {
+        self.timeline.set_value(Timeline::of_runs(Arc::new(Run::play(script)), None));
         self.show(Timeline::TRUNK, Moment(usize::MAX));
     }
 
     /// Plays another script beside the lesson; says what of it was not understood, and plays the rest.
     pub fn play_text(self, text: &str) -> Vec<Problem> {
-        let parsed = Scenario::parse(text);
-        self.play_script(&parsed.scenario, self.playback.moment.get_untracked());
+        let parsed = Script::parse(text);
+        self.play_script(&parsed.script, self.playback.moment.get_untracked());
         parsed.problems
     }
 
     /// Opens another script beside the lesson and stands at its `mark here`, its `mark show` or its end, the first that
     /// there is; or plays to its end from `mark show` or `mark here` on.
     pub fn open(self, script: &str, plays: bool) -> BranchId {
-        let branch = self.play_script(&Scenario::parse(script).scenario, Moment(usize::MAX));
+        let branch = self.play_script(&Script::parse(script).script, Moment(usize::MAX));
         self.beside.set(branch);
         let at = |mark| self.run_of(branch).moment_of_mark(mark).map(Moment);
         if plays {
@@ -373,12 +368,12 @@ impl Lab {
         branch
     }
 
-    fn play_script(self, script: &Scenario, moment: Moment) -> BranchId {
+    fn play_script(self, script: &Script, moment: Moment) -> BranchId {
         self.leave_lesson();
         self.outcome.set(None);
         self.playback.selected.set(None);
         self.beside.set(Timeline::TRUNK);
-        let branch = self.timeline.write_value().add_scenario(script, None);
+        let branch = self.timeline.write_value().add_script(script, None);
         self.show(branch, moment);
         branch
     }

@@ -1,22 +1,14 @@
 //! What counts as a move of the reader's.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_sim::command::{Command, Script};
 
 /// How many moves a script has. To let time pass is none, nor is to end the batch of what was sent. A program that ends
 /// and starts again at once is restarted, in one move.
-pub fn moves(script: &Scenario) -> usize {
+pub fn moves(script: &Script) -> usize {
     let mut ended: Option<Endpoint> = None;
-    let mut is_move = |statement: &Statement| {
+    let mut is_move = |command: &Command| {
         let before = ended.take();
-        let Some(command) = statement.as_command() else {
-            return match statement.unscoped() {
-                Some(Command::Consumer { id, .. }) => before != Some((*id).into()),
-                Some(Command::Producer { id, .. }) => before != Some((*id).into()),
-                _ => true,
-            };
-        };
         match command {
             Command::Wait { .. }
             | Command::WaitSteps { .. }
@@ -25,6 +17,7 @@ pub fn moves(script: &Scenario) -> usize {
             | Command::Name { .. }
             | Command::Flush { .. } => false,
             Command::Producer { id, .. } => before != Some(Endpoint::Producer(*id)),
+            _ if let Command::Consumer { id, .. } = command.unscoped() => before != Some(Endpoint::Consumer(*id)),
             Command::Crash { at: Endpoint::Producer(id), .. } => {
                 ended = Some(Endpoint::Producer(*id));
                 true
@@ -36,5 +29,5 @@ pub fn moves(script: &Scenario) -> usize {
             _ => true,
         }
     };
-    script.statements().filter(|statement| is_move(statement)).count()
+    script.commands().filter(|command| is_move(command)).count()
 }

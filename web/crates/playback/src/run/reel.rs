@@ -37,12 +37,12 @@ mod tests {
     use super::*;
     use crate::player::clock::Schedule;
     use crate::player::track::{TickStyle, Track};
-    use kafka_lab_sim::scenario::Scenario;
+    use kafka_lab_sim::command::Script;
 
     fn schedule(script: &str) -> Schedule {
-        let parsed = Scenario::parse(script);
+        let parsed = Script::parse(script);
         assert_eq!(parsed.problems, []);
-        Schedule::of(reel_of(&Arc::new(parsed.scenario.play()), None).beats, false)
+        Schedule::of(reel_of(&Arc::new(Run::play(&parsed.script)), None).beats, false)
     }
 
     #[test]

@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use kafka_lab_model::ids::ProducerIndex;
-use kafka_lab_sim::command::{Acks, Command, TopicChange};
-use kafka_lab_sim::scenario::{Line, Scenario, Statement};
+use kafka_lab_sim::command::{Acks, Command, Line, Script, TopicChange};
 use kafka_lab_sim::world::World;
 use kafka_lab_view::frame::picture::Knob;
 
@@ -37,7 +36,7 @@ pub fn value(knob: Knob, world: &World) -> Option<String> {
 ///
 /// A producer's `acks` and a topic's replicas are set when they are created. The other two settings change just before
 /// the step, so that it starts from the situation that its text describes.
-pub fn rerun(mut script: Scenario, step: &str, turns: &Turns) -> Scenario {
+pub fn rerun(mut script: Script, step: &str, turns: &Turns) -> Script {
     let turn = |knob| turns.get(&knob).copied();
     let change = TopicChange {
         min_in_sync: turn(Knob::MinInSync).map(|position| position + 1),
@@ -46,13 +45,12 @@ pub fn rerun(mut script: Scenario, step: &str, turns: &Turns) -> Scenario {
     };
     let mut start = None;
     for (index, line) in script.lines.iter_mut().enumerate() {
-        let Statement::Command(command) = &mut line.statement else { continue };
-        match command {
+        match &mut line.command {
             Command::Mark { name } if name == step => start = Some(index),
-            Command::Cluster(cluster) => {
+            Command::Cluster { settings: cluster, .. } => {
                 cluster.replication_factor = turn(Knob::Replicas).map_or(cluster.replication_factor, |at| at + 1);
             }
-            Command::Producer { id, settings } if *id == PRODUCER => {
+            Command::Producer { id, settings, .. } if *id == PRODUCER => {
                 settings.acks = turn(Knob::Acks).map_or(settings.acks, |position| ACKS[usize::from(position)]);
             }
             Command::Config(own) if start.is_some() => {

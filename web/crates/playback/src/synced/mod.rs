@@ -8,9 +8,11 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use kafka_lab_model::ids::Tick;
-use kafka_lab_sim::command::Command;
-use kafka_lab_sim::event::{Event, EventKind};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::{Command, Script};
+use kafka_lab_sim::event::{
+    BrokerEvent, ConsumerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent, ProcessEvent, ProducerEvent,
+    ReplicaEvent,
+};
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::World;
 use kafka_lab_view::cleanup::Removals;
@@ -31,12 +33,12 @@ const SETUP_TIME: Tick = Tick(-60_000);
 #[derive(Clone, Debug)]
 pub struct Side {
     pub title: String,
-    script: Scenario,
+    script: Script,
 }
 
 impl Side {
     #[must_use]
-    pub fn new(title: impl Into<String>, script: &Scenario) -> Self {
+    pub fn new(title: impl Into<String>, script: &Script) -> Self {
         Side { title: title.into(), script: script.clone() }
     }
 }
@@ -57,7 +59,7 @@ pub struct Snapshot {
 impl SyncedRuns {
     /// Starts at the mark `start_at`, or else just before the first record or fault. Slows down at the `cues` marks.
     pub fn new(sides: &[Side], start_at: &str, cues: &[&str]) -> Self {
-        SyncedRuns::of_runs(sides.iter().map(|side| Arc::new(side.script.play())).collect(), start_at, cues)
+        SyncedRuns::of_runs(sides.iter().map(|side| Arc::new(Run::play(&side.script))).collect(), start_at, cues)
     }
 
     pub fn of_runs(runs: Vec<Arc<Run>>, start_at: &str, cues: &[&str]) -> Self {
@@ -158,8 +160,11 @@ impl Track {
 
 fn end_of_setup(run: &Run) -> Moment {
     let is_action = |event: &Arc<Event>| {
-        !matches!(event.kind, EventKind::BecameLeader { .. } | EventKind::PartitionAssigned { .. })
-            && beat_of(event, &[]).is_some()
+        !matches!(
+            event.kind,
+            EventKind::Replica(ReplicaEvent::BecameLeader { .. })
+                | EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. })
+        ) && beat_of(event, &[]).is_some()
     };
     let first = run.events().iter().position(is_action).and_then(|index| run.executed_at(index + 1));
     first.map(|command| command.from).or(run.executed().first().map(|cluster| cluster.to)).unwrap_or(0)
@@ -190,32 +195,31 @@ fn steps(run: &Run, mut from: Moment, cues: &[&str]) -> Vec<Step> {
 fn beat_of(event: &Event, cues: &[&str]) -> Option<Beat> {
     match &event.kind {
         EventKind::Commanded(Command::Mark { name }) if cues.contains(&name.as_str()) => Some(Beat::Cue),
-        EventKind::Crashed { .. }
-        | EventKind::Stopped { .. }
-        | EventKind::Started { .. }
-        | EventKind::Froze { .. }
-        | EventKind::Thawed { .. }
-        | EventKind::ProducerEnded { .. }
-        | EventKind::LinkCut { .. }
-        | EventKind::LinkHealed { .. }
-        | EventKind::LinkHeld { .. }
-        | EventKind::LinkReleased { .. } => Some(Beat::Change),
+        EventKind::Process(
+            ProcessEvent::Crashed { .. }
+            | ProcessEvent::Stopped { .. }
+            | ProcessEvent::Started { .. }
+            | ProcessEvent::Froze { .. }
+            | ProcessEvent::Thawed { .. },
+        )
+        | EventKind::Producer(_, ProducerEvent::ProducerEnded { .. })
+        | EventKind::Network(
+            NetworkEvent::LinkCut { .. }
+            | NetworkEvent::LinkHealed { .. }
+            | NetworkEvent::LinkHeld { .. }
+            | NetworkEvent::LinkReleased { .. },
+        ) => Some(Beat::Change),
         _ if event.partition.is_some_and(|partition| partition.topic.is_internal()) => None,
-        EventKind::LogTruncated { from, to, .. } if to < from => Some(Beat::Change),
-        EventKind::BecameLeader { .. }
-        | EventKind::IsrCommitted { .. }
-        | EventKind::DiskWiped { .. }
-        | EventKind::PartitionAssigned { .. }
-        | EventKind::PartitionRevoked { .. }
-        | EventKind::OffsetExpired { .. }
-        | EventKind::SegmentsDeleted { .. }
-        | EventKind::LogCleaned { .. } => Some(Beat::Change),
-        EventKind::RecordAccumulated { .. }
-        | EventKind::BatchAppended { .. }
-        | EventKind::BatchCopied { .. }
-        | EventKind::Acknowledged { .. }
-        | EventKind::SendFailed { .. }
-        | EventKind::RecordsRead { .. } => Some(Beat::Record),
+        EventKind::Log(LogEvent::LogTruncated { from, to, .. }) if to < from => Some(Beat::Change),
+        EventKind::Replica(ReplicaEvent::BecameLeader { .. } | ReplicaEvent::IsrCommitted { .. })
+        | EventKind::Broker(BrokerEvent::DiskWiped { .. })
+        | EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. } | ConsumerEvent::PartitionRevoked { .. })
+        | EventKind::Group(GroupEvent::OffsetExpired { .. })
+        | EventKind::Log(LogEvent::SegmentsDeleted { .. } | LogEvent::LogCleaned { .. }) => Some(Beat::Change),
+        EventKind::Producer(_, ProducerEvent::RecordAccumulated { .. })
+        | EventKind::Log(LogEvent::BatchAppended { .. } | LogEvent::BatchCopied { .. })
+        | EventKind::Producer(_, ProducerEvent::Acknowledged { .. } | ProducerEvent::SendFailed { .. })
+        | EventKind::Consumer(_, ConsumerEvent::RecordsRead { .. }) => Some(Beat::Record),
         _ => None,
     }
 }

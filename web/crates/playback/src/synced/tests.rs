@@ -1,4 +1,4 @@
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 
 use super::{Side, Snapshot, SyncedRuns};
 
@@ -7,7 +7,7 @@ const BY_HAND: &str = "version 1\ncluster brokers=2\nschedule hand\nproducer p1 
 const A_WEEK: &str = "cluster brokers=1\nproducer p1\nsend p1 value=a\nwait 7d\nmark later\nsend p1 value=b\nwait 1s";
 
 fn play(scripts: &[&str], start_at: &str) -> SyncedRuns {
-    let sides: Vec<_> = scripts.iter().map(|text| Side::new("", &Scenario::parse(text).scenario)).collect();
+    let sides: Vec<_> = scripts.iter().map(|text| Side::new("", &Script::parse(text).script)).collect();
     SyncedRuns::new(&sides, start_at, &[])
 }
 

@@ -6,7 +6,7 @@ use kafka_lab_content::drills::{Case, Drill};
 use kafka_lab_model::ids::Tick;
 use kafka_lab_shell::player::Action;
 use kafka_lab_shell::{Input, Policy};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_view::drill::{Judge, Trials, Verdict};
 use leptos::prelude::*;
 
@@ -82,8 +82,8 @@ impl Call {
         call
     }
 
-    fn script(self) -> Scenario {
-        Scenario::parse(&self.case.get().script).scenario
+    fn script(self) -> Script {
+        Script::parse(&self.case.get().script).script
     }
 
     pub(super) fn called_at(self) -> Tick {
@@ -284,7 +284,7 @@ impl Call {
 
     fn conclude(self, check: Check, verdict: Verdict, at: Tick) {
         let is_news = verdict.passed && !self.is_passed();
-        set_if_changed(self.passed, Some(check).filter(|_| verdict.passed));
+        set_if_changed(self.passed, verdict.passed.then_some(check));
         self.watched_ms.set(None);
         self.verdict.set(Some((verdict, at)));
         if is_news {

@@ -2,7 +2,7 @@
 
 use kafka_lab_shell::player::{Action, TABS_MAX};
 use kafka_lab_shell::{Input, Status};
-use kafka_lab_sim::scenario::{HELP, Scenario};
+use kafka_lab_sim::command::{HELP, Script};
 use leptos::prelude::*;
 
 use super::{Awaited, player, words};
@@ -25,7 +25,7 @@ impl Sandbox {
         let statements = is_command.then(|| session.parse(text)).flatten().unwrap_or_default();
         let wait_ms = statements.first().and_then(|statement| statement.wait_ms());
         let is_change = !is_command || !is_read_only(text, !statements.is_empty());
-        let remark = needless_election(session.live().world().clone(), &Scenario::of(0, statements));
+        let remark = needless_election(session.live().world().clone(), &Script::of(0, statements));
         drop(session);
         let action = match wait_ms {
             Some(_) => Action::Echo(tab, text.to_owned()),

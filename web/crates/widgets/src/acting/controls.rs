@@ -59,13 +59,13 @@ fn Folded(lab: Lab) -> impl IntoView {
 #[component]
 pub fn ChallengeControls(lab: Lab, controls: Vec<ControlText>) -> impl IntoView {
     let action = |ControlText { who, does, script }| {
-        let statements = untrack(|| parse_lines(&lab.run().scenario(), &lab.world(), &script)).unwrap_or_default();
-        let is_wait = statements.iter().all(|it| it.wait_ms().is_some());
+        let commands = untrack(|| parse_lines(&lab.run().script(), &lab.world(), &script)).unwrap_or_default();
+        let is_wait = commands.iter().all(|it| it.wait_ms().is_some());
         Action {
             kind: if is_wait { actions::Kind::Wait } else { actions::Kind::Command },
             owner: who,
             label: does,
-            statements,
+            commands,
         }
     };
     let listed = Some(controls.into_iter().map(action).collect::<Vec<_>>());

@@ -78,11 +78,11 @@ impl Handling {
             (Some(Mode::Experiment), _) => lab.experiment(action),
             (Some(Mode::Move), _) => {
                 lab.finish_act();
-                let mut statements = action.statements.clone();
-                let has_wait = statements.iter().any(|statement| statement.wait_ms().is_some());
-                statements.extend(lab.what_comes().filter(|_| !has_wait).map(Into::into));
+                let mut commands = action.commands.clone();
+                let has_wait = commands.iter().any(|command| command.wait_ms().is_some());
+                commands.extend(lab.what_comes().filter(|_| !has_wait).map(Into::into));
                 if action.is_possible(&lab.world()) {
-                    lab.act(&statements);
+                    lab.act(&commands);
                 }
             }
             (None, _) => {}

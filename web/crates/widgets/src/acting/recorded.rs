@@ -28,13 +28,13 @@ pub(super) fn menus(handling: Handling, subject: Option<Subject>, anchor: Anchor
 fn rows(lab: Lab, target: Target, anchor: Anchor) -> AnyView {
     let choose = move |item: &Item| {
         close(anchor);
-        let commands = parse_lines(&lab.run().scenario(), &lab.world(), &item.script);
+        let commands = parse_lines(&lab.run().script(), &lab.world(), &item.script);
         if let Some(commands) = commands.filter(|commands| item.is_current != Some(true) && lab.can(commands).is_ok()) {
             lab.act(&commands);
             lab.finish_act();
         }
     };
-    let rows = possible_menu(&lab.run().scenario(), &lab.world(), target).rows;
+    let rows = possible_menu(&lab.run().script(), &lab.world(), target).rows;
     rows.into_iter().map(|row| menu_row(Row { note: None, ..row }, choose)).collect_view().into_any()
 }
 

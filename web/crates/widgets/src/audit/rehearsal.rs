@@ -1,8 +1,8 @@
 //! Opens the audited cluster in the live sandbox.
 
 use kafka_lab_audit::Rehearsal;
-use kafka_lab_sim::scenario::Scenario;
-use kafka_lab_view::link::{self, live};
+use kafka_lab_sim::command::Script;
+use kafka_lab_view::link;
 use leptos::prelude::*;
 
 use super::words;
@@ -11,10 +11,10 @@ use web_platform::links::{Frame, href};
 use web_platform::route::{Query, Route};
 
 pub(super) fn route(Rehearsal { script, notes, .. }: &Rehearsal) -> Route {
-    let time_ms = Scenario::parse(script).scenario.duration_ms();
+    let time_ms = Script::parse(script).script.duration_ms();
     let document = link::write_document(&script_notes::prepend(notes, script));
     Route::Sandbox {
-        query: Query(vec![(live::SCRIPT.to_owned(), document), (live::TIME.to_owned(), time_ms.to_string())]),
+        query: Query(vec![(link::LIVE_SCRIPT.to_owned(), document), (link::LIVE_TIME.to_owned(), time_ms.to_string())]),
     }
 }
 

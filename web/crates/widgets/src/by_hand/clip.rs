@@ -6,7 +6,7 @@ use std::sync::Arc;
 use kafka_lab_content::picture::{Pacing, PictureText};
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_parts::round::{Answer, Board, Outcome, Stop};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, ProcessEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::frame::{Frame, Terms};
 use kafka_lab_view::ideas::{Illustrate, illustrate};
@@ -79,7 +79,7 @@ impl Clip {
         let end = outcome.harm.as_ref().map_or(run.len(), |harm| harm.moment);
         let chosen = words::chose(words::YOU, board, answer);
         let crash = (outcome.decided..end).find_map(|moment| match run.events().get(moment)?.kind {
-            EventKind::Crashed { at: Endpoint::Broker(id), lost_power, .. } => {
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Broker(id), lost_power, .. }) => {
                 Some((moment, chosen.clone() + &words::then_fails(&format!("broker {id}"), lost_power)))
             }
             _ => None,

@@ -58,7 +58,7 @@ fn show_settings(lab: Lab, search: Search) {
     let shown = Memo::new(move |_| (!lab.is_forked()).then(|| search.asked.get().knobs.opening()));
     Effect::new(move |_| {
         if let Some(opening) = shown.get() {
-            untrack(|| lab.begin_anew(&(&opening).into()));
+            untrack(|| lab.begin_anew(&opening));
         }
     });
 }

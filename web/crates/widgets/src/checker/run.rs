@@ -1,7 +1,8 @@
 //! A run, step by step, with what can be done with it.
 
 use kafka_lab_checker::worst_case::{RunTold, StepTold};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::link;
 use kafka_lab_view::words::sentence_case;
 use leptos::prelude::*;
@@ -66,7 +67,7 @@ pub(super) fn Actions(lab: Lab, script: Option<String>, play: &'static str) -> i
 
 /// Leaves for the sandbox with the run, at its end. The browser's way back leads here again.
 fn to_sandbox(script: &str) {
-    let run = Scenario::parse(script).scenario.play();
+    let run = Run::play(&Script::parse(script).script);
     let query = Query(vec![("run".to_owned(), link::write(&run, run.len()))]);
     web_platform::links::navigate(&Route::Sandbox { query });
 }

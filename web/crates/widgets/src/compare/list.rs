@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{EventId, Names, Tick};
-use kafka_lab_sim::event::{Event, EventKind};
+use kafka_lab_sim::event::{ClusterEvent, Event, EventKind, NetworkEvent};
 use kafka_lab_sim::timeline::{Difference, Pair, Side};
 use kafka_lab_view::actions::can_tell;
 use kafka_lab_view::cast::Cast;
@@ -74,15 +74,21 @@ pub(super) fn is_worth_a_line(pair: &Pair, found: &Difference, terms: Terms) -> 
     let (left, right) = (event_of(pair, Side::Left, found.left), event_of(pair, Side::Right, found.right));
     // The picture of a group is about who reads what, not about each fetch.
     let is_traffic = |event: &Event| {
-        matches!(event.kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. })
-            && shows_groups(pair.run(Side::Left).end())
+        matches!(
+            event.kind,
+            EventKind::Network(NetworkEvent::MessageSent { .. } | NetworkEvent::MessageDelivered { .. })
+        ) && shows_groups(pair.run(Side::Left).end())
     };
     let is_news = |event: Option<&Event>| event.is_some_and(|event| !event.kind.is_bookkeeping() && !is_traffic(event));
     let is_told = |event: Option<&Event>| event.is_none_or(|event| can_tell(event, terms));
     // The runs' names already say which rule each one starts with.
     let is_premise = |event: Option<&Event>| {
         event.is_some_and(|event| {
-            event.tick == Tick(0) && matches!(event.kind, EventKind::TruncationRuleSet(_) | EventKind::StorageSet(_))
+            event.tick == Tick(0)
+                && matches!(
+                    event.kind,
+                    EventKind::Cluster(ClusterEvent::TruncationRuleSet(_) | ClusterEvent::StorageSet(_))
+                )
         })
     };
     (is_news(left) || is_news(right))

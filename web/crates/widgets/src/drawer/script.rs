@@ -1,6 +1,6 @@
 //! The script of the run: the line at work marked; its text can be changed and played.
 
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use leptos::prelude::*;
 
 use web_platform::storage::Keep;
@@ -37,7 +37,7 @@ fn Lines(lab: Lab) -> impl IntoView {
     });
     let lines = move || {
         let run = lab.run();
-        let printed = run.executed().iter().zip(run.scenario().printed_lines()).enumerate();
+        let printed = run.executed().iter().zip(run.script().printed_lines()).enumerate();
         let lines = printed.filter_map(|(place, (executed, text))| {
             let (to, command) = (Moment(executed.to), text?);
             Some(view! {
@@ -57,7 +57,7 @@ fn Lines(lab: Lab) -> impl IntoView {
 /// The text, what of it is not understood, and the button that plays the rest.
 #[component]
 fn Editor(lab: Lab) -> impl IntoView {
-    let written = RwSignal::new(untrack(move || lab.run().scenario().to_string()));
+    let written = RwSignal::new(untrack(move || lab.run().script().to_string()));
     let draft = StoredValue::new(Work::new(Keep::use_context(), DRAFT));
     let saved = draft.read_value().load().and_then(|mut saved| saved.versions.pop()).map(|(_, text)| text);
     let earlier = RwSignal::new(saved.filter(|text| *text != written.get_untracked()));
@@ -72,7 +72,7 @@ fn Editor(lab: Lab) -> impl IntoView {
         write(text);
     };
     let problems = move || {
-        let problems = Scenario::parse(&written.get()).problems;
+        let problems = Script::parse(&written.get()).problems;
         if problems.is_empty() {
             return view! { <p class="note">{say::SCRIPT_GOOD}</p> }.into_any();
         }

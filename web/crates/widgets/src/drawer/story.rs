@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::MessageKind;
-use kafka_lab_sim::event::{Event, EventKind};
+use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind, NetworkEvent, ProducerEvent};
 use kafka_lab_sim::groups::member::MemberTurn;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::words::{lag_check, with_partitions};
@@ -32,18 +32,21 @@ fn told(run: &Run) -> Vec<Beat> {
     for (place, (beat, event)) in beats.iter_mut().zip(run.events()).enumerate() {
         beat.routine &= lag_check(run, event).is_none();
         // A "send" button also flushes, which does nothing if the record has already left.
-        beat.routine |= matches!(event.kind, EventKind::FlushAsked { .. })
+        beat.routine |= matches!(event.kind, EventKind::Producer(_, ProducerEvent::FlushAsked))
             && run.event(place + 1).is_none_or(|next| matches!(next.kind, EventKind::Commanded(_)));
         beat.routine &= !matches!(
             event.kind,
-            EventKind::PartitionAssigned { .. }
-                | EventKind::PartitionRevoked { .. }
-                | EventKind::MemberTurned { turn: MemberTurn::Ended, .. }
+            EventKind::Consumer(
+                _,
+                ConsumerEvent::PartitionAssigned { .. }
+                    | ConsumerEvent::PartitionRevoked { .. }
+                    | ConsumerEvent::MemberTurned { turn: MemberTurn::Ended, .. }
+            )
         );
         // This event follows the ISR change that it causes, so listing it would put the effect before the cause.
         beat.routine |= matches!(
             &event.kind,
-            EventKind::MessageDelivered { message } if message.id.kind == MessageKind::AlterPartitionResponse
+            EventKind::Network(NetworkEvent::MessageDelivered { message }) if message.id.kind == MessageKind::AlterPartitionResponse
         );
     }
     beats

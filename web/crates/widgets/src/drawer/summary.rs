@@ -35,7 +35,7 @@ pub(super) fn RunSummary(lab: Lab) -> impl IntoView {
             .findings
             .iter()
             .map(|finding| {
-                item(lab, &run, finding, remedy_buttons(finding, &summary, run.end(), &run.scenario(), try_fix))
+                item(lab, &run, finding, remedy_buttons(finding, &summary, run.end(), &run.script(), try_fix))
             })
             .collect_view();
         (problems > 0).then(|| {
@@ -68,9 +68,9 @@ fn signals(summary: &Summary) -> AnyView {
     view! { <table><caption>{say::CHECKED}</caption><tbody>{rows}</tbody></table> }.into_any()
 }
 
-fn replay(lab: Lab, Fix { finding, remedy, scenario }: Fix, slices: Slices, percent: RwSignal<Option<i64>>) {
+fn replay(lab: Lab, Fix { finding, remedy, script }: Fix, slices: Slices, percent: RwSignal<Option<i64>>) {
     let (original, branch) = (lab.run(), lab.branch());
-    let mut trial = Some(Trial::new(&scenario, &original));
+    let mut trial = Some(Trial::new(&script, &original));
     percent.set(Some(0));
     slices.run(move || {
         let finished = trial.take_if(|trial| !trial.step()).map(Trial::finish);

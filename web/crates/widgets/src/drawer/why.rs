@@ -1,7 +1,7 @@
 //! Why: the chain of causes of an event, and the reason for what has not happened.
 
 use kafka_lab_model::ids::{BrokerId, Endpoint, PartitionId, RecordId};
-use kafka_lab_sim::event::{Event, EventKind};
+use kafka_lab_sim::event::{ControllerEvent, Event, EventKind};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{PartitionView, World};
 use kafka_lab_view::cleanup::{Answer, Removals, about_record, about_segment};
@@ -162,7 +162,8 @@ fn EventLink(lab: Lab, event: Arc<Event>) -> impl IntoView {
 /// records, but none of them causes the next.
 fn cause_of(run: &Run, event: &Event) -> Option<Arc<Event>> {
     let trigger = |event: &Event| event_at(run, event.trigger?).cloned();
-    let is_record = |event: &Event| matches!(event.kind, EventKind::MetadataAppended { .. });
+    let is_record =
+        |event: &Event| matches!(event.kind, EventKind::Controller(ControllerEvent::MetadataAppended { .. }));
     std::iter::successors(trigger(event), |earlier| trigger(earlier))
         .find(|earlier| !(is_record(event) && is_record(earlier)))
 }

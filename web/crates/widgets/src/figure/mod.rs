@@ -6,7 +6,8 @@ mod style;
 use std::sync::Arc;
 
 use kafka_lab_content::figure::{Figure, FigureError, Staging, play_script};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::link::{self, RUN};
 
 pub use self::still::Still;
@@ -61,7 +62,7 @@ impl FigureCode {
         let (mut attributes, mut inline_script) = (vec![("figure", String::new())], None);
         let (figure, page) = match source {
             FigureSource::Step { scene, text, step } => {
-                let run = Arc::new(Scenario::parse(&text.script).scenario.play());
+                let run = Arc::new(Run::play(&Script::parse(&text.script).script));
                 attributes.extend([("scene", scene.to_string()), ("beat", step.clone())]);
                 let figure = Figure::of_step(&mut SceneText::clone(text), &run, Some(step), &options.staging)?;
                 (figure, Route::beat(*scene, step))

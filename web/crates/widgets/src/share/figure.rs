@@ -1,7 +1,7 @@
 //! The dialog's section for a figure: what its author can choose, its HTML, and a preview.
 
-use kafka_lab_view::link::{RUN, live};
-use kafka_lab_view::shared_run;
+use kafka_lab_view::link;
+use kafka_lab_view::link::RUN;
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
@@ -23,10 +23,15 @@ impl ShareTarget {
         let script = match &self.route {
             _ if self.embedding == Embedding::Unavailable => return None,
             _ if let Some(script) = &self.script => return Some(FigureSource::Script(script.clone())),
-            Route::Scene { .. } | Route::Sandbox { .. } if let Some(link) = query.get(RUN) => shared_run::read(link),
+            Route::Scene { .. } | Route::Sandbox { .. } if let Some(link) = query.get(RUN) => link::read(link),
             Route::Sandbox { .. } => {
-                let time = query.get(live::TIME).unwrap_or_default();
-                shared_run::read_live(&format!("{}={}&{}={time}", live::SCRIPT, query.get(live::SCRIPT)?, live::TIME))?
+                let time = query.get(link::LIVE_TIME).unwrap_or_default();
+                link::read_live(&format!(
+                    "{}={}&{}={time}",
+                    link::LIVE_SCRIPT,
+                    query.get(link::LIVE_SCRIPT)?,
+                    link::LIVE_TIME
+                ))?
             }
             Route::Scene { scene, beat: Some(step), .. } if *scene != SceneId::CANVAS => {
                 let text = untrack(|| Content::use_context().scene(*scene))?.ok()?;
@@ -35,7 +40,7 @@ impl ShareTarget {
             }
             _ => return None,
         };
-        Some(FigureSource::Script(script.shared?.scenario.to_string()))
+        Some(FigureSource::Script(script.shared?.script.to_string()))
     }
 }
 

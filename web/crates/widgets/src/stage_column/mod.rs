@@ -3,7 +3,6 @@
 pub mod sharing;
 pub(crate) mod unfolding;
 
-use kafka_lab_sim::scenario::Statement;
 use leptos::prelude::*;
 
 use crate::acting::{ActingPanel, Card, Handling};
@@ -39,7 +38,7 @@ pub fn forking(lab: Lab, is_sandbox: bool) -> Forking {
     Forking {
         forked_at: Signal::derive(move || lab.left_lesson_at()),
         fork: Callback::new(move |()| {
-            lab.act(&[] as &[Statement]);
+            lab.act(&[]);
             request_animation_frame(look_at_acts);
         }),
         back: Callback::new(move |()| back_to_lesson(lab)),

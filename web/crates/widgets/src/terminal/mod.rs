@@ -2,10 +2,9 @@
 
 pub mod prompt;
 
-use kafka_lab_shell::complete_statement;
-use kafka_lab_sim::command::{Command, Expected, Problem};
-use kafka_lab_sim::event::{ClusterEvent, EventKind};
-use kafka_lab_sim::scenario::{HELP, Scenario, Statement};
+use kafka_lab_shell::complete_command;
+use kafka_lab_sim::command::{Command, Expected, HELP, Problem, Script};
+use kafka_lab_sim::event::{ControllerEvent, EventKind};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Recording, World};
 use kafka_lab_view::cast::Cast;
@@ -33,9 +32,9 @@ struct Said {
 #[derive(Clone, Copy, Debug)]
 pub struct TerminalHost {
     /// The script, and the world that the next command would apply to.
-    pub context: Callback<(), (Scenario, World)>,
+    pub context: Callback<(), (Script, World)>,
     /// Carries out commands, or says why not.
-    pub perform: Callback<Vec<Statement>, Result<(), String>>,
+    pub perform: Callback<Vec<Command>, Result<(), String>>,
     pub example: Signal<String>,
     /// Why `step` isn't available, if it isn't.
     pub no_steps: Option<&'static str>,
@@ -57,15 +56,12 @@ pub(crate) fn TerminalView(lab: Lab, what_comes: fn(Lab) -> Option<Command>) -> 
     on_change(move || lab.root(), move |_| clear.notify());
     let context = Callback::new(move |()| {
         lab.finish_act();
-        untrack(|| (lab.run().scenario(), lab.world()))
+        untrack(|| (lab.run().script(), lab.world()))
     });
-    let perform = Callback::new(move |mut commands: Vec<Statement>| {
+    let perform = Callback::new(move |mut commands: Vec<Command>| {
         lab.can(&commands).map_err(|refusal| describe_refusal(&untrack(|| lab.world()), &commands, refusal))?;
-        if !commands
-            .iter()
-            .any(|command| matches!(command.as_command(), Some(Command::Wait { .. } | Command::Step { .. })))
-        {
-            commands.extend(what_comes(lab).into_iter().map(Statement::from));
+        if !commands.iter().any(|command| matches!(command, Command::Wait { .. } | Command::Step { .. })) {
+            commands.extend(what_comes(lab).into_iter());
         }
         lab.act(&commands);
         Ok(())
@@ -114,8 +110,8 @@ pub fn TerminalPanel(host: TerminalHost) -> impl IntoView {
 
 /// A command that fits the run: the last record that was sent in it.
 fn example(run: &Run) -> Option<String> {
-    let script = run.scenario();
-    let sent = script.statements().filter(|command| matches!(command.as_command(), Some(Command::Send { .. }))).last();
+    let script = run.script();
+    let sent = script.commands().filter(|command| matches!(command, Command::Send { .. })).last();
     sent.map(|command| run.end().names().resolve(command))
 }
 
@@ -152,7 +148,7 @@ impl Interpreter for Terminal {
 
     fn candidates(&self, line: &str) -> Vec<(String, String)> {
         let (_, world) = self.host.context.run(());
-        let words = complete_statement(&world, line.strip_prefix("help ").unwrap_or(line));
+        let words = complete_command(&world, line.strip_prefix("help ").unwrap_or(line));
         words.into_iter().map(|word| (word, String::new())).collect()
     }
 
@@ -183,21 +179,22 @@ impl Terminal {
         if let Some(problem) = parsed.problems.iter().find(|problem| !problem.is_warning()) {
             return (said_of(problem), Some(usize::try_from(problem.column).unwrap_or(1).max(1) - 1));
         }
-        if let Err(reason) = self.host.perform.run(parsed.scenario.statements().cloned().collect()) {
+        if let Err(reason) = self.host.perform.run(parsed.script.commands().cloned().collect()) {
             return (reason, Some(0));
         }
-        let done = needless_election(world, &parsed.scenario).unwrap_or_else(|| words::DONE.to_owned());
+        let done = needless_election(world, &parsed.script).unwrap_or_else(|| words::DONE.to_owned());
         let warnings = parsed.problems.iter().filter_map(Problem::advice);
         (warnings.fold(done, |answer, warning| format!("{answer}; {warning}")), None)
     }
 }
 
 /// An election that isn't needed succeeds, but "done" would suggest that leaders moved.
-pub fn needless_election(mut world: World, typed: &Scenario) -> Option<String> {
+pub fn needless_election(mut world: World, typed: &Script) -> Option<String> {
     let mut recording = Recording::at_most(usize::MAX);
-    world.execute(typed.statements().find(|it| matches!(it.unscoped(), Some(Command::Elect(_))))?, &mut recording);
+    world.execute(typed.commands().find(|it| matches!(it.unscoped(), Command::Elect(_)))?, &mut recording);
     let last = recording.events.last()?;
-    matches!(last.kind, EventKind::Cluster(ClusterEvent::ElectionNotNeeded { .. })).then(|| story(last).to_string())
+    matches!(last.kind, EventKind::Controller(ControllerEvent::ElectionNotNeeded { .. }))
+        .then(|| story(last).to_string())
 }
 
 /// Describes one command with an example for this world, or lists them all.
@@ -209,7 +206,7 @@ pub fn help(command: Option<&str>, world: &World, no_steps: Option<&str>) -> Str
     let usage = match (word, no_steps) {
         ("cluster", _) if !world.brokers.is_empty() => words::HAS_CLUSTER.to_owned(),
         ("step", Some(reason)) => reason.to_owned(),
-        _ => match kafka_lab_sim::scenario::example(help, world) {
+        _ => match kafka_lab_sim::examples::example(help, world) {
             lines if lines.contains('\n') => [words::EXAMPLE_LINES, &lines].concat(),
             line => [words::EXAMPLE, &line].concat(),
         },

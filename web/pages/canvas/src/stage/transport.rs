@@ -1,6 +1,7 @@
 //! Pauses and repairs the live model, scrubs through a replay, and opens either in the sandbox.
 
-use kafka_lab_view::link::{self, live};
+use kafka_lab_sim::timeline::Run;
+use kafka_lab_view::link;
 use leptos::prelude::*;
 
 use crate::board::Board;
@@ -56,10 +57,10 @@ fn timeline(player: Player, watched: &Watched) -> AnyView {
 
 fn sandbox_query(board: Board) -> Option<Query> {
     if let Some(watched) = board.player.watched.get() {
-        let run = watched.replay.scenario().play();
+        let run = Run::play(watched.replay.script());
         return Some(Query(vec![(link::RUN.to_owned(), link::write(&run, run.len()))]));
     }
     let scenario = board.system.get().sandbox()?;
-    let script = (live::SCRIPT.to_owned(), link::write_document(&scenario.to_string()));
-    Some(Query(vec![script, (live::TIME.to_owned(), scenario.duration_ms().to_string())]))
+    let script = (link::LIVE_SCRIPT.to_owned(), link::write_document(&scenario.to_string()));
+    Some(Query(vec![script, (link::LIVE_TIME.to_owned(), scenario.duration_ms().to_string())]))
 }

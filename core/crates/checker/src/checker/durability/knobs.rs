@@ -110,8 +110,8 @@ impl Knobs {
     /// producer.
     #[must_use]
     pub fn opening(&self) -> Script {
-        let producer = Command::Producer { id: ProducerIndex(1), settings: self.producer() };
-        let commands = [Command::Cluster(self.cluster()), Command::TruncationRule(self.truncation), producer];
+        let producer = Command::producer(ProducerIndex(1), self.producer());
+        let commands = [Command::cluster(self.cluster()), Command::TruncationRule(self.truncation), producer];
         Script::of(1, commands.to_vec())
     }
 

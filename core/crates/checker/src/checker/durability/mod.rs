@@ -93,7 +93,6 @@ impl Question {
     }
 
     /// The same question with custom rules in place of Kafka's.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_rules(mut self, rules: SharedRules) -> Question {
         self.knobs.rules = Some(rules);

@@ -100,7 +100,7 @@ impl<'a> Stage<'a> {
 
     fn command(&mut self, command: Command) -> Result<(), Stuck> {
         self.recording.forget();
-        self.world.perform(&command, &mut self.recording);
+        self.world.execute(&command, &mut self.recording);
         if self.recording.events.iter().any(|event| matches!(event.kind, EventKind::Refused(_))) {
             return Err(Stuck::Refused { step: self.step, command: command.to_string() });
         }
@@ -128,7 +128,7 @@ impl<'a> Stage<'a> {
 
     fn set_up(&mut self) -> Result<(), Stuck> {
         let knobs = *self.question.knobs();
-        self.command(Command::Cluster(knobs.cluster()))?;
+        self.command(Command::cluster(knobs.cluster()))?;
         self.command(Command::Schedule(Schedule::ByHand))?;
         self.command(Command::TruncationRule(knobs.truncation))?;
         // Nobody counts as caught up because the cluster has only begun, and no old session keeps a new start out.
@@ -204,7 +204,7 @@ impl<'a> Stage<'a> {
             return Ok(());
         }
         let id = ProducerIndex(u8::try_from(self.producers.len() + 1).unwrap_or(u8::MAX));
-        self.command(Command::Producer { id, settings: self.question.knobs().producer() })?;
+        self.command(Command::producer(id, self.question.knobs().producer()))?;
         self.producers.push((leader, epoch, id));
         Ok(())
     }

@@ -12,7 +12,6 @@ pub fn sentence(action: Action, before: &State, after: &State) -> String {
 }
 
 /// The `node.id`s to print for brokers 1, 2 and so on. Brokers beyond its end keep their numbers.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct NodeIdMap<'a>(pub &'a [u32]);
 
@@ -32,7 +31,6 @@ impl NodeIdMap<'_> {
     }
 }
 
-#[doc(hidden)]
 #[must_use]
 pub fn sentence_with_ids(ids: NodeIdMap<'_>, action: Action, before: &State, after: &State) -> String {
     let mut said = main_clause(ids, action, before, after);

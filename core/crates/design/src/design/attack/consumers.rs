@@ -9,7 +9,7 @@ use crate::design::model::{Commit, Rebalance};
 use crate::design::sizing::Hop;
 use crate::design::units::{HOUR_MS, MILLION, percent, scaled, time};
 use crate::design::workload::SinkKind;
-use crate::event::EventKind;
+use crate::event::{ConsumerEvent, EventKind};
 use crate::goal::Quantity;
 use crate::groups::member::MemberTurn;
 use crate::ids::ConsumerIndex;
@@ -172,7 +172,7 @@ pub(super) fn slow_records(sizing: &Hop, place: usize, seconds: u16) -> Finding 
     let (member, work_ms) = (Some(group.membership()), u32::try_from(poll_ms.min(24 * HOUR_MS)).unwrap_or(u32::MAX));
     let settings =
         ConsumerSettings { member, work_ms, auto_offset_reset: OffsetReset::Earliest, ..ConsumerSettings::default() };
-    let [slow, spare] = [C1, ConsumerIndex(2)].map(|id| Command::Consumer { id, settings });
+    let [slow, spare] = [C1, ConsumerIndex(2)].map(|id| Command::consumer(id, settings));
     let (writer, waits) = (writer(&sizing.design), wait(lasts_ms));
     let script = script![
         "version 1",
@@ -198,7 +198,11 @@ pub(super) fn slow_records(sizing: &Hop, place: usize, seconds: u16) -> Finding 
     let finding = overdue(place, poll_ms, allowed_ms, says).shown_by(script, &steps);
     let trial = Trial {
         finding,
-        breaks: |played| played.has(|kind| matches!(kind, EventKind::MemberTurned { turn: MemberTurn::FellOut, .. })),
+        breaks: |played| {
+            played.has(|kind| {
+                matches!(kind, EventKind::Consumer(_, ConsumerEvent::MemberTurned { turn: MemberTurn::FellOut, .. }))
+            })
+        },
     };
     judge(vec![trial], &format!("{takes}, and the consumer stays in its group."))
 }

@@ -6,13 +6,12 @@ use crate::checker::Model;
 use crate::checker::durability::{
     Action, Bounds, Harm, Inquiry, Knobs, NodeIdMap, Question, in_causal_order, play, sentence_with_ids,
 };
-use crate::command::{Acks, Command};
+use crate::command::{Acks, Command, Line, Script};
 use crate::design::knob::{Knob, Part};
 use crate::design::model::Design;
-use crate::event::EventKind;
+use crate::event::{EventKind, ProducerEvent};
 use crate::goal::Quantity;
 use crate::pipeline::{Pipeline, PipelineSearch};
-use crate::scenario::{Line, Scenario};
 use crate::words::{count, sentence_case};
 use crate::worst_case::BYTES_MOST;
 
@@ -140,8 +139,12 @@ impl PowerCut {
         ];
         let played = Played::of(&script)?;
         let is_kept = played.number(&Quantity::Stored) > 0;
-        let is_delivered =
-            played.has(|kind| matches!(kind, EventKind::Acknowledged { .. } | EventKind::SentWithoutAnswer { .. }));
+        let is_delivered = played.has(|kind| {
+            matches!(
+                kind,
+                EventKind::Producer(_, ProducerEvent::Acknowledged { .. } | ProducerEvent::SentWithoutAnswer { .. })
+            )
+        });
         (is_kept || is_delivered).then_some((script, is_kept))
     }
 }
@@ -222,7 +225,7 @@ fn loss(inquiry: &Inquiry, broker_ids: &[u32]) -> Finding {
     steps.push("Record m0 was acknowledged, but the current leader doesn't have it, so it is lost.".to_owned());
     let (part, knob, why) = weakest(question.knobs(), found.cost.faults);
     let says = format!("A record is lost after {}. {why}", count(found.cost.faults, "failure"));
-    let script = play(question, &run).ok().map(|played| with_show_mark(Scenario::from(&played.script)).to_string());
+    let script = play(question, &run).ok().map(|played| with_show_mark(played.script).to_string());
     // The search finds the fewest faults, so this run no longer loses a record if the next search needs more.
     let is_single_copy = question.knobs().acks == Acks::Leader || question.knobs().min_isr == 1;
     let mut finding = Finding::broken(Failure::LostAfter(found.cost.faults), part, knob, says)
@@ -233,12 +236,12 @@ fn loss(inquiry: &Inquiry, broker_ids: &[u32]) -> Finding {
 }
 
 /// What comes before the first producer only sets the cluster up.
-fn with_show_mark(mut scenario: Scenario) -> Scenario {
-    let first = scenario.statements().position(|it| matches!(it.as_command(), Some(Command::Producer { .. })));
+fn with_show_mark(mut script: Script) -> Script {
+    let first = script.commands().position(|it| matches!(it, Command::Producer { .. }));
     if let Some(index) = first {
-        scenario.lines.insert(index, Line::unnumbered(Command::Mark { name: "show".to_owned() }));
+        script.lines.insert(index, Line::unnumbered(Command::Mark { name: "show".to_owned() }));
     }
-    scenario
+    script
 }
 
 /// Whatever these faults can lose, more of them can lose too.

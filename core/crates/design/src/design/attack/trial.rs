@@ -3,13 +3,12 @@
 use std::sync::Arc;
 
 use super::Finding;
-use crate::command::Command;
+use crate::command::{Command, Script};
 use crate::design::model::Design;
-use crate::event::EventKind;
-use crate::features::{FeatureEvent, ShareEvent};
+use crate::event::{ConsumerEvent, EventKind, ProducerEvent};
+use crate::features::ShareEvent;
 use crate::goal::{Quantity, Sight};
 use crate::ids::{ConsumerIndex, ProducerIndex, RecordId};
-use crate::scenario::Scenario;
 use crate::timeline::Run;
 use crate::words::count;
 
@@ -31,8 +30,8 @@ pub(super) struct Played(Arc<Run>);
 impl Played {
     /// None if a world can't carry all of it out.
     pub(super) fn of(script: &str) -> Option<Played> {
-        let parsed = Scenario::parse(script);
-        let played = Played(Arc::new(parsed.scenario.play()));
+        let parsed = Script::parse(script);
+        let played = Played(Arc::new(Run::play(&parsed.script)));
         let is_refused = played.has(|kind| matches!(kind, EventKind::Refused(_)));
         (parsed.problems.is_empty() && !played.0.is_cut() && !is_refused).then_some(played)
     }
@@ -47,17 +46,21 @@ impl Played {
 
     /// Whether a record was sent that no consumer got.
     pub(super) fn misses_one(&self) -> bool {
-        let sent = self.0.events().iter().filter(|event| matches!(event.kind, EventKind::RecordAccumulated { .. }));
+        let sent = self
+            .0
+            .events()
+            .iter()
+            .filter(|event| matches!(event.kind, EventKind::Producer(_, ProducerEvent::RecordAccumulated { .. })));
         self.read().len() < sent.count()
     }
 
     /// The records that consumers got, in that order.
     pub(super) fn read(&self) -> Vec<RecordId> {
-        let polls = self.0.events().iter().map(|event| match (&event.kind, event.kind.feature()) {
-            (EventKind::RecordsRead { records, .. }, _) => records.iter().map(|(_, record)| *record).collect(),
-            (_, Some(FeatureEvent::Share(_, ShareEvent::Polled { records, .. }))) => {
-                records.iter().map(|it| it.record).collect()
+        let polls = self.0.events().iter().map(|event| match &event.kind {
+            EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => {
+                records.iter().map(|(_, record)| *record).collect()
             }
+            EventKind::Share(_, ShareEvent::Polled { records, .. }) => records.iter().map(|it| it.record).collect(),
             _ => Vec::new(),
         });
         polls.flatten().collect()
@@ -90,7 +93,7 @@ pub(super) fn judge(trials: Vec<Trial>, held: &str) -> Finding {
 
 /// The line that adds the design's producer.
 pub(super) fn producer(design: &Design, number: u8) -> Command {
-    Command::Producer { id: ProducerIndex(number), settings: design.producer.settings() }
+    Command::producer(ProducerIndex(number), design.producer.settings())
 }
 
 /// A producer for a run that is about something else. A stage shows its `acks`, so that is the design's.

@@ -14,12 +14,11 @@ use super::fault::Fault;
 use super::finding::{HopRun, Run};
 use super::overload::Overload;
 use super::trial::Trial;
-use crate::command::Command;
+use crate::command::{Command, Script};
 use crate::design::attack::searches::PowerCut;
 use crate::design::units::time;
 use crate::design::{Check, Knob, Verdict};
 use crate::ids::{BrokerId, ConsumerIndex, ProducerIndex, TopicName};
-use crate::scenario::Scenario;
 use crate::timeline::Walk;
 use crate::topology::miniature::{Beat, Cast, INTERVAL_MS, Miniature, SHOW, Subject, Trace};
 use crate::topology::{BrokerFlow, Chip, Flow, Mark, NodeId, NodeKind, Setting, System, Transfer};
@@ -33,7 +32,7 @@ const OVERLOAD_RECORDS: usize = 24;
 
 #[derive(Clone, Debug)]
 pub struct Replay {
-    scenario: Scenario,
+    script: Script,
     /// The last one shows the harm, and takes no time.
     keyframes: Vec<Keyframe>,
     scale: String,
@@ -135,7 +134,7 @@ impl Replay {
         let consumers = run.world.consumers.keys().map(|id| (*id).into()).collect::<Vec<_>>();
         consumers.into_iter().chain([BrokerId(1).into()]).for_each(|at| run.execute(Command::Crash { at, keep: None }));
         let scale = "Scaled down: one partition, and a copier that is about as busy as the design's.";
-        let (mut replay, trace) = Replay::record(run.scenario(), run.trace.cast, &[Subject::Records], scale)?;
+        let (mut replay, trace) = Replay::record(run.script(), run.trace.cast, &[Subject::Records], scale)?;
         let missing = replay.show_missing(&Vec::from_iter(trace.sent.iter().map(|it| &it.1)), region);
         let caption = "Copying is asynchronous, so whatever the copier hadn't finished is missing from the standby.";
         replay.ending(caption.to_owned(), |flow| {
@@ -155,14 +154,14 @@ impl Replay {
         let (run, end) = (trial.play(system)?, trial.end());
         let aggregate = trial.route.iter().nth_back(1).filter(|node| system.topology.is_aggregate(**node));
         let totals = aggregate.map(|node| (system.name(*node), run.totals(*node)));
-        let (scenario, topology, mut cast) = (run.scenario(), run.topology, run.trace.cast);
+        let (script, topology, mut cast) = (run.script(), run.topology, run.trace.cast);
         cast.shows_commits = cast.ordered_by.is_none() && !matches!(trial.fault, Fault::Join(..) | Fault::Count(..));
         let extra = if cast.shows_commits { Subject::Commits } else { Subject::Records };
         let scale = match trial.route.iter().any(|node| system.topology.windows(*node, &system.context).is_some()) {
             true => "Scaled down: a few records on one broker. Results are sent at once, not when a window closes.",
             false => "Scaled down: one route, on one broker, with a few records.",
         };
-        let (mut replay, trace) = Replay::record(scenario, cast, &[Subject::Records, extra], scale)?;
+        let (mut replay, trace) = Replay::record(script, cast, &[Subject::Records, extra], scale)?;
         let sent = trial.expected(&topology, &trace.sent);
         let rows = replay.keyframes.last_mut()?.flow.node_mut(end)?.lanes.iter().flat_map(|it| &it.records);
         let listed =
@@ -191,8 +190,9 @@ impl Replay {
     }
 
     /// A keyframe for each fault and each beat about these subjects, and one for the end.
-    fn record(scenario: Scenario, cast: Cast, subjects: &[Subject], scale: &str) -> Option<(Replay, Trace)> {
-        let (run, mut trace, mut keyframes) = (Arc::new(scenario.play()), Trace::new(cast), Vec::<Keyframe>::new());
+    fn record(script: Script, cast: Cast, subjects: &[Subject], scale: &str) -> Option<(Replay, Trace)> {
+        let (run, mut trace, mut keyframes) =
+            (Arc::new(crate::timeline::Run::play(&script)), Trace::new(cast), Vec::<Keyframe>::new());
         let (start, mut walk) = (run.moment_of_mark(SHOW)?, Walk::along(Arc::clone(&run)));
         let began = walk.to(start).tick;
         let mut flow_at = |trace: &Trace, moment| {
@@ -222,7 +222,7 @@ impl Replay {
                 node.lanes.retain(|lane| end.lanes.iter().any(|it| it.label == lane.label && it.total > 0));
             }
         }
-        Some((Replay { scenario, keyframes, scale: scale.to_owned() }, trace))
+        Some((Replay { script, keyframes, scale: scale.to_owned() }, trace))
     }
 
     /// At the end, adds a ghost for each of these records that a box lacks. Returns how many that is.
@@ -256,7 +256,7 @@ impl Replay {
             let moves = beats.into_iter().flat_map(|beat| beat.moves).collect();
             keyframes.push(Keyframe { flow, moves, duration_ms: INTERVAL_MS / 2 });
         }
-        Some(Replay { scenario: motion.run.scenario(), keyframes, scale: motion.scale })
+        Some(Replay { script: motion.run.script(), keyframes, scale: motion.scale })
     }
 
     /// `harmed` is the box that ends up without a record.
@@ -267,7 +267,7 @@ impl Replay {
         cast.topics.insert(TopicName::FIRST, node);
         cast.producers.extend((1..10).map(|id| (ProducerIndex(id), writer)));
         cast.consumers.extend((1..10).filter_map(|id| Some((ConsumerIndex(id), NodeId::Worker(reader?)))));
-        let scenario = Scenario::parse(script.as_ref()?).scenario;
+        let script = Script::parse(script.as_ref()?).script;
         let subjects: &[Subject] = match check {
             Check::Durable { .. } | Check::Available { .. } | Check::Latency { .. } => {
                 let most = if matches!(check, Check::Durable { .. }) { 3 } else { crate::command::BROKERS_MOST };
@@ -278,7 +278,7 @@ impl Replay {
             _ => &[Subject::Records],
         };
         let scale = format!("Scaled down: a small part of {}, with a few example records.", system.name(node));
-        let (mut replay, trace) = Replay::record(scenario, cast, subjects, &scale)?;
+        let (mut replay, trace) = Replay::record(script, cast, subjects, &scale)?;
         match check {
             Check::Deploys { .. } => {
                 // It stops where the most partitions are unread. There are fewer than ten, so the notes sort.
@@ -344,8 +344,8 @@ impl Replay {
     }
 
     #[must_use]
-    pub fn scenario(&self) -> &Scenario {
-        &self.scenario
+    pub fn script(&self) -> &Script {
+        &self.script
     }
 
     /// How the run is smaller than the design.

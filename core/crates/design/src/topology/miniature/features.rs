@@ -1,13 +1,12 @@
-//! The statements that give a miniature its share groups, tiered topics and follower reads.
+//! The commands that give a miniature its share groups, tiered topics and follower reads.
 
 use super::Miniature;
 use crate::command::{ClusterSettings, Command, ConsumerSettings};
 use crate::features::{
-    AcknowledgementMode, AcquireMode, AddedSettings, ClientSettings, FeatureStatement, GroupSettings,
-    ShareConsumerSettings, ShareOffsetReset, TierSettings,
+    AcknowledgementMode, AcquireMode, ClientSettings, GroupSettings, ShareConsumerSettings, ShareOffsetReset,
+    TierSettings,
 };
 use crate::ids::{ConsumerIndex, GroupIndex, Rack, TopicName};
-use crate::scenario::Statement;
 use crate::topology::NodeId;
 use kafka_lab_sim::state::IsolationLevel;
 
@@ -23,22 +22,16 @@ impl Miniature {
         Rack::read(zone).or_else(|| Rack::read(&format!("zone-{number}")))
     }
 
-    pub(super) fn with_tiering(&self, topic: Command, node: NodeId) -> Statement {
-        let Some(local_ms) = self.topology.local_retention_ms(node) else { return topic.into() };
-        let tiering = TierSettings {
-            is_enabled: Some(true),
-            local_retention_ms: local_ms.try_into().ok(),
-            ..TierSettings::default()
-        };
-        Statement::with_options(topic, None, AddedSettings { tiering, ..AddedSettings::default() })
+    pub(super) fn tiering(&self, node: NodeId) -> TierSettings {
+        let Some(local_ms) = self.topology.local_retention_ms(node) else { return TierSettings::default() };
+        TierSettings { is_enabled: Some(true), local_retention_ms: local_ms.try_into().ok(), ..TierSettings::default() }
     }
 
     /// A group's consumers take the zones in turn.
-    pub(super) fn with_rack(&self, consumer: Command, number: usize) -> Statement {
+    pub(super) fn client_settings(&self, number: usize) -> ClientSettings {
         let zones = self.topology.cluster.zones();
         let rack = self.rack(zones[number % zones.len()]).filter(|_| self.topology.follower_reads);
-        let client = ClientSettings { rack, ..ClientSettings::default() };
-        Statement::with_options(consumer, None, AddedSettings { client, ..AddedSettings::default() })
+        ClientSettings { rack, ..ClientSettings::default() }
     }
 
     pub(super) fn configure_share_group(&mut self, worker: usize, group: GroupIndex) {
@@ -51,7 +44,7 @@ impl Miniature {
             isolation_level: Some(level),
             ..GroupSettings::default()
         };
-        self.execute(Statement::Feature(FeatureStatement::ShareGroup { group, settings }));
+        self.execute(Command::ShareGroup { group, settings });
     }
 
     pub(super) fn share_consumer(
@@ -59,7 +52,7 @@ impl Miniature {
         group: GroupIndex,
         topic: TopicName,
         like: ConsumerSettings,
-    ) -> Statement {
+    ) -> Command {
         let settings = ShareConsumerSettings {
             acquire_mode: Some(AcquireMode::RecordLimit),
             acknowledgement_mode: Some(AcknowledgementMode::Explicit),
@@ -67,6 +60,6 @@ impl Miniature {
             work_ms: Some(like.work_ms),
             ..ShareConsumerSettings::default()
         };
-        Statement::Feature(FeatureStatement::ShareConsumer { id, group, topic: Some(topic), settings })
+        Command::ShareConsumer { id, group, topic: Some(topic), settings }
     }
 }

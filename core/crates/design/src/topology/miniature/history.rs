@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{Cast, CrashTarget};
 use crate::application::HandlerEvent;
 use crate::command::Command;
-use crate::event::{ConsumerEvent, Event, EventKind};
+use crate::event::{ConsumerEvent, Event, EventKind, ProcessEvent, ProducerEvent};
 use crate::ids::{Endpoint, PartitionId};
 use crate::summary::lineage::Lineage;
 use crate::topology::NodeId;
@@ -40,10 +40,10 @@ fn fault(kind: &EventKind, cast: &Cast) -> Option<(CrashTarget, &'static str)> {
     let (who, what) = match *kind {
         EventKind::Commanded(Command::Disconnect { link }) => (link.from, "lost its connection"),
         EventKind::Commanded(Command::Fence { broker }) => (broker.into(), "declared dead"),
-        EventKind::Crashed { at, lost_power: true, .. } => (at, "lost power"),
-        EventKind::Crashed { at, .. } => (at, "crashed"),
-        EventKind::ProducerEnded { producer, .. } => (producer.into(), "crashed"),
-        EventKind::Froze { at } => (at, "stalled"),
+        EventKind::Process(ProcessEvent::Crashed { at, lost_power: true, .. }) => (at, "lost power"),
+        EventKind::Process(ProcessEvent::Crashed { at, .. }) => (at, "crashed"),
+        EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => (producer.into(), "crashed"),
+        EventKind::Process(ProcessEvent::Froze { at }) => (at, "stalled"),
         _ => return None,
     };
     let target = match who {

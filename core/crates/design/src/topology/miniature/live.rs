@@ -16,11 +16,10 @@ use std::collections::BTreeMap;
 use super::operators::GENERATED_KEYS;
 use super::{BAD, Miniature, Options, Record};
 use crate::application::HandlerSettings;
-use crate::command::{Command, Keys, MAX_BROKERS, Rate, RecordTemplate, Values};
+use crate::command::{Command, Keys, MAX_BROKERS, Rate, RecordTemplate, Script, Values};
 use crate::design::Key;
 use crate::design::units::{MILLION, scaled};
 use crate::rules::partition_for_key::partition_for_key;
-use crate::scenario::Scenario;
 use crate::topology::{Context, Edge, NodeId, Parameter, System, Topology};
 
 /// Between two records.
@@ -117,7 +116,7 @@ impl System {
 
     /// The design with up to 12 brokers and light traffic, once it is running. `None` if no topic is connected.
     #[must_use]
-    pub fn sandbox(&self) -> Option<Scenario> {
+    pub fn sandbox(&self) -> Option<Script> {
         const PER_SECOND: u32 = 3;
         let mut topology = self.first_hop().map(|_| self.topology.scaled_down(MAX_BROKERS, 3, 3))?;
         topology.shorten_windows();
@@ -142,13 +141,13 @@ impl System {
                 senders.push((producer, 50, Values::Fixed(Some(BAD.to_owned()))));
             }
             for (producer, thousandths, values) in senders {
-                let records = RecordTemplate { keys: keys.clone(), values };
-                let command = Box::new(Command::Traffic { producer, rate: Rate { thousandths }, records });
-                run.execute(Command::OnTopic { topic: run.topic(entry.to)?, command });
+                let records = RecordTemplate { keys: keys.clone(), values, timestamp: None };
+                let command = Command::Traffic { producer, rate: Rate { thousandths }, records };
+                run.execute(command.on(run.topic(entry.to)?));
             }
         }
         run.wait(2 * Miniature::JOIN_MS);
-        (!run.is_refused).then(|| run.scenario())
+        (!run.is_refused).then(|| run.script())
     }
 }
 

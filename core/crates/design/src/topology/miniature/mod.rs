@@ -20,12 +20,11 @@ pub(super) use trace::{Beat, Subject, Trace};
 use std::collections::BTreeMap;
 
 use super::{Context, NodeId, Parameter, Topology};
-use crate::command::{Command, Keys, Membership, RecordTemplate, Values};
+use crate::command::{Command, Keys, Membership, RecordTemplate, Script, Timestamp, Values};
 use crate::design::{Cluster, Key, Topic};
 use crate::event::EventKind;
 use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex, Tick, TopicName};
 use crate::rules::librdkafka_partition::librdkafka_partition;
-use crate::scenario::{Scenario, Statement};
 use crate::world::{Process, Recording, World};
 
 /// A bad record's value ends with this. No name can contain it.
@@ -54,7 +53,7 @@ pub(super) struct Miniature {
     pub records: usize,
     /// How many of those were made by [`Miniature::next_record`].
     rounds: u64,
-    statements: Vec<Statement>,
+    commands: Vec<Command>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -122,24 +121,22 @@ impl Topology {
 }
 
 impl Miniature {
-    pub(super) fn execute(&mut self, statement: impl Into<Statement>) {
-        let (statement, mut recording) = (statement.into(), Recording::at_most(usize::MAX));
-        self.world.execute(&statement, &mut recording);
+    pub(super) fn execute(&mut self, command: Command) {
+        let mut recording = Recording::at_most(usize::MAX);
+        self.world.execute(&command, &mut recording);
         self.events += recording.events.len();
         for event in &recording.events {
             self.is_refused |= matches!(event.kind, EventKind::Refused(_));
             self.beats.extend(self.trace.push(event));
         }
-        match (self.statements.last_mut(), statement) {
-            (Some(Statement::Command(Command::Step { count })), Statement::Command(Command::Step { count: more })) => {
-                *count += more
-            }
-            (_, statement) => self.statements.push(statement),
+        match (self.commands.last_mut(), command) {
+            (Some(Command::Step { count }), Command::Step { count: more }) => *count += more,
+            (_, command) => self.commands.push(command),
         }
     }
 
-    pub(super) fn scenario(&self) -> Scenario {
-        Scenario::of(self.world.seed, self.statements.iter().cloned())
+    pub(super) fn script(&self) -> Script {
+        Script::of(self.world.seed, self.commands.iter().cloned())
     }
 
     pub(super) fn wait(&mut self, ms: u32) {
@@ -202,17 +199,21 @@ impl Miniature {
             librdkafka_partition(key.as_bytes(), topology.topics[first].partitions.into())?.try_into().ok()
         };
         let index = key.as_ref().filter(|_| topology.uses_crc(sender, context)).and_then(hash);
-        let command = Box::new(match record.timestamp {
+        let command = match record.timestamp {
             None => Command::Send { producer, key, value: Some(value) },
             Some(timestamp) => {
-                let records = RecordTemplate { keys: Keys::Fixed(key), values: Values::Fixed(Some(value)) };
-                Command::SendMany { producer, count: 1, records: records.at(timestamp) }
+                let records = RecordTemplate {
+                    keys: Keys::Fixed(key),
+                    values: Values::Fixed(Some(value)),
+                    timestamp: Some(Timestamp::At(timestamp)),
+                };
+                Command::SendMany { producer, count: 1, records }
             }
-        });
+        };
         self.records += 1;
         self.execute(match index {
-            Some(index) => Command::On { partition: PartitionId { topic, index }, command },
-            None => Command::OnTopic { topic, command },
+            Some(index) => command.on(PartitionId { topic, index }),
+            None => command.on(topic),
         });
     }
 
@@ -227,7 +228,7 @@ impl Miniature {
     /// Starts the source or the relay again after a crash.
     pub(super) fn restart_producer(&mut self, id: ProducerIndex) {
         if let Some(settings) = self.world.producers.get(&id).map(|it| it.settings) {
-            self.execute(Command::Producer { id, settings });
+            self.execute(Command::producer(id, settings));
         }
     }
 

@@ -9,12 +9,11 @@ use crate::application::{
 };
 use crate::command::{
     ClusterSettings, Command, ConsumerSettings, LogChange, LogSettings, MAX_BROKERS, Membership, OffsetReset,
-    ProducerSettings, TopicChange,
+    ProducerSettings, TopicChange, VERSION_WITHOUT_DEFAULT_TOPIC,
 };
 use crate::design::{Commit, Topic};
 use crate::ids::names::NAMED;
 use crate::ids::{ConsumerIndex, GroupIndex, NameId, NameKind, PartitionId, ProducerIndex, TopicName, TransactionalId};
-use crate::scenario::{Statement, VERSION_WITHOUT_DEFAULT_TOPIC};
 use crate::topology::{Context, NodeId, NodeKind, Parameter, Topology};
 use crate::world::World;
 
@@ -49,7 +48,7 @@ impl Miniature {
             options,
             records: 0,
             rounds: 0,
-            statements: Vec::new(),
+            commands: Vec::new(),
         };
         run.start_cluster();
         let reached = || topology.node_ids().filter(|node| topology.is_reached(*node));
@@ -84,13 +83,11 @@ impl Miniature {
         let (cluster, replicas) = (&self.topology.cluster, self.internal_replicas());
         let mut settings = ClusterSettings {
             controllers: 1,
-            partitions: 0,
             replication_factor: replicas,
             elr: cluster.elr,
             log: Some(LogSettings::default()),
             offsets_partitions: 1,
             transaction_partitions: 1,
-            script_version: VERSION_WITHOUT_DEFAULT_TOPIC,
             ..ClusterSettings::of_brokers(cluster.brokers.len().try_into().unwrap_or(MAX_BROKERS))
         };
         self.enable_features(&mut settings);
@@ -100,11 +97,10 @@ impl Miniature {
         settings.broker.offsets_replication_factor = Some(replicas);
         settings.broker.transaction_replication_factor = Some(replicas);
         settings.broker.transaction_min_isr = settings.topic.min_in_sync;
-        let racks = settings.racks.iter_mut().chain(&mut settings.more_racks);
-        for (rack, broker) in racks.zip(&cluster.brokers).filter(|_| cluster.rack_aware) {
+        for (rack, broker) in settings.racks.iter_mut().zip(&cluster.brokers).filter(|_| cluster.rack_aware) {
             *rack = self.rack(&broker.zone);
         }
-        self.execute(Command::Cluster(settings));
+        self.execute(Command::cluster_in(VERSION_WITHOUT_DEFAULT_TOPIC, settings));
         self.execute(Command::Network { latency_ms: 1, jitter_ms: 0 });
     }
 
@@ -122,11 +118,11 @@ impl Miniature {
                 delete_retention_ms: design.cleanup.compacts().then_some(design.delete_retention_ms),
                 ..LogChange::default()
             },
-            max_message_bytes: None,
+            tiering: self.tiering(node),
+            ..TopicChange::default()
         };
         let (partitions, replication_factor) = (design.partitions, Some(design.replication_factor));
-        let statement = self.with_tiering(Command::Topic { topic, partitions, replication_factor, settings }, node);
-        self.execute(statement);
+        self.execute(Command::Topic { topic, partitions, replication_factor, settings });
     }
 
     fn declare(&mut self, kind: NameKind, name: &str) -> u8 {
@@ -152,7 +148,7 @@ impl Miniature {
             (settings.metadata_max_age_ms, settings.batch_size_bytes) = (1_000, 1);
         }
         self.trace.cast.producers.insert(id, node);
-        self.execute(Command::Producer { id, settings });
+        self.execute(Command::producer(id, settings));
         id
     }
 
@@ -170,7 +166,7 @@ impl Miniature {
             if let Some(database) =
                 self.topology.saves_in().filter(|_| source == NodeId::SOURCE).and_then(|it| self.database(it))
             {
-                self.execute(Statement::UseDatabase { producer, database, role });
+                self.execute(Command::UseDatabase { producer, database, role });
             }
         }
     }
@@ -186,19 +182,19 @@ impl Miniature {
         let id = ConsumerIndex(self.declare(NameKind::Consumer, &format!("{}-{number}", self.trace.cast.name(node))));
         self.trace.cast.consumers.insert(id, node);
         let settings = ConsumerSettings { auto_offset_reset: OffsetReset::Earliest, ..settings };
-        let command = Box::new(Command::Consumer { id, settings });
+        let command = Command::Consumer { id, settings, client: self.client_settings(number) };
         let command = match partition {
-            Some(index) => Command::On { partition: PartitionId { topic, index }, command },
-            None => Command::OnTopic { topic, command },
+            Some(index) => command.on(PartitionId { topic, index }),
+            None => command.on(topic),
         };
-        let statement = match settings
+        let command = match settings
             .member
             .filter(|_| self.topology.is_share_group(node) && self.topology.retry_topic(node) != Some(input))
         {
             Some(member) => Self::share_consumer(id, member.group, topic, settings),
-            None => self.with_rack(command, number),
+            None => command,
         };
-        self.execute(statement);
+        self.execute(command);
         Some(id)
     }
 
@@ -282,7 +278,7 @@ impl Miniature {
             other_topics,
             ..self.failure_handling(index, is_retrier)
         };
-        self.execute(Statement::Process { consumer, settings: Arc::new(settings) });
+        self.execute(Command::Process { consumer, settings: Arc::new(settings) });
     }
 
     /// Which records fail in a worker, and what its handler then does.

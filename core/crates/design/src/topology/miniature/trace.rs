@@ -7,8 +7,8 @@ use super::history::History;
 use super::{BAD, Cast, Chip, Mark};
 use crate::application::{DatabaseEvent, Exception, HandlerEvent, Outcome, RowWrite};
 use crate::command::Command;
-use crate::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
-use crate::features::{FeatureEvent, ShareCause, ShareEvent, TierEvent};
+use crate::event::{ConsumerEvent, Event, EventKind, GroupEvent, LogEvent, ProcessEvent, ProducerEvent, ReplicaEvent};
+use crate::features::{ShareCause, ShareEvent, TierEvent};
 use crate::groups::member::MemberTurn;
 use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId};
 use crate::summary::lineage::Lineage;
@@ -98,9 +98,9 @@ impl Trace {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         self.lineage.push(event);
         self.history.push(event, &self.cast, &self.lineage);
-        match event.kind.feature() {
-            Some(FeatureEvent::Share(_, event)) => return self.sharing(partition, event),
-            Some(FeatureEvent::Tier(event)) => return self.tiering(partition, event),
+        match &event.kind {
+            EventKind::Share(_, event) => return self.sharing(partition, event),
+            EventKind::Tier(event) => return self.tiering(partition, event),
             _ => {}
         }
         let mut beat = self.writing(partition, &event.kind).or_else(|| self.reading(partition, &event.kind));
@@ -141,7 +141,7 @@ impl Trace {
     fn writing(&mut self, partition: PartitionId, kind: &EventKind) -> Option<Beat> {
         let writer = |cast: &Cast, id| cast.producers.get(id).map(|node| cast.actor(*node));
         match kind {
-            EventKind::RecordAccumulated { producer, record } => {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) => {
                 let chip = self.register(record.name, &record.key, record.value.as_deref())?;
                 let what = match chip.mark {
                     Mark::Bad => ", which nobody can parse",
@@ -150,14 +150,14 @@ impl Trace {
                 };
                 Subject::Records.says(format!("{} sends #{}{what}.", writer(&self.cast, producer)?, chip.number))
             }
-            EventKind::Producer { producer, event } if !self.cast.brokers.is_empty() => {
-                let ProducerEvent::SendBlocked(blocked) = &**event else { return None };
+            EventKind::Producer(producer, ProducerEvent::SendBlocked(blocked)) if !self.cast.brokers.is_empty() => {
                 let number = self.register(blocked.record, &None, Some(""))?.number;
                 Subject::Faults
                     .says(format!("{} can't find a broker to take #{number}.", writer(&self.cast, producer)?))
             }
-            EventKind::Producer { producer, event } => {
-                let ProducerEvent::Database(_, DatabaseEvent::RowSaved { row, outbox }) = &**event else { return None };
+            EventKind::Producer(producer, ProducerEvent::Database(_, DatabaseEvent::RowSaved { row, outbox }))
+                if self.cast.brokers.is_empty() =>
+            {
                 let (chip, database) =
                     (self.register(row.origin, &row.key, row.value.as_deref())?, self.cast.topology.saves_in()?);
                 let also = if outbox.is_some() { ", together with an outbox row" } else { "" };
@@ -169,7 +169,7 @@ impl Trace {
                 );
                 moving(NodeId::SOURCE, database, vec![chip], caption)
             }
-            EventKind::BatchAppended { batch, .. } => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) => {
                 let topic = *self.cast.topics.get(&partition.topic).filter(|node| node.topic().is_some())?;
                 let (chips, from) =
                     (self.chips_of(batch.names.clone()), *self.cast.producers.get(&batch.names.first()?.producer)?);
@@ -191,12 +191,15 @@ impl Trace {
                 };
                 moving(from, topic, chips, caption)
             }
-            EventKind::Acknowledged { producer, records, .. } | EventKind::SentWithoutAnswer { producer, records } => {
+            EventKind::Producer(
+                producer,
+                ProducerEvent::Acknowledged { records, .. } | ProducerEvent::SentWithoutAnswer { records },
+            ) => {
                 let records = listed(&self.chips_of(records.clone()));
                 Subject::Acknowledgements
                     .says(format!("{} now counts {records} as delivered.", writer(&self.cast, producer)?))
             }
-            EventKind::SendWillBeRetried { producer, .. } => Subject::Faults
+            EventKind::Producer(producer, ProducerEvent::SendWillBeRetried { .. }) => Subject::Faults
                 .says(format!("{} counts the write as failed, and will retry.", writer(&self.cast, producer)?)),
             _ => None,
         }
@@ -204,7 +207,7 @@ impl Trace {
 
     fn reading(&mut self, partition: PartitionId, kind: &EventKind) -> Option<Beat> {
         match kind {
-            EventKind::RecordsRead { consumer, records, position, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, position, .. }) => {
                 let (node, chips) =
                     (*self.cast.consumers.get(consumer)?, self.chips_of(records.iter().map(|(_, it)| *it)));
                 self.positions.insert((node, partition), *position);
@@ -216,16 +219,16 @@ impl Trace {
                 // A repartition topic has no box.
                 moving(*from, node, chips, caption).filter(|_| *from != node)
             }
-            EventKind::PartitionAssigned { consumer, position, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { position, .. }) => {
                 self.positions.insert((*self.cast.consumers.get(consumer)?, partition), *position);
                 self.owned.insert((partition, *consumer));
                 Subject::Assignments.says("The group assigns partitions to its consumers.".to_owned())
             }
-            EventKind::PartitionRevoked { consumer, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::PartitionRevoked { .. }) => {
                 self.owned.remove(&(partition, *consumer));
                 Subject::Assignments.says("Partitions lose their reader.".to_owned())
             }
-            EventKind::OffsetCommitted { consumer, .. } => Subject::Commits
+            EventKind::Group(GroupEvent::OffsetCommitted { consumer, .. }) => Subject::Commits
                 .says(format!("{} commits its offset.", self.cast.actor(*self.cast.consumers.get(consumer)?))),
             EventKind::Consumer(consumer, ConsumerEvent::Handler(event)) => {
                 self.handling(partition, *self.cast.consumers.get(consumer)?, event)
@@ -349,15 +352,15 @@ impl Trace {
             }
             EventKind::Commanded(Command::Fence { broker }) => (broker.into(), "is declared dead by the controller"),
             EventKind::Commanded(Command::Close { consumer }) => (consumer.into(), "shuts down for the deployment"),
-            EventKind::Crashed { at, lost_power: true, .. } => {
+            EventKind::Process(ProcessEvent::Crashed { at, lost_power: true, .. }) => {
                 (at, "loses power, and with it the writes that weren't flushed")
             }
-            EventKind::Crashed { at, .. } => (at, "crashes"),
-            EventKind::ProducerEnded { producer, .. } => (producer.into(), "crashes"),
-            EventKind::Froze { at } => (at, "stalls"),
-            EventKind::Thawed { at } => (at, "wakes up, and carries on"),
-            EventKind::Started { at } => (at, "starts again"),
-            EventKind::MemberTurned { consumer, turn: MemberTurn::FellOut, .. } => {
+            EventKind::Process(ProcessEvent::Crashed { at, .. }) => (at, "crashes"),
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => (producer.into(), "crashes"),
+            EventKind::Process(ProcessEvent::Froze { at }) => (at, "stalls"),
+            EventKind::Process(ProcessEvent::Thawed { at }) => (at, "wakes up, and carries on"),
+            EventKind::Process(ProcessEvent::Started { at }) => (at, "starts again"),
+            EventKind::Consumer(consumer, ConsumerEvent::MemberTurned { turn: MemberTurn::FellOut, .. }) => {
                 (consumer.into(), "hasn't polled in time, so it leaves the group")
             }
             _ => return None,
@@ -369,23 +372,25 @@ impl Trace {
         let topic = self.cast.name(*self.cast.topics.get(&partition.topic)?);
         let broker = |id| self.cast.broker(id);
         Some(match kind {
-            EventKind::BatchAppended { batch, .. } if batch.batch.attributes.is_control() => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) if batch.batch.attributes.is_control() => {
                 // A control record's key ends with its type, and 0 is an abort.
                 batch.batch.records.first()?.key.as_ref().filter(|key| key.ends_with(&[0]))?;
                 format!("The unfinished transaction is aborted. Its record stays in {topic}, marked as aborted.")
             }
-            EventKind::SegmentsDeleted { .. } => format!("Topic {topic} deletes its oldest records."),
-            EventKind::LogCleaned { cleaned, .. } if !cleaned.gone.is_empty() => {
+            EventKind::Log(LogEvent::SegmentsDeleted { .. }) => format!("Topic {topic} deletes its oldest records."),
+            EventKind::Log(LogEvent::LogCleaned { cleaned, .. }) if !cleaned.gone.is_empty() => {
                 format!("The log cleaner compacts {topic}.")
             }
-            EventKind::BatchCopied { broker: id, batch } => {
+            EventKind::Log(LogEvent::BatchCopied { broker: id, batch }) => {
                 format!("Broker {} copies {}.", broker(*id)?, listed(&self.chips_of(batch.names.clone())))
             }
-            EventKind::BecameLeader { broker: id, .. } => format!("Broker {} leads the partition.", broker(*id)?),
-            EventKind::LogTruncated { broker: id, from, to, .. } if from != to => {
+            EventKind::Replica(ReplicaEvent::BecameLeader { broker: id, .. }) => {
+                format!("Broker {} leads the partition.", broker(*id)?)
+            }
+            EventKind::Log(LogEvent::LogTruncated { broker: id, from, to, .. }) if from != to => {
                 format!("Broker {} truncates its log to match the leader's.", broker(*id)?)
             }
-            EventKind::IsrCommitted { isr, .. } => {
+            EventKind::Replica(ReplicaEvent::IsrCommitted { isr, .. }) => {
                 let ids = isr.iter().map(|id| Some(broker(id)?.to_string())).collect::<Option<Vec<_>>>()?;
                 match ids.split_last() {
                     Some((only, [])) => format!("Only broker {only} is in sync now."),

@@ -23,7 +23,6 @@ mod window;
 
 pub use desk::{Desk, Want};
 pub use finding::{Finding, Lack, Reaction, Recovery, Relation, Says, SnapshotPart, Why, Wrong};
-#[doc(hidden)]
 pub use folder::name::{Kind, kind_of, offset_in};
 pub use inspector::Inspector;
 pub use piece::{Fed, Piece};

@@ -132,7 +132,6 @@ type KeepRecord<'a> = &'a dyn Fn(RecordFacts, Option<i64>) -> Option<bool>;
 ///
 /// # Errors
 /// The same as [`clean`].
-#[doc(hidden)]
 pub fn clean_with<S: SegmentStore>(
     store: &mut S,
     segments: &[StoredSegment],

@@ -5,5 +5,4 @@ pub mod latest_offset;
 pub mod list_offsets;
 pub mod offset_expiry;
 pub mod partition_for_group;
-#[doc(hidden)]
 pub mod read_replica;

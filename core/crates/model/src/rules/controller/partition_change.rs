@@ -27,7 +27,6 @@ pub fn change_partition<List: BrokerList>(partition: &Registration<List>, change
 }
 
 /// Like [`change_partition`], with a leader that has already been chosen.
-#[doc(hidden)]
 #[must_use]
 pub fn change_partition_to<List: BrokerList>(
     partition: &Registration<List>,

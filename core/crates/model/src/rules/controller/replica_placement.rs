@@ -41,14 +41,12 @@ pub fn place_replicas(
 
 /// The random part of a placement.
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub struct Shuffle {
     pub seed: u64,
     /// Whether the first partition's brokers are drawn too.
     pub draws_start: bool,
 }
 
-#[doc(hidden)]
 #[must_use]
 pub fn place_replicas_with(
     brokers: &[UsableBroker],

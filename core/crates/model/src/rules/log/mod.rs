@@ -15,6 +15,5 @@ pub mod retention;
 pub mod roll;
 pub mod segment_groups;
 pub mod storage;
-#[doc(hidden)]
 pub mod tiering;
 pub mod truncate;

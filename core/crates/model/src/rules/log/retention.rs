@@ -95,7 +95,6 @@ pub fn next_retention_check(up_since: Tick, from: Tick) -> Tick {
 }
 
 /// The same, with another `log.retention.check.interval.ms`.
-#[doc(hidden)]
 #[must_use]
 pub fn next_retention_check_every(interval_ms: i64, up_since: Tick, from: Tick) -> Tick {
     let first = up_since.plus_ms(RETENTION_FIRST_CHECK_MS);

@@ -27,7 +27,6 @@ impl ProducerState {
     }
 
     /// Snapshots are deleted with their segments. The last one up to the log's start stays.
-    #[doc(hidden)]
     pub fn delete_snapshots_before(&mut self, log_start: Offset) {
         while self.snapshots.keys().nth(1).is_some_and(|second| *second <= log_start) {
             self.snapshots.pop_first();

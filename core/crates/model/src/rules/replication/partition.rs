@@ -126,7 +126,6 @@ impl<Followers: ByBroker<Follower>, Brokers: ByBroker<BrokerFacts>> Partition<Fo
     }
 
     /// Moves the high watermark, if it may.
-    #[doc(hidden)]
     pub fn advance(&mut self, now_ms: i64) {
         if let Advance::To(mark) = self.decide_high_watermark(now_ms) {
             self.high_watermark = mark;

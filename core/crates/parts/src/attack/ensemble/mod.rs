@@ -1,6 +1,6 @@
-//! Judges several parts together on one scenario, and proves which of them are to blame.
+//! Judges several parts together on one script, and proves which of them are to blame.
 //!
-//! After a harm, each part that decided differently from Kafka plays the scenario alone among Kafka's rules. If none
+//! After a harm, each part that decided differently from Kafka plays the script alone among Kafka's rules. If none
 //! fails alone, parts are left out one by one until every remaining part is needed for the failure.
 
 mod harm;
@@ -9,7 +9,7 @@ mod playthrough;
 use std::sync::Arc;
 
 use kafka_lab_model::seam::{Part, Rules, SharedRules};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
 
@@ -39,7 +39,7 @@ impl Judgement {
 /// A judgement in progress. Drop it to cancel.
 #[derive(Debug)]
 pub struct Ensemble {
-    scenario: Scenario,
+    script: Script,
     tested: Vec<Part>,
     code: Code,
     /// The decisions that were made by hand. They take precedence over the code.
@@ -50,19 +50,19 @@ pub struct Ensemble {
 }
 
 impl Ensemble {
-    /// The scenario must keep every record safe, and also the promises of the `tested` parts.
+    /// The script must keep every record safe, and also the promises of the `tested` parts.
     #[must_use]
-    pub fn new(scenario: &Scenario, tested: &[Part], code: &Code) -> Self {
-        Ensemble::with_hand(scenario, tested, code, None)
+    pub fn new(script: &Script, tested: &[Part], code: &Code) -> Self {
+        Ensemble::with_hand(script, tested, code, None)
     }
 
     #[must_use]
-    pub fn with_hand(scenario: &Scenario, tested: &[Part], code: &Code, hand: Option<SharedRules>) -> Self {
+    pub fn with_hand(script: &Script, tested: &[Part], code: &Code, hand: Option<SharedRules>) -> Self {
         let is_own = |part: &Part| code.replaces(*part) || hand.as_ref().is_some_and(|hand| hand.replaces(*part));
         let parts = Part::ALL.into_iter().filter(is_own).collect();
-        let playing = (parts, Playthrough::with_hand(scenario, code, hand.clone()));
-        let (scenario, tested, code) = (scenario.clone(), tested.to_vec(), code.clone());
-        Ensemble { scenario, tested, code, hand, playing, results: Vec::new() }
+        let playing = (parts, Playthrough::with_hand(script, code, hand.clone()));
+        let (script, tested, code) = (script.clone(), tested.to_vec(), code.clone());
+        Ensemble { script, tested, code, hand, playing, results: Vec::new() }
     }
 
     /// Plays a slice, or judges one finished run.
@@ -74,7 +74,7 @@ impl Ensemble {
             Ok(blamed) => return Some(Judgement { run, harm, blamed }),
             Err(parts) => {
                 let hand = self.hand.clone().filter(|hand| parts.iter().any(|part| hand.replaces(*part)));
-                let playthrough = Playthrough::with_hand(&self.scenario, &self.code.subset(&parts), hand);
+                let playthrough = Playthrough::with_hand(&self.script, &self.code.subset(&parts), hand);
                 self.playing = (parts, playthrough);
             }
         }

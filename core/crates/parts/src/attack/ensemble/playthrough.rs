@@ -1,10 +1,10 @@
-//! Plays a scenario on a learner's code in slices, and records the decisions of all ten parts.
+//! Plays a script on a learner's code in slices, and records the decisions of all ten parts.
 
 use std::fmt;
 use std::sync::Arc;
 
 use kafka_lab_model::seam::{CodeError, Part, Question, Rules, SharedRules, Value};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 
 use crate::Code;
@@ -15,14 +15,14 @@ pub struct Playthrough(Trial);
 
 impl Playthrough {
     #[must_use]
-    pub fn new(scenario: &Scenario, code: &Code) -> Self {
-        Playthrough::with_hand(scenario, code, None)
+    pub fn new(script: &Script, code: &Code) -> Self {
+        Playthrough::with_hand(script, code, None)
     }
 
-    pub(super) fn with_hand(scenario: &Scenario, code: &Code, hand: Option<SharedRules>) -> Self {
+    pub(super) fn with_hand(script: &Script, code: &Code, hand: Option<SharedRules>) -> Self {
         let meter = Arc::new(Metered::new(code.clone()));
         let rules = Arc::new(AllParts { code: meter.clone(), hand });
-        Playthrough(Trial::of_scenario(scenario, rules, meter))
+        Playthrough(Trial::of_script(script, rules, meter))
     }
 
     /// Plays a slice, or returns the finished run.

@@ -11,7 +11,7 @@ use kafka_lab_model::ids::{ConsumerIndex, Endpoint};
 use kafka_lab_model::seam::Part;
 use kafka_lab_model::seam::{Question, Value};
 use kafka_lab_sim::command::Command;
-use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind};
+use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind, ProcessEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Decision, World};
 use kafka_lab_view::words::count;
@@ -133,8 +133,8 @@ impl Judge for Assignor {
 
 fn first_violation(run: &Run) -> Option<Violation> {
     let count = |world: &World| world.partitions_of_users().len() as u16;
-    let (mut group, mut partitions) = (Group::default(), count(&run.world_at(run.performed().first()?.to)));
-    for line in run.performed() {
+    let (mut group, mut partitions) = (Group::default(), count(&run.world_at(run.executed().first()?.to)));
+    for line in run.executed() {
         // A topic grows at most once.
         if matches!(line.line.command, Command::Topic { .. }) {
             partitions = count(run.end());
@@ -186,23 +186,24 @@ impl Group {
     fn apply(&mut self, event: &Event, world: &World) -> Option<String> {
         let partition = event.partition.map_or(0, |partition| partition.index);
         match event.kind {
-            EventKind::ConsumerAdded { consumer, .. } | EventKind::Started { at: Endpoint::Consumer(consumer) } => {
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { .. })
+            | EventKind::Process(ProcessEvent::Started { at: Endpoint::Consumer(consumer) }) => {
                 let is_eager =
                     world.consumers.get(&consumer)?.settings.member?.strategies.first == assignors::Assignor::Sticky;
                 self.0.insert(consumer, Member { is_eager, ..Member::default() });
             }
             EventKind::Consumer(consumer, ConsumerEvent::Closed)
-            | EventKind::Crashed { at: Endpoint::Consumer(consumer), .. } => {
+            | EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Consumer(consumer), .. }) => {
                 self.0.remove(&consumer);
             }
-            EventKind::PartitionRevoked { consumer, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::PartitionRevoked { .. }) => {
                 let member = self.0.get_mut(&consumer)?;
                 member.owned.remove(&partition);
                 if !member.is_eager {
                     member.kept.remove(&partition);
                 }
             }
-            EventKind::PartitionAssigned { consumer, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { .. }) => {
                 if let Some(other) = self.reader(partition).filter(|other| *other != consumer) {
                     return Some(format!(
                         "Both {other} and {consumer} read partition {partition}, so its records get processed twice."

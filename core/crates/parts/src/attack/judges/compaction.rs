@@ -6,7 +6,7 @@ use super::{judged_partition, last_call};
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Random, Violation};
 use kafka_lab_model::seam::Question;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{ConsumerEvent, EventKind, LogEvent, ProducerEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
 use kafka_lab_view::words::duration;
@@ -105,12 +105,12 @@ fn first_violation(run: &Run) -> Option<Violation> {
     let (mut log, mut began_ms) = (Vec::new(), 0);
     for (moment, event) in (1..).zip(run.events()) {
         match &event.kind {
-            EventKind::RecordAccumulated { record, .. } => {
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
                 let (key, value) = (record.key.as_deref()?, record.value.as_deref());
                 log.push(Entry { key, value, horizon_ms: None, is_removed: false });
             }
-            EventKind::CleaningBegan { .. } => began_ms = event.tick.0,
-            EventKind::LogCleaned { cleaned, .. } => {
+            EventKind::Log(LogEvent::CleaningBegan { .. }) => began_ms = event.tick.0,
+            EventKind::Log(LogEvent::LogCleaned { cleaned, .. }) => {
                 let log = log.get_mut(..cleaned.next_dirty.0 as usize)?;
                 for gone in cleaned.gone.iter() {
                     log.get_mut(gone.offset.0 as usize)?.is_removed = true;
@@ -200,7 +200,7 @@ fn is_about(call: &Decision, record: usize) -> bool {
 
 /// Plays on to the final poll, if the reader came back before the horizon and still missed the tombstone.
 fn with_stale_reader(mut violation: Violation, run: &Run, entry: &Entry<'_>) -> Violation {
-    let updates_key = |kind: &EventKind| matches!(kind, EventKind::RowChanged { key, .. } if key == entry.key);
+    let updates_key = |kind: &EventKind| matches!(kind, EventKind::Consumer(_, ConsumerEvent::RowChanged { key, .. }) if key == entry.key);
     if violation.promise == KEEPS_TOMBSTONES
         && Some(run.end().tick.0) < entry.horizon_ms
         && !run.events()[violation.moment..].iter().any(|event| updates_key(&event.kind))

@@ -8,7 +8,7 @@ use crate::attack::{Case, Judge, Probes, Random, Violation};
 use kafka_lab_model::ids::{ProducerIndex, RecordId};
 use kafka_lab_model::seam::Part;
 use kafka_lab_model::seam::Question;
-use kafka_lab_sim::event::{Event, EventKind, PendingSend};
+use kafka_lab_sim::event::{Event, EventKind, LogEvent, PendingSend, ProducerEvent, ReplicaEvent};
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::Decision;
 use kafka_lab_view::summary::Summarizer;
@@ -138,7 +138,8 @@ impl Judge for Idempotence {
 fn violation(run: &Run, promise: usize, harm: String, moment: Moment) -> Violation {
     // A duplicate is only marked on the stage once it is readable.
     let mut later = run.events()[moment..].iter().take_while(|_| promise == ONCE);
-    let readable = later.position(|event| matches!(event.kind, EventKind::HighWatermarkAdvanced { .. }));
+    let readable =
+        later.position(|event| matches!(event.kind, EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { .. })));
     // After one wrong verdict, the producer and the broker disagree, so later ones may only be consequences.
     let calls = run.end().decisions();
     let decision = calls.into_iter().find(|call| matches!(promise, ORDERED | PROGRESS) && call.differs());
@@ -242,20 +243,20 @@ impl<'a> Ledger<'a> {
         let duplicates = self.summary.counts().duplicated;
         self.summary.push(event);
         match &event.kind {
-            EventKind::BatchAppended { batch, .. } if self.summary.counts().duplicated > duplicates => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) if self.summary.counts().duplicated > duplicates => {
                 let record = self.label(*batch.names.first()?)?;
                 return Some((ONCE, format!("The payment {record} was made once, but it is in the log twice.")));
             }
-            EventKind::ProducerIdAssigned { producer, .. } => self.current = Some(*producer),
-            EventKind::RecordAccumulated { record, .. } => {
+            EventKind::Producer(producer, ProducerEvent::ProducerIdAssigned { .. }) => self.current = Some(*producer),
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
                 self.sent.insert(record.name, record);
             }
-            EventKind::BatchAppended { batch, .. } => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) => {
                 let broken = self.check_append(*batch.names.first()?);
                 self.stored.extend(batch.names.iter());
                 return broken;
             }
-            EventKind::Acknowledged { producer, records, .. } => {
+            EventKind::Producer(producer, ProducerEvent::Acknowledged { records, .. }) => {
                 self.acknowledged.extend(records);
                 let lost = self.label(*records.iter().find(|id| self.summary.is_lost(**id))?)?;
                 return Some((

@@ -10,7 +10,7 @@ use super::last_call;
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Search, Violation};
 use kafka_lab_model::seam::{SharedRules, Value};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, LogEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
 use kafka_lab_view::words::count;
@@ -80,7 +80,7 @@ impl Judge for Partitioner {
 fn first_violation(run: &Run) -> Option<Violation> {
     let mut loads = vec![0; run.end().partitions_of_users().len()];
     for event in run.events() {
-        if let EventKind::BatchAppended { batch, .. } = &event.kind {
+        if let EventKind::Log(LogEvent::BatchAppended { batch, .. }) = &event.kind {
             loads[usize::from(event.partition?.index)] += batch.names.len();
         }
     }

@@ -6,7 +6,7 @@ use super::taught::TaughtJudge;
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Random, Violation};
 use kafka_lab_model::seam::{Part, Question, SegmentInput, Value};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, LogEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
 use kafka_lab_view::words::{count, duration};
@@ -132,7 +132,7 @@ fn first_violation(run: &Run) -> Option<Violation> {
     run.end().decisions().into_iter().find_map(|call| {
         let (promise, harm) = broken_promise(&call.question, call.answer.as_ref().ok()?)?;
         let mut later = run.events().iter().skip(call.moment);
-        let deletion = later.position(|event| matches!(event.kind, EventKind::SegmentsDeleted { .. }));
+        let deletion = later.position(|event| matches!(event.kind, EventKind::Log(LogEvent::SegmentsDeleted { .. })));
         let moment = if promise == DELETES { call.moment } else { call.moment + deletion? + 1 };
         Some(Violation { promise, harm, moment, decision: Some(call) })
     })

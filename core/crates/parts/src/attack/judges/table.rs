@@ -5,7 +5,7 @@ use crate::Code;
 use crate::attack::probe::{Ask, Situation};
 use crate::attack::{Case, Judge, Probes, Random, Violation};
 use kafka_lab_model::seam::Question;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{ConsumerEvent, EventKind, ProducerEvent};
 use kafka_lab_sim::timeline::Run;
 use std::collections::BTreeMap;
 
@@ -69,13 +69,13 @@ fn first_violation(run: &Run) -> Option<Violation> {
     let (mut sums, mut expected) = (BTreeMap::new(), Vec::new());
     for (moment, event) in (1..).zip(run.events()) {
         match &event.kind {
-            EventKind::RecordAccumulated { record, .. } => {
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
                 let amount = record.value.as_ref().and_then(|value| value.parse::<i64>().ok());
                 let sum: &mut Option<i64> = sums.entry(&record.key).or_default();
                 *sum = amount.map(|amount| sum.unwrap_or(0) + amount);
                 expected.push(*sum);
             }
-            EventKind::RowChanged { offset, key, to, .. } => {
+            EventKind::Consumer(_, ConsumerEvent::RowChanged { offset, key, to, .. }) => {
                 let (promise, harm) = match (*expected.get(offset.0 as usize)?, *to) {
                     (Some(sum), Some(row)) if sum != row => {
                         (SUMS, format!("The amounts for {key} add up to {sum}, but the table says {row}."))

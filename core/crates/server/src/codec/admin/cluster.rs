@@ -3,7 +3,7 @@
 use crate::codec::fields::{CLUSTER_OPERATIONS, cluster_id, code, operations, reason, string, text};
 use crate::codec::lists::{keys, map};
 use crate::codec::{Converted, admin_call};
-use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::ErrorCode;
 use kafka_lab_sim::client::admin as api;
 use kafka_protocol::messages as wire;
 use uuid::Uuid;
@@ -18,7 +18,7 @@ pub(in crate::codec) fn describe(
     admin_call(api::DescribeClusterRequest, move |mut result, context| {
         if request.endpoint_type != BROKER_ENDPOINT {
             let is_known = request.endpoint_type == CONTROLLER_ENDPOINT;
-            let error = if is_known { Errors::MismatchedEndpointType } else { Errors::UnsupportedEndpointType };
+            let error = if is_known { ErrorCode::MismatchedEndpointType } else { ErrorCode::UnsupportedEndpointType };
             result = Err(error.because("Only the lab's brokers have ports."));
         }
         let Ok(cluster) = result else {
@@ -55,7 +55,7 @@ pub(in crate::codec) fn describe_quorum(
     let is_known = requested.eq([(TOPIC, 0)]);
     admin_call(api::DescribeQuorumRequest, move |result, _| {
         if !is_known {
-            let error_code = Errors::UnknownTopicOrPartition.code();
+            let error_code = ErrorCode::UnknownTopicOrPartition.code();
             let topics = map(request.topics, |topic| {
                 let partitions = map(topic.partitions, |it| {
                     message!(PartitionData { partition_index: it.partition_index, error_code })
@@ -102,8 +102,11 @@ pub(in crate::codec) fn update_features(
     let levels = map(feature_updates, |it| (string(it.feature), it.max_version_level));
     let names = keys(&levels);
     admin_call(api::UpdateFeaturesRequest { levels, allow_downgrade, validate_only, timeout_ms }, move |result, _| {
-        let result =
-            if is_valid { result } else { Err(Errors::InvalidUpdateVersion.because("The upgrade type is unknown.")) };
+        let result = if is_valid {
+            result
+        } else {
+            Err(ErrorCode::InvalidUpdateVersion.because("The upgrade type is unknown."))
+        };
         let error_code = code(&result);
         let results = map(names.into_iter().filter(|_| result.is_ok()), |name| {
             message!(UpdatableFeatureResult { feature: name.into(), error_code })

@@ -4,7 +4,7 @@ use crate::codec::fields::{code, reason, string, text};
 use crate::codec::lists::{Rejected, distinct, distinct_by, map, per_item, repeated};
 use crate::codec::{Context, Converted, admin_call};
 use kafka_lab_model::settings::value::Kind;
-use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::ErrorCode;
 use kafka_lab_sim::client::admin as api;
 use kafka_protocol::messages as wire;
 use kafka_protocol::protocol::StrBytes;
@@ -23,8 +23,8 @@ fn resource(resource_type: i8, name: &str) -> api::AdminResult<api::ConfigResour
         (GROUP, _) => Ok(api::ConfigResource::Group(name.to_owned())),
         (BROKER, _) if name.is_empty() => Ok(api::ConfigResource::BrokerDefaults),
         (BROKER, Ok(node)) => Ok(api::ConfigResource::Broker(node)),
-        (BROKER, Err(_)) => Err(Errors::InvalidRequest.because(format!("'{name}' isn't a broker's id."))),
-        _ => Err(Errors::InvalidRequest.because("The lab only has settings for topics, groups and brokers.")),
+        (BROKER, Err(_)) => Err(ErrorCode::InvalidRequest.because(format!("'{name}' isn't a broker's id."))),
+        _ => Err(ErrorCode::InvalidRequest.because("The lab only has settings for topics, groups and brokers.")),
     }
 }
 
@@ -35,9 +35,9 @@ fn changed_resources<'a>(
 ) -> Vec<api::AdminResult<api::ConfigResource>> {
     let twice = repeated(resources);
     map(zip(resources, settings), |(key @ (resource_type, name), settings)| match twice.contains(key) {
-        true => Err(Errors::InvalidRequest.because("Each resource must appear at most once.")),
+        true => Err(ErrorCode::InvalidRequest.because("Each resource must appear at most once.")),
         false if !repeated(settings).is_empty() => {
-            Err(Errors::InvalidRequest.because("Error due to duplicate config keys"))
+            Err(ErrorCode::InvalidRequest.because("Error due to duplicate config keys"))
         }
         false => resource(*resource_type, name),
     })
@@ -87,7 +87,7 @@ pub(in crate::codec) fn list(
     let types = if version == 0 { vec![CLIENT_METRICS] } else { distinct(request.resource_types) };
     admin_call(api::ListConfigResourcesRequest, move |mut result, _| {
         if types.iter().any(|it| !RESOURCE_TYPES.contains(it)) {
-            result = Err(Errors::UnsupportedVersion.into());
+            result = Err(ErrorCode::UnsupportedVersion.into());
         }
         let resources = result.iter().flatten().filter_map(|resource| {
             let (resource_type, resource_name) = match resource {
@@ -116,7 +116,7 @@ pub(in crate::codec) fn describe(
     let is_valid = requested.iter().all(|it| RESOURCE_TYPES.contains(&it.resource_type));
     let (resources, rejected) = Rejected::split(map(&requested, |it| match is_valid {
         true => resource(it.resource_type, &it.resource_name),
-        false => Err(Errors::InvalidRequest.because("The request has an unknown resource type.")),
+        false => Err(ErrorCode::InvalidRequest.because("The request has an unknown resource type.")),
     }));
     let describe_entry = move |entry: api::ConfigEntry| {
         let synonyms = map(entry.synonyms.iter().filter(|_| request.include_synonyms), |it| {
@@ -166,7 +166,7 @@ pub(in crate::codec) fn alter(
                 (1, _) => Ok((name, api::ConfigOp::Delete)),
                 (2, Some(value)) => Ok((name, api::ConfigOp::Append(value))),
                 (3, Some(value)) => Ok((name, api::ConfigOp::Subtract(value))),
-                _ => Err(Errors::InvalidRequest.because(format!("{name} needs a known operation and a value."))),
+                _ => Err(ErrorCode::InvalidRequest.because(format!("{name} needs a known operation and a value."))),
             }
         });
         Ok((resource?, ops.collect::<Result<_, _>>()?))
@@ -188,7 +188,7 @@ pub(in crate::codec) fn replace(request: wire::AlterConfigsRequest, _: i16) -> C
     let (resources, rejected) = Rejected::split(map(zip(resources, request.resources), |(resource, it)| {
         let values = it.configs.into_iter().map(|config| match config.value {
             Some(value) => Ok((string(config.name), string(value))),
-            None => Err(Errors::InvalidRequest.because(format!("{} needs a value.", config.name))),
+            None => Err(ErrorCode::InvalidRequest.because(format!("{} needs a value.", config.name))),
         });
         Ok((resource?, values.collect::<Result<_, _>>()?))
     }));

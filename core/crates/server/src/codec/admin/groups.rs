@@ -3,7 +3,7 @@
 use crate::codec::fields::{GROUP_OPERATIONS, code, named, operations, reason, string, text};
 use crate::codec::lists::{distinct, flatten_indexes, map, nest, nest_with_ids, per_item};
 use crate::codec::{Converted, admin_call};
-use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::ErrorCode;
 use kafka_lab_sim::client::admin as api;
 use kafka_protocol::messages as wire;
 use std::iter::zip;
@@ -52,12 +52,12 @@ pub(in crate::codec) fn describe_classic(
                 authorized_operations,
             }),
             // This is how older versions say that there is no such group.
-            Err(it) if it.error == Errors::GroupIdNotFound && version < 6 => {
+            Err(it) if it.error == ErrorCode::GroupIdNotFound && version < 6 => {
                 message!(DescribedGroup { group_id: text(&name), group_state: text("Dead"), authorized_operations })
             }
             Err(_) => message!(DescribedGroup {
                 group_id: text(&name),
-                group_state: text(if code(&result) == Errors::GroupIdNotFound.code() { "Dead" } else { "" }),
+                group_state: text(if code(&result) == ErrorCode::GroupIdNotFound.code() { "Dead" } else { "" }),
                 error_code: code(&result),
                 error_message: reason(&result).filter(|_| version >= 6),
             }),

@@ -5,7 +5,7 @@ use crate::codec::lists::{flatten, flatten_indexes, keep_last, keys, map, nest, 
 use crate::codec::{CodecError, Converted, admin_call};
 use kafka_lab_model::ids::Offset;
 use kafka_lab_sim::client::admin as api;
-use kafka_lab_sim::client::{Errors, TopicRef};
+use kafka_lab_sim::client::{ErrorCode, TopicRef};
 use kafka_lab_sim::command::ElectionType;
 use kafka_protocol::messages as wire;
 use std::collections::HashSet;
@@ -64,7 +64,7 @@ pub(in crate::codec) fn elect_leaders(
     let election_type = match request.election_type {
         0 => Ok(ElectionType::Preferred),
         1 => Ok(ElectionType::Unclean),
-        _ => Err(Errors::InvalidRequest.because("The election type is unknown.")),
+        _ => Err(ErrorCode::InvalidRequest.because("The election type is unknown.")),
     };
     let topics = request.topic_partitions.map(|all| map(all, |it| (named(it.topic), it.partitions)));
     let names = topics.map(flatten_indexes).transpose()?;
@@ -81,7 +81,7 @@ pub(in crate::codec) fn elect_leaders(
             message!(PartitionResult { partition_id, error_code: code(&result), error_message: reason(&result) })
         });
         let topics = map(topics, |mut topic| {
-            topic.partitions.retain(|it| !is_for_all || it.error_code != Errors::ElectionNotNeeded.code());
+            topic.partitions.retain(|it| !is_for_all || it.error_code != ErrorCode::ElectionNotNeeded.code());
             message!(ReplicaElectionResult { topic: topic.name, partition_result: topic.partitions })
         });
         message!(wire::ElectLeadersResponse { error_code, replica_election_results: topics })

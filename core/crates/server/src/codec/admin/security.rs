@@ -3,7 +3,7 @@
 use crate::codec::fields::{code, reason};
 use crate::codec::lists::{map, with_repeats};
 use crate::codec::{Converted, admin_call};
-use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::ErrorCode;
 use kafka_lab_sim::client::admin as api;
 use kafka_protocol::messages as wire;
 
@@ -45,8 +45,8 @@ pub(in crate::codec) fn describe_users(
     use wire::describe_user_scram_credentials_response::DescribeUserScramCredentialsResult as User;
     let results = map(with_repeats(request.users.unwrap_or_default(), |it| it.name.clone()), |(user, is_repeated)| {
         let result: api::AdminResult<()> = Err(match is_repeated {
-            true => Errors::DuplicateResource.because("The request names this user twice."),
-            false => Errors::ResourceNotFound.because("The lab has no SCRAM users."),
+            true => ErrorCode::DuplicateResource.because("The request names this user twice."),
+            false => ErrorCode::ResourceNotFound.because("The lab has no SCRAM users."),
         });
         message!(User { user: user.name, error_code: code(&result), error_message: reason(&result) })
     });

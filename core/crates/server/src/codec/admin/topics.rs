@@ -5,7 +5,7 @@ use crate::codec::fields::{TOPIC_OPERATIONS, broker_ids, code, name_or_id, node_
 use crate::codec::lists::{Rejected, distinct_by, keep_last, map, per_item, with_repeats};
 use crate::codec::{Converted, admin_call};
 use kafka_lab_sim::client::admin as api;
-use kafka_lab_sim::client::{Errors, PartitionMetadata};
+use kafka_lab_sim::client::{ErrorCode, PartitionMetadata};
 use kafka_protocol::messages as wire;
 use std::collections::BTreeSet;
 use std::iter::zip;
@@ -13,7 +13,7 @@ use uuid::Uuid;
 use wire::describe_topic_partitions_response::DescribeTopicPartitionsResponsePartition as DescribedPartition;
 
 fn duplicate() -> api::AdminError {
-    Errors::InvalidRequest.because("Duplicate topic name.")
+    ErrorCode::InvalidRequest.because("Duplicate topic name.")
 }
 
 /// Also returns what is wrong with a topic that the engine's type can't express. The engine gets another mistake that
@@ -25,12 +25,12 @@ fn new_topic(mut topic: wire::create_topics_request::CreatableTopic) -> (api::Ne
         if it.partition_index == index {
             return node_ids(it.broker_ids);
         }
-        mistake = Some(Errors::InvalidReplicaAssignment.because("Number the partitions consecutively from 0."));
+        mistake = Some(ErrorCode::InvalidReplicaAssignment.because("Number the partitions consecutively from 0."));
         Vec::new()
     });
     let configs = map(keep_last(map(topic.configs, |it| (string(it.name), it.value))), |(name, value)| {
         let Some(value) = value else {
-            mistake = Some(Errors::InvalidConfig.because(format!("{name} needs a value.")));
+            mistake = Some(ErrorCode::InvalidConfig.because(format!("{name} needs a value.")));
             return Default::default();
         };
         (name, string(value))
@@ -104,7 +104,7 @@ pub(in crate::codec) fn delete(request: wire::DeleteTopicsRequest, _: i16) -> Co
     requested.extend(map(request.topic_names, |name| (Some(name), Uuid::nil())));
     let (topics, rejected) = Rejected::split(map(&requested, |(name, id)| {
         if name.is_some() != id.is_nil() {
-            return Err(Errors::InvalidRequest.because("Give a topic's name or its id."));
+            return Err(ErrorCode::InvalidRequest.because("Give a topic's name or its id."));
         }
         Ok(name_or_id(name.clone().unwrap_or_default(), *id))
     }));
@@ -151,7 +151,7 @@ pub(in crate::codec) fn describe(
     let topics = Some(names.clone()).filter(|names| !names.is_empty());
     admin_call(api::DescribeTopicPartitionsRequest { topics }, move |result, _| {
         let mut page = wire::DescribeTopicPartitionsResponse::default();
-        let result = if is_valid { result } else { Err(Errors::InvalidRequest.into()) };
+        let result = if is_valid { result } else { Err(ErrorCode::InvalidRequest.into()) };
         let Ok(results) = result else {
             return page.with_topics(map(names, |name| {
                 message!(Topic { error_code: code(&result), name: Some(text(&name)) })

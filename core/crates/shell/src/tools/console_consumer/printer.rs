@@ -8,7 +8,7 @@ use crate::terminal::SessionMode;
 use crate::tools::Args;
 use kafka_lab_model::bytes::Record;
 use kafka_lab_model::ids::Tick;
-use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::ErrorCode;
 use std::cell::Cell;
 
 /// In a batch session: how long to read on after catching up, and how long to wait for a record at most.
@@ -58,7 +58,7 @@ impl<'a> Printer<'a> {
         let give_up = async {
             if timeout_ms.is_some() || process.terminal.mode == SessionMode::Live || process.job.is_background {
                 host.wait_until(|| timeout_ms.is_some_and(is_idle_for)).await;
-                return Err(Exception::with_message(Errors::RequestTimedOut, ""));
+                return Err(Exception::with_message(ErrorCode::RequestTimedOut, ""));
             }
             let caught_up = async {
                 host.wait_until(|| limit.is_none() && is_caught_up()).await;

@@ -7,7 +7,7 @@ use crate::process::Process;
 use crate::tools::Args;
 use crate::tools::text::Width::{AtLeast, Fixed};
 use crate::tools::text::{Table, join};
-use kafka_lab_sim::client::Errors;
+use kafka_lab_sim::client::ErrorCode;
 use kafka_lab_sim::client::admin::PartitionName;
 use std::collections::BTreeSet;
 
@@ -29,7 +29,7 @@ pub(super) async fn named_partitions(args: &Args, admin: &Admin<'_>) -> Outcome<
             let topic = topics
                 .iter()
                 .find(|it| it.name == arg)
-                .ok_or_else(|| Exception::of(Errors::UnknownTopicOrPartition))?;
+                .ok_or_else(|| Exception::of(ErrorCode::UnknownTopicOrPartition))?;
             names.extend(partitions_of(topic).map(|(name, _)| name));
         }
     }
@@ -39,11 +39,11 @@ pub(super) async fn named_partitions(args: &Args, admin: &Admin<'_>) -> Outcome<
 pub(super) async fn check_online(admin: &Admin<'_>, partitions: &[PartitionName]) -> Outcome {
     let all = admin.partitions().await?;
     if partitions.iter().any(|name| !all.contains_key(&PartitionName::new(&name.topic, 0))) {
-        return Err(Exception::of(Errors::UnknownTopicOrPartition).in_future().rethrown().into());
+        return Err(Exception::of(ErrorCode::UnknownTopicOrPartition).in_future().rethrown().into());
     }
     for (has_leader, error, problem) in [
-        (None, Errors::UnknownTopicOrPartition, "do not exist"),
-        (Some(false), Errors::LeaderNotAvailable, "have no leader"),
+        (None, ErrorCode::UnknownTopicOrPartition, "do not exist"),
+        (Some(false), ErrorCode::LeaderNotAvailable, "have no leader"),
     ] {
         let names = join(partitions.iter().filter(|name| all.get(name).map(|it| it.leader.is_ok()) == has_leader), ",");
         if !names.is_empty() {
@@ -53,7 +53,7 @@ pub(super) async fn check_online(admin: &Admin<'_>, partitions: &[PartitionName]
     Ok(())
 }
 
-pub(super) fn check_altered<'a>(failures: impl Iterator<Item = (&'a PartitionName, Errors)>) -> Outcome {
+pub(super) fn check_altered<'a>(failures: impl Iterator<Item = (&'a PartitionName, ErrorCode)>) -> Outcome {
     let (names, errors): (Vec<_>, Vec<_>) = failures.unzip();
     let message = format!("Failed altering group offsets for the following partitions: [{}]", join(names, ", "));
     errors.first().map_or(Ok(()), |error| Err(Exception::with_message(*error, message).into()))

@@ -9,7 +9,7 @@ use crate::tools::{LOG_DIR, json};
 use kafka_lab_model::ids::{BrokerId, Rack};
 use kafka_lab_model::rules::replica_placement::{Placement, Shuffle, UsableBroker, place_replicas_with};
 use kafka_lab_sim::client::admin::{DescribeClusterRequest, PartitionName};
-use kafka_lab_sim::client::{Errors, NodeId};
+use kafka_lab_sim::client::{ErrorCode, NodeId};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -58,7 +58,7 @@ pub(super) fn to_json(plan: &Plan, log_dir: &str) -> Value {
 }
 
 fn unknown<T>(message: String) -> Outcome<T> {
-    Err(Exception::with_message(Errors::UnknownTopicOrPartition, message).in_future().into())
+    Err(Exception::with_message(ErrorCode::UnknownTopicOrPartition, message).in_future().into())
 }
 
 async fn of_topics(admin: &Admin<'_>, topics: &BTreeSet<&str>) -> Outcome<Plan> {
@@ -114,7 +114,7 @@ pub(super) async fn generate(process: &Process, args: &Args, admin: &Admin<'_>) 
                  or some brokers have all their log directories cordoned.",
                 brokers.len()
             );
-            return Err(Exception::with_message(Errors::InvalidReplicationFactor, message).into());
+            return Err(Exception::with_message(ErrorCode::InvalidReplicationFactor, message).into());
         };
         for (&(name, _), replicas) in topic.iter().zip(placed) {
             proposed.insert(name.clone(), replicas.iter().map(|id| nodes[usize::from(id.0) - 1].0).collect());

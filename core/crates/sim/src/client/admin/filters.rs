@@ -1,7 +1,7 @@
 //! The filters of `ListGroups` and `ListTransactions`. An empty list lets everything through.
 
 use super::{AdminResult, GroupListing, TransactionDescription};
-use crate::client::{Errors, whole_name_pattern};
+use crate::client::{ErrorCode, whole_name_pattern};
 use crate::ids::{ProducerId, Tick};
 
 impl GroupListing {
@@ -61,7 +61,7 @@ impl TransactionFilter {
     /// If the pattern is invalid.
     pub fn apply(&self, mut all: Vec<TransactionDescription>, now: Tick) -> AdminResult<Vec<TransactionDescription>> {
         if let Some(pattern) = self.id_pattern.as_deref().filter(|it| !it.is_empty()) {
-            let pattern = whole_name_pattern(pattern).ok_or(Errors::InvalidRegularExpression)?;
+            let pattern = whole_name_pattern(pattern).ok_or(ErrorCode::InvalidRegularExpression)?;
             all.retain(|it| pattern.is_match(&it.transactional_id));
         }
         all.retain(|it| {

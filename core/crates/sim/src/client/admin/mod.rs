@@ -17,7 +17,7 @@ pub use request::*;
 pub use response::*;
 pub use share::*;
 
-use super::{ApiError, ApiKey, Errors, Request, Response, TopicPartition, TopicRef};
+use super::{ApiError, ApiKey, ErrorCode, Request, Response, TopicPartition, TopicRef};
 use crate::ids::Offset;
 use std::fmt;
 use std::sync::Arc;
@@ -25,7 +25,7 @@ use std::sync::Arc;
 /// Unlike an [`ApiError`], its message can name what was wrong.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct AdminError {
-    pub error: Errors,
+    pub error: ErrorCode,
     pub message: Option<String>,
 }
 
@@ -38,7 +38,7 @@ impl<E: Into<ApiError>> From<E> for AdminError {
     }
 }
 
-impl Errors {
+impl ErrorCode {
     pub fn because(self, message: impl Into<String>) -> AdminError {
         AdminError { error: self, message: Some(message.into()) }
     }
@@ -81,13 +81,11 @@ pub trait AdminApi: Clone + Into<Request> {
 macro_rules! admin_apis {
     ($($name:ident($request:ty) -> $response:ty;)+) => {
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[non_exhaustive]
         pub enum AdminRequest {
             $($name($request)),+
         }
 
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[non_exhaustive]
         pub enum AdminResponse {
             $($name($response)),+
         }
@@ -102,10 +100,10 @@ macro_rules! admin_apis {
             type Response = $response;
 
             fn read(response: &Response) -> AdminResult<$response> {
-                let Response::Admin { result, .. } = response else { return Err(Errors::InvalidRequest.into()) };
+                let Response::Admin { result, .. } = response else { return Err(ErrorCode::InvalidRequest.into()) };
                 match (**result).clone()? {
                     AdminResponse::$name(response) => Ok(response),
-                    _ => Err(Errors::InvalidRequest.into()),
+                    _ => Err(ErrorCode::InvalidRequest.into()),
                 }
             }
         })+
@@ -154,8 +152,8 @@ admin_apis! {
 }
 
 impl AdminResponse {
-    fn first_error(&self) -> Option<Errors> {
-        fn first<'a, T: 'a>(results: impl IntoIterator<Item = &'a AdminResult<T>>) -> Option<Errors> {
+    fn first_error(&self) -> Option<ErrorCode> {
+        fn first<'a, T: 'a>(results: impl IntoIterator<Item = &'a AdminResult<T>>) -> Option<ErrorCode> {
             results.into_iter().find_map(|result| Some(result.as_ref().err()?.error))
         }
         match self {

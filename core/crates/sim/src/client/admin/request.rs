@@ -57,7 +57,6 @@ pub struct DeleteRecordsRequest {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum ConfigResource {
     Topic(String),
     Broker(NodeId),

@@ -5,16 +5,28 @@ use crate::application::{
     CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, RetryTopic, SaveMode, Service,
     WriteMode,
 };
-use crate::command::Expected;
 use crate::command::parse::{Arguments, Read, consumer, named_producer, producer, yes_or_no};
-use crate::command::statement::Statement;
+use crate::command::{Command, Expected};
 use crate::ids::TopicName;
 use std::sync::Arc;
 
 const DATABASE: Expected = Expected::Rule("a name of up to 32 letters, digits, `.`, `_` and `-`");
 pub(super) const DAY_MS: i64 = 86_400_000;
 
-pub(in crate::command) fn process(rest: &mut Arguments) -> Read<Statement> {
+/// Returns `None` if the command belongs to another subject.
+pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Option<Command>> {
+    Ok(Some(match word {
+        "process" => process(rest)?,
+        "save" => save(rest)?,
+        "relay" => relay(rest)?,
+        "supervise" => {
+            Command::Supervise { consumer: consumer(rest)?, delay_ms: rest.needed_number("delay.ms", 1, 86_400_000)? }
+        }
+        _ => return Ok(None),
+    }))
+}
+
+fn process(rest: &mut Arguments) -> Read<Command> {
     let (consumer, default) = (consumer(rest)?, HandlerSettings::default());
     let output = topic(rest, "output.topic")?;
     let rekey = if output.is_some() { rekey(rest)? } else { None };
@@ -52,19 +64,19 @@ pub(in crate::command) fn process(rest: &mut Arguments) -> Read<Statement> {
     if settings.offset_store().is_some() && settings.commit == CommitMode::Before {
         return Err(rest.problem_at_verb(Expected::Rule("`commit=after` or `commit=auto` with `write=with-offset`")));
     }
-    Ok(Statement::Process { consumer, settings: Arc::new(settings) })
+    Ok(Command::Process { consumer, settings: Arc::new(settings) })
 }
 
-pub(in crate::command) fn save(rest: &mut Arguments) -> Read<Statement> {
+fn save(rest: &mut Arguments) -> Read<Command> {
     let (producer, database) = (producer(rest)?, database(rest)?.ok_or_else(|| rest.lacks("database"))?);
     let mode = choice(rest, "mode", SaveMode::WORDS, SaveMode::ALL)?.unwrap_or(SaveMode::DualWrite);
-    Ok(Statement::UseDatabase { producer, database, role: DatabaseRole::Saves(mode) })
+    Ok(Command::UseDatabase { producer, database, role: DatabaseRole::Saves(mode) })
 }
 
-pub(in crate::command) fn relay(rest: &mut Arguments) -> Read<Statement> {
+fn relay(rest: &mut Arguments) -> Read<Command> {
     let (producer, database) = (producer(rest)?, database(rest)?.ok_or_else(|| rest.lacks("database"))?);
     let relay = Relay::new(rest.number("interval.ms", 1, DAY_MS)?.unwrap_or(Relay::INTERVAL_MS));
-    Ok(Statement::UseDatabase { producer, database, role: DatabaseRole::Relays(relay) })
+    Ok(Command::UseDatabase { producer, database, role: DatabaseRole::Relays(relay) })
 }
 
 pub(super) fn choice<T: Copy>(

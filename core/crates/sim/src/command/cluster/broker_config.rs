@@ -5,7 +5,6 @@ use crate::command::features::settings::BrokerFeatures;
 use crate::command::parse::{Arguments, Read, yes_or_no};
 use crate::command::topic::parse::PARTITIONS_MOST;
 use crate::command::{LogSettings, MAX_BROKERS};
-use crate::fingerprint::HashedIfSet;
 use crate::ids::BrokerId;
 use crate::ids::names::NAMED_BROKERS;
 use crate::rules::offset_expiry::{OFFSETS_CHECK_INTERVAL_MS, OFFSETS_RETENTION_MS};
@@ -17,7 +16,6 @@ pub(super) const TRANSACTIONAL_ID_CHECK: &str = "transaction.remove.expired.tran
 
 /// Part of every broker's `server.properties`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct BrokerConfig {
     /// Whether the cluster's topic settings are the defaults for every topic, instead of only applying to `t1`.
     pub topic_defaults: bool,
@@ -28,7 +26,7 @@ pub struct BrokerConfig {
     /// `message.max.bytes`.
     pub message_max_bytes: u32,
     /// `log.retention.check.interval.ms`, unless it is the default.
-    retention_check_ms: HashedIfSet<Option<u32>>,
+    retention_check_ms: Option<u32>,
     /// `offsets.topic.replication.factor`. `None` means the same as `t1`.
     pub offsets_replication_factor: Option<u8>,
     /// `offsets.topic.segment.bytes`.
@@ -52,11 +50,11 @@ pub struct BrokerConfig {
     /// `producer.id.expiration.check.interval.ms`.
     pub producer_id_check_ms: u32,
     /// The opposite of `auto.create.topics.enable`.
-    pub(crate) forbids_auto_creation: HashedIfSet<bool>,
+    pub(crate) forbids_auto_creation: bool,
     /// Set when the cluster starts, if `node-ids` came first.
-    pub(crate) has_named_brokers: HashedIfSet<bool>,
-    pub(crate) features: HashedIfSet<BrokerFeatures>,
-    pub(crate) timings: HashedIfSet<Timings>,
+    pub(crate) has_named_brokers: bool,
+    pub(crate) features: BrokerFeatures,
+    pub(crate) timings: Timings,
 }
 
 impl Default for BrokerConfig {
@@ -67,7 +65,7 @@ impl Default for BrokerConfig {
             default_replication_factor: None,
             num_partitions: 1,
             message_max_bytes: 1_048_588,
-            retention_check_ms: HashedIfSet(None),
+            retention_check_ms: None,
             offsets_replication_factor: None,
             offsets_segment_bytes: segment_bytes,
             offsets_retention_minutes: u32::try_from(OFFSETS_RETENTION_MS / 60_000).unwrap_or(u32::MAX),
@@ -79,26 +77,25 @@ impl Default for BrokerConfig {
             transactional_id_check_ms: 3_600_000,
             producer_id_expiration_ms: 86_400_000,
             producer_id_check_ms: 600_000,
-            forbids_auto_creation: HashedIfSet(false),
-            has_named_brokers: HashedIfSet(false),
-            features: HashedIfSet::default(),
-            timings: HashedIfSet::default(),
+            forbids_auto_creation: false,
+            has_named_brokers: false,
+            features: Default::default(),
+            timings: Default::default(),
         }
     }
 }
 
 impl BrokerConfig {
     /// Sets `remote.log.storage.system.enable`, and whether `replica.selector.class` is the rack-aware one.
-    #[doc(hidden)]
     pub fn enable_features(&mut self, has_remote_storage: bool, is_rack_aware: bool) {
-        self.features.0 = BrokerFeatures { has_remote_storage, is_rack_aware, ..self.features.0 };
+        self.features = BrokerFeatures { has_remote_storage, is_rack_aware, ..self.features };
     }
 
     pub(crate) const AUTO_CREATE: &str = "auto.create.topics.enable";
 
     /// Every id that a broker of this cluster can have.
     pub(crate) fn ids(&self) -> impl Iterator<Item = BrokerId> + use<> {
-        if self.has_named_brokers.0 { NAMED_BROKERS } else { 1..=MAX_BROKERS }.map(BrokerId)
+        if self.has_named_brokers { NAMED_BROKERS } else { 1..=MAX_BROKERS }.map(BrokerId)
     }
 
     pub(super) fn parse(rest: &mut Arguments) -> Read<Self> {
@@ -107,18 +104,17 @@ impl BrokerConfig {
             topic_defaults: yes_or_no(rest, "topic.defaults")?.unwrap_or(default.topic_defaults),
             default_replication_factor: rest.number("default.replication.factor", 1, max_replicas)?,
             num_partitions: rest.number("num.partitions", 1, PARTITIONS_MOST)?.unwrap_or(default.num_partitions),
-            retention_check_ms: HashedIfSet(
-                rest.number(RETENTION_CHECK, 1, i32::MAX.into())?
-                    .filter(|ms: &u32| i64::from(*ms) != RETENTION_CHECK_INTERVAL_MS),
-            ),
+            retention_check_ms: rest
+                .number(RETENTION_CHECK, 1, i32::MAX.into())?
+                .filter(|ms: &u32| i64::from(*ms) != RETENTION_CHECK_INTERVAL_MS),
             offsets_replication_factor: rest.number("offsets.topic.replication.factor", 1, max_replicas)?,
             transaction_replication_factor: rest.number("transaction.state.log.replication.factor", 1, max_replicas)?,
             transaction_min_isr: rest
                 .number("transaction.state.log.min.isr", 1, max_replicas)?
                 .unwrap_or(default.transaction_min_isr),
-            forbids_auto_creation: HashedIfSet(yes_or_no(rest, Self::AUTO_CREATE)? == Some(false)),
-            features: HashedIfSet(BrokerFeatures::parse(rest)?),
-            timings: HashedIfSet(Timings::parse(rest)?),
+            forbids_auto_creation: yes_or_no(rest, Self::AUTO_CREATE)? == Some(false),
+            features: BrokerFeatures::parse(rest)?,
+            timings: Timings::parse(rest)?,
             ..default
         };
         for (name, min, value) in config.sizes_and_times() {
@@ -128,7 +124,7 @@ impl BrokerConfig {
     }
 
     pub(crate) fn retention_check_ms(&self) -> i64 {
-        self.retention_check_ms.0.map_or(RETENTION_CHECK_INTERVAL_MS, i64::from)
+        self.retention_check_ms.map_or(RETENTION_CHECK_INTERVAL_MS, i64::from)
     }
 
     /// Each setting's name, minimum and value.
@@ -157,8 +153,8 @@ impl BrokerConfig {
         let mut numbers = vec![("num.partitions", self.num_partitions.into())];
         numbers.extend(replicas.into_iter().filter_map(|(name, value)| Some((name, u32::from(value?)))));
         numbers.extend(self.sizes_and_times().map(|(name, _, value)| (name, *value)));
-        numbers.extend(self.retention_check_ms.0.map(|ms| (RETENTION_CHECK, ms)));
-        numbers.extend(self.timings.0.numbers());
+        numbers.extend(self.retention_check_ms.map(|ms| (RETENTION_CHECK, ms)));
+        numbers.extend(self.timings.numbers());
         numbers
     }
 }
@@ -169,10 +165,10 @@ impl fmt::Display for BrokerConfig {
         if self.topic_defaults {
             f.write_str(" topic.defaults=true")?;
         }
-        if self.forbids_auto_creation.0 {
+        if self.forbids_auto_creation {
             write!(f, " {}=false", Self::AUTO_CREATE)?;
         }
-        crate::command::write_settings(f, &self.features.0.changed())?;
+        crate::command::write_settings(f, &self.features.changed())?;
         let defaults = BrokerConfig::default().numbers();
         let mut changed = self.numbers().into_iter().filter(|setting| !defaults.contains(setting));
         changed.try_for_each(|(name, value)| write!(f, " {name}={value}"))

@@ -27,7 +27,7 @@ pub struct ClusterSettings {
     pub controllers: u8,
     /// How many of the brokers have a replica of each partition: of the first, the first ones.
     pub replication_factor: u8,
-    /// Of topic t1. With 0 there is no such topic, and commands infer theirs, as in version 4.
+    /// Of topic t1. With 0 there is no such topic, and commands infer theirs.
     pub partitions: u16,
     pub storage: StorageRule,
     pub topic: TopicSettings,
@@ -45,20 +45,19 @@ pub struct ClusterSettings {
     pub transaction_version: TransactionVersion,
     pub transaction_checks: TransactionChecks,
     /// `broker.rack` of each broker, if they have racks. Replicas of a partition are spread over them.
-    pub racks: Racks,
-    /// The racks of brokers 6 and up. [`ClusterSettings::rack_of`] covers both fields.
-    pub more_racks: [Option<Rack>; MAX_BROKERS as usize - BROKERS_MOST],
+    pub racks: [Option<Rack>; MAX_BROKERS as usize],
     pub broker: BrokerConfig,
     /// `max.message.bytes` of `t1`.
     pub max_message_bytes: Option<u32>,
-    /// See [`Script::version`](super::Script::version). It has no effect on a run.
-    pub script_version: u32,
+    /// Replicas are placed from a seeded random start, instead of from the first broker on.
+    pub shuffles_replicas: bool,
+    /// Without this, topics are never created on demand, whatever `auto.create.topics.enable` says.
+    pub can_auto_create_topics: bool,
+    /// Followers and simulated consumers fetch with Kafka's default byte limits.
+    pub limits_fetch_bytes: bool,
 }
 
-/// The racks of brokers 1 to 5.
-pub type Racks = [Option<Rack>; BROKERS_MOST];
-
-/// The length of [`Racks`], and the most brokers in an attack on the canvas. A cluster's limit is [`MAX_BROKERS`].
+/// The most brokers in an attack on the canvas. A cluster's limit is [`MAX_BROKERS`].
 pub const BROKERS_MOST: usize = 5;
 
 impl ClusterSettings {
@@ -79,11 +78,12 @@ impl ClusterSettings {
             transaction_partitions: 0,
             transaction_version: TransactionVersion::V2,
             transaction_checks: TransactionChecks::default(),
-            racks: [None; BROKERS_MOST],
-            more_racks: Default::default(),
+            racks: Default::default(),
             broker: BrokerConfig::default(),
             max_message_bytes: None,
-            script_version: super::VERSION,
+            shuffles_replicas: false,
+            can_auto_create_topics: false,
+            limits_fetch_bytes: false,
         }
     }
 
@@ -97,7 +97,7 @@ impl ClusterSettings {
     #[must_use]
     pub fn rack_of(&self, broker: BrokerId) -> Option<Rack> {
         let place = usize::from(broker.ordinal()).checked_sub(1)?;
-        self.racks.iter().chain(&self.more_racks).nth(place).copied().flatten()
+        self.racks.get(place).copied().flatten()
     }
 }
 

@@ -74,7 +74,7 @@ pub(crate) const CLUSTER: OptionSet = OptionSet {
         ),
         option(
             BrokerConfig::AUTO_CREATE,
-            Value(|| (!cluster().broker.forbids_auto_creation.0).to_string()),
+            Value(|| (!cluster().broker.forbids_auto_creation).to_string()),
             "Whether a missing topic is created when a client asks for it. Needs version 4.",
         ),
         option(

@@ -12,7 +12,7 @@ use crate::rules::transaction_checks::TransactionChecks;
 pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Option<Command>> {
     let names = rest.declared_names();
     Ok(Some(match word {
-        "cluster" => Command::Cluster(cluster(rest)?),
+        "cluster" => Command::cluster(cluster(rest)?),
         "add-broker" => Command::AddBroker {
             broker: rest.optional(expected_broker(&names), |text| read_broker(&names, text))?,
             rack: rest.take("rack", Expected::Rule("up to 25 letters, digits and dashes"), Rack::read)?,
@@ -60,7 +60,7 @@ fn cluster(rest: &mut Arguments) -> Read<ClusterSettings> {
         ..default
     };
     let racks = rest.take("racks", Expected::RackList, |text| read_racks(text, default.brokers))?;
-    for (slot, rack) in settings.racks.iter_mut().chain(&mut settings.more_racks).zip(racks.unwrap_or_default()) {
+    for (slot, rack) in settings.racks.iter_mut().zip(racks.unwrap_or_default()) {
         *slot = Some(rack);
     }
     Ok(settings)

@@ -52,7 +52,6 @@ impl fmt::Display for ClusterSettings {
         self.broker.fmt(f)?;
         racks
             .iter()
-            .chain(&self.more_racks)
             .flatten()
             .enumerate()
             .try_for_each(|(at, rack)| write!(f, "{}{rack}", if at == 0 { " racks=" } else { "," }))

@@ -14,7 +14,6 @@ pub struct Membership {
     /// `group.remote.assignor`, of the consumer protocol.
     pub remote_assignor: RemoteAssignor,
     /// The default assignor was named explicitly, so the member votes for it.
-    #[doc(hidden)]
     pub names_default_assignor: bool,
     /// It has a `group.instance.id`.
     pub is_static: bool,

@@ -33,7 +33,6 @@ pub struct ConsumerSettings {
 
 impl ConsumerSettings {
     /// How it joins its group. With `assign()` it only commits there.
-    #[doc(hidden)]
     #[must_use]
     pub fn subscription(&self) -> Option<Membership> {
         self.member.filter(|_| !self.assigned)

@@ -3,6 +3,8 @@
 use super::{
     AUTO_COMMIT_MS, ConsumerSettings, GroupProtocol, Membership, OffsetReset, Polls, RemoteAssignor, Strategies,
 };
+use crate::command::features::read_some_settings;
+use crate::command::features::settings::ClientSettings;
 use crate::command::parse::{Arguments, Read, consumer, group, name_option, yes_or_no};
 use crate::command::{Command, Expected};
 use crate::ids::{NameKind, Offset};
@@ -14,7 +16,11 @@ const MAX_WORK_MS: i64 = 86_400_000;
 /// Returns `None` if the command belongs to another subject.
 pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Option<Command>> {
     Ok(Some(match word {
-        "consumer" => Command::Consumer { id: consumer(rest)?, settings: consumer_settings(rest)? },
+        "consumer" => Command::Consumer {
+            id: consumer(rest)?,
+            settings: consumer_settings(rest)?,
+            client: read_some_settings(rest, ClientSettings::OF_CONSUMER)?,
+        },
         "poll" => Command::Poll { consumer: consumer(rest)? },
         "commit" => match (consumer(rest)?, rest.number("offset", 0, i64::MAX)?) {
             (consumer, Some(offset)) => Command::CommitOffset { consumer, offset: Offset(offset) },

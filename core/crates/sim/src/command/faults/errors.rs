@@ -2,7 +2,7 @@
 
 use super::Stage;
 use crate::client::ApiKey::{self, *};
-use crate::client::Errors::{self, *};
+use crate::client::ErrorCode::{self, *};
 use std::sync::LazyLock;
 
 /// The only requests that Kafka answers with the error.
@@ -27,10 +27,10 @@ use Precondition::{
     AcksAll, ClassicMember, ConsumerMember, Idempotent, Member, RequiresStable, StaticMember, Transactional,
 };
 
-type Row = (&'static [ApiKey], &'static [Errors], Precondition);
+type Row = (&'static [ApiKey], &'static [ErrorCode], Precondition);
 
 const ANY: Precondition = Precondition::None;
-const COORDINATOR_GONE: &[Errors] = &[NotCoordinator, CoordinatorNotAvailable];
+const COORDINATOR_GONE: &[ErrorCode] = &[NotCoordinator, CoordinatorNotAvailable];
 const TOPIC_CHANGES: &[ApiKey] = &[CreateTopics, CreatePartitions, DeleteTopics];
 
 /// A coordinator that is loading accepts a `Heartbeat`, and answers `SyncGroup` with `REBALANCE_IN_PROGRESS`.
@@ -83,19 +83,19 @@ const APPLIED: &[Row] = &[
 ];
 
 /// `None` if Kafka doesn't return this error at this stage.
-pub(crate) fn precondition(api: ApiKey, error: Errors, stage: Stage) -> Option<Precondition> {
+pub(crate) fn precondition(api: ApiKey, error: ErrorCode, stage: Stage) -> Option<Precondition> {
     let rows = if stage == Stage::Request { REJECTED } else { APPLIED };
     rows.iter().find(|(apis, errors, _)| apis.contains(&api) && errors.contains(&error)).map(|row| row.2)
 }
 
 /// The stages at which Kafka returns this error, the earlier one first.
-pub(super) fn stages(api: ApiKey, error: Errors) -> impl Iterator<Item = Stage> {
+pub(super) fn stages(api: ApiKey, error: ErrorCode) -> impl Iterator<Item = Stage> {
     Stage::ALL.into_iter().filter(move |stage| precondition(api, error, *stage).is_some())
 }
 
 pub(super) fn names(api: ApiKey) -> &'static [&'static str] {
     static NAMES: LazyLock<Vec<Vec<&str>>> = LazyLock::new(|| {
-        let of = |api| Errors::ALL.iter().filter(move |error| stages(api, **error).next().is_some());
+        let of = |api| ErrorCode::ALL.iter().filter(move |error| stages(api, **error).next().is_some());
         ApiKey::ALL.iter().map(|api| of(*api).map(|error| error.name()).collect()).collect()
     });
     ApiKey::ALL.iter().position(|other| *other == api).map_or(&[], |index| &NAMES[index])

@@ -6,18 +6,9 @@ pub(super) mod parse;
 
 use super::parse::DeferredCommand;
 use super::print::Value;
-use crate::client::{ApiKey, Errors};
+use crate::client::{ApiKey, ErrorCode};
 use crate::ids::TopicName;
 use std::fmt;
-use std::sync::Arc;
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum FaultStatement {
-    Add(Arc<FaultRule>),
-    Release(String),
-    /// Without a name, it clears all rules.
-    Clear(Option<String>),
-}
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct FaultRule {
@@ -56,7 +47,7 @@ pub enum FaultAction {
         ms: u32,
     },
     Disconnect,
-    Fail(Errors),
+    Fail(ErrorCode),
     Run(Vec<DeferredCommand>),
 }
 

@@ -1,9 +1,9 @@
 //! Parses the lines about fault rules, and refuses rules that could never match.
 
-use super::{FaultAction, FaultRule, FaultStatement, RequestFilter, Stage, errors};
-use crate::client::{ApiKey, Errors};
-use crate::command::Expected;
+use super::{FaultAction, FaultRule, RequestFilter, Stage, errors};
+use crate::client::{ApiKey, ErrorCode};
 use crate::command::parse::{Arguments, Read, deferred_commands, topic_of};
+use crate::command::{Command, Expected};
 
 const NAME: Expected = Expected::Rule("a name for the rule: up to 64 letters, digits, `.`, `_` and `-`");
 const ACTIONS: &[&str] = &["hold", "delay", "disconnect", "fail", "run", "pass"];
@@ -17,11 +17,11 @@ const ONLY_BEFORE: &str = "`on=request`, because Kafka only returns this error f
 const ONLY_AFTER: &str = "`on=response`, because Kafka only returns this error after it has handled the request";
 
 /// Returns `None` if the line belongs to another subject.
-pub(in crate::command) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<FaultStatement>> {
+pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Option<Command>> {
     Ok(Some(match word {
-        "fault" => FaultStatement::Add(rule(rest)?.into()),
-        "release-fault" => FaultStatement::Release(rest.fits(NAME, read_name)?),
-        "clear-fault" => FaultStatement::Clear(rest.optional(NAME, read_name)?),
+        "fault" => Command::AddFault(rule(rest)?.into()),
+        "release-fault" => Command::ReleaseFault(rest.fits(NAME, read_name)?),
+        "clear-fault" => Command::ClearFault(rest.optional(NAME, read_name)?),
         _ => return Ok(None),
     }))
 }
@@ -52,7 +52,7 @@ fn rule(rest: &mut Arguments) -> Read<FaultRule> {
     Ok(FaultRule { name, action, filter, nth, stage })
 }
 
-fn stage(rest: &mut Arguments, failure: Option<(ApiKey, Errors)>) -> Read<Stage> {
+fn stage(rest: &mut Arguments, failure: Option<(ApiKey, ErrorCode)>) -> Read<Stage> {
     let possible = failure.map_or(Stage::ALL.to_vec(), |(api, error)| errors::stages(api, error).collect());
     let expected = match possible[..] {
         [Stage::Request] => Expected::Rule(ONLY_BEFORE),
@@ -79,7 +79,7 @@ fn filter(rest: &mut Arguments) -> Read<RequestFilter> {
     Ok(filter)
 }
 
-fn error(rest: &mut Arguments, api: Option<ApiKey>) -> Read<Option<Errors>> {
+fn error(rest: &mut Arguments, api: Option<ApiKey>) -> Read<Option<ErrorCode>> {
     let names = api.map_or(&[][..], errors::names);
     let expected = match names {
         _ if api.is_none() => Expected::Rule("the request that gets this error too, as in `api=Produce`"),
@@ -87,6 +87,6 @@ fn error(rest: &mut Arguments, api: Option<ApiKey>) -> Read<Option<Errors>> {
         names => Expected::OneOf(names),
     };
     rest.take("error", expected, |text| {
-        Errors::ALL.iter().copied().find(|it| it.name().eq_ignore_ascii_case(text) && names.contains(&it.name()))
+        ErrorCode::ALL.iter().copied().find(|it| it.name().eq_ignore_ascii_case(text) && names.contains(&it.name()))
     })
 }

@@ -2,16 +2,12 @@
 
 pub(super) mod options;
 pub(crate) mod settings;
-pub(crate) mod statement;
 
-use self::settings::{
-    AddedSettings, BrokerFeatures, CompressionSettings, NamedSettings, PageCacheSettings, TierSettings, Values,
-};
-use self::statement::{Acknowledge, FeatureStatement};
+use self::settings::{BrokerFeatures, ClientSettings, NamedSettings, PageCacheSettings, TierSettings, Values};
 use super::parse::{Arguments, Read, broker, consumer, group, group_name, partition, topic_of, yes_or_no};
 use super::print::Value;
-use super::{Expected, OffsetReset, Timings, read_reset};
-use crate::ids::{Offset, Rack};
+use super::{Command, Expected, OffsetReset, Timings, read_reset};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, Rack};
 use crate::rules::share_partition::AcknowledgeType;
 use std::fmt;
 
@@ -22,13 +18,13 @@ const SELECTORS: &[&str] = &["RackAwareReplicaSelector"];
 pub(super) fn is_unsupported(name: &str, value: &str) -> bool {
     match name {
         "client.rack" => Rack::read(value).is_none(),
-        "compression.type" => !CompressionSettings::CODECS.contains(&value),
+        "compression.type" => !ClientSettings::CODECS.contains(&value),
         BrokerFeatures::SELECTOR => value != BrokerFeatures::RACK_AWARE && !SELECTORS.contains(&value),
         _ => false,
     }
 }
 
-/// Whether a script before version 4 ignores the option, as it always has: compression, and those of features that the
+/// Whether a script before version 4 ignores the option: compression, and those of features that the
 /// brokers haven't enabled.
 pub(super) fn is_dormant(verb: &str, name: &str, brokers: BrokerFeatures) -> bool {
     match (verb, name) {
@@ -51,16 +47,16 @@ pub(super) fn requirement(name: &str) -> Option<&'static str> {
 }
 
 /// Returns `None` if the line belongs to another subject.
-pub(super) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<FeatureStatement>> {
+pub(super) fn command(word: &str, rest: &mut Arguments) -> Read<Option<Command>> {
     Ok(Some(match word {
-        "share-consumer" => FeatureStatement::ShareConsumer {
+        "share-consumer" => Command::ShareConsumer {
             id: consumer(rest)?,
             group: group(rest)?.ok_or_else(|| rest.lacks("group"))?,
             topic: topic_of(rest)?,
-            settings: settings(rest)?,
+            settings: read_settings(rest)?,
         },
-        "share-group" => FeatureStatement::ShareGroup { group: group_name(rest)?, settings: settings(rest)? },
-        "acknowledge" => FeatureStatement::Acknowledge(Acknowledge {
+        "share-group" => Command::ShareGroup { group: group_name(rest)?, settings: read_settings(rest)? },
+        "acknowledge" => Command::Acknowledge(Acknowledge {
             consumer: consumer(rest)?,
             kind: rest.word(&["accept", "release", "reject", "renew"], |word| {
                 AcknowledgeType::ALL[1..].iter().copied().find(|kind| kind.word() == word)
@@ -69,11 +65,11 @@ pub(super) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<Feature
             partition: partition(rest, None)?,
             commits: yes_or_no(rest, "commit")?.unwrap_or(true),
         }),
-        "remote-store" => FeatureStatement::RemoteStore {
+        "remote-store" => Command::RemoteStore {
             is_up: rest.word(&["up", "down"], |word| matches!(word, "up" | "down").then_some(word == "up"))?,
             latency_ms: rest.number("latency.ms", 1, 600_000)?,
         },
-        "page-cache" => FeatureStatement::PageCache {
+        "page-cache" => Command::PageCache {
             broker: broker(rest)?,
             settings: PageCacheSettings {
                 capacity_bytes: rest.needed_number("bytes", 1, i64::MAX)?,
@@ -86,23 +82,14 @@ pub(super) fn statement(word: &str, rest: &mut Arguments) -> Read<Option<Feature
     }))
 }
 
-pub(super) fn added_settings(word: &str, rest: &mut Arguments) -> Read<AddedSettings> {
-    let mut added = AddedSettings::default();
-    match word {
-        "topic" | "config" => (added.tiering, added.timestamps) = (settings(rest)?, settings(rest)?),
-        "consumer" => added.client = settings(rest)?,
-        "producer" => {
-            added.client.zone = rest.take("zone", RACK, Rack::read)?;
-            added.compression = settings(rest)?;
-        }
-        _ => {}
-    }
-    Ok(added)
+pub(super) fn read_settings<T: NamedSettings>(rest: &mut Arguments) -> Read<T> {
+    let names: Vec<_> = T::TABLE.iter().map(|(name, _)| *name).collect();
+    read_some_settings(rest, &names)
 }
 
-fn settings<T: NamedSettings>(rest: &mut Arguments) -> Read<T> {
+pub(super) fn read_some_settings<T: NamedSettings>(rest: &mut Arguments, names: &[&str]) -> Read<T> {
     let mut settings = T::default();
-    for &(name, values) in T::TABLE {
+    for &(name, values) in T::TABLE.iter().filter(|(name, _)| names.contains(name)) {
         let read = |text: &str| values.accepts(text).then(|| text.to_owned());
         let value = match values {
             Values::Between(least, most) => rest.number::<i64>(name, least, most)?.map(|it| it.to_string()),
@@ -151,28 +138,21 @@ pub(crate) fn write_settings(f: &mut fmt::Formatter<'_>, settings: &[(&str, Stri
     settings.iter().try_for_each(|(name, value)| write!(f, " {name}={}", Value(Some(value))))
 }
 
-/// What follows the line's first word.
-impl fmt::Display for FeatureStatement {
+/// Without an offset or a partition, it is about every record that awaits an acknowledgement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Acknowledge {
+    pub consumer: ConsumerIndex,
+    pub kind: AcknowledgeType,
+    pub offset: Option<Offset>,
+    pub partition: Option<PartitionId>,
+    pub commits: bool,
+}
+
+impl fmt::Display for Acknowledge {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::ShareConsumer { id, group, topic, settings } => {
-                write!(f, "{id} group={group}{settings}")?;
-                topic.map_or(Ok(()), |topic| write!(f, " topic={topic}"))
-            }
-            Self::ShareGroup { group, settings } => write!(f, "{group}{settings}"),
-            Self::Acknowledge(Acknowledge { consumer, kind, offset, partition, commits }) => {
-                write!(f, "{consumer} {}", kind.word())?;
-                offset.map_or(Ok(()), |offset| write!(f, " offset={offset}"))?;
-                partition.map_or(Ok(()), |partition| write!(f, " partition={partition}"))?;
-                f.write_str(if *commits { "" } else { " commit=false" })
-            }
-            Self::PageCache { broker, settings: PageCacheSettings { capacity_bytes, disk_bytes_per_second } } => {
-                write!(f, "{broker} bytes={capacity_bytes} disk.bytes.per.second={disk_bytes_per_second}")
-            }
-            Self::RemoteStore { is_up, latency_ms } => {
-                f.write_str(if *is_up { "up" } else { "down" })?;
-                latency_ms.map_or(Ok(()), |ms| write!(f, " latency.ms={ms}"))
-            }
-        }
+        write!(f, "acknowledge {} {}", self.consumer, self.kind.word())?;
+        self.offset.map_or(Ok(()), |offset| write!(f, " offset={offset}"))?;
+        self.partition.map_or(Ok(()), |partition| write!(f, " partition={partition}"))?;
+        f.write_str(if self.commits { "" } else { " commit=false" })
     }
 }

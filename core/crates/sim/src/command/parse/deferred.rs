@@ -5,10 +5,9 @@
 
 use super::line::Token;
 use super::{Arguments, Expected, Parser, Problem, Read};
-use crate::command::MAX_BROKERS;
 use crate::command::print::Value;
-use crate::command::statement::Statement;
 use crate::command::words::WORDS;
+use crate::command::{Command, MAX_BROKERS};
 use crate::ids::{BrokerId, NameKind, Names, PartitionId, TopicName};
 use std::fmt;
 
@@ -56,12 +55,12 @@ impl DeferredCommand {
         self.word
     }
 
-    /// The statements that it stands for now. `None` if it is no longer valid, such as for a client that has left.
+    /// The commands that it stands for now. `None` if it is no longer valid, such as for a client that has left.
     pub(crate) fn resolve<E>(
         &self,
         names: &Names,
         locate: impl Fn(BrokerRole<'_>) -> Result<BrokerId, E>,
-    ) -> Result<Option<Vec<Statement>>, E> {
+    ) -> Result<Option<Vec<Command>>, E> {
         let Ok(mut rest) = Arguments::new(&self.text, 1) else { return Ok(None) };
         for token in rest.tokens.iter_mut().filter(|token| token.name.is_none()) {
             while let Some((range, Some(role))) = find_role(&token.text) {
@@ -72,10 +71,10 @@ impl DeferredCommand {
         Ok(DeferredCommand::of(&rest).and_then(|command| command.parse(names).ok()))
     }
 
-    fn parse(&self, names: &Names) -> Result<Vec<Statement>, Problem> {
+    fn parse(&self, names: &Names) -> Result<Vec<Command>, Problem> {
         let parsed = Parser::with_names(names).parse(&self.text);
-        let statements = parsed.scenario.lines.into_iter().map(|line| line.statement);
-        parsed.problems.into_iter().next().map_or_else(|| Ok(statements.collect()), Err)
+        let commands = parsed.script.lines.into_iter().map(|line| line.command);
+        parsed.problems.into_iter().next().map_or_else(|| Ok(commands.collect()), Err)
     }
 }
 

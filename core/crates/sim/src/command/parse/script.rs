@@ -2,14 +2,13 @@
 
 use super::group_options::GroupOptions;
 use super::names::NameScope;
-use super::{Arguments, Expected, NEEDS_VERSION_4, Problem, Read, aliases, deferred, statement, unknown};
+use super::{Arguments, Expected, NEEDS_VERSION_4, Problem, Read, aliases, deferred, scoped_command, unknown};
 use crate::client::NodeIds;
 use crate::command::features::settings::BrokerFeatures;
 use crate::command::reference::Parameter;
-use crate::command::statement::{Line, ParsedScenario, Scenario, Statement};
 use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
 use crate::command::words::WORDS;
-use crate::command::{Command, Timings, VERSION, VERSION_WITH_KAFKA_DEFAULTS, version};
+use crate::command::{Command, Line, Parsed, Script, Timings, VERSION, version};
 use crate::ids::{ConsumerIndex, NameKind, Names};
 use crate::text::{lines, without_mark};
 
@@ -31,7 +30,7 @@ pub(crate) struct Parser {
     warned: Vec<String>,
     /// The script was saved by a version that accepted group settings which Kafka rejects.
     is_saved: bool,
-    has_statements: bool,
+    has_commands: bool,
     /// The script names neither a version nor a topic, so `t1` is created after its `cluster` line.
     needs_topic: bool,
     /// Set by the `cluster` line.
@@ -39,36 +38,35 @@ pub(crate) struct Parser {
     timings: Timings,
 }
 
-impl Scenario {
+impl Script {
     /// Parses a script about brokers 1, 2, 3…, and gives them these ids. Before version 4, it then has no text form.
     #[must_use]
-    pub fn parse_renumbered(text: &str, ids: NodeIds) -> Scenario {
+    pub fn parse_renumbered(text: &str, ids: NodeIds) -> Script {
         let mut parser = Parser::for_text(text);
         NodeIds::default().declare_in(&mut parser.names.declared);
-        let mut scenario = parser.parse(text).scenario;
-        scenario.lines.insert(0, Line::unnumbered(Statement::NodeIds(ids)));
-        scenario
+        let mut script = parser.parse(text).script;
+        script.lines.insert(0, Line::unnumbered(Command::NodeIds(ids)));
+        script
     }
 
     /// Reads a script that the lab has saved. That may have group settings which Kafka rejects, and is of version 1
     /// if it names none.
     #[must_use]
-    pub fn parse_saved(text: &str) -> ParsedScenario {
+    pub fn parse_saved(text: &str) -> Parsed {
         Parser { is_saved: true, ..Parser::new(VERSION) }.parse(text)
     }
 
-    /// One of its statements with other options, after any names that those introduce. An option without a value
+    /// One of its commands with other options, after any names that those introduce. An option without a value
     /// returns to its default. `None` if a script couldn't say that, so Kafka's rules for settings still hold.
-    #[doc(hidden)]
     #[must_use]
     pub fn amend(
         &self,
         declared: &Names,
-        statement: &Statement,
+        command: &Command,
         options: &[(&str, Option<String>)],
-    ) -> Option<Vec<Statement>> {
+    ) -> Option<Vec<Command>> {
         let (mut parser, mut problems) = (Parser::within(self, declared), Vec::new());
-        let mut arguments = Arguments::new(&declared.resolve(version::print(parser.version, statement)), 1).ok()?;
+        let mut arguments = Arguments::new(&declared.resolve(version::print(parser.version, command)), 1).ok()?;
         options.iter().for_each(|(name, value)| arguments.set(name, value.as_deref()));
         let parsed = parser.line(&mut arguments, &mut problems);
         problems.is_empty().then_some(parsed)
@@ -89,10 +87,10 @@ impl Parser {
         Parser { needs_topic, ..Parser::new(VERSION_WITHOUT_DEFAULT_TOPIC) }
     }
 
-    /// For lines that are inserted into `scenario` at a point where these names are `declared`.
-    pub(crate) fn within(scenario: &Scenario, declared: &Names) -> Self {
-        let mut parser = Parser::new(scenario.version());
-        scenario.statements().for_each(|statement| parser.observe(statement));
+    /// For lines that are inserted into `script` at a point where these names are `declared`.
+    pub(crate) fn within(script: &Script, declared: &Names) -> Self {
+        let mut parser = Parser::new(script.version());
+        script.commands().for_each(|command| parser.observe(command));
         parser.names.reserved = std::mem::replace(&mut parser.names.declared, declared.clone());
         parser
     }
@@ -107,28 +105,25 @@ impl Parser {
         &self.names.declared
     }
 
-    /// Takes note of a statement that is now part of the script.
-    pub(crate) fn observe(&mut self, statement: &Statement) {
-        self.has_statements = true;
-        if let (Statement::NodeIds(ids), None) = (statement, self.brokers) {
-            ids.declare_in(&mut self.names.declared);
-        }
-        let Some(command) = statement.unscoped() else { return };
-        match command {
-            Command::Cluster(cluster) if self.brokers.is_none() => {
-                (self.brokers, self.timings) = (Some(cluster.broker.features.0), cluster.broker.timings.0);
+    /// Takes note of a command that is now part of the script.
+    pub(crate) fn observe(&mut self, command: &Command) {
+        self.has_commands = true;
+        match command.unscoped() {
+            Command::NodeIds(ids) if self.brokers.is_none() => ids.declare_in(&mut self.names.declared),
+            Command::Cluster { settings: cluster, .. } if self.brokers.is_none() => {
+                (self.brokers, self.timings) = (Some(cluster.broker.features), cluster.broker.timings);
             }
             Command::Name { id, name } => self.names.declared.insert(*id, name),
-            Command::Consumer { id, settings } if settings.member.is_none() && !self.standalone.contains(id) => {
+            Command::Consumer { id, settings, .. } if settings.member.is_none() && !self.standalone.contains(id) => {
                 self.standalone.push(*id);
             }
             _ => {}
         }
     }
 
-    pub(crate) fn parse(mut self, text: &str) -> ParsedScenario {
+    pub(crate) fn parse(mut self, text: &str) -> Parsed {
         let numbered = || (1..=u32::MAX).zip(lines(without_mark(text)));
-        let mut parsed = ParsedScenario::default();
+        let mut parsed = Parsed::default();
         if let Some((line, _)) = numbered().filter(|(_, line)| is_command(line)).nth(LINES_MAX) {
             parsed.problems.push(Problem { line, column: 1, found: String::new(), expected: Expected::FewerLines });
             return parsed;
@@ -136,20 +131,20 @@ impl Parser {
         for (number, line) in numbered() {
             match Arguments::new(line, number) {
                 Ok(mut rest) => {
-                    for statement in self.line(&mut rest, &mut parsed.problems) {
-                        self.observe(&statement);
-                        parsed.scenario.lines.push(Line { number, statement });
+                    for command in self.line(&mut rest, &mut parsed.problems) {
+                        self.observe(&command);
+                        parsed.script.lines.push(Line { number, command });
                     }
                 }
                 Err(problem) => parsed.problems.push(*problem),
             }
         }
-        parsed.scenario.seed = self.seed;
+        parsed.script.seed = self.seed;
         parsed
     }
 
-    /// The names that a line introduces, followed by its statement if it has a valid one.
-    fn line(&mut self, rest: &mut Arguments, problems: &mut Vec<Problem>) -> Vec<Statement> {
+    /// The names that a line introduces, followed by its command if it has a valid one.
+    fn line(&mut self, rest: &mut Arguments, problems: &mut Vec<Problem>) -> Vec<Command> {
         let Some(verb) = rest.verb() else { return Vec::new() };
         if !WORDS.contains(&verb.as_str()) {
             problems.extend(self.directive(&verb, rest).err().map(|problem| *problem));
@@ -160,17 +155,17 @@ impl Parser {
         let mut found = unknown::remove(&verb, rest, self.version, self.brokers);
         let has_error = found.iter().any(|problem| !problem.is_warning());
         let explains_missing_option = has_error || (verb == "config" && !found.is_empty());
-        let result = self.statements(&verb, rest);
+        let result = self.commands(&verb, rest);
         // A broken line still introduces its names, or every later use of them would be an error too.
-        let mut statements: Vec<_> = rest.names.introduced.drain(..).map(Statement::from).collect();
+        let mut commands: Vec<_> = rest.names.introduced.drain(..).collect();
         match result {
-            Ok(parsed) if !has_error || SET_UP.contains(&verb.as_str()) => statements.extend(parsed),
+            Ok(parsed) if !has_error || SET_UP.contains(&verb.as_str()) => commands.extend(parsed),
             Ok(_) => {}
             Err(problem) if explains_missing_option && matches!(problem.expected, Expected::Option(_)) => {}
             Err(problem) => found.insert(found.partition_point(|other| other.column < problem.column), *problem),
         }
         problems.extend(found.into_iter().filter(|problem| !problem.is_warning() || self.warn_once(&problem.found)));
-        statements
+        commands
     }
 
     fn warn_once(&mut self, setting: &str) -> bool {
@@ -185,7 +180,7 @@ impl Parser {
                 let is_known = |version: &u32| (VERSION..=VERSION_WITHOUT_DEFAULT_TOPIC).contains(version);
                 let version = rest.fits(Expected::KnownVersion, |text| text.parse().ok().filter(is_known))?;
                 // A script is printed in one version, and the earlier ones can't express what version 4 can.
-                if self.has_statements
+                if self.has_commands
                     && version != self.version
                     && version.max(self.version) >= VERSION_WITHOUT_DEFAULT_TOPIC
                 {
@@ -199,15 +194,15 @@ impl Parser {
         rest.finish()
     }
 
-    fn statements(&self, verb: &str, rest: &mut Arguments) -> Read<Vec<Statement>> {
+    fn commands(&self, verb: &str, rest: &mut Arguments) -> Read<Vec<Command>> {
         if verb != "cluster" || !self.needs_topic || self.brokers.is_some() {
-            return Ok(vec![self.statement(verb, rest)?]);
+            return Ok(vec![self.command(verb, rest)?]);
         }
         let [topic, wait] = version::take_first_topic(rest)?;
-        Ok(vec![self.statement(verb, rest)?, topic.into(), wait.into()])
+        Ok(vec![self.command(verb, rest)?, topic, wait])
     }
 
-    fn statement(&self, verb: &str, rest: &mut Arguments) -> Read<Statement> {
+    fn command(&self, verb: &str, rest: &mut Arguments) -> Read<Command> {
         version::reject_removed_options(self.version, verb, rest)?;
         let deferred = deferred::take_roles(verb, rest)?;
         version::add_defaults(self.version, verb, rest);
@@ -215,10 +210,9 @@ impl Parser {
             super::names::shorten_topics(verb, rest)?;
         }
         let group_options = GroupOptions::of(rest);
-        let statement = statement(verb, rest, self.version)?;
-        let mut statement = deferred.map_or(statement, Statement::Deferred);
-        let needs_version_4 = statement.as_command().is_none() && !statement.uses_features();
-        if needs_version_4 && self.version < VERSION_WITHOUT_DEFAULT_TOPIC && rest.trace.is_none() {
+        let command = scoped_command(verb, rest, self.version)?;
+        let mut command = deferred.map_or(command, Command::Deferred);
+        if version::needs_version_4(&command) && self.version < VERSION_WITHOUT_DEFAULT_TOPIC && rest.trace.is_none() {
             return Err(rest.problem_at_verb(NEEDS_VERSION_4));
         }
         if matches!(verb, "producer" | "consumer" | "share-consumer") {
@@ -226,15 +220,10 @@ impl Parser {
             rest.text("client.id")?;
         }
         rest.finish()?;
-        if let (Statement::Command(Command::Cluster(settings)), VERSION_WITH_KAFKA_DEFAULTS..) =
-            (&mut statement, self.version)
-        {
-            settings.script_version = self.version;
-            if self.version >= VERSION_WITHOUT_DEFAULT_TOPIC {
-                settings.partitions = 0;
-            }
+        if let Command::Cluster { settings, .. } = command {
+            command = Command::cluster_in(self.version, settings);
         }
-        if let Some(Command::Consumer { id, settings }) = statement.unscoped() {
+        if let Command::Consumer { id, settings, .. } = command.unscoped() {
             if let Some(member) = settings.member.filter(|_| !self.is_saved) {
                 group_options.check(&member)?;
             }
@@ -245,7 +234,7 @@ impl Parser {
                 return Err(rest.problem_at_verb(Expected::DistinctGroupName));
             }
         }
-        Ok(statement)
+        Ok(command)
     }
 }
 

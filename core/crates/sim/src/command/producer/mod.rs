@@ -6,8 +6,7 @@ mod print;
 mod records;
 mod values;
 
-pub(crate) use records::Timestamp;
-pub use records::{Keys, Rate, RecordTemplate, Values};
+pub use records::{Keys, Rate, RecordTemplate, Timestamp, Values};
 
 use super::{Acks, Command};
 use crate::ids::TransactionalId;
@@ -58,7 +57,6 @@ impl Command {
 
 impl ProducerSettings {
     /// What `retries` is unless it is chosen.
-    #[doc(hidden)]
     pub fn default_retries(idempotence: bool) -> u32 {
         if idempotence { i32::MAX.unsigned_abs() } else { 0 }
     }

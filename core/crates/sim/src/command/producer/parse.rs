@@ -3,6 +3,8 @@
 use super::records::Timestamp;
 use super::values::RANDOM_VALUE_BYTES;
 use super::{IN_FLIGHT, Keys, MAX_IN_FLIGHT, ProducerSettings, Rate, RecordTemplate, TransactionStep, Values};
+use crate::command::features::read_some_settings;
+use crate::command::features::settings::ClientSettings;
 use crate::command::parse::{Arguments, NEEDS_VERSION_4, Read, named_consumer, parse_ms, producer, transactional_id};
 use crate::command::version::VERSION_WITHOUT_DEFAULT_TOPIC;
 use crate::command::{Acks, Command, Expected, VERSION_WITH_IDEMPOTENCE};
@@ -16,12 +18,16 @@ const RATE: Expected = Expected::Rule("a number from 0 to 1000000, with up to th
 /// Returns `None` if the command belongs to another subject.
 pub(in crate::command) fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Option<Command>> {
     Ok(Some(match word {
-        "producer" => Command::Producer { id: producer(rest)?, settings: producer_settings(rest, version)? },
+        "producer" => Command::Producer {
+            id: producer(rest)?,
+            settings: producer_settings(rest, version)?,
+            client: read_some_settings(rest, ClientSettings::OF_PRODUCER)?,
+        },
         "send" => send(rest, version)?,
         "traffic" => Command::Traffic {
             producer: producer(rest)?,
             rate: rest.take("rate", RATE, Rate::parse)?.ok_or_else(|| rest.lacks("rate"))?,
-            records: records(rest)?.with_timestamp(timestamp(rest, version)?),
+            records: records(rest, version)?,
         },
         "transaction" => Command::Transaction {
             producer: producer(rest)?,
@@ -35,13 +41,13 @@ pub(in crate::command) fn command(word: &str, rest: &mut Arguments, version: u32
 }
 
 fn send(rest: &mut Arguments, version: u32) -> Read<Command> {
-    let (producer, mut records, timestamp) = (producer(rest)?, records(rest)?, timestamp(rest, version)?);
+    let (producer, mut records) = (producer(rest)?, records(rest, version)?);
     let count = rest.number("count", 1, MAX_COUNT)?;
     if let (None, Keys::Fixed(_), Values::Numbered { size_bytes: None }) = (count, &records.keys, &records.values) {
         records.values = Values::Fixed(None);
     }
-    Ok(match (count, records.with_timestamp(timestamp)) {
-        (None, RecordTemplate { keys: Keys::Fixed(key), values: Values::Fixed(value) }) => {
+    Ok(match (count, records) {
+        (None, RecordTemplate { keys: Keys::Fixed(key), values: Values::Fixed(value), timestamp: None }) => {
             Command::Send { producer, key, value }
         }
         (count, records) => Command::SendMany { producer, count: count.unwrap_or(1), records },
@@ -74,7 +80,7 @@ fn lateness(rest: &mut Arguments) -> Read<Option<Timestamp>> {
     })
 }
 
-fn records(rest: &mut Arguments) -> Read<RecordTemplate> {
+fn records(rest: &mut Arguments, version: u32) -> Read<RecordTemplate> {
     let conflicts = [
         ("key", "keys", "`key` or `keys`, not both"),
         ("key", "hot", "`key` or `hot`, not both"),
@@ -106,7 +112,7 @@ fn records(rest: &mut Arguments) -> Read<RecordTemplate> {
         None if has_value => Values::Fixed(value),
         None => Values::Numbered { size_bytes },
     };
-    Ok(RecordTemplate { keys, values })
+    Ok(RecordTemplate { keys, values, timestamp: timestamp(rest, version)? })
 }
 
 fn producer_settings(rest: &mut Arguments, version: u32) -> Read<ProducerSettings> {

@@ -45,17 +45,17 @@ impl fmt::Display for RecordTemplate {
             Keys::Random { count, hot_percent: 0 } => write!(f, " keys={count}")?,
             Keys::Random { count, hot_percent } => write!(f, " keys={count} hot={hot_percent}")?,
         }
-        match self.plain_values() {
+        match &self.values {
             Values::Fixed(value) => write!(f, " value={}", Value(value.as_deref()))?,
             Values::Numbered { size_bytes: Some(size) } => write!(f, " bytes={size}")?,
             Values::Json => f.write_str(" values=json")?,
             Values::Random { size_bytes } => write!(f, " values=random bytes={size_bytes}")?,
             _ => {}
         }
-        match self.values {
-            Values::Timestamped(_, Timestamp::At(time)) => write!(f, " timestamp={}", time.0),
-            Values::Timestamped(_, Timestamp::Relative(ms)) => write!(f, " timestamp={ms:+}"),
-            Values::Timestamped(_, Timestamp::Late { percent, max_ms }) => {
+        match self.timestamp {
+            Some(Timestamp::At(time)) => write!(f, " timestamp={}", time.0),
+            Some(Timestamp::Relative(ms)) => write!(f, " timestamp={ms:+}"),
+            Some(Timestamp::Late { percent, max_ms }) => {
                 write!(f, " late={percent} late.ms={max_ms}")
             }
             _ => Ok(()),

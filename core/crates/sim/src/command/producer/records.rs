@@ -11,10 +11,11 @@ use std::fmt;
 pub struct RecordTemplate {
     pub keys: Keys,
     pub values: Values,
+    /// Without one, a record has the time of its `send()`.
+    pub timestamp: Option<Timestamp>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Keys {
     Fixed(Option<String>),
     /// Drawn from `k1` to `k{count}`. Unless `hot_percent` is 0, `k1` gets that share and the others split the rest.
@@ -25,7 +26,6 @@ pub enum Keys {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Values {
     Fixed(Option<String>),
     /// `1:17` for the 17th record of `p1`, or `#17` if the producer has a name. It is
@@ -39,9 +39,6 @@ pub enum Values {
     Random {
         size_bytes: u32,
     },
-    /// The released [`RecordTemplate`] has no field for a timestamp.
-    #[doc(hidden)]
-    Timestamped(Box<Values>, Timestamp),
 }
 
 /// A timestamp that the application chooses.
@@ -58,31 +55,8 @@ pub enum Timestamp {
 }
 
 impl RecordTemplate {
-    /// Its values, without their timestamp.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn plain_values(&self) -> &Values {
-        let mut values = &self.values;
-        while let Values::Timestamped(inner, _) = values {
-            values = inner;
-        }
-        values
-    }
-
-    /// Each of its records has this timestamp.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn at(self, timestamp: Tick) -> Self {
-        self.with_timestamp(Some(Timestamp::At(timestamp)))
-    }
-
-    pub(crate) fn with_timestamp(self, timestamp: Option<Timestamp>) -> Self {
-        let Some(timestamp) = timestamp else { return self };
-        RecordTemplate { values: Values::Timestamped(Box::new(self.values), timestamp), ..self }
-    }
-
     pub(crate) fn timestamp_of(&self, seed: u64, record: RecordId, now: Tick) -> Tick {
-        let Values::Timestamped(_, Timestamp::Late { percent, max_ms }) = self.values else {
+        let Some(Timestamp::Late { percent, max_ms }) = self.timestamp else {
             return self.timestamp(now);
         };
         // Another entity than for the key, so that lateness doesn't depend on it.
@@ -94,9 +68,9 @@ impl RecordTemplate {
 
     /// That of a record that isn't late.
     pub(crate) fn timestamp(&self, now: Tick) -> Tick {
-        match self.values {
-            Values::Timestamped(_, Timestamp::At(time)) => time,
-            Values::Timestamped(_, Timestamp::Relative(ms)) => Tick(now.0.saturating_add(ms)),
+        match self.timestamp {
+            Some(Timestamp::At(time)) => time,
+            Some(Timestamp::Relative(ms)) => Tick(now.0.saturating_add(ms)),
             _ => now,
         }
     }
@@ -116,12 +90,11 @@ impl RecordTemplate {
     }
 
     pub(crate) fn value(&self, record: RecordId) -> Option<String> {
-        let size_bytes = match self.plain_values() {
+        let size_bytes = match &self.values {
             Values::Fixed(value) => return value.clone(),
             Values::Json => return Some(json_event(record)),
             Values::Random { size_bytes } => return Some(random_text(record, *size_bytes as usize)),
             Values::Numbered { size_bytes } => size_bytes,
-            Values::Timestamped(..) => &None,
         };
         let label = match record.producer.0 {
             index if NAMED.contains(&index) => format!("#{}", record.count),
@@ -134,7 +107,7 @@ impl RecordTemplate {
 
     /// Doesn't build a large value, which may be about to be rejected.
     pub(crate) fn value_len(&self, record: RecordId) -> Option<usize> {
-        match self.plain_values() {
+        match &self.values {
             Values::Fixed(value) => value.as_ref().map(String::len),
             Values::Numbered { size_bytes: Some(size) } | Values::Random { size_bytes: size } => Some(*size as usize),
             _ => self.value(record).map(|value| value.len()),

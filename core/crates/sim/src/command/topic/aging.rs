@@ -15,7 +15,6 @@ impl CleanupPolicy {
     pub(super) const WORDS: [&'static str; 3] = ["delete", "compact", "compact,delete"];
 
     /// As a script has it. The order of the two words is no matter.
-    #[doc(hidden)]
     pub fn read(word: &str) -> Option<CleanupPolicy> {
         match word {
             "delete" => Some(CleanupPolicy::Delete),

@@ -6,6 +6,7 @@ pub(super) mod parse;
 pub(crate) mod partition;
 mod print;
 
+use super::features::settings::{TierSettings, TimestampSettings};
 pub use aging::{CleanupPolicy, LogChange, LogSettings};
 
 /// The settings of the topic that replication goes by. Defaults are Kafka's.
@@ -33,9 +34,16 @@ pub struct TopicChange {
     pub log: LogChange,
     /// `max.message.bytes`.
     pub max_message_bytes: Option<u32>,
+    pub tiering: TierSettings,
+    pub timestamps: TimestampSettings,
 }
 
 impl TopicChange {
+    /// The part that the controller writes to the metadata log.
+    pub(crate) fn in_metadata(self) -> Self {
+        TopicChange { tiering: TierSettings::default(), timestamps: TimestampSettings::default(), ..self }
+    }
+
     /// Sets this one.
     #[must_use]
     pub fn min_in_sync(to: u8) -> Self {

@@ -1,7 +1,9 @@
 //! Parses the commands and options of topics.
 
 use super::aging::Millionths;
+use super::partition::NewPartition;
 use super::{CleanupPolicy, LogChange, TopicChange, TopicSettings};
+use crate::command::features::read_settings;
 use crate::command::parse::{Arguments, Read, yes_or_no};
 use crate::command::{Command, Expected, MAX_BROKERS};
 use crate::ids::TopicName;
@@ -13,10 +15,17 @@ pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Opti
             topic: rest.fits(Expected::TopicName, TopicName::read)?,
             partitions: rest.number("partitions", 1, PARTITIONS_MOST)?.unwrap_or(0),
             replication_factor: rest.number("replication.factor", 1, MAX_BROKERS.into())?,
-            settings: topic_change(rest)?,
+            settings: topic_options(rest)?,
         },
+        "partition" => Command::AddPartition(NewPartition::parse(rest)?.into()),
         "delete-topic" => Command::DeleteTopic { topic: rest.fits(Expected::TopicName, TopicName::read)? },
-        "config" => Command::Config(topic_change(rest)?),
+        "config" => {
+            let change = topic_options(rest)?;
+            if change == TopicChange::default() {
+                return Err(rest.problem_at_end(Expected::Option("min.insync.replicas")));
+            }
+            Command::Config(change)
+        }
         _ => return Ok(None),
     }))
 }
@@ -38,7 +47,13 @@ pub(super) fn topic_change(rest: &mut Arguments) -> Read<TopicChange> {
         unclean_elections: yes_or_no(rest, "unclean.leader.election.enable")?,
         log: log_change(rest)?,
         max_message_bytes: max_message_bytes(rest)?,
+        ..TopicChange::default()
     })
+}
+
+fn topic_options(rest: &mut Arguments) -> Read<TopicChange> {
+    let change = topic_change(rest)?;
+    Ok(TopicChange { tiering: read_settings(rest)?, timestamps: read_settings(rest)?, ..change })
 }
 
 /// Within Kafka's limits, but for the size that only its tests may choose.

@@ -1,4 +1,4 @@
-//! The `partition` statement, which creates a partition in a given state.
+//! The `partition` command, which creates a partition in a given state.
 
 use super::TopicChange;
 use super::parse::{PARTITIONS_MOST, topic_change};
@@ -14,19 +14,16 @@ use std::fmt;
 pub struct NewPartition {
     pub(crate) id: PartitionId,
     pub(crate) state: Registration,
-    #[doc(hidden)]
     pub settings: TopicChange,
 }
 
 impl NewPartition {
-    #[doc(hidden)]
     #[must_use]
     pub fn id(&self) -> PartitionId {
         self.id
     }
 
     /// The same partition with in-sync replicas added from `brokers`, until it has `count`.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_replicas(&self, brokers: impl Iterator<Item = BrokerId>, count: usize) -> Self {
         let (mut grown, replicas) = (self.clone(), &self.state.replicas);

@@ -9,6 +9,6 @@ impl fmt::Display for TopicChange {
         self.min_in_sync.map_or(Ok(()), |to| write!(f, " min.insync.replicas={to}"))?;
         self.unclean_elections.map_or(Ok(()), |to| write!(f, " unclean.leader.election.enable={to}"))?;
         self.max_message_bytes.map_or(Ok(()), |bytes| write!(f, " max.message.bytes={bytes}"))?;
-        self.log.fmt(f)
+        write!(f, "{}{}{}", self.log, self.tiering, self.timestamps)
     }
 }

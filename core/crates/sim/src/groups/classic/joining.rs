@@ -136,7 +136,7 @@ impl ClassicGroup {
     }
 
     pub(crate) fn request_rebalance(&mut self, stale_member: Option<String>) {
-        self.stale_members.0.extend(stale_member);
+        self.stale_members.extend(stale_member);
         if matches!(self.state, GroupState::Stable | GroupState::CompletingRebalance) {
             self.begin_round();
         }
@@ -218,7 +218,7 @@ impl ClassicGroup {
             self.leader = next;
         }
         self.generation += 1;
-        self.stale_members.0.clear();
+        self.stale_members.clear();
         if self.members.is_empty() {
             self.is_now(GroupState::Empty);
             self.protocol = None;

@@ -15,7 +15,6 @@ mod syncing;
 
 use super::payload::OPAQUE_PREFIX;
 use super::said::{listed, partitions};
-use crate::fingerprint::HashedIfSet;
 use crate::ids::Tick;
 use crate::records::GroupMetadata;
 use member::Member;
@@ -140,7 +139,7 @@ impl GroupSettings {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClassicGroup {
     /// Those that a fault rule has told `ILLEGAL_GENERATION`. They count as a generation behind until the next one.
-    stale_members: HashedIfSet<Vec<String>>,
+    stale_members: Vec<String>,
     settings: GroupSettings,
     now: Tick,
     state: GroupState,
@@ -171,7 +170,7 @@ impl ClassicGroup {
             now,
             state: GroupState::Empty,
             generation: 0,
-            stale_members: HashedIfSet::default(),
+            stale_members: Default::default(),
             protocol_type: String::new(),
             protocol: None,
             leader: None,

@@ -46,7 +46,7 @@ impl ClassicGroup {
 
     fn check(&self, who: Identity<'_>) -> Result<(), GroupError> {
         self.check_member(who.member, who.instance)?;
-        let is_stale = self.stale_members.0.iter().any(|id| id == who.member);
+        let is_stale = self.stale_members.iter().any(|id| id == who.member);
         if who.generation == self.generation && !is_stale { Ok(()) } else { Err(GroupError::IllegalGeneration) }
     }
 

@@ -7,7 +7,6 @@ mod consumer;
 
 use super::{GroupAnswer, GroupRequest, GroupTopics, Who};
 use crate::command::{GroupProtocol, Membership, Timings};
-use crate::fingerprint::HashedIfSet;
 use crate::ids::{Names, PartitionId, Tick, TopicName};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use std::collections::BTreeSet;
@@ -44,7 +43,6 @@ pub enum Step {
 
 /// Why a member is back at [`Step::Outside`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[doc(hidden)]
 pub enum ExitReason {
     /// The coordinator no longer accepts its id or generation.
     Fenced,
@@ -56,8 +54,6 @@ pub enum ExitReason {
 
 /// An error that `poll()` throws, after which the consumer can only be closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
-#[doc(hidden)]
 pub enum FatalGroupError {
     FencedInstanceId,
     UnreleasedInstanceId,
@@ -110,9 +106,9 @@ pub struct Member {
     pub settings: Membership,
     /// What it subscribes to, unless that is every topic.
     pub topic: TopicName,
-    other_topics: HashedIfSet<Vec<TopicName>>,
+    other_topics: Vec<TopicName>,
     /// What its coordinator asks for under the consumer protocol, unless that is [`CONSUMER_HEARTBEAT_MS`].
-    heartbeat_interval_ms: HashedIfSet<Option<i64>>,
+    heartbeat_interval_ms: Option<i64>,
     /// The consumer's name, which is also the default for the next two.
     name: String,
     client_id: String,
@@ -160,8 +156,8 @@ impl Member {
         let mut member = Member {
             settings,
             topic,
-            other_topics: HashedIfSet::default(),
-            heartbeat_interval_ms: HashedIfSet::default(),
+            other_topics: Default::default(),
+            heartbeat_interval_ms: Default::default(),
             client_id: name.clone(),
             instance_id: name.clone(),
             name,
@@ -198,11 +194,11 @@ impl Member {
 
     pub(crate) fn with_timings(self, timings: Timings) -> Self {
         let interval_ms = Some(timings.consumer_heartbeat_ms.into()).filter(|ms| *ms != CONSUMER_HEARTBEAT_MS);
-        Member { heartbeat_interval_ms: HashedIfSet(interval_ms), ..self }
+        Member { heartbeat_interval_ms: interval_ms, ..self }
     }
 
     fn next_consumer_heartbeat(&self, now: Tick) -> Tick {
-        now.plus_ms(self.heartbeat_interval_ms.0.unwrap_or(CONSUMER_HEARTBEAT_MS))
+        now.plus_ms(self.heartbeat_interval_ms.unwrap_or(CONSUMER_HEARTBEAT_MS))
     }
 
     /// A new process, which remembers nothing.
@@ -225,7 +221,6 @@ impl Member {
         self.start(now);
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn fatal_error(&self) -> Option<FatalGroupError> {
         self.fatal_error
@@ -254,17 +249,16 @@ impl Member {
 
     /// Replaces the topics that it subscribes to beside its own.
     pub(crate) fn also_subscribe(&mut self, topics: Vec<TopicName>) {
-        if std::mem::replace(&mut self.other_topics.0, topics) != self.other_topics.0 {
+        if std::mem::replace(&mut self.other_topics, topics) != self.other_topics {
             self.rejoins |= self.is_classic() && self.step != Step::Outside;
             self.needs_full_heartbeat |= !self.is_classic();
         }
     }
 
     /// What it subscribes to.
-    #[doc(hidden)]
     #[must_use]
     pub fn topics(&self) -> Vec<TopicName> {
-        let named = BTreeSet::from_iter(self.other_topics.0.iter().copied().chain([self.topic]));
+        let named = BTreeSet::from_iter(self.other_topics.iter().copied().chain([self.topic]));
         if self.settings.every_topic { self.heard.keys().copied().collect() } else { Vec::from_iter(named) }
     }
 
@@ -303,13 +297,11 @@ impl Member {
 
     /// `KafkaConsumer.groupMetadata()`. A member that has been removed still reports its old id and generation, which
     /// is how the coordinator can refuse its offsets in a transaction.
-    #[doc(hidden)]
     #[must_use]
     pub fn group_metadata(&self) -> &Who {
         &self.group_metadata
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn exit_reason(&self) -> ExitReason {
         self.exit_reason

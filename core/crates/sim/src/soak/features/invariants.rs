@@ -1,10 +1,9 @@
 //! What the optional features promise, checked against a second account that is kept from the events alone.
 
 use crate::command::Command;
-use crate::event::{Event, EventKind};
+use crate::event::{Event, EventKind, LogEvent, NetworkEvent, ReplicaEvent};
 use crate::features::{
-    ArchiveReason, CacheEvent, FeatureEvent, InFlightRecord, RecordChange, RecordState, ShareCause, ShareEvent,
-    TierEvent, ZoneEvent,
+    ArchiveReason, CacheEvent, InFlightRecord, RecordChange, RecordState, ShareCause, ShareEvent, TierEvent, ZoneEvent,
 };
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId};
 use crate::world::{Body, Message, PartitionView, World};
@@ -53,28 +52,33 @@ impl Invariants {
     /// `world` is the one after the event's step.
     pub(super) fn check(&mut self, world: &World, event: &Event) -> Outcome {
         let view = || world.partition(event.partition.unwrap_or(PartitionId::FIRST));
-        match (&event.kind, event.kind.feature()) {
-            (EventKind::Commanded(it), _) => self.is_deleting = matches!(it.unscoped(), Command::DeleteRecords { .. }),
-            (EventKind::HighWatermarkAdvanced { to, .. }, _) => raise(&mut self.high_watermarks, view().id, *to),
-            (EventKind::LogStartMoved { to, .. } | EventKind::SegmentsDeleted { to, .. }, _) => {
-                let is_requested = matches!(event.kind, EventKind::SegmentsDeleted { .. }) || self.is_deleting;
+        match &event.kind {
+            EventKind::Commanded(it) => self.is_deleting = matches!(it.unscoped(), Command::DeleteRecords { .. }),
+            EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { to, .. }) => {
+                raise(&mut self.high_watermarks, view().id, *to)
+            }
+            EventKind::Log(LogEvent::LogStartMoved { to, .. } | LogEvent::SegmentsDeleted { to, .. }) => {
+                let is_requested =
+                    matches!(event.kind, EventKind::Log(LogEvent::SegmentsDeleted { .. })) || self.is_deleting;
                 ensure(is_requested || *to <= self.log_start(view().id), "a failover deletes nothing")?;
                 raise(&mut self.log_starts, view().id, *to);
             }
-            (EventKind::MessageSent { message, .. }, _) if message.body.request() != self.released => {
+            EventKind::Network(NetworkEvent::MessageSent { message, .. })
+                if message.body.request() != self.released =>
+            {
                 self.check_response(world, message)?;
             }
-            (_, Some(FeatureEvent::Cache(broker, event))) => self.check_cache(view(), *broker, event)?,
-            (_, Some(FeatureEvent::Share(group, event))) => self.check_share(view(), group, event)?,
-            (_, Some(FeatureEvent::Tier(event))) => self.check_tier(view(), event)?,
-            (_, Some(&FeatureEvent::Zone(ZoneEvent::Redirected { leader, request, replica }))) => {
+            EventKind::Cache(broker, event) => self.check_cache(view(), *broker, event)?,
+            EventKind::Share(group, event) => self.check_share(view(), group, event)?,
+            EventKind::Tier(event) => self.check_tier(view(), event)?,
+            &EventKind::Zone(ZoneEvent::Redirected { leader, request, replica }) => {
                 let client = request.from;
                 let is_in_sync = view().leading(leader).is_some_and(|(_, it)| it.isr.committed.contains(replica));
                 let is_near = |broker: Endpoint| world.zone_of(broker) == world.zone_of(client);
                 ensure(is_in_sync && is_near(replica.into()), "a read replica is in sync and in the client's rack")?;
                 ensure(!is_near(leader.into()), "a leader serves its own rack")?;
             }
-            (_, Some(FeatureEvent::Zone(ZoneEvent::ReturnedToLeader { .. }))) => self.reach("returns to the leader"),
+            EventKind::Zone(ZoneEvent::ReturnedToLeader { .. }) => self.reach("returns to the leader"),
             _ => {}
         }
         Ok(())

@@ -7,9 +7,8 @@ pub use random::script;
 
 use invariants::Invariants;
 
-use crate::command::Command;
+use crate::command::{Command, Script};
 use crate::ids::{ConsumerIndex, Offset};
-use crate::scenario::{Scenario, Statement};
 use crate::world::{Premise, Recording, Watch, World};
 use std::collections::BTreeMap;
 
@@ -22,9 +21,9 @@ struct Checked {
 }
 
 impl Checked {
-    fn step(&mut self, statement: &Statement) -> Result<(), String> {
+    fn step(&mut self, command: &Command) -> Result<(), String> {
         self.recording.forget();
-        self.world.execute(statement, &mut self.recording);
+        self.world.execute(command, &mut self.recording);
         self.steps += 1;
         for event in &self.recording.events {
             self.invariants.check(&self.world, event)?;
@@ -58,11 +57,11 @@ impl Checked {
         })
     }
 
-    fn play(&mut self, scenario: &Scenario) -> Result<(), String> {
-        for statement in scenario.statements() {
-            match statement.wait_ms() {
+    fn play(&mut self, script: &Script) -> Result<(), String> {
+        for command in script.commands() {
+            match command.wait_ms() {
                 Some(ms) => self.wait(ms)?,
-                None => self.step(statement)?,
+                None => self.step(command)?,
             }
         }
         while !self.is_drained() {
@@ -90,7 +89,7 @@ pub type Reached = BTreeMap<&'static str, u64>;
 pub fn soak(seed: u64, reached: &mut Reached) -> Result<(), String> {
     let (world, recording) = (World::without_causes(seed), Recording::at_most(usize::MAX));
     let mut run = Checked { world, recording, watch: Watch::default(), invariants: Invariants::default(), steps: 0 };
-    let result = run.play(&Scenario::parse(&script(seed)).scenario);
+    let result = run.play(&Script::parse(&script(seed)).script);
     for (what, count) in run.invariants.reached.into_iter().chain([("steps", run.steps)]) {
         *reached.entry(what).or_default() += count;
     }

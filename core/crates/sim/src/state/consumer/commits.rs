@@ -85,10 +85,6 @@ impl CommitManager {
         self.pending.iter().find(|commit| commit.awaits(request))
     }
 
-    pub(crate) fn in_flight_for(&self, partition: PartitionId) -> Option<Asked> {
-        self.pending.iter().filter(|commit| commit.covers(partition)).find_map(PendingCommit::in_flight)
-    }
-
     pub(crate) fn failed(&self) -> Option<&PendingCommit> {
         self.pending.iter().find(|commit| commit.state == CommitState::Failed)
     }

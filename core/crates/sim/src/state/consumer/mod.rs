@@ -10,10 +10,9 @@ pub(crate) use fetcher::{Fetcher, InFlightFetch};
 pub(crate) use subscription::{FetchState, Restore, SubscriptionState};
 pub use subscription::{Place, ResetCause};
 
-use super::{Asked, Asking, LeaderKnown, Process};
+use super::{Asked, Asking, Process};
 use crate::application::Handler;
 use crate::command::{ConsumerSettings, Polls};
-use crate::fingerprint::HashedIfSet;
 use crate::groups::member::Member;
 use crate::host::Supervisor;
 use crate::ids::{BrokerId, ConsumerIndex, GroupId, MessageId, Names, Offset, PartitionId, Tick, TopicName};
@@ -25,9 +24,6 @@ use std::sync::Arc;
 pub struct Consumer {
     pub id: ConsumerIndex,
     pub settings: ConsumerSettings,
-    /// A copy of its state in the shown partition, to which it dereferences.
-    #[cfg_attr(clippy, deprecated = "use `World::partition`")]
-    pub place: Place,
     /// The table that its program builds. It is in memory, so a restart empties it.
     pub table: LiteMap<String, i64>,
     /// The last record that was applied to the table.
@@ -52,8 +48,8 @@ pub struct Consumer {
     pub(crate) is_closing: bool,
     /// While it is frozen: how much processing it has left.
     paused_work_ms: i64,
-    pub(crate) handler: HashedIfSet<Option<Arc<Handler>>>,
-    pub(crate) supervisor: HashedIfSet<Option<Supervisor>>,
+    pub(crate) handler: Option<Arc<Handler>>,
+    pub(crate) supervisor: Option<Supervisor>,
 }
 
 /// A consumer's membership of a group.
@@ -88,20 +84,17 @@ pub struct Folded {
 
 impl Consumer {
     /// The topic that it was created to read.
-    #[doc(hidden)]
     #[must_use]
     pub fn topic(&self) -> TopicName {
         self.subscription.topic
     }
 
     /// Whether it subscribes to this topic.
-    #[doc(hidden)]
     #[must_use]
     pub fn subscribes_to(&self, topic: TopicName) -> bool {
         self.topic() == topic || self.member().is_some_and(|it| it.settings.every_topic || it.topics().contains(&topic))
     }
 
-    #[cfg_attr(clippy, expect(deprecated, reason = "a placeholder, until `copy_shown` fills it in"))]
     pub(crate) fn new(
         id: ConsumerIndex,
         settings: ConsumerSettings,
@@ -116,7 +109,6 @@ impl Consumer {
         Consumer {
             id,
             settings,
-            place: Place::new(LeaderKnown::UNKNOWN),
             table: LiteMap::new(),
             folded: None,
             read: 0,
@@ -131,8 +123,8 @@ impl Consumer {
             coordinator_unknown: false,
             is_closing: false,
             paused_work_ms: 0,
-            handler: HashedIfSet(None),
-            supervisor: HashedIfSet(None),
+            handler: None,
+            supervisor: None,
         }
     }
 
@@ -149,14 +141,12 @@ impl Consumer {
     }
 
     /// If it is closing, when it gives up on its last commit.
-    #[doc(hidden)]
     #[must_use]
     pub fn closes_by(&self) -> Option<Tick> {
         self.commits.pending.iter().filter_map(|commit| commit.deadline).max().filter(|_| self.is_closing)
     }
 
     /// The state of its fetches from a broker: in flight, backing off, or free to be sent.
-    #[doc(hidden)]
     #[must_use]
     pub fn fetch_status(&self, broker: BrokerId) -> Asking {
         match (self.fetcher.in_flight.get(&broker), self.fetcher.backoff_until) {
@@ -180,30 +170,27 @@ impl Consumer {
 
     pub(crate) fn supervise(&mut self, delay_ms: Option<u32>, now: Tick) {
         let has_crashed = self.process == Process::Down { clean: false };
-        self.supervisor.0 = delay_ms
+        self.supervisor = delay_ms
             .map(|delay_ms| Supervisor { delay_ms, restart_at: has_crashed.then(|| now.plus_ms(delay_ms.into())) });
     }
 
     /// How long after a crash it is restarted, if it is supervised.
-    #[doc(hidden)]
     #[must_use]
     pub fn restart_delay_ms(&self) -> Option<u32> {
-        self.supervisor.0.map(|it| it.delay_ms)
+        self.supervisor.map(|it| it.delay_ms)
     }
 
     pub(crate) fn restart_at(&self) -> Option<Tick> {
-        self.supervisor.0?.restart_at
+        self.supervisor?.restart_at
     }
 
     /// What its application does with each record, if `process` has said.
-    #[doc(hidden)]
     #[must_use]
     pub fn handler(&self) -> Option<&Handler> {
-        self.handler.0.as_deref()
+        self.handler.as_deref()
     }
 
     /// Whether its handler keeps it from polling, for a time that isn't known yet.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_handling(&self) -> bool {
         self.handler().is_some_and(Handler::is_busy)

@@ -1,8 +1,7 @@
 //! A consumer's assigned partitions, and its position in each (Kafka: `SubscriptionState`).
 
-use crate::fingerprint::HashedIfSet;
-use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset, PartitionId, RecordId, Tick, TopicName};
-use crate::state::{Asked, LeaderKnown, StoredBatch};
+use crate::ids::{BrokerId, LeaderEpoch, Offset, PartitionId, RecordId, Tick, TopicName};
+use crate::state::{LeaderKnown, StoredBatch};
 use litemap::LiteMap;
 use rpds::RedBlackTreeSetSync;
 use std::hash::{Hash, Hasher};
@@ -24,7 +23,6 @@ pub(crate) enum FetchState {
 
 /// Why a consumer falls back on `auto.offset.reset`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum ResetCause {
     /// A consumer without a group reads the partition for the first time.
     FirstRead,
@@ -125,12 +123,8 @@ pub struct Place {
     pub position: Offset,
     /// Batches that were fetched but not yet returned.
     pub buffer: Vec<Arc<StoredBatch>>,
-    /// The fetch or validation in flight. Only `Consumer::place` has it filled in.
-    pub fetch: Option<Asked>,
     /// The offset of the last fetch.
     pub last_asked: Option<Offset>,
-    /// The commit in flight. Only `Consumer::place` has it filled in.
-    pub commit: Option<Asked>,
     pub leader: LeaderKnown,
     /// The leader epoch of the record before the position, if known.
     pub position_epoch: Option<LeaderEpoch>,
@@ -144,9 +138,9 @@ pub struct Place {
     state: FetchState,
     /// Where the buffered response ends, including markers and aborted records.
     pub(crate) buffer_end: Offset,
-    pub(crate) preferred: HashedIfSet<Option<ReadReplica>>,
+    pub(crate) preferred: Option<ReadReplica>,
     /// While a handler's store is fetched from this partition, which needn't be assigned.
-    pub(crate) restore: HashedIfSet<Option<Restore>>,
+    pub(crate) restore: Option<Restore>,
 }
 
 /// What is left to fetch of a changelog.
@@ -166,9 +160,7 @@ impl Place {
             assigned: false,
             position: Offset::ZERO,
             buffer: Vec::new(),
-            fetch: None,
             last_asked: None,
-            commit: None,
             leader,
             position_epoch: None,
             validates: false,
@@ -176,8 +168,8 @@ impl Place {
             unstable: false,
             state: FetchState::Unassigned,
             buffer_end: Offset::ZERO,
-            preferred: HashedIfSet(None),
-            restore: HashedIfSet(None),
+            preferred: None,
+            restore: None,
         }
     }
 
@@ -187,40 +179,26 @@ impl Place {
         self.buffer.last().is_some_and(|batch| batch.last_offset() >= self.position)
     }
 
-    /// `fetch` and `commit`.
-    pub fn asked(&self) -> impl Iterator<Item = Asked> {
-        self.fetch.into_iter().chain(self.commit)
-    }
-
-    /// Whether `fetch` or `commit` is this request.
-    #[must_use]
-    pub fn awaits(&self, request: MessageId) -> bool {
-        self.asked().any(|asked| asked.request == request)
-    }
-
     /// Whether `position` means nothing yet, because the leader has to supply one.
-    #[doc(hidden)]
     #[must_use]
     pub fn awaits_reset(&self) -> bool {
         matches!(self.state, FetchState::AwaitReset(_))
     }
 
     /// The follower that the current leader has sent it to.
-    #[doc(hidden)]
     #[must_use]
     pub fn read_replica(&self) -> Option<ReadReplica> {
-        self.preferred.0.filter(|it| it.leader_epoch == self.leader.epoch)
+        self.preferred.filter(|it| it.leader_epoch == self.leader.epoch)
     }
 
     /// Where its next request goes. Only the leader can supply or validate a position.
-    #[doc(hidden)]
     #[must_use]
     pub fn fetch_target(&self) -> Option<BrokerId> {
         self.read_replica().filter(|_| self.state == FetchState::Fetching).map(|it| it.broker).or(self.leader.leader)
     }
 
     pub(crate) fn lease(&self) -> Option<Lease> {
-        let replica = self.preferred.0.filter(|_| self.assigned)?;
+        let replica = self.preferred.filter(|_| self.assigned)?;
         Some((self.read_replica().map(|it| it.broker), replica.until))
     }
 
@@ -260,18 +238,18 @@ impl Place {
     /// Whether this broker's fetch response is still wanted: no seek, rebalance or new leader has overtaken it.
     pub(crate) fn accepts_fetch_from(&self, broker: BrokerId) -> bool {
         let is_current = self.last_asked == Some(self.position) && self.fetch_target() == Some(broker);
-        self.state == FetchState::Fetching && is_current && self.restore.0.is_none()
+        self.state == FetchState::Fetching && is_current && self.restore.is_none()
     }
 
     /// The same for a response with a changelog's records.
     pub(crate) fn restore_from(&self, broker: BrokerId) -> Option<Restore> {
-        self.restore.0.filter(|restore| self.last_asked == Some(restore.next) && self.fetch_target() == Some(broker))
+        self.restore.filter(|restore| self.last_asked == Some(restore.next) && self.fetch_target() == Some(broker))
     }
 
     /// Whatever it has buffered is fetched again afterwards. Only the leader knows where a changelog ends.
     pub(crate) fn begin_restore(&mut self, restore: Restore) {
         (self.buffer, self.buffer_end) = (Vec::new(), Offset::ZERO);
-        (self.restore.0, self.preferred.0, self.last_asked) = (Some(restore), None, None);
+        (self.restore, self.preferred, self.last_asked) = (Some(restore), None, None);
     }
 
     pub(crate) fn has_position(&self) -> bool {
@@ -280,7 +258,7 @@ impl Place {
 
     /// Where its next fetch starts.
     pub(crate) fn fetch_offset(&self) -> Offset {
-        self.restore.0.map_or(self.position, |restore| restore.next)
+        self.restore.map_or(self.position, |restore| restore.next)
     }
 
     pub(crate) fn is_buffered(&self) -> bool {
@@ -295,7 +273,7 @@ impl Place {
     }
 
     pub(crate) fn index_key(&self) -> IndexKey {
-        let is_read = self.assigned && !self.unstable || self.restore.0.is_some();
+        let is_read = self.assigned && !self.unstable || self.restore.is_some();
         (self.state, self.fetch_target().filter(|_| is_read && !self.leader.stale))
     }
 }

@@ -10,7 +10,6 @@ use std::sync::Arc;
 
 /// One or more calls of `send()`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct SendCall {
     pub to: Destination,
     pub records: Arc<RecordTemplate>,
@@ -18,7 +17,6 @@ pub struct SendCall {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Call {
     Send(SendCall),
     Flush,
@@ -28,7 +26,6 @@ pub enum Call {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct BlockedSend {
     pub record: RecordId,
     pub on: BlockedOn,
@@ -68,7 +65,6 @@ impl Transacting {
 
 /// Evenly spaced sends. Those that fall in a pause are skipped, not made up for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Traffic {
     pub to: Destination,
     pub records: Arc<RecordTemplate>,

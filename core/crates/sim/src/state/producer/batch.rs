@@ -171,7 +171,6 @@ impl StoredBatch {
         ProducerIdAndEpoch { id: self.batch.producer_id, epoch: self.batch.producer_epoch }
     }
 
-    #[doc(hidden)]
     pub fn numbered(&self, producer: ProducerIdAndEpoch, first: i32) -> StoredBatch {
         let mut numbered = self.clone();
         (numbered.batch.producer_id, numbered.batch.producer_epoch) = (producer.id, producer.epoch);

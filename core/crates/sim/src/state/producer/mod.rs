@@ -11,28 +11,24 @@ pub(crate) use application::Application;
 pub use application::{BlockedOn, BlockedSend, BlockingCall, Call, SendCall, Traffic};
 pub use batch::Again;
 pub(crate) use batch::{DrainedBatch, max_batch_bytes, retry_at};
-pub(crate) use deque::{BatchDeque, UnsentBatches};
+pub(crate) use deque::BatchDeque;
 
-use super::compat::Queue;
-use super::message::ErrorCode;
+use super::ErrorCode;
 use super::transaction::Transacting;
 use crate::application::{DatabaseName, DatabaseRole, Relay};
 use crate::bytes::Record;
 use crate::command::ProducerSettings;
-use crate::fingerprint::HashedIfSet;
 use crate::ids::{PartitionId, ProducerIdAndEpoch, ProducerIndex, RecordId, TopicName};
 use litemap::LiteMap;
 use std::sync::Arc;
 
-/// A `KafkaProducer` and the application that calls it. Dereferences to its batches for the shown partition.
+/// A `KafkaProducer` and the application that calls it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Producer {
     pub id: ProducerIndex,
     pub settings: ProducerSettings,
     /// Calls of `send()` so far, across restarts.
     pub given: u32,
-    #[cfg_attr(clippy, deprecated = "use `PartitionView::producer`")]
-    pub queue: Queue,
     /// Where keyless records currently go, for each topic with several partitions.
     pub sticky: LiteMap<TopicName, Sticky>,
     /// The application has crashed or closed, and hasn't restarted.
@@ -47,7 +43,7 @@ pub struct Producer {
     pub transacting: Option<Arc<Transacting>>,
     pub(crate) accumulator: Arc<RecordAccumulator>,
     pub(crate) application: Arc<Application>,
-    pub(crate) database_role: HashedIfSet<Option<(DatabaseName, DatabaseRole)>>,
+    pub(crate) database_role: Option<(DatabaseName, DatabaseRole)>,
 }
 
 impl Producer {
@@ -58,20 +54,17 @@ impl Producer {
     }
 
     /// Whether `close()` is waiting for its last records.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_closing(&self) -> bool {
         self.application.close_called && !self.ended
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn is_closed(&self) -> bool {
         self.application.close_called && self.ended
     }
 
     /// For each partition with incomplete batches: how many records they hold, and those records.
-    #[doc(hidden)]
     pub fn buffered(&self) -> impl Iterator<Item = (PartitionId, usize, impl Iterator<Item = &Record>)> {
         self.accumulator.deques().map(|(partition, deque)| {
             let drained = || deque.drained().map(|drained| &drained.batch.batch.records);
@@ -94,10 +87,9 @@ impl Producer {
     }
 
     /// What its application does with a database, if `save` or `relay` has said.
-    #[doc(hidden)]
     #[must_use]
     pub fn database_role(&self) -> Option<(DatabaseName, DatabaseRole)> {
-        self.database_role.0
+        self.database_role
     }
 
     pub(crate) fn relay(&self) -> Option<(DatabaseName, Relay)> {
@@ -105,11 +97,10 @@ impl Producer {
     }
 
     pub(crate) fn relay_mut(&mut self) -> Option<&mut Relay> {
-        if let (_, DatabaseRole::Relays(relay)) = self.database_role.0.as_mut()? { Some(relay) } else { None }
+        if let (_, DatabaseRole::Relays(relay)) = self.database_role.as_mut()? { Some(relay) } else { None }
     }
 
     /// Whether its application can make a call now: it is running, and isn't inside another.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_free(&self) -> bool {
         !self.ended && !self.application.close_called && self.application.calls.is_empty()

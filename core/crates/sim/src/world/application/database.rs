@@ -8,7 +8,6 @@ use crate::world::{Acting, World};
 
 impl World {
     /// The producer that relays this database's outbox, whether or not it is running.
-    #[doc(hidden)]
     #[must_use]
     pub fn relay_of(&self, database: DatabaseName) -> Option<&Producer> {
         self.producers.values().find(|it| it.relay().is_some_and(|(name, _)| name == database))

@@ -229,7 +229,7 @@ impl Acting<'_> {
             return self.fail_task(id, handler, task, next_record);
         }
         if let Some(service) = settings.service {
-            let first_failure = self.world.stores.0.first_failures.get(&(service.name, origin)).copied();
+            let first_failure = self.world.stores.first_failures.get(&(service.name, origin)).copied();
             if service.fails(self.world.seed, origin, first_failure, self.world.tick) {
                 self.emit_handler(id, HandlerEvent::CallFailed { offset, service: service.name });
                 return self.fail_task(id, handler, task, next_record);
@@ -279,7 +279,7 @@ impl Acting<'_> {
 
     fn fail_task(&mut self, id: ConsumerIndex, handler: &Handler, task: &Task, next_record: Option<RecordId>) {
         let (settings, offset) = (&handler.settings, task.offset);
-        let attempt = 1 + self.world.stores.0.deferrals.get(&task.record).copied().unwrap_or(0);
+        let attempt = 1 + self.world.stores.deferrals.get(&task.record).copied().unwrap_or(0);
         let retry_topic = settings.retry_topic.filter(|it| attempt <= it.attempts).map(|it| it.topic);
         match (settings.on_error, next_record) {
             _ if handler.failed_attempts < settings.retries => {

@@ -33,7 +33,6 @@ impl World {
     }
 
     /// The changelog or the other input that a handler has to fetch before it goes on in this partition.
-    #[doc(hidden)]
     #[must_use]
     pub fn awaited_partition(&self, id: ConsumerIndex, partition: PartitionId) -> Option<PartitionId> {
         let consumer = self.consumers.get(&id).filter(|consumer| consumer.holds_records())?;

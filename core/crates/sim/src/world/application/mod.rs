@@ -10,7 +10,7 @@ mod topics;
 use crate::application::{ApplicationRefusal, Database, DatabaseName, Handler, Phase, Row};
 use crate::bytes::Record;
 use crate::command::{Keys, Polls, RecordTemplate, Timestamp, Values};
-use crate::event::{ClusterRefusal, Refusal};
+use crate::event::Refusal;
 use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 use crate::state::{BlockingCall, Call, CommitKind, Destination, Process, SendCall};
 use crate::world::{Acting, World};
@@ -37,17 +37,15 @@ impl World {
         self.consumers.get(&id)?.handler()
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn databases(&self) -> &LiteMap<DatabaseName, Database> {
-        &self.stores.0.databases
+        &self.stores.databases
     }
 
     /// The record that this one was made from, through any number of handlers and relays.
-    #[doc(hidden)]
     #[must_use]
     pub fn origin_of(&self, record: RecordId) -> RecordId {
-        self.stores.0.origins.get(&record).copied().unwrap_or(record)
+        self.stores.origins.get(&record).copied().unwrap_or(record)
     }
 
     /// A stored record, as a handler sees it.
@@ -57,7 +55,6 @@ impl World {
     }
 
     /// The call that a consumer's program is waiting in. An idle poll loop doesn't count.
-    #[doc(hidden)]
     #[must_use]
     pub fn blocking_call(&self, id: ConsumerIndex) -> Option<&'static str> {
         let consumer = self.consumers.get(&id).filter(|it| it.process() == Process::Up)?;
@@ -76,7 +73,6 @@ impl World {
     }
 
     /// The consumer whose handler writes with this producer.
-    #[doc(hidden)]
     #[must_use]
     pub fn handler_with(&self, producer: ProducerIndex) -> Option<ConsumerIndex> {
         let mut consumers = self.consumers.values();
@@ -87,8 +83,12 @@ impl World {
 impl Acting<'_> {
     /// The callers have checked that the producer can send.
     fn send_row(&mut self, producer: ProducerIndex, to: Destination, row: Row, timestamp: Option<Tick>) {
-        let records = RecordTemplate { keys: Keys::Fixed(row.key), values: Values::Fixed(row.value) };
-        let records = Arc::new(records.with_timestamp(timestamp.map(Timestamp::At)));
+        let records = RecordTemplate {
+            keys: Keys::Fixed(row.key),
+            values: Values::Fixed(row.value),
+            timestamp: timestamp.map(Timestamp::At),
+        };
+        let records = Arc::new(records);
         let result = self.call_producer(producer, Call::Send(SendCall { to, records, count: 1 }));
         debug_assert_eq!(result, Ok(()));
     }
@@ -96,6 +96,6 @@ impl Acting<'_> {
 
 impl From<ApplicationRefusal> for Refusal {
     fn from(refusal: ApplicationRefusal) -> Self {
-        ClusterRefusal::Application(refusal).into()
+        Refusal::Application(refusal)
     }
 }

@@ -11,13 +11,13 @@ use std::sync::Arc;
 
 impl World {
     pub(in crate::world) fn at_handler(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut Handler)) {
-        if let Some(handler) = self.consumers.get_mut(&id).and_then(|consumer| consumer.handler.0.as_mut()) {
+        if let Some(handler) = self.consumers.get_mut(&id).and_then(|consumer| consumer.handler.as_mut()) {
             change(Arc::make_mut(handler));
         }
     }
 
     fn database_mut(&mut self, name: DatabaseName) -> &mut Database {
-        self.stores.0.databases.entry(name).or_default()
+        self.stores.databases.entry(name).or_default()
     }
 
     /// Gives a poll's records to the consumer's handler. Returns whether that will work on them by itself.
@@ -55,12 +55,12 @@ impl World {
                 self.finish_task(id, output.map(|(record, _)| record), row);
                 if let (Outcome::Joined { left }, Some((record, _))) = (outcome, output) {
                     let origin = self.origin_of(left);
-                    self.stores.0.origins.insert_mut(record, origin);
+                    self.stores.origins.insert_mut(record, origin);
                 }
             }
             HandlerEvent::ResultSent { record, ref result } => {
                 self.at_handler(id, |handler| _ = handler.results.dequeue_mut());
-                self.stores.0.origins.insert_mut(record, result.row.origin);
+                self.stores.origins.insert_mut(record, result.row.origin);
             }
             HandlerEvent::DeadLettered { output: (record, _), .. } => self.finish_task(id, Some(record), None),
             HandlerEvent::Skipped { .. } => self.finish_task(id, None, None),
@@ -83,13 +83,13 @@ impl World {
             HandlerEvent::RestoreFinished { .. } => self.end_restore(partition, id),
             HandlerEvent::CallFailed { service, .. } => {
                 let task = self.consumers.get(&id).and_then(|it| it.handler()?.tasks.peek());
-                let failures = &mut self.stores.0.first_failures;
+                let failures = &mut self.stores.first_failures;
                 if let Some(key) = task.map(|task| (service, task.row.origin)).filter(|it| !failures.contains_key(it)) {
                     failures.insert_mut(key, self.tick);
                 }
             }
             HandlerEvent::Deferred { output: (record, _), attempt, .. } => {
-                self.stores.0.deferrals.insert_mut(record, attempt);
+                self.stores.deferrals.insert_mut(record, attempt);
                 self.finish_task(id, Some(record), None);
             }
             HandlerEvent::Rewound { to } => {
@@ -118,7 +118,7 @@ impl World {
         }
         self.forget_scripted_commits(id);
         self.at_consumer(id, |consumer| {
-            let handler = consumer.handler.0.get_or_insert_with(|| Arc::new(Handler::new(Arc::default())));
+            let handler = consumer.handler.get_or_insert_with(|| Arc::new(Handler::new(Arc::default())));
             let handler = Arc::make_mut(handler);
             let old = std::mem::replace(&mut handler.settings, Arc::clone(settings));
             if old.producer != settings.producer {
@@ -190,7 +190,7 @@ impl World {
         self.at_handler(id, |handler| finished = handler.finish_task().zip(Some(handler.settings.offset_store())));
         let Some((task, offset_store)) = finished else { return };
         if let Some(output) = output {
-            self.stores.0.origins.insert_mut(output, task.row.origin);
+            self.stores.origins.insert_mut(output, task.row.origin);
         }
         if let Some(name) = offset_store {
             let key = (self.group_of(id), task.partition);
@@ -209,7 +209,7 @@ impl World {
         match *event {
             DatabaseEvent::RoleSet(role) => self.at_producer(id, |producer| match (producer.relay_mut(), role) {
                 (Some(relay), DatabaseRole::Relays(new)) => relay.interval_ms = new.interval_ms,
-                _ => producer.database_role.0 = Some((name, role)),
+                _ => producer.database_role = Some((name, role)),
             }),
             DatabaseEvent::RowSaved { ref row, outbox } => {
                 let number = database.rows.len() as u64;
@@ -226,7 +226,7 @@ impl World {
             }
             DatabaseEvent::RowRelayed { number, origin, record, .. } => {
                 database.outbox.get_mut(&number).into_iter().for_each(|row| row.sent_as = Some(record));
-                self.stores.0.origins.insert_mut(record, origin);
+                self.stores.origins.insert_mut(record, origin);
                 self.at_relay(id, |relay| relay.batch.iter_mut().for_each(|batch| batch.next = number + 1));
             }
             DatabaseEvent::RelayBatchEnded { deleted } => {

@@ -2,7 +2,7 @@
 
 use crate::command::Link;
 use crate::ids::MessageId;
-use crate::state::{Network, RequestContext, UnansweredRequest};
+use crate::state::{Network, RequestFields, UnansweredRequest};
 use std::sync::Arc;
 
 impl Network {
@@ -24,8 +24,8 @@ impl Network {
     }
 
     /// A broker starts on a request that didn't travel as a message.
-    pub(in crate::world) fn begin_request(&mut self, id: MessageId, context: &Arc<RequestContext>) {
-        self.unanswered.insert(id, UnansweredRequest { connection: 0, is_read: true, context: Arc::clone(context) });
+    pub(in crate::world) fn begin_request(&mut self, id: MessageId, fields: &Arc<RequestFields>) {
+        self.unanswered.insert(id, UnansweredRequest { connection: 0, is_read: true, fields: Arc::clone(fields) });
     }
 
     /// The message is no longer on its way.

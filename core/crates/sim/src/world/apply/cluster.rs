@@ -1,147 +1,110 @@
-//! Applies the events of cluster operations.
+//! Applies the events of the cluster, its processes and its brokers.
 
-use crate::event::ClusterEvent;
-use crate::host::Address;
-use crate::ids::{BrokerId, ControllerId, GroupId, Offset, PartitionId, Rack, RecordId, Tick, TopicName};
-use crate::state::{Asking, Broker, DiskSpace, Image, Known, Process, Replica, Role, TopicId};
+use crate::event::{BrokerEvent, ClusterEvent, ProcessEvent};
+use crate::ids::PartitionId;
+use crate::rules::commit_rule::CommitRule;
+use crate::rules::storage::StorageRule;
+use crate::rules::truncation_rule::TruncationRule;
+use crate::state::{DiskSpace, Process};
 use crate::world::{Premise, World};
 use std::sync::Arc;
 
 impl World {
-    pub(super) fn apply_to_cluster(&mut self, partition: PartitionId, event: ClusterEvent) {
+    pub(super) fn apply_cluster_event(&mut self, event: &ClusterEvent) {
         match event {
-            ClusterEvent::BrokerAdded { broker, rack, starts } => self.insert_broker(broker, rack, starts),
-            ClusterEvent::BrokerRemoved { broker, replicas, .. } => {
-                self.brokers.remove(&broker);
-                self.for_each_partition(|world, partition| {
-                    let state = world.partition_mut(partition);
-                    state.replicas.remove(&broker);
-                    state.known.remove(&broker.into());
-                });
-                if replicas > 0 {
-                    self.give_up_premise(Premise::NoWipedDisk);
+            ClusterEvent::ScheduleSet(schedule) => self.schedule = *schedule,
+            ClusterEvent::ClusterStarted(settings) => self.start_cluster(settings),
+            ClusterEvent::StorageSet(rule) => {
+                self.topic.storage = *rule;
+                if *rule != StorageRule::Keep {
+                    self.give_up_premise(Premise::KeptRecords);
                 }
             }
-            ClusterEvent::DiskFilled { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Full),
-            ClusterEvent::DiskFreed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Available),
-            ClusterEvent::LogDirFailed { broker } => self.at_broker(broker, |at| at.disk_space = DiskSpace::Failed),
-            ClusterEvent::DiskResized { broker, bytes } => {
-                self.partitions.track_log_sizes();
-                self.at_broker(broker, |at| {
-                    (at.host.0.capacity_bytes, at.disk_space) = (Some(bytes), DiskSpace::Available)
-                });
+            ClusterEvent::FencingSet(fences) => self.topic.fences = *fences,
+            ClusterEvent::CommitRuleSet(rule) => {
+                self.topic.commit_rule = *rule;
+                if *rule != CommitRule::InSyncReplicas {
+                    self.give_up_premise(Premise::KafkasCommitRule);
+                }
             }
-            ClusterEvent::AddressConfigured { broker, address } => self.configure_address(broker, address),
-            ClusterEvent::StartFailed { .. } | ClusterEvent::AddressUnreachable { .. } => {}
-            ClusterEvent::TopicDeleted { controller, topic, next_id } => {
-                Arc::make_mut(&mut self.topic.config).stalled_replicas.0.retain(|(id, _)| id.topic != topic);
-                self.retire_topic(controller, topic, next_id);
-            }
-            ClusterEvent::TopicIdLearned { client, topic_id, forgets_leader, needs_refresh } => {
-                self.partition_mut(partition).client_topic_ids.insert(client, topic_id);
-                self.at_client(partition, client, |cached| {
-                    if forgets_leader {
-                        *cached = cached.of_nobody();
-                    }
-                    cached.stale = needs_refresh;
-                });
-            }
-            ClusterEvent::StatementStarted { .. } | ClusterEvent::ElectionNotNeeded { .. } => {}
-            ClusterEvent::GroupOffsetCommitted { group, offset, .. } => {
-                self.store_committed_offset(partition, group, offset)
+            ClusterEvent::TruncationRuleSet(rule) => {
+                self.topic.truncation_rule = *rule;
+                if *rule != TruncationRule::Kip320 {
+                    self.give_up_premise(Premise::KafkasTruncation);
+                }
             }
             ClusterEvent::NodeIdsSet(ids) => {
-                Arc::make_mut(&mut self.topic.config).node_ids = ids;
+                Arc::make_mut(&mut self.topic.config).node_ids = *ids;
                 if self.brokers.is_empty() {
                     ids.declare_in(&mut self.names);
                 }
             }
-            ClusterEvent::ReplicaStalled { broker } => {
-                Arc::make_mut(&mut self.topic.config).stalled_replicas.0.push((partition, broker));
-            }
-            ClusterEvent::LogDeleted { broker } => self.delete_log(partition, broker),
             ClusterEvent::InternalTopicMissing { topic, .. } => {
                 for internal in &mut Arc::make_mut(&mut self.topic.config).internal_topics {
-                    internal.reported_missing |= internal.name == topic;
+                    internal.reported_missing |= internal.name == *topic;
                 }
             }
-            ClusterEvent::CoordinatorBelowMinIsr { broker, .. } => {
-                let epoch = self.leads(broker, partition).map(|leading| leading.partition_epoch);
-                self.partition_mut(partition).reported_below_min_isr = epoch;
-            }
-            ClusterEvent::TransactionalIdExpired { broker, id, .. } => {
-                self.at_broker(broker, |at| _ = at.transactions.remove(&id));
-            }
         }
     }
 
-    pub(super) fn store_committed_offset(&mut self, partition: PartitionId, group: GroupId, offset: Offset) {
-        let time = self.has_offsets_topic().then_some(self.tick);
-        let state = self.partition_mut(partition);
-        state.committed.insert(group, offset);
-        if let Some(time) = time {
-            state.committed_at.insert(group, time);
+    pub(super) fn apply_process_event(&mut self, partition: PartitionId, event: &ProcessEvent) {
+        match event {
+            ProcessEvent::Crashed { at, log_end, lost_power } => self.crash(partition, *at, *log_end, *lost_power),
+            ProcessEvent::Stopped { broker } => self.stop_process(*broker),
+            ProcessEvent::Started { at } => self.start_process(*at),
+            ProcessEvent::Froze { at } => self.set_process(*at, Process::Frozen),
+            ProcessEvent::Thawed { at } => self.set_process(*at, Process::Up),
+            ProcessEvent::StopAsked { broker } => self.at_broker(*broker, |at| at.duties.stopping = true),
+            ProcessEvent::StartFailed { .. } => {}
         }
     }
 
-    /// The brokers start at time 0, so until then this is their initial configuration.
-    fn configure_address(&mut self, id: BrokerId, address: Address) {
-        let is_initial = self.tick == Tick::ZERO;
-        self.at_broker(id, |broker| {
-            broker.host.0.configured = Some(address);
-            if is_initial {
-                broker.host.0.advertised = Some(address);
+    pub(super) fn apply_broker_event(&mut self, partition: PartitionId, event: &BrokerEvent) {
+        match event {
+            BrokerEvent::DiskWiped { broker } => self.wipe(*broker),
+            BrokerEvent::DiskSlowed { broker, ms } => {
+                self.for_each_partition(|world, partition| {
+                    world.at_replica(partition, *broker, |at| at.disk.slow_ms = *ms)
+                });
             }
-        });
-    }
-
-    fn insert_broker(&mut self, id: BrokerId, rack: Option<Rack>, starts: u32) {
-        let mut broker = Broker::new(id, rack, Image::empty());
-        // An empty disk has no clean-shutdown file.
-        broker.process = Process::Down { clean: false };
-        broker.duties.start = starts;
-        self.brokers.insert(id, broker);
-        self.for_each_partition(|world, partition| {
-            let state = world.partition_mut(partition);
-            state.replicas.insert(id, Replica::default());
-            state.known.insert(id.into(), Known::nothing());
-        });
-    }
-
-    /// Ends every promise about the topic's records. Brokers keep their replicas until they replay the deletion.
-    fn retire_topic(&mut self, controller: ControllerId, topic: TopicName, next_id: TopicId) {
-        let clients: Vec<_> = self.client_metadata.keys().copied().collect();
-        let has_ledger = !self.is_served();
-        for partition in self.partitions_of(topic).collect::<Vec<_>>() {
-            let is_recreated = self.registered(controller, partition).is_some_and(|partition| partition.is_known());
-            let state = self.partition_mut(partition);
-            for client in &clients {
-                state.client_topic_ids.entry(*client).or_insert(state.topic_id);
+            BrokerEvent::ClockSet { broker, ahead_ms } => {
+                self.at_broker(*broker, |at| at.clock_ahead_ms = *ahead_ms);
             }
-            (state.topic_id, state.is_deleted, state.deleted_below) = (next_id, !is_recreated, Offset::ZERO);
-            state.committed.clear();
-            state.committed_at.clear();
-            state.ledger.read = Default::default();
-            let batches = state.replicas.values().filter(|_| has_ledger).flat_map(|replica| replica.log.batches());
-            for record in batches.flat_map(|batch| &batch.names).chain(state.ledger.acknowledged.keys()) {
-                state.ledger.deleted.insert_mut(*record, ());
+            BrokerEvent::MetadataReplayed { broker, record, .. } => {
+                self.at_broker(*broker, |at| at.image.replay_cluster(record));
+                self.replay_metadata(partition, (*broker).into(), record);
             }
-        }
-    }
-
-    fn delete_log(&mut self, partition: PartitionId, id: BrokerId) {
-        self.at_replica(partition, id, |replica| {
-            replica.delete();
-            (replica.role, replica.alter_partition) = (Role::None, Asking::Idle);
-        });
-    }
-
-    /// A leader that hasn't learned of a deletion still takes records, which go with the topic.
-    pub(super) fn note_doomed_records(&mut self, partition: PartitionId, id: BrokerId, records: &[RecordId]) {
-        if self.partition(partition).has_deleted_topic(id)
-            && let Some(ledger) = self.record_ledger(partition)
-        {
-            records.iter().for_each(|record| ledger.deleted.insert_mut(*record, ()));
+            BrokerEvent::MetadataCaughtUp { broker } => self.at_broker(*broker, |at| at.duties.caught_up = true),
+            BrokerEvent::Registered { broker, epoch } => self.at_broker(*broker, |at| at.duties.epoch = Some(*epoch)),
+            BrokerEvent::ControllerKnown { broker, controller } => {
+                self.at_broker(*broker, |at| at.duties.controller = *controller);
+            }
+            BrokerEvent::DutiesPlanned { broker, next_isr_check, next_checkpoint } => self.at_broker(*broker, |at| {
+                at.duties.next_isr_check = *next_isr_check;
+                at.duties.next_checkpoint = *next_checkpoint;
+            }),
+            BrokerEvent::BrokerAdded { broker, rack, starts } => self.insert_broker(*broker, *rack, *starts),
+            BrokerEvent::BrokerRemoved { broker, replicas, .. } => {
+                self.brokers.remove(broker);
+                self.for_each_partition(|world, partition| {
+                    let state = world.partition_mut(partition);
+                    state.replicas.remove(broker);
+                    state.known.remove(&(*broker).into());
+                });
+                if *replicas > 0 {
+                    self.give_up_premise(Premise::NoWipedDisk);
+                }
+            }
+            BrokerEvent::DiskFilled { broker } => self.at_broker(*broker, |at| at.disk_space = DiskSpace::Full),
+            BrokerEvent::DiskFreed { broker } => self.at_broker(*broker, |at| at.disk_space = DiskSpace::Available),
+            BrokerEvent::LogDirFailed { broker } => self.at_broker(*broker, |at| at.disk_space = DiskSpace::Failed),
+            BrokerEvent::DiskResized { broker, bytes } => {
+                self.partitions.track_log_sizes();
+                self.at_broker(*broker, |at| {
+                    (at.host.capacity_bytes, at.disk_space) = (Some(*bytes), DiskSpace::Available)
+                });
+            }
+            BrokerEvent::AddressConfigured { broker, address } => self.configure_address(*broker, *address),
         }
     }
 }

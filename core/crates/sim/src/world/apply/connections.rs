@@ -39,8 +39,8 @@ impl World {
             }
             ConnectionEventKind::Closed(_) => _ = external.open.remove(&id),
             ConnectionEventKind::NameBound { id, name } => self.rebind(*id, name),
-            ConnectionEventKind::RequestValidated(id, Validated { context: Some(context), .. }) => {
-                self.network.begin_request(*id, context)
+            ConnectionEventKind::RequestValidated(id, Validated { fields: Some(fields), .. }) => {
+                self.network.begin_request(*id, fields)
             }
             ConnectionEventKind::ConfigsChanged(update) => self.topic.config = Arc::clone(&update.0),
             &ConnectionEventKind::FetchRescheduled { partition, follower, until } => {

@@ -2,7 +2,7 @@
 
 use crate::application::Phase;
 use crate::command::ConsumerSettings;
-use crate::event::{ConsumerEvent, EventKind};
+use crate::event::ConsumerEvent;
 use crate::groups::member::{Member, MemberTurn};
 use crate::ids::{ConsumerIndex, Offset, PartitionId, Tick};
 use crate::state::{
@@ -46,43 +46,43 @@ impl World {
     }
 
     /// Events that assign partitions or set positions.
-    pub(super) fn apply_to_subscription(&mut self, partition: PartitionId, id: ConsumerIndex, kind: &EventKind) {
-        match *kind {
-            EventKind::ConsumerAdded { settings, position, .. } => {
+    fn apply_to_subscription(&mut self, partition: PartitionId, id: ConsumerIndex, event: &ConsumerEvent) {
+        match *event {
+            ConsumerEvent::ConsumerAdded { settings, position, .. } => {
                 self.create_consumer(partition, id, settings);
                 self.subscribe_for_handler(id);
                 if settings.member.is_none() {
                     self.assign(partition, id, position, FetchState::Fetching);
                 }
             }
-            EventKind::PartitionAssigned { position, unstable, .. } => {
+            ConsumerEvent::PartitionAssigned { position, unstable, .. } => {
                 let state = if unstable { FetchState::Initializing } else { FetchState::Fetching };
                 self.assign(partition, id, position, state);
             }
-            EventKind::PartitionRevoked { .. } => {
+            ConsumerEvent::PartitionRevoked { .. } => {
                 self.drop_store(partition, id);
                 self.at_place(partition, id, |at| *at = Place::new(at.leader));
             }
-            EventKind::ConsumerRestarted { to, .. } => {
+            ConsumerEvent::ConsumerRestarted { to, .. } => {
                 self.reset_application(id);
                 self.assign(partition, id, to, FetchState::Fetching);
             }
-            EventKind::ProgramDeployed { program, to, .. } => {
+            ConsumerEvent::ProgramDeployed { program, to, .. } => {
                 self.reset_application(id);
                 self.at_consumer(id, |consumer| consumer.settings.program = Some(program));
                 self.at_place(partition, id, |place| place.seek(to));
             }
-            EventKind::PositionSought { to, .. } => {
+            ConsumerEvent::PositionSought { to, .. } => {
                 self.at_consumer(id, |consumer| consumer.stopped = None);
                 self.at_place(partition, id, |place| place.seek(to));
             }
-            EventKind::PositionReset { to, .. } | EventKind::TruncationDetected { to, .. } => {
+            ConsumerEvent::PositionReset { to, .. } | ConsumerEvent::TruncationDetected { to, .. } => {
                 self.at_place(partition, id, |place| place.seek(to));
             }
-            EventKind::PositionValidated { .. } => {
+            ConsumerEvent::PositionValidated => {
                 self.at_place(partition, id, |place| place.transition(FetchState::Fetching));
             }
-            EventKind::ConsumerStopped { why, .. } => {
+            ConsumerEvent::ConsumerStopped { why, .. } => {
                 self.at_consumer(id, |consumer| consumer.stopped = Some(why));
                 if why == NoOffset::NeverCommitted {
                     let state = FetchState::AwaitReset(ResetCause::NoCommittedOffset);
@@ -94,13 +94,13 @@ impl World {
     }
 
     /// Events that take records from a fetch response to the application.
-    pub(super) fn apply_to_poll(&mut self, partition: PartitionId, id: ConsumerIndex, kind: &EventKind) {
+    fn apply_to_poll(&mut self, partition: PartitionId, id: ConsumerIndex, event: &ConsumerEvent) {
         let now = self.tick;
-        match kind {
-            EventKind::RecordsFetched { batches, .. } => {
+        match event {
+            ConsumerEvent::RecordsFetched { batches, .. } => {
                 self.at_place(partition, id, |place| place.buffer.clone_from(batches));
             }
-            EventKind::RecordsRead { records, position, epoch, busy_until, .. } => {
+            ConsumerEvent::RecordsRead { records, position, epoch, busy_until, .. } => {
                 if let Some(ledger) = self.record_ledger(partition) {
                     for (offset, record) in records {
                         if !ledger.read.contains_key(offset) {
@@ -122,15 +122,15 @@ impl World {
                 });
                 self.at_membership(id, |membership| membership.member.polled = now);
             }
-            EventKind::RecordsSkipped { to, .. } => self.at_place(partition, id, |place| place.advance(*to)),
-            EventKind::RowChanged { offset, key, to, .. } => self.at_consumer(id, |consumer| {
+            ConsumerEvent::RecordsSkipped { to, .. } => self.at_place(partition, id, |place| place.advance(*to)),
+            ConsumerEvent::RowChanged { offset, key, to, .. } => self.at_consumer(id, |consumer| {
                 match to {
                     Some(value) => consumer.table.insert(key.clone(), *value),
                     None => consumer.table.remove(key),
                 };
                 consumer.folded = Some(Folded { offset: *offset, key: key.clone(), changed: true });
             }),
-            EventKind::RowLeft { offset, key, .. } => self.at_consumer(id, |consumer| {
+            ConsumerEvent::RowLeft { offset, key, .. } => self.at_consumer(id, |consumer| {
                 consumer.folded = Some(Folded { offset: *offset, key: key.clone(), changed: false });
             }),
             _ => {}
@@ -139,6 +139,27 @@ impl World {
 
     pub(super) fn apply_consumer_event(&mut self, partition: PartitionId, id: ConsumerIndex, event: &ConsumerEvent) {
         match event {
+            ConsumerEvent::MemberTurned { turn, member } => self.apply_member_turn(id, *turn, member),
+            ConsumerEvent::ConsumerAdded { .. }
+            | ConsumerEvent::PartitionAssigned { .. }
+            | ConsumerEvent::PartitionRevoked { .. }
+            | ConsumerEvent::ConsumerRestarted { .. }
+            | ConsumerEvent::ProgramDeployed { .. }
+            | ConsumerEvent::PositionSought { .. }
+            | ConsumerEvent::PositionReset { .. }
+            | ConsumerEvent::TruncationDetected { .. }
+            | ConsumerEvent::PositionValidated
+            | ConsumerEvent::ConsumerStopped { .. } => self.apply_to_subscription(partition, id, event),
+            ConsumerEvent::RecordsFetched { .. }
+            | ConsumerEvent::RecordsRead { .. }
+            | ConsumerEvent::RecordsSkipped { .. }
+            | ConsumerEvent::RowChanged { .. }
+            | ConsumerEvent::RowLeft { .. } => self.apply_to_poll(partition, id, event),
+            ConsumerEvent::AutoCommitted => self.begin_auto_commit(id),
+            ConsumerEvent::CommitConfirmed { offset } => {
+                self.at_place(partition, id, |at| at.confirmed = Some(*offset));
+            }
+            ConsumerEvent::CommitRefused { .. } => self.at_consumer(id, |at| at.commits.drop_failed()),
             ConsumerEvent::Created(settings) => self.create_consumer(partition, id, **settings),
             ConsumerEvent::AwaitsReset(cause) => {
                 let position = self.place(id, partition).map_or(Offset::ZERO, |place| place.position);
@@ -148,7 +169,7 @@ impl World {
             ConsumerEvent::CommitQueued(commit) => self.at_consumer(id, |at| at.commits.enqueue((**commit).clone())),
             ConsumerEvent::AwaitsTopic(_) => {}
             ConsumerEvent::Handler(event) => self.apply_to_handler(partition, id, event),
-            ConsumerEvent::CommitWillBeRetried { retry_at, .. } | ConsumerEvent::CommitTopicUnknown { retry_at } => {
+            ConsumerEvent::CommitWillBeRetried { retry_at, .. } => {
                 self.at_consumer(id, |consumer| consumer.commits.retry_failed(*retry_at));
             }
             ConsumerEvent::CommitAbandoned(index) => self.at_consumer(id, |at| _ = at.commits.pending.remove(*index)),
@@ -227,7 +248,7 @@ impl World {
         self.at_place(partition, id, |place| {
             place.seek(position);
             place.position_epoch = position_epoch;
-            place.preferred.0 = None;
+            place.preferred = None;
             place.transition(state);
             if checks_epochs && position_epoch != Some(place.leader.epoch) {
                 place.request_validation();

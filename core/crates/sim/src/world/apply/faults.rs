@@ -1,6 +1,6 @@
 //! Applies the events of fault rules, and ends each interception along with its request.
 
-use crate::event::{ConnectionEventKind, EventKind, ProducerEvent};
+use crate::event::{ConnectionEventKind, EventKind, NetworkEvent, ProcessEvent, ProducerEvent};
 use crate::features::{ArmedRule, FaultAction, FaultEvent, Faults, Interception, InterceptionState};
 use crate::ids::{Endpoint, MessageId};
 use crate::world::World;
@@ -30,7 +30,7 @@ impl Faults {
 
 impl World {
     pub(in crate::world) fn apply_fault(&mut self, event: &FaultEvent) {
-        let faults = &mut self.network.faults.0;
+        let faults = &mut self.network.faults;
         match event {
             FaultEvent::Added(rule) => {
                 let rule = Arc::clone(rule);
@@ -75,27 +75,33 @@ impl World {
 
     /// Runs before the event changes anything else.
     pub(super) fn end_interceptions(&mut self, kind: &EventKind) {
-        let (network, faults) = (&self.network.on_the_way, &mut self.network.faults.0);
+        let (network, faults) = (&self.network.on_the_way, &mut self.network.faults);
         if faults.interceptions.is_empty() {
             return;
         }
         match kind {
-            EventKind::MessageDelivered { message } if message.body.request().is_none() => {
+            EventKind::Network(NetworkEvent::MessageDelivered { message }) if message.body.request().is_none() => {
                 faults.forget(|id, it| id == message.id && !it.expects_response);
                 if faults.interceptions.get(&message.id).is_some_and(|it| it.state != InterceptionState::Pending) {
                     faults.set_state(message.id, InterceptionState::Passed);
                 }
             }
-            EventKind::MessageDelivered { message } | EventKind::MessageDropped { message } => {
+            EventKind::Network(
+                NetworkEvent::MessageDelivered { message } | NetworkEvent::MessageDropped { message },
+            ) => {
                 faults.forget(|id, _| id == message.body.request().unwrap_or(message.id));
             }
-            EventKind::RequestGivenUp { request, .. } if !network.contains_key(request) => faults.forget(|id, it| {
-                id == *request && matches!(it.state, InterceptionState::Pending | InterceptionState::Passed)
-            }),
-            &(EventKind::Crashed { at: Endpoint::Broker(broker), .. } | EventKind::Stopped { broker }) => {
+            EventKind::Network(NetworkEvent::RequestGivenUp { request, .. }) if !network.contains_key(request) => {
+                faults.forget(|id, it| {
+                    id == *request && matches!(it.state, InterceptionState::Pending | InterceptionState::Passed)
+                })
+            }
+            &EventKind::Process(
+                ProcessEvent::Crashed { at: Endpoint::Broker(broker), .. } | ProcessEvent::Stopped { broker },
+            ) => {
                 faults.forget(|id, _| id.to == broker.into());
             }
-            EventKind::Producer { event, .. } if let ProducerEvent::External(event) = &**event => match event.kind {
+            EventKind::Producer(_, ProducerEvent::External(event)) => match event.kind {
                 ConnectionEventKind::RequestCompleted { id, response: None } => faults.forget(|other, _| other == id),
                 ConnectionEventKind::ResponseReceived(_) => {
                     let answered =

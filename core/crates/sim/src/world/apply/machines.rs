@@ -117,8 +117,8 @@ impl World {
             Endpoint::Broker(id) => {
                 self.network.unanswered.retain(|request, state| request.to != at || !state.is_read);
                 self.at_broker(id, |at| at.start(now, lag_max_ms, alone));
-                self.at_broker(id, |at| at.host.0.advertised = at.host.0.configured);
-                Arc::make_mut(&mut self.topic.config).stalled_replicas.0.retain(|(_, broker)| *broker != id);
+                self.at_broker(id, |at| at.host.advertised = at.host.configured);
+                Arc::make_mut(&mut self.topic.config).stalled_replicas.retain(|(_, broker)| *broker != id);
                 let expiration_ms = self.producer_id_expiration_ms();
                 self.for_each_partition(|world, partition| {
                     world.at_replica_now(partition, id, |at, now_ms| at.load(now_ms, expiration_ms))
@@ -296,13 +296,11 @@ impl Controller {
 }
 
 impl Broker {
-    #[cfg_attr(clippy, expect(deprecated, reason = "placeholders, until `copy_shown` fills them in"))]
     pub(super) fn new(id: BrokerId, rack: Option<Rack>, image: Image) -> Broker {
         Broker {
             id,
             process: Process::Up,
             rack,
-            replica: Replica::default(),
             clock_ahead_ms: 0,
             image,
             duties: Duties {

@@ -21,7 +21,6 @@ impl World {
                 self.leave_sessions(id);
             }
         }
-        self.shown.invalidate(id);
         self.active_partitions.insert(id);
         self.due_queue.invalidate(index);
         self.partitions.at_mut(index)

@@ -1,73 +1,70 @@
 //! Applies the events of producers.
 
 use crate::command::{Acks, ProducerSettings};
-use crate::event::{EventKind, ProducerEvent};
-use crate::fingerprint::HashedIfSet;
+use crate::event::ProducerEvent;
 use crate::ids::{Offset, PartitionId, ProducerIdAndEpoch, ProducerIndex, RecordId, Tick};
-use crate::state::{
-    Application, Asking, ErrorCode, LeaderKnown, PendingSend, Producer, Queue, RecordAccumulator, Transacting,
-};
+use crate::state::{Application, Asking, ErrorCode, PendingSend, Producer, RecordAccumulator, Transacting};
 use crate::world::{Premise, World};
 use litemap::LiteMap;
 use std::sync::Arc;
 
 impl World {
-    pub(super) fn apply_to_producer(&mut self, partition: PartitionId, kind: &EventKind) {
+    pub(super) fn apply_producer_event(
+        &mut self,
+        partition: PartitionId,
+        producer: ProducerIndex,
+        event: &ProducerEvent,
+    ) {
         let now = self.tick;
-        match kind {
-            EventKind::ProducerAdded { producer, settings } => self.add_producer(*producer, *settings),
-            EventKind::ProducerEnded { producer, .. } => {
-                self.at_producer(*producer, Producer::crash);
-                self.at_client(partition, (*producer).into(), |known| known.asks = Asking::Idle);
+        match event {
+            ProducerEvent::ProducerAdded { settings } => self.add_producer(producer, *settings),
+            ProducerEvent::ProducerEnded { .. } => {
+                self.at_producer(producer, Producer::crash);
+                self.at_client(partition, producer.into(), |known| known.asks = Asking::Idle);
             }
-            EventKind::ProducerIdAssigned { producer, identity } => {
+            ProducerEvent::ProducerIdAssigned { identity } => {
                 if identity.id >= self.next_producer_id
                     && let Some(issuer) = self.producer_id_issuer()
                 {
                     self.claim_producer_id(issuer, identity.id);
                 }
-                self.at_producer(*producer, |it| it.had = *identity);
-                self.at_accumulator(*producer, |it| it.set_identity(partition, *identity));
+                self.at_producer(producer, |it| it.had = *identity);
+                self.at_accumulator(producer, |it| it.set_identity(partition, *identity));
             }
-            EventKind::ProducerTurned { producer, transacting, .. } => {
-                self.at_producer(*producer, |it| it.set_transacting(transacting, now));
+            ProducerEvent::ProducerTurned { transacting, .. } => {
+                self.at_producer(producer, |it| it.set_transacting(transacting, now));
             }
-            EventKind::RecordAccumulated { producer, record } => self.accumulate(partition, *producer, record),
-            EventKind::StuckTo { producer, sticky } => {
-                self.at_producer(*producer, |it| _ = it.sticky.insert(partition.topic, *sticky));
+            ProducerEvent::RecordAccumulated { record } => self.accumulate(partition, producer, record),
+            ProducerEvent::StuckTo { sticky } => {
+                self.at_producer(producer, |it| _ = it.sticky.insert(partition.topic, *sticky));
             }
-            EventKind::FlushAsked { producer } => self.at_accumulator(*producer, RecordAccumulator::begin_flush),
-            EventKind::Acknowledged { producer, records, base } => {
+            ProducerEvent::FlushAsked => self.at_accumulator(producer, RecordAccumulator::begin_flush),
+            ProducerEvent::Acknowledged { records, base } => {
                 if let Some(ledger) = self.record_ledger(partition) {
                     for (offset, record) in (base.0..).zip(records) {
                         ledger.acknowledged.insert_mut(*record, Offset(offset));
                     }
                 }
-                self.at_accumulator(*producer, |it| it.complete(partition, records));
-                self.at_producer(*producer, |it| it.failed = None);
+                self.at_accumulator(producer, |it| it.complete(partition, records));
+                self.at_producer(producer, |it| it.failed = None);
             }
-            EventKind::SentWithoutAnswer { producer, records } => {
-                self.at_accumulator(*producer, |it| it.complete(partition, records));
+            ProducerEvent::SentWithoutAnswer { records } => {
+                self.at_accumulator(producer, |it| it.complete(partition, records));
             }
-            EventKind::SendFailed { producer, records, error } => {
-                self.at_producer(*producer, |it| it.fail(partition, records, *error));
+            ProducerEvent::SendFailed { records, error } => {
+                self.at_producer(producer, |it| it.fail(partition, records, *error));
             }
-            EventKind::SendWillBeRetried { producer, again, .. } => {
-                self.at_accumulator(*producer, |it| it.reenqueue(partition, again));
+            ProducerEvent::SendWillBeRetried { again, .. } => {
+                self.at_accumulator(producer, |it| it.reenqueue(partition, again));
             }
-            EventKind::Producer { producer, event } if let ProducerEvent::External(event) = &**event => {
-                self.apply_to_connection(*producer, event)
-            }
-            EventKind::Producer { producer, event } if let ProducerEvent::Database(name, event) = &**event => {
-                self.apply_to_database(*producer, *name, event)
-            }
-            EventKind::Producer { producer, event } => {
-                self.at_producer(*producer, |it| it.apply(partition, event, now));
-                if matches!(**event, ProducerEvent::Closed) {
-                    self.at_client(partition, (*producer).into(), |known| known.asks = Asking::Idle);
+            ProducerEvent::External(event) => self.apply_to_connection(producer, event),
+            ProducerEvent::Database(name, event) => self.apply_to_database(producer, *name, event),
+            _ => {
+                self.at_producer(producer, |it| it.apply(partition, event, now));
+                if *event == ProducerEvent::Closed {
+                    self.at_client(partition, producer.into(), |known| known.asks = Asking::Idle);
                 }
             }
-            _ => {}
         }
     }
 
@@ -81,7 +78,6 @@ impl World {
         self.at_producer(id, |producer| change(Arc::make_mut(&mut producer.accumulator)));
     }
 
-    #[cfg_attr(clippy, expect(deprecated, reason = "a placeholder, until `copy_shown` fills it in"))]
     fn add_producer(&mut self, id: ProducerIndex, settings: ProducerSettings) {
         if settings.acks != Acks::All {
             self.give_up_premise(Premise::AcksAll);
@@ -93,7 +89,6 @@ impl World {
                 id,
                 settings,
                 given: 0,
-                queue: Queue::new(settings, LeaderKnown::UNKNOWN),
                 sticky: LiteMap::new(),
                 ended: false,
                 failed: None,
@@ -102,7 +97,7 @@ impl World {
                 transacting: None,
                 accumulator,
                 application: Arc::default(),
-                database_role: HashedIfSet(None),
+                database_role: None,
             },
         };
         self.producers.insert(id, producer);
@@ -158,6 +153,7 @@ impl Producer {
             | ProducerEvent::RejectedSilently { .. }
             | ProducerEvent::External(_)
             | ProducerEvent::Database(..) => {}
+            _ => {}
         }
     }
 

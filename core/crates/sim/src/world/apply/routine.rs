@@ -1,14 +1,12 @@
 //! Applies the events that stand for routine work in bulk.
 
 use crate::event::RoutineEvent;
-use crate::ids::PartitionId;
 use crate::state::{Role, Waiting};
 use crate::world::World;
 
 impl World {
-    pub(super) fn apply_routine(&mut self, partition: PartitionId, event: &RoutineEvent) {
+    pub(super) fn apply_routine(&mut self, event: &RoutineEvent) {
         match event {
-            RoutineEvent::Feature(event) => self.apply_feature(partition, event),
             RoutineEvent::Postponed(postponement) => self.postpone(postponement),
             RoutineEvent::FollowerSeen { leader, follower, partitions } => {
                 for partition in partitions {

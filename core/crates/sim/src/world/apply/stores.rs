@@ -12,7 +12,7 @@ impl World {
         self.at_handler(id, |handler| handler.stores.entry(partition).or_default().apply(change));
         let StoreChange::AdvanceStreamTime(time) = *change else { return };
         let (group, committed) = (self.group_of(id), self.partition(partition).committed(id).unwrap_or_default());
-        let times = &mut self.stores.0.stream_times;
+        let times = &mut self.stores.stream_times;
         let behind = times.range((group, partition, Offset::ZERO)..(group, partition, committed));
         for key in Vec::from_iter(behind.map(|(key, _)| *key)).iter().rev().skip(1) {
             times.remove_mut(key);
@@ -22,8 +22,7 @@ impl World {
 
     fn stream_time_at_position(&self, partition: PartitionId, id: ConsumerIndex) -> Option<Tick> {
         let (group, position) = (self.group_of(id), self.place(id, partition)?.position);
-        let mut behind =
-            self.stores.0.stream_times.range((group, partition, Offset::ZERO)..(group, partition, position));
+        let mut behind = self.stores.stream_times.range((group, partition, Offset::ZERO)..(group, partition, position));
         behind.next_back().map(|(_, time)| *time)
     }
 
@@ -58,14 +57,14 @@ impl World {
 
     pub(super) fn advance_restore(&mut self, partition: PartitionId, id: ConsumerIndex, to: Offset) {
         if let Some(changelog) = self.changelog_of(partition, id) {
-            self.at_place(changelog, id, |place| place.restore.0.iter_mut().for_each(|restore| restore.next = to));
+            self.at_place(changelog, id, |place| place.restore.iter_mut().for_each(|restore| restore.next = to));
         }
     }
 
     pub(super) fn end_restore(&mut self, partition: PartitionId, id: ConsumerIndex) {
         let is_restoring = self.handler(id).is_some_and(|handler| handler.restoring.contains(&partition));
         if let Some(changelog) = self.changelog_of(partition, id).filter(|_| is_restoring) {
-            self.at_place(changelog, id, |place| place.restore.0 = None);
+            self.at_place(changelog, id, |place| place.restore = None);
             self.at_handler(id, |handler| handler.restoring.retain(|other| *other != partition));
         }
     }

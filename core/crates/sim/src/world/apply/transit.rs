@@ -2,7 +2,7 @@
 //! `apply` calls.
 
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId, ProducerIndex, Tick};
-use crate::state::{Asked, Asking, OnTheWay, RequestContext, Transacting};
+use crate::state::{Asked, Asking, OnTheWay, RequestFields, Transacting};
 use crate::world::{Body, Message, World};
 use std::sync::Arc;
 
@@ -20,12 +20,11 @@ impl World {
         let id = message.id;
         let sent = self.tick;
         self.network.counts.insert((id.kind, id.from, id.to), id.count);
-        let context = self.context_for(message).map(Arc::new);
-        if let Some(context) = &context {
-            self.track_connection(partition, message, Arc::clone(context));
+        if let Some(fields) = &message.fields {
+            self.track_connection(partition, message, Arc::clone(fields));
         }
         let topic_ids = self.topic_ids_in(id);
-        self.network.on_the_way.insert(id, OnTheWay { message: Arc::clone(message), sent, due, topic_ids, context });
+        self.network.on_the_way.insert(id, OnTheWay { message: Arc::clone(message), sent, due, topic_ids });
         let asked = Asked { request: id, give_up: sent.plus_ms(self.patience_ms(id)) };
         if let Endpoint::Consumer(consumer) = id.from
             && id.kind != MessageKind::Metadata
@@ -103,7 +102,7 @@ impl World {
             Endpoint::Broker(broker) => {
                 // A commit waits where its record is, and its answer is about the partition that was read.
                 let waits_there = request.kind == MessageKind::OffsetCommit || request.kind.is_of_group();
-                let group = waits_there.then(|| self.request_context(request).group).flatten();
+                let group = waits_there.then(|| self.request_fields(request).group).flatten();
                 let partition = group.and_then(|group| self.partition_of_group(group)).unwrap_or(partition);
                 self.at_broker(broker, |at| at.answered.retain(|part| part.request != request));
                 self.at_leader(partition, broker, |at| at.waiting.retain(|waiting| waiting.request != request));
@@ -143,7 +142,7 @@ impl World {
     }
 
     fn store_committed_epochs(&mut self, request: MessageId) {
-        let RequestContext { group: Some(group), offsets, .. } = self.request_context(request).clone() else { return };
+        let RequestFields { group: Some(group), offsets, .. } = self.request_fields(request).clone() else { return };
         for (partition, commit) in offsets {
             self.partition_mut(partition).committed_epochs.insert(group, (commit.offset, commit.leader_epoch));
         }

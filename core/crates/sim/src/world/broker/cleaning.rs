@@ -4,7 +4,7 @@
 
 use crate::bytes::{BatchHeader, MAGIC, Problem};
 use crate::command::LogSettings;
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent};
 use crate::ids::{BrokerId, Offset, PartitionId, Tick};
 use crate::log::cleaner::{
     Batch, Cleaning, Left, OffsetMap, RecordsOf, SegmentStore, StoredSegment, clean_with, last_records,
@@ -27,7 +27,6 @@ pub const CLEANING_MS: i64 = 1_000;
 
 impl World {
     /// When the cleaner will look next and find this log worth a cleaning, if the log stays as it is.
-    #[doc(hidden)]
     #[must_use]
     pub fn cleaning_due(&self, broker: &Broker, replica: &Replica, settings: LogSettings) -> Option<Tick> {
         if !settings.cleanup.compacts() || self.is_cleaning(broker.id) {
@@ -54,7 +53,6 @@ impl World {
     }
 
     /// What a cleaning at this time would do to a log, and how dirty that is.
-    #[doc(hidden)]
     pub fn dirt(&self, replica: &Replica, settings: LogSettings, now_ms: i64) -> (Cleaning, DirtyLog) {
         let log = &replica.log;
         let bounds = CleaningBounds {
@@ -141,14 +139,18 @@ impl Acting<'_> {
             latest: store.latest,
             cleaned: Arc::new(CleanedLog { next_dirty, replaced, segments: store.cleaned, gone: store.gone }),
         };
-        self.emit(EventKind::CleaningBegan { broker: id, cleaning: Arc::new(cleaning), why: judge_log(dirt) });
+        self.emit(EventKind::Log(LogEvent::CleaningBegan {
+            broker: id,
+            cleaning: Arc::new(cleaning),
+            why: judge_log(dirt),
+        }));
     }
 
     /// The new segments take the place of the old ones.
     pub(in crate::world) fn end_cleaning(&mut self, id: BrokerId) {
         let running = self.view().broker(id).and_then(|broker| broker.compaction.running.clone());
         if let Some(running) = running {
-            self.emit(EventKind::LogCleaned { broker: id, cleaned: Arc::clone(&running.cleaned) });
+            self.emit(EventKind::Log(LogEvent::LogCleaned { broker: id, cleaned: Arc::clone(&running.cleaned) }));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! How a leader moves its high watermark and acknowledges writes.
 
 use crate::command::Acks;
-use crate::event::EventKind;
+use crate::event::{EventKind, ReplicaEvent};
 use crate::ids::{BrokerId, Offset};
 use crate::rules::acknowledge::{Answer, LateAnswer, answer_waiting, may_acknowledge};
 use crate::seam::Part;
@@ -15,7 +15,7 @@ impl Acting<'_> {
         let to = self.view().custom_high_watermark(id).unwrap_or(kafka.max(from));
         if to != from {
             let ends = self.view().ends_that_count(leader, leading);
-            self.emit_then(EventKind::HighWatermarkAdvanced { broker: id, from, to, ends });
+            self.emit_then(EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { broker: id, from, to, ends }));
             self.serve_waiting_produces(id);
             self.serve_waiting_consumers(id);
             self.transactions_committed(id, from, to);

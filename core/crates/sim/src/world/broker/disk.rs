@@ -1,6 +1,6 @@
 //! Full disks. A broker has one log directory, and halts when a write to it fails (`LogManager.handleLogDirFailure`).
 
-use crate::event::{ClusterEvent, ClusterRefusal, Refusal, Subject};
+use crate::event::{BrokerEvent, EventKind, Refusal, Subject};
 use crate::host::DiskUsage;
 use crate::ids::BrokerId;
 use crate::state::DiskSpace;
@@ -14,10 +14,9 @@ impl World {
     }
 
     /// `None` unless `resize-disk` has given the disk a capacity. Only log segments count.
-    #[doc(hidden)]
     #[must_use]
     pub fn disk_usage(&self, id: BrokerId) -> Option<DiskUsage> {
-        let capacity_bytes = self.brokers.get(&id)?.host.0.capacity_bytes?;
+        let capacity_bytes = self.brokers.get(&id)?.host.capacity_bytes?;
         Some(DiskUsage { used_bytes: self.partitions.log_bytes(id), capacity_bytes })
     }
 }
@@ -26,24 +25,24 @@ impl Acting<'_> {
     pub(in crate::world) fn fill_disk(&mut self, broker: BrokerId) -> Result<(), Refusal> {
         self.world.machine(broker.into())?;
         if self.world.is_disk_full(broker) {
-            return Err(ClusterRefusal::DiskAlreadyFull(broker).into());
+            return Err(Refusal::DiskAlreadyFull(broker));
         }
-        self.emit(ClusterEvent::DiskFilled { broker }.into());
+        self.emit(EventKind::Broker(BrokerEvent::DiskFilled { broker }));
         Ok(())
     }
 
     pub(in crate::world) fn free_disk(&mut self, broker: BrokerId) -> Result<(), Refusal> {
         self.world.machine(broker.into())?;
         if !self.world.is_disk_full(broker) {
-            return Err(ClusterRefusal::DiskNotFull(broker).into());
+            return Err(Refusal::DiskNotFull(broker));
         }
-        self.emit(ClusterEvent::DiskFreed { broker }.into());
+        self.emit(EventKind::Broker(BrokerEvent::DiskFreed { broker }));
         Ok(())
     }
 
     pub(in crate::world) fn resize_disk(&mut self, broker: BrokerId, bytes: u64) -> Result<(), Refusal> {
         self.world.machine(broker.into())?;
-        self.emit(ClusterEvent::DiskResized { broker, bytes }.into());
+        self.emit(EventKind::Broker(BrokerEvent::DiskResized { broker, bytes }));
         Ok(())
     }
 
@@ -53,7 +52,7 @@ impl Acting<'_> {
             return Ok(());
         }
         if self.world.brokers.get(&broker).is_some_and(|it| it.disk_space != DiskSpace::Failed) {
-            self.emit_then(ClusterEvent::LogDirFailed { broker }.into());
+            self.emit_then(EventKind::Broker(BrokerEvent::LogDirFailed { broker }));
         }
         Err(ErrorCode::KafkaStorageError)
     }

@@ -1,7 +1,7 @@
 //! What a follower does: it asks, cuts what its leader does not have, copies what it gets, and believes the mark as far
 //! as it holds the records. Source: `AbstractFetcherThread`.
 
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent, NetworkEvent, ReplicaEvent};
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, Tick};
 use crate::rules::append::{Copy, copy_batch};
 use crate::rules::high_watermark::{Learn, learn_high_watermark};
@@ -31,7 +31,6 @@ impl World {
     }
 
     /// What a broker has asked of this leader, for whichever partitions: one fetch goes there at a time.
-    #[doc(hidden)]
     pub fn fetches_from(&self, id: BrokerId, leader: BrokerId) -> Option<Asked> {
         let asks = |replica: &Replica| match &replica.role {
             Role::Follower(following) => following.fetch.asked().filter(|_| following.leader == leader),
@@ -71,7 +70,7 @@ impl Acting<'_> {
         request: MessageId,
         answer: &Result<Fetched, ErrorCode>,
     ) {
-        if self.rebuild_replica(id, request) {
+        if answer.as_ref().is_ok_and(|fetched| self.rebuild_replica(id, request, fetched)) {
             return;
         }
         let asked = self.view().following(id).and_then(|(_, following)| following.last_asked);
@@ -104,7 +103,7 @@ impl Acting<'_> {
             };
             if fails {
                 // The partition has failed here; only another leadership lets it be tried again.
-                self.emit(EventKind::AskLater { request, until: None });
+                self.emit(EventKind::Network(NetworkEvent::AskLater { request, until: None }));
                 return;
             }
         }
@@ -114,7 +113,7 @@ impl Acting<'_> {
         let pause_ms = if may_throttle { slow_ms.max(self.view().throttle_ms(id, fetched)) } else { slow_ms };
         if wrote && pause_ms > 0 {
             let until = self.world.tick.plus_ms(i64::from(pause_ms));
-            self.emit(EventKind::AskLater { request, until: Some(until) });
+            self.emit(EventKind::Network(NetworkEvent::AskLater { request, until: Some(until) }));
         }
     }
 
@@ -124,7 +123,7 @@ impl Acting<'_> {
         refusal.map_or(Ok(()), Err)?;
         self.check_disk_space(id)?;
         self.roll_for(id, batch);
-        self.emit(EventKind::BatchCopied { broker: id, batch: Arc::clone(batch) });
+        self.emit(EventKind::Log(LogEvent::BatchCopied { broker: id, batch: Arc::clone(batch) }));
         self.evict_overflow(id);
         Ok(())
     }
@@ -135,12 +134,12 @@ impl Acting<'_> {
         let from_mark = broker.high_watermark;
         match learn_high_watermark(from_mark, fetched.high_watermark, broker.log.log_start, broker.log.log_end()) {
             Learn::Take(to) | Learn::UpToLogEnd(to) => {
-                self.emit(EventKind::HighWatermarkLearned { broker: id, from: from_mark, to });
+                self.emit(EventKind::Replica(ReplicaEvent::HighWatermarkLearned { broker: id, from: from_mark, to }));
             }
             Learn::Same => {}
         }
         if to > from {
-            self.emit(EventKind::LogStartMoved { broker: id, from, to });
+            self.emit(EventKind::Log(LogEvent::LogStartMoved { broker: id, from, to }));
         }
     }
 
@@ -151,7 +150,7 @@ impl Acting<'_> {
             ErrorCode::FencedLeaderEpoch => None,
             _ => Some(later),
         };
-        self.emit(EventKind::AskLater { request, until });
+        self.emit(EventKind::Network(NetworkEvent::AskLater { request, until }));
     }
 
     /// What it asked for is not in the leader's log, which begins or ends elsewhere. Where is looked up without a
@@ -165,7 +164,7 @@ impl Acting<'_> {
         match out_of_range(from, leader.log.log_start, leader.log.log_end()) {
             OutOfRange::CutTo(to) => self.cut_log(id, TruncationPoint::LeaderEnd(to)),
             OutOfRange::StartOverAt(to) => {
-                self.emit(EventKind::LogStartMoved { broker: id, from: start, to });
+                self.emit(EventKind::Log(LogEvent::LogStartMoved { broker: id, from: start, to }));
             }
             OutOfRange::FetchAgain => self.fetch_refused(request, ErrorCode::OffsetOutOfRange),
         }
@@ -198,7 +197,7 @@ impl Acting<'_> {
         if asked.is_some() {
             let again = matches!(point, TruncationPoint::AskAgain(_));
             let ask_next = self.view().broker(id).and_then(|broker| broker.latest_epoch()).filter(|_| again);
-            self.emit(EventKind::EpochEndTold { broker: id, ask_next });
+            self.emit(EventKind::Replica(ReplicaEvent::EpochEndTold { broker: id, ask_next }));
         }
     }
 
@@ -209,7 +208,7 @@ impl Acting<'_> {
         let to = broker.log.end_if_cut(point.offset().max(broker.log.log_start));
         let empty_epoch = broker.epochs.entries().last().is_some_and(|latest| latest.start >= to);
         if to < from || empty_epoch {
-            self.emit(EventKind::LogTruncated { broker: id, from, to, point });
+            self.emit(EventKind::Log(LogEvent::LogTruncated { broker: id, from, to, point }));
         }
     }
 }

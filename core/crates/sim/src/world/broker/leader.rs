@@ -5,7 +5,7 @@
 
 use super::transaction_leader::First;
 use crate::command::Acks;
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent, ReplicaEvent, TransactionEvent};
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, MessageKind, Offset, PartitionId};
 use crate::pairs::map_of;
 use crate::rules::acknowledge::Answer;
@@ -14,7 +14,7 @@ use crate::rules::high_watermark::Advance;
 use crate::rules::isr::BrokerFacts;
 use crate::rules::partition::Partition;
 use crate::rules::producer_append::Verdict;
-use crate::state::{Message, Produced, RequestContext};
+use crate::state::{Message, Produced};
 use crate::transactions::MarkerError;
 use crate::world::producer::producers::refusal_of;
 use crate::world::{
@@ -34,7 +34,6 @@ impl World {
     }
 
     /// What a broker's own clock shows.
-    #[doc(hidden)]
     #[must_use]
     pub fn now_at(&self, broker: &Broker) -> i64 {
         self.tick.0.saturating_add(broker.clock_ahead_ms)
@@ -71,7 +70,8 @@ impl Acting<'_> {
     }
 
     /// `Produce`. It is answered once every partition has a result.
-    pub(super) fn handle_produce(&mut self, id: BrokerId, message: &Message, context: &RequestContext) {
+    pub(super) fn handle_produce(&mut self, id: BrokerId, message: &Message) {
+        let fields = message.fields();
         let request = message.id;
         let (mut answers, mut waits, mut written, mut is_held) = (Vec::new(), Vec::new(), Vec::new(), false);
         for (partition, body) in message.parts() {
@@ -81,10 +81,10 @@ impl Acting<'_> {
                 batch: Arc::clone(batch),
                 acks: *acks,
                 timeout_ms: *timeout_ms,
-                transaction: context.transaction,
+                transaction: fields.transaction,
                 offsets: None,
             };
-            let first = match self.world.partition(partition).check_topic_id_in(request, || context) {
+            let first = match self.world.partition(partition).check_topic_id_in(request, || fields) {
                 Ok(()) => self.on(partition, |acting| acting.ask_first(id, &produced)),
                 Err(error) => First::Refuse(error),
             };
@@ -111,7 +111,9 @@ impl Acting<'_> {
             self.send_produce_answers(id, request, answers);
         } else {
             for (partition, answer) in answers {
-                self.on(partition, |acting| acting.emit(EventKind::PartAnswered { broker: id, request, answer }));
+                self.on(partition, |acting| {
+                    acting.emit(EventKind::Replica(ReplicaEvent::PartAnswered { broker: id, request, answer }))
+                });
             }
             for (partition, wants, for_ms) in waits {
                 self.on(partition, |acting| acting.park(id, request, wants, for_ms));
@@ -167,7 +169,7 @@ impl Acting<'_> {
         let judged = self.view().custom_verdict(leader, sent, judged).unwrap_or(judged);
         if let Verdict::Duplicate(cached) = judged {
             let (base, records) = (cached.first_offset, sent.names.clone());
-            self.emit(EventKind::DuplicateFound { broker: id, records, base });
+            self.emit(EventKind::Log(LogEvent::DuplicateFound { broker: id, records, base }));
             return Ok((base, self.acknowledgement(id, acks, cached.last_offset, admitted.is_some())?));
         }
         refusal_of(judged).map_or(Ok(()), Err)?;
@@ -176,7 +178,7 @@ impl Acting<'_> {
         let last = batch.last_offset();
         self.check_disk_space(id)?;
         self.roll_for(id, &batch);
-        self.emit_then(EventKind::BatchAppended { broker: id, batch });
+        self.emit_then(EventKind::Log(LogEvent::BatchAppended { broker: id, batch }));
         self.evict_overflow(id);
         self.settle(id, &before, &after);
         Ok((base, self.acknowledgement(id, acks, last, admitted.is_some())?))
@@ -191,18 +193,23 @@ impl Acting<'_> {
             match before.followers.get(&follower) {
                 Some(same) if *same == known => {}
                 Some(was) if was.log_end == known.log_end => {
-                    self.emit(EventKind::FollowerSeen { leader, follower, known });
+                    self.emit(EventKind::Replica(ReplicaEvent::FollowerSeen { leader, follower, known }));
                 }
                 _ => {
                     has_progressed = true;
                     let log_end = known.log_end.unwrap_or(Offset::ZERO);
-                    self.emit_then(EventKind::FollowerNoted { leader, follower, log_end, known });
+                    self.emit_then(EventKind::Replica(ReplicaEvent::FollowerNoted {
+                        leader,
+                        follower,
+                        log_end,
+                        known,
+                    }));
                 }
             }
         }
         let trigger = self.trigger;
         if let Some(isr) = after.isr.in_flight.filter(|_| before.isr.in_flight.is_none()) {
-            self.emit_then(EventKind::IsrProposed { broker: id, isr });
+            self.emit_then(EventKind::Replica(ReplicaEvent::IsrProposed { broker: id, isr }));
             self.ask_for_isr(id);
             self.trigger = trigger;
         }
@@ -214,7 +221,10 @@ impl Acting<'_> {
 
     pub(in crate::world) fn park(&mut self, broker: BrokerId, request: MessageId, wants: Wants, for_ms: i64) {
         let until = self.world.tick.plus_ms(for_ms);
-        self.emit(EventKind::RequestParked { broker, waiting: Waiting { request, wants, until } });
+        self.emit(EventKind::Replica(ReplicaEvent::RequestParked {
+            broker,
+            waiting: Waiting { request, wants, until },
+        }));
     }
 
     /// A waiting request's time is up: an empty answer, or an error.
@@ -229,7 +239,7 @@ impl Acting<'_> {
             None if request.kind == MessageKind::WriteTxnMarkers => self.marker_timed_out(id, request),
             None => {
                 if waiting.wants == Wants::Coordinator {
-                    self.emit(EventKind::BatchReleased { broker: id, request });
+                    self.emit(EventKind::Transaction(TransactionEvent::BatchReleased { broker: id, request }));
                 }
                 self.answer_produce(id, request, Acks::All, Err(ErrorCode::RequestTimedOut));
             }
@@ -279,7 +289,7 @@ impl Acting<'_> {
         }
         let current = self.partition;
         if !self.view().waits_elsewhere(id, request).is_empty() {
-            self.emit(EventKind::PartAnswered { broker: id, request, answer });
+            self.emit(EventKind::Replica(ReplicaEvent::PartAnswered { broker: id, request, answer }));
             return;
         }
         let known = self.world.brokers.get(&id).map_or(&[][..], |broker| &broker.answered);

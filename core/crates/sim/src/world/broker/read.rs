@@ -97,7 +97,14 @@ impl PartitionView<'_> {
             high_watermark,
             log_end: replica.log.log_end(),
         };
-        let empty = Fetched { batches: Vec::new(), high_watermark, log_start, diverging: None, aborted: Vec::new() };
+        let empty = Fetched {
+            batches: Vec::new(),
+            high_watermark,
+            log_start,
+            diverging: None,
+            aborted: Vec::new(),
+            withheld: None,
+        };
         let result = match fetch_answer(log, FetchRequest { offset, leader_epoch, last_fetched, reader }) {
             FetchAnswer::Refused(fencing) => Err(error_of(fencing)),
             FetchAnswer::NotAReplica if leader_epoch.is_some() => Err(ErrorCode::UnknownLeaderEpoch),

@@ -2,7 +2,7 @@
 //! `deleteOldSegments`, `DeleteRecordsRequest`). Readers play no part.
 
 use crate::command::LogSettings;
-use crate::event::{EventKind, Refusal};
+use crate::event::{EventKind, LogEvent, Refusal};
 use crate::ids::{BrokerId, Offset, Tick};
 use crate::rules::dirtiest_log::next_cleaner_look;
 use crate::rules::log_start::{DeleteRecords, delete_records};
@@ -12,7 +12,6 @@ use crate::world::{Acting, Broker, Replica, StoredBatch, World};
 
 impl World {
     /// Retention's settings, and where the log stands; at this time by the broker's own clock.
-    #[doc(hidden)]
     #[must_use]
     pub fn retention(replica: &Replica, settings: LogSettings, now_ms: i64) -> Retention {
         Retention {
@@ -26,7 +25,6 @@ impl World {
     }
 
     /// Which regular check will be the first to delete something, if the log stays as it is.
-    #[doc(hidden)]
     #[must_use]
     pub fn retention_due(&self, broker: &Broker, replica: &Replica, settings: LogSettings) -> Option<Tick> {
         let segments = replica.log.segments.facts(replica.log.log_end());
@@ -43,7 +41,6 @@ impl World {
     }
 
     /// `log.retention.check.interval.ms`.
-    #[doc(hidden)]
     #[must_use]
     pub fn retention_check_ms(&self) -> i64 {
         self.topic.config.broker.retention_check_ms()
@@ -80,7 +77,7 @@ impl Acting<'_> {
             _ if active.size_bytes == 0 => {}
             why => {
                 let base = broker.log.log_end();
-                self.emit(EventKind::SegmentRolled { broker: id, base, why });
+                self.emit(EventKind::Log(LogEvent::SegmentRolled { broker: id, base, why }));
             }
         }
     }
@@ -104,7 +101,7 @@ impl Acting<'_> {
         let oldest = segments.first().filter(|_| gone <= expired);
         let why = oldest.map_or(Verdict::Kept, |oldest| judge_segment(*oldest, log_bytes, by));
         let files = broker.log.segments.iter().take(gone).map(|segment| segment.base).collect();
-        self.emit(EventKind::SegmentsDeleted { broker: id, files, to: last.end, why });
+        self.emit(EventKind::Log(LogEvent::SegmentsDeleted { broker: id, files, to: last.end, why }));
     }
 
     /// `kafka-delete-records`, at the leader. Followers hear of the new log start with their next fetch.
@@ -116,7 +113,7 @@ impl Acting<'_> {
         }
         match delete_records(before.unwrap_or(mark), from, mark) {
             DeleteRecords::StartAt(to) => {
-                self.emit(EventKind::LogStartMoved { broker: id, from, to });
+                self.emit(EventKind::Log(LogEvent::LogStartMoved { broker: id, from, to }));
                 Ok(())
             }
             DeleteRecords::Stays => Ok(()),

@@ -1,7 +1,7 @@
 //! How a broker takes up what the metadata says of it: leader, follower, or nothing.
 //! Source: `ReplicaManager.applyDelta`, `Partition.makeLeader`, `makeFollower`.
 
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent, ReplicaEvent};
 use crate::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset};
 use crate::pairs::map_of;
 use crate::rules::begin_to_follow::{BeginToFollow, begin_to_follow};
@@ -31,7 +31,7 @@ impl Acting<'_> {
             (None, Role::None) => {}
             (None, _) => {
                 self.turn_away(id);
-                self.emit(EventKind::LostRole { broker: id });
+                self.emit(EventKind::Replica(ReplicaEvent::LostRole { broker: id }));
             }
         }
         self.delete_what_is_no_replica(id);
@@ -44,7 +44,7 @@ impl Acting<'_> {
         let partition = &broker.known.partition;
         let has_none = partition.partition_epoch >= 0 && !partition.replicas.contains(&id);
         if has_none && broker.log.log_end() > Offset::ZERO {
-            self.emit(EventKind::ReplicaDeleted { broker: id });
+            self.emit(EventKind::Log(LogEvent::ReplicaDeleted { broker: id }));
         }
     }
 
@@ -78,7 +78,7 @@ impl Acting<'_> {
         // Whoever waits at a leader that leads on goes on waiting.
         let (waiting, held) = led.map_or_else(Default::default, |led| (led.waiting, led.held));
         let leading = Arc::new(Leading { waiting, held, ..leading_of(&partition) });
-        self.emit_then(EventKind::BecameLeader { broker: id, leading });
+        self.emit_then(EventKind::Replica(ReplicaEvent::BecameLeader { broker: id, leading }));
         self.update_high_watermark(id, partition.high_watermark);
         self.load_groups(id);
         self.load_transactions(id);
@@ -97,10 +97,10 @@ impl Acting<'_> {
             BeginToFollow::AskForEndOf(epoch) => Some(epoch),
             BeginToFollow::CutToHighWatermark | BeginToFollow::FetchNaming(_) => None,
         };
-        let is_stalled = self.world.topic.config.stalled_replicas.0.contains(&(self.partition, id));
+        let is_stalled = self.world.topic.config.stalled_replicas.contains(&(self.partition, id));
         let fetch = if is_stalled { Asking::AwaitsMetadata } else { Asking::Idle };
         let following = Following { leader, epoch, fetch, last_asked: None, asks_end_of };
-        self.emit_then(EventKind::BecameFollower { broker: id, following });
+        self.emit_then(EventKind::Replica(ReplicaEvent::BecameFollower { broker: id, following }));
         if let Some(point) = point.or_else(|| self.view().custom_truncation(id, None, log_end)) {
             self.cut_log(id, point);
         }
@@ -117,7 +117,7 @@ impl Acting<'_> {
     /// The leader takes the ISR, and the mark may move.
     pub(in crate::world) fn isr_committed(&mut self, id: BrokerId, isr: BrokerSet, partition_epoch: i32) {
         let arrived = self.trigger;
-        self.emit_then(EventKind::IsrCommitted { broker: id, isr, partition_epoch });
+        self.emit_then(EventKind::Replica(ReplicaEvent::IsrCommitted { broker: id, isr, partition_epoch }));
         if let Some((leader, leading)) = self.view().leading(id) {
             let decision = self.view().decide_high_watermark(leader, leading);
             self.update_high_watermark(id, if let Advance::To(to) = decision { to } else { leader.high_watermark });

@@ -1,7 +1,7 @@
 //! What a broker owes the controller: it registers, sends heartbeats, replays the metadata, asks for another ISR.
 //! Source: `BrokerLifecycleManager`, `BrokerMetadataPublisher`, `AlterPartitionManager`.
 
-use crate::event::EventKind;
+use crate::event::{BrokerEvent, EventKind, LogEvent, NetworkEvent, ReplicaEvent};
 use crate::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, MessageId, Offset};
 use crate::rules::alter_partition::{AlterAnswer, AlterResponse, Proposal, alter_partition_answer};
 use crate::rules::alter_partition_check::AlterCheck;
@@ -64,7 +64,7 @@ impl Acting<'_> {
     ) {
         match answer {
             Ok(epoch) => {
-                self.emit(EventKind::Registered { broker: id, epoch });
+                self.emit(EventKind::Broker(BrokerEvent::Registered { broker: id, epoch }));
                 self.maybe_caught_up(id);
             }
             Err(error) => self.refused_by_controller(id, request, error),
@@ -87,7 +87,7 @@ impl Acting<'_> {
                     _ => ControllerContact::Heard,
                 };
                 let until = Some(self.world.tick.plus_ms(self.world.next_contact_ms(contact)));
-                self.emit(EventKind::AskLater { request, until });
+                self.emit(EventKind::Network(NetworkEvent::AskLater { request, until }));
             }
             Err(error) => self.refused_by_controller(id, request, error),
         }
@@ -110,7 +110,8 @@ impl Acting<'_> {
                     self.delete_replicas(id, topic);
                 }
                 let record = Arc::clone(&written.record);
-                let replayed = EventKind::MetadataReplayed { broker: id, offset: Offset(at), record };
+                let replayed =
+                    EventKind::Broker(BrokerEvent::MetadataReplayed { broker: id, offset: Offset(at), record });
                 self.on(written.partition, |acting| acting.emit(replayed));
             }
         }
@@ -130,7 +131,7 @@ impl Acting<'_> {
         let Some(broker) = self.world.brokers.get(&id) else { return };
         let registered = broker.image.brokers.get(&id).map(|known| known.epoch);
         if !broker.duties.caught_up && registered.is_some() && broker.duties.epoch == registered {
-            self.emit(EventKind::MetadataCaughtUp { broker: id });
+            self.emit(EventKind::Broker(BrokerEvent::MetadataCaughtUp { broker: id }));
             self.on_each(|acting| acting.take_up_role(id));
         }
     }
@@ -151,16 +152,16 @@ impl Acting<'_> {
         match alter_partition_answer(AlterResponse::from(error)) {
             // It leads on in another epoch, of which the metadata will tell (`Partition.handleAlterPartitionUpdate`).
             AlterAnswer::Commit if leader_epoch != leading.epoch => {
-                self.emit(EventKind::AskLater { request, until: None });
+                self.emit(EventKind::Network(NetworkEvent::AskLater { request, until: None }));
             }
             AlterAnswer::Commit => {
                 self.isr_committed(id, proposal.isr, proposal.partition_epoch.saturating_add(1));
             }
             AlterAnswer::FallBack => {
-                self.emit(EventKind::IsrRefused { broker: id, error, falls_back: true });
+                self.emit(EventKind::Replica(ReplicaEvent::IsrRefused { broker: id, error, falls_back: true }));
             }
             AlterAnswer::AwaitMetadata => {
-                self.emit(EventKind::IsrRefused { broker: id, error, falls_back: false });
+                self.emit(EventKind::Replica(ReplicaEvent::IsrRefused { broker: id, error, falls_back: false }));
             }
             AlterAnswer::SendAgain => self.refused_by_controller(id, request, ControllerError::NotController(None)),
         }
@@ -171,7 +172,7 @@ impl Acting<'_> {
             ControllerError::NotController(hint) => {
                 let leads = hint.filter(|hint| !self.world.is_down((*hint).into()));
                 if let Some(controller) = leads.or_else(|| self.world.next_controller(id)) {
-                    self.emit(EventKind::ControllerKnown { broker: id, controller });
+                    self.emit(EventKind::Broker(BrokerEvent::ControllerKnown { broker: id, controller }));
                 }
                 ControllerContact::NoController
             }
@@ -180,7 +181,7 @@ impl Acting<'_> {
             }
         };
         let until = Some(self.world.tick.plus_ms(self.world.next_contact_ms(contact)));
-        self.emit(EventKind::AskLater { request, until });
+        self.emit(EventKind::Network(NetworkEvent::AskLater { request, until }));
     }
 
     /// The regular look at who is late, and the mark written down.
@@ -192,7 +193,7 @@ impl Acting<'_> {
         let next_isr_check = if isr_due { now.plus_ms(every_ms) } else { broker.duties.next_isr_check };
         let next_checkpoint =
             if checkpoint_due { now.plus_ms(MARK_CHECKPOINT_INTERVAL_MS) } else { broker.duties.next_checkpoint };
-        self.emit(EventKind::DutiesPlanned { broker: id, next_isr_check, next_checkpoint });
+        self.emit(EventKind::Broker(BrokerEvent::DutiesPlanned { broker: id, next_isr_check, next_checkpoint }));
         let unsettled = |acting: &Self| acting.world.maybe_unsettled(id).map(|view| view.id).collect();
         if isr_due {
             self.on_each_of(unsettled(self), |acting| acting.check_isr(id));
@@ -216,7 +217,7 @@ impl Acting<'_> {
         let Some(broker) = self.view().broker(id) else { return };
         let to = broker.high_watermark;
         if broker.disk.checkpointed != to {
-            self.emit(EventKind::MarkCheckpointed { broker: id, to });
+            self.emit(EventKind::Log(LogEvent::MarkCheckpointed { broker: id, to }));
         }
     }
 }

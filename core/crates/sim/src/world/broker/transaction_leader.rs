@@ -3,7 +3,7 @@
 
 use crate::bytes::{ControlRecord, Record, RecordBatch};
 use crate::command::Acks;
-use crate::event::EventKind;
+use crate::event::{EventKind, TransactionEvent};
 use crate::ids::{
     BrokerId, Endpoint, MessageId, Offset, PartitionId, ProducerId, ProducerIndex, RecordId, Tick, TopicName,
     TransactionalId,
@@ -41,7 +41,6 @@ pub(in crate::world) enum First {
 
 /// Why a marker was not written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum MarkerRefused {
     /// It belongs to an older transaction, or comes from an older coordinator.
     Fenced(MarkerVerdict),
@@ -79,13 +78,11 @@ impl Replica {
     }
 
     /// The aborted transactions that reach into these offsets.
-    #[doc(hidden)]
     pub fn aborted(&self, from: Offset, end: Offset) -> Vec<AbortedTxn> {
         self.log.aborted(from, end)
     }
 
     /// What a reader of committed records gets to see: all that is decided, and not aborted.
-    #[doc(hidden)]
     pub fn committed_records(&self) -> impl Iterator<Item = (&Record, RecordId)> {
         let end = self.last_stable_offset();
         let aborted = self.aborted(Offset::ZERO, end);
@@ -97,7 +94,6 @@ impl Replica {
 
 impl StoredBatch {
     /// The control batch that ends a transaction.
-    #[doc(hidden)]
     pub fn of_marker(marker: TxnMarker, coordinator_epoch: i32, now: Tick) -> StoredBatch {
         let control = match marker.aborts {
             true => ControlRecord::Abort { coordinator_epoch },
@@ -110,7 +106,6 @@ impl StoredBatch {
     }
 
     /// What a program with this isolation level gets to see.
-    #[doc(hidden)]
     pub fn is_for_reader(&self, aborted: &[AbortedTxn]) -> bool {
         let is_in = |row: &AbortedTxn| {
             row.producer == self.batch.producer_id
@@ -125,8 +120,8 @@ impl StoredBatch {
 impl World {
     /// The partitions of a produce request, if its leader adds them to the transaction at once.
     fn added_together(&self, request: MessageId) -> Vec<PartitionId> {
-        let context = self.request_context(request);
-        context.topic_ids.keys().copied().filter(|_| context.add_partitions_until.is_some()).collect()
+        let fields = self.request_fields(request);
+        fields.topic_ids.keys().copied().filter(|_| fields.add_partitions_until.is_some()).collect()
     }
 
     /// The transactional id whose coordinator has asked for a marker, while it waits for it.
@@ -163,7 +158,7 @@ impl Acting<'_> {
         };
         let held = HeldBatch { produced: Produced { batch, ..produced.clone() }, asked: None, is_guarded: true };
         let trigger = self.trigger;
-        self.emit_then(EventKind::BatchHeld { broker: at, held: Arc::new(held) });
+        self.emit_then(EventKind::Transaction(TransactionEvent::BatchHeld { broker: at, held: Arc::new(held) }));
         self.park(at, produced.request, Wants::Coordinator, produced.timeout_ms.into());
         let said = if support.adds_partition() {
             TransactionRequest::AddPartitions {
@@ -200,8 +195,8 @@ impl Acting<'_> {
         let asked = |held: &&Arc<HeldBatch>| held.asked.is_some_and(|asked| asked.request == question);
         let Some(held) = leading.held.iter().find(asked).cloned() else { return };
         let Produced { request, acks, transaction: Some(transaction), .. } = held.produced else { return };
-        self.emit_then(EventKind::BatchReleased { broker: at, request });
-        let may_retry = Some(self.world.tick) < self.world.request_context(request).add_partitions_until;
+        self.emit_then(EventKind::Transaction(TransactionEvent::BatchReleased { broker: at, request }));
+        let may_retry = Some(self.world.tick) < self.world.request_fields(request).add_partitions_until;
         match answer {
             Ok(_) => {
                 self.append_and_answer(at, &held.produced, held.is_guarded);
@@ -211,7 +206,7 @@ impl Acting<'_> {
             }
             Err(TransactionError::ConcurrentTransactions) if may_retry => {
                 let held = Arc::new(HeldBatch { asked: None, ..HeldBatch::clone(&held) });
-                self.emit_then(EventKind::BatchHeld { broker: at, held });
+                self.emit_then(EventKind::Transaction(TransactionEvent::BatchHeld { broker: at, held }));
                 self.park(at, request, Wants::Coordinator, ADD_PARTITIONS_BACKOFF_MS);
             }
             Err(error) => {
@@ -227,7 +222,7 @@ impl Acting<'_> {
         else {
             return false;
         };
-        self.emit_then(EventKind::BatchReleased { broker: at, request });
+        self.emit_then(EventKind::Transaction(TransactionEvent::BatchReleased { broker: at, request }));
         match self.ask_first(at, &held.produced) {
             First::Append => self.append_and_answer(at, &held.produced, held.is_guarded),
             First::Refuse(error) => self.answer_produce(at, request, held.produced.acks, Err(error)),

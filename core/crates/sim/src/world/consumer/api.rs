@@ -1,7 +1,7 @@
 //! What a script can ask of a consumer, apart from polls and commits (Kafka: `KafkaConsumer`).
 
 use crate::command::ConsumerSettings;
-use crate::event::{ClusterRefusal, ConsumerEvent, EventKind, Refusal};
+use crate::event::{ConsumerEvent, EventKind, Refusal};
 use crate::groups::member::Member;
 use crate::ids::{ConsumerIndex, Offset, PartitionId};
 use crate::pairs::InOrder;
@@ -11,13 +11,11 @@ use crate::world::{Acting, Process, World};
 
 impl World {
     /// A consumer's state in each of its assigned partitions, in ascending order.
-    #[doc(hidden)]
     pub fn places(&self, id: ConsumerIndex) -> impl Iterator<Item = (PartitionId, &Place)> {
         self.assigned_partitions(id).filter_map(move |partition| Some((partition, self.place(id, partition)?)))
     }
 
     /// In ascending order.
-    #[doc(hidden)]
     pub fn assigned_partitions(&self, id: ConsumerIndex) -> impl Iterator<Item = PartitionId> {
         self.consumers.get(&id).into_iter().flat_map(|consumer| &consumer.subscription.assigned).copied()
     }
@@ -35,7 +33,7 @@ impl World {
     /// The assignment, for a call that throws without one (`SubscriptionState.assignedState`).
     fn required_assignment(&self, id: ConsumerIndex) -> Result<Vec<PartitionId>, Refusal> {
         self.require_process(id)?;
-        Some(self.assignment(id)).filter(|it| !it.is_empty()).ok_or(ClusterRefusal::NotAssigned(id, None).into())
+        Some(self.assignment(id)).filter(|it| !it.is_empty()).ok_or(Refusal::NotAssigned(id, None))
     }
 
     pub(in crate::world) fn assignment(&self, id: ConsumerIndex) -> Vec<PartitionId> {
@@ -71,7 +69,7 @@ impl Acting<'_> {
             if !self.world.has_offsets_topic() {
                 return Err(Refusal::NoCoordinator);
             }
-            self.emit(EventKind::ConsumerAdded { consumer: id, settings, position: Offset::ZERO });
+            self.emit(EventKind::Consumer(id, ConsumerEvent::ConsumerAdded { settings, position: Offset::ZERO }));
             if settings.assigned {
                 self.init_positions(id, &[self.partition].into_iter().in_order());
             }
@@ -102,8 +100,8 @@ impl Acting<'_> {
     pub(in crate::world) fn seek(&mut self, id: ConsumerIndex, to: Offset) -> Result<(), Refusal> {
         self.world.require_process(id)?;
         let place = self.view().place(id).filter(|place| place.assigned);
-        let from = place.ok_or(ClusterRefusal::NotAssigned(id, Some(self.partition)))?.position;
-        self.emit(EventKind::PositionSought { consumer: id, from, to });
+        let from = place.ok_or(Refusal::NotAssigned(id, Some(self.partition)))?.position;
+        self.emit(EventKind::Consumer(id, ConsumerEvent::PositionSought { from, to }));
         Ok(())
     }
 
@@ -122,7 +120,7 @@ impl Acting<'_> {
     pub(in crate::world) fn deploy(&mut self, id: ConsumerIndex, program: Program) -> Result<(), Refusal> {
         self.for_partitions(self.world.required_assignment(id)?, |acting| {
             let to = acting.view().leader().map_or(Offset::ZERO, |(leader, _)| leader.log.log_start);
-            acting.emit(EventKind::ProgramDeployed { consumer: id, program, to });
+            acting.emit(EventKind::Consumer(id, ConsumerEvent::ProgramDeployed { program, to }));
         });
         Ok(())
     }

@@ -181,7 +181,7 @@ impl Acting<'_> {
             && consumer.next_auto_commit_at().is_some_and(|at| at <= self.world.tick)
         {
             self.for_partitions(self.world.first_to_auto_commit(consumer), |acting| {
-                acting.emit_then(EventKind::AutoCommitted { consumer: id });
+                acting.emit_then(EventKind::Consumer(id, ConsumerEvent::AutoCommitted));
                 acting.run_commits(id);
             });
         }
@@ -221,7 +221,7 @@ impl Acting<'_> {
         for (partition, body) in message.parts() {
             let Body::OffsetCommitResponse { answer, .. } = *body else { continue };
             self.on(partition, |acting| match answer {
-                Ok(offset) => _ = acting.emit(EventKind::CommitConfirmed { consumer: id, offset }),
+                Ok(offset) => _ = acting.emit(EventKind::Consumer(id, ConsumerEvent::CommitConfirmed { offset })),
                 Err(error) => acting.on_commit_error(id, error),
             });
         }
@@ -245,18 +245,18 @@ impl Acting<'_> {
         if is_retriable {
             let retry_at = self.world.tick.plus_ms(retry_backoff_ms(commit.failed_attempts));
             let commits_by_name = consumer.settings.member.is_none_or(|it| it.protocol == GroupProtocol::Classic);
-            let event = match error {
-                ErrorCode::UnknownTopicId if commits_by_name => ConsumerEvent::CommitTopicUnknown { retry_at },
-                _ => ConsumerEvent::CommitWillBeRetried { error, retry_at },
+            let error = match error {
+                ErrorCode::UnknownTopicId if commits_by_name => ErrorCode::UnknownTopicOrPartition,
+                error => error,
             };
-            self.emit(EventKind::Consumer(id, event));
+            self.emit(EventKind::Consumer(id, ConsumerEvent::CommitWillBeRetried { error, retry_at }));
         } else {
             self.fail_commit(id, error);
         }
     }
 
     fn fail_commit(&mut self, id: ConsumerIndex, error: ErrorCode) {
-        self.emit_then(EventKind::CommitRefused { consumer: id, error });
+        self.emit_then(EventKind::Consumer(id, ConsumerEvent::CommitRefused { error }));
         if let Some(error) = membership_error(error) {
             let now = self.world.tick;
             self.step_member(id, |member| member.commit_refused(error, now));

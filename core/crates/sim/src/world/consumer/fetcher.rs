@@ -1,6 +1,6 @@
 //! Sends a consumer's requests to partition leaders, and buffers their responses (Kafka: `Fetcher`).
 
-use crate::event::EventKind;
+use crate::event::{ConsumerEvent, EventKind, NetworkEvent};
 use crate::ids::{BrokerId, ConsumerIndex, LeaderEpoch, MessageId, PartitionId};
 use crate::state::{Consumer, FetchState, Place};
 use crate::world::{Acting, Body, ErrorCode, Fetched, Message, Part, World};
@@ -28,7 +28,7 @@ impl World {
         let (mut validations, mut fetches) = (Vec::new(), Vec::new());
         let holds_records = self.consumers.get(&id).is_some_and(Consumer::holds_records);
         for (partition, place) in self.places_led_by(id, leader) {
-            let state = if place.restore.0.is_some() { FetchState::Fetching } else { place.state() };
+            let state = if place.restore.is_some() { FetchState::Fetching } else { place.state() };
             match (state, place.position_epoch) {
                 _ if holds_records && place.is_buffered() => {}
                 (FetchState::AwaitValidation, Some(asked)) => {
@@ -102,7 +102,7 @@ impl Acting<'_> {
         let visible = fetched.batches.iter().filter(|batch| batch.is_for_reader(&fetched.aborted));
         let batches: Vec<_> = visible.cloned().collect();
         if !batches.is_empty() {
-            self.emit(EventKind::RecordsFetched { consumer: id, batches });
+            self.emit(EventKind::Consumer(id, ConsumerEvent::RecordsFetched { batches }));
         }
     }
 
@@ -112,7 +112,10 @@ impl Acting<'_> {
             ErrorCode::OffsetOutOfRange => self.on_out_of_range(id),
             // The broker's metadata is behind, not the consumer's.
             ErrorCode::UnknownLeaderEpoch => {
-                self.emit(EventKind::AskLater { request, until: Some(self.world.tick.plus_ms(1)) });
+                self.emit(EventKind::Network(NetworkEvent::AskLater {
+                    request,
+                    until: Some(self.world.tick.plus_ms(1)),
+                }));
             }
             _ => self.doubt_leader(id.into()),
         }

@@ -32,7 +32,6 @@ impl World {
     }
 
     /// The partition of `__consumer_offsets` that has a consumer's offsets, if there is such a topic.
-    #[doc(hidden)]
     pub fn group_partition(&self, id: ConsumerIndex) -> Option<PartitionId> {
         self.partition_of_group(self.group_of(id))
     }
@@ -190,7 +189,7 @@ impl Acting<'_> {
         let acts = step(&mut member);
         if member != *before {
             let turn = MemberTurn::between(before, &member);
-            self.emit_then(EventKind::MemberTurned { consumer: id, turn, member: Arc::new(member) });
+            self.emit_then(EventKind::Consumer(id, ConsumerEvent::MemberTurned { turn, member: Arc::new(member) }));
         }
         acts
     }
@@ -214,7 +213,9 @@ impl Acting<'_> {
     }
 
     fn revoke(&mut self, id: ConsumerIndex, partitions: BTreeSet<PartitionId>, lost: bool) {
-        self.for_partitions(partitions, |acting| _ = acting.emit(EventKind::PartitionRevoked { consumer: id, lost }));
+        self.for_partitions(partitions, |acting| {
+            _ = acting.emit(EventKind::Consumer(id, ConsumerEvent::PartitionRevoked { lost }))
+        });
     }
 }
 

@@ -5,7 +5,7 @@
 
 use crate::application::ApplicationRefusal;
 use crate::command::Polls;
-use crate::event::{EventKind, Refusal};
+use crate::event::{ConsumerEvent, EventKind, Refusal};
 use crate::format::readable;
 use crate::ids::{ConsumerIndex, Offset};
 use crate::rules::fold::{Fold, Program, fold};
@@ -125,7 +125,10 @@ impl Acting<'_> {
             i64::from(settings.work_ms).saturating_mul(count.into())
         };
         let busy_until = consumer.node.busy_until.max(self.world.tick).plus_ms(work_ms);
-        self.emit_then(EventKind::RecordsRead { consumer: id, records, position: last.plus(1), epoch, busy_until });
+        self.emit_then(EventKind::Consumer(
+            id,
+            ConsumerEvent::RecordsRead { records, position: last.plus(1), epoch, busy_until },
+        ));
         if let Some(program) = settings.program {
             batches.iter().for_each(|batch| self.run_program(id, program, batch, &returned));
         }
@@ -135,7 +138,10 @@ impl Acting<'_> {
     /// Moves the position past the markers and aborted records at the end of a response.
     fn skip_hidden_records(&mut self, id: ConsumerIndex) {
         if let Some(place) = self.view().place(id).filter(|at| at.is_buffered()) {
-            self.emit(EventKind::RecordsSkipped { consumer: id, from: place.position, to: place.buffer_end });
+            self.emit(EventKind::Consumer(
+                id,
+                ConsumerEvent::RecordsSkipped { from: place.position, to: place.buffer_end },
+            ));
         }
     }
 
@@ -153,9 +159,11 @@ impl Acting<'_> {
             let from = self.world.consumers.get(&id).and_then(|consumer| consumer.table.get(&key).copied());
             let custom = self.view().custom_fold(id, program, from, value.as_deref());
             self.emit(match custom.unwrap_or_else(|| fold(program, from, value.as_deref())) {
-                Fold::Set(to) => EventKind::RowChanged { consumer: id, offset, key, from, to: Some(to) },
-                Fold::Remove => EventKind::RowChanged { consumer: id, offset, key, from, to: None },
-                why @ (Fold::DropRefund | Fold::NotAnAmount) => EventKind::RowLeft { consumer: id, offset, key, why },
+                Fold::Set(to) => EventKind::Consumer(id, ConsumerEvent::RowChanged { offset, key, from, to: Some(to) }),
+                Fold::Remove => EventKind::Consumer(id, ConsumerEvent::RowChanged { offset, key, from, to: None }),
+                why @ (Fold::DropRefund | Fold::NotAnAmount) => {
+                    EventKind::Consumer(id, ConsumerEvent::RowLeft { offset, key, why })
+                }
             });
         }
     }

@@ -95,7 +95,6 @@ impl World {
 
     /// Whether an open transaction may still change the offset at which this consumer begins in a partition. It may
     /// until its marker is replicated, and while there is no coordinator to ask.
-    #[doc(hidden)]
     pub fn is_unstable(&self, id: ConsumerIndex, partition: PartitionId) -> bool {
         let group = self.group_of(id);
         let home = self.partition_of_group(group).filter(|_| self.has_transactions());
@@ -126,7 +125,8 @@ impl Acting<'_> {
         if lookup == Lookup::Unavailable && self.world.is_consumer_id_free(id) {
             self.emit(EventKind::Consumer(id, ConsumerEvent::Created(Box::new(settings))));
         }
-        let added = EventKind::ConsumerAdded { consumer: id, settings, position: lookup.offset_or_zero() };
+        let added =
+            EventKind::Consumer(id, ConsumerEvent::ConsumerAdded { settings, position: lookup.offset_or_zero() });
         self.emit_position(id, lookup, ResetCause::FirstRead, added);
     }
 
@@ -151,7 +151,8 @@ impl Acting<'_> {
     fn init_position(&mut self, id: ConsumerIndex, unstable: bool) {
         let Some(consumer) = self.world.consumers.get(&id) else { return };
         let lookup = self.view().initial_position(consumer);
-        let assigned = EventKind::PartitionAssigned { consumer: id, position: lookup.offset_or_zero(), unstable };
+        let assigned =
+            EventKind::Consumer(id, ConsumerEvent::PartitionAssigned { position: lookup.offset_or_zero(), unstable });
         if unstable {
             self.emit(assigned);
         } else {
@@ -176,7 +177,7 @@ impl Acting<'_> {
             };
             let lookup = acting.view().initial_position(consumer.node);
             let (from, to) = (consumer.position, lookup.offset_or_zero());
-            let restarted = EventKind::ConsumerRestarted { consumer: id, from, to };
+            let restarted = EventKind::Consumer(id, ConsumerEvent::ConsumerRestarted { from, to });
             if unstable {
                 acting.emit(restarted);
                 acting.init_position(id, true);
@@ -190,9 +191,11 @@ impl Acting<'_> {
         let Some(consumer) = self.view().consumer(id) else { return };
         let (from, reset) = (consumer.position, consumer.node.settings.auto_offset_reset);
         self.emit(match self.view().reset_position(id, consumer.node.settings) {
-            Lookup::Found(to) => EventKind::PositionReset { consumer: id, from, to, reset },
+            Lookup::Found(to) => EventKind::Consumer(id, ConsumerEvent::PositionReset { from, to, reset }),
             Lookup::Unavailable => EventKind::Consumer(id, ConsumerEvent::AwaitsReset(ResetCause::OutOfRange)),
-            Lookup::NoResetPolicy => EventKind::ConsumerStopped { consumer: id, why: NoOffset::OutOfRange },
+            Lookup::NoResetPolicy => {
+                EventKind::Consumer(id, ConsumerEvent::ConsumerStopped { why: NoOffset::OutOfRange })
+            }
         });
     }
 
@@ -213,7 +216,7 @@ impl Acting<'_> {
         let waits = lookup == Lookup::Unavailable;
         self.emit(if waits { EventKind::Consumer(id, ConsumerEvent::AwaitsReset(cause)) } else { event });
         if lookup == Lookup::NoResetPolicy {
-            self.emit(EventKind::ConsumerStopped { consumer: id, why: NoOffset::NeverCommitted });
+            self.emit(EventKind::Consumer(id, ConsumerEvent::ConsumerStopped { why: NoOffset::NeverCommitted }));
         }
     }
 
@@ -232,11 +235,13 @@ impl Acting<'_> {
             Err(_) => return self.doubt_leader(id.into()),
         };
         let event = match epoch_end {
-            Some(end) if end >= consumer.position => EventKind::PositionValidated { consumer: id },
+            Some(end) if end >= consumer.position => EventKind::Consumer(id, ConsumerEvent::PositionValidated),
             _ if consumer.node.settings.auto_offset_reset == OffsetReset::None => {
-                EventKind::ConsumerStopped { consumer: id, why: NoOffset::LogTruncation }
+                EventKind::Consumer(id, ConsumerEvent::ConsumerStopped { why: NoOffset::LogTruncation })
             }
-            Some(end) => EventKind::TruncationDetected { consumer: id, from: consumer.position, to: end },
+            Some(end) => {
+                EventKind::Consumer(id, ConsumerEvent::TruncationDetected { from: consumer.position, to: end })
+            }
             None => return self.on_out_of_range(id),
         };
         self.emit(event);

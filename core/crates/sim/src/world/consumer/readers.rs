@@ -1,7 +1,7 @@
 //! Who has read which partition of its group when. A picture of a group is drawn from it; it decides nothing, and is no
 //! part of a world's hash.
 
-use crate::event::{ConsumerEvent, EventKind};
+use crate::event::{ConsumerEvent, EventKind, ProcessEvent};
 use crate::groups::{GroupPhase, Lane};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, PartitionId, Tick};
 use crate::world::{Process, World};
@@ -93,24 +93,26 @@ impl World {
     /// Notes what this event, which has just changed the world, means for who reads what.
     pub(in crate::world) fn note_readers(&mut self, partition: PartitionId, kind: &EventKind) {
         match kind {
-            EventKind::PartitionAssigned { consumer, .. }
-            | EventKind::Consumer(consumer, ConsumerEvent::AwaitsReset(_)) => {
+            EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { .. } | ConsumerEvent::AwaitsReset(_)) => {
                 self.note_lane(*consumer, partition, true)
             }
-            EventKind::PartitionRevoked { consumer, .. } => self.note_lane(*consumer, partition, false),
-            EventKind::ConsumerAdded { consumer, .. } | EventKind::Started { at: Endpoint::Consumer(consumer) } => {
+            EventKind::Consumer(consumer, ConsumerEvent::PartitionRevoked { .. }) => {
+                self.note_lane(*consumer, partition, false)
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { .. })
+            | EventKind::Process(ProcessEvent::Started { at: Endpoint::Consumer(consumer) }) => {
                 self.note_turn(*consumer, Turn::Starts);
             }
-            EventKind::Crashed { at: Endpoint::Consumer(consumer), .. } => {
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Consumer(consumer), .. }) => {
                 self.note_all(*consumer, false);
                 self.note_turn(*consumer, Turn::Crashes);
             }
             EventKind::Consumer(consumer, ConsumerEvent::Closed) => self.note_turn(*consumer, Turn::Stops),
-            EventKind::Froze { at: Endpoint::Consumer(consumer) } => {
+            EventKind::Process(ProcessEvent::Froze { at: Endpoint::Consumer(consumer) }) => {
                 self.note_all(*consumer, false);
                 self.note_turn(*consumer, Turn::Freezes);
             }
-            EventKind::Thawed { at: Endpoint::Consumer(consumer) } => {
+            EventKind::Process(ProcessEvent::Thawed { at: Endpoint::Consumer(consumer) }) => {
                 self.note_all(*consumer, true);
                 self.note_turn(*consumer, Turn::Resumes);
             }

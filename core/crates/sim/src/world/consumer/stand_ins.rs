@@ -1,7 +1,7 @@
 //! Two things that released runs and events need from a simulated consumer, although no request carries them.
 
 use crate::command::Polls;
-use crate::event::{ClusterEvent, EventKind};
+use crate::event::{EventKind, GroupEvent};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, Offset, Tick};
 use crate::rules::offset_expiry::OffsetOwner;
 use crate::state::Process;
@@ -45,8 +45,8 @@ impl PartitionView<'_> {
             None => members().find(|id| self.world.may_commit(*id, self.id)).or_else(|| members().next()),
         };
         match consumer {
-            Some(consumer) => EventKind::OffsetCommitted { broker, consumer, offset },
-            None => ClusterEvent::GroupOffsetCommitted { broker, group, offset }.into(),
+            Some(consumer) => EventKind::Group(GroupEvent::OffsetCommitted { broker, consumer, offset }),
+            None => EventKind::Group(GroupEvent::GroupOffsetCommitted { broker, group, offset }),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Adding and removing brokers. As in Kafka, neither moves any replica.
 
-use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
+use crate::event::{BrokerEvent, EventKind, Refusal};
 use crate::ids::{BrokerId, PartitionId, Rack};
 use crate::world::{Acting, MetadataRecord, Process, World};
 
@@ -27,12 +27,12 @@ impl Acting<'_> {
         let ids = || world.topic.config.broker.ids();
         let free = ids().filter(|id| !world.brokers.contains_key(id));
         let broker = id.or_else(|| free.min_by_key(|id| world.last_registered_start(*id) > 0));
-        let broker = broker.filter(|id| ids().any(|other| other == *id)).ok_or(ClusterRefusal::TooManyBrokers)?;
+        let broker = broker.filter(|id| ids().any(|other| other == *id)).ok_or(Refusal::TooManyBrokers)?;
         if world.brokers.contains_key(&broker) {
-            return Err(ClusterRefusal::BrokerExists(broker).into());
+            return Err(Refusal::BrokerExists(broker));
         }
         let starts = world.last_registered_start(broker);
-        self.emit_then(ClusterEvent::BrokerAdded { broker, rack, starts }.into());
+        self.emit_then(EventKind::Broker(BrokerEvent::BrokerAdded { broker, rack, starts }));
         self.start(broker.into())
     }
 
@@ -45,7 +45,7 @@ impl Acting<'_> {
             self.world.machine(broker.into())?;
         }
         if self.world.brokers.keys().all(|other| *other == broker) {
-            return Err(ClusterRefusal::LastBroker(broker).into());
+            return Err(Refusal::LastBroker(broker));
         }
         match self.world.process(broker.into()) {
             Process::Up => self.stop_cleanly(broker),
@@ -60,7 +60,7 @@ impl Acting<'_> {
         let partitions = self.world.partition_views().filter_map(|view| self.world.registered(id, view.id));
         let assigned: Vec<_> = partitions.filter(|partition| partition.replicas.contains(&broker)).collect();
         let offline = assigned.iter().filter(|partition| partition.leader.is_none()).count();
-        self.emit(ClusterEvent::BrokerRemoved { broker, replicas: assigned.len(), offline }.into());
+        self.emit(EventKind::Broker(BrokerEvent::BrokerRemoved { broker, replicas: assigned.len(), offline }));
         Ok(())
     }
 }

@@ -3,7 +3,7 @@
 //! Each broker deletes its replicas when it replays the record. So a topic that is created again can coexist with its
 //! predecessor for a while, and topic ids keep the two apart.
 
-use crate::event::{ClusterEvent, ClusterRefusal, Refusal};
+use crate::event::{ControllerEvent, EventKind, LogEvent, Refusal};
 use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, TopicName};
 use crate::state::TopicId;
 use crate::world::{Acting, MetadataRecord, PartitionView, Role};
@@ -12,7 +12,7 @@ use std::ops::Range;
 impl Acting<'_> {
     pub(in crate::world) fn delete_topic(&mut self, topic: TopicName) -> Result<(), Refusal> {
         if topic.is_internal() {
-            return Err(ClusterRefusal::InternalTopic(topic).into());
+            return Err(Refusal::InternalTopic(topic));
         }
         let first = PartitionId { topic, index: 0 };
         let controller = self.world.partition(first).managing_controller()?;
@@ -28,7 +28,7 @@ impl Acting<'_> {
             if let MetadataRecord::RemoveTopic { topic, next_id } = *written.record
                 && self.world.partition(written.partition).state.topic_id < next_id
             {
-                let deleted = ClusterEvent::TopicDeleted { controller, topic, next_id };
+                let deleted = EventKind::Controller(ControllerEvent::TopicDeleted { controller, topic, next_id });
                 self.on(written.partition, |acting| acting.emit(deleted.into()));
             }
         }
@@ -41,7 +41,7 @@ impl Acting<'_> {
             if replica.role != Role::None || replica.log.log_end() > Offset::ZERO || replica.latest_epoch().is_some() {
                 self.on(partition, |acting| {
                     acting.turn_away(broker);
-                    acting.emit(ClusterEvent::LogDeleted { broker }.into());
+                    acting.emit(EventKind::Log(LogEvent::LogDeleted { broker }));
                 });
             }
         }

@@ -1,7 +1,7 @@
 //! Creates the internal topics once there are enough brokers, and reports why a coordinator is unavailable.
 
 use crate::command::Command;
-use crate::event::ClusterEvent;
+use crate::event::{ClusterEvent, EventKind, GroupEvent};
 use crate::ids::{BrokerId, ControllerId, TopicName};
 use crate::world::{Acting, World};
 
@@ -31,7 +31,7 @@ impl Acting<'_> {
     /// Says so if this command makes a client depend on an internal topic that can't be created.
     pub(in crate::world) fn report_missing_topics(&mut self, command: &Command) {
         let topic = match command {
-            Command::On { command, .. } | Command::OnTopic { command, .. } => {
+            Command::On { command, .. } => {
                 return self.report_missing_topics(command);
             }
             Command::Producer { settings, .. } if settings.transactional_id.is_some() => TopicName::TRANSACTIONS,
@@ -44,7 +44,7 @@ impl Acting<'_> {
         let Some(internal) = self.world.topic.config.internal_topic(topic) else { return };
         let (replication_factor, brokers) = (internal.replication_factor, self.world.brokers.len());
         if !internal.reported_missing && brokers < replication_factor.into() && !self.world.has_topic(topic) {
-            self.emit(ClusterEvent::InternalTopicMissing { topic, replication_factor, brokers }.into());
+            self.emit(EventKind::Cluster(ClusterEvent::InternalTopicMissing { topic, replication_factor, brokers }));
         }
     }
 
@@ -54,7 +54,7 @@ impl Acting<'_> {
         let Some((leader, leading)) = view.leading(broker).filter(|_| topic.is_internal()) else { return };
         let (isr, min_isr) = (leading.isr.committed.len(), leader.known.min_in_sync());
         if isr < min_isr && view.state.reported_below_min_isr != Some(leading.partition_epoch) {
-            self.emit(ClusterEvent::CoordinatorBelowMinIsr { broker, topic, isr, min_isr }.into());
+            self.emit(EventKind::Group(GroupEvent::CoordinatorBelowMinIsr { broker, topic, isr, min_isr }));
         }
     }
 }

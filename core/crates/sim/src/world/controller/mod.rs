@@ -14,7 +14,7 @@ use super::{
     MetadataWaiting, MetadataWants, PartitionView, Process, RegisteredBroker, Session, TopicSettings, World,
 };
 use crate::command::ElectionType;
-use crate::event::{EventKind, Refusal};
+use crate::event::{ControllerEvent, EventKind, Refusal};
 use crate::ids::{BrokerId, BrokerSet, ControllerId, Endpoint, MessageId, Offset, PartitionId};
 use crate::rules::alter_partition::Proposal;
 use crate::rules::alter_partition_check::{AlterCheck, check_alter_partition};
@@ -177,7 +177,8 @@ impl Acting<'_> {
             let Some(controller) = self.world.leads_quorum(id) else { return };
             let (offset, epoch) = (controller.log_end(), controller.voter.epoch.0);
             let record = Arc::new(record);
-            let appended = EventKind::MetadataAppended { controller: id, offset, epoch, record };
+            let appended =
+                EventKind::Controller(ControllerEvent::MetadataAppended { controller: id, offset, epoch, record });
             self.on(partition, |acting| acting.emit_then(appended));
         }
         self.advance_metadata(id);
@@ -215,9 +216,9 @@ impl Acting<'_> {
     pub(super) fn commit_metadata(&mut self, id: ControllerId, to: Offset) {
         let Some(controller) = self.world.leads_quorum(id) else { return };
         let (was_active, from) = (controller.is_active(), controller.committed.min(to));
-        self.emit_then(EventKind::MetadataCommitted { controller: id, to });
+        self.emit_then(EventKind::Controller(ControllerEvent::MetadataCommitted { controller: id, to }));
         if !was_active {
-            self.emit(EventKind::ControllerActivated { controller: id });
+            self.emit(EventKind::Controller(ControllerEvent::ControllerActivated { controller: id }));
         }
         self.commit_deletions(id, from..to);
         self.serve_voters(id, true);
@@ -254,7 +255,7 @@ impl Acting<'_> {
         } else {
             let wants = MetadataWants::Commit { committed: end, answer: Arc::new(answer) };
             let waiting = MetadataWaiting { request, wants };
-            self.emit(EventKind::MetadataRequestParked { controller: id, waiting });
+            self.emit(EventKind::Controller(ControllerEvent::MetadataRequestParked { controller: id, waiting }));
         }
     }
 
@@ -334,7 +335,7 @@ impl Acting<'_> {
 
     fn hear_of(&mut self, id: ControllerId, broker: BrokerId, metadata_end: Offset, may_stop_at: Option<Offset>) {
         let session = Session { heard: self.world.tick, metadata_end, may_stop_at };
-        self.emit(EventKind::HeartbeatNoted { controller: id, broker, session });
+        self.emit(EventKind::Controller(ControllerEvent::HeartbeatNoted { controller: id, broker, session }));
     }
 
     fn heartbeat_arrived(
@@ -412,7 +413,7 @@ impl Acting<'_> {
         }
         let until = self.world.tick.plus_ms(METADATA_FETCH_WAIT_MS);
         let waiting = MetadataWaiting { request, wants: MetadataWants::Records { offset, until } };
-        self.emit(EventKind::MetadataRequestParked { controller: id, waiting });
+        self.emit(EventKind::Controller(ControllerEvent::MetadataRequestParked { controller: id, waiting }));
     }
 
     /// A fetch of the metadata has waited long enough.

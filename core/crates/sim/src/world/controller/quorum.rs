@@ -1,7 +1,7 @@
 //! The controllers among themselves: they elect one, copy its metadata log, and count who has it. What they decide is
 //! in the rules of the quorum; here it is carried out. Source: `KafkaRaftClient`, KIP-595, KIP-996.
 
-use crate::event::EventKind;
+use crate::event::{ControllerEvent, EventKind, NetworkEvent};
 use crate::ids::{ControllerId, Endpoint, MessageId, MessageKind, Offset, Tick};
 use crate::rules::alter_partition_check::AlterCheck;
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
@@ -68,7 +68,11 @@ impl Acting<'_> {
         let Some(controller) = self.world.controllers.get(&id) else { return };
         let ends_lead = controller.voter.role == QuorumRole::Leader && voter.role != QuorumRole::Leader;
         let waiting = if ends_lead { controller.waiting.clone() } else { Vec::new() };
-        self.emit_then(EventKind::QuorumTurned { controller: id, turn, voter: Arc::new(voter) });
+        self.emit_then(EventKind::Controller(ControllerEvent::QuorumTurned {
+            controller: id,
+            turn,
+            voter: Arc::new(voter),
+        }));
         for waiting in waiting {
             self.turn_away_waiting(id, &waiting);
         }
@@ -148,7 +152,7 @@ impl Acting<'_> {
             QuorumFetchWait::Wait => {
                 let until = self.world.tick.plus_ms(METADATA_FETCH_WAIT_MS);
                 let waiting = MetadataWaiting { request, wants: MetadataWants::Voter { offset: fetch.offset, until } };
-                self.emit(EventKind::MetadataRequestParked { controller: id, waiting });
+                self.emit(EventKind::Controller(ControllerEvent::MetadataRequestParked { controller: id, waiting }));
             }
         }
     }
@@ -201,7 +205,7 @@ impl Acting<'_> {
             Err(QuorumRefusal { epoch, leader, .. }) => {
                 let acts = quorum_fetch_refused(voter, *epoch, *leader, clock);
                 let until = Some(self.world.tick.plus_ms(RETRY_BACKOFF_MS));
-                self.emit(EventKind::AskLater { request, until });
+                self.emit(EventKind::Network(NetworkEvent::AskLater { request, until }));
                 self.carry_out_acts(id, acts);
             }
         }
@@ -213,14 +217,15 @@ impl Acting<'_> {
             let Some(controller) = self.world.working(id) else { return };
             if controller.log_end() == Offset(at) {
                 let (offset, epoch, record) = (Offset(at), written.epoch, Arc::clone(&written.record));
-                let copied = EventKind::MetadataCopied { controller: id, offset, epoch, record };
+                let copied =
+                    EventKind::Controller(ControllerEvent::MetadataCopied { controller: id, offset, epoch, record });
                 self.on(written.partition, |acting| acting.emit(copied));
             }
         }
         let Some(controller) = self.world.working(id) else { return };
         let to = fetched.committed.min(controller.log_end());
         if to > controller.committed {
-            self.emit(EventKind::MetadataMarkLearned { controller: id, to });
+            self.emit(EventKind::Controller(ControllerEvent::MetadataMarkLearned { controller: id, to }));
         }
     }
 
@@ -230,7 +235,7 @@ impl Acting<'_> {
         let (entries, from) = (controller.epochs.entries(), controller.log_end());
         let to = truncation_point(entries, from, controller.committed, Some(answer)).offset();
         if to < from {
-            self.emit(EventKind::MetadataTruncated { controller: id, from, to });
+            self.emit(EventKind::Controller(ControllerEvent::MetadataTruncated { controller: id, from, to }));
         }
     }
 

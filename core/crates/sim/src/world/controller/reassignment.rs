@@ -1,7 +1,7 @@
 //! Moving replicas between brokers (`kafka-reassign-partitions`).
 
 use super::ControllerView;
-use crate::event::{ClusterRefusal, Refusal};
+use crate::event::Refusal;
 use crate::ids::{BrokerId, TopicName};
 use crate::rules::election::Registration;
 use crate::rules::reassignment::{Assignment, begin_reassignment};
@@ -11,7 +11,7 @@ use crate::world::{Acting, Controller, MetadataRecord, World};
 impl World {
     pub(super) fn check_registered(&self, controller: &Controller, brokers: &[BrokerId]) -> Result<(), Refusal> {
         match brokers.iter().find(|broker| !controller.image.brokers.contains_key(*broker)) {
-            Some(broker) if self.brokers.contains_key(broker) => Err(ClusterRefusal::NotRegistered(*broker).into()),
+            Some(broker) if self.brokers.contains_key(broker) => Err(Refusal::NotRegistered(*broker)),
             Some(broker) => Err(Refusal::NoSuchBroker(*broker)),
             None => Ok(()),
         }
@@ -103,7 +103,7 @@ impl Acting<'_> {
             ) {
                 Placement::On(placed) => placed,
                 Placement::TooFewBrokers => {
-                    return Err(ClusterRefusal::TooFewTargets { topic, replication_factor }.into());
+                    return Err(Refusal::TooFewTargets { topic, replication_factor });
                 }
                 Placement::AllFenced => return Err(Refusal::AllFenced),
             };
@@ -113,7 +113,7 @@ impl Acting<'_> {
             }
         }
         if records.is_empty() {
-            return Err(ClusterRefusal::AlreadySpread.into());
+            return Err(Refusal::AlreadySpread);
         }
         self.write_records(controller.id, records);
         Ok(())

@@ -3,7 +3,7 @@
 use super::ControllerView;
 use crate::command::topic::partition::NewPartition;
 use crate::command::{LogChange, TopicChange};
-use crate::event::{ClusterEvent, Refusal};
+use crate::event::{EventKind, Refusal, ReplicaEvent};
 use crate::ids::{BrokerId, ControllerId, PartitionId, TopicName};
 use crate::rules::election::Registration;
 use crate::rules::replica_placement::{Placement, Shuffle, UsableBroker, place_replicas_with};
@@ -18,8 +18,7 @@ impl Controller {
 
 impl World {
     pub(in crate::world) fn can_auto_create_topics(&self, broker: BrokerId) -> bool {
-        let is_enabled = self.infers_topics && !self.topic.config.broker.forbids_auto_creation.0;
-        is_enabled && self.reachable_controller(broker).is_some()
+        self.topic.config.auto_creates_topics && self.reachable_controller(broker).is_some()
     }
 
     /// A new topic's settings, on top of the cluster's defaults.
@@ -133,7 +132,7 @@ impl Acting<'_> {
         self.on(id, |acting| {
             acting.write_metadata(controller, records.collect());
             for &broker in stalled.into_iter().filter(|_| state.leader.is_some()) {
-                acting.emit(ClusterEvent::ReplicaStalled { broker }.into());
+                acting.emit(EventKind::Replica(ReplicaEvent::ReplicaStalled { broker }));
             }
         });
         Ok(())

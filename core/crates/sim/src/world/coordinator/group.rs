@@ -2,7 +2,7 @@
 //! `GroupCoordinatorService`). What it decides is said in [`crate::groups`].
 
 use crate::command::Acks;
-use crate::event::EventKind;
+use crate::event::{EventKind, GroupEvent};
 use crate::groups::classic::GroupError;
 use crate::groups::consumer::ConsumerGroupError;
 use crate::groups::{
@@ -48,7 +48,6 @@ impl World {
         });
     }
 
-    #[doc(hidden)]
     pub fn topic_ids(&self) -> TopicIds {
         let of_users = self.topic_sizes().into_keys();
         of_users.map(|topic| (topic.to_string(), self.topic_id(topic))).in_order()
@@ -224,7 +223,12 @@ impl Acting<'_> {
         let known = self.world.coordinated(id, group);
         if known.is_none_or(|known| **known != coordinated) {
             let turn = GroupTurn::between(known.map(Arc::as_ref), &coordinated);
-            self.emit_then(EventKind::GroupTurned { broker: id, group, turn, coordinated: Arc::new(coordinated) });
+            self.emit_then(EventKind::Group(GroupEvent::GroupTurned {
+                broker: id,
+                group,
+                turn,
+                coordinated: Arc::new(coordinated),
+            }));
         }
     }
 
@@ -268,9 +272,9 @@ impl Acting<'_> {
         request: MessageId,
         said: &TxnOffsets,
     ) -> Result<(), ErrorCode> {
-        let context = self.world.request_context(request);
-        let is_too_large = context.offsets.iter().any(|(_, commit)| commit.is_too_large());
-        let (Some(who), Some(GroupId::Named(group))) = (said.who.as_deref(), context.group) else {
+        let fields = self.world.request_fields(request);
+        let is_too_large = fields.offsets.iter().any(|(_, commit)| commit.is_too_large());
+        let (Some(who), Some(GroupId::Named(group))) = (said.who.as_deref(), fields.group) else {
             return Ok(());
         };
         if !self.world.coordinates(id, group) {

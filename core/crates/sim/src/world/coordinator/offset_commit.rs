@@ -1,13 +1,13 @@
 //! `OffsetCommit` and `TxnOffsetCommit` (Kafka: `OffsetMetadataManager`).
 
 use crate::command::Acks;
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent};
 use crate::groups::Who;
 use crate::ids::{BrokerId, GroupId, LeaderEpoch, MessageId, Offset, PartitionId, TopicName};
 use crate::records::OffsetCommit;
 use crate::rules::acknowledge::Answer;
 use crate::rules::storage::{AfterCommit, after_commit};
-use crate::state::{OffsetAndMetadata, Produced, RequestContext, TxnOffsets, Wants};
+use crate::state::{OffsetAndMetadata, Produced, RequestFields, TxnOffsets, Wants};
 use crate::transactions::CommittedOffset;
 use crate::world::broker::transaction_leader::First;
 use crate::world::{Acting, Body, ErrorCode, OFFSETS_COMMIT_TIMEOUT_MS, Part, PartitionView, StoredBatch, World};
@@ -56,16 +56,16 @@ impl Acting<'_> {
         id: BrokerId,
         request: MessageId,
         member: Option<&Who>,
-        context: &RequestContext,
+        fields: &RequestFields,
     ) {
-        let Some(group) = context.group else { return };
+        let Some(group) = fields.group else { return };
         let Some(home) = self.world.partition_of_group(group) else {
-            for (partition, commit) in &context.offsets {
+            for (partition, commit) in &fields.offsets {
                 self.on(*partition, |acting| acting.commit_at_leader(id, request, group, commit.offset));
             }
             return;
         };
-        let mut offsets = context.offsets.clone();
+        let mut offsets = fields.offsets.clone();
         offsets.retain(|(partition, _)| !self.world.partition(*partition).is_deleted());
         if offsets.is_empty() {
             return self.complete_offset_commit(id, request, Err(ErrorCode::UnknownTopicId));
@@ -96,12 +96,12 @@ impl Acting<'_> {
         request: MessageId,
         written: Result<Offset, ErrorCode>,
     ) {
-        let context = self.world.request_context(request);
-        let first = context.offsets.first().map_or(PartitionId::FIRST, |(partition, _)| *partition);
+        let fields = self.world.request_fields(request);
+        let first = fields.offsets.first().map_or(PartitionId::FIRST, |(partition, _)| *partition);
         let part =
             |partition, answer| (Part { partition, body: Body::OffsetCommitResponse { request, answer } }, false);
         let mut parts = Vec::new();
-        if let (Some(group), Ok(base)) = (context.group, written) {
+        if let (Some(group), Ok(base)) = (fields.group, written) {
             for (partition, offset) in self.view().offsets_at(id, base) {
                 self.on(partition, |acting| {
                     acting.emit(acting.view().commit_event(id, group, offset, Some(request.from)))
@@ -121,11 +121,11 @@ impl Acting<'_> {
         id: BrokerId,
         request: MessageId,
         commit: &Arc<TxnOffsets>,
-        context: &RequestContext,
+        fields: &RequestFields,
     ) {
-        let Some(group) = context.group else { return };
+        let Some(group) = fields.group else { return };
         let Some(home) = self.world.partition_of_group(group) else { return };
-        let mut batch = self.world.commit_batch(group, &context.offsets);
+        let mut batch = self.world.commit_batch(group, &fields.offsets);
         batch.batch.attributes = batch.batch.attributes.with_transactional();
         (batch.batch.producer_id, batch.batch.producer_epoch) = (commit.producer.id, commit.producer.epoch);
         let produced = Produced {
@@ -133,7 +133,7 @@ impl Acting<'_> {
             batch: Arc::new(batch),
             acks: Acks::All,
             timeout_ms: u32::try_from(OFFSETS_COMMIT_TIMEOUT_MS).unwrap_or(u32::MAX),
-            transaction: context.transaction,
+            transaction: fields.transaction,
             offsets: Some(Arc::clone(commit)),
         };
         self.on(home, |acting| match acting.ask_first(id, &produced) {
@@ -171,7 +171,7 @@ impl Acting<'_> {
         match after_commit(self.world.topic.storage, committed, from, leader.high_watermark) {
             AfterCommit::Stay => {}
             AfterCommit::Delete { below } => {
-                self.emit(EventKind::LogStartMoved { broker: id, from, to: below });
+                self.emit(EventKind::Log(LogEvent::LogStartMoved { broker: id, from, to: below }));
             }
         }
     }

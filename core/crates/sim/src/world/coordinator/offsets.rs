@@ -6,7 +6,7 @@
 
 use crate::bytes::{Record, RecordBatch};
 use crate::command::Acks;
-use crate::event::EventKind;
+use crate::event::{EventKind, GroupEvent};
 use crate::groups::{Coordinated, GroupTurn};
 use crate::ids::{
     BrokerId, ConsumerIndex, GroupId, GroupIndex, NameKind, Names, Offset, PartitionId, ProducerIndex, RecordId, Tick,
@@ -150,10 +150,17 @@ impl Acting<'_> {
             });
             for (_, group, partition, offset) in of_one().filter(|_| written) {
                 let (group, offset) = (*group, *offset);
-                self.on(*partition, |acting| acting.emit(EventKind::OffsetExpired { broker: id, group, offset }));
+                self.on(*partition, |acting| {
+                    acting.emit(EventKind::Group(GroupEvent::OffsetExpired { broker: id, group, offset }))
+                });
             }
             for (group, coordinated) in deserted.into_iter().filter(|_| written) {
-                self.emit(EventKind::GroupTurned { broker: id, group, turn: GroupTurn::Deleted, coordinated });
+                self.emit(EventKind::Group(GroupEvent::GroupTurned {
+                    broker: id,
+                    group,
+                    turn: GroupTurn::Deleted,
+                    coordinated,
+                }));
             }
         }
     }
@@ -221,7 +228,7 @@ impl Acting<'_> {
                 let was = acting.view().state.committed.get(&id_of).copied();
                 let is_here = acting.world.partition_of_group(id_of) == Some(home);
                 if is_here && is.map(|(offset, _)| offset) != was {
-                    acting.emit(EventKind::OffsetLoaded { broker: id, group: id_of, committed: is });
+                    acting.emit(EventKind::Group(GroupEvent::OffsetLoaded { broker: id, group: id_of, committed: is }));
                 }
             }
         });

@@ -4,7 +4,7 @@
 //! A cluster has the topic if its script asks for it (`transaction.state.log.num.partitions`).
 
 use crate::command::Acks;
-use crate::event::EventKind;
+use crate::event::{EventKind, NetworkEvent, TransactionEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, NameKind, Offset, PartitionId, Tick, TopicName, TransactionalId};
 use crate::rules::acknowledge::Answer;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
@@ -21,7 +21,6 @@ use std::sync::Arc;
 
 impl World {
     /// The partition of `__transaction_state` that keeps this id, if there is such a topic.
-    #[doc(hidden)]
     pub fn partition_of_transaction(&self, id: TransactionalId) -> Option<PartitionId> {
         self.home_in(TopicName::TRANSACTIONS, &id)
     }
@@ -54,7 +53,6 @@ impl World {
     }
 
     /// When this broker next does something for a transactional id by itself.
-    #[doc(hidden)]
     pub fn transaction_due(&self, at: BrokerId) -> Option<(Tick, TransactionalId)> {
         let up_since = self.brokers.get(&at)?.duties.up_since;
         let next_look = |from| next_check(up_since, self.topic.transaction_checks.timed_out_check_ms.into(), from);
@@ -164,7 +162,12 @@ impl Acting<'_> {
                 (metadata.state, metadata.producer)
             };
             let news = before.map(said) != Some(said(&is));
-            self.emit_then(EventKind::TransactionTurned { broker: at, id, news, coordinated: Arc::new(is) });
+            self.emit_then(EventKind::Transaction(TransactionEvent::TransactionTurned {
+                broker: at,
+                id,
+                news,
+                coordinated: Arc::new(is),
+            }));
         }
         answers.into_iter().for_each(|(request, answer)| self.answer_transaction(at, request, answer));
         self.send_markers(at, id);
@@ -286,7 +289,7 @@ impl Acting<'_> {
     ) {
         if answer == Err(MarkerError::Retriable) {
             let until = Some(self.world.tick.plus_ms(RETRY_BACKOFF_MS));
-            self.emit(EventKind::AskLater { request, until });
+            self.emit(EventKind::Network(NetworkEvent::AskLater { request, until }));
             return;
         }
         self.finish_marker(at, id, self.partition, answer);

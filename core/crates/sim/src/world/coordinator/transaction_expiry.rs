@@ -1,7 +1,7 @@
 //! Forgets idle transactional ids (`TransactionStateManager.removeExpiredTransactionalIds`).
 
 use crate::command::Acks;
-use crate::event::ClusterEvent;
+use crate::event::{EventKind, TransactionEvent};
 use crate::ids::{BrokerId, Tick, TransactionalId};
 use crate::rules::regular_check::next_check;
 use crate::state::CoordinatedTransaction;
@@ -36,7 +36,7 @@ impl Acting<'_> {
         let expiration_ms = self.world.topic.config.broker.transactional_id_expiration_ms;
         let tombstone = (TransactionMetadata::key(&self.world.names.resolve(id)), None);
         let batch = Arc::new(self.world.written([tombstone].into_iter()));
-        self.emit_then(ClusterEvent::TransactionalIdExpired { broker, id, expiration_ms }.into());
+        self.emit_then(EventKind::Transaction(TransactionEvent::TransactionalIdExpired { broker, id, expiration_ms }));
         self.on(partition, |acting| {
             if acting.take_batch(broker, &batch, Acks::All).is_ok() {
                 acting.serve_waiting_fetches(broker);

@@ -12,7 +12,7 @@ pub(super) use queue::QueueCache;
 use super::{Acting, Asked, Asking, Body, Broker, Controller, Message, MetadataWants, PartitionView, Process, World};
 use crate::client::ConnectionId;
 use crate::command::Schedule;
-use crate::event::{EventKind, Subject};
+use crate::event::{ClientEvent, EventKind, ReplicaEvent, Subject};
 use crate::groups::GroupAnswer;
 use crate::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, EventId, GroupIndex, MessageId, PartitionId, ProducerIndex, Tick,
@@ -211,7 +211,7 @@ impl World {
     /// When the next thing will happen by itself, if the world is left alone.
     #[must_use]
     pub fn next_due_at(&self) -> Option<Tick> {
-        self.next_due(self.entry_partition()).map(|(tick, ..)| tick).filter(|_| self.failed_decision().is_none())
+        self.next_due(PartitionId::FIRST).map(|(tick, ..)| tick).filter(|_| self.failed_decision().is_none())
     }
 
     /// The timers that belong to neither a partition nor a producer.
@@ -390,12 +390,12 @@ impl Acting<'_> {
             Due::DeliveryOver(producer) => self.expire_batches(producer),
             Due::WaitOver { broker, request } => self.wait_over(broker, request),
             Due::BackOff(broker) => {
-                self.emit(EventKind::BackOffEnded { broker });
+                self.emit(EventKind::Replica(ReplicaEvent::BackOffEnded { broker }));
             }
             Due::FollowerFetch(broker) => self.follower_fetch(broker),
             Due::Poll(consumer) => self.poll(consumer),
             Due::AskLeader(client) => {
-                self.emit_then(EventKind::LeaderDoubted { client });
+                self.emit_then(EventKind::Client(ClientEvent::LeaderDoubted { client }));
                 self.ask_who_leads(client);
             }
             Due::RefreshMetadata(client) => self.ask_who_leads(client),

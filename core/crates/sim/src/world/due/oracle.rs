@@ -10,7 +10,6 @@ use crate::world::partition_view::ControllerView;
 
 impl World {
     /// Brings the queue up to date. From now on, a debug build panics if the queue ever disagrees with a scan.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_checked_queue(mut self) -> World {
         self.due_queue.update(&self.partitions, self.fetchers());

@@ -66,7 +66,6 @@ impl World {
     }
 
     /// How many of a connection's requests its broker hasn't completed.
-    #[doc(hidden)]
     #[must_use]
     pub fn pending_requests(&self, id: ConnectionId) -> usize {
         self.network.external.open.get(&id).map_or(0, |it| it.requests.len() + usize::from(it.in_progress.is_some()))
@@ -85,7 +84,7 @@ impl World {
 impl Acting<'_> {
     pub(super) fn emit_on(&mut self, channel: Channel, kind: ConnectionEventKind) -> EventId {
         let event = ConnectionEvent { connection: channel.connection, broker: channel.broker, kind };
-        self.emit(EventKind::Producer { producer: channel.client, event: Box::new(ProducerEvent::External(event)) })
+        self.emit(EventKind::Producer(channel.client, ProducerEvent::External(event)))
     }
 
     pub(super) fn submit(&mut self, input: &Input) -> Result<(), ConnectionError> {

@@ -1,12 +1,12 @@
 //! Turns an external request into the message that a simulated client would send, and the reply into a response.
 
 use super::connections::Channel;
-use crate::client::{ApiResult, CloseReason, Envelope, Errors, ProduceRequest, Request, Response, TopicPartition};
+use crate::client::{ApiResult, CloseReason, Envelope, ErrorCode, ProduceRequest, Request, Response, TopicPartition};
 use crate::event::ConnectionEventKind;
 use crate::groups::GroupRequest;
 use crate::ids::{BrokerId, PartitionId};
 use crate::state::connection::Validated;
-use crate::state::{Body, Message, RequestContext};
+use crate::state::{Body, Message, RequestFields};
 use crate::world::{Acting, Part, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -23,7 +23,7 @@ pub(super) struct Forward {
     /// For each partition in the request: its id, or why it is left out.
     pub partitions: Vec<ApiResult<PartitionId>>,
     pub parts: Vec<Part>,
-    pub context: Option<RequestContext>,
+    pub fields: Option<RequestFields>,
 }
 
 impl Forward {
@@ -48,7 +48,10 @@ impl HandlerReply<'_> {
     ) -> Vec<ApiResult<T>> {
         let bodies: BTreeMap<_, _> = self.parts.iter().map(|part| (part.partition, &part.body)).collect();
         let result = |id| bodies.get(&id).and_then(|body| convert(id, body));
-        self.partitions.iter().map(|id| result((*id)?).unwrap_or(Err(Errors::UnknownTopicOrPartition.into()))).collect()
+        self.partitions
+            .iter()
+            .map(|id| result((*id)?).unwrap_or(Err(ErrorCode::UnknownTopicOrPartition.into())))
+            .collect()
     }
 
     /// Gives one result to every partition that was forwarded.
@@ -67,22 +70,22 @@ impl World {
         &self,
         broker: BrokerId,
         items: &[(TopicPartition, T)],
-        mut context: RequestContext,
-        mut to_body: impl FnMut(PartitionId, &T, &mut RequestContext) -> ApiResult<Body>,
+        mut fields: RequestFields,
+        mut to_body: impl FnMut(PartitionId, &T, &mut RequestFields) -> ApiResult<Body>,
     ) -> Forward {
         let (topics, mut bodies) = (self.metadata_cache(broker), BTreeMap::new());
         let partitions = items.iter().map(|(name, item)| {
             let (id, known) = topics.partition(name)?;
             if bodies.contains_key(&id) {
-                return Err(Errors::InvalidRequest.with_message("the request lists this partition twice"));
+                return Err(ErrorCode::InvalidRequest.with_message("the request lists this partition twice"));
             }
-            bodies.insert(id, to_body(id, item, &mut context)?);
-            context.topic_ids.insert(id, known.topic_id);
+            bodies.insert(id, to_body(id, item, &mut fields)?);
+            fields.topic_ids.insert(id, known.topic_id);
             Ok(id)
         });
         let partitions = partitions.collect();
         let parts = bodies.into_iter().map(|(partition, body)| Part { partition, body }).collect();
-        Forward { partitions, parts, context: Some(context) }
+        Forward { partitions, parts, fields: Some(fields) }
     }
 
     fn to_response(&self, reply: &HandlerReply) -> Response {
@@ -95,7 +98,7 @@ impl World {
             (Request::TxnOffsetCommit(_), _) => Response::TxnOffsetCommit(super::offsets::commit_results(reply)),
             (_, Some(Body::GroupResponse { answer, .. })) => self.group_response(reply, answer),
             (_, Some(Body::TransactionResponse { answer, .. })) => super::transactions::response(reply, *answer),
-            _ => request.error_response(Errors::UnknownServerError.into()),
+            _ => request.error_response(ErrorCode::UnknownServerError.into()),
         }
     }
 }
@@ -112,12 +115,13 @@ impl Acting<'_> {
             Ok(Dispatch::Forward(Forward { partitions, parts, .. })) if parts.is_empty() => {
                 Some(self.world.to_response(&HandlerReply { broker, envelope, partitions: &partitions, parts: &[] }))
             }
-            Ok(Dispatch::Forward(Forward { partitions, parts, context })) => {
-                let context = context.map(Arc::new);
-                let validated = Validated { partitions, context: context.clone() };
+            Ok(Dispatch::Forward(Forward { partitions, parts, fields })) => {
+                let fields = fields.map(Arc::new);
+                let validated = Validated { partitions, fields: fields.clone() };
                 self.emit_on(channel, ConnectionEventKind::RequestValidated(id, validated));
-                let message = Message { id, partition: PartitionId::FIRST, body: Body::Parts(parts), routine: false };
-                self.handle_request(broker, &message, &context.unwrap_or_default());
+                let message =
+                    Message { id, partition: PartitionId::FIRST, body: Body::Parts(parts), routine: false, fields };
+                self.handle_request(broker, &message);
                 None
             }
         };
@@ -132,7 +136,7 @@ impl Acting<'_> {
     fn validate(&mut self, channel: Channel, envelope: &Envelope) -> ApiResult<Dispatch> {
         let (broker, version) = (channel.broker, envelope.header.api_version);
         if !envelope.request.api_key().versions().contains(&version) {
-            return Err(Errors::UnsupportedVersion.into());
+            return Err(ErrorCode::UnsupportedVersion.into());
         }
         self.world.check_memory_reserve(envelope.request.api_key())?;
         let respond = |response| Ok(Dispatch::Respond(response));

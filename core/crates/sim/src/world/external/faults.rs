@@ -3,8 +3,8 @@
 use super::connections::Channel;
 use crate::client::admin::AdminRequest;
 use crate::client::{
-    ApiError, ApiResult, CloseReason, ConnectionId, CoordinatorType, Envelope, Errors, MemberIdentity, ProduceRequest,
-    Request, Response, TopicPartition, TopicRef,
+    ApiError, ApiResult, CloseReason, ConnectionId, CoordinatorType, Envelope, ErrorCode, MemberIdentity,
+    ProduceRequest, Request, Response, TopicPartition, TopicRef,
 };
 use crate::command::Acks;
 use crate::event::ConnectionEventKind;
@@ -96,7 +96,6 @@ fn fail_some<T>(results: &mut [ApiResult<T>], is_failing: &[bool], error: ApiErr
 
 impl World {
     /// Whether a rule holds one of this connection's messages.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_holding(&self, connection: ConnectionId) -> bool {
         let mut interceptions = self.faults().interceptions.values();
@@ -146,15 +145,15 @@ impl World {
     fn failed_response(&self, envelope: &Envelope, mut response: Response) -> Option<Response> {
         let (error, taken) = self.injected_error(envelope.id)?;
         // Older versions lack this error.
-        let is_too_new = error == Errors::ProducerFenced && envelope.header.api_version < 2;
-        let error = ApiError::from(if is_too_new { Errors::InvalidProducerEpoch } else { error });
+        let is_too_new = error == ErrorCode::ProducerFenced && envelope.header.api_version < 2;
+        let error = ApiError::from(if is_too_new { ErrorCode::InvalidProducerEpoch } else { error });
         match (&mut response, self.failing_partitions(envelope)) {
             (Response::Produce(results), Some(failing)) => fail_some(results, &failing, error),
             (Response::Fetch(results), Some(failing)) => fail_some(results, &failing, error),
             (Response::ListOffsets(results), Some(failing)) => fail_some(results, &failing, error),
             (Response::OffsetForLeaderEpoch(results), Some(failing)) => fail_some(results, &failing, error),
             (Response::OffsetFetch(groups), _)
-                if taken.rule.action == FaultAction::Fail(Errors::UnstableOffsetCommit) =>
+                if taken.rule.action == FaultAction::Fail(ErrorCode::UnstableOffsetCommit) =>
             {
                 groups.iter_mut().flatten().flatten().for_each(|(_, offset)| *offset = Err(error));
             }

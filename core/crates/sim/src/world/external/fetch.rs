@@ -2,15 +2,13 @@
 
 use super::dispatch::{Forward, HandlerReply};
 use crate::client::{
-    ApiError, Errors, FetchRequest, FetchedPartition, ListOffsetsRequest, OffsetForLeaderEpochRequest, Response,
+    ApiError, ErrorCode, FetchRequest, FetchedPartition, ListOffsetsRequest, OffsetForLeaderEpochRequest, Response,
     TimestampAndOffset,
 };
-use crate::features::Remark;
-use crate::fingerprint::HashedIfSet;
 use crate::ids::{BrokerId, LeaderEpoch, Offset, Rack};
 use crate::rules::list_offsets::{Asked, TimedRecord, asked_by_timestamp};
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
-use crate::state::{Body, FetchParams, RequestContext};
+use crate::state::{Body, FetchParams, RequestFields, Withheld};
 use crate::world::{BrokerView, PartitionView, World};
 
 /// The broker's `fetch.max.bytes`.
@@ -25,12 +23,12 @@ impl World {
             max_wait_ms: request.max_wait_ms.into(),
             min_bytes: at_most_max(request.min_bytes),
             max_bytes: Some(max_bytes),
-            rack: HashedIfSet(request.rack_id.as_deref().and_then(Rack::read)),
+            rack: request.rack_id.as_deref().and_then(Rack::read),
             ..FetchParams::default()
         };
-        let context = RequestContext { fetch, ..RequestContext::default() };
-        self.forward_partitions(broker, &request.partitions, context, |partition, fetch, context| {
-            context.fetch.partitions.push((partition, at_most_max(fetch.max_bytes)));
+        let fields = RequestFields { fetch, ..RequestFields::default() };
+        self.forward_partitions(broker, &request.partitions, fields, |partition, fetch, fields| {
+            fields.fetch.partitions.push((partition, at_most_max(fetch.max_bytes)));
             Ok(Body::Fetch {
                 offset: fetch.fetch_offset,
                 leader_epoch: fetch.current_leader_epoch,
@@ -45,9 +43,9 @@ impl World {
         Response::Fetch(reply.by_partition(|partition, body| {
             let Body::FetchResponse { answer, .. } = body else { return None };
             let replica = self.replica(reply.broker, partition)?;
-            let preferred_read_replica = match self.remark(reply.envelope.id, partition) {
-                Some(Remark::RemoteReadFailed) => return Some(Err(Errors::UnknownServerError.into())),
-                Some(Remark::PreferredReadReplica(broker)) => Some(self.node_id(broker)),
+            let preferred_read_replica = match answer.as_ref().ok().and_then(|fetched| fetched.withheld) {
+                Some(Withheld::RemoteReadFailed) => return Some(Err(ErrorCode::UnknownServerError.into())),
+                Some(Withheld::PreferredReadReplica(broker)) => Some(self.node_id(broker)),
                 _ => None,
             };
             Some(answer.as_ref().map_err(|error| (*error).into()).map(|fetched| FetchedPartition {
@@ -63,10 +61,10 @@ impl World {
     }
 
     pub(super) fn list_offsets(&self, broker: BrokerId, request: &ListOffsetsRequest, version: i16) -> Response {
-        let unavailable = if version >= 5 { Errors::OffsetNotAvailable } else { Errors::LeaderNotAvailable };
+        let unavailable = if version >= 5 { ErrorCode::OffsetNotAvailable } else { ErrorCode::LeaderNotAvailable };
         let results = request.partitions.iter().map(|(name, query)| {
             if !matches!((query.timestamp_ms, version), (-2.., _) | (-3, 7..) | (-4, 8..) | (-5, 9..) | (-6, 11..)) {
-                return Err(Errors::UnsupportedVersion.into());
+                return Err(ErrorCode::UnsupportedVersion.into());
             }
             let (partition, _) = self.metadata_cache(broker).partition(name)?;
             let (leader, leading) = self.partition(partition).leader_in_epoch(broker, query.current_leader_epoch)?;
@@ -94,7 +92,7 @@ impl World {
         broker: BrokerId,
         request: &OffsetForLeaderEpochRequest,
     ) -> Forward {
-        self.forward_partitions(broker, &request.partitions, RequestContext::default(), |_, query, _| {
+        self.forward_partitions(broker, &request.partitions, RequestFields::default(), |_, query, _| {
             Ok(Body::OffsetForLeaderEpoch { leader_epoch: query.current_leader_epoch, asked: query.leader_epoch })
         })
     }

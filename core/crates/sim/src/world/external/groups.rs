@@ -3,7 +3,7 @@
 use super::connections::Channel;
 use super::dispatch::{Dispatch, Forward, HandlerReply};
 use crate::client::{
-    ApiResult, ConsumerGroupHeartbeatRequest, CoordinatorType, Envelope, Errors, Generation, JoinGroupRequest,
+    ApiResult, ConsumerGroupHeartbeatRequest, CoordinatorType, Envelope, ErrorCode, Generation, JoinGroupRequest,
     JoinedMember, LeaveGroupRequest, MemberAssignment, MemberIdentity, MemberUpdate, Request, Response,
     STRING_BYTES_MAX, SyncGroupRequest, TopicPartition, TopicRef, whole_name_pattern,
 };
@@ -47,16 +47,16 @@ impl Acting<'_> {
         version: i16,
     ) -> ApiResult<Forward> {
         let JoinGroupRequest { member, protocol_type, protocols, .. } = request;
-        super::handles::check_name(&member.group_id, Errors::InvalidGroupId)?;
+        super::handles::check_name(&member.group_id, ErrorCode::InvalidGroupId)?;
         if !self.world.timings().allows_session(request.session_timeout_ms.into()) {
-            return Err(Errors::InvalidSessionTimeout.into());
+            return Err(ErrorCode::InvalidSessionTimeout.into());
         }
         if self.world.is_share_group(&member.group_id) {
-            return Err(Errors::InconsistentGroupProtocol.into());
+            return Err(ErrorCode::InconsistentGroupProtocol.into());
         }
         let names = protocols.iter().map(|(name, _)| name).chain([protocol_type, &member.member_id]);
         if names.chain(&member.group_instance_id).any(|name| name.len() > STRING_BYTES_MAX) {
-            return Err(Errors::InvalidRequest.with_message("a string can have at most 32,767 bytes"));
+            return Err(ErrorCode::InvalidRequest.with_message("a string can have at most 32,767 bytes"));
         }
         let protocols = protocols
             .iter()
@@ -80,7 +80,7 @@ impl Acting<'_> {
             // Only a new member can turn an empty consumer group into a classic one.
             let group = self.world.group_named(channel.broker, &member.group_id);
             let is_deserted = group.is_some_and(|it| it.as_classic().is_none() && it.empty_since().is_some());
-            if is_deserted { Err(Errors::UnknownMemberId.into()) } else { Ok(forward) }
+            if is_deserted { Err(ErrorCode::UnknownMemberId.into()) } else { Ok(forward) }
         }
     }
 
@@ -91,7 +91,7 @@ impl Acting<'_> {
         version: i16,
     ) -> ApiResult<Forward> {
         if version >= 5 && (request.protocol_type.is_none() || request.protocol_name.is_none()) {
-            return Err(Errors::InconsistentGroupProtocol.into());
+            return Err(ErrorCode::InconsistentGroupProtocol.into());
         }
         let member = &request.member;
         let group = self.world.group_named(channel.broker, &member.group_id).and_then(Coordinated::as_classic);
@@ -103,7 +103,7 @@ impl Acting<'_> {
             let (protocol_type, protocol_name) = group.protocol();
             let differs = |sent: &Option<String>, actual| sent.is_some() && sent.as_deref() != actual;
             if differs(&request.protocol_type, Some(protocol_type)) || differs(&request.protocol_name, protocol_name) {
-                return Err(Errors::InconsistentGroupProtocol.into());
+                return Err(ErrorCode::InconsistentGroupProtocol.into());
             }
         }
         let assignments =
@@ -122,7 +122,7 @@ impl Acting<'_> {
         let Some((coordinated, (last, others))) =
             self.world.coordinated(broker, group).zip(request.members.split_last())
         else {
-            let unknown = vec![Err(Errors::UnknownMemberId.into()); request.members.len()];
+            let unknown = vec![Err(ErrorCode::UnknownMemberId.into()); request.members.len()];
             return Ok(Dispatch::Respond(Response::LeaveGroup(Ok(unknown))));
         };
         let members = coordinated.describe(&request.group_id, &self.world.names).members;
@@ -149,7 +149,7 @@ impl Acting<'_> {
         request: impl FnOnce(Who) -> GroupRequest,
     ) -> ApiResult<Forward> {
         let group = self.bind_group(channel, &member.group_id)?;
-        self.world.coordinated(channel.broker, group).ok_or(Errors::UnknownMemberId)?;
+        self.world.coordinated(channel.broker, group).ok_or(ErrorCode::UnknownMemberId)?;
         Ok(forward(group, request(member.who())))
     }
 
@@ -161,7 +161,7 @@ impl Acting<'_> {
     ) -> ApiResult<Forward> {
         let (member, id) = (&request.member, consumer_member_id(&request.member, envelope));
         for name in [&member.group_id, &id].into_iter().chain(&member.group_instance_id) {
-            super::handles::check_name(if name.trim().is_empty() { "" } else { name }, Errors::InvalidRequest)?;
+            super::handles::check_name(if name.trim().is_empty() { "" } else { name }, ErrorCode::InvalidRequest)?;
         }
         let cache = self.world.metadata_cache(channel.broker);
         let owned = |name| cache.partition(name).ok().map(|(id, _)| (id.topic.to_string(), id.index.into()));
@@ -180,15 +180,15 @@ impl Acting<'_> {
         heartbeat.check(ASSIGNORS)?;
         let group = self.bind_group(channel, &member.group_id)?;
         match self.world.coordinated(channel.broker, group).map(|it| it.as_classic()) {
-            None | Some(Some(_)) if heartbeat.epoch != 0 => Err(Errors::GroupIdNotFound.into()),
+            None | Some(Some(_)) if heartbeat.epoch != 0 => Err(ErrorCode::GroupIdNotFound.into()),
             Some(Some(classic)) if !classic.can_upgrade() => {
-                Err(Errors::GroupIdNotFound.with_message("this classic group has a custom protocol or assignor"))
+                Err(ErrorCode::GroupIdNotFound.with_message("this classic group has a custom protocol or assignor"))
             }
             // A join that fails mustn't create the group, or change its protocol.
             None | Some(Some(_))
                 if heartbeat.expression.as_deref().is_some_and(|it| whole_name_pattern(it).is_none()) =>
             {
-                Err(Errors::InvalidRegularExpression.into())
+                Err(ErrorCode::InvalidRegularExpression.into())
             }
             _ => Ok(forward(group, GroupRequest::Consumer(heartbeat))),
         }
@@ -238,20 +238,20 @@ impl World {
     }
 
     /// The handler gives one answer for a lost leadership and for a failed write.
-    fn coordinator_error(&self, reply: &HandlerReply) -> Errors {
+    fn coordinator_error(&self, reply: &HandlerReply) -> ErrorCode {
         let group_id = match &*reply.envelope.request {
             Request::JoinGroup(it) => &it.member.group_id,
             Request::SyncGroup(it) => &it.member.group_id,
             Request::Heartbeat(it) => &it.member.group_id,
             Request::LeaveGroup(it) => &it.group_id,
             Request::ConsumerGroupHeartbeat(it) => &it.member.group_id,
-            _ => return Errors::UnknownServerError,
+            _ => return ErrorCode::UnknownServerError,
         };
         let coordinator = self.metadata_cache(reply.broker).coordinator(CoordinatorType::Group, group_id);
         if coordinator == Some(self.node_id(reply.broker)) {
-            Errors::CoordinatorNotAvailable
+            ErrorCode::CoordinatorNotAvailable
         } else {
-            Errors::NotCoordinator
+            ErrorCode::NotCoordinator
         }
     }
 

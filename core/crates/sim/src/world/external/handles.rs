@@ -4,12 +4,12 @@
 //! group or a transactional id from its log when the name is next used, as it would after a failover.
 
 use super::connections::Channel;
-use crate::client::{ApiResult, Errors, NodeId, NodeIds, OVERFLOW_CLIENT_ID, STRING_BYTES_MAX};
-use crate::event::{ClusterEvent, ClusterRefusal, ConnectionEventKind, Refusal};
+use crate::client::{ApiResult, ErrorCode, NodeId, NodeIds, OVERFLOW_CLIENT_ID, STRING_BYTES_MAX};
+use crate::event::{ClusterEvent, ConnectionEventKind, EventKind, Refusal};
 use crate::groups::Coordinated;
 use crate::ids::names::{DYNAMIC, MARKER};
 use crate::ids::{BrokerId, GroupId, GroupIndex, NameId, NameKind, PartitionId, TopicName, TransactionalId};
-use crate::state::{Body, Broker, CoordinatedTransaction, OnTheWay, RequestContext};
+use crate::state::{Body, Broker, CoordinatedTransaction, OnTheWay, RequestFields};
 use crate::transactions::TransactionState;
 use crate::world::{Acting, World};
 use std::collections::BTreeSet;
@@ -19,7 +19,7 @@ const TOO_MANY_GROUPS: &str = "the lab serves at most 50 active groups; stop the
 const TOO_MANY_TRANSACTIONS: &str = "the lab serves at most 50 open transactions; commit or abort another one";
 const _: () = assert!(*DYNAMIC.end() - *DYNAMIC.start() + 1 == 50);
 
-pub(super) fn check_name(name: &str, error: Errors) -> ApiResult<()> {
+pub(super) fn check_name(name: &str, error: ErrorCode) -> ApiResult<()> {
     let is_valid = (1..=STRING_BYTES_MAX).contains(&name.len()) && !name.contains(MARKER);
     is_valid.then_some(()).ok_or(error.with_message("an id has 1 to 32,767 bytes, and can't contain U+2063"))
 }
@@ -56,8 +56,8 @@ impl World {
         bound.map(|(id, _)| id).or_else(|| self.free_handle(NameKind::Producer, is_idle))
     }
 
-    fn pending_contexts(&self) -> impl Iterator<Item = &RequestContext> {
-        self.network.unanswered.iter().filter(|(id, _)| !self.is_down(id.to)).map(|(_, it)| &*it.context)
+    fn pending_fields(&self) -> impl Iterator<Item = &RequestFields> {
+        self.network.unanswered.iter().filter(|(id, _)| !self.is_down(id.to)).map(|(_, it)| &*it.fields)
     }
 
     /// Without a coordinator, nobody knows whether it has members.
@@ -74,7 +74,7 @@ impl World {
             })
         };
         !self.brokers.values().any(is_active)
-            && self.pending_contexts().all(|context| context.group != Some(group))
+            && self.pending_fields().all(|fields| fields.group != Some(group))
             && self.consumers.values().all(|consumer| consumer.group() != group)
     }
 
@@ -90,7 +90,7 @@ impl World {
         self.partition_of_transaction(id).is_none_or(|home| self.leader_of(home).is_some())
             && self.brokers.values().filter_map(|broker| broker.transactions.get(&id)).all(is_settled)
             && !self.network.on_the_way.values().any(is_in_flight)
-            && self.pending_contexts().all(|context| context.transaction.is_none_or(|it| it.id != id))
+            && self.pending_fields().all(|fields| fields.transaction.is_none_or(|it| it.id != id))
             && self.producers.values().all(|producer| producer.settings.transactional_id != Some(id))
     }
 
@@ -102,7 +102,7 @@ impl World {
         key: &str,
     ) -> ApiResult<PartitionId> {
         let home = self.partition_for(topic, || key.to_owned()).filter(|home| self.leads(broker, *home).is_some());
-        home.ok_or(Errors::NotCoordinator.into())
+        home.ok_or(ErrorCode::NotCoordinator.into())
     }
 
     /// A group that this broker has in memory.
@@ -114,33 +114,33 @@ impl World {
 impl Acting<'_> {
     /// Fails unless the channel's broker is the group's coordinator.
     pub(super) fn bind_group(&mut self, channel: Channel, name: &str) -> ApiResult<GroupIndex> {
-        check_name(name, Errors::InvalidGroupId)?;
+        check_name(name, ErrorCode::InvalidGroupId)?;
         self.bind_checked_group(channel, name)
     }
 
     pub(super) fn bind_checked_group(&mut self, channel: Channel, name: &str) -> ApiResult<GroupIndex> {
         let home = self.world.coordinated_partition(channel.broker, TopicName::OFFSETS, name)?;
         if self.world.is_share_group(name) {
-            return Err(Errors::GroupIdNotFound.with_message("this is a share group, not a consumer group"));
+            return Err(ErrorCode::GroupIdNotFound.with_message("this is a share group, not a consumer group"));
         }
         if let Some(index) = self.world.names.index_of(NameKind::Group, name) {
             return Ok(GroupIndex(index));
         }
         let id = self.world.free_handle(NameKind::Group, |index| self.world.is_group_idle(GroupIndex(index)));
-        let id = id.ok_or(Errors::PolicyViolation.with_message(TOO_MANY_GROUPS))?;
+        let id = id.ok_or(ErrorCode::PolicyViolation.with_message(TOO_MANY_GROUPS))?;
         self.emit_on(channel, ConnectionEventKind::NameBound { id, name: name.to_owned() });
         self.at_leaders(home, |acting, broker| acting.load_groups_where(broker, &|group| group.0 == id.index));
         Ok(GroupIndex(id.index))
     }
 
     pub(super) fn bind_transactional_id(&mut self, channel: Channel, name: &str) -> ApiResult<TransactionalId> {
-        check_name(name, Errors::InvalidRequest)?;
+        check_name(name, ErrorCode::InvalidRequest)?;
         if let Some(index) = self.world.names.index_of(NameKind::TransactionalId, name) {
             return Ok(TransactionalId(index));
         }
         let is_idle = |index| self.world.is_transaction_idle(TransactionalId(index));
         let id = self.world.free_handle(NameKind::TransactionalId, is_idle);
-        let id = id.ok_or(Errors::PolicyViolation.with_message(TOO_MANY_TRANSACTIONS))?;
+        let id = id.ok_or(ErrorCode::PolicyViolation.with_message(TOO_MANY_TRANSACTIONS))?;
         self.emit_on(channel, ConnectionEventKind::NameBound { id, name: name.to_owned() });
         if let Some(home) = self.world.partition_of_transaction(TransactionalId(id.index)) {
             self.at_leaders(home, |acting, broker| acting.load_transactions(broker));
@@ -159,9 +159,9 @@ impl Acting<'_> {
     pub(in crate::world) fn set_node_ids(&mut self, ids: NodeIds) -> Result<(), Refusal> {
         let changed = self.world.brokers.keys().find(|id| ids.of(**id) != self.world.node_id(**id));
         if let Some(broker) = changed.filter(|_| !self.world.network.external.open.is_empty()) {
-            return Err(ClusterRefusal::NodeIdInUse(*broker).into());
+            return Err(Refusal::NodeIdInUse(*broker));
         }
-        self.emit(ClusterEvent::NodeIdsSet(ids).into());
+        self.emit(EventKind::Cluster(ClusterEvent::NodeIdsSet(ids)));
         Ok(())
     }
 }

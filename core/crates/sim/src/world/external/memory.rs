@@ -1,11 +1,11 @@
 //! What clients are told at a served world's memory limit.
 
-use crate::client::{ApiError, ApiKey, ApiResult, Errors};
+use crate::client::{ApiError, ApiKey, ApiResult, ErrorCode};
 use crate::world::World;
 
 /// Clients don't retry this error, so it reaches the application at once.
 pub(super) fn memory_full() -> ApiError {
-    Errors::PolicyViolation
+    ErrorCode::PolicyViolation
         .with_message("the lab's memory is full; delete records or topics, or restart it with a higher --max-memory")
 }
 

@@ -2,7 +2,7 @@
 
 use crate::client::admin::ClusterDescription;
 use crate::client::{
-    ApiResult, ClusterMetadata, CoordinatorType, Errors, FindCoordinatorRequest, MetadataRequest, NodeId,
+    ApiResult, ClusterMetadata, CoordinatorType, ErrorCode, FindCoordinatorRequest, MetadataRequest, NodeId,
     PartitionMetadata, Response, TopicMetadata, TopicPartition, TopicRef, Uuid,
 };
 use crate::ids::{BrokerId, PartitionId, TopicName};
@@ -38,11 +38,11 @@ impl<'a> MetadataCache<'a> {
     pub(super) fn topic(&self, topic: &TopicRef) -> ApiResult<TopicName> {
         match topic {
             TopicRef::Id(id) => {
-                self.topics().find(|topic| self.topic_id(*topic) == Some(*id)).ok_or(Errors::UnknownTopicId.into())
+                self.topics().find(|topic| self.topic_id(*topic) == Some(*id)).ok_or(ErrorCode::UnknownTopicId.into())
             }
             TopicRef::Name(name) => {
                 let topic = TopicName::handle(name).filter(|topic| self.world.names.resolve(topic) == *name);
-                topic.ok_or(Errors::UnknownTopicOrPartition.into())
+                topic.ok_or(ErrorCode::UnknownTopicOrPartition.into())
             }
         }
     }
@@ -50,7 +50,7 @@ impl<'a> MetadataCache<'a> {
     pub(super) fn partition(&self, name: &TopicPartition) -> ApiResult<(PartitionId, &'a Known)> {
         let topic = self.topic(&name.topic)?;
         let id = u16::try_from(name.partition).ok().map(|index| PartitionId { topic, index });
-        id.and_then(|id| Some((id, self.known(id)?))).ok_or(Errors::UnknownTopicOrPartition.into())
+        id.and_then(|id| Some((id, self.known(id)?))).ok_or(ErrorCode::UnknownTopicOrPartition.into())
     }
 
     fn alive_brokers(&self) -> impl Iterator<Item = (&BrokerId, &RegisteredBroker)> {
@@ -67,7 +67,7 @@ impl<'a> MetadataCache<'a> {
 
     pub(super) fn metadata(&self, request: &MetadataRequest) -> Response {
         let describe = |topic: &TopicRef| match topic {
-            TopicRef::Name(name) if TopicName::handle(name).is_none() => Err(Errors::InvalidTopicException.into()),
+            TopicRef::Name(name) if TopicName::handle(name).is_none() => Err(ErrorCode::InvalidTopicException.into()),
             _ => self.describe(self.topic(topic)?),
         };
         let topics = match &request.topics {
@@ -83,7 +83,7 @@ impl<'a> MetadataCache<'a> {
         let partitions = self.world.partitions_of(topic).map_while(|id| self.known(id)).map(|known| {
             let Registration { replicas, isr, elr, last_known_elr, leader_epoch, .. } = &known.partition;
             PartitionMetadata {
-                leader: self.leader(known).ok_or(Errors::LeaderNotAvailable.into()),
+                leader: self.leader(known).ok_or(ErrorCode::LeaderNotAvailable.into()),
                 leader_epoch: *leader_epoch,
                 replicas: replicas.iter().map(node_id).collect(),
                 isr: isr.iter().map(node_id).collect(),
@@ -94,7 +94,7 @@ impl<'a> MetadataCache<'a> {
         });
         Ok(TopicMetadata {
             name: self.world.names.resolve(topic),
-            id: self.topic_id(topic).ok_or(Errors::UnknownTopicOrPartition)?,
+            id: self.topic_id(topic).ok_or(ErrorCode::UnknownTopicOrPartition)?,
             is_internal: topic.is_internal(),
             partitions: partitions.collect(),
         })
@@ -109,7 +109,8 @@ impl<'a> MetadataCache<'a> {
     }
 
     pub(super) fn find_coordinator(&self, request: &FindCoordinatorRequest) -> Response {
-        let find = |key: &String| self.coordinator(request.key_type, key).ok_or(Errors::CoordinatorNotAvailable.into());
+        let find =
+            |key: &String| self.coordinator(request.key_type, key).ok_or(ErrorCode::CoordinatorNotAvailable.into());
         Response::FindCoordinator(request.keys.iter().map(find).collect())
     }
 }

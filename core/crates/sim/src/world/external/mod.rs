@@ -15,7 +15,7 @@ mod produce;
 mod transactions;
 
 use crate::client::ExternalInput;
-use crate::event::{ClusterRefusal, EventKind};
+use crate::event::{EventKind, Refusal};
 use crate::ids::names::DYNAMIC;
 use crate::ids::{Endpoint, PartitionId};
 use crate::world::{Recording, World};
@@ -33,7 +33,7 @@ impl World {
     pub(super) fn handle_external_input(&mut self, external: &ExternalInput, recording: &mut Recording) {
         self.act(PartitionId::FIRST, recording, |acting| {
             if let Err(error) = acting.submit(&external.0) {
-                acting.emit(EventKind::Refused(ClusterRefusal::Connection(error).into()));
+                acting.emit(EventKind::Refused(Refusal::Connection(error)));
             }
             acting.end_step();
         });

@@ -3,13 +3,13 @@
 use super::connections::Channel;
 use super::dispatch::{Dispatch, Forward, HandlerReply};
 use crate::client::{
-    ApiResult, Errors, MemberIdentity, OffsetCommitRequest, OffsetFetchRequest, Response, TopicPartition, TopicRef,
+    ApiResult, ErrorCode, MemberIdentity, OffsetCommitRequest, OffsetFetchRequest, Response, TopicPartition, TopicRef,
     TxnOffsetCommitRequest,
 };
 use crate::groups::Who;
 use crate::ids::{BrokerId, ConsumerIndex, GroupId, GroupIndex, LeaderEpoch, PartitionId, TopicName};
 use crate::records::OffsetCommit;
-use crate::state::{Body, ErrorCode, InTransaction, OffsetAndMetadata, ReplicaLog, RequestContext, TxnOffsets};
+use crate::state::{Body, InTransaction, OffsetAndMetadata, ReplicaLog, RequestFields, TxnOffsets};
 use crate::transactions::{CommittedOffset, GroupOffsets, TransactionSupport};
 use crate::world::coordinator::offsets::replay_commits;
 use crate::world::{Acting, World};
@@ -50,12 +50,12 @@ impl Acting<'_> {
         };
         match self.world.coordinated(broker, group) {
             Some(it) if version < 9 && it.has_consumer_protocol_member(&member.member_id) => {
-                return Err(Errors::UnsupportedVersion.into());
+                return Err(ErrorCode::UnsupportedVersion.into());
             }
             Some(_) => {}
             None if member.generation_or_epoch < 0 => self.create_simple_group(broker, group),
-            None if version >= 9 => return Err(Errors::GroupIdNotFound.into()),
-            None => return Err(Errors::IllegalGeneration.into()),
+            None if version >= 9 => return Err(ErrorCode::GroupIdNotFound.into()),
+            None => return Err(ErrorCode::IllegalGeneration.into()),
         }
         let who = Arc::new(member.who());
         // The member is checked before its offsets are.
@@ -77,25 +77,24 @@ impl Acting<'_> {
         let group = self.bind_group(channel, &commit.member.group_id)?;
         let id = self.bind_verified_id(channel, transactional_id)?;
         if producer.id.0 < 0 {
-            return Err(Errors::InvalidProducerIdMapping.into());
+            return Err(ErrorCode::InvalidProducerIdMapping.into());
         }
         let mut forward = self.world.forward_commit(channel.broker, group, commit, None);
-        if let Some(context) = &mut forward.context {
+        if let Some(fields) = &mut forward.fields {
             // Even if all are too large, the transaction and the member are checked first.
-            if context.offsets.is_empty() {
+            if fields.offsets.is_empty() {
                 let cache = self.world.metadata_cache(channel.broker);
                 let known =
                     commit.offsets.iter().find_map(|(name, it)| Some((cache.partition(name).ok()?.0, it.clone())));
-                context.offsets.extend(known);
+                fields.offsets.extend(known);
             }
-            context.transaction =
-                Some(InTransaction { id, support: TransactionSupport::of_txn_offset_commit(version) });
+            fields.transaction = Some(InTransaction { id, support: TransactionSupport::of_txn_offset_commit(version) });
             let said = Arc::new(TxnOffsets {
                 producer: *producer,
                 // Only a simulated producer reads this.
                 consumer: ConsumerIndex(0),
                 who: Some(Arc::new(commit.member.who())),
-                offsets: context.offsets.iter().map(|(partition, it)| (*partition, it.offset)).collect(),
+                offsets: fields.offsets.iter().map(|(partition, it)| (*partition, it.offset)).collect(),
             });
             forward.parts = Forward::of(Body::TxnOffsetCommit { id, said }).parts;
         }
@@ -115,14 +114,14 @@ pub(super) fn commit_results(reply: &HandlerReply) -> Vec<ApiResult<()>> {
     };
     let error = match error {
         ErrorCode::NotEnoughReplicas | ErrorCode::NotEnoughReplicasAfterAppend | ErrorCode::RequestTimedOut => {
-            Errors::CoordinatorNotAvailable.into()
+            ErrorCode::CoordinatorNotAvailable.into()
         }
-        ErrorCode::NotLeaderOrFollower | ErrorCode::KafkaStorageError => Errors::NotCoordinator.into(),
-        ErrorCode::MessageTooLarge => Errors::OffsetMetadataTooLarge.into(),
-        ErrorCode::UnknownTopicId => Errors::UnknownTopicOrPartition.into(),
+        ErrorCode::NotLeaderOrFollower | ErrorCode::KafkaStorageError => ErrorCode::NotCoordinator.into(),
+        ErrorCode::MessageTooLarge => ErrorCode::OffsetMetadataTooLarge.into(),
+        ErrorCode::UnknownTopicId => ErrorCode::UnknownTopicOrPartition.into(),
         error => super::transactions::verification_error(reply, error),
     };
-    let refused_by_broker = |id: &ApiResult<_>| id.err().filter(|it| it.error != Errors::OffsetMetadataTooLarge);
+    let refused_by_broker = |id: &ApiResult<_>| id.err().filter(|it| it.error != ErrorCode::OffsetMetadataTooLarge);
     reply.partitions.iter().map(|id| Err(refused_by_broker(id).unwrap_or(error))).collect()
 }
 
@@ -134,12 +133,12 @@ impl World {
         request: &OffsetCommitRequest,
         who: Option<Arc<Who>>,
     ) -> Forward {
-        let context = RequestContext { group: Some(GroupId::Named(group)), ..RequestContext::default() };
-        self.forward_partitions(broker, &request.offsets, context, |partition, commit, context| {
+        let fields = RequestFields { group: Some(GroupId::Named(group)), ..RequestFields::default() };
+        self.forward_partitions(broker, &request.offsets, fields, |partition, commit, fields| {
             if commit.is_too_large() {
-                return Err(Errors::OffsetMetadataTooLarge.into());
+                return Err(ErrorCode::OffsetMetadataTooLarge.into());
             }
-            context.offsets.push((partition, commit.clone()));
+            fields.offsets.push((partition, commit.clone()));
             Ok(Body::OffsetCommit { offset: commit.offset, who: who.clone() })
         })
     }
@@ -163,7 +162,7 @@ impl World {
             };
             let get = |name| match cache.partition(name) {
                 Ok((id, _)) => stored.get(id),
-                Err(error) if error.error == Errors::UnknownTopicId => Err(error),
+                Err(error) if error.error == ErrorCode::UnknownTopicId => Err(error),
                 Err(_) => Ok(None),
             };
             Ok(partitions.iter().map(|name| (name.clone(), get(name))).collect())
@@ -180,7 +179,7 @@ impl World {
         let home = self.coordinated_partition(broker, TopicName::OFFSETS, &member.group_id)?;
         let (leader, leading) = self.partition(home).leader_in_epoch(broker, None)?;
         if leader.high_watermark < leading.epoch_start {
-            return Err(Errors::CoordinatorLoadInProgress.into());
+            return Err(ErrorCode::CoordinatorLoadInProgress.into());
         }
         if let Some(group) = self.group_named(broker, &member.group_id) {
             let id = Some(member.member_id.as_str()).filter(|id| !id.is_empty() || member.generation_or_epoch >= 0);
@@ -218,7 +217,7 @@ impl StoredOffsets<'_> {
         if let Some(latest) = &self.latest
             && (latest.is_unstable(REQUESTED, partition) || latest.committed(REQUESTED, partition) != committed)
         {
-            return Err(Errors::UnstableOffsetCommit.into());
+            return Err(ErrorCode::UnstableOffsetCommit.into());
         }
         Ok(committed.and_then(|CommittedOffset { offset, written_at, .. }| {
             let record =

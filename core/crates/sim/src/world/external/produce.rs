@@ -6,12 +6,12 @@ use super::memory::memory_full;
 use super::transactions::verification_error;
 use crate::bytes::{RecordBatch, TimestampType};
 use crate::client::{
-    ApiError, ApiResult, AppendInfo, Batch, EXTERNAL_PRODUCER, Envelope, Errors, ProduceRequest, RecordErrors, Request,
-    Response,
+    ApiError, ApiResult, AppendInfo, Batch, EXTERNAL_PRODUCER, Envelope, ErrorCode, ProduceRequest, RecordErrors,
+    Request, Response,
 };
 use crate::ids::{BrokerId, Offset, PartitionId, RecordId};
 use crate::rules::append_check::{AppendCheck, ArrivingRecord, TopicLimits, check_append};
-use crate::state::{Body, ErrorCode, InTransaction, RequestContext, StoredBatch};
+use crate::state::{Body, InTransaction, RequestFields, StoredBatch};
 use crate::transactions::TransactionSupport;
 use crate::world::{Acting, BrokerView, PartitionView, TIMESTAMP_AFTER_MAX_MS, World};
 use std::sync::Arc;
@@ -40,7 +40,7 @@ fn validate_batch(batch: &RecordBatch) -> ApiResult<()> {
     } else {
         return Ok(());
     };
-    Err(Errors::InvalidRecord.with_message(problem))
+    Err(ErrorCode::InvalidRecord.with_message(problem))
 }
 
 fn is_from(envelope: &Envelope, stored: &StoredBatch) -> bool {
@@ -53,7 +53,7 @@ impl PartitionView<'_> {
     pub(in crate::world) fn with_append_time(self, leader: BrokerId, mut stored: StoredBatch) -> StoredBatch {
         let batch = &mut stored.batch;
         if batch.attributes.timestamp_type() == TimestampType::CreateTime
-            && self.world.topic.config.dynamic.0.is_some()
+            && self.world.topic.config.dynamic.is_some()
             && let Some(leader) = self.broker(leader).filter(|leader| self.topic_limits(*leader).log_append_time)
         {
             batch.attributes = batch.attributes.with_timestamp_type(TimestampType::LogAppendTime);
@@ -77,12 +77,12 @@ impl PartitionView<'_> {
     /// Returns the broker's time if the topic uses `LogAppendTime`.
     fn validate_append(self, broker: BrokerId, batch: &Batch) -> ApiResult<Option<i64>> {
         if self.id.topic.is_internal() {
-            return Err(Errors::InvalidTopicException.with_message("clients can't write to an internal topic"));
+            return Err(ErrorCode::InvalidTopicException.with_message("clients can't write to an internal topic"));
         }
         let (leader, _) = self.leader_in_epoch(broker, None)?;
         let (limits, now_ms) = (self.topic_limits(leader), self.world.now_at(leader.node));
         match check_append(batch.stored.size_bytes(batch.compressed.as_ref()), &[], limits, now_ms) {
-            AppendCheck::LargerThanASegment => return Err(Errors::RecordListTooLarge.into()),
+            AppendCheck::LargerThanASegment => return Err(ErrorCode::RecordListTooLarge.into()),
             // The handler refuses it, before anything else that is wrong with it.
             AppendCheck::MessageTooLarge if !batch.decoded().records.is_empty() => {}
             _ => validate_batch(batch.decoded())?,
@@ -99,12 +99,12 @@ impl PartitionView<'_> {
         (0..).zip(records).filter_map(move |(index, record)| {
             let (timestamp_ms, has_key) = (record.timestamp_ms, record.key.is_some());
             let error = match check_append(0, &[ArrivingRecord { timestamp_ms, has_key }], limits, now_ms) {
-                _ if limits.compacted && !has_key => Errors::InvalidRecord.into(),
+                _ if limits.compacted && !has_key => ErrorCode::InvalidRecord.into(),
                 AppendCheck::TooFarInTheFuture => {
-                    Errors::InvalidTimestamp.with_message("a timestamp exceeds message.timestamp.after.max.ms")
+                    ErrorCode::InvalidTimestamp.with_message("a timestamp exceeds message.timestamp.after.max.ms")
                 }
                 _ if timestamp_ms != -1 && before_max_ms.is_some_and(|ms| now_ms.saturating_sub(timestamp_ms) > ms) => {
-                    Errors::InvalidTimestamp.with_message("a timestamp exceeds message.timestamp.before.max.ms")
+                    ErrorCode::InvalidTimestamp.with_message("a timestamp exceeds message.timestamp.before.max.ms")
                 }
                 _ => return None,
             };
@@ -127,25 +127,25 @@ impl Acting<'_> {
         envelope: &Envelope,
     ) -> ApiResult<Forward> {
         let Some((first, acks)) = envelope.produces() else {
-            let refuse = |_, _: &Batch, _: &mut RequestContext| Err(Errors::InvalidRequiredAcks.into());
+            let refuse = |_, _: &Batch, _: &mut RequestFields| Err(ErrorCode::InvalidRequiredAcks.into());
             return Ok(self.world.forward_partitions(
                 channel.broker,
                 &request.partitions,
-                RequestContext::default(),
+                RequestFields::default(),
                 refuse,
             ));
         };
-        let mut context = RequestContext { acks: Some(acks), ..RequestContext::default() };
+        let mut fields = RequestFields { acks: Some(acks), ..RequestFields::default() };
         if request.partitions.iter().any(|(_, batch)| batch.decoded().attributes.is_transactional()) {
-            let name = request.transactional_id.as_deref().ok_or(Errors::TransactionalIdAuthorizationFailed)?;
+            let name = request.transactional_id.as_deref().ok_or(ErrorCode::TransactionalIdAuthorizationFailed)?;
             let support = TransactionSupport::of_produce(envelope.header.api_version);
-            context.transaction = Some(InTransaction { id: self.bind_verified_id(channel, name)?, support });
-            context.add_partitions_until =
+            fields.transaction = Some(InTransaction { id: self.bind_verified_id(channel, name)?, support });
+            fields.add_partitions_until =
                 support.adds_partition().then(|| self.world.tick.plus_ms(ADD_PARTITIONS_RETRY_MS));
         }
         let timeout_ms = u32::try_from(request.timeout_ms).unwrap_or(0);
         let mut ids = (0..).map(|index| RecordId { count: first.count.wrapping_add(index), ..first });
-        Ok(self.world.forward_partitions(channel.broker, &request.partitions, context, |partition, sent, context| {
+        Ok(self.world.forward_partitions(channel.broker, &request.partitions, fields, |partition, sent, fields| {
             let append_time_ms = self.world.partition(partition).validate_append(channel.broker, sent)?;
             let mut batch = sent.decoded().clone();
             // The broker sets both, whatever the client wrote.
@@ -155,7 +155,7 @@ impl Acting<'_> {
                 append_time_ms.unwrap_or(batch.records.iter().map(|record| record.timestamp_ms).fold(-1, i64::max));
             let names: Vec<_> = ids.by_ref().take(batch.records.len()).collect();
             let batch = Arc::new(StoredBatch { batch, names });
-            context.compressed.extend(batch.record_span().zip(sent.compressed.clone()));
+            fields.compressed.extend(batch.record_span().zip(sent.compressed.clone()));
             Ok(Body::Produce { batch, acks, timeout_ms })
         }))
     }
@@ -173,10 +173,12 @@ impl World {
         let errors =
             request.partitions.iter().zip(results).enumerate().filter_map(|(index, ((name, batch), result))| {
                 let blames_records = match result.err()?.error {
-                    Errors::InvalidRecord | Errors::InvalidTimestamp => forwarded.get(index).is_some_and(Result::is_ok),
-                    Errors::OutOfOrderSequenceNumber => false,
+                    ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp => {
+                        forwarded.get(index).is_some_and(Result::is_ok)
+                    }
+                    ErrorCode::OutOfOrderSequenceNumber => false,
                     // For a transaction's batch, these come from its coordinator.
-                    Errors::InvalidProducerEpoch | Errors::InvalidTxnState | Errors::NotEnoughReplicas
+                    ErrorCode::InvalidProducerEpoch | ErrorCode::InvalidTxnState | ErrorCode::NotEnoughReplicas
                         if !batch.decoded().attributes.is_transactional() =>
                     {
                         false
@@ -210,7 +212,7 @@ impl World {
         };
         let ((_, batch), _) = request.partitions.iter().zip(reply.partitions).find(|(_, id)| **id == Ok(partition))?;
         let mut errors = view.invalid_records(view.broker(reply.broker)?, batch.decoded()).map(|(_, error)| error);
-        errors.find(|it| it.error == Errors::InvalidTimestamp)
+        errors.find(|it| it.error == ErrorCode::InvalidTimestamp)
     }
 
     pub(super) fn produce_response(&self, reply: &HandlerReply) -> Response {

@@ -3,12 +3,12 @@
 use super::connections::Channel;
 use super::dispatch::{Dispatch, Forward, HandlerReply};
 use crate::client::{
-    AddOffsetsToTxnRequest, AddPartitionsToTxnRequest, ApiError, ApiKey, ApiResult, EndTxnRequest, Errors,
+    AddOffsetsToTxnRequest, AddPartitionsToTxnRequest, ApiError, ApiKey, ApiResult, EndTxnRequest, ErrorCode,
     InitProducerIdRequest, Request, Response,
 };
 use crate::event::ConnectionEventKind;
 use crate::ids::{PartitionId, ProducerEpoch, ProducerId, ProducerIdAndEpoch, TopicName, TransactionalId};
-use crate::state::{Body, ErrorCode};
+use crate::state::Body;
 use crate::transactions::{
     EndTxn, InitProducerId, TransactionAnswer, TransactionError, TransactionRequest, TransactionVersion,
 };
@@ -23,7 +23,7 @@ impl Acting<'_> {
         name: &str,
         request: TransactionRequest,
     ) -> ApiResult<Forward> {
-        super::handles::check_name(name, Errors::InvalidRequest)?;
+        super::handles::check_name(name, ErrorCode::InvalidRequest)?;
         self.world.coordinated_partition(channel.broker, TopicName::TRANSACTIONS, name)?;
         Ok(Forward::of(Body::Transaction { id: self.bind_transactional_id(channel, name)?, said: Arc::new(request) }))
     }
@@ -40,7 +40,7 @@ impl Acting<'_> {
     ) -> ApiResult<Dispatch> {
         let expected = request.producer;
         if (expected.id == ProducerId::NONE) != (expected.epoch == ProducerEpoch::NONE) {
-            return Err(Errors::InvalidRequest.with_message("send both a producer id and an epoch, or neither"));
+            return Err(ErrorCode::InvalidRequest.with_message("send both a producer id and an epoch, or neither"));
         }
         if let Some(name) = &request.transactional_id {
             let init = InitProducerId { timeout_ms: request.transaction_timeout_ms, expected };
@@ -49,7 +49,7 @@ impl Acting<'_> {
                 .map(Dispatch::Forward);
         }
         if !self.world.can_issue_producer_id(channel.broker) {
-            return Err(Errors::CoordinatorLoadInProgress.into());
+            return Err(ErrorCode::CoordinatorLoadInProgress.into());
         }
         let id = self.world.next_producer_id;
         self.emit_on(channel, ConnectionEventKind::ProducerIdIssued(id));
@@ -64,12 +64,12 @@ impl Acting<'_> {
     ) -> ApiResult<Dispatch> {
         let cache = self.world.metadata_cache(channel.broker);
         let id = |name| match cache.partition(name)? {
-            (id, _) if id.topic.is_internal() => Err(Errors::TopicAuthorizationFailed.into()),
+            (id, _) if id.topic.is_internal() => Err(ErrorCode::TopicAuthorizationFailed.into()),
             (id, _) => Ok(id),
         };
         let partitions: Vec<_> = request.partitions.iter().map(id).collect();
         let Ok(ids) = partitions.iter().copied().collect::<ApiResult<_>>() else {
-            let results = partitions.iter().map(|id| id.and(Err(Errors::OperationNotAttempted.into())));
+            let results = partitions.iter().map(|id| id.and(Err(ErrorCode::OperationNotAttempted.into())));
             return Ok(Dispatch::Respond(Response::AddPartitionsToTxn(results.collect())));
         };
         let forward = self.forward_to_coordinator(channel, &request.transactional_id, add(request.producer, ids))?;
@@ -82,7 +82,7 @@ impl Acting<'_> {
         request: &AddOffsetsToTxnRequest,
     ) -> ApiResult<Forward> {
         let home = self.world.partition_for(TopicName::OFFSETS, || request.group_id.clone());
-        let home = home.ok_or(Errors::CoordinatorNotAvailable)?;
+        let home = home.ok_or(ErrorCode::CoordinatorNotAvailable)?;
         self.forward_to_coordinator(channel, &request.transactional_id, add(request.producer, [home].into()))
     }
 
@@ -106,8 +106,8 @@ pub(super) fn verification_error(reply: &HandlerReply, error: ErrorCode) -> ApiE
         _ => None,
     };
     let error = ApiError::from(error);
-    if id == Some("") && error.error == Errors::InvalidProducerIdMapping {
-        Errors::InvalidRequest.into()
+    if id == Some("") && error.error == ErrorCode::InvalidProducerIdMapping {
+        ErrorCode::InvalidRequest.into()
     } else {
         error
     }
@@ -121,7 +121,7 @@ pub(super) fn response(reply: &HandlerReply, answer: TransactionAnswer) -> Respo
     let (request, version) = (&*reply.envelope.request, reply.envelope.header.api_version);
     let knows_fenced = version >= if request.api_key() == ApiKey::InitProducerId { 4 } else { 2 };
     let result = answer.map_err(|error| match error {
-        TransactionError::ProducerFenced if !knows_fenced => Errors::InvalidProducerEpoch.into(),
+        TransactionError::ProducerFenced if !knows_fenced => ErrorCode::InvalidProducerEpoch.into(),
         error => error.into(),
     });
     match request {

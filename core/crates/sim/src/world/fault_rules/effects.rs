@@ -1,7 +1,7 @@
 //! Makes an injected error true. A member that is told it is unknown has been removed, and so on.
 
 use super::RequestFacts;
-use crate::client::Errors;
+use crate::client::ErrorCode;
 use crate::groups::consumer::Heartbeat;
 use crate::groups::{GroupRequest, Who};
 use crate::ids::{BrokerId, Endpoint, GroupIndex, NameKind, TransactionalId};
@@ -36,9 +36,9 @@ impl World {
 }
 
 impl Acting<'_> {
-    pub(super) fn cause_error(&mut self, request: &RequestFacts, error: Errors) {
+    pub(super) fn cause_error(&mut self, request: &RequestFacts, error: ErrorCode) {
         match (error, self.world.membership_of(request)) {
-            (Errors::UnknownMemberId, Some(KnownMember { broker, group, who, uses_classic_protocol, .. })) => {
+            (ErrorCode::UnknownMemberId, Some(KnownMember { broker, group, who, uses_classic_protocol, .. })) => {
                 let leave = if uses_classic_protocol {
                     GroupRequest::Leave(who)
                 } else {
@@ -50,11 +50,14 @@ impl Acting<'_> {
                     answers
                 });
             }
-            (Errors::RebalanceInProgress | Errors::IllegalGeneration, Some(KnownMember { broker, group, who, .. })) => {
-                let stale = (error == Errors::IllegalGeneration).then_some(who.member);
+            (
+                ErrorCode::RebalanceInProgress | ErrorCode::IllegalGeneration,
+                Some(KnownMember { broker, group, who, .. }),
+            ) => {
+                let stale = (error == ErrorCode::IllegalGeneration).then_some(who.member);
                 self.change_group(broker, group, |coordinated, topics, now| coordinated.rebalance(stale, topics, now));
             }
-            (Errors::ProducerFenced | Errors::InvalidProducerEpoch, _) => {
+            (ErrorCode::ProducerFenced | ErrorCode::InvalidProducerEpoch, _) => {
                 let name = request.transactional_ids.first();
                 let index = name.and_then(|name| self.world.names.index_of(NameKind::TransactionalId, name));
                 index.into_iter().for_each(|index| self.fence_transaction(TransactionalId(index)));

@@ -10,13 +10,12 @@ mod effects;
 mod simulated;
 
 use super::{Acting, World};
-use crate::client::{ApiKey, ConnectionId, Errors};
-use crate::command::Acks;
+use crate::client::{ApiKey, ConnectionId, ErrorCode};
 use crate::command::faults::errors::{Precondition, precondition};
-use crate::event::{EventKind, Refusal};
+use crate::command::{Acks, Command};
+use crate::event::EventKind;
 use crate::features::{
-    FaultAction, FaultEvent, FaultRefusal, FaultRule, FaultStatement, Faults, FeatureEvent, Interception,
-    InterceptionState, Stage,
+    FaultAction, FaultEvent, FaultRefusal, FaultRule, Faults, Interception, InterceptionState, Stage,
 };
 use crate::groups::Who;
 use crate::ids::{MessageId, PartitionId, Tick, TopicName};
@@ -47,7 +46,7 @@ pub(super) enum Disposition {
     Defer,
     Disconnect,
     /// The broker doesn't handle it, or at least not its partitions of the rule's topic.
-    Reject(Errors),
+    Reject(ErrorCode),
 }
 
 /// Whether an error of this API is about one partition, so that the request's others can succeed.
@@ -68,10 +67,9 @@ impl RequestFacts {
 }
 
 impl World {
-    #[doc(hidden)]
     #[must_use]
     pub fn faults(&self) -> &Faults {
-        &self.network.faults.0
+        &self.network.faults
     }
 
     /// When the rules let a request or its response arrive. `None` while one holds it.
@@ -84,12 +82,12 @@ impl World {
     }
 
     /// The error that this request's response is to have, if any.
-    pub(super) fn injected_error(&self, request: MessageId) -> Option<(Errors, &Interception)> {
+    pub(super) fn injected_error(&self, request: MessageId) -> Option<(ErrorCode, &Interception)> {
         let interception = self.faults().interceptions.get(&request)?;
         if let FaultAction::Fail(error) = interception.rule.action { Some((error, interception)) } else { None }
     }
 
-    fn can_fail(&self, request: &RequestFacts, error: Errors, stage: Stage) -> bool {
+    fn can_fail(&self, request: &RequestFacts, error: ErrorCode, stage: Stage) -> bool {
         let is_possible = precondition(request.api, error, stage).is_some_and(|precondition| match precondition {
             Precondition::None => true,
             Precondition::AcksAll => request.acks == Some(Acks::All),
@@ -107,22 +105,34 @@ impl World {
 
 impl Acting<'_> {
     fn emit_fault(&mut self, event: FaultEvent) {
-        self.emit_feature(FeatureEvent::Fault(event));
+        self.emit_then(EventKind::Fault(event));
     }
 
-    pub(super) fn execute_fault(&mut self, statement: &FaultStatement) -> Result<(), Refusal> {
+    pub(super) fn add_fault_rule(&mut self, rule: &Arc<FaultRule>) -> Result<(), FaultRefusal> {
         let faults = self.world.faults();
-        let event = match statement {
-            FaultStatement::Add(rule) if faults.rule(&rule.name).is_some() => Err(FaultRefusal::NameInUse),
-            FaultStatement::Add(_) if faults.rules.len() >= Faults::RULES_MAX => Err(FaultRefusal::TooManyRules),
-            FaultStatement::Add(rule) => self.world.check_reach(rule).map(|()| FaultEvent::Added(Arc::clone(rule))),
-            FaultStatement::Release(name) | FaultStatement::Clear(Some(name)) if faults.rule(name).is_none() => {
-                Err(FaultRefusal::NoSuchRule)
-            }
-            FaultStatement::Release(name) => Ok(FaultEvent::Released(name.clone())),
-            FaultStatement::Clear(name) => Ok(FaultEvent::Cleared(name.clone())),
-        };
-        self.emit_fault(event?);
+        if faults.rule(&rule.name).is_some() {
+            return Err(FaultRefusal::NameInUse);
+        }
+        if faults.rules.len() >= Faults::RULES_MAX {
+            return Err(FaultRefusal::TooManyRules);
+        }
+        self.world.check_reach(rule)?;
+        self.emit_fault(FaultEvent::Added(Arc::clone(rule)));
+        Ok(())
+    }
+
+    pub(super) fn release_fault_rule(&mut self, name: &str) -> Result<(), FaultRefusal> {
+        self.world.faults().rule(name).ok_or(FaultRefusal::NoSuchRule)?;
+        self.emit_fault(FaultEvent::Released(name.to_owned()));
+        Ok(())
+    }
+
+    /// Without a name, it clears all rules.
+    pub(super) fn clear_fault_rules(&mut self, name: Option<&str>) -> Result<(), FaultRefusal> {
+        if let Some(name) = name {
+            self.world.faults().rule(name).ok_or(FaultRefusal::NoSuchRule)?;
+        }
+        self.emit_fault(FaultEvent::Cleared(name.map(str::to_owned)));
         Ok(())
     }
 
@@ -223,7 +233,9 @@ impl Acting<'_> {
             FaultAction::Run(commands) => {
                 // They are all one step, so that a fork can't start between two of them.
                 let (steps, events) = (self.recording.steps.len(), self.recording.events.len());
-                commands.iter().for_each(|command| self.world.execute_deferred(command, self.recording));
+                for command in commands {
+                    self.world.execute(&Command::Deferred(command.clone()), self.recording);
+                }
                 self.recording.steps.truncate(steps);
                 if self.recording.events[events..].iter().any(|event| matches!(event.kind, EventKind::Refused(_))) {
                     self.emit_fault(FaultEvent::CommandRefused(rule.name.clone()));

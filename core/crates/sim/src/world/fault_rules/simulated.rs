@@ -1,18 +1,17 @@
 //! Fault rules for the messages of simulated clients.
 
 use super::{Disposition, RequestFacts};
-use crate::client::{ApiKey, Errors};
+use crate::client::{ApiKey, ErrorCode};
 use crate::command::Acks;
-use crate::event::EventKind;
+use crate::event::{EventKind, NetworkEvent};
 use crate::features::{FaultAction, FaultRefusal, FaultRule, Stage};
 use crate::groups::classic::{Answer, GroupError};
 use crate::groups::consumer::ConsumerGroupError;
 use crate::groups::{GroupAnswer, GroupRequest, Who};
-use crate::ids::{BrokerId, Endpoint, GroupId, MessageId, MessageKind, Tick};
-use crate::state::{OnTheWay, RequestContext};
+use crate::ids::{BrokerId, Endpoint, GroupId, MessageId, MessageKind, PartitionId, Tick};
 use crate::transactions::{TransactionError, TransactionRequest};
 use crate::world::network::connections::shares_connection;
-use crate::world::{Acting, Body, ErrorCode, Message, Part, World};
+use crate::world::{Acting, Body, Message, Part, World};
 use std::sync::Arc;
 
 #[rustfmt::skip]
@@ -26,7 +25,7 @@ const CONSUMER_APIS: &[ApiKey] = &[
     ApiKey::SyncGroup, ApiKey::Heartbeat, ApiKey::LeaveGroup, ApiKey::ConsumerGroupHeartbeat,
 ];
 
-fn error_code(error: Errors) -> Option<ErrorCode> {
+fn error_code(error: ErrorCode) -> Option<ErrorCode> {
     use ErrorCode as E;
     #[rustfmt::skip]
     let known = [
@@ -39,18 +38,18 @@ fn error_code(error: Errors) -> Option<ErrorCode> {
     known.into_iter().find(|code| code.name() == error.name())
 }
 
-fn group_answer(api: ApiKey, error: Errors) -> Option<GroupAnswer> {
+fn group_answer(api: ApiKey, error: ErrorCode) -> Option<GroupAnswer> {
     let error = match (error, api) {
-        (Errors::NotCoordinator, _) => return Some(GroupAnswer::NotCoordinator),
-        (Errors::UnknownMemberId, ApiKey::ConsumerGroupHeartbeat) => {
+        (ErrorCode::NotCoordinator, _) => return Some(GroupAnswer::NotCoordinator),
+        (ErrorCode::UnknownMemberId, ApiKey::ConsumerGroupHeartbeat) => {
             return Some(GroupAnswer::Consumer(Err(ConsumerGroupError::UnknownMemberId)));
         }
-        (Errors::FencedMemberEpoch, _) => {
+        (ErrorCode::FencedMemberEpoch, _) => {
             return Some(GroupAnswer::Consumer(Err(ConsumerGroupError::FencedMemberEpoch)));
         }
-        (Errors::UnknownMemberId, _) => GroupError::UnknownMemberId,
-        (Errors::IllegalGeneration, _) => GroupError::IllegalGeneration,
-        (Errors::RebalanceInProgress, _) => GroupError::RebalanceInProgress,
+        (ErrorCode::UnknownMemberId, _) => GroupError::UnknownMemberId,
+        (ErrorCode::IllegalGeneration, _) => GroupError::IllegalGeneration,
+        (ErrorCode::RebalanceInProgress, _) => GroupError::RebalanceInProgress,
         _ => return None,
     };
     Some(match api {
@@ -60,7 +59,7 @@ fn group_answer(api: ApiKey, error: Errors) -> Option<GroupAnswer> {
 }
 
 /// `None` if simulated clients don't know the error.
-fn error_body(request: MessageId, api: ApiKey, error: Errors) -> Option<Body> {
+fn error_body(request: MessageId, api: ApiKey, error: ErrorCode) -> Option<Body> {
     use TransactionError::{ConcurrentTransactions, CoordinatorNotAvailable, NotCoordinator, ProducerFenced};
     Some(match api {
         ApiKey::Produce => Body::ProduceResponse { request, answer: Err(error_code(error)?) },
@@ -76,7 +75,7 @@ fn error_body(request: MessageId, api: ApiKey, error: Errors) -> Option<Body> {
     })
 }
 
-pub(super) fn knows_error(api: ApiKey, error: Errors) -> bool {
+pub(super) fn knows_error(api: ApiKey, error: ErrorCode) -> bool {
     let anywhere = Endpoint::Broker(BrokerId(1));
     error_body(MessageId { kind: MessageKind::Metadata, from: anywhere, to: anywhere, count: 0 }, api, error).is_some()
 }
@@ -164,11 +163,11 @@ impl World {
         own.map_or_else(|| self.names.resolve(client), |id| self.names.resolve(id))
     }
 
-    fn describe_message(&self, OnTheWay { message, context, .. }: &OnTheWay) -> Option<RequestFacts> {
+    fn describe_message(&self, message: &Message) -> Option<RequestFacts> {
         let (id, (_, body)) = (message.id, message.parts().next()?);
         let (api, member) =
             classify(body).filter(|_| matches!(id.from, Endpoint::Producer(_) | Endpoint::Consumer(_)))?;
-        let context = context.as_deref().unwrap_or_else(|| RequestContext::empty());
+        let fields = message.fields();
         let topics = match body {
             Body::Metadata => self.requested_topics(id.from),
             Body::Group { .. } => Vec::new(),
@@ -179,12 +178,12 @@ impl World {
             },
             _ => message.parts().map(|(partition, _)| partition.topic).collect(),
         };
-        let group = context.group.map(|group| match group {
+        let group = fields.group.map(|group| match group {
             GroupId::Named(group) => self.names.resolve(group),
             GroupId::Alone(consumer) => self.names.resolve(consumer),
         });
         let transaction =
-            if let Body::Transaction { id, .. } = body { Some(*id) } else { context.transaction.map(|it| it.id) };
+            if let Body::Transaction { id, .. } = body { Some(*id) } else { fields.transaction.map(|it| it.id) };
         Some(RequestFacts {
             id,
             api,
@@ -195,7 +194,7 @@ impl World {
             groups: group.into_iter().collect(),
             transactional_ids: transaction.map(|id| self.names.resolve(id)).into_iter().collect(),
             member,
-            acks: context.acks,
+            acks: fields.acks,
             requires_stable: false,
             is_idempotent: matches!(body, Body::Produce { batch, .. } if batch.batch.producer_id.0 >= 0),
         })
@@ -203,15 +202,14 @@ impl World {
 
     /// Whether the client has closed the request's connection, by giving up or by ending.
     fn is_abandoned(&self, request: MessageId) -> bool {
-        let context = self.network.on_the_way.get(&request).and_then(|it| it.context.as_ref());
-        match (request.from, context.and_then(|it| it.acks)) {
+        let acks = self.network.on_the_way.get(&request).and_then(|it| it.message.fields().acks);
+        match (request.from, acks) {
             (Endpoint::Producer(id), Some(Acks::None)) => self.producers.get(&id).is_none_or(|it| it.ended),
-            _ => self.partition(self.entry_partition()).awaited_in(request).is_none(),
+            _ => self.partition(PartitionId::FIRST).awaited_in(request).is_none(),
         }
     }
 
     /// When the rules let a message arrive. A connection keeps its order, so it also waits for those before it.
-    #[doc(hidden)]
     #[must_use]
     pub fn message_released_at(&self, message: &Message) -> Option<Tick> {
         let mut latest = Tick::ZERO;
@@ -237,13 +235,13 @@ impl Acting<'_> {
         }
         let (request, stage) = leg(message);
         if self.world.released_at(request, stage).is_none() && self.world.is_abandoned(request) {
-            self.emit(EventKind::MessageDropped { message: Arc::clone(message) });
+            self.emit(EventKind::Network(NetworkEvent::MessageDropped { message: Arc::clone(message) }));
             return false;
         }
         let disposition = match stage {
-            Stage::Request => {
-                self.intercept_request(request, |world| world.describe_message(world.network.on_the_way.get(&request)?))
-            }
+            Stage::Request => self.intercept_request(request, |world| {
+                world.describe_message(&world.network.on_the_way.get(&request)?.message)
+            }),
             Stage::Response => self.intercept_response(request),
         };
         match disposition {
@@ -261,24 +259,25 @@ impl Acting<'_> {
         requests.insert(0, request);
         let in_flight = self.world.network.on_the_way.values().map(|travel| &travel.message);
         for message in Vec::from_iter(in_flight.filter(|it| requests.contains(&leg(it).0)).cloned()) {
-            self.on(message.partition, |acting| acting.emit(EventKind::MessageDropped { message }));
+            self.on(message.partition, |acting| {
+                acting.emit(EventKind::Network(NetworkEvent::MessageDropped { message }))
+            });
         }
         requests.into_iter().for_each(|request| self.connection_lost(request));
     }
 
-    fn reject_message(&mut self, message: &Arc<Message>, error: Errors) {
+    fn reject_message(&mut self, message: &Arc<Message>, error: ErrorCode) {
         let (id, network) = (message.id, &self.world.network);
-        let context = network.on_the_way.get(&id).and_then(|it| it.context.clone()).unwrap_or_default();
-        let (Endpoint::Broker(broker), Some(taken)) = (id.to, network.faults.0.interceptions.get(&id).cloned()) else {
+        let (Endpoint::Broker(broker), Some(taken)) = (id.to, network.faults.interceptions.get(&id).cloned()) else {
             return;
         };
-        self.emit_then(EventKind::MessageDelivered { message: Arc::clone(message) });
+        self.emit_then(EventKind::Network(NetworkEvent::MessageDelivered { message: Arc::clone(message) }));
         let (failing, others): (Vec<_>, Vec<_>) = message
             .parts()
             .map(|(partition, body)| Part { partition, body: body.clone() })
             .partition(|part| taken.partitions.contains(&part.partition));
         if !others.is_empty() {
-            self.handle_request(broker, &Message { body: Body::Parts(others), ..(**message).clone() }, &context);
+            self.handle_request(broker, &Message { body: Body::Parts(others), ..(**message).clone() });
         } else if let Some(body) = error_body(id, taken.api, error).filter(|_| taken.expects_response) {
             self.send(id.to, id.from, body, false);
         }

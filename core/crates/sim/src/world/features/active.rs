@@ -2,8 +2,8 @@
 //!
 //! Debug builds compare this list with a scan.
 
-use crate::event::{ClusterEvent, EventKind};
-use crate::features::{FeatureEvent, HeartbeatNote, Note, SessionNote, ShareEvent, TierEvent};
+use crate::event::{ControllerEvent, EventKind};
+use crate::features::{HeartbeatNote, Note, SessionNote, ShareEvent, TierEvent};
 use crate::ids::{PartitionId, Tick};
 use crate::world::{PartitionView, World};
 use std::borrow::Cow;
@@ -31,7 +31,7 @@ impl ActivePartitions {
     pub(super) fn observe(&mut self, partition: PartitionId, kind: &EventKind) {
         if affects_all_partitions(kind) {
             self.ids = None;
-        } else if kind.feature().is_some() {
+        } else if kind.is_of_features() {
             self.insert(partition);
         }
     }
@@ -39,17 +39,16 @@ impl ActivePartitions {
 
 fn affects_all_partitions(kind: &EventKind) -> bool {
     use ShareEvent::{Assigned, Joined, Left};
-    match kind.feature() {
-        Some(FeatureEvent::Share(_, event)) => matches!(event, Joined { .. } | Assigned { .. } | Left { .. }),
-        Some(FeatureEvent::Tier(event)) => matches!(event, TierEvent::Configured { .. }),
-        Some(FeatureEvent::Noted(note)) => matches!(
+    match kind {
+        EventKind::Share(_, event) => matches!(event, Joined { .. } | Assigned { .. } | Left { .. }),
+        EventKind::Tier(event) => matches!(event, TierEvent::Configured { .. }),
+        EventKind::Noted(note) => matches!(
             note,
             Note::Rebalanced(_)
                 | Note::Session(_, SessionNote::Closed)
                 | Note::Heartbeat(.., HeartbeatNote::Resubscribed { .. })
         ),
-        Some(_) => false,
-        None => matches!(kind, EventKind::Cluster(ClusterEvent::TopicDeleted { .. })),
+        _ => matches!(kind, EventKind::Controller(ControllerEvent::TopicDeleted { .. })),
     }
 }
 

@@ -1,18 +1,18 @@
-//! The optional features' statements, and what they add to other commands.
+//! The optional features' commands, and what they add to other commands.
 
-use crate::command::{Command, LogChange, LogSettings, TopicChange};
-use crate::event::{EventKind, Refusal};
-use crate::features::NamedSettings;
+use crate::command::{Command, LogSettings, TopicChange};
+use crate::event::{EventKind, LogEvent, Refusal};
 use crate::features::{
-    AddedSettings, ClientOptions, FeatureRefusal, FeatureStatement, GroupName, Note, RemoteStore, ShareEvent,
-    ShareProblem, TierConfig, TierEvent, TierProblem, TierSettings,
+    ClientOptions, FeatureRefusal, GroupName, Note, RemoteStore, ShareEvent, ShareProblem, TierConfig, TierEvent,
+    TierProblem, TierSettings,
 };
-use crate::ids::{Endpoint, PartitionId, TopicName};
+use crate::features::{ClientSettings, GroupSettings, NamedSettings};
+use crate::ids::{Endpoint, GroupIndex, PartitionId, TopicName};
 use crate::world::{Acting, World};
 
 impl World {
     fn tier_settings_of(&self, topic: TopicName) -> TierSettings {
-        self.feature_state().topic_settings.get(&topic).cloned().unwrap_or_default()
+        self.feature_state().topic_settings.get(&topic).copied().unwrap_or_default()
     }
 
     /// Checks all of a topic's settings as they would be after a change.
@@ -33,40 +33,31 @@ impl World {
 }
 
 impl Acting<'_> {
-    pub(in crate::world) fn execute_feature(&mut self, statement: &FeatureStatement) -> Result<(), Refusal> {
-        match *statement {
-            FeatureStatement::ShareConsumer { id, group, topic, ref settings } => {
-                self.add_share_consumer(id, group, topic, settings)?;
-                self.set_client_options(id.into(), ClientOptions::of(&settings.client(), None), !settings.is_empty());
-            }
-            FeatureStatement::ShareGroup { group, ref settings } => {
-                if settings.lock_duration_ms.is_some_and(|ms| !self.world.broker_features().allows_lock_duration(ms)) {
-                    return Err(FeatureRefusal::LockDurationOutOfBounds.into());
-                }
-                let group = GroupName::from(self.world.names.resolve(group));
-                let mut all = self.world.feature_state().group_settings.get(&group).cloned().unwrap_or_default();
-                all.share = settings.over(&all.share);
-                self.emit_share(&group, ShareEvent::Configured(all));
-            }
-            FeatureStatement::Acknowledge(acknowledge) => self.acknowledge_by_hand(acknowledge)?,
-            FeatureStatement::PageCache { broker, settings } => self.configure_page_cache(broker, settings)?,
-            FeatureStatement::RemoteStore { is_up, latency_ms } => {
-                let latency_ms = latency_ms.unwrap_or(self.world.feature_state().store.latency_ms);
-                self.emit_tier(TierEvent::StoreChanged(RemoteStore { is_up, latency_ms }));
-            }
+    pub(in crate::world) fn configure_share_group(
+        &mut self,
+        group: GroupIndex,
+        settings: &GroupSettings,
+    ) -> Result<(), Refusal> {
+        if settings.lock_duration_ms.is_some_and(|ms| !self.world.broker_features().allows_lock_duration(ms)) {
+            return Err(FeatureRefusal::LockDurationOutOfBounds.into());
         }
+        let group = GroupName::from(self.world.names.resolve(group));
+        let mut all = self.world.feature_state().group_settings.get(&group).cloned().unwrap_or_default();
+        all.share = settings.over(&all.share);
+        self.emit_share(&group, ShareEvent::Configured(all));
         Ok(())
     }
 
-    pub(in crate::world) fn carry_out_with(
-        &mut self,
-        command: &Command,
-        settings: &AddedSettings,
-    ) -> Result<(), Refusal> {
+    pub(in crate::world) fn set_remote_store(&mut self, is_up: bool, latency_ms: Option<u32>) {
+        let latency_ms = latency_ms.unwrap_or(self.world.feature_state().store.latency_ms);
+        self.emit_tier(TierEvent::StoreChanged(RemoteStore { is_up, latency_ms }));
+    }
+
+    pub(in crate::world) fn carry_out_with_features(&mut self, command: &Command) -> Result<(), Refusal> {
         let is_share_group = |id| self.world.feature_state().share_groups.contains_key(&*self.world.names.resolve(id));
         match *command.unscoped() {
-            Command::Cluster(cluster) => {
-                let features = cluster.broker.features.0;
+            Command::Cluster { settings: cluster, .. } => {
+                let features = cluster.broker.features;
                 features
                     .allows_lock_duration(features.lock_duration_ms)
                     .then_some(())
@@ -74,27 +65,20 @@ impl Acting<'_> {
                 self.carry_out(command)?;
                 self.emit_note(Note::BrokersConfigured);
             }
-            Command::Topic { topic, settings: change, .. } => {
-                self.change_topic(command, topic, change.log, settings)?
-            }
+            Command::Topic { topic, settings, .. } => self.change_topic(command, topic, settings)?,
             Command::Config(change) => {
-                let topic = match command {
-                    Command::OnTopic { topic, .. } | Command::On { partition: PartitionId { topic, .. }, .. } => *topic,
-                    _ => self.partition.topic,
-                };
-                self.change_topic(command, topic, change.log, settings)?;
+                self.change_topic(command, command.named_topic().unwrap_or(self.partition.topic), change)?;
             }
             Command::Consumer { settings, .. } if settings.member.is_some_and(|it| is_share_group(it.group)) => {
                 return Err(FeatureRefusal::IsShareGroup.into());
             }
-            Command::Consumer { id, .. } => {
+            Command::Consumer { id, ref client, .. } => {
                 self.carry_out(command)?;
-                self.set_client_options(id.into(), ClientOptions::of(&settings.client, None), !settings.is_empty());
+                self.set_client_options(id.into(), client, !client.is_empty());
             }
-            Command::Producer { id, .. } => {
+            Command::Producer { id, ref client, .. } => {
                 self.carry_out(command)?;
-                let options = ClientOptions::of(&settings.client, settings.compression.codec);
-                self.set_client_options(id.into(), options, !settings.is_empty());
+                self.set_client_options(id.into(), client, !client.is_empty());
             }
             Command::Poll { consumer } if self.world.share_consumer(consumer).is_some() => {
                 self.poll_by_hand(consumer)?
@@ -114,29 +98,28 @@ impl Acting<'_> {
         Ok(())
     }
 
-    fn set_client_options(&mut self, client: Endpoint, options: ClientOptions, is_configured: bool) {
+    pub(in crate::world) fn set_client_options(
+        &mut self,
+        client: Endpoint,
+        settings: &ClientSettings,
+        is_configured: bool,
+    ) {
         if is_configured || self.world.client_options(client).is_some() {
-            self.emit_note(Note::ClientConfigured(client, options));
+            self.emit_note(Note::ClientConfigured(client, ClientOptions::of(settings)));
         }
     }
 
-    fn change_topic(
-        &mut self,
-        command: &Command,
-        topic: TopicName,
-        change: LogChange,
-        settings: &AddedSettings,
-    ) -> Result<(), Refusal> {
+    fn change_topic(&mut self, command: &Command, topic: TopicName, settings: TopicChange) -> Result<(), Refusal> {
         let view = self.world.partition(PartitionId { topic, index: 0 });
         let known = view.active_controller().map(|it| it.known).or(view.state.known.values().next());
         let known = known.filter(|it| it.partition.is_known());
         if known.is_some() && matches!(command, Command::Topic { .. }) {
             return self.carry_out(command);
         }
-        let log = change.of(known.map_or(self.world.topic.config.log_defaults, |it| it.log));
+        let log = settings.log.of(known.map_or(self.world.topic.config.log_defaults, |it| it.log));
         let all = settings.tiering.over(&self.world.tier_settings_of(topic));
         self.world.validate_tiering(topic, &all, log.unwrap_or_default())?;
-        if known.is_none() || *command.unscoped() != Command::Config(TopicChange::default()) {
+        if known.is_none() || settings.in_metadata() != TopicChange::default() {
             self.carry_out(command)?;
         } else if !self.world.controllers.is_empty() {
             view.active_controller().ok_or(Refusal::NoController)?;
@@ -162,7 +145,7 @@ impl Acting<'_> {
             let logs =
                 self.world.partition(partition).brokers().map(|it| (it.id, it.log.log_start, it.log.local_start()));
             for (broker, from, to) in logs.filter(|(_, from, to)| from < to).collect::<Vec<_>>() {
-                self.on(partition, |acting| acting.emit(EventKind::LogStartMoved { broker, from, to }));
+                self.on(partition, |acting| acting.emit(EventKind::Log(LogEvent::LogStartMoved { broker, from, to })));
             }
         }
     }

@@ -3,16 +3,17 @@
 
 use super::Fetches;
 use super::agenda::{Agenda, Task};
-use crate::features::{DelayedFetch, FeatureEvent, FetchNote, Note, Remark, TierEvent, ZoneEvent};
+use crate::event::EventKind;
+use crate::features::{DelayedFetch, FetchNote, Note, TierEvent, ZoneEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId};
 use crate::rules::read_replica::{ReadCandidate, preferred_read_replica};
-use crate::state::{ErrorCode, Fetched, Process};
+use crate::state::{ErrorCode, Fetched, Process, Withheld};
 use crate::world::broker::read::{LogReadResult, PartitionData};
 use crate::world::{Acting, PartitionView, World};
 
 impl PartitionView<'_> {
     fn select_replica(self, id: BrokerId, request: MessageId, offset: Offset) -> Option<BrokerId> {
-        let rack = self.world.request_context(request).fetch.rack.0.filter(|_| self.world.has_rack_aware_selector())?;
+        let rack = self.world.request_fields(request).fetch.rack.filter(|_| self.world.has_rack_aware_selector())?;
         let (leader, leading) = self.leading(id).filter(|(leader, _)| offset >= leader.log.log_start)?;
         let followers = leading.followers.iter().map(|(&broker, known)| ReadCandidate {
             broker,
@@ -32,9 +33,10 @@ impl PartitionView<'_> {
 }
 
 impl World {
-    pub(in crate::world) fn remark(&self, request: MessageId, partition: PartitionId) -> Option<Remark> {
-        let (of, remark) = self.features()?.remarks.get(&(request.from, partition))?;
-        (*of == request).then_some(*remark)
+    /// What the broker has decided for this request, and will put in its response.
+    pub(in crate::world) fn withheld(&self, request: MessageId, partition: PartitionId) -> Option<Withheld> {
+        let (of, withheld) = self.features()?.withheld.get(&(request.from, partition))?;
+        (*of == request).then_some(*withheld)
     }
 
     fn read_all(&self, request: MessageId, fetch: &DelayedFetch) -> Vec<(PartitionId, Offset, LogReadResult)> {
@@ -98,8 +100,8 @@ impl Acting<'_> {
         let fetch = DelayedFetch { broker, since, until, remote_reads, partitions };
         let is_ready = fetch.remote_reads.is_empty() && (!redirects.is_empty() || world.is_satisfied(request, &fetch));
         for (partition, replica) in redirects {
-            let event = FeatureEvent::Zone(ZoneEvent::Redirected { leader: broker, request, replica });
-            self.on(partition, |acting| acting.emit_feature(event));
+            let event = EventKind::Zone(ZoneEvent::Redirected { leader: broker, request, replica });
+            self.on(partition, |acting| acting.emit_then(event));
         }
         if is_ready {
             self.answer_fetch(request, &fetch);
@@ -110,10 +112,10 @@ impl Acting<'_> {
     }
 
     /// A failure that repeats the last one is only noted.
-    pub(super) fn fail_fetch(&mut self, broker: BrokerId, request: MessageId, remark: Remark, event: TierEvent) {
-        match self.world.feature_state().remarks.get(&(request.from, self.partition)) {
-            Some((_, last)) if *last == remark => {
-                self.emit_note(Note::Fetch(broker, request, FetchNote::FailedAgain(remark)));
+    pub(super) fn fail_fetch(&mut self, broker: BrokerId, request: MessageId, withheld: Withheld, event: TierEvent) {
+        match self.world.feature_state().withheld.get(&(request.from, self.partition)) {
+            Some((_, last)) if *last == withheld => {
+                self.emit_note(Note::Fetch(broker, request, FetchNote::FailedAgain(withheld)));
             }
             _ => self.emit_tier(event),
         }
@@ -129,7 +131,7 @@ impl Acting<'_> {
     fn answer_fetch(&mut self, request: MessageId, fetch: &DelayedFetch) {
         let mut results = Vec::new();
         for (partition, offset, read) in self.world.read_all(request, fetch) {
-            let is_withheld = self.world.remark(request, partition).is_some()
+            let is_withheld = self.world.withheld(request, partition).is_some()
                 || self.world.partition(partition).is_remote(fetch.broker, offset);
             let result = match read.result {
                 Ok(fetched) if fetch.remote_reads.contains(&(partition, offset)) => {
@@ -138,7 +140,8 @@ impl Acting<'_> {
                 Ok(fetched) if is_withheld => Ok(Fetched { batches: Vec::new(), ..fetched }),
                 result => result,
             };
-            results.push((partition, result));
+            let withheld = self.world.withheld(request, partition);
+            results.push((partition, result.map(|fetched| Fetched { withheld, ..fetched })));
         }
         self.send_fetch_response(fetch.broker, request, results);
     }
@@ -156,7 +159,7 @@ impl Acting<'_> {
         fetched.batches.retain(|batch| batch.base_offset() < segment.end);
         if !store.is_up || store.latency_ms > self.world.broker_features().remote_fetch_wait_ms {
             let event = TierEvent::RemoteReadFailed { broker, request, offset, is_store_down: !store.is_up };
-            self.fail_fetch(broker, request, Remark::of_failed_read(!store.is_up), event);
+            self.fail_fetch(broker, request, Withheld::of_failed_read(!store.is_up), event);
             fetched.batches.clear();
         } else if let Some(last) = fetched.batches.last() {
             let (to, took_ms) = (last.next_offset(), self.world.tick.0 - fetch.since.0);

@@ -21,10 +21,10 @@ pub(super) use share_leader::Acquired;
 use super::broker::read::PartitionData;
 use super::{Acting, World};
 use crate::bytes::Compression;
-use crate::event::{EventKind, RoutineEvent};
+use crate::event::EventKind;
 use crate::features::{
-    BrokerFeatures, ClientOptions, FeatureEvent, FeatureState, GroupName, GroupSettings, Note, PageCache, RemoteLog,
-    ShareConfig, ShareConsumer, ShareEvent, ShareProgress, TierConfig, TierEvent,
+    BrokerFeatures, ClientOptions, FeatureState, GroupName, GroupSettings, Note, PageCache, RemoteLog, ShareConfig,
+    ShareConsumer, ShareEvent, ShareProgress, TierConfig, TierEvent,
 };
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, ProducerIndex, Rack, TopicName};
 use crate::state::{ErrorCode, Fetched};
@@ -33,12 +33,11 @@ use std::sync::LazyLock;
 type Fetches = [(PartitionId, PartitionData)];
 type FetchResults = [(PartitionId, Result<Fetched, ErrorCode>)];
 
-#[doc(hidden)]
 impl World {
     /// `None` until one of the features is used.
     #[must_use]
     pub fn features(&self) -> Option<&FeatureState> {
-        self.features.0.as_deref()
+        self.features.as_deref()
     }
 
     #[must_use]
@@ -80,12 +79,12 @@ impl World {
 
     #[must_use]
     pub fn page_cache(&self, broker: BrokerId) -> Option<&PageCache> {
-        self.features()?.page_caches.0.get(&broker)
+        self.features()?.page_caches.get(&broker)
     }
 
     #[must_use]
     pub fn compression_of(&self, producer: ProducerIndex) -> Compression {
-        self.client_options(producer.into()).and_then(|it| it.compression.0).unwrap_or(Compression::None)
+        self.client_options(producer.into()).and_then(|it| it.compression).unwrap_or(Compression::None)
     }
 
     #[must_use]
@@ -99,7 +98,7 @@ impl World {
 
 impl World {
     pub(super) fn broker_features(&self) -> BrokerFeatures {
-        self.topic.config.broker.features.0
+        self.topic.config.broker.features
     }
 
     pub(super) fn client_options(&self, client: Endpoint) -> Option<&ClientOptions> {
@@ -119,19 +118,15 @@ impl World {
 }
 
 impl Acting<'_> {
-    pub(super) fn emit_feature(&mut self, event: FeatureEvent) {
-        self.emit_then(EventKind::Routine(RoutineEvent::Feature(Box::new(event))));
-    }
-
     pub(super) fn emit_share(&mut self, group: &GroupName, event: ShareEvent) {
-        self.emit_feature(FeatureEvent::Share(group.clone(), event));
+        self.emit_then(EventKind::Share(group.clone(), event));
     }
 
     fn emit_tier(&mut self, event: TierEvent) {
-        self.emit_feature(FeatureEvent::Tier(event));
+        self.emit_then(EventKind::Tier(event));
     }
 
     fn emit_note(&mut self, note: Note) {
-        self.emit_feature(FeatureEvent::Noted(note));
+        self.emit_then(EventKind::Noted(note));
     }
 }

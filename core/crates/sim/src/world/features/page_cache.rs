@@ -2,8 +2,8 @@
 
 use super::FetchResults;
 use super::agenda::{Agenda, Task};
-use crate::event::{EventKind, Refusal, Subject};
-use crate::features::{BatchRead, CacheEvent, FeatureEvent, HeldResponse, PageCacheSettings};
+use crate::event::{EventKind, LogEvent, Refusal, Subject};
+use crate::features::{BatchRead, CacheEvent, HeldResponse, PageCacheSettings};
 use crate::ids::{BrokerId, MessageId, Offset, PartitionId, Tick};
 use crate::state::{Fetched, Process};
 use crate::world::{Acting, World};
@@ -11,7 +11,7 @@ use litemap::LiteMap;
 
 impl World {
     pub(super) fn plan_disk_reads(&self, agenda: &mut Agenda) {
-        for (&broker, cache) in &self.feature_state().page_caches.0 {
+        for (&broker, cache) in &self.feature_state().page_caches {
             for (&request, response) in cache.held.iter().filter(|_| self.process(broker.into()) == Process::Up) {
                 agenda.offer(Some(response.until), || Task::ReleaseResponse(broker, request));
             }
@@ -37,10 +37,10 @@ impl World {
 
 impl Acting<'_> {
     fn emit_cache(&mut self, broker: BrokerId, event: CacheEvent) {
-        self.emit_feature(FeatureEvent::Cache(broker, event));
+        self.emit_then(EventKind::Cache(broker, event));
     }
 
-    pub(super) fn configure_page_cache(
+    pub(in crate::world) fn configure_page_cache(
         &mut self,
         broker: BrokerId,
         settings: PageCacheSettings,
@@ -59,7 +59,7 @@ impl Acting<'_> {
         let Some(replica) = self.view().broker(broker) else { return };
         let to = to.min(replica.log.log_end());
         if replica.disk.flushed < to {
-            self.emit(EventKind::Flushed { broker, to });
+            self.emit(EventKind::Log(LogEvent::Flushed { broker, to }));
         }
     }
 

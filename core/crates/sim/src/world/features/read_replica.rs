@@ -1,9 +1,10 @@
 //! A consumer's preferred read replicas (Kafka: `AbstractFetch.selectReadReplica`, `FetchCollector`).
 
 use crate::command::Polls;
-use crate::features::{FeatureEvent, ReadReplica, Remark, ReturnCause, ZoneEvent};
+use crate::event::EventKind;
+use crate::features::{ReadReplica, ReturnCause, ZoneEvent};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, Tick};
-use crate::state::{Body, ErrorCode, Message};
+use crate::state::{Body, ErrorCode, Fetched, Message, Withheld};
 use crate::world::{Acting, World};
 
 impl World {
@@ -11,7 +12,7 @@ impl World {
         if !self.has_rack_aware_selector() {
             return Vec::new();
         }
-        self.places(id).filter_map(|(partition, place)| Some((partition, place.preferred.0?))).collect()
+        self.places(id).filter_map(|(partition, place)| Some((partition, place.preferred?))).collect()
     }
 
     fn ended_leases(&self, id: ConsumerIndex) -> Vec<(PartitionId, BrokerId, ReturnCause)> {
@@ -26,7 +27,7 @@ impl World {
             return Vec::new();
         }
         let places = self.places(id);
-        places.filter_map(|(partition, it)| Some((partition, it.preferred.0?.broker, cause(it.lease()?)?))).collect()
+        places.filter_map(|(partition, it)| Some((partition, it.preferred?.broker, cause(it.lease()?)?))).collect()
     }
 
     /// A lease is only checked before a fetch, so no timer would stop idle time from being skipped past its end.
@@ -42,8 +43,8 @@ impl World {
 
 impl Acting<'_> {
     fn return_to_leader(&mut self, consumer: ConsumerIndex, partition: PartitionId, from: BrokerId, why: ReturnCause) {
-        let event = FeatureEvent::Zone(ZoneEvent::ReturnedToLeader { consumer, from, why });
-        self.on(partition, |acting| acting.emit_feature(event));
+        let event = EventKind::Zone(ZoneEvent::ReturnedToLeader { consumer, from, why });
+        self.on(partition, |acting| acting.emit_then(event));
     }
 
     /// The broker that gets the next request for this partition, if one can be sent now.
@@ -70,19 +71,19 @@ impl Acting<'_> {
         }
         let mut redirected = Vec::new();
         for (partition, body) in message.parts() {
-            let Body::FetchResponse { request, answer } = body else { continue };
+            let Body::FetchResponse { answer, .. } = body else { continue };
             let Some(place) = self.world.place(id, partition).filter(|it| it.accepts_fetch_from(broker)) else {
                 continue;
             };
-            match (answer, self.world.remark(*request, partition)) {
-                (Ok(_), Some(Remark::PreferredReadReplica(broker))) => {
+            match *answer {
+                Ok(Fetched { withheld: Some(Withheld::PreferredReadReplica(broker)), .. }) => {
                     let until = self.world.tick.plus_ms(self.world.metadata_max_age_ms(id.into()));
                     let replica = ReadReplica { broker, until, leader_epoch: place.leader.epoch };
-                    let event = FeatureEvent::Zone(ZoneEvent::ReplicaPreferred { consumer: id, replica });
-                    self.on(partition, |acting| acting.emit_feature(event));
+                    let event = EventKind::Zone(ZoneEvent::ReplicaPreferred { consumer: id, replica });
+                    self.on(partition, |acting| acting.emit_then(event));
                     redirected.extend(self.world.can_connect(broker).then_some(partition));
                 }
-                (&Err(error), _) if error != ErrorCode::UnknownLeaderEpoch && place.read_replica().is_some() => {
+                Err(error) if error != ErrorCode::UnknownLeaderEpoch && place.read_replica().is_some() => {
                     self.return_to_leader(id, partition, broker, ReturnCause::Error(error));
                     if error != ErrorCode::OffsetOutOfRange {
                         self.on(partition, |acting| acting.doubt_leader(id.into()));

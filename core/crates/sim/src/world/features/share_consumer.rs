@@ -4,7 +4,7 @@
 
 use super::agenda::{Agenda, Task};
 use crate::application::{ApplicationRefusal, Phase};
-use crate::client::Errors;
+use crate::client::ErrorCode;
 use crate::command::{Command, ConsumerSettings, Link, Polls};
 use crate::event::Refusal;
 use crate::features::FeatureRefusal::{Consumer, IsConsumerGroup};
@@ -15,7 +15,7 @@ use crate::features::{
 };
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, PartitionId, Tick, TopicName};
 use crate::state::Process;
-use crate::world::network::request_context::CONSUMER_FETCH_MAX_BYTES;
+use crate::world::network::request_fields::CONSUMER_FETCH_MAX_BYTES;
 use crate::world::{Acting, FETCH_WAIT_MS, REQUEST_TIMEOUT_MS, World};
 use rpds::VectorSync;
 use std::sync::Arc;
@@ -109,7 +109,7 @@ impl Acting<'_> {
         self.emit_note(Note::Client(id, note));
     }
 
-    pub(super) fn add_share_consumer(
+    pub(in crate::world) fn add_share_consumer(
         &mut self,
         id: ConsumerIndex,
         index: GroupIndex,
@@ -137,7 +137,7 @@ impl Acting<'_> {
         let group = GroupName::from(world.names.resolve(index));
         let peer = world.feature_state().share_consumers.values().find(|it| it.group == group);
         let topic = topic.or(peer.map(|it| it.topic)).or((!world.infers_topics).then_some(TopicName::FIRST));
-        let topic = topic.map_or_else(|| world.infer_topic(&Command::Consumer { id, settings }, None), Ok)?;
+        let topic = topic.map_or_else(|| world.infer_topic(&Command::consumer(id, settings), None), Ok)?;
         let starts = world.share_consumer(id).map_or(1, |earlier| earlier.starts);
         let consumer = ShareConsumer {
             group: group.clone(),
@@ -216,7 +216,7 @@ impl Acting<'_> {
         self.emit_note(Note::Session(key, SessionNote::RecordsSent { consumer: id, message, last, bytes }));
     }
 
-    pub(super) fn acknowledge_by_hand(&mut self, command: Acknowledge) -> Result<(), Refusal> {
+    pub(in crate::world) fn acknowledge_by_hand(&mut self, command: Acknowledge) -> Result<(), Refusal> {
         let Acknowledge { consumer: id, offset, commits, .. } = command;
         let consumer = self.world.running_share_consumer(id)?;
         match consumer.held.iter().filter(|(it, earlier)| command.covers(it, *earlier)).count() {
@@ -274,7 +274,7 @@ impl Acting<'_> {
         let message = Arc::clone(&consumer.in_flight[index]);
         let (broker, key) = (message.broker, consumer.session(message.broker));
         let lost = (!self.world.can_reach(id.into(), broker.into())).then(|| {
-            if self.world.is_down(broker.into()) { Errors::NotLeaderOrFollower } else { Errors::RequestTimedOut }
+            if self.world.is_down(broker.into()) { ErrorCode::NotLeaderOrFollower } else { ErrorCode::RequestTimedOut }
         });
         let failure = if let ShareBody::Acknowledged(_, error) = message.body { lost.or(error) } else { lost };
         match (&message.body, failure) {

@@ -1,7 +1,7 @@
 //! What a partition's leader does for share groups, whoever their members are (Kafka: `SharePartitionManager`).
 
 use super::agenda::{Agenda, Task};
-use crate::client::{ApiResult, Errors};
+use crate::client::{ApiResult, ErrorCode};
 use crate::command::OffsetReset;
 use crate::features::{
     AcknowledgeType, Delivery, FetchSize, GroupName, Note, RecordChange, SessionKey, SessionNote, ShareCause,
@@ -155,11 +155,11 @@ impl World {
     }
 
     /// Whether the session's broker leads the partition, and the group has been assigned it.
-    pub(in crate::world) fn can_share(&self, key: &SessionKey, partition: PartitionId) -> Result<(), Errors> {
+    pub(in crate::world) fn can_share(&self, key: &SessionKey, partition: PartitionId) -> Result<(), ErrorCode> {
         match self.feature_state().share_groups.get(&key.group) {
-            _ if !self.partition(partition).is_share_leader(key.broker) => Err(Errors::NotLeaderOrFollower),
+            _ if !self.partition(partition).is_share_leader(key.broker) => Err(ErrorCode::NotLeaderOrFollower),
             Some(group) if group.partitions.contains(&partition) => Ok(()),
-            _ => Err(Errors::UnknownTopicOrPartition),
+            _ => Err(ErrorCode::UnknownTopicOrPartition),
         }
     }
 }
@@ -303,20 +303,20 @@ impl Acting<'_> {
         self.view()
             .loaded(&key.group)
             .filter(|(leader, _)| *leader == key.broker)
-            .ok_or(Errors::UnknownTopicOrPartition)?;
-        self.world.feature_state().share_sessions.get(key).ok_or(Errors::ShareSessionNotFound)?;
+            .ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        self.world.feature_state().share_sessions.get(key).ok_or(ErrorCode::ShareSessionNotFound)?;
 
         let (limits, now, mut result) = (self.world.share_config(&key.group).limits, self.world.tick, Ok(()));
         self.change_window(&key.group, ShareCause::Acknowledged(key.member.clone()), |window| {
             let changes = window.acknowledge(&key.member, acknowledgements, limits, now);
             changes.inspect_err(|error| result = Err(*error)).unwrap_or_default()
         });
-        let invalid = |message| Errors::InvalidRecordState.with_message(message);
+        let invalid = |message| ErrorCode::InvalidRecordState.with_message(message);
         result.map_err(|error| match error {
             AcknowledgeError::NotAcquired => invalid("The offset cannot be acknowledged. The offset is not acquired."),
             AcknowledgeError::OtherHolder => invalid("Member is not the owner of offset"),
             AcknowledgeError::RenewalDisabled => invalid("Renewing acquisition locks is not enabled for the group."),
-            AcknowledgeError::PastTheEnd => Errors::InvalidRequest.into(),
+            AcknowledgeError::PastTheEnd => ErrorCode::InvalidRequest.into(),
         })
     }
 }

@@ -3,13 +3,13 @@
 
 use super::FetchResults;
 use super::agenda::{Agenda, Task};
-use crate::event::EventKind;
-use crate::features::{Remark, RemoteSegment, SegmentCopy, TierEvent};
+use crate::event::{EventKind, LogEvent, NetworkEvent};
+use crate::features::{RemoteSegment, SegmentCopy, TierEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset, Tick};
 use crate::rules::regular_check::next_check;
 use crate::rules::retention::{Retention, SegmentFacts, Verdict, judge_segment, segments_to_delete};
 use crate::rules::tiering::{LocalCleanup, local_cleanup, segment_to_copy};
-use crate::state::{Broker, Process};
+use crate::state::{Broker, Fetched, Process, Withheld};
 use crate::world::{Acting, BrokerView, FETCH_BACKOFF_MS, PartitionView, World};
 
 /// Segments, oldest first, and the limits that apply to them.
@@ -183,12 +183,17 @@ impl Acting<'_> {
         let Some(leader) = view.working_leader() else { return };
         let (broker, from, aging) = (leader.id, leader.log.log_start, view.total_aging(leader));
         if let Some(to) = view.missed_log_start(leader) {
-            return self.emit_then(EventKind::LogStartMoved { broker, from, to });
+            return self.emit_then(EventKind::Log(LogEvent::LogStartMoved { broker, from, to }));
         }
         let expired = &aging.segments[..segments_to_delete(&aging.segments, aging.by)];
         if let Some(last) = expired.last() {
             let files = view.remote_part(leader).take(expired.len()).map(|segment| segment.base).collect();
-            self.emit_then(EventKind::SegmentsDeleted { broker, files, to: last.end, why: aging.verdict() });
+            self.emit_then(EventKind::Log(LogEvent::SegmentsDeleted {
+                broker,
+                files,
+                to: last.end,
+                why: aging.verdict(),
+            }));
         }
         let view = self.view();
         let segments: Vec<_> = view.broker(broker).into_iter().flat_map(|it| view.deletable_remote(it)).collect();
@@ -207,7 +212,7 @@ impl Acting<'_> {
         if let Some(&SegmentFacts { end: to, .. }) = aging.segments[..cleanup.deleted].last() {
             let files: Vec<_> = replica.log.segments.iter().take(cleanup.deleted).map(|it| it.base).collect();
             if to > view.copied_end(replica) {
-                self.emit_then(EventKind::SegmentsDeleted { broker, files: files.clone(), to, why });
+                self.emit_then(EventKind::Log(LogEvent::SegmentsDeleted { broker, files: files.clone(), to, why }));
             }
             self.emit_tier(TierEvent::LocalDeleted { broker, files, to, by_size: why == Verdict::TooLarge });
         }
@@ -231,18 +236,25 @@ impl Acting<'_> {
                 && self.world.partition(*partition).is_remote(leader, first.last_offset())
             {
                 fetched.batches.clear();
+                fetched.withheld = Some(Withheld::OffsetMovedToTieredStorage);
                 let is_store_down = !self.world.feature_state().store.is_up;
                 let event = TierEvent::OffsetMoved { leader, follower, request, is_store_down };
                 self.on(*partition, |acting| {
-                    acting.fail_fetch(leader, request, Remark::OffsetMovedToTieredStorage, event)
+                    acting.fail_fetch(leader, request, Withheld::OffsetMovedToTieredStorage, event)
                 });
             }
         }
     }
 
     /// Returns whether the response was `OFFSET_MOVED_TO_TIERED_STORAGE`.
-    pub(in crate::world) fn rebuild_replica(&mut self, broker: BrokerId, request: MessageId) -> bool {
-        let (Some(_), Endpoint::Broker(leader)) = (self.world.remark(request, self.partition), request.to) else {
+    pub(in crate::world) fn rebuild_replica(
+        &mut self,
+        broker: BrokerId,
+        request: MessageId,
+        fetched: &Fetched,
+    ) -> bool {
+        let (Some(Withheld::OffsetMovedToTieredStorage), Endpoint::Broker(leader)) = (fetched.withheld, request.to)
+        else {
             return false;
         };
         let (view, store, mut pause_ms) = (self.view(), self.world.feature_state().store, FETCH_BACKOFF_MS);
@@ -254,7 +266,10 @@ impl Acting<'_> {
             self.emit_tier(TierEvent::ReplicaRebuilt { broker, leader, from, to });
             pause_ms = store.latency_ms.into();
         }
-        self.emit(EventKind::AskLater { request, until: Some(self.world.tick.plus_ms(pause_ms)) });
+        self.emit(EventKind::Network(NetworkEvent::AskLater {
+            request,
+            until: Some(self.world.tick.plus_ms(pause_ms)),
+        }));
         true
     }
 }

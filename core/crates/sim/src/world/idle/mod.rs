@@ -17,7 +17,6 @@ use crate::ids::Tick;
 use watcher::Watcher;
 
 /// Shorter waits are always played in full.
-#[doc(hidden)]
 pub const SKIPPING_WAIT_MS_MIN: u32 = 120_000;
 /// The shortest stretch within a wait that is worth skipping.
 const SKIP_MS_MIN: i64 = 30_000;
@@ -35,7 +34,6 @@ enum Attempt {
 
 impl World {
     /// A world that plays every heartbeat.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_skipping(mut self) -> Self {
         self.history.plays_idle_time = true;

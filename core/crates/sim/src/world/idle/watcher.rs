@@ -2,8 +2,11 @@
 
 use super::loops::{Loop, Loops};
 use super::period::{Cycle, Requests};
-use crate::event::{Appended, Event, EventKind, Postponed, Postponement};
-use crate::features::{FeatureEvent, Note};
+use crate::event::{
+    Appended, BrokerEvent, ClientEvent, ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, LogEvent,
+    NetworkEvent, Postponed, Postponement, ReplicaEvent,
+};
+use crate::features::Note;
 use crate::groups::GroupTurn;
 use crate::groups::member::MemberTurn;
 use crate::ids::{MessageKind, PartitionId, Tick, TopicName};
@@ -42,47 +45,60 @@ impl<'a> Watcher<'a> {
     pub(super) fn observe(&mut self, event: &Event) -> bool {
         let partition = event.partition.unwrap_or(PartitionId::FIRST);
         match &event.kind {
-            EventKind::MessageSent { message, .. } => self.observe_message(message, event.tick, true),
-            EventKind::MessageDelivered { message } => self.observe_message(message, event.tick, false),
-            EventKind::MessageDropped { message } => message.id.kind == MessageKind::BeginQuorumEpoch,
-            EventKind::LeaderDoubted { client } => self.running(Loop::Metadata(*client), event.tick).is_some(),
-            EventKind::DutiesPlanned { broker, .. } => {
+            EventKind::Network(NetworkEvent::MessageSent { message, .. }) => {
+                self.observe_message(message, event.tick, true)
+            }
+            EventKind::Network(NetworkEvent::MessageDelivered { message }) => {
+                self.observe_message(message, event.tick, false)
+            }
+            EventKind::Network(NetworkEvent::MessageDropped { message }) => {
+                message.id.kind == MessageKind::BeginQuorumEpoch
+            }
+            EventKind::Client(ClientEvent::LeaderDoubted { client }) => {
+                self.running(Loop::Metadata(*client), event.tick).is_some()
+            }
+            EventKind::Broker(BrokerEvent::DutiesPlanned { broker, .. }) => {
                 self.running(Loop::IsrCheck(*broker), event.tick);
                 self.running(Loop::Checkpoint(*broker), event.tick);
                 true
             }
-            EventKind::OffsetCommitted { consumer, offset, .. } => {
+            EventKind::Group(GroupEvent::OffsetCommitted { consumer, offset, .. }) => {
                 // Traffic moves the offset in every gap, in a commit that takes as long as any other.
                 self.known.is_some() || self.start.partition(partition).committed(*consumer) == Some(*offset)
             }
-            EventKind::BatchAppended { broker, batch } => {
+            EventKind::Log(LogEvent::BatchAppended { broker, batch }) => {
                 let id = Loop::Commits(Some(*broker));
                 let is_commit = partition.topic == TopicName::OFFSETS && self.active.contains(&id);
                 let [records, bytes] = [batch.names.len(), batch.batch.encoded_len()].map(|size| size as u64);
                 self.states.entry(id).or_default().requests.push_append(Appended { partition, records, bytes });
                 is_commit
             }
-            EventKind::BatchCopied { .. }
-            | EventKind::FollowerNoted { .. }
-            | EventKind::HighWatermarkAdvanced { .. }
-            | EventKind::HighWatermarkLearned { .. } => partition.topic == TopicName::OFFSETS,
-            EventKind::AskLater { request, .. } => {
+            EventKind::Log(LogEvent::BatchCopied { .. })
+            | EventKind::Replica(
+                ReplicaEvent::FollowerNoted { .. }
+                | ReplicaEvent::HighWatermarkAdvanced { .. }
+                | ReplicaEvent::HighWatermarkLearned { .. },
+            ) => partition.topic == TopicName::OFFSETS,
+            EventKind::Network(NetworkEvent::AskLater { request, .. }) => {
                 matches!(request.kind, MessageKind::BrokerHeartbeat | MessageKind::Metadata)
             }
-            EventKind::QuorumTurned { turn, .. } => {
+            EventKind::Controller(ControllerEvent::QuorumTurned { turn, .. }) => {
                 matches!(turn, QuorumTurn::NotedFetch { .. } | QuorumTurn::HeardLeader | QuorumTurn::Reminded)
             }
-            kind if let Some(event) = kind.feature() => matches!(event, FeatureEvent::Noted(Note::Fetch(..))),
             EventKind::Routine(_)
-            | EventKind::FollowerSeen { .. }
-            | EventKind::RequestParked { .. }
-            | EventKind::MetadataRequestParked { .. }
-            | EventKind::HeartbeatNoted { .. }
-            | EventKind::MarkCheckpointed { .. }
-            | EventKind::AutoCommitted { .. }
-            | EventKind::CommitConfirmed { .. }
-            | EventKind::MemberTurned { turn: MemberTurn::Beats, .. }
-            | EventKind::GroupTurned { turn: GroupTurn::Heard, .. } => true,
+            | EventKind::Noted(Note::Fetch(..))
+            | EventKind::Replica(ReplicaEvent::FollowerSeen { .. } | ReplicaEvent::RequestParked { .. })
+            | EventKind::Controller(
+                ControllerEvent::MetadataRequestParked { .. } | ControllerEvent::HeartbeatNoted { .. },
+            )
+            | EventKind::Log(LogEvent::MarkCheckpointed { .. })
+            | EventKind::Consumer(
+                _,
+                ConsumerEvent::AutoCommitted
+                | ConsumerEvent::CommitConfirmed { .. }
+                | ConsumerEvent::MemberTurned { turn: MemberTurn::Beats, .. },
+            )
+            | EventKind::Group(GroupEvent::GroupTurned { turn: GroupTurn::Heard, .. }) => true,
             _ => false,
         }
     }

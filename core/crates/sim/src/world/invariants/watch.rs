@@ -2,7 +2,10 @@
 //! they changed is looked at. Two properties are about more than one moment, and are seen here alone.
 
 use super::watch_groups::GroupsWatched;
-use crate::event::{Event, EventKind};
+use crate::event::{
+    BrokerEvent, ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, LogEvent, ProcessEvent, ProducerEvent,
+    ReplicaEvent,
+};
 use crate::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, Offset, PartitionId};
 use crate::world::{PartitionView, Premises, TopicId, Violation, World, Written};
 use litemap::LiteMap;
@@ -96,9 +99,9 @@ impl Watch {
 fn changes_owners(kind: &EventKind) -> bool {
     matches!(
         kind,
-        EventKind::PartitionAssigned { .. }
-            | EventKind::GroupTurned { .. }
-            | EventKind::Thawed { at: Endpoint::Consumer(_) }
+        EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. })
+            | EventKind::Group(GroupEvent::GroupTurned { .. })
+            | EventKind::Process(ProcessEvent::Thawed { at: Endpoint::Consumer(_) })
     )
 }
 
@@ -106,7 +109,8 @@ fn changes_owners(kind: &EventKind) -> bool {
 fn is_of_all(kind: &EventKind) -> bool {
     matches!(
         kind,
-        EventKind::Crashed { .. } | EventKind::Stopped { .. } | EventKind::Started { .. } | EventKind::DiskWiped { .. }
+        EventKind::Process(ProcessEvent::Crashed { .. } | ProcessEvent::Stopped { .. } | ProcessEvent::Started { .. })
+            | EventKind::Broker(BrokerEvent::DiskWiped { .. })
     )
 }
 
@@ -131,7 +135,7 @@ impl OfPartition {
 
     /// One leader an epoch, in the whole run.
     fn note_leader(&mut self, partition: PartitionView<'_>, kind: &EventKind, step: &mut Step) {
-        let EventKind::BecameLeader { broker, leading } = kind else { return };
+        let EventKind::Replica(ReplicaEvent::BecameLeader { broker, leading }) = kind else { return };
         let (right, epoch) = (*broker, leading.epoch);
         let key = (partition.broker(right).map_or(TopicId::FIRST, |broker| broker.known.topic_id), epoch);
         match self.leaders.get(&key).copied() {
@@ -148,7 +152,9 @@ impl Watch {
     /// One controller leads the quorum in an epoch, and what one takes for committed, all do who come so far, for ever.
     fn note_quorum(&mut self, world: &World, kind: &EventKind, step: &mut Step) {
         match kind {
-            EventKind::QuorumTurned { controller, voter, .. } if voter.leading.is_some() => {
+            EventKind::Controller(ControllerEvent::QuorumTurned { controller, voter, .. })
+                if voter.leading.is_some() =>
+            {
                 let (right, epoch) = (*controller, voter.epoch);
                 match self.controllers.get(&epoch).copied() {
                     Some(left) if left != right => step.found.push(Violation::TwoControllers { left, right, epoch }),
@@ -158,7 +164,10 @@ impl Watch {
                     }
                 }
             }
-            EventKind::MetadataCommitted { controller, to } | EventKind::MetadataMarkLearned { controller, to } => {
+            EventKind::Controller(
+                ControllerEvent::MetadataCommitted { controller, to }
+                | ControllerEvent::MetadataMarkLearned { controller, to },
+            ) => {
                 let from = self.marks_of_metadata.insert(*controller, *to).unwrap_or(Offset::ZERO);
                 self.note_committed(world, *controller, from.min(*to)..*to, step);
             }
@@ -185,7 +194,8 @@ impl Watch {
 impl OfPartition {
     /// A batch begins where the log ended. A log that was cut in this step ends where the batch shows.
     fn note_write(&mut self, partition: PartitionView<'_>, kind: &EventKind, step: &mut Step) {
-        let (EventKind::BatchAppended { broker, batch } | EventKind::BatchCopied { broker, batch }) = kind else {
+        let EventKind::Log(LogEvent::BatchAppended { broker, batch } | LogEvent::BatchCopied { broker, batch }) = kind
+        else {
             return;
         };
         let (broker, found) = (*broker, batch.base_offset());
@@ -220,12 +230,12 @@ impl OfPartition {
         }
         for event in events {
             match &event.kind {
-                EventKind::Acknowledged { records, base, .. } => {
+                EventKind::Producer(_, ProducerEvent::Acknowledged { records, base, .. }) => {
                     let promised = (base.0..).zip(records);
                     let missing = promised.filter_map(|(at, record)| partition.missing(leader, *record, Offset(at)));
                     step.found.extend(missing);
                 }
-                EventKind::RecordsRead { records, .. } => {
+                EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => {
                     let gone = records.iter().filter_map(|(offset, _)| partition.no_longer_read(leader, *offset));
                     step.found.extend(gone);
                 }
@@ -237,12 +247,14 @@ impl OfPartition {
 
 fn note_shrink(kind: &EventKind, step: &mut Step) {
     match kind {
-        EventKind::LogTruncated { broker, .. }
-        | EventKind::LogStartMoved { broker, .. }
-        | EventKind::SegmentsDeleted { broker, .. }
-        | EventKind::DiskWiped { broker }
-        | EventKind::ReplicaDeleted { broker }
-        | EventKind::Crashed { at: Endpoint::Broker(broker), .. } => step.shrunk.push(*broker),
+        EventKind::Log(
+            LogEvent::LogTruncated { broker, .. }
+            | LogEvent::LogStartMoved { broker, .. }
+            | LogEvent::SegmentsDeleted { broker, .. },
+        )
+        | EventKind::Broker(BrokerEvent::DiskWiped { broker })
+        | EventKind::Log(LogEvent::ReplicaDeleted { broker })
+        | EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Broker(broker), .. }) => step.shrunk.push(*broker),
         _ => {}
     }
 }
@@ -250,12 +262,14 @@ fn note_shrink(kind: &EventKind, step: &mut Step) {
 /// What a mark has passed since the step before is held against the other replicas.
 fn check_agreement(partition: PartitionView<'_>, kind: &EventKind, step: &mut Step) {
     let (id, from) = match kind {
-        EventKind::HighWatermarkAdvanced { broker, from, .. }
-        | EventKind::HighWatermarkLearned { broker, from, .. } => (broker, *from),
+        EventKind::Replica(
+            ReplicaEvent::HighWatermarkAdvanced { broker, from, .. }
+            | ReplicaEvent::HighWatermarkLearned { broker, from, .. },
+        ) => (broker, *from),
         // The mark is what the checkpoint says, which may be more than the broker has believed of late.
-        EventKind::Crashed { at: Endpoint::Broker(broker), .. } | EventKind::Stopped { broker } => {
-            (broker, Offset::ZERO)
-        }
+        EventKind::Process(
+            ProcessEvent::Crashed { at: Endpoint::Broker(broker), .. } | ProcessEvent::Stopped { broker },
+        ) => (broker, Offset::ZERO),
         _ => return,
     };
     let Some(broker) = partition.broker(*id) else { return };

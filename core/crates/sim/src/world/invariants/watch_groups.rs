@@ -1,7 +1,9 @@
 //! What groups promise, held against a run as it goes: who reads what, and from where.
 
 use crate::command::{Command, GroupProtocol, Membership, Polls};
-use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind};
+use crate::event::{
+    ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, NetworkEvent, ProcessEvent, ReplicaEvent,
+};
 use crate::groups::member::Step;
 use crate::ids::{ConsumerIndex, GroupId, GroupIndex, Offset, PartitionId, Tick, TopicName};
 use crate::world::{Process, Violation, World};
@@ -41,28 +43,32 @@ impl GroupsWatched {
     /// A committed offset goes back by a commit alone, and what a group has committed it does not read again.
     fn note(&mut self, world: &World, partition: PartitionId, kind: &EventKind) -> Option<Violation> {
         match kind {
-            EventKind::OffsetCommitted { consumer, offset, .. } => {
+            EventKind::Group(GroupEvent::OffsetCommitted { consumer, offset, .. }) => {
                 self.committed.insert((world.group_of(*consumer), partition), *offset);
             }
-            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => {
+            EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => {
                 self.committed.retain(|(_, partition), _| partition.topic != *topic);
             }
             // An external client can commit any offset.
-            EventKind::OffsetExpired { group, .. }
-            | EventKind::Cluster(ClusterEvent::GroupOffsetCommitted { group, .. }) => {
+            EventKind::Group(
+                GroupEvent::OffsetExpired { group, .. } | GroupEvent::GroupOffsetCommitted { group, .. },
+            ) => {
                 self.committed.remove(&(*group, partition));
             }
             // A new coordinator may find more than anybody was told of, and lose that again.
-            EventKind::OffsetLoaded { group, committed, .. } => {
+            EventKind::Group(GroupEvent::OffsetLoaded { group, committed, .. }) => {
                 let to = committed.map(|(offset, _)| offset);
                 let from = *self.committed.get(&(*group, partition))?;
                 let went_back = to.is_none_or(|to| to < from);
                 return went_back.then_some(Violation::CommitWentBack { group: *group, partition, from, to });
             }
-            EventKind::PositionSought { consumer, .. }
-            | EventKind::PositionReset { consumer, .. }
-            | EventKind::ProgramDeployed { consumer, .. }
-            | EventKind::TruncationDetected { consumer, .. } => {
+            EventKind::Consumer(
+                consumer,
+                ConsumerEvent::PositionSought { .. }
+                | ConsumerEvent::PositionReset { .. }
+                | ConsumerEvent::ProgramDeployed { .. }
+                | ConsumerEvent::TruncationDetected { .. },
+            ) => {
                 self.sent.insert((*consumer, partition), ());
             }
             // An explicit offset can be ahead of the position, even of another member's.
@@ -71,10 +77,10 @@ impl GroupsWatched {
                     self.sent.extend(world.places(*consumer).map(|(partition, _)| ((*consumer, partition), ())));
                 }
             }
-            EventKind::PartitionAssigned { consumer, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { .. }) => {
                 self.sent.remove(&(*consumer, partition));
             }
-            EventKind::RecordsRead { consumer, records, .. } => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) => {
                 let (offset, _) = records.first()?;
                 let committed = *self.committed.get(&(world.group_of(*consumer), partition))?;
                 let goes_on = !self.sent.contains_key(&(*consumer, partition));
@@ -126,13 +132,13 @@ impl GroupsWatched {
 fn disturbs(kind: &EventKind) -> bool {
     matches!(
         kind,
-        EventKind::Crashed { .. }
+        EventKind::Process(ProcessEvent::Crashed { .. })
             | EventKind::Consumer(_, ConsumerEvent::Closed)
-            | EventKind::Stopped { .. }
-            | EventKind::Started { .. }
-            | EventKind::Thawed { .. }
-            | EventKind::BecameLeader { .. }
-            | EventKind::MessageDropped { .. }
+            | EventKind::Process(
+                ProcessEvent::Stopped { .. } | ProcessEvent::Started { .. } | ProcessEvent::Thawed { .. }
+            )
+            | EventKind::Replica(ReplicaEvent::BecameLeader { .. })
+            | EventKind::Network(NetworkEvent::MessageDropped { .. })
     )
 }
 

@@ -5,9 +5,9 @@
 
 use crate::client::CloseReason;
 use crate::command::{Acks, Link};
-use crate::event::{EventKind, ProducerEvent};
+use crate::event::{EventKind, NetworkEvent, ProducerEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId};
-use crate::state::{Produced, RequestContext, StoredBatch, UnansweredRequest};
+use crate::state::{Produced, RequestFields, StoredBatch, UnansweredRequest};
 use crate::world::{Acting, ErrorCode, Message, World};
 use std::sync::Arc;
 
@@ -48,10 +48,10 @@ impl World {
         &mut self,
         partition: PartitionId,
         message: &Message,
-        context: Arc<RequestContext>,
+        fields: Arc<RequestFields>,
     ) {
         let Some(own_channel) = channel(message.id) else { return };
-        if context.acks == Some(Acks::None) {
+        if fields.acks == Some(Acks::None) {
             return;
         }
         let earlier = || self.network.unanswered.iter().filter(|(id, _)| channel(**id) == Some(own_channel));
@@ -60,7 +60,7 @@ impl World {
             let is_open = requests.any(|(id, _)| self.partition(partition).awaited_in(*id).is_some());
             if is_open { newest } else { newest + 1 }
         });
-        self.network.unanswered.insert(message.id, UnansweredRequest { connection, is_read: false, context });
+        self.network.unanswered.insert(message.id, UnansweredRequest { connection, is_read: false, fields });
     }
 }
 
@@ -98,7 +98,9 @@ impl Acting<'_> {
             let unread =
                 self.world.network.on_the_way.iter().filter(|(id, _)| (id.kind, id.from, id.to) == (kind, from, to));
             for message in unread.map(|(_, travel)| Arc::clone(&travel.message)).collect::<Vec<_>>() {
-                self.on(message.partition, |acting| acting.emit(EventKind::MessageDropped { message }));
+                self.on(message.partition, |acting| {
+                    acting.emit(EventKind::Network(NetworkEvent::MessageDropped { message }))
+                });
             }
             self.doubt_leader(from);
         }

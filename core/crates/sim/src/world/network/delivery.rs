@@ -1,8 +1,7 @@
 //! Delivers a message to the handler of its receiver.
 
-use crate::event::EventKind;
+use crate::event::{EventKind, NetworkEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, ProducerIndex};
-use crate::state::RequestContext;
 use crate::world::network::who_leads::LeaderTold;
 use crate::world::{Acting, Body, ErrorCode, Message, Part};
 use std::sync::Arc;
@@ -20,12 +19,12 @@ impl Acting<'_> {
         let network = &self.world.network;
         let is_to_be_lost = network.drop_next.contains_key(&(id.kind, id.from, id.to));
         if is_to_be_lost || network.cut.contains_key(&message.link()) {
-            self.emit(EventKind::MessageDropped { message });
+            self.emit(EventKind::Network(NetworkEvent::MessageDropped { message }));
             return;
         }
         // Metadata can always be had from the bootstrap address.
         if self.world.is_down(id.to) || id.kind != MessageKind::Metadata && !self.try_address(id.from, id.to) {
-            self.emit_then(EventKind::MessageDropped { message });
+            self.emit_then(EventKind::Network(NetworkEvent::MessageDropped { message }));
             self.connection_lost(id);
             return;
         }
@@ -37,7 +36,7 @@ impl Acting<'_> {
         let in_vain = request.is_some() && awaited.is_empty();
         let waits_for_room = self.world.waits_for_room(id);
         let travel = self.world.network.on_the_way.get(&id).cloned();
-        self.emit_then(EventKind::MessageDelivered { message: Arc::clone(&message) });
+        self.emit_then(EventKind::Network(NetworkEvent::MessageDelivered { message: Arc::clone(&message) }));
         if in_vain {
             return;
         }
@@ -45,8 +44,7 @@ impl Acting<'_> {
             self.learn_topic_ids(travel);
         }
         if let (Endpoint::Broker(broker), None) = (id.to, request) {
-            let context = travel.as_ref().and_then(|travel| travel.context.as_deref());
-            return self.handle_request(broker, &message, context.unwrap_or_else(|| RequestContext::empty()));
+            return self.handle_request(broker, &message);
         }
         if let Endpoint::Consumer(consumer) = id.to
             && id.kind != MessageKind::MetadataResponse

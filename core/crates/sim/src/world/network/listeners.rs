@@ -1,23 +1,22 @@
 //! `advertised.listeners`: after bootstrapping, a client only connects to the addresses in the metadata.
 
-use crate::event::{ClusterEvent, Refusal};
+use crate::event::{BrokerEvent, ClientEvent, EventKind, Refusal};
 use crate::host::Address;
 use crate::ids::{BrokerId, Endpoint};
 use crate::world::{Acting, World};
 
 impl World {
     /// The address that a broker advertises, if simulated clients can't reach it there.
-    #[doc(hidden)]
     #[must_use]
     pub fn unreachable_address(&self, id: BrokerId) -> Option<Address> {
-        self.brokers.get(&id)?.host.0.advertised.filter(|address| !address.leads_to(self.node_id(id)))
+        self.brokers.get(&id)?.host.advertised.filter(|address| !address.leads_to(self.node_id(id)))
     }
 }
 
 impl Acting<'_> {
     pub(in crate::world) fn advertise(&mut self, broker: BrokerId, address: Address) -> Result<(), Refusal> {
         self.world.machine(broker.into())?;
-        self.emit(ClusterEvent::AddressConfigured { broker, address }.into());
+        self.emit(EventKind::Broker(BrokerEvent::AddressConfigured { broker, address }));
         Ok(())
     }
 
@@ -27,7 +26,7 @@ impl Acting<'_> {
             return true;
         };
         let Some(address) = self.world.unreachable_address(broker) else { return true };
-        self.emit_then(ClusterEvent::AddressUnreachable { client, broker, address }.into());
+        self.emit_then(EventKind::Client(ClientEvent::AddressUnreachable { client, broker, address }));
         false
     }
 

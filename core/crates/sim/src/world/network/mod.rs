@@ -3,7 +3,7 @@
 pub(super) mod connections;
 mod delivery;
 mod listeners;
-pub(super) mod request_context;
+pub(super) mod request_fields;
 mod requests;
 mod sending;
 pub(super) mod who_leads;

@@ -1,7 +1,7 @@
 //! Who waits for which answer, and what becomes of a request that gets none.
 
 use crate::command::Link;
-use crate::event::EventKind;
+use crate::event::{BrokerEvent, EventKind, NetworkEvent};
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId, Tick};
 use crate::rules::controller_contact::ControllerContact;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
@@ -178,7 +178,7 @@ impl Acting<'_> {
         };
         let retry_at = self.world.tick.plus_ms(pause_ms);
         let partitions = self.view().awaiting(request);
-        self.emit_then(EventKind::RequestGivenUp { request, error, retry_at });
+        self.emit_then(EventKind::Network(NetworkEvent::RequestGivenUp { request, error, retry_at }));
         if request.kind.is_of_transaction() || request.kind == MessageKind::TxnOffsetCommit {
             self.transaction_not_heard(request);
             self.trigger = before;
@@ -208,7 +208,7 @@ impl Acting<'_> {
         let silent = request.to == Endpoint::Controller(broker.duties.controller);
         let next = self.world.next_controller(id).filter(|next| silent && broker.duties.controller != *next);
         if let Some(controller) = next {
-            self.emit(EventKind::ControllerKnown { broker: id, controller });
+            self.emit(EventKind::Broker(BrokerEvent::ControllerKnown { broker: id, controller }));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! How a message gets its name and its due time.
 
 use crate::command::Link;
-use crate::event::EventKind;
+use crate::event::{EventKind, NetworkEvent};
 use crate::groups::GroupRequest;
 use crate::ids::{Endpoint, MessageId, MessageKind, Tick};
 use crate::random::{Purpose, draw};
@@ -24,11 +24,13 @@ impl Acting<'_> {
         // An answer is about what was asked, whichever partition the handler works on.
         let asked = body.request().and_then(|request| self.view().awaited_in(request));
         let partition = asked.unwrap_or(self.partition);
-        let message = Arc::new(Message { id, partition, body, routine });
+        let mut message = Message { id, partition, body, routine, fields: None };
+        message.fields = self.world.fields_for(&message).map(Arc::new);
+        let message = Arc::new(message);
         let is_lost = self.world.network.drop_next.contains_key(&(kind, from, to));
-        self.emit(EventKind::MessageSent { message: Arc::clone(&message), due });
+        self.emit(EventKind::Network(NetworkEvent::MessageSent { message: Arc::clone(&message), due }));
         if is_lost {
-            self.emit(EventKind::MessageDropped { message });
+            self.emit(EventKind::Network(NetworkEvent::MessageDropped { message }));
         }
     }
 

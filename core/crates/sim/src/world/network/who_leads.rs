@@ -1,7 +1,7 @@
 //! How a client finds out who leads, and whom it can send to (Kafka: `Metadata`, `NetworkClient`).
 
 use crate::command::Link;
-use crate::event::EventKind;
+use crate::event::{ClientEvent, EventKind, NetworkEvent};
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, PartitionId, TopicName};
 use crate::rules::produce_retry::retry_backoff_ms;
 use crate::state::MetadataRefresh;
@@ -12,7 +12,7 @@ impl Acting<'_> {
     pub(in crate::world) fn doubt_leader(&mut self, client: Endpoint) {
         let Some(known) = self.view().leader_known(client) else { return };
         if !known.stale {
-            self.emit(EventKind::LeaderDoubted { client });
+            self.emit(EventKind::Client(ClientEvent::LeaderDoubted { client }));
         }
         self.ask_who_leads(client);
     }
@@ -71,7 +71,7 @@ impl Acting<'_> {
         }
         if !helps {
             let until = Some(self.world.tick.plus_ms(retry_backoff_ms(in_vain)));
-            self.emit(EventKind::AskLater { request, until });
+            self.emit(EventKind::Network(NetworkEvent::AskLater { request, until }));
         }
         if let Endpoint::Producer(id) = client {
             self.handle_producer_metadata(id);
@@ -85,7 +85,7 @@ impl Acting<'_> {
         let helps = is_news || known.stale && leader.is_some_and(|leader| self.try_connect(client, leader));
         let learns = leader.is_some() && epoch >= known.epoch && helps;
         if learns {
-            self.emit_then(EventKind::LeaderLearnt { client, leader, epoch });
+            self.emit_then(EventKind::Client(ClientEvent::LeaderLearnt { client, leader, epoch }));
         }
         if let (Endpoint::Consumer(id), true, true) = (client, learns, is_new) {
             self.on_partition_discovered(id);

@@ -2,7 +2,7 @@
 
 use crate::application::ApplicationRefusal;
 use crate::command::{Command, Keys, ProducerSettings, Rate, RecordTemplate, Values};
-use crate::event::{ClusterRefusal, EventKind, ProducerEvent, Refusal};
+use crate::event::{EventKind, ProcessEvent, ProducerEvent, Refusal};
 use crate::ids::{ProducerIndex, Tick, TopicName};
 use crate::state::{BlockedOn, Call, Destination, SendCall, Traffic};
 use crate::transactions::ProducerStep;
@@ -33,7 +33,7 @@ impl World {
 
 impl Acting<'_> {
     pub(in crate::world) fn emit_producer(&mut self, producer: ProducerIndex, event: ProducerEvent) {
-        self.emit_then(EventKind::Producer { producer, event: Box::new(event) });
+        self.emit_then(EventKind::Producer(producer, event));
     }
 
     pub(in crate::world) fn add_producer(
@@ -52,7 +52,7 @@ impl Acting<'_> {
         if settings.transactional_id.is_some() && !self.world.expects_topic(TopicName::TRANSACTIONS) {
             return Err(Refusal::NoTransactions);
         }
-        self.emit(EventKind::ProducerAdded { producer: id, settings });
+        self.emit(EventKind::Producer(id, ProducerEvent::ProducerAdded { settings }));
         self.init_producer_id(id);
         Ok(())
     }
@@ -62,7 +62,7 @@ impl Acting<'_> {
         let producer = self.world.producer(id)?;
         let unsent = producer.accumulator.deques().flat_map(|(_, deque)| deque.unsent.record_ids());
         let unsent = unsent.chain(producer.blocked_send().map(|blocked| blocked.record)).collect();
-        self.emit(EventKind::ProducerEnded { producer: id, unsent });
+        self.emit(EventKind::Producer(id, ProducerEvent::ProducerEnded { unsent }));
         Ok(())
     }
 
@@ -71,7 +71,7 @@ impl Acting<'_> {
         let producer = self.world.producer(id)?;
         if producer.ended {
             producer.check_can_send()?;
-            self.emit_then(EventKind::Started { at: id.into() });
+            self.emit_then(EventKind::Process(ProcessEvent::Started { at: id.into() }));
             self.init_producer_id(id);
         }
         Ok(())
@@ -82,12 +82,16 @@ impl Acting<'_> {
         if let Command::SendMany { records, .. } | Command::Traffic { records, .. } = command {
             let (now, timestamp) = (self.world.tick, records.timestamp(self.world.tick));
             if !(Tick::ZERO..=now.plus_ms(TIMESTAMP_AFTER_MAX_MS)).contains(&timestamp) {
-                return Err(ClusterRefusal::InvalidTimestamp(timestamp).into());
+                return Err(Refusal::InvalidTimestamp(timestamp));
             }
         }
         let (id, records, count) = match command {
             Command::Send { producer, key, value } => {
-                let record = RecordTemplate { keys: Keys::Fixed(key.clone()), values: Values::Fixed(value.clone()) };
+                let record = RecordTemplate {
+                    keys: Keys::Fixed(key.clone()),
+                    values: Values::Fixed(value.clone()),
+                    timestamp: None,
+                };
                 (*producer, record, 1)
             }
             Command::SendMany { producer, count: count @ 1.., records } => (*producer, records.clone(), *count),
@@ -139,7 +143,7 @@ impl Acting<'_> {
                 }
             }
             Call::Flush => {
-                self.emit_then(EventKind::FlushAsked { producer: id });
+                self.emit_then(EventKind::Producer(id, ProducerEvent::FlushAsked));
                 self.on_each_deque(id, |acting| acting.send_new_batches(id));
             }
             Call::Close => self.close_producer(id)?,

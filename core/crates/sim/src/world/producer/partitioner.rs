@@ -1,7 +1,7 @@
 //! Chooses a record's partition (Kafka: `KafkaProducer.partition`, `BuiltInPartitioner`).
 
 use crate::bytes::Record;
-use crate::event::EventKind;
+use crate::event::{EventKind, ProducerEvent};
 use crate::ids::{PartitionId, ProducerIndex, TopicName};
 use crate::random::{Purpose, draw};
 use crate::rules::partition_for_key::partition_for_key;
@@ -80,6 +80,6 @@ impl Acting<'_> {
         let Some(open) = producer.accumulator.open_batch(self.partition) else { return };
         sticky.produced_bytes += u64::from(open.size_bytes - bytes_before);
         let partitioner = StickyPartitioner { world: self.world, producer, topic: self.partition.topic, partitions };
-        self.emit(EventKind::StuckTo { producer: id, sticky: partitioner.maybe_switch(sticky, None) });
+        self.emit(EventKind::Producer(id, ProducerEvent::StuckTo { sticky: partitioner.maybe_switch(sticky, None) }));
     }
 }

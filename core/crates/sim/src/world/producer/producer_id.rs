@@ -58,7 +58,7 @@ impl Acting<'_> {
     fn request_new_producer_id(&mut self, id: ProducerIndex) {
         if self.world.producer_id_issuer().is_some() {
             let identity = ProducerIdAndEpoch { id: self.world.next_producer_id, epoch: ProducerEpoch(0) };
-            self.emit(EventKind::ProducerIdAssigned { producer: id, identity });
+            self.emit(EventKind::Producer(id, ProducerEvent::ProducerIdAssigned { identity }));
         } else {
             self.emit_producer(id, ProducerEvent::ProducerIdUnavailable);
         }
@@ -73,10 +73,10 @@ impl Acting<'_> {
         }
         match current.epoch.0.checked_add(1).map(ProducerEpoch) {
             Some(epoch) => {
-                self.emit(EventKind::ProducerIdAssigned {
-                    producer: id,
-                    identity: ProducerIdAndEpoch { epoch, ..current },
-                });
+                self.emit(EventKind::Producer(
+                    id,
+                    ProducerEvent::ProducerIdAssigned { identity: ProducerIdAndEpoch { epoch, ..current } },
+                ));
             }
             None => self.request_new_producer_id(id),
         }

@@ -1,6 +1,6 @@
 //! What a partition's replicas remember of idempotent producers (Kafka: `ProducerStateManager`).
 
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent};
 use crate::ids::{BrokerId, Offset, Tick};
 use crate::log::logged_batch;
 use crate::rules::producer_append::{Origin, Verdict, check_batch};
@@ -16,7 +16,6 @@ pub const PRODUCER_ID_CHECK_MS: i64 = 600_000;
 
 impl StoredBatch {
     /// What it says of its producer; nothing if that isn't idempotent.
-    #[doc(hidden)]
     pub fn logged(&self) -> Option<LoggedBatch> {
         logged_batch(&self.batch).ok().flatten()
     }
@@ -117,7 +116,7 @@ impl Acting<'_> {
         let Some(broker) = self.view().broker(id) else { return };
         let expires = broker.producers.expires_at_ms(self.world.producer_id_expiration_ms());
         if expires.is_some_and(|at_ms| at_ms <= self.world.now_at(broker.node)) {
-            self.emit(EventKind::ProducersExpired { broker: id });
+            self.emit(EventKind::Log(LogEvent::ProducersExpired { broker: id }));
         }
     }
 }

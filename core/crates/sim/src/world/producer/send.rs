@@ -1,6 +1,6 @@
 //! One call of `send()`: metadata, size limits, partition and memory (Kafka: `KafkaProducer.doSend`).
 
-use crate::event::{EventKind, ProducerEvent};
+use crate::event::{ClientEvent, EventKind, ProducerEvent};
 use crate::ids::{Offset, PartitionId, ProducerIndex, TopicName};
 use crate::rules::linger::write_limit;
 use crate::state::{BlockedOn, BlockedSend, Destination, PendingSend, SendCall, max_batch_bytes, record};
@@ -42,7 +42,6 @@ impl World {
     }
 
     /// The partitions of a topic that are in a producer's metadata.
-    #[doc(hidden)]
     pub fn known_partitions(&self, id: ProducerIndex, topic: TopicName) -> Vec<PartitionId> {
         let count = self.partition_count_for(id, Destination { topic, partition: None }).unwrap_or(0);
         (0..count).map(|index| PartitionId { topic, index }).collect()
@@ -89,7 +88,7 @@ impl Acting<'_> {
         }
         let bytes_before = open.map_or(0, |open| open.size_bytes);
         self.on(partition, |acting| {
-            acting.emit_then(EventKind::RecordAccumulated { producer: id, record: send });
+            acting.emit_then(EventKind::Producer(id, ProducerEvent::RecordAccumulated { record: send }));
             acting.add_to_transaction(id, partition);
             if let Some(sticky) = sticky {
                 acting.update_sticky(id, partitions, sticky, bytes_before);
@@ -124,7 +123,8 @@ impl Acting<'_> {
     /// Fails the current `send()`, whose record isn't in any batch.
     pub(super) fn reject_send(&mut self, id: ProducerIndex, to: Destination, error: ErrorCode) {
         let Some(producer) = self.world.producers.get(&id) else { return };
-        let failed = EventKind::SendFailed { producer: id, records: vec![producer.current_record()], error };
+        let failed =
+            EventKind::Producer(id, ProducerEvent::SendFailed { records: vec![producer.current_record()], error });
         self.on(to.nominal_partition(), |acting| acting.emit(failed));
         // That one is no `ApiException`, so the transaction manager never sees it.
         if error != ErrorCode::BatchExceedsBuffer {
@@ -146,7 +146,8 @@ impl Acting<'_> {
         };
         let new = self.world.partitions_of(topic).skip(metadata.partition_count(topic).into());
         for (partition, leader, epoch) in new.map(leader).collect::<Option<Vec<_>>>().unwrap_or_default() {
-            let learnt = EventKind::LeaderLearnt { client: id.into(), leader: Some(leader), epoch };
+            let learnt =
+                EventKind::Client(ClientEvent::LeaderLearnt { client: id.into(), leader: Some(leader), epoch });
             self.on(partition, |acting| acting.emit(learnt));
         }
     }
@@ -166,7 +167,9 @@ impl Acting<'_> {
                 .then_some((partition, known.leader_epoch))
         });
         for (partition, epoch) in offline.collect::<Vec<_>>() {
-            self.on(partition, |acting| acting.emit(EventKind::LeaderLearnt { client, leader: None, epoch }));
+            self.on(partition, |acting| {
+                acting.emit(EventKind::Client(ClientEvent::LeaderLearnt { client, leader: None, epoch }))
+            });
         }
     }
 

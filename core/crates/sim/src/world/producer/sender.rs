@@ -15,7 +15,6 @@ const SOCKET_BUFFER_REQUESTS: usize = 256;
 
 impl World {
     /// How many produce requests await a response, by broker.
-    #[doc(hidden)]
     pub fn in_flight(&self, id: ProducerIndex) -> LiteMap<BrokerId, usize> {
         let mut counts = LiteMap::new();
         for (request, _) in self.producers.get(&id).into_iter().flat_map(|it| it.accumulator.in_flight.iter()) {
@@ -46,7 +45,6 @@ impl World {
 
 impl PartitionView<'_> {
     /// Whether a producer may send this broker the partition's next batch.
-    #[doc(hidden)]
     pub fn room_in_flight(&self, id: ProducerIndex, to: BrokerId) -> Room {
         let Some(producer) = self.world.producers.get(&id) else { return Room::Free };
         match producer.accumulator.room(self.id) {
@@ -106,7 +104,7 @@ impl Acting<'_> {
         self.send_parts(id.into(), leader.into(), batches.clone().into_iter().map(part).collect());
         if acks == Acks::None {
             for (partition, batch) in batches {
-                let sent = EventKind::SentWithoutAnswer { producer: id, records: batch.names.clone() };
+                let sent = EventKind::Producer(id, ProducerEvent::SentWithoutAnswer { records: batch.names.clone() });
                 self.on(partition, |acting| acting.emit(sent));
             }
         }
@@ -126,7 +124,7 @@ impl Acting<'_> {
             } else {
                 break;
             };
-            self.emit(EventKind::SendFailed { producer: id, records, error });
+            self.emit(EventKind::Producer(id, ProducerEvent::SendFailed { records, error }));
             self.fail_transaction(id, error);
         }
         self.resolve_sequences(id);
@@ -145,7 +143,10 @@ impl Acting<'_> {
         let Some(batch) = deque.and_then(|deque| deque.in_flight.get(&request)).cloned() else { return };
         match result {
             Ok(base) => {
-                self.emit(EventKind::Acknowledged { producer: id, records: batch.batch.names.clone(), base });
+                self.emit(EventKind::Producer(
+                    id,
+                    ProducerEvent::Acknowledged { records: batch.batch.names.clone(), base },
+                ));
                 self.resolve_sequences(id);
                 self.advance_transaction(id);
             }
@@ -173,13 +174,16 @@ impl Acting<'_> {
             AfterFailure::SendAgain { after_ms } if error.may_pass() && !must_abort => {
                 let not_before = now.plus_ms(after_ms);
                 let again = Again { batch: failed.batch, attempts: attempts + 1, not_before, tried: leader.epoch };
-                self.emit(EventKind::SendWillBeRetried { producer: id, again, error });
+                self.emit(EventKind::Producer(id, ProducerEvent::SendWillBeRetried { again, error }));
                 if is_gap {
                     self.bump_epoch(id);
                 }
             }
             _ => {
-                self.emit(EventKind::SendFailed { producer: id, records: failed.batch.names.clone(), error });
+                self.emit(EventKind::Producer(
+                    id,
+                    ProducerEvent::SendFailed { records: failed.batch.names.clone(), error },
+                ));
                 if transactional_id.is_some() {
                     self.fail_transaction(id, error);
                 } else if is_out_of_order || attempts < retries {

@@ -110,7 +110,7 @@ impl Acting<'_> {
             return;
         }
         let news = before.map(Transacting::step) != Some(step);
-        self.emit_then(EventKind::ProducerTurned { producer: id, news, transacting: Arc::new(manager) });
+        self.emit_then(EventKind::Producer(id, ProducerEvent::ProducerTurned { news, transacting: Arc::new(manager) }));
         let error = match step {
             ProducerStep::Aborting => ErrorCode::TransactionAborted,
             ProducerStep::AbortableError(error) | ProducerStep::FatalError(error) => code_of(error),
@@ -123,7 +123,7 @@ impl Acting<'_> {
             let mut failed: Vec<_> = drained.map(|drained| drained.batch.names.clone()).collect();
             failed.extend(deque.unsent.first().map(|_| deque.unsent.record_ids().collect()));
             for records in failed {
-                acting.emit(EventKind::SendFailed { producer: id, records, error });
+                acting.emit(EventKind::Producer(id, ProducerEvent::SendFailed { records, error }));
             }
         });
     }
@@ -172,7 +172,7 @@ impl Acting<'_> {
         }
         self.update_manager(id, manager);
         if step == TransactionStep::Commit {
-            self.emit(EventKind::FlushAsked { producer: id });
+            self.emit(EventKind::Producer(id, ProducerEvent::FlushAsked));
             self.on_each_deque(id, |acting| acting.send_new_batches(id));
         }
         self.advance_transaction(id);
@@ -252,7 +252,7 @@ impl Acting<'_> {
         let identity = manager.client.identity();
         self.update_manager(id, manager);
         if self.world.producers.get(&id).is_some_and(|producer| producer.accumulator.identity() != identity) {
-            self.emit(EventKind::ProducerIdAssigned { producer: id, identity });
+            self.emit(EventKind::Producer(id, ProducerEvent::ProducerIdAssigned { identity }));
         }
         self.advance_transaction(id);
         if self.world.producers.get(&id).is_some_and(Producer::may_drain) {

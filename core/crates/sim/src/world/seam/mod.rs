@@ -78,7 +78,6 @@ impl Eq for Seam {}
 impl UnwindSafe for Seam {}
 impl RefUnwindSafe for Seam {}
 
-#[doc(hidden)]
 impl World {
     /// A world that asks these rules for the decisions that they replace.
     #[must_use]

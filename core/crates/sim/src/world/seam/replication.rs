@@ -55,7 +55,7 @@ impl PartitionView<'_> {
         if !self.is_custom(Part::HandleWrite) {
             return None;
         }
-        self.custom_reply(id, self.world.request_context(request).acks?, last)
+        self.custom_reply(id, self.world.request_fields(request).acks?, last)
     }
 
     /// Replaces the checks of a batch's epoch and sequence. Those of its transaction remain Kafka's.

@@ -118,7 +118,7 @@ fn traffic(world: &World, producer: &Producer) -> Vec<Row> {
         format!("traffic {} rate={rate}{records} topic={topic}", producer.id)
     };
     let Some(traffic) = producer.traffic() else {
-        let records = RecordTemplate { keys: keys(0), values: Values::Numbered { size_bytes: None } };
+        let records = RecordTemplate { keys: keys(0), values: Values::Numbered { size_bytes: None }, timestamp: None };
         let start = |topic| choice(topic, false, line(Rate { thousandths: 5_000 }, &records, topic));
         return vec![row(words::WRITES_TO, topics.into_iter().map(start))];
     };
@@ -127,7 +127,11 @@ fn traffic(world: &World, producer: &Producer) -> Vec<Row> {
         choice(per_second, rate == traffic.rate, line(rate, &traffic.records, traffic.to.topic))
     };
     let skew = |percent| {
-        let records = RecordTemplate { keys: keys(percent), values: traffic.records.values.clone() };
+        let records = RecordTemplate {
+            keys: keys(percent),
+            values: traffic.records.values.clone(),
+            timestamp: traffic.records.timestamp,
+        };
         let label = if percent == 0 { words::EVEN.to_owned() } else { format!("{percent}%") };
         choice(label, records == *traffic.records, line(traffic.rate, &records, traffic.to.topic))
     };

@@ -13,7 +13,7 @@ mod zones;
 
 use std::fmt::Display;
 
-use kafka_lab_sim::scenario::{Scenario, Statement};
+use kafka_lab_sim::command::{Command, Script};
 
 pub use self::clients::{add_member, is_removed};
 pub use self::topics::unused_topic_name;
@@ -77,8 +77,8 @@ pub struct Item {
 }
 
 impl From<Action> for Item {
-    fn from(Action { label, statements, .. }: Action) -> Self {
-        action(sentence_case(label), lines(statements.iter().map(ToString::to_string)))
+    fn from(Action { label, commands, .. }: Action) -> Self {
+        action(sentence_case(label), lines(commands.iter().map(ToString::to_string)))
     }
 }
 
@@ -133,10 +133,10 @@ fn duration(ms: u32) -> String {
 }
 
 /// A target's menu, without the items that the engine would refuse now.
-pub fn possible_menu(script: &Scenario, world: &World, target: Target) -> Menu {
+pub fn possible_menu(script: &Script, world: &World, target: Target) -> Menu {
     let mut menu = menu(world, target);
     let is_possible = |lines: &str| {
-        parse_lines(script, world, lines).is_some_and(|statements| try_first_step(world, &statements).is_ok())
+        parse_lines(script, world, lines).is_some_and(|commands| try_first_step(world, &commands).is_ok())
     };
     for row in &mut menu.rows {
         row.items.retain(|item| item.is_current == Some(true) || is_possible(&item.script));
@@ -145,8 +145,8 @@ pub fn possible_menu(script: &Scenario, world: &World, target: Target) -> Menu {
     menu
 }
 
-/// The statements of these lines, if all of them are valid.
-pub fn parse_lines(script: &Scenario, world: &World, lines: &str) -> Option<Vec<Statement>> {
+/// The commands of these lines, if all of them are valid.
+pub fn parse_lines(script: &Script, world: &World, lines: &str) -> Option<Vec<Command>> {
     let parsed = script.parse_insertion(world.names(), lines);
-    parsed.problems.is_empty().then(|| parsed.scenario.statements().cloned().collect())
+    parsed.problems.is_empty().then(|| parsed.script.commands().cloned().collect())
 }

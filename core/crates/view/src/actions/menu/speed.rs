@@ -22,7 +22,7 @@ pub(super) fn producer(world: &World, producer: &Producer) -> Vec<Row> {
     };
     let values = producer.traffic().map(|traffic| {
         let send = |(label, values)| {
-            let records = RecordTemplate { keys: traffic.records.keys.clone(), values };
+            let records = RecordTemplate { keys: traffic.records.keys.clone(), values, timestamp: None };
             let line = format!("traffic {id} rate={}{records} topic={}", traffic.rate, traffic.to.topic);
             choice(label, records == *traffic.records, line)
         };

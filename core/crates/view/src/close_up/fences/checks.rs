@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::close_up::text;
-use crate::event::{Event, EventKind};
+use crate::event::{ConsumerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent, ProcessEvent};
 use crate::ids::{Endpoint, MessageId, MessageKind, PartitionId, ProducerId, RecordId, Tick, TopicName};
 use crate::queries::is_abort_marker;
 use crate::rules::fences::Fences;
@@ -130,21 +130,29 @@ pub(super) struct Checks {
 #[must_use]
 pub fn is_fence_event(event: &Event, output: PartitionId) -> bool {
     match &event.kind {
-        EventKind::MessageSent { message, .. }
-        | EventKind::MessageDelivered { message }
-        | EventKind::MessageDropped { message } => match message.id.kind {
+        EventKind::Network(
+            NetworkEvent::MessageSent { message, .. }
+            | NetworkEvent::MessageDelivered { message }
+            | NetworkEvent::MessageDropped { message },
+        ) => match message.id.kind {
             MessageKind::Produce => message.partition == output,
             MessageKind::ProduceResponse => {
-                message.partition == output && !matches!(event.kind, EventKind::MessageDelivered { .. })
+                message.partition == output
+                    && !matches!(event.kind, EventKind::Network(NetworkEvent::MessageDelivered { .. }))
             }
             MessageKind::TxnOffsetCommitResponse => matches!(
                 (&event.kind, &message.body),
-                (EventKind::MessageSent { .. }, Body::TxnOffsetCommitResponse { answer: Err(_), .. })
+                (
+                    EventKind::Network(NetworkEvent::MessageSent { .. }),
+                    Body::TxnOffsetCommitResponse { answer: Err(_), .. }
+                )
             ),
             kind => kind == MessageKind::TxnOffsetCommit,
         },
-        EventKind::BatchAppended { .. } => event.partition.is_none_or(|it| !it.topic.is_internal()),
-        EventKind::DuplicateFound { .. } | EventKind::Crashed { .. } | EventKind::PartitionAssigned { .. } => true,
+        EventKind::Log(LogEvent::BatchAppended { .. }) => event.partition.is_none_or(|it| !it.topic.is_internal()),
+        EventKind::Log(LogEvent::DuplicateFound { .. })
+        | EventKind::Process(ProcessEvent::Crashed { .. })
+        | EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. }) => true,
         _ => false,
     }
 }
@@ -154,27 +162,29 @@ impl Checks {
         let mut checks = Checks::default();
         for (moment, event) in events.iter().enumerate() {
             match &event.kind {
-                EventKind::GroupTurned { coordinated, .. } => {
+                EventKind::Group(GroupEvent::GroupTurned { coordinated, .. }) => {
                     let generation = coordinated.epoch().into();
                     // A check against an earlier generation would contradict the counter beside it.
                     checks.latest[Fence::Generation as usize].take_if(|check| check.known != generation);
                     checks.generation = Some(generation);
                 }
-                EventKind::BatchAppended { batch, .. } if event.partition == Some(output) => checks.append(batch),
-                EventKind::BatchAppended { batch, .. }
+                EventKind::Log(LogEvent::BatchAppended { batch, .. }) if event.partition == Some(output) => {
+                    checks.append(batch)
+                }
+                EventKind::Log(LogEvent::BatchAppended { batch, .. })
                     if event.partition.is_some_and(|it| it.topic == TopicName::OFFSETS) =>
                 {
                     checks.settle_offset(batch)
                 }
-                EventKind::MessageSent { message, .. } => {
+                EventKind::Network(NetworkEvent::MessageSent { message, .. }) => {
                     message
                         .parts()
                         .for_each(|(partition, body)| checks.send((message.id, event.tick), partition == output, body));
                 }
-                EventKind::MessageDelivered { message } => {
+                EventKind::Network(NetworkEvent::MessageDelivered { message }) => {
                     message.parts().for_each(|(partition, body)| checks.receive(message.id, partition == output, body));
                 }
-                EventKind::MessageDropped { message } => {
+                EventKind::Network(NetworkEvent::MessageDropped { message }) => {
                     message.parts().for_each(|(_, body)| checks.advance(message.id, body, Progress::Lost));
                 }
                 _ => {}

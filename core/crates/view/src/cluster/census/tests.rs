@@ -4,9 +4,9 @@ use kafka_lab_sim::soak;
 
 use super::{Census, Entry};
 use crate::cluster::{Entity, Fold, committed_lag, groups_with_offsets};
+use crate::command::Script;
 use crate::ids::{Offset, Tick};
 use crate::queries::read_source;
-use crate::scenario::Scenario;
 use crate::timeline::LiveRun;
 use crate::world::World;
 
@@ -20,10 +20,10 @@ const OPERATIONS: &str = "version 4
     close slow\ncrash 1\nsend p topic=a count=4 keys=4\nwait 12s
     add-broker\nstart 1\nwait 3s\ndelete-topic b\nwait 1s\ntopic b\nwait 1s\ncrash k1\ncrash k2\nwait 3s";
 
-fn parse(text: &str) -> Scenario {
-    let parsed = Scenario::parse(text);
+fn parse(text: &str) -> Script {
+    let parsed = Script::parse(text);
     assert_eq!(parsed.problems, [], "{text}");
-    Scenario::of(parsed.scenario.seed, parsed.scenario.statements().filter(|it| !it.counts_steps()).cloned())
+    Script::of(parsed.script.seed, parsed.script.commands().filter(|it| !it.counts_steps()).cloned())
 }
 
 /// A census that lets a frame skip nothing.
@@ -41,10 +41,10 @@ fn exhaustive(world: &World) -> Census {
 fn a_frame_is_the_same_as_one_that_reads_every_partition() {
     let random = (0..12).flat_map(|seed| [soak::soak(seed, 60).script.to_string(), soak::features::script(seed)]);
     for text in random.chain([OPERATIONS.to_owned()]) {
-        let (mut scenario, mut fold) = (parse(&text), Fold::default());
-        let mut run = LiveRun::new(scenario.seed);
+        let (mut script, mut fold) = (parse(&text), Fold::default());
+        let mut run = LiveRun::new(script.seed);
         for now in (0..35_000).step_by(230).map(Tick) {
-            run.play_to(&mut scenario, now, &mut |event| fold.push(event));
+            run.play_to(&mut script, now, &mut |event| fold.push(event));
             let (world, mut reference) = (run.world(), fold.clone());
             reference.activity.census = exhaustive(world);
             fold.activity.update_census(world);
@@ -66,14 +66,14 @@ fn a_frame_is_the_same_as_one_that_reads_every_partition() {
 
 #[test]
 fn an_update_leaves_idle_partitions_alone() {
-    let mut scenario = parse(
+    let mut script = parse(
         "version 4\ncluster brokers=3 default.replication.factor=3\ntopic a partitions=300\nwait 500\nproducer p
          consumer c topic=a enable.auto.commit=false\ntraffic p partition=a-0 rate=20",
     );
     let mut run = LiveRun::new(0);
-    run.play_to(&mut scenario, Tick(20_000), &mut |_| {});
+    run.play_to(&mut script, Tick(20_000), &mut |_| {});
     let before = Census::new(run.world());
-    run.play_to(&mut scenario, Tick(40_000), &mut |_| {});
+    run.play_to(&mut script, Tick(40_000), &mut |_| {});
     let after = before.updated(run.world());
     let read_again = after.entries.iter().filter(|(id, entry)| !Arc::ptr_eq(entry, &before.entries[id])).count();
     // Each fetch session keeps a few idle partitions in its requests.

@@ -1,7 +1,7 @@
 //! Inside a producer: what it knows about the cluster, and its batches from `send()` to the reply.
 
 use super::{Context, announce, clear_pending, draw, logs, marked, next_sent, partition_of, sent, tray};
-use crate::event::EventKind;
+use crate::event::{EventKind, ProducerEvent};
 use crate::frame::Frame;
 use crate::frame::picture::{Host, Parcel, ParcelState, Tone};
 use crate::ids::{PartitionId, ProducerIndex, RecordId};
@@ -86,16 +86,22 @@ fn latest_records(context: &Context<'_>, id: ProducerIndex, partition: Partition
             }
         };
         match &event.kind {
-            EventKind::Acknowledged { records, base, .. } => {
+            EventKind::Producer(_, ProducerEvent::Acknowledged { records, base, .. }) => {
                 settle(records, ParcelState::Highlighted(Tone::Good), &|index| format!("at {}", base.plus(index)));
             }
-            EventKind::SentWithoutAnswer { records, .. } => settle(records, ParcelState::Waiting, &|_| "sent".into()),
-            EventKind::SendFailed { records, .. } => settle(records, ParcelState::Refused, &|_| "failed".into()),
-            EventKind::ProducerEnded { producer, unsent } if *producer == id => {
+            EventKind::Producer(_, ProducerEvent::SentWithoutAnswer { records, .. }) => {
+                settle(records, ParcelState::Waiting, &|_| "sent".into())
+            }
+            EventKind::Producer(_, ProducerEvent::SendFailed { records, .. }) => {
+                settle(records, ParcelState::Refused, &|_| "failed".into())
+            }
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { unsent }) if *producer == id => {
                 settle(unsent, ParcelState::Missing, &|_| "lost".into());
                 held.retain(|parcel| parcel.state != ParcelState::Normal);
             }
-            EventKind::RecordAccumulated { producer, .. } if *producer == id && partition_of(event) == partition => {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { .. })
+                if *producer == id && partition_of(event) == partition =>
+            {
                 held.retain(|parcel| parcel.state == ParcelState::Normal);
                 held.extend(sent(event).map(|(_, record)| record));
             }

@@ -1,7 +1,7 @@
 //! The log cleaner: when it starts, the offset map that it builds, and its sweep through the log.
 
 use super::{Context, Log, announce, draw, logs, only, partition_of, written};
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent};
 use crate::frame::picture::{Annotation, Host, Instrument, Row, Tone};
 use crate::frame::{Cell, CellKind, CompactionView, Frame};
 use crate::ids::{Offset, Tick};
@@ -131,8 +131,8 @@ fn last_cleaning<'a>(context: &Context<'a>, log: &Log) -> Option<(Tick, &'a Runn
     let mut counts = log.tape.compaction.as_ref()?.latest.is_some();
     for event in context.step_events().iter().rev().filter(|event| partition_of(event) == log.partition) {
         match &event.kind {
-            EventKind::LogCleaned { broker, .. } if *broker == log.leader => counts = true,
-            EventKind::CleaningBegan { broker, cleaning, .. } if *broker == log.leader => {
+            EventKind::Log(LogEvent::LogCleaned { broker, .. }) if *broker == log.leader => counts = true,
+            EventKind::Log(LogEvent::CleaningBegan { broker, cleaning, .. }) if *broker == log.leader => {
                 return counts.then_some((event.tick, cleaning));
             }
             _ => {}

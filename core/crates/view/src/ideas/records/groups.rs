@@ -1,7 +1,7 @@
 //! A consumer group: who owns which partition, who holds the others up.
 
 use super::{Context, announce, consumers, draw};
-use crate::event::EventKind;
+use crate::event::{ConsumerEvent, EventKind};
 use crate::frame::picture::{Chip, Instrument, Tone, Verdict};
 use crate::frame::{Frame, GroupLane};
 use crate::groups::GroupPhase;
@@ -38,7 +38,7 @@ pub(super) fn members(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         }
     }
     for event in context.events() {
-        if let EventKind::RecordsRead { consumer, busy_until, .. } = event.kind
+        if let EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { busy_until, .. }) = event.kind
             && busy_until.0 - event.tick.0 >= BUSY_MS
             && busy_until > step_began
         {
@@ -138,8 +138,8 @@ pub(super) fn poll_timer(context: &Context<'_>, args: &[&str], frame: &mut Frame
 pub(super) fn refused_commit(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     for id in consumers(context, args, frame) {
         let outcome = context.step_events().iter().rev().find_map(|event| match event.kind {
-            EventKind::CommitRefused { consumer, error } if consumer == id => Some(Err(error)),
-            EventKind::CommitConfirmed { consumer, .. } if consumer == id => Some(Ok(())),
+            EventKind::Consumer(consumer, ConsumerEvent::CommitRefused { error }) if consumer == id => Some(Err(error)),
+            EventKind::Consumer(consumer, ConsumerEvent::CommitConfirmed { .. }) if consumer == id => Some(Ok(())),
             _ => None,
         });
         let (Some(Err(error)), GroupId::Named(group)) = (outcome, context.world.group_of(id)) else { continue };

@@ -13,7 +13,7 @@ mod tests;
 use std::ops::Range;
 
 use super::{Context, Idea, draw, is_selected, parcels};
-use crate::event::{Event, EventKind, PendingSend};
+use crate::event::{Event, EventKind, LogEvent, PendingSend, ProducerEvent};
 use crate::frame::picture::{Annotation, Counter, Host, Instrument, Parcel, ParcelState, Tone};
 use crate::frame::{Frame, Tape, TapeId};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex};
@@ -115,7 +115,7 @@ fn partition_of(event: &Event) -> PartitionId {
 fn written(context: &Context<'_>, partition: PartitionId, offsets: Range<Offset>) -> Vec<(Offset, Parcel)> {
     let mut records: Vec<(Offset, Parcel)> = Vec::new();
     for event in context.events() {
-        let EventKind::BatchAppended { batch, .. } = &event.kind else { continue };
+        let EventKind::Log(LogEvent::BatchAppended { batch, .. }) = &event.kind else { continue };
         let overlaps = batch.base_offset() < offsets.end && batch.next_offset() > offsets.start;
         if overlaps && partition_of(event) == partition {
             records.truncate(records.partition_point(|(offset, _)| *offset < batch.base_offset()));
@@ -131,7 +131,7 @@ fn only(offset: Offset) -> Range<Offset> {
 
 /// The record that this event hands to a producer.
 fn sent(event: &Event) -> Option<(ProducerIndex, Parcel)> {
-    let EventKind::RecordAccumulated { producer, record } = &event.kind else { return None };
+    let EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) = &event.kind else { return None };
     let PendingSend { name, key, value, .. } = record.clone();
     Some((*producer, Parcel { record: Some(name), key, value, ..Parcel::default() }))
 }

@@ -1,7 +1,7 @@
 //! Inside a consumer: its two offsets, what its polls returned, and what its program did with that.
 
 use super::{Context, announce, consumers, draw, drawn_consumers, logs, marked, partition_of, tray, written};
-use crate::event::EventKind;
+use crate::event::{ConsumerEvent, EventKind, ProcessEvent};
 use crate::frame::Frame;
 use crate::frame::picture::{Parcel, ParcelState, Tone};
 use crate::goal::work::progress;
@@ -26,18 +26,22 @@ pub(super) fn jump(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     for id in consumers(context, args, frame) {
         let mut next_read = None;
         let jump = context.step_events().iter().rev().find_map(|event| match &event.kind {
-            EventKind::RecordsRead { consumer, records, .. } if *consumer == id => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) if *consumer == id => {
                 next_read = records.first().map(|(offset, _)| *offset);
                 None
             }
-            EventKind::PositionSought { consumer, from, to } if *consumer == id => Some(match next_read {
-                Some(got) if got > *to => {
-                    (format!("{id} got offset {got}, not {to}"), "the next record that still exists")
-                }
-                Some(_) if to < from => (format!("{id} replayed from offset {to}"), ""),
-                _ => (format!("{id} jumped from {from} to {to}"), ""),
-            }),
-            EventKind::ConsumerRestarted { consumer, from, to } if *consumer == id && from > to => {
+            EventKind::Consumer(consumer, ConsumerEvent::PositionSought { from, to }) if *consumer == id => {
+                Some(match next_read {
+                    Some(got) if got > *to => {
+                        (format!("{id} got offset {got}, not {to}"), "the next record that still exists")
+                    }
+                    Some(_) if to < from => (format!("{id} replayed from offset {to}"), ""),
+                    _ => (format!("{id} jumped from {from} to {to}"), ""),
+                })
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerRestarted { from, to })
+                if *consumer == id && from > to =>
+            {
                 Some((format!("{id} crashed: back from {from} to {to}"), "its position was only in memory"))
             }
             _ => None,
@@ -57,16 +61,20 @@ pub(super) fn last_poll(context: &Context<'_>, args: &[&str], frame: &mut Frame)
         let (mut records, mut missed) = (Vec::new(), 0);
         for (moment, event) in context.events().iter().enumerate().rev() {
             match &event.kind {
-                EventKind::RecordsRead { consumer, records: read, position, .. } if *consumer == id => {
+                EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records: read, position, .. })
+                    if *consumer == id =>
+                {
                     let first = read.first().map_or(*position, |(offset, _)| *offset);
                     records = written(context, partition_of(event), first..*position);
                     records.retain(|(at, _)| read.binary_search_by_key(at, |(offset, _)| *offset).is_ok());
                 }
-                EventKind::PositionReset { consumer, from, to, .. } if *consumer == id => {
+                EventKind::Consumer(consumer, ConsumerEvent::PositionReset { from, to, .. }) if *consumer == id => {
                     missed = if moment >= context.step_start { to.0 - from.0 } else { 0 };
                 }
-                EventKind::PositionSought { consumer, .. } | EventKind::ConsumerRestarted { consumer, .. }
-                    if *consumer == id => {}
+                EventKind::Consumer(
+                    consumer,
+                    ConsumerEvent::PositionSought { .. } | ConsumerEvent::ConsumerRestarted { .. },
+                ) if *consumer == id => {}
                 _ => continue,
             }
             break;
@@ -89,8 +97,12 @@ pub(super) fn late_start(context: &Context<'_>, args: &[&str], frame: &mut Frame
         for log in logs(context, frame) {
             let events = context.events().iter().rev().filter(|event| partition_of(event) == log.partition);
             let starts = events.filter_map(|event| match &event.kind {
-                EventKind::ConsumerAdded { consumer, position, .. } if *consumer == id => Some(*position),
-                EventKind::RecordsRead { consumer, records, .. } if *consumer == id => Some(records.first()?.0),
+                EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { position, .. }) if *consumer == id => {
+                    Some(*position)
+                }
+                EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) if *consumer == id => {
+                    Some(records.first()?.0)
+                }
                 _ => None,
             });
             let start = starts.min().unwrap_or_default().max(log.tape.log_start);
@@ -162,15 +174,15 @@ fn cause_of(context: &Context<'_>, id: ConsumerIndex, is_skip: bool) -> String {
     let mut crashed_at = None;
     for event in context.events() {
         causes.push(match &event.kind {
-            EventKind::RecordsRead { consumer, busy_until: until, .. } if *consumer == id => {
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { busy_until: until, .. }) if *consumer == id => {
                 busy_until = Some(*until);
                 continue;
             }
-            EventKind::Crashed { at, .. } if *at == id.into() => {
+            EventKind::Process(ProcessEvent::Crashed { at, .. }) if *at == id.into() => {
                 crashed_at = Some(event.tick);
                 continue;
             }
-            EventKind::ConsumerRestarted { consumer, from, to } if *consumer == id => {
+            EventKind::Consumer(consumer, ConsumerEvent::ConsumerRestarted { from, to }) if *consumer == id => {
                 let was_busy = busy_until.take() > crashed_at.take().or(Some(event.tick));
                 match is_skip {
                     false if to < from => "crashed before it committed",
@@ -179,10 +191,14 @@ fn cause_of(context: &Context<'_>, id: ConsumerIndex, is_skip: bool) -> String {
                     _ => continue,
                 }
             }
-            EventKind::PositionReset { consumer, from, to, .. } if *consumer == id && is_skip && to > from => {
+            EventKind::Consumer(consumer, ConsumerEvent::PositionReset { from, to, .. })
+                if *consumer == id && is_skip && to > from =>
+            {
                 "came back after they were deleted"
             }
-            EventKind::PositionSought { consumer, from, to } if *consumer == id && is_skip == (to > from) => {
+            EventKind::Consumer(consumer, ConsumerEvent::PositionSought { from, to })
+                if *consumer == id && is_skip == (to > from) =>
+            {
                 "jumped to another offset"
             }
             _ => continue,

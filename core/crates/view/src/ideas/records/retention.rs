@@ -1,7 +1,7 @@
 //! The start of a log: its segment files, and the records that have been deleted.
 
 use super::{Context, announce, draw, logs, partition_of};
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent};
 use crate::frame::picture::{Annotation, Host, Tone};
 use crate::frame::{Frame, ReaderMarkKind};
 use crate::ids::Offset;
@@ -35,7 +35,7 @@ pub(super) fn segments(context: &Context<'_>, args: &[&str], frame: &mut Frame) 
         let Some(broker) = context.partition().broker(log.leader) else { continue };
         let (mut bases, mut expired) = (Vec::new(), 0);
         for (moment, event) in context.events().iter().enumerate() {
-            if let EventKind::SegmentsDeleted { broker, files, why, .. } = &event.kind
+            if let EventKind::Log(LogEvent::SegmentsDeleted { broker, files, why, .. }) = &event.kind
                 && (*broker, partition_of(event)) == (log.leader, log.partition)
             {
                 bases.extend(files.iter().copied());

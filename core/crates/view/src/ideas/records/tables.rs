@@ -1,7 +1,7 @@
 //! How records change a consumer's table.
 
 use super::{Context, announce, consumers, draw, flow, logs, only, partition_of, written};
-use crate::event::{Event, EventKind};
+use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::frame::picture::{Counter, Instrument, Row, Tone};
 use crate::frame::{CellKind, Frame};
 use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId};
@@ -20,13 +20,20 @@ struct Update<'a> {
 /// Newest first, back to when the table was last emptied.
 fn updates<'a>(context: &Context<'a>, id: ConsumerIndex) -> impl Iterator<Item = Update<'a>> + use<'a> {
     let empties = move |event: &Event| match event.kind {
-        EventKind::ProgramDeployed { consumer, .. } | EventKind::ConsumerRestarted { consumer, .. } => consumer == id,
+        EventKind::Consumer(
+            consumer,
+            ConsumerEvent::ProgramDeployed { .. } | ConsumerEvent::ConsumerRestarted { .. },
+        ) => consumer == id,
         _ => false,
     };
     context.events().iter().rev().take_while(move |event| !empties(event)).filter_map(move |event| {
         let (consumer, offset, key, change) = match &event.kind {
-            EventKind::RowChanged { consumer, offset, key, from, to } => (consumer, offset, key, Ok((*from, *to))),
-            EventKind::RowLeft { consumer, offset, key, why } => (consumer, offset, key, Err(*why)),
+            EventKind::Consumer(consumer, ConsumerEvent::RowChanged { offset, key, from, to }) => {
+                (consumer, offset, key, Ok((*from, *to)))
+            }
+            EventKind::Consumer(consumer, ConsumerEvent::RowLeft { offset, key, why }) => {
+                (consumer, offset, key, Err(*why))
+            }
             _ => return None,
         };
         (*consumer == id).then(|| Update { partition: partition_of(event), offset: *offset, key, change })
@@ -39,7 +46,9 @@ pub(super) fn fold(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     ids.retain(|id| context.world.consumers.get(id).is_some_and(|consumer| consumer.settings.program.is_some()));
     let is_current = |id| {
         context.step_events().iter().any(|event| match event.kind {
-            EventKind::RowChanged { consumer, .. } | EventKind::RowLeft { consumer, .. } => consumer == id,
+            EventKind::Consumer(consumer, ConsumerEvent::RowChanged { .. } | ConsumerEvent::RowLeft { .. }) => {
+                consumer == id
+            }
             _ => false,
         })
     };

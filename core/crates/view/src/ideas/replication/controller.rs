@@ -1,7 +1,7 @@
 //! Heartbeats, the metadata log, and what each broker has learned from it.
 
 use super::{Context, draw, is_selected, recent};
-use crate::event::EventKind;
+use crate::event::{ControllerEvent, EventKind, ProcessEvent, ReplicaEvent};
 use crate::frame::Frame;
 use crate::frame::picture::{Chip, Host, Instrument, Tone};
 use crate::ids::{BrokerId, Endpoint, MessageKind, Offset};
@@ -38,7 +38,9 @@ pub(super) fn heartbeats(context: &Context<'_>, args: &[&str], frame: &mut Frame
 
 fn last_heartbeat(context: &Context<'_>, id: BrokerId) -> i64 {
     let heard = context.events().iter().rev().find_map(|event| match &event.kind {
-        EventKind::HeartbeatNoted { broker, session, .. } if *broker == id => Some(session.heard.0),
+        EventKind::Controller(ControllerEvent::HeartbeatNoted { broker, session, .. }) if *broker == id => {
+            Some(session.heard.0)
+        }
         _ => None,
     });
     heard.unwrap_or(0)
@@ -90,7 +92,9 @@ pub fn carries_metadata(message: &Message) -> bool {
 fn highlight(context: &Context<'_>, frame: &mut Frame, is_wanted: fn(&MetadataRecord) -> bool) -> Option<Offset> {
     let log = &context.world.controllers.get(&frame.metadata.as_ref()?.of)?.log;
     frame.picture.metadata_highlight = recent(context).find_map(|(_, event)| {
-        let EventKind::MetadataAppended { offset, record, .. } = event else { return None };
+        let EventKind::Controller(ControllerEvent::MetadataAppended { offset, record, .. }) = event else {
+            return None;
+        };
         (is_wanted(record) && log.get(offset)?.record == *record).then_some(*offset)
     });
     frame.picture.metadata_highlight
@@ -106,13 +110,13 @@ fn brief_controllers(frame: &mut Frame) {
 pub(super) fn election(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     let Some((leader, _)) = context.partition().leader() else { return };
     let id = leader.id;
-    let is_election = |event: &EventKind| matches!(event, EventKind::BecameLeader { broker, .. } if *broker == id);
+    let is_election = |event: &EventKind| matches!(event, EventKind::Replica(ReplicaEvent::BecameLeader { broker, .. }) if *broker == id);
     let Some((elected, _)) = recent(context).find(|(_, event)| is_election(event)) else { return };
     let start = context.run.world_at(context.step_start);
     let Some(old) = start.default_partition().leader().map(|(old, _)| old.id).filter(|old| *old != id) else { return };
     let cause = recent(context).filter(|(moment, _)| *moment < elected).find_map(|(moment, event)| match event {
-        EventKind::Crashed { at, .. } if *at == old.into() => Some((moment, "crashed")),
-        EventKind::StopAsked { broker } if *broker == old => Some((moment, "asked to stop")),
+        EventKind::Process(ProcessEvent::Crashed { at, .. }) if *at == old.into() => Some((moment, "crashed")),
+        EventKind::Process(ProcessEvent::StopAsked { broker }) if *broker == old => Some((moment, "asked to stop")),
         _ => None,
     });
     let time = |moment| context.run.event(moment).map_or(0, |event| event.tick.0);
@@ -134,7 +138,8 @@ pub(super) fn quorum(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     let has_majority = running >= majority(controllers.len());
     let verb = if has_majority { "is" } else { "isn't" };
     let detail = format!("{running} of {} {verb} a majority", controllers.len());
-    let has_changed = recent(context).any(|(_, event)| matches!(event, EventKind::ControllerActivated { .. }));
+    let has_changed = recent(context)
+        .any(|(_, event)| matches!(event, EventKind::Controller(ControllerEvent::ControllerActivated { .. })));
     let verdict = match (context.world.active_controller(), controllers.keys().next()) {
         (Some(active), _) if has_changed => {
             draw::headline(active.id, format!("controller {} takes over", active.id), detail, Tone::Good)

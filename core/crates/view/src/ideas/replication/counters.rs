@@ -2,7 +2,7 @@
 
 use super::writes::{Outcome, Write};
 use super::{Context, draw, parcels};
-use crate::event::EventKind;
+use crate::event::{EventKind, NetworkEvent};
 use crate::frame::picture::{Annotation, Parcel, Tone, Verdict};
 use crate::frame::{Frame, TapeId, Term};
 use crate::ids::{BrokerId, Offset, ProducerId, ProducerIdAndEpoch};
@@ -145,7 +145,7 @@ pub(super) fn generations(context: &Context<'_>, _: &[&str], frame: &mut Frame) 
         draw::counter(frame, id, "generation", Some(generation).filter(|generation| *generation > 0), tone);
     }
     let response = context.step_events().iter().rev().find_map(|event| {
-        let EventKind::MessageSent { message, .. } = &event.kind else { return None };
+        let EventKind::Network(NetworkEvent::MessageSent { message, .. }) = &event.kind else { return None };
         let Body::TxnOffsetCommitResponse { request, answer } = message.body else { return None };
         Some((request, answer))
     });

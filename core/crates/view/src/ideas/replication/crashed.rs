@@ -1,6 +1,6 @@
 //! What a crashed broker's log looks like. The world only has its checkpoint, but a lesson has the history.
 
-use crate::event::EventKind;
+use crate::event::{EventKind, ProcessEvent};
 use crate::frame::{CellState, Frame, TapeId, Term};
 use crate::ideas::Context;
 use crate::world::Process;
@@ -15,8 +15,8 @@ pub(in crate::ideas) fn keep_stripes(context: &Context<'_>, frame: &mut Frame) {
             continue;
         }
         let went_down = context.events().iter().rposition(|event| match event.kind {
-            EventKind::Crashed { at, .. } => at == id.into(),
-            EventKind::Stopped { broker } => broker == id,
+            EventKind::Process(ProcessEvent::Crashed { at, .. }) => at == id.into(),
+            EventKind::Process(ProcessEvent::Stopped { broker }) => broker == id,
             _ => false,
         });
         let mark = went_down

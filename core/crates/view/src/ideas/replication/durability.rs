@@ -3,7 +3,7 @@
 use super::fate::{appended, holders, missing};
 use super::truncation::ghost;
 use super::{Context, broker_list, draw, is_selected};
-use crate::event::EventKind;
+use crate::event::{BrokerEvent, EventKind, LogEvent, ProcessEvent};
 use crate::frame::picture::{Annotation, Counter, Host, Instrument, Knob, Parcel, ParcelState, Tone, Verdict};
 use crate::frame::{Frame, TapeId};
 use crate::ids::{Offset, RecordId};
@@ -58,9 +58,14 @@ pub(super) fn disk(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
 fn durable_end(context: &Context<'_>, broker: BrokerView<'_>) -> Offset {
     let events = context.events().iter().filter(|event| event.partition.is_none_or(|id| id == context.partition().id));
     let survived = events.fold(Offset::ZERO, |end, event| match event.kind {
-        EventKind::Crashed { at, log_end, lost_power: true } if at == broker.id.into() => log_end,
-        EventKind::LogTruncated { broker: id, to, .. } if id == broker.id => end.min(to),
-        EventKind::DiskWiped { broker: id } | EventKind::ReplicaDeleted { broker: id } if id == broker.id => {
+        EventKind::Process(ProcessEvent::Crashed { at, log_end, lost_power: true }) if at == broker.id.into() => {
+            log_end
+        }
+        EventKind::Log(LogEvent::LogTruncated { broker: id, to, .. }) if id == broker.id => end.min(to),
+        EventKind::Broker(BrokerEvent::DiskWiped { broker: id })
+        | EventKind::Log(LogEvent::ReplicaDeleted { broker: id })
+            if id == broker.id =>
+        {
             Offset::ZERO
         }
         _ => end,

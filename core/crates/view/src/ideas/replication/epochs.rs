@@ -1,7 +1,7 @@
 //! The controller's leader epoch, and the stamp that it leaves on each record (KIP-101).
 
 use super::{Context, draw, parcels, recent};
-use crate::event::EventKind;
+use crate::event::{ControllerEvent, EventKind, LogEvent, ProcessEvent, ReplicaEvent};
 use crate::frame::picture::{EpochTick, Host, Instrument};
 use crate::frame::{Frame, TapeId};
 use crate::ids::{Endpoint, LeaderEpoch};
@@ -42,7 +42,7 @@ fn ticks(context: &Context<'_>) -> Vec<EpochTick> {
     let first = context.partition().active_controller().and_then(|it| it.known.partition.replicas.first().copied());
     let mut ticks = vec![EpochTick { epoch: LeaderEpoch(0), leader: first, has_records: false }];
     for event in context.events().iter().filter(|event| event.partition.is_none_or(|id| id == shown)) {
-        if let EventKind::BatchAppended { batch, .. } = &event.kind {
+        if let EventKind::Log(LogEvent::BatchAppended { batch, .. }) = &event.kind {
             ticks.iter_mut().for_each(|tick| tick.has_records |= tick.epoch == batch.leader_epoch());
         }
         ticks.extend(tick_of(&event.kind).filter(|new| ticks.last().is_some_and(|last| last.epoch < new.epoch)));
@@ -52,7 +52,7 @@ fn ticks(context: &Context<'_>) -> Vec<EpochTick> {
 
 /// The partition's epoch after this event, if it changes the partition.
 fn tick_of(event: &EventKind) -> Option<EpochTick> {
-    let EventKind::MetadataAppended { record, .. } = event else { return None };
+    let EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) = event else { return None };
     let MetadataRecord::PartitionChange { partition, .. } = &**record else { return None };
     Some(EpochTick { epoch: partition.leader_epoch, leader: partition.leader, has_records: false })
 }
@@ -60,7 +60,7 @@ fn tick_of(event: &EventKind) -> Option<EpochTick> {
 /// Whether the controller picks a leader in this event.
 #[must_use]
 pub fn is_election(event: &EventKind) -> bool {
-    let EventKind::MetadataAppended { record, .. } = event else { return false };
+    let EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) = event else { return false };
     matches!(**record, MetadataRecord::PartitionChange { elected: Some(_), .. })
 }
 
@@ -75,20 +75,22 @@ pub(super) fn latest_news(context: &Context<'_>) -> Option<(usize, String)> {
     };
     recent(context).find_map(|(moment, event)| {
         let news = match event {
-            EventKind::Crashed { at: Endpoint::Broker(id), .. } => format!("Broker {id} is down."),
-            EventKind::Started { at: Endpoint::Broker(id) } => format!("Broker {id} is back."),
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Broker(id), .. }) => {
+                format!("Broker {id} is down.")
+            }
+            EventKind::Process(ProcessEvent::Started { at: Endpoint::Broker(id) }) => format!("Broker {id} is back."),
             _ if is_election(event) => {
                 let tick = tick_of(event)?;
                 format!("The controller counts up to {}, and picks {}.", tick.epoch, leader_name(&tick))
             }
-            EventKind::BecameLeader { broker, .. } => format!("Broker {broker} takes over."),
-            EventKind::BatchAppended { broker, batch } => {
+            EventKind::Replica(ReplicaEvent::BecameLeader { broker, .. }) => format!("Broker {broker} takes over."),
+            EventKind::Log(LogEvent::BatchAppended { broker, batch }) => {
                 format!("Broker {broker} writes {} and stamps it {}.", keys(batch), batch.leader_epoch())
             }
-            EventKind::BatchCopied { broker, batch } => {
+            EventKind::Log(LogEvent::BatchCopied { broker, batch }) => {
                 format!("Broker {broker} copies {}, stamp and all.", keys(batch))
             }
-            EventKind::LogTruncated { broker, from, to, .. } if to < from => {
+            EventKind::Log(LogEvent::LogTruncated { broker, from, to, .. }) if to < from => {
                 format!("Broker {broker} cuts its log at offset {to}.")
             }
             _ => return None,

@@ -2,7 +2,9 @@
 
 use super::{broker_list, draw, holds, parcels};
 use crate::command::Acks;
-use crate::event::{Event, EventKind};
+use crate::event::{
+    BrokerEvent, ControllerEvent, Event, EventKind, LogEvent, NetworkEvent, ProcessEvent, ProducerEvent,
+};
 use crate::frame::picture::Parcel;
 use crate::ids::{BrokerId, Offset, RecordId};
 use crate::rules::election::Elected;
@@ -26,7 +28,7 @@ pub(super) fn missing(events: &[Arc<Event>], view: PartitionView<'_>) -> Vec<(Re
 /// A record that was appended to some log.
 pub(super) fn appended(run: &Run, id: RecordId) -> Option<Parcel> {
     run.events().iter().find_map(|event| match &event.kind {
-        EventKind::BatchAppended { batch, .. } if batch.names.contains(&id) => {
+        EventKind::Log(LogEvent::BatchAppended { batch, .. }) if batch.names.contains(&id) => {
             parcels(batch).map(|(_, parcel)| parcel).find(|parcel| parcel.record == Some(id))
         }
         _ => None,
@@ -37,12 +39,14 @@ pub(super) fn appended(run: &Run, id: RecordId) -> Option<Parcel> {
 fn acknowledged_at(run: &Run, id: RecordId) -> Option<usize> {
     let kinds = || run.events().iter().map(|event| &event.kind);
     let heard =
-        kinds().position(|kind| matches!(kind, EventKind::Acknowledged { records, .. } if records.contains(&id)))?;
+        kinds().position(|kind| matches!(kind, EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) if records.contains(&id)))?;
     let reply = kinds().take(heard).rev().find_map(|kind| match kind {
-        EventKind::MessageDelivered { message } => Some(message.id),
+        EventKind::Network(NetworkEvent::MessageDelivered { message }) => Some(message.id),
         _ => None,
     })?;
-    kinds().take(heard).rposition(|kind| matches!(kind, EventKind::MessageSent { message, .. } if message.id == reply))
+    kinds().take(heard).rposition(
+        |kind| matches!(kind, EventKind::Network(NetworkEvent::MessageSent { message, .. }) if message.id == reply),
+    )
 }
 
 fn acknowledged_with(copies: usize) -> String {
@@ -53,7 +57,7 @@ fn acknowledged_with(copies: usize) -> String {
 #[must_use]
 pub fn fates(run: &Run, from: usize) -> Vec<String> {
     let sent = run.events().iter().skip(from).filter_map(|event| {
-        let EventKind::RecordAccumulated { record, .. } = &event.kind else { return None };
+        let EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) = &event.kind else { return None };
         let name =
             draw::record_name(&Parcel { key: record.key.clone(), value: record.value.clone(), ..Parcel::default() });
         Some(format!("{name} {}. {}", reply(run, record.name), whereabouts(run, record.name)))
@@ -66,10 +70,10 @@ fn reply(run: &Run, id: RecordId) -> String {
         return acknowledged_with(holders(run.world_at(moment).default_partition(), id).len());
     }
     let reply = run.events().iter().find_map(|event| match &event.kind {
-        EventKind::SendFailed { records, error, .. } if records.contains(&id) => {
+        EventKind::Producer(_, ProducerEvent::SendFailed { records, error, .. }) if records.contains(&id) => {
             Some(format!("failed ({})", error.name()))
         }
-        EventKind::SentWithoutAnswer { records, .. } if records.contains(&id) => {
+        EventKind::Producer(_, ProducerEvent::SentWithoutAnswer { records, .. }) if records.contains(&id) => {
             Some("was sent without asking for a reply".into())
         }
         _ => None,
@@ -131,19 +135,23 @@ pub fn loss_account(run: &Run, moment: usize) -> Option<String> {
 /// How the event takes records from the broker, if it can.
 fn removal(event: &EventKind, from: BrokerId) -> Option<&'static str> {
     Some(match *event {
-        EventKind::Crashed { at, lost_power: true, .. } if at == from.into() => "lost power before it was on disk",
-        EventKind::LogTruncated { broker, point: TruncationPoint::HighWatermark(_), .. } if broker == from => {
+        EventKind::Process(ProcessEvent::Crashed { at, lost_power: true, .. }) if at == from.into() => {
+            "lost power before it was on disk"
+        }
+        EventKind::Log(LogEvent::LogTruncated { broker, point: TruncationPoint::HighWatermark(_), .. })
+            if broker == from =>
+        {
             "dropped it by truncating at an outdated high watermark"
         }
-        EventKind::LogTruncated { broker, .. } if broker == from => "dropped it to match a new leader",
-        EventKind::DiskWiped { broker } if broker == from => "lost it in a disk wipe",
-        EventKind::ReplicaDeleted { broker } if broker == from => "deleted it after a reassignment",
+        EventKind::Log(LogEvent::LogTruncated { broker, .. }) if broker == from => "dropped it to match a new leader",
+        EventKind::Broker(BrokerEvent::DiskWiped { broker }) if broker == from => "lost it in a disk wipe",
+        EventKind::Log(LogEvent::ReplicaDeleted { broker }) if broker == from => "deleted it after a reassignment",
         _ => return None,
     })
 }
 
 fn unclean_election(event: &EventKind) -> Option<String> {
-    let EventKind::MetadataAppended { record, .. } = event else { return None };
+    let EventKind::Controller(ControllerEvent::MetadataAppended { record, .. }) = event else { return None };
     match **record {
         MetadataRecord::PartitionChange { elected: Some(Elected::LastKnownLeader(id)), .. } => Some(format!(
             "No replica was known to be complete, so the controller fell back on the last leader, broker {id}. \

@@ -1,7 +1,7 @@
 //! How followers confirm records, and how they leave and rejoin the ISR.
 
 use super::{Context, broker_list, draw, is_selected, parcels, recent};
-use crate::event::EventKind;
+use crate::event::{EventKind, NetworkEvent, ReplicaEvent};
 use crate::frame::picture::{Tone, Verdict};
 use crate::frame::{Frame, ReplicaRole, TapeId, Term};
 use crate::ids::{BrokerId, Endpoint};
@@ -15,7 +15,7 @@ const NOTICEABLE_LAG_MS: i64 = 1_000;
 /// The latest fetch response that reached a follower.
 pub(super) fn last_fetch(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     let response = recent(context).find_map(|(_, event)| {
-        let EventKind::MessageDelivered { message } = event else { return None };
+        let EventKind::Network(NetworkEvent::MessageDelivered { message }) = event else { return None };
         let Body::FetchResponse { answer: Ok(fetched), .. } = &message.body else { return None };
         matches!(message.id.to, Endpoint::Broker(_)).then_some((message.id, fetched))
     });
@@ -64,7 +64,11 @@ pub(super) fn uncommitted(context: &Context<'_>, _: &[&str], frame: &mut Frame) 
     let (log, waiting) = (TapeId::Broker(leader.id), leader.high_watermark..leader.log.log_end());
     if waiting.is_empty() {
         let jump = recent(context).find_map(|(_, event)| match event {
-            EventKind::HighWatermarkAdvanced { broker, from, to, .. } if *broker == leader.id => Some(*from..*to),
+            EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { broker, from, to, .. })
+                if *broker == leader.id =>
+            {
+                Some(*from..*to)
+            }
             _ => None,
         });
         if let Some(jump) = jump.filter(|jump| jump.end == waiting.end) {
@@ -128,7 +132,8 @@ pub(super) fn isr_change(context: &Context<'_>, args: &[&str], frame: &mut Frame
     let Some((leader, leading)) = context.partition().leader() else { return };
     let isr = leading.isr.committed;
     let change = recent(context).find_map(|(moment, event)| {
-        let before = matches!(event, EventKind::IsrCommitted { .. }).then(|| context.run.world_at(moment))?;
+        let before = matches!(event, EventKind::Replica(ReplicaEvent::IsrCommitted { .. }))
+            .then(|| context.run.world_at(moment))?;
         let old = before.default_partition().leading(leader.id)?.1.isr.committed;
         let changed = old.minus(isr).union(isr.minus(old)).iter().find(|id| is_selected(args, *id))?;
         Some((changed, before))

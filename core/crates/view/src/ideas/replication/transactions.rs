@@ -2,7 +2,7 @@
 
 use super::counters::leader_logs;
 use super::{Context, draw, is_selected, parcels};
-use crate::event::EventKind;
+use crate::event::{ConsumerEvent, EventKind};
 use crate::frame::picture::{Instrument, Parcel, ParcelState, Tone};
 use crate::frame::{Frame, TapeId, Window, lane};
 use crate::ids::{Offset, ProducerId, TopicName};
@@ -52,7 +52,7 @@ pub(super) fn isolation(context: &Context<'_>, args: &[&str], frame: &mut Frame)
     for consumer in context.world.consumers.values().filter(|consumer| is_selected(args, consumer.id)) {
         let mut read = Vec::new();
         for event in context.events() {
-            if let EventKind::RecordsRead { consumer: id, records, .. } = &event.kind
+            if let EventKind::Consumer(id, ConsumerEvent::RecordsRead { records, .. }) = &event.kind
                 && *id == consumer.id
             {
                 read.extend(records.iter().map(|(_, record)| Some(*record)));

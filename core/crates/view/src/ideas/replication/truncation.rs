@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::{Context, caption_if_current, draw, holds, is_selected, parcels, recent};
-use crate::event::EventKind;
+use crate::event::{ConsumerEvent, EventKind, LogEvent, NetworkEvent, ProcessEvent, ReplicaEvent};
 use crate::frame::picture::{Annotation, Parcel, ParcelState, Tone, Verdict};
 use crate::frame::{CellState, Frame, TapeId};
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset};
@@ -37,10 +37,10 @@ fn remove_lost_cells(frame: &mut Frame, log: &TapeId, offsets: Range<Offset>) {
 pub(super) fn cuts(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     for broker in context.partition().brokers() {
         let cut = recent(context).find_map(|(moment, event)| match *event {
-            EventKind::LogTruncated { broker: id, from, to, point } if id == broker.id && to < from => {
+            EventKind::Log(LogEvent::LogTruncated { broker: id, from, to, point }) if id == broker.id && to < from => {
                 Some((moment, to, Some(point)))
             }
-            EventKind::Crashed { at, log_end, lost_power: true } if at == broker.id.into() => {
+            EventKind::Process(ProcessEvent::Crashed { at, log_end, lost_power: true }) if at == broker.id.into() => {
                 Some((moment, log_end, None))
             }
             _ => None,
@@ -104,7 +104,7 @@ pub(super) fn divergence(context: &Context<'_>, args: &[&str], frame: &mut Frame
 pub(super) fn epoch_question(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     let sent = || {
         recent(context).filter_map(|(moment, event)| match event {
-            EventKind::MessageSent { message, .. } => Some((moment, message)),
+            EventKind::Network(NetworkEvent::MessageSent { message, .. }) => Some((moment, message)),
             _ => None,
         })
     };
@@ -148,7 +148,7 @@ pub(super) fn epoch_question(context: &Context<'_>, args: &[&str], frame: &mut F
 /// In the leader's log, and in the follower's once the answer to `question` has arrived.
 fn mark_epoch_end(context: &Context<'_>, question: MessageId, at: Offset, frame: &mut Frame) {
     let has_arrived = recent(context).any(|(_, event)| {
-        let EventKind::MessageDelivered { message } = event else { return false };
+        let EventKind::Network(NetworkEvent::MessageDelivered { message }) = event else { return false };
         matches!(message.body, Body::OffsetForLeaderEpochResponse { request, .. } if request == question)
     });
     for node in [Some(question.to), has_arrived.then_some(question.from)].into_iter().flatten() {
@@ -163,11 +163,17 @@ fn consequence(context: &Context<'_>, asker: Endpoint, frame: &mut Frame) {
     let mut kept = None;
     for (moment, event) in recent(context) {
         match event {
-            EventKind::TruncationDetected { consumer, from, to } if asker == (*consumer).into() => {
+            EventKind::Consumer(consumer, ConsumerEvent::TruncationDetected { from, to })
+                if asker == (*consumer).into() =>
+            {
                 return draw::note(frame, asker, format!("goes back from {from} to {to}"), Tone::Danger);
             }
-            EventKind::LogTruncated { broker, from, to, .. } if asker == (*broker).into() && to < from => return,
-            EventKind::EpochEndTold { broker, ask_next: None } if asker == (*broker).into() => {
+            EventKind::Log(LogEvent::LogTruncated { broker, from, to, .. })
+                if asker == (*broker).into() && to < from =>
+            {
+                return;
+            }
+            EventKind::Replica(ReplicaEvent::EpochEndTold { broker, ask_next: None }) if asker == (*broker).into() => {
                 kept = kept.or(Some((*broker, moment)));
             }
             _ => {}

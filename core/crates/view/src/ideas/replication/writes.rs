@@ -2,7 +2,7 @@
 
 use super::{Context, draw, holds, is_selected, parcels, parse_node};
 use crate::command::Acks;
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent, NetworkEvent, ProducerEvent};
 use crate::frame::picture::{Parcel, ParcelState, Tone, Verdict};
 use crate::frame::{Frame, Term};
 use crate::ids::{Endpoint, MessageId, PartitionId, RecordId, Tick};
@@ -45,7 +45,7 @@ impl<'a> Write<'a> {
     pub(super) fn latest(context: &Context<'a>, is_wanted: &dyn Fn(Endpoint) -> bool) -> Option<Self> {
         let events = context.events();
         let mut write = events.iter().enumerate().rev().find_map(|(moment, event)| match &event.kind {
-            EventKind::MessageSent { message, .. } if is_wanted(message.id.from) => {
+            EventKind::Network(NetworkEvent::MessageSent { message, .. }) if is_wanted(message.id.from) => {
                 Write::new(message, event.tick, moment)
             }
             _ => None,
@@ -85,35 +85,43 @@ impl<'a> Write<'a> {
     fn observe(&mut self, event: &EventKind) -> Option<Outcome> {
         let is_refused = matches!(self.outcome, Outcome::Refused(_));
         match event {
-            EventKind::BatchAppended { batch, .. } if batch.names.contains(&self.record) => {
+            EventKind::Log(LogEvent::BatchAppended { batch, .. }) if batch.names.contains(&self.record) => {
                 (self.outcome == Outcome::InFlight).then_some(Outcome::Appended)
             }
-            EventKind::DuplicateFound { records, .. } => {
+            EventKind::Log(LogEvent::DuplicateFound { records, .. }) => {
                 self.is_duplicate |= records.contains(&self.record);
                 None
             }
-            EventKind::ProducerEnded { producer, .. } => {
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => {
                 self.has_given_up |= *producer == self.record.producer;
                 None
             }
             // A reply that comes after the producer's timeout tells it nothing.
-            EventKind::MessageSent { message, .. } if !matches!(self.outcome, Outcome::Failed(_)) => {
+            EventKind::Network(NetworkEvent::MessageSent { message, .. })
+                if !matches!(self.outcome, Outcome::Failed(_)) =>
+            {
                 Some(match self.answer_in(message)? {
                     Ok(()) => Outcome::Replied,
                     Err(error) if self.outcome == Outcome::InFlight => Outcome::Refused(error),
                     Err(error) => Outcome::Failed(error),
                 })
             }
-            EventKind::MessageDelivered { message } if self.outcome == Outcome::Replied && !self.has_given_up => {
+            EventKind::Network(NetworkEvent::MessageDelivered { message })
+                if self.outcome == Outcome::Replied && !self.has_given_up =>
+            {
                 self.answer_in(message).map(|_| Outcome::Acknowledged)
             }
-            EventKind::MessageDropped { message } if self.outcome == Outcome::Replied => {
+            EventKind::Network(NetworkEvent::MessageDropped { message }) if self.outcome == Outcome::Replied => {
                 self.answer_in(message).map(|_| Outcome::ReplyLost)
             }
-            EventKind::SendWillBeRetried { again, error, .. } if again.batch.names.contains(&self.record) => {
+            EventKind::Producer(_, ProducerEvent::SendWillBeRetried { again, error, .. })
+                if again.batch.names.contains(&self.record) =>
+            {
                 (!is_refused).then_some(Outcome::Failed(*error))
             }
-            EventKind::SendFailed { records, error, .. } if records.contains(&self.record) => {
+            EventKind::Producer(_, ProducerEvent::SendFailed { records, error, .. })
+                if records.contains(&self.record) =>
+            {
                 self.has_given_up = true;
                 (!is_refused).then_some(Outcome::Failed(*error))
             }

@@ -9,7 +9,7 @@ use crate::cluster::{
     Activity, Client, ClusterState, Entity, HOP_MS, LagCounter, Note, RecordFacts, SAMPLE_INTERVAL_MS, Source,
     TREND_INTERVAL_MS, Transfer, groups_with_offsets,
 };
-use crate::event::{Event, EventKind};
+use crate::event::{Event, EventKind, NetworkEvent, ProcessEvent};
 use crate::external::ClientState;
 use crate::groups::GroupPhase;
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, NameKind, Offset, PartitionId, ProducerIndex, Tick};
@@ -73,9 +73,13 @@ impl Recorder {
     }
 
     pub fn push(&mut self, event: &Event) {
-        use EventKind::{Crashed, Froze, LinkCut, LinkHeld, Stopped};
         self.activity.push(event);
-        if matches!(event.kind, Crashed { .. } | Froze { .. } | Stopped { .. } | LinkCut { .. } | LinkHeld { .. }) {
+        if matches!(
+            event.kind,
+            EventKind::Process(
+                ProcessEvent::Crashed { .. } | ProcessEvent::Froze { .. } | ProcessEvent::Stopped { .. }
+            ) | EventKind::Network(NetworkEvent::LinkCut { .. } | NetworkEvent::LinkHeld { .. })
+        ) {
             self.has_fault = true;
             self.deliveries.clear();
         }

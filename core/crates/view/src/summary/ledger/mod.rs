@@ -17,7 +17,7 @@ use super::log::{EntryId, Granularity, Log, LogChange, OFFSET_MAX, batch_id, ids
 use super::{Cause, partition_of};
 use crate::bytes::RecordBatch;
 use crate::command::Acks;
-use crate::event::{ClusterEvent, Event, EventKind};
+use crate::event::{BrokerEvent, ControllerEvent, Event, EventKind, LogEvent, ReplicaEvent};
 use crate::ids::{BrokerId, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 use crate::world::{StoredBatch, World};
 
@@ -155,17 +155,17 @@ impl Ledger {
         self.forget_removed(event);
         let mut change = self.cluster.push(event);
         match event.kind {
-            EventKind::DiskWiped { .. } | EventKind::Cluster(ClusterEvent::BrokerRemoved { .. }) => {
+            EventKind::Broker(BrokerEvent::DiskWiped { .. } | BrokerEvent::BrokerRemoved { .. }) => {
                 self.partitions
                     .iter_mut()
                     .for_each(|(id, it)| it.settle(*id, self.cluster.log(*id), &mut self.settled));
             }
             _ if id.topic.is_internal() || self.cluster.is_in_deleted_log(event) => {}
-            EventKind::DuplicateFound { ref records, .. } => {
+            EventKind::Log(LogEvent::DuplicateFound { ref records, .. }) => {
                 self.duplicates.truncate(DUPLICATES_MAX);
                 records.iter().take(1).for_each(|first| self.duplicates.push_front((*first, at)));
             }
-            EventKind::BatchAppended { ref batch, .. } if !batch.batch.attributes.is_control() => {
+            EventKind::Log(LogEvent::BatchAppended { ref batch, .. }) if !batch.batch.attributes.is_control() => {
                 let (first_record, batches) = (batch.names.first().copied(), self.partitions.entry(id).or_default());
                 let writer = first_record.and_then(writer_of);
                 let written = Written { batch: Arc::clone(batch), first_record, at, writer, is_acknowledged: false };
@@ -175,11 +175,13 @@ impl Ledger {
                     change.get_or_insert_with(|| LogChange { lost: vec![batch_id(batch)], ..LogChange::default() });
                 batches.follow(id, change, &self.cluster);
             }
-            EventKind::BecameLeader { .. }
-            | EventKind::LogTruncated { .. }
-            | EventKind::ReplicaDeleted { .. }
-            | EventKind::LogStartMoved { .. }
-            | EventKind::SegmentsDeleted { .. } => {
+            EventKind::Replica(ReplicaEvent::BecameLeader { .. })
+            | EventKind::Log(
+                LogEvent::LogTruncated { .. }
+                | LogEvent::ReplicaDeleted { .. }
+                | LogEvent::LogStartMoved { .. }
+                | LogEvent::SegmentsDeleted { .. },
+            ) => {
                 let batches = self.partitions.entry(id).or_default();
                 change.inspect(|change| batches.follow(id, change, &self.cluster));
                 batches.settle(id, self.cluster.log(id), &mut self.settled);
@@ -190,7 +192,7 @@ impl Ledger {
 
     /// Drops what retention, compaction or a topic's deletion removes, before the logs keep a note of it.
     fn forget_removed(&mut self, event: &Event) {
-        if let EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) = event.kind {
+        if let EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) = event.kind {
             for (id, batches) in self.partitions.extract_if(.., |id, _| id.topic == topic) {
                 batches.report(id, &mut self.settled);
                 self.lost_in_deleted_topics += batches.lost;
@@ -204,10 +206,12 @@ impl Ledger {
                 .for_each(|(batches, partition)| batches.clean_up(&mut partition.log, broker, end, is_gone));
         };
         match event.kind {
-            EventKind::LogStartMoved { broker, to, .. } | EventKind::SegmentsDeleted { broker, to, .. } => {
+            EventKind::Log(
+                LogEvent::LogStartMoved { broker, to, .. } | LogEvent::SegmentsDeleted { broker, to, .. },
+            ) => {
                 clean_up(broker, to, &|offset| offset < to);
             }
-            EventKind::LogCleaned { broker, ref cleaned } => {
+            EventKind::Log(LogEvent::LogCleaned { broker, ref cleaned }) => {
                 let gone: BTreeSet<_> = cleaned.gone.iter().map(|it| it.offset).collect();
                 gone.last().inspect(|last| clean_up(broker, last.plus(1), &|offset| gone.contains(&offset)));
             }

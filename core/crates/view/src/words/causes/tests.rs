@@ -1,17 +1,18 @@
 //! Where one harm has two possible causes, the summary names the one that happened.
 
-use crate::scenario::Scenario;
+use crate::command::Script;
 use crate::summary::FindingKind::{self, Duplicated, Reordered, Reprocessed};
 use crate::summary::Summary;
+use crate::timeline::Run;
 
 const CLUSTER: &str = "version 4; cluster brokers=1 offsets.topic.num.partitions=1 offsets.topic.replication.factor=1
     topic orders; wait 200";
 
 #[track_caller]
 fn check(script: [&str; 2], kind: FindingKind, words: &str) {
-    let parsed = Scenario::parse(&format!("{CLUSTER}\n{}", script.join("\n")).replace("; ", "\n"));
+    let parsed = Script::parse(&format!("{CLUSTER}\n{}", script.join("\n")).replace("; ", "\n"));
     assert_eq!(parsed.problems, []);
-    let run = parsed.scenario.play();
+    let run = Run::play(&parsed.script);
     let findings = Summary::of(&run, run.len()).findings;
     let told = Vec::from_iter(findings.iter().filter(|it| it.kind == kind).map(|it| super::explain(it.cause)));
     assert!(matches!(&told[..], [only] if only.contains(words) && !only.contains(" or ")), "{findings:?}");

@@ -1,7 +1,7 @@
 //! No text in a close-up collides, and nothing leaves the picture.
 
 use kafka_lab_model::ids::Tick;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_view::close_up::{Focus, Kind};
 use kafka_lab_view::live::LiveCluster;
 
@@ -17,9 +17,9 @@ fn the_starting_points_stay_legible_from_an_empty_cluster_through_a_failover() {
     ] {
         let script =
             script.replace("cluster", "cluster offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1");
-        let scenario = Scenario::parse(&format!("{script}wait 5s\ncrash 1\nwait 12s")).scenario;
-        let mut live = LiveCluster::start(&scenario, None);
-        for ms in (0..scenario.duration_ms()).step_by(1_300) {
+        let script = Script::parse(&format!("{script}wait 5s\ncrash 1\nwait 12s")).script;
+        let mut live = LiveCluster::start(&script, None);
+        for ms in (0..script.duration_ms()).step_by(1_300) {
             live.seek(Tick(ms));
             assert_legible(&live.close_up(Focus { kind, partition: None, group: None }));
         }

@@ -3,7 +3,7 @@
 mod pages;
 
 use kafka_lab_model::ids::{Endpoint, Tick};
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_view::cluster::{ClusterFrame, HOP_MS, RECORDS_MAX, ReplicaCounts};
 use kafka_lab_view::live::LiveCluster;
 
@@ -28,10 +28,10 @@ const TRAFFIC: &str = "traffic checkout topic=orders rate=5 keys=20\nwait 2s";
 const LOSS: &str = "cut 1-2 both=true\ncut 1-3 both=true\nwait 3s\ncrash 1\nwait 11s";
 
 fn play(parts: &[&str]) -> ClusterFrame {
-    let parsed = Scenario::parse(&parts.join("\n"));
+    let parsed = Script::parse(&parts.join("\n"));
     assert_eq!(parsed.problems, []);
-    let mut live = LiveCluster::start(&parsed.scenario, None);
-    live.seek(Tick(parsed.scenario.duration_ms()));
+    let mut live = LiveCluster::start(&parsed.script, None);
+    live.seek(Tick(parsed.script.duration_ms()));
     live.frame()
 }
 

@@ -6,8 +6,8 @@ use gloo_timers::callback::Timeout;
 use kafka_lab_model::seam::{CodeError, Part};
 use kafka_lab_parts::Code;
 use kafka_lab_parts::attack::{Attack, Level, Progress as AttackProgress, Refutation, Verdict};
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
-use kafka_lab_sim::scenario::Scenario;
 use kafka_lab_sim::timeline::{BranchId, Run};
 use kafka_lab_sim::world::{Decision, World};
 use leptos::prelude::*;
@@ -50,7 +50,7 @@ pub(super) struct Workshop {
     pub attacking: RwSignal<Option<AttackProgress>>,
     pub is_cancelled: RwSignal<bool>,
     /// The script of the last attack that succeeded at level one, and where its replay starts.
-    counterexample: StoredValue<Option<(Scenario, usize)>>,
+    counterexample: StoredValue<Option<(Script, usize)>>,
     pub verdict: RwSignal<Option<Arc<Verdict>>>,
     /// On a narrow screen, the stage then gives its room to the editor.
     pub is_editing: RwSignal<bool>,
@@ -227,8 +227,8 @@ impl Workshop {
     /// Plays the scene's calm script on the code, or shows how it ends.
     pub(super) fn show_demo(self, plays: bool) {
         let Ok(code) = self.code.get_untracked() else { return };
-        let script = Scenario::parse(&self.text.read_value().script).scenario;
-        let run = script.play_in(World::new(script.seed).with_rules(code.rules()), DEMO_EVENTS_MAX);
+        let script = Script::parse(&self.text.read_value().script).script;
+        let run = Run::play_in(World::new(script.seed).with_rules(code.rules()), &script, DEMO_EVENTS_MAX);
         let end = run.end().failed_decision().map_or(run.len(), |call| call.moment);
         let start = run.moment_of_mark(PracticeText::SHOW).filter(|_| plays).unwrap_or(end);
         self.show(Arc::new(run));
@@ -343,7 +343,7 @@ impl Workshop {
     /// Plays a counterexample up to the decision that is to blame.
     fn replay(self, refutation: &Refutation) {
         let is_level_one = !untrack(|| self.is_last_level());
-        self.counterexample.set_value(is_level_one.then(|| (refutation.run.scenario(), refutation.start)));
+        self.counterexample.set_value(is_level_one.then(|| (refutation.run.script(), refutation.start)));
         self.show(Arc::clone(&refutation.run));
         self.selected_call.set(refutation.decision.clone());
         self.play(refutation.start, refutation.decision.as_ref().map_or(refutation.harm_moment, |call| call.moment));
@@ -353,7 +353,7 @@ impl Workshop {
     /// its script depends on the mistake, such as by delivering a message that is no longer sent.
     fn survive_counterexample(self) -> Option<()> {
         let (script, start) = self.counterexample.get_value().filter(|_| !untrack(|| self.is_last_level()))?;
-        let run = Arc::new(script.play_with(Some(self.code.get_untracked().ok()?.rules())));
+        let run = Arc::new(Run::play_with(&script, Some(self.code.get_untracked().ok()?.rules())));
         let is_whole = !run.is_cut() && !run.events().iter().any(|event| matches!(event.kind, EventKind::Refused(_)));
         is_whole.then(|| {
             self.show(Arc::clone(&run));

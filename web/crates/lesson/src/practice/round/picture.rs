@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use kafka_lab_parts::round::cast;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use kafka_lab_view::goal::Sight;
 use leptos::prelude::*;
 
@@ -59,7 +60,7 @@ pub(super) fn column(round: Round, scene: SceneId, practice: StoredValue<Arc<Pra
 }
 
 fn myth_clip(myth: &MythText, picture: PictureText) -> Clip {
-    let run = Arc::new(Scenario::parse(&myth.script).scenario.play());
+    let run = Arc::new(Run::play(&Script::parse(&myth.script).script));
     let (start, end) = (run.moment_of_mark(PracticeText::SHOW).unwrap_or(0), run.len());
     let captions = vec![(start, words::MYTH_RUN.to_owned()), (end, plain_at(&myth.told, &Sight::new(&run, end)))];
     Clip { run, picture: PictureText { step_start: start, ..picture }, moments: start..end, captions }

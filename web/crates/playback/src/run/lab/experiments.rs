@@ -42,7 +42,7 @@ impl Lab {
         let shown = Moment(run.next_boundary(self.playback.moment.get().0));
         match self.act_ends.get_value().filter(|_| self.playback.playing.get()) {
             Some(_) if self.report().is_some() => {
-                let last = run.executed().iter().rfind(|executed| executed.line.statement.wait_ms().is_none());
+                let last = run.executed().iter().rfind(|executed| executed.line.command.wait_ms().is_none());
                 shown.max(Moment(last.map_or(0, |executed| executed.to)))
             }
             pending => pending.unwrap_or(shown),

@@ -3,10 +3,9 @@
 use std::sync::Arc;
 
 use kafka_lab_model::seam::SharedRules;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::{Run, Timeline};
-use kafka_lab_view::link::{self, At};
-use kafka_lab_view::shared_run::{self, Baseline, SharedRun};
+use kafka_lab_view::link::{self, At, Baseline, SharedRun};
 use leptos::prelude::*;
 
 use super::{Lab, LinkNote};
@@ -18,13 +17,13 @@ impl Lab {
     #[must_use]
     pub fn link_to_here(self) -> String {
         let run = untrack(|| self.run());
-        let (script, moment) = run.scenario_to(self.playback.moment.get_untracked().0);
+        let (script, moment) = run.script_to(self.playback.moment.get_untracked().0);
         link::write(&play(&script, run.end().rules()), moment)
     }
 
     /// Plays what a link holds beside the lesson, and stands at its moment; says what is wrong with the link.
     pub fn play_link(self, text: &str, rules: Option<&SharedRules>) -> Vec<LinkNote> {
-        let read = shared_run::read(text);
+        let read = link::read(text);
         let mut notes: Vec<LinkNote> = read.problems.into_iter().map(LinkNote::Problem).collect();
         let Some(shared) = read.shared else { return notes };
         let differs = match &shared.beside {
@@ -40,7 +39,7 @@ impl Lab {
 
     /// Says whether something else is seen than when the link was made.
     fn play_alone(self, shared: &SharedRun, rules: Option<&SharedRules>) -> bool {
-        let run = play(&shared.scenario, rules);
+        let run = play(&shared.script, rules);
         self.outcome.set(None);
         self.open_run(Arc::clone(&run));
         if rules.is_none() {
@@ -55,13 +54,13 @@ impl Lab {
     /// whether something else is seen than when the link was made.
     fn play_beside(self, shared: &SharedRun, beside: &Baseline, rules: Option<&SharedRules>) -> bool {
         self.leave_lesson();
-        let (lesson, other) = (self.lesson().scenario(), &beside.shared.scenario);
-        let is_lesson = other.seed == lesson.seed && other.statements().eq(lesson.statements());
+        let (lesson, other) = (self.lesson().script(), &beside.shared.script);
+        let is_lesson = other.seed == lesson.seed && other.commands().eq(lesson.commands());
         let from = if is_lesson { Timeline::TRUNK } else { self.timeline.write_value().add_run(play(other, rules)) };
         let other = self.run_of(from);
         let branch = match beside.parted {
-            Some(at) => self.timeline.write_value().add_scenario(&shared.scenario, Some((from, at.moment(&other)))),
-            None => self.timeline.write_value().add_run(play(&shared.scenario, rules)),
+            Some(at) => self.timeline.write_value().add_script(&shared.script, Some((from, at.moment(&other)))),
+            None => self.timeline.write_value().add_run(play(&shared.script, rules)),
         };
         let (here, there) = (shared.open(&self.run_of(branch)), beside.shared.open(&other));
         self.beside.set(from);
@@ -84,6 +83,6 @@ impl Lab {
     }
 }
 
-fn play(script: &Scenario, rules: Option<&SharedRules>) -> Arc<Run> {
-    Arc::new(script.play_with(rules.cloned()))
+fn play(script: &Script, rules: Option<&SharedRules>) -> Arc<Run> {
+    Arc::new(Run::play_with(script, rules.cloned()))
 }

@@ -7,7 +7,8 @@ use super::{Duel, Keyframe, Replay};
 use crate::design::attack::capacity::single_write;
 use crate::design::units::{scaled, time};
 use crate::design::{Check, Hop, Outcome, Verdict};
-use crate::event::EventKind;
+use crate::event::{EventKind, ProducerEvent};
+use crate::timeline::Run;
 use crate::topology::attack::finding::HopRun;
 use crate::topology::miniature::SHOW;
 use crate::topology::{NodeId, System};
@@ -61,9 +62,11 @@ impl Write {
         let check = Check::Latency { ms: u32::MAX };
         let run = HopRun { topic: self.topic, writer: self.writer, reader: None, check, verdict };
         let replay = Replay::of_hop(system, &run, None)?;
-        let played = replay.scenario.play();
+        let played = Run::play(&replay.script);
         let events = &played.events()[played.moment_of_mark(SHOW)?..];
-        let acknowledged = events.iter().find(|event| matches!(event.kind, EventKind::Acknowledged { .. }))?;
+        let acknowledged = events
+            .iter()
+            .find(|event| matches!(event.kind, EventKind::Producer(_, ProducerEvent::Acknowledged { .. })))?;
         let ms = acknowledged.tick.0.abs_diff(events.first()?.tick.0);
         Some((replay, ms))
     }

@@ -156,7 +156,7 @@ pub fn check_chains(seeds: Range<u64>) {
                     KINDS[kind],
                     finding.verdict.says,
                     numbers(&run, END),
-                    run.scenario()
+                    run.script()
                 );
                 wrong.push((seed, KINDS[kind]));
             }

@@ -42,6 +42,6 @@ pub fn check_edits(seeds: Range<u64>) {
         }
         assert_eq!(system.gap(), None, "seed {seed}\n{}", system.topology);
         let script = system.sandbox().expect("it runs").to_string();
-        assert_eq!(crate::scenario::Scenario::parse(&script).problems, [], "{script}");
+        assert_eq!(crate::command::Script::parse(&script).problems, [], "{script}");
     }
 }

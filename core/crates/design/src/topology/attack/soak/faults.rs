@@ -61,8 +61,8 @@ pub(super) fn recover(run: &mut Miniature) {
 }
 
 pub(super) fn cut_power(run: &mut Miniature, rng: &mut Rng) {
-    let command = Box::new(Command::Crash { at: BrokerId(rng.pick(&[1, 2, 3])).into(), keep: Some(Offset::ZERO) });
-    run.execute(Command::On { partition: PartitionId { topic: TopicName::OFFSETS, index: 0 }, command });
+    let command = Command::Crash { at: BrokerId(rng.pick(&[1, 2, 3])).into(), keep: Some(Offset::ZERO) };
+    run.execute(command.on(PartitionId { topic: TopicName::OFFSETS, index: 0 }));
     assert!(run.world.brokers.values().any(|it| it.process != Process::Up));
 }
 
@@ -71,7 +71,7 @@ pub(super) fn starts(run: &Miniature, source: NodeId) -> usize {
     // With an outbox, the source sends nothing itself.
     let sender = run.producer(source).filter(|_| !run.topology.has_relay);
     let is_start = |it: &Command| matches!(it, Command::Producer { id, .. } if Some(*id) == sender);
-    run.scenario().statements().filter(|it| it.as_command().is_some_and(is_start)).count()
+    run.script().commands().filter(|it| is_start(it)).count()
 }
 
 /// The records in a box. A database's are read from the engine, not from the trace that the trials use.

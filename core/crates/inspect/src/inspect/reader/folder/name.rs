@@ -4,7 +4,6 @@ use crate::ids::Offset;
 
 /// The kinds of file that tell something of a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Kind {
     Log,
     OffsetIndex,
@@ -32,7 +31,6 @@ pub enum Kind {
     Other,
 }
 
-#[doc(hidden)]
 pub fn kind_of(name: &str) -> Kind {
     match name {
         "leader-epoch-checkpoint" => Kind::LeaderEpochs,
@@ -57,7 +55,6 @@ pub fn kind_of(name: &str) -> Kind {
 }
 
 /// The offset in a name as `00000000000000000042.log`.
-#[doc(hidden)]
 pub fn offset_in(name: &str) -> Option<Offset> {
     let digits = name.split_once('.').map(|(stem, _)| stem).filter(|stem| stem.len() == 20)?;
     digits.parse().ok().map(Offset)

@@ -6,7 +6,7 @@ use super::{ReplicationJudge, returned, stories};
 use crate::attack::{Probes, Violation};
 use kafka_lab_checker::checker::durability::Bounds;
 use kafka_lab_model::seam::Part;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, ReplicaEvent};
 use kafka_lab_sim::world::Decision;
 use std::sync::LazyLock;
 
@@ -29,7 +29,7 @@ pub(crate) static JUDGE: ReplicationJudge = ReplicationJudge {
 };
 
 fn check(now: &Observation<'_>) -> Option<Violation> {
-    if let EventKind::HighWatermarkAdvanced { broker, from, to, .. } = now.event
+    if let EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { broker, from, to, .. }) = now.event
         && to < from
     {
         let harm = format!(

@@ -5,7 +5,7 @@ use super::{NO_LOSS, returned};
 use crate::attack::Violation;
 use kafka_lab_model::ids::{BrokerId, Offset, RecordId};
 use kafka_lab_model::seam::{Part, Question};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{ControllerEvent, EventKind, ProducerEvent, ReplicaEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Decision, MetadataRecord, ReplicaLog};
 use std::collections::BTreeMap;
@@ -66,11 +66,13 @@ impl<'a> LossDetector<'a> {
             self.safe.entry(id).or_insert(SafeRecord { offset, decisions: now.decisions.len() });
         };
         match now.event {
-            EventKind::Acknowledged { producer, records, base } if now.uses_acks_all(*producer) => {
+            EventKind::Producer(producer, ProducerEvent::Acknowledged { records, base })
+                if now.uses_acks_all(*producer) =>
+            {
                 protect(*records.first()?, *base);
                 protect(*records.last()?, base.plus(records.len() as i64 - 1));
             }
-            EventKind::HighWatermarkAdvanced { broker, from, to, .. }
+            EventKind::Replica(ReplicaEvent::HighWatermarkAdvanced { broker, from, to, .. })
                 if self.part == Part::HighWatermark && from < to =>
             {
                 let leader = now.partition.broker(*broker)?;
@@ -78,7 +80,9 @@ impl<'a> LossDetector<'a> {
                     protect(record_at(&leader.log, offset)?, offset);
                 }
             }
-            EventKind::MetadataAppended { record, .. } if now.metadata()?.topic.unclean_elections => {
+            EventKind::Controller(ControllerEvent::MetadataAppended { record, .. })
+                if now.metadata()?.topic.unclean_elections =>
+            {
                 let MetadataRecord::PartitionChange { elected: Some(elected), .. } = **record else { return None };
                 self.is_loss_accepted |= elected.is_unclean() && !self.successors.iter().any(|id| now.is_live(*id));
             }
@@ -90,7 +94,7 @@ impl<'a> LossDetector<'a> {
 
 fn label(run: &Run, id: RecordId) -> Option<String> {
     run.events().iter().find_map(|event| match &event.kind {
-        EventKind::RecordAccumulated { record, .. } if record.name == id => {
+        EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) if record.name == id => {
             let fields: Vec<&str> = record.key.as_deref().into_iter().chain(record.value.as_deref()).collect();
             Some(format!("`{}`", fields.join(" ")))
         }

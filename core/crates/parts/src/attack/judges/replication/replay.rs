@@ -4,7 +4,7 @@ use crate::attack::Violation;
 use crate::attack::judges::judged_partition;
 use kafka_lab_model::ids::{BrokerId, ProducerIndex};
 use kafka_lab_sim::command::{Acks, Command};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{ControllerEvent, EventKind, LogEvent, NetworkEvent, ProducerEvent, ReplicaEvent};
 use kafka_lab_sim::state::Known;
 use kafka_lab_sim::timeline::{Moment, Run, Walk};
 use kafka_lab_sim::world::{Body, Decision, PartitionView};
@@ -51,7 +51,7 @@ impl<'a> Observation<'a> {
 
 pub(super) fn replay(run: &Run, mut observe: impl FnMut(&Observation<'_>)) {
     let long_waits =
-        run.performed().iter().filter(|done| matches!(done.line.command, Command::Wait { ms: SETTLE_MS.. }));
+        run.executed().iter().filter(|done| matches!(done.line.command, Command::Wait { ms: SETTLE_MS.. }));
     let mut settled = long_waits.map(|done| done.to).peekable();
     let (mut walk, decisions) = (Walk::along(Arc::new(run.clone())), run.end().decisions());
     let (mut summarizer, id) = (Summarizer::default(), judged_partition(run));
@@ -69,13 +69,14 @@ pub(super) fn replay(run: &Run, mut observe: impl FnMut(&Observation<'_>)) {
 
 fn is_relevant(event: &EventKind) -> bool {
     match event {
-        EventKind::MessageSent { message, .. } => matches!(message.body, Body::ProduceResponse { .. }),
-        EventKind::Acknowledged { .. }
-        | EventKind::BatchAppended { .. }
-        | EventKind::BecameLeader { .. }
-        | EventKind::HighWatermarkAdvanced { .. }
-        | EventKind::LogTruncated { .. }
-        | EventKind::MetadataAppended { .. } => true,
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) => {
+            matches!(message.body, Body::ProduceResponse { .. })
+        }
+        EventKind::Producer(_, ProducerEvent::Acknowledged { .. })
+        | EventKind::Log(LogEvent::BatchAppended { .. })
+        | EventKind::Replica(ReplicaEvent::BecameLeader { .. } | ReplicaEvent::HighWatermarkAdvanced { .. })
+        | EventKind::Log(LogEvent::LogTruncated { .. })
+        | EventKind::Controller(ControllerEvent::MetadataAppended { .. }) => true,
         _ => false,
     }
 }

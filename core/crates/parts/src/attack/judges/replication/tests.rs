@@ -92,7 +92,7 @@ fn the_model_alone_finds_a_loss_that_plays() {
             }
         };
         assert_eq!(
-            judge(part).check(&Run::play_with(&script, rules)).first().map(|found| found.promise),
+            judge(part).check(&Run::play_with(&script, Some(rules))).first().map(|found| found.promise),
             Some(NO_LOSS)
         );
         assert!(judge(part).check(&Run::play(&script)).is_empty());
@@ -214,6 +214,6 @@ fn wrong_truncations_fail() {
 #[test]
 fn deleting_an_acknowledged_record_counts_even_if_it_is_fetched_again() {
     let script = builder::Builder::new(3, 2, "").write(1).crash(1).build().script();
-    let run = Run::play_with(&script, compile(Part::TruncateTo, start!("06", "high-watermark")).rules());
+    let run = Run::play_with(&script, Some(compile(Part::TruncateTo, start!("06", "high-watermark")).rules()));
     assert_eq!(truncation::JUDGE.check(&run).first().map(|violation| violation.promise), Some(KEEPS));
 }

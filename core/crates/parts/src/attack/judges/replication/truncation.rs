@@ -13,7 +13,7 @@ use crate::attack::{Case, Probes, Violation};
 use kafka_lab_checker::checker::durability::Bounds;
 use kafka_lab_model::ids::{BrokerId, Offset};
 use kafka_lab_model::seam::{Part, Question};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, LogEvent};
 use kafka_lab_sim::world::Decision;
 use std::sync::LazyLock;
 
@@ -139,7 +139,7 @@ fn diverged(turns: &[usize], has_history: bool) -> Builder {
 
 fn check(now: &Observation<'_>) -> Option<Violation> {
     match *now.event {
-        EventKind::LogTruncated { broker, to, .. } => check_truncation(now, broker, to),
+        EventKind::Log(LogEvent::LogTruncated { broker, to, .. }) => check_truncation(now, broker, to),
         _ if now.is_settled => now.partition.brokers().find_map(|broker| check_progress(now, broker.id)),
         _ => None,
     }

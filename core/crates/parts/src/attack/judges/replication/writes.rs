@@ -7,7 +7,7 @@ use crate::attack::{Probes, Violation};
 use kafka_lab_checker::checker::durability::Bounds;
 use kafka_lab_model::ids::{BrokerId, Endpoint, ProducerIndex};
 use kafka_lab_model::seam::{Part, Value};
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::event::{EventKind, LogEvent, NetworkEvent};
 use kafka_lab_sim::world::{Body, Decision, ErrorCode, Message, Wants};
 use std::sync::LazyLock;
 
@@ -33,8 +33,10 @@ pub(crate) static JUDGE: ReplicationJudge = ReplicationJudge {
 
 fn check(now: &Observation<'_>) -> Option<Violation> {
     match now.event {
-        EventKind::BatchAppended { broker, batch } => check_append(now, *broker, batch.names.first()?.producer),
-        EventKind::MessageSent { message, .. } => check_rejection(now, message),
+        EventKind::Log(LogEvent::BatchAppended { broker, batch }) => {
+            check_append(now, *broker, batch.names.first()?.producer)
+        }
+        EventKind::Network(NetworkEvent::MessageSent { message, .. }) => check_rejection(now, message),
         _ => None,
     }
     .or_else(|| check_waiting(now))

@@ -15,7 +15,7 @@ use crate::tools::text::Table;
 use crate::tools::text::Width::{AtLeast, Fixed};
 use crate::tools::{Args, Tool};
 use kafka_lab_sim::client::admin::*;
-use kafka_lab_sim::client::{Errors, NodeId};
+use kafka_lab_sim::client::{ErrorCode, NodeId};
 use std::collections::BTreeSet;
 
 pub(in crate::tools) const TOOL: Tool = Tool {
@@ -111,7 +111,7 @@ async fn describe_group(admin: &Admin<'_>, group: &str) -> AdminResult<(GroupDes
     let (route, groups) = (Route::Group(group), vec![group.to_owned()]);
     let (node, response) = admin.send(route, ConsumerGroupDescribeRequest { groups: groups.clone() }).await?;
     match only(ConsumerGroupDescribeRequest::read(&response)?) {
-        Err(it) if it.error == Errors::GroupIdNotFound => {
+        Err(it) if it.error == ErrorCode::GroupIdNotFound => {
             match only(admin.call(route, DescribeGroupsRequest { groups }).await?) {
                 Err(second) if second.error == it.error => Err(it),
                 result => Ok((result?, node)),

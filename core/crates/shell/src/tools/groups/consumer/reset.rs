@@ -11,7 +11,7 @@ use crate::tools::groups::offsets::{
 use kafka_lab_model::ids::Offset;
 use kafka_lab_model::settings::value::duration_ms;
 use kafka_lab_sim::client::admin::PartitionName;
-use kafka_lab_sim::client::{Errors, OffsetAndMetadata, OffsetCommitRequest, Response};
+use kafka_lab_sim::client::{ErrorCode, OffsetAndMetadata, OffsetCommitRequest, Response};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const SCENARIOS: [&str; 8] =
@@ -40,7 +40,7 @@ pub(super) async fn run(process: &Process, args: &Args, admin: &Admin<'_>, group
                 );
                 continue;
             }
-            Err(error) if error.error != Errors::GroupIdNotFound => return Err(error.into()),
+            Err(error) if error.error != ErrorCode::GroupIdNotFound => return Err(error.into()),
             _ => {}
         }
         let plan = plan(process, args, admin, group).await?;

@@ -12,7 +12,7 @@ use crate::tools::text::Width::{AtLeast, Fixed};
 use crate::tools::{Args, Tool};
 use kafka_lab_model::ids::Offset;
 use kafka_lab_sim::client::admin::*;
-use kafka_lab_sim::client::{Errors, NodeId};
+use kafka_lab_sim::client::{ErrorCode, NodeId};
 use std::collections::BTreeSet;
 
 pub(in crate::tools) const TOOL: Tool = Tool {
@@ -142,7 +142,7 @@ async fn delete(process: &Process, admin: &Admin<'_>, groups: &BTreeSet<String>)
         results.push(match listed.iter().find(|it| it.group_id == *group) {
             Some(it) if it.state == "Empty" => delete_group(admin, group).await,
             Some(_) => {
-                Err(Exception::with_message(Errors::NonEmptyGroup, format!("Share group '{group}' is not EMPTY.")))
+                Err(Exception::with_message(ErrorCode::NonEmptyGroup, format!("Share group '{group}' is not EMPTY.")))
             }
             None => {
                 let message = format!("Group '{group}' is not a share group.");
@@ -160,8 +160,8 @@ async fn delete_offsets(process: &Process, args: &Args, admin: &Admin<'_>) -> Ou
     let request = DeleteShareGroupOffsetsRequest { group_id: group.to_owned(), topics: names };
     let results = admin.call(Route::Group(group), request).await.unwrap_or_else(|error| vec![Err(error); topics.len()]);
     match results.iter().find_map(|it| it.clone().err()).map(|it| (it.error, Exception::of(it))) {
-        None | Some((Errors::UnknownTopicOrPartition, _)) => {}
-        Some((Errors::InvalidGroupId | Errors::GroupIdNotFound | Errors::NonEmptyGroup, exception)) => {
+        None | Some((ErrorCode::UnknownTopicOrPartition, _)) => {}
+        Some((ErrorCode::InvalidGroupId | ErrorCode::GroupIdNotFound | ErrorCode::NonEmptyGroup, exception)) => {
             outln!(process, "\nError: {}", exception.message);
         }
         Some((_, exception)) => outln!(process, "\nError: Encounter some unknown error: {exception}"),
@@ -179,7 +179,7 @@ async fn reset(process: &Process, args: &Args, admin: &Admin<'_>) -> Outcome {
     let group = args.required("group")?;
     match describe_group(admin, group).await {
         Ok((it, _)) if it.listing.state != "Empty" => return terse(format!("Share group '{group}' is not empty.")),
-        Err(error) if error.error != Errors::GroupIdNotFound => return terse(Exception::of(error).message),
+        Err(error) if error.error != ErrorCode::GroupIdNotFound => return terse(Exception::of(error).message),
         _ => {}
     }
     let partitions = match args.has("topic") {

@@ -7,10 +7,9 @@ pub(crate) use broker::BrokerFeatures;
 pub use table::{AcknowledgementMode, ShareOffsetReset};
 pub(crate) use table::{NamedSettings, Values};
 
-use crate::bytes::Compression;
+use crate::bytes::{Compression, TimestampType};
 use crate::client::IsolationLevel;
 use crate::command::{CleanupPolicy, LogSettings, OffsetReset, Polls};
-use crate::fingerprint::HashedIfSet;
 use crate::ids::Rack;
 use crate::rules::share_partition::{AcquireMode, ShareLimits};
 use std::collections::BTreeMap;
@@ -22,6 +21,7 @@ const WORK_TIME: Values = Between(0, 86_400_000);
 
 settings! {
     /// A topic's settings for tiered storage.
+    #[derive(Copy)]
     TierSettings {
         is_enabled: bool = "remote.storage.enable" in BOOLEAN,
         local_retention_ms: i64 = "local.retention.ms" in Between(-2, i64::MAX),
@@ -45,31 +45,29 @@ settings! {
 }
 
 settings! {
-    /// A producer only has `zone`.
+    /// A producer only has `zone` and `compression`, where `none` counts as not set.
     ClientSettings {
         rack: Rack = "client.rack" in Values::Rack,
         zone: Rack = "zone" in Values::Rack,
         metadata_max_age_ms: u32 = "metadata.max.age.ms" in Between(1, i32::MAX as i64),
         slow_on: String = "slow.on" in Values::Text,
         slow_ms: u32 = "slow.ms" in WORK_TIME,
-    }
-}
-
-settings! {
-    /// A producer's. `none` counts as not set.
-    CompressionSettings {
-        codec: Compression = "compression.type" in OneOf(CompressionSettings::CODECS),
+        compression: Compression = "compression.type" in OneOf(ClientSettings::CODECS),
     }
 }
 
 settings! {
     /// A topic's.
+    #[derive(Copy)]
     TimestampSettings {
-        kind: String = "message.timestamp.type" in OneOf(&["CreateTime", "LogAppendTime"]),
+        kind: TimestampType = "message.timestamp.type" in OneOf(&["CreateTime", "LogAppendTime"]),
     }
 }
 
-impl CompressionSettings {
+impl ClientSettings {
+    pub(in crate::command) const OF_PRODUCER: &[&str] = &["zone", "compression.type"];
+    pub(in crate::command) const OF_CONSUMER: &[&str] =
+        &["client.rack", "zone", "metadata.max.age.ms", "slow.on", "slow.ms"];
     pub(crate) const CODECS: &[&str] = &["none", "gzip", "lz4"];
 }
 
@@ -135,34 +133,6 @@ impl GroupOverrides {
 impl std::fmt::Display for GroupOverrides {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         crate::command::write_settings(f, &self.entries())
-    }
-}
-
-/// The options of a released command that its `Command` has no room for.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct AddedSettings {
-    /// Of `topic` and `config`.
-    pub tiering: TierSettings,
-    pub timestamps: TimestampSettings,
-    /// Of `producer` and `consumer`.
-    pub client: ClientSettings,
-    /// Of `producer`.
-    pub compression: CompressionSettings,
-}
-
-impl AddedSettings {
-    pub(crate) fn entries(&self) -> Vec<(&'static str, String)> {
-        [self.tiering.entries(), self.timestamps.entries(), self.client.entries(), self.compression.entries()].concat()
-    }
-
-    pub(crate) fn is_empty(&self) -> bool {
-        self.tiering.is_empty() && self.timestamps.is_empty() && self.client.is_empty() && self.compression.is_empty()
-    }
-}
-
-impl std::fmt::Display for AddedSettings {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}{}{}{}", self.tiering, self.timestamps, self.client, self.compression)
     }
 }
 
@@ -257,7 +227,7 @@ pub struct ClientOptions {
     pub metadata_max_age_ms: Option<u32>,
     /// A record whose key or value contains this text takes this long instead of `work.ms`.
     pub slow: Option<(String, u32)>,
-    pub(crate) compression: HashedIfSet<Option<Compression>>,
+    pub(crate) compression: Option<Compression>,
 }
 
 impl ClientOptions {
@@ -268,13 +238,13 @@ impl ClientOptions {
         texts.into_iter().flatten().any(|it| String::from_utf8_lossy(it).contains(text)).then_some(*ms)
     }
 
-    pub(crate) fn of(settings: &ClientSettings, compression: Option<Compression>) -> Self {
+    pub(crate) fn of(settings: &ClientSettings) -> Self {
         ClientOptions {
             rack: settings.rack,
             zone: settings.zone.or(settings.rack),
             metadata_max_age_ms: settings.metadata_max_age_ms,
             slow: settings.slow_on.clone().zip(settings.slow_ms),
-            compression: HashedIfSet(compression),
+            compression: settings.compression,
         }
     }
 }

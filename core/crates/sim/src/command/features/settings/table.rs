@@ -1,6 +1,6 @@
 //! Declares a struct of optional settings together with their Kafka names and bounds, for scripts and admin requests.
 
-use crate::bytes::Compression;
+use crate::bytes::{Compression, TimestampType};
 use crate::client::IsolationLevel;
 use crate::command::{OffsetReset, Polls, read_reset};
 use crate::ids::Rack;
@@ -117,6 +117,7 @@ macro_rules! word_values {
     )*};
 }
 word_values! {
+    TimestampType { CreateTime = "CreateTime", LogAppendTime = "LogAppendTime" }
     Polls { InALoop = "loop", ByHand = "hand" }
     AcquireMode { BatchOptimized = "batch_optimized", RecordLimit = "record_limit" }
     AcknowledgementMode { Implicit = "implicit", Explicit = "explicit" }

@@ -39,10 +39,14 @@ impl World {
 
         let topic_id = self.partition(partition).topic_id_at(id.into());
         if topic_id != TopicId::FIRST {
-            let in_transit = self.network.on_the_way.get_mut(&request).and_then(|travel| travel.context.as_mut());
-            let unanswered = self.network.unanswered.get_mut(&request).map(|unanswered| &mut unanswered.context);
-            for context in in_transit.into_iter().chain(unanswered) {
-                Arc::make_mut(context).topic_ids.insert(partition, topic_id);
+            let in_transit = self
+                .network
+                .on_the_way
+                .get_mut(&request)
+                .and_then(|travel| Arc::make_mut(&mut travel.message).fields.as_mut());
+            let unanswered = self.network.unanswered.get_mut(&request).map(|unanswered| &mut unanswered.fields);
+            for fields in in_transit.into_iter().chain(unanswered) {
+                Arc::make_mut(fields).topic_ids.insert(partition, topic_id);
             }
         }
         Some((request, body))
@@ -71,7 +75,7 @@ impl PartitionView<'_> {
                 && !consumer.is_buffered()
                 && read.result.is_ok_and(|fetched| fetched.batches.is_empty())
                 && self.check_topic_id(request).is_ok()
-                && self.world.remark(request, self.id).is_none()
+                && self.world.withheld(request, self.id).is_none()
                 && !self.is_remote(leader, fetch.offset)
                 && PartitionData::of(&self.world.consumer_fetch_body(consumer.place))?.delayed() == wants,
         )

@@ -1,23 +1,11 @@
 //! Sessions whose fetch waits at a follower or for the remote store, or whose response waits for the disk.
 
-use crate::features::{CacheEvent, FeatureEvent, FetchNote, Note};
 use crate::ids::{BrokerId, Endpoint, MessageId, PartitionId};
 use crate::state::Body;
 use crate::world::World;
 use crate::world::broker::read::PartitionData;
 
 impl World {
-    pub(super) fn on_feature_event(&mut self, event: &FeatureEvent) {
-        match event {
-            FeatureEvent::Noted(Note::Fetch(_, request, FetchNote::Delayed(fetch))) => {
-                _ = self.on_fetch_parked(*request, &fetch.partitions);
-            }
-            FeatureEvent::Cache(_, CacheEvent::ResponseHeld { request, .. }) => self.end_handling(request.from),
-            FeatureEvent::Fault(_) => self.close_sessions(&|world, fetcher| !world.allows_session(fetcher)),
-            _ => {}
-        }
-    }
-
     /// Whether the request that is being handled leaves out a partition that its broker follows.
     pub(in crate::world) fn omits_follower_reads(&self, request: MessageId) -> bool {
         let (Endpoint::Consumer(id), Some((fetcher, _))) = (request.from, self.fetch_sessions.handling) else {
@@ -46,7 +34,7 @@ impl World {
     pub(super) fn restore_in_held_response(&mut self, id: PartitionId, request: MessageId, at: BrokerId) -> Option<()> {
         let mut results = self.page_cache(at)?.held.get(&request)?.results.to_vec();
         results.insert(results.partition_point(|(other, _)| *other < id), (id, Ok(self.empty_result(at, id)?)));
-        self.features_mut().page_caches.0.get_mut(&at)?.held.get_mut(&request)?.results = results.into();
+        self.features_mut().page_caches.get_mut(&at)?.held.get_mut(&request)?.results = results.into();
         Some(())
     }
 }

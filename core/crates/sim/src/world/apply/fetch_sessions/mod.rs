@@ -12,8 +12,10 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use crate::command::Command;
-use crate::event::{ClusterEvent, EventKind, RoutineEvent};
-use crate::features::{CacheEvent, FeatureEvent, Note};
+use crate::event::{
+    BrokerEvent, ClusterEvent, ConsumerEvent, EventKind, GroupEvent, LogEvent, NetworkEvent, ProcessEvent, RoutineEvent,
+};
+use crate::features::{CacheEvent, FetchNote, Note};
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, PartitionId};
 use crate::state::fetch_session::{FetchSession, FetcherId};
 use crate::state::{Body, Fetched, MetadataRecord, Part, Waiting, Wants};
@@ -26,7 +28,7 @@ const IDLE_MS: i64 = 1_000;
 impl World {
     pub(super) fn prepare_sessions(&mut self, event: &EventKind) {
         match event {
-            EventKind::RequestGivenUp { request, .. } if request.kind == MessageKind::Fetch => {
+            EventKind::Network(NetworkEvent::RequestGivenUp { request, .. }) if request.kind == MessageKind::Fetch => {
                 self.close_sessions(&|_, fetcher| {
                     (fetcher.client, fetcher.leader.into()) == (request.from, request.to)
                 });
@@ -39,18 +41,24 @@ impl World {
 
     pub(super) fn update_sessions(&mut self, event: &EventKind) {
         match event {
-            EventKind::MessageDelivered { message } if message.id.kind == MessageKind::Fetch => {
+            EventKind::Network(NetworkEvent::MessageDelivered { message }) if message.id.kind == MessageKind::Fetch => {
                 let fetcher = message.parts().next().and_then(|(first, _)| self.fetcher_of(message.id, first));
                 self.fetch_sessions.handling =
                     fetcher.filter(|id| self.fetch_sessions.open.contains_key(id)).map(|id| (id, false));
             }
-            EventKind::MessageSent { message, .. } if message.id.kind == MessageKind::FetchResponse => {
+            EventKind::Network(NetworkEvent::MessageSent { message, .. })
+                if message.id.kind == MessageKind::FetchResponse =>
+            {
                 self.end_handling(message.id.to)
             }
             EventKind::Routine(RoutineEvent::FetchParked { request, partitions, .. }) => {
                 _ = self.on_fetch_parked(*request, partitions)
             }
-            EventKind::Routine(RoutineEvent::Feature(event)) => self.on_feature_event(event),
+            EventKind::Noted(Note::Fetch(_, request, FetchNote::Delayed(fetch))) => {
+                _ = self.on_fetch_parked(*request, &fetch.partitions)
+            }
+            EventKind::Cache(_, CacheEvent::ResponseHeld { request, .. }) => self.end_handling(request.from),
+            EventKind::Fault(_) => self.close_sessions(&|world, fetcher| !world.allows_session(fetcher)),
             _ => {}
         }
         self.fetch_sessions.is_routine = false;
@@ -192,7 +200,14 @@ impl World {
     fn empty_result(&self, broker: BrokerId, id: PartitionId) -> Option<Fetched> {
         let replica = self.replica(broker, id)?;
         let (high_watermark, log_start) = (replica.high_watermark, replica.log.log_start);
-        Some(Fetched { batches: Vec::new(), high_watermark, log_start, diverging: None, aborted: Vec::new() })
+        Some(Fetched {
+            batches: Vec::new(),
+            high_watermark,
+            log_start,
+            diverging: None,
+            aborted: Vec::new(),
+            withheld: None,
+        })
     }
 
     /// Adds a partition to the request or to its response, if either is on its way.
@@ -211,7 +226,6 @@ impl World {
 
 impl PartitionView<'_> {
     /// How many fetches wait for this partition at a leader without listing it.
-    #[doc(hidden)]
     pub fn implied_fetches(self, leader: BrokerId) -> usize {
         let is_parked = |fetcher: &FetcherId| {
             let leading = self.anchor(*fetcher).and_then(|anchor| anchor.leading(leader));
@@ -237,7 +251,7 @@ impl PartitionView<'_> {
     /// Whether a request that has just been parked, and each one after it, will only change timestamps.
     fn is_idle_in(self, request: MessageId, fetcher: FetcherId, wants: Wants) -> bool {
         let is_other_fetch = |other: &Waiting| other.request != request && other.request.from == request.from;
-        // The released fields of a broker show the first partition, and events about no partition happen in it.
+        // Events about no partition happen in the first one.
         self.id != PartitionId::FIRST
             && self.state.sessions.changed_at.plus_ms(IDLE_MS) <= self.world.tick
             && self.leading(fetcher.leader).is_none_or(|(_, leading)| !leading.waiting.iter().any(is_other_fetch))
@@ -253,18 +267,16 @@ impl PartitionView<'_> {
 fn is_routine(event: &EventKind) -> bool {
     use MessageKind::{Fetch, FetchResponse, OffsetCommit, OffsetCommitResponse};
     match event {
-        EventKind::MessageSent { message, .. } | EventKind::MessageDelivered { message } => {
+        EventKind::Network(NetworkEvent::MessageSent { message, .. } | NetworkEvent::MessageDelivered { message }) => {
             matches!(message.id.kind, Fetch | FetchResponse | OffsetCommit | OffsetCommitResponse)
         }
-        EventKind::Routine(RoutineEvent::Feature(event)) => matches!(
-            **event,
-            FeatureEvent::Noted(Note::Fetch(..)) | FeatureEvent::Cache(_, CacheEvent::ResponseHeld { .. })
-        ),
         EventKind::Routine(_)
-        | EventKind::Flushed { .. }
-        | EventKind::OffsetCommitted { .. }
-        | EventKind::CommitConfirmed { .. }
-        | EventKind::Cluster(ClusterEvent::GroupOffsetCommitted { .. }) => true,
+        | EventKind::Noted(Note::Fetch(..))
+        | EventKind::Cache(_, CacheEvent::ResponseHeld { .. })
+        | EventKind::Log(LogEvent::Flushed { .. })
+        | EventKind::Group(GroupEvent::OffsetCommitted { .. })
+        | EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. })
+        | EventKind::Group(GroupEvent::GroupOffsetCommitted { .. }) => true,
         _ => false,
     }
 }
@@ -272,29 +284,42 @@ fn is_routine(event: &EventKind) -> bool {
 /// Whether it can change a fetch or its result without changing the partition first.
 fn affects_all_fetches(event: &EventKind) -> bool {
     match event {
-        EventKind::Commanded(Command::On { command, .. } | Command::OnTopic { command, .. }) => {
-            !command.sends_records()
-        }
+        EventKind::Commanded(Command::On { command, .. }) => !command.sends_records(),
         EventKind::Commanded(
             Command::Wait { .. }
             | Command::WaitSteps { .. }
             | Command::Step { .. }
             | Command::Mark { .. }
             | Command::Name { .. }
-            | Command::Topic { .. },
+            | Command::Topic { .. }
+            | Command::AddPartition(_)
+            | Command::ElectAll(_)
+            | Command::NodeIds(_)
+            | Command::Advertise { .. }
+            | Command::ResizeDisk { .. }
+            | Command::PageCache { .. }
+            | Command::RemoteStore { .. }
+            | Command::Process { .. }
+            | Command::UseDatabase { .. }
+            | Command::Supervise { .. }
+            | Command::ShareConsumer { .. }
+            | Command::ShareGroup { .. }
+            | Command::Acknowledge(_)
+            | Command::AddFault(_)
+            | Command::ReleaseFault(_)
+            | Command::ClearFault(_),
         ) => false,
         EventKind::Commanded(command) => !command.sends_records(),
-        EventKind::MetadataReplayed { record, .. } => matches!(
+        EventKind::Broker(BrokerEvent::MetadataReplayed { record, .. }) => matches!(
             **record,
             MetadataRecord::RegisterBroker { .. }
                 | MetadataRecord::BrokerRegistrationChange { .. }
                 | MetadataRecord::UnregisterBroker { .. }
         ),
-        EventKind::Crashed { at, .. } => matches!(at, Endpoint::Broker(_)),
-        EventKind::Stopped { .. }
-        | EventKind::Registered { .. }
-        | EventKind::ClockSet { .. }
-        | EventKind::TruncationRuleSet(_) => true,
+        EventKind::Process(ProcessEvent::Crashed { at, .. }) => matches!(at, Endpoint::Broker(_)),
+        EventKind::Process(ProcessEvent::Stopped { .. })
+        | EventKind::Broker(BrokerEvent::Registered { .. } | BrokerEvent::ClockSet { .. })
+        | EventKind::Cluster(ClusterEvent::TruncationRuleSet(_)) => true,
         _ => false,
     }
 }

@@ -8,7 +8,7 @@ use crate::client::admin::{
     INTERNAL_SEGMENT_BYTES, LEADER_RATE, LEADER_REPLICAS, TOPIC_DEFAULTS, config_defaults, config_kind, is_dynamic,
     parse_config,
 };
-use crate::client::{Errors, STRING_BYTES_MAX};
+use crate::client::{ErrorCode, STRING_BYTES_MAX};
 use crate::command::TopicChange;
 use crate::event::ConnectionEventKind;
 use crate::features::{GroupSettings, NamedSettings, TierSettings};
@@ -29,7 +29,7 @@ pub(super) fn check_list_operations(scope: Option<Scope>, ops: &[(String, Config
         )
     };
     match ops.iter().find(|(name, op)| matches!(op, ConfigOp::Append(_) | ConfigOp::Subtract(_)) && !is_list(name)) {
-        Some((name, _)) => Err(Errors::InvalidConfig.because(format!("The type of {name} is not LIST."))),
+        Some((name, _)) => Err(ErrorCode::InvalidConfig.because(format!("The type of {name} is not LIST."))),
         None => Ok(()),
     }
 }
@@ -37,7 +37,7 @@ pub(super) fn check_list_operations(scope: Option<Scope>, ops: &[(String, Config
 /// The values after these operations, validated.
 pub(super) fn altered(scope: Scope, mut values: ConfigMap, ops: &[(String, ConfigOp)]) -> AdminResult<ConfigMap> {
     check_list_operations(Some(scope), ops)?;
-    let invalid = if scope == Scope::Topic { Errors::InvalidConfig } else { Errors::InvalidRequest };
+    let invalid = if scope == Scope::Topic { ErrorCode::InvalidConfig } else { ErrorCode::InvalidRequest };
     for (name, op) in ops {
         let is_policy = name.ends_with("cleanup.policy");
         let default = config_defaults(scope).find(|(other, _)| other == name).and_then(|(_, default)| default);
@@ -83,14 +83,14 @@ fn missing_topic(world: &World, name: &str, ops: &[(String, ConfigOp)]) -> Admin
     let check = || {
         check_list_operations(Some(Scope::Topic), ops)?;
         if name.is_empty() {
-            return Err(Errors::InvalidRequest.because("Default topic resources are not allowed."));
+            return Err(ErrorCode::InvalidRequest.because("Default topic resources are not allowed."));
         }
         let (topic, overrides) = (validate_name(name)?, altered(Scope::Topic, ConfigMap::new(), ops)?);
         world.tier_settings(topic, &overrides, world.dynamic_configs().inherited().with(&overrides).validated()?.log)
     };
     check()
         .err()
-        .unwrap_or_else(|| Errors::UnknownTopicOrPartition.because(format!("The topic '{name}' does not exist.")))
+        .unwrap_or_else(|| ErrorCode::UnknownTopicOrPartition.because(format!("The topic '{name}' does not exist.")))
 }
 
 impl Acting<'_> {
@@ -139,7 +139,7 @@ impl Acting<'_> {
             }
             ConfigResource::Broker(node) if *node != world.node_id(channel.broker) => {
                 return Err(
-                    Errors::InvalidRequest.because(format!("Send the settings of broker {node} to that broker."))
+                    ErrorCode::InvalidRequest.because(format!("Send the settings of broker {node} to that broker."))
                 );
             }
             ConfigResource::Broker(_) => {
@@ -147,7 +147,7 @@ impl Acting<'_> {
                 *values = altered(Scope::Broker, values.clone(), ops)?;
                 configs.validate_for(channel.broker, &world.dynamic_configs())?;
                 if minimum.is_some() {
-                    return Err(Errors::InvalidConfig
+                    return Err(ErrorCode::InvalidConfig
                         .because("Broker-level min.insync.replicas cannot be altered while ELR is enabled."));
                 }
             }
@@ -158,7 +158,7 @@ impl Acting<'_> {
                 configs.broker_defaults = altered(Scope::Broker, configs.broker_defaults, ops)?;
                 configs.validate_for(channel.broker, &world.dynamic_configs())?;
                 if minimum == Some(&ConfigOp::Delete) {
-                    return Err(Errors::InvalidConfig
+                    return Err(ErrorCode::InvalidConfig
                         .because("Cluster-level min.insync.replicas cannot be removed while ELR is enabled."));
                 }
                 configs.inherited().validated()?;
@@ -188,12 +188,12 @@ impl Acting<'_> {
         overrides: &ConfigMap,
     ) -> AdminResult<()> {
         let (first, after) = (PartitionId { topic, index: 0 }, inherited.with(overrides));
-        let before = TopicConfig::of(self.world.managed(first).ok_or(Errors::UnknownTopicOrPartition)?, inherited);
+        let before = TopicConfig::of(self.world.managed(first).ok_or(ErrorCode::UnknownTopicOrPartition)?, inherited);
         let mut change =
             if after.replication == before.replication { TopicChange::default() } else { after.replication.into() };
         change.max_message_bytes = Some(after.max_message_bytes).filter(|bytes| *bytes != before.max_message_bytes);
         if change != TopicChange::default() {
-            self.on(first, |acting| acting.configure(change)).map_err(|_| Errors::NotController)?;
+            self.on(first, |acting| acting.configure(change)).map_err(|_| ErrorCode::NotController)?;
         }
         if after.log != before.log {
             self.write_records(self.world.controller()?.id, vec![(first, MetadataRecord::LogConfig(after.log))]);
@@ -212,7 +212,7 @@ impl Acting<'_> {
         if inherited.log != cluster.log_defaults.unwrap_or_default() {
             cluster.log_defaults = Some(inherited.log);
         }
-        cluster.dynamic.0 = Some(Arc::new(configs));
+        cluster.dynamic = Some(Arc::new(configs));
         self.emit_on(channel, ConnectionEventKind::ConfigsChanged(ConfigUpdate(Arc::new(cluster))));
     }
 }

@@ -1,7 +1,7 @@
 //! A broker's own settings, and the checks on changing them (Kafka: `DynamicBrokerConfig`).
 
 use super::cluster::controller_node_id;
-use crate::client::Errors;
+use crate::client::ErrorCode;
 use crate::client::admin::{AdminResult, LOG_DIR, is_per_broker, parse_value};
 use crate::ids::BrokerId;
 use crate::settings::value::Kind;
@@ -34,7 +34,7 @@ impl World {
     pub(super) fn node_settings(&self, broker: BrokerId) -> ConfigMap {
         let (node, own) = (self.node_id(broker), self.brokers.get(&broker));
         let advertised =
-            own.and_then(|it| it.host.0.advertised).map_or(format!("kafka-{node}:9092"), |it| it.to_string());
+            own.and_then(|it| it.host.advertised).map_or(format!("kafka-{node}:9092"), |it| it.to_string());
         let voters = self.controllers.keys().map(|id| format!("{}@controller-{}:9093", controller_node_id(*id), id.0));
         let settings = [
             ("advertised.listeners", format!("PLAINTEXT://{advertised}")),
@@ -54,7 +54,7 @@ impl World {
 impl DynamicConfigs {
     /// Whether the broker that got the request would go from `before` to these settings.
     pub(super) fn validate_for(&self, broker: BrokerId, before: &DynamicConfigs) -> AdminResult<()> {
-        let invalid = |why: String| Err(Errors::InvalidRequest.because(why));
+        let invalid = |why: String| Err(ErrorCode::InvalidRequest.because(why));
         if let Some(name) = self.broker_defaults.keys().find(|name| is_per_broker(name)) {
             return invalid(format!(
                 "Cannot update these configs at default cluster level, broker id must be specified: [{name}]"

@@ -3,7 +3,7 @@
 use crate::client::admin::{
     AdminResult, ClusterDescription, Feature, Features, QuorumDescription, QuorumReplica, UpdateFeaturesRequest,
 };
-use crate::client::{Errors, NodeId, Uuid};
+use crate::client::{ErrorCode, NodeId, Uuid};
 use crate::ids::{BrokerId, ControllerId};
 use crate::random::{Purpose, draw};
 use crate::world::World;
@@ -32,7 +32,7 @@ impl World {
 
     pub(super) fn describe_quorum(&self) -> AdminResult<QuorumDescription> {
         let leader = self.controller()?;
-        let leading = leader.voter.leading.as_ref().ok_or(Errors::NotController)?;
+        let leading = leader.voter.leading.as_ref().ok_or(ErrorCode::NotController)?;
         let replica = |id: NodeId, log_end_offset, last_fetch| QuorumReplica {
             id,
             directory_id: self.uuid_of(id.unsigned_abs().into()),
@@ -102,11 +102,11 @@ impl World {
                 Some(_) if request.validate_only => continue,
                 Some(_) => {
                     result =
-                        Err(Errors::PolicyViolation.because(format!("The lab can't change {name} while it runs.")));
+                        Err(ErrorCode::PolicyViolation.because(format!("The lab can't change {name} while it runs.")));
                     continue;
                 }
             };
-            return Err(Errors::InvalidUpdateVersion.because(format!(
+            return Err(ErrorCode::InvalidUpdateVersion.because(format!(
                 "The update failed for all features since the following feature had an error: Invalid update version \
                  {level} for feature {name}. {problem}"
             )));

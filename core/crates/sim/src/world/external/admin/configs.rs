@@ -2,7 +2,7 @@
 
 use super::topic_config::TopicConfig;
 use super::topics::validate_name;
-use crate::client::Errors;
+use crate::client::ErrorCode;
 use crate::client::admin::{
     AdminResult, ConfigEntry, ConfigResource, ConfigSource, ConfigSynonym, INTERNAL_SEGMENT_BYTES, PartitionName,
     TOPIC_DEFAULTS, config_defaults, config_kind, is_dynamic,
@@ -117,7 +117,7 @@ impl DynamicConfigs {
 impl World {
     pub(super) fn dynamic_configs(&self) -> Cow<'_, DynamicConfigs> {
         let cluster = &self.topic.config;
-        if let Some(configs) = &cluster.dynamic.0 {
+        if let Some(configs) = &cluster.dynamic {
             return Cow::Borrowed(configs);
         }
         let defaults = TopicConfig {
@@ -137,7 +137,7 @@ impl World {
             numbers.into_iter().map(|(name, value)| (name.into(), value.to_string())).collect();
         let changed = defaults.difference(TopicConfig::default()).into_iter();
         static_broker.extend(changed.filter_map(|(name, value)| Some((broker_name(&name)?.to_owned(), value))));
-        static_broker.insert(BrokerConfig::AUTO_CREATE.into(), (!cluster.broker.forbids_auto_creation.0).to_string());
+        static_broker.insert(BrokerConfig::AUTO_CREATE.into(), (!cluster.broker.forbids_auto_creation).to_string());
         static_broker.extend(self.broker_features().changed().into_iter().map(|(name, value)| (name.into(), value)));
         static_broker.retain(|name, value| broker_default(name) != Some(value));
         // With ELR, the first controller copies the minimum into the dynamic defaults.
@@ -157,7 +157,7 @@ impl World {
         let mut overrides = configs.of_topic(topic, known).cloned().unwrap_or_default();
         overrides.extend(added.into_iter().map(|(name, value)| (name.to_owned(), value)));
         configs.set_topic(topic, known.topic_id, overrides);
-        cluster.dynamic.0 = Some(Arc::new(configs));
+        cluster.dynamic = Some(Arc::new(configs));
         Some(ConfigUpdate(Arc::new(cluster)))
     }
 
@@ -202,7 +202,7 @@ impl World {
                     .map(|(name, value)| entry(Scope::Broker, name, synonyms(name, value), None))
                     .collect())
             }
-            ConfigResource::Broker(other) if *other != node => Err(Errors::InvalidRequest
+            ConfigResource::Broker(other) if *other != node => Err(ErrorCode::InvalidRequest
                 .because(format!("Unexpected broker id, expected {node} or empty string, but received {other}"))),
             ConfigResource::Broker(_) => {
                 let mut configs = configs.into_owned();
@@ -222,14 +222,14 @@ impl World {
 impl<'a> PartitionView<'a> {
     /// The value that an admin request has given one of this topic's settings, or its cluster-wide default.
     pub(in crate::world::external) fn dynamic_config(self, known: &Known, name: &str) -> Option<&'a str> {
-        let configs = self.world.topic.config.dynamic.0.as_ref()?;
+        let configs = self.world.topic.config.dynamic.as_ref()?;
         let own = configs.of_topic(self.id.topic, known).and_then(|values| values.get(name));
         own.or_else(|| configs.broker_defaults.get(broker_name(name)?)).map(String::as_str)
     }
 
     /// A broker's own `message.max.bytes`, unless the topic overrides it.
     pub(in crate::world) fn broker_max_message_bytes(self, broker: BrokerId) -> Option<u32> {
-        let configs = self.world.topic.config.dynamic.0.as_ref()?;
+        let configs = self.world.topic.config.dynamic.as_ref()?;
         let bytes = configs.brokers.get(&broker)?.get("message.max.bytes")?.parse().ok();
         let overrides = configs.overrides(self.id.topic, self.broker(broker)?.known);
         bytes.filter(|_| !overrides.contains_key("max.message.bytes"))

@@ -3,7 +3,7 @@
 use super::alter_configs::check_list_operations;
 use super::configs::synonym;
 use super::each;
-use crate::client::Errors;
+use crate::client::ErrorCode;
 use crate::client::admin::{AdminResult, ConfigEntry, ConfigOp, ConfigSource, GROUP_CONFIGS, parse_value};
 use crate::features::{ShareEvent, Values};
 use crate::settings::value::Kind;
@@ -34,7 +34,7 @@ fn validate(configs: &DynamicConfigs, name: &str, kind: Kind, text: &str) -> Res
 
 impl World {
     pub(super) fn describe_group_config(&self, configs: &DynamicConfigs, group: &str) -> AdminResult<Vec<ConfigEntry>> {
-        check_name(group, Errors::InvalidRequest)?;
+        check_name(group, ErrorCode::InvalidRequest)?;
         let own = self.feature_state().group_settings.get(group).map(|it| it.entries()).unwrap_or_default();
         Ok(each(&GROUP_CONFIGS, |&(name, kind, default)| {
             let own = own.iter().find(|(other, _)| *other == name).map(|(_, value)| value.as_str());
@@ -55,8 +55,8 @@ impl Acting<'_> {
         validate_only: bool,
     ) -> AdminResult<()> {
         check_list_operations(None, ops)?;
-        check_name(group, Errors::InvalidRequest)?;
-        let (configs, invalid) = (self.world.dynamic_configs(), |why: String| Errors::InvalidConfig.because(why));
+        check_name(group, ErrorCode::InvalidRequest)?;
+        let (configs, invalid) = (self.world.dynamic_configs(), |why: String| ErrorCode::InvalidConfig.because(why));
         let mut settings = self.world.feature_state().group_settings.get(group).cloned().unwrap_or_default();
         for (name, op) in ops {
             match (GROUP_CONFIGS.iter().find(|(known, ..)| known == name), op) {

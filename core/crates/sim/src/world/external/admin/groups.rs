@@ -1,10 +1,10 @@
 //! Listing, describing and deleting groups and their offsets (Kafka: `GroupCoordinatorShard`).
 
 use super::{Channel, Writes, each};
-use crate::client::Errors;
+use crate::client::ErrorCode;
 use crate::client::admin::{AdminResult, GroupDescription, GroupListing, OffsetDeleteRequest};
 use crate::command::Acks;
-use crate::event::{ConnectionEventKind, EventKind};
+use crate::event::{ConnectionEventKind, EventKind, GroupEvent};
 use crate::groups::{Coordinated, GroupRecord, GroupTurn, topic_handle};
 use crate::ids::{BrokerId, GroupId, PartitionId, TopicName};
 use crate::records::OffsetCommit;
@@ -77,7 +77,7 @@ impl World {
         is_classic: bool,
     ) -> AdminResult<GroupDescription> {
         if !is_classic {
-            check_name(name, Errors::InvalidGroupId)?;
+            check_name(name, ErrorCode::InvalidGroupId)?;
         }
         let problem = match self.stored_group(broker, name)?.map(|stored| stored.group.describe(name, &self.names)) {
             Some(group) if group.listing.is_classic == is_classic => {
@@ -92,7 +92,7 @@ impl World {
             _ if is_classic => "is not a classic group",
             _ => "is not a consumer group",
         };
-        Err(Errors::GroupIdNotFound.because(format!("Group {name} {problem}.")))
+        Err(ErrorCode::GroupIdNotFound.because(format!("Group {name} {problem}.")))
     }
 }
 
@@ -102,16 +102,21 @@ impl Acting<'_> {
         if self.world.is_share_group(name) {
             return self.delete_share_group(broker, name);
         }
-        let stored = self.world.stored_group(broker, name)?.ok_or(Errors::GroupIdNotFound)?;
-        stored.group.empty_since().ok_or(Errors::NonEmptyGroup)?;
+        let stored = self.world.stored_group(broker, name)?.ok_or(ErrorCode::GroupIdNotFound)?;
+        stored.group.empty_since().ok_or(ErrorCode::NonEmptyGroup)?;
         // The last member's departure is still being replicated, and its response needs the group.
         if stored.group.waiting().any(|request| self.world.is_delayed(broker, stored.home, request)) {
-            return Err(Errors::CoordinatorLoadInProgress.into());
+            return Err(ErrorCode::CoordinatorLoadInProgress.into());
         }
         self.write_tombstones(channel, name, &stored, &stored.group.tombstones(), writes)?;
         if let Some(GroupId::Named(group)) = group_called(&self.world.names, name) {
             let coordinated = Arc::new(stored.group);
-            self.emit(EventKind::GroupTurned { broker, group, turn: GroupTurn::Deleted, coordinated });
+            self.emit(EventKind::Group(GroupEvent::GroupTurned {
+                broker,
+                group,
+                turn: GroupTurn::Deleted,
+                coordinated,
+            }));
         }
         Ok(())
     }
@@ -122,18 +127,19 @@ impl Acting<'_> {
         request: &OffsetDeleteRequest,
         writes: &mut Writes,
     ) -> AdminResult<Vec<AdminResult<()>>> {
-        check_name(&request.group_id, Errors::InvalidGroupId)?;
-        let mut stored = self.world.stored_group(channel.broker, &request.group_id)?.ok_or(Errors::GroupIdNotFound)?;
+        check_name(&request.group_id, ErrorCode::InvalidGroupId)?;
+        let mut stored =
+            self.world.stored_group(channel.broker, &request.group_id)?.ok_or(ErrorCode::GroupIdNotFound)?;
         if stored.group.empty_since().is_none()
             && stored.group.as_classic().is_some_and(|it| it.protocol().0 != "consumer")
         {
-            return Err(Errors::NonEmptyGroup.into());
+            return Err(ErrorCode::NonEmptyGroup.into());
         }
         let mut kept = std::mem::take(&mut stored.offsets);
         let results = each(&request.partitions, |name| {
             let (id, _) = self.world.metadata_cache(channel.broker).partition(&name.into())?;
             if stored.group.is_subscribed_to(id.topic) {
-                return Err(Errors::GroupSubscribedToTopic.into());
+                return Err(ErrorCode::GroupSubscribedToTopic.into());
             }
             stored.offsets.extend(kept.remove_entry(&id));
             Ok(())
@@ -157,7 +163,7 @@ impl Acting<'_> {
         let offsets = stored.offsets.values().map(|key| (key.clone(), None));
         let batch = Arc::new(self.world.written(offsets.chain(records.iter().map(|it| it.to_bytes(name, &ids)))));
         let appended = self.on(stored.home, |acting| acting.take_batch(broker, &batch, Acks::All));
-        let (base, _) = appended.map_err(|_| Errors::CoordinatorNotAvailable)?;
+        let (base, _) = appended.map_err(|_| ErrorCode::CoordinatorNotAvailable)?;
         self.on(stored.home, |acting| acting.serve_waiting_fetches(broker));
         writes.push((stored.home, base.plus(batch.names.len() as i64)));
         if let Some(group) = group_called(&self.world.names, name) {

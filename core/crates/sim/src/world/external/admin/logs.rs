@@ -1,9 +1,9 @@
 //! `DeleteRecords` and `DescribeLogDirs` (Kafka: `ReplicaManager`).
 
 use super::Writes;
-use crate::client::Errors;
+use crate::client::ErrorCode;
 use crate::client::admin::{AdminResult, LogDirDescription, PartitionName, ReplicaSize};
-use crate::event::EventKind;
+use crate::event::{EventKind, LogEvent};
 use crate::ids::{BrokerId, Offset, PartitionId};
 use crate::rules::log_start::{DeleteRecords, delete_records};
 use crate::world::{Acting, World};
@@ -52,19 +52,19 @@ impl Acting<'_> {
     ) -> AdminResult<Offset> {
         let (id, known) = self.world.metadata_cache(broker).partition(&name.into())?;
         if id.topic.is_internal() {
-            return Err(Errors::InvalidTopicException.into());
+            return Err(ErrorCode::InvalidTopicException.into());
         }
         let (leader, _) = self.world.partition(id).leader_in_epoch(broker, None)?;
         if known.log.is_some_and(|log| !log.cleanup.deletes()) {
-            return Err(Errors::PolicyViolation.into());
+            return Err(ErrorCode::PolicyViolation.into());
         }
         let (from, to) = (leader.log.log_start, if to == Offset(-1) { leader.high_watermark } else { to });
         match delete_records(to, from, leader.high_watermark) {
             DeleteRecords::StartAt(to) => {
-                _ = self.on(id, |acting| acting.emit(EventKind::LogStartMoved { broker, from, to }))
+                _ = self.on(id, |acting| acting.emit(EventKind::Log(LogEvent::LogStartMoved { broker, from, to })))
             }
             DeleteRecords::Stays if to >= Offset::ZERO => {}
-            _ => return Err(Errors::OffsetOutOfRange.into()),
+            _ => return Err(ErrorCode::OffsetOutOfRange.into()),
         }
         writes.push((id, to));
         Ok(to.max(from))

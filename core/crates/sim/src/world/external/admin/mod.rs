@@ -18,7 +18,7 @@ mod transactions;
 
 use super::connections::Channel;
 use crate::client::admin::{AdminRequest, AdminResponse, AdminResult, PartitionName};
-use crate::client::{Envelope, Errors, NodeId, Request, Response};
+use crate::client::{Envelope, ErrorCode, NodeId, Request, Response};
 use crate::command::Link;
 use crate::event::ConnectionEventKind;
 use crate::ids::{BrokerId, ControllerId, Offset, PartitionId, Tick, TopicName};
@@ -73,19 +73,19 @@ impl World {
     }
 
     /// `None` while the request has to keep waiting.
-    fn outcome_of(&self, broker: BrokerId, awaited: &Awaited) -> Option<Result<(), Errors>> {
+    fn outcome_of(&self, broker: BrokerId, awaited: &Awaited) -> Option<Result<(), ErrorCode>> {
         match awaited {
             Awaited::Controller { .. } => self.reachable_controller(broker).map(|_| Ok(())),
             Awaited::MetadataCommit { controller, epoch, end } => match self.active_controller() {
                 Some(active) if active.id == *controller && active.voter.epoch == *epoch => {
                     (active.committed >= *end && self.can_reach(broker.into(), active.id.into())).then_some(Ok(()))
                 }
-                _ => Some(Err(Errors::NotController)),
+                _ => Some(Err(ErrorCode::NotController)),
             },
             Awaited::HighWatermarks(writes) | Awaited::LowWatermarks(writes)
                 if writes.iter().any(|(id, _)| self.leads(broker, *id).is_none()) =>
             {
-                Some(Err(Errors::NotLeaderOrFollower))
+                Some(Err(ErrorCode::NotLeaderOrFollower))
             }
             Awaited::HighWatermarks(writes) => {
                 let high_watermark = |id| self.replica(broker, id).map(|replica| replica.high_watermark);
@@ -156,7 +156,7 @@ impl Acting<'_> {
         }
         let response = match request {
             In::CreateAcls(_) | In::DeleteAcls(_) | In::DescribeAcls(_) => {
-                return Err(Errors::SecurityDisabled.because("No Authorizer is configured on the broker"));
+                return Err(ErrorCode::SecurityDisabled.because("No Authorizer is configured on the broker"));
             }
             In::DeleteGroups(it) => {
                 Some(Out::DeleteGroups(each(&it.groups, |name| self.delete_group(channel, name, &mut writes))))
@@ -170,7 +170,7 @@ impl Acting<'_> {
             }
             _ if self.world.controllers.is_empty() => {
                 return Err(
-                    Errors::UnsupportedVersion.because("This cluster has no controller; give it controllers=1.")
+                    ErrorCode::UnsupportedVersion.because("This cluster has no controller; give it controllers=1.")
                 );
             }
             _ => None,
@@ -197,11 +197,11 @@ impl Acting<'_> {
             self.world.outcome_of(channel.broker, &delayed.awaited).filter(|_| self.world.tick < delayed.deadline);
         let is_for_coordinator = matches!(**request, AdminRequest::DeleteGroups(_) | AdminRequest::OffsetDelete(_));
         let result = match (outcome, &delayed.response) {
-            (None, _) if is_for_coordinator => Err(Errors::CoordinatorNotAvailable.into()),
-            (None, _) => Err(Errors::RequestTimedOut.into()),
-            (Some(Err(_)), _) if is_for_coordinator => Err(Errors::NotCoordinator.into()),
+            (None, _) if is_for_coordinator => Err(ErrorCode::CoordinatorNotAvailable.into()),
+            (None, _) => Err(ErrorCode::RequestTimedOut.into()),
+            (Some(Err(_)), _) if is_for_coordinator => Err(ErrorCode::NotCoordinator.into()),
             // The broker forwards it again, so a change that did survive is then reported as a duplicate.
-            (Some(Err(Errors::NotController)), _) => {
+            (Some(Err(ErrorCode::NotController)), _) => {
                 let awaited = Awaited::Controller { since: self.world.tick };
                 return self.delay(channel, DelayedRequest { awaited, response: None, ..*delayed });
             }
@@ -238,7 +238,7 @@ impl Acting<'_> {
                 Out::CreatePartitions(each(&it.topics, |topic| self.grow_topic(topic, it.validate_only)))
             }
             In::CreateTopics(it) if it.topics.len() > topics::PARTITIONS_MAX => {
-                return Err(Errors::PolicyViolation.because("The request has more topics than the lab can hold."));
+                return Err(ErrorCode::PolicyViolation.because("The request has more topics than the lab can hold."));
             }
             In::CreateTopics(it) => {
                 Out::CreateTopics(each(&it.topics, |topic| self.create_topic(channel, topic, it.validate_only)))
@@ -251,7 +251,7 @@ impl Acting<'_> {
             })),
             In::ListPartitionReassignments(_) => Out::ListPartitionReassignments(self.world.list_reassignments()),
             In::UpdateFeatures(it) => self.world.check_feature_update(channel.broker, it).map(Out::UpdateFeatures)?,
-            _ => return Err(Errors::InvalidRequest.into()),
+            _ => return Err(ErrorCode::InvalidRequest.into()),
         })
     }
 }

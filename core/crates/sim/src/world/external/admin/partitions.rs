@@ -2,7 +2,7 @@
 
 use super::each;
 use crate::client::admin::{AdminResult, ElectLeadersRequest, PartitionName, Reassignment};
-use crate::client::{Errors, NodeId};
+use crate::client::{ErrorCode, NodeId};
 use crate::command::ElectionType;
 use crate::ids::PartitionId;
 use crate::rules::election::Registration;
@@ -14,7 +14,7 @@ fn is_reassigning(partition: &Registration) -> bool {
 
 impl World {
     fn managed_partition(&self, name: &PartitionName) -> AdminResult<(PartitionId, &Registration)> {
-        let unknown = |what| Errors::UnknownTopicOrPartition.because(format!("No such {what}"));
+        let unknown = |what| ErrorCode::UnknownTopicOrPartition.because(format!("No such {what}"));
         let (topic, _) = self.managed_topic(&name.topic).ok_or_else(|| unknown(format!("topic as {}", name.topic)))?;
         let id = u16::try_from(name.partition).ok().map(|index| PartitionId { topic, index });
         id.and_then(|id| Some((id, &self.managed(id)?.partition)))
@@ -49,12 +49,12 @@ impl Acting<'_> {
         let (id, partition) = self.world.managed_partition(name)?;
         let (is_needed, failure) = match kind {
             ElectionType::Preferred => {
-                (partition.leader.as_ref() != partition.replicas.first(), Errors::PreferredLeaderNotAvailable)
+                (partition.leader.as_ref() != partition.replicas.first(), ErrorCode::PreferredLeaderNotAvailable)
             }
-            ElectionType::Unclean => (partition.leader.is_none(), Errors::EligibleLeadersNotAvailable),
+            ElectionType::Unclean => (partition.leader.is_none(), ErrorCode::EligibleLeadersNotAvailable),
         };
         if !is_needed {
-            return Err(Errors::ElectionNotNeeded.into());
+            return Err(ErrorCode::ElectionNotNeeded.into());
         }
         self.on(id, |acting| acting.elect(kind)).map_err(|_| failure.into())
     }
@@ -68,10 +68,10 @@ impl Acting<'_> {
         let (id, partition) = self.world.managed_partition(name)?;
         let Some(target) = target else {
             if !is_reassigning(partition) {
-                return Err(Errors::NoReassignmentInProgress.into());
+                return Err(ErrorCode::NoReassignmentInProgress.into());
             }
             return self.on(id, |acting| acting.cancel_reassignment()).ok_or_else(|| {
-                Errors::InvalidReplicaAssignment.because(format!(
+                ErrorCode::InvalidReplicaAssignment.because(format!(
                     "Unable to revert partition assignment for {}:{} because it would require an unclean leader \
                      election.",
                     name.topic, name.partition
@@ -82,7 +82,7 @@ impl Acting<'_> {
         let (from, to) =
             (partition.replicas.iter().filter(|id| !partition.removing.contains(id)).count(), target.len());
         if !may_resize && from != to {
-            return Err(Errors::InvalidReplicationFactor
+            return Err(ErrorCode::InvalidReplicationFactor
                 .because(format!("The replication factor is changed from {from} to {to}")));
         }
         self.on(id, |acting| acting.replace_reassignment(&target));

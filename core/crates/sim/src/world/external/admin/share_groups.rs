@@ -5,7 +5,7 @@ use crate::client::admin::{
     AdminRequest, AdminResponse, AdminResult, AlterShareGroupOffsetsRequest, DeleteShareGroupOffsetsRequest,
     GroupDescription, GroupListing, MemberDescription, PartitionName, ShareGroupHeartbeatRequest, ShareOffset,
 };
-use crate::client::{Errors, MemberUpdate, TopicPartition, TopicRef, Uuid};
+use crate::client::{ErrorCode, MemberUpdate, TopicPartition, TopicRef, Uuid};
 use crate::features::{GroupName, MemberId, ShareEvent, ShareGroup};
 use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset, PartitionId, TopicName};
 use crate::world::external::handles::check_name;
@@ -27,26 +27,25 @@ impl World {
 
     /// `None` if the name is free.
     fn find_share_group(&self, broker: BrokerId, name: &str) -> AdminResult<Option<&ShareGroup>> {
-        check_name(name, Errors::InvalidGroupId)?;
+        check_name(name, ErrorCode::InvalidGroupId)?;
         self.coordinated_partition(broker, TopicName::OFFSETS, name)?;
         match self.feature_state().share_groups.get(name) {
             None if self.stored_group(broker, name)?.is_some() => {
-                Err(Errors::GroupIdNotFound.because(format!("Group {name} is not a share group.")))
+                Err(ErrorCode::GroupIdNotFound.because(format!("Group {name} is not a share group.")))
             }
             group => Ok(group),
         }
     }
 
     fn share_group(&self, broker: BrokerId, name: &str) -> AdminResult<&ShareGroup> {
-        let missing = || Errors::GroupIdNotFound.because(format!("Group {name} not found."));
+        let missing = || ErrorCode::GroupIdNotFound.because(format!("Group {name} not found."));
         self.find_share_group(broker, name)?.ok_or_else(missing)
     }
 
     fn empty_share_group(&self, broker: BrokerId, name: &str) -> AdminResult<&ShareGroup> {
-        Some(self.share_group(broker, name)?).filter(|it| it.members.is_empty()).ok_or(Errors::NonEmptyGroup.into())
+        Some(self.share_group(broker, name)?).filter(|it| it.members.is_empty()).ok_or(ErrorCode::NonEmptyGroup.into())
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn current_topic_id(&self, partition: PartitionId) -> Uuid {
         self.topic_uuid(partition.topic, self.partition(partition).state.topic_id)
@@ -136,11 +135,11 @@ impl Acting<'_> {
     ) -> AdminResult<MemberUpdate> {
         let (group, topics) = (GroupName::from(request.group_id.as_str()), request.subscribed_topic_names.as_ref());
         for name in [&request.member_id, &request.group_id].into_iter().chain(&request.rack_id) {
-            check_name(name.trim(), Errors::InvalidRequest)?;
+            check_name(name.trim(), ErrorCode::InvalidRequest)?;
         }
         if request.member_epoch < -1 || request.member_epoch == 0 && topics.is_none_or(Vec::is_empty) {
             return Err(
-                Errors::InvalidRequest.because("Join with epoch 0 and a subscription, and leave with epoch -1.")
+                ErrorCode::InvalidRequest.because("Join with epoch 0 and a subscription, and leave with epoch -1.")
             );
         }
         let size = match request.member_epoch {
@@ -158,22 +157,22 @@ impl Acting<'_> {
             assignment: None,
         };
         match (request.member_epoch, &before) {
-            (0, None) if size >= MEMBERS_MAX => Err(Errors::GroupMaxSizeReached),
+            (0, None) if size >= MEMBERS_MAX => Err(ErrorCode::GroupMaxSizeReached),
             (0, _) => Ok(()),
-            (_, None) => Err(Errors::UnknownMemberId),
+            (_, None) => Err(ErrorCode::UnknownMemberId),
             (-1, _) => {
                 self.leave_share_group(&group, &id, false);
                 return Ok(update);
             }
             (epoch, Some(member)) if epoch == member.epoch || epoch == member.previous_epoch => Ok(()),
-            _ => Err(Errors::FencedMemberEpoch),
+            _ => Err(ErrorCode::FencedMemberEpoch),
         }?;
         if let Some(topics) = topics {
             let topics = BTreeSet::from_iter(topics).into_iter().cloned().collect();
             self.subscribe(&group, &id, topics, request.rack_id.clone());
         }
         self.share_heartbeat(&group, &id, Some(self.world.tick.plus_ms(config.session_timeout_ms.into())));
-        let member = self.world.feature_state().member(&group, &id).ok_or(Errors::UnknownMemberId)?;
+        let member = self.world.feature_state().member(&group, &id).ok_or(ErrorCode::UnknownMemberId)?;
         let by_id = |id: &PartitionId| TopicPartition {
             topic: TopicRef::Id(self.world.current_topic_id(*id)),
             partition: id.index.into(),
@@ -195,7 +194,7 @@ impl Acting<'_> {
         Ok(each(&request.offsets, |(partition, offset)| {
             let (id, _) = self.world.metadata_cache(broker).partition(&partition.into())?;
             if *offset < Offset::ZERO {
-                return Err(Errors::InvalidRequest.because("A start offset can't be negative."));
+                return Err(ErrorCode::InvalidRequest.because("A start offset can't be negative."));
             }
             self.on(id, |acting| acting.emit_share(&name, ShareEvent::OffsetAltered { to: Some(*offset) }));
             Ok(self.world.current_topic_id(id))
@@ -212,7 +211,7 @@ impl Acting<'_> {
         Ok(each(&request.topics, |topic| {
             let (first, _) = self.world.metadata_cache(broker).partition(&(&PartitionName::new(topic, 0)).into())?;
             if partitions.iter().all(|id| id.topic != first.topic) {
-                return Err(Errors::UnknownTopicOrPartition.because("There is no offset information to delete."));
+                return Err(ErrorCode::UnknownTopicOrPartition.because("There is no offset information to delete."));
             }
             for id in partitions.iter().filter(|id| id.topic == first.topic) {
                 self.on(*id, |acting| acting.emit_share(&name, ShareEvent::OffsetAltered { to: None }));

@@ -5,7 +5,7 @@ use crate::client::admin::{
     AcknowledgementBatch, AcquiredRecords, AdminResponse, AdminResult, ShareAcknowledgeRequest, ShareFetchRequest,
     SharePartitionData, ShareResponse,
 };
-use crate::client::{ApiResult, Batch, Errors, Response, TopicPartition};
+use crate::client::{ApiResult, Batch, ErrorCode, Response, TopicPartition};
 use crate::features::{AcknowledgeType, Delivery, FetchSize, MemberId, SessionKey, ShareSession, WaitingShareFetch};
 use crate::ids::{BrokerId, MessageId, Offset, PartitionId};
 use crate::world::external::handles::check_name;
@@ -56,22 +56,24 @@ impl World {
         channel: Channel,
         request: &ShareAcknowledgeRequest,
     ) -> ApiResult<(SessionKey, ShareSession)> {
-        check_name(&request.group_id, Errors::InvalidRequest)?;
-        check_name(&request.member_id, Errors::InvalidRequest)?;
+        check_name(&request.group_id, ErrorCode::InvalidRequest)?;
+        check_name(&request.member_id, ErrorCode::InvalidRequest)?;
         let member = MemberId { client: channel.client.into(), id: request.member_id.as_str().into() };
         let key = SessionKey { broker: channel.broker, group: request.group_id.as_str().into(), member };
         let sessions = &self.feature_state().share_sessions;
         let is_awaited = |fetch: &WaitingShareFetch| self.connection_handling(fetch.request).is_some();
         let session = match (request.session_epoch, sessions.get(&key)) {
             (_, Some(session)) if session.waiting.as_ref().is_some_and(is_awaited) => {
-                Err(Errors::InvalidShareSessionEpoch)
+                Err(ErrorCode::InvalidShareSessionEpoch)
             }
-            (0, _) if request.partitions.iter().any(|(_, batches)| !batches.is_empty()) => Err(Errors::InvalidRequest),
-            (0, None) if sessions.size() >= SESSIONS_MAX => Err(Errors::ShareSessionLimitReached),
+            (0, _) if request.partitions.iter().any(|(_, batches)| !batches.is_empty()) => {
+                Err(ErrorCode::InvalidRequest)
+            }
+            (0, None) if sessions.size() >= SESSIONS_MAX => Err(ErrorCode::ShareSessionLimitReached),
             (0, _) => Ok(ShareSession { connection: Some(channel.connection), ..ShareSession::default() }),
-            (_, None) => Err(Errors::ShareSessionNotFound),
+            (_, None) => Err(ErrorCode::ShareSessionNotFound),
             (epoch, Some(session)) if epoch == FINAL_EPOCH || epoch == session.next_epoch => Ok(session.clone()),
-            _ => Err(Errors::InvalidShareSessionEpoch),
+            _ => Err(ErrorCode::InvalidShareSessionEpoch),
         }?;
         Ok((key, ShareSession { next_epoch: session.next_epoch.checked_add(1).unwrap_or(1), ..session }))
     }
@@ -126,7 +128,7 @@ impl Acting<'_> {
                 let result = id.and_then(|id| {
                     let window = self.world.share_progress(&key.group, id).map(|it| &it.window);
                     let window = window.map(|it| it.start_offset()..it.end_offset()).unwrap_or_default();
-                    let offsets = by_offset(batches, window).ok_or(Errors::InvalidRequest)?;
+                    let offsets = by_offset(batches, window).ok_or(ErrorCode::InvalidRequest)?;
                     self.on(id, |acting| acting.share_acknowledge(key, &offsets))
                 });
                 data.acknowledge_result = result.map_err(Into::into);
@@ -141,7 +143,7 @@ impl Acting<'_> {
         request: &ShareAcknowledgeRequest,
     ) -> AdminResult<ShareResponse> {
         if request.session_epoch == 0 {
-            return Err(Errors::InvalidShareSessionEpoch.into());
+            return Err(ErrorCode::InvalidShareSessionEpoch.into());
         }
         self.clean_up_shares();
         let (key, session) = self.world.next_share_session(channel, request)?;
@@ -211,7 +213,7 @@ impl Acting<'_> {
         for (name, partition) in &fetch.partitions {
             let fails_at = self.world.partition(*partition).share_fetch_fails(&key.group, fetch.since);
             if led.contains(partition) && fails_at.is_some_and(|at| at <= self.world.tick) {
-                entry(&mut fetch.results, name).fetch_result = Err(Errors::UnknownServerError.into());
+                entry(&mut fetch.results, name).fetch_result = Err(ErrorCode::UnknownServerError.into());
                 led.retain(|it| it != partition);
             }
         }

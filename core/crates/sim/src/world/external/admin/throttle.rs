@@ -31,7 +31,7 @@ impl PartitionView<'_> {
     fn quotas(self, follower: BrokerId) -> impl Iterator<Item = Quota> {
         [(LEADER_RATE, LEADER_REPLICAS), (FOLLOWER_RATE, FOLLOWER_REPLICAS)].into_iter().filter_map(
             move |(setting, list)| {
-                let configs = self.world.topic.config.dynamic.0.as_ref()?;
+                let configs = self.world.topic.config.dynamic.as_ref()?;
                 let (view, following) =
                     self.following(follower).filter(|(it, _)| !it.known.partition.isr.contains(&follower))?;
                 let broker = if setting == LEADER_RATE { following.leader } else { follower };

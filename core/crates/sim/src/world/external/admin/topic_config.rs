@@ -1,6 +1,6 @@
 //! Converts between Kafka's settings, as text, and the ones that the engine acts on.
 
-use crate::client::Errors;
+use crate::client::ErrorCode;
 use crate::client::admin::AdminResult;
 use crate::client::admin::INTERNAL_SEGMENT_BYTES;
 use crate::command::{BrokerConfig, CleanupPolicy, LogSettings, TopicSettings};
@@ -90,7 +90,7 @@ impl TopicConfig {
     pub(super) fn validated(self) -> AdminResult<Self> {
         let (min, max) = (self.log.min_compaction_lag_ms, self.log.max_compaction_lag_ms);
         if min > max {
-            return Err(Errors::InvalidConfig.because(format!(
+            return Err(ErrorCode::InvalidConfig.because(format!(
                 "conflict topic config setting min.compaction.lag.ms ({min}) > max.compaction.lag.ms ({max})"
             )));
         }
@@ -108,7 +108,7 @@ impl World {
     ) -> AdminResult<TierSettings> {
         let mut settings = TierSettings::default();
         overrides.iter().for_each(|(name, value)| settings.set(name, Some(value)));
-        self.validate_tiering(topic, &settings, log).map_err(|it| Errors::InvalidConfig.because(message(it)))?;
+        self.validate_tiering(topic, &settings, log).map_err(|it| ErrorCode::InvalidConfig.because(message(it)))?;
         Ok(settings)
     }
 }

@@ -7,7 +7,7 @@ use super::{Channel, each};
 use crate::client::admin::{
     AdminResult, ConfigOp, CreatedTopic, DescribeTopicPartitionsRequest, NewPartitions, NewTopic, TopicDeletion,
 };
-use crate::client::{Errors, MetadataRequest, NodeId, TopicMetadata, TopicRef, Uuid};
+use crate::client::{ErrorCode, MetadataRequest, NodeId, TopicMetadata, TopicRef, Uuid};
 use crate::event::{ConnectionEventKind, Refusal};
 use crate::ids::{BrokerId, NameId, NameKind, PartitionId, TopicName};
 use crate::rules::election::Registration;
@@ -22,7 +22,7 @@ pub(super) const PARTITIONS_MAX: usize = 5_000;
 type Records = Vec<(PartitionId, MetadataRecord)>;
 
 pub(super) fn validate_name(name: &str) -> AdminResult<TopicName> {
-    let invalid = |why: &str| Errors::InvalidTopicException.because(format!("Topic name is invalid: {why}"));
+    let invalid = |why: &str| ErrorCode::InvalidTopicException.because(format!("Topic name is invalid: {why}"));
     match TopicName::handle(name) {
         Some(topic) => Ok(topic),
         None if name.is_empty() => Err(invalid("the empty string is not allowed")),
@@ -38,7 +38,7 @@ pub(super) fn validate_name(name: &str) -> AdminResult<TopicName> {
 
 impl World {
     pub(super) fn controller(&self) -> AdminResult<&Controller> {
-        Ok(self.active_controller().ok_or(Errors::NotController)?)
+        Ok(self.active_controller().ok_or(ErrorCode::NotController)?)
     }
 
     /// A partition that exists according to the active controller.
@@ -72,7 +72,7 @@ impl World {
 
     pub(super) fn validate_replicas(&self, nodes: &[NodeId]) -> AdminResult<Vec<BrokerId>> {
         let invalid = |what: String| {
-            Errors::InvalidReplicaAssignment.because(format!("The manual partition assignment includes {what}."))
+            ErrorCode::InvalidReplicaAssignment.because(format!("The manual partition assignment includes {what}."))
         };
         let mut replicas = Vec::new();
         for node in nodes {
@@ -90,7 +90,7 @@ impl World {
         let others = self.partitions.keys().filter(|id| id.topic != topic && self.managed(**id).is_some()).count();
         let fits = count <= PARTITIONS_PER_TOPIC_MAX && others + count <= PARTITIONS_MAX;
         u16::try_from(count).ok().filter(|_| fits).ok_or_else(|| {
-            Errors::PolicyViolation.because(format!(
+            ErrorCode::PolicyViolation.because(format!(
                 "The lab allows {PARTITIONS_PER_TOPIC_MAX} partitions in a topic, and {PARTITIONS_MAX} in all."
             ))
         })
@@ -116,7 +116,7 @@ impl World {
                 let created = Registration { leader: isr.first().copied(), isr, ..Registration::created(replicas) };
                 return Ok((PartitionId { index, ..first }, MetadataRecord::Partition(created)));
             };
-            Err(Errors::InvalidReplicaAssignment.because(problem))
+            Err(ErrorCode::InvalidReplicaAssignment.because(problem))
         };
         (first.index..).zip(assignments).map(create).collect()
     }
@@ -131,7 +131,7 @@ impl World {
                 ),
                 _ => "All brokers are currently fenced.".into(),
             };
-            Errors::InvalidReplicationFactor
+            ErrorCode::InvalidReplicationFactor
                 .because(format!("Unable to replicate the partition {factor} time(s): {why}"))
         })
     }
@@ -140,7 +140,7 @@ impl World {
     fn first_records(&self, topic: TopicName, new: &NewTopic) -> AdminResult<(Records, usize)> {
         if let Some(assignments @ [first, ..]) = new.assignments.as_deref() {
             if new.num_partitions.is_some() || new.replication_factor.is_some() {
-                return Err(Errors::InvalidRequest.because("Give either a manual assignment or the two counts."));
+                return Err(ErrorCode::InvalidRequest.because("Give either a manual assignment or the two counts."));
             }
             self.validate_count(topic, assignments.len())?;
             return Ok((
@@ -153,13 +153,13 @@ impl World {
             None => self.controller()?.image.brokers.len(),
             Some(factor @ 1..) => factor as usize,
             Some(_) => {
-                return Err(Errors::InvalidReplicationFactor
+                return Err(ErrorCode::InvalidReplicationFactor
                     .because("Replication factor must be larger than 0, or -1 to use the default value."));
             }
         };
         let count @ 1.. = new.num_partitions.unwrap_or(defaults.num_partitions.into()) else {
             return Err(
-                Errors::InvalidPartitions.because("Number of partitions was set to an invalid non-positive value.")
+                ErrorCode::InvalidPartitions.because("Number of partitions was set to an invalid non-positive value.")
             );
         };
         Ok((self.placed_records(topic, self.validate_count(topic, count as usize)?, factor)?, factor))
@@ -175,17 +175,16 @@ impl Acting<'_> {
     ) -> AdminResult<CreatedTopic> {
         let (world, name) = (&*self.world, &new.name);
         if world.managed_topic(name).is_some() {
-            return Err(Errors::TopicAlreadyExists.because(format!("Topic '{name}' already exists.")));
+            return Err(ErrorCode::TopicAlreadyExists.because(format!("Topic '{name}' already exists.")));
         }
         let topic = validate_name(name)?;
         if topic.is_internal() || name == "__cluster_metadata" {
-            return Err(Errors::InvalidRequest.because(format!("Creation of internal topic {name} is prohibited.")));
+            return Err(ErrorCode::InvalidRequest.because(format!("Creation of internal topic {name} is prohibited.")));
         }
         let collides = |other: &String| other.replace('.', "_") == name.replace('.', "_");
         if let Some(other) = world.managed_topics().map(|(other, _)| world.names.resolve(other)).find(collides) {
-            return Err(
-                Errors::InvalidTopicException.because(format!("Topic '{name}' collides with existing topic: {other}"))
-            );
+            return Err(ErrorCode::InvalidTopicException
+                .because(format!("Topic '{name}' collides with existing topic: {other}")));
         }
         let ops = each(&new.configs, |(name, value)| (name.clone(), ConfigOp::Set(value.clone())));
         let overrides = altered(Scope::Topic, ConfigMap::new(), &ops)?;
@@ -229,7 +228,7 @@ impl Acting<'_> {
             if let TopicRef::Name(name) = topic
                 && let Err(error) =
                     self.create_topic(channel, &NewTopic { name: name.clone(), ..NewTopic::default() }, false)
-                && let Some(reason) = error.message.filter(|_| error.error == Errors::PolicyViolation)
+                && let Some(reason) = error.message.filter(|_| error.error == ErrorCode::PolicyViolation)
             {
                 self.emit_on(channel, ConnectionEventKind::AutoCreationRefused(reason));
             }
@@ -238,13 +237,13 @@ impl Acting<'_> {
 
     pub(super) fn grow_topic(&mut self, new: &NewPartitions, validate_only: bool) -> AdminResult<()> {
         let (world, name, total) = (&*self.world, &new.topic, new.total_count);
-        let (topic, known) = world.managed_topic(name).ok_or(Errors::UnknownTopicOrPartition)?;
+        let (topic, known) = world.managed_topic(name).ok_or(ErrorCode::UnknownTopicOrPartition)?;
         if topic.is_internal() {
-            return Err(Errors::PolicyViolation.because("The lab can't add partitions to an internal topic."));
+            return Err(ErrorCode::PolicyViolation.because("The lab can't add partitions to an internal topic."));
         }
         let current = world.partitions_of(topic).filter(|id| world.managed(*id).is_some()).count() as u16;
         if total <= current.into() {
-            return Err(Errors::InvalidPartitions.because(if total == i32::from(current) {
+            return Err(ErrorCode::InvalidPartitions.because(if total == i32::from(current) {
                 format!("Topic already has {current} partition(s).")
             } else {
                 format!("The topic {name} currently has {current} partition(s); {total} would not be an increase.")
@@ -258,7 +257,7 @@ impl Acting<'_> {
                 world.assigned_records(PartitionId { topic, index: current }, given, factor)?
             }
             Some(given) => {
-                return Err(Errors::InvalidReplicaAssignment.because(format!(
+                return Err(ErrorCode::InvalidReplicaAssignment.because(format!(
                     "Attempted to add {added} additional partition(s), but only {} assignment(s) were specified.",
                     given.len()
                 )));
@@ -280,7 +279,7 @@ impl Acting<'_> {
         each(requested, |wanted| {
             let (topic, id) = match self.world.find_topic(wanted) {
                 _ if count(wanted) > 1 => {
-                    let error = Errors::InvalidRequest.because("The request has this topic more than once.");
+                    let error = ErrorCode::InvalidRequest.because("The request has this topic more than once.");
                     return TopicDeletion { topic: None, result: Err(error) };
                 }
                 Ok(found) => found,
@@ -288,10 +287,10 @@ impl Acting<'_> {
             };
             let name = self.world.names.resolve(topic);
             let result = if count(&TopicRef::Name(name.clone())) == 1 && count(&TopicRef::Id(id)) > 0 {
-                Err(Errors::InvalidRequest.because("The request has this topic both by name and by id."))
+                Err(ErrorCode::InvalidRequest.because("The request has this topic both by name and by id."))
             } else {
                 let deleted = self.delete_topic(topic);
-                deleted.map_err(|_| Errors::PolicyViolation.because("The lab can't delete an internal topic."))
+                deleted.map_err(|_| ErrorCode::PolicyViolation.because("The lab can't delete an internal topic."))
             };
             TopicDeletion { topic: Some((name, id)), result }
         })
@@ -299,12 +298,12 @@ impl Acting<'_> {
 }
 
 impl World {
-    fn find_topic(&self, wanted: &TopicRef) -> Result<(TopicName, Uuid), Errors> {
+    fn find_topic(&self, wanted: &TopicRef) -> Result<(TopicName, Uuid), ErrorCode> {
         let with_id = |(topic, known): (TopicName, &Known)| (topic, self.topic_uuid(topic, known.topic_id));
         match wanted {
-            TopicRef::Name(name) => self.managed_topic(name).map(with_id).ok_or(Errors::UnknownTopicOrPartition),
+            TopicRef::Name(name) => self.managed_topic(name).map(with_id).ok_or(ErrorCode::UnknownTopicOrPartition),
             TopicRef::Id(id) => {
-                self.managed_topics().map(with_id).find(|(_, other)| other == id).ok_or(Errors::UnknownTopicId)
+                self.managed_topics().map(with_id).find(|(_, other)| other == id).ok_or(ErrorCode::UnknownTopicId)
             }
         }
     }

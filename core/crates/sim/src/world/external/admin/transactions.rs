@@ -2,7 +2,7 @@
 
 use super::Writes;
 use super::topics::validate_name;
-use crate::client::Errors;
+use crate::client::ErrorCode;
 use crate::client::admin::{
     ActiveProducer, AdminResult, PartitionName, TransactionDescription, WriteTxnMarkersRequest,
 };
@@ -38,9 +38,9 @@ impl World {
     }
 
     pub(super) fn describe_transaction(&self, broker: BrokerId, id: &str) -> AdminResult<TransactionDescription> {
-        check_name(id, Errors::InvalidRequest)?;
+        check_name(id, ErrorCode::InvalidRequest)?;
         let all = self.stored_transactions(broker, self.coordinated_partition(broker, TopicName::TRANSACTIONS, id)?);
-        Ok(all.into_iter().find(|it| it.transactional_id == id).ok_or(Errors::TransactionalIdNotFound)?)
+        Ok(all.into_iter().find(|it| it.transactional_id == id).ok_or(ErrorCode::TransactionalIdNotFound)?)
     }
 
     pub(super) fn describe_producers(
@@ -51,7 +51,7 @@ impl World {
         validate_name(&name.topic)?;
         let (id, known) = self.metadata_cache(broker).partition(&name.into())?;
         let replica = self.replica(broker, id).filter(|_| known.partition.replicas.contains(&broker));
-        let entries = &replica.ok_or(Errors::NotLeaderOrFollower)?.producers.producers;
+        let entries = &replica.ok_or(ErrorCode::NotLeaderOrFollower)?.producers.producers;
         let producers = entries.iter().map(|(id, entry)| ActiveProducer {
             producer: ProducerIdAndEpoch { id: *id, epoch: entry.epoch },
             coordinator_epoch: entry.coordinator_epoch,
@@ -74,14 +74,14 @@ impl Acting<'_> {
         let (leader, _) = self.world.partition(id).leader_in_epoch(broker, None)?;
         let (producer, entry) = (request.producer, leader.producers.producers.get(&request.producer.id));
         if producer.id.0 < 0 || producer.epoch.0 < entry.map_or(0, |it| it.epoch.0) {
-            return Err(Errors::InvalidProducerEpoch.into());
+            return Err(ErrorCode::InvalidProducerEpoch.into());
         }
         if entry.is_some_and(|it| request.coordinator_epoch < it.coordinator_epoch) {
-            return Err(Errors::TransactionCoordinatorFenced.into());
+            return Err(ErrorCode::TransactionCoordinatorFenced.into());
         }
         let marker = TxnMarker { producer, aborts: true, version: TransactionVersion::V0 };
         let appended = self.on(id, |acting| acting.take_marker(broker, marker, request.coordinator_epoch));
-        let (offset, _) = appended.map_err(|_| Errors::NotEnoughReplicas)?;
+        let (offset, _) = appended.map_err(|_| ErrorCode::NotEnoughReplicas)?;
         self.on(id, |acting| acting.serve_waiting_fetches(broker));
         writes.push((id, offset.plus(1)));
         Ok(())

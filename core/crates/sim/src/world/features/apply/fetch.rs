@@ -2,23 +2,23 @@
 
 use crate::client::Response;
 use crate::event::{ConnectionEvent, ConnectionEventKind};
-use crate::features::{FetchNote, Remark, ReturnCause, ZoneBytes, ZoneEvent};
+use crate::features::{FetchNote, ReturnCause, ZoneBytes, ZoneEvent};
 use crate::ids::{Endpoint, MessageId, PartitionId, Rack};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
-use crate::state::{Body, Message};
+use crate::state::{Body, Message, Withheld};
 use crate::world::World;
 
 impl World {
-    pub(super) fn apply_zone(&mut self, partition: PartitionId, event: ZoneEvent) {
+    pub(in crate::world) fn apply_zone(&mut self, partition: PartitionId, event: ZoneEvent) {
         match event {
             ZoneEvent::Redirected { request, replica, .. } => {
-                self.add_remark(partition, request, Remark::PreferredReadReplica(replica));
+                self.withhold(partition, request, Withheld::PreferredReadReplica(replica));
             }
             ZoneEvent::ReplicaPreferred { consumer, replica } => {
-                self.at_place(partition, consumer, |place| place.preferred.0 = Some(replica));
+                self.at_place(partition, consumer, |place| place.preferred = Some(replica));
             }
             ZoneEvent::ReturnedToLeader { consumer, why, .. } => {
-                self.at_place(partition, consumer, |place| place.preferred.0 = None);
+                self.at_place(partition, consumer, |place| place.preferred = None);
                 // The leader may well name the same replica again.
                 if matches!(why, ReturnCause::Unreachable | ReturnCause::Error(_)) {
                     let until = self.tick.plus_ms(RETRY_BACKOFF_MS);
@@ -32,12 +32,12 @@ impl World {
         match note {
             FetchNote::Delayed(fetch) => self.features_mut().delayed_fetches.insert_mut(request, fetch.clone()),
             FetchNote::Resumed => _ = self.features_mut().delayed_fetches.remove_mut(&request),
-            FetchNote::FailedAgain(remark) => self.add_remark(partition, request, *remark),
+            FetchNote::FailedAgain(withheld) => self.withhold(partition, request, *withheld),
         }
     }
 
-    pub(super) fn add_remark(&mut self, partition: PartitionId, request: MessageId, remark: Remark) {
-        self.features_mut().remarks.insert_mut((request.from, partition), (request, remark));
+    pub(super) fn withhold(&mut self, partition: PartitionId, request: MessageId, withheld: Withheld) {
+        self.features_mut().withheld.insert_mut((request.from, partition), (request, withheld));
     }
 
     /// The counters for traffic between these zones, if both are known.
@@ -74,7 +74,7 @@ impl World {
         {
             let batches = partitions.iter().flatten().flat_map(|it| &it.batches);
             let bytes: u64 = batches.map(|it| it.stored.size_bytes(it.compressed.as_ref())).sum();
-            let (from, to) = (self.zone_of(id.to), self.request_context(*id).fetch.rack.0);
+            let (from, to) = (self.zone_of(id.to), self.request_fields(*id).fetch.rack);
             self.zone_traffic(from, to).into_iter().for_each(|it| it.consume += bytes);
         }
     }

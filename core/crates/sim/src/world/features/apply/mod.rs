@@ -7,8 +7,10 @@ mod share_group;
 mod tier;
 
 use crate::application::HandlerEvent;
-use crate::event::{ClusterEvent, ConsumerEvent, EventKind, Postponed, ProducerEvent, RoutineEvent};
-use crate::features::{AcknowledgeType, FeatureEvent, FeatureState, Note};
+use crate::event::{
+    ConsumerEvent, ControllerEvent, EventKind, NetworkEvent, Postponed, ProcessEvent, ProducerEvent, RoutineEvent,
+};
+use crate::features::{AcknowledgeType, FeatureState, Note};
 use crate::ids::{Endpoint, PartitionId, TopicName};
 use crate::world::World;
 use rpds::RedBlackTreeMapSync;
@@ -34,26 +36,19 @@ impl FeatureState {
 
 impl World {
     pub(in crate::world) fn features_mut(&mut self) -> &mut FeatureState {
-        Arc::make_mut(self.features.0.get_or_insert_default())
+        Arc::make_mut(self.features.get_or_insert_default())
     }
 
-    pub(in crate::world) fn apply_feature(&mut self, partition: PartitionId, event: &FeatureEvent) {
-        match event {
-            FeatureEvent::Share(group, event) => self.apply_share(partition, group, event),
-            FeatureEvent::Tier(event) => self.apply_tier(partition, event),
-            FeatureEvent::Zone(event) => self.apply_zone(partition, *event),
-            FeatureEvent::Cache(broker, event) => self.apply_cache(partition, *broker, event),
-            FeatureEvent::Fault(event) => self.apply_fault(event),
-            FeatureEvent::Noted(note) => match note {
-                Note::TopicConfigured(update) => self.topic.config = update.0.clone(),
-                Note::BrokersConfigured => _ = self.features_mut(),
-                Note::ClientConfigured(id, options) => self.features_mut().clients.insert_mut(*id, options.clone()),
-                Note::Rebalanced(group) => self.change_members(group, |_| {}),
-                Note::Fetch(_, request, note) => self.apply_fetch_note(partition, *request, note),
-                Note::Session(key, note) => self.apply_session_note(key, note),
-                Note::Heartbeat(group, member, note) => self.apply_heartbeat_note(group, member, note),
-                Note::Client(id, note) => self.apply_client_note(*id, note),
-            },
+    pub(in crate::world) fn apply_note(&mut self, partition: PartitionId, note: &Note) {
+        match note {
+            Note::TopicConfigured(update) => self.topic.config = update.0.clone(),
+            Note::BrokersConfigured => _ = self.features_mut(),
+            Note::ClientConfigured(id, options) => self.features_mut().clients.insert_mut(*id, options.clone()),
+            Note::Rebalanced(group) => self.change_members(group, |_| {}),
+            Note::Fetch(_, request, note) => self.apply_fetch_note(partition, *request, note),
+            Note::Session(key, note) => self.apply_session_note(key, note),
+            Note::Heartbeat(group, member, note) => self.apply_heartbeat_note(group, member, note),
+            Note::Client(id, note) => self.apply_client_note(*id, note),
         }
     }
 
@@ -73,26 +68,29 @@ impl World {
                     (fetch.since, fetch.until) = (fetch.since.plus_ms(skip.ms()), fetch.until.plus_ms(skip.ms()));
                 }
             }
-            EventKind::MessageDelivered { ref message } => self.count_message(message),
-            EventKind::Producer { ref event, .. } => {
-                if let ProducerEvent::External(event) = &**event {
-                    self.count_external_fetch(event);
-                }
-            }
-            EventKind::Crashed { at: Endpoint::Broker(broker), .. } | EventKind::Stopped { broker } => {
+            EventKind::Network(NetworkEvent::MessageDelivered { ref message }) => self.count_message(message),
+            EventKind::Producer(_, ProducerEvent::External(ref event)) => self.count_external_fetch(event),
+            EventKind::Process(
+                ProcessEvent::Crashed { at: Endpoint::Broker(broker), .. } | ProcessEvent::Stopped { broker },
+            ) => {
                 remove_where(&mut self.features_mut().delayed_fetches, |id| id.to == broker.into());
             }
-            EventKind::Cluster(ClusterEvent::TopicDeleted { topic, .. }) => self.features_mut().forget_topic(topic),
-            EventKind::Crashed { at: Endpoint::Consumer(id), .. } | EventKind::Consumer(id, ConsumerEvent::Closed) => {
+            EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => {
+                self.features_mut().forget_topic(topic)
+            }
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Consumer(id), .. })
+            | EventKind::Consumer(id, ConsumerEvent::Closed) => {
                 let name = self.names.resolve(id);
                 self.at_share_consumer(id, |consumer| consumer.end_process(&name));
             }
-            EventKind::Started { at: Endpoint::Consumer(id) } => self.features_mut().create_group_of(id),
-            EventKind::ConsumerAdded { consumer: id, .. } | EventKind::Consumer(id, ConsumerEvent::Created(_))
+            EventKind::Process(ProcessEvent::Started { at: Endpoint::Consumer(id) }) => {
+                self.features_mut().create_group_of(id)
+            }
+            EventKind::Consumer(id, ConsumerEvent::ConsumerAdded { .. } | ConsumerEvent::Created(_))
                 if self.share_consumer(id).is_some() =>
             {
                 self.features_mut().share_consumers.remove_mut(&id);
-                self.at_consumer(id, |consumer| consumer.handler.0 = None);
+                self.at_consumer(id, |consumer| consumer.handler = None);
             }
             EventKind::Consumer(id, ConsumerEvent::Handler(ref event)) => match **event {
                 HandlerEvent::Processed { offset, .. } | HandlerEvent::Deferred { offset, .. } => {

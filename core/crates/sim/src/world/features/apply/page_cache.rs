@@ -1,24 +1,24 @@
 //! Applies a page cache's events, and keeps it in step with its broker's logs.
 
-use crate::event::EventKind;
-use crate::features::{CacheEvent, FeatureEvent, PageCache, TierEvent};
+use crate::event::{BrokerEvent, EventKind, LogEvent, ProcessEvent};
+use crate::features::{CacheEvent, PageCache, TierEvent};
 use crate::ids::{BrokerId, Endpoint, PartitionId};
 use crate::world::World;
 
 impl World {
     fn at_page_cache(&mut self, broker: BrokerId, change: impl FnOnce(&mut PageCache)) {
-        if let Some(cache) = self.features_mut().page_caches.0.get_mut(&broker) {
+        if let Some(cache) = self.features_mut().page_caches.get_mut(&broker) {
             change(cache);
         }
     }
 
-    pub(super) fn apply_cache(&mut self, partition: PartitionId, broker: BrokerId, event: &CacheEvent) {
+    pub(in crate::world) fn apply_cache(&mut self, partition: PartitionId, broker: BrokerId, event: &CacheEvent) {
         let now = self.tick;
         match event {
             CacheEvent::Configured(settings) => {
                 let mut cache = self.page_cache(broker).cloned().unwrap_or_else(|| PageCache::new(*settings));
                 cache.settings = *settings;
-                self.features_mut().page_caches.0.insert_mut(broker, cache);
+                self.features_mut().page_caches.insert_mut(broker, cache);
             }
             CacheEvent::Read { batches, .. } => self.at_page_cache(broker, |cache| {
                 batches.iter().for_each(|batch| cache.read((partition, batch.last), batch.size_bytes, now));
@@ -41,35 +41,39 @@ impl World {
 
     /// Runs after an event has been applied.
     pub(in crate::world) fn update_page_cache(&mut self, partition: PartitionId, kind: &EventKind) {
-        if self.features().is_none_or(|it| it.page_caches.0.is_empty()) {
+        if self.features().is_none_or(|it| it.page_caches.is_empty()) {
             return;
         }
         match *kind {
-            EventKind::BatchAppended { broker, ref batch } | EventKind::BatchCopied { broker, ref batch } => {
+            EventKind::Log(
+                LogEvent::BatchAppended { broker, ref batch } | LogEvent::BatchCopied { broker, ref batch },
+            ) => {
                 if let Some(replica) = self.replica(broker, partition).filter(|_| !partition.topic.is_internal()) {
                     let size_bytes = replica.log.size_bytes(batch);
                     self.at_page_cache(broker, |it| it.insert((partition, batch.last_offset()), size_bytes, None));
                 }
             }
-            EventKind::Crashed { at: Endpoint::Broker(broker), lost_power: true, .. }
-            | EventKind::DiskWiped { broker } => self.at_page_cache(broker, |it| *it = PageCache::new(it.settings)),
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Broker(broker), lost_power: true, .. })
+            | EventKind::Broker(BrokerEvent::DiskWiped { broker }) => {
+                self.at_page_cache(broker, |it| *it = PageCache::new(it.settings))
+            }
             // The cache belongs to the operating system, and outlives the process.
-            EventKind::Crashed { at: Endpoint::Broker(broker), .. } | EventKind::Stopped { broker } => {
+            EventKind::Process(
+                ProcessEvent::Crashed { at: Endpoint::Broker(broker), .. } | ProcessEvent::Stopped { broker },
+            ) => {
                 self.at_page_cache(broker, |cache| cache.held = Default::default());
             }
-            EventKind::LogTruncated { broker, .. }
-            | EventKind::LogStartMoved { broker, .. }
-            | EventKind::SegmentsDeleted { broker, .. }
-            | EventKind::LogCleaned { broker, .. }
-            | EventKind::ReplicaDeleted { broker } => self.drop_stale_batches(partition, broker),
-            _ => {
-                if let Some(FeatureEvent::Tier(
-                    TierEvent::LocalDeleted { broker, .. } | TierEvent::ReplicaRebuilt { broker, .. },
-                )) = kind.feature()
-                {
-                    self.drop_stale_batches(partition, *broker);
-                }
+            EventKind::Log(
+                LogEvent::LogTruncated { broker, .. }
+                | LogEvent::LogStartMoved { broker, .. }
+                | LogEvent::SegmentsDeleted { broker, .. }
+                | LogEvent::LogCleaned { broker, .. }
+                | LogEvent::ReplicaDeleted { broker },
+            )
+            | EventKind::Tier(TierEvent::LocalDeleted { broker, .. } | TierEvent::ReplicaRebuilt { broker, .. }) => {
+                self.drop_stale_batches(partition, broker)
             }
+            _ => {}
         }
     }
 

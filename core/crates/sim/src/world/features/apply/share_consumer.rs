@@ -74,7 +74,7 @@ impl World {
         self.client_metadata.remove(&consumer.into());
         // Only a share consumer's handler carries over, and not the one that merely ran its loop.
         let is_successor = share.starts > 1;
-        self.at_consumer(consumer, |it| _ = it.handler.0.take_if(|it| !is_successor || it.settings == Arc::default()));
+        self.at_consumer(consumer, |it| _ = it.handler.take_if(|it| !is_successor || it.settings == Arc::default()));
         if settings.polls == Polls::InALoop && self.consumers.get(&consumer).is_some_and(|it| it.handler().is_none()) {
             self.configure_handler(consumer, &Arc::default());
         }

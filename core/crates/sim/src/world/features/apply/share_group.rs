@@ -13,7 +13,7 @@ fn find_member<'a>(members: &'a mut [ShareMember], id: &MemberId) -> Option<&'a 
 }
 
 impl World {
-    pub(super) fn apply_share(&mut self, partition: PartitionId, group: &GroupName, event: &ShareEvent) {
+    pub(in crate::world) fn apply_share(&mut self, partition: PartitionId, group: &GroupName, event: &ShareEvent) {
         match *event {
             ShareEvent::Configured(ref settings) => {
                 self.features_mut().group_settings.insert_mut(group.clone(), settings.clone());

@@ -1,9 +1,9 @@
 //! Applies tiered storage's events.
 
 use super::remove_where;
-use crate::features::{Remark, RemoteLog, SegmentCopy, TierConfig, TierEvent, TierSettings};
+use crate::features::{RemoteLog, SegmentCopy, TierConfig, TierEvent, TierSettings};
 use crate::ids::{BrokerId, Offset, PartitionId, TopicName};
-use crate::state::Replica;
+use crate::state::{Replica, Withheld};
 use crate::world::World;
 
 impl Replica {
@@ -17,7 +17,7 @@ impl Replica {
 }
 
 impl World {
-    pub(super) fn apply_tier(&mut self, partition: PartitionId, event: &TierEvent) {
+    pub(in crate::world) fn apply_tier(&mut self, partition: PartitionId, event: &TierEvent) {
         match *event {
             TierEvent::Configured { topic, ref settings } => self.set_topic_settings(topic, settings),
             TierEvent::StoreChanged(store) => self.features_mut().store = store,
@@ -40,15 +40,15 @@ impl World {
             TierEvent::RemoteDeleted { ref segments, .. } => self.at_remote_log(partition, |log| {
                 log.segments = log.segments.iter().filter(|segment| !segments.contains(segment)).copied().collect();
             }),
-            TierEvent::RemoteRead { client, .. } => _ = self.features_mut().remarks.remove_mut(&(client, partition)),
+            TierEvent::RemoteRead { client, .. } => _ = self.features_mut().withheld.remove_mut(&(client, partition)),
             TierEvent::RemoteReadFailed { request, is_store_down, .. } => {
-                self.add_remark(partition, request, Remark::of_failed_read(is_store_down));
+                self.withhold(partition, request, Withheld::of_failed_read(is_store_down));
             }
             TierEvent::OffsetMoved { request, .. } => {
-                self.add_remark(partition, request, Remark::OffsetMovedToTieredStorage);
+                self.withhold(partition, request, Withheld::OffsetMovedToTieredStorage);
             }
             TierEvent::ReplicaRebuilt { broker, leader, to, .. } => {
-                self.features_mut().remarks.remove_mut(&(broker.into(), partition));
+                self.features_mut().withheld.remove_mut(&(broker.into(), partition));
                 self.adopt_remote_log(partition, broker, leader, to);
             }
         }

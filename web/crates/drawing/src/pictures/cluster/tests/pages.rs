@@ -2,7 +2,7 @@
 
 use kafka_lab_content::incidents::{FILE, Incident};
 use kafka_lab_model::ids::Tick;
-use kafka_lab_sim::scenario::Scenario;
+use kafka_lab_sim::command::Script;
 use kafka_lab_view::cluster::{ClusterFrame, Entity, Lesson};
 use kafka_lab_view::frame::Terms;
 use kafka_lab_view::live::LiveCluster;
@@ -29,9 +29,9 @@ fn content(name: &str) -> std::path::PathBuf {
 /// At the end of the script, and after each change.
 fn frames(script: &str, changes: &[&str]) -> Vec<ClusterFrame> {
     let with = |count| {
-        let parsed = Scenario::parse(&[script, &changes[..count].join("\n")].join("\n"));
+        let parsed = Script::parse(&[script, &changes[..count].join("\n")].join("\n"));
         assert_eq!(parsed.problems, []);
-        parsed.scenario
+        parsed.script
     };
     let mut live = LiveCluster::start(&with(changes.len()), None);
     let frames = (0..=changes.len()).map(|count| {

@@ -64,7 +64,8 @@ impl Layout {
 mod tests {
     use super::*;
     use crate::pictures::stage::layout::View;
-    use kafka_lab_sim::scenario::Scenario;
+    use kafka_lab_sim::command::Script;
+    use kafka_lab_sim::timeline::Run;
     use kafka_lab_view::frame::on_stage;
 
     fn compacted(ending: &str, width_px: f64) -> Layout {
@@ -74,7 +75,7 @@ mod tests {
              {}wait 2h\nsend p1 key=d\nwait 1m\n{ending}",
             sends.concat()
         );
-        Layout::of(&on_stage(Scenario::parse(&script).scenario.play().end(), None), &View::of_width(width_px))
+        Layout::of(&on_stage(Run::play(&Script::parse(&script).script).end(), None), &View::of_width(width_px))
     }
 
     #[test]

@@ -1,17 +1,16 @@
-//! The fields of a client's request that the released [`Body`](super::Body) has no room for.
+//! The top-level fields of a client's request. What it says about each partition is in its [`Body`](super::Body).
 
 use super::{InTransaction, TopicId};
 use crate::bytes::Bytes;
 use crate::client::{IsolationLevel, OffsetAndMetadata};
 use crate::command::Acks;
-use crate::fingerprint::HashedIfSet;
 use crate::ids::{GroupId, PartitionId, Rack, RecordId, Tick};
 use litemap::LiteMap;
 use std::sync::LazyLock;
 
-/// Travels with a request, and stays at the broker until it responds. A request only sets the fields of its API.
+/// A broker keeps them until it responds. A request only sets the fields of its API.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct RequestContext {
+pub(crate) struct RequestFields {
     /// A partition without an entry has [`TopicId::FIRST`].
     pub topic_ids: LiteMap<PartitionId, TopicId>,
     pub acks: Option<Acks>,
@@ -26,9 +25,9 @@ pub(crate) struct RequestContext {
     pub offsets: Vec<(PartitionId, OffsetAndMetadata)>,
 }
 
-impl RequestContext {
-    pub(crate) fn empty() -> &'static RequestContext {
-        static EMPTY: LazyLock<RequestContext> = LazyLock::new(RequestContext::default);
+impl RequestFields {
+    pub(crate) fn empty() -> &'static RequestFields {
+        static EMPTY: LazyLock<RequestFields> = LazyLock::new(RequestFields::default);
         &EMPTY
     }
 }
@@ -45,7 +44,7 @@ pub(crate) struct FetchParams {
     /// Partitions with their own limits, in the order in which they share `max_bytes`.
     pub partitions: Vec<(PartitionId, u64)>,
     /// `client.rack`.
-    pub rack: HashedIfSet<Option<Rack>>,
+    pub rack: Option<Rack>,
 }
 
 impl FetchParams {

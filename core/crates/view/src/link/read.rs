@@ -1,13 +1,11 @@
-//! Reads the run in a link, whatever statements it has. [`link`](crate::link) describes and writes the format.
-//!
-//! `kafka-lab` doesn't re-export this module.
+//! Reads the run in a link.
 
-use crate::command::Command;
-use crate::ids::Tick;
-use crate::link::{
-    BESIDE, LinkProblem, NOT_PARTED, Opened, Place, checked_text, idle, live, longest_good, read_document,
+use super::{
+    BESIDE, LIVE_SCRIPT, LIVE_TIME, LinkProblem, NOT_PARTED, Opened, Place, checked_text, idle, longest_good,
+    read_document,
 };
-use crate::scenario::{Line, Scenario};
+use crate::command::{Command, Line, Script};
+use crate::ids::Tick;
 use crate::timeline::Run;
 
 /// Lines of a script before its first command: the version and the seed.
@@ -16,7 +14,7 @@ const HEAD_LINES: usize = 2;
 /// What a link says.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedRun {
-    pub scenario: Scenario,
+    pub script: Script,
     /// The moment that the link was made at.
     pub place: Place,
     /// What was seen there. Live links and those of format 1 don't say.
@@ -40,7 +38,7 @@ pub struct Decoded {
 }
 
 impl SharedRun {
-    /// Where the link opens in this engine's run of its scenario.
+    /// Where the link opens in this engine's run of its script.
     #[must_use]
     pub fn open(&self, run: &Run) -> Opened {
         self.place.open(self.picture, run)
@@ -55,14 +53,14 @@ pub fn read(link: &str) -> Decoded {
     Decoded { shared, problems }
 }
 
-/// The scenario and the time in a live link's two parameters.
+/// The script and the time in a live link's two parameters.
 ///
 /// # Errors
 /// The first thing that is wrong with the script.
-pub fn unpack_live(script: &str, time: Option<&str>) -> Result<(Scenario, Tick), LinkProblem> {
-    let parsed = Scenario::parse_saved(&read_document(script)?);
+pub fn unpack_live(script: &str, time: Option<&str>) -> Result<(Script, Tick), LinkProblem> {
+    let parsed = Script::parse_saved(&read_document(script)?);
     let time = live_time(time);
-    parsed.problems.into_iter().next().map_or(Ok((parsed.scenario, time)), |problem| Err(LinkProblem::Line(problem)))
+    parsed.problems.into_iter().next().map_or(Ok((parsed.script, time)), |problem| Err(LinkProblem::Line(problem)))
 }
 
 #[must_use]
@@ -76,32 +74,32 @@ pub fn read_live(address: &str) -> Option<Decoded> {
     read_live_with(address, &unpack_live)
 }
 
-type Unpack<'a> = &'a dyn Fn(&str, Option<&str>) -> Result<(Scenario, Tick), LinkProblem>;
+type Unpack<'a> = &'a dyn Fn(&str, Option<&str>) -> Result<(Script, Tick), LinkProblem>;
 
 /// Like [`read_live`], with another function in place of [`unpack_live`].
 #[must_use]
 pub fn read_live_with(address: &str, unpack: Unpack<'_>) -> Option<Decoded> {
     let address = Some(address.trim()).filter(|address| !address.contains(char::is_whitespace))?;
     let parameter = |name: &str| address.split(['?', '&']).find_map(|part| part.strip_prefix(name)?.strip_prefix('='));
-    Some(match unpack(parameter(live::SCRIPT)?, parameter(live::TIME)) {
-        Ok((scenario, time)) => {
-            let scenario = ending_at(&scenario, time);
-            let shared = SharedRun { place: Place::after(scenario.lines.len()), scenario, picture: None, beside: None };
+    Some(match unpack(parameter(LIVE_SCRIPT)?, parameter(LIVE_TIME)) {
+        Ok((script, time)) => {
+            let script = ending_at(&script, time);
+            let shared = SharedRun { place: Place::after(script.lines.len()), script, picture: None, beside: None };
             Decoded { shared: Some(shared), problems: Vec::new() }
         }
         Err(problem) => Decoded { shared: None, problems: vec![problem] },
     })
 }
 
-fn ending_at(scenario: &Scenario, time: Tick) -> Scenario {
+fn ending_at(script: &Script, time: Tick) -> Script {
     let (mut lines, mut remaining_ms) = (Vec::new(), u32::try_from(time.0).unwrap_or(0));
-    for statement in scenario.statements() {
-        let Some(left_ms) = remaining_ms.checked_sub(statement.wait_ms().unwrap_or(0)) else { break };
+    for command in script.commands() {
+        let Some(left_ms) = remaining_ms.checked_sub(command.wait_ms().unwrap_or(0)) else { break };
         remaining_ms = left_ms;
-        lines.push(Line::unnumbered(statement.clone()));
+        lines.push(Line::unnumbered(command.clone()));
     }
     lines.push(Line::unnumbered(Command::Wait { ms: remaining_ms }));
-    Scenario { seed: scenario.seed, lines }
+    Script { seed: script.seed, lines }
 }
 
 fn read_parts(link: &str, problems: &mut Vec<LinkProblem>) -> Option<SharedRun> {
@@ -155,16 +153,16 @@ fn read_run(
         problems.push(LinkProblem::NoMoment { found: first.chars().take(40).collect() });
         return None;
     };
-    let parsed = Scenario::parse_saved(rest);
+    let parsed = Script::parse_saved(rest);
     problems.extend(parsed.problems.into_iter().map(of_line));
     let (place, picture) = match place {
         Place::Events(_) => (after_command(rest, seen).unwrap_or(place), None),
         Place::Command { .. } => (place, u32::try_from(seen).ok()),
     };
-    let mut scenario = parsed.scenario;
-    let is_older = idle::may_skip(&scenario) && !first.ends_with(idle::MARKER);
-    let place = if is_older { idle::pin(&mut scenario, place) } else { place };
-    Some(SharedRun { scenario, place, picture, beside: None })
+    let mut script = parsed.script;
+    let is_older = idle::may_skip(&script) && !first.ends_with(idle::MARKER);
+    let place = if is_older { idle::pin(&mut script, place) } else { place };
+    Some(SharedRun { script, place, picture, beside: None })
 }
 
 /// Of a run in format 1, the last command after which the world had this hash, if its comments tell.

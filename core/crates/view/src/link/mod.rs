@@ -19,15 +19,13 @@
 //! picture, where the two parted, how many lines its script has, and the script. Most of their lines are the same, so
 //! the link grows by little.
 
-mod compat;
-pub(crate) mod idle;
-#[doc(hidden)]
-pub mod live;
+mod idle;
 mod picture;
 mod place;
+mod read;
 
-pub use compat::{Read, Shared, SharedBeside, read};
 pub use place::Place;
+pub use read::{Baseline, Decoded, SharedRun, live_time, read, read_live, read_live_with, unpack_live};
 
 use crate::timeline::{Moment, Run};
 use base64::Engine;
@@ -40,6 +38,10 @@ use std::fmt;
 pub const LINK_VERSION: u32 = 2;
 /// The name that a run has in an address: `#/02/repair?run=2.5c1f0a77.zVY9…`.
 pub const RUN: &str = "run";
+/// The parameter that has the packed script of a running cluster.
+pub const LIVE_SCRIPT: &str = "live";
+/// The parameter that has the time at which to show it, in milliseconds.
+pub const LIVE_TIME: &str = "ms";
 /// What a reader is told where [`Opened::differs`].
 pub const DIFFERS: &str = "This link was made with a different version of the lab. The cluster now acts differently in \
                            this run, so what you see may not be exactly what was shared.";
@@ -69,7 +71,7 @@ pub struct Opened {
 
 impl Place {
     /// The moment nearest to this place that shows the picture that was `seen`.
-    pub(crate) fn open(self, seen: Option<u32>, run: &Run) -> Opened {
+    fn open(self, seen: Option<u32>, run: &Run) -> Opened {
         let named = self.moment(run);
         let Some(seen) = seen else { return Opened { moment: named, differs: false } };
         let around = (1..=SEARCHED).flat_map(|away| [named.checked_sub(away), Some(named + away)]);
@@ -118,22 +120,22 @@ pub fn write_beside(here: At<'_>, beside: At<'_>, parted: Option<Moment>) -> Str
     let mut text = String::new();
     write_run("at", here, "", &mut text);
     let parted = parted.map_or_else(|| NOT_PARTED.to_owned(), |parted| Place::of(beside.run, parted).to_string());
-    let lines = beside.run.scenario().to_string().lines().count();
+    let lines = beside.run.script().to_string().lines().count();
     write_run(BESIDE, beside, &format!(" {parted} {lines}"), &mut text);
     pack(text)
 }
 
 /// The word that the second run of a link begins with.
-pub(crate) const BESIDE: &str = "beside";
+const BESIDE: &str = "beside";
 /// Stands for the moment of a fork, where there was none.
-pub(crate) const NOT_PARTED: &str = "-";
+const NOT_PARTED: &str = "-";
 
 /// A line with the moment and its picture, then the script, with checksums on the way.
 fn write_run(word: &str, at: At<'_>, more: &str, text: &mut String) {
     let At { run, moment } = at;
-    let marker = if idle::may_skip(&run.scenario()) { idle::MARKER } else { "" };
+    let marker = if idle::may_skip(&run.script()) { idle::MARKER } else { "" };
     text.push_str(&format!("{word} {} {:08x}{more}{marker}\n", Place::of(run, moment), picture(&run.world_at(moment))));
-    let script = run.scenario().to_string();
+    let script = run.script().to_string();
     let lines = script.lines().count();
     for (index, line) in script.lines().enumerate() {
         text.push_str(line);
@@ -185,7 +187,7 @@ pub fn read_document(link: &str) -> Result<String, LinkProblem> {
 }
 
 /// The text in a link, and whether its checksum is right.
-pub(crate) fn checked_text(link: &str, problems: &mut Vec<LinkProblem>) -> Option<(String, bool)> {
+fn checked_text(link: &str, problems: &mut Vec<LinkProblem>) -> Option<(String, bool)> {
     let mut parts = link.splitn(3, '.');
     let (version, checksum, packed) = (parts.next()?.parse::<u32>(), parts.next(), parts.next());
     let (Ok(version @ 1..), Some(checksum), Some(packed)) = (version, checksum, packed) else {
@@ -249,7 +251,7 @@ fn check_of(text_so_far: &str) -> String {
 }
 
 /// The text up to the last checksum that is right, and its number of lines.
-pub(crate) fn longest_good(text: &str) -> (&str, usize) {
+fn longest_good(text: &str) -> (&str, usize) {
     let (mut good, mut lines_good) = (0, 0);
     let mut at = 0;
     for (index, line) in text.split_inclusive('\n').enumerate() {

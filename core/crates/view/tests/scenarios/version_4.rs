@@ -1,11 +1,10 @@
 //! Statements, and script version 4.
 
 use crate::play;
-use kafka_lab_sim::command::Script;
-use kafka_lab_sim::event::EventKind;
+use kafka_lab_sim::command::{Line, Script};
+use kafka_lab_sim::event::{EventKind, ProducerEvent};
 use kafka_lab_sim::sample;
-use kafka_lab_sim::scenario::{Line, Scenario};
-use kafka_lab_sim::timeline::Timeline;
+use kafka_lab_sim::timeline::{Run, Timeline};
 use kafka_lab_view::goal::{Quantity, Sight};
 use kafka_lab_view::words::{story, with_partitions};
 
@@ -16,18 +15,18 @@ const SHOP: &str = "version 4
 ";
 
 /// A random script's commands, with bare partition numbers in place of `t1`'s.
-fn random(seed: u64) -> Scenario {
+fn random(seed: u64) -> Script {
     let lines = sample::script(seed, 60).to_string().replace("partition=t1-", "partition=").replace("t1", "payments");
-    Scenario::parse(&format!("{SHOP}{}", lines.lines().skip(3).collect::<Vec<_>>().join("\n"))).scenario
+    Script::parse(&format!("{SHOP}{}", lines.lines().skip(3).collect::<Vec<_>>().join("\n"))).script
 }
 
 #[test]
 fn random_scripts_print_as_they_parse_and_never_mention_t1() {
     for seed in 0..30 {
-        let scenario = random(seed);
-        let printed = Scenario::parse(&scenario.to_string());
-        assert!(printed.problems.is_empty() && printed.scenario.statements().eq(scenario.statements()), "{scenario}");
-        for event in scenario.play().events() {
+        let script = random(seed);
+        let printed = Script::parse(&script.to_string());
+        assert!(printed.problems.is_empty() && printed.script.commands().eq(script.commands()), "{script}");
+        for event in Run::play(&script).events() {
             let text = with_partitions(event, story(event)).to_string();
             assert!(!text.contains("t1") && !text.starts_with("Partition "), "{text}\n{event:?}");
         }
@@ -52,17 +51,20 @@ fn every_command_that_needs_a_topic_asks_for_one() {
 }
 
 #[test]
-fn a_fork_keeps_statements_before_in_and_after_it() {
+fn a_fork_keeps_commands_before_in_and_after_it() {
     let trunk = play(&format!("{SHOP}producer p1\nsend p1 partition=0\nmark here\nwait 1s\nsend p1 partition=2"));
-    let Line { statement, .. } =
-        trunk.scenario().parse_insertion(trunk.end().names(), "send p1 partition=1").scenario.lines.remove(0);
+    let Line { command, .. } =
+        trunk.script().parse_insertion(trunk.end().names(), "send p1 partition=1").script.lines.remove(0);
     let inside_the_wait = trunk.moment_of_mark("here").unwrap() + 20;
     let mut timeline = Timeline::of_runs(trunk, None);
-    let (fork, _) = timeline.fork_with(Timeline::TRUNK, inside_the_wait, &[statement]);
+    let (fork, _) = timeline.fork(Timeline::TRUNK, inside_the_wait, &[command]);
     let fork = timeline.run(fork);
-    let sent = fork.events().iter().filter(|event| matches!(event.kind, EventKind::RecordAccumulated { .. }));
+    let sent = fork
+        .events()
+        .iter()
+        .filter(|event| matches!(event.kind, EventKind::Producer(_, ProducerEvent::RecordAccumulated { .. })));
     assert_eq!(sent.map(|event| event.partition.unwrap().index).collect::<Vec<_>>(), [0, 1, 2]);
-    assert!(play(&fork.scenario().to_string()).events() == fork.events());
+    assert!(play(&fork.script().to_string()).events() == fork.events());
 }
 
 #[test]
@@ -75,16 +77,9 @@ fn syntax_of_another_version_is_an_error() {
         ("cluster brokers=3\nversion 4", "at the top"),
         ("version 4\ncluster brokers=3\nversion 3", "at the top"),
     ] {
-        let problems = Scenario::parse(text).problems;
+        let problems = Script::parse(text).problems;
         assert!(problems.len() == 1 && problems[0].to_string().contains(message), "{text}: {problems:?}");
     }
-}
-
-#[test]
-fn the_released_parser_reports_what_it_cannot_hold() {
-    let parsed = Script::parse("version 4\nsend p1 partition=1\nnonsense\nsend p1 partition=orders-1");
-    assert_eq!(parsed.problems.iter().map(|problem| problem.line).collect::<Vec<_>>(), [2, 3]);
-    assert_eq!(parsed.script.lines.len(), 1);
 }
 
 #[test]
@@ -122,8 +117,8 @@ fn nine_brokers_in_three_zones_share_the_leaders_from_version_4() {
 fn timestamps_print_as_they_parse_and_need_version_4() {
     let lines =
         "cluster brokers=1\nsend p1 key=a timestamp=5s\nsend p1 count=2 timestamp=-1h\ntraffic p1 rate=1 timestamp=+0";
-    let parsed = Scenario::parse(&format!("version 4\n{lines}"));
+    let parsed = Script::parse(&format!("version 4\n{lines}"));
     assert_eq!(parsed.problems, []);
-    assert!(Scenario::parse(&parsed.scenario.to_string()).scenario.statements().eq(parsed.scenario.statements()));
-    assert_eq!(Scenario::parse(&format!("version 3\n{lines}")).problems.len(), 3);
+    assert!(Script::parse(&parsed.script.to_string()).script.commands().eq(parsed.script.commands()));
+    assert_eq!(Script::parse(&format!("version 3\n{lines}")).problems.len(), 3);
 }
