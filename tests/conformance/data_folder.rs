@@ -52,6 +52,10 @@ fn a_file_that_an_editor_saved_is_read_and_told() {
     let saved = inspect(&[], &copy.0);
     assert_eq!((saved.exit, first(&saved.out)), (Exit::Problems, first(&clean.out)));
     assert!(saved.out.contains("meta.properties: unreadable file") && saved.out.contains("found a byte-order mark"));
+    let utf16_without_mark: Vec<u8> = META.iter().flat_map(|byte| [*byte, 0]).collect();
+    copy.write("meta.properties", &utf16_without_mark);
+    let saved = inspect(&[], &copy.0);
+    assert!(saved.out.contains("expected a file that is saved as UTF-8"), "{}", saved.out);
 }
 
 #[test]

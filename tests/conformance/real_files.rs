@@ -120,7 +120,9 @@ fn a_checkpoint_says_the_same_however_it_was_saved() {
         assert_eq!(ran.out.lines().filter(told).count(), if is_told { 2 } else { 0 }, "{}", ran.out);
     }
     let broken = save(&|text| text.replace('0', "\u{f6}").chars().map(|letter| letter as u8).collect());
-    assert!(broken.out.contains("found text in a single-byte encoding"), "{}", broken.out);
+    for ran in [broken, save(&utf16)] {
+        assert!(ran.out.contains("expected a file that is saved as UTF-8"), "{}", ran.out);
+    }
 }
 
 #[test]

@@ -38,7 +38,6 @@ pub(super) const OPEN_FILE: &str = "Open a file";
 pub(super) const LINK: [&str; 2] = ["Open a link", "Paste a lesson's link"];
 pub(super) const OPEN: &str = "Open";
 pub(super) const OPENED: &str = "Opened. Your other drafts are still under Lessons.";
-pub(super) const UNREADABLE: &str = "The browser couldn't read this file.";
 pub(super) const BAD_RECORDING: &str = "The recording from the sandbox is damaged or too large for a lesson.";
 
 pub(super) const MARK_STEP: &str = "Mark step";

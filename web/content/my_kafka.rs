@@ -42,7 +42,6 @@ pub const ADOPT_NOTE: &str = "Where they replace yours, your code stays availabl
 pub const BACK: &str = "Back to my Kafka";
 pub const BAD_LINK: &str = "The link is damaged";
 pub const TOO_LARGE: &str = "It is too large to be a set of parts.";
-pub const NOT_TEXT: &str = "The file can't be read as text.";
 pub(crate) const NO_PARTS: &str = "It doesn't contain any of the ten parts.";
 pub const NOT_LOADED: &str = "The interpreter couldn't be downloaded. Reload the page to try again.";
 

@@ -21,7 +21,6 @@ pub const UNDONE: &str = "Your progress is back to what it was.";
 pub const PROVING: &str = "Attacking your parts again. If you close this, My Kafka can attack the rest.";
 
 pub const OTHER_FILE: &str = "That isn't a progress file. Choose one that was made with “Save to a file”.";
-pub const UNREADABLE: &str = "The browser couldn't read that file. Choose it again.";
 pub const TOO_LARGE: &str = "That file is larger than 10 MiB, which a progress file never is. Choose another.";
 pub(super) const EDITED: &str = "it has been changed since it was saved";
 

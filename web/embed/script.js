@@ -5,6 +5,7 @@ const SCRIPT_BYTES_MAX = 64 * 1024;
 /** UTF-16 takes up to twice as much, after its byte order mark. */
 const FILE_BYTES_MAX = 2 * SCRIPT_BYTES_MAX + 2;
 const TOO_LARGE = "is larger than 64 KiB. Shorten it, or split it into several figures.";
+const UTF_16_MARKS = new Map([[0xfffe, "utf-16le"], [0xfeff, "utf-16be"]]);
 
 /** Its message tells the author what to do. */
 export class ScriptError extends Error {}
@@ -38,7 +39,7 @@ export async function fetchScript(file, signal) {
       throw new ScriptError(`${subject} wasn't found: ${response.url} answered with ${answer}. ` +
         "Check the name, which is relative to this page, and publish the file with the page.");
     }
-    return normalized(decode(await readBytes(response, subject)), subject);
+    return normalized(decode(await readBytes(response, subject), subject), subject);
   } catch (error) {
     if (error instanceof ScriptError) throw error;
     const advice = location.protocol === "file:"
@@ -69,14 +70,22 @@ async function readBytes(response, subject) {
 }
 
 /**
- * Windows' editors and shells often save UTF-16. Without a byte order mark, the first letter has a zero byte.
+ * Reads the encoding that a byte order mark names, or else UTF-8, as `text::decode` does in the core.
  * @param {Uint8Array} bytes
+ * @param {string} subject
  */
-function decode(bytes) {
-  const [first, second] = bytes;
-  if ((first === 0xff && second === 0xfe) || second === 0) return new TextDecoder("utf-16le").decode(bytes);
-  if ((first === 0xfe && second === 0xff) || first === 0) return new TextDecoder("utf-16be").decode(bytes);
-  return new TextDecoder().decode(bytes);
+function decode(bytes, subject) {
+  const encoding = UTF_16_MARKS.get(bytes[0] * 0x100 + bytes[1]) ?? "utf-8";
+  try {
+    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    // UTF-16 without a mark, and UTF-32, decode without an error, but with zeros between their letters.
+    if (!text.includes("\0")) return text;
+  } catch {
+    // The error doesn't say where.
+  }
+  const [before] = new TextDecoder(encoding).decode(bytes).replaceAll("\0", "\ufffd").split("\ufffd");
+  const line = before.split(/\r\n?|\n/).length;
+  throw new ScriptError(`${subject} has bytes in line ${line} that aren't text in UTF-8. Save the file as UTF-8.`);
 }
 
 /**

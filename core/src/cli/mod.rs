@@ -82,7 +82,7 @@ impl Streams<'_> {
 /// After this many, the rest of a file's errors are only counted.
 const ERRORS_MAX: usize = 10;
 
-/// A file's text, in whichever encoding it was saved.
+/// A file's text, from UTF-8 or from what its byte-order mark names.
 fn read_text(path: &Path) -> io::Result<String> {
     Ok(crate::text::decode(&std::fs::read(path)?).map_err(io::Error::other)?.text.into_owned())
 }

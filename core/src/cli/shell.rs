@@ -116,11 +116,11 @@ fn read_input(sender: &SyncSender<io::Result<Input>>, is_interactive: bool) {
     }
 }
 
-/// The next line, or all of the input if it is in UTF-16.
+/// The next line, or all of the input if it has the byte-order mark of UTF-16.
 fn read_text(lines_before: usize) -> io::Result<Input> {
     let (mut stdin, mut bytes) = (io::stdin().lock().take(READ_BYTES_MAX), Vec::new());
     stdin.read_until(b'\n', &mut bytes)?;
-    if bytes.contains(&0) || matches!(bytes[..], [0xfe | 0xff, ..]) {
+    if matches!(bytes[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
         stdin.read_to_end(&mut bytes)?;
     }
     if stdin.limit() == 0 {
@@ -129,6 +129,6 @@ fn read_text(lines_before: usize) -> io::Result<Input> {
     match text::decode(&bytes) {
         Ok(_) if bytes.is_empty() => Ok(Input::EndOfInput),
         Ok(decoded) => Ok(Input::Text(decoded.text.into_owned())),
-        Err(error) => Err(io::Error::other(text::OtherEncoding { line: lines_before + error.line, ..error })),
+        Err(error) => Err(io::Error::other(text::OtherEncoding { line: lines_before + error.line })),
     }
 }

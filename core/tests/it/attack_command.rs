@@ -79,8 +79,7 @@ fn encodings_and_line_endings_make_no_difference() {
     let windows = format!("\u{feff}{}", WRONG.replace('\n', "\r\n"));
     let utf16 = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
     let plain = lab(&["attack", &save("saved.txt", WRONG)]);
-    let windows_1252 = WRONG.chars().map(|letter| letter as u8).collect();
-    for bytes in [utf16, windows_1252, windows.into_bytes(), WRONG.replace('\n', "\r").into_bytes()] {
+    for bytes in [utf16, windows.into_bytes(), WRONG.replace('\n', "\r").into_bytes()] {
         assert_eq!(lab(&["attack", &save("saved.txt", bytes)]), plain);
     }
 }
@@ -95,7 +94,8 @@ fn code_that_cannot_run_exits_with_2() {
         (b"fn apply_record(a, b) { loop {} }", "amount = 50"),
         (b"fn apply_record(a, b) { true }", "returned `true`"),
         (b"fn apply_record(a, b) { throw \"\\x1b[2J\" }", "[2J"),
-        (b"\xef\xbb\xbf// caf\xe9", "save the file as UTF-8"),
+        (b"\n// caf\xe9", "line 2: found bytes that aren't text in UTF-8; save the file as UTF-8"),
+        (b"f\0n\0", "save the file as UTF-8"),
         (&vec![b' '; 2_000_000], "larger than 1 MB"),
     ] {
         let (code, out, err) = lab(&["attack", &save("broken", source)]);

@@ -382,7 +382,7 @@ fn the_command_prints_findings_and_their_runs() {
     };
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/audit.txt");
     let utf16: Vec<u8> = fixture("topics-describe-elr-off").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    fs::write(file, utf16).unwrap();
+    fs::write(file, [b"\xff\xfe", utf16.as_slice()].concat()).unwrap();
     let (exit, report) = run(&["audit", file]);
     assert_eq!(exit, Exit::Problems);
     assert!(report.contains("1. replication.factor=1 in txn1\n") && report.contains("\n   - "), "{report}");

@@ -202,6 +202,18 @@ fn an_example_reads_the_same_however_it_was_saved() {
 }
 
 #[test]
+fn a_file_in_another_encoding_is_named_with_how_to_save_it() {
+    let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/other-encoding.properties");
+    for (bytes, line) in [(b"acks=1\n# f\xfcr ada\n".as_slice(), 2), (b"a\0c\0k\0s\0=\x001\0", 1)] {
+        fs::write(path, bytes).unwrap();
+        let (exit, out, err) = crate::support::cli(&["audit", path]);
+        let message = format!("{path}: line {line}: found bytes that aren't text in UTF-8; save the file as UTF-8");
+        assert_eq!(exit, kafka_lab::cli::Exit::Usage);
+        assert!(out.contains(&message) || err.contains(&message), "{out}{err}");
+    }
+}
+
+#[test]
 fn each_case_gets_its_verdict_and_keeps_its_secrets() {
     for case in include_str!("../audit/cases.txt").split("\n=== ").skip(1) {
         let mut parts = case.split("\n--> ");

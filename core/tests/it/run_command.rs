@@ -142,10 +142,13 @@ fn a_script_plays_the_same_however_it_was_saved() {
     ] {
         assert_eq!(play(&saved), clean);
     }
-    let (exit, _, err) = play(b"# f\xfcr ada\nbroker 1\n");
+    for (saved, line) in [(b"broker 1\n# f\xfcr ada\n".to_vec(), 2), (utf16(u16::to_le_bytes), 1)] {
+        let (exit, _, err) = play(&saved);
+        assert_eq!(exit, kafka_lab::cli::Exit::Usage);
+        let message = format!("saved.lab: line {line}: found bytes that aren't text in UTF-8; save the file as UTF-8");
+        assert!(err.contains(&message), "{err}");
+    }
     std::fs::remove_file(&path).ok();
-    assert_eq!(exit, kafka_lab::cli::Exit::Usage);
-    assert!(err.contains("line 1: found text in a single-byte encoding"), "{err}");
 }
 
 fn play_text(name: &str, script: &str, flags: &[&str]) -> (Exit, String, String) {

@@ -58,7 +58,7 @@ pub fn design(input: &[u8]) {
 /// A teacher's lesson, as a file or a link. A low limit on events keeps the fuzzer in the readers and the compiler.
 pub fn lesson(input: &[u8]) {
     with_text(input, |text| {
-        let Ok(mut lesson) = Document::from_file(input).or_else(|_| Document::from_slug(text)) else { return };
+        let Ok(mut lesson) = Document::from_file(text).or_else(|_| Document::from_slug(text)) else { return };
         if lesson.compile(&mut Runs::at_most(500)).is_ok() {
             assert!(Document::from_slug(&lesson.to_slug()).is_ok());
         }

@@ -2,7 +2,7 @@
 
 use crate::{plain_limit_bytes, within};
 use kafka_lab::files::{MetaProperties, PartitionMetadata, Properties};
-use kafka_lab::text::{self, Saved};
+use kafka_lab::text;
 
 pub fn properties(input: &[u8]) {
     // More than what others take: an empty line of one byte is a line of 80 in memory.
@@ -11,7 +11,7 @@ pub fn properties(input: &[u8]) {
             assert_eq!(PartitionMetadata::decode(&metadata.encode()), Ok(metadata));
         }
         let Ok(mut properties) = Properties::decode(input) else { return };
-        if text::decode(input).map_or(true, |read| read.saved == Saved::Utf8) {
+        if !text::has_mark(input) {
             assert_eq!(properties.encode(), input);
         }
         MetaProperties::of(&properties).ok();

@@ -52,6 +52,8 @@ test("a recording becomes a draft that survives undo, a reload and opening anoth
   await press(page, "Lessons");
   await openFile(page, Buffer.alloc(1 << 20, "a"));
   await page.getByText("The limit is 64 KiB").waitFor();
+  await openFile(page, Buffer.from(EXAMPLE, "utf16le"));
+  await page.getByText(/a\.lesson\.txt.*line 1.*save the file as UTF-8/).waitFor();
   await openFile(page, Buffer.from(`\ufeff${EXAMPLE.replaceAll("\n", "\r\n")}`, "utf16le"));
   await page.getByText("Your other drafts").waitFor();
   assert.equal(await source.inputValue(), EXAMPLE);

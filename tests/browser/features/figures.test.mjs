@@ -158,6 +158,8 @@ test("a script can be a file in any usual encoding, and what is wrong with one i
     "utf-8.lab": windows,
     "utf-16be.lab": Buffer.from(windows, "utf16le").swap16(),
     "utf-16le.lab": Buffer.from(windows, "utf16le"),
+    "unmarked.lab": Buffer.from(SCRIPT, "utf16le"),
+    "windows-1252.lab": Buffer.from("version 4\r\n# für Ada\r\n", "latin1"),
     "large.lab": "# A comment.\n".repeat(50_000),
   };
   const child = '<script type="text/plain">\nversion 4\nclustre brokers=3\n</script>';
@@ -168,6 +170,10 @@ test("a script can be a file in any usual encoding, and what is wrong with one i
   await use("missing.lab");
   await page.getByRole("alert").filter({ hasText: /missing\.lab.*404\. Check the name/ }).waitFor();
   assert.match(page.diary.errors.pop(), /404/);
+  await use("unmarked.lab");
+  await page.getByRole("alert").filter({ hasText: /unmarked\.lab.*line 1.*Save the file as UTF-8/ }).waitFor();
+  await use("windows-1252.lab");
+  await page.getByRole("alert").filter({ hasText: /windows-1252\.lab.*line 2.*Save the file as UTF-8/ }).waitFor();
 
   for (const file of ["utf-8.lab", "utf-16be.lab", "utf-16le.lab"]) {
     await use(file);

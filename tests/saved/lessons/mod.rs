@@ -8,7 +8,7 @@ use super::{address, outline, sample};
 #[test]
 fn lessons_have_their_steps_questions_and_challenges() {
     for name in ["failover", "recorded", "quoted-event"] {
-        let document = Document::from_file(sample(&format!("lessons/{name}.lesson.txt")).as_bytes()).unwrap();
+        let document = Document::from_file(&sample(&format!("lessons/{name}.lesson.txt"))).unwrap();
         let scene = document.compile(&mut Runs::at_most(EVENTS_MOST)).unwrap();
         assert_eq!(outline::of_lesson(&scene), sample(&format!("lessons/{name}.outline.txt")));
     }

@@ -25,7 +25,7 @@ impl Sources {
         self.0.contains_key(path)
     }
 
-    /// Decodes a file from UTF-8 or UTF-16, and ends every line with `\n`.
+    /// Decodes a file, and ends every line with `\n`.
     ///
     /// # Errors
     /// The file is missing or has another encoding.

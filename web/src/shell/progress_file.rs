@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::JsValue;
 
-use web_platform::dropped::{file_size, read_file, take_chosen};
+use web_platform::dropped::{file_size, read_text, take_chosen};
 use web_platform::late::{Late, chunk};
 use web_platform::parts::{Store, prove};
 use web_platform::progress::Progress;
@@ -98,9 +98,9 @@ fn Panel(is_page_closed: RwSignal<bool>) -> impl IntoView {
     let (unproven, before) = Default::default();
     let transfer = Transfer { keep, progress, is_page_closed, outcome, unproven, before };
     let choose = move |event| {
-        let Some((_, file)) = take_chosen(&event).pop() else { return };
+        let Some((name, file)) = take_chosen(&event).pop() else { return };
         spawn_local(async move {
-            match read(&file).await {
+            match read(&name, &file).await {
                 Ok(file) => transfer.with_page_closed(move || transfer.load(&file)),
                 Err(reason) => _ = outcome.try_set(Err(reason)),
             }
@@ -133,11 +133,11 @@ fn Panel(is_page_closed: RwSignal<bool>) -> impl IntoView {
     }
 }
 
-async fn read(file: &JsValue) -> Result<ProgressFile, String> {
+async fn read(name: &str, file: &JsValue) -> Result<ProgressFile, String> {
     if file_size(file) > FILE_BYTES_MAX {
         return Err(words::TOO_LARGE.to_owned());
     }
-    ProgressFile::decode(&read_file(file).await.ok_or(words::UNREADABLE)?)
+    ProgressFile::decode(&read_text(name, file).await?)
 }
 
 chunk! { workshop:

@@ -51,18 +51,12 @@ pub struct Source {
 }
 
 impl Source {
-    /// Decodes UTF-8, UTF-16 or ISO 8859-1, which is Java's encoding for properties.
+    /// Decodes UTF-8, or UTF-16 with a byte-order mark.
     ///
     /// # Errors
-    /// The reason why the bytes aren't text.
+    /// The line that can't be decoded, and how to save the file.
     pub fn decode(name: &str, bytes: &[u8]) -> Result<Source, String> {
-        let text = match text::decode(bytes) {
-            Ok(decoded) => decoded.text.into_owned(),
-            Err(other) if other.looks_like.is_some() && !bytes.contains(&0) => {
-                bytes.iter().copied().map(char::from).collect()
-            }
-            Err(other) => return Err(other.to_string()),
-        };
+        let text = text::decode(bytes).map_err(|other| other.to_string())?.text.into_owned();
         Ok(Source { name: name.to_owned(), text })
     }
 

@@ -1,8 +1,10 @@
 //! Text that comes from outside: scripts, checkpoints, settings. Editors, spreadsheets and shells save it with a
-//! byte-order mark or as UTF-16, and it means the same.
+//! byte-order mark, in UTF-8 or UTF-16, and it means the same. Without a mark it is UTF-8: nothing is guessed.
 
 use std::borrow::Cow;
 use std::fmt;
+
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
 /// How a text was saved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,6 +13,7 @@ pub enum Saved {
     Utf8,
     /// UTF-8 behind a byte-order mark.
     Utf8WithMark,
+    /// UTF-16 behind a byte-order mark.
     Utf16,
 }
 
@@ -26,14 +29,20 @@ pub struct Text<'a> {
 pub struct OtherEncoding {
     /// The first line that can't be read; the first is 1.
     pub line: usize,
-    /// What the bytes look like, where they look like something.
-    pub looks_like: Option<&'static str>,
+}
+
+impl OtherEncoding {
+    /// `garbled` has U+FFFD for whatever couldn't be decoded.
+    fn locate(garbled: &str) -> OtherEncoding {
+        let before = garbled.split(['\0', char::REPLACEMENT_CHARACTER]).next().unwrap_or_default();
+        let line_ends = before.replace("\r\n", "\n").matches(['\n', '\r']).count();
+        OtherEncoding { line: 1 + line_ends }
+    }
 }
 
 impl fmt::Display for OtherEncoding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let found = self.looks_like.unwrap_or("bytes that aren't text");
-        write!(f, "line {}: found {found}, expected text in UTF-8 or UTF-16; save the file as UTF-8", self.line)
+        write!(f, "line {}: found bytes that aren't text in UTF-8; save the file as UTF-8", self.line)
     }
 }
 
@@ -41,30 +50,35 @@ impl std::error::Error for OtherEncoding {}
 
 const MARK: char = '\u{feff}';
 
-/// Reads UTF-8 and UTF-16, with a byte-order mark or without one.
+/// Reads the encoding that a byte-order mark names, or else UTF-8. `web/embed/script.js` does the same for figures.
 ///
 /// # Errors
 /// The bytes are in another encoding.
 pub fn decode(bytes: &[u8]) -> Result<Text<'_>, OtherEncoding> {
-    let other = |looks_like| Err(OtherEncoding { line: 1, looks_like: Some(looks_like) });
-    match bytes {
-        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => other("text in UTF-32"),
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] => utf8(rest, Saved::Utf8WithMark),
-        _ => match zeros(bytes) {
-            Zeros::None => utf8(bytes, Saved::Utf8),
-            Zeros::Second => utf16(bytes, u16::from_le_bytes),
-            Zeros::First => utf16(bytes, u16::from_be_bytes),
-            Zeros::Elsewhere => Err(OtherEncoding { line: 1, looks_like: None }),
-        },
+    let (encoding, mark_bytes) = Encoding::for_bom(bytes).unwrap_or((UTF_8, 0));
+    let body = bytes.get(mark_bytes..).unwrap_or_default();
+    // Not `Encoding::decode`, which links the tables of every legacy encoding: about 95 KiB of wasm, with Brotli.
+    let read = if encoding == UTF_16LE {
+        let text = String::from_utf16le(body).map_err(|_| OtherEncoding::locate(&String::from_utf16le_lossy(body)))?;
+        Text { text: text.into(), saved: Saved::Utf16 }
+    } else if encoding == UTF_16BE {
+        let text = String::from_utf16be(body).map_err(|_| OtherEncoding::locate(&String::from_utf16be_lossy(body)))?;
+        Text { text: text.into(), saved: Saved::Utf16 }
+    } else {
+        let text = str::from_utf8(body).map_err(|_| OtherEncoding::locate(&String::from_utf8_lossy(body)))?;
+        Text { text: text.into(), saved: if mark_bytes == 0 { Saved::Utf8 } else { Saved::Utf8WithMark } }
+    };
+    // UTF-16 without a mark, and UTF-32, decode without an error, but with zeros between their letters.
+    if read.text.contains('\0') {
+        return Err(OtherEncoding::locate(&read.text));
     }
+    Ok(read)
 }
 
 /// Whether the bytes begin with a byte-order mark.
 #[must_use]
 pub fn has_mark(bytes: &[u8]) -> bool {
-    matches!(bytes, [0xef, 0xbb, 0xbf, ..] | [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [0, 0, 0xfe, 0xff, ..])
+    Encoding::for_bom(bytes).is_some()
 }
 
 /// Text that was pasted: without the mark that a clipboard may carry along.
@@ -86,65 +100,6 @@ pub fn lines(text: &str) -> impl Iterator<Item = &str> {
         let after = after.strip_prefix("\r\n").or_else(|| after.strip_prefix(['\n', '\r'])).unwrap_or_default();
         rest = Some(after).filter(|after| !after.is_empty());
         Some(line)
-    })
-}
-
-fn utf8(bytes: &[u8], saved: Saved) -> Result<Text<'_>, OtherEncoding> {
-    match std::str::from_utf8(bytes) {
-        Ok(text) => Ok(Text { text: Cow::Borrowed(text), saved }),
-        Err(error) => {
-            let before = bytes.get(..error.valid_up_to()).unwrap_or_default();
-            let line = 1 + before.iter().filter(|byte| **byte == b'\n').count();
-            Err(OtherEncoding { line, looks_like: one_byte_encoding(bytes) })
-        }
-    }
-}
-
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Text<'static>, OtherEncoding> {
-    let (units, rest) = bytes.as_chunks::<2>();
-    let mut text = String::with_capacity(units.len());
-    for read in char::decode_utf16(units.iter().map(|bytes| unit(*bytes))) {
-        match read {
-            Ok(letter) => text.push(letter),
-            Err(_) => return Err(broken_utf16(&text)),
-        }
-    }
-    if rest.is_empty() { Ok(Text { text: Cow::Owned(text), saved: Saved::Utf16 }) } else { Err(broken_utf16(&text)) }
-}
-
-fn broken_utf16(before: &str) -> OtherEncoding {
-    OtherEncoding { line: 1 + before.matches('\n').count(), looks_like: Some("broken UTF-16") }
-}
-
-/// Where the zero bytes are that a text in UTF-8 never has.
-enum Zeros {
-    None,
-    /// The first of two bytes, as of ASCII in big-endian UTF-16.
-    First,
-    Second,
-    Elsewhere,
-}
-
-fn zeros(bytes: &[u8]) -> Zeros {
-    if !bytes.contains(&0) {
-        return Zeros::None;
-    }
-    let (pairs, _) = bytes.as_chunks::<2>();
-    let of = |is_it: fn(&[u8; 2]) -> bool| pairs.iter().filter(|pair| is_it(pair)).count();
-    let (first, second) = (of(|[a, b]| *a == 0 && *b != 0), of(|[a, b]| *a != 0 && *b == 0));
-    match pairs.len() / 2 {
-        half if first > half && second == 0 => Zeros::First,
-        half if second > half && first == 0 => Zeros::Second,
-        _ => Zeros::Elsewhere,
-    }
-}
-
-/// Text with letters above ASCII in one byte each; which letters they are the bytes do not say.
-fn one_byte_encoding(bytes: &[u8]) -> Option<&'static str> {
-    let is_text = !bytes.iter().any(|byte| byte.is_ascii_control() && !b"\t\n\r\x0c".contains(byte));
-    is_text.then_some(match bytes.iter().any(|byte| (0x80..0xa0).contains(byte)) {
-        true => "text in a Windows code page, such as Windows-1252",
-        false => "text in a single-byte encoding, such as ISO 8859-1",
     })
 }
 
@@ -174,7 +129,7 @@ mod tests {
 
     #[test]
     fn a_text_means_the_same_however_it_was_saved() {
-        let text = "0\n1\nbestellungen-ö 5\n";
+        let text = "0\n1\nbestellungen-ö\u{fffd} 5\n";
         let units = |order: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(order).collect::<Vec<u8>>();
         let with = |mark: &[u8], bytes: &[u8]| [mark, bytes].concat();
         let (le, be) = (units(u16::to_le_bytes), units(u16::to_be_bytes));
@@ -183,8 +138,6 @@ mod tests {
             (with(b"\xef\xbb\xbf", text.as_bytes()), Saved::Utf8WithMark),
             (with(b"\xff\xfe", &le), Saved::Utf16),
             (with(b"\xfe\xff", &be), Saved::Utf16),
-            (le, Saved::Utf16),
-            (be, Saved::Utf16),
         ] {
             assert_eq!(read(&bytes), Ok((text.to_owned(), saved)), "{bytes:?}");
         }
@@ -192,17 +145,20 @@ mod tests {
     }
 
     #[test]
-    fn another_encoding_is_named() {
-        let expected = "expected text in UTF-8 or UTF-16; save the file as UTF-8";
-        for (bytes, found) in [
-            (b"a\nb\xf6c".as_slice(), "line 2: found text in a single-byte encoding, such as ISO 8859-1"),
-            (b"\x93a\x94", "line 1: found text in a Windows code page, such as Windows-1252"),
-            (b"\xff\xfe\0\0a\0\0\0", "line 1: found text in UTF-32"),
-            (b"\xff\xfea\0\n\0b", "line 2: found broken UTF-16"),
-            (&[0; 9], "line 1: found bytes that aren't text"),
-            (b"\x01\xff\x02", "line 1: found bytes that aren't text"),
+    fn another_encoding_is_refused_with_its_line() {
+        for (what, bytes, line) in [
+            ("Windows-1252", b"a\r\nb\rc\nd\xf6e".as_slice(), 4),
+            ("Windows-1252 behind a mark", b"\xef\xbb\xbfa\n\x93b\x94", 2),
+            ("UTF-16LE without a mark", b"a\0\n\0b\0", 1),
+            ("UTF-16BE without a mark", b"\0a\0\n\0b", 1),
+            ("UTF-16 appended to UTF-8", b"a\nb\0\n\0", 2),
+            ("UTF-16 that is cut off", b"\xff\xfea\0\n\0b", 2),
+            ("half a surrogate pair", b"\xfe\xff\0\n\xd8\0\0a", 2),
+            ("UTF-32LE", b"\xff\xfe\0\0a\0\0\0", 1),
+            ("UTF-32BE", b"\0\0\xfe\xff\0\0\0a", 1),
         ] {
-            assert_eq!(read(bytes), Err(format!("{found}, {expected}")), "{bytes:?}");
+            let message = format!("line {line}: found bytes that aren't text in UTF-8; save the file as UTF-8");
+            assert_eq!(read(bytes), Err(message), "{what}");
         }
     }
 

@@ -2,7 +2,8 @@
 
 use crate::formats::{Section, find_definition, normalize, sections};
 use crate::interpreter::Program;
-use crate::{CodeError, ErrorKind, Part, Question, Rules, SharedRules, Value, decode, describe, join};
+use crate::{CodeError, ErrorKind, Part, Question, Rules, SharedRules, Value, describe, join};
+use kafka_lab_model::text;
 use kafka_lab_sim::command::Script;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -82,12 +83,12 @@ impl Code {
         compile_section(Section { part: Some(part), lines_before: 0, text: normalize(source) }).map(Code::of)
     }
 
-    /// Like [`Code::compile`], for a file that [`decode`] can read.
+    /// Like [`Code::compile`], for a file that [`text::decode`] can read.
     ///
     /// # Errors
     /// It is in another encoding, or doesn't compile.
     pub fn from_bytes(bytes: &[u8]) -> Result<Code, CodeError> {
-        Code::compile(&decode(bytes).map_err(|error| syntax_error(error.to_string()))?)
+        Code::compile(&text::decode(bytes).map_err(|error| syntax_error(error.to_string()))?.text)
     }
 
     /// Kafka's rules for all ten parts.

@@ -1,7 +1,6 @@
 //! How code is stored: several parts in one file, and a file inside a script. Both formats are versioned comments.
 
 use crate::{CodeError, ErrorKind, Part};
-use kafka_lab_model::text::{self, OtherEncoding};
 use kafka_lab_sim::command::Script;
 
 /// The query parameter in which a link carries code.
@@ -41,22 +40,6 @@ pub fn split(source: &str) -> Result<Vec<(Part, String)>, CodeError> {
         parts.extend(Part::ALL.into_iter().filter(is_here).map(|part| (part, format!("{}\n", text.trim_end()))));
     }
     Ok(parts)
-}
-
-/// Reads a file in UTF-8, UTF-16 or Windows-1252. Code is ASCII, so mistaking another code page only garbles comments.
-///
-/// # Errors
-/// It isn't text, or not in the encoding of its byte-order mark.
-pub fn decode(bytes: &[u8]) -> Result<String, OtherEncoding> {
-    // The other bytes are the same as in Unicode.
-    const FROM_0X80: &str = "€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ";
-    let letter = |byte: &u8| FROM_0X80.chars().nth(byte.wrapping_sub(0x80).into()).unwrap_or(char::from(*byte));
-    match text::decode(bytes) {
-        Err(error) if error.looks_like.is_some() && !text::has_mark(bytes) && !bytes.contains(&0) => {
-            Ok(bytes.iter().map(letter).collect())
-        }
-        result => Ok(result?.text.into_owned()),
-    }
 }
 
 /// Removes a byte-order mark, and ends every line with a line feed only.

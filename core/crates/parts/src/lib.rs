@@ -16,6 +16,6 @@ mod tokens;
 
 pub use code::{Code, SOURCE_BYTES_MAX, satisfies, script_with_code};
 pub use descriptions::{Description, describe, rule_owner};
-pub use formats::{LINK_PARAMETER, code_in_script, decode, join, split};
+pub use formats::{LINK_PARAMETER, code_in_script, join, split};
 pub use kafka_lab_model::seam::{self, CodeError, ErrorKind, Part, Question, Rules, SharedRules, Value};
 pub use starts::naive_version;

@@ -38,5 +38,5 @@ pub(in crate::cli) fn read(path: &Path) -> io::Result<String> {
     if input.take(FILE_BYTES_MAX + 1).read_to_end(&mut bytes)? as u64 > FILE_BYTES_MAX {
         return Err(io::Error::other(format!("it is larger than {} MB", FILE_BYTES_MAX / 1_000_000)));
     }
-    crate::parts::decode(&bytes).map_err(io::Error::other)
+    Ok(crate::text::decode(&bytes).map_err(io::Error::other)?.text.into_owned())
 }

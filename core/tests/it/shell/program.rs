@@ -23,6 +23,12 @@ fn input_means_the_same_in_every_encoding() {
 }
 
 #[test]
+fn input_in_another_encoding_is_not_run() {
+    assert_eq!(shell(&[], b"echo one\necho caf\xe9\n"), ("one\n".into(), Some(2)));
+    assert_eq!(shell(&[], b"l\0s\0\n\0"), (String::new(), Some(2)));
+}
+
+#[test]
 fn a_script_sets_up_the_cluster_and_the_last_command_sets_the_exit_code() {
     let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/shell.lab");
     std::fs::write(path, "version 4\ncluster brokers=1\nwait 1s\ntopic orders").unwrap();

@@ -41,14 +41,14 @@ impl Document {
         document
     }
 
-    /// Reads UTF-8 or UTF-16, with any line endings.
+    /// Reads a file's text, with any line endings.
     ///
     /// # Errors
     /// It is too large, isn't a lesson, or has a later version.
-    pub fn from_file(bytes: &[u8]) -> Result<Self, Problem> {
-        Self::check_file_size(bytes.len())?;
-        let decoded = text::decode(bytes).map_err(|error| Problem::new(format!("This file can't be read: {error}")))?;
-        let document = Document(text::lines(decoded.text.trim_end()).flat_map(|line| [line, "\n"]).collect());
+    pub fn from_file(content: &str) -> Result<Self, Problem> {
+        Self::check_file_size(content.len())?;
+        let lines = text::lines(text::without_mark(content).trim_end());
+        let document = Document(lines.flat_map(|line| [line, "\n"]).collect());
         document.name()?;
         Ok(document)
     }
@@ -71,7 +71,7 @@ impl Document {
             LinkProblem::Torn { after_bytes } if after_bytes > 4 * BYTES_MAX => Problem::too_large(),
             _ => Problem::new(DAMAGED_LINK),
         })?;
-        let document = Self::from_file(text.as_bytes())?;
+        let document = Self::from_file(&text)?;
         if document.name()? == name { Ok(document) } else { Err(Problem::new(DAMAGED_LINK)) }
     }
 

@@ -74,12 +74,9 @@ fn answers_to_a_question_only_outlast_edits_that_leave_it_alone() {
 }
 
 #[test]
-fn a_link_and_every_encoding_give_the_same_lesson() {
+fn a_link_and_a_file_from_windows_give_the_same_lesson() {
     let windows = format!("\u{feff}{}", EXAMPLE.replace('\n', "\r\n"));
-    let utf16 = |bytes: fn(u16) -> [u8; 2]| windows.encode_utf16().flat_map(bytes).collect::<Vec<_>>();
-    for bytes in [windows.clone().into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
-        assert_eq!(Document::from_file(&bytes), Ok(example()));
-    }
+    assert_eq!(Document::from_file(&windows), Ok(example()));
     assert_eq!(Document::from_slug(&example().to_slug()), Ok(example()));
 }
 

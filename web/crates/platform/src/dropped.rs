@@ -4,10 +4,14 @@
 //! name, as in the rest of this page, for the same reason: see [`crate::worker::part`].
 
 use js_sys::{Function, Promise};
+use kafka_lab_model::text;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
 use crate::worker::part;
+
+#[path = "../../../content/dropped.rs"]
+mod words;
 
 /// A file with its path.
 pub type Picked = (String, JsValue);
@@ -70,6 +74,15 @@ pub fn file_size(file: &JsValue) -> u64 {
 pub async fn read_file(file: &JsValue) -> Option<Vec<u8>> {
     let buffer = JsFuture::from(call(file, "arrayBuffer", &[]).dyn_into::<Promise>().ok()?).await.ok()?;
     Some(js_sys::Uint8Array::new(&buffer).to_vec())
+}
+
+/// A file's text, decoded as the program does.
+///
+/// # Errors
+/// A sentence that names the file, and says what to do.
+pub async fn read_text(name: &str, file: &JsValue) -> Result<String, String> {
+    let bytes = read_file(file).await.ok_or_else(|| words::unreadable(name))?;
+    Ok(text::decode(&bytes).map_err(|error| words::not_text(name, error))?.text.into_owned())
 }
 
 /// What is in one of the browser's lists.

@@ -8,7 +8,7 @@ use wasm_bindgen::JsValue;
 use super::editor::{Editor, blank_lesson, new_id};
 use super::fields::{Kind, button, text_field};
 use super::words;
-use web_platform::dropped::{file_size, read_file, take_chosen};
+use web_platform::dropped::{file_size, read_text, take_chosen};
 use web_platform::focus::catch_focus;
 
 /// `notice` reports what came of opening a lesson.
@@ -49,9 +49,9 @@ pub(super) fn Library(editor: Editor, is_open: RwSignal<bool>, notice: RwSignal<
         }
     };
     let pick = move |event| {
-        let Some((_, file)) = take_chosen(&event).pop() else { return };
+        let Some((name, file)) = take_chosen(&event).pop() else { return };
         spawn_local(async move {
-            let result = read(&file).await;
+            let result = read(&name, &file).await;
             if !notice.is_disposed() {
                 open(result);
             }
@@ -85,7 +85,7 @@ fn slug_in(text: &str) -> &str {
     words.filter(|word| word.starts_with("lesson-")).max_by_key(|word| word.len()).unwrap_or_default()
 }
 
-async fn read(file: &JsValue) -> Result<Document, Problem> {
+async fn read(name: &str, file: &JsValue) -> Result<Document, Problem> {
     Document::check_file_size(file_size(file).try_into().unwrap_or(usize::MAX))?;
-    Document::from_file(&read_file(file).await.ok_or(Problem { line: None, message: words::UNREADABLE.to_owned() })?)
+    Document::from_file(&read_text(name, file).await.map_err(|message| Problem { line: None, message })?)
 }

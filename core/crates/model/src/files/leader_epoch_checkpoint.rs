@@ -57,7 +57,7 @@ mod tests {
         let problem = LeaderEpochCheckpoint::decode(b"0\n1\n\xff").unwrap_err();
         assert_eq!(
             problem.to_string(),
-            "line 3: text: found text in a single-byte encoding, such as ISO 8859-1, expected text in UTF-8"
+            "line 3: text: found bytes that aren't text in UTF-8, expected a file that is saved as UTF-8"
         );
     }
 }

@@ -59,8 +59,8 @@ pub enum FileFault {
     Count { found: u64, stated: i64 },
     /// The bytes are no UTF-8.
     NotUtf8,
-    /// The text is in another encoding, by the looks of it.
-    Encoding { found: &'static str },
+    /// The text is in UTF-16, which a broker doesn't read.
+    Utf16,
     /// It begins with a byte-order mark, which its reader takes for a letter.
     ByteOrderMark,
     /// A text is not what stands there in a file that Kafka wrote; none if there is nothing.
@@ -102,8 +102,8 @@ impl FileFault {
             FileFault::Crc { stored, .. } => format!("{stored:08x}"),
             FileFault::NotZero { found } => format!("{found:02x}"),
             FileFault::Count { found, .. } => format!("{found} entries"),
-            FileFault::NotUtf8 => "bytes that aren't UTF-8".to_owned(),
-            FileFault::Encoding { found } => (*found).to_owned(),
+            FileFault::NotUtf8 => "bytes that aren't text in UTF-8".to_owned(),
+            FileFault::Utf16 => "text in UTF-16".to_owned(),
             FileFault::ByteOrderMark => "a byte-order mark".to_owned(),
             FileFault::Text { found: Some(found), .. } => format!("{found:?}"),
             FileFault::Text { found: None, .. } => "nothing".to_owned(),
@@ -123,7 +123,8 @@ impl FileFault {
             FileFault::NotZero { .. } => "zeros to the end of the file".to_owned(),
             FileFault::NotAbove { before, .. } => format!("more than {before}"),
             FileFault::Count { stated, .. } => format!("{stated} entries, as line 2 says"),
-            FileFault::NotUtf8 | FileFault::Encoding { .. } => "text in UTF-8".to_owned(),
+            FileFault::NotUtf8 => "a file that is saved as UTF-8".to_owned(),
+            FileFault::Utf16 => "text in UTF-8".to_owned(),
             FileFault::ByteOrderMark => "text in UTF-8 without one".to_owned(),
             FileFault::Text { expected, .. } => (*expected).to_owned(),
         }
@@ -157,15 +158,14 @@ impl From<bytes::Problem> for FileProblem {
 /// The file as text.
 ///
 /// # Errors
-/// [`FileFault::NotUtf8`] or [`FileFault::Encoding`], with the line that can't be read.
+/// [`FileFault::NotUtf8`], with the line that can't be read.
 pub(super) fn utf8(file: &[u8]) -> Result<Cow<'_, str>, FileProblem> {
     text::decode(file).map(|read| read.text).map_err(FileProblem::from)
 }
 
 impl From<OtherEncoding> for FileProblem {
     fn from(other: OtherEncoding) -> FileProblem {
-        let fault = other.looks_like.map_or(FileFault::NotUtf8, |found| FileFault::Encoding { found });
-        FileProblem::in_line(other.line, "text", fault)
+        FileProblem::in_line(other.line, "text", FileFault::NotUtf8)
     }
 }
 

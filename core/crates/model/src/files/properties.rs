@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 
 use super::problem::FileProblem;
-use crate::text::{self, Saved, Text};
+use crate::text;
 
 /// A `.properties` file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -70,12 +70,11 @@ impl Properties {
         self.lines.iter().flat_map(|line| line.raw.iter().copied()).collect()
     }
 
-    /// Reads a file. One that was saved with a byte-order mark or as UTF-16 is read as the text that it is, and written
-    /// back without the mark.
+    /// Reads a file. One with a byte-order mark is read as the text that it is, and written back without the mark.
     ///
     /// # Errors
-    /// A `\u` without four hexadecimal digits (Java: `IllegalArgumentException`), or a byte-order mark of an encoding
-    /// that is not read. All else is a property or a comment.
+    /// A `\u` without four hexadecimal digits (Java: `IllegalArgumentException`), or bytes that aren't in the encoding
+    /// of their byte-order mark. All else is a property or a comment.
     pub fn decode(file: &[u8]) -> Result<Properties, FileProblem> {
         let file = as_java_has_it(file)?;
         let (mut lines, mut rest, mut number) = (Vec::new(), file.as_ref(), 1);
@@ -93,12 +92,10 @@ impl Properties {
 
 /// A byte a character, and what has none as an escape.
 fn as_java_has_it(file: &[u8]) -> Result<Cow<'_, [u8]>, FileProblem> {
-    let text = match text::decode(file) {
-        Ok(Text { saved: Saved::Utf8, .. }) => return Ok(Cow::Borrowed(file)),
-        Ok(Text { text, .. }) => text,
-        Err(other) if text::has_mark(file) => return Err(other.into()),
-        Err(_) => return Ok(Cow::Borrowed(file)),
-    };
+    if !text::has_mark(file) {
+        return Ok(Cow::Borrowed(file));
+    }
+    let text = text::decode(file)?.text;
     let mut bytes = Vec::with_capacity(text.len());
     for letter in text.chars() {
         match u8::try_from(letter) {
@@ -284,12 +281,17 @@ mod tests {
     fn a_byte_order_mark_does_not_belong_to_the_first_key() {
         let text = "node.id=1\r\nrack=süd\r\n";
         let utf16 = text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
-        for file in [[b"\xef\xbb\xbf", text.as_bytes()].concat(), [b"\xff\xfe", utf16.as_slice()].concat(), utf16] {
+        for file in [[b"\xef\xbb\xbf", text.as_bytes()].concat(), [b"\xff\xfe", utf16.as_slice()].concat()] {
             let properties = Properties::decode(&file).unwrap();
             assert_eq!((properties.get("node.id"), properties.get("rack")), (Some(("1", 1)), Some(("süd", 2))));
         }
         let problem = Properties::decode(b"\xff\xfe\0\0a\0\0\0").unwrap_err();
-        assert_eq!(problem.to_string(), "line 1: text: found text in UTF-32, expected text in UTF-8");
+        assert_eq!(problem, FileProblem::in_line(1, "text", crate::files::FileFault::NotUtf8));
+    }
+
+    #[test]
+    fn without_a_mark_a_byte_is_a_character() {
+        assert_eq!(Properties::decode(b"rack=s\xfcd").unwrap().get("rack"), Some(("süd", 1)));
     }
 
     #[test]

@@ -8,7 +8,6 @@ pub mod words;
 
 use std::collections::BTreeMap;
 
-use kafka_lab_model::text;
 use leptos::prelude::untrack;
 use serde::{Deserialize, Serialize};
 
@@ -103,18 +102,17 @@ impl ProgressFile {
 
     /// # Errors
     /// Why the file can't be loaded, and what to do about it.
-    pub fn decode(bytes: &[u8]) -> Result<Self, String> {
-        let text = text::decode(bytes).map_err(|_| words::OTHER_FILE)?.text;
+    pub fn decode(text: &str) -> Result<Self, String> {
         if !text.contains(FORMAT) {
             return Err(words::OTHER_FILE.to_owned());
         }
         let unreadable = |error: serde_json::Error| words::damaged(&words::unreadable_line(error.line()));
         // A later version may have other entries.
-        let header: Json<serde::de::IgnoredAny> = serde_json::from_str(&text).map_err(unreadable)?;
+        let header: Json<serde::de::IgnoredAny> = serde_json::from_str(text).map_err(unreadable)?;
         if !(1..=VERSION).contains(&header.version) {
             return Err(words::other_version(header.version));
         }
-        let file = ProgressFile(serde_json::from_str::<Json<_>>(&text).map_err(unreadable)?.entries);
+        let file = ProgressFile(serde_json::from_str::<Json<_>>(text).map_err(unreadable)?.entries);
         if file.checksum() != header.checksum {
             return Err(words::damaged(words::EDITED));
         }

@@ -19,15 +19,12 @@ fn merged(own: &[(&str, &str, u64)], theirs: &[(&str, &str, u64)]) -> Vec<String
 }
 
 #[test]
-fn version_1_is_read_however_it_was_saved() {
-    let file = ProgressFile::decode(VERSION_1.as_bytes()).unwrap();
+fn version_1_is_read_with_any_line_endings() {
+    let file = ProgressFile::decode(VERSION_1).unwrap();
     assert!(file.0["design.payments"].value.starts_with("design 1\ndesign\n|[producer]\n|key=payment\n"));
     assert_eq!(file.0.len(), VERSION_1.matches("saved_ms").count());
-    assert_eq!(ProgressFile::decode(file.encode().as_bytes()).as_ref(), Ok(&file));
-    let windows = format!("\u{feff}{}", VERSION_1.replace('\n', "\r\n"));
-    for bytes in [windows.as_bytes().to_vec(), windows.encode_utf16().flat_map(u16::to_le_bytes).collect()] {
-        assert_eq!(ProgressFile::decode(&bytes).as_ref(), Ok(&file));
-    }
+    assert_eq!(ProgressFile::decode(&file.encode()).as_ref(), Ok(&file));
+    assert_eq!(ProgressFile::decode(&VERSION_1.replace('\n', "\r\n")).as_ref(), Ok(&file));
 }
 
 #[test]
@@ -41,7 +38,7 @@ fn a_file_that_cannot_be_loaded_is_refused_with_the_reason() {
         (work(&[("work.sandbox", "work 1 0 00000000\n", 0)]).encode(), "“work.sandbox”"),
     ];
     for (text, reason) in cases {
-        let error = ProgressFile::decode(text.as_bytes()).unwrap_err();
+        let error = ProgressFile::decode(&text).unwrap_err();
         assert!(error.contains(reason), "{error}");
     }
 }
@@ -101,11 +98,11 @@ fn different_systems_of_ones_own_are_all_kept() {
 
 #[test]
 fn versions_2_and_3_are_read_as_they_are() {
-    let file = ProgressFile::decode(VERSION_1.as_bytes()).unwrap();
+    let file = ProgressFile::decode(VERSION_1).unwrap();
     for version in [2, 3] {
         let older = file.encode().replace("\"version\": 4", &format!("\"version\": {version}"));
         assert_ne!(older, file.encode());
-        assert_eq!(ProgressFile::decode(older.as_bytes()).as_ref(), Ok(&file));
+        assert_eq!(ProgressFile::decode(&older).as_ref(), Ok(&file));
     }
 }
 
@@ -119,7 +116,7 @@ fn scenes_that_were_read_add_up_and_the_better_day_counts() {
 fn every_saved_file_loads_into_an_empty_browser_with_all_of_its_entries() {
     let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/saved/progress")).unwrap();
     for path in files.map(|file| file.unwrap().path()) {
-        let file = ProgressFile::decode(&std::fs::read(&path).unwrap()).unwrap();
+        let file = ProgressFile::decode(&std::fs::read_to_string(&path).unwrap()).unwrap();
         let loaded = work(&[]).merge(&file).work;
         assert!(!file.is_empty() && loaded.0.keys().eq(file.0.keys()), "{}: {:?}", path.display(), loaded.0.keys());
     }

@@ -8,7 +8,7 @@ use wasm_bindgen::JsValue;
 use super::picture::picture;
 use super::running::{attacks, cluster};
 use super::{CustomPart, PartSet, Status};
-use web_platform::dropped::{file_size, read_file, take_chosen};
+use web_platform::dropped::{file_size, read_text, take_chosen};
 use web_platform::late::Late;
 use web_platform::links::{href, navigate};
 use web_platform::parts::link::{FILE_BYTES_MAX, parts_in_file, parts_in_link, shared_route};
@@ -106,20 +106,19 @@ fn adoption(set: PartSet) -> AnyView {
 #[component]
 fn Import(problem: RwSignal<Option<String>>) -> impl IntoView {
     let choose = move |event| {
-        let Some((_, file)) = take_chosen(&event).pop() else { return };
+        let Some((name, file)) = take_chosen(&event).pop() else { return };
         spawn_local(async move {
-            let text = read(&file).await.and_then(|text| parts_in_file(&text).map(|_| text));
+            let text = read(&name, &file).await.and_then(|text| parts_in_file(&text).map(|_| text));
             problem.try_set(text.map(|text| navigate(&shared_route(&text))).err());
         });
     };
     view! { <label class="button-plain"><input class="unseen" type="file" on:change=choose/>{words::IMPORT}</label> }
 }
 
-async fn read(file: &JsValue) -> Result<String, String> {
+async fn read(name: &str, file: &JsValue) -> Result<String, String> {
     // UTF-16 needs twice the bytes.
     if file_size(file) > 2 * FILE_BYTES_MAX as u64 {
         return Err(words::TOO_LARGE.to_owned());
     }
-    let bytes = read_file(file).await.ok_or(words::NOT_TEXT)?;
-    Ok(kafka_lab_parts::decode(&bytes).map_err(|_| words::NOT_TEXT)?)
+    read_text(name, file).await
 }

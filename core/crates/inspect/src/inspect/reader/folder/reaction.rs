@@ -8,7 +8,14 @@ use crate::text::{self, Saved};
 
 /// The finding about a small file: the `problem` with reading it, or else with how it was saved.
 pub(in crate::inspect) fn finding_in(kind: Kind, bytes: &[u8], problem: Option<FileProblem>) -> Option<Finding> {
-    let problem = problem.or_else(|| saved_otherwise(kind, bytes))?;
+    let mut problem = problem.or_else(|| saved_otherwise(kind, bytes))?;
+    // Java takes any bytes for properties, so in UTF-16 without a mark it only misses the keys.
+    if kind == Kind::Meta
+        && bytes.contains(&0)
+        && let Err(other) = text::decode(bytes)
+    {
+        problem = other.into();
+    }
     let position = if let FilePlace::Byte(at) = problem.place { at } else { 0 };
     Some(Finding { position, offset: None, wrong: unread(kind, problem) })
 }
@@ -22,7 +29,7 @@ fn saved_otherwise(kind: Kind, bytes: &[u8]) -> Option<FileProblem> {
         (Saved::Utf8, _) | (Saved::Utf8WithMark, Kind::Metadata) => return None,
         (Saved::Utf8WithMark, Kind::Meta) if reads_with_mark(bytes) => return None,
         (Saved::Utf8WithMark, _) => FileFault::ByteOrderMark,
-        (Saved::Utf16, _) => FileFault::Encoding { found: "text in UTF-16" },
+        (Saved::Utf16, _) => FileFault::Utf16,
     };
     Some(FileProblem::in_line(1, "text", fault))
 }
