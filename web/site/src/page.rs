@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use html_escape::encode_double_quoted_attribute as escape;
 use kafka_lab_web::prerender::Page;
 
 use crate::bundle::Bundle;
@@ -103,11 +104,6 @@ fn head(page: &Page, parts: &Parts) -> String {
 fn policy_for_meta() -> String {
     let directives = include_str!("../policy.txt").lines().filter(|line| !line.starts_with("frame-ancestors"));
     directives.collect::<Vec<_>>().join("; ")
-}
-
-/// Text for an element's content or a quoted attribute.
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]

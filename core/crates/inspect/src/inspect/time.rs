@@ -1,75 +1,48 @@
 //! A record's time as people write it: ISO 8601 in UTC, or the milliseconds themselves.
 
-const DAY_MS: i64 = 86_400_000;
+use jiff::Timestamp;
+use jiff::civil::Time;
+use jiff::fmt::temporal::Pieces;
+use jiff::tz::Offset;
 
-/// `2026-01-01T00:00:00.000Z`; years beyond 9999 as milliseconds.
+/// The Gregorian calendar repeats every 400 years.
+const CYCLE_MS: i64 = 146_097 * 86_400_000;
+
+/// `2026-01-01T00:00:00.000Z`; a time that is too far away for that as milliseconds.
 #[must_use]
 pub fn iso_time(time_ms: i64) -> String {
-    let (days, rest) = (time_ms.div_euclid(DAY_MS), time_ms.rem_euclid(DAY_MS));
-    let (year, month, day) = civil(days);
-    if !(0..=9999).contains(&year) {
-        return format!("{time_ms} ms");
-    }
-    let (hours, minutes, seconds, ms) = (rest / 3_600_000, rest / 60_000 % 60, rest / 1_000 % 60, rest % 1_000);
-    format!("{year:04}-{month:02}-{day:02}T{hours:02}:{minutes:02}:{seconds:02}.{ms:03}Z")
+    iso(time_ms).unwrap_or_else(|| format!("{time_ms} ms"))
 }
 
-/// The same as people say it; of years beyond 9999 the year.
+/// The same as people say it; of a time that is too far away the year.
 #[must_use]
 pub fn time_words(time_ms: i64) -> String {
-    let (year, ..) = civil(time_ms.div_euclid(DAY_MS));
-    if (0..=9999).contains(&year) { iso_time(time_ms) } else { format!("the year {year} ({time_ms} ms)") }
+    iso(time_ms).unwrap_or_else(|| format!("the year {} ({time_ms} ms)", year(time_ms)))
 }
 
-/// Reads milliseconds since 1970, or a date with or without a time, in UTC: `2026-01-01`, `2026-01-01T10:30`,
-/// `2026-01-01 10:30:05.250Z`.
+/// Reads milliseconds since 1970, or a date with or without a time: `2026-01-01`, `2026-01-01T10:30`,
+/// `2026-01-01 10:30:05.250Z`. Without an offset it is in UTC.
 #[must_use]
 pub fn read_time(text: &str) -> Option<i64> {
     let text = text.trim();
     if let Ok(ms) = text.parse() {
         return Some(ms);
     }
-    let text = text.strip_suffix(['Z', 'z']).unwrap_or(text);
-    let (date, time) = text.split_once(['T', 't', ' ']).unwrap_or((text, "0:0"));
-    let mut parts = date.splitn(3, '-');
-    let mut number = |digits: usize| parts.next().filter(|part| part.len() == digits).and_then(whole);
-    let (year, month, day) = (number(4)?, number(2)?, number(2)?);
-    let days = days_from_civil(year, month, day);
-    if civil(days) != (year, month, day) {
-        return None;
-    }
-    let (clock, fraction) = time.split_once('.').unwrap_or((time, "0"));
-    let mut parts = clock.splitn(3, ':').map(whole);
-    let (hours, minutes, seconds) = (parts.next()??, parts.next()??, parts.next().unwrap_or(Some(0))?);
-    let ms = whole(&format!("{fraction:0<3}").chars().take(3).collect::<String>())?;
-    let fits = hours < 24 && minutes < 60 && seconds < 60 && whole(fraction).is_some();
-    fits.then_some(days * DAY_MS + ((hours * 60 + minutes) * 60 + seconds) * 1_000 + ms)
+    // A zone's name can't be looked up, and mustn't be taken for UTC.
+    let pieces = Pieces::parse(text).ok().filter(|pieces| pieces.time_zone_annotation().is_none())?;
+    let civil = pieces.date().to_datetime(pieces.time().unwrap_or(Time::midnight()));
+    Some(pieces.to_numeric_offset().unwrap_or(Offset::UTC).to_timestamp(civil).ok()?.as_millisecond())
 }
 
-/// Digits alone, and few enough not to overflow.
-fn whole(text: &str) -> Option<i64> {
-    let is_number = (1..=9).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
-    text.parse().ok().filter(|_| is_number)
+fn iso(time_ms: i64) -> Option<String> {
+    let time = Timestamp::from_millisecond(time_ms).ok().filter(|_| year(time_ms) >= 0)?;
+    Some(format!("{time:.3}"))
 }
 
-/// Days since 1970 as a date of the Gregorian calendar. Years begin in March here, so that a leap day is their last.
-fn civil(days: i64) -> (i64, i64, i64) {
-    let days = days + 719_468;
-    let era = days.div_euclid(146_097);
-    let day_of_era = days.rem_euclid(146_097);
-    let year_of_era = (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let month = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * month + 2) / 5 + 1;
-    let month = if month < 10 { month + 3 } else { month - 9 };
-    (era * 400 + year_of_era + i64::from(month <= 2), month, day)
-}
-
-fn days_from_civil(year: i64, month: i64, day: i64) -> i64 {
-    let year = year - i64::from(month <= 2);
-    let (era, year_of_era) = (year.div_euclid(400), year.rem_euclid(400));
-    let day_of_year = (153 * (month + if month > 2 { -3 } else { 9 }) + 2) / 5 + day - 1;
-    era * 146_097 + year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year - 719_468
+/// Also beyond the year 9999, where `jiff` ends.
+fn year(time_ms: i64) -> i64 {
+    let in_first_cycle = Timestamp::from_millisecond(time_ms.rem_euclid(CYCLE_MS)).unwrap_or_default();
+    i64::from(Offset::UTC.to_datetime(in_first_cycle).year()) + 400 * time_ms.div_euclid(CYCLE_MS)
 }
 
 #[cfg(test)]
@@ -91,6 +64,8 @@ mod tests {
         assert_eq!(read_time("2026-01-01"), Some(1_767_225_600_000));
         assert_eq!(read_time(" 2026-01-01 00:01 "), Some(1_767_225_660_000));
         assert_eq!(read_time("1767225600000"), Some(1_767_225_600_000));
+        assert_eq!(read_time("2026-01-01T01:00+01:00"), Some(1_767_225_600_000));
+        assert_eq!(time_words(1_767_225_600_000_000), "the year 57971 (1767225600000000 ms)");
         assert_eq!(iso_time(i64::MAX), format!("{} ms", i64::MAX));
     }
 
@@ -101,5 +76,6 @@ mod tests {
         {
             assert_eq!(read_time(text), None, "{text}");
         }
+        assert_eq!(read_time("2026-01-01T10:30[Europe/Paris]"), None);
     }
 }

@@ -2,9 +2,12 @@
 
 use std::fmt;
 
-const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-/// 16 bytes of 8 bits, 6 in a character.
-const CHARACTERS: usize = 22;
+use base64::Engine;
+use base64::alphabet::URL_SAFE;
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
+
+/// The last character carries two bits. Java ignores its other four.
+const BASE64: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
 /// A UUID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
@@ -18,25 +21,14 @@ impl Uuid {
     /// that fall off.
     #[must_use]
     pub fn read(text: &str) -> Option<Uuid> {
-        let text = text.strip_suffix("==").unwrap_or(text);
-        if text.len() != CHARACTERS {
-            return None;
-        }
-        let digit = |byte: u8| DIGITS.iter().position(|digit| *digit == byte);
-        // The last character carries two bits; its other four fall off.
-        let (last, others) = text.as_bytes().split_last()?;
-        let last = digit(*last)?;
-        let number = others.iter().try_fold(0_u128, |number, byte| Some((number << 6) | digit(*byte)? as u128))?;
-        Some(Uuid(((number << 2) | (last as u128 >> 4)).to_be_bytes()))
+        let bytes = BASE64.decode(text.strip_suffix("==").unwrap_or(text)).ok()?;
+        bytes.try_into().ok().map(Uuid)
     }
 }
 
 impl fmt::Display for Uuid {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let number = u128::from_be_bytes(self.0);
-        let digit = |index: u128| char::from(*DIGITS.get((index & 63) as usize).unwrap_or(&b'?'));
-        let first: String = (0..CHARACTERS - 1).map(|at| digit(number >> (122 - 6 * at))).collect();
-        write!(f, "{first}{}", digit(number << 4))
+        f.write_str(&BASE64.encode(self.0))
     }
 }
 

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 
 use super::schema::Field;
@@ -104,11 +106,7 @@ fn separated<T: fmt::Display>(f: &mut fmt::Formatter<'_>, items: impl Iterator<I
 /// Sixteen bytes as Kafka writes a `Uuid`: base64 with `-` and `_`, without padding, 22 characters.
 #[must_use]
 pub fn uuid_text(bytes: [u8; 16]) -> String {
-    const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    let number = u128::from_be_bytes(bytes);
-    let digit = |six_bits: u128| DIGITS.get((six_bits & 0x3f) as usize).map_or('?', |digit| char::from(*digit));
-    // 21 digits hold 126 bits; the last one holds the 2 that are left, and four zeros.
-    (0..21).rev().map(|index| digit(number >> (2 + 6 * index))).chain([digit(number << 4)]).collect()
+    URL_SAFE_NO_PAD.encode(bytes)
 }
 
 #[cfg(test)]

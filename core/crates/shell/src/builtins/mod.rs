@@ -82,9 +82,7 @@ pub(crate) async fn execute(process: &Process, name: &str, args: &[String], type
         ("tail", args) => filters::tail(process, args).await?,
         ("sort", args) => filters::sort(process, args).await?,
         ("wc", ["-l", files @ ..]) => filters::count_lines(process, files).await?,
-        ("date", []) => {
-            outln!(process, "{}Z", datetime::format(process.host.now()).replace(' ', "T").replace(',', "."))
-        }
+        ("date", []) => outln!(process, "{}", datetime::format_iso(process.host.now())),
         ("sleep", [duration]) => sleep(process, parse_duration(duration).ok_or_else(|| misuse(name))?).await?,
         ("ls", args) => files::ls(process, args)?,
         ("ll", args) => files::ls(process, &[&["-l"], args].concat())?,

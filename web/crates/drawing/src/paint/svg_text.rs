@@ -64,5 +64,5 @@ fn write(svg: &mut String, element: &Element) {
 
 /// For text and for attribute values in double quotes.
 pub fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    html_escape::encode_double_quoted_attribute(text).into_owned()
 }

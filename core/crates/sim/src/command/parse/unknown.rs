@@ -78,25 +78,9 @@ pub(super) fn nearest(word: &str, candidates: impl Iterator<Item = &'static str>
     let word = word.to_ascii_lowercase().replace('_', ".");
     let limit = (word.len() / 3).clamp(1, 3);
     let score = |known: &str| {
-        let distance = (word.len().abs_diff(known.len()) <= limit).then(|| edit_distance(&word, known));
+        let distance = (word.len().abs_diff(known.len()) <= limit).then(|| strsim::osa_distance(&word, known));
         let is_abbreviation = known.strip_prefix(&word).is_some_and(|rest| rest.starts_with('.'));
         distance.filter(|distance| *distance <= limit).or(is_abbreviation.then_some(limit + 1))
     };
     candidates.filter_map(|known| Some((score(known)?, known))).min_by_key(|(score, _)| *score).map(|(_, known)| known)
-}
-
-/// Counts insertions, deletions, substitutions and swaps of adjacent letters.
-fn edit_distance(left: &str, right: &str) -> usize {
-    let (left, right) = (left.as_bytes(), right.as_bytes());
-    let mut rows = vec![(0..=right.len()).collect::<Vec<_>>()];
-    for (i, a) in left.iter().enumerate() {
-        let mut row = vec![i + 1];
-        for (j, b) in right.iter().enumerate() {
-            let is_swap = i > 0 && j > 0 && *a == right[j - 1] && *b == left[i - 1];
-            let swap = if is_swap { rows[i - 1][j - 1] + 1 } else { usize::MAX };
-            row.push((rows[i][j] + usize::from(a != b)).min(rows[i][j + 1] + 1).min(row[j] + 1).min(swap));
-        }
-        rows.push(row);
-    }
-    rows[left.len()][right.len()]
 }
