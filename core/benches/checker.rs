@@ -5,9 +5,9 @@
 
 use divan::Bencher;
 use divan::counter::ItemsCount;
-use kafka_lab::checker::durability::{Harm, Inquiry, Knobs, Question, stop};
-use kafka_lab::checker::spec::{Constants, Protocol, Spec};
-use kafka_lab::checker::{Model, Search};
+use kafka_lab_checker::checker::durability::{Harm, Inquiry, Knobs, Question, stop};
+use kafka_lab_checker::checker::spec::{Constants, Protocol, Spec};
+use kafka_lab_checker::checker::{Model, Search};
 
 fn main() {
     for symmetry in [false, true] {

@@ -5,9 +5,9 @@
 use divan::Bencher;
 use divan::counter::ItemsCount;
 use kafka_lab::command::{Command, Script};
-use kafka_lab::frame::{Window, of_world};
 use kafka_lab::ids::BrokerId;
 use kafka_lab::timeline::{Run, Timeline, first_difference};
+use kafka_lab_picture::frame::{Window, of_world};
 
 const EVENTS: [usize; 3] = [1_000, 10_000, 100_000];
 

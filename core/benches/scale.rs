@@ -5,9 +5,9 @@
 use divan::{AllocProfiler, Bencher};
 use kafka_lab::ids::{BrokerId, Tick};
 use kafka_lab::world::World;
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::live::LiveCluster;
 
 #[global_allocator]
 static ALLOCATOR: AllocProfiler = AllocProfiler::system();

@@ -55,54 +55,41 @@
 //! | `json` | reports and records as JSON |
 //! | `link` | runs encoded in links |
 //! | `parts` | the interpreter behind `kafka-lab attack`; it has no supported API |
-//! | `serde` | serialization of frames, findings and the checker's answers |
-//! | `groups`, `transactions` | nothing: every build has both |
+//! | `serde` | serialization of findings |
 
 #[cfg(feature = "cli")]
 pub mod cli;
 
-#[cfg(feature = "design")]
+// The simulator.
 #[doc(inline)]
-pub use kafka_lab_audit as audit;
+pub use kafka_lab_analysis::summary;
 #[doc(inline)]
-pub use kafka_lab_checker::{checker, worst_case};
+pub use kafka_lab_model::{ids, rules, settings};
+#[cfg(feature = "link")]
+#[doc(inline)]
+pub use kafka_lab_play::link;
+#[doc(inline)]
+pub use kafka_lab_sim::{command, event, groups, state, timeline, transactions, world};
+
+// Kafka's files.
 #[cfg(feature = "codecs")]
 #[doc(inline)]
 pub use kafka_lab_inspect::cleanup;
 #[doc(inline)]
 pub use kafka_lab_inspect::inspect;
-pub use kafka_lab_model::seam;
 #[doc(inline)]
-pub use kafka_lab_model::{assignors, bytes, files, ids, log, random, records, rules, settings, text};
+pub use kafka_lab_model::{bytes, files, log, records, text};
+
+#[cfg(feature = "design")]
+#[doc(inline)]
+pub use kafka_lab_audit as audit;
 #[cfg(feature = "parts")]
+#[doc(inline)]
 pub use kafka_lab_parts as parts;
-#[doc(inline)]
-pub use kafka_lab_sim::{
-    command, deployment, event, fingerprint, groups, pipeline, sample, soak, state, timeline, transactions, world,
-};
-pub use kafka_lab_view::ideas;
-#[cfg(feature = "link")]
-#[doc(inline)]
-pub use kafka_lab_view::link;
-#[doc(inline)]
-pub use kafka_lab_view::{explain, frame, goal, metrics, summary};
 
 /// Designs for one topic and its clients, the briefs that they answer, and attacks on their promises.
 #[cfg(feature = "design")]
 pub mod design {
     #[doc(inline)]
     pub use kafka_lab_design::{brief::*, design::*};
-}
-
-pub mod cluster {
-    pub use kafka_lab_view::{cluster::*, live::*};
-}
-
-/// The core's English text: stories, captions, descriptions of frames, and findings in files.
-pub mod words {
-    #[cfg(feature = "codecs")]
-    #[doc(inline)]
-    pub use kafka_lab_inspect::finding_words;
-    #[doc(inline)]
-    pub use kafka_lab_view::words::*;
 }

@@ -3,10 +3,10 @@
 use std::fmt::Debug;
 use std::path::PathBuf;
 
-use kafka_lab::checker::durability::{Bounds, Knobs, Question};
-use kafka_lab::checker::spec::{Constants, Protocol, Spec};
-use kafka_lab::checker::{Model, Search};
 use kafka_lab::cli::{Exit, run};
+use kafka_lab_checker::checker::durability::{Bounds, Knobs, Question};
+use kafka_lab_checker::checker::spec::{Constants, Protocol, Spec};
+use kafka_lab_checker::checker::{Model, Search};
 
 use stateright::Checker as _;
 

@@ -4,9 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use kafka_lab::assignors::Assignor;
 use kafka_lab::command::HELP;
-use kafka_lab::metrics::METRICS;
+use kafka_lab_analysis::metrics::METRICS;
+use kafka_lab_model::assignors::Assignor;
 
 use super::fixtures::folder;
 

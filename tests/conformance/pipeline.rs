@@ -5,8 +5,8 @@ use std::hash::{Hash, Hasher};
 use std::sync::Mutex;
 
 use kafka_lab::command::TransactionVersion;
-use kafka_lab::pipeline::{Action, Pipeline, PipelineSearch, PipelineState};
 use kafka_lab::rules::fences::Fences;
+use kafka_lab_sim::pipeline::{Action, Pipeline, PipelineSearch, PipelineState};
 
 use stateright::Checker as _;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::text::{regex, without_comments};
 
 /// Each crate's modules, from the bottom up.
-const LAYERS: [(&str, &str); 10] = [
+const LAYERS: [(&str, &str); 12] = [
     ("model", "ids pairs random text settings java format bytes index rules assignors seam records files log"),
     (
         "sim",
@@ -13,11 +13,12 @@ const LAYERS: [(&str, &str); 10] = [
          examples gateway sample soak pipeline deployment",
     ),
     (
-        "view",
-        "mentions queries waits batch_bytes metrics explain narration cast refusal cleanup summary frame cluster \
-         external goal words actions record_card close_up fold outcome experiment live remedy drill toy ideas link \
-         served",
+        "analysis",
+        "mentions queries waits batch_bytes byte_flow metrics explain narration cast refusal cleanup summary \
+         lag goal words remedy",
     ),
+    ("picture", "frame cluster external record_card close_up fold ideas"),
+    ("play", "actions outcome experiment live drill toy link served"),
     ("checker", "checker worst_case"),
     ("inspect", "inspect cleanup"),
     ("design", "design topology brief course"),

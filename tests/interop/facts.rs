@@ -5,10 +5,10 @@ use crate::{features, members};
 use kafka_lab::bytes::Bytes;
 use kafka_lab::event::{ConsumerEvent, EventKind, NetworkEvent, ProducerEvent};
 use kafka_lab::ids::{BrokerId, MessageKind, PartitionId, ProducerIndex, RecordId};
-use kafka_lab::metrics::{Meter, Metric};
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::transactions::ProducerStep;
 use kafka_lab::world::{Body, BrokerView, Consumer, ControllerView, ErrorCode, Process, Producer, World};
+use kafka_lab_analysis::metrics::{Meter, Metric};
 use std::collections::BTreeMap;
 
 pub(crate) type Facts = BTreeMap<String, String>;

@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use kafka_lab::command::Script;
 use kafka_lab::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
-use kafka_lab::frame::readable;
 use kafka_lab::ids::RecordId;
 use kafka_lab::timeline::Run;
+use kafka_lab_picture::frame::readable;
 
 use crate::{Outcome, stored};
 

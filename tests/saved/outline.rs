@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use kafka_lab::goal::{Quantity, Sight};
 use kafka_lab::link::{self, SharedRun};
 use kafka_lab::timeline::Run;
+use kafka_lab_analysis::goal::{Quantity, Sight};
 use kafka_lab_content::Scene;
 use kafka_lab_content::model::{Block, Inline};
 

@@ -3,16 +3,16 @@
 mod pipelines;
 mod questions;
 
-use kafka_lab::assignors::Assignor;
-use kafka_lab::checker::Search;
-use kafka_lab::checker::spec::{Constants, Protocol, Spec};
 use kafka_lab::command::{Command, GroupProtocol, Membership, Script, Strategies};
-use kafka_lab::deployment::{Restarts, Rollout};
-use kafka_lab::frame::{Window, of_world};
 use kafka_lab::ids::{BrokerId, GroupIndex};
-use kafka_lab::sample;
-use kafka_lab::soak::soak;
 use kafka_lab::timeline::{Run, first_difference};
+use kafka_lab_checker::checker::Search;
+use kafka_lab_checker::checker::spec::{Constants, Protocol, Spec};
+use kafka_lab_model::assignors::Assignor;
+use kafka_lab_picture::frame::{Window, of_world};
+use kafka_lab_sim::deployment::{Restarts, Rollout};
+use kafka_lab_sim::sample;
+use kafka_lab_sim::soak::soak;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Commands of each random script, after its set-up.

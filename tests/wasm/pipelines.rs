@@ -1,8 +1,8 @@
 //! What "Break my pipeline" finds, as text: whoever searches has to print the same bytes.
 
 use kafka_lab::command::TransactionVersion;
-use kafka_lab::pipeline::{Pipeline, PipelineSearch};
 use kafka_lab::rules::fences::Fences;
+use kafka_lab_sim::pipeline::{Pipeline, PipelineSearch};
 use std::fmt::Write;
 
 /// With all fences, without each of them, and by the older version of the protocol: the shortest run that breaks each

@@ -1,9 +1,11 @@
 //! Questions to the checker, and its answers as text: whoever searches has to print the same bytes.
 
-use kafka_lab::checker::Model;
-use kafka_lab::checker::durability::{Bounds, Harm, Inquiry, Knobs, Question, in_causal_order, play, sentence, stop};
 use kafka_lab::command::Acks;
 use kafka_lab::rules::truncation_rule::TruncationRule;
+use kafka_lab_checker::checker::Model;
+use kafka_lab_checker::checker::durability::{
+    Bounds, Harm, Inquiry, Knobs, Question, in_causal_order, play, sentence, stop,
+};
 use std::fmt::Write;
 
 /// How many questions there are.

@@ -1,4 +1,4 @@
-// The address that opens a script in the sandbox. core/crates/view/src/link.rs defines the format.
+// The address that opens a script in the sandbox. core/crates/play/src/link/mod.rs defines the format.
 
 /** @type {Record<string, number>} */
 const MS_PER_UNIT = { "": 1, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };

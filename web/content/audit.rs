@@ -1,6 +1,6 @@
 //! The strings of the audit. Its findings are the core's.
 
-use kafka_lab_view::words::count;
+use kafka_lab_analysis::words::count;
 
 pub const HEADING: &str = "Audit your cluster";
 pub const LEAD: &str = "Find the risks in a real configuration, and watch a simulation of what each can cost. \

@@ -1,6 +1,6 @@
 //! The lesson editor's text. A pair is a field's label and its placeholder, unless noted otherwise.
 
-use kafka_lab_view::words::sentence_case;
+use kafka_lab_analysis::words::sentence_case;
 
 pub const HEADING: &str = "Write a lesson";
 pub const LEAD: &str = "Act something out on a simulated Kafka cluster, add your text and questions, and share \

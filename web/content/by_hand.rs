@@ -1,9 +1,9 @@
 //! The strings of decisions that are made by hand.
 
+use kafka_lab_analysis::words::{count, duration};
 use kafka_lab_model::rules::acknowledge::Acks;
 use kafka_lab_model::seam::{Part, Question};
 use kafka_lab_parts::round::{Answer, Board, LogEntry};
-use kafka_lab_view::words::{count, duration};
 
 pub(super) const PICTURE: &str = "What you know";
 pub(super) const ANSWER: &str = "Your answer";

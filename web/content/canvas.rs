@@ -1,8 +1,8 @@
 //! The words of the design canvas. Verdicts, figures and questions are the core's, and each brief has its own.
 
+use kafka_lab_analysis::words::{count, counted};
 use kafka_lab_design::design::{Basis, Knob, Outcome};
 use kafka_lab_design::topology::{Feature, Finding, Node, NodeKind, Parameter, Setting};
-use kafka_lab_view::words::{count, counted};
 
 pub const LEAD: &str = "Design a system that keeps its promises, then let the lab try to break it.";
 pub(super) const NEEDS_SCRIPT: &str = "Building a design needs JavaScript.";

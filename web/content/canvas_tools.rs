@@ -1,6 +1,6 @@
 //! The words of the canvas's saved designs, selection, zoom and export.
 
-use kafka_lab_view::words::count;
+use kafka_lab_analysis::words::count;
 
 pub(super) const NEW: &str = "New design";
 pub(super) const WORKED: &str = "Start from a real system";

@@ -1,8 +1,8 @@
 //! The front page's text.
 
+use kafka_lab_analysis::words::count;
 use kafka_lab_model::ids::BrokerId;
-use kafka_lab_view::cluster::Entity;
-use kafka_lab_view::words::count;
+use kafka_lab_picture::cluster::Entity;
 
 pub(super) const HEADING: [&str; 2] = ["This is Kafka. ", "Try to break it."];
 pub(super) const LEAD: &str = "This simulated cluster follows Kafka's rules. In the course, you build nine of them.";

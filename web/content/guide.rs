@@ -1,6 +1,6 @@
 //! The steps of the design canvas's guided brief.
 
-use kafka_lab_view::words::{count, counted};
+use kafka_lab_analysis::words::{count, counted};
 
 use super::Step;
 

@@ -1,8 +1,8 @@
 //! The strings of opening day.
 
+use kafka_lab_analysis::words::count;
 use kafka_lab_model::seam::{Part, Question};
 use kafka_lab_parts::rule_owner;
-use kafka_lab_view::words::count;
 use web_platform::progress::Survival;
 
 pub const LEAD: &str = "The shop runs on your code, and you decide the rest. Get it through the day.";

@@ -1,6 +1,6 @@
 //! The strings of saving and loading a learner's progress.
 
-use kafka_lab_view::words::count;
+use kafka_lab_analysis::words::count;
 
 pub const OPEN: &str = "Save or load my progress";
 pub const HEADING: &str = "Your progress";

@@ -1,7 +1,7 @@
 //! The running sandbox's text and starting points.
 
 use kafka_lab_model::ids::Tick;
-use kafka_lab_view::close_up::Kind;
+use kafka_lab_picture::close_up::Kind;
 
 #[derive(Clone, Copy)]
 pub struct Start {
@@ -159,7 +159,7 @@ pub(super) fn echo(lines: &str) -> String {
 }
 
 pub(super) mod views {
-    use kafka_lab_view::close_up::{Focus, Kind};
+    use kafka_lab_picture::close_up::{Focus, Kind};
 
     pub const LABEL: &str = "View";
     pub(crate) const SUBJECT: &str = "Partition to show";
@@ -210,7 +210,7 @@ pub(super) mod counters {
 
 pub(super) mod graphs {
     use kafka_lab_model::ids::Tick;
-    use kafka_lab_view::cluster::Series;
+    use kafka_lab_picture::cluster::Series;
 
     pub const LABEL: &str = "Metrics";
     pub(crate) const TOGGLE: &str = "Graphs";
@@ -287,8 +287,8 @@ pub(super) mod graphs {
 }
 
 pub(super) mod details {
+    use kafka_lab_analysis::words::count;
     use kafka_lab_model::ids::{Offset, Tick};
-    use kafka_lab_view::words::count;
 
     pub(crate) const OFFSET_COLUMNS: [&str; 4] = ["Partition", "Committed", "Log end", "Lag"];
     pub(crate) const SHARE_COLUMNS: [&str; 4] = ["Partition", "Start offset", "Locked", "Lag"];

@@ -1,7 +1,7 @@
 //! The strings of the site's search.
 
+use kafka_lab_analysis::words::count;
 use kafka_lab_content::search::Kind;
-use kafka_lab_view::words::count;
 
 pub(super) const LABEL: &str = "Search the course";
 pub(super) const EXAMPLES: &str = "A word, a setting or an error";

@@ -374,7 +374,7 @@ pub mod metrics {
 }
 
 pub mod handling {
-    use kafka_lab_view::frame::Term;
+    use kafka_lab_picture::frame::Term;
 
     /// The scene that teaches a term.
     #[must_use]

@@ -1,7 +1,7 @@
 //! The strings of "Build it".
 
+use kafka_lab_analysis::words::sentence_case;
 use kafka_lab_parts::{Part, rule_owner};
-use kafka_lab_view::words::sentence_case;
 
 pub(super) const PROMISES: &str = "Your code must keep these promises";
 pub(super) const KEPT: &str = "Kept: ";
@@ -77,7 +77,7 @@ pub(super) const REPLAY: &str = "Watch from the start";
 pub(super) fn at_decision(wait_ms: i64) -> String {
     match wait_ms {
         ..1_000 => "Stopped just before this decision takes effect.".to_owned(),
-        _ => format!("This decision comes next, {} later.", kafka_lab_view::words::duration(wait_ms)),
+        _ => format!("This decision comes next, {} later.", kafka_lab_analysis::words::duration(wait_ms)),
     }
 }
 

@@ -2,19 +2,19 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::explain::decided;
+use kafka_lab_analysis::goal::{Condition, Goal, Quantity, Sight};
+use kafka_lab_analysis::words;
 use kafka_lab_parts::{Code, Part, Question};
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::{Term, Terms, describe};
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::explain::decided;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::{Term, Terms};
-use kafka_lab_view::goal::{Condition, Goal, Quantity, Sight};
-use kafka_lab_view::words::{self, describe};
 
 use serde::de::DeserializeOwned;
 
-use kafka_lab_view::summary::Summary;
+use kafka_lab_analysis::summary::Summary;
 use web_lesson::question::stage_question;
 use web_lesson::score::{figures, has_score};
 use web_platform::content::{
@@ -190,7 +190,7 @@ fn picture_in_words(run: &Arc<Run>, picture: &PictureText, terms: Terms, asking:
     } else {
         let unfolded = picture.partition_in(run.end());
         let direction =
-            Direction { picture, unfolded, terms, asking, illustrate: Some(kafka_lab_view::ideas::illustrate) };
+            Direction { picture, unfolded, terms, asking, illustrate: Some(kafka_lab_picture::ideas::illustrate) };
         let mut frame = Source::new(run).lesson_frame(Moment(moment), direction);
         let caption = std::mem::take(&mut frame.caption).to_string();
         (describe(&frame), caption)
@@ -434,7 +434,7 @@ fn every_decision_of_every_run_has_its_line_on_the_page() {
 #[test]
 fn every_rule_on_the_page_is_said_to_decide_something() {
     let rules: Vec<RuleText> = file("rules.bin");
-    let decided = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/crates/view/src/explain/decided.rs");
+    let decided = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/crates/analysis/src/explain/decided.rs");
     let source = std::fs::read_to_string(decided).expect("the file is there");
     let (source, _) = source.split_once("#[cfg(test)]").expect("it has tests");
     for rule in rules {

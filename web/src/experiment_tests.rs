@@ -15,10 +15,10 @@ mod soak;
 mod trial;
 mod work;
 
+use kafka_lab_picture::frame::{Term, on_stage};
+use kafka_lab_play::actions::{Cue, Mode, Offer};
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::actions::{Cue, Mode, Offer};
-use kafka_lab_view::frame::{Term, on_stage};
 use web_platform::words::handling::scene_of;
 
 use crate::content_tests::{practices, scenes};

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::goal::{Quantity, Sight};
 use kafka_lab_content::step_goal::{StepGoal, Verdict, offered_move};
+use kafka_lab_play::experiment::Experiment;
+use kafka_lab_play::outcome::untaught_term;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::experiment::Experiment;
-use kafka_lab_view::goal::{Quantity, Sight};
-use kafka_lab_view::outcome::untaught_term;
 use web_platform::content::{BeatText, Inline, PartKind, SceneText};
 
 use crate::content_tests::scenes;

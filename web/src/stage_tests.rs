@@ -10,11 +10,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use expect_test::expect;
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::{Frame, Terms};
+use kafka_lab_picture::ideas::illustrate;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::{Frame, Terms};
-use kafka_lab_view::ideas::illustrate;
 
 use crate::content_tests::{file, scenes};
 use web_drawing::paint::shape::{Bounds, Plane, Role, collisions, point};

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::Endpoint;
+use kafka_lab_picture::close_up::{CloseUp, Content, EntryState, Fence, Progress, Switch};
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_play::actions::Action;
+use kafka_lab_play::experiment::Experiment;
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Consumer, Process};
-use kafka_lab_view::actions::Action;
-use kafka_lab_view::close_up::{CloseUp, Content, EntryState, Fence, Progress, Switch};
-use kafka_lab_view::experiment::Experiment;
-use kafka_lab_view::fold::FoldedRun;
 
 use crate::content_tests::file;
 use web_drawing::pictures::close_up::assert_legible;

@@ -5,7 +5,7 @@ mod pictures;
 
 use std::sync::Arc;
 
-use kafka_lab_view::toy::{ControlKind, Game, Toy};
+use kafka_lab_play::toy::{ControlKind, Game, Toy};
 use web_platform::content::OpenerText;
 
 use crate::content_tests::scenes;

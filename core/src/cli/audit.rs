@@ -13,7 +13,7 @@ use super::{Exit, Streams};
 use crate::audit::{
     Audit, CheckStatus, Client, Cluster, FixStep, MAX_INPUT_BYTES, Options, Provider, Report, Severity, Source, Version,
 };
-use crate::words::count;
+use kafka_lab_analysis::words::count;
 
 const FOLDER_FILES_MAX: usize = 1_000;
 const EXIT_CODES: &str = "\

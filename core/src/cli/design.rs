@@ -9,7 +9,7 @@ use kafka_lab_design::brief::Brief;
 use kafka_lab_design::course;
 use kafka_lab_design::design::{Outcome, Promise, Verdict};
 use kafka_lab_design::topology::{Attack, AttackCache, Project, System, Topology};
-use kafka_lab_view::link::read_document;
+use kafka_lab_play::link::read_document;
 use serde_json::json;
 
 use super::file_kind::FileKind;

@@ -1,10 +1,10 @@
 //! Starts the cluster of `kafka-lab shell` or `kafka-lab serve`.
 
 use super::{Exit, Streams, read_text};
+use kafka_lab_analysis::words::refused;
 use kafka_lab_shell::DEFAULT_CLUSTER;
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::gateway::Gateway;
-use kafka_lab_view::words::refused;
 use std::io;
 use std::path::Path;
 

@@ -2,10 +2,10 @@
 
 use super::{Exit, Streams};
 use crate::command::TransactionVersion;
-use crate::pipeline::{Pipeline, PipelineSearch, Promise, soak};
 use crate::rules::fences::Fences;
-use crate::words::promise_words;
 use clap::{Args, ValueEnum};
+use kafka_lab_analysis::words::promise_words;
+use kafka_lab_sim::pipeline::{Pipeline, PipelineSearch, Promise, soak};
 use std::io;
 use std::ops::Range;
 

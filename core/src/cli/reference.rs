@@ -1,12 +1,12 @@
 //! `kafka-lab reference`: the script language's commands, options and quantities, as Markdown.
 
+use kafka_lab_analysis::goal::reference::{QUANTITIES, QuantityDoc};
 use kafka_lab_model::ids::{MessageKind, NameKind};
 use kafka_lab_sim::command::Expected;
 use kafka_lab_sim::command::reference::{
     CLUSTER_DEFAULTS, CommandDoc, DefaultValue, LINES_MAX, OptionDoc, OptionSet, REFERENCE, aliases, format_ms,
     parameters,
 };
-use kafka_lab_view::goal::reference::{QUANTITIES, QuantityDoc};
 use std::collections::BTreeSet;
 use std::io;
 

@@ -4,10 +4,10 @@
 
 use super::{Exit, Streams};
 use crate::parts::{Code, Part, equivalence, script_with_code};
-use crate::soak::{Found, Reached, Soaked, Tally, features, shorten, soak};
-use crate::words::{premise_words, property_words, violation_words};
 use crate::world::Premise;
 use clap::Args;
+use kafka_lab_analysis::words::{premise_words, property_words, violation_words};
+use kafka_lab_sim::soak::{Found, Reached, Soaked, Tally, features, shorten, soak};
 use std::io::{self, Write};
 use std::ops::Range;
 use std::time::Instant;

@@ -3,8 +3,7 @@
 use crate::support::{play, timed_story};
 use expect_test::{Expect, expect};
 use kafka_lab::event::{ConsumerEvent, EventKind, LogEvent, NetworkEvent};
-use kafka_lab::frame::on_stage;
-use kafka_lab::words::describe;
+use kafka_lab_picture::frame::{describe, on_stage};
 use std::fmt::Write;
 
 /// What the story says of files and of places to read from, and where each log and reader is at the end.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kafka_lab::audit::{Severity, Source};
-use kafka_lab::random::{Purpose, draw};
+use kafka_lab_model::random::{Purpose, draw};
 
 use crate::audit_report::{Input, indent, inputs, source};
 

@@ -2,9 +2,11 @@
 
 use crate::support::play_accepted;
 use kafka_lab::event::{EventKind, LogEvent, ProcessEvent, ReplicaEvent};
-use kafka_lab::frame::{CellState, Frame, Health, Membership, Standing, TapeId, Term, Terms, Window, of_world};
 use kafka_lab::ids::{BrokerId, Offset};
-use kafka_lab::words::{Noun, Span, caption, describe, lag_check, story};
+use kafka_lab_analysis::words::{Noun, Span, caption, lag_check, story};
+use kafka_lab_picture::frame::{
+    CellState, Frame, Health, Membership, Standing, TapeId, Term, Terms, Window, describe, of_world,
+};
 
 const THREE: &str = "version 1\ncluster brokers=3 controllers=1 min.insync.replicas=2\n\
     producer p1 acks=all linger.ms=0\nwait 600\nsend p1 key=ada value=+50\nwait 1200\n";
@@ -128,7 +130,7 @@ fn what_was_acknowledged_and_is_not_in_the_leaders_log_is_lost() {
     let story = include_str!("../replication/stories/05-stale-leader.lab");
     let lost = |script: &str| -> Vec<(TapeId, Offset)> {
         let frame = of_world(play_accepted(script).end(), Window::ALL);
-        let of = |tape: &kafka_lab::frame::Tape| {
+        let of = |tape: &kafka_lab_picture::frame::Tape| {
             let cells = tape.cells.iter().filter(|cell| cell.state == CellState::Lost);
             cells.map(|cell| (tape.id.clone(), cell.offset)).collect::<Vec<_>>()
         };

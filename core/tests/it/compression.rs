@@ -116,7 +116,7 @@ fn the_byte_view_shows_what_decompressing_gives() {
     let run = play("producer p1 compression.type=gzip; send p1 count=3 values=json");
     let view = run.end().partition(PartitionId::FIRST);
     let batch = view.broker(BrokerId(1)).and_then(|it| it.replica.log.batches().next()).expect("a batch");
-    let (bytes, shown) = kafka_lab_view::batch_bytes::open(view, batch);
+    let (bytes, shown) = kafka_lab_analysis::batch_bytes::open(view, batch);
     assert!(shown.iter().any(|field| field.in_unpacked && field.record == Some(2)));
     assert_eq!(shown, fields(&bytes).fields);
 }

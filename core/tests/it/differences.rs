@@ -4,10 +4,10 @@
 use crate::support::{acknowledged, at_mark, broker, checked, failures, partition, picked, play_accepted};
 use kafka_lab::event::{ClientEvent, ControllerEvent, EventKind, NetworkEvent, ReplicaEvent};
 use kafka_lab::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, MessageKind, Offset};
-use kafka_lab::metrics::{Meter, Metric};
 use kafka_lab::rules::quorum_voting::QuorumMessage;
 use kafka_lab::timeline::Run;
 use kafka_lab::world::{Body, ErrorCode, MetadataRecord};
+use kafka_lab_analysis::metrics::{Meter, Metric};
 
 const THREE: &str = "cluster brokers=3 controllers=1 min.insync.replicas=2\nproducer p1 acks=all linger.ms=0\n\
     send p1 value=a\nwait 2000\n";

@@ -5,8 +5,8 @@ use kafka_lab::command::Script;
 use kafka_lab::event::{ConsumerEvent, EventKind};
 use kafka_lab::ids::{BrokerId, ConsumerIndex, Offset, PartitionId};
 use kafka_lab::timeline::Run;
-use kafka_lab::words::story;
 use kafka_lab::world::{Process, World};
+use kafka_lab_analysis::words::story;
 use kafka_lab_sim::soak::features::{Reached, script, soak};
 
 const CLUSTER: &str = "version 4
@@ -207,7 +207,7 @@ fn before_version_4_the_settings_of_a_disabled_feature_are_ignored() {
 
 #[test]
 fn a_follower_that_serves_a_consumer_isnt_coloured_as_the_leader() {
-    use kafka_lab::words::{Noun, Span, story_in};
+    use kafka_lab_analysis::words::{Noun, Span, story_in};
     let run = Run::play(&parse(
         "cluster brokers=2 racks=a,b replica.selector.class=RackAwareReplicaSelector\n\
          consumer c1 client.rack=b\nwait 2s",

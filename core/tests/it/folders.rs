@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 
 use kafka_lab::bytes::{Bytes, Record, RecordBatch};
 use kafka_lab::files::{ProducerSnapshot, SnapshotEntry};
-use kafka_lab::frame::CellKind;
 use kafka_lab::ids::{Offset, ProducerId};
 use kafka_lab::inspect::{
     Answer, Ask, CHECKPOINTS, Desk, FileGiven, Filter, FolderGiven, Outcome, Overview, Place, RecordList, Request,
     Sought, Told, Window, partitions,
 };
+use kafka_lab_picture::frame::CellKind;
 
 /// Files by their handles.
 #[derive(Default)]

@@ -1,7 +1,6 @@
 //! What a coordinator writes, against the log of a real one. Its clients are known by what they did: ids, subscriptions
 //! and times are theirs, and the bytes are the lab's own.
 
-use kafka_lab::assignors::{Assignment, Assignor, Group, assign};
 use kafka_lab::bytes::RecordBatch;
 use kafka_lab::groups::GroupRecord;
 use kafka_lab::groups::Subscription;
@@ -12,6 +11,7 @@ use kafka_lab::groups::consumer::{Broker, ConsumerGroup, ConsumerGroupSettings, 
 use kafka_lab::ids::{Tick, TopicName};
 use kafka_lab::log::Scan;
 use kafka_lab::records::{OffsetCommit, TopicIds, TopicSizes, Unread};
+use kafka_lab_model::assignors::{Assignment, Assignor, Group, assign};
 use std::collections::{BTreeMap, BTreeSet};
 
 const LOG: &str = concat!(

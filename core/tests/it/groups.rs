@@ -5,7 +5,7 @@ use expect_test::{Expect, expect};
 use kafka_lab::event::{ConsumerEvent, EventKind, GroupEvent};
 use kafka_lab::groups::GroupTurn;
 use kafka_lab::groups::member::MemberTurn;
-use kafka_lab::words::story;
+use kafka_lab_analysis::words::story;
 use std::fmt::Write;
 
 /// What becomes of the group and its partitions after `mark here`, and what each member has in the end.

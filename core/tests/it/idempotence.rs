@@ -4,9 +4,9 @@ use crate::support::{acknowledged, picked, play};
 use kafka_lab::command::{Command, Script};
 use kafka_lab::event::{EventKind, LogEvent};
 use kafka_lab::ids::{BrokerId, ProducerIndex};
-use kafka_lab::random::{Purpose, draw};
 use kafka_lab::timeline::Run;
 use kafka_lab::world::World;
+use kafka_lab_model::random::{Purpose, draw};
 
 const ONE: &str = "cluster brokers=1\nnetwork latency.ms=10\n";
 const IDEMPOTENT: &str = "producer p1 linger.ms=0 enable.idempotence=true request.timeout.ms=1000\n";

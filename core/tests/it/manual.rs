@@ -4,9 +4,9 @@ use crate::support::cli;
 use expect_test::{ExpectFile, expect_file};
 use kafka_lab::event::EventKind;
 use kafka_lab::timeline::Run;
-use kafka_lab::words::story;
+use kafka_lab_analysis::goal::{Goal, Sight};
+use kafka_lab_analysis::words::story;
 use kafka_lab_sim::command::{HELP, Script};
-use kafka_lab_view::goal::{Goal, Sight};
 use std::sync::Arc;
 
 const MARKER: &str = "<!-- The rest is generated: UPDATE_EXPECT=1 cargo test --test it manual:: -->\n";

@@ -1,11 +1,11 @@
 //! Kafka's metrics at moments of a run in which things go wrong.
 
 use expect_test::{Expect, expect};
-use kafka_lab::cluster::LiveCluster;
 use kafka_lab::command::Script;
 use kafka_lab::ids::Tick;
-use kafka_lab::metrics::{METRICS, Meter, Metric, Rates, series};
 use kafka_lab::timeline::Run;
+use kafka_lab_analysis::metrics::{METRICS, Meter, Metric, Rates, series};
+use kafka_lab_play::live::LiveCluster;
 
 /// A follower falls behind and is taken out, comes back; then the leader dies.
 const SCRIPT: &str = "version 1\ncluster brokers=3 controllers=1 min.insync.replicas=2\nproducer p1 linger.ms=0\n\

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use kafka_lab::event::{EventKind, Refusal};
 use kafka_lab::ids::{BrokerId, Offset, PartitionId};
 use kafka_lab::timeline::Run;
+use kafka_lab_analysis::goal::{Quantity, Sight};
 use kafka_lab_sim::command::Script;
-use kafka_lab_view::goal::{Quantity, Sight};
 
 /// Ten batches of 100 bytes, two to a segment. The cache holds three, and the disk reads one in 100 ms.
 const TEN_BATCHES: &str = "version 4

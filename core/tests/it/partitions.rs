@@ -3,11 +3,11 @@
 use crate::support::{broker, picked, play_accepted};
 use expect_test::expect;
 use kafka_lab::event::{EventKind, NetworkEvent, ProducerEvent};
-use kafka_lab::explain::{Fate, Question, Reason, explain};
-use kafka_lab::goal::{Quantity, Sight};
 use kafka_lab::ids::{BrokerId, ConsumerIndex, PartitionId, ProducerIndex, RecordId};
 use kafka_lab::timeline::Run;
 use kafka_lab::world::World;
+use kafka_lab_analysis::explain::{Fate, Question, Reason, explain};
+use kafka_lab_analysis::goal::{Quantity, Sight};
 use std::fmt::Write;
 
 /// Into which partition each record was put, in order.
@@ -152,7 +152,7 @@ fn one_request_carries_what_there_is_for_each_partition_of_a_broker() {
     let run = play_accepted(script);
     let labels = run.events().iter().filter_map(|event| match &event.kind {
         EventKind::Network(NetworkEvent::MessageSent { message, .. }) if !message.routine => {
-            Some(format!("{} {}", message.id, kafka_lab::words::message_label(message)))
+            Some(format!("{} {}", message.id, kafka_lab_analysis::words::message_label(message)))
         }
         _ => None,
     });
@@ -278,7 +278,7 @@ fn five_requests_may_be_in_flight() {
     let run = play_accepted(&format!("{}{}", begin(""), sends(7, "")));
     assert_eq!(sent(run.end()), 5);
     let sixth = Question::NotAcknowledged(RecordId { producer: ProducerIndex(1), count: 6 });
-    let told = kafka_lab::words::why_not(sixth, &explain(run.end(), sixth)).to_string();
+    let told = kafka_lab_analysis::words::why_not(sixth, &explain(run.end(), sixth)).to_string();
     expect![[r#"
         Its producer is waiting for 5 replies from broker 1, and won't send anything more until one arrives.
         The message produce.p1-1.1 is on its way."#]]

@@ -2,9 +2,9 @@
 
 use expect_test::expect;
 use kafka_lab::command::{Command, Script, TransactionVersion};
-use kafka_lab::pipeline::{Action, Pipeline, PipelineSearch, PipelineState, Promise, soak};
 use kafka_lab::rules::fences::Fences;
 use kafka_lab::timeline::Run;
+use kafka_lab_sim::pipeline::{Action, Pipeline, PipelineSearch, PipelineState, Promise, soak};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 

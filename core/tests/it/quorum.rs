@@ -3,9 +3,9 @@
 use crate::support::{self, acknowledged, at_mark, checked, controller, picked};
 use kafka_lab::event::{ControllerEvent, EventKind};
 use kafka_lab::ids::{BrokerId, ControllerId, LeaderEpoch, Tick};
-use kafka_lab::random::{Purpose, draw};
 use kafka_lab::timeline::Run;
 use kafka_lab::world::World;
+use kafka_lab_model::random::{Purpose, draw};
 
 const BEGIN: &str = "cluster brokers=3 controllers=3 min.insync.replicas=2\nnetwork latency.ms=10\n\
     producer p1 acks=all linger.ms=0\nwait 3000\n";

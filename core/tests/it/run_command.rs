@@ -174,7 +174,7 @@ fn the_summary_follows_the_story_and_does_not_fail_the_run() {
 
 #[test]
 fn a_full_store_is_a_limit_and_fails_the_run() {
-    let script = include_str!("../../crates/view/tests/scenarios/scripts/streams/store-is-full.lab");
+    let script = include_str!("../../crates/play/tests/scenarios/scripts/streams/store-is-full.lab");
     let (exit, _, err) = play_text("full-store", script, &["--hash"]);
     assert_eq!(exit, Exit::Problems);
     assert!(err.contains("its store is at the lab's limit"), "{err}");
@@ -285,7 +285,7 @@ fn scripts_and_links_are_played_with_the_code_that_they_carry() {
 #[test]
 fn fixes_are_only_replayed_on_request() {
     let script =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/crates/view/tests/scenarios/scripts/reports/commit-one-short.lab");
+        concat!(env!("CARGO_MANIFEST_DIR"), "/crates/play/tests/scenarios/scripts/reports/commit-one-short.lab");
     let [plain, tried] = ["--summary", "--try-fixes"].map(|flag| play(&[script, flag]).1);
     let fixes = tried.strip_prefix(&plain).expect("the summary comes first");
     assert!(fixes.starts_with("\nFix 1 of 1: Commit the consumer's position"), "{fixes}");

@@ -8,10 +8,10 @@ use kafka_lab::ids::{BrokerId, Offset};
 use kafka_lab::rules::alter_partition_check::AlterCheck;
 use kafka_lab::rules::commit_rule::CommitRule;
 use kafka_lab::rules::truncation_rule::TruncationRule;
-use kafka_lab::soak::{Soaked, Tally, judge, shorten, soak, still_violates};
 use kafka_lab::timeline::Run;
-use kafka_lab::words::violation_words;
 use kafka_lab::world::{Premise, Property, Recording, Violation, Watch, World};
+use kafka_lab_analysis::words::violation_words;
+use kafka_lab_sim::soak::{Soaked, Tally, judge, shorten, soak, still_violates};
 use std::mem::discriminant;
 
 const COMMIT_LEADER: &str = include_str!("../schedules/commit-leader.lab");

@@ -6,8 +6,8 @@ use kafka_lab::event::{Event, EventKind, ProducerEvent};
 use kafka_lab::ids::{BrokerId, ControllerId};
 use kafka_lab::rules::election::Registration;
 use kafka_lab::timeline::Run;
-use kafka_lab::words::story;
 use kafka_lab::world::{BrokerView, ControllerView, ErrorCode, World};
+use kafka_lab_analysis::words::story;
 
 /// Parses a script that has no problems. It is of version 1 unless it names another.
 pub(crate) fn parse(text: &str) -> Script {

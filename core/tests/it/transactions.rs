@@ -3,11 +3,11 @@
 use crate::support::{play, play_accepted};
 use expect_test::{Expect, expect};
 use kafka_lab::event::{ConsumerEvent, EventKind, LogEvent, ProducerEvent, TransactionEvent};
-use kafka_lab::frame::{Window, of_world};
 use kafka_lab::ids::{PartitionId, ProducerIndex, TopicName};
 use kafka_lab::transactions::ProducerStep;
-use kafka_lab::words::{describe, story};
 use kafka_lab::world::World;
+use kafka_lab_analysis::words::story;
+use kafka_lab_picture::frame::{Window, describe, of_world};
 use std::fmt::Write;
 
 /// What happens after `mark here`, without what brokers and readers do all the time, and the first log in the end.

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use kafka_lab::command::Script;
-use kafka_lab::goal::{Goal, Sight};
 use kafka_lab::ids::PartitionId;
 use kafka_lab::summary::Summary;
 use kafka_lab::timeline::Run;
-use kafka_lab::words::describe_summary;
+use kafka_lab_analysis::goal::{Goal, Sight};
+use kafka_lab_analysis::words::describe_summary;
 
 fn play(script: &str) -> Arc<Run> {
     let parsed = Script::parse(script);

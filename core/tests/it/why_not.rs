@@ -5,12 +5,12 @@ use crate::support::play_accepted;
 use expect_test::expect_file;
 use kafka_lab::command::Command;
 use kafka_lab::event::EventKind;
-use kafka_lab::explain::{Question, Reason, Remedy, explain};
 use kafka_lab::ids::{BrokerId, ConsumerIndex, Offset, ProducerIndex, RecordId};
-use kafka_lab::sample;
 use kafka_lab::timeline::Run;
-use kafka_lab::words::{remedy, why_not};
 use kafka_lab::world::{Recording, World};
+use kafka_lab_analysis::explain::{Question, Reason, Remedy, explain};
+use kafka_lab_analysis::words::{remedy, why_not};
+use kafka_lab_sim::sample;
 
 const RECORD: Question = Question::NotAcknowledged(RecordId { producer: ProducerIndex(1), count: 1 });
 const SECOND: Question = Question::NotAcknowledged(RecordId { producer: ProducerIndex(1), count: 2 });

@@ -1,9 +1,9 @@
 //! Links that were saved with an earlier engine open whole, at the same simulated time and in the same state.
 
-use kafka_lab::goal::{Goal, Sight};
 use kafka_lab::link;
 use kafka_lab::timeline::Run;
 use kafka_lab::world::FETCH_WAIT_MS;
+use kafka_lab_analysis::goal::{Goal, Sight};
 use std::sync::Arc;
 
 use super::{address, outline, rows};

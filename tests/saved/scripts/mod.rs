@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab::event::EventKind;
-use kafka_lab::goal::{Goal, Sight};
+use kafka_lab_analysis::goal::{Goal, Sight};
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 

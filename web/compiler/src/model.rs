@@ -1,7 +1,7 @@
 //! The words of a scene as data. Written by the compiler, read by the page.
 
-use kafka_lab_view::frame::Terms;
-use kafka_lab_view::goal::{Quantity, Sight};
+use kafka_lab_analysis::goal::{Quantity, Sight};
+use kafka_lab_picture::frame::Terms;
 use serde::{Deserialize, Serialize};
 
 use crate::glossary::StepLink;
@@ -38,7 +38,7 @@ pub struct SceneText {
 pub enum OpenerText {
     /// No run, but a picture of programs that are connected.
     Wires,
-    Toy(Box<kafka_lab_view::toy::Toy>),
+    Toy(Box<kafka_lab_play::toy::Toy>),
 }
 
 /// What a part of the practice is.
@@ -96,7 +96,7 @@ pub struct PracticeText {
 /// Something that must be so, and how it is said.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalText {
-    /// As [`kafka_lab_view::goal::Condition`] reads it.
+    /// As [`kafka_lab_analysis::goal::Condition`] reads it.
     pub condition: String,
     /// Its numbers are those of the moment that is shown.
     pub says: Vec<Inline>,

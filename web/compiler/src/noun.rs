@@ -1,6 +1,6 @@
 //! The colour of a noun, as the style sheets name it.
 
-use kafka_lab_view::words::Noun;
+use kafka_lab_analysis::words::Noun;
 
 /// The class that gives a noun its colour, in prose, in the story and on the stage.
 #[must_use]

@@ -3,21 +3,21 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_analysis::mentions::Mentions;
 use kafka_lab_model::ids::{Endpoint, MessageKind, PartitionId, Tick};
 use kafka_lab_model::rules::quorum_voting::QuorumTurn;
+use kafka_lab_picture::close_up::{self, CloseUp, Kind};
+use kafka_lab_picture::cluster::Entity;
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::picture::{Focus, Host};
+use kafka_lab_picture::frame::{Frame, TapeId, of_group, on_stage};
+use kafka_lab_picture::ideas::{OFF_STORY, carries_metadata, is_election, parse_subject};
+use kafka_lab_play::actions::Target;
+use kafka_lab_play::outcome::Report;
 use kafka_lab_sim::event::{ControllerEvent, EventKind, NetworkEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::Target;
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::close_up::{self, CloseUp, Kind};
-use kafka_lab_view::cluster::Entity;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::picture::{Focus, Host};
-use kafka_lab_view::frame::{Frame, TapeId, of_group, on_stage};
-use kafka_lab_view::ideas::{OFF_STORY, carries_metadata, is_election, parse_subject};
-use kafka_lab_view::mentions::Mentions;
-use kafka_lab_view::outcome::Report;
 use serde::{Deserialize, Serialize};
 
 use crate::model::BeatText;
@@ -107,7 +107,7 @@ pub struct PictureText {
     pub view: View,
     /// The cluster view emphasises all of these, and the other views the first.
     pub subjects: Vec<String>,
-    /// See [`kafka_lab_view::ideas`].
+    /// See [`kafka_lab_picture::ideas`].
     pub ideas: Vec<String>,
     /// The partition whose replicas are shown.
     pub partition: Option<String>,

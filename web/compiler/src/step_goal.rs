@@ -1,9 +1,9 @@
 //! A goal at the end of a step: an unscored experiment. The page and the tests play and judge by the same functions.
 
+use kafka_lab_analysis::goal::{Goal, Sight};
+use kafka_lab_picture::frame::{Terms, on_stage};
+use kafka_lab_play::actions::{Action, Mode, Offer, Target};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::{Action, Mode, Offer, Target};
-use kafka_lab_view::frame::{Terms, on_stage};
-use kafka_lab_view::goal::{Goal, Sight};
 use serde::{Deserialize, Serialize};
 
 use crate::model::Inline;

@@ -1,6 +1,6 @@
 //! A small scene, compiled from memory.
 
-use kafka_lab_view::frame::Terms;
+use kafka_lab_picture::frame::Terms;
 
 use crate::model::{Block, Inline};
 use crate::{Scene, compile};

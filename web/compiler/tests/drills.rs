@@ -3,16 +3,16 @@
 use std::fs;
 use std::sync::Arc;
 
+use kafka_lab_analysis::summary::FindingKind;
 use kafka_lab_content::drills::{Case, Drill};
 use kafka_lab_model::ids::Tick;
+use kafka_lab_picture::cluster::metadata;
+use kafka_lab_play::actions::menu::parse_lines;
+use kafka_lab_play::drill::Verdict;
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_shell::{Input, Status};
 use kafka_lab_sim::command::Script;
-use kafka_lab_view::actions::menu::parse_lines;
-use kafka_lab_view::cluster::metadata;
-use kafka_lab_view::drill::Verdict;
-use kafka_lab_view::live::LiveCluster;
-use kafka_lab_view::summary::FindingKind;
 
 fn drills() -> Vec<Drill> {
     #[derive(serde::Deserialize)]

@@ -3,10 +3,10 @@
 use std::path::Path;
 
 use kafka_lab_content::conformance::{Results, Stories};
+use kafka_lab_play::link;
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::link;
 use serde::de::DeserializeOwned;
 
 use crate::{Cache, disk};

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use kafka_lab_content::{OPTIONAL_LESSONS, Scene, compile};
-use kafka_lab_view::frame::Terms;
+use kafka_lab_picture::frame::Terms;
 
 use crate::{Cache, clients, disk, fs, incidents};
 

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::Endpoint;
+use kafka_lab_picture::frame::TapeId;
+use kafka_lab_picture::frame::picture::{Annotation, Verdict};
 use kafka_lab_sim::event::{Event, EventKind, LogEvent, NetworkEvent};
 use kafka_lab_sim::world::{Body, Message};
-use kafka_lab_view::frame::TapeId;
-use kafka_lab_view::frame::picture::{Annotation, Verdict};
 use web_platform::content::View;
 
 use super::findings::press;

@@ -4,15 +4,14 @@ use std::sync::Arc;
 
 use kafka_lab_model::bytes::BatchHeader;
 use kafka_lab_model::ids::{BrokerId, Endpoint, Offset, PartitionId};
+use kafka_lab_picture::close_up::{Batches, Body, Cache, CacheState, Counts, Fate, Route, Shelf, Tail, Tiers, Zones};
+use kafka_lab_picture::cluster::{Entity, Health, KeyHash, READ_WINDOW_MS, Target};
 use kafka_lab_sim::application::Outcome;
 use kafka_lab_sim::command::Link;
 use kafka_lab_sim::event::{ConsumerEvent, EventKind, NetworkEvent};
 use kafka_lab_sim::features::CacheEvent;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{self, PartitionView, Process, ReplicaLog, StoredBatch};
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::close_up::{Batches, Body, Cache, CacheState, Counts, Fate, Route, Shelf, Tail, Tiers, Zones};
-use kafka_lab_view::cluster::{Entity, Health, KeyHash, READ_WINDOW_MS};
 
 use super::work::Work;
 

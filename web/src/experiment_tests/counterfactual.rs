@@ -3,16 +3,16 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
+use kafka_lab_analysis::summary::{Cause, Client, FindingKind, Summary};
+use kafka_lab_analysis::waits::Wait;
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_play::outcome::{Change, Deadline, Outcome, kafka_default};
 use kafka_lab_sim::command::{Command, Line, Script};
 use kafka_lab_sim::event::{
     ControllerEvent, EventKind, GroupEvent, LogEvent, ProducerEvent, ReplicaEvent, TransactionEvent,
 };
 use kafka_lab_sim::features::{ShareCause, ShareEvent};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::outcome::{Change, Deadline, Outcome, kafka_default};
-use kafka_lab_view::summary::{Cause, Client, FindingKind, Summary};
-use kafka_lab_view::waits::Wait;
 
 use super::trial::Trial;
 

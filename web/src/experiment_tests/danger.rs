@@ -1,12 +1,12 @@
 //! A caption never reassures in danger, and an action that does nothing says why.
 
+use kafka_lab_analysis::summary::FindingKind;
 use kafka_lab_model::ids::Tick;
+use kafka_lab_picture::close_up::{Focus, Kind};
+use kafka_lab_play::live::LiveCluster;
+use kafka_lab_play::outcome::{Change, Effect};
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::world::{Process, World};
-use kafka_lab_view::close_up::{Focus, Kind};
-use kafka_lab_view::live::LiveCluster;
-use kafka_lab_view::outcome::{Change, Effect};
-use kafka_lab_view::summary::FindingKind;
 
 use super::findings::press;
 use super::trial::Trial;

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex};
+use kafka_lab_picture::close_up::{Content, Switch};
+use kafka_lab_picture::cluster::KeyHash;
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_play::actions::Target;
 use kafka_lab_sim::command::{Link, Script};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::actions::Target;
-use kafka_lab_view::close_up::{Content, Switch};
-use kafka_lab_view::cluster::KeyHash;
-use kafka_lab_view::fold::FoldedRun;
 use web_drawing::paint::shape::{Ink, Role, Shape};
 
 use super::findings::press;

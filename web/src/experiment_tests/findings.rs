@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use expect_test::expect;
 use kafka_lab_model::ids::{BrokerId, Endpoint};
+use kafka_lab_picture::close_up::Content;
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_play::actions::Action;
+use kafka_lab_play::outcome::Service;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::actions::Action;
-use kafka_lab_view::close_up::Content;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::outcome::Service;
 
 use super::counterfactual::timer_runs_out;
 use super::picture;

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kafka_lab_model::ids::Endpoint;
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::on_stage;
+use kafka_lab_picture::ideas::OFF_STORY;
+use kafka_lab_play::actions::{Action, Kind, Mode, Offer, Target};
+use kafka_lab_play::experiment::Experiment;
 use kafka_lab_sim::command::{Command, Link};
-use kafka_lab_view::actions::{Action, Kind, Mode, Offer, Target};
-use kafka_lab_view::experiment::Experiment;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::on_stage;
-use kafka_lab_view::ideas::OFF_STORY;
 use web_drawing::paint::shape::{Bounds, Ink, Point, Role, Shape, grow, point, rect};
 use web_drawing::paint::subject::{Subject, endpoint};
 use web_drawing::pictures::stage::layers;

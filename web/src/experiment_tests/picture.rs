@@ -1,12 +1,12 @@
 //! Off the story, a picture still agrees with the world.
 
 use kafka_lab_model::ids::{Endpoint, Offset};
+use kafka_lab_picture::close_up::{Content, Quorum};
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::{CellState, Frame, TapeId, Term};
+use kafka_lab_picture::ideas::illustrate;
 use kafka_lab_sim::event::{EventKind, ReplicaEvent};
 use kafka_lab_sim::world::{Process, World};
-use kafka_lab_view::close_up::{Content, Quorum};
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::{CellState, Frame, TapeId, Term};
-use kafka_lab_view::ideas::illustrate;
 use web_drawing::pictures::close_up::assert_legible;
 use web_drawing::pictures::stage::layers;
 use web_drawing::pictures::stage::layout::{Layout, View};

@@ -5,16 +5,15 @@ use std::sync::Arc;
 
 use expect_test::expect;
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint};
+use kafka_lab_picture::close_up::{Body, Content, EntryState, Fences};
+use kafka_lab_picture::cluster::{Entity, Health, Note, Target};
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::picture::{Host, Instrument, ParcelState};
+use kafka_lab_picture::frame::{Frame, ReaderMarkKind, ReplicaRole, TapeId};
+use kafka_lab_play::actions::Action;
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{ConsumerEvent, EventKind, NetworkEvent, ProducerEvent};
 use kafka_lab_sim::world::{Process, World};
-use kafka_lab_view::actions::Action;
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::close_up::{Body, Content, EntryState, Fences};
-use kafka_lab_view::cluster::{Entity, Health, Note};
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::picture::{Host, Instrument, ParcelState};
-use kafka_lab_view::frame::{Frame, ReaderMarkKind, ReplicaRole, TapeId};
 use web_platform::content::View;
 use web_widgets::lesson_cluster::lesson_frame;
 

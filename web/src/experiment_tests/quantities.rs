@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use kafka_lab_analysis::summary::Summary;
 use kafka_lab_model::ids::{ConsumerIndex, Offset};
+use kafka_lab_picture::close_up::Content;
+use kafka_lab_picture::cluster::{Lesson, committed_lag, readable_replica};
+use kafka_lab_picture::fold::FoldedRun;
 use kafka_lab_sim::world::{PartitionView, Process, World};
-use kafka_lab_view::close_up::Content;
-use kafka_lab_view::cluster::{Lesson, committed_lag, readable_replica};
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::summary::Summary;
 use web_drawing::pictures::stage::layers;
 use web_drawing::pictures::stage::layout::{Layout, View};
 use web_lesson::score::{figures, has_score};

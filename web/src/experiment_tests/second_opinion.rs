@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use kafka_lab_analysis::summary::FindingKind::*;
 use kafka_lab_model::ids::{Offset, RecordId};
+use kafka_lab_play::outcome::{Change, Effect, Service};
 use kafka_lab_sim::command::Link;
 use kafka_lab_sim::event::{EventKind, ProducerEvent};
 use kafka_lab_sim::world::{MetadataRecord, PartitionView, Process, Replica, Role, World};
-use kafka_lab_view::outcome::{Change, Effect, Service};
-use kafka_lab_view::summary::FindingKind::*;
 
 use super::programs::is_down;
 use super::trial::Trial;

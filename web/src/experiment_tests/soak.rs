@@ -6,13 +6,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kafka_lab_analysis::summary::FindingKind;
 use kafka_lab_model::random::{Purpose, draw};
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_play::outcome::{Change, untaught_term};
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::outcome::{Change, untaught_term};
-use kafka_lab_view::summary::FindingKind;
 
 use super::trial::{Stop, Trial};
 use super::{annotations, counterfactual, danger, looks, picture, programs, quantities, second_opinion};

@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::{Terms, on_stage};
+use kafka_lab_play::actions::{Action, Mode, Offer, Target};
+use kafka_lab_play::experiment::Experiment;
+use kafka_lab_play::outcome::{Outcome, Report};
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::{Action, Mode, Offer, Target};
-use kafka_lab_view::experiment::Experiment;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::{Terms, on_stage};
-use kafka_lab_view::outcome::{Outcome, Report};
 use web_platform::content::{PictureText, SceneText};
 
 #[derive(Clone)]

@@ -3,9 +3,9 @@
 use kafka_lab_content::shop::{Shop, Shops};
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::attack::ensemble::{Judgement, Playthrough};
+use kafka_lab_picture::cluster::Health;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::cluster::Health;
 
 use super::{assert_legible, assert_played_whole, finish, first_levels, real_seconds};
 use crate::content_tests::file;

@@ -1,9 +1,9 @@
 //! Every machine has a slot for its button, where there is room for slots. A slot lies on the thing that it acts
 //! on, and on nothing else.
 
-use kafka_lab_view::actions::Target;
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::frame::picture::Host;
+use kafka_lab_picture::frame::Frame;
+use kafka_lab_picture::frame::picture::Host;
+use kafka_lab_play::actions::Target;
 use web_drawing::kit::button::TOUCH_HEIGHT;
 use web_drawing::paint::shape::{Bounds, Role, Shape};
 use web_drawing::pictures::stage::Layout;

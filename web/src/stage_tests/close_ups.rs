@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use kafka_lab_view::close_up::{CloseUp, Fence, Switch, is_fence_event};
-use kafka_lab_view::fold::FoldedRun;
+use kafka_lab_picture::close_up::{CloseUp, Fence, Switch, is_fence_event};
+use kafka_lab_picture::fold::FoldedRun;
 use web_drawing::paint::shape::{Ink, Shape};
 use web_drawing::pictures::close_up::{assert_legible, lesson_picture, problems_in_box};
 use web_platform::content::{ChallengeText, PictureText, PracticeText, View};

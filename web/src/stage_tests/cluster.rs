@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kafka_lab_content::lesson::{Document, EXAMPLE, Runs};
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::Terms;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::Terms;
 use web_drawing::pictures::cluster::legibility::assert_whole;
 use web_platform::content::{PictureText, PracticeText, SceneText, View};
 use web_widgets::lesson_cluster::lesson_frame;

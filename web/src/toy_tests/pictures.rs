@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use kafka_lab_view::cluster::Health;
-use kafka_lab_view::toy::{Game, Place};
+use kafka_lab_picture::cluster::Health;
+use kafka_lab_play::toy::{Game, Place};
 use web_drawing::paint::shape::{Bounds, Role, collisions, grow, rect};
 use web_drawing::pictures::toy::{Drawing, Slot, draw};
 

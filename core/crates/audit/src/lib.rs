@@ -25,10 +25,10 @@ mod site;
 mod subject;
 
 pub use findings::{Audit, Finding};
+use kafka_lab_analysis::words;
 use kafka_lab_design::design::{self, Design, Knob};
 use kafka_lab_model::{files, settings, text};
 use kafka_lab_sim::command;
-use kafka_lab_view::words;
 pub use note::Note;
 pub use note::listed;
 pub use options::{Client, Options, Provider, Version};

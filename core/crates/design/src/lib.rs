@@ -7,7 +7,7 @@ pub mod course;
 pub mod design;
 pub mod topology;
 
+use kafka_lab_analysis::{goal, summary, words};
 use kafka_lab_checker::{checker, worst_case};
 use kafka_lab_model::{assignors, bytes, ids, random, rules, settings, text};
 use kafka_lab_sim::{application, command, deployment, event, features, groups, pipeline, timeline, world};
-use kafka_lab_view::{goal, summary, words};

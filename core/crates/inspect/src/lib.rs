@@ -11,7 +11,7 @@ pub use inspect::words::finding_words;
 use kafka_lab_model::{bytes, ids};
 #[cfg(feature = "codecs")]
 use kafka_lab_model::{files, log, records, rules, settings, text};
-use kafka_lab_view::frame;
+use kafka_lab_picture::frame;
 
 #[cfg(feature = "codecs")]
 use kafka_lab_sim::fingerprint;

@@ -12,8 +12,8 @@ pub use clock::unix_time;
 pub use http::HttpConfig;
 
 use engine::Engine;
+use kafka_lab_play::served::Report;
 use kafka_lab_sim::gateway::Gateway;
-use kafka_lab_view::served::Report;
 use std::io::{self, Write};
 use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;

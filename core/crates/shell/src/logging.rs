@@ -1,7 +1,10 @@
 //! What brokers and simulated clients would log. The lines are a selection, abridged from Kafka's own.
 
 use crate::failure::Exception;
+use kafka_lab_analysis::summary::Summarizer;
 use kafka_lab_model::ids::{Endpoint, Offset, PartitionId};
+use kafka_lab_picture::cluster::Level::{self, Error, Info, Warn};
+use kafka_lab_picture::cluster::ProcessLogs;
 use kafka_lab_sim::application::{self, HandlerEvent};
 use kafka_lab_sim::client::ApiError;
 use kafka_lab_sim::client::admin::GroupDescription;
@@ -13,16 +16,13 @@ use kafka_lab_sim::event::{
 use kafka_lab_sim::groups::member::{ExitReason, Member, MemberTurn};
 use kafka_lab_sim::groups::{Coordinated, GroupPhase, GroupTurn};
 use kafka_lab_sim::world::{ErrorCode, MetadataRecord};
-use kafka_lab_view::cluster::Level::{self, Error, Info, Warn};
-use kafka_lab_view::cluster::ProcessLogs;
-use kafka_lab_view::summary::Summarizer;
 
 /// A group of the consumer protocol starts at epoch 1, and its first member bumps that.
 const FIRST_MEMBER_EPOCH: i32 = 2;
 
 type Line = (Endpoint, Level, String);
 
-/// A [`Logger`](kafka_lab_view::cluster::Logger).
+/// A [`Logger`](kafka_lab_picture::cluster::Logger).
 pub fn log(logs: &mut ProcessLogs, event: &Event, summarizer: &Summarizer) {
     let (kind, partition) = (&event.kind, event.partition.unwrap_or(PartitionId::FIRST));
     let lines = match *kind {

@@ -3,7 +3,7 @@
 use crate::host::{BUFFER_BYTES_MAX, Host, Task};
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_model::text;
-use kafka_lab_view::external::{ClientState, Delivery};
+use kafka_lab_picture::external::{ClientState, Delivery};
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::{Rc, Weak};

@@ -3,8 +3,8 @@
 use super::{Outcome, shown_call};
 use crate::parts::attack::{Verdict, promises};
 use crate::parts::{Question, rule_owner};
-use crate::words::sentence_case;
 use crate::world::Decision;
+use kafka_lab_analysis::words::sentence_case;
 use std::io::{self, Write};
 
 /// A longer script is left to `--script`.

@@ -1,12 +1,12 @@
 //! An answer, printed: the verdict, what it rests on, and the run in words.
 
-use crate::checker::durability::{
+use crate::cli::{Exit, Streams};
+use kafka_lab_analysis::words::count;
+use kafka_lab_checker::checker::durability::{
     Action, Found, Guard, Harm, Inquiry, Knobs, Otherwise, Parting, Question, State, Stop, cost_otherwise,
     in_causal_order, parting, play, sentence, stop,
 };
-use crate::checker::{Cost, Model};
-use crate::cli::{Exit, Streams};
-use crate::words::count;
+use kafka_lab_checker::checker::{Cost, Model};
 use serde_json::{Value, json};
 use std::io::{self, Write};
 

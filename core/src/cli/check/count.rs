@@ -1,7 +1,7 @@
 //! What a whole search of a protocol counts.
 
-use crate::checker::spec::{Action, Invariant, Protocol, State};
-use crate::checker::{Search, StateId, Visited};
+use kafka_lab_checker::checker::spec::{Action, Invariant, Protocol, State};
+use kafka_lab_checker::checker::{Search, StateId, Visited};
 
 /// The states in which an invariant does not hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,9 +4,9 @@
 
 use super::count::Counted;
 use super::oracle;
-use crate::checker::spec::{Constants, Invariant, Protocol, Spec};
 use crate::cli::{Exit, Streams};
 use clap::Args;
+use kafka_lab_checker::checker::spec::{Constants, Invariant, Protocol, Spec};
 use std::io;
 use std::path::PathBuf;
 use std::time::Instant;

@@ -5,9 +5,9 @@
 
 use super::count::Counted;
 use super::l0::verdict;
-use crate::checker::spec::{Constants, Invariant, Protocol, Spec};
 use crate::cli::{Exit, Streams};
 use csv::StringRecord;
+use kafka_lab_checker::checker::spec::{Constants, Invariant, Protocol, Spec};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 

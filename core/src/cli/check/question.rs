@@ -3,11 +3,13 @@
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "a program may say how long it took")]
 
 use super::answer::Answer;
-use crate::checker::durability::{Bounds, Fault, Guard, Harm, Inquiry, Knobs, OutOfRange, Question, Removed};
 use crate::cli::{Exit, Streams};
 use crate::command::Acks;
 use crate::rules::truncation_rule::TruncationRule;
 use clap::Args;
+use kafka_lab_checker::checker::durability::{
+    Bounds, Fault, Guard, Harm, Inquiry, Knobs, OutOfRange, Question, Removed,
+};
 use std::io;
 use std::time::Instant;
 

@@ -6,7 +6,7 @@ use std::io::{self, Read, Seek, SeekFrom};
 use super::problems::{DumpProblem, Report};
 use crate::cli::Exit;
 use crate::inspect::{Finding, Inspector, Recovery};
-use crate::words::finding_words;
+use kafka_lab_inspect::finding_words;
 
 /// Prints one file's findings. What can't be read is told on standard error.
 pub(super) fn dump(file: &File, name: &str, report: &mut Report<'_>) -> io::Result<()> {

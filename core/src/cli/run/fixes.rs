@@ -2,12 +2,12 @@
 
 use std::io::{self, Write};
 
-use kafka_lab_view::remedy::{Outcome, Remedy, Trial, propose};
+use kafka_lab_analysis::remedy::{Outcome, Remedy, Trial, propose};
 
 use crate::cli::progress::Progress;
 use crate::summary::{Finding, FindingKind, Summary};
 use crate::timeline::{Moment, Run};
-use crate::words::describe_finding;
+use kafka_lab_analysis::words::describe_finding;
 
 pub(super) fn try_all(run: &Run, moment: Moment, summary: &Summary, out: &mut dyn Write) -> io::Result<()> {
     let (mut script, moment) = run.script_to(moment);

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::summary::{Counts, Finding, FindingKind, Summary};
 use crate::timeline::{Moment, Run};
-use crate::words::describe_finding;
+use kafka_lab_analysis::words::describe_finding;
 
 pub(super) fn report(run: &Run, moment: Moment) -> Value {
     let summary = Summary::of(run, moment);

@@ -3,7 +3,7 @@
 use crate::event::{EventKind, Refusal};
 use crate::ids::EventId;
 use crate::timeline::Run;
-use crate::words::{count, refused};
+use kafka_lab_analysis::words::{count, refused};
 use std::collections::BTreeSet;
 
 #[derive(Debug, Default)]

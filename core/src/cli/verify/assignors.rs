@@ -6,7 +6,7 @@ use serde::Deserialize;
 
 use super::fields::Fields;
 use super::row::Compared;
-use crate::assignors::{Assignment, Assignor, Group, Member, Partition, Topic, assign};
+use kafka_lab_model::assignors::{Assignment, Assignor, Group, Member, Partition, Topic, assign};
 
 /// A member as the file has it.
 #[derive(Deserialize)]

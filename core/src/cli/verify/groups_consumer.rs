@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 
 use super::fields::Fields;
 use super::row::Compared;
-use crate::assignors::{Assignment, Assignor, Group, Partition, assign};
 use crate::groups::consumer::{
     Broker, ConsumerGroup, ConsumerGroupError, ConsumerGroupSettings, Heartbeat, TopicPartition,
 };
 use crate::ids::Tick;
+use kafka_lab_model::assignors::{Assignment, Assignor, Group, Partition, assign};
 
 /// Those of that broker.
 const SETTINGS: ConsumerGroupSettings = ConsumerGroupSettings { session_ms: 2_020, assignment_interval_ms: 0 };

@@ -3,8 +3,8 @@
 use super::*;
 use IsolationLevel::{ReadCommitted, ReadUncommitted};
 use kafka_lab::summary::Summary;
-use kafka_lab::words::story;
 use kafka_lab::world::World;
+use kafka_lab_analysis::words::story;
 
 const METADATA: &[u8] = b"\xff\x00not a subscription";
 const ASSIGNMENT: &[u8] = b"\x00\x03\xfetasks 1 and 2";
@@ -72,13 +72,14 @@ fn a_client_survives_failovers_and_its_events_rebuild_the_run() {
     assert!(sentences.iter().any(|it| it.contains("app sends JoinGroup to broker")));
     assert_eq!(sentences.iter().find(|it| it.is_empty() || it.contains('\u{2063}')), None);
     let orders = run.end().partitions_of_users()[0];
-    assert_eq!(kafka_lab::frame::on_stage(run.end(), Some(orders)).tapes.len(), 3);
+    assert_eq!(kafka_lab_picture::frame::on_stage(run.end(), Some(orders)).tapes.len(), 3);
     let summary = Summary::of(&run, run.len());
     assert_eq!(summary.problems().next(), None);
-    let notes = Vec::from_iter(summary.findings.iter().map(|it| kafka_lab::words::describe_finding(&run, it).text));
+    let notes =
+        Vec::from_iter(summary.findings.iter().map(|it| kafka_lab_analysis::words::describe_finding(&run, it).text));
     assert!(matches!(&notes[..], [note] if note.contains("orders-0 was offline 2 times")), "{notes:?}");
     assert_eq!(
-        kafka_lab::words::describe_account(&summary.account, run.end().names()),
+        kafka_lab_analysis::words::describe_account(&summary.account, run.end().names()),
         ["External clients: 3 stored, 1 aborted.", "Group workers: 3 processed, 1 not due to be read."]
     );
 }

@@ -2,8 +2,8 @@
 
 use super::*;
 use kafka_lab::ids::{ProducerEpoch, ProducerId};
-use kafka_lab::random::{Purpose, draw};
 use kafka_lab::timeline::Run;
+use kafka_lab_model::random::{Purpose, draw};
 use std::collections::{BTreeMap, VecDeque};
 
 struct Generator {
@@ -212,7 +212,7 @@ const REPAIR: &str = "thaw 1\nthaw 2\nthaw 3\nstart 1\nstart 2\nstart 3";
 fn the_start_time_changes_nothing_but_the_clock() {
     let start_clock = Gateway::start(&Script::default(), START).take_inputs().remove(0);
     for seed in 0..10 {
-        let script = Script::parse(&kafka_lab::soak::soak(seed, 100).script.to_string()).script;
+        let script = Script::parse(&kafka_lab_sim::soak::soak(seed, 100).script.to_string()).script;
         let shifted = Script::of(script.seed, [&start_clock].into_iter().chain(script.commands()).cloned());
         let outline = |script: &Script, start: Tick| -> Vec<_> {
             Run::play(script)

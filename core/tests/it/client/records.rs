@@ -166,7 +166,7 @@ fn the_sandbox_frees_memory_too_and_can_still_rewind() {
     let parsed = Script::parse(
         "version 4\ncluster brokers=1\ntopic big retention.ms=1\nproducer p1\nsend p1 count=150 bytes=1000000",
     );
-    let mut cluster = kafka_lab::cluster::LiveCluster::start(&parsed.script, None);
+    let mut cluster = kafka_lab_play::live::LiveCluster::start(&parsed.script, None);
     let [full, freed, rewound] = [20_000, 33_000, 20_000].map(|ms| {
         cluster.seek(Tick(ms));
         cluster.world().memory_bytes() / 1_000_000

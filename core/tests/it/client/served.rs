@@ -159,7 +159,9 @@ fn offsets_stay_right_while_transactions_and_plain_commits_interleave() {
     let mut producers = ["a", "b"].map(|id| (id, client.next_epoch(id, init(Some(id))), None::<(i32, i64)>));
     let mut expected = [None; 3];
     for offset in 0..300 {
-        let draw = |what, below| kafka_lab::random::draw(1, what, kafka_lab::random::Purpose::Jitter, offset, below);
+        let draw = |what, below| {
+            kafka_lab_model::random::draw(1, what, kafka_lab_model::random::Purpose::Jitter, offset, below)
+        };
         let (index, offset, commits) = (draw(0, 3) as i32, offset as i64, draw(1, 3) > 0);
         let commit = commit(&non_member("g"), &partition("orders", index), offset);
         let effective = match producers.get_mut(draw(2, 5) as usize / 2) {

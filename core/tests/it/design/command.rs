@@ -1,6 +1,6 @@
 //! `kafka-lab design`, on work as teachers receive it.
 
-use kafka_lab_view::link::write_document;
+use kafka_lab_play::link::write_document;
 use serde_json::Value;
 
 use crate::support::cli;

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use kafka_lab::command::Script;
 use kafka_lab::design::{Basis, Hop};
 use kafka_lab::event::{EventKind, ProducerEvent};
-use kafka_lab::goal::{Quantity, Sight};
 use kafka_lab::timeline::Run;
+use kafka_lab_analysis::goal::{Quantity, Sight};
 
 use super::sized;
 

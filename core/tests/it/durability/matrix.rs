@@ -2,11 +2,11 @@
 
 use super::plays_to_a_loss;
 use expect_test::{ExpectFile, expect_file};
-use kafka_lab::checker::durability::matrix::{Filling, Loss, Row, rows};
-use kafka_lab::checker::durability::{Action, Knobs, Question, State, play};
-use kafka_lab::checker::{Cost, Model};
 use kafka_lab::command::Acks;
 use kafka_lab::ids::Offset;
+use kafka_lab_checker::checker::durability::matrix::{Filling, Loss, Row, rows};
+use kafka_lab_checker::checker::durability::{Action, Knobs, Question, State, play};
+use kafka_lab_checker::checker::{Cost, Model};
 
 /// Every loss in the matrix but four is found among fewer states, and those have a test of their own. Whole searches
 /// take minutes.

@@ -4,16 +4,16 @@ mod matrix;
 mod refinement;
 
 use crate::support;
-use kafka_lab::checker::durability::matrix::rows;
-use kafka_lab::checker::durability::{
-    Action, Bounds, Fault, Guard, Harm, Inquiry, Knobs, Otherwise, Question, Removed, State, Turn, cost_otherwise,
-    in_causal_order, parting, play, stop,
-};
-use kafka_lab::checker::{Cost, Model, Search};
 use kafka_lab::command::{Acks, Script};
 use kafka_lab::ids::BrokerId;
 use kafka_lab::rules::truncation_rule::TruncationRule;
 use kafka_lab::timeline::Run;
+use kafka_lab_checker::checker::durability::matrix::rows;
+use kafka_lab_checker::checker::durability::{
+    Action, Bounds, Fault, Guard, Harm, Inquiry, Knobs, Otherwise, Question, Removed, State, Turn, cost_otherwise,
+    in_causal_order, parting, play, stop,
+};
+use kafka_lab_checker::checker::{Cost, Model, Search};
 
 fn ask(knobs: Knobs) -> Inquiry {
     ask_for(knobs, Harm::Lost)

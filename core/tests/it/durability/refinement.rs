@@ -4,13 +4,13 @@
 //! goes by. What is asked of the controller, news from it and fetches that wait at a leader go on from one to the next.
 //! Not held: answers that are long on their way and tell what was, which the model leaves out.
 
-use kafka_lab::checker::durability::{Bounds, Guard, Knobs, Question, Removed, State, Track};
 use kafka_lab::command::{Acks, ClusterSettings, Command, ElectionType, ProducerSettings, Schedule, Script};
 use kafka_lab::event::EventKind;
 use kafka_lab::ids::{BrokerId, MessageId, MessageKind, Offset, ProducerIndex, RecordId, Tick};
 use kafka_lab::rules::storage::StorageRule;
 use kafka_lab::rules::truncation_rule::TruncationRule;
 use kafka_lab::world::{Asking, Process, Recording, SESSION_TIMEOUT_MS, TopicSettings, World};
+use kafka_lab_checker::checker::durability::{Bounds, Guard, Knobs, Question, Removed, State, Track};
 
 const LAG_MAX_MS: u32 = 1_000;
 const RUNS: u64 = 1_000;

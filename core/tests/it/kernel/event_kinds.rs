@@ -2,8 +2,8 @@
 
 use super::scenarios::GENERATORS;
 use kafka_lab::event::EventKind;
-use kafka_lab::sample;
-use kafka_lab::words::story;
+use kafka_lab_analysis::words::story;
+use kafka_lab_sim::sample;
 use kafka_lab_sim::timeline::Run;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;

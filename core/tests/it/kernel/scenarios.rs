@@ -1,10 +1,9 @@
 //! Random scenarios for every part of the engine.
 
-use kafka_lab::random::{Purpose, draw};
-use kafka_lab::sample;
+use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::command::Script;
-use kafka_lab_sim::soak;
 use kafka_lab_sim::timeline::Run;
+use kafka_lab_sim::{sample, soak};
 
 /// The generators of what [`sample::script`] leaves out.
 pub(super) const GENERATORS: [fn(u64) -> Script; 9] = [

@@ -8,8 +8,8 @@ use kafka_lab::event::{
 use kafka_lab::ids::{BrokerId, Offset, Tick};
 use kafka_lab::rules::truncation_rule::TruncationRule;
 use kafka_lab::timeline::Run;
-use kafka_lab::words::story;
 use kafka_lab::world::{BrokerView, ErrorCode, Process, Role, World};
+use kafka_lab_analysis::words::story;
 use std::fmt::Write;
 use std::path::PathBuf;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! The HTTP interface. `tests/interop/clients/test_losses.py` checks the summary with a real producer.
 
 use super::*;
-use kafka_lab_view::served::recording::Recording;
+use kafka_lab_play::served::recording::Recording;
 use serde_json::{Value, json};
 
 impl Server {

@@ -1,7 +1,7 @@
 //! `open` and `serve` with the site beside the program, as in a release's archive.
 
 use super::*;
-use kafka_lab_view::served::recording::Recording;
+use kafka_lab_play::served::recording::Recording;
 use std::fs;
 use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::{Path, PathBuf};

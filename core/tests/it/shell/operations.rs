@@ -1,7 +1,7 @@
 //! Advertised addresses, disk capacities, supervisors and the commands that deploy applications.
 
-use kafka_lab::cluster::LiveCluster;
 use kafka_lab::ids::{BrokerId, Tick};
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_shell::Input;
 use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_sim::command::Script;

@@ -2,11 +2,12 @@
 
 use super::Console;
 use kafka_lab::audit::{Audit, Options, Rehearsal, Source};
-use kafka_lab::cluster::LiveCluster;
 use kafka_lab::ids::Tick;
 use kafka_lab::ids::names::MARKER;
 use kafka_lab::summary::Summary;
-use kafka_lab::{frame, words};
+use kafka_lab_analysis::words;
+use kafka_lab_picture::frame;
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 
@@ -79,7 +80,7 @@ fn every_text_has_the_pasted_ids() {
     for second in 1..=18 {
         live.seek(Tick(second * 1_000));
         let partition = live.world().partitions_of_users().pop();
-        texts.extend([live.frame().describe(), words::describe(&frame::on_stage(live.world(), partition))]);
+        texts.extend([live.frame().describe(), frame::describe(&frame::on_stage(live.world(), partition))]);
         assert!(
             second != 5
                 || live

@@ -1,6 +1,6 @@
 //! Snippets as tutorials have them. A command runs whole, or not at all.
 
-use kafka_lab::random::{Purpose, draw};
+use kafka_lab_model::random::{Purpose, draw};
 
 use super::*;
 

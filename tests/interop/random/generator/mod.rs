@@ -10,7 +10,7 @@ mod producers;
 mod share;
 
 use consumers::{Consumer, Group};
-use kafka_lab::random::{Purpose, draw};
+use kafka_lab_model::random::{Purpose, draw};
 use producers::Producer;
 
 /// Consecutive seeds form a batch, which shares the real cluster and therefore its broker commands.

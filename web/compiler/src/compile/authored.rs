@@ -4,10 +4,10 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::goal::{Condition, Goal, Quantity, Sight, Target};
+use kafka_lab_analysis::words;
+use kafka_lab_picture::frame::Terms;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::frame::Terms;
-use kafka_lab_view::goal::{Condition, Goal, Quantity, Sight, Target};
-use kafka_lab_view::words;
 
 use super::{Scene, Settings, beats, in_ask, minutes, pictures, practice, prose};
 use crate::Sources;

@@ -1,5 +1,6 @@
 //! How a question of the course names the event that decides it: `event = { kind = "crashed", broker = 2 }`.
 
+use kafka_lab_analysis::words;
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, ProducerIndex};
 use kafka_lab_model::rules::offset_for_leader_epoch::LeaderAnswer;
 use kafka_lab_sim::application::{HandlerEvent, Outcome};
@@ -12,7 +13,6 @@ use kafka_lab_sim::groups::member::MemberTurn;
 use kafka_lab_sim::state::{Body, Message, MetadataRecord};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::transactions::TransactionState;
-use kafka_lab_view::words;
 use serde::Deserialize;
 
 /// Only what the course needs. Clients go by their number, so `consumer = 2` is `c2`. An `offset` is the first one

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use kafka_lab_analysis::goal::Goal;
 use kafka_lab_model::ids::Names;
-use kafka_lab_view::goal::Goal;
 
 use super::prose;
 use crate::Sources;

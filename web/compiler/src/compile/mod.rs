@@ -19,13 +19,13 @@ mod round;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_analysis::goal::{Quantity, Sight};
+use kafka_lab_analysis::words;
+use kafka_lab_picture::frame::{Term, Terms};
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::event::Event;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::frame::{Term, Terms};
-use kafka_lab_view::goal::{Quantity, Sight};
-use kafka_lab_view::words;
 use serde::{Deserialize, Serialize};
 
 use self::event_selector::EventSelector;
@@ -45,7 +45,7 @@ struct Settings {
     /// It opens on the picture of connected programs, instead of a toy.
     #[serde(default)]
     wires: bool,
-    /// By beat: what it explains, as `kafka_lab_view::frame::Term` names it. Before that no lesson's stage shows it.
+    /// By beat: what it explains, as `kafka_lab_picture::frame::Term` names it. Before that no lesson's stage shows it.
     #[serde(default)]
     introduces: BTreeMap<String, Vec<String>>,
     /// What the course has explained before, but would only distract on this scene's stage.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::toy::{Game, Toy};
+use kafka_lab_play::toy::{Game, Toy};
 
 use crate::Sources;
 use crate::model::OpenerText;

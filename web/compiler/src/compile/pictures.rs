@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_analysis::goal::Sight;
+use kafka_lab_picture::ideas;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::goal::Sight;
-use kafka_lab_view::ideas;
 use serde::Deserialize;
 
 use super::{prose, script_of};

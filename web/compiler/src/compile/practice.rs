@@ -3,10 +3,10 @@
 //! `practice.md` has a section for each of `by-hand`, `build`, `challenge-<id>`, `search`, `production` and
 //! `myth-<id>`. What stands behind the rule (`---`) of a challenge is the list of its hints.
 
+use kafka_lab_analysis::goal::Goal;
 use kafka_lab_checker::worst_case::{Asked, Knob};
 use kafka_lab_model::ids::Names;
 use kafka_lab_sim::command::{Command, Script};
-use kafka_lab_view::goal::Goal;
 use serde::Deserialize;
 
 use super::build::build_text;

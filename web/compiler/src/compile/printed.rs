@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::goal::Sight;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::goal::Sight;
 
 use super::prose;
 use crate::model::{Block, Inline, MythText, PartHead, PartKind, PracticeText};

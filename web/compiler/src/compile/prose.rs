@@ -9,15 +9,15 @@
 //! `[broker 1](leader)` is a noun in its colour, `[](=high-watermark.1)` a number of the run,
 //! `[](setting:topic/retention.ms)` a setting with its default, `[](time:topic/retention.ms)` the time that this is.
 
+use kafka_lab_analysis::goal::{Quantity, Sight};
 use kafka_lab_model::settings::Setting;
-use kafka_lab_view::goal::{Quantity, Sight};
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 use crate::model::{Block, Inline, PieceText, WrongText};
 use crate::noun::noun_class;
 use crate::sources::line_at;
 
-/// The nouns that have a colour (`kafka_lab_view::words::Noun`).
+/// The nouns that have a colour (`kafka_lab_analysis::words::Noun`).
 const ROLES: [&str; 8] =
     ["leader", "follower", "producer", "consumer", "high-watermark", "transaction", "danger", "data"];
 

@@ -6,9 +6,9 @@ mod permissions;
 use std::collections::BTreeMap;
 
 use kafka_lab_model::random::{Purpose, draw};
+use kafka_lab_play::drill::{Judge, Terms};
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_sim::command::Script;
-use kafka_lab_view::drill::{Judge, Terms};
-use kafka_lab_view::live::LiveCluster;
 use serde::{Deserialize, Serialize};
 
 /// The `[drill]` table of an incident's file. Its texts have `{variables}`, except for the slug and the title.

@@ -11,11 +11,11 @@ mod tests;
 use std::ops::Range;
 use std::sync::Arc;
 
+use kafka_lab_picture::frame::Terms;
+use kafka_lab_picture::ideas::OMIT;
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{EventKind, ProducerEvent};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::frame::Terms;
-use kafka_lab_view::ideas::OMIT;
 
 pub use self::script::{play_script, read_commands};
 pub use self::staging::Staging;

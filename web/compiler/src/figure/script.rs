@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_analysis::refusal::describe_refusal;
 use kafka_lab_model::ids::{Endpoint, PartitionId, TopicName};
+use kafka_lab_picture::frame::{Term, Terms};
+use kafka_lab_picture::ideas::{OMIT, is_election};
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{EventKind, LogEvent, TransactionEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::frame::{Term, Terms};
-use kafka_lab_view::ideas::{OMIT, is_election};
-use kafka_lab_view::refusal::describe_refusal;
 
 use super::{Figure, FigureError, Staging, between, marks};
 use crate::lesson::{BYTES_MAX, Problem, Runs, limits};

@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
+use kafka_lab_analysis::cast::Cast;
 use kafka_lab_model::ids::{Endpoint, PartitionId};
+use kafka_lab_picture::frame::{Term, Terms};
+use kafka_lab_picture::ideas::OMIT;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::frame::{Term, Terms};
-use kafka_lab_view::ideas::OMIT;
 
 use super::{FigureError, marks};
 use crate::model::SceneText;

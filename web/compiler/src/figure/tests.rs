@@ -1,6 +1,6 @@
 use super::*;
 use crate::picture::View;
-use kafka_lab_view::frame::Term;
+use kafka_lab_picture::frame::Term;
 
 const RIDES: &str = "version 4
 cluster brokers=3

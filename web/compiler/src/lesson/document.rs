@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use kafka_lab_model::text;
+use kafka_lab_play::link::{self, LinkProblem};
 use kafka_lab_sim::command::has_line;
-use kafka_lab_view::link::{self, LinkProblem};
 
 use super::{BYTES_MAX, PRACTICE, PRACTICE_PROSE, PROSE, Problem, SCRIPT, SETTINGS, is_id};
 use crate::Sources;

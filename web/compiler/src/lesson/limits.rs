@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use kafka_lab_analysis::words;
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::command::{Command, Scope, Script, Values};
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::words;
 use pulldown_cmark::{Event, Parser, Tag};
 
 use super::{Document, Problem, toml_text};

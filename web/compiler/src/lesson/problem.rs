@@ -2,8 +2,8 @@
 
 use std::fmt;
 
+use kafka_lab_analysis::words::sentence_case;
 use kafka_lab_sim::command::Expected;
-use kafka_lab_view::words::sentence_case;
 
 use super::{BYTES_MAX, Document};
 

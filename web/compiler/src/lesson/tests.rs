@@ -1,4 +1,4 @@
-use kafka_lab_view::link::write_document;
+use kafka_lab_play::link::write_document;
 
 use super::{BYTES_MAX, Document, EXAMPLE, GoalLine, Runs};
 use crate::model::{Block, Inline};

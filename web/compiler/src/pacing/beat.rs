@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint, MessageId, MessageKind, Tick};
+use kafka_lab_picture::frame::shows_groups;
 use kafka_lab_sim::event::{
     BrokerEvent, ClientEvent, ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent,
     ProcessEvent, ProducerEvent, ReplicaEvent, TransactionEvent,
@@ -12,7 +13,6 @@ use kafka_lab_sim::groups::GroupTurn;
 use kafka_lab_sim::groups::member::MemberTurn;
 use kafka_lab_sim::timeline::{Run, Sides};
 use kafka_lab_sim::world::Body;
-use kafka_lab_view::frame::shows_groups;
 
 /// How many events of a run have happened: 0 is before the first, the run's length is after the last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]

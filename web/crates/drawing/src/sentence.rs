@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
+use kafka_lab_analysis::words::{Sentence, Span, clock};
 use kafka_lab_model::ids::Tick;
-use kafka_lab_view::words::{Sentence, Span, clock};
 use leptos::prelude::*;
 
 use web_platform::content::{Inline, noun_class};

@@ -3,7 +3,7 @@
 //!
 //! The fields are the version, the scene, the open step, the steps seen, the answers, and any packed code or design.
 
-use kafka_lab_view::link::{read_document, write_document};
+use kafka_lab_play::link::{read_document, write_document};
 
 use web_platform::course::SceneId;
 use web_platform::progress::{Attempt, Progress};

@@ -1,7 +1,7 @@
 //! A figure's side of the controls that its host draws: how it stands, and what play, marks and commands do.
 
 use kafka_lab_content::figure::{Figure, marks, read_commands};
-use kafka_lab_view::actions::Action;
+use kafka_lab_play::actions::Action;
 use leptos::prelude::*;
 
 use super::problem::{Problem, Wrong};

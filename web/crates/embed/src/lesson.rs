@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_content::figure::{Figure, FigureError};
-use kafka_lab_view::actions::Mode;
+use kafka_lab_play::actions::Mode;
 use leptos::prelude::*;
 
 use super::attempt::Bookmark;

@@ -1,7 +1,7 @@
 //! What the address of a frame asks for: `?beat=fold&theme=dark&panels=prose,drawer`.
 
 use kafka_lab_content::figure::Staging;
-use kafka_lab_view::link::Place;
+use kafka_lab_play::link::Place;
 
 use super::address::VISIT;
 use super::colors::Colors;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::goal::Quantity;
+use kafka_lab_analysis::goal::Quantity;
 use leptos::prelude::*;
 
 use super::attempt::{Bookmark, work_key};

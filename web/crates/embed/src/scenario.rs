@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use kafka_lab_content::figure::{Figure, FigureError, marks, play_script};
 use kafka_lab_content::picture::Pacing;
+use kafka_lab_play::link::{self, RUN, SharedRun};
 use kafka_lab_sim::timeline::{Run, Timeline};
-use kafka_lab_view::link::{self, RUN, SharedRun};
 use leptos::prelude::*;
 
 use super::follow::{report_progress, use_seen};

@@ -40,7 +40,7 @@ fn an_address_says_what_is_shown_and_how() {
         text_percent: 120,
         origin: Some("https://course.example:8443".to_owned()),
         run: Some("1.x".to_owned()),
-        at: Some(kafka_lab_view::link::Place::Events(12)),
+        at: Some(kafka_lab_play::link::Place::Events(12)),
         only: true,
         fit: true,
         storage: false,

@@ -9,7 +9,7 @@ mod wires;
 
 use std::sync::Arc;
 
-use kafka_lab_view::toy::GoalState;
+use kafka_lab_play::toy::GoalState;
 use leptos::prelude::*;
 
 pub use self::goal::goal_card;

@@ -1,6 +1,6 @@
 //! Prose: blocks of spans, its numbers read from a moment of a run.
 
-use kafka_lab_view::goal::{Quantity, Sight};
+use kafka_lab_analysis::goal::{Quantity, Sight};
 use leptos::prelude::*;
 
 use web_drawing::sentence::{unbroken, with_identifiers};

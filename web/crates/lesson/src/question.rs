@@ -1,12 +1,12 @@
 //! A question of a beat: answered on the stage or in the prose, judged by the run.
 
+use kafka_lab_analysis::goal::{Fate, Quantity, Sight};
+use kafka_lab_analysis::words;
 use kafka_lab_model::ids::{Endpoint, PartitionId};
+use kafka_lab_picture::frame::picture::Host;
+use kafka_lab_picture::frame::{Frame, ReplicaRole, Tape, TapeId, Window, of_world};
 use kafka_lab_sim::event::Event;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::frame::picture::Host;
-use kafka_lab_view::frame::{Frame, ReplicaRole, Tape, TapeId, Window, of_world};
-use kafka_lab_view::goal::{Fate, Quantity, Sight};
-use kafka_lab_view::words;
 use leptos::prelude::*;
 use std::sync::Arc;
 

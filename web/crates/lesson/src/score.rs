@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::fold::shares_events;
-use kafka_lab_view::frame::{Term, Terms};
-use kafka_lab_view::summary::{Counts, Summarizer};
+use kafka_lab_analysis::summary::{Counts, Summarizer};
+use kafka_lab_picture::fold::shares_events;
+use kafka_lab_picture::frame::{Term, Terms};
 use leptos::prelude::*;
 use web_platform::content::PictureText;
 use web_platform::late::{Late, chunk};

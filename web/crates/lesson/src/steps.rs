@@ -24,9 +24,9 @@ mod tools;
 use std::sync::Arc;
 
 use kafka_lab_content::picture::Pacing;
+use kafka_lab_picture::frame::Terms;
+use kafka_lab_play::link::Place;
 use kafka_lab_sim::timeline::BranchId;
-use kafka_lab_view::frame::Terms;
-use kafka_lab_view::link::Place;
 use leptos::prelude::*;
 
 pub use self::column::StepList;

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::goal::{Quantity, Sight};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::goal::{Quantity, Sight};
 
 use crate::question::stage_question;
 use web_platform::content::{SceneText, View};

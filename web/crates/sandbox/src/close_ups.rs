@@ -2,10 +2,9 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::close_up::{CloseUp, Focus};
-use kafka_lab_view::cluster::Entity;
-use kafka_lab_view::record_card::Log;
+use kafka_lab_picture::close_up::{CloseUp, Focus};
+use kafka_lab_picture::cluster::{Entity, Target};
+use kafka_lab_picture::record_card::Log;
 use leptos::prelude::*;
 
 use super::popup::Popup;

@@ -1,7 +1,7 @@
 //! The line of totals, and the explanation behind each one.
 
-use kafka_lab_view::summary::{Client, Counts, Finding, FindingKind};
-use kafka_lab_view::words::{FindingText, describe_account, describe_counts};
+use kafka_lab_analysis::summary::{Client, Counts, Finding, FindingKind};
+use kafka_lab_analysis::words::{FindingText, describe_account, describe_counts};
 use leptos::prelude::*;
 use web_widgets::remedies::remedy_buttons;
 

@@ -1,11 +1,12 @@
 //! The facts in a popup, as of the time that it opened.
 
+use kafka_lab_analysis::lag::ShareLag;
 use kafka_lab_model::ids::{BrokerId, GroupIndex, PartitionId};
-use kafka_lab_sim::world::World;
-use kafka_lab_view::cluster::{
-    PartitionLag, Series, ShareLag, groups_with_offsets, log_size_bytes, metadata, readable_replica,
+use kafka_lab_picture::cluster::{
+    PartitionLag, Series, groups_with_offsets, log_size_bytes, metadata, readable_replica,
 };
-use kafka_lab_view::served::recording::Table;
+use kafka_lab_play::served::recording::Table;
+use kafka_lab_sim::world::World;
 use leptos::prelude::*;
 
 use super::graphs::peak;
@@ -35,7 +36,7 @@ pub(super) fn metric(sandbox: Sandbox, series: Series) -> (String, AnyView) {
         {tables} {rewind}
         <p class="note">{words::graphs::METHOD}</p>
     };
-    (kafka_lab_view::words::sentence_case(text.name.to_owned()), body.into_any())
+    (kafka_lab_analysis::words::sentence_case(text.name.to_owned()), body.into_any())
 }
 
 pub(super) fn is_share_group(world: &World, group: GroupIndex) -> bool {

@@ -1,8 +1,8 @@
 //! The actions that need more than a button: sending a record, and naming a topic.
 
 use kafka_lab_model::ids::ProducerIndex;
+use kafka_lab_play::actions::menu::unused_topic_name;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::menu::unused_topic_name;
 use leptos::prelude::*;
 use web_sys::SubmitEvent;
 

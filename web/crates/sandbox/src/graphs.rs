@@ -1,8 +1,8 @@
 //! The metrics above the picture: each one's current value, and its graph over the whole run.
 
+use kafka_lab_analysis::words::duration;
 use kafka_lab_model::ids::Tick;
-use kafka_lab_view::cluster::{SAMPLE_INTERVAL_MS, Sample, Series, abbreviate};
-use kafka_lab_view::words::duration;
+use kafka_lab_picture::cluster::{SAMPLE_INTERVAL_MS, Sample, Series, abbreviate};
 use leptos::prelude::*;
 
 use super::popover::with_anchor;

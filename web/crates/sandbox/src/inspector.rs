@@ -1,7 +1,7 @@
 //! Opens an excerpt of the run on a lesson's stage, with its drawer and its comparison.
 
+use kafka_lab_analysis::words::describe_counts;
 use kafka_lab_sim::command::Command;
-use kafka_lab_view::words::describe_counts;
 use leptos::prelude::*;
 
 use super::replay::{Comparison, Excerpt, Inspection};

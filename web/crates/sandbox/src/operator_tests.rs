@@ -1,9 +1,9 @@
 //! An operator's jobs, done through the menus.
 
+use kafka_lab_analysis::summary::{Anomaly, Cause, Finding, FindingKind};
 use kafka_lab_model::ids::{Offset, Tick};
-use kafka_lab_view::actions::menu::menu;
-use kafka_lab_view::cluster::{Series, Slot};
-use kafka_lab_view::summary::{Anomaly, Cause, Finding, FindingKind};
+use kafka_lab_picture::cluster::{Series, Slot};
+use kafka_lab_play::actions::menu::menu;
 
 use super::session::Session;
 use super::tests::{act, assert_equals_its_link, small_start, targets};

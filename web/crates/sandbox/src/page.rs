@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use kafka_lab_model::seam::SharedRules;
+use kafka_lab_picture::cluster::{ClusterFrame, Entity, Target};
+use kafka_lab_play::actions::menu::words as menu_words;
 use kafka_lab_shell::player::tab_of;
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::menu::{Target, words as menu_words};
-use kafka_lab_view::cluster::{ClusterFrame, Entity};
 use leptos::prelude::*;
 
 use super::clock::use_clock;
@@ -217,7 +217,7 @@ fn make_lesson(sandbox: Sandbox) {
     if sandbox.session.read_untracked().has_used_tools() {
         return sandbox.status.set(words::NO_TOOLS_IN_LESSONS.to_owned());
     }
-    let recording = kafka_lab_view::link::write_document(&split_at_changes(&sandbox.session.read_untracked()));
+    let recording = kafka_lab_play::link::write_document(&split_at_changes(&sandbox.session.read_untracked()));
     web_platform::links::navigate(&Route::Author {
         query: Query(vec![(web_platform::query::RECORDING.to_owned(), recording)]),
     });

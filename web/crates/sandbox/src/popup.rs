@@ -1,9 +1,9 @@
 //! What the sandbox's popups contain.
 
+use kafka_lab_picture::cluster::{Series, Target};
+use kafka_lab_play::actions::menu::{self, Item, Menu, Row, words as menu_words};
 use kafka_lab_shell::kafka_equivalent;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::menu::{self, Item, Menu, Row, Target, words as menu_words};
-use kafka_lab_view::cluster::Series;
 use leptos::prelude::*;
 
 use super::close_ups::isolate_button;

@@ -1,9 +1,8 @@
 //! The selected record.
 
 use kafka_lab_model::ids::{BrokerId, PartitionId};
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::cluster::Entity;
-use kafka_lab_view::record_card::{RecordCard, RecordLocation};
+use kafka_lab_picture::cluster::{Entity, Target};
+use kafka_lab_picture::record_card::{RecordCard, RecordLocation};
 use leptos::prelude::*;
 
 use super::popup::Popup;

@@ -167,7 +167,7 @@ pub(super) fn split_at_changes(session: &Session) -> String {
 
 #[cfg(test)]
 mod tests {
-    use kafka_lab_view::summary::Summarizer;
+    use kafka_lab_analysis::summary::Summarizer;
 
     use super::*;
     use crate::words::STARTS;

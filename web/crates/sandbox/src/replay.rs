@@ -3,13 +3,13 @@
 use std::sync::Arc;
 use web_widgets::remedies::Fix;
 
+use kafka_lab_analysis::metrics::Meter;
+use kafka_lab_analysis::remedy::Outcome;
+use kafka_lab_analysis::summary::Counts;
+use kafka_lab_analysis::words::{FindingText, Noun, Sentence, duration};
 use kafka_lab_model::ids::{EventId, GroupIndex, PartitionId, Tick};
+use kafka_lab_play::live::{LiveCluster, Recorder};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::live::{LiveCluster, Recorder};
-use kafka_lab_view::metrics::Meter;
-use kafka_lab_view::remedy::Outcome;
-use kafka_lab_view::summary::Counts;
-use kafka_lab_view::words::{FindingText, Noun, Sentence, duration};
 
 use super::session::Session;
 use super::simulation::Simulation;

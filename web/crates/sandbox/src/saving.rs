@@ -2,8 +2,8 @@
 
 use kafka_lab_model::ids::Tick;
 use kafka_lab_parts::LINK_PARAMETER;
+use kafka_lab_play::link;
 use kafka_lab_shell::player::Journal;
-use kafka_lab_view::link;
 use leptos::prelude::*;
 
 use super::session::Session;

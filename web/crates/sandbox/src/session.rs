@@ -1,15 +1,15 @@
 //! A live cluster with its undo history. Nothing here depends on the browser.
 
+use kafka_lab_analysis::refusal::try_first_step;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::seam::SharedRules;
+use kafka_lab_picture::cluster::{ClusterFrame, Target};
+use kafka_lab_play::actions::menu::{Menu, parse_lines, possible_menu};
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_shell::Status;
 use kafka_lab_shell::player::{Action, Player};
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::event::Refusal;
-use kafka_lab_view::actions::menu::{Menu, Target, parse_lines, possible_menu};
-use kafka_lab_view::cluster::ClusterFrame;
-use kafka_lab_view::live::LiveCluster;
-use kafka_lab_view::refusal::try_first_step;
 
 use super::simulation::{OpenJournal, Simulation, Terminals};
 

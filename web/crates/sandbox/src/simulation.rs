@@ -2,11 +2,11 @@
 
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::seam::SharedRules;
+use kafka_lab_picture::cluster::ClusterFrame;
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_shell::Policy;
 use kafka_lab_shell::player::{Action, Journal, Player};
 use kafka_lab_sim::command::Script;
-use kafka_lab_view::cluster::ClusterFrame;
-use kafka_lab_view::live::LiveCluster;
 
 /// A [`Player`] behind a vtable, which keeps the shell out of the sandbox's download.
 pub(super) trait Terminals: Send + Sync {

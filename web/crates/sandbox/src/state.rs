@@ -1,15 +1,15 @@
 //! The signals that the sandbox's components share, and the actions that change them.
 
+use kafka_lab_analysis::refusal::describe_refusal;
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::seam::SharedRules;
+use kafka_lab_picture::close_up::Focus;
+use kafka_lab_picture::record_card::RecordLocation;
+use kafka_lab_play::actions::menu::words as menu_words;
+use kafka_lab_play::link;
 use kafka_lab_shell::player::Journal;
 use kafka_lab_sim::command::{Command, Script};
-use kafka_lab_view::actions::menu::words as menu_words;
-use kafka_lab_view::close_up::Focus;
-use kafka_lab_view::link;
-use kafka_lab_view::record_card::RecordLocation;
-use kafka_lab_view::refusal::describe_refusal;
 use leptos::prelude::*;
 
 use super::drill::OnCall;

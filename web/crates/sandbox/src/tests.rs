@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use kafka_lab_analysis::refusal::try_commands;
+use kafka_lab_analysis::summary::Summary;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::random::{Purpose, draw};
+use kafka_lab_picture::cluster::Target;
+use kafka_lab_play::actions::menu::{menu, parse_lines};
+use kafka_lab_play::link;
 use kafka_lab_sim::command::{HELP, Script};
 use kafka_lab_sim::event::{EventKind, ProcessEvent};
 use kafka_lab_sim::timeline::{Run, Timeline};
 use kafka_lab_sim::world::{Watch, World};
-use kafka_lab_view::actions::menu::{Target, menu, parse_lines};
-use kafka_lab_view::link;
-use kafka_lab_view::refusal::try_commands;
-use kafka_lab_view::summary::Summary;
 
 use super::replay::{Excerpt, Inspection, Replay};
 use super::session::Session;

@@ -1,11 +1,11 @@
 //! What selecting a part shows: its last decision, and its code.
 
+use kafka_lab_analysis::words::endpoint_name;
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::describe;
 use kafka_lab_parts::round::with_names;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
-use kafka_lab_view::words::endpoint_name;
 use leptos::prelude::*;
 
 use crate::replay::Replay;

@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use kafka_lab_analysis::summary::Counts;
 use kafka_lab_content::shop::{CaptionedScript, Shop};
 use kafka_lab_model::ids::{Endpoint, PartitionId};
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::attack::ensemble::Judgement;
+use kafka_lab_picture::cluster::{ClusterFrame, ClusterState, Entity, Lesson, Note};
+use kafka_lab_picture::frame::Terms;
 use kafka_lab_sim::event::{EventKind, ProducerEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Decision, World};
-use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, Lesson, Note};
-use kafka_lab_view::frame::Terms;
-use kafka_lab_view::summary::Counts;
 
 use crate::lineup::Lineup;
 use crate::words;

@@ -3,11 +3,11 @@
 #[path = "../../../content/attack_replay.rs"]
 mod words;
 
+use kafka_lab_play::link;
 use kafka_lab_sim::client::NodeIds;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::event::{ConsumerEvent, EventKind, ProducerEvent};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::link;
 use leptos::prelude::*;
 
 use crate::cluster_player::{ClusterPlayer, Side};

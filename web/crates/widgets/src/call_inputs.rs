@@ -1,7 +1,7 @@
 //! The values that a part was called with.
 
+use kafka_lab_analysis::words::duration;
 use kafka_lab_model::seam::{Question, Value};
-use kafka_lab_view::words::duration;
 use leptos::prelude::*;
 
 /// A call's inputs, without their explanations.

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::words::count;
 use kafka_lab_content::glossary::{Body, Entry, GlossaryText, StepLink};
-use kafka_lab_view::words::count;
 use leptos::prelude::*;
 
 use web_drawing::sentence::code_spans;

@@ -3,11 +3,11 @@
 use kafka_lab_model::ids::Offset;
 use std::sync::Arc;
 
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::close_up::{CloseUp, Kind};
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::TapeId;
-use kafka_lab_view::record_card::{Log, RecordLocation};
+use kafka_lab_picture::close_up::{CloseUp, Kind};
+use kafka_lab_picture::cluster::Target;
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::TapeId;
+use kafka_lab_picture::record_card::{Log, RecordLocation};
 use leptos::prelude::*;
 
 use super::lesson_cluster::stage_subject;

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::cast::Cast;
 use kafka_lab_content::picture::cluster_entities;
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_model::ids::Tick;
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, Lesson, Note};
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::{TapeId, Terms};
+use kafka_lab_picture::cluster::{ClusterFrame, ClusterState, Entity, Lesson, Note};
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::{TapeId, Terms};
 use leptos::prelude::*;
 
 use web_drawing::paint::subject::endpoint;

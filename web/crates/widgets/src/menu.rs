@@ -1,6 +1,6 @@
 //! The buttons of a cluster's menu.
 
-use kafka_lab_view::actions::menu::{Item, Row};
+use kafka_lab_play::actions::menu::{Item, Row};
 use leptos::prelude::*;
 
 use web_drawing::sentence::with_identifiers;

@@ -3,9 +3,9 @@
 #[path = "../../../content/record_viewer.rs"]
 mod words;
 
+use kafka_lab_analysis::cleanup::{Answer, Removals};
+use kafka_lab_picture::record_card::{RecordCard, RecordLocation};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::cleanup::{Answer, Removals};
-use kafka_lab_view::record_card::{RecordCard, RecordLocation};
 use leptos::prelude::*;
 
 use crate::popover::{Anchor, Kind, popover};

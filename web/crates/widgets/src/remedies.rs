@@ -1,9 +1,9 @@
 //! A finding's remedies, each with a button that replays the run with it, and the outcome of that replay.
 
+use kafka_lab_analysis::remedy::{Outcome, Remedy, propose};
+use kafka_lab_analysis::summary::{Finding, Summary};
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::remedy::{Outcome, Remedy, propose};
-use kafka_lab_view::summary::{Finding, Summary};
 use leptos::prelude::*;
 
 use web_drawing::sentence::with_identifiers;

@@ -1,6 +1,6 @@
 //! What follows an experiment's caption: the scene that explains it, and the list of everything that changed.
 
-use kafka_lab_view::outcome::Report;
+use kafka_lab_play::outcome::Report;
 use leptos::prelude::*;
 
 use crate::popover::{Anchor, Kind, popover};

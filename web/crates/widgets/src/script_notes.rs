@@ -1,6 +1,6 @@
 //! The notes at the top of a linked script, such as how it differs from the cluster that was pasted.
 
-use kafka_lab_view::link;
+use kafka_lab_play::link;
 use leptos::prelude::*;
 
 use web_platform::route::Query;

@@ -1,7 +1,7 @@
 //! The form for one challenge: its task, its goals and its solution.
 
+use kafka_lab_analysis::goal::Sight;
 use kafka_lab_content::lesson::{Challenge, GoalLine};
-use kafka_lab_view::goal::Sight;
 use leptos::prelude::*;
 
 use super::editor::Editor;
@@ -131,8 +131,8 @@ fn split(condition: &str) -> [&str; 3] {
 
 #[cfg(test)]
 mod tests {
+    use kafka_lab_analysis::goal::Goal;
     use kafka_lab_content::lesson::Runs;
-    use kafka_lab_view::goal::Goal;
 
     use super::*;
     use web_sandbox::words::STARTS;

@@ -1,7 +1,7 @@
 //! The editor's layout: the lesson's text on one side, and the sandbox or the preview on the other.
 
 use kafka_lab_content::lesson::{Document, Problem};
-use kafka_lab_view::link::read_document;
+use kafka_lab_play::link::read_document;
 use leptos::html::Textarea;
 use leptos::prelude::*;
 

@@ -1,7 +1,7 @@
 //! What a question or a goal can be about: quantities of this cluster, with their values before and after.
 
-use kafka_lab_view::goal::{OfGroup, Quantity, Sight};
-use kafka_lab_view::words::{self as describe, sentence_case};
+use kafka_lab_analysis::goal::{OfGroup, Quantity, Sight};
+use kafka_lab_analysis::words::{self as describe, sentence_case};
 
 use super::fields::Choice;
 use super::words;
@@ -80,8 +80,8 @@ fn offer(subject: String, question: &str, before: &Sight, after: &Sight) -> Opti
 
 #[cfg(test)]
 mod tests {
+    use kafka_lab_analysis::goal::Goal;
     use kafka_lab_content::lesson::Runs;
-    use kafka_lab_view::goal::Goal;
 
     use super::*;
     use web_sandbox::words::STARTS;

@@ -1,7 +1,7 @@
 //! The sandbox, with the buttons that turn what happened in it into a step, a challenge or the setup.
 
+use kafka_lab_analysis::words::sentence_case;
 use kafka_lab_content::lesson::Document;
-use kafka_lab_view::words::sentence_case;
 use leptos::prelude::*;
 
 use super::challenge::{add_goal, goal_offers};

@@ -1,7 +1,7 @@
 //! The lesson as text, with a reference for everything that it can contain.
 
+use kafka_lab_analysis::goal::reference::QUANTITIES;
 use kafka_lab_sim::command::reference::REFERENCE;
-use kafka_lab_view::goal::reference::QUANTITIES;
 use leptos::html::Textarea;
 use leptos::prelude::*;
 

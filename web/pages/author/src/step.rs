@@ -1,7 +1,7 @@
 //! The form for one step: its text, its question and its picture.
 
+use kafka_lab_analysis::goal::Sight;
 use kafka_lab_content::lesson::Step;
-use kafka_lab_view::goal::Sight;
 use leptos::prelude::*;
 
 use super::editor::Editor;

@@ -3,7 +3,7 @@
 use kafka_lab_design::brief::Brief;
 use kafka_lab_design::course::RELEASED_DEFAULT;
 use kafka_lab_design::topology::Topology;
-use kafka_lab_view::link::{read_document, write_document};
+use kafka_lab_play::link::{read_document, write_document};
 
 use super::library::HEADING;
 use super::words;

@@ -1,8 +1,8 @@
 //! The promises, each with its verdict. A broken one keeps its reason while the design is being repaired.
 
+use kafka_lab_analysis::words::count;
 use kafka_lab_design::design::{Outcome, Promise};
 use kafka_lab_design::topology::{Edit, Finding, NodeId};
-use kafka_lab_view::words::count;
 use leptos::prelude::*;
 
 use super::board::Board;

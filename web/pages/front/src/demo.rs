@@ -1,13 +1,13 @@
 //! The front page's cluster, in which every machine can be crashed. Nothing here depends on the browser.
 
 use kafka_lab_model::ids::{BrokerId, Endpoint, Tick};
-use kafka_lab_sim::command::{Command, Script};
-use kafka_lab_sim::world::Role;
-use kafka_lab_view::cluster::{
+use kafka_lab_picture::cluster::{
     BrokerBox, ClusterFrame, ClusterState, Entity, Health, Lesson, Note, ReplicaRole, controller_label,
 };
-use kafka_lab_view::frame::{Term, Terms};
-use kafka_lab_view::live::LiveCluster;
+use kafka_lab_picture::frame::{Term, Terms};
+use kafka_lab_play::live::LiveCluster;
+use kafka_lab_sim::command::{Command, Script};
+use kafka_lab_sim::world::Role;
 
 use super::words;
 

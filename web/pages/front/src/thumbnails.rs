@@ -6,12 +6,12 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::Tick;
+use kafka_lab_picture::cluster::Lesson;
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::Terms;
+use kafka_lab_picture::ideas::illustrate;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::cluster::Lesson;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::Terms;
-use kafka_lab_view::ideas::illustrate;
 use leptos::prelude::*;
 
 use web_drawing::pictures::stage::{layers, layout, still};

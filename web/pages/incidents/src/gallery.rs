@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::words::count;
 use kafka_lab_content::incidents::{CommonError, ERRORS_FILE, Incident, Severity, errors_in, is_weak_match, search};
-use kafka_lab_view::words::count;
 use leptos::prelude::*;
 
 use super::{outcome, route, words};

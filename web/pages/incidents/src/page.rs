@@ -1,9 +1,9 @@
 //! One incident: its two runs, its cause and its fix.
 
 use kafka_lab_content::incidents::Incident;
+use kafka_lab_play::link;
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::link;
 use leptos::prelude::*;
 
 use super::{script, words};

@@ -1,9 +1,9 @@
+use kafka_lab_analysis::summary::{Anomaly, Cause, Summary};
 use kafka_lab_content::incidents::{CommonError, ERRORS_FILE, Variant, errors_in, is_weak_match, search};
+use kafka_lab_play::link;
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::link;
-use kafka_lab_view::live::LiveCluster;
-use kafka_lab_view::summary::{Anomaly, Cause, Summary};
 
 use super::page::sandbox_route;
 use super::{all, outcome, script};

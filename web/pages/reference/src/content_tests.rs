@@ -2,7 +2,7 @@
 
 use kafka_lab_content::glossary::{Body, GlossaryText};
 use kafka_lab_content::search::Index;
-use kafka_lab_view::frame::Term;
+use kafka_lab_picture::frame::Term;
 use serde::de::DeserializeOwned;
 
 use web_platform::content::{Block, Inline, SceneText, packed};

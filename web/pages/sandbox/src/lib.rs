@@ -4,7 +4,7 @@
 
 pub mod drills;
 
-use kafka_lab_view::link::RUN;
+use kafka_lab_play::link::RUN;
 use leptos::prelude::*;
 
 use web_platform::build::IS_PRERENDER;

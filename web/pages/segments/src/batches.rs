@@ -1,7 +1,7 @@
 //! The batches of the window as a table.
 
+use kafka_lab_analysis::words::counted;
 use kafka_lab_inspect::inspect::{BatchRow, Place, iso_time};
-use kafka_lab_view::words::counted;
 use leptos::prelude::*;
 
 use super::reading::Reading;

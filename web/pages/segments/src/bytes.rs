@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::words::{count, counted};
 use kafka_lab_inspect::inspect::BatchBytes;
-use kafka_lab_view::words::{count, counted};
 use leptos::prelude::*;
 
 use super::reading::Reading;

@@ -2,8 +2,8 @@
 //! shown beside each other.
 
 use js_sys::Array;
+use kafka_lab_analysis::words::sentence_case;
 use kafka_lab_inspect::inspect::{Compaction, FileGiven, FolderGiven, is_partition};
-use kafka_lab_view::words::sentence_case;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 

@@ -1,6 +1,6 @@
 //! How far a reading is, and the way to cancel it.
 
-use kafka_lab_view::words::counted;
+use kafka_lab_analysis::words::counted;
 use leptos::prelude::*;
 
 use super::words;

@@ -1,7 +1,7 @@
 //! What is wrong with the files, or worth knowing, each with its place.
 
+use kafka_lab_analysis::words::{count, counted, sentence_case};
 use kafka_lab_inspect::inspect::{Report, Sought, Told, side_name};
-use kafka_lab_view::words::{count, counted, sentence_case};
 use leptos::prelude::*;
 
 use super::reading::Reading;

@@ -1,7 +1,7 @@
 //! "Go to": an offset, a time, a key, a producer.
 
+use kafka_lab_analysis::words::counted;
 use kafka_lab_inspect::inspect::{Sought, read_time, side_name};
-use kafka_lab_view::words::counted;
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 

@@ -1,7 +1,7 @@
 //! What is open, how much of it there is, and how far it has been read.
 
+use kafka_lab_analysis::words::{count, counted};
 use kafka_lab_inspect::inspect::{Totals, side_name};
-use kafka_lab_view::words::{count, counted};
 use leptos::prelude::*;
 
 use super::far::Far;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_inspect::inspect::{Answer, Ask, Place, Progress, Reply, Sought, Window};
-use kafka_lab_view::frame::{Cell, CellKind};
+use kafka_lab_picture::frame::{Cell, CellKind};
 use leptos::prelude::*;
 
 use super::reading::Reading;

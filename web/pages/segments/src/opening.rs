@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::words::count;
 use kafka_lab_inspect::inspect::{data_folder, partitions};
-use kafka_lab_view::words::count;
 use leptos::attr::custom::custom_attribute;
 use leptos::prelude::*;
 use leptos::task::spawn_local;

@@ -1,10 +1,10 @@
 //! What a folder holds, as tables: its segments, leader epochs, transactions, producers.
 
+use kafka_lab_analysis::words::{count, counted};
 use kafka_lab_inspect::inspect::{
     EpochRow, LatestRow, Outcome, ProducerRow, SegmentRow, Sequence, SideView, TransactionRow, side_name,
 };
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::words::{count, counted};
 use leptos::prelude::*;
 
 use super::cleaning::Cleaning;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kafka_lab_inspect::inspect::{Part, TransactionRow, Window};
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::{Frame, TapeId};
+use kafka_lab_picture::frame::{Frame, TapeId};
 use leptos::prelude::*;
 use leptos::svg::Svg;
 

@@ -3,11 +3,11 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::words::counted;
 use kafka_lab_inspect::inspect::{
     Ask, BatchBytes, Filter, FolderGiven, Overview, Place, Progress, RecordRow, Request, Sought, Told, Window,
     is_segment, side_name,
 };
-use kafka_lab_view::words::counted;
 use leptos::prelude::*;
 
 use super::running::Running;

@@ -1,7 +1,7 @@
 //! The list of records, and what lets a record through to it.
 
 use kafka_lab_inspect::inspect::{Filter, RecordRow, iso_time};
-use kafka_lab_view::frame::CellKind;
+use kafka_lab_picture::frame::CellKind;
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The records that can be read after a damage, as a file to save.
 
-use kafka_lab_view::words::count;
+use kafka_lab_analysis::words::count;
 use leptos::prelude::*;
 
 use super::reading::Reading;

@@ -1,7 +1,7 @@
 //! A broker's data folder: whose it is, what is wrong with it, and its partitions in a table, the worst first.
 
+use kafka_lab_analysis::words::{count, counted, sentence_case};
 use kafka_lab_inspect::inspect::{DataFolder, PartitionTold, Told};
-use kafka_lab_view::words::{count, counted, sentence_case};
 use leptos::prelude::*;
 
 use super::overview::range;

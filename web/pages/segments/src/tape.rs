@@ -81,7 +81,7 @@ pub(super) fn range(window: &Window) -> String {
 
 #[cfg(test)]
 mod tests {
-    use kafka_lab_view::frame::TapeId;
+    use kafka_lab_picture::frame::TapeId;
 
     /// The worker's replies name variants by their place.
     #[test]

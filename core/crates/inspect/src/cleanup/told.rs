@@ -6,7 +6,7 @@ use crate::inspect::time_words;
 use crate::log::cleaner::{Cleaned, Counts};
 use crate::rules::cleanable_offsets::{FirstDirty, FirstUncleanable};
 use crate::rules::dirtiest_log::{Cleaning, judge_log};
-use kafka_lab_view::words::counted;
+use kafka_lab_analysis::words::counted;
 
 /// Tells what went and why, what stays for now, and where the next cleaning begins: a line each.
 pub(super) fn tell(name: &str, plan: &Plan, settings: &Settings, cleaned: &Cleaned) -> Vec<String> {

@@ -7,7 +7,7 @@ use super::folder::{CleanerStop, Compaction, Heavy, LatestRow, Outcome, Overview
 use super::records::RecordRow;
 use super::time::{iso_time, time_words};
 use crate::ids::Offset;
-use kafka_lab_view::words::{count, counted};
+use kafka_lab_analysis::words::{count, counted};
 
 /// Everything that is exported.
 #[derive(Clone, Copy, Debug)]

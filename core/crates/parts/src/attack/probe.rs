@@ -6,7 +6,7 @@
 use super::metered::SLICE_OPERATIONS;
 use super::{Case, Random, Search, SearchStep};
 use crate::{Code, CodeError, ErrorKind, Question, Rules, Value};
-use kafka_lab_view::words::count;
+use kafka_lab_analysis::words::count;
 use std::collections::BTreeMap;
 
 /// The largest situation that is played.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+use kafka_lab_analysis::words::endpoint_name;
 use kafka_lab_model::bytes::Record;
 use kafka_lab_model::format::readable;
 use kafka_lab_model::ids::{Endpoint, Offset};
@@ -11,7 +12,6 @@ use kafka_lab_model::seam::{MemberInput, Part, Question, Value};
 use kafka_lab_sim::event::{EventKind, NetworkEvent};
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::{Body, Decision, World};
-use kafka_lab_view::words::endpoint_name;
 
 use super::{Hand, with_names};
 

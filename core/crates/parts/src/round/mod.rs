@@ -14,11 +14,11 @@ pub use hand::Hand;
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::cast::Cast;
 use kafka_lab_model::seam::Part;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::cast::Cast;
 
 use crate::attack::ensemble::Harm;
 use situations::Situation;

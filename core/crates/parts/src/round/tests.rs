@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use kafka_lab_analysis::summary::Summarizer;
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Offset};
 use kafka_lab_model::seam::{Question, Rules};
 use kafka_lab_sim::command::Acks;
 use kafka_lab_sim::event::{ConsumerEvent, EventKind, LogEvent, ReplicaEvent};
 use kafka_lab_sim::world::{BrokerView, PartitionView};
-use kafka_lab_view::summary::Summarizer;
 
 use super::*;
 use crate::attack::Random;

@@ -1,18 +1,18 @@
 //! Worlds that run on custom rules.
 
 use crate::function;
+use kafka_lab_analysis::summary::{Cause, Summary};
+use kafka_lab_analysis::words::{describe_limit, describe_summary, story};
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_parts::seam::MemberInput;
 use kafka_lab_parts::{Code, CodeError, Part, Question, Rules, SharedRules, Value, equivalence};
+use kafka_lab_picture::frame::{Window, describe, of_partition, of_world};
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::sample;
 use kafka_lab_sim::timeline::{Limit, Run, Timeline};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::frame::{Window, of_partition, of_world};
-use kafka_lab_view::live::LiveCluster;
-use kafka_lab_view::summary::{Cause, Summary};
-use kafka_lab_view::words::{describe, describe_limit, describe_summary, story};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::Arc;
 

@@ -3,9 +3,9 @@
 use super::summary::node_id;
 use crate::engine::Engine;
 use hyper::StatusCode;
+use kafka_lab_analysis::words::count;
 use kafka_lab_sim::features::{ArmedRule, InterceptionState};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::words::count;
 use serde_json::{Value, json};
 use std::time::Duration;
 

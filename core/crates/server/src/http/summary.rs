@@ -2,8 +2,8 @@
 
 use data_encoding::BASE64;
 use kafka_lab_model::ids::Names;
+use kafka_lab_play::served::{BrokerStatus, ClientTotals, GroupStatus, Loss, RecordExcerpt, Report};
 use kafka_lab_sim::world::Process;
-use kafka_lab_view::served::{BrokerStatus, ClientTotals, GroupStatus, Loss, RecordExcerpt, Report};
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value, json};
 use std::fmt::Display;

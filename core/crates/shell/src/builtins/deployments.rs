@@ -3,11 +3,12 @@
 use super::lab::check_policy;
 use crate::failure::{Failure, Outcome};
 use crate::process::Process;
+use kafka_lab_analysis::queries::is_removed;
+use kafka_lab_analysis::words::{count, duration, refused};
 use kafka_lab_model::ids::Endpoint;
+use kafka_lab_play::actions::menu::{add_member, settings};
 use kafka_lab_sim::gateway::ExecuteError;
 use kafka_lab_sim::world::{self, Consumer, World};
-use kafka_lab_view::actions::menu::{add_member, is_removed, settings};
-use kafka_lab_view::words::{count, duration, refused};
 use std::cell::Ref;
 
 /// How long a client may take to stop before it is killed, as in Kubernetes.

@@ -1,8 +1,8 @@
 //! `df`, with a row for each broker's disk.
 
 use crate::process::Process;
+use kafka_lab_picture::cluster::log_size_bytes;
 use kafka_lab_sim::client::admin::LOG_DIR;
-use kafka_lab_view::cluster::log_size_bytes;
 
 /// A disk without a capacity has dashes, as a file system without a size does.
 pub(super) fn df(process: &Process, is_human: bool) {

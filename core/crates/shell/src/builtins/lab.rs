@@ -6,11 +6,11 @@ use crate::failure::{Failure, Outcome, unsupported};
 use crate::process::Process;
 use crate::terminal::SessionMode;
 use crate::tools;
+use kafka_lab_analysis::words::refused;
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_sim::command::{Command, Expected, Script};
 use kafka_lab_sim::gateway::ExecuteError;
 use kafka_lab_sim::world::{self, World};
-use kafka_lab_view::words::refused;
 
 /// These only make sense in a script.
 pub(super) const UNAVAILABLE: [&str; 3] = ["seed", "step", "version"];

@@ -1,12 +1,12 @@
 //! The options of the lab's commands, with their default or current values, for `help` and completion.
 
+use kafka_lab_analysis::words::sentence_case;
 use kafka_lab_model::ids::PartitionId;
+use kafka_lab_play::actions::menu::settings::client_options;
 use kafka_lab_sim::command::reference::{CLUSTER_DEFAULTS, CommandDoc, DefaultValue, OptionDoc};
 use kafka_lab_sim::command::{Command, ProducerSettings, TopicChange};
 use kafka_lab_sim::examples::example;
 use kafka_lab_sim::gateway::Gateway;
-use kafka_lab_view::actions::menu::settings::client_options;
-use kafka_lab_view::words::sentence_case;
 
 /// Which of a command's options can change on a running cluster, and how.
 fn live_changes(verb: &str) -> &'static str {

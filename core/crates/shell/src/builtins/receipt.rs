@@ -2,10 +2,10 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::process::Process;
+use kafka_lab_analysis::words::count;
 use kafka_lab_model::ids::{ProducerIndex, RecordId};
 use kafka_lab_sim::command::{Acks, Command, Schedule, Script};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::words::count;
 use std::ops::RangeInclusive;
 
 const WAIT_MS_MAX: i64 = 2_000;

@@ -4,8 +4,8 @@ use super::config::Config;
 use crate::process::Process;
 use crate::terminal::ClientTrace;
 use kafka_lab_model::ids::{BrokerId, PartitionId, TopicName};
+use kafka_lab_picture::external::ClientState;
 use kafka_lab_sim::client::{NodeId, Request, Response, TopicPartition, TopicRef};
-use kafka_lab_view::external::ClientState;
 use std::cell::RefCell;
 use std::rc::Rc;
 

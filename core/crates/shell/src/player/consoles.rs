@@ -4,9 +4,9 @@ use super::timeline::Timeline;
 use crate::shell::{SessionId, Shell, TABS_MAX};
 use kafka_lab_model::ids::names::DYNAMIC;
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint, ProducerIndex, Tick};
+use kafka_lab_picture::cluster::{ClusterFrame, ClusterState, Entity, HOP_MS, Health, Transfer};
+use kafka_lab_picture::external::ClientState;
 use kafka_lab_sim::client::EXTERNAL_PRODUCER;
-use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, HOP_MS, Health, Transfer};
-use kafka_lab_view::external::ClientState;
 use std::rc::{Rc, Weak};
 
 /// A tab's further background clients aren't drawn.

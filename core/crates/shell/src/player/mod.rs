@@ -26,9 +26,9 @@ use consoles::Consoles;
 use journal::Entry;
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::seam::SharedRules;
+use kafka_lab_picture::cluster::ClusterFrame;
+use kafka_lab_play::live::{LiveCluster, Playhead};
 use kafka_lab_sim::command::{Command, Line, Script};
-use kafka_lab_view::cluster::ClusterFrame;
-use kafka_lab_view::live::{LiveCluster, Playhead};
 use std::rc::Rc;
 use tab::Tab;
 

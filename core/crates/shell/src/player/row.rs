@@ -1,8 +1,8 @@
 //! A line on a screen, and what it is about. That is read from its text, so it survives `grep` and `sort`.
 
 use kafka_lab_model::ids::{PartitionId, TopicName};
+use kafka_lab_picture::cluster::Entity;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::cluster::Entity;
 use std::sync::Arc;
 
 const FIRST_COLUMNS: [&str; 7] =

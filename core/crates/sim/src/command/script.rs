@@ -2,7 +2,7 @@
 
 use super::parse::Parser;
 use super::{Command, Problem};
-use crate::ids::Names;
+use crate::ids::{Names, Tick};
 
 /// A seed and commands: all that a run depends on. `Display` prints it as [`Script::parse`] reads it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -60,6 +60,25 @@ impl Script {
         match (last, command) {
             (Some(Command::Step { count }), Command::Step { count: more }) => *count += more,
             (_, command) => self.lines.push(Line::unnumbered(command)),
+        }
+    }
+
+    /// Inserts a command after everything else that happens at that time.
+    pub fn schedule(&mut self, at: Tick, command: &Command) {
+        let wait =
+            |ms: i64| (ms > 0).then(|| Line::unnumbered(Command::Wait { ms: u32::try_from(ms).unwrap_or(u32::MAX) }));
+        let (mut index, mut remaining_ms, mut rest_ms) = (0, at.0, 0);
+        while let Some(line) = self.lines.get(index) {
+            let ms = i64::from(line.command.wait_ms().unwrap_or(0));
+            if ms > remaining_ms {
+                rest_ms = ms - remaining_ms;
+                self.lines.remove(index);
+                break;
+            }
+            (index, remaining_ms) = (index + 1, remaining_ms - ms);
+        }
+        for line in [wait(rest_ms), Some(Line::unnumbered(command.clone())), wait(remaining_ms)].into_iter().flatten() {
+            self.lines.insert(index, line);
         }
     }
 

@@ -1,8 +1,7 @@
 //! Transparent buttons over the things in a picture, for selecting them.
 
+use kafka_lab_picture::cluster::{Entity, Target};
 use kafka_lab_sim::command::Link;
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::cluster::Entity;
 use leptos::prelude::document;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlElement, MouseEvent};

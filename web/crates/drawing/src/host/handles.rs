@@ -1,6 +1,6 @@
 //! Buttons for actions. Each lies in the slot that the picture has reserved for it, and moves with that.
 
-use kafka_lab_view::actions::Target;
+use kafka_lab_play::actions::Target;
 use leptos::prelude::*;
 use web_platform::dom::set_style_px;
 use web_platform::words::handling as words;

@@ -1,6 +1,6 @@
 //! Carries the machines from one picture to another that takes its place, such as from a stage to the cluster view.
 
-use kafka_lab_view::cluster::Entity;
+use kafka_lab_picture::cluster::Entity;
 
 use crate::kit::machine::{Band, chassis};
 use crate::paint::shape::{Bounds, Role, Shape, point};

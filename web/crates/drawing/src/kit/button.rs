@@ -1,6 +1,6 @@
 //! A button's slot. A layout reserves it, and the host lays a real button over it, at its right end.
 
-use kafka_lab_view::actions::Target;
+use kafka_lab_play::actions::Target;
 
 use crate::paint::shape::{Bounds, Role, Shape, TextStyle, point};
 use crate::paint::text::width_px;

@@ -2,7 +2,7 @@
 //! class and icon.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::frame::Wire;
+use kafka_lab_picture::frame::Wire;
 
 use crate::paint::shape::{Bounds, Point, Shape, grow, point, rect};
 

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use kafka_lab_view::cluster::{KeyColours, KeyHash};
+use kafka_lab_picture::cluster::{KeyColours, KeyHash};
 
 #[must_use]
 pub fn index(key: &str) -> usize {

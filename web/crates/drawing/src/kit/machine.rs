@@ -1,6 +1,6 @@
 //! A machine: a band with its icon, name and state, and a body for what it holds. It has three densities.
 
-use kafka_lab_view::cluster::{Entity, Health, Tone};
+use kafka_lab_picture::cluster::{Entity, Health, Tone};
 
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Ink, Shape, TextStyle, label, point, rect};

@@ -1,7 +1,7 @@
 //! A record, which looks the same in a producer, in flight, in a log and in a consumer.
 
-use kafka_lab_view::cluster::{KeyColours, KeyHash};
-use kafka_lab_view::frame::picture::{Parcel, ParcelState, Tone};
+use kafka_lab_picture::cluster::{KeyColours, KeyHash};
+use kafka_lab_picture::frame::picture::{Parcel, ParcelState, Tone};
 
 use super::key_fill::Hue;
 use crate::kit::key_fill;

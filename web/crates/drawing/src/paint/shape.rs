@@ -5,8 +5,8 @@
 //! thousand at a time without a reactive node for each.
 
 use kafka_lab_model::ids::{Names, RecordId};
-use kafka_lab_view::actions;
-use kafka_lab_view::cluster::Entity;
+use kafka_lab_picture::cluster::Entity;
+use kafka_lab_play::actions;
 
 use crate::paint::key::Key;
 use crate::paint::path::Path;

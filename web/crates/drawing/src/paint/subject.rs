@@ -1,10 +1,10 @@
 //! What on a stage can be pointed at, clicked and focused.
 
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint, MessageId, Offset};
+use kafka_lab_picture::cluster::Entity;
+use kafka_lab_picture::frame::TapeId;
+use kafka_lab_picture::frame::picture::Knob;
 use kafka_lab_sim::command::Link;
-use kafka_lab_view::cluster::Entity;
-use kafka_lab_view::frame::TapeId;
-use kafka_lab_view::frame::picture::Knob;
 
 /// One thing on a stage. It keeps its name while the run plays and in every fork.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

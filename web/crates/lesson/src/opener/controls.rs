@@ -1,6 +1,6 @@
 //! A toy's dials, buttons and fields.
 
-use kafka_lab_view::toy::{Control, ControlKind, Site};
+use kafka_lab_play::toy::{Control, ControlKind, Site};
 use leptos::html::Input;
 use leptos::prelude::*;
 

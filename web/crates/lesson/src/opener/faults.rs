@@ -1,6 +1,6 @@
 //! The buttons that break a toy's machines and wires, and mend them.
 
-use kafka_lab_view::toy::{Fault, Game, Place};
+use kafka_lab_play::toy::{Fault, Game, Place};
 use leptos::prelude::*;
 
 use super::play::Play;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::toy::{ControlState, Game, Toy, ToyFrame};
+use kafka_lab_play::toy::{ControlState, Game, Toy, ToyFrame};
 use leptos::prelude::*;
 
 use super::Opener;

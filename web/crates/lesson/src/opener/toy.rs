@@ -4,10 +4,9 @@ use std::sync::Arc;
 
 use kafka_lab_content::picture::View;
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::close_up::Kind;
-use kafka_lab_view::cluster::Entity;
-use kafka_lab_view::toy::Toy;
+use kafka_lab_picture::close_up::Kind;
+use kafka_lab_picture::cluster::{Entity, Target};
+use kafka_lab_play::toy::Toy;
 use leptos::html::Div;
 use leptos::prelude::*;
 

@@ -1,7 +1,7 @@
 //! What opens the course: programs that all talk to each other, and the same programs with a log in the middle. The
 //! learner sets how many there are; the picture is counted out from that.
 
-use kafka_lab_view::toy::{GoalState, Site};
+use kafka_lab_play::toy::{GoalState, Site};
 use leptos::prelude::*;
 
 use super::Opener;

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::goal::{Goal, Sight};
-use kafka_lab_view::ideas::loss_account;
+use kafka_lab_analysis::goal::{Goal, Sight};
+use kafka_lab_picture::ideas::loss_account;
 use leptos::prelude::*;
 
 use super::Stage;

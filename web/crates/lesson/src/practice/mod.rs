@@ -12,7 +12,7 @@ mod round;
 
 use std::sync::Arc;
 
-use kafka_lab_view::goal::Sight;
+use kafka_lab_analysis::goal::Sight;
 use leptos::prelude::*;
 
 use self::build::build;

@@ -1,6 +1,6 @@
 //! Myths: a wrong belief, the truth, and a run of a few seconds that shows it.
 
-use kafka_lab_view::goal::Sight;
+use kafka_lab_analysis::goal::Sight;
 use leptos::prelude::*;
 
 use super::Stage;

@@ -1,6 +1,6 @@
 //! A scene's advice for production. Running one of its commands puts a cluster and a terminal on the stage.
 
-use kafka_lab_view::goal::Sight;
+use kafka_lab_analysis::goal::Sight;
 use leptos::prelude::*;
 
 use crate::picture_column::StageOverride;

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::goal::{Condition, Goal, Sight};
 use kafka_lab_sim::timeline::BranchId;
-use kafka_lab_view::goal::{Condition, Goal, Sight};
 use leptos::prelude::*;
 
 use crate::prose::inlines;

@@ -1,6 +1,6 @@
 //! The question of a beat: asked on the stage, judged by the run. Its code comes with the answer's controls.
 
-use kafka_lab_view::goal::{Quantity, Sight};
+use kafka_lab_analysis::goal::{Quantity, Sight};
 use leptos::prelude::*;
 
 use super::{Step, Steps, Stretch};

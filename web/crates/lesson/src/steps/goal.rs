@@ -1,7 +1,7 @@
 //! "Make it happen": the card of the goal that a step ends with.
 
+use kafka_lab_analysis::goal::Sight;
 use kafka_lab_content::step_goal::{StepGoal, Verdict};
-use kafka_lab_view::goal::Sight;
 use leptos::prelude::*;
 
 use super::Steps;

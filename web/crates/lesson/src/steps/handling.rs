@@ -1,7 +1,7 @@
 //! Handling a step's picture: the story's next action, and the experiments that any other action starts.
 
+use kafka_lab_play::actions::{Cue, Mode};
 use kafka_lab_sim::timeline::Timeline;
-use kafka_lab_view::actions::{Cue, Mode};
 use leptos::prelude::*;
 
 use super::{Step, Steps, Stretch};

@@ -5,10 +5,10 @@ mod words;
 
 use std::sync::Arc;
 
+use kafka_lab_picture::frame::picture::Knob;
+use kafka_lab_picture::ideas::fates;
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::frame::picture::Knob;
-use kafka_lab_view::ideas::fates;
 use leptos::prelude::*;
 
 use super::Steps;

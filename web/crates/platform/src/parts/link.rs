@@ -2,8 +2,8 @@
 
 use kafka_lab_model::seam::{Part, SharedRules};
 use kafka_lab_parts::{Code, LINK_PARAMETER, SOURCE_BYTES_MAX, split};
+use kafka_lab_play::link::{read_document, write_document};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::link::{read_document, write_document};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 

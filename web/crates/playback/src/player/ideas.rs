@@ -2,7 +2,7 @@
 
 use std::hint::black_box;
 
-use kafka_lab_view::ideas::{Illustrate, illustrate};
+use kafka_lab_picture::ideas::{Illustrate, illustrate};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 

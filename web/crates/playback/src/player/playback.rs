@@ -7,13 +7,13 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_analysis::words::Sentence;
 use kafka_lab_model::ids::{ConsumerIndex, Offset, PartitionId, Tick};
+use kafka_lab_picture::frame::{Frame, TapeId, Term, Terms};
+use kafka_lab_picture::ideas::Illustrate;
+use kafka_lab_picture::record_card::RecordLocation;
 use kafka_lab_sim::timeline::Side;
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::frame::{Frame, TapeId, Term, Terms};
-use kafka_lab_view::ideas::Illustrate;
-use kafka_lab_view::record_card::RecordLocation;
-use kafka_lab_view::words::Sentence;
 use leptos::prelude::*;
 
 use super::beat::Moment;

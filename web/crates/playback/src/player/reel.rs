@@ -3,13 +3,13 @@
 use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use kafka_lab_analysis::words::Sentence;
 use kafka_lab_model::ids::PartitionId;
+use kafka_lab_picture::frame::picture::{Host, Instrument, Tone};
+use kafka_lab_picture::frame::{Frame, Terms};
+use kafka_lab_picture::ideas::{Context, Illustrate};
 use kafka_lab_sim::timeline::{Run, Walk};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::frame::picture::{Host, Instrument, Tone};
-use kafka_lab_view::frame::{Frame, Terms};
-use kafka_lab_view::ideas::{Context, Illustrate};
-use kafka_lab_view::words::Sentence;
 
 use super::beat::{Beat, Moment};
 use web_platform::content::PictureText;

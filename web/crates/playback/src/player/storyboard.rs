@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::frame::{Frame, Terms};
-use kafka_lab_view::ideas::Illustrate;
-use kafka_lab_view::mentions::Mentions;
+use kafka_lab_analysis::mentions::Mentions;
+use kafka_lab_picture::frame::{Frame, Terms};
+use kafka_lab_picture::ideas::Illustrate;
 
 use super::beat::Moment;
 use super::reel::{Direction, Source};

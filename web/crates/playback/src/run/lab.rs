@@ -7,16 +7,16 @@ mod recorded;
 use std::ops::Range;
 use std::sync::Arc;
 
+use kafka_lab_analysis::goal::Sight;
+use kafka_lab_analysis::refusal::try_commands;
+use kafka_lab_analysis::words::{self, Sentence};
 use kafka_lab_model::ids::{EventId, GroupIndex};
+use kafka_lab_play::actions::{Action, can_tell};
+use kafka_lab_play::link::LinkProblem;
 use kafka_lab_sim::command::{Command, Problem, Script};
 use kafka_lab_sim::event::{Event, Refusal};
 use kafka_lab_sim::timeline::{BranchId, Run, Timeline};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::{Action, can_tell};
-use kafka_lab_view::goal::Sight;
-use kafka_lab_view::link::LinkProblem;
-use kafka_lab_view::refusal::try_commands;
-use kafka_lab_view::words::{self, Sentence};
 
 use super::moves::moves;
 use super::reel::reel_of;

@@ -3,8 +3,8 @@
 use std::cell::{Cell, RefCell};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use kafka_lab_picture::frame::{Frame, FrameDifference, beside};
 use kafka_lab_sim::timeline::{Pair, Run, Side};
-use kafka_lab_view::frame::{Frame, FrameDifference, beside};
 use leptos::prelude::*;
 
 use super::lab::Lab;

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{GroupIndex, PartitionId};
+use kafka_lab_picture::frame::{Frame, of_group, on_stage};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
-use kafka_lab_view::frame::{Frame, of_group, on_stage};
 
 use crate::player::reel::Source;
 use crate::player::{Beat, Reel};

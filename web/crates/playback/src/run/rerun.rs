@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use kafka_lab_model::ids::ProducerIndex;
+use kafka_lab_picture::frame::picture::Knob;
 use kafka_lab_sim::command::{Acks, Command, Line, Script, TopicChange};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::frame::picture::Knob;
 
 /// The knobs that were turned, each with its position among its [`values`].
 pub type Turns = BTreeMap<Knob, u8>;

@@ -7,7 +7,13 @@ mod tests;
 use std::mem::discriminant;
 use std::sync::Arc;
 
+use kafka_lab_analysis::cleanup::Removals;
+use kafka_lab_analysis::summary::Counts;
+use kafka_lab_analysis::words::{FindingText, describe_finding};
 use kafka_lab_model::ids::Tick;
+use kafka_lab_picture::cluster::{ClusterFrame, Lesson, Node, Note};
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame::Terms;
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::event::{
     BrokerEvent, ConsumerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent, ProcessEvent, ProducerEvent,
@@ -15,12 +21,6 @@ use kafka_lab_sim::event::{
 };
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::cleanup::Removals;
-use kafka_lab_view::cluster::{ClusterFrame, Lesson, Node, Note};
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::frame::Terms;
-use kafka_lab_view::summary::Counts;
-use kafka_lab_view::words::{FindingText, describe_finding};
 
 use self::schedule::{Beat, Position, Schedule};
 

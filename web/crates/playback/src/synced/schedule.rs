@@ -1,7 +1,7 @@
 //! Pacing: long waits are compressed, and events that are too close together to follow are spread out.
 
 use kafka_lab_model::ids::Tick;
-use kafka_lab_view::cluster::HOP_MS;
+use kafka_lab_picture::cluster::HOP_MS;
 
 /// Gaps up to this long play in real time. Each doubling beyond that adds `DOUBLING_MS`.
 const REAL_TIME_MS: i64 = 1_000;

@@ -1,7 +1,7 @@
 //! Saves and opens recordings.
 
 use kafka_lab_model::ids::Tick;
-use kafka_lab_view::served::recording::{Recording, RecordingError};
+use kafka_lab_play::served::recording::{Recording, RecordingError};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen::JsValue;

@@ -11,9 +11,9 @@ mod words;
 
 use std::sync::Arc;
 
-use kafka_lab_view::actions::menu::{Target, words as menu_words};
-use kafka_lab_view::cluster::{ClusterFrame, Entity, HOP_MS};
-use kafka_lab_view::served::recording::Recording;
+use kafka_lab_picture::cluster::{ClusterFrame, Entity, HOP_MS, Target};
+use kafka_lab_play::actions::menu::words as menu_words;
+use kafka_lab_play::served::recording::Recording;
 use leptos::prelude::*;
 
 use self::popup::{Counter, Popup, select};

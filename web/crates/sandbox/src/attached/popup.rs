@@ -1,9 +1,9 @@
 //! What the popups contain. Their facts are those of the time that is shown, and their menus come from the server.
 
-use kafka_lab_view::actions::menu::{Item, Menu, Target, words as menu_words};
-use kafka_lab_view::cluster::{Entity, Series};
-use kafka_lab_view::served::recording::{Details, Sample, Table};
-use kafka_lab_view::words::sentence_case;
+use kafka_lab_analysis::words::sentence_case;
+use kafka_lab_picture::cluster::{Entity, Series, Target};
+use kafka_lab_play::actions::menu::{Item, Menu, words as menu_words};
+use kafka_lab_play::served::recording::{Details, Sample, Table};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 

@@ -2,8 +2,9 @@
 
 use js_sys::{Promise, Uint8Array};
 use kafka_lab_model::ids::Tick;
-use kafka_lab_view::actions::menu::{Menu, Target};
-use kafka_lab_view::served::recording::Recording;
+use kafka_lab_picture::cluster::Target;
+use kafka_lab_play::actions::menu::Menu;
+use kafka_lab_play::served::recording::Recording;
 use leptos::prelude::window;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsCast;

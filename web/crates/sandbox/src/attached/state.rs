@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use gloo_timers::callback::Timeout;
 use kafka_lab_model::ids::Tick;
-use kafka_lab_view::served::recording::{Recording, Sample};
+use kafka_lab_play::served::recording::{Recording, Sample};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 

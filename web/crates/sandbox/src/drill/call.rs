@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use kafka_lab_content::drills::{Case, Drill};
 use kafka_lab_model::ids::Tick;
+use kafka_lab_play::drill::{Judge, Trials, Verdict};
 use kafka_lab_shell::player::Action;
 use kafka_lab_shell::{Input, Policy};
 use kafka_lab_sim::command::Script;
-use kafka_lab_view::drill::{Judge, Trials, Verdict};
 use leptos::prelude::*;
 
 use super::{OnCall, conceal, settings, words};

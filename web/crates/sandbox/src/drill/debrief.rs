@@ -1,7 +1,7 @@
 //! The judge's verdict and, once the call is over, what happened.
 
 use kafka_lab_model::ids::Tick;
-use kafka_lab_view::drill::{Trial, Verdict};
+use kafka_lab_play::drill::{Trial, Verdict};
 use leptos::prelude::*;
 
 use super::call::Call;

@@ -1,8 +1,8 @@
 //! The clients' and brokers' logs, up to the clock's time.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::cluster::Level;
-use kafka_lab_view::live::LiveCluster;
+use kafka_lab_picture::cluster::Level;
+use kafka_lab_play::live::LiveCluster;
 use leptos::prelude::*;
 
 use super::words;

@@ -9,8 +9,8 @@ mod settings;
 pub mod words;
 
 use kafka_lab_model::ids::Tick;
+use kafka_lab_picture::cluster::{ClusterFrame, Entity, Note, RecordKind};
 use kafka_lab_shell::Policy;
-use kafka_lab_view::cluster::{ClusterFrame, Entity, Note, RecordKind};
 use leptos::prelude::*;
 
 pub use self::page::drill_page;
@@ -40,7 +40,7 @@ impl OnCall {
 pub fn seed_in(query: &Query) -> u32 {
     query
         .get(SEED)
-        .map_or(1, |text| text.parse().unwrap_or_else(|_| kafka_lab_view::cluster::KeyHash::new(text.as_bytes()).0))
+        .map_or(1, |text| text.parse().unwrap_or_else(|_| kafka_lab_picture::cluster::KeyHash::new(text.as_bytes()).0))
 }
 
 pub fn route(slug: Option<&str>, seed: Option<u32>) -> Route {

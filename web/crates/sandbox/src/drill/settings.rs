@@ -1,8 +1,9 @@
 //! A client's settings as a form, which types `redeploy` into the terminal.
 
+use kafka_lab_analysis::queries::is_removed;
 use kafka_lab_model::ids::GroupId;
-use kafka_lab_view::actions::menu::{is_removed, settings};
-use kafka_lab_view::cluster::Entity;
+use kafka_lab_picture::cluster::Entity;
+use kafka_lab_play::actions::menu::settings;
 use leptos::prelude::*;
 use web_sys::SubmitEvent;
 

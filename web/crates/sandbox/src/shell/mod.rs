@@ -12,8 +12,8 @@ mod tests;
 mod words;
 
 use kafka_lab_model::ids::Tick;
+use kafka_lab_picture::cluster::Entity;
 use kafka_lab_shell::Status;
-use kafka_lab_view::cluster::Entity;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 

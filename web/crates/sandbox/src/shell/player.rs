@@ -4,10 +4,10 @@ use std::hint::black_box;
 
 use kafka_lab_model::ids::Tick;
 use kafka_lab_model::seam::SharedRules;
+use kafka_lab_picture::cluster::ClusterFrame;
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_shell::Policy;
 use kafka_lab_shell::player::{Action, Journal, Player};
-use kafka_lab_view::cluster::ClusterFrame;
-use kafka_lab_view::live::LiveCluster;
 use send_wrapper::SendWrapper;
 
 use crate::simulation::{Simulation, Terminals};

@@ -1,10 +1,9 @@
 //! Terminal sessions through rewinding, undoing, saving and comparing.
 
 use kafka_lab_model::ids::Tick;
+use kafka_lab_picture::cluster::{Entity, Target};
 use kafka_lab_shell::player::{Action, ROW_BYTES_MAX, ROWS_MAX, RowKind};
 use kafka_lab_shell::{Input, Status, kafka_equivalent};
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::cluster::Entity;
 
 use super::player::{attach, open_journal};
 use crate::replay::{Inspection, Replay};

@@ -1,9 +1,9 @@
 //! The card of whatever was clicked in the picture: what can be done to it, and why it is as it is.
 
-use kafka_lab_view::actions::Action;
-use kafka_lab_view::cleanup::Removals;
-use kafka_lab_view::record_card::{RecordCard, RecordLocation};
-use kafka_lab_view::words::sentence_case;
+use kafka_lab_analysis::cleanup::Removals;
+use kafka_lab_analysis::words::sentence_case;
+use kafka_lab_picture::record_card::{RecordCard, RecordLocation};
+use kafka_lab_play::actions::Action;
 use leptos::prelude::*;
 
 use super::{Handling, recorded};

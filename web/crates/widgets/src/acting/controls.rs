@@ -1,9 +1,9 @@
 //! What belongs to nothing in the picture: time, the things that it leaves out, and the terminal.
 
+use kafka_lab_analysis::words::sentence_case;
 use kafka_lab_content::model::ControlText;
-use kafka_lab_view::actions::menu::parse_lines;
-use kafka_lab_view::actions::{self, Action};
-use kafka_lab_view::words::sentence_case;
+use kafka_lab_play::actions::menu::parse_lines;
+use kafka_lab_play::actions::{self, Action};
 use leptos::html::Details;
 use leptos::prelude::*;
 

@@ -13,7 +13,7 @@ pub use card::Card;
 pub(crate) use controls::ActingPanel;
 pub use controls::ChallengeControls;
 
-use kafka_lab_view::actions::{Action, Cue, Mode, Offer, Target};
+use kafka_lab_play::actions::{Action, Cue, Mode, Offer, Target};
 use leptos::prelude::*;
 
 use web_drawing::host::{Handle, Handles};

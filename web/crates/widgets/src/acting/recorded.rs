@@ -1,8 +1,9 @@
 //! The sandbox's menus on a challenge's cards, so that learners can do whatever their teacher did.
 
+use kafka_lab_picture::cluster::Target;
+use kafka_lab_picture::frame::TapeId;
+use kafka_lab_play::actions::menu::{Item, Row, menu, parse_lines, possible_menu};
 use kafka_lab_sim::world::World;
-use kafka_lab_view::actions::menu::{Item, Row, Target, menu, parse_lines, possible_menu};
-use kafka_lab_view::frame::TapeId;
 use leptos::prelude::*;
 
 use super::Handling;

@@ -1,7 +1,7 @@
 //! The switches above a close-up, which play the same actions again in another way.
 
-use kafka_lab_view::actions::Mode;
-use kafka_lab_view::close_up::Switch;
+use kafka_lab_picture::close_up::Switch;
+use kafka_lab_play::actions::Mode;
 use leptos::prelude::*;
 
 use super::Handling;

@@ -1,7 +1,7 @@
 //! Maps what is selected in a picture to what actions are done to.
 
-use kafka_lab_view::actions::Target;
-use kafka_lab_view::frame::{Frame, TapeId};
+use kafka_lab_picture::frame::{Frame, TapeId};
+use kafka_lab_play::actions::Target;
 
 use web_drawing::pictures::stage::{MarkName, Subject};
 

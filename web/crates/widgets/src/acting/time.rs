@@ -1,6 +1,6 @@
 //! Going back through an experiment, and on to its next timer.
 
-use kafka_lab_view::actions::Action;
+use kafka_lab_play::actions::Action;
 use leptos::prelude::*;
 
 use super::Handling;

@@ -1,8 +1,8 @@
 //! Opens the audited cluster in the live sandbox.
 
 use kafka_lab_audit::Rehearsal;
+use kafka_lab_play::link;
 use kafka_lab_sim::command::Script;
-use kafka_lab_view::link;
 use leptos::prelude::*;
 
 use super::words;

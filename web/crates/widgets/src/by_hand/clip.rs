@@ -6,11 +6,10 @@ use std::sync::Arc;
 use kafka_lab_content::picture::{Pacing, PictureText};
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_parts::round::{Answer, Board, Outcome, Stop};
+use kafka_lab_picture::frame::{Frame, Terms, describe};
+use kafka_lab_picture::ideas::{Illustrate, illustrate};
 use kafka_lab_sim::event::{EventKind, ProcessEvent};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::frame::{Frame, Terms};
-use kafka_lab_view::ideas::{Illustrate, illustrate};
-use kafka_lab_view::words::describe;
 use leptos::prelude::*;
 
 use super::words;

@@ -1,7 +1,7 @@
 //! How much, in words: what a run costs, how far a question looks, how long it took.
 
+use kafka_lab_analysis::words::{count, counted};
 use kafka_lab_checker::worst_case::{Asked, Knob, Looked};
-use kafka_lab_view::words::{count, counted};
 
 use super::words;
 

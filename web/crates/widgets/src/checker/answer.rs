@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::words::{count, counted};
 use kafka_lab_checker::checker::durability::Harm;
 use kafka_lab_checker::worst_case::{Asked, Outcome, StopTold, Verdict};
-use kafka_lab_view::words::{count, counted};
 use leptos::html::H2;
 use leptos::prelude::*;
 

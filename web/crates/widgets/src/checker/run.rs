@@ -1,10 +1,10 @@
 //! A run, step by step, with what can be done with it.
 
+use kafka_lab_analysis::words::sentence_case;
 use kafka_lab_checker::worst_case::{RunTold, StepTold};
+use kafka_lab_play::link;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::link;
-use kafka_lab_view::words::sentence_case;
 use leptos::prelude::*;
 
 use super::words;

@@ -1,8 +1,8 @@
 //! What was searched again: with one knob turned, and without one kind of fault.
 
+use kafka_lab_analysis::words::{count, counted};
 use kafka_lab_checker::checker::durability::Harm;
 use kafka_lab_checker::worst_case::{Asked, Knob, Outcome, Turned};
-use kafka_lab_view::words::{count, counted};
 use leptos::prelude::*;
 
 use super::amounts::cost;

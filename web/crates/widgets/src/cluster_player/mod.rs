@@ -6,8 +6,8 @@ mod words;
 
 use std::sync::Arc;
 
-use kafka_lab_view::summary::Counts;
-use kafka_lab_view::words::FindingText;
+use kafka_lab_analysis::summary::Counts;
+use kafka_lab_analysis::words::FindingText;
 use leptos::prelude::*;
 
 pub use self::clock::{Clock, CueCommand};

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_analysis::words::{self as core_words, Sentence};
 use kafka_lab_model::ids::{EventId, Names, Tick};
+use kafka_lab_picture::frame::{DifferenceRow, FrameDifference, Terms, frame_difference, shows_groups};
+use kafka_lab_play::actions::can_tell;
 use kafka_lab_sim::event::{ClusterEvent, Event, EventKind, NetworkEvent};
 use kafka_lab_sim::timeline::{Difference, Pair, Side};
-use kafka_lab_view::actions::can_tell;
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::frame::{FrameDifference, Terms, shows_groups};
-use kafka_lab_view::words::{self as core_words, Sentence};
 use leptos::prelude::*;
 
 use web_drawing::sentence::{seconds, sentence};
@@ -161,7 +161,7 @@ pub(super) fn Now(
 }
 
 fn row(difference: &FrameDifference, [left_names, right_names]: &[Names; 2], cast: &Cast) -> impl IntoView + use<> {
-    let core_words::DifferenceRow { about, left, right } = core_words::frame_difference(difference);
+    let DifferenceRow { about, left, right } = frame_difference(difference);
     let about = about.with_names(right_names).with_names(left_names);
     let (left, right) = (left.with_names(left_names), right.with_names(right_names));
     let [about, left, right] = [about, left, right].map(|it| cast.sentence(it));

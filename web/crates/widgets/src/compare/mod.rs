@@ -2,7 +2,7 @@
 //!
 //! One clock plays both. A step of it is an event of one run or the same event of both
 //! (`kafka_lab_sim::timeline::Pair`); each stage shows its own run's frame, which knows what the other shows otherwise
-//! (`kafka_lab_view::frame::beside`).
+//! (`kafka_lab_picture::frame::beside`).
 
 mod list;
 mod outcome;

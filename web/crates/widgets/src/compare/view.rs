@@ -3,8 +3,8 @@
 use std::hint::black_box;
 use std::sync::Arc;
 
+use kafka_lab_picture::frame::{FrameDifference, Terms};
 use kafka_lab_sim::timeline::{Difference, Pair, Run, Side};
-use kafka_lab_view::frame::{FrameDifference, Terms};
 use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::{Event, HtmlDivElement};

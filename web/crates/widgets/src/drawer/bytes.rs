@@ -1,11 +1,11 @@
 //! The bytes of a batch: every field with its place, in the table and in the dump; to point at one shows the other.
 
+use kafka_lab_analysis::batch_bytes::open;
 use kafka_lab_inspect::inspect::FieldRow;
 use kafka_lab_model::bytes::Field;
 use kafka_lab_model::ids::{Offset, PartitionId};
+use kafka_lab_picture::frame::TapeId;
 use kafka_lab_sim::world::{Body, PartitionView};
-use kafka_lab_view::batch_bytes::open;
-use kafka_lab_view::frame::TapeId;
 use leptos::prelude::*;
 
 use web_drawing::pictures::stage::Subject;

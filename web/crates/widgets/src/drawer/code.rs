@@ -1,6 +1,6 @@
 //! The code that ran: the rule behind the event at hand, its real source text, the line that decided marked.
 
-use kafka_lab_view::explain::decided;
+use kafka_lab_analysis::explain::decided;
 use leptos::prelude::*;
 
 use super::reveal::reveal;
@@ -24,7 +24,7 @@ pub(super) fn Code(lab: Lab) -> impl IntoView {
         match content.rules() {
             Some(Ok(rules)) => match rules.iter().find(|rule| rule.name == decided.rule) {
                 Some(rule) => view! {
-                    <p class="code-event">{sentence(kafka_lab_view::words::story(&event))}</p>
+                    <p class="code-event">{sentence(kafka_lab_analysis::words::story(&event))}</p>
                     {source(rule, decided.variant.as_str())}
                 }
                 .into_any(),

@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::metrics::{Known, METRICS, Meter, Point, Rates, Reading, series_from};
+use kafka_lab_analysis::words;
 use kafka_lab_sim::timeline::BranchId;
-use kafka_lab_view::metrics::{Known, METRICS, Meter, Point, Rates, Reading, series_from};
-use kafka_lab_view::words;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent, MouseEvent};

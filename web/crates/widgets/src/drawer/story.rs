@@ -3,11 +3,11 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::words::{lag_check, with_partitions};
 use kafka_lab_model::ids::MessageKind;
 use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind, NetworkEvent, ProducerEvent};
 use kafka_lab_sim::groups::member::MemberTurn;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::words::{lag_check, with_partitions};
 use leptos::prelude::*;
 use web_sys::KeyboardEvent;
 

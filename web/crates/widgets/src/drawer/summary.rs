@@ -1,13 +1,13 @@
 //! What went wrong in the sandbox's run. It covers the whole run, so it stays put while the reader visits its events.
 
 use crate::remedies::{Fix, remedy_buttons, verdict};
-use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::remedy::{Outcome, Trial};
-use kafka_lab_view::summary::{Finding, Summary};
-use kafka_lab_view::words::{
+use kafka_lab_analysis::remedy::{Outcome, Trial};
+use kafka_lab_analysis::summary::{Finding, Summary};
+use kafka_lab_analysis::words::{
     FindingText, describe_account, describe_counts, describe_finding, describe_limit, describe_signals, story,
     with_partitions,
 };
+use kafka_lab_sim::timeline::Run;
 use leptos::prelude::*;
 use std::sync::Arc;
 

@@ -1,13 +1,13 @@
 //! Why: the chain of causes of an event, and the reason for what has not happened.
 
+use kafka_lab_analysis::cleanup::{Answer, Removals, about_record, about_segment};
+use kafka_lab_analysis::explain::{About, Question, Remedy, explain_in, questions_in};
+use kafka_lab_analysis::words::{self, Noun};
 use kafka_lab_model::ids::{BrokerId, Endpoint, PartitionId, RecordId};
+use kafka_lab_picture::frame::{Frame, TapeId, Term};
 use kafka_lab_sim::event::{ControllerEvent, Event, EventKind};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{PartitionView, World};
-use kafka_lab_view::cleanup::{Answer, Removals, about_record, about_segment};
-use kafka_lab_view::explain::{About, Question, Remedy, explain_in, questions_in};
-use kafka_lab_view::frame::{Frame, TapeId, Term};
-use kafka_lab_view::words::{self, Noun};
 use leptos::prelude::*;
 use std::sync::Arc;
 

@@ -6,9 +6,9 @@ mod style;
 use std::sync::Arc;
 
 use kafka_lab_content::figure::{Figure, FigureError, Staging, play_script};
+use kafka_lab_play::link::{self, RUN};
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::link::{self, RUN};
 
 pub use self::still::Still;
 use web_drawing::paint::svg_text::escape;

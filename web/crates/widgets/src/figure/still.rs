@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use kafka_lab_content::figure::Figure;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::ideas::illustrate;
-use kafka_lab_view::words;
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_picture::frame;
+use kafka_lab_picture::ideas::illustrate;
 
 use super::{Attribute, FigureOptions, start_tag, style};
 use crate::lesson_cluster::lesson_frame;
@@ -117,7 +117,7 @@ fn draw(figure: &Figure, moment: usize, (width_px, height_px): (u32, u32), optio
             svg: still::of_layout(layers::STANDARD, &stop.frame, &layout, ""),
             has_room: layout.viewport().height <= height_px + 1.0 && layout.fit.detail() < Some(Detail::Brief),
             caption: stop.frame.caption.to_string(),
-            description: words::describe(&stop.frame),
+            description: frame::describe(&stop.frame),
         }
     };
     if let Some(written) = picture.caption.as_ref().filter(|_| moment == picture.moments.end) {

@@ -1,7 +1,7 @@
 //! The dialog's section for a figure: what its author can choose, its HTML, and a preview.
 
-use kafka_lab_view::link;
-use kafka_lab_view::link::RUN;
+use kafka_lab_play::link;
+use kafka_lab_play::link::RUN;
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};

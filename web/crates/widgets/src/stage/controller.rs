@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::frame::{FlyingMessage, Frame};
+use kafka_lab_picture::frame::{FlyingMessage, Frame};
 use leptos::prelude::*;
 use web_drawing::animator::diff::{Diff, Fate};
 use web_drawing::host::{BoxSize, Picture, Surface, Transition};

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::mentions::Mentions;
+use kafka_lab_analysis::mentions::Mentions;
+use kafka_lab_picture::frame::Frame;
 use leptos::prelude::*;
 
 use web_drawing::pictures::stage::layout::{Fit, Flanks, Layout, Stop, View};

@@ -1,7 +1,7 @@
 //! What mouse, finger and keys do on a stage: choose a thing, go from thing to thing, give an answer.
 
 use kafka_lab_model::ids::{ConsumerIndex, Offset};
-use kafka_lab_view::frame::TapeId;
+use kafka_lab_picture::frame::TapeId;
 use leptos::prelude::*;
 use web_drawing::host::{Surface, Transition};
 use web_drawing::paint::key::Key;

@@ -1,6 +1,7 @@
 //! The stage: its picture, its caption, and its text for those who don't see it.
 
-use kafka_lab_view::words;
+use kafka_lab_analysis::words;
+use kafka_lab_picture::frame;
 use leptos::prelude::*;
 use web_drawing::caption::{caption_links, publish_caption};
 use web_drawing::host::{Host, STILL_WIDTHS, Surface};
@@ -73,7 +74,7 @@ pub fn Stage(playback: Playback, #[prop(optional)] more: Option<More>) -> impl I
     let said = |idle: Idle| format!("{} {}", words::duration(idle.passes_ms), stage_words::PASSES);
     let stills = |index: usize| {
         let (frame, view) = (playback.frame.get(), View::of_width(STILL_WIDTHS[index]));
-        still::picture(layers::STANDARD, &frame, &view, &words::describe(&frame))
+        still::picture(layers::STANDARD, &frame, &view, &frame::describe(&frame))
     };
     view! {
         <figure class="stage">
@@ -100,7 +101,7 @@ fn Described(playback: Playback) -> impl IntoView {
     let described = Memo::new(move |_| {
         playback.reel.track();
         let frame = if playback.playing.get() { playback.frame.get_untracked() } else { playback.frame.get() };
-        words::describe(&frame)
+        frame::describe(&frame)
     });
     view! { <div class="unseen stage-words">{move || with_identifiers(&described.read())}</div> }
 }

@@ -1,6 +1,6 @@
 //! Links to what is shown: of the lesson the moment, of a run of one's own the whole script.
 
-use kafka_lab_view::link::{self, Place, RUN};
+use kafka_lab_play::link::{self, Place, RUN};
 use leptos::prelude::*;
 
 use crate::share::{self, ShareButton, ShareTarget};

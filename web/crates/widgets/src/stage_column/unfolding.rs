@@ -1,7 +1,7 @@
 //! Of several partitions a stage shows the leader's log. The copies of one of them are shown when they are asked for.
 
 use kafka_lab_model::ids::PartitionId;
-use kafka_lab_view::frame::TapeId;
+use kafka_lab_picture::frame::TapeId;
 use leptos::prelude::*;
 
 use web_drawing::pictures::stage::Subject;

@@ -2,14 +2,14 @@
 
 pub mod prompt;
 
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_analysis::refusal::describe_refusal;
+use kafka_lab_analysis::words::story;
 use kafka_lab_shell::complete_command;
 use kafka_lab_sim::command::{Command, Expected, HELP, Problem, Script};
 use kafka_lab_sim::event::{ControllerEvent, EventKind};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Recording, World};
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::refusal::describe_refusal;
-use kafka_lab_view::words::story;
 use leptos::prelude::*;
 use web_drawing::sentence::with_identifiers;
 use web_sys::KeyboardEvent;

@@ -1,7 +1,7 @@
 //! The transport of a run that plays event by event. It adds stepping, jumping by kind, and forking.
 
-use kafka_lab_view::frame::Term;
-use kafka_lab_view::words::clock;
+use kafka_lab_analysis::words::clock;
+use kafka_lab_picture::frame::Term;
 use leptos::ev;
 use leptos::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use kafka_lab_design::brief::Brief;
 use kafka_lab_design::topology::Topology;
-use kafka_lab_view::link::write_document;
+use kafka_lab_play::link::write_document;
 use leptos::prelude::*;
 
 use crate::address::Opened;

@@ -1,7 +1,7 @@
 //! Pauses and repairs the live model, scrubs through a replay, and opens either in the sandbox.
 
+use kafka_lab_play::link;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::link;
 use leptos::prelude::*;
 
 use crate::board::Board;

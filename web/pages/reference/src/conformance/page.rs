@@ -57,7 +57,7 @@ fn StoryPart(story: Story) -> impl IntoView {
     let agreed: u32 = story.marks.iter().map(|mark| mark.agreed).sum();
     let differ: usize = story.marks.iter().map(|mark| mark.differences.len()).sum();
     let all = usize::try_from(agreed).unwrap_or(usize::MAX).saturating_add(differ);
-    let address = href(&Route::Sandbox { query: Query(vec![(kafka_lab_view::link::RUN.to_owned(), story.run)]) });
+    let address = href(&Route::Sandbox { query: Query(vec![(kafka_lab_play::link::RUN.to_owned(), story.run)]) });
     let led = story.marks.iter().any(|mark| mark.led.is_some());
     view! {
         <li>

@@ -1,8 +1,8 @@
 //! The ten parts, each in the machine that runs it.
 
+use kafka_lab_analysis::words::count;
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::describe;
-use kafka_lab_view::words::count;
 use leptos::prelude::*;
 
 use super::{PartSet, Status};

@@ -6,7 +6,7 @@ use super::told::{DataFolder, Owner, PartitionTold};
 use crate::inspect::answer::Told;
 use crate::inspect::folder::partition_name::{Aside, aside_in};
 use crate::inspect::report::listed;
-use kafka_lab_view::words::{count, counted};
+use kafka_lab_analysis::words::{count, counted};
 
 impl DataFolder {
     /// As text.

@@ -1,7 +1,7 @@
 //! Files that are missing or that a broker can't read, folders that are not where they should be, times that can't be.
 
 use crate::inspect::{Reaction, SnapshotPart, Wrong, iso_time, time_words};
-use kafka_lab_view::words::counted;
+use kafka_lab_analysis::words::counted;
 
 /// Times between 2000 and 2100 are taken for real ones.
 const EARLIEST_MS: i64 = 946_684_800_000;

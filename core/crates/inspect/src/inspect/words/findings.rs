@@ -7,7 +7,7 @@
 use super::beside::{then_beside, what_beside};
 use super::relations::{at_stake, related, then_related};
 use crate::inspect::{Finding, Recovery, Told, Wrong};
-use kafka_lab_view::words::{count, counted};
+use kafka_lab_analysis::words::{count, counted};
 
 const BOOTSTRAP: &str = "A node reads this snapshot at every startup, and can't start while it is damaged.";
 const KEEPS: &str = "The CRC is valid, so recovery keeps the batch. A consumer that reaches it stops with an error.";

@@ -1,7 +1,7 @@
 //! What is wrong with a segment's indexes, and whether a broker builds them again.
 
 use crate::inspect::{Finding, Recovery, Wrong, iso_time};
-use kafka_lab_view::words::{count, counted};
+use kafka_lab_analysis::words::{count, counted};
 
 /// Of an index, held against its log.
 pub(super) fn what_index(finding: &Finding, at: &str) -> String {

@@ -2,7 +2,7 @@
 
 use crate::ids::Offset;
 use crate::inspect::{Lack, Relation};
-use kafka_lab_view::words::{count, counted};
+use kafka_lab_analysis::words::{count, counted};
 
 /// "A (broker-1/orders-0)".
 fn name(side: usize, names: &[String]) -> String {

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kafka_lab_analysis::summary::Summarizer;
+use kafka_lab_analysis::words::count;
 use kafka_lab_model::seam::{Part, Question};
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::Decision;
-use kafka_lab_view::summary::Summarizer;
-use kafka_lab_view::words::count;
 
 use crate::attack::judges::{judge, taught_judge};
 

@@ -6,6 +6,7 @@ use super::last_call;
 use super::taught::TaughtJudge;
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Random, Violation};
+use kafka_lab_analysis::words::count;
 use kafka_lab_model::assignors;
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint};
 use kafka_lab_model::seam::Part;
@@ -14,7 +15,6 @@ use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind, ProcessEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::{Decision, World};
-use kafka_lab_view::words::count;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 

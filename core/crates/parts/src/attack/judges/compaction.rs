@@ -5,11 +5,11 @@ mod situation;
 use super::{judged_partition, last_call};
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Random, Violation};
+use kafka_lab_analysis::words::duration;
 use kafka_lab_model::seam::Question;
 use kafka_lab_sim::event::{ConsumerEvent, EventKind, LogEvent, ProducerEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
-use kafka_lab_view::words::duration;
 use std::collections::BTreeMap;
 
 const KEEPS_LATEST: usize = 0;

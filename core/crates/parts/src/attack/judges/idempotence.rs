@@ -5,13 +5,13 @@ mod situation;
 use super::taught::TaughtJudge;
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Random, Violation};
+use kafka_lab_analysis::summary::Summarizer;
 use kafka_lab_model::ids::{ProducerIndex, RecordId};
 use kafka_lab_model::seam::Part;
 use kafka_lab_model::seam::Question;
 use kafka_lab_sim::event::{Event, EventKind, LogEvent, PendingSend, ProducerEvent, ReplicaEvent};
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::Decision;
-use kafka_lab_view::summary::Summarizer;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 

@@ -9,11 +9,11 @@ mod situation;
 use super::last_call;
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Search, Violation};
+use kafka_lab_analysis::words::count;
 use kafka_lab_model::seam::{SharedRules, Value};
 use kafka_lab_sim::event::{EventKind, LogEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
-use kafka_lab_view::words::count;
 
 const USES_ALL: usize = 0;
 const SPREADS: usize = 1;

@@ -5,11 +5,11 @@ mod situation;
 use super::taught::TaughtJudge;
 use crate::Code;
 use crate::attack::{Case, Judge, Probes, Random, Violation};
+use kafka_lab_analysis::words::{count, duration};
 use kafka_lab_model::seam::{Part, Question, SegmentInput, Value};
 use kafka_lab_sim::event::{EventKind, LogEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::Decision;
-use kafka_lab_view::words::{count, duration};
 use std::sync::LazyLock;
 
 const KEEPS: usize = 0;

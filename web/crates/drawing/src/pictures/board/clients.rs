@@ -1,9 +1,9 @@
 //! The boards of the cleaner, of a group's leader, and of a broker that checks a batch.
 
+use kafka_lab_analysis::words::{count, duration};
 use kafka_lab_model::seam::Question;
 use kafka_lab_parts::round::Board;
-use kafka_lab_view::cluster::{KeyColours, KeyHash};
-use kafka_lab_view::words::{count, duration};
+use kafka_lab_picture::cluster::{KeyColours, KeyHash};
 
 use super::parts::{CELL_HEIGHT, Columns, INNER_WIDTH, MARGIN, ROW_HEIGHT, at_origin, shape_at, thirds};
 use super::{Drawing, HEIGHT, InputKind};

@@ -1,7 +1,7 @@
 //! Draws each producer's batches end to end, as long as their bytes, with its figures under them.
 
 use kafka_lab_model::bytes::HEADER_BYTES;
-use kafka_lab_view::close_up::{Batches, Sender};
+use kafka_lab_picture::close_up::{Batches, Sender};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
 use super::records::PlacedRecord;

@@ -1,7 +1,8 @@
 //! Draws a leader's page cache above its disk, with each consumer's place and where its bytes have come from.
 
-use kafka_lab_view::close_up::{Cache, CacheReader, CacheState};
-use kafka_lab_view::cluster::{ReadBytes, abbreviate};
+use kafka_lab_analysis::byte_flow::ReadBytes;
+use kafka_lab_picture::close_up::{Cache, CacheReader, CacheState};
+use kafka_lab_picture::cluster::abbreviate;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, owner, shorten};
 use super::records::PlacedRecord;

@@ -2,7 +2,7 @@
 //! the totals came from.
 
 use kafka_lab_model::ids::{PartitionId, Tick};
-use kafka_lab_view::close_up::{Change, CountInput, Counts, Fate, StreamClock, Total, minutes};
+use kafka_lab_picture::close_up::{Change, CountInput, Counts, Fate, StreamClock, Total, minutes};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around, owner};
 use super::tight::Tightness;

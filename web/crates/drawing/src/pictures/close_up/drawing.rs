@@ -1,11 +1,11 @@
 //! A close-up as shapes and buttons, and the parts that all kinds are drawn with.
 
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_analysis::mentions::Mentions;
 use kafka_lab_model::ids::{BrokerId, Endpoint, PartitionId};
-use kafka_lab_view::actions::{self, menu::Target};
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::close_up::{Body, CloseUp, Wiring};
-use kafka_lab_view::cluster::{Entity, Health, Tone};
-use kafka_lab_view::mentions::Mentions;
+use kafka_lab_picture::close_up::{Body, CloseUp, Wiring};
+use kafka_lab_picture::cluster::{Entity, Health, Target, Tone};
+use kafka_lab_play::actions;
 
 use super::faults::PlacedWire;
 use super::records::PlacedRecord;

@@ -2,7 +2,7 @@
 //! needs, and each vote travels there along an arrow.
 
 use kafka_lab_model::ids::ControllerId;
-use kafka_lab_view::close_up::Election;
+use kafka_lab_picture::close_up::Election;
 
 use super::drawing::{Drawing, around};
 use crate::paint::path::Path;

@@ -2,12 +2,12 @@
 //!
 //! A kind only says which link a wire is, and which broker a box stands for.
 
+use kafka_lab_analysis::words::endpoint_name;
 use kafka_lab_model::ids::{BrokerId, Endpoint};
+use kafka_lab_picture::cluster::{Entity, Health, Target};
+use kafka_lab_picture::frame::Wire;
+use kafka_lab_play::actions;
 use kafka_lab_sim::command::Link;
-use kafka_lab_view::actions::{self, menu::Target};
-use kafka_lab_view::cluster::{Entity, Health};
-use kafka_lab_view::frame::Wire;
-use kafka_lab_view::words::endpoint_name;
 
 use super::drawing::{BAND, Drawing, around};
 use super::tight;

@@ -1,7 +1,8 @@
 //! The checks that tests apply to a close-up.
 
-use kafka_lab_view::actions::{self, menu::Target};
-use kafka_lab_view::close_up::CloseUp;
+use kafka_lab_picture::close_up::CloseUp;
+use kafka_lab_picture::cluster::Target;
+use kafka_lab_play::actions;
 
 use super::drawing::Drawing;
 use super::fit;

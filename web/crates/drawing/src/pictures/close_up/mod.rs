@@ -30,7 +30,7 @@ mod zones;
 pub use legibility::{assert_legible, lesson_picture, problems_in_box};
 pub use view::{CloseUpView, Press};
 
-use kafka_lab_view::close_up::{CloseUp, Content};
+use kafka_lab_picture::close_up::{CloseUp, Content};
 
 use self::drawing::Drawing;
 use self::tight::Tightness;

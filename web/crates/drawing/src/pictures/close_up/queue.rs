@@ -2,11 +2,9 @@
 
 use std::f64::consts::TAU;
 
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::close_up::{Body, Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
-use kafka_lab_view::cluster::Entity;
-use kafka_lab_view::cluster::abbreviate;
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_picture::close_up::{Body, Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
+use kafka_lab_picture::cluster::{Entity, Target, abbreviate};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, owner, shorten};
 use super::tight::{self, Tightness};

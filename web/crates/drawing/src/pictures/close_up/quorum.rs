@@ -3,10 +3,10 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::actions::{self, menu::Target};
-use kafka_lab_view::close_up::{Observer, Quorum, Voter};
-use kafka_lab_view::cluster::{Entity, Health};
-use kafka_lab_view::record_card::{Log, RecordLocation};
+use kafka_lab_picture::close_up::{Observer, Quorum, Voter};
+use kafka_lab_picture::cluster::{Entity, Health, Target};
+use kafka_lab_picture::record_card::{Log, RecordLocation};
+use kafka_lab_play::actions;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, owner};
 use super::election;

@@ -3,10 +3,10 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::ConsumerIndex;
-use kafka_lab_view::actions::Target;
-use kafka_lab_view::close_up::{GroupLane, READ_SLOTS, Rebalance};
-use kafka_lab_view::cluster::Health;
-use kafka_lab_view::record_card::RecordLocation;
+use kafka_lab_picture::close_up::{GroupLane, READ_SLOTS, Rebalance};
+use kafka_lab_picture::cluster::Health;
+use kafka_lab_picture::record_card::RecordLocation;
+use kafka_lab_play::actions::Target;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, owner};
 use super::records::PlacedRecord;

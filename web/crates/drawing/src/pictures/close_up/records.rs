@@ -1,8 +1,8 @@
 //! Where a close-up's records are, so that they can be selected and their copies can light up.
 
 use kafka_lab_model::ids::{BrokerId, PartitionId};
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::record_card::RecordLocation;
+use kafka_lab_picture::cluster::Target;
+use kafka_lab_picture::record_card::RecordLocation;
 
 use super::drawing::Drawing;
 use crate::host::Button;

@@ -1,6 +1,6 @@
 //! Draws one batch at each machine that it passes, in columns, so that what changes on the way stands out.
 
-use kafka_lab_view::close_up::{Body, Route, Stamp};
+use kafka_lab_picture::close_up::{Body, Route, Stamp};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
 use super::records::PlacedRecord;

@@ -1,9 +1,9 @@
 //! No text in a close-up collides, and nothing leaves the picture.
 
 use kafka_lab_model::ids::Tick;
+use kafka_lab_picture::close_up::{Focus, Kind};
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_sim::command::Script;
-use kafka_lab_view::close_up::{Focus, Kind};
-use kafka_lab_view::live::LiveCluster;
 
 use super::assert_legible;
 

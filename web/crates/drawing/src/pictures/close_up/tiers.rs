@@ -2,9 +2,8 @@
 
 use std::ops::Range;
 
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::close_up::{Body, Reader, Segment, Shelf, Tiers};
-use kafka_lab_view::cluster::{Entity, Health, KeyColours};
+use kafka_lab_picture::close_up::{Body, Reader, Segment, Shelf, Tiers};
+use kafka_lab_picture::cluster::{Entity, Health, KeyColours, Target};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around, owner};
 use super::tight::{self, Tightness};

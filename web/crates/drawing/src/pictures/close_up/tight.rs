@@ -5,9 +5,8 @@
 //! share out the height itself. To keep it steady, its height should follow from the stop and the machines, and not
 //! from what is in flight. A machine has the same key as a card, a row and a chip, so it glides from one to another.
 
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::close_up::Body;
-use kafka_lab_view::cluster::{Health, Tone};
+use kafka_lab_picture::close_up::Body;
+use kafka_lab_picture::cluster::{Health, Target, Tone};
 
 use super::drawing::{Drawing, shorten, style};
 use crate::kit::machine::{self, Band, FOLDED};

@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use crate::caption::{caption_links, publish_caption};
 use crate::sentence::with_identifiers;
+use kafka_lab_picture::close_up::CloseUp;
+use kafka_lab_picture::cluster::Target;
+use kafka_lab_picture::record_card::RecordLocation;
 use kafka_lab_sim::command::Link;
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::close_up::CloseUp;
-use kafka_lab_view::record_card::RecordLocation;
 use leptos::prelude::*;
 
 use super::drawing::Drawing;

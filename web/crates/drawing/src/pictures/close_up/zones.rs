@@ -2,8 +2,8 @@
 
 use kafka_lab_content::pacing::clock::ease;
 use kafka_lab_model::ids::{Endpoint, Tick};
-use kafka_lab_view::close_up::{Flow, Resident, Tail, Zones, size};
-use kafka_lab_view::cluster::{HOP_MS, REPLAY_NOTE, abbreviate};
+use kafka_lab_picture::close_up::{Flow, Resident, Tail, Zones, size};
+use kafka_lab_picture::cluster::{HOP_MS, REPLAY_NOTE, abbreviate};
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around};
 use super::tight::Tightness;

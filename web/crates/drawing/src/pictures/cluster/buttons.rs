@@ -1,7 +1,6 @@
 //! The buttons that lie over the picture, as plain data.
 
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::cluster::{ClusterState, Entity, ReplicaRole, zone_label};
+use kafka_lab_picture::cluster::{ClusterState, Entity, ReplicaRole, Target, zone_label};
 
 use super::layout::Layout;
 use crate::host::Button;

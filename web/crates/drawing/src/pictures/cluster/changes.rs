@@ -1,6 +1,6 @@
 //! What a new picture asks of the view: whether to glide to it, and where to scroll.
 
-use kafka_lab_view::cluster::{ClusterState, Entity, Health, Node, Tone};
+use kafka_lab_picture::cluster::{ClusterState, Entity, Health, Node, Tone};
 
 use super::layout::Layout;
 use crate::paint::shape::{Bounds, Role, Shape};

@@ -3,9 +3,8 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{BrokerId, Tick};
-use kafka_lab_view::actions::menu::Target;
-use kafka_lab_view::cluster::{ClusterFrame, ClusterState, Entity, ReplicaRole, ReplicaRow};
-use kafka_lab_view::record_card::RecordLocation;
+use kafka_lab_picture::cluster::{ClusterFrame, ClusterState, Entity, ReplicaRole, ReplicaRow, Target};
+use kafka_lab_picture::record_card::RecordLocation;
 use web_platform::animation::wants_motion;
 
 use super::buttons::buttons;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kafka_lab_view::cluster::{ClusterFrame, Entity};
+use kafka_lab_picture::cluster::{ClusterFrame, Entity};
 
 use super::buttons::buttons;
 use super::layers;

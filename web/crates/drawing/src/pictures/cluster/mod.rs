@@ -15,13 +15,13 @@ mod turns;
 mod view;
 
 pub use controller::Selection;
-pub use kafka_lab_view::cluster::Entity;
+pub use kafka_lab_picture::cluster::Entity;
 pub use layout::Pin;
 pub(crate) use layout::tone_class;
 pub use turns::{Turn, Turns};
 pub use view::ClusterView;
 
-use kafka_lab_view::cluster::ClusterFrame;
+use kafka_lab_picture::cluster::ClusterFrame;
 
 use crate::paint::svg_text;
 

@@ -3,9 +3,9 @@
 mod pages;
 
 use kafka_lab_model::ids::{Endpoint, Tick};
+use kafka_lab_picture::cluster::{ClusterFrame, HOP_MS, RECORDS_MAX, ReplicaCounts};
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_sim::command::Script;
-use kafka_lab_view::cluster::{ClusterFrame, HOP_MS, RECORDS_MAX, ReplicaCounts};
-use kafka_lab_view::live::LiveCluster;
 
 use super::buttons::buttons;
 use super::layout::{Layout, grow};

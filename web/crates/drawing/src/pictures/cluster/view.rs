@@ -3,7 +3,7 @@
 use kafka_lab_model::ids::Tick;
 use std::sync::Arc;
 
-use kafka_lab_view::cluster::{ClusterFrame, Entity, LABEL, REPLAY_NOTE};
+use kafka_lab_picture::cluster::{ClusterFrame, Entity, LABEL, REPLAY_NOTE};
 use leptos::prelude::*;
 use web_platform::build::IS_BROWSER;
 

@@ -1,6 +1,6 @@
 //! What a press means that has hit no target: the machine that it is in, or else the nearest wire or machine.
 
-use kafka_lab_view::frame::Frame;
+use kafka_lab_picture::frame::Frame;
 
 use super::layers::wires;
 use super::layout::Layout;

@@ -1,8 +1,8 @@
 //! A leader epoch as a coloured disc, which looks the same in the controller, in a leader and on a record.
 
+use kafka_lab_analysis::cast::Cast;
 use kafka_lab_model::ids::LeaderEpoch;
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::frame::picture::EpochTick;
+use kafka_lab_picture::frame::picture::EpochTick;
 
 use super::instruments::Block;
 use super::layout::Metrics;

@@ -94,7 +94,7 @@ mod tests {
     use super::*;
     use crate::pictures::stage::layout::View;
     use crate::pictures::stage::{layers, sample};
-    use kafka_lab_view::frame::Frame;
+    use kafka_lab_picture::frame::Frame;
 
     fn stage() -> (Vec<Shape>, Layout) {
         stage_of(sample::folded())

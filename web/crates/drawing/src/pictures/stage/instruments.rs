@@ -1,7 +1,7 @@
 //! Draws instruments side by side, wrapped to a width.
 
-use kafka_lab_view::cluster::KeyColours;
-use kafka_lab_view::frame::picture::{Chip, Counter, Instrument, Knob, Parcel, Row, Tone};
+use kafka_lab_picture::cluster::KeyColours;
+use kafka_lab_picture::frame::picture::{Chip, Counter, Host, Instrument, Knob, Parcel, Row, Tone};
 
 use super::epoch_stamp;
 use super::layout::{Detail, Layout, Metrics, host_key};
@@ -13,7 +13,6 @@ use crate::paint::shape::{Bounds, Point, Role, Shape, TextStyle, grow, label, po
 use crate::paint::subject::Subject;
 use crate::paint::text::{elide, width_px, wrap};
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::frame::picture::Host;
 
 const LINE: f64 = 14.0;
 /// A compact picture's counters and knobs.

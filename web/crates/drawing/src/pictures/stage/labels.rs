@@ -1,10 +1,11 @@
 //! What the things on a stage are called: for screen readers, and for a mouse that rests on them.
 
+use kafka_lab_analysis::words::partition_name;
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint};
-use kafka_lab_view::frame::{
+use kafka_lab_picture::frame::{
     BatchSpan, Cell, CellKind, CellState, FlyingMessage, GroupLane, ReplicaRole, TableView, Tape, TapeId, Term, Wire,
+    describe_table, standing_lines, wire_words,
 };
-use kafka_lab_view::words::{describe_table, partition_name, standing_lines, wire_words};
 
 use super::layout::Answer;
 use super::question::{Asks, Place};

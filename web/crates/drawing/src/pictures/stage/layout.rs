@@ -23,12 +23,12 @@ mod window;
 
 use std::ops::Range;
 
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_analysis::mentions::Mentions;
 use kafka_lab_model::ids::{Endpoint, Names, Offset, Tick};
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::cluster::KeyColours;
-use kafka_lab_view::frame::picture::Host;
-use kafka_lab_view::frame::{Frame, Tape, TapeId, Term};
-use kafka_lab_view::mentions::Mentions;
+use kafka_lab_picture::cluster::KeyColours;
+use kafka_lab_picture::frame::picture::Host;
+use kafka_lab_picture::frame::{Frame, Tape, TapeId, Term};
 
 pub use self::answer::Answer;
 pub use self::bands::{Body, VerdictPlace};

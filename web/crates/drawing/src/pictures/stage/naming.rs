@@ -2,10 +2,10 @@
 
 use std::fmt::Display;
 
+use kafka_lab_analysis::cast::Cast;
 use kafka_lab_model::ids::{Endpoint, Names};
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::frame::picture::Instrument;
+use kafka_lab_picture::frame::Frame;
+use kafka_lab_picture::frame::picture::Instrument;
 
 use super::labels;
 

@@ -1,8 +1,8 @@
 //! A question that is answered on the stage: by a click, a drag, or the arrow keys and Enter.
 
+use kafka_lab_analysis::goal::Fate;
 use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, ProducerIndex};
-use kafka_lab_view::frame::TapeId;
-use kafka_lab_view::goal::Fate;
+use kafka_lab_picture::frame::TapeId;
 
 use crate::paint::subject::Subject;
 
@@ -139,7 +139,7 @@ pub enum Asks {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kafka_lab_view::goal::Quantity;
+    use kafka_lab_analysis::goal::Quantity;
 
     #[test]
     fn what_comes_of_a_record_is_chosen_word_by_word() {

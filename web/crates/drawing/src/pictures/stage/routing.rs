@@ -2,7 +2,7 @@
 //! everything else the one to their right.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::frame::picture::Host;
+use kafka_lab_picture::frame::picture::Host;
 
 use super::layout::{Body, Layout};
 use crate::kit::wire::Route;

@@ -1,18 +1,18 @@
 //! Frames made by hand: for tests, and for looking at a stage without a run.
 
+use kafka_lab_analysis::words::{Noun, Sentence};
 use kafka_lab_model::ids::{
     BrokerId, ConsumerIndex, ControllerId, Endpoint, LeaderEpoch, MessageId, MessageKind, Offset, ProducerIndex,
     RecordId, Tick,
 };
 use kafka_lab_model::rules::fold::Program;
-use kafka_lab_sim::command::Link;
-use kafka_lab_sim::world::Folded;
-use kafka_lab_view::frame::{
+use kafka_lab_picture::frame::{
     Actor, BatchSpan, Belief, Cell, CellKind, CellState, CompactionView, Direction, EpochBand, FlyingMessage, Frame,
     Health, Membership, MetadataCell, MetadataView, PendingRecord, ReaderMark, ReaderMarkKind, ReplicaRole,
     SegmentBorder, Standing, TableView, Tape, TapeId, Terms, Wire,
 };
-use kafka_lab_view::words::{Noun, Sentence};
+use kafka_lab_sim::command::Link;
+use kafka_lab_sim::world::Folded;
 
 const RECORDS: [(&str, &str); 9] = [
     ("ada", "+50"),

@@ -1,8 +1,8 @@
 //! Which part of a stage counts now: on a low screen it scrolls there by itself.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::frame::picture::{Focus, Host};
-use kafka_lab_view::frame::{Frame, TapeId};
+use kafka_lab_picture::frame::picture::{Focus, Host};
+use kafka_lab_picture::frame::{Frame, TapeId};
 
 use super::layout::Layout;
 use super::question::Place;

@@ -1,6 +1,6 @@
 //! A stage as SVG text, for prerendering and tests.
 
-use kafka_lab_view::frame::Frame;
+use kafka_lab_picture::frame::Frame;
 
 use super::layers::{self, Layer};
 use super::layout::{Layout, View};

@@ -1,6 +1,6 @@
 //! Leaves room for a toy's controls: on the cards of what they change, or in rows under the machines.
 
-use kafka_lab_view::toy::{Control, ControlKind, Site, Toy};
+use kafka_lab_play::toy::{Control, ControlKind, Site, Toy};
 
 use super::places::Places;
 use super::{Drawing, GAP, Slot};

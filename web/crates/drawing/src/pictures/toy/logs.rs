@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use kafka_lab_view::cluster::Health;
-use kafka_lab_view::toy::{Cell, CellState, Detail, Log, Toy, WorldFrame};
+use kafka_lab_picture::cluster::Health;
+use kafka_lab_play::toy::{Cell, CellState, Detail, Log, Toy, WorldFrame};
 
 use super::places::Places;
 use crate::kit::{log, mark, record};

@@ -1,8 +1,8 @@
 //! One world's machines, and what its clients hold.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::cluster::Health;
-use kafka_lab_view::toy::{Cell, Detail, Log, Machine, Reader, Toy, WorldFrame};
+use kafka_lab_picture::cluster::Health;
+use kafka_lab_play::toy::{Cell, Detail, Log, Machine, Reader, Toy, WorldFrame};
 
 use super::logs::{self, cell};
 use super::places::{CARD_BAND, Places, by_broker};

@@ -12,8 +12,8 @@ mod wires;
 use std::sync::Arc;
 
 use kafka_lab_model::ids::Endpoint;
+use kafka_lab_play::toy::{Toy, ToyFrame, WorldFrame};
 use kafka_lab_sim::command::Link;
-use kafka_lab_view::toy::{Toy, ToyFrame, WorldFrame};
 use leptos::prelude::*;
 
 use self::places::Places;

@@ -1,6 +1,6 @@
 //! Where one world's machines are, as cards or as rows.
 
-use kafka_lab_view::toy::{Detail, Log, Site, Toy, WorldFrame};
+use kafka_lab_play::toy::{Detail, Log, Site, Toy, WorldFrame};
 
 use super::controls::{flow_height, has_any};
 use super::{GAP, centred, columns, stack, take_top};

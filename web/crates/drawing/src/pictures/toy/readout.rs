@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use kafka_lab_view::toy::{Bar, Chart, ChartKind, Lane, Toy, WorldFrame};
+use kafka_lab_play::toy::{Bar, Chart, ChartKind, Lane, Toy, WorldFrame};
 
 use super::{columns, stack, take_top};
 use crate::kit::{key_fill, machine, record};

@@ -1,9 +1,9 @@
 //! A toy's wires: from each client to the log that it uses, and from each follower to its leader.
 
 use kafka_lab_model::ids::Endpoint;
+use kafka_lab_picture::cluster::Health;
+use kafka_lab_play::toy::WorldFrame;
 use kafka_lab_sim::command::Link;
-use kafka_lab_view::cluster::Health;
-use kafka_lab_view::toy::WorldFrame;
 
 use super::places::{CARD_BAND, Places, by_broker};
 use super::{Drawing, Slot};

@@ -1,10 +1,10 @@
 //! The function's inputs and result, explained, with the values of the call on the stage.
 
+use kafka_lab_analysis::words::endpoint_name;
 use kafka_lab_model::seam::{CodeError, Value};
 use kafka_lab_parts::attack::Verdict;
 use kafka_lab_parts::describe;
 use kafka_lab_sim::world::Decision;
-use kafka_lab_view::words::endpoint_name;
 use leptos::prelude::*;
 
 use super::state::Workshop;

@@ -12,7 +12,7 @@ mod words;
 
 use kafka_lab_model::seam::{CodeError, Part};
 use kafka_lab_parts::attack::Verdict;
-use kafka_lab_view::link::RUN;
+use kafka_lab_play::link::RUN;
 use leptos::prelude::*;
 
 use self::calls::Calls;

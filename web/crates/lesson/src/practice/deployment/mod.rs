@@ -6,7 +6,7 @@ pub mod plan;
 mod words;
 
 use gloo_timers::callback::Timeout;
-use kafka_lab_view::words::{counted, duration};
+use kafka_lab_analysis::words::{counted, duration};
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 

@@ -5,8 +5,8 @@ mod attack;
 #[path = "../../../../../content/pipeline.rs"]
 mod words;
 
+use kafka_lab_analysis::words::counted;
 use kafka_lab_sim::pipeline::{Found, Promise};
-use kafka_lab_view::words::counted;
 use leptos::prelude::*;
 
 use self::attack::{Answer, Attack};

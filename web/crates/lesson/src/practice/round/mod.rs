@@ -7,9 +7,9 @@ mod state;
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::words::sentence_case;
 use kafka_lab_model::seam::Part;
 use kafka_lab_parts::round::{Outcome, with_names};
-use kafka_lab_view::words::sentence_case;
 use leptos::prelude::*;
 
 use self::state::{Phase, Round};

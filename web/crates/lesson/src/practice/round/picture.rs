@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::goal::Sight;
 use kafka_lab_parts::round::cast;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::goal::Sight;
 use leptos::prelude::*;
 
 use super::reasons::options;

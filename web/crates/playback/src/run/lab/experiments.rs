@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use kafka_lab_picture::close_up::Switch;
+use kafka_lab_picture::fold::FoldedRun;
+use kafka_lab_play::actions::{Action, WHAT_COMES};
+use kafka_lab_play::experiment::Experiment;
+use kafka_lab_play::outcome::Report;
 use kafka_lab_sim::command::{Command, Schedule};
 use kafka_lab_sim::timeline::{BranchId, Run};
-use kafka_lab_view::actions::{Action, WHAT_COMES};
-use kafka_lab_view::close_up::Switch;
-use kafka_lab_view::experiment::Experiment;
-use kafka_lab_view::fold::FoldedRun;
-use kafka_lab_view::outcome::Report;
 use leptos::prelude::*;
 
 use super::Lab;

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use kafka_lab_model::seam::SharedRules;
+use kafka_lab_play::link::{self, At, Baseline, SharedRun};
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::{Run, Timeline};
-use kafka_lab_view::link::{self, At, Baseline, SharedRun};
 use leptos::prelude::*;
 
 use super::{Lab, LinkNote};

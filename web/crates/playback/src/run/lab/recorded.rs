@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::words::Sentence;
 use kafka_lab_model::ids::{EventId, GroupIndex};
 use kafka_lab_sim::timeline::{BranchId, Run, Timeline};
-use kafka_lab_view::words::Sentence;
 use leptos::prelude::*;
 
 use super::Lab;

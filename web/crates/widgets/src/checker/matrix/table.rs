@@ -1,7 +1,7 @@
 //! A table of the matrix: a row for each setting, a column for each number of faults.
 
+use kafka_lab_analysis::words::{count, counted};
 use kafka_lab_checker::worst_case::{Asked, Knob, Outcome, RowTold};
-use kafka_lab_view::words::{count, counted};
 use leptos::prelude::*;
 
 use super::filling::Filling;

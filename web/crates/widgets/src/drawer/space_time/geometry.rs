@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_model::ids::{Endpoint, EventId};
-use kafka_lab_view::frame::{Line, Mark, SpaceTimeWindow};
+use kafka_lab_picture::frame::{Line, Mark, SpaceTimeWindow};
 
 use web_drawing::paint::element::number;
 use web_playback::player::{BeatKind, Moment, Schedule};

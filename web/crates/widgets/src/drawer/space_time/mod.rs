@@ -6,9 +6,9 @@ mod picture;
 
 use std::sync::Arc;
 
+use kafka_lab_analysis::words;
 use kafka_lab_model::ids::EventId;
-use kafka_lab_view::frame::{self, SpaceTimeWindow, chain};
-use kafka_lab_view::words;
+use kafka_lab_picture::frame::{self, SpaceTimeWindow, chain};
 use leptos::html::{Details, Div};
 use leptos::prelude::*;
 use web_sys::{HtmlElement, KeyboardEvent};
@@ -316,7 +316,7 @@ fn InWords(panel: Panel) -> impl IntoView {
     let is_open = RwSignal::new(false);
     let details: NodeRef<Details> = NodeRef::new();
     let told = move || {
-        let told = || panel.window.with(|window| words::describe_space_time(window, &panel.lab.run()));
+        let told = || panel.window.with(|window| frame::describe_space_time(window, &panel.lab.run()));
         if is_open.get() { told() } else { String::new() }
     };
     view! {

@@ -1,9 +1,10 @@
 //! The diagram as SVG: lines of the ends, times, messages, marks, and where the stage stands.
 
+use kafka_lab_analysis::words;
 use kafka_lab_model::ids::{Endpoint, EventId};
+use kafka_lab_picture::frame;
+use kafka_lab_picture::frame::{Line, Mark, Passed, SpaceTimeWindow};
 use kafka_lab_sim::timeline::Run;
-use kafka_lab_view::frame::{Line, Mark, Passed, SpaceTimeWindow};
-use kafka_lab_view::words;
 use leptos::prelude::*;
 
 use super::geometry::{At, Geometry, Time};
@@ -79,7 +80,7 @@ impl Thing {
 
     pub(super) fn label(&self, run: &Run) -> String {
         match &self.what {
-            What::Message(line) => run.end().names().resolve(words::line_words(line)),
+            What::Message(line) => run.end().names().resolve(frame::line_words(line)),
             What::Event(mark) => event_at(run, mark.event).map(|it| words::story(it).to_string()).unwrap_or_default(),
         }
     }

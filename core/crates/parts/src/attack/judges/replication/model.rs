@@ -1,10 +1,10 @@
 //! Exhaustive search of the checker's durability model, with the learner's rule in it.
 
 use crate::attack::{Case, Search, SearchStep};
+use kafka_lab_analysis::words::count;
 use kafka_lab_checker::checker::durability::{Bounds, Found, Harm, Inquiry, Knobs, Question, in_causal_order, play};
 use kafka_lab_model::seam::SharedRules;
 use kafka_lab_sim::command::{Command, Script};
-use kafka_lab_view::words::count;
 
 /// Any state can lead to new calls, and a search can't be interrupted within a step.
 const STATES_PER_STEP: usize = 2;

@@ -2,13 +2,13 @@
 
 use crate::attack::Violation;
 use crate::attack::judges::judged_partition;
+use kafka_lab_analysis::summary::Summarizer;
 use kafka_lab_model::ids::{BrokerId, ProducerIndex};
 use kafka_lab_sim::command::{Acks, Command};
 use kafka_lab_sim::event::{ControllerEvent, EventKind, LogEvent, NetworkEvent, ProducerEvent, ReplicaEvent};
 use kafka_lab_sim::state::Known;
 use kafka_lab_sim::timeline::{Moment, Run, Walk};
 use kafka_lab_sim::world::{Body, Decision, PartitionView};
-use kafka_lab_view::summary::Summarizer;
 use std::sync::Arc;
 
 /// Progress is only expected at the end of a wait that is at least this long.

@@ -1,6 +1,6 @@
 //! Programs at the left and the machines that check them at the right, or one above the other in a narrow picture.
 
-use kafka_lab_view::close_up::{Fence, Fences};
+use kafka_lab_picture::close_up::{Fence, Fences};
 
 use super::super::drawing::{BAND, Drawing, MARGIN};
 use crate::paint::shape::{Bounds, Point, point, rect};

@@ -1,7 +1,7 @@
 //! The input, the output with its markers, and what a `read_committed` reader gets of it.
 
-use kafka_lab_view::cast::Cast;
-use kafka_lab_view::close_up::{Entry, EntryState, Fences, Ledger};
+use kafka_lab_analysis::cast::Cast;
+use kafka_lab_picture::close_up::{Entry, EntryState, Fences, Ledger};
 
 use super::super::drawing::{BAND, Drawing, PADDING, around};
 use super::layout::{CELL, INPUT_ROW, Layout};

@@ -5,8 +5,8 @@ mod layout;
 mod logs;
 mod requests;
 
-use kafka_lab_view::close_up::{Fences, Program, Progress, Transaction};
-use kafka_lab_view::cluster::Health;
+use kafka_lab_picture::close_up::{Fences, Program, Progress, Transaction};
+use kafka_lab_picture::cluster::Health;
 
 use self::layout::Layout;
 pub(super) use self::layout::width_wanted;

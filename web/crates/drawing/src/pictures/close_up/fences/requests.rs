@@ -1,6 +1,6 @@
 //! Requests with their stamps, the walls that check them, and their replies.
 
-use kafka_lab_view::close_up::{Cargo, Fence, Fences, Gate, Progress, Request};
+use kafka_lab_picture::close_up::{Cargo, Fence, Fences, Gate, Progress, Request};
 
 use super::super::drawing::{Drawing, around};
 use super::layout::{CELL, Layout};

@@ -1,6 +1,6 @@
 //! The records that wait at each client, and how their number has changed.
 
-use kafka_lab_view::cluster::{Client, ClusterState, Health, KeyColours, KeyHash, RECORDS_MAX, TREND_SAMPLES};
+use kafka_lab_picture::cluster::{Client, ClusterState, Health, KeyColours, KeyHash, RECORDS_MAX, TREND_SAMPLES};
 
 use crate::kit::{log, machine, record};
 use crate::paint::path::Path;

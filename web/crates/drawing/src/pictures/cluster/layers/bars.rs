@@ -1,6 +1,6 @@
 //! In a large cluster, each broker's replicas as one bar. All bars have the same scale.
 
-use kafka_lab_view::cluster::{ClusterState, Health};
+use kafka_lab_picture::cluster::{ClusterState, Health};
 
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Shape};

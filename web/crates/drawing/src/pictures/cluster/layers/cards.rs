@@ -1,6 +1,6 @@
 //! The boxes of zones and nodes, with their text and countdowns.
 
-use kafka_lab_view::cluster::{ClusterState, Entity, Health, Node, Note};
+use kafka_lab_picture::cluster::{ClusterState, Entity, Health, Node, Note};
 
 use crate::kit::machine::{self, Band, Density, Icon};
 use crate::kit::{button, fault, mark};

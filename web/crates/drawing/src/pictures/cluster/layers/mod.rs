@@ -11,7 +11,7 @@ mod wires;
 pub(super) use records::moving;
 pub(super) use subjects::subject_bounds;
 
-use kafka_lab_view::cluster::ClusterState;
+use kafka_lab_picture::cluster::ClusterState;
 
 use super::layout::Layout;
 use crate::paint::path::Path;

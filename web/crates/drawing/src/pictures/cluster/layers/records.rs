@@ -1,7 +1,7 @@
 //! Records on the move. Their positions depend only on the time, so they pause and rewind with the run.
 
 use kafka_lab_model::ids::{Endpoint, Tick};
-use kafka_lab_view::cluster::{ClusterFrame, HOP_MS, KeyColours, Transfer};
+use kafka_lab_picture::cluster::{ClusterFrame, HOP_MS, KeyColours, Transfer};
 
 use super::cross;
 use super::wires::Course;

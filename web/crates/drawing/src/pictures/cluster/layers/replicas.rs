@@ -1,9 +1,9 @@
 //! Each replica: a chip that shows its role, the end of its log, and its most important note.
 
-use kafka_lab_view::cluster::{
+use kafka_lab_picture::cluster::{
     Cell, ClusterState, Health, KeyColours, Note, RecordKind, ReplicaRole, ReplicaRow, Tone,
 };
-use kafka_lab_view::frame::Term;
+use kafka_lab_picture::frame::Term;
 
 use super::cross;
 use crate::kit::{log, record};

@@ -1,6 +1,6 @@
 //! A highlight around whatever a lesson's step is about.
 
-use kafka_lab_view::cluster::{ClusterState, Entity};
+use kafka_lab_picture::cluster::{ClusterState, Entity};
 
 use crate::paint::shape::{Bounds, Point, Shape};
 use crate::pictures::cluster::layout::{Layout, grow};

@@ -1,7 +1,7 @@
 //! The wires between clients and leaders, the rails between replicas, and links that are cut.
 
 use kafka_lab_model::ids::PartitionId;
-use kafka_lab_view::cluster::{ClusterState, Entity, Health, ReplicaRole};
+use kafka_lab_picture::cluster::{ClusterState, Entity, Health, ReplicaRole};
 
 use crate::kit::fault;
 use crate::kit::wire::{Curve, Route, port};

@@ -3,10 +3,10 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::PartitionId;
-use kafka_lab_view::cluster::{
+use kafka_lab_picture::cluster::{
     BrokerBox, ClusterState, Health, Node, Note, RECORDS_MAX, ReplicaRole, ReplicaRow, Tone, zone_label,
 };
-use kafka_lab_view::frame::Term;
+use kafka_lab_picture::frame::Term;
 
 use super::card::{Card, PADDING, Room};
 use super::{label, rect};

@@ -1,7 +1,7 @@
 //! The box of one node: its name, then its notes, wrapped to its width.
 
 use kafka_lab_model::ids::PartitionId;
-use kafka_lab_view::cluster::{Entity, Node, Tone};
+use kafka_lab_picture::cluster::{Entity, Node, Tone};
 
 use super::{Pin, Tile, label, rect};
 use crate::kit::button;

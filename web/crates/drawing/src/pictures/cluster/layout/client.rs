@@ -1,6 +1,6 @@
 //! The cards of producers, consumers and groups.
 
-use kafka_lab_view::cluster::{Backlog, Client, Entity, Health, LagCounter, Node, TREND_LABEL, Tone};
+use kafka_lab_picture::cluster::{Backlog, Client, Entity, Health, LagCounter, Node, TREND_LABEL, Tone};
 
 use super::card::{Card, INLINE_PX, PADDING, Room};
 use super::{label, rect, tone_class};

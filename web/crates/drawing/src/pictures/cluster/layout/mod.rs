@@ -22,7 +22,7 @@ use pins::SharedPins;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use kafka_lab_view::cluster::{BrokerBox, Client, ClusterState, Entity, Group, Health, Node, controller_label};
+use kafka_lab_picture::cluster::{BrokerBox, Client, ClusterState, Entity, Group, Health, Node, controller_label};
 
 use crate::paint::shape::{Bounds, point};
 pub(super) use crate::paint::shape::{grow, label, rect};

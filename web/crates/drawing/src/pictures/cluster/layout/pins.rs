@@ -1,6 +1,6 @@
 //! Badges that are pinned to machines.
 
-use kafka_lab_view::cluster::Entity;
+use kafka_lab_picture::cluster::Entity;
 
 use super::card::{Card, PADDING};
 use super::{CARD_GAP, GAP, Layout, grow, label, rect};

@@ -1,7 +1,7 @@
 //! The strip to the left of the brokers, where copies travel from leaders to followers.
 
 use kafka_lab_model::ids::PartitionId;
-use kafka_lab_view::cluster::ClusterState;
+use kafka_lab_picture::cluster::ClusterState;
 
 use crate::kit::wire::Route;
 use crate::paint::shape::{Point, point};

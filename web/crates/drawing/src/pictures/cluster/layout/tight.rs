@@ -1,8 +1,10 @@
 //! A lesson's cluster in a small box. Brokers are rows, everything else is a chip above them, and there are no slots.
 //! Any badges come last, because a chip has no room for them.
 
-use kafka_lab_view::cluster::{BrokerBox, Client, ClusterState, Entity, Group, Lesson, Node, Note, Tone, zone_label};
-use kafka_lab_view::frame::Term;
+use kafka_lab_picture::cluster::{
+    BrokerBox, Client, ClusterState, Entity, Group, Lesson, Node, Note, Tone, zone_label,
+};
+use kafka_lab_picture::frame::Term;
 
 use super::broker::{ROW_PX, topic_px};
 use super::card::{Card, Room};

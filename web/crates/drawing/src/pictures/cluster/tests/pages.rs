@@ -2,10 +2,10 @@
 
 use kafka_lab_content::incidents::{FILE, Incident};
 use kafka_lab_model::ids::Tick;
+use kafka_lab_picture::cluster::{ClusterFrame, Entity, Lesson};
+use kafka_lab_picture::frame::Terms;
+use kafka_lab_play::live::LiveCluster;
 use kafka_lab_sim::command::Script;
-use kafka_lab_view::cluster::{ClusterFrame, Entity, Lesson};
-use kafka_lab_view::frame::Terms;
-use kafka_lab_view::live::LiveCluster;
 use web_platform::content::packed;
 use web_platform::fetch::read;
 

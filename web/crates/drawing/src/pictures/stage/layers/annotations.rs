@@ -1,8 +1,8 @@
 //! What a step draws on a log: spans, regions, cuts, stamps, rings and the ghosts of removed records.
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::picture::{Annotation, Tone};
-use kafka_lab_view::frame::{CellKind, CellState, Frame, Tape};
+use kafka_lab_picture::frame::picture::{Annotation, Tone};
+use kafka_lab_picture::frame::{CellKind, CellState, Frame, Tape};
 
 use super::marks;
 use super::tape_key;

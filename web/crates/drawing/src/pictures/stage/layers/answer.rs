@@ -1,10 +1,10 @@
 //! The answer that is being given: a flag, a bracket or a frame around a cell that the learner moves, a row of a
 //! table whose number the learner gives, or frames around the names of brokers.
 
+use kafka_lab_analysis::goal::Fate;
 use kafka_lab_model::ids::{ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex};
-use kafka_lab_view::frame::picture::Host;
-use kafka_lab_view::frame::{Frame, GroupLane, TapeId};
-use kafka_lab_view::goal::Fate;
+use kafka_lab_picture::frame::picture::Host;
+use kafka_lab_picture::frame::{Frame, GroupLane, TapeId};
 
 use super::{readers_over_time, tape_key};
 use crate::kit::mark;

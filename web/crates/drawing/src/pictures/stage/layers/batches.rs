@@ -1,6 +1,6 @@
 //! Batches: a thin bracket above the cells that were written together. Segment borders: a line with a file name.
 
-use kafka_lab_view::frame::{Frame, Tape, TapeId};
+use kafka_lab_picture::frame::{Frame, Tape, TapeId};
 
 use super::tape_key;
 use crate::paint::path::Path;

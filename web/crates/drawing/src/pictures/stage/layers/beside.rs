@@ -2,8 +2,8 @@
 //! or is not over there, an empty place where only the other has one, a ghost of each mark where it stands over there.
 
 use kafka_lab_model::ids::Offset;
+use kafka_lab_picture::frame::{FrameDifference, ReaderMarkKind, TapeMark};
 use kafka_lab_sim::timeline::Side;
-use kafka_lab_view::frame::{FrameDifference, ReaderMarkKind, TapeMark};
 
 use super::tape_key;
 use crate::paint::path::Path;
@@ -86,7 +86,7 @@ mod tests {
     use super::*;
     use crate::pictures::stage::layout::View;
     use crate::pictures::stage::sample;
-    use kafka_lab_view::frame::{Frame, beside};
+    use kafka_lab_picture::frame::{Frame, beside};
 
     /// The sample beside itself with its newest record and one step of its mark missing.
     fn pair() -> (Frame, Frame, Vec<FrameDifference>) {

@@ -1,8 +1,8 @@
 //! The boxes of machines, what is inside them, and the glow around the step's subject.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::frame::picture::{Focus, Host};
+use kafka_lab_picture::frame::Frame;
+use kafka_lab_picture::frame::picture::{Focus, Host};
 
 use super::readers_over_time;
 use crate::kit::machine;

@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::{Offset, PartitionId, TopicName};
-use kafka_lab_view::frame::picture::Annotation;
-use kafka_lab_view::frame::{Cell, CellKind, CellState, Frame, Health, ReplicaRole, Tape, TapeId};
+use kafka_lab_picture::frame::picture::Annotation;
+use kafka_lab_picture::frame::{Cell, CellKind, CellState, Frame, Health, ReplicaRole, Tape, TapeId};
 
 use super::{annotations, tape_key};
 use crate::kit::record::{self, RADIUS};

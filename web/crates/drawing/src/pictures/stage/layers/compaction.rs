@@ -1,9 +1,9 @@
 //! What the log cleaner makes of a compacted log: how far it is clean, what is dirty, and, while it is at work, the
 //! latest offset of each key.
 
+use kafka_lab_analysis::words::clock;
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::{CompactionView, Frame, Tape};
-use kafka_lab_view::words::{clock, dirty_words};
+use kafka_lab_picture::frame::{CompactionView, Frame, Tape, dirty_words};
 
 use super::tape_key;
 use crate::kit::key_fill;

@@ -2,7 +2,7 @@
 //! has no record yet gets a dashed band where its first one will go.
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::{EpochBand, Frame, ReplicaRole, Tape, TapeId};
+use kafka_lab_picture::frame::{EpochBand, Frame, ReplicaRole, Tape, TapeId};
 
 use super::{readers, tape_key};
 use crate::paint::path::Path;
@@ -118,7 +118,7 @@ fn free_place(words: &str, left: f64, right: f64, y: f64, taken: &[Bounds]) -> O
 #[cfg(test)]
 mod tests {
     use kafka_lab_model::ids::LeaderEpoch;
-    use kafka_lab_view::frame::ReaderMarkKind;
+    use kafka_lab_picture::frame::ReaderMarkKind;
 
     use super::*;
     use crate::pictures::stage::layout::View;

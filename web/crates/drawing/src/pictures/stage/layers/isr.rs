@@ -1,7 +1,6 @@
 //! The bracket that holds the in-sync replicas together. It is dashed beside one that is joining or leaving.
 
-use kafka_lab_view::frame::{Frame, Membership, TapeId};
-use kafka_lab_view::words::{in_sync_floor, in_sync_set};
+use kafka_lab_picture::frame::{Frame, Membership, TapeId, in_sync_floor, in_sync_set};
 
 use super::wires;
 use crate::kit::mark;

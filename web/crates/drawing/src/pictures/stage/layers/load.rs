@@ -1,8 +1,8 @@
 //! How many records each partition has, and how many of them a reader still has to read: a bar at its name, as long
 //! as its log beside the longest one.
 
-use kafka_lab_view::frame::picture::Host;
-use kafka_lab_view::frame::{Frame, ReaderMarkKind, Tape, Term};
+use kafka_lab_picture::frame::picture::Host;
+use kafka_lab_picture::frame::{Frame, ReaderMarkKind, Tape, Term};
 
 use super::marks::is_kafkas_own;
 use super::tape_key;

@@ -1,6 +1,6 @@
 //! Marks that touch a tape: high watermark (bar with a tag), last stable offset (dashed), log end (bracket).
 
-use kafka_lab_view::frame::{Frame, Membership, ReplicaRole, Tape, TapeId, Term};
+use kafka_lab_picture::frame::{Frame, Membership, ReplicaRole, Tape, TapeId, Term};
 
 use super::{annotations, tape_key};
 use crate::kit::mark;
@@ -10,7 +10,7 @@ use crate::paint::subject::{MarkName, Subject};
 use crate::paint::text;
 use crate::pictures::stage::labels;
 use crate::pictures::stage::layout::{LOG_END_WORDS_X, Layout, TapeRow};
-use kafka_lab_view::frame::picture::{Annotation, Focus, Host};
+use kafka_lab_picture::frame::picture::{Annotation, Focus, Host};
 
 const FLAG_HEIGHT: f64 = 16.0;
 

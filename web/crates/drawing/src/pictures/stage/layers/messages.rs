@@ -1,9 +1,9 @@
 //! Messages on their way from one body to another: the records that they carry, or a capsule that says what they are.
 
 use kafka_lab_model::ids::Endpoint;
+use kafka_lab_picture::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
+use kafka_lab_play::actions::Target;
 use kafka_lab_sim::command::Link;
-use kafka_lab_view::actions::Target;
-use kafka_lab_view::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
 
 use crate::kit::button;
 use crate::kit::wire::Route;

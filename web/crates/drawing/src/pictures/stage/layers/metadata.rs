@@ -1,7 +1,7 @@
 //! The metadata log: named records, and under them who has read how far.
 
 use kafka_lab_model::ids::{Endpoint, Offset};
-use kafka_lab_view::frame::{Frame, MetadataCell, MetadataView};
+use kafka_lab_picture::frame::{Frame, MetadataCell, MetadataView};
 
 use crate::kit::machine::{self, Band, Icon};
 use crate::kit::record;

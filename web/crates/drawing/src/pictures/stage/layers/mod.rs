@@ -23,7 +23,7 @@ pub mod wires;
 
 use std::sync::Arc;
 
-use kafka_lab_view::frame::{Frame, TapeId};
+use kafka_lab_picture::frame::{Frame, TapeId};
 
 use super::layout::Layout;
 use crate::paint::shape::Shape;

@@ -1,6 +1,6 @@
 //! Where a replica parts from the leader: a bar through its tape, and a line around what the leader does not hold.
 
-use kafka_lab_view::frame::{Frame, Tape};
+use kafka_lab_picture::frame::{Frame, Tape};
 
 use super::tape_key;
 use crate::paint::path::Path;

@@ -1,7 +1,7 @@
 //! Readers: a pin where a consumer reads next, a bookmark ribbon where it has committed.
 
 use kafka_lab_model::ids::{ConsumerIndex, Offset};
-use kafka_lab_view::frame::{Frame, ReaderMarkKind, Tape, TapeId};
+use kafka_lab_picture::frame::{Frame, ReaderMarkKind, Tape, TapeId};
 
 use super::tape_key;
 use crate::paint::path::Path;

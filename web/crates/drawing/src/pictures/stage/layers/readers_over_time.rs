@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
+use kafka_lab_analysis::words;
 use kafka_lab_model::ids::{ConsumerIndex, Tick};
+use kafka_lab_picture::frame::{Frame, GroupLane, GroupView, TapeId};
 use kafka_lab_sim::groups::Span;
-use kafka_lab_view::frame::{Frame, GroupLane, GroupView, TapeId};
-use kafka_lab_view::words;
 
 use super::tape_key;
 use crate::paint::path::Path;

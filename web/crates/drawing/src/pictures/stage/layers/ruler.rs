@@ -1,7 +1,7 @@
 //! The ruler: an axis of offsets for a layout's tapes, and the track of each.
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::{Frame, Tape};
+use kafka_lab_picture::frame::{Frame, Tape};
 
 use super::tape_key;
 use crate::kit::log;

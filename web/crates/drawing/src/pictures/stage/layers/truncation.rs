@@ -1,8 +1,8 @@
 //! A truncation: a cut through the log, and the dropped records, which slide off its end.
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::picture::{Annotation, Tone};
-use kafka_lab_view::frame::{Frame, Tape, Term};
+use kafka_lab_picture::frame::picture::{Annotation, Tone};
+use kafka_lab_picture::frame::{Frame, Tape, Term};
 
 use super::{cells, epochs, tape_key};
 use crate::kit::record::{self, tone_class};

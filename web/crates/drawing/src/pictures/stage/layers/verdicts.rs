@@ -1,8 +1,8 @@
 //! Verdicts: a card with a headline and a record, beside the wire that it is about.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::frame::picture::{Parcel, Verdict};
+use kafka_lab_picture::frame::Frame;
+use kafka_lab_picture::frame::picture::{Parcel, Verdict};
 
 use crate::kit::record::{self, tone_class};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};

@@ -1,11 +1,10 @@
 //! The wires between machines, what is amiss on them, and the slots for their buttons.
 
 use kafka_lab_model::ids::Endpoint;
+use kafka_lab_picture::frame::picture::Host;
+use kafka_lab_picture::frame::{Direction, Frame, ReplicaRole, TapeId, Wire, wire_words};
+use kafka_lab_play::actions::Target;
 use kafka_lab_sim::command::Link;
-use kafka_lab_view::actions::Target;
-use kafka_lab_view::frame::picture::Host;
-use kafka_lab_view::frame::{Direction, Frame, ReplicaRole, TapeId, Wire};
-use kafka_lab_view::words::wire_words;
 
 use super::{isr, verdicts};
 use crate::kit::wire::{self, Route};

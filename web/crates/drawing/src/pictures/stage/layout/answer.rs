@@ -1,7 +1,7 @@
 //! An answer that is given on a tape: where it waits, and what room it needs.
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::{Frame, Tape, TapeId, Term};
+use kafka_lab_picture::frame::{Frame, Tape, TapeId, Term};
 
 use super::{Layout, SizeClass};
 use crate::paint::shape::TextStyle;

@@ -1,10 +1,8 @@
 //! Stacks the picture from the top: a row of clients and controllers, then the brokers.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::frame::picture::Host;
-use kafka_lab_view::frame::picture::{Focus, Instrument, Verdict};
-use kafka_lab_view::words::in_sync_set;
+use kafka_lab_picture::frame::picture::{Focus, Host, Instrument, Verdict};
+use kafka_lab_picture::frame::{Frame, in_sync_set};
 
 use super::cast::{Member, instruments_of};
 use super::{Detail, Layout, Relevance};

@@ -2,9 +2,8 @@
 
 use std::mem::take;
 
-use kafka_lab_view::frame::picture::{Chip, Host, Instrument, Tone};
-use kafka_lab_view::frame::{Frame, Membership, Tape, TapeId};
-use kafka_lab_view::words::in_sync_set;
+use kafka_lab_picture::frame::picture::{Chip, Host, Instrument, Tone};
+use kafka_lab_picture::frame::{Frame, Membership, Tape, TapeId, in_sync_set};
 
 use super::cast::{Member, instruments_of};
 use super::fit::SIDE;

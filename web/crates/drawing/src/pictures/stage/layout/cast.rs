@@ -1,10 +1,10 @@
 //! Which bodies a frame has, and what each of them says and holds.
 
+use kafka_lab_analysis::words::{Noun, Sentence};
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::cluster::Health;
-use kafka_lab_view::frame::picture::{Host, Instrument, Parcel, Row, Tone};
-use kafka_lab_view::frame::{Actor, Frame, Membership, ReplicaRole, TableView, Tape, TapeId, Term};
-use kafka_lab_view::words::{Noun, Sentence, standing_lines};
+use kafka_lab_picture::cluster::Health;
+use kafka_lab_picture::frame::picture::{Host, Instrument, Parcel, Row, Tone};
+use kafka_lab_picture::frame::{Actor, Frame, Membership, ReplicaRole, TableView, Tape, TapeId, Term, standing_lines};
 
 use super::{Answer, Detail, Relevance, View};
 use crate::kit::button;

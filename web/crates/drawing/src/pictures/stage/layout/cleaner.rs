@@ -1,7 +1,7 @@
 //! The log cleaner: a panel inside its broker, under the log.
 
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::frame::picture::{Host, Instrument, Row};
+use kafka_lab_picture::frame::Frame;
+use kafka_lab_picture::frame::picture::{Host, Instrument, Row};
 
 use super::Layout;
 use super::cast::instruments_of;

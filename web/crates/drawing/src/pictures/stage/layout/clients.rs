@@ -1,8 +1,8 @@
 //! Bodies without logs, side by side.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::frame::picture::Host;
+use kafka_lab_picture::frame::Frame;
+use kafka_lab_picture::frame::picture::Host;
 
 use super::cast::{Member, host_key};
 use super::{Detail, Layout, Metrics, SizeClass};

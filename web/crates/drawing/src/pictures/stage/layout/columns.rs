@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::{CellKind, Frame, Tape, TapeId};
+use kafka_lab_picture::frame::{CellKind, Frame, Tape, TapeId};
 
 use super::Layout;
 
@@ -64,9 +64,9 @@ impl Layout {
 mod tests {
     use super::*;
     use crate::pictures::stage::layout::View;
+    use kafka_lab_picture::frame::on_stage;
     use kafka_lab_sim::command::Script;
     use kafka_lab_sim::timeline::Run;
-    use kafka_lab_view::frame::on_stage;
 
     fn compacted(ending: &str, width_px: f64) -> Layout {
         let sends = ["a", "a", "a", "b", "a", "c", "a", "a", "a"].map(|key| format!("send p1 key={key}\nwait 40\n"));

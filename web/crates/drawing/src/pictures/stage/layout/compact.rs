@@ -2,8 +2,8 @@
 
 use std::mem::take;
 
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::frame::picture::Instrument;
+use kafka_lab_picture::frame::Frame;
+use kafka_lab_picture::frame::picture::Instrument;
 
 use super::brokers::log_name;
 use super::cast::Member;

@@ -1,8 +1,8 @@
 //! What a compact picture gives up, step by step, until it fits its box, and which machines it spares.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::frame::picture::{Focus, Host};
-use kafka_lab_view::frame::{Frame, ReplicaRole, Tape, TapeId};
+use kafka_lab_picture::frame::picture::{Focus, Host};
+use kafka_lab_picture::frame::{Frame, ReplicaRole, Tape, TapeId};
 
 use super::View;
 use crate::pictures::stage::naming::Naming;

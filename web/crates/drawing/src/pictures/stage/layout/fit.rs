@@ -3,8 +3,8 @@
 //! Consecutive stops with the same logs reserve the room that any of them needs, so a log only moves when the stage
 //! can't hold them all.
 
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::mentions::Mentions;
+use kafka_lab_analysis::mentions::Mentions;
+use kafka_lab_picture::frame::Frame;
 
 use super::spacing::{Clearances, Spacing};
 use super::{Answer, Detail, Layout, Metrics, SizeClass, View};

@@ -1,8 +1,8 @@
 //! Writers in a column to the left of the logs, and readers in one to their right, where a scene has the width.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_view::frame::Frame;
-use kafka_lab_view::frame::picture::Host;
+use kafka_lab_picture::frame::Frame;
+use kafka_lab_picture::frame::picture::Host;
 
 use super::cast::Member;
 use super::{Fit, Layout, SizeClass, Stop, View};

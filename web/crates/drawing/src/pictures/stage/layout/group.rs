@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::{GroupIndex, PartitionId, Tick};
-use kafka_lab_view::frame::{Frame, GroupView, TapeId};
+use kafka_lab_picture::frame::{Frame, GroupView, TapeId};
 
 use super::{Layout, SizeClass};
 

@@ -1,6 +1,6 @@
 //! The sizes that a picture is drawn with, before it is scaled.
 
-use kafka_lab_view::frame::{Frame, TapeId};
+use kafka_lab_picture::frame::{Frame, TapeId};
 
 use super::Detail;
 use crate::paint::shape::{Bounds, TextStyle, rect};

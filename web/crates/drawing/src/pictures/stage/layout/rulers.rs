@@ -2,7 +2,7 @@
 
 use std::mem::take;
 
-use kafka_lab_view::frame::Frame;
+use kafka_lab_picture::frame::Frame;
 
 use super::{Layout, drawn_end};
 use crate::paint::shape::Shape;

@@ -3,7 +3,7 @@ use crate::paint::shape::{Plane, Role, Shape, collisions, point};
 use crate::pictures::stage::question::{Asks, Place, Question};
 use crate::pictures::stage::{layers, sample};
 use kafka_lab_model::ids::ConsumerIndex;
-use kafka_lab_view::frame::ReplicaRole;
+use kafka_lab_picture::frame::ReplicaRole;
 
 const WIDTHS_PX: [f64; 7] = [360.0, 390.0, 465.0, 614.0, 820.0, 928.0, 1_200.0];
 
@@ -394,7 +394,7 @@ fn named_clients_are_drawn_by_name() {
              consumer mailer {group}\nwait 20s\nsend checkout-service-europe key=ada value=1\nwait 1s"
         );
         let run = kafka_lab_sim::timeline::Run::play(&kafka_lab_sim::command::Script::parse(&script).script);
-        let frame = kafka_lab_view::frame::on_stage(run.end(), None);
+        let frame = kafka_lab_picture::frame::on_stage(run.end(), None);
         for width_px in WIDTHS_PX {
             let shapes = layers::draw(layers::STANDARD, &frame, &Layout::of(&frame, &View::of_width(width_px)));
             let drawn = format!("{:?}", shapes.iter().map(|shape| (&shape.inks, &shape.target)).collect::<Vec<_>>());

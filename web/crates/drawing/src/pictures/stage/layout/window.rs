@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_view::frame::picture::Annotation;
-use kafka_lab_view::frame::{Frame, Tape};
+use kafka_lab_picture::frame::picture::Annotation;
+use kafka_lab_picture::frame::{Frame, Tape};
 
 use super::{Layout, View, drawn_end};
 use crate::paint::shape::TextStyle;

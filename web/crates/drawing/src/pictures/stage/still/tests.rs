@@ -1,5 +1,5 @@
+use kafka_lab_picture::frame::{Direction, Wire};
 use kafka_lab_sim::command::Link;
-use kafka_lab_view::frame::{Direction, Wire};
 
 use super::*;
 use crate::pictures::stage::sample;
@@ -63,7 +63,7 @@ fn a_message_on_a_cut_link_leaves_the_word_cut_in_view() {
 fn one_record_on_one_tape() {
     let mut frame = Frame::default();
     let ends = sample::Ends { high_watermark: 1, log_end: 1 };
-    frame.tapes = vec![sample::tape(1, kafka_lab_view::frame::ReplicaRole::Leader, ends)];
+    frame.tapes = vec![sample::tape(1, kafka_lab_picture::frame::ReplicaRole::Leader, ends)];
     let svg = draw(&frame, 390.0);
     let lines = svg.replace("<g", "\n<g");
     let cell = lines.lines().find(|line| line.contains("class=\"cell\"")).expect("a cell is drawn");

@@ -1,7 +1,7 @@
 //! From the top: the source, the input and the readers; the programs; the output; and the two coordinators. The
 //! programs' wires run down a gutter at the left, where requests wait.
 
-use kafka_lab_view::close_up::{EntryState, Fence, Fences, Progress};
+use kafka_lab_picture::close_up::{EntryState, Fence, Fences, Progress};
 
 use super::super::super::drawing::Drawing;
 use super::super::super::tight::{GAP, Tightness, share, stretch};

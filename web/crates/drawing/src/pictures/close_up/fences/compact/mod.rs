@@ -3,8 +3,8 @@
 mod layout;
 mod traffic;
 
-use kafka_lab_view::close_up::{Entry, EntryState, Fences, Program};
-use kafka_lab_view::cluster::{Health, Tone};
+use kafka_lab_picture::close_up::{Entry, EntryState, Fences, Program};
+use kafka_lab_picture::cluster::{Health, Tone};
 
 use self::layout::Layout;
 use super::super::drawing::Drawing;

@@ -1,6 +1,6 @@
 //! The wires down the gutter, the requests on them, and the walls that they meet.
 
-use kafka_lab_view::close_up::{Fence, Fences, Progress, Request};
+use kafka_lab_picture::close_up::{Fence, Fences, Progress, Request};
 
 use super::super::super::drawing::Drawing;
 use super::super::{requests, wire_class};

@@ -1,0 +1,54 @@
+//! English about events and worlds: stories, captions and labels. Frames and pictures are built with it.
+
+mod actors;
+pub mod aging;
+mod applications;
+mod captions;
+mod cluster;
+mod connections;
+pub(crate) mod consumer;
+mod faults;
+mod features;
+mod folding;
+mod groups;
+mod lag_check;
+mod limits;
+mod members;
+pub mod names;
+mod operations;
+pub mod partitions;
+pub mod printable;
+pub(crate) mod producers;
+mod promises;
+mod quorum;
+mod refusals;
+mod roles;
+mod routine;
+mod sentence;
+mod story;
+pub mod terms;
+pub mod time;
+mod transactions;
+pub mod waits;
+
+pub use actors::{consumer_lines, producer_lines};
+pub use actors::{consumer_lines_in, controller_lines_in, producer_lines_in};
+pub use captions::caption_in;
+pub use captions::{caption, caption_of_partitions, differs_caption};
+pub use cluster::metadata_label;
+pub use folding::{Fold, Passage, folded_story};
+pub use lag_check::{lag_check, story_in};
+pub use limits::describe_limit;
+pub use members::coordinator_lines;
+pub use members::{stopped_words, turn_words};
+pub use names::{count, counted, endpoint_name, message_label, partition_name, sentence_case, size};
+pub use names::{label, label_for, says_nothing_new, without_high_watermark};
+pub use partitions::with_partitions;
+pub use promises::{premise_words, property_words, violation_words};
+pub use refusals::refused;
+pub use sentence::{Noun, Sentence, Span};
+pub use story::story;
+pub use time::{clock, duration};
+pub use transactions::promise_words;
+
+use terms::{Term, Terms};
