@@ -68,6 +68,10 @@ test("a lesson is made in the page, and completed in an embed on another origin"
   await axeFindsNothing(page, "the editor");
   assert.ok(await isInItsStep(page.locator(".author-preview .beat > .beat-body > .beat-controls")));
   const [link, html] = await share(page);
+  for (const name of ["Lessons", "New lesson", "Lessons"]) await press(page, name);
+  await page.getByRole("button", { name: /^Failover \(/ }).click();
+  await page.locator(".author-library").waitFor({ state: "detached" });
+  assert.equal(await field(page, "Title").inputValue(), "Failover");
   await page.goto(link);
   await page.locator(".one-step .beat.open", { hasText: "All is well." }).waitFor();
   assert.ok((await page.getByRole("heading", { name: "Failover" }).boundingBox()).width > 50, "the title is shown");

@@ -11,6 +11,13 @@ import { settled } from "../support/terminal.mjs";
 const lab = await useLab();
 const PAUSED = { reducedMotion: true, clock: "real" };
 
+async function sharedSeed(page) {
+  await button(page, "Share").click();
+  const [, seed] = (await page.locator(".share-address").inputValue()).match(/seed=(\d+)/);
+  await button(page.getByRole("dialog"), "Close").click();
+  return seed;
+}
+
 for (const look of everyNth(2, LOOKS)) {
   test(`a bad record is found in the logs and set aside with a setting at ${look.width}`, async () => {
     const page = await lab.open("#/drills", { ...PAUSED, ...look });
@@ -38,6 +45,12 @@ for (const look of everyNth(2, LOOKS)) {
     assert.equal(await page.locator(".drill-timeline .is-past").count(), 1);
     await page.getByRole("link", { name: "All drills" }).click();
     assert.match(await page.locator(".drills li:has(b)").innerText(), /^Some invoices are late\s*solved/);
+
+    await page.goBack();
+    const seed = await sharedSeed(page);
+    await button(page, "Take another call like this").click();
+    await page.locator(".drill-timeline").waitFor({ state: "detached" });
+    assert.notEqual(await sharedSeed(page), seed);
     await closeClean(page);
   });
 }

@@ -33,6 +33,10 @@ test("a pasted stack trace leads to its incident, which plays, rewinds and opens
   await page.locator(".player-findings li").waitFor({ state: "detached" });
   await page.getByRole("link", { name: "Open the problem in the sandbox" }).click();
   await page.locator('.live [data-entity="producer accounts"]').waitFor();
+  await page.goBack();
+  await page.getByRole("link", { name: "Open the fix in the sandbox" }).click();
+  await page.locator('.live[aria-busy="false"]').getByRole("button", { name: "+10 s" }).click();
+  await page.locator(".live-counters", { hasText: "4 acknowledged" }).waitFor();
   await page.locator(".header-nav details:has(> summary:visible):has(a[href$='incidents']) > summary").click();
   await page.locator(".header-nav a[href$='incidents']:visible").click();
   assert.equal(await query.inputValue(), TRACE);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
-import { broken, choose, isChosen, openSegments, saved } from "../support/segments.mjs";
+import { broken, choose, goTo, isChosen, openSegments, saved } from "../support/segments.mjs";
 
 const lab = await useLab();
 
@@ -19,6 +19,8 @@ test("records after the damage can be saved, and a finding leads to its byte", a
   await page.locator(".segments-findings button").first().click();
   await page.locator("h2", { hasText: "At byte 366" }).waitFor();
   await isChosen(page, 9);
+  await goTo(page, "offset", "27");
+  await isChosen(page, 27);
   await choose(page, broken("zero-tail"));
   await page.locator(".segments-findings button").click();
   await page.locator("h2", { hasText: "At byte 1,322" }).waitFor();
