@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { box, button, configure, openCanvas, tab } from "../support/canvas.mjs";
+import { hasTitle } from "../support/designs.mjs";
 import { tap } from "../support/input.mjs";
 
 const lab = await useLab();
@@ -32,11 +33,15 @@ test("picture and text are one document, which is undone, kept, and passed on by
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, name);
   }
   assert.match(await page.locator(".canvas-compare").innerText(), /brokers\s+9\s+6/);
+  await tab(page, "Export");
+  await page.getByRole("tabpanel").getByLabel("Title").fill("Zoë's clicks");
+  await hasTitle(page, "Zoë's clicks");
 
   await page.reload();
   await button(page, "Share").tap();
   const link = await page.locator(".share-address").inputValue();
   const other = await openCanvas(lab, link);
+  await hasTitle(other, "Zoë's clicks");
   await tab(other, "As text");
   assert.equal(await other.locator("#design-text").inputValue(), text);
   await other.goto(link.slice(0, -20));

@@ -50,6 +50,16 @@ test("a link to a run of one's own plays that run, and stands where it was made"
   await closeClean(other);
 });
 
+test("a link to a run with no other beside it stands where it was made", async () => {
+  const page = await lab.open("#/sandbox?view=script");
+  const [link, shown] = [await linkOf(page), await moment(page)];
+  assert.ok(shown > 0);
+  const other = await lab.open(link);
+  await other.locator(".forked").waitFor();
+  assert.equal(await moment(other), shown);
+  await Promise.all([page, other].map(closeClean));
+});
+
 test("of a damaged link the good part plays, and the page says what is wrong with the rest", async () => {
   const page = await openFork(lab);
   const link = await linkOf(page);
