@@ -2,12 +2,14 @@
 //! and times are theirs, and the bytes are the lab's own.
 
 use kafka_lab::bytes::RecordBatch;
-use kafka_lab::groups::GroupRecord;
+use kafka_lab::command::read_partition;
+use kafka_lab::groups;
 use kafka_lab::groups::Subscription;
 use kafka_lab::groups::classic::{
     Answer, ClassicGroup, GroupSettings, Identity, JoinRequest, MemberProtocol, SyncRequest,
 };
 use kafka_lab::groups::consumer::{Broker, ConsumerGroup, ConsumerGroupSettings, Heartbeat, TopicPartition};
+use kafka_lab::groups::{GroupRecord, MemberMetadata};
 use kafka_lab::ids::{Tick, TopicName};
 use kafka_lab::log::Scan;
 use kafka_lab::records::{OffsetCommit, TopicIds, TopicSizes, Unread};
@@ -189,14 +191,20 @@ fn a_group_of_the_classic_protocol() {
         protocol_type: "consumer".to_owned(),
         protocols: vec![MemberProtocol {
             name: "range".to_owned(),
-            metadata: Subscription { topics: topics.clone(), owned: Vec::new(), generation }.to_string(),
+            metadata: MemberMetadata::Subscription(Subscription {
+                topics: topics.clone(),
+                owned: Vec::new(),
+                generation,
+            }),
         }],
         comes_again: true,
     };
     let sync = |group: &mut ClassicGroup, member: &str, generation, assigned: &[(&str, &str)]| {
         let who = Identity { member, instance: (member == two).then_some("billing-static-2"), generation };
-        let assignments: BTreeMap<String, String> =
-            assigned.iter().map(|(member, list)| ((*member).to_owned(), (*list).to_owned())).collect();
+        let partitions =
+            |list: &str| groups::Assignment::Partitions(list.split(' ').filter_map(read_partition).collect());
+        let assignments: BTreeMap<_, _> =
+            assigned.iter().map(|(member, list)| ((*member).to_owned(), partitions(list))).collect();
         let sync =
             SyncRequest { who, protocol: Some("range"), protocol_type: Some("consumer"), assignments: &assignments };
         group.sync(0, &sync);

@@ -1,4 +1,4 @@
-//! The program still takes its released flags, and still prints the fields of its released JSON.
+//! The program still takes its documented flags, and still prints the fields of its documented JSON.
 
 use std::collections::BTreeSet;
 use std::ffi::OsString;

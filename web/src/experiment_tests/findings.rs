@@ -235,7 +235,7 @@ fn a_rebalance_for_a_new_partition_is_told_as_that() {
 fn a_broker_that_is_back_has_its_wires_again() {
     let Trial { next, experiment, .. } = press("03/order", 9, "Crash (broker 1), Start (broker 1)").pop().unwrap();
     let is_wired = |moment| {
-        let links = picture::frame_at(&next, moment).picture.connections;
+        let links = picture::frame_at(&next, moment).connections;
         links.iter().any(|link| matches!(link.from, Endpoint::Consumer(_)) && link.to == BrokerId(1).into())
     };
     assert_eq!([experiment.forked_at, next.run.len()].map(is_wired), [false, true]);

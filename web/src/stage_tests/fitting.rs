@@ -70,7 +70,7 @@ fn missing(Stop { frame, .. }: &Stop, view: &View, layout: &Layout, shapes: &[Sh
     };
     let named = frame.actors.iter().map(|actor| actor.id);
     let named = named.filter(|node| view.relevance(frame, &Host::Node(*node), &[]) > Relevance::Other);
-    let faulty = frame.picture.unhealthy.iter().map(|(node, _)| *node).filter(|node| is_in_frame(frame, *node));
+    let faulty = frame.unhealthy.iter().map(|(node, _)| *node).filter(|node| is_in_frame(frame, *node));
     for node in named.chain(faulty) {
         if layout.body(node).is_none_or(|body| body.is_folded) || !is_selectable(node) {
             missing.push(format!("{node} is named or faulty, but isn't drawn"));

@@ -11,7 +11,8 @@ use crate::groups::classic::{
     Answer, ClassicGroup, GroupError, GroupSettings, Identity, JoinRequest, Joined, MemberProtocol, Request,
     SyncRequest,
 };
-use crate::ids::Tick;
+use crate::groups::{Assignment, MemberMetadata};
+use crate::ids::{Names, Tick};
 
 /// The coordinator with its one group, and what the clients know.
 struct Desk {
@@ -142,7 +143,7 @@ impl Desk {
     ) -> Option<Value> {
         let metadata: String = step.take("meta");
         let protocols: Vec<String> = step.take("protocols");
-        let protocol = |name| MemberProtocol { name, metadata: metadata.clone() };
+        let protocol = |name| MemberProtocol { name, metadata: MemberMetadata::Opaque(metadata.clone().into_bytes()) };
         let is_old = step.take_if_given::<i64>("version").is_some();
         if is_old {
             self.old.push(number);
@@ -173,7 +174,10 @@ impl Desk {
 
     fn sync(&mut self, number: Request, step: &mut Fields, who: Identity<'_>) -> Option<Value> {
         let assignments: BTreeMap<String, String> = step.take_if_given("assignments").unwrap_or_default();
-        let assignments = assignments.into_iter().map(|(name, part)| (self.id_of(&name), part)).collect();
+        let assignments = assignments
+            .into_iter()
+            .map(|(name, part)| (self.id_of(&name), Assignment::Opaque(part.into_bytes())))
+            .collect();
         let (protocol, protocol_type): (Option<String>, Option<String>) =
             (step.take_if_given("protocol"), step.take_if_given("protocol_type"));
         let Some(group) = &mut self.group else { return Some(error(Err(GroupError::UnknownMemberId))) };
@@ -244,7 +248,7 @@ impl Desk {
         match answer {
             Answer::Joined(joined) => self.joined(request, joined),
             Answer::Synced { protocol, assignment } => {
-                json!({ "error": "NONE", "protocol": protocol, "assignment": assignment })
+                json!({ "error": "NONE", "protocol": protocol, "assignment": text(assignment.to_bytes(&Names::default())) })
             }
             Answer::Refused { error: GroupError::MemberIdRequired, member } => {
                 let member = member.as_ref().and_then(|id| self.name_of_id(id));
@@ -267,9 +271,9 @@ impl Desk {
         members.sort_by_key(|(id, ..)| name(id));
         let members = members.into_iter().map(|(id, instance, metadata)| match instance {
             Some(instance) if !self.old.contains(&request) => {
-                json!({ "member": name(id), "instance": instance, "meta": metadata })
+                json!({ "member": name(id), "instance": instance, "meta": text(metadata.to_bytes(&Names::default())) })
             }
-            _ => json!({ "member": name(id), "meta": metadata }),
+            _ => json!({ "member": name(id), "meta": text(metadata.to_bytes(&Names::default())) }),
         });
         if !joined.members.is_empty() {
             told["members"] = members.collect();
@@ -287,4 +291,9 @@ fn error_name(answer: Result<(), GroupError>) -> &'static str {
 
 fn error(answer: Result<(), GroupError>) -> Value {
     json!({ "error": error_name(answer) })
+}
+
+/// The vectors have text where clients have bytes.
+fn text(bytes: Vec<u8>) -> String {
+    String::from_utf8(bytes).unwrap_or_default()
 }

@@ -81,7 +81,7 @@ fn of_producer(view: PartitionView<'_>, id: ProducerIndex) -> Vec<Question> {
     records.into_iter().take(RECORDS_MOST).map(Question::NotAcknowledged).collect()
 }
 
-/// The released `Reason` can only explain reads from a leader's own disk.
+/// A `Reason` can only explain reads from a leader's own disk.
 fn of_consumer(view: PartitionView<'_>, id: ConsumerIndex) -> Vec<Question> {
     let tiered = view.leader().filter(|_| view.world.tier_config(view.id.topic).is_some());
     let is_remote = |position| tiered.is_some_and(|(leader, _)| position < leader.log.local_start());

@@ -1,6 +1,5 @@
 //! What keeps the high watermark where it is.
 
-use super::obstacle::{fetches, stopped};
 use super::reason::{Explanation, Held, Reason, Remedy};
 use super::remedy::{blocked, session_ends, until};
 use super::{replica, roles};
@@ -8,6 +7,7 @@ use crate::command::{Command, Schedule, TopicChange};
 use crate::ids::{BrokerId, Offset};
 use crate::rules::high_watermark::Advance;
 use crate::rules::replica::Follower;
+use crate::waits::obstacle::{fetches, stopped};
 use crate::world::{BrokerView, Leading, PartitionView, World};
 
 pub(super) fn mark_stands(view: PartitionView<'_>) -> Explanation {

@@ -6,7 +6,6 @@
 mod decided;
 mod fitting;
 mod mark;
-mod obstacle;
 mod reader;
 mod reason;
 mod record;
@@ -18,10 +17,10 @@ pub mod words;
 
 pub use decided::{Decided, decided, deciding_event};
 pub use fitting::{About, questions, questions_in};
-pub(crate) use obstacle::is_lost;
-pub use reason::{Explanation, Fate, Held, Obstacle, Question, Reason, Remedy};
+pub use reason::{Explanation, Fate, Held, Question, Reason, Remedy};
 
 use crate::event::Subject;
+use crate::waits::{Blocker, Obstacle};
 use crate::world::{PartitionView, World};
 
 /// Why not?
@@ -48,21 +47,23 @@ pub fn explain_in(view: PartitionView<'_>, question: Question) -> Explanation {
         Question::NoLeader => roles::no_leader(view),
         Question::Fenced(broker) => roles::fenced(view, broker),
     };
-    let subject = explanation.obstacle.and_then(touched_by_obstacle).or_else(|| touched(view, &explanation, question));
+    let subject =
+        explanation.obstacle.as_ref().and_then(touched_by_obstacle).or_else(|| touched(view, &explanation, question));
     explanation.last_touch = subject.and_then(|subject| view.last_touch(subject));
     explanation
 }
 
 /// Whose last change made the obstacle.
-fn touched_by_obstacle(obstacle: Obstacle) -> Option<Subject> {
-    match obstacle {
-        Obstacle::Down(end) | Obstacle::Frozen(end) => Some(Subject::Process(end)),
-        Obstacle::Cut(link) | Obstacle::Held(link) => Some(Subject::Link(link)),
+fn touched_by_obstacle(obstacle: &Obstacle) -> Option<Subject> {
+    match *obstacle {
+        Obstacle::Blocked(Blocker::NotRunning(end, _)) => Some(Subject::Process(end)),
+        Obstacle::Blocked(Blocker::LinkDown { link, .. }) => Some(Subject::Link(link)),
         Obstacle::OnTheWay(message)
         | Obstacle::Parked { request: message, .. }
         | Obstacle::AwaitsAnswer { request: message, .. } => Some(Subject::Message(message)),
         Obstacle::FormerStart { broker, .. } => Some(Subject::Session(broker)),
-        Obstacle::NotAsked { .. }
+        Obstacle::Blocked(_)
+        | Obstacle::NotAsked { .. }
         | Obstacle::Pauses { .. }
         | Obstacle::AwaitsNews(_)
         | Obstacle::Electing

@@ -1,12 +1,13 @@
 //! A consumer that gets nothing, and a client that does not know whom to ask.
 
-use super::obstacle::{asked, between, hears_metadata, stopped};
-use super::reason::{Explanation, Obstacle, Reason, Remedy};
+use super::reason::{Explanation, Reason, Remedy};
 use super::remedy::blocked;
 use super::{mark, record, roles, transaction};
 use crate::command::{Command, Polls, Schedule};
 use crate::ids::{ConsumerIndex, Endpoint, MessageKind, Offset};
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
+use crate::waits::Obstacle;
+use crate::waits::obstacle::{asked, between, hears_metadata, stopped};
 use crate::world::{Asking, BrokerView, Consumer, ConsumerView, Leading, PartitionView, Process, World};
 
 pub(super) fn reads_nothing(view: PartitionView<'_>, id: ConsumerIndex) -> Explanation {

@@ -1,10 +1,11 @@
 //! What can be asked, and what the answer is made of.
 
-use crate::command::{Command, Link};
+use crate::command::Command;
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, EventId, LeaderEpoch, MessageId, MessageKind, Offset, PartitionId, RecordId,
-    Tick, TransactionalId,
+    BrokerId, ConsumerIndex, Endpoint, EventId, LeaderEpoch, MessageId, Offset, PartitionId, RecordId, Tick,
+    TransactionalId,
 };
+use crate::waits::Obstacle;
 
 /// What a person may ask about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -145,44 +146,9 @@ pub struct Held {
     pub log_end: Option<Offset>,
 }
 
-/// What stands in the way of the next step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Obstacle {
-    /// The process is gone.
-    Down(Endpoint),
-    /// The process stands still.
-    Frozen(Endpoint),
-    /// Everything in this direction is lost.
-    Cut(Link),
-    /// Messages in this direction wait.
-    Held(Link),
-    /// It has not arrived.
-    OnTheWay(MessageId),
-    /// The request waits where it arrived, until then at most.
-    Parked { request: MessageId, until: Tick },
-    /// Request or answer were lost; its sender waits until then before it does something else.
-    AwaitsAnswer { request: MessageId, until: Tick },
-    /// It failed, and is not tried again before then.
-    Pauses { who: Endpoint, until: Tick },
-    /// The next request of this kind has not been sent.
-    NotAsked { who: Endpoint, kind: MessageKind },
-    /// The broker's former start counts as alive until then, so its id is taken.
-    FormerStart { broker: BrokerId, until: Tick },
-    /// What lies in the way is a pause that ends then: a batch lingers, a program works.
-    Busy { who: Endpoint, until: Tick },
-    /// It was refused, and asks again when the metadata says something new; it knows all there is.
-    AwaitsNews(Endpoint),
-    /// The controllers are electing one of them.
-    Electing,
-    /// What was written has not come to a majority of the controllers.
-    Committing,
-    /// There is no controller: nobody changes the metadata, ever.
-    NoController,
-}
-
 /// What would let it go on.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(clippy::large_enum_variant, reason = "boxing the command would change a released variant")]
+#[expect(clippy::large_enum_variant, reason = "an explanation has one or two of these")]
 pub enum Remedy {
     /// This command.
     Do(Command),

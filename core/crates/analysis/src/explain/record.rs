@@ -1,7 +1,6 @@
 //! A record that its producer has not heard of, or that nobody can read.
 
-use super::obstacle::{asked, hears_metadata, no_controller, queued_behind, under_way};
-use super::reason::{Explanation, Fate, Obstacle, Reason, Remedy};
+use super::reason::{Explanation, Fate, Reason, Remedy};
 use super::remedy::blocked;
 use super::{mark, reader, roles};
 use crate::command::Command;
@@ -9,6 +8,8 @@ use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, Offset, PartitionId
 use crate::rules::acknowledge::{Answer, may_acknowledge};
 use crate::rules::in_flight::Room;
 use crate::rules::linger::Ready;
+use crate::waits::Obstacle;
+use crate::waits::obstacle::{asked, hears_metadata, no_controller, queued_behind, under_way};
 use crate::world::{Asked, BrokerView, PartitionView, ProducerView, Wants, World};
 
 /// Where a record went, if that is to be seen still: the partition whose queue, log or ledger has it.
@@ -192,7 +193,7 @@ pub(super) fn not_readable(view: PartitionView<'_>, at: BrokerId, offset: Offset
     let there = view.broker(at).and_then(has);
     if at != leader.id && there.is_some() && there != has(leader) && offset >= leader.log.log_start {
         let reason = Reason::NotInLeadersLog { broker: at, leader: leader.id };
-        return blocked(view.world, reason, super::obstacle::fetches(view, at, leader.id, leading));
+        return blocked(view.world, reason, crate::waits::obstacle::fetches(view, at, leader.id, leading));
     }
     if offset < leader.log.log_start {
         Explanation::of(Reason::BelowLogStart(leader.log.log_start))

@@ -1,9 +1,10 @@
 //! What would clear an obstacle.
 
-use super::reason::{Explanation, Obstacle, Reason, Remedy};
+use super::reason::{Explanation, Reason, Remedy};
 use crate::command::{Command, Polls, Schedule};
 use crate::ids::{BrokerId, Endpoint, MessageKind, Tick};
 use crate::rules::broker_session::expiry_seen_at;
+use crate::waits::{Blocker, Obstacle};
 use crate::world::{Process, World};
 
 /// When the controller will take a broker for dead of which it hears nothing any more.
@@ -20,24 +21,30 @@ pub(super) fn session_ends(world: &World, id: BrokerId) -> Option<Remedy> {
 
 /// An explanation with what stands in the way, and what would clear it.
 pub(super) fn blocked(world: &World, reason: Reason, obstacle: Obstacle) -> Explanation {
-    let remedy = remedy(world, obstacle);
+    let remedy = remedy(world, &obstacle);
     Explanation { obstacle: Some(obstacle), ..Explanation::of(reason) }.or(remedy)
 }
 
 /// What clears an obstacle.
-fn remedy(world: &World, obstacle: Obstacle) -> Option<Remedy> {
+fn remedy(world: &World, obstacle: &Obstacle) -> Option<Remedy> {
     let by_itself = world.schedule == Schedule::Automatic;
-    Some(match obstacle {
-        Obstacle::Down(Endpoint::Broker(broker)) if world.is_disk_full(broker) => {
+    Some(match *obstacle {
+        Obstacle::Blocked(Blocker::NotRunning(Endpoint::Broker(broker), Process::Down { .. }))
+            if world.is_disk_full(broker) =>
+        {
             Remedy::Do(Command::FreeDisk { broker })
         }
-        Obstacle::Down(Endpoint::Broker(broker)) if !world.brokers.contains_key(&broker) => {
+        Obstacle::Blocked(Blocker::NotRunning(Endpoint::Broker(broker), Process::Down { .. }))
+            if !world.brokers.contains_key(&broker) =>
+        {
             Remedy::Do(Command::AddBroker { broker: Some(broker), rack: None })
         }
-        Obstacle::Down(at) => Remedy::Do(Command::Start { at }),
-        Obstacle::Frozen(at) => Remedy::Do(Command::Thaw { at }),
-        Obstacle::Cut(link) => Remedy::Do(Command::Heal { link, both_ways: false }),
-        Obstacle::Held(link) => Remedy::Do(Command::Release { link }),
+        Obstacle::Blocked(Blocker::NotRunning(at, Process::Down { .. })) => Remedy::Do(Command::Start { at }),
+        Obstacle::Blocked(Blocker::NotRunning(at, _)) => Remedy::Do(Command::Thaw { at }),
+        Obstacle::Blocked(Blocker::LinkDown { link, is_cut: true }) => {
+            Remedy::Do(Command::Heal { link, both_ways: false })
+        }
+        Obstacle::Blocked(Blocker::LinkDown { link, .. }) => Remedy::Do(Command::Release { link }),
         Obstacle::OnTheWay(message) if by_itself => {
             until(world, world.network.on_the_way.get(&message).map_or(world.tick, |travel| travel.due))
         }
@@ -52,7 +59,7 @@ fn remedy(world: &World, obstacle: Obstacle) -> Option<Remedy> {
         Obstacle::Electing if by_itself => until(world, election_over(world)?),
         // A quorum has no commands of its own: it elects and copies by itself alone.
         Obstacle::Electing | Obstacle::Committing => Remedy::Do(Command::Schedule(Schedule::Automatic)),
-        Obstacle::NoController | Obstacle::AwaitsNews(_) => return None,
+        Obstacle::Blocked(_) | Obstacle::NoController | Obstacle::AwaitsNews(_) => return None,
     })
 }
 

@@ -1,6 +1,5 @@
 //! A replica that is not in the ISR.
 
-use super::obstacle::{fetches, hears_metadata, no_controller, to_controller};
 use super::reason::{Explanation, Reason, Remedy};
 use super::remedy::blocked;
 use super::roles;
@@ -8,6 +7,7 @@ use crate::command::Command;
 use crate::ids::{BrokerId, MessageKind, Offset};
 use crate::rules::isr::{BrokerFacts, Join, may_join};
 use crate::rules::replica::Follower;
+use crate::waits::obstacle::{fetches, hears_metadata, no_controller, to_controller};
 use crate::world::{BrokerView, Leading, PartitionView};
 
 pub(super) fn not_in_sync(view: PartitionView<'_>, id: BrokerId) -> Explanation {
@@ -43,7 +43,7 @@ fn no_replica(view: PartitionView<'_>, leader: BrokerView<'_>, id: BrokerId) -> 
         return blocked(view.world, reason, hears_metadata(view, leader.id));
     }
     if !controller.image.brokers.contains_key(&id) {
-        return blocked(view.world, Reason::NoReplica(id), super::obstacle::takes_part(view, id));
+        return blocked(view.world, Reason::NoReplica(id), crate::waits::obstacle::takes_part(view, id));
     }
     replicas.retain(|replica| controller.image.brokers.contains_key(replica));
     replicas.push(id);

@@ -1,11 +1,12 @@
 //! A partition without a leader, and a broker that counts as dead.
 
-use super::obstacle::{hears_metadata, latest, no_controller, registers, stopped, takes_part, to_controller};
-use super::reason::{Explanation, Obstacle, Reason, Remedy};
+use super::reason::{Explanation, Reason, Remedy};
 use super::remedy::{blocked, session_ends};
 use crate::command::{Command, ElectionType};
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageKind, Offset};
 use crate::rules::election::Registration;
+use crate::waits::Obstacle;
+use crate::waits::obstacle::{hears_metadata, latest, no_controller, registers, stopped, takes_part, to_controller};
 use crate::world::{BrokerView, Leading, PartitionView, Process, World};
 
 /// The partition as who knows most of it has it written down.

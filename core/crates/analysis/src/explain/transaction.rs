@@ -1,7 +1,6 @@
 //! A transaction whose end keeps committed reads back.
 
-use super::obstacle::asked;
-use super::reason::{Explanation, Obstacle, Reason, Remedy};
+use super::reason::{Explanation, Reason, Remedy};
 use super::remedy::{blocked, until};
 use super::{mark, roles};
 use crate::command::{Command, Schedule, TransactionStep};
@@ -9,6 +8,8 @@ use crate::ids::{ConsumerIndex, Endpoint, ProducerId, TransactionalId};
 use crate::rules::last_stable_offset::Unstable;
 use crate::state::CoordinatedTransaction;
 use crate::transactions::{ProducerStep, TransactionState};
+use crate::waits::Obstacle;
+use crate::waits::obstacle::asked;
 use crate::world::{Asking, BrokerView, Leading, PartitionView, Process, Producer, World};
 
 /// Why nothing at or above the leader's last stable offset is for committed reads; none if nothing keeps them back.

@@ -1,13 +1,15 @@
 //! Why something has not happened, as sentences: the condition, what stands in the way, what would have to happen.
 
 use crate::command::Link;
-use crate::explain::{Explanation, Fate, Held, Obstacle, Question, Reason, Remedy};
+use crate::explain::{Explanation, Fate, Held, Question, Reason, Remedy};
 use crate::ids::{BrokerId, Endpoint, MessageKind, Offset, Tick};
 use crate::narration::names::{
     broker, brokers_listed, capital, endpoint, high_watermark, offset, partition_name, route, subject,
 };
 use crate::narration::time::duration;
 use crate::narration::{Noun, Sentence};
+use crate::waits::{Blocker, Obstacle};
+use crate::world::Process;
 
 fn at(tick: Tick) -> String {
     duration(tick.0)
@@ -263,27 +265,21 @@ fn of_members(reason: &Reason) -> Option<Sentence> {
 #[must_use]
 pub fn why_not(question: Question, told: &Explanation) -> Sentence {
     let sentence = because(question, &told.reason);
-    let said = |stands: &Obstacle| told.reason == as_reason(*stands);
-    if let Some(stands) = told.obstacle.filter(|stands| !said(stands)) {
-        return sentence.say(" ").then(obstacle(stands));
-    }
-    sentence
-}
-
-fn as_reason(obstacle: Obstacle) -> Reason {
-    match obstacle {
-        Obstacle::OnTheWay(message) => Reason::OnTheWay(message),
-        _ => Reason::Unknown,
+    match &told.obstacle {
+        Some(Obstacle::OnTheWay(message)) if told.reason == Reason::OnTheWay(*message) => sentence,
+        Some(stands) => sentence.say(" ").then(obstacle(stands)),
+        None => sentence,
     }
 }
 
-fn obstacle(obstacle: Obstacle) -> Sentence {
+fn obstacle(obstacle: &Obstacle) -> Sentence {
     let say = Sentence::new();
-    let sentence = match obstacle {
-        Obstacle::Down(end) => subject(end).say(" is down."),
-        Obstacle::Frozen(end) => subject(end).say(" is frozen."),
-        Obstacle::Cut(link) => on(link, "are lost"),
-        Obstacle::Held(link) => on(link, "are held back"),
+    let sentence = match *obstacle {
+        Obstacle::Blocked(Blocker::NotRunning(end, Process::Down { .. })) => subject(end).say(" is down."),
+        Obstacle::Blocked(Blocker::NotRunning(end, _)) => subject(end).say(" is frozen."),
+        Obstacle::Blocked(Blocker::LinkDown { link, is_cut: true }) => on(link, "are lost"),
+        Obstacle::Blocked(Blocker::LinkDown { link, .. }) => on(link, "are held back"),
+        Obstacle::Blocked(_) => say,
         Obstacle::OnTheWay(message) => say.say("the message ").noun(Noun::Data, message).say(" is on its way."),
         Obstacle::Parked { request, until } => say
             .say("the request ")

@@ -5,13 +5,13 @@ use super::roles::roles_now;
 use super::time::duration;
 use super::{Noun, Sentence};
 use crate::command::Link;
-use crate::explain::is_lost;
 use crate::ids::{BrokerId, Endpoint, Offset, PartitionId, Tick};
 use crate::rules::commit_rule::CommitRule;
 use crate::rules::high_watermark::{Advance, KnownReplica};
 use crate::rules::storage::StorageRule;
 use crate::seam::Part;
 use crate::state::{Asking, Role};
+use crate::waits::is_lost;
 use crate::world::{FETCH_BACKOFF_MS, PartitionView, Process, World};
 
 /// The rule at work, with this moment's numbers: the queue's, what tables are, else the high watermark's.

@@ -6,6 +6,7 @@
 
 mod blockers;
 mod clients;
+pub(crate) mod obstacle;
 mod partitions;
 mod quorum;
 mod risks;
@@ -18,6 +19,7 @@ pub use blockers::fault_between;
 pub(crate) use blockers::{between, not_running};
 pub use clients::waiting_for;
 pub use clients::{at_coordinator, in_partition, why_absent};
+pub use obstacle::{Obstacle, is_lost};
 pub(crate) use partitions::eligible;
 pub use partitions::{of_partition, running_leader};
 pub use quorum::Elections;

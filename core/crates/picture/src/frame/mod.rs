@@ -40,6 +40,7 @@ pub use words::space_time::{describe_space_time, line_words};
 pub use words::standing::{in_sync_floor, in_sync_set, standing_lines, wire_words};
 pub use words::{describe, describe_cell, describe_table, dirty_words};
 
+use crate::command::Link;
 use crate::ids::{
     BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, MessageId, Names, Offset, PartitionId, RecordId, Tick,
 };
@@ -60,6 +61,11 @@ pub struct Frame {
     pub actors: Vec<Actor>,
     /// What messages between two ends travel on, as far as it is drawn.
     pub wires: Vec<Wire>,
+    /// Processes that aren't running.
+    pub unhealthy: Vec<(Endpoint, queries::Health)>,
+    pub slow_disks: Vec<BrokerId>,
+    /// From each client to the brokers that it believes lead these logs, and from each broker to the active controller.
+    pub connections: Vec<Link>,
     /// The controllers' log, as far as it is shown.
     pub metadata: Option<MetadataView>,
     /// The topic's settings as the controllers have them; none where nobody can change them.
@@ -82,9 +88,9 @@ impl Frame {
         let brokers = view.world.brokers.keys().map(|id| Endpoint::Broker(*id));
         let nodes = brokers.chain(self.actors.iter().map(|actor| actor.id));
         let health = nodes.map(|node| (node, queries::Health::of(view.world, node)));
-        self.picture.unhealthy = health.filter(|(_, health)| *health != queries::Health::Up).collect();
-        self.picture.slow_disks = queries::slow_disks(view);
-        self.picture.connections = links::connections(view, &self);
+        self.unhealthy = health.filter(|(_, health)| *health != queries::Health::Up).collect();
+        self.slow_disks = queries::slow_disks(view);
+        self.connections = links::connections(view, &self);
         if view.world.features().is_some() {
             features::annotate(view, &mut self);
         }

@@ -9,7 +9,6 @@ use super::{Cell, PendingRecord, Tape, TapeId};
 use crate::cast::Cast;
 use crate::command::Link;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, LeaderEpoch, Offset, RecordId, Tick};
-use crate::queries::Health;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Picture {
@@ -32,11 +31,6 @@ pub struct Picture {
     pub time_window: Option<Range<Tick>>,
     /// The same facts in sentences, for screen readers.
     pub spoken: Vec<String>,
-    /// Processes that aren't running.
-    pub unhealthy: Vec<(Endpoint, Health)>,
-    pub slow_disks: Vec<BrokerId>,
-    /// From each client to the brokers that it believes lead these logs, and from each broker to the active controller.
-    pub connections: Vec<Link>,
     /// Logs that the step leaves out. They still count as replicas.
     pub hidden_logs: Vec<Tape>,
     /// Each partition gets its own ruler, and cells widen to fit their keys.

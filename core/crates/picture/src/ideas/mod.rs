@@ -212,7 +212,7 @@ fn omit(context: &Context<'_>, names: &[&str], frame: &mut Frame) {
     hide(context, names, frame);
     let is_shown = |node: Endpoint| names.iter().all(|name| parse_node(name) != Some(node));
     frame.wires.retain(|wire| is_shown(wire.link.from) && is_shown(wire.link.to));
-    frame.picture.connections.retain(|link| is_shown(link.from) && is_shown(link.to));
+    frame.connections.retain(|link| is_shown(link.from) && is_shown(link.to));
     frame.picture.verdicts.retain(|verdict| is_shown(verdict.to) && verdict.from.is_none_or(is_shown));
     frame.metadata.take_if(|log| !is_shown(log.of.into()));
 }

@@ -2,6 +2,7 @@
 //! (`group.consumer.migration.policy`, which allows it both ways): what is handed over.
 
 use super::classic::MemberProtocol;
+use crate::groups::Assignment;
 
 /// A group that goes on by the other protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,7 +21,7 @@ pub(super) struct MovedMember {
     pub(super) rebalance_ms: i64,
     pub(super) classic: ClassicSide,
     /// As the classic protocol lists it.
-    pub(super) assignment: String,
+    pub(super) assignment: Assignment,
 }
 
 /// What only the classic protocol knows of a member.

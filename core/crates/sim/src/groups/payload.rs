@@ -1,64 +1,106 @@
 //! A classic member's metadata and assignment, which are opaque bytes to its coordinator.
 //!
-//! The released types hold them as strings. Bytes that a simulated consumer could have written become the text that it
-//! uses, such as `t1-0 t1-1`, and all others become hexadecimal. Either way, they convert back exactly.
+//! Bytes that a simulated consumer could have written are kept decoded, and convert back exactly.
 
-use super::said::{Subscription, listed, partitions};
+use super::said::Subscription;
 use crate::ids::{Names, PartitionId, TopicName};
 use crate::records::{Unread, Wire};
-
-/// No topic name contains this. Alone, it stands for no bytes.
-pub(super) const OPAQUE_PREFIX: &str = "#";
 
 /// Of `ConsumerProtocolSubscription` and `ConsumerProtocolAssignment`.
 const PROTOCOL_VERSION: i16 = 3;
 
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Payload {
-    Metadata,
-    Assignment,
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum MemberMetadata {
+    Subscription(Subscription),
+    Opaque(Vec<u8>),
 }
 
-impl Payload {
-    pub(crate) fn to_text(self, bytes: &[u8]) -> String {
-        let readable = match self {
-            Payload::Metadata => Subscription::from_bytes(bytes).map(|subscription| subscription.to_string()),
-            Payload::Assignment => read_assignment(bytes).map(|(partitions, _)| listed(partitions)),
-        };
-        readable.filter(|text| self.to_bytes(text, &Names::default()) == bytes).unwrap_or_else(|| {
-            let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]);
-            OPAQUE_PREFIX.chars().chain(digits.filter_map(|digit| char::from_digit(digit.into(), 16))).collect()
-        })
+impl Default for MemberMetadata {
+    fn default() -> Self {
+        MemberMetadata::Subscription(Subscription::default())
+    }
+}
+
+impl MemberMetadata {
+    pub(crate) fn from_bytes(bytes: &[u8]) -> Self {
+        match Subscription::from_bytes(bytes) {
+            Some(subscription) if subscription.to_bytes() == bytes => MemberMetadata::Subscription(subscription),
+            _ => MemberMetadata::Opaque(bytes.to_vec()),
+        }
     }
 
-    pub(crate) fn to_bytes(self, text: &str, names: &Names) -> Vec<u8> {
-        opaque_bytes(text).unwrap_or_else(|| match self {
-            Payload::Metadata => Subscription::read(text).unwrap_or_default().encode(names),
-            Payload::Assignment => {
+    #[must_use]
+    pub fn to_bytes(&self, names: &Names) -> Vec<u8> {
+        match self {
+            MemberMetadata::Subscription(subscription) => subscription.encode(names),
+            MemberMetadata::Opaque(bytes) => bytes.clone(),
+        }
+    }
+
+    /// `None` if the member isn't a consumer.
+    pub(crate) fn subscription(&self) -> Option<Subscription> {
+        match self {
+            MemberMetadata::Subscription(subscription) => Some(subscription.clone()),
+            MemberMetadata::Opaque(bytes) => Subscription::from_bytes(bytes),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Assignment {
+    Partitions(Vec<PartitionId>),
+    Opaque(Vec<u8>),
+}
+
+impl Default for Assignment {
+    fn default() -> Self {
+        Assignment::Partitions(Vec::new())
+    }
+}
+
+impl Assignment {
+    pub(crate) fn from_bytes(bytes: &[u8]) -> Self {
+        let decoded = read_assignment(bytes).map(|(partitions, _)| Assignment::Partitions(partitions));
+        decoded
+            .filter(|it| it.to_bytes(&Names::default()) == bytes)
+            .unwrap_or_else(|| Assignment::Opaque(bytes.to_vec()))
+    }
+
+    /// An assignment that a coordinator has made, in the version of the member's subscription.
+    pub(super) fn in_version_of(metadata: Option<&MemberMetadata>, partitions: Vec<PartitionId>) -> Self {
+        // Bytes can't stand for a name that is yet to be resolved.
+        let is_resolved = partitions.iter().all(|partition| partition.topic.to_string().is_ascii());
+        let assignment = Assignment::Partitions(partitions);
+        if let Some(MemberMetadata::Opaque(subscription)) = metadata
+            && let [0, version, ..] = subscription[..]
+            && i16::from(version) < PROTOCOL_VERSION
+            && is_resolved
+        {
+            let mut bytes = assignment.to_bytes(&Names::default());
+            bytes[1] = version;
+            return Assignment::Opaque(bytes);
+        }
+        assignment
+    }
+
+    #[must_use]
+    pub fn to_bytes(&self, names: &Names) -> Vec<u8> {
+        match self {
+            Assignment::Partitions(partitions) => {
                 let mut bytes = Wire::default();
-                write_partitions(bytes.short(PROTOCOL_VERSION), &partitions(text), names).int(-1);
+                write_partitions(bytes.short(PROTOCOL_VERSION), partitions, names).int(-1);
                 bytes.0
             }
-        })
-    }
-}
-
-/// An assignment that a coordinator has made, in the version of the member's subscription.
-pub(super) fn in_version_of(metadata: &str, assignment: String) -> String {
-    match opaque_bytes(metadata).as_deref() {
-        // Bytes can't stand for a name that is yet to be resolved.
-        Some(&[0, version, ..]) if i16::from(version) < PROTOCOL_VERSION && assignment.is_ascii() => {
-            let mut bytes = Payload::Assignment.to_bytes(&assignment, &Names::default());
-            bytes[1] = version;
-            Payload::Assignment.to_text(&bytes)
+            Assignment::Opaque(bytes) => bytes.clone(),
         }
-        _ => assignment,
     }
-}
 
-pub(super) fn opaque_bytes(text: &str) -> Option<Vec<u8>> {
-    let pairs = text.strip_prefix(OPAQUE_PREFIX)?.as_bytes().chunks(2);
-    pairs.map(|pair| u8::from_str_radix(str::from_utf8(pair).ok()?, 16).ok()).collect()
+    pub(super) fn partitions(&self) -> Vec<PartitionId> {
+        match self {
+            Assignment::Partitions(partitions) => partitions.clone(),
+            Assignment::Opaque(bytes) => read_assignment(bytes).unwrap_or_default().0,
+        }
+    }
 }
 
 impl Subscription {

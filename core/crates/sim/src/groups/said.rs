@@ -2,18 +2,16 @@
 
 use super::classic::{Answer, GroupError, Identity, JoinRequest};
 use super::consumer::{ConsumerGroupError, Heartbeat, Reply};
-use super::payload::{opaque_bytes, read_assignment};
-use crate::command::read_partition;
+use super::payload::Assignment;
 use crate::ids::{PartitionId, TopicName};
 use std::collections::BTreeMap;
-use std::fmt;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum GroupRequest {
     /// `JoinGroup`.
     Join(JoinRequest),
     /// `SyncGroup`: with everybody's partitions from the leader, else with none.
-    Sync { who: Who, assignments: BTreeMap<String, String> },
+    Sync { who: Who, assignments: BTreeMap<String, Assignment> },
     /// `Heartbeat`.
     Heartbeat(Who),
     /// `LeaveGroup`.
@@ -74,47 +72,11 @@ pub enum GroupAnswer {
 }
 
 /// What a member says of itself to whoever assigns the partitions (`ConsumerProtocolSubscription`).
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Subscription {
     pub topics: Vec<TopicName>,
     /// What it has, or what a sticky assignor is to remember that it had.
     pub owned: Vec<PartitionId>,
     /// The generation that it has that from.
     pub generation: i32,
-}
-
-/// As in `3 t1 t1-0 t1-1`.
-impl fmt::Display for Subscription {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.generation)?;
-        self.topics.iter().try_for_each(|topic| write!(f, " {topic}"))?;
-        f.write_str(" :")?;
-        self.owned.iter().try_for_each(|partition| write!(f, " {partition}"))
-    }
-}
-
-impl Subscription {
-    #[must_use]
-    pub fn read(text: &str) -> Option<Subscription> {
-        if let Some(bytes) = opaque_bytes(text) {
-            return Subscription::from_bytes(&bytes);
-        }
-        let (before, owned) = text.split_once(" :")?;
-        let mut words = before.split(' ');
-        let generation = words.next()?.parse().ok()?;
-        Some(Subscription { generation, topics: words.filter_map(TopicName::read).collect(), owned: partitions(owned) })
-    }
-}
-
-/// As in `t1-0 t1-1`.
-pub(super) fn partitions(text: &str) -> Vec<PartitionId> {
-    match opaque_bytes(text) {
-        Some(bytes) => read_assignment(&bytes).unwrap_or_default().0,
-        None => text.split(' ').filter_map(read_partition).collect(),
-    }
-}
-
-/// The same the other way.
-pub(crate) fn listed(partitions: impl IntoIterator<Item = PartitionId>) -> String {
-    partitions.into_iter().map(|partition| partition.to_string()).collect::<Vec<_>>().join(" ")
 }

@@ -34,7 +34,7 @@ pub(crate) enum Awaited {
 
 pub(crate) type ConfigMap = BTreeMap<String, String>;
 
-/// Which settings were set, and where. The released `MetadataRecord` can only carry a topic's effective values.
+/// Which settings were set, and where. A `MetadataRecord` only carries a topic's effective values.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct DynamicConfigs {
     /// What the script's `cluster` line changed from Kafka's defaults.

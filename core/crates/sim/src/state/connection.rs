@@ -34,7 +34,7 @@ pub(crate) struct Connections {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Connection {
-    /// The released `Endpoint` has no variant for an external client, so each client id is a producer's index.
+    /// Each client id is a producer's index, whether that client writes or reads.
     pub client: ProducerIndex,
     pub broker: BrokerId,
     /// Both queues have arrival times, but only their first message can arrive.

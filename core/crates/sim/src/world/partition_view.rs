@@ -110,8 +110,8 @@ impl<'a> PartitionView<'a> {
         of_broker.or(of_topic).unwrap_or(self.world.topic.config.broker.message_max_bytes)
     }
 
-    /// The compressed form of a batch, from the replica or the request that it comes from. The released
-    /// [`StoredBatch`] has no room for it. A request with `acks=0` isn't kept, so its batch is compressed again.
+    /// The compressed form of a batch, from the replica or the request that it comes from.
+    /// A request with `acks=0` isn't kept, so its batch is compressed again.
     pub(super) fn compressed_records(self, batch: &StoredBatch) -> Option<Bytes> {
         if batch.batch.attributes.compression() == Ok(Compression::None) {
             return None;

@@ -12,7 +12,7 @@ fn a_transaction_commits_offsets_amid_a_round() {
         session_ms: 45_000,
         rebalance_ms: 300_000,
         protocol_type: String::from("consumer"),
-        protocols: vec![MemberProtocol { name: String::from("range"), metadata: String::new() }],
+        protocols: vec![MemberProtocol { name: String::from("range"), metadata: Default::default() }],
         comes_again: false,
         client: String::new(),
         member: String::new(),

@@ -135,7 +135,7 @@ fn PictureHandles(handling: Handling) -> impl IntoView {
     let playback = handling.lab.playback;
     let is_busy = Memo::new(move |_| playback.playing.get() && !handling.lab.is_showing_act());
     // Offers are tried on a copy of the world, which is too slow for every event. They only follow faults and repairs.
-    let faults = Memo::new(move |_| playback.frame.with(|it| (it.picture.unhealthy.clone(), it.wires.clone())));
+    let faults = Memo::new(move |_| playback.frame.with(|it| (it.unhealthy.clone(), it.wires.clone())));
     let is_settled = Memo::new(move |_| !is_busy.get() && !handling.lab.is_settling());
     let (offered, offered_for) = (RwSignal::new(Vec::new()), StoredValue::new(None));
     effect_after_paint(move || {

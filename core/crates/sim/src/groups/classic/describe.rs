@@ -2,7 +2,8 @@
 
 use super::{ClassicGroup, GroupState};
 use crate::client::admin::{MemberDescription, PartitionName};
-use crate::groups::payload::{Payload, read_assignment};
+use crate::groups::Assignment;
+use crate::groups::payload::read_assignment;
 use crate::ids::Names;
 
 impl ClassicGroup {
@@ -11,8 +12,8 @@ impl ClassicGroup {
             let chosen = member.protocols.iter().find(|it| Some(&it.name) == self.protocol.as_ref());
             let chosen = chosen.filter(|_| self.state == GroupState::Stable);
             // While the group rebalances, Kafka still sends a member's last assignment.
-            let assignment = Some(&member.assignment).filter(|it| chosen.is_some() || !it.is_empty());
-            let assignment_bytes = assignment.map(|it| Payload::Assignment.to_bytes(it, names)).unwrap_or_default();
+            let assignment = Some(&member.assignment).filter(|it| chosen.is_some() || **it != Assignment::default());
+            let assignment_bytes = assignment.map(|it| it.to_bytes(names)).unwrap_or_default();
             let (partitions, _) = chosen.and_then(|_| read_assignment(&assignment_bytes)).unwrap_or_default();
             MemberDescription {
                 member_id: names.resolve(id),
@@ -23,7 +24,7 @@ impl ClassicGroup {
                     .iter()
                     .map(|it| PartitionName::new(names.resolve(it.topic), it.index.into()))
                     .collect(),
-                metadata_bytes: chosen.map(|it| Payload::Metadata.to_bytes(&it.metadata, names)).unwrap_or_default(),
+                metadata_bytes: chosen.map(|it| it.metadata.to_bytes(names)).unwrap_or_default(),
                 assignment_bytes,
                 ..MemberDescription::default()
             }

@@ -119,7 +119,7 @@ impl ClassicGroup {
         let (Some(protocol), Some(leader)) = (self.protocol.clone(), self.leader.clone()) else { return };
         let metadata = |member: &Member| {
             let said = member.protocols.iter().find(|known| known.name == protocol);
-            said.map_or_else(String::new, |said| said.metadata.clone())
+            said.map(|said| said.metadata.clone()).unwrap_or_default()
         };
         let all = self.members.iter().map(|(id, member)| (id.clone(), member.instance.clone(), metadata(member)));
         let members = if leader == id { all.collect() } else { Vec::new() };

@@ -1,13 +1,14 @@
 //! A member, and what it says of itself when it joins.
 
 use super::Request;
+use crate::groups::{Assignment, MemberMetadata};
 use crate::ids::Tick;
 
 /// A way of assigning partitions that a member knows, and what it says under it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MemberProtocol {
     pub name: String,
-    pub metadata: String,
+    pub metadata: MemberMetadata,
 }
 
 /// `JoinGroup`.
@@ -34,7 +35,7 @@ pub(super) struct Member {
     pub(super) session_ms: i64,
     pub(super) rebalance_ms: i64,
     pub(super) protocols: Vec<MemberProtocol>,
-    pub(super) assignment: String,
+    pub(super) assignment: Assignment,
     /// Its join that waits for the end of the round.
     pub(super) joins: Option<Request>,
     /// Its sync that waits for the leader's.
@@ -54,7 +55,7 @@ impl Member {
             session_ms: request.session_ms,
             rebalance_ms: request.rebalance_ms,
             protocols: request.protocols.clone(),
-            assignment: String::new(),
+            assignment: Assignment::default(),
             joins,
             syncs: None,
             has_synced: false,

@@ -13,8 +13,7 @@ mod record;
 mod requests;
 mod syncing;
 
-use super::payload::OPAQUE_PREFIX;
-use super::said::{listed, partitions};
+use crate::groups::{Assignment, MemberMetadata};
 use crate::ids::Tick;
 use crate::records::GroupMetadata;
 use member::Member;
@@ -78,7 +77,7 @@ pub enum Answer {
     /// Its part of the assignment, and the protocol that it is for.
     Synced {
         protocol: String,
-        assignment: String,
+        assignment: Assignment,
     },
     /// With the id that it may use from now on, if there is one.
     Refused {
@@ -93,11 +92,8 @@ impl Answer {
     pub fn label(&self) -> String {
         match self {
             Answer::Joined(joined) => format!("generation {}", joined.generation),
-            Answer::Synced { protocol, assignment } if assignment.starts_with(OPAQUE_PREFIX) => {
-                Answer::Synced { protocol: protocol.clone(), assignment: listed(partitions(assignment)) }.label()
-            }
-            Answer::Synced { assignment, .. } if assignment.is_empty() => "no partitions".to_owned(),
-            Answer::Synced { assignment, .. } => match assignment.split(' ').count() {
+            Answer::Synced { assignment, .. } => match assignment.partitions().len() {
+                0 => "no partitions".to_owned(),
                 1 => "1 partition".to_owned(),
                 several => format!("{several} partitions"),
             },
@@ -114,7 +110,7 @@ pub struct Joined {
     pub protocol: String,
     pub leader: String,
     /// Everybody, for the leader alone: ids, instances, and what they read.
-    pub members: Vec<(String, Option<String>, String)>,
+    pub members: Vec<(String, Option<String>, MemberMetadata)>,
     /// The old assignment still holds: the leader need not make another.
     pub skips_assignment: bool,
 }

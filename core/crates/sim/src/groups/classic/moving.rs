@@ -3,9 +3,9 @@
 
 use super::member::Member;
 use super::{ClassicGroup, GroupError, GroupSettings, GroupState};
-use crate::groups::Subscription;
+use crate::groups::Assignment;
 use crate::groups::migration::{ClassicSide, Moved, MovedMember};
-use crate::groups::payload::{opaque_bytes, read_assignment};
+use crate::groups::payload::read_assignment;
 use crate::ids::{Tick, TopicName};
 use crate::java::in_order_of_java;
 use crate::pairs::InOrder;
@@ -18,17 +18,19 @@ impl ClassicGroup {
         let mut chosen = protocols.filter(|protocol| Some(&protocol.name) == self.protocol.as_ref());
         self.protocol.is_none()
             || self.protocol_type != "consumer"
-            || chosen.any(|it| Subscription::read(&it.metadata).is_none_or(|it| it.topics.contains(&topic)))
+            || chosen.any(|it| it.metadata.subscription().is_none_or(|it| it.topics.contains(&topic)))
     }
 
     /// Whether its members are consumers whose assignments have no user data (`validateOnlineUpgrade`).
     pub(crate) fn can_upgrade(&self) -> bool {
         self.members.values().all(|member| {
-            let metadata = member.protocols.first().and_then(|protocol| opaque_bytes(&protocol.metadata));
-            let assignment = opaque_bytes(&member.assignment).filter(|bytes| !bytes.is_empty());
+            let has_user_data = match &member.assignment {
+                Assignment::Opaque(bytes) => !bytes.is_empty() && !matches!(read_assignment(bytes), Some((_, 0))),
+                Assignment::Partitions(_) => false,
+            };
             self.protocol_type == "consumer"
-                && metadata.is_none_or(|bytes| Subscription::from_bytes(&bytes).is_some())
-                && assignment.is_none_or(|bytes| matches!(read_assignment(&bytes), Some((_, 0))))
+                && member.protocols.first().is_none_or(|protocol| protocol.metadata.subscription().is_some())
+                && !has_user_data
         })
     }
 

@@ -3,7 +3,7 @@
 
 use super::member::Member;
 use super::{ClassicGroup, GroupSettings, GroupState, MemberProtocol};
-use crate::groups::Payload;
+use crate::groups::{Assignment, MemberMetadata};
 use crate::ids::{Names, Tick};
 use crate::java::in_order_of_java;
 use crate::pairs::InOrder;
@@ -33,8 +33,8 @@ impl ClassicGroup {
                 client: member.client.clone(),
                 rebalance_ms: i32::try_from(member.rebalance_ms).unwrap_or(i32::MAX),
                 session_ms: i32::try_from(member.session_ms).unwrap_or(i32::MAX),
-                subscription: Payload::Metadata.to_bytes(said.map_or("", |said| &said.metadata), &Names::default()),
-                assignment: Payload::Assignment.to_bytes(&member.assignment, &Names::default()),
+                subscription: said.map(|said| said.metadata.clone()).unwrap_or_default().to_bytes(&Names::default()),
+                assignment: member.assignment.to_bytes(&Names::default()),
             }
         };
         let members = in_order_of_java(self.members.iter().collect(), |(id, _)| java_hash(id));
@@ -54,7 +54,7 @@ impl ClassicGroup {
     #[must_use]
     pub fn of_record(record: &GroupMetadata, settings: GroupSettings, now: Tick) -> Self {
         let member = |member: &GroupMember| {
-            let said = Payload::Metadata.to_text(&member.subscription);
+            let said = MemberMetadata::from_bytes(&member.subscription);
             let name = record.protocol.clone().unwrap_or_default();
             let session_ms = i64::from(member.session_ms);
             let is = Member {
@@ -63,7 +63,7 @@ impl ClassicGroup {
                 session_ms,
                 rebalance_ms: member.rebalance_ms.into(),
                 protocols: vec![MemberProtocol { name, metadata: said }],
-                assignment: Payload::Assignment.to_text(&member.assignment),
+                assignment: Assignment::from_bytes(&member.assignment),
                 joins: None,
                 syncs: None,
                 has_synced: true,

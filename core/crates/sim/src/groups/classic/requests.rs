@@ -1,5 +1,6 @@
 //! Requests of members: who they are is checked first, then their generation, then what the group is doing.
 
+use crate::groups::Assignment;
 use std::collections::BTreeMap;
 
 use super::{ClassicGroup, GroupError, GroupState, Request};
@@ -21,7 +22,7 @@ pub struct SyncRequest<'a> {
     pub protocol: Option<&'a str>,
     pub protocol_type: Option<&'a str>,
     /// By member, from the leader alone.
-    pub assignments: &'a BTreeMap<String, String>,
+    pub assignments: &'a BTreeMap<String, Assignment>,
 }
 
 /// `OffsetCommit`, as far as the group has a say in it.

@@ -1,12 +1,17 @@
 //! The leader's assignment, and those who wait for their part of it.
 
 use super::{Answer, ClassicGroup, GroupError, GroupState, Request};
-use crate::groups::payload::OPAQUE_PREFIX;
+use crate::groups::{Assignment, MemberMetadata};
 use std::collections::BTreeMap;
 
 impl ClassicGroup {
     /// Waits for the leader's assignment. If this is the leader, all get theirs.
-    pub(super) fn wait_for_assignment(&mut self, request: Request, id: &str, assignments: &BTreeMap<String, String>) {
+    pub(super) fn wait_for_assignment(
+        &mut self,
+        request: Request,
+        id: &str,
+        assignments: &BTreeMap<String, Assignment>,
+    ) {
         if let Some(member) = self.members.get_mut(id) {
             (member.syncs, member.has_synced) = (Some(request), true);
         }
@@ -14,9 +19,9 @@ impl ClassicGroup {
             return;
         }
         for (id, member) in &mut self.members {
-            let is_opaque = member.protocols.iter().any(|protocol| protocol.metadata.starts_with(OPAQUE_PREFIX));
-            let empty = if is_opaque { OPAQUE_PREFIX } else { "" };
-            member.assignment = assignments.get(id).map_or(empty, String::as_str).to_owned();
+            let is_opaque = member.protocols.iter().any(|it| matches!(it.metadata, MemberMetadata::Opaque(_)));
+            let empty = if is_opaque { Assignment::Opaque(Vec::new()) } else { Assignment::default() };
+            member.assignment = assignments.get(id).cloned().unwrap_or(empty);
         }
         self.write();
         self.is_now(GroupState::Stable);
@@ -49,7 +54,7 @@ impl ClassicGroup {
         let ids: Vec<String> = self.members.keys().cloned().collect();
         for id in ids {
             let Some(member) = self.members.get_mut(&id) else { continue };
-            member.assignment.clear();
+            member.assignment = Assignment::default();
             if let Some(request) = member.syncs.take() {
                 self.refuse(request, GroupError::RebalanceInProgress, None);
                 self.hear_from(&id);
@@ -60,7 +65,7 @@ impl ClassicGroup {
     /// What the leader has assigned could not be written, and all have heard so.
     pub fn lose_assignments(&mut self) {
         if self.state == GroupState::Stable {
-            self.members.values_mut().for_each(|member| member.assignment.clear());
+            self.members.values_mut().for_each(|member| member.assignment = Assignment::default());
             self.begin_round();
         }
     }

@@ -8,11 +8,9 @@ use super::member::Progress;
 use super::{
     Broker, ConsumerGroup, ConsumerGroupError, ConsumerGroupSettings, ConsumerMember, Heartbeat, TopicPartition,
 };
-use crate::groups::Subscription;
+use crate::groups::Assignment;
 use crate::groups::classic::{Answer, GroupError, Identity, JoinRequest, Joined};
 use crate::groups::migration::{ClassicSide, Moved, MovedMember};
-use crate::groups::payload::in_version_of;
-use crate::groups::said::{listed, partitions};
 use crate::ids::{PartitionId, Tick, TopicName};
 use crate::records::TopicSizes;
 
@@ -35,7 +33,7 @@ impl ConsumerGroup {
         {
             return refused(error, &join.member);
         }
-        let said = join.protocols.first().and_then(|said| Subscription::read(&said.metadata)).unwrap_or_default();
+        let said = join.protocols.first().and_then(|said| said.metadata.subscription()).unwrap_or_default();
         let beat = Heartbeat {
             member: if is_unknown { id.to_owned() } else { join.member.clone() },
             client: join.client.clone(),
@@ -90,7 +88,7 @@ impl ConsumerGroup {
         });
         let side = member.classic.as_ref().and_then(|side| side.protocols.first());
         let protocol = side.map(|said| said.name.clone()).unwrap_or_default();
-        let answer = Answer::Synced { protocol, assignment: for_member(member, listed(assigned)) };
+        let answer = Answer::Synced { protocol, assignment: for_member(member, assigned.collect()) };
         self.at_classic(who.member, |member| member.sync_until = None);
         self.hear_from_classic(who.member);
         answer
@@ -173,8 +171,8 @@ impl ConsumerGroup {
         let mut group = ConsumerGroup::new(settings, now);
         (group.epoch, group.target_epoch) = (moved.epoch, moved.epoch);
         for member in moved.members {
-            let assigned: BTreeSet<TopicPartition> = partitions(&member.assignment).iter().map(named).in_order();
-            let said = member.classic.protocols.first().and_then(|said| Subscription::read(&said.metadata));
+            let assigned: BTreeSet<TopicPartition> = member.assignment.partitions().iter().map(named).in_order();
+            let said = member.classic.protocols.first().and_then(|said| said.metadata.subscription());
             let is = ConsumerMember {
                 instance: member.instance,
                 client: member.client,
@@ -206,9 +204,11 @@ impl ConsumerGroup {
         let rebalances = std::mem::take(&mut self.falls_back)?;
         let target = |id: &String| {
             let target = self.target(id).into_iter();
-            listed(target.filter_map(|(topic, index)| {
-                Some(PartitionId { topic: TopicName::read(&topic)?, index: u16::try_from(index).ok()? })
-            }))
+            target
+                .filter_map(|(topic, index)| {
+                    Some(PartitionId { topic: TopicName::read(&topic)?, index: u16::try_from(index).ok()? })
+                })
+                .collect()
         };
         let member = |(id, member): (&String, &ConsumerMember)| {
             Some(MovedMember {
@@ -224,9 +224,9 @@ impl ConsumerGroup {
     }
 }
 
-fn for_member(member: &ConsumerMember, assignment: String) -> String {
+fn for_member(member: &ConsumerMember, partitions: Vec<PartitionId>) -> Assignment {
     let protocol = member.classic.as_ref().and_then(|side| side.protocols.first());
-    in_version_of(protocol.map_or("", |it| &it.metadata), assignment)
+    Assignment::in_version_of(protocol.map(|it| &it.metadata), partitions)
 }
 
 fn named(partition: &PartitionId) -> TopicPartition {

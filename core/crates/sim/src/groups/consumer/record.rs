@@ -6,7 +6,7 @@
 use super::member::Progress;
 use super::{ConsumerGroup, ConsumerGroupSettings, ConsumerMember, TopicPartition};
 use crate::groups::classic::MemberProtocol;
-use crate::groups::{ClassicSide, Payload};
+use crate::groups::{ClassicSide, MemberMetadata};
 use crate::ids::{Names, Tick};
 use crate::java::in_order_of_java;
 use crate::pairs::InOrder;
@@ -185,9 +185,9 @@ impl ConsumerMember {
 
 /// What a member of the classic protocol says under one of its protocols, as it is written.
 fn to_bytes(said: &MemberProtocol) -> Vec<u8> {
-    Payload::Metadata.to_bytes(&said.metadata, &Names::default())
+    said.metadata.to_bytes(&Names::default())
 }
 
 fn of_bytes(name: String, bytes: &[u8]) -> MemberProtocol {
-    MemberProtocol { name, metadata: Payload::Metadata.to_text(bytes) }
+    MemberProtocol { name, metadata: MemberMetadata::from_bytes(bytes) }
 }

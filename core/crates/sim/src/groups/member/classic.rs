@@ -4,8 +4,7 @@
 use super::{Act, FatalGroupError, Member, Step};
 use crate::assignors::{self, Assignor, Partition, Topic};
 use crate::groups::classic::{Answer, GroupError, JoinRequest, Joined, MemberProtocol};
-use crate::groups::said::{listed, partitions};
-use crate::groups::{GroupRequest, GroupTopics, Subscription};
+use crate::groups::{Assignment, GroupRequest, GroupTopics, MemberMetadata, Subscription};
 use crate::ids::{PartitionId, Tick, TopicName};
 use crate::pairs::InOrder;
 use std::collections::{BTreeMap, BTreeSet};
@@ -33,7 +32,7 @@ impl Member {
                 _ => (&self.owned, self.who().generation),
             };
             let owned = owned.iter().copied().collect();
-            let metadata = Subscription { topics: self.topics(), owned, generation }.to_string();
+            let metadata = MemberMetadata::Subscription(Subscription { topics: self.topics(), owned, generation });
             MemberProtocol { name: assignor.name().to_owned(), metadata }
         };
         JoinRequest {
@@ -79,8 +78,8 @@ impl Member {
     }
 
     /// Its part has come (`onJoinComplete`). Who had to give something up joins again at once, so that others get it.
-    fn take(&mut self, assignment: &str, now: Tick) -> Vec<Act> {
-        let given: BTreeSet<PartitionId> = partitions(assignment).into_iter().in_order();
+    fn take(&mut self, assignment: &Assignment, now: Tick) -> Vec<Act> {
+        let given: BTreeSet<PartitionId> = assignment.partitions().into_iter().in_order();
         let revoked: BTreeSet<PartitionId> = self.owned.difference(&given).copied().in_order();
         let added: BTreeSet<PartitionId> = given.difference(&self.owned).copied().in_order();
         (self.step, self.owned, self.beats) = (Step::Member, given, false);
@@ -135,13 +134,13 @@ impl Member {
 
 /// The topics that the members subscribe to, with repeats. Only the leader is told them.
 fn group_topics(joined: &Joined) -> impl Iterator<Item = TopicName> {
-    joined.members.iter().filter_map(|(_, _, metadata)| Subscription::read(metadata)).flat_map(|read| read.topics)
+    joined.members.iter().filter_map(|(_, _, metadata)| metadata.subscription()).flat_map(|read| read.topics)
 }
 
 /// Who gets what, by member id.
-fn assign(joined: &Joined, topics: &GroupTopics) -> BTreeMap<String, String> {
+fn assign(joined: &Joined, topics: &GroupTopics) -> BTreeMap<String, Assignment> {
     let said: Vec<Subscription> =
-        joined.members.iter().map(|(_, _, metadata)| Subscription::read(metadata).unwrap_or_default()).collect();
+        joined.members.iter().map(|(_, _, metadata)| metadata.subscription().unwrap_or_default()).collect();
     let names: BTreeSet<TopicName> = said.iter().flat_map(|said| said.topics.iter().copied()).in_order();
     let names: Vec<TopicName> = names.into_iter().filter(|name| topics.contains_key(name)).collect();
     let number = |name: TopicName| names.iter().position(|other| *other == name);
@@ -150,14 +149,15 @@ fn assign(joined: &Joined, topics: &GroupTopics) -> BTreeMap<String, String> {
         name: name.to_string(),
         racks: vec![BTreeSet::new(); topics.get(name).copied().unwrap_or(0).into()],
     };
-    let member = |((id, instance, _), said): (&(String, Option<String>, String), &Subscription)| assignors::Member {
-        id: id.clone(),
-        instance: instance.clone(),
-        rack: None,
-        topics: said.topics.iter().filter_map(|topic| number(*topic)).collect(),
-        owned: said.owned.iter().filter_map(partition).collect(),
-        generation: said.generation,
-    };
+    let member =
+        |((id, instance, _), said): (&(String, Option<String>, MemberMetadata), &Subscription)| assignors::Member {
+            id: id.clone(),
+            instance: instance.clone(),
+            rack: None,
+            topics: said.topics.iter().filter_map(|topic| number(*topic)).collect(),
+            owned: said.owned.iter().filter_map(partition).collect(),
+            generation: said.generation,
+        };
     let members = joined.members.iter().zip(&said).map(member).collect();
     let group = assignors::Group { topics: names.iter().map(topic).collect(), members };
     let assignor = Assignor::of_client(&joined.protocol).unwrap_or(Assignor::Range);
@@ -166,5 +166,8 @@ fn assign(joined: &Joined, topics: &GroupTopics) -> BTreeMap<String, String> {
         Some(PartitionId { topic: *names.get(partition.topic)?, index: partition.index.try_into().ok()? })
     };
     let each = group.members.into_iter().zip(given);
-    each.map(|(member, partitions)| (member.id, listed(partitions.into_iter().filter_map(named)))).in_order()
+    each.map(|(member, partitions)| {
+        (member.id, Assignment::Partitions(partitions.into_iter().filter_map(named).collect()))
+    })
+    .in_order()
 }

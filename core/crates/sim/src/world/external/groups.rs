@@ -9,7 +9,9 @@ use crate::client::{
 };
 use crate::groups::classic::{Answer, GroupError, JoinRequest, Joined, MemberProtocol};
 use crate::groups::consumer::{Heartbeat, Reply};
-use crate::groups::{ASSIGNORS, Coordinated, GroupAnswer, GroupRequest, GroupTopics, Payload, Who, topic_handle};
+use crate::groups::{
+    ASSIGNORS, Assignment, Coordinated, GroupAnswer, GroupRequest, GroupTopics, MemberMetadata, Who, topic_handle,
+};
 use crate::ids::{GroupIndex, PartitionId, TopicName};
 use crate::state::Body;
 use crate::world::{Acting, World};
@@ -60,7 +62,7 @@ impl Acting<'_> {
         }
         let protocols = protocols
             .iter()
-            .map(|(name, bytes)| MemberProtocol { name: name.clone(), metadata: Payload::Metadata.to_text(bytes) });
+            .map(|(name, bytes)| MemberProtocol { name: name.clone(), metadata: MemberMetadata::from_bytes(bytes) });
         let rebalance_ms = if version == 0 { request.session_timeout_ms } else { request.rebalance_timeout_ms };
         let join = GroupRequest::Join(JoinRequest {
             member: member.member_id.clone(),
@@ -106,8 +108,7 @@ impl Acting<'_> {
                 return Err(ErrorCode::InconsistentGroupProtocol.into());
             }
         }
-        let assignments =
-            request.assignments.iter().map(|(id, bytes)| (id.clone(), Payload::Assignment.to_text(bytes)));
+        let assignments = request.assignments.iter().map(|(id, bytes)| (id.clone(), Assignment::from_bytes(bytes)));
         self.forward_from_member(channel, member, |who| GroupRequest::Sync { who, assignments: assignments.collect() })
     }
 
@@ -219,7 +220,7 @@ impl World {
                 }
             }
             (GroupAnswer::Classic(Answer::Synced { protocol, assignment }), _) => {
-                let assignment = Payload::Assignment.to_bytes(assignment, &self.names);
+                let assignment = assignment.to_bytes(&self.names);
                 Response::SyncGroup(Ok(MemberAssignment { protocol_name: protocol.clone(), assignment }))
             }
             (GroupAnswer::Heard(last), Request::LeaveGroup(_)) => {
@@ -261,7 +262,7 @@ impl World {
         let members = joined.members.iter().filter(|_| !hides_leader).map(|(id, instance, metadata)| JoinedMember {
             member_id: id.clone(),
             group_instance_id: instance.clone(),
-            metadata: Payload::Metadata.to_bytes(metadata, &self.names),
+            metadata: metadata.to_bytes(&self.names),
         });
         Generation {
             generation_id: joined.generation,

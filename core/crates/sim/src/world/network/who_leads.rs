@@ -112,7 +112,7 @@ impl World {
         !self.is_down(id.into()) && self.brokers.get(&id).is_some_and(|broker| broker.duties.caught_up)
     }
 
-    /// The topics that a client's `Metadata` request names, for which the released [`Body`] has no room.
+    /// The topics that a client's `Metadata` request names.
     pub(in crate::world) fn requested_topics(&self, client: Endpoint) -> Vec<TopicName> {
         match client {
             Endpoint::Producer(id) => self.topics_in_use(id),

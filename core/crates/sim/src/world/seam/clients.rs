@@ -1,8 +1,8 @@
 //! Custom rules in producers and consumers.
 
 use crate::assignors::Assignor;
+use crate::groups::Assignment;
 use crate::groups::classic::Joined;
-use crate::groups::{Subscription, listed};
 use crate::ids::{ConsumerIndex, PartitionId, ProducerIndex, TopicName};
 use crate::rules::fold::{Fold, Program};
 use crate::rules::partition_for_key::murmur2;
@@ -47,7 +47,7 @@ impl World {
         &self,
         id: ConsumerIndex,
         joined: &Joined,
-    ) -> Option<BTreeMap<String, String>> {
+    ) -> Option<BTreeMap<String, Assignment>> {
         if !self.replaces(Part::AssignPartitions) {
             return None;
         }
@@ -60,7 +60,7 @@ impl World {
         let partitions = *self.membership(id)?.member.heard().get(&topic)?;
         let (mut members, mut owners) = (Vec::new(), vec![None; partitions.into()]);
         for (member, (id, _, metadata)) in joined.members.iter().enumerate() {
-            let subscription = Subscription::read(metadata).filter(|subscription| subscription.topics == [topic])?;
+            let subscription = metadata.subscription().filter(|subscription| subscription.topics == [topic])?;
             let mut owned = Vec::new();
             for partition in subscription.owned.iter().filter(|partition| partition.topic == topic) {
                 if owners.get_mut(usize::from(partition.index))?.replace(member).is_some() {
@@ -84,7 +84,10 @@ impl World {
         let mut assignments = BTreeMap::new();
         for (member, (id, ..)) in joined.members.iter().enumerate() {
             let indexes = assigned_to(member).filter(|index| !is_withheld(*index));
-            assignments.insert(id.clone(), listed(indexes.map(|index| PartitionId { topic, index })));
+            assignments.insert(
+                id.clone(),
+                Assignment::Partitions(indexes.map(|index| PartitionId { topic, index }).collect()),
+            );
         }
         Some(assignments)
     }

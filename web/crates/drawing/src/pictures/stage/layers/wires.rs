@@ -29,7 +29,7 @@ pub fn drawn(frame: &Frame, layout: &Layout) -> Vec<(Wire, Route)> {
     let busy = frame.messages.iter().filter(|it| !it.routine).map(|it| Link { from: it.id.from, to: it.id.to });
     let mut all: Vec<(Wire, Route)> = Vec::new();
     let is_folded = |node| layout.body(node).is_some_and(|body| body.is_folded);
-    let connections = frame.picture.connections.iter().filter(|link| !is_folded(link.from) && !is_folded(link.to));
+    let connections = frame.connections.iter().filter(|link| !is_folded(link.from) && !is_folded(link.to));
     for link in connections.copied().chain(links).chain(busy).map(|link| link.min(link.back())) {
         if all.iter().all(|(wire, _)| wire.link != link) {
             let whole = Wire { link, there: Direction::default(), back: Direction::default() };
@@ -70,7 +70,7 @@ fn name(wire: &Wire) -> String {
 fn class_of(wire: &Wire, frame: &Frame) -> &'static str {
     match () {
         () if let Some(class) = fault::class(wire) => class,
-        () if has_end(wire, |end| frame.picture.unhealthy.iter().any(|(node, _)| *node == end)) => fault::STALLED,
+        () if has_end(wire, |end| frame.unhealthy.iter().any(|(node, _)| *node == end)) => fault::STALLED,
         () if is_passed_over(wire, frame) => "wire unused",
         () if has_end(wire, |end| matches!(end, Endpoint::Producer(_))) => "wire cv-producer",
         () if has_end(wire, |end| matches!(end, Endpoint::Consumer(_))) => "wire cv-consumer",
@@ -167,7 +167,7 @@ fn badges(frame: &Frame, layout: &Layout, drawn: &[(Wire, Route)]) -> Vec<Shape>
         if !is_shown && fault::is_cut_off(node, &frame.wires) {
             shapes.push(fault::cut_off_badge(&node.to_string(), body.bounds).fixed());
         }
-        if frame.picture.slow_disks.iter().any(|id| node == Endpoint::Broker(*id)) {
+        if frame.slow_disks.iter().any(|id| node == Endpoint::Broker(*id)) {
             shapes.push(fault::slow_badge(&node.to_string(), body.bounds).fixed());
         }
     }

@@ -154,7 +154,7 @@ impl<'a> Member<'a> {
     }
 
     fn describe(&mut self, frame: &Frame, node: Endpoint, actor: Option<&Actor>) {
-        let health = frame.picture.unhealthy.iter().find(|(id, _)| *id == node).map_or(Health::Up, |(_, is)| *is);
+        let health = frame.unhealthy.iter().find(|(id, _)| *id == node).map_or(Health::Up, |(_, is)| *is);
         let mut lines = self.replica().map(standing_lines).unwrap_or_default();
         lines.extend(actor.iter().flat_map(|actor| actor.lines.iter().cloned()));
         self.notes = lines.iter().map(|line| (Naming::of(frame).resolve(line), note_class(line))).collect();
@@ -169,7 +169,7 @@ impl<'a> Member<'a> {
             self.notes.insert(0, (state.into(), "cv-danger"));
         }
         // A replica's own lines say how slow.
-        if self.replica().is_none() && frame.picture.slow_disks.iter().any(|id| node == Endpoint::Broker(*id)) {
+        if self.replica().is_none() && frame.slow_disks.iter().any(|id| node == Endpoint::Broker(*id)) {
             self.notes.push(("slow disk".into(), "cv-warning"));
         }
         if let Some(tape) = self.replica() {

@@ -1,33 +1,59 @@
-//! Adapts `waits` to the released [`Obstacle`], which also says where a request is while nothing blocks it.
+//! Where a request is, and what keeps it there.
 
-use super::reason::Obstacle;
 use crate::command::Schedule;
 use crate::ids::{BrokerId, Endpoint, MessageId, MessageKind, Tick};
 use crate::waits::{self, Blocker};
-use crate::world::{Asked, Asking, ControllerView, Leading, MetadataWants, PartitionView, Process, Role, World};
+use crate::world::{Asked, Asking, ControllerView, Leading, MetadataWants, PartitionView, Role, World};
 
-/// A producer's end is a `Reason`, and a script that delivers by hand can still use a held link.
-fn adapt(world: &World, blocker: &Blocker) -> Option<Obstacle> {
-    match *blocker {
-        Blocker::NotRunning(Endpoint::Producer(_), _) => None,
-        Blocker::NotRunning(end, Process::Frozen) => Some(Obstacle::Frozen(end)),
-        Blocker::NotRunning(end, _) => Some(Obstacle::Down(end)),
-        Blocker::LinkDown { link, is_cut: true } => Some(Obstacle::Cut(link)),
-        Blocker::LinkDown { link, .. } if world.schedule == Schedule::Automatic => Some(Obstacle::Held(link)),
-        _ => None,
-    }
+/// What stands in the way of the next step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Obstacle {
+    /// A process that isn't running, or a link that is down.
+    Blocked(Blocker),
+    /// It has not arrived.
+    OnTheWay(MessageId),
+    /// The request waits where it arrived, until then at most.
+    Parked { request: MessageId, until: Tick },
+    /// Request or answer were lost; its sender waits until then before it does something else.
+    AwaitsAnswer { request: MessageId, until: Tick },
+    /// It failed, and is not tried again before then.
+    Pauses { who: Endpoint, until: Tick },
+    /// The next request of this kind has not been sent.
+    NotAsked { who: Endpoint, kind: MessageKind },
+    /// The broker's former start counts as alive until then, so its id is taken.
+    FormerStart { broker: BrokerId, until: Tick },
+    /// What lies in the way is a pause that ends then: a batch lingers, a program works.
+    Busy { who: Endpoint, until: Tick },
+    /// It was refused, and asks again when the metadata says something new; it knows all there is.
+    AwaitsNews(Endpoint),
+    /// The controllers are electing one of them.
+    Electing,
+    /// What was written has not come to a majority of the controllers.
+    Committing,
+    /// There is no controller: nobody changes the metadata, ever.
+    NoController,
 }
 
-pub(super) fn stopped(world: &World, end: Endpoint) -> Option<Obstacle> {
-    adapt(world, &waits::not_running(world, end)?)
+/// A producer's end is a reason of its own, and a script that delivers by hand can still use a held link.
+fn as_obstacle(world: &World, blocker: Blocker) -> Option<Obstacle> {
+    let is_in_the_way = match blocker {
+        Blocker::NotRunning(end, _) => !matches!(end, Endpoint::Producer(_)),
+        Blocker::LinkDown { is_cut, .. } => is_cut || world.schedule == Schedule::Automatic,
+        _ => false,
+    };
+    is_in_the_way.then_some(Obstacle::Blocked(blocker))
 }
 
-pub(super) fn between(world: &World, from: Endpoint, to: Endpoint) -> Option<Obstacle> {
-    waits::between(world, from, to).find_map(|blocker| adapt(world, &blocker))
+pub(crate) fn stopped(world: &World, end: Endpoint) -> Option<Obstacle> {
+    as_obstacle(world, waits::not_running(world, end)?)
+}
+
+pub(crate) fn between(world: &World, from: Endpoint, to: Endpoint) -> Option<Obstacle> {
+    waits::between(world, from, to).find_map(|blocker| as_obstacle(world, blocker))
 }
 
 /// Where a request is whose answer is waited for.
-pub(super) fn asked(view: PartitionView<'_>, asked: Asked) -> Obstacle {
+pub(crate) fn asked(view: PartitionView<'_>, asked: Asked) -> Obstacle {
     let request = asked.request;
     if let Some(obstacle) = between(view.world, request.from, request.to) {
         return obstacle;
@@ -45,17 +71,17 @@ pub(super) fn asked(view: PartitionView<'_>, asked: Asked) -> Obstacle {
 }
 
 /// The request that holds this one up on its connection. A script can deliver it regardless.
-pub(super) fn queued_behind(world: &World, request: MessageId) -> Option<MessageId> {
+pub(crate) fn queued_behind(world: &World, request: MessageId) -> Option<MessageId> {
     world.queued_behind(request).filter(|_| world.schedule == Schedule::Automatic)
 }
 
 /// The request or its answer is gone, and only its timeout is still in the way.
-pub(crate) fn is_lost(view: PartitionView<'_>, request: Asked) -> bool {
+pub fn is_lost(view: PartitionView<'_>, request: Asked) -> bool {
     matches!(asked(view, request), Obstacle::AwaitsAnswer { .. })
 }
 
 /// The request itself or its answer, if one of them is on its way.
-pub(super) fn under_way(world: &World, request: MessageId) -> Option<MessageId> {
+pub(crate) fn under_way(world: &World, request: MessageId) -> Option<MessageId> {
     let messages = world.network.on_the_way.values().map(|travel| &travel.message);
     let mut about = messages.filter(|message| message.id == request || message.body.request() == Some(request));
     about.next().map(|message| message.id)
@@ -120,7 +146,7 @@ fn waits_for(world: &World, to: Endpoint) -> bool {
 }
 
 /// What keeps a follower from fetching from its leader.
-pub(super) fn fetches(view: PartitionView<'_>, follower: BrokerId, leader: BrokerId, leading: &Leading) -> Obstacle {
+pub(crate) fn fetches(view: PartitionView<'_>, follower: BrokerId, leader: BrokerId, leading: &Leading) -> Obstacle {
     let ends = [Endpoint::Broker(follower), Endpoint::Broker(leader)];
     if let Some(obstacle) = ends.into_iter().find_map(|end| stopped(view.world, end)) {
         return obstacle;
@@ -134,7 +160,7 @@ pub(super) fn fetches(view: PartitionView<'_>, follower: BrokerId, leader: Broke
 }
 
 /// What keeps a broker from knowing its part: it is registered first, and replays the metadata then.
-pub(super) fn takes_part(view: PartitionView<'_>, id: BrokerId) -> Obstacle {
+pub(crate) fn takes_part(view: PartitionView<'_>, id: BrokerId) -> Obstacle {
     let Some(broker) = view.world.brokers.get(&id) else { return Obstacle::NoController };
     if let Some(obstacle) = stopped(view.world, Endpoint::Broker(id)) {
         return obstacle;
@@ -143,7 +169,7 @@ pub(super) fn takes_part(view: PartitionView<'_>, id: BrokerId) -> Obstacle {
 }
 
 /// What keeps a start of a broker from being registered.
-pub(super) fn registers(view: PartitionView<'_>, id: BrokerId) -> Obstacle {
+pub(crate) fn registers(view: PartitionView<'_>, id: BrokerId) -> Obstacle {
     if let Some(obstacle) = no_controller(view.world) {
         return obstacle;
     }
@@ -165,22 +191,23 @@ fn taken_until(world: &World, id: BrokerId) -> Option<Tick> {
 }
 
 /// What keeps a broker from replaying what the controller has written.
-pub(super) fn hears_metadata(view: PartitionView<'_>, id: BrokerId) -> Obstacle {
+pub(crate) fn hears_metadata(view: PartitionView<'_>, id: BrokerId) -> Obstacle {
     no_controller(view.world).unwrap_or_else(|| to_controller(view, id, MessageKind::FetchMetadata))
 }
 
 /// What a broker meets on its way to the controller that it knows of.
-pub(super) fn to_controller(view: PartitionView<'_>, id: BrokerId, kind: MessageKind) -> Obstacle {
+pub(crate) fn to_controller(view: PartitionView<'_>, id: BrokerId, kind: MessageKind) -> Obstacle {
     let Some(broker) = view.world.brokers.get(&id) else { return Obstacle::NoController };
     errand(view, id, Endpoint::Controller(broker.duties.controller), kind)
 }
 
 /// Why no controller can write anything down now: none is active, or the one that is has no majority.
-pub(super) fn no_controller(world: &World) -> Option<Obstacle> {
+pub(crate) fn no_controller(world: &World) -> Option<Obstacle> {
     if world.controllers.is_empty() {
         return Some(Obstacle::NoController);
     }
-    let no_majority = |from| waits::missing_voters(world, from).iter().find_map(|blocker| adapt(world, blocker));
+    let no_majority =
+        |from| waits::missing_voters(world, from).into_iter().find_map(|blocker| as_obstacle(world, blocker));
     match world.active_controller() {
         None => Some(no_majority(None).unwrap_or(Obstacle::Electing)),
         Some(active) if active.committed < active.log_end() => {
@@ -192,7 +219,7 @@ pub(super) fn no_controller(world: &World) -> Option<Obstacle> {
 }
 
 /// The metadata of who knows most of it, and the session table, if a controller works.
-pub(super) fn latest(view: PartitionView<'_>) -> Option<ControllerView<'_>> {
+pub(crate) fn latest(view: PartitionView<'_>) -> Option<ControllerView<'_>> {
     let all = view.controllers();
     view.active_controller().or_else(|| all.max_by_key(|controller| (controller.voter.epoch, controller.image.end)))
 }
