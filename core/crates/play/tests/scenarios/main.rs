@@ -18,6 +18,7 @@ mod close_ups;
 mod cluster;
 mod counts;
 mod digests;
+mod every_version;
 mod evidence;
 mod idle;
 mod journeys;

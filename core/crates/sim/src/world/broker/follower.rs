@@ -90,8 +90,8 @@ impl Acting<'_> {
         for batch in &fetched.batches {
             let Some(broker) = self.view().broker(id) else { return };
             // After `delete-records`, a log can start inside a batch, which an empty follower takes whole (Kafka:
-            // `Partition.appendRecordsToFollowerOrFutureReplica`). Runs before version 4 depend on its failing.
-            let starts_over = self.world.infers_topics && broker.log.log_start == broker.log.log_end();
+            // `Partition.appendRecordsToFollowerOrFutureReplica`).
+            let starts_over = broker.log.log_start == broker.log.log_end();
             let fails = match copy_batch(broker.log.log_end(), batch.base_offset(), batch.last_offset()) {
                 Copy::Overlaps if !starts_over => true,
                 Copy::WouldLeaveAHole if !continues => false,
