@@ -77,9 +77,9 @@ fn a_fetch_waits_until_its_partitions_have_min_bytes_together() {
 }
 
 #[test]
-fn simulated_fetches_have_byte_limits_from_version_4() {
+fn simulated_fetches_have_byte_limits() {
     use kafka_lab::event::{ConsumerEvent, EventKind};
-    for (version, expected) in [(3, vec![5]), (4, vec![2, 2, 1])] {
+    for version in [3, 4] {
         let parsed = Script::parse(&format!(
             "version {version}\ncluster brokers=1\ntopic big\nproducer p1\nsend p1 count=5 bytes=400000 topic=big
              wait 2s\nconsumer c1 topic=big auto.offset.reset=earliest\nwait 2s"
@@ -90,7 +90,7 @@ fn simulated_fetches_have_byte_limits_from_version_4() {
             EventKind::Consumer(_, ConsumerEvent::RecordsFetched { batches, .. }) => Some(batches.len()),
             _ => None,
         });
-        assert_eq!(sizes.collect::<Vec<_>>(), expected);
+        assert_eq!(sizes.collect::<Vec<_>>(), [2, 2, 1]);
     }
 }
 

@@ -46,7 +46,6 @@ impl Command {
             settings.partitions = 0;
             settings.shuffles_replicas = true;
             settings.can_auto_create_topics = true;
-            settings.limits_fetch_bytes = true;
         }
         Command::Cluster { settings, version }
     }

@@ -14,8 +14,6 @@ pub(crate) struct ClusterConfig {
     pub log_defaults: Option<LogSettings>,
     /// The internal topics that the script has enabled, whether or not they exist yet.
     pub internal_topics: Vec<InternalTopic>,
-    /// Whether followers and simulated consumers fetch with Kafka's default byte limits.
-    pub limits_fetch_bytes: bool,
     pub shuffles_replicas: bool,
     pub auto_creates_topics: bool,
     pub node_ids: NodeIds,
@@ -75,7 +73,6 @@ impl ClusterConfig {
             dynamic: Default::default(),
             shuffles_replicas: settings.shuffles_replicas,
             auto_creates_topics: settings.can_auto_create_topics && !broker.forbids_auto_creation,
-            limits_fetch_bytes: settings.limits_fetch_bytes,
         }
     }
 

@@ -37,10 +37,9 @@ pub(crate) struct FetchParams {
     pub isolation_level: IsolationLevel,
     pub max_wait_ms: i64,
     pub min_bytes: u64,
-    /// `None` if only the number of records is limited, as it is before script version 4.
-    pub max_bytes: Option<u64>,
+    pub max_bytes: u64,
     /// The limit of each partition that isn't in `partitions`.
-    pub partition_max_bytes: Option<u64>,
+    pub partition_max_bytes: u64,
     /// Partitions with their own limits, in the order in which they share `max_bytes`.
     pub partitions: Vec<(PartitionId, u64)>,
     /// `client.rack`.
@@ -48,8 +47,8 @@ pub(crate) struct FetchParams {
 }
 
 impl FetchParams {
-    pub(crate) fn max_bytes_of(&self, partition: PartitionId) -> Option<u64> {
+    pub(crate) fn max_bytes_of(&self, partition: PartitionId) -> u64 {
         let own = self.partitions.iter().find(|(id, _)| *id == partition);
-        own.map(|(_, bytes)| *bytes).or(self.partition_max_bytes)
+        own.map_or(self.partition_max_bytes, |(_, bytes)| *bytes)
     }
 }

@@ -53,8 +53,6 @@ pub struct ClusterSettings {
     pub shuffles_replicas: bool,
     /// Without this, topics are never created on demand, whatever `auto.create.topics.enable` says.
     pub can_auto_create_topics: bool,
-    /// Followers and simulated consumers fetch with Kafka's default byte limits.
-    pub limits_fetch_bytes: bool,
 }
 
 /// The most brokers in an attack on the canvas. A cluster's limit is [`MAX_BROKERS`].
@@ -83,7 +81,6 @@ impl ClusterSettings {
             max_message_bytes: None,
             shuffles_replicas: false,
             can_auto_create_topics: false,
-            limits_fetch_bytes: false,
         }
     }
 

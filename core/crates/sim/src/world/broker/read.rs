@@ -113,10 +113,7 @@ impl PartitionView<'_> {
             FetchAnswer::Diverging { epoch, end } => Ok(Fetched { diverging: Some((epoch, end)), ..empty }),
             FetchAnswer::NothingYet => Ok(empty),
             FetchAnswer::Records { from, end } => {
-                let (end, available_bytes) = match params.max_bytes_of(self.id) {
-                    Some(max_bytes) => end_within(&replica.log, from..end, max_bytes),
-                    None => (end, params.min_bytes),
-                };
+                let (end, available_bytes) = end_within(&replica.log, from..end, params.max_bytes_of(self.id));
                 // There are none if the high watermark is inside the first batch.
                 let batches = replica.log.read(from, end, fetch.max_records);
                 if !batches.is_empty() {
@@ -160,7 +157,7 @@ impl World {
         params: &FetchParams,
         results: &mut [(PartitionId, Result<Fetched, ErrorCode>)],
     ) {
-        let Some(mut remaining_bytes) = params.max_bytes else { return };
+        let mut remaining_bytes = params.max_bytes;
         let with_records = results.iter_mut().filter_map(|(partition, result)| {
             Some((*partition, &mut result.as_mut().ok().filter(|it| !it.batches.is_empty())?.batches))
         });
@@ -171,7 +168,7 @@ impl World {
         for (index, (_, partition, batches)) in with_records.into_iter().enumerate() {
             let Some(replica) = self.replica(id, partition) else { continue };
             let sizes: Vec<u64> = batches.iter().map(|batch| replica.log.size_bytes(batch)).collect();
-            let max_bytes = params.max_bytes_of(partition).unwrap_or(u64::MAX).min(remaining_bytes);
+            let max_bytes = params.max_bytes_of(partition).min(remaining_bytes);
             let bytes = fetch_portion(sizes.iter().sum(), sizes[0], max_bytes, index == 0).bytes();
             batches.truncate(whole_batches(sizes, bytes).0);
             if !batches.is_empty() {

@@ -22,7 +22,7 @@ impl World {
             isolation_level: request.isolation_level,
             max_wait_ms: request.max_wait_ms.into(),
             min_bytes: at_most_max(request.min_bytes),
-            max_bytes: Some(max_bytes),
+            max_bytes,
             rack: request.rack_id.as_deref().and_then(Rack::read),
             ..FetchParams::default()
         };

@@ -23,19 +23,8 @@ impl World {
 
     pub(in crate::world) fn fetch_params(&self, request: MessageId) -> Cow<'_, FetchParams> {
         match request.from {
-            Endpoint::Broker(_) => Cow::Owned(self.default_fetch_params(REPLICA_FETCH_MAX_BYTES)),
+            Endpoint::Broker(_) => Cow::Owned(default_fetch_params(REPLICA_FETCH_MAX_BYTES)),
             _ => Cow::Borrowed(&self.request_fields(request).fetch),
-        }
-    }
-
-    fn default_fetch_params(&self, max_bytes: u64) -> FetchParams {
-        let limit = |bytes| self.topic.config.limits_fetch_bytes.then_some(bytes);
-        FetchParams {
-            max_wait_ms: FETCH_WAIT_MS,
-            min_bytes: 1,
-            max_bytes: limit(max_bytes),
-            partition_max_bytes: limit(PARTITION_FETCH_MAX_BYTES),
-            ..FetchParams::default()
         }
     }
 
@@ -89,7 +78,7 @@ impl World {
         // A changelog is read from its leader.
         let is_restoring = self.handler(id).is_some_and(|handler| !handler.restoring.is_empty());
         let rack = self.client_options(id.into()).and_then(|it| it.rack).filter(|_| !is_restoring);
-        let fetch = FetchParams { isolation_level, rack, ..self.default_fetch_params(CONSUMER_FETCH_MAX_BYTES) };
+        let fetch = FetchParams { isolation_level, rack, ..default_fetch_params(CONSUMER_FETCH_MAX_BYTES) };
         RequestFields { fetch, ..RequestFields::default() }
     }
 
@@ -113,5 +102,15 @@ impl World {
     fn in_transaction(&self, id: TransactionalId) -> InTransaction {
         let version = if self.topic.transaction_version.supports_epoch_bump() { 12 } else { 11 };
         InTransaction { id, support: TransactionSupport::of_produce(version) }
+    }
+}
+
+fn default_fetch_params(max_bytes: u64) -> FetchParams {
+    FetchParams {
+        max_wait_ms: FETCH_WAIT_MS,
+        min_bytes: 1,
+        max_bytes,
+        partition_max_bytes: PARTITION_FETCH_MAX_BYTES,
+        ..FetchParams::default()
     }
 }
