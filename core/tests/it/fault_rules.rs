@@ -9,6 +9,7 @@ use kafka_lab_analysis::words::story;
 use kafka_lab_model::random::{Purpose, draw};
 use kafka_lab_sim::client::ErrorCode;
 use kafka_lab_sim::command::Script;
+use kafka_lab_sim::features::FaultEvent;
 
 const CLUSTER: &str = "version 4\ncluster brokers=3 default.replication.factor=3 min.insync.replicas=2 \
                        offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1";
@@ -101,7 +102,7 @@ fn a_rule_that_cannot_work_is_refused_with_its_reason() {
         "crash leader(orders)",
         "fault f hold api=CreateTopics",
         "producer shop\nfault f hold api=Fetch client.id=shop",
-        "fault f fail api=Produce error=CORRUPT_MESSAGE",
+        "fault f fail api=Fetch error=CORRUPT_MESSAGE",
         "fault f hold\nfault f pass",
         "release-fault f",
         "crash leader(orders-7)",
@@ -142,7 +143,7 @@ fn a_rule_that_cannot_work_is_refused_with_its_reason() {
           That can't be done: the rule could never match, because only simulated clients fit it, and they don't send that request.
         producer shop; fault f hold api=Fetch client.id=shop
           That can't be done: the rule could never match, because only simulated clients fit it, and they don't send that request.
-        fault f fail api=Produce error=CORRUPT_MESSAGE
+        fault f fail api=Fetch error=CORRUPT_MESSAGE
           That can't be done: the rule could never match, because only simulated clients fit it, and they don't know that error.
         fault f hold; fault f pass
           That can't be done: a fault rule already has that name; use another, or `clear-fault` it first.
@@ -253,4 +254,35 @@ fn timing_settings_are_checked_as_kafka_does_and_ignored_before_version_4() {
     assert!(problem("version 3\ncluster brokers=1 broker.session.timeout.ms=1s").contains("is ignored here"));
     let old = Run::play(&Script::parse("version 3\ncluster brokers=1 broker.session.timeout.ms=3s").script);
     assert_eq!((old.end().broker_session_ms(), old.end().brokers.contains_key(&BrokerId(1))), (9_000, true));
+}
+
+#[test]
+fn a_simulated_producer_retries_only_the_errors_that_kafka_calls_retriable() {
+    let cases = [
+        ("CORRUPT_MESSAGE", 1),
+        ("UNKNOWN_TOPIC_OR_PARTITION", 1),
+        ("INVALID_TIMESTAMP", 0),
+        ("UNKNOWN_SERVER_ERROR", 0),
+    ];
+    for (error, stored) in cases {
+        let run = play("", &format!("producer p\nfault f fail api=Produce error={error}\nsend p\nwait 2s"));
+        let high_watermark = run.end().default_partition().leader().map(|(leader, _)| leader.high_watermark.0);
+        assert_eq!(high_watermark, Some(stored), "{error}");
+    }
+}
+
+#[test]
+fn a_simulated_consumer_waits_for_a_coordinator_that_is_loading() {
+    for (api, protocol) in
+        [("JoinGroup", "classic"), ("ConsumerGroupHeartbeat", "consumer"), ("OffsetCommit", "classic")]
+    {
+        let lines = format!(
+            "fault f fail api={api} error=COORDINATOR_LOAD_IN_PROGRESS\nproducer p\nsend p
+             consumer c group=g group.protocol={protocol} auto.offset.reset=earliest\nwait 20s"
+        );
+        let run = play("", &lines);
+        assert!(run.events().iter().any(|event| matches!(event.kind, EventKind::Fault(FaultEvent::Fired { .. }))));
+        let committed: Vec<_> = run.end().default_partition().state.committed.values().map(|offset| offset.0).collect();
+        assert_eq!(committed, [1], "{api}");
+    }
 }

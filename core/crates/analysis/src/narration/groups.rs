@@ -146,6 +146,7 @@ pub(super) fn answer_label(answer: &GroupAnswer) -> String {
         },
         GroupAnswer::Heard(Err(error)) => in_words(error.name()),
         GroupAnswer::Consumer(Err(error)) => in_words(error.name()),
+        GroupAnswer::Unavailable(error) => in_words(error.name()),
         GroupAnswer::NotCoordinator => in_words(ErrorCode::NotCoordinator.name()),
     }
 }

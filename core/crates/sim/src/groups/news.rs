@@ -26,7 +26,9 @@ impl GroupAnswer {
         match self {
             GroupAnswer::Classic(Answer::Joined(_)) => false,
             GroupAnswer::Classic(Answer::Refused { error, .. }) => *error != GroupError::MemberIdRequired,
-            GroupAnswer::Classic(Answer::Synced { .. }) | GroupAnswer::NotCoordinator => true,
+            GroupAnswer::Classic(Answer::Synced { .. }) | GroupAnswer::NotCoordinator | GroupAnswer::Unavailable(_) => {
+                true
+            }
             GroupAnswer::Heard(_) | GroupAnswer::Consumer(_) => !self.is_no_news(),
         }
     }

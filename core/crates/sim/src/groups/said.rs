@@ -3,6 +3,7 @@
 use super::classic::{Answer, GroupError, Identity, JoinRequest};
 use super::consumer::{ConsumerGroupError, Heartbeat, Reply};
 use super::payload::Assignment;
+use crate::client::ErrorCode;
 use crate::ids::{PartitionId, TopicName};
 use std::collections::BTreeMap;
 
@@ -39,7 +40,7 @@ impl GroupAnswer {
         match self {
             GroupAnswer::Heard(heard) => heard.is_ok(),
             GroupAnswer::Consumer(reply) => reply.as_ref().is_ok_and(|reply| reply.assignment.is_none()),
-            GroupAnswer::Classic(_) | GroupAnswer::NotCoordinator => false,
+            GroupAnswer::Classic(_) | GroupAnswer::NotCoordinator | GroupAnswer::Unavailable(_) => false,
         }
     }
 }
@@ -69,6 +70,8 @@ pub enum GroupAnswer {
     Consumer(Result<Reply, ConsumerGroupError>),
     /// `NOT_COORDINATOR`: this broker does not lead the group's partition of `__consumer_offsets`.
     NotCoordinator,
+    /// `COORDINATOR_NOT_AVAILABLE` or `COORDINATOR_LOAD_IN_PROGRESS`, from a fault rule.
+    Unavailable(ErrorCode),
 }
 
 /// What a member says of itself to whoever assigns the partitions (`ConsumerProtocolSubscription`).

@@ -132,6 +132,7 @@ impl TransactionalProducer {
             Ok(identity) => self.granted(said, identity),
             Err(
                 TransactionError::ConcurrentTransactions
+                | TransactionError::CoordinatorLoadInProgress
                 | TransactionError::CoordinatorNotAvailable
                 | TransactionError::NotCoordinator
                 | TransactionError::NotEnoughReplicas,

@@ -118,6 +118,7 @@ pub type TransactionAnswer = Result<Option<ProducerIdAndEpoch>, TransactionError
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TransactionError {
     ConcurrentTransactions,
+    CoordinatorLoadInProgress,
     CoordinatorNotAvailable,
     InvalidProducerEpoch,
     InvalidProducerIdMapping,
@@ -137,6 +138,7 @@ impl TransactionError {
     pub fn name(self) -> &'static str {
         match self {
             TransactionError::ConcurrentTransactions => "CONCURRENT_TRANSACTIONS",
+            TransactionError::CoordinatorLoadInProgress => "COORDINATOR_LOAD_IN_PROGRESS",
             TransactionError::CoordinatorNotAvailable => "COORDINATOR_NOT_AVAILABLE",
             TransactionError::InvalidProducerEpoch => "INVALID_PRODUCER_EPOCH",
             TransactionError::InvalidProducerIdMapping => "INVALID_PRODUCER_ID_MAPPING",

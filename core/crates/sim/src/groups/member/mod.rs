@@ -318,7 +318,7 @@ impl Member {
             GroupAnswer::Classic(answer) => self.hear(answer, topics, now),
             GroupAnswer::Heard(answer) => self.heartbeat_heard(*answer, now),
             GroupAnswer::Consumer(answer) => self.reply_heard(answer, now),
-            GroupAnswer::NotCoordinator => {
+            GroupAnswer::NotCoordinator | GroupAnswer::Unavailable(_) => {
                 self.not_heard(now.plus_ms(RETRY_BACKOFF_MS));
                 Vec::new()
             }

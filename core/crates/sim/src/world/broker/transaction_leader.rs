@@ -295,7 +295,9 @@ impl Acting<'_> {
 pub(in crate::world) fn code_of(error: TransactionError) -> ErrorCode {
     match error {
         TransactionError::ConcurrentTransactions => ErrorCode::ConcurrentTransactions,
-        TransactionError::CoordinatorNotAvailable | TransactionError::NotEnoughReplicas => ErrorCode::NotEnoughReplicas,
+        TransactionError::CoordinatorLoadInProgress
+        | TransactionError::CoordinatorNotAvailable
+        | TransactionError::NotEnoughReplicas => ErrorCode::NotEnoughReplicas,
         TransactionError::InvalidProducerEpoch => ErrorCode::InvalidProducerEpoch,
         TransactionError::InvalidProducerIdMapping => ErrorCode::InvalidProducerIdMapping,
         TransactionError::NotCoordinator => ErrorCode::NotCoordinator,

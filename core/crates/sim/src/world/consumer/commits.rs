@@ -240,6 +240,7 @@ impl Acting<'_> {
         let is_retriable = match error {
             ErrorCode::StaleMemberEpoch => reconciling.is_some_and(|member| member.epoch > 0),
             ErrorCode::UnknownTopicId => reconciling.is_none(),
+            ErrorCode::OffsetMetadataTooLarge => false,
             _ => membership_error(error).is_none(),
         };
         if is_retriable {

@@ -25,22 +25,15 @@ const CONSUMER_APIS: &[ApiKey] = &[
     ApiKey::SyncGroup, ApiKey::Heartbeat, ApiKey::LeaveGroup, ApiKey::ConsumerGroupHeartbeat,
 ];
 
-fn error_code(error: ErrorCode) -> Option<ErrorCode> {
-    use ErrorCode as E;
-    #[rustfmt::skip]
-    let known = [
-        E::OffsetOutOfRange, E::NotLeaderOrFollower, E::RequestTimedOut, E::NotEnoughReplicas,
-        E::NotEnoughReplicasAfterAppend, E::FencedLeaderEpoch, E::UnknownLeaderEpoch, E::InvalidRecord,
-        E::OutOfOrderSequenceNumber, E::InvalidProducerEpoch, E::InvalidTxnState, E::NotCoordinator,
-        E::IllegalGeneration, E::UnknownMemberId, E::RebalanceInProgress, E::KafkaStorageError, E::MessageTooLarge,
-        E::StaleMemberEpoch,
-    ];
-    known.into_iter().find(|code| code.name() == error.name())
-}
-
 fn group_answer(api: ApiKey, error: ErrorCode) -> Option<GroupAnswer> {
     let error = match (error, api) {
         (ErrorCode::NotCoordinator, _) => return Some(GroupAnswer::NotCoordinator),
+        (ErrorCode::CoordinatorNotAvailable | ErrorCode::CoordinatorLoadInProgress, _) => {
+            return Some(GroupAnswer::Unavailable(error));
+        }
+        (ErrorCode::FencedInstanceId, ApiKey::ConsumerGroupHeartbeat) => {
+            return Some(GroupAnswer::Consumer(Err(ConsumerGroupError::FencedInstanceId)));
+        }
         (ErrorCode::UnknownMemberId, ApiKey::ConsumerGroupHeartbeat) => {
             return Some(GroupAnswer::Consumer(Err(ConsumerGroupError::UnknownMemberId)));
         }
@@ -48,6 +41,7 @@ fn group_answer(api: ApiKey, error: ErrorCode) -> Option<GroupAnswer> {
             return Some(GroupAnswer::Consumer(Err(ConsumerGroupError::FencedMemberEpoch)));
         }
         (ErrorCode::UnknownMemberId, _) => GroupError::UnknownMemberId,
+        (ErrorCode::FencedInstanceId, _) => GroupError::FencedInstanceId,
         (ErrorCode::IllegalGeneration, _) => GroupError::IllegalGeneration,
         (ErrorCode::RebalanceInProgress, _) => GroupError::RebalanceInProgress,
         _ => return None,
@@ -60,15 +54,24 @@ fn group_answer(api: ApiKey, error: ErrorCode) -> Option<GroupAnswer> {
 
 /// `None` if simulated clients don't know the error.
 fn error_body(request: MessageId, api: ApiKey, error: ErrorCode) -> Option<Body> {
-    use TransactionError::{ConcurrentTransactions, CoordinatorNotAvailable, NotCoordinator, ProducerFenced};
     Some(match api {
-        ApiKey::Produce => Body::ProduceResponse { request, answer: Err(error_code(error)?) },
-        ApiKey::Fetch => Body::FetchResponse { request, answer: Err(error_code(error)?) },
-        ApiKey::OffsetForLeaderEpoch => Body::OffsetForLeaderEpochResponse { request, answer: Err(error_code(error)?) },
-        ApiKey::OffsetCommit => Body::OffsetCommitResponse { request, answer: Err(error_code(error)?) },
-        ApiKey::TxnOffsetCommit => Body::TxnOffsetCommitResponse { request, answer: Err(error_code(error)?) },
+        ApiKey::Produce => Body::ProduceResponse { request, answer: Err(error) },
+        // `poll()` throws, and what happens then is up to the application.
+        ApiKey::Fetch if error == ErrorCode::CorruptMessage => return None,
+        ApiKey::Fetch => Body::FetchResponse { request, answer: Err(error) },
+        ApiKey::OffsetForLeaderEpoch => Body::OffsetForLeaderEpochResponse { request, answer: Err(error) },
+        ApiKey::OffsetCommit => Body::OffsetCommitResponse { request, answer: Err(error) },
+        ApiKey::TxnOffsetCommit => Body::TxnOffsetCommitResponse { request, answer: Err(error) },
         ApiKey::InitProducerId | ApiKey::AddPartitionsToTxn | ApiKey::EndTxn => {
-            let known = [ConcurrentTransactions, CoordinatorNotAvailable, NotCoordinator, ProducerFenced];
+            let known = [
+                TransactionError::ConcurrentTransactions,
+                TransactionError::CoordinatorLoadInProgress,
+                TransactionError::CoordinatorNotAvailable,
+                TransactionError::InvalidProducerIdMapping,
+                TransactionError::InvalidTxnState,
+                TransactionError::NotCoordinator,
+                TransactionError::ProducerFenced,
+            ];
             Body::TransactionResponse { request, answer: Err(known.into_iter().find(|it| it.name() == error.name())?) }
         }
         _ => Body::GroupResponse { request, answer: Arc::new(group_answer(api, error)?) },
@@ -282,8 +285,8 @@ impl Acting<'_> {
             self.send(id.to, id.from, body, false);
         }
         for Part { partition, body } in failing {
-            if let (Body::Produce { batch, acks: Acks::None, .. }, Some(code)) = (body, error_code(error)) {
-                self.on(partition, |acting| acting.close_after_rejecting(broker, id, &batch, code));
+            if let Body::Produce { batch, acks: Acks::None, .. } = body {
+                self.on(partition, |acting| acting.close_after_rejecting(broker, id, &batch, error));
             }
         }
     }

@@ -107,7 +107,10 @@ impl Acting<'_> {
                 self.complete_batch(producer, *request, *answer);
                 if matches!(
                     answer,
-                    Err(ErrorCode::NotLeaderOrFollower | ErrorCode::UnknownTopicId | ErrorCode::KafkaStorageError)
+                    Err(ErrorCode::NotLeaderOrFollower
+                        | ErrorCode::UnknownTopicOrPartition
+                        | ErrorCode::UnknownTopicId
+                        | ErrorCode::KafkaStorageError)
                 ) {
                     self.doubt_leader(Endpoint::Producer(producer));
                 }
