@@ -151,9 +151,11 @@ impl EventSelector {
             }
             EventKind::Consumer(consumer, ConsumerEvent::RowLeft { offset, .. }) => Self::RowLeft { consumer, offset },
             EventKind::Consumer(consumer, ConsumerEvent::PositionReset { .. }) => Self::PositionReset { consumer },
-            EventKind::Group(GroupEvent::OffsetCommitted { consumer, offset, .. }) => {
-                Self::OffsetCommitted { consumer, offset }
-            }
+            EventKind::Group(GroupEvent::OffsetCommitted {
+                sender: Some(Endpoint::Consumer(consumer)),
+                offset,
+                ..
+            }) => Self::OffsetCommitted { consumer, offset },
             EventKind::Consumer(consumer, ConsumerEvent::AutoCommitted) => Self::AutoCommitted { consumer },
             EventKind::Consumer(consumer, ConsumerEvent::CommitRefused { .. }) => Self::CommitRefused { consumer },
             EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { .. }) => {

@@ -23,7 +23,7 @@ pub(super) fn sentence(kind: &EventKind) -> Option<Sentence> {
             let leader = if kind == ElectionType::Preferred { "its preferred" } else { "a" };
             Sentence::new().say(format!("every partition of {topic} already has {leader} leader."))
         }
-        EventKind::Group(GroupEvent::GroupOffsetCommitted { broker, group, offset }) => {
+        EventKind::Group(GroupEvent::OffsetCommitted { broker, group, offset, .. }) => {
             subject(broker).say(format!(" saves offset {offset} for group {group}."))
         }
         EventKind::Cluster(ClusterEvent::NodeIdsSet(ids)) => {

@@ -10,7 +10,7 @@ use super::time::duration;
 use super::{Noun, Sentence, Span};
 use crate::command::{ClusterSettings, Command, OffsetReset, Schedule};
 use crate::event::{ClusterEvent, ConsumerEvent, Event, EventKind, GroupEvent, LogEvent, NetworkEvent, ReplicaEvent};
-use crate::ids::{BrokerId, Endpoint, MessageKind, Offset, PartitionId, TopicName};
+use crate::ids::{BrokerId, Endpoint, GroupId, MessageKind, Offset, PartitionId, TopicName};
 use crate::rules::fold::Fold;
 use crate::rules::storage::StorageRule;
 use crate::world::{Body, ErrorCode, Message, NoOffset, Part, StoredBatch, Waiting, Wants};
@@ -295,7 +295,10 @@ fn at_brokers(kind: &EventKind) -> Option<Sentence> {
             .say(" has finished this part of request ")
             .noun(Noun::Data, request)
             .say(". The other parts aren't done yet."),
-        EventKind::Group(GroupEvent::OffsetCommitted { broker: id, consumer, offset: to }) => subject(*id)
+        EventKind::Group(
+            GroupEvent::OffsetCommitted { broker: id, offset: to, sender: Some(Endpoint::Consumer(consumer)), .. }
+            | GroupEvent::OffsetCommitted { broker: id, offset: to, group: GroupId::Alone(consumer), .. },
+        ) => subject(*id)
             .say(" saves ")
             .span(offset(*to))
             .say(" as ")

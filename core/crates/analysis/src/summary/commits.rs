@@ -14,7 +14,7 @@ use super::{Cause, partition_of};
 use crate::command::{Command, OffsetReset};
 use crate::event::{Event, EventKind, GroupEvent, LogEvent, NetworkEvent, ProducerEvent};
 use crate::ids::{
-    ConsumerIndex, GroupId, GroupIndex, NameKind, Offset, PartitionId, ProducerId, TopicName, TransactionalId,
+    ConsumerIndex, Endpoint, GroupId, GroupIndex, NameKind, Offset, PartitionId, ProducerId, TopicName, TransactionalId,
 };
 use crate::queries::is_abort_marker;
 use crate::state::TxnOffsets;
@@ -46,12 +46,15 @@ impl Consumers {
     pub(super) fn track_commits(&mut self, event: &Event, cluster: &Cluster) {
         let (partition, at) = (partition_of(event), Stamp::from(event));
         let (group, offset, if_lower) = match event.kind {
-            EventKind::Group(GroupEvent::OffsetCommitted { consumer, offset, .. })
-                if let Some(it) = self.applications.get(&consumer) =>
-            {
-                (it.group(), Some(offset), Cause::CommitRewound)
+            EventKind::Group(GroupEvent::OffsetCommitted {
+                group,
+                offset,
+                sender: None | Some(Endpoint::Consumer(_)),
+                ..
+            }) if self.applications.values().any(|it| it.group() == group) => {
+                (group, Some(offset), Cause::CommitRewound)
             }
-            EventKind::Group(GroupEvent::GroupOffsetCommitted { group, offset, .. }) => {
+            EventKind::Group(GroupEvent::OffsetCommitted { group, offset, .. }) => {
                 let log = cluster.log(partition);
                 let is_reset = self.commits.is_reset.get(&group) == Some(&true);
                 let progress = self.group(group).track(partition, log, at, OFFSET_MAX);
@@ -71,7 +74,9 @@ impl Consumers {
             _ => return self.track_pending_commits(event),
         };
         let Some(progress) = self.groups.get_mut(&group).and_then(|it| it.progress.get_mut(&partition)) else { return };
-        if let EventKind::Group(GroupEvent::OffsetCommitted { consumer, offset, .. }) = event.kind
+        if let EventKind::Group(GroupEvent::OffsetCommitted {
+            sender: Some(Endpoint::Consumer(consumer)), offset, ..
+        }) = event.kind
             && self.commits.explicit.get(&consumer) == Some(&offset)
         {
             progress.commit_explicitly(cluster.log(partition), offset);

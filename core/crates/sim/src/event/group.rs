@@ -2,7 +2,7 @@
 
 use super::Subject;
 use crate::groups::{Coordinated, GroupTurn};
-use crate::ids::{BrokerId, ConsumerIndex, GroupId, GroupIndex, Offset, Tick, TopicName};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, Tick, TopicName};
 use std::sync::Arc;
 
 #[derive(Debug, PartialEq, Eq)]
@@ -10,10 +10,8 @@ use std::sync::Arc;
 pub enum GroupEvent {
     /// The coordinator has heard of a member, or missed one; from here on it has the group like this.
     GroupTurned { broker: BrokerId, group: GroupIndex, turn: GroupTurn, coordinated: Arc<Coordinated> },
-    /// The broker noted the group's committed offset.
-    OffsetCommitted { broker: BrokerId, consumer: ConsumerIndex, offset: Offset },
-    /// [`EventKind::OffsetCommitted`] for a commit that no simulated consumer made.
-    GroupOffsetCommitted { broker: BrokerId, group: GroupId, offset: Offset },
+    /// The coordinator has stored a committed offset. It has no sender if a transaction's marker made it count.
+    OffsetCommitted { broker: BrokerId, group: GroupId, offset: Offset, sender: Option<Endpoint> },
     /// The coordinator forgets a committed offset: it is older than `offsets.retention.minutes`.
     OffsetExpired { broker: BrokerId, group: GroupId, offset: Offset },
     /// A coordinator has taken a group over, and its log says something else of a committed offset than was known.
@@ -30,17 +28,17 @@ pub enum GroupEvent {
 impl GroupEvent {
     pub(super) fn subjects(&self) -> Vec<Subject> {
         match self {
-            Self::OffsetCommitted { consumer, .. } => {
+            Self::OffsetCommitted { sender: Some(Endpoint::Consumer(consumer)), .. } => {
                 vec![Subject::CommittedOffset(*consumer)]
             }
-            Self::OffsetExpired { group, .. } | Self::OffsetLoaded { group, .. } => match group {
+            Self::OffsetCommitted { group, .. }
+            | Self::OffsetExpired { group, .. }
+            | Self::OffsetLoaded { group, .. } => match group {
                 GroupId::Alone(consumer) => vec![Subject::CommittedOffset(*consumer)],
                 GroupId::Named(group) => vec![Subject::Group(*group)],
             },
             Self::GroupTurned { group, .. } => vec![Subject::Group(*group)],
             Self::CoordinatorBelowMinIsr { broker, .. } => vec![Subject::Waiting(*broker)],
-            Self::GroupOffsetCommitted { group: GroupId::Named(group), .. } => vec![Subject::Group(*group)],
-            Self::GroupOffsetCommitted { .. } => Vec::new(),
         }
     }
 }

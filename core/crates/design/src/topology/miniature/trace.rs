@@ -10,7 +10,7 @@ use crate::command::Command;
 use crate::event::{ConsumerEvent, Event, EventKind, GroupEvent, LogEvent, ProcessEvent, ProducerEvent, ReplicaEvent};
 use crate::features::{ShareCause, ShareEvent, TierEvent};
 use crate::groups::member::MemberTurn;
-use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId};
+use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, RecordId};
 use crate::summary::lineage::Lineage;
 use crate::topology::NodeId;
 use crate::words::count;
@@ -27,6 +27,8 @@ pub(in crate::topology) struct Trace {
     pub(super) positions: BTreeMap<(NodeId, PartitionId), Offset>,
     /// The partitions that a group member is reading.
     pub owned: BTreeSet<(PartitionId, ConsumerIndex)>,
+    /// One member of each group.
+    members: BTreeMap<GroupId, ConsumerIndex>,
     /// How many calls to services have failed.
     pub failed_calls: usize,
     /// The workers that made them, each with the record's number.
@@ -101,6 +103,9 @@ impl Trace {
         match &event.kind {
             EventKind::Share(_, event) => return self.sharing(partition, event),
             EventKind::Tier(event) => return self.tiering(partition, event),
+            EventKind::Commanded(command) if let Command::Consumer { id, settings, .. } = command.unscoped() => {
+                self.members.insert(settings.member.map_or(GroupId::Alone(*id), |it| GroupId::Named(it.group)), *id);
+            }
             _ => {}
         }
         let mut beat = self.writing(partition, &event.kind).or_else(|| self.reading(partition, &event.kind));
@@ -228,8 +233,10 @@ impl Trace {
                 self.owned.remove(&(partition, *consumer));
                 Subject::Assignments.says("Partitions lose their reader.".to_owned())
             }
-            EventKind::Group(GroupEvent::OffsetCommitted { consumer, .. }) => Subject::Commits
-                .says(format!("{} commits its offset.", self.cast.actor(*self.cast.consumers.get(consumer)?))),
+            EventKind::Group(GroupEvent::OffsetCommitted { group, .. }) => {
+                let node = *self.cast.consumers.get(self.members.get(group)?)?;
+                Subject::Commits.says(format!("{} commits its offset.", self.cast.actor(node)))
+            }
             EventKind::Consumer(consumer, ConsumerEvent::Handler(event)) => {
                 self.handling(partition, *self.cast.consumers.get(consumer)?, event)
             }

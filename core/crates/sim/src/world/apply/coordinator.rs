@@ -9,9 +9,6 @@ use std::sync::Arc;
 impl World {
     pub(super) fn apply_group_event(&mut self, partition: PartitionId, event: &GroupEvent) {
         match event {
-            GroupEvent::OffsetCommitted { consumer, offset, .. } => {
-                self.store_committed_offset(partition, self.group_of(*consumer), *offset);
-            }
             GroupEvent::OffsetExpired { group, .. } => {
                 self.partition_mut(partition).committed.remove(group);
                 self.partition_mut(partition).committed_at.remove(group);
@@ -32,7 +29,7 @@ impl World {
                     };
                 });
             }
-            GroupEvent::GroupOffsetCommitted { group, offset, .. } => {
+            GroupEvent::OffsetCommitted { group, offset, .. } => {
                 self.store_committed_offset(partition, *group, *offset)
             }
             GroupEvent::CoordinatorBelowMinIsr { broker, .. } => {

@@ -1,4 +1,4 @@
-//! Two things that released runs and events need from a simulated consumer, although no request carries them.
+//! What a coordinator takes from a simulated consumer's own state, because no request carries it.
 
 use crate::command::Polls;
 use crate::event::{EventKind, GroupEvent};
@@ -26,27 +26,5 @@ impl World {
                 OffsetOwner::EmptyGroup { since: polled.plus_ms(MAX_POLL_INTERVAL_MS) }
             }
         })
-    }
-}
-
-impl PartitionView<'_> {
-    /// The event for a group's commit. It names the simulated consumer that sent it, or for a transaction's commit,
-    /// which has no `sender`, the member that owns the partition. Both events change the same state.
-    pub(in crate::world) fn commit_event(
-        self,
-        broker: BrokerId,
-        group: GroupId,
-        offset: Offset,
-        sender: Option<Endpoint>,
-    ) -> EventKind {
-        let members = || self.world.consumers.values().filter(|it| it.group() == group).map(|it| it.id);
-        let consumer = match sender {
-            Some(sender) => members().find(|id| sender == Endpoint::Consumer(*id)),
-            None => members().find(|id| self.world.may_commit(*id, self.id)).or_else(|| members().next()),
-        };
-        match consumer {
-            Some(consumer) => EventKind::Group(GroupEvent::OffsetCommitted { broker, consumer, offset }),
-            None => EventKind::Group(GroupEvent::GroupOffsetCommitted { broker, group, offset }),
-        }
     }
 }

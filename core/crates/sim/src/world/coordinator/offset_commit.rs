@@ -1,7 +1,7 @@
 //! `OffsetCommit` and `TxnOffsetCommit` (Kafka: `OffsetMetadataManager`).
 
 use crate::command::Acks;
-use crate::event::{EventKind, LogEvent};
+use crate::event::{EventKind, GroupEvent, LogEvent};
 use crate::groups::Who;
 use crate::ids::{BrokerId, GroupId, LeaderEpoch, MessageId, Offset, PartitionId, TopicName};
 use crate::records::OffsetCommit;
@@ -104,7 +104,12 @@ impl Acting<'_> {
         if let (Some(group), Ok(base)) = (fields.group, written) {
             for (partition, offset) in self.view().offsets_at(id, base) {
                 self.on(partition, |acting| {
-                    acting.emit(acting.view().commit_event(id, group, offset, Some(request.from)))
+                    acting.emit(EventKind::Group(GroupEvent::OffsetCommitted {
+                        broker: id,
+                        group,
+                        offset,
+                        sender: Some(request.from),
+                    }))
                 });
                 parts.push(part(partition, Ok(offset)));
             }
@@ -151,7 +156,12 @@ impl Acting<'_> {
                 if let Some(CommittedOffset { offset, .. }) = in_log.committed(group, acting.partition)
                     && acting.view().state.committed.get(&group) != Some(&offset)
                 {
-                    acting.emit(acting.view().commit_event(id, group, offset, None));
+                    acting.emit(EventKind::Group(GroupEvent::OffsetCommitted {
+                        broker: id,
+                        group,
+                        offset,
+                        sender: None,
+                    }));
                 }
             }
         });
@@ -159,7 +169,12 @@ impl Acting<'_> {
 
     /// A commit in a cluster without `__consumer_offsets`.
     fn commit_at_leader(&mut self, id: BrokerId, request: MessageId, group: GroupId, offset: Offset) {
-        self.emit_then(self.view().commit_event(id, group, offset, Some(request.from)));
+        self.emit_then(EventKind::Group(GroupEvent::OffsetCommitted {
+            broker: id,
+            group,
+            offset,
+            sender: Some(request.from),
+        }));
         self.maybe_delete(id, offset);
         self.send(id.into(), request.from, Body::OffsetCommitResponse { request, answer: Ok(offset) }, false);
     }

@@ -9,7 +9,7 @@ use crate::event::{
 use crate::features::Note;
 use crate::groups::GroupTurn;
 use crate::groups::member::MemberTurn;
-use crate::ids::{MessageKind, PartitionId, Tick, TopicName};
+use crate::ids::{Endpoint, MessageKind, PartitionId, Tick, TopicName};
 use crate::rules::quorum_voting::QuorumTurn;
 use crate::state::{Message, Process};
 use crate::world::{MARK_CHECKPOINT_INTERVAL_MS, World};
@@ -62,7 +62,11 @@ impl<'a> Watcher<'a> {
                 self.running(Loop::Checkpoint(*broker), event.tick);
                 true
             }
-            EventKind::Group(GroupEvent::OffsetCommitted { consumer, offset, .. }) => {
+            EventKind::Group(GroupEvent::OffsetCommitted {
+                sender: Some(Endpoint::Consumer(consumer)),
+                offset,
+                ..
+            }) => {
                 // Traffic moves the offset in every gap, in a commit that takes as long as any other.
                 self.known.is_some() || self.start.partition(partition).committed(*consumer) == Some(*offset)
             }

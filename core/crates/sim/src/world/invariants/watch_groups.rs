@@ -5,7 +5,7 @@ use crate::event::{
     ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, NetworkEvent, ProcessEvent, ReplicaEvent,
 };
 use crate::groups::member::Step;
-use crate::ids::{ConsumerIndex, GroupId, GroupIndex, Offset, PartitionId, Tick, TopicName};
+use crate::ids::{ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId, Tick, TopicName};
 use crate::world::{Process, Violation, World};
 use litemap::LiteMap;
 use std::sync::Arc;
@@ -43,16 +43,19 @@ impl GroupsWatched {
     /// A committed offset goes back by a commit alone, and what a group has committed it does not read again.
     fn note(&mut self, world: &World, partition: PartitionId, kind: &EventKind) -> Option<Violation> {
         match kind {
-            EventKind::Group(GroupEvent::OffsetCommitted { consumer, offset, .. }) => {
-                self.committed.insert((world.group_of(*consumer), partition), *offset);
+            EventKind::Group(GroupEvent::OffsetCommitted {
+                group,
+                offset,
+                sender: None | Some(Endpoint::Consumer(_)),
+                ..
+            }) => {
+                self.committed.insert((*group, partition), *offset);
             }
             EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => {
                 self.committed.retain(|(_, partition), _| partition.topic != *topic);
             }
             // An external client can commit any offset.
-            EventKind::Group(
-                GroupEvent::OffsetExpired { group, .. } | GroupEvent::GroupOffsetCommitted { group, .. },
-            ) => {
+            EventKind::Group(GroupEvent::OffsetExpired { group, .. } | GroupEvent::OffsetCommitted { group, .. }) => {
                 self.committed.remove(&(*group, partition));
             }
             // A new coordinator may find more than anybody was told of, and lose that again.

@@ -275,8 +275,7 @@ fn is_routine(event: &EventKind) -> bool {
         | EventKind::Cache(_, CacheEvent::ResponseHeld { .. })
         | EventKind::Log(LogEvent::Flushed { .. })
         | EventKind::Group(GroupEvent::OffsetCommitted { .. })
-        | EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. })
-        | EventKind::Group(GroupEvent::GroupOffsetCommitted { .. }) => true,
+        | EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. }) => true,
         _ => false,
     }
 }
