@@ -60,3 +60,21 @@ pub(super) fn lz4(bytes: &[u8], out: &mut Vec<u8>) {
 pub(super) fn lz4_hash(bytes: &[u8]) -> u32 {
     XxHash32::oneshot(0, bytes)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::{Compression, compress};
+    use std::fmt::Write;
+
+    /// The block's size was measured in wasm. A compressor whose hash depends on the pointer width gives 2,180 here.
+    #[test]
+    fn an_lz4_block_is_as_large_as_in_the_browser() {
+        let mut records = String::new();
+        for index in 0..300 {
+            write!(records, r#"{{"user":"u{}","amount":{}}}"#, index * 7 % 23, index * index % 997).unwrap();
+        }
+        let frame = compress(Compression::Lz4, records.as_bytes()).unwrap();
+        // The block's size follows the magic number, the descriptor and its checksum.
+        assert_eq!(frame[7..11], 2_185_u32.to_le_bytes());
+    }
+}
