@@ -125,41 +125,8 @@ const DUE: &[(&str, &str)] = &[
     ("Connection", "SocketServer"),
 ];
 
-/// A refusal, Kafka's name for it, and the class that gives it.
+/// A controller's refusal, Kafka's name for it, and the class that gives it.
 const REFUSALS: &[(&str, &str, &str)] = &[
-    ("ErrorCode/NotLeaderOrFollower", "NOT_LEADER_OR_FOLLOWER", "Partition"),
-    ("ErrorCode/NotEnoughReplicas", "NOT_ENOUGH_REPLICAS", "Partition"),
-    ("ErrorCode/NotEnoughReplicasAfterAppend", "NOT_ENOUGH_REPLICAS_AFTER_APPEND", "Partition"),
-    ("ErrorCode/KafkaStorageError", "KAFKA_STORAGE_ERROR", "LocalLog"),
-    ("ErrorCode/UnknownTopicId", "UNKNOWN_TOPIC_ID", "KafkaApis"),
-    ("ErrorCode/InvalidRecord", "INVALID_RECORD", "LogValidator"),
-    ("ErrorCode/OutOfOrderSequenceNumber", "OUT_OF_ORDER_SEQUENCE_NUMBER", "ProducerAppendInfo"),
-    ("ErrorCode/InvalidProducerEpoch", "INVALID_PRODUCER_EPOCH", "ProducerAppendInfo"),
-    ("ErrorCode/InvalidTxnState", "INVALID_TXN_STATE", "ProducerAppendInfo"),
-    ("ErrorCode/InvalidProducerIdMapping", "INVALID_PRODUCER_ID_MAPPING", "TransactionCoordinator"),
-    ("ErrorCode/ConcurrentTransactions", "CONCURRENT_TRANSACTIONS", "TransactionCoordinator"),
-    ("ErrorCode/ProducerFenced", "PRODUCER_FENCED", "TransactionCoordinator"),
-    ("ErrorCode/TransactionAbortable", "TRANSACTION_ABORTABLE", "TransactionCoordinator"),
-    ("ErrorCode/TransactionAborted", "TransactionAbortedException", "RecordAccumulator"),
-    ("ErrorCode/MessageTooLarge", "MESSAGE_TOO_LARGE", "UnifiedLog"),
-    ("ErrorCode/RecordTooLarge", "RecordTooLargeException", "KafkaProducer"),
-    ("ErrorCode/RecordExceedsBuffer", "RecordTooLargeException", "KafkaProducer"),
-    ("ErrorCode/BatchExceedsBuffer", "IllegalArgumentException", "BufferPool"),
-    ("ErrorCode/BufferExhausted", "BufferExhaustedException", "BufferPool"),
-    ("ErrorCode/MetadataTimeout", "TimeoutException", "KafkaProducer"),
-    ("ErrorCode/DeliveryTimeout", "TimeoutException", "Sender"),
-    ("ErrorCode/ExpiredUnsent", "TimeoutException", "Sender"),
-    ("ErrorCode/OffsetOutOfRange", "OFFSET_OUT_OF_RANGE", "UnifiedLog"),
-    ("ErrorCode/FencedLeaderEpoch", "FENCED_LEADER_EPOCH", "Partition"),
-    ("ErrorCode/UnknownLeaderEpoch", "UNKNOWN_LEADER_EPOCH", "Partition"),
-    ("ErrorCode/RequestTimedOut", "REQUEST_TIMED_OUT", "DelayedProduce"),
-    ("ErrorCode/NetworkException", "NETWORK_EXCEPTION", "NetworkClient"),
-    ("ErrorCode/NotCoordinator", "NOT_COORDINATOR", "GroupCoordinatorService"),
-    ("ErrorCode/IllegalGeneration", "ILLEGAL_GENERATION", "ClassicGroup"),
-    ("ErrorCode/UnknownMemberId", "UNKNOWN_MEMBER_ID", "ClassicGroup"),
-    ("ErrorCode/RebalanceInProgress", "REBALANCE_IN_PROGRESS", "ClassicGroup"),
-    ("ErrorCode/FencedInstanceId", "FENCED_INSTANCE_ID", "ClassicGroup"),
-    ("ErrorCode/StaleMemberEpoch", "STALE_MEMBER_EPOCH", "ConsumerGroup"),
     ("ControllerError/NotController", "NOT_CONTROLLER", "QuorumController"),
     ("ControllerError/DuplicateBrokerRegistration", "DUPLICATE_BROKER_REGISTRATION", "ClusterControlManager"),
     ("ControllerError/StaleBrokerEpoch", "STALE_BROKER_EPOCH", "ClusterControlManager"),
@@ -245,7 +212,6 @@ fn whatever_becomes_due_has_its_line() {
 #[test]
 fn every_refusal_has_its_line_and_kafkas_name() {
     let enums = [
-        ("sim/src/state/message.rs", "ErrorCode"),
         ("sim/src/state/message.rs", "ControllerError"),
         ("model/src/rules/controller/alter_partition_check.rs", "AlterCheck"),
         ("model/src/rules/quorum/quorum_fetch.rs", "QuorumFetchCheck"),
@@ -256,14 +222,13 @@ fn every_refusal_has_its_line_and_kafkas_name() {
     let found: BTreeSet<String> = enums.into_iter().flat_map(named).collect();
     assert_eq!(found, REFUSALS.iter().map(|(name, ..)| (*name).to_owned()).collect());
     let errors = std::fs::read_to_string(folder("names").join("errors.csv")).expect("Kafka's errors");
-    // What a client finds out by itself has no number, and the name of its class.
-    for (name, error, _) in REFUSALS.iter().filter(|(_, error, _)| !error.ends_with("Exception")) {
+    for (name, error, _) in REFUSALS {
         assert!(errors.lines().any(|line| line.split(',').next() == Some(error)), "{name}: {error}");
     }
 }
 
 #[test]
-fn the_client_api_has_kafkas_error_codes() {
+fn brokers_have_kafkas_error_codes() {
     let errors = std::fs::read_to_string(folder("names").join("errors.csv")).expect("Kafka's errors");
     for error in kafka_lab_sim::client::ErrorCode::ALL {
         assert!(errors.lines().any(|line| line == format!("{},{}", error.name(), error.code())), "{error:?}");

@@ -14,7 +14,7 @@ const LAYERS: [(&str, &str); 12] = [
     ),
     (
         "analysis",
-        "mentions queries waits batch_bytes byte_flow metrics explain narration cast refusal cleanup summary \
+        "mentions queries waits batch_bytes byte_flow metrics narration explain cast refusal cleanup summary \
          lag goal words remedy",
     ),
     ("picture", "frame cluster external record_card close_up fold ideas"),

@@ -118,7 +118,10 @@ fn an_epoch_without_records_hides_nothing() {
 /// KIP-320: the position is inside the new leader's log, and yet behind another history.
 #[test]
 fn a_consumer_that_read_too_far_goes_back_to_where_the_logs_part() {
-    let back = |kind: &EventKind| matches!(kind, EventKind::Consumer(_, ConsumerEvent::TruncationDetected { from, to, .. }) if (from.0, to.0) == (4, 2));
+    let back = |kind: &EventKind| match kind {
+        EventKind::Consumer(_, ConsumerEvent::TruncationDetected { from, to, .. }) => (from.0, to.0) == (4, 2),
+        _ => false,
+    };
     let told = tell_by("06-kip-320-consumer", TruncationRule::Kip320);
     assert!(told.first_after("other-records", back).is_some());
     assert_eq!(read_after(&told, "other-records"), [2, 3, 4]);

@@ -8,7 +8,10 @@ use kafka_lab::world::ErrorCode;
 
 /// The leader has taken an ISR without this broker.
 fn goes_on_without(broker: u8) -> impl Fn(&EventKind) -> bool {
-    move |kind| matches!(kind, EventKind::Replica(ReplicaEvent::IsrCommitted { isr, .. }) if !isr.contains(BrokerId(broker)))
+    move |kind| match kind {
+        EventKind::Replica(ReplicaEvent::IsrCommitted { isr, .. }) => !isr.contains(BrokerId(broker)),
+        _ => false,
+    }
 }
 
 fn first_isr_after(told: &Told, mark: &str) -> Option<BrokerSet> {

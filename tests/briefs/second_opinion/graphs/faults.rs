@@ -136,7 +136,7 @@ impl Experiment<'_> {
         };
         let deadline = world.tick.plus_ms(1_000);
         while !is_there(world) && world.tick < deadline {
-            world.execute(&Command::Step { count: 1 }.into(), &mut Recording::at_most(usize::MAX));
+            world.execute(&Command::Step { count: 1 }, &mut Recording::at_most(usize::MAX));
         }
     }
 

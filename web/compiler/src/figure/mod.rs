@@ -104,7 +104,10 @@ fn omit_bystanders(pictures: &mut [PictureText], run: &Run, moments: &Range<usiz
     };
     let events = &run.events()[moments.clone()];
     let writes = |id| {
-        events.iter().any(|it| matches!(it.kind, EventKind::Producer(producer, ProducerEvent::RecordAccumulated { .. }) if producer == id))
+        events.iter().any(|it| match it.kind {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { .. }) => producer == id,
+            _ => false,
+        })
     };
     let producers = run.end().producers.keys().filter(|id| !writes(**id)).map(|id| format!("p{}", id.0));
     let mut idle: Vec<String> = producers.chain(run.end().consumers.keys().map(|id| format!("c{}", id.0))).collect();

@@ -100,7 +100,7 @@ pub fn stage_question(quantity: &Quantity, asked_at: &Sight) -> Option<Question>
         Quantity::InSync => (Place::AtBrokers { set: true }, 0),
         Quantity::Leader => (Place::AtBrokers { set: false }, 0),
         Quantity::In(_, inner) if inner.brokers(0).is_some() => {
-            return stage_question(&(**inner).clone().into(), asked_at);
+            return stage_question(inner, asked_at);
         }
         Quantity::Partition(_) => (Place::AtPartitions, -1),
         // What it is now may be the answer.

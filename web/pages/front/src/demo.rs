@@ -60,7 +60,7 @@ impl Demo {
             self.cluster.execute(&restart(at));
             self.down.retain(|other| *other != at);
         } else {
-            self.cluster.execute(&[Command::Crash { at, keep: None }.into()]);
+            self.cluster.execute(&[Command::Crash { at, keep: None }]);
             self.down.push(at);
         }
         self.victim = Some(at);
@@ -115,7 +115,7 @@ impl Demo {
 /// A producer is a new process with the script's settings, which takes up the script's last traffic.
 fn restart(at: Endpoint) -> Vec<Command> {
     if !matches!(at, Endpoint::Producer(_)) {
-        return vec![Command::Start { at }.into()];
+        return vec![Command::Start { at }];
     }
     let script = Script::parse(SCRIPT).script;
     let start = script.commands().find(|it| matches!(it.unscoped(), Command::Producer { .. }));

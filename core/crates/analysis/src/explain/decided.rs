@@ -71,15 +71,6 @@ fn decided_by_kafka(run: &Run, id: EventId) -> Option<Decided> {
     let world = run.world_at(index);
     let before = world.partition(here);
     match &event.kind {
-        EventKind::Log(LogEvent::BatchAppended { broker, batch }) => {
-            let records = u32::try_from(batch.names.len()).ok()?;
-            let log_end = before.broker(*broker)?.log.log_end();
-            said("assign_offsets", &assign_offsets(log_end, records))
-        }
-        EventKind::Log(LogEvent::BatchCopied { broker, batch }) => {
-            let log_end = before.broker(*broker)?.log.log_end();
-            said("copy_batch", &copy_batch(log_end, batch.base_offset(), batch.last_offset()))
-        }
         EventKind::Replica(ReplicaEvent::FollowerNoted { leader, .. }) => {
             let world = run.world_at(index + 1);
             let after = world.partition(here);
@@ -104,10 +95,6 @@ fn decided_by_kafka(run: &Run, id: EventId) -> Option<Decided> {
                 None => said("shrink", &shrink(leading.isr, partition.late(now_ms))),
             }
         }
-        EventKind::Log(LogEvent::SegmentsDeleted { why, .. }) => said("judge_segment", why),
-        EventKind::Log(LogEvent::SegmentRolled { why, .. }) => said("should_roll", why),
-        EventKind::Log(LogEvent::CleaningBegan { why, .. }) => said("judge_log", why),
-        EventKind::Log(LogEvent::LogCleaned { cleaned, .. }) => said("judge_record", &first_judged(&cleaned.gone)?.why),
         EventKind::Group(GroupEvent::OffsetCommitted { offset, .. }) => by_commit(before, *offset),
         EventKind::Consumer(
             consumer,
@@ -139,10 +126,28 @@ fn decided_by_kafka(run: &Run, id: EventId) -> Option<Decided> {
             by_key(&world, here, *producer, record)
         }
         EventKind::Network(NetworkEvent::MessageSent { message, .. }) => of_message(run, &world, message),
-        EventKind::Log(LogEvent::DuplicateFound { .. }) => {
-            Some(Decided { rule: "check_batch", variant: "Duplicate".to_owned() })
-        }
+        EventKind::Log(event) => of_log(before, event),
         kind => of_group(kind),
+    }
+}
+
+fn of_log(before: PartitionView<'_>, event: &LogEvent) -> Option<Decided> {
+    match event {
+        LogEvent::BatchAppended { broker, batch } => {
+            let records = u32::try_from(batch.names.len()).ok()?;
+            let log_end = before.broker(*broker)?.log.log_end();
+            said("assign_offsets", &assign_offsets(log_end, records))
+        }
+        LogEvent::BatchCopied { broker, batch } => {
+            let log_end = before.broker(*broker)?.log.log_end();
+            said("copy_batch", &copy_batch(log_end, batch.base_offset(), batch.last_offset()))
+        }
+        LogEvent::SegmentsDeleted { why, .. } => said("judge_segment", why),
+        LogEvent::SegmentRolled { why, .. } => said("should_roll", why),
+        LogEvent::CleaningBegan { why, .. } => said("judge_log", why),
+        LogEvent::LogCleaned { cleaned, .. } => said("judge_record", &first_judged(&cleaned.gone)?.why),
+        LogEvent::DuplicateFound { .. } => Some(Decided { rule: "check_batch", variant: "Duplicate".to_owned() }),
+        _ => None,
     }
 }
 

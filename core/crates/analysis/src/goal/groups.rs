@@ -204,7 +204,7 @@ impl fmt::Display for OfGroup {
             OfGroup::Commit(member) => write!(f, "commit {member}"),
             OfGroup::Starts(member) => write!(f, "starts {member}"),
             OfGroup::Lag(group) => write!(f, "group-lag {group}"),
-            alone => f.write_str(reference::name_of(&Quantity::OfGroup(*alone).into())),
+            alone => f.write_str(reference::name_of(&Quantity::OfGroup(*alone))),
         }
     }
 }

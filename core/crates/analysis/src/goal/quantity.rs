@@ -170,6 +170,7 @@ impl Quantity {
 
     /// Its value at this moment; none if the moment has no such thing.
     #[must_use]
+    #[expect(clippy::too_many_lines, reason = "a table with one row per quantity")]
     pub fn read(&self, sight: &Sight) -> Option<i64> {
         let (world, view) = (&sight.world, sight.partition());
         let broker = |id: &BrokerId| view.broker(*id);

@@ -11,6 +11,7 @@ use crate::event::{
 };
 use crate::ids::{BrokerId, TopicName};
 
+#[expect(clippy::too_many_lines, reason = "a table with one row per event")]
 pub(super) fn sentence(kind: &EventKind) -> Option<Sentence> {
     Some(match *kind {
         EventKind::Broker(BrokerEvent::BrokerAdded { broker, rack, .. }) => subject(broker)

@@ -223,22 +223,7 @@ impl Summarizer {
                     attempt.killed_by = attempt.killed_by.or(crash);
                 }
             }
-            EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {
-                self.finish_attempt(event, records, None)
-            }
-            EventKind::Producer(_, ProducerEvent::SendWillBeRetried { again, error, .. }) => {
-                self.finish_attempt(event, &again.batch.names, Some(*error));
-            }
-            EventKind::Producer(_, ProducerEvent::SendFailed { records, error, .. }) => {
-                self.finish_attempt(event, records, Some(*error))
-            }
-            EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => {
-                let mut pending = self.producers.pending(*producer);
-                let evidence = pending.find_map(|send| self.behind_write(*producer, send.partition, send.created, now));
-                drop(pending);
-                self.note_evidence(event, evidence);
-                self.attempts.queues.remove(producer);
-            }
+            EventKind::Producer(producer, outcome) => self.track_outcome(event, *producer, outcome),
             EventKind::Replica(ReplicaEvent::BecameLeader { broker, leading }) => {
                 let faults = self.behind_uncopied(event, *broker, leading.epoch_start).unwrap_or_default();
                 self.note_evidence(event, faults.into_iter().map(Evidence::Fault));
@@ -247,6 +232,25 @@ impl Summarizer {
                 if let Some(id) = self.faults.find_active(|fault| fault == Fault::Rule((*rule.name).into())) =>
             {
                 attempts.intercept(*request, &rule.action, id, now);
+            }
+            _ => {}
+        }
+    }
+
+    fn track_outcome(&mut self, event: &Event, producer: ProducerIndex, outcome: &ProducerEvent) {
+        match outcome {
+            ProducerEvent::Acknowledged { records, .. } => self.finish_attempt(event, records, None),
+            ProducerEvent::SendWillBeRetried { again, error, .. } => {
+                self.finish_attempt(event, &again.batch.names, Some(*error));
+            }
+            ProducerEvent::SendFailed { records, error, .. } => self.finish_attempt(event, records, Some(*error)),
+            ProducerEvent::ProducerEnded { .. } => {
+                let evidence = self
+                    .producers
+                    .pending(producer)
+                    .find_map(|send| self.behind_write(producer, send.partition, send.created, event.tick));
+                self.note_evidence(event, evidence);
+                self.attempts.queues.remove(&producer);
             }
             _ => {}
         }

@@ -117,27 +117,9 @@ impl Cluster {
             EventKind::Network(NetworkEvent::LinkCut { link } | NetworkEvent::LinkHeld { link }) => {
                 _ = self.link_faults.insert(*link, at)
             }
-            EventKind::Process(ProcessEvent::Crashed { at: process, lost_power, .. }) => {
-                self.not_running.insert(*process, at);
-                if let (Endpoint::Broker(broker), true) = (process, lost_power) {
-                    for partition in self.partitions.values_mut() {
-                        partition.log.replica(*broker).power_loss.get_or_insert(at);
-                    }
-                }
-            }
-            EventKind::Process(ProcessEvent::StopAsked { broker }) => {
-                _ = self.stop_requests.insert((*broker).into(), at)
-            }
+            EventKind::Process(change) => self.process_changed(change, at),
             EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { .. } | ConsumerEvent::Created(_)) => {
                 self.not_running.remove(&(*consumer).into());
-            }
-            EventKind::Process(ProcessEvent::Froze { at: process }) => _ = self.not_running.insert(*process, at),
-            EventKind::Process(ProcessEvent::Stopped { broker }) => _ = self.not_running.insert((*broker).into(), at),
-            EventKind::Process(ProcessEvent::Started { at: process } | ProcessEvent::Thawed { at: process }) => {
-                self.not_running.remove(process);
-                if let EventKind::Process(ProcessEvent::Started { .. }) = event.kind {
-                    self.stop_requests.remove(process);
-                }
             }
             EventKind::Broker(BrokerEvent::DiskWiped { broker } | BrokerEvent::BrokerRemoved { broker, .. }) => {
                 for partition in self.partitions.values_mut() {
@@ -182,6 +164,28 @@ impl Cluster {
             _ => {}
         }
         None
+    }
+
+    fn process_changed(&mut self, change: &ProcessEvent, at: Stamp) {
+        match change {
+            ProcessEvent::Crashed { at: process, lost_power, .. } => {
+                self.not_running.insert(*process, at);
+                if let (Endpoint::Broker(broker), true) = (process, lost_power) {
+                    for partition in self.partitions.values_mut() {
+                        partition.log.replica(*broker).power_loss.get_or_insert(at);
+                    }
+                }
+            }
+            ProcessEvent::StopAsked { broker } => _ = self.stop_requests.insert((*broker).into(), at),
+            ProcessEvent::Froze { at: process } => _ = self.not_running.insert(*process, at),
+            ProcessEvent::Stopped { broker } => _ = self.not_running.insert((*broker).into(), at),
+            ProcessEvent::Thawed { at: process } => _ = self.not_running.remove(process),
+            ProcessEvent::Started { at: process } => {
+                self.not_running.remove(process);
+                self.stop_requests.remove(process);
+            }
+            _ => {}
+        }
     }
 
     /// Whether this happens at a broker that hasn't learned of its topic's deletion.

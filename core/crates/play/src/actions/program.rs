@@ -40,8 +40,8 @@ pub(super) fn as_one_process(producer: ProducerIndex, mut actions: Vec<Action>, 
         _ => true,
     });
     for restart in actions.iter_mut().filter(|action| action.kind == Kind::Restart) {
-        restart.commands[0] = Command::Crash { at, keep: None }.into();
-        restart.commands.push(Command::Start { at }.into());
+        restart.commands[0] = Command::Crash { at, keep: None };
+        restart.commands.push(Command::Start { at });
     }
     let owner = endpoint_name(producer.into());
     actions.extend(process::lifecycle(at).into_iter().map(|action| Action { owner: owner.clone(), ..action }));

@@ -91,6 +91,7 @@ fn case(seed: u64) -> Case {
 }
 
 /// Whether an event is the kind that shows a cause, and is about the same things.
+#[expect(clippy::too_many_lines, reason = "a table with one row per cause")]
 fn shows(cause: Cause, kind: &EventKind, text: &str) -> bool {
     use Cause::*;
     match (cause, kind) {
@@ -123,9 +124,9 @@ fn shows(cause: Cause, kind: &EventKind, text: &str) -> bool {
         (Signal(Anomaly::UnderReplicated { .. }), _) => text.contains("ISR"),
         (Signal(Anomaly::AutoCreated { .. }), EventKind::Controller(ControllerEvent::MetadataAppended { .. }))
         | (Signal(Anomaly::Unordered { .. }), EventKind::Consumer(_, ConsumerEvent::RecordsRead { .. }))
-        | (Signal(Anomaly::Rebalances { .. }), EventKind::Group(GroupEvent::GroupTurned { .. }))
-        | (Signal(Anomaly::Unread { .. } | Anomaly::LagGrew { .. }), EventKind::Log(LogEvent::BatchAppended { .. })) => {
-            true
+        | (Signal(Anomaly::Rebalances { .. }), EventKind::Group(GroupEvent::GroupTurned { .. })) => true,
+        (Signal(Anomaly::Unread { .. } | Anomaly::LagGrew { .. }), kind) => {
+            matches!(kind, EventKind::Log(LogEvent::BatchAppended { .. }))
         }
         (NotRunning(node), EventKind::Process(ProcessEvent::Crashed { at, .. } | ProcessEvent::Froze { at })) => {
             node == *at

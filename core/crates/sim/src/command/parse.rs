@@ -137,6 +137,11 @@ fn command(word: &str, rest: &mut Arguments, version: u32) -> Read<Command> {
     if let Some(command) = super::features::command(word, rest)? {
         return Ok(command);
     }
+    general_command(word, rest)
+}
+
+/// The commands that no subject has a parser for.
+fn general_command(word: &str, rest: &mut Arguments) -> Read<Command> {
     Ok(match word {
         "network" => Command::Network {
             latency_ms: rest.number("latency.ms", 0, 600_000)?.unwrap_or(DEFAULT_LATENCY_MS),

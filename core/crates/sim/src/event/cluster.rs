@@ -10,6 +10,7 @@ use crate::rules::storage::StorageRule;
 use crate::rules::truncation_rule::TruncationRule;
 
 #[derive(Debug, PartialEq, Eq)]
+#[expect(clippy::large_enum_variant, reason = "a command holds the same settings, so events wouldn't shrink")]
 #[rustfmt::skip]
 pub enum ClusterEvent {
     /// The brokers are up and registered; broker 1 leads the partition in epoch 0 and all are in sync.

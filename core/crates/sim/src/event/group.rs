@@ -2,7 +2,7 @@
 
 use super::Subject;
 use crate::groups::{Coordinated, GroupTurn};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, Tick, TopicName};
+use crate::ids::{BrokerId, Endpoint, GroupId, GroupIndex, Offset, Tick, TopicName};
 use std::sync::Arc;
 
 #[derive(Debug, PartialEq, Eq)]

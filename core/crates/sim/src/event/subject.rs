@@ -184,9 +184,6 @@ impl EventKind {
             EventKind::Controller(ControllerEvent::MetadataTruncated { controller, .. }) => {
                 vec![Subject::Quorum(*controller)]
             }
-            EventKind::Consumer(consumer, ConsumerEvent::TruncationDetected { .. }) => {
-                vec![Subject::Position(*consumer)]
-            }
             EventKind::Broker(BrokerEvent::LogDirFailed { .. })
             | EventKind::Process(ProcessEvent::StartFailed { .. })
             | EventKind::Cluster(ClusterEvent::InternalTopicMissing { .. }) => self.subjects(),
@@ -204,21 +201,23 @@ impl EventKind {
             ) => {
                 vec![Subject::Log(*broker), Subject::Segments(*broker), Subject::TopicSettings]
             }
-            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { .. }) => vec![Subject::Position(*consumer)],
-            EventKind::Consumer(consumer, ConsumerEvent::ConsumerRestarted { .. }) => {
-                vec![Subject::CommittedOffset(*consumer)]
-            }
             EventKind::Group(GroupEvent::OffsetExpired { .. } | GroupEvent::OffsetLoaded { .. }) => self.subjects(),
-            EventKind::Consumer(
-                consumer,
-                ConsumerEvent::PartitionAssigned { .. }
-                | ConsumerEvent::PartitionRevoked { .. }
-                | ConsumerEvent::CommitRefused { .. },
-            ) => vec![Subject::Member(*consumer)],
-            EventKind::Consumer(consumer, ConsumerEvent::RowChanged { .. }) => vec![Subject::Table(*consumer)],
-            EventKind::Consumer(_, ConsumerEvent::PositionReset { .. }) => {
-                vec![Subject::LogStart(BrokerId(1)), Subject::HighWatermark(BrokerId(1))]
+            EventKind::Consumer(consumer, event) => event.decided_by(*consumer),
+            _ => Vec::new(),
+        }
+    }
+}
+
+impl ConsumerEvent {
+    fn decided_by(&self, consumer: ConsumerIndex) -> Vec<Subject> {
+        match self {
+            Self::TruncationDetected { .. } | Self::RecordsRead { .. } => vec![Subject::Position(consumer)],
+            Self::ConsumerRestarted { .. } => vec![Subject::CommittedOffset(consumer)],
+            Self::PartitionAssigned { .. } | Self::PartitionRevoked { .. } | Self::CommitRefused { .. } => {
+                vec![Subject::Member(consumer)]
             }
+            Self::RowChanged { .. } => vec![Subject::Table(consumer)],
+            Self::PositionReset { .. } => vec![Subject::LogStart(BrokerId(1)), Subject::HighWatermark(BrokerId(1))],
             _ => Vec::new(),
         }
     }

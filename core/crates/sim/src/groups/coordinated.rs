@@ -94,7 +94,7 @@ impl Coordinated {
 
     fn of(group: EitherGroup, timings: Timings, empty_since: Option<Tick>) -> Self {
         let (waiting, unwritten, held) = (BTreeMap::new(), Vec::new(), BTreeMap::new());
-        Coordinated { group, waiting, asked: 0, empty_since, unwritten, held, timings: timings }
+        Coordinated { group, waiting, asked: 0, empty_since, unwritten, held, timings }
     }
 
     /// What has changed with the last request, or by time, and must outlast this coordinator.

@@ -80,7 +80,7 @@ impl Handling {
                 lab.finish_act();
                 let mut commands = action.commands.clone();
                 let has_wait = commands.iter().any(|command| command.wait_ms().is_some());
-                commands.extend(lab.what_comes().filter(|_| !has_wait).map(Into::into));
+                commands.extend(lab.what_comes().filter(|_| !has_wait));
                 if action.is_possible(&lab.world()) {
                     lab.act(&commands);
                 }

@@ -46,7 +46,8 @@ fn told(run: &Run) -> Vec<Beat> {
         // This event follows the ISR change that it causes, so listing it would put the effect before the cause.
         beat.routine |= matches!(
             &event.kind,
-            EventKind::Network(NetworkEvent::MessageDelivered { message }) if message.id.kind == MessageKind::AlterPartitionResponse
+            EventKind::Network(NetworkEvent::MessageDelivered { message })
+                if message.id.kind == MessageKind::AlterPartitionResponse
         );
     }
     beats

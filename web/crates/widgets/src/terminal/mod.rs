@@ -61,7 +61,7 @@ pub(crate) fn TerminalView(lab: Lab, what_comes: fn(Lab) -> Option<Command>) -> 
     let perform = Callback::new(move |mut commands: Vec<Command>| {
         lab.can(&commands).map_err(|refusal| describe_refusal(&untrack(|| lab.world()), &commands, refusal))?;
         if !commands.iter().any(|command| matches!(command, Command::Wait { .. } | Command::Step { .. })) {
-            commands.extend(what_comes(lab).into_iter());
+            commands.extend(what_comes(lab));
         }
         lab.act(&commands);
         Ok(())

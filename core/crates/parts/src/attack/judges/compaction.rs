@@ -200,7 +200,10 @@ fn is_about(call: &Decision, record: usize) -> bool {
 
 /// Plays on to the final poll, if the reader came back before the horizon and still missed the tombstone.
 fn with_stale_reader(mut violation: Violation, run: &Run, entry: &Entry<'_>) -> Violation {
-    let updates_key = |kind: &EventKind| matches!(kind, EventKind::Consumer(_, ConsumerEvent::RowChanged { key, .. }) if key == entry.key);
+    let updates_key = |kind: &EventKind| match kind {
+        EventKind::Consumer(_, ConsumerEvent::RowChanged { key, .. }) => key == entry.key,
+        _ => false,
+    };
     if violation.promise == KEEPS_TOMBSTONES
         && Some(run.end().tick.0) < entry.horizon_ms
         && !run.events()[violation.moment..].iter().any(|event| updates_key(&event.kind))

@@ -110,7 +110,10 @@ fn brief_controllers(frame: &mut Frame) {
 pub(super) fn election(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     let Some((leader, _)) = context.partition().leader() else { return };
     let id = leader.id;
-    let is_election = |event: &EventKind| matches!(event, EventKind::Replica(ReplicaEvent::BecameLeader { broker, .. }) if *broker == id);
+    let is_election = |event: &EventKind| match event {
+        EventKind::Replica(ReplicaEvent::BecameLeader { broker, .. }) => *broker == id,
+        _ => false,
+    };
     let Some((elected, _)) = recent(context).find(|(_, event)| is_election(event)) else { return };
     let start = context.run.world_at(context.step_start);
     let Some(old) = start.default_partition().leader().map(|(old, _)| old.id).filter(|old| *old != id) else { return };

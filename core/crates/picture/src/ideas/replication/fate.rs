@@ -38,8 +38,10 @@ pub(super) fn appended(run: &Run, id: RecordId) -> Option<Parcel> {
 /// The moment at which the leader sent the acknowledgement that reached the producer.
 fn acknowledged_at(run: &Run, id: RecordId) -> Option<usize> {
     let kinds = || run.events().iter().map(|event| &event.kind);
-    let heard =
-        kinds().position(|kind| matches!(kind, EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) if records.contains(&id)))?;
+    let heard = kinds().position(|kind| match kind {
+        EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => records.contains(&id),
+        _ => false,
+    })?;
     let reply = kinds().take(heard).rev().find_map(|kind| match kind {
         EventKind::Network(NetworkEvent::MessageDelivered { message }) => Some(message.id),
         _ => None,

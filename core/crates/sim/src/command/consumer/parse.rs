@@ -6,6 +6,7 @@ use super::{
 use crate::command::features::read_some_settings;
 use crate::command::features::settings::ClientSettings;
 use crate::command::parse::{Arguments, Read, consumer, group, name_option, yes_or_no};
+use crate::command::producer::METADATA_MAX_AGE_MS;
 use crate::command::{Command, Expected};
 use crate::ids::{NameKind, Offset};
 use crate::rules::fold::Program;
@@ -16,11 +17,12 @@ const MAX_WORK_MS: i64 = 86_400_000;
 /// Returns `None` if the command belongs to another subject.
 pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Option<Command>> {
     Ok(Some(match word {
-        "consumer" => Command::Consumer {
-            id: consumer(rest)?,
-            settings: consumer_settings(rest)?,
-            client: read_some_settings(rest, ClientSettings::OF_CONSUMER)?,
-        },
+        "consumer" => {
+            let (id, settings) = (consumer(rest)?, consumer_settings(rest)?);
+            let mut client: ClientSettings = read_some_settings(rest, ClientSettings::OF_CONSUMER)?;
+            client.metadata_max_age_ms.take_if(|ms| *ms == METADATA_MAX_AGE_MS);
+            Command::Consumer { id, settings, client }
+        }
         "poll" => Command::Poll { consumer: consumer(rest)? },
         "commit" => match (consumer(rest)?, rest.number("offset", 0, i64::MAX)?) {
             (consumer, Some(offset)) => Command::CommitOffset { consumer, offset: Offset(offset) },

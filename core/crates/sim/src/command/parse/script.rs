@@ -157,7 +157,7 @@ impl Parser {
         let explains_missing_option = has_error || (verb == "config" && !found.is_empty());
         let result = self.commands(&verb, rest);
         // A broken line still introduces its names, or every later use of them would be an error too.
-        let mut commands: Vec<_> = rest.names.introduced.drain(..).collect();
+        let mut commands = std::mem::take(&mut rest.names.introduced);
         match result {
             Ok(parsed) if !has_error || SET_UP.contains(&verb.as_str()) => commands.extend(parsed),
             Ok(_) => {}

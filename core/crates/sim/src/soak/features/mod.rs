@@ -39,9 +39,9 @@ impl Checked {
     fn wait(&mut self, ms: u32) -> Result<(), String> {
         let until = self.world.tick.plus_ms(ms.into());
         while self.world.next_due_at().is_some_and(|at| at <= until) {
-            self.step(&Command::Step { count: 1 }.into())?;
+            self.step(&Command::Step { count: 1 })?;
         }
-        self.step(&Command::Wait { ms: (until.0 - self.world.tick.0) as u32 }.into())
+        self.step(&Command::Wait { ms: (until.0 - self.world.tick.0) as u32 })
     }
 
     /// Whether the share group and the plain consumer have reached the end of every partition that has a leader.
@@ -69,7 +69,7 @@ impl Checked {
             // A `stop` or a `close` can take until now.
             let workers = [1, 2].map(|id| ConsumerIndex(id).into());
             for at in self.world.brokers.keys().map(|id| (*id).into()).chain(workers).collect::<Vec<_>>() {
-                self.step(&Command::Start { at }.into())?;
+                self.step(&Command::Start { at })?;
             }
             if self.world.tick.0 > 400_000 {
                 return Err("once the faults end, every record is dealt with".into());

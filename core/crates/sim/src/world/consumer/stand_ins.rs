@@ -1,11 +1,10 @@
 //! What a coordinator takes from a simulated consumer's own state, because no request carries it.
 
 use crate::command::Polls;
-use crate::event::{EventKind, GroupEvent};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, Offset, Tick};
+use crate::ids::{ConsumerIndex, Tick};
 use crate::rules::offset_expiry::OffsetOwner;
 use crate::state::Process;
-use crate::world::{PartitionView, World};
+use crate::world::World;
 
 /// `max.poll.interval.ms`: a member that has not polled for so long is taken out of its group.
 const MAX_POLL_INTERVAL_MS: i64 = 300_000;

@@ -29,7 +29,7 @@ impl Acting<'_> {
                 && self.world.partition(written.partition).state.topic_id < next_id
             {
                 let deleted = EventKind::Controller(ControllerEvent::TopicDeleted { controller, topic, next_id });
-                self.on(written.partition, |acting| acting.emit(deleted.into()));
+                self.on(written.partition, |acting| acting.emit(deleted));
             }
         }
     }

@@ -127,6 +127,9 @@ pub fn replication() -> Frame {
     Frame {
         tick: Tick(1_240),
         groups: Vec::new(),
+        unhealthy: Vec::new(),
+        slow_disks: Vec::new(),
+        connections: Vec::new(),
         tapes: vec![leader, follower],
         actors: vec![
             Actor {

@@ -57,7 +57,7 @@ impl World {
     /// Turning tiering off deletes the remote segments.
     fn set_topic_settings(&mut self, topic: TopicName, settings: &TierSettings) {
         let state = self.features_mut();
-        state.topic_settings.insert_mut(topic, settings.clone());
+        state.topic_settings.insert_mut(topic, *settings);
         if let Some(config) = TierConfig::of(settings) {
             state.tiered_topics.insert_mut(topic, config);
         } else if state.tiered_topics.remove_mut(&topic) {
