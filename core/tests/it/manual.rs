@@ -83,6 +83,10 @@ fn check_examples(guide: &str) {
     assert!(last_run.is_some(), "the guide has no examples");
 }
 
+/// Commands that act on a share group, a remote store, a page cache or a fault rule.
+const NEED_A_FEATURE: [&str; 6] =
+    ["acknowledge", "remote-store", "page-cache", "fault", "release-fault", "clear-fault"];
+
 /// The lines that a command's example needs after `cluster`.
 fn setup(word: &str) -> &'static str {
     match word {
@@ -110,10 +114,10 @@ fn every_commands_example_is_accepted() {
             "cluster" => help.usage.to_owned(),
             word => format!("{cluster}\n{}\n{}", setup(word), help.usage),
         };
-        if Script::parse(&script).problems.is_empty() {
+        if Script::parse(&script).problems.is_empty() && !NEED_A_FEATURE.contains(&help.word) {
             play(&script);
         } else {
-            // The example names topics and clients that only its section of the manual declares.
+            // The example needs version 4, or more than `setup` declares.
             assert_eq!(Script::parse(&format!("version 4\n{}", help.usage)).problems, []);
         }
     }
