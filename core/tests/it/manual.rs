@@ -114,11 +114,11 @@ fn every_commands_example_is_accepted() {
             "cluster" => help.usage.to_owned(),
             word => format!("{cluster}\n{}\n{}", setup(word), help.usage),
         };
-        if Script::parse(&script).problems.is_empty() && !NEED_A_FEATURE.contains(&help.word) {
-            play(&script);
-        } else {
-            // The example needs version 4, or more than `setup` declares.
+        let needs_version_4 = Script::parse(&script).problems.iter().any(|it| it.to_string().contains("`version 4`"));
+        if needs_version_4 || NEED_A_FEATURE.contains(&help.word) {
             assert_eq!(Script::parse(&format!("version 4\n{}", help.usage)).problems, []);
+        } else {
+            play(&script);
         }
     }
 }

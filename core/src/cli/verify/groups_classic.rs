@@ -248,7 +248,8 @@ impl Desk {
         match answer {
             Answer::Joined(joined) => self.joined(request, joined),
             Answer::Synced { protocol, assignment } => {
-                json!({ "error": "NONE", "protocol": protocol, "assignment": text(assignment.to_bytes(&Names::default())) })
+                let assignment = text(assignment.to_bytes(&Names::default()));
+                json!({ "error": "NONE", "protocol": protocol, "assignment": assignment })
             }
             Answer::Refused { error: GroupError::MemberIdRequired, member } => {
                 let member = member.as_ref().and_then(|id| self.name_of_id(id));

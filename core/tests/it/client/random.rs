@@ -214,13 +214,11 @@ fn the_start_time_changes_nothing_but_the_clock() {
     for seed in 0..10 {
         let script = Script::parse(&kafka_lab_sim::soak::soak(seed, 100).script.to_string()).script;
         let shifted = Script::of(script.seed, [&start_clock].into_iter().chain(script.commands()).cloned());
-        let outline = |script: &Script, start: Tick| -> Vec<_> {
-            Run::play(script)
-                .events()
-                .iter()
-                .map(|it| (it.tick.0 - start.0, std::mem::discriminant(&it.kind)))
-                .collect()
-        };
-        assert!(outline(&shifted, START)[1..] == outline(&script, Tick::ZERO), "seed {seed}");
+        let (late, early) = (Run::play(&shifted), Run::play(&script));
+        assert_eq!(late.events().len(), early.events().len() + 1, "seed {seed}");
+        for (late, early) in late.events()[1..].iter().zip(early.events()) {
+            assert_eq!(late.tick.0 - START.0, early.tick.0, "seed {seed}");
+            assert!(late.kind.is_same_variant(&early.kind), "seed {seed}: {late:?}, {early:?}");
+        }
     }
 }

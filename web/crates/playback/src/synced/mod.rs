@@ -4,7 +4,6 @@ mod schedule;
 #[cfg(test)]
 mod tests;
 
-use std::mem::discriminant;
 use std::sync::Arc;
 
 use kafka_lab_analysis::cleanup::Removals;
@@ -179,7 +178,7 @@ fn steps(run: &Run, mut from: Moment, cues: &[&str]) -> Vec<Step> {
         position = position.max(Position { tick: events[events.len() - 1].over_at(), beats: 0 });
         let beats = events.iter().filter_map(|event| Some((beat_of(event, cues)?, event.as_ref())));
         let strongest = beats.max_by_key(|(beat, _)| *beat).filter(|(_, event)| {
-            let is_alike = |other: &Event| discriminant(&other.kind) == discriminant(&event.kind);
+            let is_alike = |other: &Event| other.kind.is_same_variant(&event.kind);
             !previous.is_some_and(|other| is_alike(other) && event.tick < other.tick.plus_ms(BURST_MS))
         });
         if let Some((_, event)) = strongest {
