@@ -12,6 +12,10 @@ use super::{address, outline, rows};
 /// to that broker. A link opens at an event, so it now opens at the previous fetch.
 const SAVED_AT_SPURIOUS_FETCH: (&str, i64) = ("a classic group", 64_530);
 
+/// These runs' pictures include a topic's id, which their consumer-protocol group writes to `__consumer_offsets`.
+/// Topics had other ids then, so the links say that the run differs.
+const SHOW_A_TOPIC_ID: [&str; 2] = ["a group with transactions", "a fork of a group with transactions"];
+
 /// How the link in one row of the corpus differs from when it was saved, if it does.
 fn difference([name, ms, conditions, text]: &[String; 4]) -> Option<String> {
     let ms: i64 = ms.parse().expect("a time");
@@ -26,8 +30,8 @@ fn difference([name, ms, conditions, text]: &[String; 4]) -> Option<String> {
         problem.to_string()
     } else if !(earliest_ms..=ms).contains(&sight.world.tick.0) {
         format!("opens at {}", sight.world.tick)
-    } else if opened.differs {
-        "shows a different picture".to_owned()
+    } else if opened.differs != SHOW_A_TOPIC_ID.contains(&name.as_str()) {
+        format!("says that its picture differs: {}", opened.differs)
     } else if !goal.is_reached(&sight, &sight) {
         format!("expected {conditions}, found {:?}", goal.outcomes(&sight, &sight))
     } else {

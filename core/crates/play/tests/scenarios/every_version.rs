@@ -19,3 +19,12 @@ fn an_empty_follower_catches_up_with_a_log_that_starts_inside_a_batch() {
         assert_eq!(follower.log.log_end(), Offset(5), "version {version}");
     }
 }
+
+#[test]
+fn topics_whose_names_have_the_same_java_hash_have_different_ids() {
+    for version in VERSIONS {
+        let run = play(&format!("version {version}\ncluster brokers=1 controllers=1\ntopic Aa\ntopic BB\nwait 1s"));
+        let ids = run.end().topic_ids();
+        assert_ne!(ids.get("Aa").unwrap(), ids.get("BB").unwrap(), "version {version}");
+    }
+}

@@ -110,10 +110,10 @@ impl World {
     }
 
     pub(in crate::world) fn topic_uuid(&self, topic: TopicName, id: TopicId) -> [u8; 16] {
-        // With 31, names such as `Aa` and `BB` collide, but links to runs before version 4 depend on their ids.
-        let multiplier = if self.infers_topics { 0x100_0000_01b3 } else { 31 };
+        // With a small multiplier, such as Java's 31, the names `Aa` and `BB` would collide.
+        const MULTIPLIER: u64 = 0x100_0000_01b3;
         let entity =
-            topic.as_str().bytes().fold(0, |sum: u64, byte| sum.wrapping_mul(multiplier).wrapping_add(byte.into()));
+            topic.as_str().bytes().fold(0, |sum: u64, byte| sum.wrapping_mul(MULTIPLIER).wrapping_add(byte.into()));
         let deletions = u64::from(id.0);
         let half = |count: u64| draw(self.id_seed(), entity, Purpose::TopicId, 2 * deletions + count, u64::MAX);
         ((u128::from(half(0)) << 64) | u128::from(half(1))).to_be_bytes()
