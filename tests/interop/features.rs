@@ -2,7 +2,7 @@
 
 use crate::facts::{Facts, UNKNOWN};
 use kafka_lab::event::{EventKind, NetworkEvent};
-use kafka_lab::ids::{ConsumerIndex, Endpoint, PartitionId};
+use kafka_lab::ids::{ConsumerIndex, Endpoint};
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::world::{Body, World};
 use kafka_lab_sim::features::{RecordState, ShareEvent};
@@ -23,7 +23,7 @@ pub(crate) fn facts(run: &Run, moment: Moment) -> Facts {
         facts.insert(format!("group {group} saved"), saved(&world, group).unwrap_or_else(|| String::from("-")));
     }
     if world.has_remote_storage() {
-        let segments = world.remote_log(PartitionId::FIRST).into_iter().flat_map(|log| &log.segments);
+        let segments = world.remote_log(world.default_partition().id).into_iter().flat_map(|log| &log.segments);
         let ranges = segments.map(|segment| format!("{}-{}", segment.base, segment.end.0 - 1));
         facts.insert(String::from("remote segments"), join(ranges));
     }
@@ -49,7 +49,7 @@ pub(crate) fn acknowledgement_error(event: &EventKind) -> Option<(ConsumerIndex,
 
 /// What the leader has in memory, as `SharePartitions.java` prints it.
 pub(crate) fn record_states(world: &World, group: &str) -> String {
-    let loaded = world.share_progress(group, PartitionId::FIRST).filter(|progress| progress.leader.is_some());
+    let loaded = world.share_progress(group, world.default_partition().id).filter(|progress| progress.leader.is_some());
     let Some(progress) = loaded else { return UNKNOWN.to_owned() };
     let mut states = vec![format!("start {}", progress.window.start_offset())];
     for (offset, record) in progress.window.records().filter(|(_, record)| record.delivery_count > 0) {
@@ -65,8 +65,8 @@ pub(crate) fn record_states(world: &World, group: &str) -> String {
 }
 
 fn saved(world: &World, group: &str) -> Option<String> {
-    let checkpoint = world.share_progress(group, PartitionId::FIRST)?.window.checkpoint()?;
-    let (_, leader) = world.leader_of(PartitionId::FIRST)?;
+    let checkpoint = world.share_progress(group, world.default_partition().id)?.window.checkpoint()?;
+    let (_, leader) = world.leader_of(world.default_partition().id)?;
     let lag = leader.high_watermark.0 - checkpoint.start_offset.0 - checkpoint.delivery_complete_count;
     Some(format!("start {}, lag {lag}", checkpoint.start_offset))
 }

@@ -5,7 +5,6 @@ use crate::facts::{Facts, facts};
 use crate::recorded::{self, KnownDifferences};
 use kafka_lab::command::Command;
 use kafka_lab::event::{ControllerEvent, EventKind};
-use kafka_lab::ids::PartitionId;
 use kafka_lab::timeline::{Moment, Run};
 use kafka_lab::world::MetadataRecord;
 use kafka_lab_sim::command::Script;
@@ -212,11 +211,11 @@ fn led(run: &Run, moment: Moment) -> Option<Led> {
         }
         _ => false,
     };
-    let elected = events
-        .iter()
-        .rposition(|event| elects(&event.kind) && event.partition.is_none_or(|id| id == PartitionId::FIRST))?;
+    let watched = run.world_at(moment).default_partition().id;
+    let elected =
+        events.iter().rposition(|event| elects(&event.kind) && event.partition.is_none_or(|id| id == watched))?;
     let act = |kind: &EventKind| match kind {
-        EventKind::Commanded(command) if is_act(command) => Some(command.to_string()),
+        EventKind::Commanded(command) if is_act(command) => Some(command.unscoped().to_string()),
         _ => None,
     };
     let from = events[..elected].iter().rposition(|event| act(&event.kind).is_some())?;

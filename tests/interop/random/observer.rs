@@ -2,7 +2,7 @@
 //!
 //! | Name | Value |
 //! |---|---|
-//! | `t1-0` | The log's new values and markers; in a transaction, each has its producer epoch |
+//! | `orders-0` | The log's new values and markers; in a transaction, each has its producer epoch |
 //! | `v7` | The offset or error that this record's callback got |
 //! | `p2` | A transactional producer's state |
 //! | `c1 read 0` | The values that polls returned from this partition |
@@ -105,7 +105,7 @@ impl Observer {
                 self.changes.set(producer.id.to_string(), state);
             }
         }
-        partitions.retain(|partition| partition.topic.to_string() == "t1");
+        partitions.retain(|partition| partition.topic.to_string() == "orders");
         for consumer in consumers(&self.world) {
             let per_partition = |describe: fn(&World, &Consumer, PartitionId) -> String| {
                 partitions.iter().map(|id| describe(&self.world, consumer, *id)).collect::<Vec<_>>().join(" ")

@@ -30,8 +30,8 @@ final class Links {
     /** `broker-2-fetcher-0`, `raft-client-2`, `2`; a client's id is its name. */
     private static final Pattern CLIENT_ID = Pattern.compile("(?:broker-|raft-client-)?(\\d+)(?:-fetcher-\\d+)?|(.+)");
     /** The kinds of messages that scripts can name, by Kafka's API keys. */
-    private static final Map<String, Integer> KINDS =
-        Map.of("produce", 0, "fetch", 1, "commit", 8, "add-partitions", 24, "end-txn", 26, "txn-commit", 28);
+    private static final Map<String, Integer> KINDS = Map.of("produce", 0, "fetch", 1, "commit", 8,
+        "add-partitions", 24, "end-txn", 26, "txn-commit", 28, "acknowledge", 79);
     private static final String UNNAMED = "other";
     /** In a reply to `EndTxn`, the error follows the correlation id, the header's tags and the throttle time. */
     private static final int END_TXN_ERROR_AT = 9;

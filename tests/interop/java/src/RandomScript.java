@@ -24,16 +24,16 @@ final class RandomScript implements AutoCloseable {
     private final Map<TopicPartition, Integer> logEnds = new HashMap<>();
     private final Map<String, String> changes = new TreeMap<>();
 
-    RandomScript(Cluster cluster, Admin admin, String seed) {
+    RandomScript(Cluster cluster, Admin admin, String seed, Script script) {
         this.cluster = cluster;
-        topics = new ScriptTopics(admin, "seed" + seed);
+        topics = new ScriptTopics(admin, "seed" + seed, script);
         clients = new ScriptClients(cluster, topics, "_" + seed);
         quiescence = new Quiescence(cluster, admin, topics, clients);
     }
 
     /** Returns each mark's changes. Commands for brokers affect other scripts too, so the caller carries them out. */
-    List<Map<String, String>> play(List<ScriptLine> script, Consumer<ScriptLine> onBroker) {
-        for (ScriptLine line : script) {
+    List<Map<String, String>> play(Consumer<ScriptLine> onBroker) {
+        for (ScriptLine line : topics.script.lines()) {
             try {
                 play(line, onBroker);
             } catch (Exception failed) {

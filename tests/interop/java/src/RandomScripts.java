@@ -68,12 +68,12 @@ final class RandomScripts implements Verb {
 
     private void playBatch(Cluster cluster, Admin admin, List<String> batch) throws Exception {
         cluster.mend();
-        Coordinators.prepare(admin, ScriptLine.cluster(work.resolve(batch.get(0) + ".lab")));
+        Coordinators.prepare(admin, Script.read(work.resolve(batch.get(0) + ".lab")).cluster());
         Coordinators.prepareForShareGroups(admin);
         var barrier = new BrokerBarrier(cluster, batch.size());
         var threads = batch.stream().map(seed -> new Thread(() -> {
-            try (var script = new RandomScript(cluster, admin, seed)) {
-                finished(seed, script.play(ScriptLine.readAll(work.resolve(seed + ".lab")), barrier::play));
+            try (var script = new RandomScript(cluster, admin, seed, Script.read(work.resolve(seed + ".lab")))) {
+                finished(seed, script.play(barrier::play));
             } catch (IOException | RuntimeException error) {
                 failed(seed, error);
             } finally {

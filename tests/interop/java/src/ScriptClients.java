@@ -112,13 +112,14 @@ final class ScriptClients implements AutoCloseable {
         cluster.links.silence(line.subject() + clientIdSuffix, close);
     }
 
-    /** Uses the defaults of a version 1 script, in which idempotence and retries are off. */
     private Future<?> addProducer(ScriptLine line) {
         var settings = settings(line);
         line.option("transactional.id").ifPresent(id -> settings.put("transactional.id", topics.qualify(id)));
-        settings.putIfAbsent("enable.idempotence", String.valueOf(settings.containsKey("transactional.id")));
-        if (settings.get("enable.idempotence").equals("false")) {
-            settings.putIfAbsent("retries", "0");
+        if (!topics.script.hasKafkasDefaults()) {
+            settings.putIfAbsent("enable.idempotence", String.valueOf(settings.containsKey("transactional.id")));
+            if (settings.get("enable.idempotence").equals("false")) {
+                settings.putIfAbsent("retries", "0");
+            }
         }
         var producer = new ScriptProducer(settings);
         producers.put(line.subject(), producer);
@@ -128,7 +129,10 @@ final class ScriptClients implements AutoCloseable {
     private void addConsumer(ScriptLine line) {
         var settings = settings(line);
         settings.put("group.id", topics.qualify(line.option("group").orElse(line.subject())));
-        settings.putIfAbsent("enable.auto.commit", "false");
+        // A consumer without a group only has an id here so that it can commit by hand.
+        if (!topics.script.hasKafkasDefaults() || line.option("group").isEmpty()) {
+            settings.putIfAbsent("enable.auto.commit", "false");
+        }
         settings.computeIfPresent("partition.assignment.strategy",
             (name, assignor) -> "org.apache.kafka.clients.consumer." + ASSIGNORS.get(assignor));
         if (line.option("static").orElse("false").equals("true")) {

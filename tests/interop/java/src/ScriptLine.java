@@ -1,6 +1,3 @@
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,16 +5,6 @@ import java.util.TreeMap;
 
 /** One command of a lab script. Quoted text and trailing comments aren't supported. */
 record ScriptLine(List<String> words) {
-    static List<ScriptLine> readAll(Path file) throws IOException {
-        return Files.readAllLines(file).stream().filter(line -> !line.isBlank() && !line.startsWith("#"))
-            .map(line -> new ScriptLine(List.of(line.strip().split(" +")))).toList();
-    }
-
-    /** A script's `cluster` line. */
-    static ScriptLine cluster(Path file) throws IOException {
-        return readAll(file).stream().filter(line -> line.command().equals("cluster")).findFirst().orElseThrow();
-    }
-
     String command() {
         return words.get(0);
     }
@@ -27,11 +14,11 @@ record ScriptLine(List<String> words) {
         return words.size() > 1 ? words.get(1) : "";
     }
 
-    /** A new map of the line's `name=value` pairs. */
+    /** A new map of the line's `name=value` pairs. `group.id` is called `group`. */
     Map<String, String> options() {
         var options = new TreeMap<String, String>();
         words.stream().filter(word -> word.contains("=")).map(word -> word.split("=", 2))
-            .forEach(pair -> options.put(pair[0], pair[1]));
+            .forEach(pair -> options.put(pair[0].equals("group.id") ? "group" : pair[0], pair[1]));
         return options;
     }
 
@@ -39,7 +26,7 @@ record ScriptLine(List<String> words) {
         return Optional.ofNullable(options().get(name));
     }
 
-    /** The number in `partition=4` or `partition=t1-4`. */
+    /** The number in `partition=4` or `partition=orders-4`. */
     Optional<Integer> partition() {
         return option("partition").map(name -> Integer.valueOf(name.substring(name.lastIndexOf('-') + 1)));
     }

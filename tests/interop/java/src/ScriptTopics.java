@@ -29,13 +29,15 @@ final class ScriptTopics implements AutoCloseable {
         "transaction.state.log.min.isr", "transaction.version");
     private static final String HIGH_WATERMARK = "-1";
 
+    final Script script;
     private final Admin admin;
     private final String prefix;
     private final Map<String, Integer> sizes = new TreeMap<>();
 
-    ScriptTopics(Admin admin, String script) {
+    ScriptTopics(Admin admin, String name, Script script) {
         this.admin = admin;
-        prefix = script + "-";
+        this.script = script;
+        prefix = name + "-";
     }
 
     /** The real name of one of the script's topics, groups or transactional ids. */
@@ -48,7 +50,7 @@ final class ScriptTopics implements AutoCloseable {
     }
 
     String topic(ScriptLine line) {
-        return qualify(line.option("topic").orElse("t1"));
+        return qualify(line.option("topic").orElseGet(script::firstTopic));
     }
 
     TopicPartition partition(ScriptLine line) {
@@ -76,7 +78,11 @@ final class ScriptTopics implements AutoCloseable {
 
     void play(ScriptLine line) throws Exception {
         switch (line.command()) {
-            case "cluster" -> create(topic(line), line);
+            case "cluster" -> {
+                if (!script.hasKafkasDefaults()) {
+                    create(topic(line), line);
+                }
+            }
             case "topic" -> create(qualify(line.subject()), line);
             case "delete-topic" -> {
                 admin.deleteTopics(List.of(qualify(line.subject()))).all().get();
@@ -106,7 +112,8 @@ final class ScriptTopics implements AutoCloseable {
 
     private void create(String topic, ScriptLine line) throws Exception {
         int brokers = Cluster.BROKERS.size();
-        int factor = line.option("replication.factor").map(Integer::valueOf).orElse(brokers);
+        int factor = line.option("replication.factor").map(Integer::valueOf)
+            .orElse(script.hasKafkasDefaults() ? 1 : brokers);
         int partitions = line.option("partitions").map(Integer::valueOf).orElse(1);
         var replicas = new TreeMap<Integer, List<Integer>>();
         for (int first = 0; first < partitions; first++) {

@@ -58,34 +58,34 @@ final class Story implements AutoCloseable {
     /** How long marks took since the last command, as far as no wait has made up for it. */
     private long notingMs;
     private final List<Act> acts = new ArrayList<>();
-    private final List<ScriptLine> script;
+    private final Script script;
     final ObjectNode seen = JSON.createObjectNode();
     private final ArrayNode marks = seen.putArray("marks");
 
     Story(Cluster cluster, Path file) throws IOException {
         this.cluster = cluster;
         String name = file.getFileName().toString().replace(".lab", "");
-        script = ScriptLine.readAll(file);
+        script = Script.read(file);
         seen.put("story", name);
         seen.put("kafka", AppInfoParser.getVersion());
         seen.put("date", LocalDate.now().toString());
         cluster.links.forgetMessages();
         controllers = cluster.controllersByRole();
         admin = Admin.create(Map.of("bootstrap.servers", cluster.address(), "client.id", "admin"));
-        topics = new ScriptTopics(admin, name);
-        partition = new TopicPartition(topics.qualify("t1"), 0);
+        topics = new ScriptTopics(admin, name, script);
+        partition = new TopicPartition(topics.qualify(script.firstTopic()), 0);
         clients = new ScriptClients(cluster, topics, "");
     }
 
     /** The settings of the brokers that the story needs. */
     static Map<String, String> ofBrokers(Path file) throws IOException {
-        var settings = ScriptLine.cluster(file).options();
+        var settings = Script.read(file).cluster().options();
         settings.keySet().retainAll(BROKER_SETTINGS);
         return settings;
     }
 
     void play() throws Exception {
-        for (ScriptLine line : script) {
+        for (ScriptLine line : script.lines()) {
             long from = System.currentTimeMillis();
             play(line);
             if (!NOT_AN_ACT.contains(line.command())) {
@@ -109,7 +109,7 @@ final class Story implements AutoCloseable {
             case "version", "seed", "network" -> { }
             case "cluster" -> {
                 internalPartitions = Coordinators.prepare(admin, line);
-                if (script.stream().anyMatch(each -> each.command().equals("share-group"))) {
+                if (script.first("share-group").isPresent()) {
                     Coordinators.prepareForShareGroups(admin);
                 }
                 isTiered = settings.containsKey(RemoteStore.ENABLE);

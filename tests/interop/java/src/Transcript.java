@@ -73,7 +73,7 @@ final class Transcript {
 
     /** A transcript that needs broker settings starts with a script's `cluster` line. */
     private static Optional<ScriptLine> clusterLine(Path file) throws IOException {
-        return ScriptLine.readAll(file).stream().findFirst().filter(line -> line.command().equals("cluster"));
+        return Script.read(file).lines().stream().findFirst().filter(line -> line.command().equals("cluster"));
     }
 
     private static LabServer serve(String program, Path file) throws IOException {

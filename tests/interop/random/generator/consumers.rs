@@ -31,7 +31,7 @@ impl Group {
         } else {
             String::from("group.protocol=consumer group.remote.assignor")
         };
-        format!("group=g{id} {protocol}={assignor} static={is_static}")
+        format!("group.id=g{id} {protocol}={assignor} static={is_static}")
     }
 
     fn rebalance_ms(self) -> u32 {
@@ -77,6 +77,7 @@ impl Generator {
 
     fn add_consumer(&mut self, group: Option<Group>) {
         let mut options = vec![format!("auto.offset.reset={}", self.pick(&["earliest", "earliest", "latest"]))];
+        options.push(String::from("topic=orders"));
         options.extend(group.map(Group::options));
         if self.one_in(3) {
             options.push(format!("max.poll.records={}", self.pick(&[1, 2])));
@@ -84,10 +85,15 @@ impl Generator {
         if self.one_in(3) {
             // With the long interval, it only commits in a rebalance or as it closes.
             let interval_ms = self.pick(&[AUTO_COMMIT_INTERVAL_MS, NEVER_MS, NEVER_MS]);
-            options.push(format!("enable.auto.commit=true auto.commit.interval.ms={interval_ms}"));
+            options.push(format!("auto.commit.interval.ms={interval_ms}"));
+            if group.is_none() {
+                options.push(String::from("enable.auto.commit=true"));
+            }
             if interval_ms != NEVER_MS {
                 self.auto_commit_ms = 2 * interval_ms;
             }
+        } else if group.is_some() {
+            options.push(String::from("enable.auto.commit=false"));
         }
         let id = self.consumer_line(&options.join(" "));
         self.consumers.push(Consumer { id, group, is_running: true });
@@ -171,7 +177,7 @@ impl Generator {
     pub(super) fn poll_manually(&mut self) {
         let (partition, records) = (self.below(self.partitions), self.pick(&[1, 2, 3]));
         let id = self.consumer_line(&format!(
-            "auto.offset.reset=earliest poll=hand partition={partition} max.poll.records={records}"
+            "auto.offset.reset=earliest poll=hand partition=orders-{partition} max.poll.records={records}"
         ));
         self.settle(REQUEST_WAIT_MS);
         for command in ["poll", "commit", "poll", "restart", "poll"] {

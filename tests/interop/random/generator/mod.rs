@@ -101,15 +101,19 @@ impl Generator {
         self.line(&format!("mark m{}", self.marks));
     }
 
+    /// Starts the cluster, and creates `orders`. Each coordinator has one partition, so all scripts know its broker.
+    fn cluster(&mut self, options: &str) {
+        self.line("version 4");
+        self.line(&format!(
+            "cluster brokers=3 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1 {options}"
+        ));
+        self.line(&format!("topic orders partitions={} replication.factor=3 min.insync.replicas=2", self.partitions));
+    }
+
     fn set_up(&mut self) {
         self.partitions = self.pick(&[2, 3, 4]);
-        self.line("version 1");
-        self.line(&format!(
-            "cluster brokers=3 controllers=1 partitions={} min.insync.replicas=2 offsets.topic.num.partitions=1 \
-             transaction.state.log.num.partitions=1 transaction.version={}",
-            self.partitions, self.transaction_version
-        ));
-        self.line("topic t2 partitions=1");
+        self.cluster(&format!("transaction.version={}", self.transaction_version));
+        self.line("topic audit replication.factor=3");
         self.wait(REQUEST_WAIT_MS);
         self.add_producers();
         self.produce();
@@ -164,16 +168,16 @@ impl Generator {
         let partition = self.below(self.partitions);
         let [leader, second, third] = self.pick(&[[1, 2, 3], [2, 3, 1], [3, 1, 2]]);
         if self.broker_down != Some(leader) {
-            self.line(&format!("reassign {leader},{second},{third} partition={partition}"));
+            self.line(&format!("reassign {leader},{second},{third} partition=orders-{partition}"));
             self.wait(REQUEST_WAIT_MS);
-            self.line(&format!("elect preferred partition={partition}"));
+            self.line(&format!("elect preferred partition=orders-{partition}"));
             self.settle(REQUEST_WAIT_MS);
         }
     }
 
     fn delete_records(&mut self) {
         let partition = self.below(self.partitions);
-        self.line(&format!("delete-records partition={partition}"));
+        self.line(&format!("delete-records partition=orders-{partition}"));
         self.settle(2 * REQUEST_WAIT_MS);
     }
 }

@@ -29,14 +29,18 @@ impl Generator {
     fn add_producer(&mut self, transactional_id: Option<usize>) -> Producer {
         let options = match transactional_id {
             Some(id) => format!("transactional.id=x{id} transaction.timeout.ms={NEVER_MS}"),
-            None if self.one_in(2) => String::from("enable.idempotence=true"),
+            None if self.one_in(2) => String::new(),
             // With more requests in flight, the order after a retry would depend on timing.
-            None => format!("acks={} retries=1000 max.in.flight.requests.per.connection=1", self.pick(&["1", "all"])),
+            None => format!(
+                "{} max.in.flight.requests.per.connection=1",
+                self.pick(&["acks=1", "enable.idempotence=false"])
+            ),
         };
         // Before version 2, an abort would race with the request that adds a lingering record's partition.
         let lingers = self.one_in(5) && (transactional_id.is_none() || self.transaction_version == 2);
-        let linger_ms = if lingers { NEVER_MS } else { self.pick(&[0, 5, 50]) };
-        let id = self.producer_line(&format!("{options} linger.ms={linger_ms}"));
+        let linger =
+            if lingers { &format!("linger.ms={NEVER_MS}") } else { self.pick(&["linger.ms=0", "", "linger.ms=50"]) };
+        let id = self.producer_line(format!("{options} {linger}").trim());
         Producer { id, transactional_id, in_transaction: false, lingers }
     }
 
@@ -94,9 +98,9 @@ impl Generator {
     /// Kafka picks a random partition for a record without a key, so those name one or go to a topic with only one.
     fn send(&mut self, producer: usize) {
         let target = match self.below(8) {
-            0 => String::from("topic=t2"),
-            1 | 2 => format!("partition={}", self.below(self.partitions)),
-            _ => format!("key={}", self.pick(&KEYS)),
+            0 => String::from("topic=audit"),
+            1 | 2 => format!("partition=orders-{}", self.below(self.partitions)),
+            _ => format!("topic=orders key={}", self.pick(&KEYS)),
         };
         self.records += 1;
         self.line(&format!("send p{producer} {target} value=v{}", self.records));

@@ -23,20 +23,17 @@ impl Generator {
     }
 
     fn set_up_share_group(&mut self) {
-        self.line("version 1");
-        self.line(
-            "cluster brokers=3 controllers=1 min.insync.replicas=2 offsets.topic.num.partitions=1 \
-             transaction.state.log.num.partitions=1",
-        );
+        self.cluster("");
+        self.wait(REQUEST_WAIT_MS);
         let limit = self.pick(&[2, 3, 4, 5]);
         self.line(&format!(
             "share-group g1 share.auto.offset.reset=earliest share.record.lock.duration.ms={LOCK_MS} \
              share.delivery.count.limit={limit}"
         ));
-        self.line(&format!("producer p1 enable.idempotence=true linger.ms={NEVER_MS}"));
+        self.line(&format!("producer p1 linger.ms={NEVER_MS}"));
         let (mode, records) = (self.pick(&["batch_optimized", "record_limit"]), self.pick(&[2, 3, 5, 500]));
         self.line(&format!(
-            "share-consumer c1 group=g1 poll=hand share.acknowledgement.mode=explicit share.acquire.mode={mode} \
+            "share-consumer c1 group.id=g1 poll=hand share.acknowledgement.mode=explicit share.acquire.mode={mode} \
              max.poll.records={records}"
         ));
         self.wait(REQUEST_WAIT_MS);
