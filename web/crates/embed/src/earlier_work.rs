@@ -92,6 +92,7 @@ impl EarlierWork {
 
     fn bar(self, subject: Subject, site: &str, keep: Keep, progress: Progress) -> Option<AnyView> {
         let own_keep = Keep::open(Embedder::Lab);
+        web_platform::migration::migrate(own_keep);
         let (own_progress, work) =
             (Progress::new(own_keep), ProgressFile::of(own_keep).only(|name| subject.owns(name)));
         let results = subject.results(own_progress);

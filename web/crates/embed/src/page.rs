@@ -120,6 +120,7 @@ fn restore(session: Session, attempt: &str) {
         Some(EmbedTarget::Drills) => drill::restore(attempt, progress),
         _ => return,
     };
+    web_platform::migration::migrate(keep);
     if restored.is_none() {
         session.host.report(&Problem { place: "?attempt".to_owned(), wrong: Wrong::Attempt }, &Value::Nothing);
     }

@@ -19,6 +19,7 @@ pub mod history;
 pub mod late;
 pub mod links;
 pub mod lists;
+pub mod migration;
 pub mod panic;
 pub mod parts;
 pub mod progress;

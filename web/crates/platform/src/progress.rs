@@ -28,8 +28,6 @@ pub(crate) const SURVIVED: &str = "survived";
 const SURVIVED_BY_HAND: &str = "survived.by-hand";
 /// The name of opening day's work in progress.
 const DAY: &str = "opening-day";
-/// The keys of earlier releases. They are read for any scene that has no attempt yet.
-const LEGACY: [&str; 2] = ["finished", "solved"];
 
 /// A reactive view of what is stored. Nothing is cached, because several tabs or embeds may share the storage.
 #[derive(Clone, Copy, Debug)]
@@ -68,10 +66,7 @@ impl Progress {
     }
 
     pub fn attempt(self, scene: SceneId) -> Attempt {
-        Attempt::parse(&self.read(&attempt_key(scene))).unwrap_or_else(|| {
-            let [finished, solved] = LEGACY.map(|key| self.read(key));
-            Attempt::migrate(scene.entry().slug, &finished, &solved)
-        })
+        Attempt::parse(&self.read(&attempt_key(scene))).unwrap_or_default()
     }
 
     pub fn set_attempt(self, scene: SceneId, attempt: &Attempt) {
@@ -253,9 +248,9 @@ impl Progress {
     /// Resets the course. One Undo then takes back every reset in this tab.
     pub fn forget(self) {
         self.remember();
-        let keys = SceneId::all().map(attempt_key).chain(
-            LEGACY.into_iter().chain([PLACE, LAST_OPEN, DRILLS, READ, SURVIVED, SURVIVED_BY_HAND]).map(str::to_owned),
-        );
+        let keys = SceneId::all()
+            .map(attempt_key)
+            .chain([PLACE, LAST_OPEN, DRILLS, READ, SURVIVED, SURVIVED_BY_HAND].map(str::to_owned));
         let is_exercise =
             |name: &str| name == DAY || SceneId::all().any(|scene| name.starts_with(&challenge_prefix(scene)));
         let exercises =

@@ -5,7 +5,7 @@ use kafka_lab_parts::{Code, join};
 
 use crate::words;
 use web_drawing::kit::badge::{Badge, Kind};
-use web_platform::parts::{SOLUTION_MARK, Standing, Store, has_level_one, is_solution};
+use web_platform::parts::{SOLUTION_MARK, Standing, Store, is_solution};
 use web_platform::progress::Progress;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,12 +40,10 @@ impl Lineup {
             let saved = store.read(part);
             let is_revealed = Standing::of(part, store, progress) == Standing::Revealed;
             let author = if is_revealed { Author::Lab } else { Author::Learner };
-            // Earlier releases didn't record which code had passed level one.
-            let level_one = saved.level_one.as_ref().or(saved.code().filter(|_| has_level_one(progress, part)));
             let choices = [
                 (author, saved.day.as_ref().filter(|_| has_drafts)),
                 (author, saved.passed.as_ref()),
-                (Author::LevelOne, level_one),
+                (Author::LevelOne, saved.level_one.as_ref()),
                 (author, saved.code().filter(|_| has_drafts)),
             ];
             if let Some((author, Some(source))) = choices.into_iter().find(|(_, source)| source.is_some()) {

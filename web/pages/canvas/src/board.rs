@@ -22,12 +22,9 @@ use super::replays::Show;
 use super::trade_off::Rivals;
 use super::{Notice, words};
 use web_platform::content::CanvasText;
-use web_platform::designs::SavedDesign;
+use web_platform::designs::{LAUNCHED, SavedDesign};
 use web_platform::focus::{focus, focus_without_scrolling};
 use web_platform::work::in_memory;
-
-/// The design that went into production, in the same format as [`DESIGN`].
-const LAUNCHED: &str = "launched";
 
 /// A handle that is copied freely.
 #[derive(Clone, Copy)]
@@ -91,13 +88,10 @@ pub(super) fn falls_behind(system: &System) -> bool {
     system.nodes().into_iter().any(|node| node.load.is_some_and(|load| load.lag.is_some()))
 }
 
-/// Earlier releases only stored that the surprise had come. There, the saved design counts as the launched one.
-fn stored_launch(design: &SavedDesign, opened: &Opened, saved: Option<&Topology>) -> Option<Topology> {
+fn stored_launch(design: &SavedDesign, opened: &Opened) -> Option<Topology> {
     design.get(SURPRISED)?;
-    design
-        .get(LAUNCHED)
-        .and_then(|text| Topology::parse(text, &opened.brief.context(false)).ok())
-        .or_else(|| saved.cloned())
+    let edited = design.get(LAUNCHED).and_then(|text| Topology::parse(text, &opened.brief.context(false)).ok());
+    Some(edited.unwrap_or_else(|| opened.brief.start_topology()))
 }
 
 /// The saved history of the first of these versions, followed by the others.
@@ -133,7 +127,7 @@ impl Board {
         }
         let launched = match is_surprised {
             Some(is_surprised) => versions.last().cloned().filter(|_| is_surprised),
-            None => stored_launch(&saved, &opened, versions.last()),
+            None => stored_launch(&saved, &opened),
         };
         let launched = RwSignal::new(launched.map(|it| Arc::new(System::new(it, opened.brief.context(false)))));
         let is_surprised = Memo::new(move |_| launched.read().is_some());

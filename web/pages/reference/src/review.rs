@@ -9,7 +9,7 @@ use leptos::prelude::*;
 use crate::my_kafka::MyKafka;
 use web_platform::content::with_file;
 use web_platform::course::{SceneId, Stop, words};
-use web_platform::designs::{flat, of_brief};
+use web_platform::designs::of_brief;
 use web_platform::focus::focus;
 use web_platform::links::href;
 use web_platform::progress::{Answer, Progress};
@@ -138,7 +138,6 @@ fn design(slug: &str, title: &str) -> AnyView {
     let route = Route::beat(SceneId::CANVAS, slug);
     let (address, files) = (href(&route), href(&route.with_query(flag(FILES))));
     let keep = Keep::use_context();
-    flat::migrate(keep);
     let settings = of_brief(keep, slug).iter().find_map(|(_, design)| design.get(DESIGN).map(str::to_owned));
     view! {
         <li>

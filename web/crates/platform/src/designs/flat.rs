@@ -3,8 +3,8 @@
 
 use litemap::LiteMap;
 
-use super::{SavedDesign, first_available, key};
-use crate::storage::{Area, Keep};
+use super::SavedDesign;
+use crate::storage::Keep;
 
 const PREFIX: &str = "canvas.";
 /// An embed's best score belongs to the brief, so it is no field of a design.
@@ -40,29 +40,7 @@ pub(crate) fn assemble(
     designs
 }
 
-/// Stores each flat design as one entry. Its old entries are only deleted once the new one has been read back.
-pub fn migrate(keep: Keep) {
-    let keys = keep.names();
-    let shared = assemble(&keys, &|key| Some((keep.read_from(Area::Shared, key)?, keep.saved_ms(key))));
-    // This tab may have a version of its own, which becomes a second design.
-    for (name, own) in assemble(&keys, &|key| Some((keep.read(key)?, keep.saved_ms(key)))) {
-        if keep.is_pending(&key(&name)) {
-            continue;
-        }
-        let mut is_stored = true;
-        for (design, saved_ms) in shared.get(&name).into_iter().chain([&own]) {
-            let text = design.to_string();
-            let key = first_available(&key(&name), |key| keep.read(key).is_none_or(|stored| stored == text));
-            keep.restore(&key, &text, *saved_ms);
-            is_stored &= keep.read_from(Area::Shared, &key) == Some(text);
-        }
-        if is_stored {
-            delete(keep, &name);
-        }
-    }
-}
-
-pub(super) fn delete(keep: Keep, name: &str) {
+pub(crate) fn delete(keep: Keep, name: &str) {
     let is_field = |key: &&String| parse_key(key).is_some_and(|(design, _)| design == name);
     keep.names().iter().filter(is_field).for_each(|key| keep.delete(key));
 }

@@ -16,6 +16,13 @@ pub const PREFIX: &str = "design.";
 pub const ID_SEPARATOR: char = '~';
 const HEADER: &str = "design 1";
 
+/// The field with the design's text.
+pub const DESIGN: &str = "design";
+/// Set once the brief's surprise has come.
+pub const SURPRISED: &str = "surprised";
+/// The design's text at that moment.
+pub const LAUNCHED: &str = "launched";
+
 /// Invariant: no field is empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SavedDesign(LiteMap<String, String>);
@@ -32,6 +39,11 @@ impl SavedDesign {
         while let Some(field) = lines.next() {
             let value = std::iter::from_fn(|| lines.next_if(|line| line.starts_with('|')).map(|line| &line[1..]));
             design.set(field, &Some(Vec::from_iter(value).join("\n")).filter(|value| !value.is_empty())?);
+        }
+        // An entry may only say that the surprise has come. Its design then counts as the launched one.
+        if design.get(SURPRISED).is_some() && design.get(LAUNCHED).is_none() {
+            let text = design.get(DESIGN).unwrap_or_default().to_owned();
+            design.set(LAUNCHED, &text);
         }
         Some(design)
     }
@@ -96,6 +108,14 @@ pub fn first_available(wanted: &str, is_available: impl Fn(&str) -> bool) -> Str
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_surprised_design_without_a_launch_counts_as_launched() {
+        let launch = |text| SavedDesign::parse(text).unwrap().get(LAUNCHED).map(str::to_owned);
+        assert_eq!(launch("design 1\ndesign\n|new\nsurprised\n|1").as_deref(), Some("new"));
+        assert_eq!(launch("design 1\ndesign\n|new\nlaunched\n|old\nsurprised\n|1").as_deref(), Some("old"));
+        assert_eq!(launch("design 1\ndesign\n|new"), None);
+    }
 
     #[test]
     fn version_1_has_named_fields_with_quoted_lines() {

@@ -5,7 +5,9 @@ use std::fmt;
 use kafka_lab_model::seam::Part;
 use leptos::prelude::*;
 
-use super::is_solution;
+use super::{LEVEL_ONE, is_solution};
+use crate::course::SceneId;
+use crate::progress::{Attempt, attempt_key};
 use crate::storage::Keep;
 use crate::work::{Snapshot, Work};
 
@@ -158,7 +160,19 @@ impl Store {
     /// What all tabs have in common.
     pub(super) fn shared(self, part: Part) -> Saved {
         self.changed.track();
-        self.keep.read(&key(part)).and_then(|text| Saved::parse(&text)).unwrap_or_default()
+        let mut saved = self.keep.read(&key(part)).and_then(|text| Saved::parse(&text)).unwrap_or_default();
+        // An entry may not say which code passed level one. Its latest code then counts.
+        if saved.level_one.is_none() && self.has_solved_level_one(part) {
+            saved.level_one = saved.code().cloned();
+        }
+        saved
+    }
+
+    fn has_solved_level_one(self, part: Part) -> bool {
+        let stored = SceneId::from_slug(part.scene()).and_then(|scene| self.keep.read(&attempt_key(scene)));
+        stored
+            .and_then(|text| Attempt::parse(&text))
+            .is_some_and(|attempt| attempt.solved.iter().any(|id| id == LEVEL_ONE))
     }
 
     pub fn read(self, part: Part) -> Saved {

@@ -87,16 +87,6 @@ impl Attempt {
         Some(attempt)
     }
 
-    /// Earlier releases stored two lists for the whole course, such as `02 04` and `02/repair 09/payments`.
-    pub(super) fn migrate(slug: &str, finished: &str, solved: &str) -> Attempt {
-        let solved = solved.split(' ').filter_map(|path| path.strip_prefix(slug)?.strip_prefix('/'));
-        Attempt {
-            is_finished: finished.split(' ').any(|other| other == slug),
-            solved: solved.map(str::to_owned).collect(),
-            ..Attempt::default()
-        }
-    }
-
     /// What the question shows: nothing while it is open.
     pub fn latest(&self, step: &str) -> Option<Answer> {
         match self.retries.get(step) {
@@ -206,11 +196,5 @@ mod tests {
     fn damaged_items_and_unknown_versions_are_ignored() {
         assert_eq!(Attempt::parse("1 right:a:x  ?? shown:b").unwrap().to_string(), "2 shown:b");
         assert_eq!([Attempt::parse(""), Attempt::parse("3 finished")], [None, None]);
-    }
-
-    #[test]
-    fn the_old_lists_are_split_by_scene() {
-        let migrated = |slug| Attempt::migrate(slug, "02a 04", "02/repair 02a/twice").to_string();
-        assert_eq!(["02", "02a", "05"].map(migrated), ["2 solved:repair", "2 finished solved:twice", "2"]);
     }
 }

@@ -8,13 +8,10 @@ pub mod words;
 
 use std::collections::BTreeMap;
 
-use leptos::prelude::untrack;
 use serde::{Deserialize, Serialize};
 
 use self::merge::Kind;
-use crate::course::SceneId;
 use crate::designs::{self, flat};
-use crate::progress::{Progress, attempt_key};
 use crate::storage::Keep;
 use crate::work::{self, Replaced, Snapshot, Work, checksum};
 
@@ -47,12 +44,8 @@ struct Json<Entries> {
 impl ProgressFile {
     /// What this browser has.
     pub fn of(keep: Keep) -> Self {
-        flat::migrate(keep);
         let stored = keep.names().into_iter().filter_map(|name| Some((keep.read(&name)?, name)));
-        // Earlier releases had no attempts, and those are only migrated when they are read.
-        let attempts = SceneId::all().map(|scene| (untrack(|| Progress::new(keep).attempt(scene)), attempt_key(scene)));
-        let attempts = attempts.map(|(attempt, name)| (attempt.to_string(), name));
-        let work = stored.chain(attempts).filter(|(value, name)| Kind::of(name).is_some_and(|it| it.has_work(value)));
+        let work = stored.filter(|(value, name)| Kind::of(name).is_some_and(|it| it.has_work(value)));
         ProgressFile(
             work.map(|(value, name)| (name.clone(), Entry { value, saved_ms: keep.saved_ms(&name) })).collect(),
         )

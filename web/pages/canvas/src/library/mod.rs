@@ -9,13 +9,13 @@ use leptos::prelude::*;
 pub(super) use self::view::{Designs, HeadingFields};
 use super::address::Opened;
 use super::tool_words as words;
-use web_platform::designs::{self, ID_SEPARATOR, SavedDesign, first_available, flat};
+use web_platform::designs::{self, ID_SEPARATOR, SavedDesign, first_available};
 use web_platform::history::is_edited;
 use web_platform::storage::{Keep, checksum};
 use web_platform::work::{Replaced, Work};
 
-pub(super) const DESIGN: &str = "design";
-pub(super) const SURPRISED: &str = "surprised";
+pub(super) use web_platform::designs::{DESIGN, SURPRISED};
+
 pub(super) const TITLE: &str = "title";
 pub(super) const DESCRIPTION: &str = "description";
 pub(super) const HEADING: [&str; 2] = [TITLE, DESCRIPTION];
@@ -76,7 +76,6 @@ fn matches_link(design: &SavedDesign, opened: &Opened) -> bool {
 impl Library {
     pub(super) fn new(opened: &Opened, is_embedded: bool) -> Library {
         let (keep, brief, link) = (Keep::use_context(), opened.name(), &opened.link_checksum);
-        flat::migrate(keep);
         let embed_id = if link.is_empty() { EMBED_ID.to_owned() } else { format!("{EMBED_ID}-{link}") };
         let pointer = StoredValue::new(pointer(&brief, if is_embedded { &embed_id } else { link }));
         let (open, design, revision) = Default::default();
@@ -87,7 +86,7 @@ impl Library {
             false => library.find(opened, remembered).unwrap_or_else(|| library.free_name()),
         };
         let saved = library.load(&name).inspect(|_| revision.set_value(keep.base_revision(&designs::key(&name))));
-        // A restored attempt is in the brief's first design, and so is what embeds saved in earlier releases.
+        // An embed without a design of its own takes the brief's first, which is where a restored attempt is.
         let inherited = || library.load(&brief).filter(|_| is_embedded && (link.is_empty() || keep.is_detached()));
         let linked = || opened.heading.iter().fold(SavedDesign::default(), |it, (field, text)| it.with(field, text));
         design.set(saved.or_else(inherited).unwrap_or_else(linked));
