@@ -246,7 +246,7 @@ pub struct BeatText {
     pub id: String,
     /// Its place in an attempt's list of the steps seen, which stays the same if steps are reordered.
     pub saved_index: usize,
-    /// The released step whose place in attempts it has taken, with any answer.
+    /// The step whose place in saved attempts it has taken, with any answer.
     pub replaces: Option<String>,
     pub title: Vec<Inline>,
     /// Most readers need not know it to follow the course.

@@ -51,10 +51,10 @@ struct Settings {
     /// What the course has explained before, but would only distract on this scene's stage.
     #[serde(default)]
     leaves_out: Vec<String>,
-    /// The order of the steps when the scene was released, if it has changed since.
+    /// The order of the steps in saved attempts, if it isn't the scene's.
     #[serde(default)]
     saved_order: Vec<String>,
-    /// By new main step: the released one, now deeper, whose place in attempts it takes.
+    /// By main step: the deeper one whose place in saved attempts it takes.
     #[serde(default)]
     replaces: BTreeMap<String, String>,
     /// By beat: what its question asks for.
@@ -193,7 +193,8 @@ fn check_text(beat: &BeatText) -> Result<(), String> {
     Ok(())
 }
 
-/// Gives the listed steps their released places. Every main step needs one, or a complete attempt wouldn't stay so.
+/// Gives the listed steps their places in saved attempts. Every main step needs one, or a complete attempt
+/// wouldn't stay so.
 fn keep_saved_order(
     beats: &mut [BeatText],
     order: &[String],

@@ -39,7 +39,7 @@ const STEPS: [Step; 10] = {
     [Topic, Consumer, Estimate, Size, Crash, Attack, Watch, Repair, Defend, Adapt]
 };
 
-/// Released numbers keep their meaning. Number 6 asked for the cause, which is now part of the repair.
+/// By the number that a saved design stores. Both 6 and 7 mean the repair.
 const STORED: [Step; 11] = {
     use Step::*;
     [Topic, Consumer, Estimate, Size, Attack, Watch, Repair, Repair, Defend, Adapt, Crash]
