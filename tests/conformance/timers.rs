@@ -27,7 +27,6 @@ const TIMES: &[(&str, i64, Origin)] = &[
     ("world/FETCH_WAIT_MS", 500, Setting("broker/replica.fetch.wait.max.ms", 1)),
     ("world/TIMESTAMP_AFTER_MAX_MS", 3_600_000, Setting("topic/message.timestamp.after.max.ms", 1)),
     ("world/FETCH_BACKOFF_MS", 1_000, Setting("broker/replica.fetch.backoff.ms", 1)),
-    ("world/METADATA_MAX_AGE_MS", 300_000, Setting("producer/metadata.max.age.ms", 1)),
     ("world/CONTROLLER_SOCKET_TIMEOUT_MS", 30_000, Setting("broker/controller.socket.timeout.ms", 1)),
     ("world/OFFSETS_COMMIT_TIMEOUT_MS", 5_000, Setting("broker/offsets.commit.timeout.ms", 1)),
     ("world/ADD_PARTITIONS_BACKOFF_MS", 20, Setting("broker/add.partitions.to.txn.retry.backoff.ms", 1)),

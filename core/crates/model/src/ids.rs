@@ -299,6 +299,11 @@ pub enum MessageKind {
     WriteTxnMarkersResponse,
     TxnOffsetCommit,
     TxnOffsetCommitResponse,
+    ShareAcknowledge,
+    ShareAcknowledgeResponse,
+    ShareFetchResponse,
+    /// It never travels: a share consumer that wants records counts as having one waiting at each leader.
+    ShareFetch,
 }
 
 impl MessageKind {
@@ -322,13 +327,15 @@ impl MessageKind {
         matches!(self, InitProducerId | AddPartitionsToTxn | EndTxn)
     }
 
-    /// Whether it is only there where there are transactions.
+    /// What passes between a share consumer and a partition's leader.
     #[must_use]
-    pub fn is_about_transactions(self) -> bool {
-        self >= MessageKind::InitProducerId
+    pub fn is_of_share_session(self) -> bool {
+        use MessageKind::{ShareAcknowledge, ShareAcknowledgeResponse, ShareFetch, ShareFetchResponse};
+        matches!(self, ShareAcknowledge | ShareAcknowledgeResponse | ShareFetch | ShareFetchResponse)
     }
 
-    pub const ALL: [MessageKind; 41] = [
+    /// The kinds that travel.
+    pub const ALL: [MessageKind; 44] = [
         MessageKind::Produce,
         MessageKind::ProduceResponse,
         MessageKind::Fetch,
@@ -370,6 +377,9 @@ impl MessageKind {
         MessageKind::WriteTxnMarkersResponse,
         MessageKind::TxnOffsetCommit,
         MessageKind::TxnOffsetCommitResponse,
+        MessageKind::ShareAcknowledge,
+        MessageKind::ShareAcknowledgeResponse,
+        MessageKind::ShareFetchResponse,
     ];
 
     /// Whether it answers a request.
@@ -397,6 +407,8 @@ impl MessageKind {
                 | MessageKind::EndTxnResponse
                 | MessageKind::WriteTxnMarkersResponse
                 | MessageKind::TxnOffsetCommitResponse
+                | MessageKind::ShareAcknowledgeResponse
+                | MessageKind::ShareFetchResponse
         )
     }
 
@@ -445,6 +457,10 @@ impl MessageKind {
             MessageKind::WriteTxnMarkersResponse => "write-markers-response",
             MessageKind::TxnOffsetCommit => "txn-commit",
             MessageKind::TxnOffsetCommitResponse => "txn-commit-response",
+            MessageKind::ShareAcknowledge => "acknowledge",
+            MessageKind::ShareAcknowledgeResponse => "acknowledge-response",
+            MessageKind::ShareFetchResponse => "share-fetch-response",
+            MessageKind::ShareFetch => "share-fetch",
         }
     }
 }

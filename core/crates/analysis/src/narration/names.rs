@@ -247,6 +247,7 @@ pub fn label(body: &Body) -> String {
         },
         Body::ProduceResponse { answer: Err(error), .. }
         | Body::FetchResponse { answer: Err(error), .. }
+        | Body::ShareAcknowledgeResponse { answer: Err(error), .. }
         | Body::OffsetForLeaderEpochResponse { answer: Err(error), .. } => in_words(error.name()),
         Body::OffsetCommit { offset, .. } => format!("commit {offset}"),
         Body::OffsetCommitResponse { answer: Ok(offset), .. } => format!("committed {offset}"),
@@ -260,6 +261,9 @@ pub fn label(body: &Body) -> String {
             LeaderAnswer::EndsAt(end) => format!("epoch ended at {end}"),
             LeaderAnswer::Undefined => "unknown epoch".to_owned(),
         },
+        Body::ShareAcknowledge { records: all, .. } => format!("acknowledge {}", records(all.len())),
+        Body::ShareAcknowledgeResponse { answer: Ok(()), .. } => "acknowledged".to_owned(),
+        Body::ShareFetchResponse { records: all, .. } => records(all.len()),
         Body::Metadata => "who leads?".to_owned(),
         Body::MetadataResponse { leader: Some(leader), leader_epoch, .. } => {
             format!("{leader} leads, epoch {leader_epoch}")

@@ -8,8 +8,9 @@ use super::play;
 /// Each line of the file has a script's path, its number of events, and an FNV-1a hash of them.
 #[test]
 fn scripts_keep_their_events() {
+    let mut digests = String::new();
     for line in include_str!("digests.txt").lines() {
-        let (path, expected) = line.split_once(' ').expect("a path and a digest");
+        let (path, _) = line.split_once(' ').expect("a path and a digest");
         let run = play(&std::fs::read_to_string(format!("tests/scenarios/scripts/{path}")).expect("a script"));
         let mut text = String::new();
         for event in run.events() {
@@ -19,8 +20,9 @@ fn scripts_keep_their_events() {
             }
         }
         let hash = text.bytes().fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
-        assert_eq!(format!("{} {hash:08x}", run.len()), expected, "{path}");
+        writeln!(digests, "{path} {} {hash:08x}", run.len()).unwrap();
     }
+    expect_test::expect_file!["digests.txt"].assert_eq(&digests);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::{
     AcknowledgeType, BatchRead, ClientOptions, DelayedFetch, Delivery, GroupName, GroupOverrides, HeldResponse,
     InFlightRecord, MemberId, PageCacheSettings, ReadReplica, RemoteSegment, RemoteStore, SessionKey, ShareConsumer,
-    ShareMessage, SharePartition, ShareSession, TierSettings,
+    SharePartition, ShareSession, TierSettings,
 };
 use crate::client::ErrorCode;
 use crate::command::ConsumerSettings;
@@ -12,7 +12,6 @@ use crate::ids::{
 };
 use crate::state::Withheld;
 use crate::state::admin::ConfigUpdate;
-use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
@@ -43,7 +42,7 @@ pub enum SessionNote {
     Stored(ShareSession),
     Closed,
     /// The leader answers a simulated consumer's fetch. `last` is the last partition that had records.
-    RecordsSent { consumer: ConsumerIndex, message: Arc<ShareMessage>, last: PartitionId, bytes: u64 },
+    RecordsSent { consumer: ConsumerIndex, request: MessageId, last: PartitionId, bytes: u64 },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -55,17 +54,16 @@ pub enum HeartbeatNote {
     Resubscribed { topics: Vec<String> },
 }
 
-/// `index` is a message's place in [`ShareConsumer::in_flight`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[rustfmt::skip]
 pub enum ClientNote {
     PollStarted { deadline: Option<Tick> },
     Marked(super::Acknowledge),
     Renewing,
-    RecordsArrived { index: usize, records: Vec<Delivery> },
-    AcknowledgementAnswered { index: usize, response: Arc<ShareMessage> },
+    /// It has no records if the response was lost.
+    FetchEnded { request: MessageId, records: Vec<Delivery> },
     /// The next poll returns the renewed records again.
-    AcknowledgementConfirmed { index: usize, renewed: Vec<Delivery> },
+    AcknowledgementConfirmed { request: MessageId, renewed: Vec<Delivery> },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -89,8 +87,7 @@ pub enum ShareEvent {
     AcknowledgementSent {
         consumer: ConsumerIndex, broker: BrokerId, records: Vec<(Delivery, AcknowledgeType)>, kept: Vec<Delivery>,
     },
-    /// `index` is the request's place in [`ShareConsumer::in_flight`].
-    AcknowledgementFailed { consumer: ConsumerIndex, index: usize, offsets: Vec<Offset>, error: ErrorCode },
+    AcknowledgementFailed { consumer: ConsumerIndex, request: MessageId, offsets: Vec<Offset>, error: ErrorCode },
     /// An operator has set the start offset, or deleted it.
     OffsetAltered { to: Option<Offset> },
     Deleted,

@@ -21,6 +21,7 @@ pub use crate::rules::share_partition::{
     SharePartition,
 };
 pub use crate::state::consumer::subscription::ReadReplica;
+pub use crate::state::{Delivery, GroupName};
 pub use event::*;
 pub use fault::*;
 pub use page_cache::*;

@@ -1,14 +1,10 @@
 //! The state of share groups: at their coordinator, at partition leaders and in simulated consumers.
 
 use super::{Acknowledge, AcknowledgeType, AcquireMode, InFlightRecord, MemberId, SharePartition};
-use crate::client::{ConnectionId, ErrorCode};
-use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset, PartitionId, RecordId, Tick, TopicName};
-use crate::state::StoredBatch;
+use crate::client::ConnectionId;
+use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset, PartitionId, Tick, TopicName};
+use crate::state::{Asked, Delivery, GroupName};
 use rpds::{RedBlackTreeMapSync, VectorSync};
-use std::sync::Arc;
-
-/// A `group.id` in full, as `Names::resolve` gives it.
-pub type GroupName = Arc<str>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ShareGroup {
@@ -102,17 +98,6 @@ pub(crate) struct FetchSize {
     pub max_bytes: u64,
 }
 
-/// One delivery of a record.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Delivery {
-    pub partition: PartitionId,
-    pub offset: Offset,
-    pub record: RecordId,
-    pub delivery_count: u16,
-    pub broker: BrokerId,
-    pub batch: Arc<StoredBatch>,
-}
-
 /// What a `KafkaShareConsumer` has beyond its entry in `World::consumers`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ShareConsumer {
@@ -129,7 +114,8 @@ pub struct ShareConsumer {
     pub buffer: Vec<Delivery>,
     /// Since when it has been asking for records.
     pub fetching_since: Option<Tick>,
-    pub in_flight: Vec<Arc<ShareMessage>>,
+    /// In the order in which they were sent.
+    pub in_flight: Vec<ShareRequest>,
     /// When a `poll` command returns empty.
     pub(crate) poll_deadline: Option<Tick>,
     pub(crate) renewed_at: Tick,
@@ -138,23 +124,23 @@ pub struct ShareConsumer {
     pub(crate) starts: u32,
 }
 
-/// The released `Body` can't hold these, so they aren't in `Network::on_the_way`.
+/// A request whose response a share consumer waits for. A fetch only counts once its leader has records for it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct ShareMessage {
-    pub broker: BrokerId,
-    pub sent: Tick,
-    pub due: Tick,
-    pub body: ShareBody,
+pub struct ShareRequest {
+    pub asked: Asked,
+    pub partition: PartitionId,
+    /// Empty for a fetch.
+    pub acknowledgements: Vec<(Delivery, AcknowledgeType)>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum ShareBody {
-    /// To the consumer.
-    Records(Vec<Delivery>),
-    /// To the broker, for one partition.
-    Acknowledge(Vec<(Delivery, AcknowledgeType)>),
-    /// To the consumer.
-    Acknowledged(Vec<(Delivery, AcknowledgeType)>, Option<ErrorCode>),
+impl ShareConsumer {
+    pub(crate) fn pending(&self, request: MessageId) -> Option<&ShareRequest> {
+        self.in_flight.iter().find(|pending| pending.asked.request == request)
+    }
+
+    pub(crate) fn forget(&mut self, request: MessageId) {
+        self.in_flight.retain(|pending| pending.asked.request != request);
+    }
 }
 
 impl Acknowledge {

@@ -69,7 +69,9 @@ fn controller(draws: &mut Draws, world: &World) -> Endpoint {
 }
 
 fn drop_next(draws: &mut Draws, world: &World) -> Command {
-    let kinds: Vec<MessageKind> = MessageKind::ALL.into_iter().filter(|kind| !kind.is_about_transactions()).collect();
+    // Transactions and share groups, which come last, have soak runs of their own.
+    let kinds: Vec<MessageKind> =
+        MessageKind::ALL.into_iter().filter(|kind| *kind < MessageKind::InitProducerId).collect();
     let kind = pick(draws, kinds.iter()).copied().unwrap_or(MessageKind::Fetch);
     Command::DropNext { kind, link: link(draws, world) }
 }

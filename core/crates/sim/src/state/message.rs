@@ -8,7 +8,8 @@ use crate::client::ErrorCode;
 use crate::command::{Acks, Link};
 use crate::groups::{GroupAnswer, GroupRequest, Who};
 use crate::ids::{
-    BrokerId, ControllerId, Endpoint, GroupIndex, LeaderEpoch, MessageId, Offset, PartitionId, TransactionalId,
+    BrokerId, ControllerId, Endpoint, GroupIndex, LeaderEpoch, MessageId, Offset, PartitionId, RecordId,
+    TransactionalId,
 };
 use crate::rules::alter_partition::Proposal;
 use crate::rules::alter_partition_check::AlterCheck;
@@ -16,6 +17,7 @@ use crate::rules::last_stable_offset::AbortedTxn;
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
 use crate::rules::quorum_fetch::{QuorumFetch, QuorumFetchCheck};
 use crate::rules::quorum_voting::QuorumMessage;
+use crate::rules::share_partition::{AcknowledgeType, MemberId};
 use crate::transactions::{MarkerError, TransactionAnswer, TransactionRequest, TxnMarker};
 use std::sync::Arc;
 
@@ -63,6 +65,8 @@ impl Message {
             || self.id.from == self.id.to
             || finds_none
             || kind.is_of_metadata()
+            // The share group's own events say what these do.
+            || kind.is_of_share_session()
             || is_controller(self.id.from) && is_controller(self.id.to)
     }
 
@@ -163,6 +167,21 @@ pub enum Body {
         request: MessageId,
         answer: Result<(), ErrorCode>,
     },
+    /// What a share consumer has made of records of one partition.
+    ShareAcknowledge {
+        group: GroupName,
+        member: MemberId,
+        records: Vec<(Delivery, AcknowledgeType)>,
+    },
+    ShareAcknowledgeResponse {
+        request: MessageId,
+        answer: Result<(), ErrorCode>,
+    },
+    /// The records that a leader has acquired for a share consumer.
+    ShareFetchResponse {
+        request: MessageId,
+        records: Vec<Delivery>,
+    },
     /// Where did this epoch end in the leader's log? (OffsetsForLeaderEpoch, KIP-101)
     OffsetForLeaderEpoch {
         leader_epoch: Option<LeaderEpoch>,
@@ -230,6 +249,20 @@ pub enum Body {
         request: MessageId,
         answer: Result<QuorumFetched, QuorumRefusal>,
     },
+}
+
+/// A `group.id` in full, as `Names::resolve` gives it.
+pub type GroupName = Arc<str>;
+
+/// One delivery of a record to a share consumer.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Delivery {
+    pub partition: PartitionId,
+    pub offset: Offset,
+    pub record: RecordId,
+    pub delivery_count: u16,
+    pub broker: BrokerId,
+    pub batch: Arc<StoredBatch>,
 }
 
 /// The metadata log from an offset on, committed or not, for a controller that follows.

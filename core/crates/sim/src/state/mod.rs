@@ -43,8 +43,8 @@ pub use controller::{Controller, MetadataWaiting, MetadataWants, Session};
 pub use ledger::Ledger;
 pub use log::ReplicaLog;
 pub use message::{
-    Body, ControllerError, Fetched, HeartbeatAnswer, Message, MetadataFetched, Part, QuorumFetched, QuorumRefusal,
-    Withheld,
+    Body, ControllerError, Delivery, Fetched, GroupName, HeartbeatAnswer, Message, MetadataFetched, Part,
+    QuorumFetched, QuorumRefusal, Withheld,
 };
 pub(crate) use metadata::bootstrap;
 pub use metadata::first_partitions;

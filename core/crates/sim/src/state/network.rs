@@ -48,3 +48,10 @@ pub struct OnTheWay {
     /// For a metadata response: the sender's ids for topics that it has seen deleted.
     pub(crate) topic_ids: Vec<(TopicName, TopicId)>,
 }
+
+impl Network {
+    /// The number of the next message of this kind on this link.
+    pub(crate) fn next_count(&self, kind: MessageKind, from: Endpoint, to: Endpoint) -> u32 {
+        self.counts.get(&(kind, from, to)).copied().unwrap_or(0).wrapping_add(1)
+    }
+}

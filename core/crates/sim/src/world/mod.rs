@@ -80,8 +80,6 @@ pub const REQUEST_TIMEOUT_MS: i64 = 30_000;
 pub const FETCH_WAIT_MS: i64 = 500;
 /// How long a follower waits after a fetch that failed: `replica.fetch.backoff.ms`.
 pub const FETCH_BACKOFF_MS: i64 = 1_000;
-/// After this long a client asks who leads, whether it has a reason to or not: `metadata.max.age.ms`.
-pub const METADATA_MAX_AGE_MS: i64 = 300_000;
 /// How long a leader waits for the controller to judge an ISR: `controller.socket.timeout.ms`.
 pub const CONTROLLER_SOCKET_TIMEOUT_MS: i64 = 30_000;
 /// How long a fetch of the metadata waits at the controller.

@@ -45,7 +45,8 @@ const MOVES: &[&str] = &[
     "crash @; fence @; wait {0|500}; start @",
     "freeze @; {|fence @}; wait 700; thaw @",
     "hold {%|c4}-@; wait 1100; release %-@; release c4-@",
-    "cut %-@; {|restart %}; wait 300; heal %-@",
+    "cut %-@; {|restart %|disconnect %-@|drop-next acknowledge %-@|drop-next share-fetch-response @-%|network \
+     jitter.ms=30}; wait 300; heal %-@",
     "{elect preferred|delete-records partition=0|topic t partitions=2|seek c4 offset=0}",
     "share-group g1 share.delivery.count.limit={2|4}",
 ];

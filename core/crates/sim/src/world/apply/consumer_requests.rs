@@ -11,6 +11,7 @@ impl World {
             (MessageKind::Fetch | MessageKind::OffsetForLeaderEpoch, Endpoint::Broker(leader)) => {
                 return self.fetch_sent(id, leader, message, request);
             }
+            (MessageKind::ShareAcknowledge, _) => return self.acknowledgement_sent(id, message, request),
             (MessageKind::OffsetCommit, _) => self.commit_sent(id, message, request),
             _ => self.at_membership(id, |membership| membership.asked = Some(request)),
         }
@@ -79,6 +80,9 @@ impl World {
     pub(super) fn consumer_request_failed(&mut self, id: ConsumerIndex, request: MessageId, retry_at: Tick) {
         if request.kind.is_of_group() {
             return self.group_request_ended(id, request);
+        }
+        if request.kind.is_of_share_session() {
+            return;
         }
         self.at_consumer(id, |consumer| {
             consumer.fetcher.complete(request);

@@ -20,9 +20,12 @@ impl World {
         }
     }
 
-    /// The partitions of a request, if it is a consumer's fetch, validation or commit and is still in flight.
+    /// The partitions of a request, if it is a consumer's fetch, validation, commit or acknowledgement in flight.
     pub(in crate::world) fn consumer_request_partitions(&self, request: MessageId) -> Option<Vec<PartitionId>> {
         let Endpoint::Consumer(id) = request.from else { return None };
+        if request.kind.is_of_share_session() {
+            return Some(vec![self.share_consumer(id)?.pending(request)?.partition]);
+        }
         self.consumers.get(&id)?.partitions_of(request)
     }
 }
@@ -34,6 +37,7 @@ impl Acting<'_> {
         match (message.id.kind, &message.body) {
             (MessageKind::FetchResponse, _) => self.on_fetch_response(id, broker, message),
             (MessageKind::OffsetCommitResponse, _) => self.on_commit_response(id, message),
+            (kind, body) if kind.is_of_share_session() => self.on_share_response(id, body),
             (_, Body::GroupResponse { answer, .. }) => self.on_group_response(id, answer),
             _ => {
                 for (partition, body) in message.parts() {
@@ -55,6 +59,8 @@ impl Acting<'_> {
     ) {
         if request.kind.is_of_group() {
             self.on_group_request_failed(id);
+        } else if request.kind.is_of_share_session() {
+            self.on_share_request_failed(id, request, error);
         } else if request.kind == MessageKind::OffsetCommit {
             self.on_commit_error(id, error);
         } else {

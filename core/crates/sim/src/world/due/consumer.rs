@@ -23,6 +23,9 @@ impl World {
             }
             soonest.offer_if(self.commit_due(id, commit), Due::Commit(id));
         }
+        for pending in self.share_consumer(id).into_iter().flat_map(|share| &share.in_flight) {
+            soonest.offer_in(pending.partition, pending.asked.give_up, Due::TimeOut(pending.asked.request));
+        }
         if !self.runs_by_itself() {
             return;
         }

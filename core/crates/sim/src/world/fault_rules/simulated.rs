@@ -133,7 +133,7 @@ impl World {
     pub(super) fn check_reach(&self, rule: &FaultRule) -> Result<(), FaultRefusal> {
         let producers = self.producers.keys().map(|id| (Endpoint::from(*id), PRODUCER_APIS));
         let consumers = self.consumers.keys().map(|id| {
-            // A share consumer's requests aren't messages.
+            // Rules don't see a share consumer's requests.
             (Endpoint::from(*id), if self.share_consumer(*id).is_some() { &[] } else { CONSUMER_APIS })
         });
         let is_named = |(client, _): &(Endpoint, _)| rule.filter.client_id == Some(self.client_id(*client));

@@ -1,6 +1,7 @@
 //! A simulated share consumer (Kafka: `ShareConsumerImpl`, `ShareConsumeRequestManager`).
 //!
-//! Empty fetches aren't played. While it wants records, it has a fetch waiting at each leader that it can reach.
+//! Its fetch requests and their empty responses aren't played. While it wants records, it has a fetch waiting
+//! at each leader that it can reach.
 
 use super::agenda::{Agenda, Task};
 use crate::application::{ApplicationRefusal, Phase};
@@ -10,15 +11,15 @@ use crate::event::Refusal;
 use crate::features::FeatureRefusal::{Consumer, IsConsumerGroup};
 use crate::features::{
     Acknowledge, AcknowledgeType, AcknowledgementMode, ClientNote, Delivery, FetchSize, GroupName, MemberId, Note,
-    SessionKey, SessionNote, ShareBody, ShareConsumer, ShareConsumerSettings, ShareEvent, ShareMessage, ShareProblem,
-    ShareSession,
+    SessionKey, SessionNote, ShareConsumer, ShareConsumerSettings, ShareEvent, ShareProblem, ShareSession,
 };
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, PartitionId, Tick, TopicName};
-use crate::state::Process;
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageId, MessageKind, PartitionId, Tick, TopicName,
+};
+use crate::state::{Body, Process};
 use crate::world::network::request_fields::CONSUMER_FETCH_MAX_BYTES;
-use crate::world::{Acting, FETCH_WAIT_MS, REQUEST_TIMEOUT_MS, World};
+use crate::world::{Acting, FETCH_WAIT_MS, World};
 use rpds::VectorSync;
-use std::sync::Arc;
 
 impl ShareConsumer {
     fn session(&self, broker: BrokerId) -> SessionKey {
@@ -31,12 +32,10 @@ impl World {
         sent.plus_ms(self.network.links.get(&Link { from, to }).copied().unwrap_or(self.network.latency_ms).into())
     }
 
-    pub(super) fn share_message(&self, id: ConsumerIndex, broker: BrokerId, body: ShareBody) -> Arc<ShareMessage> {
-        let due = match body {
-            ShareBody::Acknowledge(_) => self.arrival(id.into(), broker.into(), self.tick),
-            _ => self.arrival(broker.into(), id.into(), self.tick),
-        };
-        Arc::new(ShareMessage { broker, sent: self.tick, due, body })
+    /// The request or its response, if one of them is on its way.
+    fn message_of(&self, request: MessageId) -> Option<MessageId> {
+        let mut messages = self.network.on_the_way.values().map(|travel| &travel.message);
+        messages.find(|message| message.body.request().unwrap_or(message.id) == request).map(|message| message.id)
     }
 
     /// Each active partition whose leader has the consumer's fetch, with that leader and the fetch's arrival.
@@ -49,10 +48,10 @@ impl World {
         });
         assigned.filter_map(move |partition| {
             let (broker, _) = self.partition(partition).share_leader()?;
-            let is_busy = consumer.in_flight.iter().any(|message| match message.body {
-                ShareBody::Records(_) => true,
-                ShareBody::Acknowledge(_) => message.broker == broker,
-                ShareBody::Acknowledged(..) => false,
+            // The next fetch follows an acknowledgement on its connection, so it is there once that has been answered.
+            let is_busy = consumer.in_flight.iter().map(|pending| pending.asked.request).any(|request| {
+                let is_answered = || self.message_of(request).is_some_and(|message| message != request);
+                request.kind == MessageKind::ShareFetch || request.to == broker.into() && !is_answered()
             });
             let is_open = !is_busy && self.can_connect(broker) && self.can_reach(client, broker.into());
             is_open.then_some((partition, broker, self.arrival(client, broker.into(), since?)))
@@ -62,17 +61,7 @@ impl World {
     pub(super) fn plan_share_consumers(&self, agenda: &mut Agenda) {
         for (&id, share) in &self.feature_state().share_consumers {
             let Some(consumer) = self.consumers.get(&id) else { continue };
-            let is_up = consumer.process() == Process::Up;
-            for (index, message) in share.in_flight.iter().enumerate() {
-                let broker = message.broker.into();
-                let at = if self.can_reach(id.into(), broker) || self.is_down(broker) {
-                    (is_up || matches!(message.body, ShareBody::Acknowledge(_))).then_some(message.due)
-                } else {
-                    is_up.then(|| message.sent.plus_ms(REQUEST_TIMEOUT_MS))
-                };
-                agenda.offer(at, || Task::Deliver(id, index));
-            }
-            if !is_up {
+            if consumer.process() != Process::Up {
                 continue;
             }
             let has_records = !share.buffer.is_empty();
@@ -211,9 +200,12 @@ impl Acting<'_> {
         let acquired = self.share_fetch(&key, &partitions, size, times[0]);
         let Some(last) = acquired.last().map(|it| it.partition) else { return };
         let bytes: u64 = acquired.iter().map(|it| it.size_bytes).sum();
-        let records = ShareBody::Records(acquired.into_iter().flat_map(|it| it.records).collect());
-        let message = self.world.share_message(id, broker, records);
-        self.emit_note(Note::Session(key, SessionNote::RecordsSent { consumer: id, message, last, bytes }));
+        let records: Vec<_> = acquired.into_iter().flat_map(|it| it.records).collect();
+        let (from, to) = (id.into(), broker.into());
+        let count = self.world.network.next_count(MessageKind::ShareFetchResponse, to, from);
+        let request = MessageId { kind: MessageKind::ShareFetch, from, to, count };
+        self.emit_note(Note::Session(key, SessionNote::RecordsSent { consumer: id, request, last, bytes }));
+        self.on(last, |acting| acting.send(to, from, Body::ShareFetchResponse { request, records }, false));
     }
 
     pub(in crate::world) fn acknowledge_by_hand(&mut self, command: Acknowledge) -> Result<(), Refusal> {
@@ -254,6 +246,7 @@ impl Acting<'_> {
     /// Sends the marked records' acknowledgements, and `default` for the others. A handler keeps what it renews.
     fn send_acknowledgements(&mut self, id: ConsumerIndex, default: Option<AcknowledgeType>) {
         let Some(consumer) = self.world.share_consumer(id) else { return };
+        let (group, member) = (consumer.group.clone(), consumer.member.clone());
         let is_handling = self.world.consumers.get(&id).is_some_and(|it| it.is_handling());
         let decided = consumer.held.iter().map(|(delivery, kind)| (delivery.clone(), kind.or(default)));
         let all: Vec<_> = decided.collect();
@@ -262,44 +255,77 @@ impl Acting<'_> {
         let sent: Vec<_> = all.into_iter().filter_map(|(delivery, kind)| Some((delivery, kind?))).collect();
         for chunk in sent.chunk_by(|(a, _), (b, _)| (a.partition, a.broker) == (b.partition, b.broker)) {
             let Delivery { partition, broker, .. } = chunk[0].0;
-            let (records, kept) = (chunk.to_vec(), kept.clone());
-            let event = ShareEvent::AcknowledgementSent { consumer: id, broker, records, kept };
-            self.on(partition, |acting| acting.emit_share_of(id, event));
+            let event =
+                ShareEvent::AcknowledgementSent { consumer: id, broker, records: chunk.to_vec(), kept: kept.clone() };
+            let body = Body::ShareAcknowledge { group: group.clone(), member: member.clone(), records: chunk.to_vec() };
+            self.on(partition, |acting| {
+                acting.emit_share_of(id, event);
+                acting.send(id.into(), broker.into(), body, false);
+            });
         }
     }
 
-    /// The message arrives, or the consumer gives up on it.
-    pub(super) fn deliver_share_message(&mut self, id: ConsumerIndex, index: usize) {
-        let Some(consumer) = self.world.share_consumer(id) else { return };
-        let message = Arc::clone(&consumer.in_flight[index]);
-        let (broker, key) = (message.broker, consumer.session(message.broker));
-        let lost = (!self.world.can_reach(id.into(), broker.into())).then(|| {
-            if self.world.is_down(broker.into()) { ErrorCode::NotLeaderOrFollower } else { ErrorCode::RequestTimedOut }
-        });
-        let failure = if let ShareBody::Acknowledged(_, error) = message.body { lost.or(error) } else { lost };
-        match (&message.body, failure) {
-            (ShareBody::Records(records), _) => {
-                let records = if lost.is_none() { records.clone() } else { Vec::new() };
-                self.note_client(id, ClientNote::RecordsArrived { index, records });
+    pub(in crate::world) fn on_share_response(&mut self, id: ConsumerIndex, response: &Body) {
+        match *response {
+            Body::ShareFetchResponse { request, ref records } => {
+                self.note_client(id, ClientNote::FetchEnded { request, records: records.clone() });
             }
-            (ShareBody::Acknowledge(records), None) => {
-                let offsets: Vec<_> = records.iter().map(|(delivery, kind)| (delivery.offset, *kind)).collect();
-                let result = self.on(records[0].0.partition, |acting| acting.share_acknowledge(&key, &offsets));
-                let body = ShareBody::Acknowledged(records.clone(), result.err().map(|it| it.error));
-                let response = self.world.share_message(id, broker, body);
-                self.note_client(id, ClientNote::AcknowledgementAnswered { index, response });
+            Body::ShareAcknowledgeResponse { request, answer: Ok(()) } => self.confirm_acknowledgement(id, request),
+            Body::ShareAcknowledgeResponse { request, answer: Err(error) } => {
+                self.fail_acknowledgement(id, request, error)
             }
-            (ShareBody::Acknowledged(records, _), None) => {
-                let is_manual = self.world.consumers.get(&id).is_some_and(|it| it.handler().is_none());
-                let renewed = records.iter().filter(|(_, kind)| is_manual && *kind == AcknowledgeType::Renew);
-                let renewed = renewed.map(|(delivery, _)| delivery.clone()).collect();
-                self.note_client(id, ClientNote::AcknowledgementConfirmed { index, renewed });
-            }
-            (ShareBody::Acknowledge(records) | ShareBody::Acknowledged(records, _), Some(error)) => {
-                let offsets = records.iter().map(|(delivery, _)| delivery.offset).collect();
-                let event = ShareEvent::AcknowledgementFailed { consumer: id, index, offsets, error };
-                self.on(records[0].0.partition, |acting| acting.emit_share_of(id, event));
-            }
+            _ => {}
+        }
+    }
+
+    fn confirm_acknowledgement(&mut self, id: ConsumerIndex, request: MessageId) {
+        let Some(pending) = self.world.share_consumer(id).and_then(|consumer| consumer.pending(request)) else {
+            return;
+        };
+        let is_manual = self.world.consumers.get(&id).is_some_and(|consumer| consumer.handler().is_none());
+        let renewed = pending.acknowledgements.iter().filter(|(_, kind)| is_manual && *kind == AcknowledgeType::Renew);
+        let renewed = renewed.map(|(delivery, _)| delivery.clone()).collect();
+        self.note_client(id, ClientNote::AcknowledgementConfirmed { request, renewed });
+    }
+
+    fn fail_acknowledgement(&mut self, id: ConsumerIndex, request: MessageId, error: ErrorCode) {
+        let Some(pending) = self.world.share_consumer(id).and_then(|consumer| consumer.pending(request)) else {
+            return;
+        };
+        let offsets = pending.acknowledgements.iter().map(|(delivery, _)| delivery.offset).collect();
+        let event = ShareEvent::AcknowledgementFailed { consumer: id, request, offsets, error };
+        self.on(pending.partition, |acting| acting.emit_share_of(id, event));
+    }
+
+    /// The request has timed out, or its connection has broken.
+    pub(in crate::world) fn on_share_request_failed(
+        &mut self,
+        id: ConsumerIndex,
+        request: MessageId,
+        error: ErrorCode,
+    ) {
+        if request.kind == MessageKind::ShareFetch {
+            self.note_client(id, ClientNote::FetchEnded { request, records: Vec::new() });
+        } else if self.world.is_down(request.to) {
+            self.fail_acknowledgement(id, request, ErrorCode::NotLeaderOrFollower);
+        } else {
+            // The protocol has no code for the client's `DisconnectException`.
+            self.fail_acknowledgement(id, request, ErrorCode::UnknownServerError);
+        }
+        if error == ErrorCode::RequestTimedOut
+            && let Endpoint::Broker(broker) = request.to
+        {
+            self.close_share_connection(id, broker);
+        }
+    }
+
+    /// A broker that sees a member close its connection ends that session (Kafka: `ShareSessionCache`).
+    fn close_share_connection(&mut self, id: ConsumerIndex, broker: BrokerId) {
+        if let Some(key) = self.world.share_consumer(id).map(|consumer| consumer.session(broker))
+            && self.world.feature_state().share_sessions.contains_key(&key)
+            && self.world.can_reach(id.into(), broker.into())
+        {
+            self.close_share_session(&key);
         }
     }
 
@@ -307,8 +333,12 @@ impl Acting<'_> {
     pub(in crate::world) fn close_share_consumer(&mut self, id: ConsumerIndex) {
         let Some(ShareConsumer { group, member, .. }) = self.world.share_consumer(id).cloned() else { return };
         self.send_acknowledgements(id, None);
-        while self.world.share_consumer(id).is_some_and(|consumer| !consumer.in_flight.is_empty()) {
-            self.deliver_share_message(id, 0);
+        while let Some(pending) = self.world.share_consumer(id).and_then(|consumer| consumer.in_flight.first()) {
+            let request = pending.asked.request;
+            match self.world.message_of(request) {
+                Some(message) if self.world.can_reach(request.from, request.to) => self.deliver(message),
+                _ => self.on(pending.partition, |acting| acting.time_out(request)),
+            }
         }
         self.leave_share_group(&group, &member, false);
     }

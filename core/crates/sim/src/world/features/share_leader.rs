@@ -10,7 +10,7 @@ use crate::features::{
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, Offset, PartitionId, Tick};
 use crate::rules::list_offsets::Asked;
 use crate::rules::share_partition::{AcknowledgeError, Acquisition, Changes};
-use crate::state::{IsolationLevel, Process, StoredBatch};
+use crate::state::{Body, IsolationLevel, Message, Process, StoredBatch};
 use crate::world::{Acting, PartitionView, World};
 use std::sync::Arc;
 
@@ -292,6 +292,19 @@ impl Acting<'_> {
         batches.dedup_by_key(|batch| batch.base_offset());
         let size_bytes = batches.iter().map(|batch| self.view().batch_size_bytes(batch)).sum();
         (!records.is_empty()).then_some(Acquired { partition, records, batches, size_bytes })
+    }
+
+    pub(in crate::world) fn answer_acknowledgement(&mut self, broker: BrokerId, message: &Message) {
+        let Body::ShareAcknowledge { group, member, records } = &message.body else { return };
+        let key = SessionKey { broker, group: group.clone(), member: member.clone() };
+        let offsets: Vec<_> = records.iter().map(|(delivery, kind)| (delivery.offset, *kind)).collect();
+        let answer = self.share_acknowledge(&key, &offsets).map_err(|failure| failure.error);
+        self.send(
+            broker.into(),
+            message.id.from,
+            Body::ShareAcknowledgeResponse { request: message.id, answer },
+            false,
+        );
     }
 
     pub(in crate::world) fn share_acknowledge(

@@ -166,8 +166,11 @@ impl World {
     fn settles_ms(&self, id: ConsumerIndex, partition: PartitionId, of: &Membership) -> i64 {
         let poll_ms = i64::from(of.max_poll_interval_ms);
         let heard = self.membership(id).and_then(|at| at.member.heard().get(&partition.topic).copied());
-        let hears_ms =
-            if heard.is_some_and(|heard| partition.index < heard) { 0 } else { crate::world::METADATA_MAX_AGE_MS };
+        let hears_ms = if heard.is_some_and(|heard| partition.index < heard) {
+            0
+        } else {
+            i64::from(crate::command::METADATA_MAX_AGE_MS)
+        };
         match of.protocol {
             GroupProtocol::Classic => hears_ms + i64::from(of.session_ms) + 4 * poll_ms + 10_000,
             GroupProtocol::Consumer => i64::from(self.timings().consumer_session_ms) + 2 * poll_ms + 20_000,

@@ -80,6 +80,8 @@ impl Body {
             | Body::TransactionResponse { request, .. }
             | Body::WriteTxnMarkersResponse { request, .. }
             | Body::TxnOffsetCommitResponse { request, .. }
+            | Body::ShareAcknowledgeResponse { request, .. }
+            | Body::ShareFetchResponse { request, .. }
             | Body::GroupResponse { request, .. } => Some(*request),
             Body::Parts(parts) => parts.first()?.body.request(),
             Body::Produce { .. }
@@ -89,6 +91,7 @@ impl Body {
             | Body::Transaction { .. }
             | Body::WriteTxnMarkers { .. }
             | Body::TxnOffsetCommit { .. }
+            | Body::ShareAcknowledge { .. }
             | Body::OffsetForLeaderEpoch { .. }
             | Body::Metadata
             | Body::BrokerRegistration { .. }
@@ -285,11 +288,14 @@ impl PartitionView<'_> {
             let asked = consumer.node.in_flight().map(|asked| asked.request);
             asked.chain(self.world.metadata_refresh(consumer.id.into()).request.request())
         });
+        let share_consumers = self.world.feature_state().share_consumers.values();
+        let of_share_consumers = share_consumers.flat_map(|consumer| &consumer.in_flight);
         let of_controllers = self.world.controllers.values().filter_map(|controller| controller.fetch.request());
         of_brokers
             .map(|asked| asked.request)
             .chain(of_producers)
             .chain(of_consumers)
+            .chain(of_share_consumers.map(|pending| pending.asked.request))
             .chain(of_controllers)
             .chain(self.others().flat_map(|other| other.state.asked()))
             .filter(|request| request.to == at)

@@ -18,7 +18,7 @@ impl Acting<'_> {
         }
         let (body, routine) = self.with_injected_error(&body).map_or((body, routine), |failed| (failed, false));
         let kind = kind_of(&body);
-        let count = self.world.network.counts.get(&(kind, from, to)).copied().unwrap_or(0).wrapping_add(1);
+        let count = self.world.network.next_count(kind, from, to);
         let id = MessageId { kind, from, to, count };
         let due = self.due(Link { from, to }, id);
         // An answer is about what was asked, whichever partition the handler works on.
@@ -108,6 +108,9 @@ fn kind_of(body: &Body) -> MessageKind {
         Body::WriteTxnMarkersResponse { .. } => MessageKind::WriteTxnMarkersResponse,
         Body::TxnOffsetCommit { .. } => MessageKind::TxnOffsetCommit,
         Body::TxnOffsetCommitResponse { .. } => MessageKind::TxnOffsetCommitResponse,
+        Body::ShareAcknowledge { .. } => MessageKind::ShareAcknowledge,
+        Body::ShareAcknowledgeResponse { .. } => MessageKind::ShareAcknowledgeResponse,
+        Body::ShareFetchResponse { .. } => MessageKind::ShareFetchResponse,
         Body::Metadata => MessageKind::Metadata,
         Body::MetadataResponse { .. } => MessageKind::MetadataResponse,
         Body::BrokerRegistration { .. } => MessageKind::BrokerRegistration,

@@ -1,11 +1,12 @@
 //! How a client finds out who leads, and whom it can send to (Kafka: `Metadata`, `NetworkClient`).
 
 use crate::command::Link;
+use crate::command::METADATA_MAX_AGE_MS;
 use crate::event::{ClientEvent, EventKind, NetworkEvent};
 use crate::ids::{BrokerId, Endpoint, LeaderEpoch, MessageId, PartitionId, TopicName};
 use crate::rules::produce_retry::retry_backoff_ms;
 use crate::state::MetadataRefresh;
-use crate::world::{Acting, Asking, Body, LeaderKnown, METADATA_MAX_AGE_MS, Part, PartitionView, Process, World};
+use crate::world::{Acting, Asking, Body, LeaderKnown, Part, PartitionView, Process, World};
 
 impl Acting<'_> {
     /// Something went wrong at the one who should lead: the client asks anew.
@@ -152,7 +153,8 @@ impl World {
             Endpoint::Producer(id) => self.producer_settings(id).map(|settings| settings.metadata_max_age_ms),
             _ => self.client_options(client).and_then(|it| it.metadata_max_age_ms),
         }
-        .map_or(METADATA_MAX_AGE_MS, i64::from)
+        .unwrap_or(METADATA_MAX_AGE_MS)
+        .into()
     }
 
     pub(in crate::world) fn metadata_refresh(&self, client: Endpoint) -> MetadataRefresh {

@@ -2,8 +2,9 @@
 
 use crate::application::Task;
 use crate::command::{ConsumerSettings, Polls};
-use crate::features::{AcknowledgeType, ClientNote, Delivery, FeatureState, ShareConsumer, ShareGroup};
+use crate::features::{AcknowledgeType, ClientNote, Delivery, FeatureState, ShareConsumer, ShareGroup, ShareRequest};
 use crate::ids::{ConsumerIndex, Offset, PartitionId, Tick};
+use crate::state::{Asked, Body, Message};
 use crate::world::World;
 use std::sync::Arc;
 
@@ -39,6 +40,13 @@ impl World {
         }
     }
 
+    pub(in crate::world) fn acknowledgement_sent(&mut self, id: ConsumerIndex, message: &Message, asked: Asked) {
+        if let Body::ShareAcknowledge { records, .. } = &message.body {
+            let pending = ShareRequest { asked, partition: message.partition, acknowledgements: records.clone() };
+            self.at_share_consumer(id, |consumer| consumer.in_flight.push(pending));
+        }
+    }
+
     pub(super) fn apply_client_note(&mut self, id: ConsumerIndex, note: &ClientNote) {
         let now = self.tick;
         self.at_share_consumer(id, |it| match *note {
@@ -47,13 +55,12 @@ impl World {
             }
             ClientNote::Marked(command) => it.mark(command.kind, |delivery, earlier| command.covers(delivery, earlier)),
             ClientNote::Renewing => it.renewed_at = now,
-            ClientNote::RecordsArrived { index, ref records } => {
-                it.in_flight.remove(index);
+            ClientNote::FetchEnded { request, ref records } => {
+                it.forget(request);
                 it.buffer.extend_from_slice(records);
             }
-            ClientNote::AcknowledgementAnswered { index, ref response } => it.in_flight[index] = Arc::clone(response),
-            ClientNote::AcknowledgementConfirmed { index, ref renewed } => {
-                it.in_flight.remove(index);
+            ClientNote::AcknowledgementConfirmed { request, ref renewed } => {
+                it.forget(request);
                 it.buffer.extend_from_slice(renewed);
                 it.buffer.sort_by_key(|delivery| (delivery.partition, delivery.offset));
             }

@@ -2,11 +2,11 @@
 
 use crate::features::{
     AcknowledgeType, ArchiveReason, GroupName, HeartbeatNote, MemberId, RecordChange, RecordState, SessionKey,
-    SessionNote, ShareBody, ShareCause, ShareEvent, ShareMember, SharePartition, ShareProgress,
+    SessionNote, ShareCause, ShareEvent, ShareMember, SharePartition, ShareProgress, ShareRequest,
 };
 use crate::ids::{BrokerId, LeaderEpoch, Offset, PartitionId, Tick};
+use crate::state::Asked;
 use crate::world::World;
-use std::sync::Arc;
 
 fn find_member<'a>(members: &'a mut [ShareMember], id: &MemberId) -> Option<&'a mut ShareMember> {
     members.iter_mut().find(|member| member.id.id == id.id)
@@ -48,15 +48,13 @@ impl World {
                 self.mark(consumer, partition, offset, AcknowledgeType::Release);
                 self.finish_task(consumer, None, None);
             }
-            ShareEvent::AcknowledgementSent { consumer, broker, ref records, ref kept } => {
-                let message = self.share_message(consumer, broker, ShareBody::Acknowledge(records.clone()));
+            ShareEvent::AcknowledgementSent { consumer, ref kept, .. } => {
                 self.at_share_consumer(consumer, |it| {
-                    it.held = kept.iter().map(|delivery| (delivery.clone(), None)).collect();
-                    it.in_flight.push(message);
+                    it.held = kept.iter().map(|delivery| (delivery.clone(), None)).collect()
                 });
             }
-            ShareEvent::AcknowledgementFailed { consumer, index, .. } => {
-                self.at_share_consumer(consumer, |it| _ = it.in_flight.remove(index));
+            ShareEvent::AcknowledgementFailed { consumer, request, .. } => {
+                self.at_share_consumer(consumer, |it| it.forget(request));
             }
             ShareEvent::OffsetAltered { to: Some(offset) } => self.reset_window(partition, group, offset),
             ShareEvent::OffsetAltered { to: None } => self.features_mut().forget_offsets(group, |it| *it == partition),
@@ -91,11 +89,12 @@ impl World {
                 self.features_mut().share_sessions.insert_mut(key.clone(), session.clone())
             }
             SessionNote::Closed => _ = self.features_mut().share_sessions.remove_mut(key),
-            SessionNote::RecordsSent { consumer, ref message, last, bytes } => {
+            SessionNote::RecordsSent { consumer, request, last, bytes } => {
                 let (from, to) = (self.zone_of(key.broker.into()), self.zone_of(consumer.into()));
                 self.zone_traffic(from, to).into_iter().for_each(|traffic| traffic.consume += bytes);
+                let asked = Asked { request, give_up: self.tick.plus_ms(self.patience_ms(request)) };
                 self.at_share_consumer(consumer, |it| {
-                    it.in_flight.push(Arc::clone(message));
+                    it.in_flight.push(ShareRequest { asked, partition: last, acknowledgements: Vec::new() });
                     it.last_fetched = Some(last);
                 });
             }
