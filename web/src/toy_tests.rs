@@ -1,10 +1,12 @@
 //! Every toy is played: its goal, its dials, its faults and its picture.
 
 mod dials;
+mod motion;
 mod pictures;
 
 use std::sync::Arc;
 
+use kafka_lab_picture::close_up::{Content, Kind};
 use kafka_lab_play::toy::{ControlKind, Game, Toy};
 use web_platform::content::OpenerText;
 
@@ -30,10 +32,25 @@ fn game(scene: &str) -> Game {
     Game::new(toys().find(|(name, _)| name == scene).expect(scene).1)
 }
 
+/// Plays the simulated time that this much real time would be if the clock never lingered.
 fn play(game: &mut Game, real_ms: i64) {
-    for _ in 0..real_ms / FRAME_MS {
-        game.advance(FRAME_MS);
+    let start_ms = game.clock_ms();
+    let end_ms = start_ms + (real_ms * i64::from(game.toy().pace_ms) / 1_000) as f64;
+    while (start_ms..end_ms).contains(&game.clock_ms()) {
+        game.advance(FRAME_MS / 4);
     }
+}
+
+/// With each dial at either end.
+fn turned(start: &Game) -> Vec<Game> {
+    let dials = start.toy().controls.iter().enumerate().filter(|(_, control)| control.kind.is_dial());
+    let turns = dials.flat_map(|(index, dial)| [0, dial.values.len() - 1].map(|to| (index, to)));
+    let turn = |(index, to)| {
+        let mut game = start.clone();
+        game.turn(index, to);
+        game
+    };
+    turns.filter(|(index, to)| start.toy().controls[*index].start != *to).map(turn).collect()
 }
 
 fn is_won_in_time(game: &mut Game) -> bool {
@@ -63,15 +80,8 @@ fn a_demonstration_wins_within_thirty_seconds() {
 fn no_goal_is_won_by_waiting_or_by_turning_one_dial_to_its_end() {
     let mut wins = Vec::new();
     for (name, start) in games() {
-        let dials = start.toy().controls.iter().enumerate().filter(|(_, control)| control.kind.is_dial());
-        let turns = dials.flat_map(|(index, dial)| [0, dial.values.len() - 1].map(|to| (index, to)));
-        let turns = turns.filter(|(index, to)| start.toy().controls[*index].start != *to);
-        for turn in turns.map(Some).chain([None]) {
-            let mut game = start.clone();
-            if let Some((index, to)) = turn {
-                game.turn(index, to);
-            }
-            wins.extend(is_won_in_time(&mut game).then(|| format!("{name}: {turn:?}")));
+        for mut game in turned(&start).into_iter().chain([start]) {
+            wins.extend(is_won_in_time(&mut game).then(|| format!("{name}: {:?}", game.controls())));
         }
     }
     assert_eq!(wins, [""; 0]);
@@ -100,7 +110,8 @@ fn a_redeployed_group_has_settled() {
     game.make("protocol: KIP-848");
     let frame = game.frame();
     assert!(frame.caption.contains("restart"), "{}", frame.caption);
-    assert!(frame.worlds[0].readers.iter().all(|reader| reader.machine.note != "idle"));
+    let Content::Rebalance(group) = game.close_up(Kind::Rebalance).content else { panic!("another close-up") };
+    assert_eq!(Vec::from_iter(group.members.iter().map(|it| &it.body.status)), ["2 partitions"; 2]);
     assert_eq!(game.read("stopped"), Some(0));
 }
 
@@ -110,9 +121,9 @@ fn a_typed_key_stays_text() {
     {
         for key in ["zoë", "a b", "\"", "#x", "{key}", "x\ncrash 1", "partition=9", "<b>"] {
             game.send(key);
-            play(&mut game, 300);
+            play(&mut game, 500);
             let frame = game.frame();
-            let mut cells = frame.worlds[0].logs.iter().flat_map(|log| &log.cells);
+            let mut cells = frame.worlds[0].stage.iter().flat_map(|stage| &stage.tapes).flat_map(|tape| &tape.cells);
             assert!(cells.any(|cell| cell.key.as_deref() == Some(key)), "{name}: {key:?}");
         }
         assert_eq!(game.read("down"), Some(0), "{name}");
@@ -123,7 +134,7 @@ fn a_typed_key_stays_text() {
 fn a_toy_starts_over_at_its_limit() {
     let mut game = game("why-fast");
     let mut lengths = (0..1_500).map(|_| {
-        game.advance(FRAME_MS);
+        game.advance(4 * FRAME_MS);
         game.read("inputs")
     });
     let mut before = lengths.next().flatten();

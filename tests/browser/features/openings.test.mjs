@@ -68,15 +68,16 @@ test("a machine's menu works by keyboard, and gives the focus back", async () =>
   await machine.and(page.locator(":focus")).press("Enter");
   await page.locator(".toy-menu button:focus").press("Tab");
   await page.keyboard.press("Enter");
-  await said(page, /Think they lead: 2.*Broker 1: cut off/);
+  await said(page, /Think they lead: 2.*Broker 1 is cut off/);
   await closeClean(page);
 });
 
 test("a key that is typed stays text, and partitions can't be taken away", async () => {
   const page = await lab.open("#/03", { reducedMotion: true, clock: "real" });
-  await dial(page, "partitions").press("ArrowRight");
-  await dial(page, "partitions").press("ArrowLeft");
-  assert.equal(await dial(page, "partitions").inputValue(), "1");
+  const partitions = (name) => page.getByRole("radiogroup", { name: "partitions" }).getByRole("radio", { name });
+  await partitions("2").press("ArrowRight");
+  await partitions("3").and(page.locator(":checked")).waitFor();
+  assert.ok(await partitions("2").isDisabled());
   await button(page, "Pause").click();
   await page.getByLabel("Customer").fill("<b>Zoë #1 {}");
   await page.keyboard.press("Enter");
@@ -113,7 +114,7 @@ test("on a phone, each toy is one screen with its controls and its goal, and a d
     await partsLoaded(page);
     await layoutSettled(page);
     const hidden = await page.evaluate(() => {
-      const parts = document.querySelectorAll(".toy-dial input, .toy .button, .toy-demo, .toy-task, .continue");
+      const parts = document.querySelectorAll(".toy :is(input, .button), .toy-demo, .toy-task, .continue");
       return [...parts].filter((part) => {
         const { x, y, width, height } = part.getBoundingClientRect();
         return !part.contains(document.elementFromPoint(x + width / 2, y + height / 2));

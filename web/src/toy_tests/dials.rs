@@ -32,7 +32,7 @@ fn a_queue_keeps_what_its_reader_has_not_finished_and_a_log_keeps_everything() {
     let (fast, slow) = ([("speed: 4 a second", 8), ("new", 4)], [("speed: 0.25 a second", 8), ("new", 4)]);
     assert!(after("02", &fast, "old") <= 1);
     assert!(after("02", &slow, "old") >= 7);
-    assert_eq!([fast, slow].map(|moves| after("02", &moves, "other.old")), [18, 18]);
+    assert_eq!([fast, slow].map(|moves| after("02", &moves, "other.old")), [19, 19]);
 }
 
 #[test]
@@ -60,7 +60,8 @@ fn a_slow_follower_stays_in_sync_and_every_order_waits_for_it() {
         assert!(after("04", &moves, "longest-wait") >= 2 * ms, "{delay}");
         assert_eq!(after("04", &moves, "in-sync"), 3, "{delay}");
     }
-    assert!(after("04", &[("Crash broker 3", 8)], "wait") < 1_000);
+    // Four hops of 300 ms, and two more if the follower's fetch isn't at the leader yet.
+    assert!(after("04", &[("Crash broker 3", 8)], "wait") <= 1_805);
 }
 
 #[test]

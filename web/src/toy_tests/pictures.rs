@@ -3,30 +3,37 @@
 use std::collections::BTreeSet;
 
 use kafka_lab_picture::cluster::Health;
+use kafka_lab_picture::frame::picture::{Host, Instrument};
 use kafka_lab_play::toy::{Game, Place};
-use web_drawing::paint::shape::{Bounds, Role, collisions, grow, rect};
-use web_drawing::pictures::toy::{Drawing, Slot, draw};
+use web_drawing::paint::shape::{Bounds, Role, collisions, grow, point, rect};
+use web_drawing::pictures::stage::layout::seen_texts;
+use web_drawing::pictures::toy::{Slot, ToyPicture};
 
-use super::{FRAME_MS, games, play};
+use super::{FRAME_MS, games, play, turned};
 
-const PHONE: (f64, f64) = (390.0, 408.0);
-const DESKTOP: (f64, f64) = (1024.0, 660.0);
+pub(super) const PHONE: (f64, f64) = (390.0, 408.0);
+pub(super) const DESKTOP: (f64, f64) = (1024.0, 660.0);
 /// A phone, a course page's column, a laptop and a desktop have room for the text at its full size.
 const FULL_SIZE: [(f64, f64); 4] = [PHONE, (760.0, 410.0), (864.0, 520.0), DESKTOP];
 /// A small phone, a phone on its side, and a figure on a phone.
 const SCALED: [(f64, f64); 3] = [(320.0, 312.0), (506.0, 340.0), (358.0, 310.0)];
 
-fn drawing(game: &Game, (width, height): (f64, f64)) -> Drawing {
+fn drawing(game: &Game, (width, height): (f64, f64)) -> ToyPicture {
     let height = if game.toy().picture.close_up.is_some() { 96.0 } else { height };
-    draw(game.toy(), &game.frame(), (width, height))
+    ToyPicture::new(game.toy(), &game.frame(), (width, height))
 }
 
 fn problems(game: &Game, size: (f64, f64)) -> Vec<String> {
-    let Drawing { shapes, slots, scale } = drawing(game, size);
-    let least = if FULL_SIZE.contains(&size) { 1.0 } else { 0.7 };
+    let ToyPicture { readout, stages, slots, scale, size, .. } = drawing(game, size);
+    let least = if FULL_SIZE.iter().any(|it| it.0 == size.0) { 1.0 } else { 0.7 };
     let mut problems = Vec::from_iter((scale < least).then(|| format!("it is scaled to {scale:.2}")));
-    let texts =
-        shapes.iter().flat_map(|shape| shape.text_bounds().map(|(_, it)| (shape.key.to_string(), grow(it, -1.5))));
+    let mut texts =
+        Vec::from_iter(readout.iter().flat_map(|it| it.text_bounds().map(|(_, at)| (it.key.to_string(), at))));
+    for stage in &stages {
+        let place = |bounds: Bounds| bounds.scaled(stage.layout.fit.scale()).moved(point(stage.area.x, stage.area.y));
+        texts.extend(seen_texts(&stage.shapes, &stage.layout).into_iter().map(|(name, bounds)| (name, place(bounds))));
+    }
+    let texts = texts.into_iter().map(|(name, bounds)| (name, grow(bounds, -1.5)));
     let controls = slots.iter().filter(|(slot, _)| matches!(slot, Slot::Control(_) | Slot::Crash(_)));
     let things = Vec::from_iter(texts.chain(controls.map(|(slot, bounds)| (format!("{slot:?}"), *bounds))));
     let whole = rect(0.0, 0.0, size.0 / scale, size.1 / scale);
@@ -36,8 +43,10 @@ fn problems(game: &Game, size: (f64, f64)) -> Vec<String> {
     problems.extend(collisions(&things));
     let placed = slots.iter().filter(|(slot, _)| matches!(slot, Slot::Control(_))).count();
     problems.extend((placed != game.toy().controls.len()).then(|| "a control has no place".to_owned()));
-    let keys = BTreeSet::from_iter(shapes.iter().map(|shape| &shape.key));
-    problems.extend((keys.len() < shapes.len()).then(|| "two shapes have one key".to_owned()));
+    for shapes in stages.iter().map(|stage| &stage.shapes).chain([&readout]) {
+        let keys = BTreeSet::from_iter(shapes.iter().map(|shape| &shape.key));
+        problems.extend((keys.len() < shapes.len()).then(|| "two shapes have one key".to_owned()));
+    }
     problems
 }
 
@@ -71,26 +80,24 @@ fn a_toy_is_whole_on_the_way_to_its_goal() {
 #[test]
 fn a_toy_is_whole_with_any_dial_at_either_end() {
     assert_whole(games().flat_map(|(name, start)| {
-        let dials = start.toy().controls.iter().enumerate().filter(|(_, control)| control.kind.is_dial());
-        let turns = Vec::from_iter(dials.flat_map(|(index, dial)| [(index, 0), (index, dial.values.len() - 1)]));
-        turns.into_iter().map(move |(index, to)| {
-            let mut game = start.clone();
-            game.turn(index, to);
+        turned(&start).into_iter().map(move |mut game| {
             play(&mut game, 8_000);
             (name.clone(), game)
         })
     }));
 }
 
-/// The classes of the wires, or of one machine's body and its badge.
+/// The classes of a wire, or of one machine's body, its wires and its badge.
 fn look(game: &Game, place: Place) -> Vec<&'static str> {
-    let shapes = drawing(game, DESKTOP).shapes.into_iter();
+    let shapes = drawing(game, DESKTOP).stages.into_iter().flat_map(|stage| stage.shapes);
     let own = shapes.filter(|shape| match place {
-        Place::Machine(id) => [format!("body/{id}"), format!("cut-off/{id}"), format!("cut-off/world-0/{id}")]
-            .iter()
-            .any(|end| shape.key.as_str().ends_with(end)),
+        Place::Machine(id) => {
+            let is_own_wire =
+                shape.role == Role::Wire && shape.key.as_str().split(['/', '-']).any(|end| end == id.to_string());
+            is_own_wire || [format!("body/{id}"), format!("cut-off/{id}")].iter().any(|key| shape.key == key.as_str())
+        }
         Place::Wire(link) => {
-            shape.role == Role::Wire && shape.key.as_str().contains(&format!("{}-{}/", link.from, link.to))
+            shape.key == format!("wire-line/{0}-{1}", link.min(link.back()).from, link.min(link.back()).to).as_str()
         }
     });
     own.map(|shape| shape.class).collect()
@@ -117,10 +124,18 @@ fn every_machine_and_wire_can_be_broken_and_then_looks_it() {
             play(&mut game, 4_000);
             let frame = game.frame();
             assert_ne!(frame.caption, start.frame().caption, "{what}");
-            let world = &frame.worlds[0];
-            assert!(world.writer.health == Health::Up || world.pending.is_empty(), "{what}");
-            let mut down = world.readers.iter().filter(|reader| reader.machine.health == Health::Crashed);
-            assert!(down.all(|reader| reader.rows.iter().flatten().count() == 0), "{what}");
+            let stage = frame.worlds[0].stage.as_ref().expect("it has no close-up");
+            let is_down = |host: &Host| {
+                stage.unhealthy.iter().any(|(id, health)| *host == Host::Node(*id) && *health == Health::Crashed)
+            };
+            for (_, instrument) in stage.picture.instruments.iter().filter(|(host, _)| is_down(host)) {
+                let is_empty = match instrument {
+                    Instrument::Tray { records, .. } => records.is_empty(),
+                    Instrument::Table { rows, .. } => rows.is_empty(),
+                    _ => true,
+                };
+                assert!(is_empty, "{what}");
+            }
             seen.push(fault);
             states.push((name.clone(), game));
         }

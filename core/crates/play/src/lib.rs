@@ -14,6 +14,10 @@ pub mod served;
 pub mod toy;
 
 use kafka_lab_analysis::{cast, cleanup, explain, metrics, narration, queries, refusal, summary, waits, words};
-use kafka_lab_model::{bytes, ids, records, rules, seam};
-use kafka_lab_picture::{close_up, cluster, external, fold, frame};
+#[cfg(feature = "link")]
+use kafka_lab_model::records;
+use kafka_lab_model::{bytes, ids, rules, seam};
+#[cfg(feature = "served")]
+use kafka_lab_picture::external;
+use kafka_lab_picture::{close_up, cluster, fold, frame, ideas};
 use kafka_lab_sim::{command, event, groups, state, timeline, world};

@@ -3,6 +3,7 @@
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
 use std::sync::Arc;
+use web_drawing::host::Carried;
 
 use leptos::prelude::*;
 
@@ -63,6 +64,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     provide_context(stage);
     provide_context(CommandCluster(command_cluster));
     provide_context(scene);
+    let carried = Carried::default();
     let column = move || match shown_opener() {
         Some(text) => untrack(|| opener.stage(&text)),
         None if at_shop.get() => closing_shop(Scope { scene, terms }),
@@ -83,7 +85,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
                 {move || shown_opener().map(|text| goal_card(opener, &text))}
                 <StepList steps/>
             </article>
-            {move || column()}
+            {move || { provide_context(carried); column() }}
         </div>
     }
 }

@@ -22,7 +22,7 @@ pub struct Direction {
     pub cut: bool,
     /// Nothing is let through for now.
     pub held: bool,
-    /// Its own latency, if it has one.
+    /// Its latency, if that isn't the network's.
     pub latency_ms: Option<u32>,
     /// The next message of this kind will be lost.
     pub loses_next: Option<MessageKind>,
@@ -93,7 +93,7 @@ fn direction(world: &World, link: Link) -> Direction {
     Direction {
         cut: network.cut.contains_key(&link),
         held: network.held.contains_key(&link),
-        latency_ms: network.links.get(&link).copied(),
+        latency_ms: network.links.get(&link).copied().filter(|ms| *ms != network.latency_ms),
         loses_next: loses.map(|(kind, _, _)| *kind),
     }
 }

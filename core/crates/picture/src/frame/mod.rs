@@ -31,7 +31,7 @@ pub(crate) use lanes::lane;
 pub use links::faulty_wires;
 pub use links::{Direction, Wire};
 pub use metadata::{MetadataCell, MetadataView};
-pub use of_world::{Window, of_partition, of_world, on_stage};
+pub use of_world::{Window, of_newest, of_partition, of_world, on_stage};
 pub use space_time::{Ended, Line, Mark, Passed, SpaceTime, SpaceTimeWindow, chain};
 pub use standing::{Belief, Health, Membership, Standing};
 pub use terms::term_of_event;
@@ -325,6 +325,8 @@ pub struct FlyingMessage {
     pub due: Option<Tick>,
     /// Heartbeats, fetches that bring nothing new, the metadata log: the eye need not follow them.
     pub routine: bool,
+    /// It answers a write with an error.
+    pub is_refusal: bool,
     /// The records it carries, if any.
     pub records: Vec<PendingRecord>,
 }

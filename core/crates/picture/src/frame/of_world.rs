@@ -45,7 +45,24 @@ pub fn of_world(world: &World, window: Window) -> Frame {
     if let Some(frame) = groups::frame(world.default_partition()) {
         return frame.finish(world.default_partition());
     }
-    let tapes = lanes::tapes(world, window);
+    of_lanes(world, lanes::tapes(world, window))
+}
+
+/// The last `count` offsets of the users' partitions: of a single one's replicas, or else of each one's leader.
+#[must_use]
+pub fn of_newest(world: &World, count: i64) -> Frame {
+    let window = |view: PartitionView<'_>| {
+        let end = view.brokers().map(|broker| broker.log.log_end().0).max().unwrap_or(0);
+        Window { from: Offset((end - count).max(0)), ..Window::ALL }
+    };
+    let views = Vec::from_iter(world.partitions_of_users().into_iter().map(|id| world.partition(id)));
+    match views[..] {
+        [view] => without_doubtful_losses(replicas(view, window(view))),
+        _ => of_lanes(world, views.iter().filter_map(|view| lanes::lane(*view, window(*view))).collect()),
+    }
+}
+
+fn of_lanes(world: &World, tapes: Vec<Tape>) -> Frame {
     let messages = travels(world)
         .into_iter()
         .flat_map(|travel| lanes::flying(world.default_partition(), &tapes, travel))
@@ -130,15 +147,18 @@ fn about_partition(view: PartitionView<'_>, travel: &OnTheWay) -> Option<FlyingM
     })
 }
 
-/// The same as a stage shows it, whole: a record is only lost once somebody leads without it. Of several partitions one
-/// may be unfolded: then its replicas are shown instead.
+/// The same as a stage shows it, whole. Of several partitions one may be unfolded: then its replicas are shown instead.
 #[must_use]
 pub fn on_stage(world: &World, unfolded: Option<PartitionId>) -> Frame {
     let unfolded = unfolded.filter(|partition| world.partitions().contains(partition));
-    let mut frame = match unfolded {
+    without_doubtful_losses(match unfolded {
         Some(partition) => of_partition(world, partition, Window::ALL),
         None => of_world(world, Window::ALL),
-    };
+    })
+}
+
+/// A record is only lost once somebody leads without it.
+fn without_doubtful_losses(mut frame: Frame) -> Frame {
     for tape in frame.tapes.iter_mut().filter(|tape| tape.role != ReplicaRole::Leader) {
         tape.cells.retain(|cell| cell.state != CellState::Lost);
     }
@@ -338,6 +358,7 @@ pub(super) fn flying(view: PartitionView<'_>, travel: &OnTheWay) -> FlyingMessag
         sent: travel.sent,
         due: moves.then_some(travel.due),
         routine: message.is_quiet() && !will_find_records(view, message),
+        is_refusal: message.parts().any(|(_, body)| matches!(body, Body::ProduceResponse { answer: Err(_), .. })),
         records: carried(&message.body),
     }
 }

@@ -41,6 +41,20 @@ pub struct Picture {
     pub chosen_link: Option<Link>,
     pub cast: Cast,
     pub key_colours: KeyColours,
+    /// `None` in a step, which goes from event to event.
+    pub flow: Option<Flow>,
+}
+
+/// A picture in which traffic flows, as in a toy. Records travel small, and on through a lane to their slot. Machines
+/// keep their size whatever they hold.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Flow {
+    /// Records get narrower until this many are in view.
+    pub columns: u32,
+    /// What the high watermark's tag says, where the term hasn't been introduced.
+    pub watermark: Option<String>,
+    /// Each log keeps a row for an annotation's label.
+    pub has_label_row: bool,
 }
 
 impl Picture {
@@ -129,6 +143,15 @@ pub enum Instrument {
     EpochCounter(Vec<EpochTick>),
     /// The epoch that a leader writes into its batches.
     EpochStamp(LeaderEpoch),
+    /// Room for one of a toy's controls. It gets the first of its sizes that fits, or else the last.
+    Control { index: usize, sizes: Vec<Size> },
+}
+
+/// In pixels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Size {
+    pub width: u16,
+    pub height: u16,
 }
 
 /// One value of the controller's counter.

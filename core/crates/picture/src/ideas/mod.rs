@@ -10,7 +10,8 @@ mod draw;
 mod records;
 mod replication;
 
-pub use replication::{carries_metadata, fates, is_election, loss_account};
+pub use records::show_sweep;
+pub use replication::{Cut, carries_metadata, fates, is_election, loss_account, show_cuts};
 
 use std::sync::Arc;
 

@@ -66,8 +66,8 @@ impl Playhead<'_> {
         self.play_observing(to, &mut |_| {});
     }
 
-    pub(crate) fn play_observing(&mut self, to: Tick, observe: &mut dyn FnMut(&Event)) {
-        self.run.play_to(self.script, to, &mut |event| {
+    pub(crate) fn play_observing(&mut self, to: Tick, observe: &mut dyn FnMut(&Arc<Event>)) {
+        self.run.play_sharing_events(self.script, to, &mut |event| {
             self.fold.push(event);
             self.meter.note_counts(event);
             observe(event);
@@ -122,7 +122,12 @@ impl LiveCluster {
 
     #[must_use]
     pub fn close_up(&self, focus: Focus) -> CloseUp {
-        let mut close_up = CloseUp::new(focus, self.world(), &self.state.fold, self.now(), (&[], 0));
+        self.close_up_after(focus, &[])
+    }
+
+    /// For a caller that has kept the latest events.
+    pub(crate) fn close_up_after(&self, focus: Focus, events: &[Arc<Event>]) -> CloseUp {
+        let mut close_up = CloseUp::new(focus, self.world(), &self.state.fold, self.now(), (events, 0));
         if let Some(danger) = self.state.fold.danger(self.world()) {
             close_up.caption = format!("{} {danger}", close_up.caption);
         }

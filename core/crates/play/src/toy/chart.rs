@@ -1,14 +1,13 @@
 //! A toy's readout over time.
 
 use super::ChartKind;
-use super::game::Game;
+use super::game::{Game, Made};
 use super::simulation::{SAMPLE_MS, Simulation};
-use crate::ids::{BrokerId, Endpoint, GroupId, RecordId, Tick};
+use super::window::WINDOW_MS;
+use crate::ids::{BrokerId, Endpoint, RecordId, Tick};
 use crate::narration::duration;
 use std::ops::Range;
 
-/// How much of the past a chart of lanes or lines covers.
-const PERIOD_MS: i64 = 30_000;
 const BARS: usize = 24;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,17 +20,30 @@ pub enum Chart {
         top: (i64, String),
         /// A value to beat.
         line: Option<(i64, String)>,
+        moves: Vec<MoveMark>,
     },
     /// One line for each figure. Its points are times and values.
     Lines {
         lines: Vec<Vec<(i64, i64)>>,
         period: Range<i64>,
         top: i64,
+        moves: Vec<MoveMark>,
     },
     Lanes {
         lanes: Vec<Lane>,
         period: Range<i64>,
+        moves: Vec<MoveMark>,
     },
+}
+
+/// Where the learner did something.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MoveMark {
+    /// When it was, which tells it from the others.
+    pub id: i64,
+    /// The same, or the index of the first bar after it.
+    pub at: i64,
+    pub label: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,15 +75,30 @@ pub struct Span {
 
 impl Game {
     pub(super) fn chart(&self, world: &Simulation) -> Option<Chart> {
-        let period = world.now().0 - PERIOD_MS..world.now().0;
+        let period = world.now().0 - WINDOW_MS..world.now().0;
+        let moves = self.marks(|at| period.contains(&(at.0 - 1)).then_some(at.0));
         Some(match self.toy.readout.chart? {
             ChartKind::Waits => self.waits(world),
-            ChartKind::Batches => batches(world),
+            ChartKind::Batches => self.batches(world),
             ChartKind::Backlogs => self.backlogs(world),
-            ChartKind::Trend => trend(world, period),
-            ChartKind::Beliefs => Chart::Lanes { lanes: self.beliefs(world), period },
-            ChartKind::Owners => Chart::Lanes { lanes: self.owners(world, &period), period },
+            ChartKind::Trend => trend(world, period, moves),
+            ChartKind::Beliefs => Chart::Lanes { lanes: self.beliefs(world), period, moves },
         })
+    }
+
+    /// `place` is `None` for a time that the chart doesn't cover.
+    fn marks(&self, place: impl Fn(Tick) -> Option<i64>) -> Vec<MoveMark> {
+        let mark = |made: &Made| Some(MoveMark { id: made.at.0, at: place(made.at)?, label: made.label.clone() });
+        let mut marks = Vec::from_iter(self.moves.iter().filter_map(mark));
+        marks.dedup_by_key(|mark| mark.id);
+        marks
+    }
+
+    /// For bars that are named after orders.
+    fn marks_among(&self, world: &Simulation, bars: &[Bar]) -> Vec<MoveMark> {
+        let placed_at = |bar: &Bar| world.tally.orders.iter().rfind(|it| it.id.count == bar.id).map(|it| it.placed_at);
+        let times = Vec::from_iter(bars.iter().map(placed_at));
+        self.marks(|at| Some(times.partition_point(|time| *time <= Some(at)) as i64).filter(|index| *index > 0))
     }
 
     fn waits(&self, world: &Simulation) -> Chart {
@@ -88,7 +115,7 @@ impl Game {
         let before = stage.and_then(|it| self.progress.read(it, "before")).filter(|it| it.number > 0);
         let line = before.filter(|_| self.progress.stage == 1).map(|it| (it.number, it.text));
         let top = top(bars.iter().map(|it| it.value).chain(line.as_ref().map(|it| it.0)), 1_000);
-        Chart::Bars { bars, slots: BARS, top: (top, duration(top)), line }
+        Chart::Bars { moves: self.marks_among(world, &bars), bars, slots: BARS, top: (top, duration(top)), line }
     }
 
     fn backlogs(&self, world: &Simulation) -> Chart {
@@ -99,7 +126,7 @@ impl Game {
         };
         let bars = Vec::from_iter((0..).zip(world.world().consumers.keys()).map(bar));
         let top = top(bars.iter().map(|it| it.value), 10);
-        Chart::Bars { slots: bars.len(), bars, top: (top, top.to_string()), line: None }
+        Chart::Bars { slots: bars.len(), bars, top: (top, top.to_string()), line: None, moves: Vec::new() }
     }
 
     fn beliefs(&self, world: &Simulation) -> Vec<Lane> {
@@ -124,49 +151,31 @@ impl Game {
         leader.map_or_else(|| "nobody".to_owned(), |id| self.name(id.into()))
     }
 
-    fn owners(&self, world: &Simulation, period: &Range<i64>) -> Vec<Lane> {
-        let Some(GroupId::Named(group)) = world.world().consumers.values().next().map(|it| it.group()) else {
-            return Vec::new();
+    fn batches(&self, world: &Simulation) -> Chart {
+        let unsent = world.unsent();
+        let open = unsent.first().map(|first| (*first, unsent.len()));
+        let bar = |(first, size): (RecordId, usize)| Bar {
+            id: first.count,
+            key: world.tally.orders.iter().find(|order| order.id == first).and_then(|order| order.key.clone()),
+            value: size as i64,
+            is_open: open.is_some_and(|(id, _)| id == first),
+            has_failed: false,
+            label: String::new(),
         };
-        let lane = |view: crate::world::PartitionView<'_>| {
-            let lane = world.world().lane(group, view.id);
-            let read = lane.spans.iter().map(|it| Span {
-                period: it.from.0..it.until.map_or(period.end, |at| at.0),
-                label: self.name(it.member.into()),
-                owner: Some(it.member.0.into()),
-            });
-            let first = lane.spans.first().map_or(period.end, |it| it.from.0).max(period.start);
-            let gaps = lane.gaps(Tick(first), Tick(period.end)).into_iter();
-            let gaps = gaps.map(|(from, to)| Span { period: from.0..to.0, label: "nobody".to_owned(), owner: None });
-            Lane { name: format!("partition {}", view.id.index), spans: read.chain(gaps).collect() }
-        };
-        world.partitions().map(lane).collect()
+        let sent = world.tally.batches.iter().skip(world.tally.batches.len().saturating_sub(BARS - 1));
+        let bars = Vec::from_iter(sent.copied().chain(open).map(bar));
+        let top = top(bars.iter().map(|it| it.value), 5);
+        let moves = self.marks_among(world, &bars);
+        Chart::Bars { bars, slots: BARS, top: (top, top.to_string()), line: None, moves }
     }
 }
 
-fn batches(world: &Simulation) -> Chart {
-    let unsent = world.unsent();
-    let open = unsent.first().map(|first| (*first, unsent.len()));
-    let bar = |(first, size): (RecordId, usize)| Bar {
-        id: first.count,
-        key: world.tally.orders.iter().find(|order| order.id == first).and_then(|order| order.key.clone()),
-        value: size as i64,
-        is_open: open.is_some_and(|(id, _)| id == first),
-        has_failed: false,
-        label: String::new(),
-    };
-    let sent = world.tally.batches.iter().skip(world.tally.batches.len().saturating_sub(BARS - 1));
-    let bars = Vec::from_iter(sent.copied().chain(open).map(bar));
-    let top = top(bars.iter().map(|it| it.value), 5);
-    Chart::Bars { bars, slots: BARS, top: (top, top.to_string()), line: None }
-}
-
-fn trend(world: &Simulation, period: Range<i64>) -> Chart {
+fn trend(world: &Simulation, period: Range<i64>, moves: Vec<MoveMark>) -> Chart {
     let count = world.samples.front().map_or(0, |it| it.figures.len());
     let line = |index: usize| Vec::from_iter(world.samples.iter().map(|it| (it.at.0, it.figures[index].max(0))));
     let lines = Vec::from_iter((0..count).map(line));
     let top = top(lines.iter().flatten().map(|(_, value)| *value), 5);
-    Chart::Lines { lines, period, top }
+    Chart::Lines { lines, period, top, moves }
 }
 
 /// The least round number that no value exceeds, so that the scale seldom changes.

@@ -26,7 +26,7 @@ pub struct Fault {
 /// `setup` is the toy's script, which says how a producer is started. `name` gives an endpoint's display name.
 pub(super) fn offered(world: &World, setup: &str, place: Place, name: &dyn Fn(Endpoint) -> String) -> Vec<Fault> {
     let subject = match place {
-        Place::Machine(id) => name(id),
+        Place::Machine(id) => name(face(world, id)),
         Place::Wire(link) => format!("the link from {} to {}", name(link.from), name(link.to)),
     };
     let fault = |(verb, script)| Fault { verb, subject: subject.clone(), label: format!("{verb} {subject}"), script };
@@ -35,6 +35,12 @@ pub(super) fn offered(world: &World, setup: &str, place: Place, name: &dyn Fn(En
         Place::Wire(link) if world.network.cut.contains_key(&link) => vec![fault(("Restore", line("heal", link)))],
         Place::Wire(link) => vec![fault(("Cut", line("cut", link)))],
     }
+}
+
+/// A program that reads and writes is drawn as its producer, and has that one's name.
+fn face(world: &World, id: Endpoint) -> Endpoint {
+    let own = world.producers.keys().find(|producer| world.handler_with(**producer).map(Endpoint::from) == Some(id));
+    own.map_or(id, |producer| (*producer).into())
 }
 
 fn of_process(world: &World, setup: &str, id: Endpoint) -> (&'static str, String) {
@@ -82,10 +88,13 @@ pub(super) fn is_cut_off(world: &World, id: Endpoint) -> bool {
 /// Each fault as a clause, such as "broker 2 is down". A consumer that was closed is none.
 pub(super) fn present(world: &World) -> Vec<String> {
     let is_program = |id: &Endpoint| !matches!(id, Endpoint::Producer(id) if world.handler_with(*id).is_some());
-    let of_machine = |id: Endpoint| match Health::of(world, id) {
-        Health::Crashed => Some(format!("{} is down", endpoint_name(id))),
-        Health::Frozen => Some(format!("{} is frozen", endpoint_name(id))),
-        _ => is_cut_off(world, id).then(|| format!("{} is cut off", endpoint_name(id))),
+    let of_machine = |id: Endpoint| {
+        let state = match Health::of(world, id) {
+            Health::Crashed => Some("down"),
+            Health::Frozen => Some("frozen"),
+            _ => is_cut_off(world, id).then_some("cut off"),
+        };
+        Some(format!("{} is {}", endpoint_name(face(world, id)), state?))
     };
     let is_alone = |link: &&Link| link.from < link.to && !is_cut_off(world, link.from) && !is_cut_off(world, link.to);
     let of_link = |link: &Link| format!("{} can't reach {}", endpoint_name(link.to), endpoint_name(link.from));

@@ -1,25 +1,30 @@
 //! A toy in play: its clock, its controls and its goal.
 
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::expression::{Comparison, Value, all_hold, fill};
 use super::faults::{self, Fault, Place};
 use super::goal::{GoalState, Progress};
 use super::simulation::{SAMPLE_MS, Simulation};
+use super::tally::remember;
 use super::{Control, ControlKind, Toy};
 use crate::cast::Cast;
 use crate::command::Script;
-use crate::ids::Endpoint;
+use crate::frame::Term;
+use crate::ids::{Endpoint, Tick};
 use crate::narration::endpoint_name;
 
 /// Orders, holds and the goal are looked at this often. It divides [`SAMPLE_MS`].
-const STEP_MS: i64 = 50;
+pub(super) const STEP_MS: i64 = 50;
 /// A run starts over after this many orders.
 const ORDERS_MAX: usize = 1_000;
 /// In real time.
 const HOLD_MS: i64 = 4_000;
 const NOTICE_MS: i64 = 2_500;
 const MOVE_MS: i64 = 1_000;
+/// Turns of one dial that are this close in simulated time are one move.
+const DRAG_MS: i64 = 2_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ControlState {
@@ -27,6 +32,15 @@ pub struct ControlState {
     /// A dial's position.
     pub position: usize,
     pub is_enabled: bool,
+}
+
+/// A move that has been made.
+#[derive(Clone, Debug)]
+pub(super) struct Made {
+    pub(super) at: Tick,
+    pub(super) label: String,
+    /// The dial that was turned.
+    dial: Option<usize>,
 }
 
 #[derive(Clone, Debug)]
@@ -38,9 +52,11 @@ pub struct Game {
     positions: Vec<usize>,
     pub(super) progress: Progress,
     /// Simulated time since the orders began.
-    elapsed_ms: i64,
-    /// Simulated microseconds that are due, but less than a step.
-    owed_us: i64,
+    pub(super) elapsed_ms: i64,
+    /// Real microseconds that have passed, but are worth less than a simulated millisecond.
+    pub(super) owed_us: i64,
+    /// The learner's latest, oldest first.
+    pub(super) moves: VecDeque<Made>,
     placed: usize,
     /// How many of the orders the customers have placed in turn, and the first one's credit towards another.
     turns: (usize, i64),
@@ -69,15 +85,17 @@ impl Game {
             progress: Progress::default(),
             elapsed_ms: 0,
             owed_us: 0,
+            moves: VecDeque::new(),
             placed: 0,
             turns: (0, 0),
             hold: None,
             demonstration: None,
             redeployed_ms: 0,
         };
-        game.worlds = game.scripts().iter().map(|script| Simulation::start(script)).collect();
+        game.worlds = game.scripts().iter().map(|script| Simulation::start(&game.toy, script)).collect();
+        game.begin_step();
         for _ in 0..i64::from(game.toy.warm_up_ms) / STEP_MS {
-            game.step();
+            game.play(STEP_MS);
         }
         (game.progress, game.hold) = (Progress::default(), None);
         game
@@ -104,7 +122,7 @@ impl Game {
         self.demonstration = Some((0, 0));
     }
 
-    /// Lets real time pass. Returns whether anything may look different.
+    /// Lets real time pass. Returns whether there is news that the picture has to show at once.
     pub fn advance(&mut self, real_ms: i64) -> bool {
         self.redeployed_ms = (self.redeployed_ms - real_ms).max(0);
         let has_moved = self.play_demonstration(real_ms);
@@ -112,23 +130,27 @@ impl Game {
             *left_ms = (*left_ms - real_ms).max(0);
             return has_moved;
         }
-        self.owed_us += real_ms * i64::from(self.toy.pace_ms);
-        let steps = self.owed_us / (STEP_MS * 1_000);
-        self.owed_us %= STEP_MS * 1_000;
-        for _ in 0..steps {
-            if self.holding().is_none() {
-                self.step();
-            }
-        }
+        let has_news = self.run_clock(real_ms) || self.holding().is_some();
         if self.placed >= ORDERS_MAX || self.worlds.iter().any(|world| world.cluster.is_at_limit()) {
             let won = self.goal().is_won.then(|| self.progress.clone());
             self.start_over();
             self.progress = won.unwrap_or_default();
+            return true;
         }
-        has_moved || steps > 0
+        has_moved || has_news
     }
 
-    fn step(&mut self) {
+    /// Lets simulated time pass, up to the end of a step at most.
+    pub(super) fn play(&mut self, ms: i64) {
+        self.elapsed_ms += ms;
+        self.worlds.iter_mut().for_each(|world| world.advance(ms));
+        if self.elapsed_ms % STEP_MS == 0 {
+            self.end_step();
+            self.begin_step();
+        }
+    }
+
+    fn begin_step(&mut self) {
         let toy = Arc::clone(&self.toy);
         let elapsed_ms = self.elapsed_ms;
         let is_due = |every_ms: u32| elapsed_ms % i64::from(every_ms).max(1) < STEP_MS;
@@ -139,11 +161,13 @@ impl Game {
         if let Some(chore) = toy.chore.as_ref().filter(|it| is_due(it.every_ms)) {
             self.run(&chore.script, None);
         }
-        self.elapsed_ms += STEP_MS;
-        self.worlds.iter_mut().for_each(|world| world.advance(STEP_MS));
+    }
+
+    fn end_step(&mut self) {
+        let toy = Arc::clone(&self.toy);
         self.run_agendas();
         if self.elapsed_ms % SAMPLE_MS == 0 {
-            self.worlds.iter_mut().for_each(|world| world.sample(&toy));
+            self.worlds.iter_mut().for_each(Simulation::sample);
         }
         let mut progress = self.progress.clone();
         if progress.advance(&toy, STEP_MS, &|name| self.value(name)) {
@@ -198,8 +222,11 @@ impl Game {
         }
     }
 
-    /// Whatever the learner does ends a hold and the demonstration.
-    fn take_over(&mut self) {
+    /// Whatever the learner does ends a hold and the demonstration, and is marked in the chart.
+    fn take_over(&mut self, label: String, dial: Option<usize>) {
+        let at = self.worlds[0].now();
+        self.moves.pop_back_if(|last| dial.is_some() && last.dial == dial && at.0 - last.at.0 < DRAG_MS);
+        remember(&mut self.moves, Made { at, label, dial });
         (self.demonstration, self.redeployed_ms) = (None, 0);
         self.hold.iter_mut().for_each(|(_, left_ms)| *left_ms = 0);
     }
@@ -211,7 +238,7 @@ impl Game {
         if to == from || (control.kind == ControlKind::Ratchet && to < from) {
             return;
         }
-        self.take_over();
+        self.take_over(format!("{} {}", control.label, control.values[to]), Some(index));
         self.positions[index] = to;
         match control.kind {
             ControlKind::Redeploy => self.redeploy(),
@@ -243,31 +270,39 @@ impl Game {
     pub fn press(&mut self, index: usize) {
         let toy = Arc::clone(&self.toy);
         let Some(control) = toy.controls.get(index) else { return };
-        let script = match &control.otherwise {
-            _ if self.all_hold(&control.when) => &control.script,
-            Some(other) => &other.script,
+        let (label, script) = match &control.otherwise {
+            _ if self.all_hold(&control.when) => (&control.label, &control.script),
+            Some(other) => (&other.name, &other.script),
             None => return,
         };
-        self.take_over();
+        self.take_over(label.clone(), None);
         self.positions[index] += 1;
         self.run(script, control.world);
     }
 
     /// Places an order with any text as its key.
     pub fn send(&mut self, key: &str) {
-        self.take_over();
+        self.take_over(key.to_owned(), None);
         self.place_order("typed", Some(key));
     }
 
     /// What can be done there, as the first world has it.
     #[must_use]
     pub fn faults(&self, place: Place) -> Vec<Fault> {
-        faults::offered(self.worlds[0].world(), &self.toy.script, place, &|id| self.name(id))
+        let world = self.worlds[0].world();
+        // A program that reads and writes is one process.
+        let place = match place {
+            Place::Machine(Endpoint::Producer(id)) if let Some(own) = world.handler_with(id) => {
+                Place::Machine(own.into())
+            }
+            place => place,
+        };
+        faults::offered(world, &self.toy.script, place, &|id| self.name(id))
     }
 
     /// In every world.
     pub fn inject(&mut self, fault: &Fault) {
-        self.take_over();
+        self.take_over(fault.label.clone(), None);
         self.run(&fault.script, None);
     }
 
@@ -275,7 +310,9 @@ impl Game {
     fn play_demonstration(&mut self, real_ms: i64) -> bool {
         let Some((next, waited_ms)) = self.demonstration.map(|(next, ms)| (next, ms + real_ms)) else { return false };
         let toy = Arc::clone(&self.toy);
-        let due = toy.win.get(next).filter(|it| waited_ms >= MOVE_MS && self.all_hold(&it.when));
+        // What time holds for has to be seen first.
+        let has_been_seen = self.hold.is_none_or(|(_, left_ms)| left_ms <= HOLD_MS / 2);
+        let due = toy.win.get(next).filter(|it| waited_ms >= MOVE_MS && has_been_seen && self.all_hold(&it.when));
         let has_moved = due.is_some_and(|it| self.make(&it.make));
         self.demonstration = Some(if has_moved { (next + 1, 0) } else { (next, waited_ms) });
         has_moved
@@ -367,6 +404,13 @@ impl Game {
         let unknown = conditions.filter(|it| Comparison::evaluate(it, &scope).is_none());
         let unknown = unknown.chain(texts.filter(|it| fill(it, &scope).contains('{')));
         let unknown = unknown.chain(readings.filter(|it| scope(it).is_none()));
-        scripts.map(|it| format!("script, {it}")).chain(unknown.map(|it| format!("can't read `{it}`"))).collect()
+        let terms = toy.picture.terms.iter().filter(|name| Term::ALL.iter().all(|term| term.name() != *name));
+        let unknown = unknown.chain(terms);
+        let cast = Cast::new(&toy.cast).err();
+        scripts
+            .map(|it| format!("script, {it}"))
+            .chain(cast)
+            .chain(unknown.map(|it| format!("can't read `{it}`")))
+            .collect()
     }
 }

@@ -1,9 +1,12 @@
 //! A scene's toy: a cluster that runs by itself, a dial or two, a readout and a goal.
 //!
 //! A [`Toy`] is its description, as a scene's `toy.toml` gives it. A [`Game`] plays one, and a [`ToyFrame`] is what
-//! there is to draw. The page and the tests play through the same [`Game`].
+//! there is to draw: the same frames as in a scene's steps, and a readout. The page and the tests play through the same
+//! [`Game`].
 
+mod caption;
 mod chart;
+mod clock;
 mod expression;
 mod faults;
 mod frame;
@@ -11,15 +14,19 @@ mod game;
 mod goal;
 mod reading;
 mod simulation;
+mod stage;
 mod tally;
+mod window;
 
-pub use chart::{Bar, Chart, Lane, Span};
+pub use chart::{Bar, Chart, Lane, MoveMark, Span};
 pub use faults::{Fault, Place};
-pub use frame::{Cell, CellState, Log, Machine, Reader, ToyFrame, WorldFrame};
+pub use frame::{ToyFrame, WorldFrame};
 pub use game::{ControlState, Game};
 pub use goal::GoalState;
 
 use std::collections::BTreeMap;
+
+use crate::frame::{Term, Terms};
 
 /// Its scripts and texts are templates: `{name}` stands for a dial's value or for a reading. A condition compares two
 /// such names, or one and a number, as in `backlog >= 8`.
@@ -33,7 +40,7 @@ pub struct Toy {
     pub cast: BTreeMap<String, String>,
     /// Empty for a single world.
     pub worlds: Vec<Variant>,
-    /// Simulated milliseconds in one real second.
+    /// Simulated milliseconds in one real second, while nothing is on its way.
     pub pace_ms: u32,
     /// How long orders have been flowing when it is first seen.
     pub warm_up_ms: u32,
@@ -75,28 +82,32 @@ pub struct Orders {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default, deny_unknown_fields))]
 pub struct Picture {
-    /// A close-up's name, if one takes the place of the toy's own picture.
+    /// A close-up's name. Without one, the picture is the stage with its logs.
     pub close_up: Option<String>,
+    /// What the stage may show, by the names that a scene introduces them with.
+    pub terms: Vec<String>,
     pub details: Vec<Detail>,
-    /// How many records a log has room for. With 0, they are as large as elsewhere.
-    pub slots: u32,
-    /// How many partitions it has room for, each with its reader beside it.
-    pub partitions: u32,
+    /// Records get narrower until this many are in view.
+    pub columns: u32,
+    /// What the high watermark's tag says instead of the term.
+    pub watermark: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "kebab-case"))]
 pub enum Detail {
-    Batches,
-    Controllers,
     /// Each broker has its Crash button at all times.
     Crashes,
-    Doubles,
-    HighWatermark,
-    InSync,
-    /// The gaps that compaction leaves are closed, and a reader shows its table.
-    Packed,
-    Positions,
+    /// What a log has lost lately.
+    Cuts,
+    /// Followers' fetches travel, and the answers that have no records.
+    Fetches,
+    /// Brokers' heartbeats travel, and the controller's news.
+    Heartbeats,
+    /// Replies to writes travel, and the writer shows what it is waiting for.
+    Replies,
+    /// The whole log, and the cleaner on its way through it.
+    Sweep,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -141,6 +152,14 @@ pub enum ControlKind {
     Button,
     /// A field that sends an order with the key that is typed.
     Key,
+}
+
+impl Control {
+    /// A dial with so few positions that each gets a button.
+    #[must_use]
+    pub fn is_choice(&self) -> bool {
+        self.kind.is_dial() && self.values.len() <= 4
+    }
 }
 
 impl ControlKind {
@@ -188,8 +207,6 @@ pub enum ChartKind {
     Trend,
     /// Whom each machine took for the leader.
     Beliefs,
-    /// Who read each partition.
-    Owners,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -249,5 +266,10 @@ impl Toy {
     #[must_use]
     pub fn shows(&self, detail: Detail) -> bool {
         self.picture.details.contains(&detail)
+    }
+
+    fn terms(&self) -> Terms {
+        let named = Term::ALL.into_iter().filter(|term| self.picture.terms.iter().any(|name| name == term.name()));
+        named.fold(Terms::NONE, Terms::with)
     }
 }

@@ -68,7 +68,7 @@ impl Simulation {
             "partitions" => world.partitions_of_users().len(),
             "unaware" => followers().filter(|it| it.replica.high_watermark < acknowledged_end()).count(),
             "exposed" => followers().filter(|it| it.replica.log.log_end() < acknowledged_end()).count(),
-            "cuts" => self.tally.cuts.values().filter(|(at, _)| self.is_recent(*at)).count(),
+            "cuts" => self.tally.cuts.values().filter(|at| self.is_recent(**at)).count(),
             "leader" => return Some(view.leader().map_or(0, |(it, _)| it.id.0.into())),
             "flushed" => return Some(view.brokers().next().map_or(0, |it| it.replica.disk.flushed.0)),
             "records" => return Some(self.length()),
@@ -197,7 +197,7 @@ fn log_end(view: PartitionView<'_>) -> i64 {
 }
 
 /// The offsets of the records that stem from the same order as an earlier one.
-pub(super) fn doubles(view: PartitionView<'_>) -> Vec<Offset> {
+fn doubles(view: PartitionView<'_>) -> Vec<Offset> {
     let Some((_, replica)) = readable_replica(view) else { return Vec::new() };
     let mut seen = std::collections::BTreeSet::new();
     let records = replica.log.batches().flat_map(|batch| batch.offsets_and_names());

@@ -1,11 +1,13 @@
 //! One of a toy's worlds: its cluster, what it has been told to do, and what has been noted about it.
 
 use std::collections::VecDeque;
+use std::sync::Arc;
 
 use super::tally::{Reads, Tally, remember};
-use super::{ChartKind, Toy};
+use super::window::Window;
+use super::{ChartKind, Toy, clock};
 use crate::command::{Command, Script};
-use crate::ids::{BrokerId, Endpoint, PartitionId, ProducerIndex, Tick};
+use crate::ids::{BrokerId, Endpoint, MessageId, PartitionId, ProducerIndex, Tick};
 use crate::live::{LiveCluster, Playhead};
 use crate::queries::metadata;
 use crate::refusal::try_first_step;
@@ -24,7 +26,11 @@ pub(super) struct Sample {
 
 #[derive(Clone, Debug)]
 pub(super) struct Simulation {
+    toy: Arc<Toy>,
     pub(super) cluster: LiveCluster,
+    pub(super) window: Window,
+    /// The messages on their way that are drawn.
+    pub(super) traffic: Vec<MessageId>,
     /// The producer that places the orders, which is the script's first.
     pub(super) writer: ProducerIndex,
     pub(super) tally: Tally,
@@ -38,13 +44,16 @@ pub(super) struct Simulation {
 }
 
 impl Simulation {
-    pub(super) fn start(script: &str) -> Simulation {
+    pub(super) fn start(toy: &Arc<Toy>, script: &str) -> Simulation {
         let script = Script::parse(script).script;
         let mut cluster = LiveCluster::start(&script, None);
         cluster.seek(Tick(script.duration_ms()));
         Simulation {
             writer: cluster.world().producers.keys().next().copied().unwrap_or(ProducerIndex(1)),
+            toy: Arc::clone(toy),
             cluster,
+            window: Window::default(),
+            traffic: Vec::new(),
             tally: Tally::default(),
             samples: VecDeque::new(),
             cleaned_to: 0,
@@ -81,11 +90,17 @@ impl Simulation {
 
     pub(super) fn advance(&mut self, ms: i64) {
         let (to, writer, cleanings) = (self.now().plus_ms(ms), self.writer, self.tally.cleanings);
-        let tally = &mut self.tally;
-        self.cluster.seek_with(to, &mut |head, to| play(head, to, tally, writer));
+        let (tally, window) = (&mut self.tally, &mut self.window);
+        self.cluster.seek_with(to, &mut |head, to| play(head, to, writer, tally, window));
+        self.catch_up();
         if self.tally.cleanings > cleanings {
             self.cleaned_to = self.length();
         }
+    }
+
+    fn catch_up(&mut self) {
+        self.window.catch_up(&self.cluster);
+        self.traffic = clock::traffic(&self.toy, self.cluster.world());
     }
 
     /// Puts a script's lines on the agenda, and returns when the last is due.
@@ -121,14 +136,16 @@ impl Simulation {
         let mut head = self.cluster.edit();
         let now = head.run.now();
         head.run.insert(head.script, &commands);
-        play(&mut head, now, &mut self.tally, self.writer);
+        play(&mut head, now, self.writer, &mut self.tally, &mut self.window);
+        self.catch_up();
         let started_after = self.tally.orders.back().map(|order| order.id);
         for id in self.cluster.world().consumers.keys() {
             self.tally.reads.entry(*id).or_insert(Reads { started_after, ..Reads::default() });
         }
     }
 
-    pub(super) fn sample(&mut self, toy: &Toy) {
+    pub(super) fn sample(&mut self) {
+        let toy = &self.toy;
         let figures = toy.readout.figures.iter().map(|it| self.read(&it.reading).map_or(0, |it| it.number)).collect();
         let beliefs = if toy.readout.chart == Some(ChartKind::Beliefs) { self.beliefs() } else { Vec::new() };
         let backlogs = self.partitions().map(|view| self.backlog(view)).collect();
@@ -148,6 +165,9 @@ impl Simulation {
     }
 }
 
-fn play(head: &mut Playhead<'_>, to: Tick, tally: &mut Tally, writer: ProducerIndex) {
-    head.play_observing(to, &mut |event| tally.push(event, writer));
+fn play(head: &mut Playhead<'_>, to: Tick, writer: ProducerIndex, tally: &mut Tally, window: &mut Window) {
+    head.play_observing(to, &mut |event| {
+        tally.push(event, writer);
+        window.push(event);
+    });
 }

@@ -6,7 +6,7 @@ use kafka_lab_sim::event::{ConsumerEvent, EventKind, LogEvent, ProducerEvent};
 use kafka_lab_sim::features::TierEvent;
 
 use crate::event::Event;
-use crate::ids::{BrokerId, ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
+use crate::ids::{BrokerId, ConsumerIndex, PartitionId, ProducerIndex, RecordId, Tick};
 
 /// How many orders and batches are remembered.
 const HISTORY: usize = 120;
@@ -31,6 +31,8 @@ impl Order {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reads {
     pub(super) total: usize,
+    /// Oldest first.
+    pub(super) latest: VecDeque<RecordId>,
     /// Of the records that had been written before it first started.
     pub(super) old: usize,
     /// The last order that had been placed by then.
@@ -41,14 +43,16 @@ pub(super) struct Reads {
 pub(super) struct Tally {
     /// The writer's, oldest first.
     pub(super) orders: VecDeque<Order>,
+    /// How many there have been in all.
+    pub(super) placed: usize,
     /// The first record and the size of each of the writer's batches.
     pub(super) batches: VecDeque<(RecordId, usize)>,
     /// How many orders the writer hadn't sent when it last ended.
     pub(super) dropped: usize,
     pub(super) is_flushing: bool,
     pub(super) reads: BTreeMap<ConsumerIndex, Reads>,
-    /// Each broker's last truncation: when it was, and where it cut.
-    pub(super) cuts: BTreeMap<BrokerId, (Tick, Offset)>,
+    /// When each broker last truncated its log.
+    pub(super) cuts: BTreeMap<BrokerId, Tick>,
     pub(super) cleanings: usize,
     /// Where the latest new replica began to copy, because the rest is in the remote store.
     pub(super) rebuilt_at: i64,
@@ -68,6 +72,7 @@ impl Tally {
                 }
                 let order = Order { id, key, value, placed_at: event.tick, settled_at: None, has_failed: false };
                 remember(&mut self.orders, order);
+                self.placed += 1;
             }
             EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {
                 self.settle(event.tick, false, |id| records.contains(&id))
@@ -88,10 +93,11 @@ impl Tally {
             EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) => {
                 let reads = self.reads.entry(*consumer).or_default();
                 reads.total += records.len();
+                records.iter().for_each(|(_, id)| remember(&mut reads.latest, *id));
                 reads.old += records.iter().filter(|(_, id)| Some(*id) <= reads.started_after).count();
             }
             EventKind::Log(LogEvent::LogTruncated { broker, from, to, .. }) if to < from => {
-                self.cuts.insert(*broker, (event.tick, *to));
+                self.cuts.insert(*broker, event.tick);
             }
             EventKind::Tier(TierEvent::ReplicaRebuilt { to, .. }) => {
                 self.rebuilt_at = to.0;

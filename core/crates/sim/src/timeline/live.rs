@@ -83,12 +83,8 @@ impl LiveRun {
         self.play_sharing_events(script, to, &mut |event| on_discard(event));
     }
 
-    pub(crate) fn play_sharing_events(
-        &mut self,
-        script: &mut Script,
-        to: Tick,
-        on_discard: &mut dyn FnMut(&Arc<Event>),
-    ) {
+    /// The same for a caller that keeps some of the events.
+    pub fn play_sharing_events(&mut self, script: &mut Script, to: Tick, on_discard: &mut dyn FnMut(&Arc<Event>)) {
         let mut has_arrived = false;
         while !has_arrived && !self.is_cut {
             match self.wait {

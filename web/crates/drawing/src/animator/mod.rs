@@ -161,6 +161,10 @@ impl Animator {
         self.viewport
     }
 
+    pub fn scroll_px(&self) -> f64 {
+        self.viewport.scroll / self.viewport.scale
+    }
+
     pub fn goal_viewport(&self) -> Viewport {
         self.camera.map_or(self.viewport, |(_, to, _)| to)
     }

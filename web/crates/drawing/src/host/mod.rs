@@ -29,6 +29,7 @@ use web_sys::{Element, HtmlElement, MouseEvent};
 
 use self::handles::Slot;
 use self::origins::Origins;
+use crate::paint::shape::point;
 
 /// What a prerendered lesson draws its picture for.
 pub const STILL_WIDTHS: [f64; 3] = [360.0, 600.0, 900.0];
@@ -109,9 +110,11 @@ impl Host {
             slots: RwSignal::default(),
             is_measuring: StoredValue::new(false),
         };
-        let origins = area.map(|area| area.origins).unwrap_or_default();
+        let Carried(origins) = use_context().unwrap_or_default();
         Effect::new(move |_| host.frame.get().map(|frame| host.mount(&frame, take(&mut *origins.write_value()))));
-        on_cleanup(move || _ = origins.try_set_value(host.read(Surface::origins).unwrap_or_default()));
+        on_cleanup(move || {
+            _ = host.read(Surface::origins).filter(|it| !it.is_empty()).map(|it| origins.try_set_value(it))
+        });
         use_window_event(leptos::ev::scroll, move |_| host.forget_window());
         use_window_event(leptos::ev::resize, move |_| host.forget_window());
         host
@@ -145,9 +148,10 @@ impl Host {
     }
 
     fn measure(self) {
-        let Some(size) = self.frame.get_untracked().and_then(|frame| BoxSize::of(&frame)) else { return };
+        let Some(frame) = self.frame.get_untracked() else { return };
+        let (Some(size), bounds) = (BoxSize::of(&frame), frame.get_bounding_client_rect()) else { return };
         self.forget_window();
-        self.update(|surface| surface.resize(size));
+        self.update(|surface| surface.resize(size, point(bounds.x(), bounds.y())));
         set_if_changed(self.size, Some(size));
     }
 
@@ -214,18 +218,22 @@ impl Host {
 #[derive(Clone, Copy, Debug)]
 pub struct Buttonless;
 
+/// In the context of pictures that take each other's place. A new one's machines move in from where the previous one had
+/// them.
+#[derive(Clone, Copy, Default)]
+pub struct Carried(StoredValue<Origins>);
+
 #[derive(Clone)]
 struct StageArea {
     buttons: ViewFn,
-    origins: StoredValue<Origins>,
 }
 
-/// A place for one picture after another, with [`Handles`] as its `buttons`. A new picture's machines move in
-/// from where the previous one had them.
+/// A place for one picture after another, with [`Handles`] as its `buttons`.
 pub fn stage_area(buttons: ViewFn, picture: impl Fn() -> AnyView + Send + 'static) -> AnyView {
-    let origins = StoredValue::default();
+    let carried: Carried = use_context().unwrap_or_default();
     let shown = move || {
-        provide_context(StageArea { buttons: buttons.clone(), origins });
+        provide_context(StageArea { buttons: buttons.clone() });
+        provide_context(carried);
         picture()
     };
     shown.into_any()

@@ -55,6 +55,8 @@ pub struct Surface {
     /// For when very much moves at once.
     pub(super) crowd: Option<Crowd>,
     size: BoxSize,
+    /// Of the box in the window, when it was last measured.
+    corner: Point,
     /// The box's height follows the picture's, which has changed since the box was measured.
     is_size_stale: bool,
     /// Heights that are to be scrolled into view once the box's size is known.
@@ -75,6 +77,7 @@ impl Surface {
             moving_ms: None,
             crowd: None,
             size: BoxSize::default(),
+            corner: Point::default(),
             is_size_stale: false,
             revealed: None,
         })
@@ -86,7 +89,7 @@ impl Surface {
             && !matches!(transition, Transition::Live(_))
             && animator.goal_viewport().height.total_cmp(&viewport.height).is_ne();
         self.moving_ms.take_if(|_| transition == Transition::Live(true));
-        let bodies = std::mem::take(&mut self.origins).bodies(&shapes, viewport);
+        let bodies = std::mem::take(&mut self.origins).bodies(&shapes, viewport, self.corner);
         match transition {
             _ if !bodies.is_empty() && wants_transitions() => {
                 animator.retarget(bodies, viewport, 0.0);
@@ -135,6 +138,11 @@ impl Surface {
         self.animator.picture()
     }
 
+    /// How far the logs are scrolled at this moment, in the picture's units.
+    pub fn scroll_px(&self) -> f64 {
+        self.animator.scroll_px()
+    }
+
     /// The part of a crowd that has to be drawn, while there is one: the heights that the window shows.
     pub fn crowd_heights(&mut self) -> Option<(f64, f64)> {
         self.crowd.as_mut().map(Crowd::heights)
@@ -148,9 +156,8 @@ impl Surface {
 
     /// Where the pointer is, on a plane.
     pub fn locate(&self, event: &MouseEvent, plane: Plane) -> Point {
-        let Viewport { scroll, scale, .. } = self.animator.viewport();
         let at = self.camera.locate(point(event.client_x().into(), event.client_y().into()));
-        if plane == Plane::Scrolled { at + point(scroll / scale, 0.0) } else { at }
+        if plane == Plane::Scrolled { at + point(self.scroll_px(), 0.0) } else { at }
     }
 
     /// The heights of the picture that its box shows, in CSS pixels.
@@ -167,8 +174,8 @@ impl Surface {
         self.revealed = Some((top, bottom));
     }
 
-    pub(super) fn resize(&mut self, size: BoxSize) {
-        (self.size, self.is_size_stale) = (size, self.is_resizing_box());
+    pub(super) fn resize(&mut self, size: BoxSize, corner: Point) {
+        (self.size, self.corner, self.is_size_stale) = (size, corner, self.is_resizing_box());
         self.camera.height_max = size.shrinks.then_some(size.height);
     }
 
@@ -215,7 +222,7 @@ impl Surface {
     }
 
     pub(super) fn origins(&self) -> Origins {
-        Origins::of(self.shapes(), self.animator.goal_viewport(), self.camera.scroll_top)
+        Origins::of(self.shapes(), self.animator.goal_viewport(), self.camera.scroll_top, self.corner)
     }
 }
 

@@ -14,6 +14,8 @@ pub(crate) const RADIUS: f64 = 7.0;
 const EDGE: f64 = 3.0;
 /// A lower record only has its key.
 pub(crate) const TWO_LINES: f64 = 30.0;
+/// A narrower record only has its key's initial.
+pub(crate) const FACE_PX_MIN: f64 = 25.0;
 /// From this width on, a record has room for a letter.
 const CHIP_PX_MAX: f64 = 19.0;
 
@@ -43,6 +45,9 @@ pub(crate) fn face_in(
     [key, value]: [Option<&str>; 2],
     is_striped: bool,
 ) -> Shape {
+    if area.width < FACE_PX_MIN {
+        return small_in(colours, shape, area, key, is_striped);
+    }
     texts(blank(shape, area, key_fill::hue_in(colours, key), is_striped), area, key, value, text_classes(is_striped))
 }
 

@@ -97,7 +97,8 @@ impl Bounds {
         Bounds { x: self.x + by.x, y: self.y + by.y, ..self }
     }
 
-    pub(crate) fn scaled(self, by: f64) -> Bounds {
+    #[must_use]
+    pub fn scaled(self, by: f64) -> Bounds {
         rect(self.x * by, self.y * by, self.width * by, self.height * by)
     }
 
@@ -272,6 +273,8 @@ pub enum Role {
     Cell,
     /// A log's end, its high watermark, or a reader's position or committed offset.
     Mark,
+    /// A labelled line through a log, such as the cleaner's.
+    Cursor,
     /// A record that is still in its producer.
     Unsent,
     Message,
@@ -281,6 +284,8 @@ pub enum Role {
     Slider,
     /// The place for an action's button. It isn't painted.
     Slot(actions::Target),
+    /// The place for one of a toy's controls, by its index.
+    Control(usize),
 }
 
 /// What makes a shape clickable and focusable.

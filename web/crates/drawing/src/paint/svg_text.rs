@@ -10,12 +10,7 @@ pub fn of_shapes(shapes: &[Shape], viewport: Bounds, label: &str) -> String {
 
 /// The scrolled plane is clipped to `window`.
 pub(crate) fn document(shapes: &[Shape], viewport: Bounds, window: Option<Bounds>, label: &str) -> String {
-    let (width, height) = (element::number(viewport.width), element::number(viewport.height));
-    let mut svg = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage-svg\" width=\"{width}\" height=\"{height}\" \
-         viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"{}\">",
-        escape(label)
-    );
+    let (height, mut svg) = (element::number(viewport.height), String::new());
     plane(&mut svg, shapes, Plane::Back);
     svg.push_str(&window.map_or_else(
         || "<g>".to_owned(),
@@ -30,8 +25,18 @@ pub(crate) fn document(shapes: &[Shape], viewport: Bounds, window: Option<Bounds
     plane(&mut svg, shapes, Plane::Scrolled);
     svg.push_str("</g></g><g>");
     plane(&mut svg, shapes, Plane::Fixed);
-    svg.push_str("</g></svg>");
-    svg
+    svg.push_str("</g>");
+    around(&svg, viewport.width, viewport.height, label)
+}
+
+/// The `<svg>` element with this inside.
+pub(crate) fn around(inside: &str, width: f64, height: f64, label: &str) -> String {
+    let (width, height) = (element::number(width), element::number(height));
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage-svg\" width=\"{width}\" height=\"{height}\" \
+         viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"{}\">{inside}</svg>",
+        escape(label)
+    )
 }
 
 fn plane(svg: &mut String, shapes: &[Shape], plane: Plane) {

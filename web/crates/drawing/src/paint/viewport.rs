@@ -20,6 +20,12 @@ impl Viewport {
         Viewport { scale, width, height, content_width: width, ..Viewport::default() }
     }
 
+    /// The same picture, so many times as large.
+    #[must_use]
+    pub fn zoomed(self, by: f64) -> Viewport {
+        Viewport::default().lerp(self, by)
+    }
+
     #[must_use]
     pub fn lerp(self, to: Viewport, t: f64) -> Viewport {
         let mix = |of: fn(Viewport) -> f64| of(self) + (of(to) - of(self)) * t;

@@ -1,4 +1,4 @@
-//! A toy's dials, buttons and fields.
+//! A toy's dials, choices, buttons and fields.
 
 use kafka_lab_play::toy::{Control, ControlKind, Site};
 use leptos::html::Input;
@@ -16,6 +16,7 @@ pub(super) fn control(play: Play, index: usize, control: &Control) -> AnyView {
         }
         .into_any(),
         ControlKind::Key => key_field(play, control),
+        _ if control.is_choice() => choice(play, index, control, Signal::derive(move || state.read().position)),
         kind => dial(Dial {
             label: control.label.clone(),
             site: control.on,
@@ -51,20 +52,44 @@ pub(super) fn dial(Dial { label, site, values, position, acts_on_release, turn }
         held.set(waits.then_some(to));
         event_target::<web_sys::HtmlInputElement>(event).set_value(&untrack(shown).to_string());
     };
-    let class = match site {
-        Site::Writer => "toy-dial cv-producer",
-        Site::Logs => "toy-dial cv-leading",
-        Site::Readers => "toy-dial cv-consumer",
-        Site::Link => "toy-dial high-watermark",
-    };
     view! {
-        <label class=class>
+        <label class=format!("toy-dial {}", tone(site))>
             <span>{label}</span>
             <b aria-hidden="true">{move || text()}</b>
             <input type="range" max=last.to_string() prop:value=move || shown().to_string()
                 aria-valuetext=move || text()
                 on:input=move |event| moved(&event, false) on:change=move |event| moved(&event, true)/>
         </label>
+    }
+    .into_any()
+}
+
+fn tone(site: Site) -> &'static str {
+    match site {
+        Site::Writer => "cv-producer",
+        Site::Logs => "cv-leading",
+        Site::Readers => "cv-consumer",
+        Site::Link => "high-watermark",
+    }
+}
+
+fn choice(play: Play, index: usize, control: &Control, position: Signal<usize>) -> AnyView {
+    let is_ratchet = control.kind == ControlKind::Ratchet;
+    let option = |(to, text): (usize, &String)| {
+        view! {
+            <label>
+                <input type="radio" name=format!("toy-{}", control.id) prop:checked=move || position.get() == to
+                    disabled=move || is_ratchet && to < position.get()
+                    on:change=move |_| play.act(|game| game.turn(index, to))/>
+                {text.clone()}
+            </label>
+        }
+    };
+    view! {
+        <div class=format!("toy-choice {}", tone(control.on)) role="radiogroup" aria-label=control.label.clone()>
+            <span aria-hidden="true">{control.label.clone()}</span>
+            <div>{control.values.iter().enumerate().map(option).collect_view()}</div>
+        </div>
     }
     .into_any()
 }

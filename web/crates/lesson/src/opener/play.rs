@@ -9,7 +9,7 @@ use super::Opener;
 use web_platform::animation::use_animation_frames;
 use web_platform::signals::{on_change, set_if_changed};
 
-/// The picture glides from one frame to the next, so it needs no more than this.
+/// Traffic moves with the clock, and its news is drawn at once. The rest needs no more than this.
 const REDRAW_MS: f64 = 100.0;
 /// A longer gap between two frames is dropped, so that a slow device doesn't fall further and further behind.
 const FRAME_MS_MAX: f64 = 100.0;
@@ -20,6 +20,8 @@ pub(super) struct Play {
     pub(super) opener: Opener,
     game: StoredValue<Game>,
     pub(super) frame: RwSignal<Arc<ToyFrame>>,
+    /// The simulated time.
+    pub(super) clock_ms: RwSignal<f64>,
     pub(super) controls: RwSignal<Vec<ControlState>>,
 }
 
@@ -28,15 +30,21 @@ impl Play {
         let game = Game::new(Arc::clone(toy));
         let (frame, controls) = (RwSignal::new(Arc::new(game.frame())), RwSignal::new(game.controls()));
         opener.goal.set(Some(game.goal()));
-        let play = Play { opener, game: StoredValue::new(game), frame, controls };
+        let play =
+            Play { opener, clock_ms: RwSignal::new(game.clock_ms()), game: StoredValue::new(game), frame, controls };
+        // A paused picture shows one instant.
+        on_change(move || opener.is_playing.get(), move |_| play.redraw());
         on_change(move || opener.demonstrations.get(), move |_| play.act(Game::demonstrate));
         let since_redraw_ms = StoredValue::new(0.0);
         use_animation_frames(Signal::derive(move || opener.is_playing.get() && is_on_screen.get()), move |ms| {
             let (before_ms, now_ms) = (since_redraw_ms.get_value(), since_redraw_ms.get_value() + ms.min(FRAME_MS_MAX));
-            play.game.write_value().advance(now_ms as i64 - before_ms as i64);
-            since_redraw_ms.set_value(now_ms % REDRAW_MS);
-            if now_ms >= REDRAW_MS {
+            let has_news = play.game.write_value().advance(now_ms as i64 - before_ms as i64);
+            if has_news || now_ms >= REDRAW_MS {
+                since_redraw_ms.set_value(now_ms.fract());
                 play.redraw();
+            } else {
+                since_redraw_ms.set_value(now_ms);
+                set_if_changed(play.clock_ms, play.read(Game::clock_ms));
             }
         });
         play
@@ -61,6 +69,7 @@ impl Play {
     fn redraw(self) {
         let (frame, controls, goal) = self.read(|game| (game.frame(), game.controls(), game.goal()));
         self.frame.set(Arc::new(frame));
+        set_if_changed(self.clock_ms, self.read(Game::clock_ms));
         set_if_changed(self.controls, controls);
         set_if_changed(self.opener.goal, Some(goal));
     }

@@ -6,7 +6,7 @@ use kafka_lab_content::picture::View;
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_picture::close_up::Kind;
 use kafka_lab_picture::cluster::{Entity, Target};
-use kafka_lab_play::toy::Toy;
+use kafka_lab_play::toy::{Control, Toy};
 use leptos::html::Div;
 use leptos::prelude::*;
 
@@ -16,7 +16,7 @@ use super::{Opener, controls};
 use web_drawing::caption::publish_caption;
 use web_drawing::paint::shape::{Bounds, point};
 use web_drawing::pictures::close_up::{CloseUpView, Press};
-use web_drawing::pictures::toy::{Slot, toy_view};
+use web_drawing::pictures::toy::{Slot, has_two_lines, toy_view};
 use web_drawing::sentence::with_identifiers;
 use web_platform::animation::use_is_on_screen;
 use web_platform::dom::bounds_of;
@@ -31,7 +31,10 @@ pub(super) fn stage(opener: Opener, toy: &Arc<Toy>) -> AnyView {
     let (slots, selection) = (RwSignal::new(Vec::<(Slot, Bounds)>::new()), RwSignal::new(None));
     let control = |(index, control)| {
         let place = Memo::new(move |_| slots.read().iter().find(|it| it.0 == Slot::Control(index)).map(|it| it.1));
-        placed("toy-slot", place, controls::control(play, index, control))
+        let own = Control::clone(control);
+        let is_high = Memo::new(move |_| place.get().is_some_and(|slot| has_two_lines(&own, slot)));
+        let control = view! { <div class="toy-control" class:has-two-lines=is_high>{controls::control(play, index, control)}</div> };
+        placed("toy-slot", place, control.into_any())
     };
     let kind = toy.picture.close_up.as_deref().and_then(View::close_up_named);
     let close_up = kind.map(|kind| prerendered(move || toy_close_up(play, kind, selection)));
@@ -47,7 +50,7 @@ pub(super) fn stage(opener: Opener, toy: &Arc<Toy>) -> AnyView {
                 <div class="toy-area" node_ref=area>
                     {close_up}
                     <div class="toy-box">
-                        {toy_view(words::PICTURE, Arc::clone(toy), play.frame.into(), slots)}
+                        {toy_view(words::PICTURE, Arc::clone(toy), play.frame.into(), play.clock_ms.into(), slots)}
                         {toy.controls.iter().enumerate().map(control).collect_view()}
                         {faults::buttons(play, slots, selection)}
                     </div>

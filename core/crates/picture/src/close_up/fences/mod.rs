@@ -17,7 +17,7 @@ use crate::narration::sentence_case;
 use crate::transactions::{ProducerStep, TransactionState};
 use crate::world::{Consumer, Producer, World};
 
-/// A request that has been on its way for longer is shown as delayed.
+/// A request that has been on its way for longer, and for longer than two hops, is shown as delayed.
 const DELAY_MS: i64 = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -186,8 +186,8 @@ impl Scene<'_> {
         };
         let (reader, has_partition) = (self.body(consumer.id), world.places(consumer.id).next().is_some());
         let requests = checks.requests_of(from).cloned().map(|it| {
-            let is_late =
-                self.now.0 - it.sent_at.0 > DELAY_MS || world.network.held.contains_key(&Link { from, to: it.id.to });
+            let is_late = self.now.0 - it.sent_at.0 > DELAY_MS.max(2 * i64::from(world.network.latency_ms))
+                || world.network.held.contains_key(&Link { from, to: it.id.to });
             if it.progress == Progress::Sent && is_late { Request { progress: Progress::Delayed, ..it } } else { it }
         });
         let blocking_call = world.blocking_call(consumer.id);

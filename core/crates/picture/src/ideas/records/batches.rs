@@ -66,7 +66,7 @@ pub(super) fn batches(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
             draw::note(frame, id, format!("{records} in {}", count(in_flight().count(), "batch")), Tone::Accent);
         }
     }
-    for log in logs(context, frame) {
+    for log in logs(context.world, frame) {
         for batch in log.tape.batches.iter().rev().take(6).rev() {
             let label = if batch.base == batch.last { "batch" } else { "one batch" };
             draw::span(frame, &log.tape.id, batch.base..batch.last.plus(1), label, Tone::Accent);

@@ -1,17 +1,20 @@
 //! The log cleaner: when it starts, the offset map that it builds, and its sweep through the log.
 
+use std::sync::Arc;
+
 use super::{Context, Log, announce, draw, logs, only, partition_of, written};
-use crate::event::{EventKind, LogEvent};
-use crate::frame::picture::{Annotation, Host, Instrument, Row, Tone};
+use crate::event::{Event, EventKind, LogEvent};
+use crate::frame::picture::{Annotation, Host, Instrument, Parcel, ParcelState, Row, Tone};
 use crate::frame::{Cell, CellKind, CompactionView, Frame, dirty_words};
 use crate::ids::{Offset, Tick};
 use crate::seam::Part;
 use crate::state::RunningCleaning;
 use crate::words::{count, duration};
+use crate::world::World;
 
 /// Marks the records that a later one with the same key has replaced.
 pub(super) fn outdated(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    for log in logs(context, frame) {
+    for log in logs(context.world, frame) {
         for (index, cell) in log.tape.cells.iter().enumerate().filter(|(_, cell)| cell.key.is_some()) {
             if log.tape.cells[index + 1..].iter().any(|later| later.key == cell.key) {
                 log.stamp(frame, cell.offset, "old", Tone::Warning);
@@ -20,16 +23,26 @@ pub(super) fn outdated(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     }
 }
 
-/// A cleaning in brief: the replaced records are struck out as the sweep passes them, and then vanish.
 pub(super) fn sweep(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    let compacted = logs(context, frame).into_iter().find(|log| log.tape.compaction.is_some());
-    let cleaning = compacted.and_then(|log| last_cleaning(context, &log));
-    let Some((log, view)) = take_compacted(context, frame) else { return };
+    show_sweep(context.world, context.step_events(), frame);
+}
+
+/// A cleaning in brief, at the frame's time: the replaced records are struck out as the sweep passes them, and then
+/// vanish. The sweep spends no time on the gaps that earlier cleanings have left.
+pub fn show_sweep(world: &World, events: &[Arc<Event>], frame: &mut Frame) {
+    let compacted = logs(world, frame).into_iter().find(|log| log.tape.compaction.is_some());
+    let cleaning = compacted.and_then(|log| last_cleaning(events, &log));
+    let Some((log, view)) = take_compacted(world, frame) else { return };
     let Some((began, cleaning)) = cleaning.filter(|_| view.latest.is_some()) else { return };
-    let (start, duration_ms) = (log.tape.log_start, (cleaning.until.0 - began.0).max(1));
-    let swept = start.plus((cleaning.upper_bound.0 - start.0) * (context.world.tick.0 - began.0) / duration_ms);
-    for gone in cleaning.cleaned.gone.iter().filter(|gone| gone.offset < swept) {
-        log.ghosts(context, frame, only(gone.offset));
+    let is_ahead = |cell: &&Cell| cell.kind != CellKind::Gap && cell.offset < cleaning.upper_bound;
+    let ahead = Vec::from_iter(log.tape.cells.iter().filter(is_ahead));
+    let passed = ahead.len() as i64 * (frame.tick.0 - began.0) / (cleaning.until.0 - began.0).max(1);
+    let swept = ahead.get(passed as usize).map_or(cleaning.upper_bound, |cell| cell.offset);
+    let is_gone = |cell: &Cell| cell.offset < swept && cleaning.cleaned.gone.iter().any(|it| it.offset == cell.offset);
+    log.edit(frame, |tape| tape.cells.retain(|cell| !is_gone(cell)));
+    for cell in log.tape.cells.iter().filter(|cell| is_gone(cell)) {
+        let record = Parcel { state: ParcelState::Removed, ..cell.into() };
+        draw::annotate(frame, &log.tape.id, Annotation::Ghost { at: cell.offset, record });
     }
     cleaning.latest.iter().filter(|offset| **offset < swept).for_each(|kept| log.ring(frame, *kept, Tone::Good));
     frame.picture.scroll_to = Some(swept.plus(-3));
@@ -37,8 +50,8 @@ pub(super) fn sweep(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 }
 
 /// The first compacted log. The caller draws its state, so this takes that out of the frame.
-fn take_compacted(context: &Context<'_>, frame: &mut Frame) -> Option<(Log, CompactionView)> {
-    let mut logs = logs(context, frame).into_iter();
+fn take_compacted(world: &World, frame: &mut Frame) -> Option<(Log, CompactionView)> {
+    let mut logs = logs(world, frame).into_iter();
     let (view, log) = logs.find_map(|mut log| Some((log.tape.compaction.take()?, log)))?;
     log.edit(frame, |tape| {
         tape.compaction = None;
@@ -49,7 +62,7 @@ fn take_compacted(context: &Context<'_>, frame: &mut Frame) -> Option<(Log, Comp
 
 /// How dirty the log is, against the threshold for cleaning it.
 pub(super) fn dirty_ratio(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    let Some((log, view)) = take_compacted(context, frame) else { return };
+    let Some((log, view)) = take_compacted(context.world, frame) else { return };
     let id = &log.tape.id;
     draw::span(frame, id, log.tape.log_start..view.clean_to, "clean", Tone::Good);
     let offsets = view.clean_to..view.cleanable_to;
@@ -69,11 +82,11 @@ pub(super) fn dirty_ratio(context: &Context<'_>, _: &[&str], frame: &mut Frame) 
 /// The simulator gives a cleaning a duration but no phases. The first half is drawn as building the offset map, and the
 /// second as the sweep.
 pub(super) fn cleaner(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    let compacted = logs(context, frame).into_iter().find(|log| log.tape.compaction.is_some());
-    let Some((began, cleaning)) = compacted.and_then(|log| last_cleaning(context, &log)) else {
+    let compacted = logs(context.world, frame).into_iter().find(|log| log.tape.compaction.is_some());
+    let Some((began, cleaning)) = compacted.and_then(|log| last_cleaning(context.step_events(), &log)) else {
         return dirty_ratio(context, args, frame);
     };
-    let Some((log, view)) = take_compacted(context, frame) else { return };
+    let Some((log, view)) = take_compacted(context.world, frame) else { return };
     let (start, end, id) = (log.tape.log_start, cleaning.upper_bound, &log.tape.id);
     let (half_ms, elapsed_ms) = (((cleaning.until.0 - began.0) / 2).max(1), context.world.tick.0 - began.0);
     let cursor = |from: Offset, ms: i64| from.plus((end.0 - from.0) * ms.clamp(0, half_ms) / half_ms);
@@ -127,9 +140,9 @@ fn replacements(context: &Context<'_>, frame: &mut Frame, log: &Log, cleaning: &
 }
 
 /// When it began. A cleaning that was abandoned, such as by a crash, doesn't count.
-fn last_cleaning<'a>(context: &Context<'a>, log: &Log) -> Option<(Tick, &'a RunningCleaning)> {
+fn last_cleaning<'a>(events: &'a [Arc<Event>], log: &Log) -> Option<(Tick, &'a RunningCleaning)> {
     let mut counts = log.tape.compaction.as_ref()?.latest.is_some();
-    for event in context.step_events().iter().rev().filter(|event| partition_of(event) == log.partition) {
+    for event in events.iter().rev().filter(|event| partition_of(event) == log.partition) {
         match &event.kind {
             EventKind::Log(LogEvent::LogCleaned { broker, .. }) if *broker == log.leader => counts = true,
             EventKind::Log(LogEvent::CleaningBegan { broker, cleaning, .. }) if *broker == log.leader => {
@@ -161,7 +174,7 @@ fn offset_map(context: &Context<'_>, frame: &mut Frame, log: &Log, scanned: std:
 
 /// Names each tombstone, with the time that it has left. It must come before the ideas about the cleaner.
 pub(super) fn tombstones(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    for log in logs(context, frame) {
+    for log in logs(context.world, frame) {
         let horizons = log.tape.compaction.as_ref().map_or(&[][..], |view| &view.horizons);
         for Cell { offset, .. } in log.tape.cells.iter().filter(|cell| cell.kind == CellKind::Tombstone) {
             let horizon = horizons.iter().find(|(at, _)| at == offset);

@@ -10,6 +10,8 @@ mod tables;
 #[cfg(test)]
 mod tests;
 
+pub use compaction::show_sweep;
+
 use std::ops::Range;
 
 use super::{Context, Idea, draw, is_selected, parcels};
@@ -18,6 +20,7 @@ use crate::frame::picture::{Annotation, Counter, Host, Instrument, Parcel, Parce
 use crate::frame::{Frame, Tape, TapeId};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, PartitionId, ProducerIndex};
 use crate::queries::is_down;
+use crate::world::World;
 
 pub(super) const IDEAS: &[(&str, Idea)] = &[
     ("bootstrap", batches::bootstrap),
@@ -64,10 +67,10 @@ struct Log {
 }
 
 /// Leaves out followers and internal topics.
-fn logs(context: &Context<'_>, frame: &Frame) -> Vec<Log> {
+fn logs(world: &World, frame: &Frame) -> Vec<Log> {
     let log = |tape: &Tape| {
-        let partition = if let TapeId::Partition(id) = tape.id { id } else { context.partition().id };
-        let (leader, _) = context.world.leader_of(partition).filter(|_| !partition.topic.is_internal())?;
+        let partition = if let TapeId::Partition(id) = tape.id { id } else { world.default_partition().id };
+        let (leader, _) = world.leader_of(partition).filter(|_| !partition.topic.is_internal())?;
         let is_leaders = [TapeId::Partition(partition), TapeId::Broker(leader)].contains(&tape.id);
         is_leaders.then(|| Log { partition, leader, tape: tape.clone() })
     };

@@ -95,7 +95,7 @@ pub(super) fn hash(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     let leader = context.world.partition(partition).leader();
     frame.picture.chosen_link = leader.map(|(leader, _)| Link { from: producer.into(), to: leader.id.into() });
     let mut earlier = None;
-    for log in logs(context, frame).iter().filter(|log| log.partition.topic == partition.topic) {
+    for log in logs(context.world, frame).iter().filter(|log| log.partition.topic == partition.topic) {
         for cell in log.tape.cells.iter().filter(|cell| cell.key == key && cell.record.is_some()) {
             let has_moved = key.is_some() && log.partition != partition;
             log.ring(frame, cell.offset, if has_moved { Tone::Warning } else { Tone::Accent });
@@ -181,7 +181,7 @@ impl Log {
 
 /// A record of this step that has been read while an earlier one from the same producer waits in another partition.
 pub(super) fn overtaking(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    let logs = logs(context, frame);
+    let logs = logs(context.world, frame);
     let read = logs.iter().filter_map(|log| Some((log, log.read_and_unread().0.last()?)));
     let unread = logs.iter().filter_map(|log| Some((log, log.read_and_unread().1.first()?)));
     let Some((fast, newer)) = read.max_by_key(|(_, cell)| cell.record) else { return };
@@ -207,7 +207,7 @@ pub(super) fn overtaking(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 pub(super) fn backlog(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     /// Fewer records than this aren't worth a headline.
     const HOT: usize = 3;
-    for log in logs(context, frame) {
+    for log in logs(context.world, frame) {
         let (Some(reader), (_, unread)) = (log.slowest_reader(), log.read_and_unread()) else {
             abandoned(context, &log, frame);
             continue;

@@ -94,7 +94,7 @@ pub(super) fn last_poll(context: &Context<'_>, args: &[&str], frame: &mut Frame)
 pub(super) fn late_start(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     for id in consumers(context, args, frame) {
         let mut skipped = 0;
-        for log in logs(context, frame) {
+        for log in logs(context.world, frame) {
             let events = context.events().iter().rev().filter(|event| partition_of(event) == log.partition);
             let starts = events.filter_map(|event| match &event.kind {
                 EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { position, .. }) if *consumer == id => {

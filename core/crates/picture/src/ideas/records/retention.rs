@@ -10,7 +10,7 @@ use crate::words::{count, duration};
 
 /// The records before the log start.
 pub(super) fn deleted(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    for log in logs(context, frame) {
+    for log in logs(context.world, frame) {
         let offsets = Offset::ZERO..log.tape.log_start;
         log.ghosts(context, frame, offsets.clone());
         draw::span(frame, &log.tape.id, offsets, "deleted", Tone::Danger);
@@ -19,7 +19,7 @@ pub(super) fn deleted(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 
 /// The records that a consumer has committed past, and that are still in the log.
 pub(super) fn kept(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    for log in logs(context, frame) {
+    for log in logs(context.world, frame) {
         let commits = log.tape.marks.iter().filter(|mark| mark.kind == ReaderMarkKind::Committed);
         let Some(end) = commits.map(|mark| mark.offset).max().filter(|end| *end > log.tape.log_start) else { continue };
         draw::span(frame, &log.tape.id, log.tape.log_start..end, "read and committed", Tone::Good);
@@ -30,7 +30,7 @@ pub(super) fn kept(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
 
 /// Each segment as a file, including the deleted ones. `segments age` adds the oldest one's age.
 pub(super) fn segments(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    for log in logs(context, frame) {
+    for log in logs(context.world, frame) {
         let Some((_, replica)) = context.world.leader_of(log.partition) else { continue };
         let Some(broker) = context.partition().broker(log.leader) else { continue };
         let (mut bases, mut expired) = (Vec::new(), 0);

@@ -78,7 +78,7 @@ pub(super) fn fold(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
         if change == Err(Fold::DropRefund) {
             announce(frame, id, format!("{id} ignored the refund"), "the table is wrong, the log is right", tone);
         }
-        for log in logs(context, frame).iter().filter(|log| log.partition == partition) {
+        for log in logs(context.world, frame).iter().filter(|log| log.partition == partition) {
             if log.tape.cells.iter().any(|cell| cell.offset == offset && cell.kind != CellKind::Gap) {
                 log.ring(frame, offset, tone);
             }
@@ -105,7 +105,7 @@ pub(super) fn running_totals(context: &Context<'_>, args: &[&str], frame: &mut F
     let [id] = consumers(context, args, frame)[..] else { return };
     let table = frame.actors.iter().find(|actor| actor.id == id.into()).and_then(|actor| actor.table.as_ref());
     let current_key = table.and_then(|table| Some(table.folded.as_ref()?.key.clone()));
-    for log in logs(context, frame) {
+    for log in logs(context.world, frame) {
         let updates: Vec<_> =
             updates(context, id).filter(|update| update.partition == log.partition).take(40).collect();
         for update in updates.iter().rev() {
@@ -144,7 +144,7 @@ pub(super) fn rebuilt(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
 
 /// Rows that outlive their key, because the tombstone was removed before the consumer reached it.
 pub(super) fn missed_tombstones(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
-    let [log] = &logs(context, frame)[..] else { return };
+    let [log] = &logs(context.world, frame)[..] else { return };
     let history = written(context, log.partition, Offset::ZERO..log.tape.log_end);
     let removed_tombstone = |key: &str| {
         let (at, last) = history.iter().rfind(|(_, record)| record.key.as_deref() == Some(key))?;

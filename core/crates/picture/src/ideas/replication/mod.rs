@@ -19,6 +19,7 @@ pub(super) use writes::off_story;
 pub use controller::carries_metadata;
 pub use epochs::is_election;
 pub use fate::{fates, loss_account};
+pub use truncation::{Cut, show_cuts};
 
 use super::{Context, Idea, draw, is_selected, parcels, parse_node};
 use crate::event::EventKind;

@@ -1,16 +1,17 @@
 //! Where logs diverge, how a replica finds that offset, and what it cuts off.
 
 use std::ops::Range;
+use std::sync::Arc;
 
 use super::{Context, caption_if_current, draw, holds, is_selected, parcels, recent};
-use crate::event::{ConsumerEvent, EventKind, LogEvent, NetworkEvent, ProcessEvent, ReplicaEvent};
+use crate::event::{ConsumerEvent, Event, EventKind, LogEvent, NetworkEvent, ProcessEvent, ReplicaEvent};
 use crate::frame::picture::{Annotation, Parcel, ParcelState, Tone, Verdict};
 use crate::frame::{CellState, Frame, TapeId};
 use crate::ids::{BrokerId, Endpoint, MessageId, Offset};
 use crate::rules::offset_for_leader_epoch::LeaderAnswer;
 use crate::rules::truncation::TruncationPoint;
 use crate::words::sentence_case;
-use crate::world::{Body, BrokerView};
+use crate::world::{Body, BrokerView, PartitionView, World};
 
 /// Draws a record that a log has lost, in place of the frame's anonymous "lost" cell.
 pub(super) fn ghost(frame: &mut Frame, broker: BrokerId, at: Offset, record: Parcel) {
@@ -33,20 +34,51 @@ fn remove_lost_cells(frame: &mut Frame, log: &TapeId, offsets: Range<Offset>) {
     }
 }
 
-/// Each log's latest truncation or power cut in the step, with the records that it hasn't got back.
 pub(super) fn cuts(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
-    for broker in context.partition().brokers() {
-        let cut = recent(context).find_map(|(moment, event)| match *event {
-            EventKind::Log(LogEvent::LogTruncated { broker: id, from, to, point }) if id == broker.id && to < from => {
-                Some((moment, to, Some(point)))
+    let before = |index| context.run.world_at(context.step_start + index);
+    for (index, caption) in show_cuts(context.partition(), context.step_events(), &before, frame) {
+        caption_if_current(context, frame, context.step_start + index, caption);
+    }
+}
+
+/// A log loses its end.
+#[derive(Clone, Copy, Debug)]
+pub struct Cut {
+    broker: BrokerId,
+    at: Offset,
+    /// `None` in a power cut.
+    point: Option<TruncationPoint>,
+}
+
+impl Cut {
+    #[must_use]
+    pub fn of(event: &Event) -> Option<Cut> {
+        match event.kind {
+            EventKind::Log(LogEvent::LogTruncated { broker, from, to, point }) if to < from => {
+                Some(Cut { broker, at: to, point: Some(point) })
             }
-            EventKind::Process(ProcessEvent::Crashed { at, log_end, lost_power: true }) if at == broker.id.into() => {
-                Some((moment, log_end, None))
+            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Broker(broker), log_end, lost_power: true }) => {
+                Some(Cut { broker, at: log_end, point: None })
             }
             _ => None,
-        });
-        let Some((moment, at, point)) = cut else { continue };
-        let before = context.run.world_at(moment);
+        }
+    }
+}
+
+/// Each log's latest cut among these events, with the records that it hasn't got back. `before` gives the world before
+/// an event, by its index. Returns each cut's index and caption.
+pub fn show_cuts(
+    view: PartitionView<'_>,
+    events: &[Arc<Event>],
+    before: &dyn Fn(usize) -> World,
+    frame: &mut Frame,
+) -> Vec<(usize, String)> {
+    let mut captions = Vec::new();
+    for broker in view.brokers() {
+        let own = events.iter().enumerate().filter(|(_, event)| event.partition.is_none_or(|it| it == view.id));
+        let cut = own.filter_map(|(index, event)| Some((index, Cut::of(event)?))).rfind(|it| it.1.broker == broker.id);
+        let Some((index, Cut { at, point, .. })) = cut else { continue };
+        let before = before(index);
         let batches =
             before.default_partition().broker(broker.id).into_iter().flat_map(|old| old.replica.log.batches_from(at));
         let mut dropped: Vec<_> = batches
@@ -60,7 +92,7 @@ pub(super) fn cuts(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         };
         let log = TapeId::Broker(broker.id);
         let Some(point) = point else {
-            caption_if_current(context, frame, moment, format!("Broker {} no longer has {first}.", broker.id));
+            captions.push((index, format!("Broker {} no longer has {first}.", broker.id)));
             draw::annotate(
                 frame,
                 &log,
@@ -71,7 +103,7 @@ pub(super) fn cuts(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         };
         let is_blind = matches!(point, TruncationPoint::HighWatermark(_));
         let label = if is_blind { "cut at its high watermark" } else { "cut to match the leader" }.to_owned();
-        caption_if_current(context, frame, moment, format!("Broker {} cuts off {first}.", broker.id));
+        captions.push((index, format!("Broker {} cuts off {first}.", broker.id)));
         remove_lost_cells(frame, &log, at..at.plus(dropped.len() as i64));
         let committed = before.default_partition().broker(broker.id).map(|old| old.high_watermark);
         let dropped = dropped.into_iter().map(|(offset, record, epoch)| {
@@ -80,6 +112,7 @@ pub(super) fn cuts(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         });
         draw::annotate(frame, &log, Annotation::Truncation { at, dropped: dropped.collect(), label });
     }
+    captions
 }
 
 /// The first offset at which a replica and its leader have different records. With `rings`, there is no headline.

@@ -51,6 +51,7 @@ pub(super) struct Drawing {
     pub is_lesson: bool,
     /// A lesson lays a button over each process, if it has the room.
     pub has_slots: bool,
+    pub is_flowing: bool,
     pub tightness: Tightness,
     /// The height of the box, which is infinite if the box grows with the picture.
     pub room: f64,
@@ -73,6 +74,7 @@ impl Drawing {
         Drawing {
             width: size.x,
             room: size.y,
+            is_flowing: close_up.is_flowing,
             scale: 1.0,
             partition: Some(close_up.partition),
             wiring: close_up.wiring.clone(),
@@ -111,6 +113,11 @@ impl Drawing {
 
     pub(super) fn add_from(&mut self, origin: Option<Point>, shape: Shape) {
         self.add(Shape { origin: origin.map(|at| Origin::Offset(at - shape.at)), ..shape });
+    }
+
+    /// For a record that has arrived. Where traffic flows, it would be on its way too late, so it appears in place.
+    pub(super) fn add_arrival(&mut self, origin: Option<Point>, shape: Shape) {
+        self.add_from(origin.filter(|_| !self.is_flowing), shape);
     }
 
     /// Adds a box that is no process of its own. Its note is left out if it doesn't fit.

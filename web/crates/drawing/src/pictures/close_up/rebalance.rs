@@ -187,7 +187,7 @@ fn add_member(drawing: &mut Drawing, group: &Rebalance, index: usize, layout: &L
     let shape = Shape::new(format!("taken/{}/{partition}/{offset}", member.id), at, "");
     drawing.add_copy(Some(partition), offset, around(radius).moved(at));
     let origin = point(layout.topic.right(), layout.lane(lane, group.lanes.len()).center().y);
-    drawing.add_from(Some(origin), record::small(shape, around(radius), key, false));
+    drawing.add_arrival(Some(origin), record::small(shape, around(radius), key, false));
 }
 
 fn add_figures(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
@@ -276,7 +276,7 @@ fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Poin
             if *offset < lane.waiting.start { "is-read" } else { "" },
         );
         let origin = (offset + 1 == lane.waiting.end).then_some(producer);
-        drawing.add_from(origin, record::small(shape, cell, Some(key), false));
+        drawing.add_arrival(origin, record::small(shape, cell, Some(key), false));
         placed.push(PlacedRecord::new(RecordLocation::new(lane.partition, None, *offset), cell.moved(at)));
     }
     let more = Some(lane.waiting.end - shown_to).filter(|more| *more > 0).map(|more| format!("+{more}"));

@@ -1,7 +1,7 @@
 //! Draws instruments side by side, wrapped to a width.
 
 use kafka_lab_picture::cluster::KeyColours;
-use kafka_lab_picture::frame::picture::{Chip, Counter, Host, Instrument, Knob, Parcel, Row, Tone};
+use kafka_lab_picture::frame::picture::{Chip, Counter, Host, Instrument, Knob, Parcel, Row, Size, Tone};
 
 use super::epoch_stamp;
 use super::layout::{Detail, Layout, Metrics, host_key};
@@ -18,6 +18,7 @@ const LINE: f64 = 14.0;
 /// A compact picture's counters and knobs.
 const PILL_PX: f64 = 24.0;
 const CHIP_PX: f64 = 20.0;
+const FLOW_TITLE_PX: f64 = 118.0;
 const TABLE_ROWS_MAX: usize = 6;
 
 /// Shapes, relative to the corner of the space that they take up.
@@ -63,7 +64,7 @@ impl Block {
 /// `host` keeps the shapes' keys apart from those of other bodies.
 pub(super) fn draw(host: &Host, instruments: &[Instrument], width: f64, metrics: &Metrics, layout: &Layout) -> Block {
     let blocks = instruments.iter().enumerate().map(|(index, instrument)| {
-        let pen = Pen { host, index, width, metrics, colours: &layout.key_colours };
+        let pen = Pen { host, index, width, metrics, colours: &layout.key_colours, is_flowing: layout.flow.is_some() };
         match instrument {
             Instrument::Counter(counter) if metrics.detail.is_some() => pen.inline_counter(counter),
             Instrument::Counter(counter) => pen.counter(0, counter),
@@ -78,6 +79,7 @@ pub(super) fn draw(host: &Host, instruments: &[Instrument], width: f64, metrics:
             Instrument::Note { text, tone } => pen.text(text, TextStyle::Bold, *tone),
             Instrument::EpochCounter(ticks) => epoch_stamp::counter(ticks, width, metrics, layout.naming().cast),
             Instrument::EpochStamp(epoch) => epoch_stamp::of_leader(*epoch),
+            Instrument::Control { index, sizes } => pen.control(*index, sizes),
         }
     });
     let has_knobs = matches!(instruments.first(), Some(Instrument::Knob(..)));
@@ -95,6 +97,7 @@ struct Pen<'a> {
     width: f64,
     metrics: &'a Metrics,
     colours: &'a KeyColours,
+    is_flowing: bool,
 }
 
 impl Pen<'_> {
@@ -114,6 +117,14 @@ impl Pen<'_> {
 
     fn titled(&self, title: &str, tone: Tone, content: Block) -> Block {
         let mut block = self.text(title, TextStyle::Small, tone);
+        // Where traffic flows, a title keeps changing, and must not move anything.
+        if self.is_flowing {
+            let is_long = width_px(title, TextStyle::Small) > self.width;
+            let title = title.split_once(" for ").filter(|_| is_long).map_or(title, |(start, _)| start);
+            let text = label(0.0, 12.0, elide(title, TextStyle::Small, self.width), "tone-text");
+            block = Block::of(self.shape("label", tone).text(text), FLOW_TITLE_PX.min(self.width), LINE + 1.0);
+            block.omitted = usize::from(self.width < FLOW_TITLE_PX);
+        }
         // Where height is short, a title goes before a single row.
         let is_beside = self.metrics.detail >= Some(Detail::ClientRows)
             && block.width + 6.0 + content.width <= self.width
@@ -126,6 +137,14 @@ impl Pen<'_> {
         line.add(block, 0.0, (content.height.min(self.metrics.cell_height) - LINE - 2.0) / 2.0);
         line.add(content, x, 0.0);
         line
+    }
+
+    fn control(&self, index: usize, sizes: &[Size]) -> Block {
+        let fitting = sizes.iter().find(|size| f64::from(size.width) <= self.width);
+        let Some(size) = fitting.or(sizes.last()) else { return Block::default() };
+        let area = rect(0.0, 0.0, f64::from(size.width).min(self.width), size.height.into());
+        let shape = self.shape("control", Tone::Quiet).with_role(Role::Control(index)).rect(area, 0.0, "hit");
+        Block { omitted: usize::from(fitting.is_none()), ..Block::of(shape, area.width, area.height) }
     }
 
     fn counter_px(&self) -> f64 {
@@ -241,7 +260,11 @@ impl Pen<'_> {
     }
 
     fn parcel(&self, position: usize, parcel: &Parcel, area: Bounds) -> Block {
-        let name = parcel.record.map_or_else(|| position.to_string(), |record| record.to_string());
+        // Where traffic flows, records take each other's places without sliding over each other.
+        let name = parcel
+            .record
+            .filter(|_| !self.is_flowing)
+            .map_or_else(|| position.to_string(), |record| record.to_string());
         let key = format!("parcel/{}/{name}", host_key(self.host));
         let (cell_width, cell_height) = (area.width, area.height);
         let width = width_px(&parcel.note, TextStyle::Small).min(52.0).max(cell_width);
@@ -254,7 +277,7 @@ impl Pen<'_> {
 
     /// Takes at most two rows, or one in a lean picture. In a compact one, records get smaller before any is left out.
     fn tray(&self, records: &[Parcel], slots: usize) -> Block {
-        let gap = self.metrics.pick(5.0, 3.0);
+        let gap = if self.is_flowing { 2.0 } else { self.metrics.pick(5.0, 3.0) };
         let notes = records
             .iter()
             .map(|record| width_px(&record.note, TextStyle::Small))
@@ -262,10 +285,18 @@ impl Pen<'_> {
         let note_px = notes.fold(0.0, f64::max).min(52.0);
         let columns_of = |width: f64| (((self.width + gap + 0.01) / (width.max(note_px) + gap)) as usize).max(1);
         let is_crowded = columns_of(self.metrics.cell_width) < records.len().max(slots.min(2));
-        let is_small = self.metrics.is_brief() || self.metrics.detail.is_some() && is_crowded;
-        let area = if is_small { rect(0.0, 0.0, 26.0, 22.0) } else { self.metrics.cell() };
+        let is_small = self.is_flowing || self.metrics.is_brief() || self.metrics.detail.is_some() && is_crowded;
+        let area = if is_small {
+            rect(0.0, 0.0, if self.is_flowing { 28.0 } else { 26.0 }, 22.0)
+        } else {
+            self.metrics.cell()
+        };
         let columns = columns_of(area.width);
-        let room = if self.metrics.detail >= Some(Detail::NamedOnly) { columns.max(2) } else { 2 * columns };
+        let room = match () {
+            () if self.is_flowing => columns.min(slots),
+            () if self.metrics.detail >= Some(Detail::NamedOnly) => columns.max(2),
+            () => 2 * columns,
+        };
         let hidden = if records.len() > room { records.len() + 1 - room } else { 0 };
         let mut blocks = Vec::new();
         if hidden > 0 {
@@ -315,6 +346,7 @@ impl Pen<'_> {
             rows.iter().map(|row| width_px(&row.key, TextStyle::Bold) + width_px(&row.value, TextStyle::Bold));
         let row_px = self.metrics.pick(20.0, 17.0);
         let baseline = row_px / 2.0 + 4.5;
+        let longest = longest.filter(|_| !self.is_flowing);
         let width = (longest.fold(self.metrics.pick(140.0, 60.0), f64::max) + 34.0).min(self.width).min(280.0);
         let height = rows.len().max(slots).clamp(1, TABLE_ROWS_MAX) as f64 * row_px;
         let shown = if rows.len() > TABLE_ROWS_MAX { TABLE_ROWS_MAX - 1 } else { rows.len() };

@@ -27,8 +27,8 @@ use kafka_lab_analysis::cast::Cast;
 use kafka_lab_analysis::mentions::Mentions;
 use kafka_lab_model::ids::{Endpoint, Names, Offset, Tick};
 use kafka_lab_picture::cluster::KeyColours;
-use kafka_lab_picture::frame::picture::Host;
-use kafka_lab_picture::frame::{Frame, Tape, TapeId, Term};
+use kafka_lab_picture::frame::picture::{Flow, Host};
+use kafka_lab_picture::frame::{Frame, Tape, TapeId, Term, in_sync_set};
 
 pub use self::answer::Answer;
 pub use self::bands::{Body, VerdictPlace};
@@ -51,6 +51,9 @@ use crate::paint::viewport::Viewport;
 pub struct TapeRow {
     pub id: TapeId,
     pub top: f64,
+    /// Where traffic flows, the middle of the lane in which records come to their slots.
+    pub lane_y: f64,
+    pub has_ruler: bool,
     pub flag_top: f64,
     pub cell_top: f64,
     pub cell_bottom: f64,
@@ -77,6 +80,8 @@ impl TapeRow {
         TapeRow {
             id,
             top,
+            lane_y: 0.0,
+            has_ruler: false,
             flag_top,
             cell_top,
             cell_bottom,
@@ -157,6 +162,7 @@ pub struct Layout {
     pub names: Names,
     cast: Cast,
     pub(super) key_colours: KeyColours,
+    pub flow: Option<Flow>,
     pub size: SizeClass,
     pub metrics: Metrics,
     pub fit: Fit,
@@ -217,13 +223,17 @@ impl Layout {
         let first = frame.tapes.iter().map(|tape| first_offset(frame, tape)).min().unwrap_or_default();
         let live_end = frame.tapes.iter().map(|tape| drawn_end(frame, tape)).max().unwrap_or_default();
         let (first, live_end) = frame.ruler.map_or((first, live_end), |(first, end)| (first, end.max(live_end)));
+        let is_flowing = frame.picture.flow.is_some();
+        let has_own_rulers = (frame.picture.fits_records || is_flowing) && frame.has_lanes() && view.answer.is_none();
         let mut layout = Layout {
             names: frame.names.clone(),
             cast: frame.picture.cast.clone(),
             key_colours: frame.picture.key_colours.clone(),
+            flow: frame.picture.flow.clone(),
             size,
             metrics: metrics.fitted(frame),
-            has_buttons: view.has_buttons && (metrics.detail.is_none() || view.width_px >= Metrics::SLOTS_MIN_PX),
+            has_buttons: view.has_buttons
+                && (is_flowing || metrics.detail.is_none() || view.width_px >= Metrics::SLOTS_MIN_PX),
             width_px: view.width_px / fit.scale(),
             fit,
             height_px: 0.0,
@@ -238,7 +248,7 @@ impl Layout {
             folds: Vec::new(),
             spacing,
             metadata: None,
-            own_rulers: (frame.picture.fits_records && frame.has_lanes() && view.answer.is_none()).then(Vec::new),
+            own_rulers: has_own_rulers.then(Vec::new),
             tapes: Vec::new(),
             groups: Vec::new(),
             bodies: Vec::new(),
@@ -273,10 +283,13 @@ impl Layout {
         }
         // An answer may be dragged to any offset, and other rulers have no room for another's folds.
         let is_asked = view.answer.as_ref().is_some_and(|answer| answer.question.on_tape().is_some());
-        if !is_asked && !self.is_beside && self.own_rulers.is_none() && self.overhang_px(frame) > 0.0 {
+        let is_short = self.flow.is_some() || !self.is_beside && self.overhang_px(frame) > 0.0;
+        if !is_asked && self.own_rulers.is_none() && is_short {
             self.folds = columns::folds(frame);
         }
-        if is_compact {
+        if let Some(columns) = self.flow.as_ref().map(|flow| flow.columns) {
+            self.fit_columns(frame, columns);
+        } else if is_compact {
             self.narrow_cells(frame, first);
             // Logs that are whole can share a ruler, which saves its height.
             if self.overhang_px(frame) <= 0.0 {
@@ -299,6 +312,11 @@ impl Layout {
         self.metrics.detail.is_none_or(|detail| detail.spares(relevance, true))
     }
 
+    /// Whether the in-sync replicas have their bracket. Without it, a broker's band still says if it isn't one.
+    pub(super) fn shows_isr(&self, frame: &Frame) -> bool {
+        in_sync_set(frame).is_some() && !(self.flow.is_some() && self.metrics.is_brief())
+    }
+
     pub(super) fn naming(&self) -> Naming<'_> {
         Naming { names: &self.names, cast: &self.cast }
     }
@@ -306,9 +324,9 @@ impl Layout {
     pub fn viewport(&self) -> Viewport {
         let (scale, window) = (self.fit.scale(), self.clip_window());
         // At either end of the logs there is nothing to hide, and a record may come in from outside.
-        let left = if self.content_width_px > self.width_px { window.x } else { 0.0 };
-        let right =
-            if self.scroll_px + self.width_px >= self.content_width_px { 0.0 } else { self.width_px - window.right() };
+        let left = if self.content_width_px > self.width_px || self.flow.is_some() { window.x } else { 0.0 };
+        let is_at_end = self.scroll_px + self.width_px >= self.content_width_px && self.flow.is_none();
+        let right = if is_at_end { 0.0 } else { self.width_px - window.right() };
         Viewport {
             content_width: self.content_width_px * scale,
             scroll: self.scroll_px * scale,
@@ -326,7 +344,8 @@ impl Layout {
     /// The part of the picture in which the scrolled plane can be seen.
     #[must_use]
     pub fn log_window(&self) -> Bounds {
-        let left = self.metrics.tape_x - if self.scroll_px > 0.0 { 3.0 } else { 6.0 };
+        let gap = if self.flow.is_some() { 1.0 } else { 3.0 };
+        let left = self.metrics.tape_x - if self.scroll_px > 0.0 { gap } else { 6.0 };
         rect(left, 0.0, self.width_px - self.metrics.log_inset - 1.0 - left, self.height_px)
     }
 
@@ -346,14 +365,20 @@ impl Layout {
         let says_end = frame.tapes.iter().any(|tape| knows(Term::LogEndOffset)(&tape));
         let end = if says_end { text::width_px(&self.log_end_words(self.live_end), TextStyle::Small) } else { 0.0 };
         let words = if says_end { end.max(parted) } else { 0.0 };
-        let label = if words > 0.0 { words + LOG_END_WORDS_X + 5.0 } else { LOG_END_BRACKET_PX };
+        let bracket = if self.flow.is_some() { 1.0 } else { LOG_END_BRACKET_PX };
+        let label = if words > 0.0 { words + LOG_END_WORDS_X + 5.0 } else { bracket };
         let tail = label.max(self.reader_tail_px(frame));
         (tail + self.metrics.log_inset).max(self.answer_tail_px(frame))
     }
 
     /// A consumer that has read everything has its pin after the last cell.
     fn reader_tail_px(&self, frame: &Frame) -> f64 {
-        if frame.tapes.iter().all(|tape| tape.marks.is_empty()) { 0.0 } else { self.metrics.pitch * 0.7 }
+        // Where traffic flows, the ruler has a spare column anyway.
+        if self.flow.is_some() || frame.tapes.iter().all(|tape| tape.marks.is_empty()) {
+            0.0
+        } else {
+            self.metrics.pitch * 0.7
+        }
     }
 
     /// A log's share of its broker's box.

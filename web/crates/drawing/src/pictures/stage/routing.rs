@@ -22,6 +22,7 @@ pub(super) fn between_bodies(from: &Body, to: &Body, layout: &Layout) -> Route {
     }
     match () {
         () if from.has_logs => replication(from, to, layout),
+        () if to.lane_y.is_some() && is_writer(from) => to_side(from, to, layout),
         () if to.has_logs && (from.is_in_flank || from.band.abs_diff(to.band) > 1) => to_side(from, to, layout),
         () => vertical(from, to, layout),
     }
@@ -33,8 +34,12 @@ fn replication(upper: &Body, lower: &Body, layout: &Layout) -> Route {
     let distance = (lower.band - upper.band).min(4) as f64;
     let (share, leaves, arrives) = if distance < 2.0 { (0.3, 18.0, -3.0) } else { (0.52 + 0.08 * distance, 6.0, 6.0) };
     let x = upper.bounds.x - layout.metrics.gutters[0] * share;
-    let [start, end] =
-        [(upper, leaves), (lower, arrives)].map(|(body, by)| point(body.bounds.x, body.port_y + by * scale));
+    let port = |(body, by): (&Body, f64)| match body.lane_y {
+        Some(y) if !body.is_leading => point(body.bounds.x, y),
+        Some(_) => point(body.bounds.x, body.port_y + if distance < 2.0 { 9.0 } else { -3.0 } * scale),
+        None => point(body.bounds.x, body.port_y + by * scale),
+    };
+    let [start, end] = [(upper, leaves), (lower, arrives)].map(port);
     Route::new(start, &[point(x, start.y), point(x, end.y)], end, 110.0)
 }
 
@@ -80,10 +85,12 @@ fn to_side(client: &Body, broker: &Body, layout: &Layout) -> Route {
     let below = layout.bodies.iter().filter(is_below).count().min(2) as f64;
     let x = x + (x - side).signum() * (4.0 * below).min(8.0);
     let (area, end) = (client.bounds, point(side, (broker.port_y - rise - 16.0 * below).max(broker.bounds.y + 10.0)));
+    let fixed_y = if is_writer(client) { broker.lane_y } else { client.source_y };
+    let end = point(side, fixed_y.unwrap_or(end.y));
     if client.is_in_flank {
         // A slight difference in height would make a kink, so the broker's port gives way.
         let y = end.y.min(area.bottom() - 14.0).max(area.y + 14.0);
-        let end = if (y - end.y).abs() < 16.0 { point(end.x, y) } else { end };
+        let end = if (y - end.y).abs() < 16.0 && fixed_y.is_none() { point(end.x, y) } else { end };
         let start = point(if is_writer(client) { area.right() } else { area.x }, y);
         return Route::new(start, &[point(x, y), point(x, end.y)], end, CORNER);
     }

@@ -91,6 +91,7 @@ fn message(kind: MessageKind, from: Endpoint, to: Endpoint, label: &str) -> Flyi
         sent: Tick(1_235),
         due: Some(Tick(1_245)),
         routine: false,
+        is_refusal: false,
         records: Vec::new(),
     }
 }

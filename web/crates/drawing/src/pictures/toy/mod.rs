@@ -1,33 +1,30 @@
-//! A scene's toy: its machines, a place for each of its controls, and its readout, all in one box.
+//! A scene's toy: a stage for each of its worlds, a place for each of its controls, and its readout, all in one box.
 //!
-//! The controls are HTML, so the picture only leaves a [`Slot`] for each.
+//! The stages are those of the scene's steps. The controls are HTML, so the picture only leaves a [`Slot`] for each.
 
+mod areas;
 mod controls;
-mod logs;
-mod machines;
-mod places;
+#[cfg(not(target_family = "wasm"))]
+pub mod film;
 mod readout;
-mod wires;
+mod stage;
+mod view;
 
-use std::sync::Arc;
+pub use controls::has_two_lines;
+pub use stage::Stage;
+pub use view::{still, toy_view};
 
-use kafka_lab_model::ids::Endpoint;
-use kafka_lab_play::toy::{Toy, ToyFrame, WorldFrame};
+use kafka_lab_model::ids::{Endpoint, Tick};
+use kafka_lab_picture::frame::Frame;
+use kafka_lab_play::toy::{Detail, Toy, ToyFrame};
 use kafka_lab_sim::command::Link;
-use leptos::prelude::*;
 
-use self::places::Places;
-use crate::host::{Host, Picture};
-use crate::paint::shape::{Bounds, Plane, Shape, grow, rect};
-use crate::paint::viewport::Viewport;
-use web_platform::signals::set_if_changed;
+use self::areas::Areas;
+use crate::paint::shape::{Bounds, Shape, point, rect};
+use crate::pictures::stage::layout::{self, Fit, Flanks, Layout, View};
 
-/// From this width on, machines can be cards, and have their controls on them.
-const CARDS_WIDTH_MIN: f64 = 820.0;
-/// What a picture of cards needs for its margins and its readout.
-const CARDS_REST: f64 = 204.0;
-/// A lower box is one that hasn't been laid out yet.
-const HEIGHT_MIN: f64 = 64.0;
+/// From this width on, clients can stand beside the brokers.
+const FLANKS_PX_MIN: f64 = 740.0;
 const GAP: f64 = 8.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,59 +37,134 @@ pub enum Slot {
     Wire(Link),
 }
 
-#[derive(Debug, Default)]
-pub struct Drawing {
-    pub shapes: Vec<Shape>,
-    /// In the shapes' units.
-    pub slots: Vec<(Slot, Bounds)>,
+/// One way to fill the box.
+#[derive(Clone, Copy, Debug)]
+struct Plan {
+    scale: f64,
+    /// Otherwise the readout is only its figures.
+    has_chart: bool,
+    has_flanks: bool,
+    /// The most that a stage may give up. With `None`, it isn't compact.
+    leanest: Option<layout::Detail>,
+}
+
+impl Plan {
+    /// The best first. The machines get the room: the chart goes before what they hold, and scaling down comes last.
+    fn all(frame: &ToyFrame, (width, height): (f64, f64)) -> Vec<Plan> {
+        let scale = (width / 920.0).min(height / 520.0).clamp(1.0, 2.5);
+        let is_tall = matches!(&frame.worlds[..], [world] if world.stage.as_ref().is_some_and(|it| it.tapes.len() > 1));
+        let roomy = Plan { scale, has_chart: true, has_flanks: is_tall && width >= FLANKS_PX_MIN, leanest: None };
+        let mut plans = Vec::from_iter((scale > 1.0).then_some(roomy));
+        plans.extend(roomy.has_flanks.then_some(Plan { scale: 1.0, ..roomy }));
+        let compact = Plan { scale: 1.0, has_flanks: false, leanest: Some(layout::Detail::BareLogs), ..roomy };
+        plans.push(compact);
+        let lean = Plan { has_chart: false, leanest: Some(layout::Detail::SubjectOnly), ..compact };
+        plans.extend((0..10_u8).map(|step| Plan { scale: 1.0 - 0.05 * f64::from(step), ..lean }));
+        plans
+    }
+}
+
+/// A toy in a box of one size. From one frame to the next it keeps its proportions: machines may grow and the scale may
+/// drop, but neither goes back.
+#[derive(Debug)]
+pub struct ToyPicture {
+    /// In CSS pixels. Everything else is in units of `scale`.
+    pub size: (f64, f64),
     pub scale: f64,
+    pub stages: Vec<Stage>,
+    pub readout: Vec<Shape>,
+    pub slots: Vec<(Slot, Bounds)>,
+    /// The plans that are left, with the one in use first.
+    plans: Vec<Plan>,
+    /// The worlds share it, so that their logs are level.
+    fit: Option<Fit>,
+    /// What the stages show.
+    frames: Vec<Frame>,
 }
 
-/// `slots` is kept up to date, in CSS pixels from the box's corner.
-pub fn toy_view(
-    label: &'static str,
-    toy: Arc<Toy>,
-    frame: Signal<Arc<ToyFrame>>,
-    slots: RwSignal<Vec<(Slot, Bounds)>>,
-) -> AnyView {
-    let picture = move |(width, height): (f64, Option<f64>)| {
-        let still_height = if toy.picture.close_up.is_some() { 96.0 } else { (0.7 * width).max(400.0) };
-        let height = height.unwrap_or(still_height).floor();
-        let Drawing { shapes, slots: placed, scale } = draw(&toy, &frame.get(), (width, height));
-        set_if_changed(slots, placed.into_iter().map(|(slot, bounds)| (slot, bounds.scaled(scale))).collect());
-        let viewport = Viewport::scaled(width / scale, height / scale, scale);
-        (Picture { shapes, viewport, ..Picture::default() }, None)
-    };
-    Host::animated().derived_view(label, picture, None)
-}
-
-/// Fills a box of this size in CSS pixels. One that is too small for the toy scales it down.
-#[must_use]
-pub fn draw(toy: &Toy, frame: &ToyFrame, (width, height): (f64, f64)) -> Drawing {
-    if height < HEIGHT_MIN {
-        return Drawing { scale: 1.0, ..Drawing::default() };
-    }
-    let mut scale = (width / 920.0).min(height / 480.0).clamp(1.0, 2.5).min(width / 340.0);
-    loop {
-        let whole = rect(0.0, 0.0, width / scale, height / scale);
-        let mut drawing = Drawing { scale, ..Drawing::default() };
-        let fits = match &frame.worlds[..] {
-            [world] if toy.picture.close_up.is_some() => drawing.strip(toy, world, whole),
-            [world] if has_room_for_cards(toy, world, rect(0.0, 0.0, width, height)) => {
-                drawing.cards(toy, world, whole)
-            }
-            _ => drawing.rows(toy, frame, whole),
+impl ToyPicture {
+    #[must_use]
+    pub fn new(toy: &Toy, frame: &ToyFrame, size: (f64, f64)) -> ToyPicture {
+        let mut picture = ToyPicture {
+            size,
+            scale: 1.0,
+            stages: Vec::new(),
+            readout: Vec::new(),
+            slots: Vec::new(),
+            plans: Plan::all(frame, size),
+            fit: None,
+            frames: Vec::new(),
         };
-        if fits || scale < 0.5 {
-            drawing.shapes.iter_mut().for_each(|shape| shape.plane = Plane::Scrolled);
-            return drawing;
-        }
-        scale = if scale > 1.0 { (scale - 0.04).max(1.0) } else { scale - 0.04 };
+        picture.update(toy, frame);
+        picture
     }
-}
 
-fn has_room_for_cards(toy: &Toy, world: &WorldFrame, whole: Bounds) -> bool {
-    whole.width >= CARDS_WIDTH_MIN && whole.height >= Places::card_heights(toy, world).0 + CARDS_REST
+    /// For a later frame of the same run. Returns whether the stages have changed.
+    pub fn update(&mut self, toy: &Toy, frame: &ToyFrame) -> bool {
+        loop {
+            match self.follow(toy, frame, self.plans[0]) {
+                Some(has_changed) => return has_changed,
+                None => (self.plans, self.fit, self.frames) = (self.plans.split_off(1), None, Vec::new()),
+            }
+        }
+    }
+
+    /// `None` if the plan has no room for this frame, and isn't the last.
+    fn follow(&mut self, toy: &Toy, frame: &ToyFrame, plan: Plan) -> Option<bool> {
+        let whole = rect(0.0, 0.0, self.size.0 / plan.scale, self.size.1 / plan.scale);
+        let (areas, is_last) = (Areas::of(toy, frame, whole, plan.has_chart), self.plans.len() == 1);
+        if areas.is_cramped && !is_last {
+            return None;
+        }
+        let stages = frame.worlds.iter().filter_map(|world| world.stage.clone());
+        let mut frames = Vec::from_iter(stages.map(|stage| Frame { tick: Tick::ZERO, ..stage }));
+        if let [only] = &mut frames[..] {
+            stage::seat_controls(toy, only, plan.has_flanks);
+        }
+        let has_changed = frames != self.frames || self.stages.iter().map(|it| &it.area).ne(&areas.stages);
+        if has_changed {
+            let layouts = self.lay_out(toy, &frames, &areas.stages, plan);
+            let fits = |(layout, area): (&Layout, &Bounds)| {
+                layout.fit.detail() <= plan.leanest && layout.viewport().height <= area.height + 0.5
+            };
+            if !is_last && !layouts.iter().zip(&areas.stages).all(fits) {
+                return None;
+            }
+            let worlds = frames.iter().zip(layouts).zip(&areas.stages);
+            self.stages = worlds.map(|((frame, layout), area)| Stage::new(toy, frame, layout, *area)).collect();
+            self.frames = frames;
+        }
+        (self.scale, self.readout, self.slots) = (plan.scale, areas.readout, areas.controls);
+        for Stage { area, layout, slots, .. } in &self.stages {
+            let place = |bounds: &Bounds| bounds.scaled(layout.fit.scale()).moved(point(area.x, area.y));
+            self.slots.extend(slots.iter().map(|(slot, bounds)| (*slot, place(bounds))));
+        }
+        Some(has_changed)
+    }
+
+    fn lay_out(&mut self, toy: &Toy, frames: &[Frame], areas: &[Bounds], plan: Plan) -> Vec<Layout> {
+        let mut layout_of = |frame: &Frame, area: &Bounds| {
+            let has_readers = frame.actors.iter().any(|actor| matches!(actor.id, Endpoint::Consumer(_)));
+            let view = View {
+                height_px: Some(area.height),
+                fit: self.fit.take(),
+                flanks: Flanks([plan.has_flanks, plan.has_flanks && has_readers]),
+                has_buttons: toy.shows(Detail::Crashes),
+                ..View::of_width(area.width)
+            };
+            let layout = Layout::of(frame, &view);
+            self.fit = Some(layout.fit.clone());
+            layout
+        };
+        let mut layouts = Vec::from_iter(frames.iter().zip(areas).map(|(frame, area)| layout_of(frame, area)));
+        // The second world may have needed more room.
+        if let [first, second] = &mut layouts[..]
+            && first.fit != second.fit
+        {
+            *first = layout_of(&frames[0], &areas[0]);
+        }
+        layouts
+    }
 }
 
 /// Takes this much off the top of an area, and the gap after it.
@@ -112,96 +184,4 @@ fn columns(area: Bounds, count: usize, gap: f64) -> impl Iterator<Item = Bounds>
 fn stack(area: Bounds, count: usize, gap: f64) -> impl Iterator<Item = Bounds> {
     let height = (area.height + gap) / count as f64 - gap;
     (0..count).map(move |index| Bounds { y: area.y + (height + gap) * index as f64, height, ..area })
-}
-
-/// The middle of an area that is higher than this.
-fn centred(area: Bounds, height: f64) -> Bounds {
-    let height = height.min(area.height);
-    Bounds { y: area.center().y - height / 2.0, height, ..area }
-}
-
-/// Each arrangement returns whether it had the room that it needs.
-impl Drawing {
-    /// Under a close-up, which has the machines.
-    fn strip(&mut self, toy: &Toy, world: &WorldFrame, whole: Bounds) -> bool {
-        let mut area = grow(whole, -GAP);
-        let has_room = readout::heading(&mut self.shapes, "", toy, world, take_top(&mut area, 22.0, 4.0));
-        has_room & (self.flow(toy, None, area) <= area.height + GAP)
-    }
-
-    fn cards(&mut self, toy: &Toy, world: &WorldFrame, whole: Bounds) -> bool {
-        let area = grow(whole, -20.0);
-        let machines = Places::card_heights(toy, world).1.min(whole.height - CARDS_REST);
-        let mut area = centred(area, machines + 24.0 + 260.0);
-        let places = Places::of_cards(toy, world, take_top(&mut area, machines, 24.0));
-        self.world("", toy, world, &places);
-        self.controls_on_cards(toy, &places);
-        readout::card(&mut self.shapes, "", toy, world, area);
-        has_room_for_cards(toy, world, whole)
-    }
-
-    fn rows(&mut self, toy: &Toy, frame: &ToyFrame, whole: Bounds) -> bool {
-        let is_stacked = frame.worlds.len() > 1 && frame.worlds[0].logs.len() == 1;
-        let is_roomy = whole.width >= 600.0 && whole.height >= if is_stacked { 580.0 } else { 480.0 };
-        let mut area = grow(whole, if is_roomy { -20.0 } else { -GAP });
-        let [world] = &frame.worlds[..] else { return self.worlds(toy, frame, area, is_roomy) };
-        let (least, most) = Places::row_heights(toy, world, area.width);
-        let readout_least = readout::least_height(toy, world, area.width);
-        let controls = controls::flow_height(toy, None, area.width);
-        let rest = area.height - controls - 2.0 * GAP;
-        if rest < least + readout_least && area.width >= 480.0 {
-            return self.side_by_side(toy, world, area);
-        }
-        let machines = most.min(least + 0.6 * (rest - least - readout_least)).max(least);
-        let places = Places::of_rows(toy, world, take_top(&mut area, machines, GAP));
-        self.world("", toy, world, &places);
-        self.flow(toy, None, take_top(&mut area, controls, if controls > 0.0 { GAP } else { 0.0 }));
-        readout::card(&mut self.shapes, "", toy, world, Bounds { height: area.height.min(260.0), ..area });
-        area.height >= readout_least
-    }
-
-    /// In a wide, low box, the controls and the readout are beside the machines.
-    fn side_by_side(&mut self, toy: &Toy, world: &WorldFrame, area: Bounds) -> bool {
-        let left = Bounds { width: (area.width * 0.56).max(260.0), ..area };
-        let mut right = Bounds { x: left.right() + GAP, width: area.width - left.width - GAP, ..area };
-        let (least, most) = Places::row_heights(toy, world, left.width);
-        self.world("", toy, world, &Places::of_rows(toy, world, centred(left, most)));
-        let controls = self.flow(toy, None, right);
-        take_top(&mut right, controls, if controls > 0.0 { GAP } else { 0.0 });
-        readout::card(&mut self.shapes, "", toy, world, right);
-        least <= left.height && readout::least_height(toy, world, right.width) <= right.height
-    }
-
-    /// Two worlds, with the controls that they share under them.
-    fn worlds(&mut self, toy: &Toy, frame: &ToyFrame, area: Bounds, is_roomy: bool) -> bool {
-        let (count, first) = (frame.worlds.len(), &frame.worlds[0]);
-        let is_beside = area.width >= 640.0 && (first.logs.len() > 1 || area.height < 440.0);
-        let (gap, head, foot) = if is_roomy { (24.0, 30.0, 64.0) } else { (GAP, 20.0, 0.0) };
-        let controls = controls::flow_height(toy, None, area.width);
-        let (least, most) = Places::row_heights(toy, first, if is_beside { area.width / 2.0 } else { area.width });
-        let all = if is_beside { most + head + foot } else { (most + head + foot + gap) * count as f64 - gap };
-        let mut area = centred(area, all + gap + controls);
-        let above = area.height - controls - gap;
-        let above = take_top(&mut area, above, gap);
-        let parts: Vec<_> = match is_beside {
-            true => columns(above, count, 2.0 * gap).collect(),
-            false => stack(above, count, gap).collect(),
-        };
-        let mut fits = true;
-        for (index, (world, mut part)) in frame.worlds.iter().zip(parts).enumerate() {
-            let prefix = &format!("world-{index}/");
-            let heading = take_top(&mut part, head, 0.0);
-            let machines = part.height - foot;
-            self.world(prefix, toy, world, &Places::of_rows(toy, world, take_top(&mut part, machines, 12.0)));
-            if is_roomy {
-                self.shapes.push(readout::name(prefix, world, heading));
-                readout::card(&mut self.shapes, prefix, toy, world, part);
-            } else {
-                fits &= readout::heading(&mut self.shapes, prefix, toy, world, heading);
-            }
-            fits &= machines >= least;
-        }
-        self.flow(toy, None, area);
-        fits
-    }
 }

@@ -2,19 +2,21 @@
 
 use std::ops::Range;
 
-use kafka_lab_play::toy::{Bar, Chart, ChartKind, Lane, Toy, WorldFrame};
+use kafka_lab_play::toy::{Bar, Chart, ChartKind, Lane, MoveMark, Toy, WorldFrame};
 
 use super::{columns, stack, take_top};
 use crate::kit::{key_fill, machine, record};
 use crate::paint::path::Path;
-use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
-use crate::paint::text::width_px;
+use crate::paint::shape::{Bounds, Line, Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::text::{self, width_px};
 
 const LINE: f64 = 18.0;
 const INSET: f64 = 8.0;
 const FIGURE_GAP: f64 = 14.0;
 /// Left of a chart, for the numbers of its scale.
 const AXIS: f64 = 32.0;
+const LANE_NAME: f64 = 68.0;
+const PLOT_PX_MIN: f64 = 28.0;
 
 fn tone(toy: &Toy, index: usize) -> &'static str {
     match (toy.readout.figures[index].is_harm, toy.readout.chart, index) {
@@ -66,73 +68,102 @@ fn title(key: String, text: &str, line: Bounds, style: TextStyle) -> Shape {
     Shape::new(key, point(line.x, line.center().y), "tone-normal").text(text)
 }
 
-pub(super) fn name(prefix: &str, world: &WorldFrame, line: Bounds) -> Shape {
-    title(format!("{prefix}name"), &world.name, Bounds { height: line.height - 8.0, ..line }, TextStyle::Medium)
-}
-
-/// A world's name and its figures in one line. Returns whether they fit.
-pub(super) fn heading(shapes: &mut Vec<Shape>, prefix: &str, toy: &Toy, world: &WorldFrame, line: Bounds) -> bool {
-    let line = Bounds { height: line.height - 4.0, ..line };
-    let figures = figures(prefix, toy, world, if line.width < 600.0 { TextStyle::Bold } else { TextStyle::Large });
-    let (width, name) = (total_width(&figures), width_px(&world.name, TextStyle::Bold));
-    let x = if world.name.is_empty() { line.center().x - width / 2.0 } else { line.right() - width };
-    shapes.push(title(format!("{prefix}name"), &world.name, line, TextStyle::Bold));
-    place(shapes, figures, Bounds { x, width, ..line });
-    name + width + 4.0 <= line.width
-}
-
-/// Draws the title and the figures, and returns their height. A legend needs no title.
-fn head(shapes: &mut Vec<Shape>, prefix: &str, toy: &Toy, world: &WorldFrame, area: Bounds, is_large: bool) -> f64 {
-    let (style, height) = if is_large { (TextStyle::Large, 28.0) } else { (TextStyle::Bold, LINE) };
+/// A world's name and its figures, in one line if they fit and else in two. Returns their height, and whether each line
+/// has room.
+pub(super) fn heading(
+    shapes: &mut Vec<Shape>,
+    prefix: &str,
+    toy: &Toy,
+    world: &WorldFrame,
+    area: Bounds,
+) -> (f64, bool) {
+    let (style, height) = if area.width < 420.0 { (TextStyle::Bold, LINE) } else { (TextStyle::Large, 26.0) };
+    let name_style = if area.width < 420.0 { TextStyle::Bold } else { TextStyle::Medium };
     let (figures, line) = (figures(prefix, toy, world, style), Bounds { height, ..area });
+    let (width, name) = (total_width(&figures), width_px(&world.name, name_style));
+    if world.name.is_empty() {
+        let x = (line.center().x - width / 2.0).max(line.x);
+        return (height * place(shapes, figures, Bounds { x, width: line.right() - x, ..line }), true);
+    }
+    shapes.push(title(format!("{prefix}name"), &world.name, line, name_style));
+    let lines = match name + width + FIGURE_GAP <= line.width {
+        true => place(shapes, figures, Bounds { x: line.right() - width, width, ..line }),
+        false => 1.0 + place(shapes, figures, line.moved(point(0.0, height))),
+    };
+    (height * lines, name.max(width) <= line.width)
+}
+
+/// Draws the title and the figures, and returns their height. The title is left out if they don't fit in one line.
+fn head(shapes: &mut Vec<Shape>, toy: &Toy, world: &WorldFrame, area: Bounds, is_large: bool) -> f64 {
+    let (style, height) = if is_large { (TextStyle::Large, 24.0) } else { (TextStyle::Bold, LINE) };
+    let (figures, line) = (figures("", toy, world, style), Bounds { height, ..area });
     let (text, width) = (&toy.readout.title, total_width(&figures));
-    if text.is_empty() {
+    if width_px(text, TextStyle::Bold) + width + FIGURE_GAP > area.width {
         return height * place(shapes, figures, line);
     }
-    shapes.push(title(format!("{prefix}title"), text, line, TextStyle::Bold));
-    match width_px(text, TextStyle::Bold) + width + FIGURE_GAP <= area.width {
-        true => height * place(shapes, figures, Bounds { x: line.right() - width, width, ..line }),
-        false => height * (1.0 + place(shapes, figures, line.moved(point(0.0, height)))),
-    }
+    shapes.push(title("title".to_owned(), text, line, TextStyle::Bold));
+    height * place(shapes, figures, Bounds { x: line.right() - width, width, ..line })
 }
 
-pub(super) fn least_height(toy: &Toy, world: &WorldFrame, width: f64) -> f64 {
-    let chart = match &world.chart {
-        Some(Chart::Lanes { lanes, .. }) => 16.0 * lanes.len() as f64,
-        Some(_) => 48.0,
-        None => 0.0,
-    };
-    head(&mut Vec::new(), "", toy, world, rect(0.0, 0.0, width - 2.0 * INSET, 0.0), false) + chart + 2.0 * INSET
-}
-
-pub(super) fn card(shapes: &mut Vec<Shape>, prefix: &str, toy: &Toy, world: &WorldFrame, place: Bounds) {
-    let ground = Shape::new(format!("{prefix}readout"), point(place.x, place.y), "");
+/// Returns whether its chart has the height that it needs.
+pub(super) fn card(shapes: &mut Vec<Shape>, toy: &Toy, world: &WorldFrame, place: Bounds) -> bool {
+    let ground = Shape::new("readout".to_owned(), point(place.x, place.y), "");
     shapes.push(ground.rect(Bounds { x: 0.0, y: 0.0, ..place }, machine::RADIUS, "machine-body"));
-    let is_large = world.chart.is_none() || place.width >= 560.0 && place.height >= 140.0;
-    let mut area = grow(place, if is_large { -12.0 } else { -INSET });
-    let height = head(shapes, prefix, toy, world, area, is_large);
-    take_top(&mut area, height, if is_large { 6.0 } else { 2.0 });
+    let is_large = place.width >= 560.0 && place.height >= 120.0;
+    let mut area = grow(place, if is_large { -INSET } else { -5.0 });
+    let height = head(shapes, toy, world, area, is_large);
+    take_top(&mut area, height, 2.0);
     let plot = rect(area.x + AXIS, area.y + 5.0, area.width - AXIS, area.height - 9.0);
+    let share_of_time = |period: &Range<i64>, mark: &MoveMark| share_of(period, mark.at);
     match &world.chart {
-        Some(Chart::Bars { bars, slots, top, line }) => {
+        Some(Chart::Bars { bars, slots, top, line, moves }) => {
             let has_labels = bars.iter().any(|bar| !bar.label.is_empty());
             let plot = Bounds { height: plot.height - if has_labels { 12.0 } else { 0.0 }, ..plot };
             shapes.push(axis(plot, &top.1));
             shapes.extend(bars.iter().zip(columns(plot, *slots, 0.0)).map(|(it, place)| bar(it, place, top.0)));
-            shapes.extend(line.iter().map(|(value, text)| threshold(plot, *value as f64 / top.0 as f64, text)));
+            let line = line.as_ref().map(|(value, text)| threshold(plot, *value as f64 / top.0 as f64, text));
+            let taken = Vec::from_iter(line.iter().flat_map(|it| it.text_bounds().map(|(_, area)| area)));
+            shapes.extend(line);
+            shapes.extend(marks(moves, plot, taken, &|mark| mark.at as f64 / *slots as f64));
+            plot.height >= PLOT_PX_MIN
         }
-        Some(Chart::Lines { lines, period, top }) => {
+        Some(Chart::Lines { lines, period, top, moves }) => {
             shapes.push(axis(plot, &top.to_string()));
             let line = |(index, points): (usize, &Vec<_>)| trend(index, tone(toy, index), points, plot, period, *top);
             shapes.extend(lines.iter().enumerate().map(line));
+            shapes.extend(marks(moves, plot, Vec::new(), &|mark| share_of_time(period, mark)));
+            plot.height >= PLOT_PX_MIN
         }
-        Some(Chart::Lanes { lanes, period }) => {
-            for (it, place) in lanes.iter().zip(stack(area, lanes.len(), 2.0)) {
+        Some(Chart::Lanes { lanes, period, moves }) => {
+            for (it, place) in lanes.iter().zip(stack(area, lanes.len(), 1.0)) {
                 lane(shapes, it, place, period);
             }
+            // The lanes leave no room for a mark's label.
+            let plot = Bounds { x: area.x + LANE_NAME, width: area.width - LANE_NAME, ..area };
+            shapes.extend(marks(moves, plot, vec![area], &|mark| share_of_time(period, mark)));
+            area.height >= 14.0 * lanes.len() as f64
         }
-        None => {}
+        None => true,
     }
+}
+
+/// A line for each of the learner's moves. The latest get their labels first, wherever nothing is `taken`.
+fn marks(moves: &[MoveMark], plot: Bounds, mut taken: Vec<Bounds>, share: &dyn Fn(&MoveMark) -> f64) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for mark in moves.iter().rev() {
+        let at = point(plot.x + plot.width * share(mark), plot.y);
+        let shape = Shape::new(format!("move/{}", mark.id), at, "tone-normal");
+        let shape = shape.path(Path::at(0.0, 0.0).vertical_to(plot.height), "move-line");
+        let words = |x| label(x, 12.0, mark.label.clone(), "tone-text haloed");
+        let is_free = |line: &Line| {
+            let area = text::bounds(line).moved(at);
+            area.x >= plot.x && area.right() <= plot.right() && taken.iter().all(|it| !it.overlaps(grow(area, 2.0)))
+        };
+        let line = [words(-4.0).right_aligned(), words(4.0)].into_iter().find(is_free);
+        taken.extend(line.iter().map(|line| text::bounds(line).moved(at)));
+        shapes.insert(0, line.into_iter().fold(shape, Shape::text));
+    }
+    shapes
 }
 
 fn axis(plot: Bounds, top: &str) -> Shape {
@@ -184,12 +215,12 @@ fn trend(
 }
 
 fn lane(shapes: &mut Vec<Shape>, lane: &Lane, place: Bounds, period: &Range<i64>) {
-    const NAME: f64 = 68.0;
     let name = Shape::new(format!("lane/{}", lane.name), point(place.x, place.center().y), "");
     shapes.push(name.text(label(0.0, 4.0, lane.name.clone(), "tone-text")));
     let height = place.height.min(26.0);
     for (index, span) in lane.spans.iter().enumerate() {
-        let [left, right] = [span.period.start, span.period.end].map(|at| (place.width - NAME) * share_of(period, at));
+        let [left, right] =
+            [span.period.start, span.period.end].map(|at| (place.width - LANE_NAME) * share_of(period, at));
         if right - left < 1.0 {
             continue;
         }
@@ -200,7 +231,7 @@ fn lane(shapes: &mut Vec<Shape>, lane: &Lane, place: Bounds, period: &Range<i64>
             Some(_) => ("tone-normal", key_fill::class_at(span.owner)),
             None => ("tone-danger", "tone-region"),
         };
-        let shape = Shape::new(key, point(place.x + NAME + left, place.center().y), class);
+        let shape = Shape::new(key, point(place.x + LANE_NAME + left, place.center().y), class);
         let fits = width_px(&span.label, TextStyle::Small) + 8.0 <= right - left;
         let text = label(5.0, 4.0, if fits { span.label.clone() } else { String::new() }, "tone-fill");
         shapes.push(shape.rect(rect(0.0, -height / 2.0, right - left, height), 3.0, fill).text(text));

@@ -101,7 +101,7 @@ pub(super) fn add_log(drawing: &mut Drawing, ledger: &Ledger, area: Bounds, orig
             drawing.add_record_button(ledger.partition, offset, name.trim_end(), cell.moved(at));
             let word = if it.state == EntryState::Open || !has_words { "" } else { it.state.word() };
             let word = label(cell.center().x, cell.height + 18.0, word.into(), "tone-text").centred();
-            drawing.add_from(Some(origin), entry(key, at, it, cell).text(word));
+            drawing.add_arrival(Some(origin), entry(key, at, it, cell).text(word));
         } else if let Some((_, aborts)) = ledger.markers.iter().find(|(at, _)| *at == offset) {
             let shape = record::marker(Shape::new(key, point(x + 9.0, area.center().y), ""), around(9.5), *aborts);
             drawing.add_record_button(ledger.partition, offset, "marker", around(12.0).moved(shape.at));

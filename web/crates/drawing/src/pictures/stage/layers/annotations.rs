@@ -9,7 +9,7 @@ use super::tape_key;
 use crate::kit::key_fill;
 use crate::kit::record::{self, tone_class};
 use crate::paint::path::Path;
-use crate::paint::shape::{Bounds, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::shape::{Bounds, Role, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::stage::layout::{Layout, TapeRow};
 use crate::pictures::stage::naming::Naming;
@@ -89,11 +89,15 @@ pub(in crate::pictures::stage) fn stamps_px(frame: &Frame, tape: &Tape) -> f64 {
 
 /// The height of the labels under everything else.
 pub(in crate::pictures::stage) fn labels_px(frame: &Frame, tape: &Tape, layout: &Layout) -> f64 {
-    labelled(frame, tape, layout).iter().map(|placed| placed.area.bottom()).fold(0.0, f64::max)
+    let least = if layout.flow.as_ref().is_some_and(|flow| flow.has_label_row) { label_row_px(layout) } else { 0.0 };
+    labelled(frame, tape, layout).iter().map(|placed| placed.area.bottom()).fold(least, f64::max)
 }
 
 /// The height of the ghosts and arrows above the labels.
 pub(in crate::pictures::stage) fn ghosts_px(frame: &Frame, tape: &Tape, layout: &Layout) -> f64 {
+    if layout.flow.is_some() {
+        return 0.0;
+    }
     let heights = frame.picture.annotations_of(&tape.id).map(|annotation| match annotation {
         Annotation::Replacement { .. } => arrow_row_px(layout),
         Annotation::Ghost { at, record } => {
@@ -136,7 +140,9 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
                     9.0,
                     "tone-region",
                 ),
-                Annotation::Cut { .. } => shape.path(Path::at(0.0, -4.0).vertical_to(y + 8.0), "tone-bar"),
+                Annotation::Cut { .. } => {
+                    shape.with_role(Role::Cursor).path(Path::at(0.0, -4.0).vertical_to(y + 8.0), "tone-bar")
+                }
                 _ => {
                     let (top, bottom) = layout.metrics.pick((y + 2.0, y + 7.0), (y - 2.0, y + 1.0));
                     let bracket = Path::at(1.0, top).vertical_to(bottom).horizontal_to(width - 1.0).vertical_to(top);
@@ -209,6 +215,8 @@ fn on_cell(annotation: &Annotation, tape: &Tape, row: &TapeRow, layout: &Layout)
             record::RADIUS,
             "tone-bar",
         ),
+        // Where traffic flows, a log has no row for it.
+        Annotation::Ghost { .. } if layout.flow.is_some() && is_taken(tape, *at) => return None,
         Annotation::Ghost { record, .. } => {
             let y = if is_taken(tape, *at) { row.notes_top + 4.0 } else { cell.y };
             let mut shape =

@@ -73,12 +73,12 @@ fn folded_gaps(tape: &Tape, fold: &Range<Offset>, row: &TapeRow, layout: &Layout
         fold.end.plus(-1),
         labels::tape(&tape.id)
     );
-    Shape::new(key(tape, fold.start), point(bounds.x, bounds.y), "cell")
-        .with_role(Role::Cell)
-        .rect(inset(area), RADIUS, "cell-gap")
-        .text(line(-3.0, count))
-        .text(line(11.0, "gone".to_owned()))
-        .target(Subject::Cell { tape: tape.id.clone(), offset: fold.start }, name, area)
+    let shape = Shape::new(key(tape, fold.start), point(bounds.x, bounds.y), "cell").with_role(Role::Cell);
+    let mut shape = shape.rect(inset(area), RADIUS, "cell-gap");
+    if area.width >= record::FACE_PX_MIN {
+        shape = shape.text(line(-3.0, count)).text(line(11.0, "gone".to_owned()));
+    }
+    shape.target(Subject::Cell { tape: tape.id.clone(), offset: fold.start }, name, area)
 }
 
 fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
@@ -198,8 +198,9 @@ fn marker(shape: Shape, letter: &str, epoch: Option<&str>, area: Bounds) -> Shap
 
 fn lost(shape: Shape, area: Bounds) -> Shape {
     let outline = Bounds { x: 1.0, y: 1.0, width: area.width - 2.0, height: area.height - 2.0 };
+    let word = if area.width < record::FACE_PX_MIN { "×" } else { "lost" };
     shape.rect(outline, RADIUS, "cell-lost").text(
-        label(area.width / 2.0, area.height / 2.0 + 4.5, "lost".to_owned(), "lost-word")
+        label(area.width / 2.0, area.height / 2.0 + 4.5, word.to_owned(), "lost-word")
             .styled(TextStyle::SmallBold)
             .centred(),
     )

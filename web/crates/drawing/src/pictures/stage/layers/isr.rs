@@ -31,7 +31,8 @@ pub(in crate::pictures::stage) fn tag_width(frame: &Frame) -> f64 {
 }
 
 pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
-    let first = layout.bodies.iter().find(|body| body.has_logs).filter(|_| !frame.has_lanes());
+    let first =
+        layout.bodies.iter().find(|body| body.has_logs).filter(|_| !frame.has_lanes() && layout.shows_isr(frame));
     let (Some(words), Some(first)) = (words(frame), first) else { return Vec::new() };
     let reach = (layout.metrics.gutters[1] * 0.32).clamp(layout.metrics.pick(8.0, 5.0), 14.0);
     // The tag goes above the first member, unless something else is there.

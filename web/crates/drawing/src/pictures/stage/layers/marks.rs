@@ -20,7 +20,12 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         if !has_marks(tape) {
             continue;
         }
-        shapes.push(log_end(frame, tape, row, layout));
+        // Where traffic flows, a log's lane leads to its end.
+        if layout.flow.is_none() {
+            shapes.push(log_end(frame, tape, row, layout));
+        } else if is_down(tape) {
+            continue;
+        }
         shapes.extend(last_stable(tape, row, layout));
         if has_high_watermark(tape) {
             shapes.push(high_watermark(tape, row, layout));
@@ -48,6 +53,9 @@ fn has_high_watermark(tape: &Tape) -> bool {
 
 /// A lesson names the leader's bar, and a follower's only if the step is about it or if it is down.
 pub(in crate::pictures::stage) fn has_tag(frame: &Frame, tape: &Tape, layout: &Layout) -> bool {
+    if layout.flow.is_some() {
+        return has_high_watermark(tape) && tape.role == ReplicaRole::Leader && !is_down(tape);
+    }
     let leader = frame.tapes.iter().find(|tape| tape.role == ReplicaRole::Leader).or(frame.tapes.first());
     let is_subject =
         matches!(tape.id, TapeId::Broker(id) if frame.picture.subject == Some(Focus::Host(Host::from(id))));
@@ -65,6 +73,7 @@ pub(in crate::pictures::stage) fn has_tag(frame: &Frame, tape: &Tape, layout: &L
 pub(super) fn tag(tape: &Tape, top: f64, layout: &Layout) -> (String, Bounds) {
     // A broker that is down only has its last checkpoint.
     let text = format!("{} watermark {}", if is_down(tape) { "saved" } else { "high" }, tape.high_watermark);
+    let text = layout.flow.as_ref().and_then(|flow| flow.watermark.clone()).unwrap_or(text);
     let area = mark::tag_area(0.0, top, &text);
     let room = layout.border_x(tape.high_watermark) - layout.scroll_px - layout.metrics.tape_x + 2.0;
     (text, Bounds { x: (1.5 - area.width).max(if room < -4.0 { -room } else { (-room).min(-1.5) }), ..area })

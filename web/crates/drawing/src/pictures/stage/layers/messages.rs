@@ -129,25 +129,26 @@ fn obstacles(shapes: &[Shape], layout: &Layout) -> Vec<Bounds> {
 }
 
 /// Its link is cut in the direction that it travels.
-fn meets_cut(message: &FlyingMessage, frame: &Frame) -> bool {
+pub(super) fn meets_cut(message: &FlyingMessage, frame: &Frame) -> bool {
     let way = Link { from: message.id.from, to: message.id.to };
     frame.wires.iter().any(|wire| (wire.link == way && wire.there.cut) || (wire.link.back() == way && wire.back.cut))
 }
 
 /// The messages that are on the stage, each with its way.
 fn drawn<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item = (&'a FlyingMessage, Route)> {
-    let seen = frame.messages.iter().filter(|message| !message.routine);
+    // Traffic that flows is drawn for each instant.
+    let seen = frame.messages.iter().filter(|message| !message.routine && layout.flow.is_none());
     seen.filter_map(|message| Some((message, routing::between(message.id.from, message.id.to, layout)?)))
 }
 
 /// One message may go to several lanes.
-fn key(message: &FlyingMessage) -> String {
+pub(super) fn key(message: &FlyingMessage) -> String {
     let lane = message.lane.map_or_else(String::new, |lane| format!("/{lane}"));
     format!("message/{}{lane}", message.id)
 }
 
 /// A message wears the colour of its sender.
-fn role_class(frame: &Frame, from: Endpoint) -> &'static str {
+pub(super) fn role_class(frame: &Frame, from: Endpoint) -> &'static str {
     match from {
         Endpoint::Producer(_) => "message producer",
         Endpoint::Consumer(_) => "message consumer",

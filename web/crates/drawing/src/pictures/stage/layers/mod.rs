@@ -17,6 +17,7 @@ pub mod parted;
 pub mod readers;
 pub mod readers_over_time;
 pub mod ruler;
+pub mod traffic;
 pub mod truncation;
 pub mod verdicts;
 pub mod wires;
@@ -40,6 +41,7 @@ pub const STANDARD: &[Layer] = &[
     machines,
     verdicts::layer,
     logs,
+    traffic::lanes,
     bodies::contents,
     isr::layer,
     readers_over_time::layer,

@@ -1,7 +1,7 @@
 //! Readers: a pin where a consumer reads next, a bookmark ribbon where it has committed.
 
 use kafka_lab_model::ids::{ConsumerIndex, Offset};
-use kafka_lab_picture::frame::{Frame, ReaderMarkKind, Tape, TapeId};
+use kafka_lab_picture::frame::{Frame, ReaderMarkKind, Tape, TapeId, Term};
 
 use super::tape_key;
 use crate::paint::path::Path;
@@ -18,8 +18,31 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
             shapes.extend(pins(tape, &place, row, layout));
             shapes.extend(words(tape, &place));
         }
+        shapes.extend(further_back(tape, row, layout).map(|line| {
+            let arrow = Path::at(-10.0, -4.0).glyph("l6 -4.5v9z");
+            let shape = Shape::new(format!("further-back/{}", tape_key(&tape.id)), line.at, "reader").fixed();
+            shape.path(arrow, "pin-head").text(Line { at: point(0.0, 0.0), ..line })
+        }));
     }
     shapes
+}
+
+/// Where traffic flows, names the readers that the log has scrolled away from.
+fn further_back(tape: &Tape, row: &TapeRow, layout: &Layout) -> Option<Line> {
+    let is_hidden = |offset| pin_x(offset, layout) < layout.scroll_px + layout.metrics.tape_x;
+    let hidden = Vec::from_iter(tape.marks.iter().filter(|mark| layout.flow.is_some() && is_hidden(mark.offset)));
+    let text = match hidden[..] {
+        [] => return None,
+        [one] => format!("{} at {}", one.consumer, one.offset),
+        _ => names(&Vec::from_iter(hidden.iter().map(|mark| mark.consumer))),
+    };
+    let line =
+        label(layout.metrics.tape_x + 10.0, baseline(row, layout), layout.naming().resolve(text), "consumer-words");
+    Some(line.styled(TextStyle::SmallBold))
+}
+
+fn baseline(row: &TapeRow, layout: &Layout) -> f64 {
+    row.reader_top + if layout.size == SizeClass::Phone { 13.0 } else { 12.0 }
 }
 
 /// What pins, ribbons and their words cover under a tape, so that epochs can keep clear.
@@ -34,6 +57,10 @@ pub(super) fn taken(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Bounds> 
 
 /// The height that their marks and words take. In a compact picture, words that have no room get a second line.
 pub(in crate::pictures::stage) fn height_px(tape: &Tape, has_details: bool, layout: &Layout) -> f64 {
+    // Where traffic flows, a log keeps its height while readers come and go.
+    if layout.flow.is_some() {
+        return if tape.terms.contains(Term::Position) { layout.metrics.pick(ROW, 15.0) } else { 0.0 };
+    }
     if tape.marks.is_empty() && !matches!(tape.id, TapeId::File(_)) {
         return 0.0;
     }
@@ -106,6 +133,7 @@ fn places(tape: &Tape, row: &TapeRow, layout: &Layout) -> Vec<Place> {
         }
     }
     let mut taken: Vec<Bounds> = places.iter().flat_map(|place| place.glyphs(row, layout)).collect();
+    taken.extend(further_back(tape, row, layout).map(|line| text::bounds(&line).moved(point(layout.scroll_px, 0.0))));
     let mut said = Vec::with_capacity(places.len());
     for mut place in places {
         let parts = apart(&place, row, layout, &taken).map_or_else(
@@ -135,7 +163,7 @@ fn apart(place: &Place, row: &TapeRow, layout: &Layout, taken: &[Bounds]) -> Opt
 
 /// The first wording, at the right of the marks or at their left, that is seen whole and touches nothing.
 fn free_line(place: &Place, row: &TapeRow, layout: &Layout, taken: &[Bounds]) -> Option<Line> {
-    let baseline = row.reader_top + if layout.size == SizeClass::Phone { 13.0 } else { 12.0 };
+    let baseline = baseline(row, layout);
     let glyphs = place.glyphs(row, layout);
     let right = glyphs.iter().map(|glyph| glyph.right()).fold(f64::MIN, f64::max) + BESIDE;
     let left = glyphs.iter().map(|glyph| glyph.x).fold(f64::MAX, f64::min) - BESIDE;
@@ -158,7 +186,7 @@ fn free_line(place: &Place, row: &TapeRow, layout: &Layout, taken: &[Bounds]) ->
     let (name, whole) = wordings.split_last()?;
     let (whole, name) = (said(whole), said(std::slice::from_ref(name)));
     // On the second line, they begin or end under their marks.
-    let has_second = layout.metrics.detail.is_some() && row.has_details;
+    let has_second = layout.metrics.detail.is_some() && row.has_details && layout.flow.is_none();
     let below = whole.iter().filter(|_| has_second).map(|line| {
         let x = if line.anchor == Anchor::Start { left + BESIDE } else { right - BESIDE };
         Line { at: point(x, baseline + SECOND_LINE), ..line.clone() }

@@ -6,7 +6,7 @@ use kafka_lab_picture::frame::{Frame, Tape};
 use super::tape_key;
 use crate::kit::log;
 use crate::paint::path::Path;
-use crate::paint::shape::{Shape, TextStyle, point, rect};
+use crate::paint::shape::{Shape, TextStyle, label, point, rect};
 use crate::paint::text;
 use crate::pictures::stage::layout::Layout;
 
@@ -51,7 +51,10 @@ fn numbers(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let every = label_step(layout);
     let Some(row) = layout.tapes.first().filter(|row| row.flag_top > row.top) else { return Vec::new() };
     let baseline = row.flag_top - BASELINE_UP;
+    // Where traffic flows, a record comes down to its slot through the place of its number.
+    let is_free = |offset: &Offset| layout.flow.is_none() || row.has_ruler && *offset < frame.tapes[0].log_end;
     drawn_offsets(layout)
+        .filter(is_free)
         .filter(|offset| offset.0.rem_euclid(every) == 0)
         .map(|offset| {
             let at = point(layout.x_from_offset(offset) + layout.metrics.cell_width / 2.0, baseline);
@@ -85,5 +88,17 @@ pub fn margin(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let later = rows().filter(|(tape, _)| hides_end(tape));
     let later = later.map(|(_, row)| Path::at(right + 4.5, row.middle()).glyph("l-4 -5v10z"));
     let arrows: Path = earlier.chain(later).collect();
-    vec![Shape::new(key(frame, layout, "earlier"), point(0.0, 0.0), "ruler").fixed().path(arrows, "ruler-number")]
+    let mut shape =
+        Shape::new(key(frame, layout, "earlier"), point(0.0, 0.0), "ruler").fixed().path(arrows, "ruler-number");
+    // Where traffic flows, nobody can scroll back to a copy that is far behind, and it would look empty.
+    let is_hidden = |tape: &Tape| layout.x_from_offset(tape.log_end) < layout.scroll_px + layout.metrics.tape_x + 1.0;
+    for (_, row) in layout.rows(frame).filter(|(tape, _)| layout.flow.is_some() && hides_start && is_hidden(tape)) {
+        shape = shape.text(label(
+            layout.metrics.tape_x + layout.metrics.pitch + 4.0,
+            row.middle() + 4.0,
+            "far behind".into(),
+            "quiet",
+        ));
+    }
+    vec![shape]
 }

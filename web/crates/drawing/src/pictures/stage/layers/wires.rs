@@ -23,9 +23,17 @@ const SPOTS: [f64; 13] = [0.5, 0.58, 0.42, 0.66, 0.34, 0.74, 0.26, 0.8, 0.2, 0.8
 pub fn drawn(frame: &Frame, layout: &Layout) -> Vec<(Wire, Route)> {
     let leaders = || frame.tapes.iter().filter(|tape| tape.role == ReplicaRole::Leader);
     let leads = |node| leaders().any(|tape| matches!(tape.id, TapeId::Broker(id) if node == Endpoint::Broker(id)));
-    let replicates =
-        |link: Link| is_between_brokers(link) && (leads(link.from) || leads(link.to) || leaders().count() == 0);
-    let links = frame.wires.iter().filter(|wire| !is_whole(wire) || replicates(wire.link)).map(|wire| wire.link);
+    let follows = |Link { from, to }: Link| {
+        let tape = frame.tapes.iter().find(|tape| matches!(tape.id, TapeId::Broker(id) if from == id.into()));
+        tape.and_then(|tape| tape.standing.as_ref()?.belief).is_some_and(|belief| to == belief.leader.into())
+    };
+    // Without a leader, a step has all wires, because any may be cut.
+    let is_left =
+        |link: Link| leaders().count() == 0 && (layout.flow.is_none() || follows(link) || follows(link.back()));
+    let replicates = |link: Link| is_between_brokers(link) && (leads(link.from) || leads(link.to) || is_left(link));
+    // Where traffic flows, a wire that nothing uses would only be in the way, even if it is amiss.
+    let is_noted = |wire: &Wire| !is_whole(wire) && layout.flow.is_none();
+    let links = frame.wires.iter().filter(|wire| is_noted(wire) || replicates(wire.link)).map(|wire| wire.link);
     let busy = frame.messages.iter().filter(|it| !it.routine).map(|it| Link { from: it.id.from, to: it.id.to });
     let mut all: Vec<(Wire, Route)> = Vec::new();
     let is_folded = |node| layout.body(node).is_some_and(|body| body.is_folded);
@@ -44,7 +52,7 @@ pub fn drawn(frame: &Frame, layout: &Layout) -> Vec<(Wire, Route)> {
     all
 }
 
-pub(in crate::pictures::stage) fn is_between_brokers(link: Link) -> bool {
+pub(crate) fn is_between_brokers(link: Link) -> bool {
     matches!((link.from, link.to), (Endpoint::Broker(_), Endpoint::Broker(_)))
 }
 
@@ -115,7 +123,8 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         let spot = SPOTS.iter().map(|t| route.at(*t)).find(|at| is_free(around(*at, 20.0, 24.0), wire, &taken));
         let at = spot.unwrap_or_else(|| route.at(0.5));
         let words = if wire.there.cut == wire.back.cut { wire_words(wire) } else { "cut one way".to_owned() };
-        let words = layout.naming().resolve(words);
+        // Where traffic flows, nothing may be in its way, and it shows by itself that a wire is slow.
+        let words = if layout.flow.is_some() { String::new() } else { layout.naming().resolve(words) };
         let short = words.split(' ').next().unwrap_or_default();
         let mut lines = [&words, short].into_iter().filter(|text| !text.is_empty()).flat_map(|text| {
             let line = |x, y| label(x, y, text.to_owned(), "wire-words");
@@ -123,11 +132,13 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         });
         let line = lines.find(|line| is_free(text::bounds(line).moved(at), wire, &taken));
         taken.extend(line.iter().map(|line| text::bounds(line).moved(at)).chain([around(at, 24.0, 24.0)]));
-        shapes.push(line.into_iter().fold(mark(wire, route, at, class_of(wire, frame)), Shape::text));
+        let sign = fault::class(wire).filter(|_| layout.flow.is_none() || fault::is_cut(wire));
+        shapes.push(line.into_iter().fold(mark(wire, route, at, sign, class_of(wire, frame)), Shape::text));
     }
     // A working wire has a slot for a story that cuts it. That would push a message off the wire, so it waits for them.
     let is_empty = frame.messages.iter().all(|it| it.routine);
-    let has_slot = |wire: &Wire| layout.has_buttons && (!is_whole(wire) || is_empty && is_between_brokers(wire.link));
+    let has_slots = layout.has_buttons && layout.flow.is_none();
+    let has_slot = |wire: &Wire| has_slots && (!is_whole(wire) || is_empty && is_between_brokers(wire.link));
     for (wire, route) in wires.iter().filter(|(wire, _)| has_slot(wire)) {
         let sizes = [
             (button::WIDTH - 6.0, button::HEIGHT),
@@ -163,7 +174,9 @@ fn badges(frame: &Frame, layout: &Layout, drawn: &[(Wire, Route)]) -> Vec<Shape>
     let mut shapes = Vec::new();
     for body in &layout.bodies {
         let Host::Node(node) = body.host else { continue };
-        let is_shown = drawn.iter().any(|(wire, _)| fault::is_cut(wire) && has_end(wire, |end| end == node));
+        // Where traffic flows, each wire that a machine uses is drawn.
+        let tells = |wire: &Wire| layout.flow.is_some() || fault::is_cut(wire);
+        let is_shown = drawn.iter().any(|(wire, _)| tells(wire) && has_end(wire, |end| end == node));
         if !is_shown && fault::is_cut_off(node, &frame.wires) {
             shapes.push(fault::cut_off_badge(&node.to_string(), body.bounds).fixed());
         }
@@ -174,10 +187,10 @@ fn badges(frame: &Frame, layout: &Layout, drawn: &[(Wire, Route)]) -> Vec<Shape>
     shapes
 }
 
-fn mark(wire: &Wire, route: &Route, at: Point, class: &'static str) -> Shape {
+fn mark(wire: &Wire, route: &Route, at: Point, sign: Option<&'static str>, class: &'static str) -> Shape {
     let disc = |size| around(Point::default(), size, size);
     let key = format!("wire/{}", name(wire));
-    let mut shape = match fault::class(wire) {
+    let mut shape = match sign {
         Some(class) => fault::sign(key, at, class).fixed(),
         None => Shape::new(key, at, class).fixed().rect(disc(12.0), 6.0, "wire-port wire-grip"),
     };

@@ -2,7 +2,7 @@
 
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_picture::frame::picture::{Focus, Host, Instrument, Verdict};
-use kafka_lab_picture::frame::{Frame, in_sync_set};
+use kafka_lab_picture::frame::{Frame, ReplicaRole};
 
 use super::cast::{Member, instruments_of};
 use super::{Detail, Layout, Relevance};
@@ -29,7 +29,13 @@ pub struct Body {
     pub is_folded: bool,
     /// The height at which wires meet its sides.
     pub port_y: f64,
-    pub(in crate::pictures::stage) heading: machine::Band,
+    /// Where traffic flows, the height at which records enter it.
+    pub lane_y: Option<f64>,
+    /// Where traffic flows, the height of the partition that it reads.
+    pub source_y: Option<f64>,
+    /// It has a log that it leads.
+    pub is_leading: bool,
+    pub(crate) heading: machine::Band,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -74,7 +80,7 @@ impl Layout {
             self.stack_channel(frame, &bands, height);
             match bands.get(index).map(Vec::as_slice) {
                 Some([broker]) if !broker.logs.is_empty() => {
-                    if self.tapes.is_empty() && in_sync_set(frame).is_some() {
+                    if self.tapes.is_empty() && self.shows_isr(frame) {
                         self.height_px += self.isr_row_px(frame, index > 0);
                     }
                     if self.metrics.detail.is_some() && !self.fit.is_stacked {
@@ -254,9 +260,25 @@ impl Layout {
         let first_log = member.logs.first().and_then(|tape| self.tape_row(&tape.id));
         let port_y = first_log
             .map_or(bounds.center().y, |row| row.middle())
-            .min(bounds.bottom() - self.metrics.pick(26.0, 20.0));
+            .min(bounds.bottom() - if self.flow.is_some() { 16.0 } else { self.metrics.pick(26.0, 20.0) });
         let (host, class, heading) = (member.host.clone(), member.class, machine::Band::Top(self.metrics.band));
         let (is_in_flank, is_folded) = (false, member.is_folded);
-        self.bodies.push_mut(Body { host, bounds, class, band, has_logs, is_in_flank, is_folded, port_y, heading })
+        let lane_y = first_log.filter(|_| self.flow.is_some()).map(|row| row.lane_y);
+        let is_leading = member.logs.iter().any(|tape| tape.role == ReplicaRole::Leader);
+        let body = Body {
+            host,
+            bounds,
+            class,
+            band,
+            has_logs,
+            is_in_flank,
+            is_folded,
+            port_y,
+            lane_y,
+            source_y: None,
+            is_leading,
+            heading,
+        };
+        self.bodies.push_mut(body)
     }
 }

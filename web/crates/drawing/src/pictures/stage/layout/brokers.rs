@@ -3,7 +3,7 @@
 use std::mem::take;
 
 use kafka_lab_picture::frame::picture::{Chip, Host, Instrument, Tone};
-use kafka_lab_picture::frame::{Frame, Membership, Tape, TapeId, in_sync_set};
+use kafka_lab_picture::frame::{Frame, Membership, Tape, TapeId};
 
 use super::cast::{Member, instruments_of};
 use super::fit::SIDE;
@@ -35,7 +35,9 @@ impl Layout {
             () if flanks[side] => narrow + 12.0,
             // Wires pass outside the ISR's bracket.
             () if side == 1 && has_replicas && self.metrics.detail.is_some() && has_right_wires => narrow + 8.0,
-            () if count > 1 || in_sync_set(frame).is_some() && side == 1 => narrow,
+            () if count > 1 || self.shows_isr(frame) && side == 1 => narrow,
+            // A writer's wire leads to the lane, and not through the band.
+            () if side == 0 && self.flow.is_some() => narrow.min(24.0),
             () => 0.0,
         });
         let span = self.broker_span();
@@ -64,7 +66,10 @@ impl Layout {
         let inner = self.log_window().right() - self.metrics.tape_x;
         let mut slot = self.band_slot(member, width);
         let band_end = if is_stacked { slot.map_or(width, |slot| slot.x) } else { side } - 5.0;
-        let (mut content, shown) = member.heading((band_end, self.metrics.band));
+        let (mut content, shown) = match self.flow.is_some() && self.metrics.detail.is_some() {
+            true => member.chip_heading((band_end + 5.0, self.metrics.band)),
+            false => member.heading((band_end, self.metrics.band)),
+        };
         let (name_end, mut y) = (content.width + 10.0, if is_stacked { self.metrics.band } else { 0.0 });
         let mut own = match is_stacked {
             true => self.contents_of(member, shown, inner),
@@ -74,6 +79,12 @@ impl Layout {
             }
         };
         let mut side_bottom = content.height;
+        // A band has room for a broker's controls, and they then stay in place whatever is drawn under its log.
+        let controls_x = band_end - own.width;
+        if member.controls_width() > 0.0 && is_stacked && own.height < y && controls_x >= member.name_width() + 100.0 {
+            let top = (y - own.height) / 2.0;
+            content.add(take(&mut own), controls_x, top);
+        }
         // A leader's stamp belongs to its name.
         if matches!(member.instruments[..], [Instrument::EpochStamp(_)])
             && own.shapes.iter().filter(|it| !it.inks.is_empty()).count() == 1
@@ -129,7 +140,10 @@ impl Layout {
 
     /// Gives the last log's row its final extent, which never shrinks within a fit, and returns its bottom.
     pub(super) fn close_log(&mut self, tape: &Tape, top: f64, height: f64) -> f64 {
-        let bottom = top + self.fit.reserve(format!("log {}", tape_key(&tape.id)), height);
+        // Where traffic flows, leaders come and go for good, and each would keep the room for its tag.
+        let height =
+            if self.flow.is_some() { height } else { self.fit.reserve(format!("log {}", tape_key(&tape.id)), height) };
+        let bottom = top + height;
         if let Some(row) = self.tapes.last_mut() {
             (row.top, row.bottom) = (top, bottom);
         }
@@ -141,20 +155,21 @@ impl Layout {
         let (metrics, has_details) = (self.metrics, self.spares(relevance));
         let is_file = matches!(tape.id, TapeId::File(_));
         let when = |is_needed: bool, height: f64| if is_needed || is_file { height } else { 0.0 };
-        let mut flag_top = top;
+        let is_flowing = self.flow.is_some();
+        let lane_px = if is_flowing { metrics.traveller_px() + 3.0 } else { 0.0 };
         let has_ruler = match self.own_rulers {
+            _ if is_flowing && (metrics.is_brief() || metrics.pitch < 24.0 || frame.has_lanes()) => false,
             Some(_) => has_details && metrics.pick(true, !tape.cells.is_empty()),
             None => self.tapes.is_empty(),
         };
-        if has_ruler {
-            flag_top += metrics.ruler + 3.0;
-        }
+        let flag_top = top + lane_px + if has_ruler { metrics.ruler + 3.0 } else { 0.0 };
         let is_elsewhere = tape.standing.as_ref().is_some_and(|at| at.membership == Membership::NoReplica);
         let has_log = !is_elsewhere || !tape.cells.is_empty();
         let has_flags = tape.last_stable.is_some_and(|offset| metrics.pick(true, offset < tape.high_watermark))
             || tape.segments.len() > 1 && metrics.detail.is_none()
             || self.answer_span(&tape.id).is_some_and(|(from, to)| from == to);
-        let above = match (flag_top > top, frame.picture.has_epoch_stamps) {
+        let above = match (has_ruler, frame.picture.has_epoch_stamps) {
+            _ if is_flowing => metrics.pick(5.0, 3.0),
             (true, has_stamps) => metrics.pick(6.0, if has_stamps { 9.0 } else { 4.0 }),
             (false, has_stamps) => metrics.pick(11.0, if has_stamps { 12.0 } else { 7.0 }),
         };
@@ -169,12 +184,15 @@ impl Layout {
         let labels_top = notes_top + annotations::ghosts_px(frame, tape, self);
         let tag_top = has_tag.then(|| labels_top + metrics.pick(4.0, 3.0));
         let labels_px = when(has_details, annotations::labels_px(frame, tape, self));
+        let lane_y = top + lane_px / 2.0 + metrics.pick(1.5, 0.5);
         let bottom = (labels_top + labels_px + metrics.pick(3.0, 2.0)).max(cell_bottom + metrics.pick(11.0, 7.0));
         let bottom = bottom.max(tag_top.map_or(0.0, |top| top + mark::TAG_HEIGHT + metrics.pick(6.0, 2.0)));
         let id = tape.id.clone();
         self.tapes.push(TapeRow {
             id,
             top,
+            lane_y,
+            has_ruler,
             flag_top,
             cell_top,
             cell_bottom,

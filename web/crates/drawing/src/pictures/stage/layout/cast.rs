@@ -77,6 +77,10 @@ pub(super) fn members<'a>(frame: &'a Frame, view: &View, detail: Option<Detail>)
     for host in frame.tapes.iter().map(holder).chain(actors).chain(equipped) {
         if members.iter().all(|member| member.host != host) {
             let member = members.push_mut(Member::new(frame, host, view.answer.as_ref()));
+            // Where traffic flows, a machine says one thing, so that it keeps its size.
+            if frame.picture.flow.is_some() {
+                member.keep_first_note();
+            }
             if let Some(detail) = detail {
                 member.relevance = view.relevance(frame, &member.host, &member.logs);
                 member.reduce_to(detail);
@@ -128,12 +132,11 @@ impl<'a> Member<'a> {
         }
         let is_spared = detail.spares(self.relevance, !self.logs.is_empty());
         if !is_spared {
-            self.instruments.clear();
+            self.instruments.retain(|it| matches!(it, Instrument::Control { .. }));
         }
-        let is_empty = self.instruments.is_empty() && (self.is_quiet || self.notes.is_empty());
-        if self.logs.is_empty() && (is_empty || !is_spared) {
-            self.notes.sort_by_key(|(_, class)| !is_fault(class));
-            self.notes.truncate(1);
+        if self.logs.is_empty() && self.instruments.is_empty() && (self.is_quiet || self.notes.is_empty() || !is_spared)
+        {
+            self.keep_first_note();
             // A long fault needs a body.
             let is_long = self.has_fault() && machine::chip_width(&self.name, &self.notes[0].0) > CHIP_MAX_PX;
             self.density = if is_long { Density::Card } else { Density::Chip };
@@ -142,6 +145,21 @@ impl<'a> Member<'a> {
         if self.is_folded {
             self.class = machine::FOLDED;
         }
+    }
+
+    /// A fault comes first.
+    fn keep_first_note(&mut self) {
+        self.notes.sort_by_key(|(_, class)| !is_fault(class));
+        self.notes.truncate(1);
+    }
+
+    /// The least width at which each of its controls is whole.
+    pub(super) fn controls_width(&self) -> f64 {
+        let widths = self.instruments.iter().filter_map(|instrument| match instrument {
+            Instrument::Control { sizes, .. } => sizes.last().map(|size| size.width),
+            _ => None,
+        });
+        widths.max().unwrap_or(0).into()
     }
 
     pub(super) fn has_fault(&self) -> bool {

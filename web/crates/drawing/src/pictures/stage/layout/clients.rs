@@ -67,6 +67,7 @@ impl Layout {
             () => EQUIPPED_PX - if self.has_buttons { 0.0 } else { 24.0 },
         };
         let band = member.short_name_width() + 12.0 + if self.has_buttons && !is_peer { button::WIDTH } else { 0.0 };
+        let least = least.max(member.controls_width() + 2.0 * PADDING);
         least.max(band).max((member.note_width() / 2.0).min(200.0) + 2.0 * PADDING)
     }
 
@@ -147,7 +148,8 @@ impl Layout {
     pub(super) fn contents_of(&self, member: &Member<'_>, first_note: usize, width: f64) -> Block {
         let metrics = Metrics { detail: self.detail_of(member), ..self.metrics };
         let instruments = instruments::draw(&member.host, &member.instruments, width, &metrics, self);
-        Block::wrapped(vec![instruments, member.notes(first_note, width, false)], width, self.metrics.pick(12.0, 8.0))
+        let notes = if self.flow.is_some() { Block::default() } else { member.notes(first_note, width, false) };
+        Block::wrapped(vec![instruments, notes], width, self.metrics.pick(12.0, 8.0))
     }
 
     /// The slot at the right of a band that is this wide.
@@ -160,7 +162,8 @@ impl Layout {
     }
 
     pub(super) fn has_slot(&self, member: &Member<'_>) -> bool {
-        self.has_buttons && matches!(member.host, Host::Node(_))
+        // Where traffic flows, only brokers have one.
+        self.has_buttons && matches!(member.host, Host::Node(_)) && (self.flow.is_none() || !member.logs.is_empty())
     }
 
     /// Everything in a body. A narrow one has its button right under its band, where its contents can't move it.

@@ -37,6 +37,8 @@ impl Layout {
         let (span, top) = (self.broker_span(), self.height_px);
         let (width, side) = (span.end - span.start, self.metrics.tape_x - self.metrics.body_inset - span.start);
         let inner = self.log_window().right() - self.metrics.tape_x;
+        // A control is under the log, and so under the button too.
+        let inner = if self.flow.is_some() { span.end - self.metrics.tape_x - 2.0 } else { inner };
         let is_drawn = |it: &&Instrument| !matches!(it, Instrument::Note { .. } | Instrument::EpochStamp(_));
         let own: Vec<Instrument> = member.instruments.iter().filter(is_drawn).cloned().collect();
         let mut own = instruments::draw(&member.host, &own, inner, &self.metrics, self);
@@ -59,6 +61,7 @@ impl Layout {
             content.add(name, 3.0, name_top);
             y = self.stack_log(frame, tape, top + y, member.relevance) - top;
             let below = self.under_log(frame, member, tape, take(&mut own), inner);
+            y += if below.height > 0.0 && self.flow.is_some() { 2.0 } else { 0.0 };
             let bottom = y + if below.height > 0.0 { below.height + 2.0 } else { 0.0 };
             content.add(below, side + self.metrics.body_inset - 2.0, y - 2.0);
             y = self.close_log(tape, top + row_top, bottom.max(name_bottom).max(slot_bottom) - row_top) - top;
@@ -92,6 +95,7 @@ impl Layout {
         let beside = if self.detail_of(member) >= Some(Detail::ClientRows) { name } else { 0.0 };
         let has_flow = member.instruments.iter().any(|it| matches!(it, Instrument::Flow { .. }));
         let least = name.max(contents.min(if has_flow { FLOW_PX } else { EQUIPPED_PX }));
+        let least = least.max(member.controls_width() + 2.0 * INSET + 2.0);
         [least, least.max(contents.min(150.0)), whole.max(contents + beside)]
     }
 
@@ -100,7 +104,8 @@ impl Layout {
         let (width, slot_px) = (area.width, self.slot_px(member));
         let mut heading = Band::Top(CHIP_HEIGHT);
         let (mut content, shown) = member.chip_heading((width - slot_px, CHIP_HEIGHT));
-        if member.density != Density::Chip && (!member.instruments.is_empty() || shown < member.note_count()) {
+        let has_more_notes = shown < member.note_count() && self.flow.is_none();
+        if member.density != Density::Chip && (!member.instruments.is_empty() || has_more_notes) {
             (heading, content) = self.card_or_row(member, width);
         }
         let slot = rect(width - slot_px + 3.0, 2.0, button::WIDTH, button::HEIGHT);

@@ -75,6 +75,9 @@ impl View {
     /// `logs` are those in the machine.
     #[must_use]
     pub fn relevance(&self, frame: &Frame, host: &Host, logs: &[&Tape]) -> Relevance {
+        if frame.picture.flow.is_some() {
+            return if logs.is_empty() { Relevance::Named } else { Relevance::Subject };
+        }
         let holds = |id: &TapeId| logs.iter().any(|tape| tape.id == *id);
         let place = self.answer.as_ref().map(|answer| &answer.question.place);
         let is_asked = match place {

@@ -11,6 +11,8 @@ use super::{Answer, Detail, Layout, Metrics, SizeClass, View};
 
 /// A narrower picture has no room for compact rows, without and with buttons.
 const COMPACT_MIN_PX: [f64; 2] = [380.0, 600.0];
+/// Half of a phone has no room for a band beside a log.
+const ROWS_MIN_PX: f64 = 260.0;
 /// Instead of shrinking, a wide picture gets smaller records and bands.
 const ZOOM_DENSE: i8 = -1;
 const SMALL_PX: f64 = 480.0;
@@ -158,13 +160,14 @@ impl View {
     fn candidates(&self, frame: &Frame) -> impl Iterator<Item = Fit> {
         let is_small = self.is_small();
         // Replicas are compared, which is easier in rows. A lone log needs the width.
-        let has_cards = frame.tapes.len() == 1 || frame.tapes.len() == 2 && frame.has_lanes();
+        let is_slim = self.width_px < ROWS_MIN_PX;
+        let has_cards = is_slim || frame.tapes.len() == 1 || frame.tapes.len() == 2 && frame.has_lanes();
         let levels = Detail::ALL.into_iter().filter(|_| self.height_px.is_some());
         let compact = levels.flat_map(|detail| [Fit::compact(detail, true), Fit::compact(detail, false)]);
         let rows_from = if frame.tapes.len() == 1 { Detail::NamedOnly } else { Detail::ClientRows };
         let compact = compact.filter(move |fit| match fit.is_stacked {
             true => has_cards,
-            false => !has_cards || fit.detail() >= Some(rows_from),
+            false => !is_slim && (!has_cards || fit.detail() >= Some(rows_from)),
         });
         self.roomy_candidates().filter(move |_| !is_small).chain(compact)
     }
@@ -242,6 +245,8 @@ impl Layout {
             || self.fit.detail().is_some()
             || view.height_px.is_none()
             || self.fit.is_tight() && self.size == SizeClass::Phone;
-        shows_enough && self.is_low_enough(view)
+        // Where traffic flows, records get narrower instead of scrolling.
+        let is_legible = self.metrics.cell_width >= 32.0 || self.fit.is_tight();
+        (if self.flow.is_some() { is_legible } else { shows_enough }) && self.is_low_enough(view)
     }
 }

@@ -1,18 +1,18 @@
 //! Writers in a column to the left of the logs, and readers in one to their right, where a scene has the width.
 
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_picture::frame::Frame;
 use kafka_lab_picture::frame::picture::Host;
+use kafka_lab_picture::frame::{Frame, Tape};
 
 use super::cast::Member;
-use super::{Fit, Layout, SizeClass, Stop, View};
+use super::{Fit, Layout, SizeClass, Stop, TapeRow, View};
 use crate::paint::shape::rect;
 
 pub(super) const WIDTH: f64 = 146.0;
 
 /// Whether writers, and readers, have a column. Those that don't share a row above the logs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Flanks(pub(super) [bool; 2]);
+pub struct Flanks(pub(crate) [bool; 2]);
 
 fn side_of(node: Endpoint) -> Option<usize> {
     match node {
@@ -71,8 +71,11 @@ impl Layout {
             let Some(side) = self.flank_of(member) else { continue };
             let x = [self.metrics.margin, self.width_px - self.metrics.margin - WIDTH][side];
             let content = self.fill_client(frame, member, WIDTH, true);
+            let is_read = |tape: &&Tape| tape.marks.iter().any(|mark| member.host == mark.consumer.into());
+            let read = frame.tapes.iter().filter(|_| self.flow.is_some() && frame.has_lanes()).find(is_read);
+            let source_y = read.and_then(|tape| self.tape_row(&tape.id)).map(TapeRow::middle);
             let body = self.add_body(member, rect(x, tops[side], WIDTH, content.height), content);
-            (body.band, body.is_in_flank) = (band, true);
+            (body.band, body.is_in_flank, body.source_y) = (band, true, source_y);
             tops[side] = body.bounds.bottom() + self.metrics.gap;
             self.height_px = self.height_px.max(tops[side]);
         }

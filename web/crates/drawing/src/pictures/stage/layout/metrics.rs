@@ -90,6 +90,11 @@ impl Metrics {
         }
     }
 
+    /// The side of a record that travels small. Its lane is 3 px higher.
+    pub(crate) fn traveller_px(&self) -> f64 {
+        self.pick(13.0, 10.0)
+    }
+
     /// A record at the origin.
     pub(crate) fn cell(&self) -> Bounds {
         rect(0.0, 0.0, self.cell_width, self.cell_height)
@@ -106,7 +111,9 @@ impl Metrics {
         let least = if has_internal { self.pick(self.cell_width, 50.0) } else { self.cell_width };
         let needed = keys.map(|key| width_px(key, TextStyle::Small).ceil() + PADDING).fold(least, f64::max);
         let cell_width = needed.min(3.0 * self.cell_width);
-        Metrics { cell_width, pitch: self.pitch - self.cell_width + cell_width, ..self }
+        // A travelling record has to get past the start of a log.
+        let body_inset = self.body_inset + if frame.picture.flow.is_some() { 2.0 } else { 0.0 };
+        Metrics { cell_width, pitch: self.pitch - self.cell_width + cell_width, body_inset, ..self }
     }
 
     /// For a wide picture that is short of height.

@@ -2,7 +2,7 @@
 
 use std::mem::take;
 
-use kafka_lab_picture::frame::Frame;
+use kafka_lab_picture::frame::{Frame, TapeId};
 
 use super::{Layout, drawn_end};
 use crate::paint::shape::Shape;
@@ -13,6 +13,11 @@ impl Layout {
         self.own_rulers.as_ref().map_or_else(|| draw(self), |rulers| rulers.iter().flat_map(draw).collect())
     }
 
+    /// The layout that has this log's offsets.
+    pub(in crate::pictures::stage) fn ruler_of(&self, id: &TapeId) -> &Layout {
+        self.own_rulers.iter().flatten().find(|ruler| ruler.tape_row(id).is_some()).unwrap_or(self)
+    }
+
     /// Moves each log to the right, until it ends with the longest or its start is in view.
     pub(super) fn split_rulers(&mut self, frame: &Frame) {
         if self.own_rulers.take().is_none() {
@@ -21,9 +26,10 @@ impl Layout {
         // These grow with the number of logs, so the copies go without.
         let (rows, contents, fit) = (take(&mut self.tapes), take(&mut self.contents), take(&mut self.fit));
         let hidden_columns = ((self.content_width_px - self.width_px) / self.metrics.pitch).round() as i64;
+        let spare = i64::from(self.flow.is_some());
         let rulers = rows.iter().filter_map(|row| {
             let live_end = drawn_end(frame, frame.tapes.iter().find(|tape| tape.id == row.id)?);
-            let shift = (self.live_end.0 - live_end.0).min(hidden_columns);
+            let shift = (self.live_end.0 - spare - live_end.0).min(hidden_columns);
             let visible = (self.visible.start - shift).max(self.origin.0)..self.visible.end - shift;
             Some(Layout {
                 origin: self.origin.plus(-shift),

@@ -6,7 +6,7 @@ use kafka_lab_model::ids::Offset;
 use kafka_lab_picture::frame::picture::Annotation;
 use kafka_lab_picture::frame::{Frame, Tape};
 
-use super::{Layout, View, drawn_end};
+use super::{Detail, Layout, View, drawn_end};
 use crate::paint::shape::TextStyle;
 use crate::paint::text::width_px;
 use crate::pictures::stage::layers::marks;
@@ -18,6 +18,8 @@ const RUINS: i64 = 4;
 const MARGIN_COLUMNS: i64 = 24;
 /// A compact picture shows at least this many columns of a long log, if it can.
 const COLUMNS_MIN: i64 = 6;
+/// Where traffic flows, at least this many are in view.
+const FLOW_COLUMNS_MIN: u32 = 4;
 /// The narrowest record that holds a key of three letters.
 const CELL_MIN_PX: f64 = 26.0;
 
@@ -94,6 +96,20 @@ impl Layout {
         (self.origin, self.metrics.cell_width, self.metrics.pitch) = (origin, width, width + gap);
     }
 
+    /// Makes records so wide that a whole number of them fills the window, and at least this many.
+    pub(super) fn fit_columns(&mut self, frame: &Frame, least: u32) {
+        let room = self.width_px - self.tail_px(frame) - self.metrics.tape_x;
+        let columns = (room / self.metrics.pitch).round().max(least.max(FLOW_COLUMNS_MIN).into());
+        // In eighths, so that columns add up without rounding errors.
+        let pitch = (room / columns * 8.0).floor() / 8.0;
+        let gap = if pitch < 20.0 { 1.5 } else { (self.metrics.pitch - self.metrics.cell_width).min(pitch / 9.0) };
+        (self.metrics.pitch, self.metrics.cell_width) = (pitch, pitch - gap);
+        // Several partitions in a low box only have room for initials.
+        let is_flat = frame.has_lanes() && self.metrics.detail >= Some(Detail::SmallRecords);
+        let highest = if is_flat { 15.0 } else { (1.5 * pitch).round().max(24.0) };
+        self.metrics.cell_height = self.metrics.cell_height.min(highest);
+    }
+
     pub(super) fn scroll(&mut self, frame: &Frame, view: &View, first: Offset) {
         // Two frames beside each other have one ruler.
         if self.is_beside || self.overhang_px(frame) > 0.0 {
@@ -120,8 +136,10 @@ impl Layout {
         if !self.follows_end && view.scroll_px.is_none() && self.offset_from_x(right) < self.live_end {
             self.partial_column_px = right - self.border_x(self.offset_from_x(right));
         }
-        let first = self.offset_from_x(self.scroll_px).0 - MARGIN_COLUMNS;
-        let last = self.offset_from_x(self.scroll_px + self.width_px).0 + MARGIN_COLUMNS;
+        // Nobody scrolls a picture in which traffic flows.
+        let margin = if self.flow.is_some() { 2 } else { MARGIN_COLUMNS };
+        let first = self.offset_from_x(self.scroll_px).0 - margin;
+        let last = self.offset_from_x(self.scroll_px + self.width_px).0 + margin;
         self.visible = first.max(self.origin.0)..last;
     }
 
