@@ -92,6 +92,8 @@ fn the_goal_says_why_an_attempt_failed() {
     for (scene, moves, hint) in [
         ("01a", &["linger: 4 s", "", "", "", "linger: 5 ms"][..], "too easy"),
         ("02", &["new"], "Start over"),
+        ("04", &["delay: 2 s", "Crash broker 3"], "Turn the delay back"),
+        ("04", &["delay: 2 s", "Crash broker 2", "Crash broker 3"], "One crash is enough"),
         ("05", &["freeze"], "Each leader is alone"),
         ("07", &["protocol: KIP-848"], "Go back to eager"),
     ] {
@@ -102,6 +104,17 @@ fn the_goal_says_why_an_attempt_failed() {
         }
         assert!(game.goal().text.contains(hint), "{scene}: {}", game.goal().text);
     }
+}
+
+#[test]
+fn a_crash_does_not_pass_for_a_hot_key() {
+    let mut game = game("03");
+    game.make("partitions: 4");
+    play(&mut game, 14_000);
+    assert_eq!(game.goal().stage, 1);
+    assert!(game.make("Crash packing 1"));
+    assert!(!is_won_in_time(&mut game));
+    assert!(game.goal().text.contains("Mend it"), "{}", game.goal().text);
 }
 
 #[test]

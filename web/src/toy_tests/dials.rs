@@ -28,6 +28,13 @@ fn ending_the_program_loses_what_was_not_flushed() {
 }
 
 #[test]
+fn an_order_that_was_sent_is_only_lost_if_it_never_arrives() {
+    let moves = [("linger: 5 s", 4), ("Cut off broker 1", 0), ("flush", 1), ("end", 1)];
+    assert!(after("01a", &moves, "dropped") >= 2);
+    assert_eq!(after("01a", &[("linger: 5 s", 4), ("flush", 0), ("end", 1)], "dropped"), 0);
+}
+
+#[test]
 fn a_queue_keeps_what_its_reader_has_not_finished_and_a_log_keeps_everything() {
     let (fast, slow) = ([("speed: 4 a second", 8), ("new", 4)], [("speed: 0.25 a second", 8), ("new", 4)]);
     assert!(after("02", &fast, "old") <= 1);

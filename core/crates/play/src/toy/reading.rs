@@ -6,7 +6,7 @@ use crate::ids::{ConsumerIndex, Endpoint, GroupId, Offset, RecordId, Tick};
 use crate::narration::duration;
 use crate::queries::{Health, live_position, metadata, read_source, readable_replica, records_from, records_to_read};
 use crate::state::Role;
-use crate::world::{PartitionView, Process};
+use crate::world::{Body, PartitionView, Process};
 
 /// How far back `growth` looks.
 const GROWTH_MS: i64 = 6_000;
@@ -43,7 +43,7 @@ impl Simulation {
             "lost" => counts.lost,
             "pending" => tally.pending().count(),
             "unsent" => self.unsent().len(),
-            "dropped" => tally.dropped,
+            "dropped" => tally.abandoned.iter().filter(|id| !self.has_left_the_writer(**id)).count(),
             "ended" => usize::from(crate::queries::is_down(self.world(), self.writer) && !self.is_restarting()),
             "flushing" => usize::from(tally.is_flushing),
             "batch" => tally.batches.back().map_or(0, |(_, size)| *size),
@@ -59,6 +59,7 @@ impl Simulation {
         let followers = || up().filter(|it| matches!(it.replica.role, Role::Follower(_)));
         let acknowledged_end = || view.state.ledger.acknowledged.values().max().map_or(Offset(0), |it| it.plus(1));
         let count = match name {
+            "faults" => super::faults::present(world).len(),
             "brokers" => world.brokers.len(),
             "down" => in_state(|it| matches!(it, Process::Down { .. })),
             "frozen" => in_state(|it| it == Process::Frozen),
@@ -141,6 +142,16 @@ impl Simulation {
     pub(super) fn unsent(&self) -> Vec<RecordId> {
         let views = self.world().producer_views(self.writer);
         views.flat_map(|view| view.unsent().map(|(id, _)| *id)).collect()
+    }
+
+    /// Whether an order is in a log, or on its way to one.
+    fn has_left_the_writer(&self, id: RecordId) -> bool {
+        let network = &self.world().network;
+        let moving =
+            network.on_the_way.values().map(|it| &it.message).filter(|it| !network.cut.contains_key(&it.link()));
+        let carries = |body: &Body| matches!(body, Body::Produce { batch, .. } if batch.names.contains(&id));
+        moving.flat_map(|it| it.parts()).any(|(_, body)| carries(body))
+            || self.partition().brokers().any(|it| it.log.batches().any(|batch| batch.names.contains(&id)))
     }
 
     pub(super) fn length(&self) -> i64 {

@@ -47,8 +47,8 @@ pub(super) struct Tally {
     pub(super) placed: usize,
     /// The first record and the size of each of the writer's batches.
     pub(super) batches: VecDeque<(RecordId, usize)>,
-    /// How many orders the writer hadn't sent when it last ended.
-    pub(super) dropped: usize,
+    /// The orders that the writer had no reply for when it last ended.
+    pub(super) abandoned: Vec<RecordId>,
     pub(super) is_flushing: bool,
     pub(super) reads: BTreeMap<ConsumerIndex, Reads>,
     /// When each broker last truncated its log.
@@ -80,8 +80,8 @@ impl Tally {
             EventKind::Producer(_, ProducerEvent::SendFailed { records, .. }) => {
                 self.settle(event.tick, true, |id| records.contains(&id))
             }
-            EventKind::Producer(producer, ProducerEvent::ProducerEnded { unsent }) if *producer == writer => {
-                self.dropped = unsent.len();
+            EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) if *producer == writer => {
+                self.abandoned = self.pending().map(|order| order.id).collect();
                 self.settle(event.tick, true, |_| true);
             }
             EventKind::Producer(producer, ProducerEvent::FlushAsked) if *producer == writer => self.is_flushing = true,

@@ -1,7 +1,7 @@
 //! The ruler: an axis of offsets for a layout's tapes, and the track of each.
 
 use kafka_lab_model::ids::Offset;
-use kafka_lab_picture::frame::{Frame, Tape};
+use kafka_lab_picture::frame::{Frame, Tape, TapeId};
 
 use super::tape_key;
 use crate::kit::log;
@@ -91,7 +91,13 @@ pub fn margin(frame: &Frame, layout: &Layout) -> Vec<Shape> {
     let mut shape =
         Shape::new(key(frame, layout, "earlier"), point(0.0, 0.0), "ruler").fixed().path(arrows, "ruler-number");
     // Where traffic flows, nobody can scroll back to a copy that is far behind, and it would look empty.
-    let is_hidden = |tape: &Tape| layout.x_from_offset(tape.log_end) < layout.scroll_px + layout.metrics.tape_x + 1.0;
+    let is_awaiting = |tape: &Tape| {
+        let mut records = frame.messages.iter().filter(|it| !it.records.is_empty());
+        matches!(tape.id, TapeId::Broker(id) if records.any(|it| it.id.to == id.into()))
+    };
+    let is_hidden = |tape: &Tape| {
+        layout.x_from_offset(tape.log_end) < layout.scroll_px + layout.metrics.tape_x + 1.0 && !is_awaiting(tape)
+    };
     for (_, row) in layout.rows(frame).filter(|(tape, _)| layout.flow.is_some() && hides_start && is_hidden(tape)) {
         shape = shape.text(label(
             layout.metrics.tape_x + layout.metrics.pitch + 4.0,
