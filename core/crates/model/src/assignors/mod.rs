@@ -167,7 +167,7 @@ mod tests {
         let assigned = assign(assignor, group).expect("it adds up").of;
         let numbers = |partitions: Vec<Partition>| {
             let mut numbers: Vec<u32> = partitions.iter().map(|partition| partition.index).collect();
-            numbers.sort_unstable();
+            sort_by_key(&mut numbers, |number| *number);
             numbers
         };
         assigned.into_iter().map(numbers).collect()

@@ -20,6 +20,7 @@ pub use offset_map::{MAP_ENTRY_BYTES, MapFull, OffsetMap};
 use super::consume::aborted_between;
 use crate::bytes::Problem;
 use crate::ids::{Offset, ProducerId};
+use crate::pairs::map_of;
 use crate::rules::batch_retention::LastRecord;
 use crate::rules::cleaned_transactions::{CleanedTransactions, DataFate};
 use crate::rules::last_stable_offset::AbortedTxn;
@@ -259,7 +260,7 @@ pub fn last_records(state: &ProducerState) -> LastRecords {
         let last_data_offset = entry.batches.back().map(|batch| batch.last_offset);
         (*producer, LastRecord { last_data_offset, epoch: entry.epoch })
     };
-    state.producers.iter().map(last).collect()
+    map_of(state.producers.iter().map(last))
 }
 
 #[cfg(test)]

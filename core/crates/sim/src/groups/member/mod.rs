@@ -8,6 +8,7 @@ mod consumer;
 use super::{GroupAnswer, GroupRequest, GroupTopics, Who};
 use crate::command::{GroupProtocol, Membership, Timings};
 use crate::ids::{Names, PartitionId, Tick, TopicName};
+use crate::pairs::InOrder;
 use crate::rules::produce_retry::RETRY_BACKOFF_MS;
 use std::collections::BTreeSet;
 
@@ -258,7 +259,7 @@ impl Member {
     /// What it subscribes to.
     #[must_use]
     pub fn topics(&self) -> Vec<TopicName> {
-        let named = BTreeSet::from_iter(self.other_topics.iter().copied().chain([self.topic]));
+        let named: BTreeSet<_> = self.other_topics.iter().copied().chain([self.topic]).in_order();
         if self.settings.every_topic { self.heard.keys().copied().collect() } else { Vec::from_iter(named) }
     }
 

@@ -5,6 +5,7 @@ use crate::application::{
     Phase, Relay, RelayBatch, RowWrite, Task,
 };
 use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
+use crate::pairs::map_of;
 use crate::state::{Producer, Restore};
 use crate::world::World;
 use std::sync::Arc;
@@ -137,7 +138,7 @@ impl World {
         let uncommitted = handler.offsets.iter().map(|(partition, &(first, next))| {
             (*partition, (self.partition(*partition).committed(id).unwrap_or(first).clamp(first, next), next))
         });
-        let offsets = uncommitted.collect();
+        let offsets = map_of(uncommitted);
         self.at_handler(id, |handler| handler.offsets = offsets);
     }
 

@@ -10,6 +10,7 @@ use crate::log::cleaner::{
     Batch, Cleaning, Left, OffsetMap, RecordsOf, SegmentStore, StoredSegment, clean_with, last_records,
 };
 use crate::log::{OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES};
+use crate::pairs::{InOrder, sort_by_key};
 use crate::rules::cleanable_offsets::{
     CleaningBounds, SegmentAge, clean_and_cleanable_bytes, first_dirty, first_uncleanable, upper_bound,
 };
@@ -185,12 +186,12 @@ impl LogStore<'_> {
     fn add_aborted(&mut self, replaced: usize) {
         let end = self.log.segments.iter().nth(replaced).map_or(self.log.log_end(), |segment| segment.base);
         let kept = self.cleaned.iter().flat_map(|it| &it.batches).flat_map(|batch| &batch.batch.records);
-        let known: BTreeSet<_> = kept.map(|it| it.offset).chain(self.gone.iter().map(|it| it.offset)).collect();
+        let known: BTreeSet<_> = kept.map(|it| it.offset).chain(self.gone.iter().map(|it| it.offset)).in_order();
         let batches = self.log.batches().take_while(|batch| batch.base_offset() < end);
         let records = batches.filter(|it| !it.batch.attributes.is_control()).flat_map(|it| it.offsets_and_names());
         let aborted = records.filter(|(offset, _)| !known.contains(offset));
         self.gone.extend(aborted.map(|(offset, record)| GoneRecord { offset, record, why: GoneRecord::ABORTED }));
-        self.gone.sort_by_key(|gone| gone.offset);
+        sort_by_key(&mut self.gone, |gone| gone.offset);
     }
 }
 

@@ -3,6 +3,7 @@
 
 use crate::event::{BrokerEvent, EventKind, LogEvent, NetworkEvent, ReplicaEvent};
 use crate::ids::{BrokerId, ControllerId, Endpoint, LeaderEpoch, MessageId, Offset};
+use crate::pairs::InOrder;
 use crate::rules::alter_partition::{AlterAnswer, AlterResponse, Proposal, alter_partition_answer};
 use crate::rules::alter_partition_check::AlterCheck;
 use crate::rules::controller_contact::{ControllerContact, next_contact_ms};
@@ -116,11 +117,11 @@ impl Acting<'_> {
             }
         }
         self.maybe_caught_up(id);
-        let topics =
-            std::collections::BTreeSet::from_iter(fetched.records.iter().map(|written| match *written.record {
-                MetadataRecord::RemoveTopic { topic, .. } => topic,
-                _ => written.partition.topic,
-            }));
+        let topics = fetched.records.iter().map(|written| match *written.record {
+            MetadataRecord::RemoveTopic { topic, .. } => topic,
+            _ => written.partition.topic,
+        });
+        let topics: std::collections::BTreeSet<_> = topics.in_order();
         let changed = topics.into_iter().flat_map(|topic| self.world.partitions_of(topic)).collect();
         self.on_each_of(changed, |acting| acting.take_up_role(id));
     }

@@ -5,6 +5,7 @@ use crate::client::{ApiResult, CloseReason, Envelope, ErrorCode, ProduceRequest,
 use crate::event::ConnectionEventKind;
 use crate::groups::GroupRequest;
 use crate::ids::{BrokerId, PartitionId};
+use crate::pairs::InOrder;
 use crate::state::connection::Validated;
 use crate::state::{Body, Message, RequestFields};
 use crate::world::{Acting, Part, World};
@@ -46,7 +47,7 @@ impl HandlerReply<'_> {
         &self,
         convert: impl Fn(PartitionId, &Body) -> Option<ApiResult<T>>,
     ) -> Vec<ApiResult<T>> {
-        let bodies: BTreeMap<_, _> = self.parts.iter().map(|part| (part.partition, &part.body)).collect();
+        let bodies: BTreeMap<_, _> = self.parts.iter().map(|part| (part.partition, &part.body)).in_order();
         let result = |id| bodies.get(&id).and_then(|body| convert(id, body));
         self.partitions
             .iter()

@@ -13,6 +13,7 @@ use crate::groups::{
     ASSIGNORS, Assignment, Coordinated, GroupAnswer, GroupRequest, GroupTopics, MemberMetadata, Who, topic_handle,
 };
 use crate::ids::{GroupIndex, PartitionId, TopicName};
+use crate::pairs::InOrder;
 use crate::state::Body;
 use crate::world::{Acting, World};
 use std::collections::BTreeSet;
@@ -109,7 +110,7 @@ impl Acting<'_> {
             }
         }
         let assignments = request.assignments.iter().map(|(id, bytes)| (id.clone(), Assignment::from_bytes(bytes)));
-        self.forward_from_member(channel, member, |who| GroupRequest::Sync { who, assignments: assignments.collect() })
+        self.forward_from_member(channel, member, |who| GroupRequest::Sync { who, assignments: assignments.in_order() })
     }
 
     /// Only the last member is forwarded. Its reply waits until the others' departures are committed too.

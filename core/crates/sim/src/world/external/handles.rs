@@ -9,6 +9,7 @@ use crate::event::{ClusterEvent, ConnectionEventKind, EventKind, Refusal};
 use crate::groups::Coordinated;
 use crate::ids::names::{DYNAMIC, MARKER};
 use crate::ids::{BrokerId, GroupId, GroupIndex, NameId, NameKind, PartitionId, TopicName, TransactionalId};
+use crate::pairs::InOrder;
 use crate::state::{Body, Broker, CoordinatedTransaction, OnTheWay, RequestFields};
 use crate::transactions::TransactionState;
 use crate::world::{Acting, World};
@@ -41,7 +42,7 @@ impl World {
 
     /// In a served world, the clients for which no handle is left share the last one.
     pub(super) fn effective_client_id<'a>(&self, client_id: &'a str) -> &'a str {
-        let connected: BTreeSet<_> = self.network.external.open.values().map(|it| it.client.0).collect();
+        let connected: BTreeSet<_> = self.network.external.open.values().map(|it| it.client.0).in_order();
         let is_rival = |(id, name): &(NameId, &str)| {
             connected.contains(&id.index) && ![client_id, OVERFLOW_CLIENT_ID].contains(name)
         };
@@ -151,7 +152,7 @@ impl Acting<'_> {
     /// Acts at every broker that believes it leads, the newest last.
     fn at_leaders(&mut self, partition: PartitionId, act: impl Fn(&mut Acting<'_>, BrokerId)) {
         let leaders = self.world.brokers.keys().filter_map(|id| Some((self.world.leads(*id, partition)?.epoch, *id)));
-        for (_, broker) in leaders.collect::<BTreeSet<_>>() {
+        for (_, broker) in leaders.in_order::<BTreeSet<_>>() {
             self.on(partition, |acting| act(acting, broker));
         }
     }

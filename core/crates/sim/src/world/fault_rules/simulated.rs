@@ -9,6 +9,7 @@ use crate::groups::classic::{Answer, GroupError};
 use crate::groups::consumer::ConsumerGroupError;
 use crate::groups::{GroupAnswer, GroupRequest, Who};
 use crate::ids::{BrokerId, Endpoint, GroupId, MessageId, MessageKind, PartitionId, Tick};
+use crate::pairs::sort_by_key;
 use crate::transactions::{TransactionError, TransactionRequest};
 use crate::world::network::connections::shares_connection;
 use crate::world::{Acting, Body, Message, Part, World};
@@ -303,7 +304,7 @@ impl Acting<'_> {
         };
         parts.retain(|part| !taken.partitions.contains(&part.partition));
         parts.extend(taken.partitions.iter().map(|&partition| Part { partition, body: failure.clone() }));
-        parts.sort_by_key(|part| part.partition);
+        sort_by_key(&mut parts, |part| part.partition);
         Some(if parts.len() > 1 { Body::Parts(parts) } else { failure })
     }
 }

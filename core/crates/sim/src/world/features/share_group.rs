@@ -7,6 +7,7 @@ use crate::features::{
     FeatureState, GroupName, HeartbeatNote, MemberId, Note, ShareConsumer, ShareEvent, ShareGroup, ShareMember,
 };
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, Tick, TopicName};
+use crate::pairs::sort_by_key;
 use crate::rules::regular_check::next_check;
 use crate::rules::share_assignment::share_assignment;
 use crate::state::Process;
@@ -55,10 +56,10 @@ impl World {
                 member.target.extend(share_assignment(rank, count, partitions.len()).map(|at| partitions[at]));
                 group.topic_sizes.extend((rank == 0).then_some((topic, partitions.len())));
             }
-            member.target.sort_unstable();
+            sort_by_key(&mut member.target, |it| *it);
             group.partitions.extend(&member.target);
         }
-        group.partitions.sort_unstable();
+        sort_by_key(&mut group.partitions, |it| *it);
         group.partitions.dedup();
         // Kafka starts at 1, and takes another epoch to assign partitions whose state it first has to create.
         group.epoch = group.epoch.max(1) + 1 + i32::from(group.partitions.len() > initialized);

@@ -4,6 +4,7 @@ use super::cluster::controller_node_id;
 use crate::client::ErrorCode;
 use crate::client::admin::{AdminResult, LOG_DIR, is_per_broker, parse_value};
 use crate::ids::BrokerId;
+use crate::pairs::InOrder;
 use crate::settings::value::Kind;
 use crate::state::admin::{ConfigMap, DynamicConfigs};
 use crate::world::World;
@@ -47,7 +48,7 @@ impl World {
             ("process.roles", "broker".into()),
         ];
         let rack = own.and_then(|it| Some(("broker.rack", it.rack?.to_string())));
-        settings.into_iter().chain(rack).map(|(name, value)| (name.to_owned(), value)).collect()
+        settings.into_iter().chain(rack).map(|(name, value)| (name.to_owned(), value)).in_order()
     }
 }
 

@@ -10,6 +10,7 @@ use crate::client::admin::{
 use crate::command::BrokerConfig;
 use crate::features::NamedSettings;
 use crate::ids::{BrokerId, PartitionId, TopicName};
+use crate::pairs::InOrder;
 use crate::settings::Scope;
 use crate::state::admin::ConfigUpdate;
 use crate::state::admin::{ConfigMap, DynamicConfigs};
@@ -58,7 +59,7 @@ impl DynamicConfigs {
         let value = |name| self.broker_defaults.get(name).or(self.static_broker.get(name)).cloned();
         let values =
             TOPIC_DEFAULTS.iter().filter_map(|&(name, of_broker, _)| Some((name.to_owned(), value(of_broker)?)));
-        TopicConfig::default().with(&values.collect())
+        TopicConfig::default().with(&values.in_order())
     }
 
     pub(super) fn of_topic(&self, topic: TopicName, known: &Known) -> Option<&ConfigMap> {
@@ -134,7 +135,7 @@ impl World {
             numbers.extend(cluster.internal_topic(topic).map(|topic| (name, topic.partitions.into())));
         }
         let mut static_broker: ConfigMap =
-            numbers.into_iter().map(|(name, value)| (name.into(), value.to_string())).collect();
+            numbers.into_iter().map(|(name, value)| (name.into(), value.to_string())).in_order();
         let changed = defaults.difference(TopicConfig::default()).into_iter();
         static_broker.extend(changed.filter_map(|(name, value)| Some((broker_name(&name)?.to_owned(), value))));
         static_broker.insert(BrokerConfig::AUTO_CREATE.into(), (!cluster.broker.forbids_auto_creation).to_string());
@@ -142,7 +143,7 @@ impl World {
         static_broker.retain(|name, value| broker_default(name) != Some(value));
         // With ELR, the first controller copies the minimum into the dynamic defaults.
         let minimum = ("min.insync.replicas".to_owned(), defaults.replication.min_in_sync.to_string());
-        let broker_defaults = self.topic.elr.then_some(minimum).into_iter().collect();
+        let broker_defaults = self.topic.elr.then_some(minimum).into_iter().in_order();
         Cow::Owned(DynamicConfigs { static_broker, broker_defaults, ..DynamicConfigs::default() })
     }
 
@@ -207,7 +208,7 @@ impl World {
             ConfigResource::Broker(_) => {
                 let mut configs = configs.into_owned();
                 configs.static_broker.extend(self.node_settings(broker));
-                let mut all: BTreeMap<&str, _> = config_defaults(Scope::Broker).collect();
+                let mut all: BTreeMap<&str, _> = config_defaults(Scope::Broker).in_order();
                 let dynamic = configs.brokers.get(&broker).into_iter().flatten().chain(&configs.broker_defaults);
                 all.extend(dynamic.map(|(name, _)| (name.as_str(), None)));
                 Ok(all

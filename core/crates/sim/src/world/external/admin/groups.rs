@@ -7,6 +7,7 @@ use crate::command::Acks;
 use crate::event::{ConnectionEventKind, EventKind, GroupEvent};
 use crate::groups::{Coordinated, GroupRecord, GroupTurn, topic_handle};
 use crate::ids::{BrokerId, GroupId, PartitionId, TopicName};
+use crate::pairs::InOrder;
 use crate::records::OffsetCommit;
 use crate::world::coordinator::offsets::group_called;
 use crate::world::external::handles::check_name;
@@ -54,7 +55,7 @@ impl World {
             let group = self.group_named(broker, &name).cloned().or_else(loaded).or_else(simple)?;
             Some((name, StoredGroup { home, group, offsets }))
         });
-        groups.collect()
+        groups.in_order()
     }
 
     pub(super) fn stored_group(&self, broker: BrokerId, name: &str) -> AdminResult<Option<StoredGroup>> {
@@ -82,7 +83,7 @@ impl World {
         let problem = match self.stored_group(broker, name)?.map(|stored| stored.group.describe(name, &self.names)) {
             Some(group) if group.listing.is_classic == is_classic => {
                 let assigned = group.members.iter().flat_map(|it| it.assignment.iter().chain(&it.target_assignment));
-                let topics: BTreeSet<_> = assigned.map(|it| &it.topic).collect();
+                let topics: BTreeSet<_> = assigned.map(|it| &it.topic).in_order();
                 let id = |name: &String| {
                     Some((name.clone(), self.metadata_cache(broker).topic_id(TopicName::handle(name)?)?))
                 };

@@ -8,6 +8,7 @@ use crate::client::admin::{
 use crate::client::{ErrorCode, MemberUpdate, TopicPartition, TopicRef, Uuid};
 use crate::features::{GroupName, MemberId, ShareEvent, ShareGroup};
 use crate::ids::{BrokerId, LeaderEpoch, MessageId, Offset, PartitionId, TopicName};
+use crate::pairs::InOrder;
 use crate::world::external::handles::check_name;
 use crate::world::{Acting, World};
 use std::collections::BTreeSet;
@@ -168,7 +169,7 @@ impl Acting<'_> {
             _ => Err(ErrorCode::FencedMemberEpoch),
         }?;
         if let Some(topics) = topics {
-            let topics = BTreeSet::from_iter(topics).into_iter().cloned().collect();
+            let topics = topics.iter().in_order::<BTreeSet<_>>().into_iter().cloned().collect();
             self.subscribe(&group, &id, topics, request.rack_id.clone());
         }
         self.share_heartbeat(&group, &id, Some(self.world.tick.plus_ms(config.session_timeout_ms.into())));

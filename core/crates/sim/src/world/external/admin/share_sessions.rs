@@ -8,6 +8,7 @@ use crate::client::admin::{
 use crate::client::{ApiResult, Batch, ErrorCode, Response, TopicPartition};
 use crate::features::{AcknowledgeType, Delivery, FetchSize, MemberId, SessionKey, ShareSession, WaitingShareFetch};
 use crate::ids::{BrokerId, MessageId, Offset, PartitionId};
+use crate::pairs::sort_by_key;
 use crate::world::external::handles::check_name;
 use crate::world::features::Acquired;
 use crate::world::{Acting, World};
@@ -180,7 +181,7 @@ impl Acting<'_> {
             }
         }
         // Each partition gets its turn at being first.
-        partitions.sort_by_key(|(_, partition)| *partition);
+        sort_by_key(&mut partitions, |(_, partition)| *partition);
         let first = request.session.session_epoch.unsigned_abs() as usize % partitions.len().max(1);
         partitions.rotate_left(first);
         let size = FetchSize {

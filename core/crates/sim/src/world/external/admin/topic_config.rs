@@ -6,6 +6,7 @@ use crate::client::admin::INTERNAL_SEGMENT_BYTES;
 use crate::command::{BrokerConfig, CleanupPolicy, LogSettings, TopicSettings};
 use crate::features::{NamedSettings, TierProblem, TierSettings};
 use crate::ids::TopicName;
+use crate::pairs::InOrder;
 use crate::state::Known;
 use crate::state::admin::ConfigMap;
 use crate::world::World;
@@ -84,7 +85,7 @@ impl TopicConfig {
     /// The values that turn `base` into this.
     pub(super) fn difference(self, base: TopicConfig) -> ConfigMap {
         let changed = self.values().into_iter().zip(base.values()).filter(|(own, base)| own != base);
-        changed.map(|((name, value), _)| (name.to_owned(), value)).collect()
+        changed.map(|((name, value), _)| (name.to_owned(), value)).in_order()
     }
 
     pub(super) fn validated(self) -> AdminResult<Self> {

@@ -4,6 +4,7 @@ use crate::application::Task;
 use crate::command::{ConsumerSettings, Polls};
 use crate::features::{AcknowledgeType, ClientNote, Delivery, FeatureState, ShareConsumer, ShareGroup, ShareRequest};
 use crate::ids::{ConsumerIndex, Offset, PartitionId, Tick};
+use crate::pairs::sort_by_key;
 use crate::state::{Asked, Body, Message};
 use crate::world::World;
 use std::sync::Arc;
@@ -62,7 +63,7 @@ impl World {
             ClientNote::AcknowledgementConfirmed { request, ref renewed } => {
                 it.forget(request);
                 it.buffer.extend_from_slice(renewed);
-                it.buffer.sort_by_key(|delivery| (delivery.partition, delivery.offset));
+                sort_by_key(&mut it.buffer, |delivery| (delivery.partition, delivery.offset));
             }
         });
     }
