@@ -4,6 +4,7 @@ mod buttons;
 mod close_ups;
 mod cluster;
 mod fitting;
+mod frames;
 mod motion;
 
 use std::collections::BTreeMap;

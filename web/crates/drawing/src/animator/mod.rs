@@ -5,8 +5,10 @@
 //! blends numbers.
 
 pub mod continuity;
-pub mod diff;
+mod diff;
 mod morph;
+#[cfg(not(target_family = "wasm"))]
+pub mod screen;
 #[cfg(test)]
 mod tests;
 mod track;
@@ -17,6 +19,8 @@ use wasm_bindgen::JsValue;
 
 use self::diff::{Diff, Fate, Source};
 use self::track::{Clock, Track};
+use crate::kit::clearance::{self, Obstacles};
+use crate::kit::machine;
 use crate::paint::key::Key;
 use crate::paint::painter::Painter;
 use crate::paint::shape::{Plane, Point, Shape};
@@ -27,7 +31,8 @@ pub(crate) const CHANGE_MS: f64 = 320.0;
 const FADE_MS: f64 = 120.0;
 /// A fade doesn't start from nothing, so that a picture that has shifted doesn't blink.
 const FADE_FROM: f64 = 0.4;
-const HOP_MAX: f64 = 52.0;
+/// With more moving shapes, the whole picture is changing, and nobody follows one record.
+const AVOIDING_MAX: usize = 120;
 
 #[derive(Default)]
 pub(crate) struct Animator {
@@ -43,6 +48,8 @@ pub(crate) struct Animator {
     camera: Option<(Viewport, Viewport, Clock)>,
     /// For each plane, whether the painter has these shapes and no others, in their order.
     is_arranged: [bool; 3],
+    /// How many shapes were going somewhere when the obstacles were found. One that has stopped since is a new obstacle.
+    going: Option<usize>,
 }
 
 impl Animator {
@@ -66,10 +73,7 @@ impl Animator {
                 self.is_arranged = [false; 3];
             }
             if old != Some(goal) || track.goal_opacity() < 1.0 || is_cut && track.is_moving() {
-                // A record that enters or leaves a log hops over the others.
-                let hops = old.is_none() && !goal.records.is_empty();
-                let lift = if hops { ((goal.at.x - track.at.x).abs() / 3.0).min(HOP_MAX) } else { 0.0 };
-                track.aim([old.unwrap_or(goal), goal], 1.0, duration_ms, lift);
+                track.aim([old.unwrap_or(goal), goal], 1.0, duration_ms);
             }
             self.tracks.push(track);
         }
@@ -84,13 +88,44 @@ impl Animator {
         if is_cut || self.goal_viewport() != viewport {
             self.camera = Some((self.viewport, viewport, Clock::new(duration_ms)));
         }
+        self.going = None;
         self.advance(0.0);
+    }
+
+    /// Shrinks each record that is going somewhere to the room that it has.
+    fn make_way(&mut self) {
+        let going = self.shapes.iter().zip(&self.tracks).filter(|(shape, track)| track.at != shape.at).count();
+        if self.going.replace(going) != Some(going) && going > 0 {
+            self.find_obstacles(going);
+        }
+        self.tracks.iter_mut().zip(&self.shapes).for_each(|(track, shape)| track.make_way(shape));
+    }
+
+    fn find_obstacles(&mut self, going: usize) {
+        let (viewport, picture) = (self.viewport, || self.shapes[..self.staying].iter().zip(&self.tracks));
+        let is_going = |(shape, track): &(&Shape, &Track)| track.at != shape.at;
+        let has_work = going <= AVOIDING_MAX
+            && picture().filter(is_going).any(|(shape, _)| clearance::record_area(shape).is_some())
+            && !self.is_rearranging();
+        let resting = picture().filter(|it| !is_going(it)).map(|(shape, _)| shape);
+        let obstacles = has_work.then(|| Obstacles::of(resting, viewport));
+        for (shape, track) in self.shapes[..self.staying].iter().zip(&mut self.tracks) {
+            let shift = clearance::shift(shape.plane, viewport);
+            let way = obstacles.as_ref().zip(clearance::record_area(shape)).filter(|_| track.at != shape.at);
+            track.avoid(way.map(|(all, area)| all.between(area.moved(track.at), area.moved(shape.at), shift)));
+        }
+    }
+
+    /// Whether a machine is on its way to another place, with all that it holds.
+    fn is_rearranging(&self) -> bool {
+        let is_going = |(shape, track): (&Shape, &Track)| track.at != shape.at && machine::area(shape).is_some();
+        self.shapes.iter().zip(&self.tracks).any(is_going)
     }
 
     fn fade_out(&mut self, mut shape: Shape, mut track: Track, duration_ms: f64) {
         if track.goal_opacity() > 0.0 {
             shape = Shape { at: track.at, target: None, ..track.form(&shape).clone() };
-            track.aim([&shape, &shape], 0.0, duration_ms, 0.0);
+            track.aim([&shape, &shape], 0.0, duration_ms);
         }
         self.shapes.push(shape);
         self.tracks.push(track);
@@ -107,7 +142,7 @@ impl Animator {
         self.retarget(picture, viewport, 0.0);
         for ((shape, track), _) in self.shapes.iter().zip(&mut self.tracks).zip(staying).filter(|(_, stays)| !stays) {
             track.opacity = FADE_FROM;
-            track.aim([shape, shape], 1.0, FADE_MS, 0.0);
+            track.aim([shape, shape], 1.0, FADE_MS);
         }
     }
 
@@ -142,6 +177,9 @@ impl Animator {
             let t = clock.advance(delta_ms);
             (self.viewport, self.camera) = (t.map_or(to, |t| from.lerp(to, t)), t.map(|_| (from, to, clock)));
         }
+        // While the logs scroll, so does what is in a record's way.
+        self.going.take_if(|_| self.camera.is_some());
+        self.make_way();
         if !self.is_moving()
             && let Some(picture) = self.waiting.take()
         {
@@ -190,7 +228,7 @@ impl Animator {
         for (shape, track) in self.shapes.iter().zip(&mut self.tracks).filter(|(shape, _)| Some(shape.plane) != hidden)
         {
             if !std::mem::replace(&mut track.is_formed, true) {
-                painter.form(track.form(shape))?;
+                painter.form(track.seen(shape))?;
             }
             if !std::mem::replace(&mut track.is_placed, true) {
                 painter.place(&shape.key, track.at, track.opacity)?;

@@ -3,6 +3,7 @@
 use kafka_lab_content::pacing::clock::ease;
 
 use super::morph::Morph;
+use crate::kit::clearance::{self, Obstacles};
 use crate::paint::shape::{Point, Shape};
 
 #[derive(Clone, Copy, Default)]
@@ -43,8 +44,10 @@ pub(super) struct Track {
 struct Tween {
     from: Point,
     opacities: [f64; 2],
-    /// How high it arcs on the way.
-    lift: f64,
+    /// What a record has to get past, on its own plane.
+    obstacles: Option<Obstacles>,
+    /// Its form while it has no room for the whole.
+    shrunk: Option<Shape>,
     morph: Option<Morph>,
     clock: Clock,
 }
@@ -67,8 +70,20 @@ impl Track {
         self.tween.as_ref().and_then(|tween| tween.morph.as_ref()).map_or(goal, |morph| &morph.shape)
     }
 
-    /// Starts from where it is. `lift` is how high it arcs.
-    pub(super) fn aim(&mut self, [old, goal]: [&Shape; 2], opacity: f64, duration_ms: f64, lift: f64) {
+    /// The same, unless it is getting past something.
+    pub(super) fn seen<'a>(&'a self, goal: &'a Shape) -> &'a Shape {
+        self.tween.as_ref().and_then(|tween| tween.shrunk.as_ref()).unwrap_or_else(|| self.form(goal))
+    }
+
+    /// For the rest of its way.
+    pub(super) fn avoid(&mut self, obstacles: Option<Obstacles>) {
+        if let Some(tween) = &mut self.tween {
+            tween.obstacles = obstacles;
+        }
+    }
+
+    /// Starts from where it is.
+    pub(super) fn aim(&mut self, [old, goal]: [&Shape; 2], opacity: f64, duration_ms: f64) {
         (self.is_placed, self.is_formed) = (false, false);
         if duration_ms <= 0.0 {
             (self.at, self.opacity, self.tween) = (goal.at, opacity, None);
@@ -76,7 +91,8 @@ impl Track {
         }
         let morph = Morph::between(self.form(old), goal);
         let clock = Clock { is_under_way: self.is_moving(), ..Clock::new(duration_ms) };
-        let tween = Tween { from: self.at, opacities: [self.opacity, opacity], lift, morph, clock };
+        let tween =
+            Tween { from: self.at, opacities: [self.opacity, opacity], obstacles: None, shrunk: None, morph, clock };
         self.tween = Some(tween).filter(|tween| tween.morph.is_some() || (self.at, self.opacity) != (goal.at, opacity));
     }
 
@@ -92,17 +108,26 @@ impl Track {
         let Some(tween) = &mut self.tween else { return };
         let [from, to] = tween.opacities;
         self.is_placed = false;
-        self.is_formed &= tween.morph.is_none();
+        self.is_formed &= tween.morph.is_none() && tween.shrunk.is_none();
         let Some(t) = tween.clock.advance(delta_ms) else {
             (self.at, self.opacity, self.tween) = (goal.at, to, None);
             return;
         };
         self.at = tween.from.lerp(goal.at, t);
-        self.at.y -= tween.lift * 4.0 * t * (1.0 - t);
         // What goes makes room early, so that two labels in one place don't blur.
         self.opacity = from + (to - from) * if to < from { (2.0 * t).min(1.0) } else { t };
         if let Some(morph) = &mut tween.morph {
             morph.advance(goal, t);
         }
+    }
+
+    /// Gives a record the size that it has room for.
+    pub(super) fn make_way(&mut self, goal: &Shape) {
+        let Some(tween) = &mut self.tween else { return };
+        let form = tween.morph.as_ref().map_or(goal, |morph| &morph.shape);
+        let room = tween.obstacles.as_ref().zip(clearance::record_area(form));
+        let scale = room.map_or(1.0, |(obstacles, area)| obstacles.room_for(area.moved(self.at)));
+        tween.shrunk = (scale < 1.0).then(|| clearance::shrunk(form, scale));
+        self.is_formed &= tween.shrunk.is_none();
     }
 }

@@ -143,6 +143,14 @@ pub(crate) fn replace_icon(shape: &mut Shape, icon: Icon) {
 }
 
 /// The radii go clockwise from the top left.
+/// The band of a shape that [`chassis`] has made.
+pub(crate) fn band_area(shape: &Shape) -> Option<Bounds> {
+    let Ink::Path { path, class: "machine-band" } = shape.inks.get(2)? else { return None };
+    // The control points of the third corner in [`rounded`].
+    let [width, _, _, height] = *path.numbers().get(16..)?.first_chunk()?;
+    Some(rect(shape.at.x, shape.at.y, width, height))
+}
+
 fn rounded(width: f64, height: f64, [a, b, c, d]: [f64; 4]) -> Path {
     // How far from a corner the control points of a quarter circle are.
     const K: f64 = 0.448;

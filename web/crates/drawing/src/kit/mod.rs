@@ -5,6 +5,7 @@
 
 pub mod badge;
 pub mod button;
+pub(crate) mod clearance;
 pub(crate) mod fault;
 pub mod key_fill;
 pub mod log;

@@ -4,14 +4,12 @@ use std::sync::Arc;
 
 use kafka_lab_picture::frame::{FlyingMessage, Frame};
 use leptos::prelude::*;
-use web_drawing::animator::diff::{Diff, Fate};
 use web_drawing::host::{BoxSize, Picture, Surface, Transition};
-use web_drawing::paint::key::Key;
-use web_drawing::paint::shape::{Role, Shape};
 use web_drawing::paint::subject::Subject;
 use web_drawing::pictures::stage::focus;
-use web_drawing::pictures::stage::layers::{self, More, messages};
+use web_drawing::pictures::stage::layers::{self, More};
 use web_drawing::pictures::stage::layout::{Answer, Layout, View};
+use web_drawing::pictures::stage::playing::{Pace, Playing};
 use web_drawing::pictures::stage::sight::{self, Heights};
 use web_platform::animation::wants_transitions;
 use web_playback::player::{Idle, Moment, Playback, Player};
@@ -30,14 +28,12 @@ pub(super) struct StageController {
     moment: Moment,
     /// Set when the picture has to be drawn again although its frame is the same.
     pub(super) redraw: Option<Transition>,
-    flights: Vec<messages::Flight>,
+    playing: Playing,
     /// The player was at rest in the last frame.
     is_still: bool,
     /// An event has been played, and its picture is left to the next frame.
     pub(super) is_behind: bool,
     fitting: Fitting,
-    /// Records that are between two places, such as one that has arrived but isn't appended yet.
-    in_transit: Vec<Key>,
     /// What changed last.
     changed: Option<Heights>,
     /// What the reader has just selected.
@@ -58,11 +54,10 @@ impl StageController {
             frame,
             moment: Moment::START,
             redraw: Some(Transition::Cut),
-            flights: Vec::new(),
+            playing: Playing::default(),
             is_still: true,
             is_behind: false,
             fitting: Fitting::default(),
-            in_transit: Vec::new(),
             changed: None,
             selected: None,
             should_reveal: false,
@@ -83,7 +78,7 @@ impl StageController {
         let plays_on = moment > std::mem::replace(&mut self.moment, moment) && shown < 1.0;
         let is_new = !Arc::ptr_eq(&frame, &self.frame) || view != self.view || self.redraw.is_some();
         // These look different at rest.
-        let has_traffic = !self.flights.is_empty() || !self.in_transit.is_empty() || surface.crowd_heights().is_some();
+        let has_traffic = self.playing.has_traffic() || surface.crowd_heights().is_some();
         // Reading an event and writing its caption is enough work for one frame.
         let was_behind = self.is_behind;
         self.is_behind = is_new && plays_on && !was_behind && !is_still && self.redraw.is_none();
@@ -91,10 +86,11 @@ impl StageController {
             let transition = self.transition(&frame, &view, plays_on || was_behind && !is_still);
             self.show(surface, frame, view, transition, clock_ms);
         } else if !is_still && self.playback.with_player(|player| player.motion) {
-            for flight in &self.flights {
-                surface.steer(&flight.key, flight.at(self.progress(&flight.message, clock_ms)));
+            for (key, at) in self.playing.places(&self.progress(clock_ms)) {
+                surface.steer(key, at);
             }
         }
+        surface.show_clocked(self.playing.travellers(&self.progress(clock_ms), surface.scroll_px(), &self.layout));
         if (is_still || self.frame.picture.subject.is_some()) && std::mem::take(&mut self.should_reveal) {
             self.reveal(surface);
         }
@@ -108,9 +104,12 @@ impl StageController {
     }
 
     /// How far a message has come, by the presentation clock.
-    fn progress(&self, message: &FlyingMessage, clock_ms: f64) -> f64 {
-        let (id, held) = ((message.id, self.playback.side), message.due.is_none());
-        self.playback.with_player(|player| player.schedule.progress(id, held, clock_ms))
+    fn progress(&self, clock_ms: f64) -> impl Fn(&FlyingMessage) -> f64 + use<> {
+        let playback = self.playback;
+        move |message| {
+            let (id, held) = ((message.id, playback.side), message.due.is_none());
+            playback.with_player(|player| player.schedule.progress(id, held, clock_ms))
+        }
     }
 
     fn transition(&mut self, frame: &Frame, view: &View, plays_on: bool) -> Transition {
@@ -134,17 +133,14 @@ impl StageController {
         self.fitting.fit = Some(layout.fit.clone());
         let mut shapes = layers::shapes(layers::STANDARD, &frame, &layout);
         shapes.extend(self.more.iter().flat_map(|more| more(&layout)));
-        self.flights = messages::place(&mut shapes, &frame, &layout, &|message| self.progress(message, clock_ms));
-        if self.is_still || transition == Transition::Cut || !is_playing && !wants_transitions() {
-            messages::park(&mut shapes, &self.flights, &layout);
-        }
-        let earlier = std::mem::take(&mut self.in_transit);
-        if is_playing {
-            let expired = if frame.tick == self.frame.tick { &[] } else { &earlier[..] };
-            let kept = in_transit(surface.shapes(), &shapes, expired, layout.scroll_px);
-            self.in_transit = kept.iter().map(|shape| shape.key.clone()).collect();
-            shapes.extend(kept);
-        }
+        let pace = match () {
+            () if self.is_still || transition == Transition::Cut => Pace::Still,
+            () if is_playing => Pace::Playing,
+            () if wants_transitions() => Pace::Moving,
+            () => Pace::Still,
+        };
+        let progress = self.progress(clock_ms);
+        self.playing.follow(&mut shapes, surface.shapes(), (&frame, &layout), pace, &progress);
         if heights.is_none() {
             self.changed = sight::changed(surface.shapes(), &shapes, &layout).or(self.changed);
         }
@@ -196,22 +192,4 @@ impl StageController {
             self.redraw = Some(Transition::Cut);
         }
     }
-}
-
-/// A record leaves one place and enters the next in separate events of one tick. These shapes keep it in view between.
-fn in_transit(before: &[Shape], after: &[Shape], expired: &[Key], scroll_px: f64) -> Vec<Shape> {
-    let is_leaving = |shape: &Shape| {
-        let Some((record, _)) = shape.records.first() else { return false };
-        // A record in a producer is only on its way if nothing else has it yet.
-        let is_elsewhere = || after.iter().flat_map(|other| &other.records).any(|(other, _)| other == record);
-        (shape.role == Role::Message || shape.role == Role::Unsent && !is_elsewhere())
-            && !expired.contains(&shape.key)
-            && after.iter().all(|other| other.key != shape.key)
-    };
-    if !before.iter().any(is_leaving) {
-        return Vec::new();
-    }
-    let fates = Diff::new(before, &|place| before[place].at, after, scroll_px).fates;
-    let kept = before.iter().zip(fates).filter(|(shape, fate)| *fate == Fate::FadesOut && is_leaving(shape));
-    kept.map(|(shape, _)| shape.clone()).collect()
 }

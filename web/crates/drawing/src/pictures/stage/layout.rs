@@ -51,7 +51,7 @@ use crate::paint::viewport::Viewport;
 pub struct TapeRow {
     pub id: TapeId,
     pub top: f64,
-    /// Where traffic flows, the middle of the lane in which records come to their slots.
+    /// The middle of the lane in which records come to their slots.
     pub lane_y: f64,
     pub has_ruler: bool,
     pub flag_top: f64,

@@ -13,6 +13,7 @@ pub mod labels;
 pub mod layers;
 pub mod layout;
 mod naming;
+pub mod playing;
 pub mod question;
 mod routing;
 pub mod sample;

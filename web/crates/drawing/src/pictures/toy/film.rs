@@ -8,8 +8,7 @@ use kafka_lab_picture::frame::{CellState, Frame, Membership, ReplicaRole, Tape, 
 use kafka_lab_play::toy::{Detail, Game, ToyFrame};
 
 use super::{Slot, Stage, ToyPicture};
-use crate::animator::{Animator, CHANGE_MS};
-use crate::paint::shape::{Bounds, Plane, Role, Shape, grow, point};
+use crate::animator::screen::Screen;
 
 /// A message counts as arrived once it has been seen this far along.
 const ARRIVED: f64 = 0.8;
@@ -23,7 +22,7 @@ pub struct Film {
 /// What is on screen of one world, and what has been seen there.
 #[derive(Default)]
 struct Reel {
-    animator: Animator,
+    screen: Screen,
     /// The records that have been seen to reach a machine.
     delivered: BTreeSet<(RecordId, Endpoint)>,
     /// The replies that have been seen to reach the writer, and haven't yet settled anything.
@@ -37,7 +36,7 @@ impl Film {
         let picture = ToyPicture::new(game.toy(), &frame, size);
         let reel = |stage: &Stage| {
             let mut reel = Reel::default();
-            reel.animator.retarget(stage.shapes.clone(), stage.layout.viewport(), 0.0);
+            reel.screen.show(stage.shapes.clone(), stage.layout.viewport());
             reel
         };
         Film { reels: picture.stages.iter().map(reel).collect(), picture, frame }
@@ -57,9 +56,9 @@ impl Film {
                 continue;
             };
             if has_changed {
-                reel.animator.retarget(stage.shapes.clone(), stage.layout.viewport(), CHANGE_MS);
+                reel.screen.show(stage.shapes.clone(), stage.layout.viewport());
             }
-            reel.animator.advance(ms);
+            reel.screen.advance(ms);
             problems.extend(reel.without_cause(old, new, game.toy().shows(Detail::Replies)));
             reel.watch(new, stage, game.clock_ms());
             problems.extend(reel.covered(stage, game.clock_ms()));
@@ -115,41 +114,10 @@ impl Reel {
         problems
     }
 
-    /// What travelling messages hide. A machine that is on its way to a new place takes its wires along.
     fn covered(&self, stage: &Stage, clock_ms: f64) -> Vec<String> {
-        let (scroll_px, window) = (self.animator.scroll_px(), stage.layout.log_window());
-        let mut things = Vec::new();
-        let goal_of = |shape: &Shape| stage.shapes.iter().find(|goal| goal.key == shape.key);
-        // A record does take the place of one that is lost.
-        let is_seen = |(shape, _, opacity): &(&Shape, _, f64)| *opacity > 0.5 && !shape.class.contains("is-lost");
-        for (shape, at, _) in self.animator.shapes().filter(is_seen) {
-            if matches!(shape.role, Role::Machine(_))
-                && goal_of(shape).is_some_and(|goal| goal != shape || goal.at != at)
-            {
-                return Vec::new();
-            }
-            let is_scrolled = shape.plane == Plane::Scrolled;
-            let by = at - shape.at - point(if is_scrolled { scroll_px } else { 0.0 }, 0.0);
-            let is_record = matches!(shape.role, Role::Cell | Role::Unsent);
-            let record = shape.first_rect().filter(|_| is_record).map(|area| area.moved(shape.at));
-            // A text's box includes empty space around its letters.
-            let areas = shape.text_bounds().map(|(_, area)| grow(area, -1.5)).chain(record).map(|area| area.moved(by));
-            let seen = areas.filter(|area| !is_scrolled || area.overlaps(window));
-            let clip = |area: Bounds| {
-                let x = area.x.max(window.x);
-                Bounds { x, width: area.right().min(window.right()) - x, ..area }
-            };
-            things.extend(seen.map(|area| (shape.key.to_string(), if is_scrolled { clip(area) } else { area })));
-        }
         let controls = stage.slots.iter().filter(|(slot, _)| matches!(slot, Slot::Control(_) | Slot::Crash(_)));
-        things.extend(controls.map(|(slot, bounds)| (format!("{slot:?}"), *bounds)));
-        let mut problems = Vec::new();
-        for shape in stage.traffic(Some(clock_ms), scroll_px) {
-            let area = grow(shape.first_rect().unwrap_or_default().moved(shape.at), -0.5);
-            let hidden = things.iter().filter(|(_, other)| other.overlaps(area));
-            problems.extend(hidden.map(|(name, _)| format!("{} covers {name}", shape.key)));
-        }
-        problems
+        let controls = Vec::from_iter(controls.map(|(slot, bounds)| (format!("{slot:?}"), *bounds)));
+        self.screen.covered(&stage.traffic(Some(clock_ms), self.screen.scroll_px()), &controls)
     }
 }
 

@@ -8,11 +8,12 @@ use kafka_lab_sim::command::Link;
 
 use super::{Slot, controls};
 use crate::kit::button;
+use crate::kit::clearance::Obstacles;
 use crate::kit::machine::Band;
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Origin, Point, Role, Shape, point, rect};
 use crate::paint::subject::Subject;
-use crate::pictures::stage::layers::traffic::{self, Trip};
+use crate::pictures::stage::layers::traffic::Trip;
 use crate::pictures::stage::layers::{self, wires};
 use crate::pictures::stage::layout::Layout;
 
@@ -80,7 +81,8 @@ impl Stage {
                 }
             }
         }
-        let mut stage = Stage { area, trips: traffic::trips(frame, &layout), layout, shapes, cursors, slots };
+        let trips = frame.messages.iter().filter_map(|message| Trip::of(message, frame, &layout)).collect();
+        let mut stage = Stage { area, trips, layout, shapes, cursors, slots };
         stage.hang_link_controls(toy, frame);
         stage.add_machine_slots(frame);
         stage
@@ -125,7 +127,10 @@ impl Stage {
     #[must_use]
     pub fn traffic(&self, clock_ms: Option<f64>, scroll_px: f64) -> Vec<Shape> {
         let progress = |trip: &Trip| clock_ms.map_or(0.5, |ms| trip.progress(ms));
-        self.trips.iter().flat_map(|trip| trip.shapes(progress(trip), scroll_px, &self.layout)).collect()
+        self.trips
+            .iter()
+            .flat_map(|trip| trip.shapes(progress(trip), scroll_px, &self.layout, &Obstacles::default()))
+            .collect()
     }
 }
 

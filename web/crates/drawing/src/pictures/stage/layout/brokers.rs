@@ -184,7 +184,10 @@ impl Layout {
         let labels_top = notes_top + annotations::ghosts_px(frame, tape, self);
         let tag_top = has_tag.then(|| labels_top + metrics.pick(4.0, 3.0));
         let labels_px = when(has_details, annotations::labels_px(frame, tape, self));
-        let lane_y = top + lane_px / 2.0 + metrics.pick(1.5, 0.5);
+        let lane_y = match is_flowing {
+            true => top + lane_px / 2.0 + metrics.pick(1.5, 0.5),
+            false => cell_top - metrics.gap_lane_px() / 2.0 - 0.5,
+        };
         let bottom = (labels_top + labels_px + metrics.pick(3.0, 2.0)).max(cell_bottom + metrics.pick(11.0, 7.0));
         let bottom = bottom.max(tag_top.map_or(0.0, |top| top + mark::TAG_HEIGHT + metrics.pick(6.0, 2.0)));
         let id = tape.id.clone();

@@ -95,6 +95,11 @@ impl Metrics {
         self.pick(13.0, 10.0)
     }
 
+    /// The same in a step, where it has to fit into the gap above a log.
+    pub(crate) fn gap_lane_px(&self) -> f64 {
+        self.pick(8.0, 6.0)
+    }
+
     /// A record at the origin.
     pub(crate) fn cell(&self) -> Bounds {
         rect(0.0, 0.0, self.cell_width, self.cell_height)
