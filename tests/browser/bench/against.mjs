@@ -5,11 +5,12 @@ import { launch, openPage } from "../harness.mjs";
 import { SIX_BROKERS, SIX_TOPICS } from "../support/canvas.mjs";
 import { isStill } from "../support/stage.mjs";
 import { goToStep, showAnswer, stepRoutes } from "../support/steps.mjs";
+import { animationFrames } from "../support/waiting.mjs";
 import { timeEdits } from "./edits.mjs";
 import { load } from "./load.mjs";
 import { timePresses } from "./presses.mjs";
 import { openSandbox, timeActions, watchSandbox } from "./sandbox.mjs";
-import { share, traceFrames, watchLongRun } from "./trace.mjs";
+import { share, traceFrames, watchFrames, watchLongRun } from "./trace.mjs";
 
 const ROUNDS = Number(process.env.LAB_BENCH_ROUNDS || 3);
 const [old, current, filter = ""] = process.argv.slice(2);
@@ -33,6 +34,15 @@ async function lesson(address, scene) {
   }));
 }
 
+/** The main thread's mean work in each frame of a toy that is left running. */
+async function toy(address, scene) {
+  const page = await openPage(browser, `${address}#/${scene}`, { inside: false });
+  await animationFrames(page, 60);
+  const { workMs } = await watchFrames(browser, page, 5);
+  await page.context().close();
+  return workMs.reduce((sum, ms) => sum + ms, 0) / workMs.length;
+}
+
 async function edits(address, design) {
   const times = await timeEdits(await openPage(browser, `${address}#/09/payments`), design);
   return { median: median(times), slowest: Math.max(...times) };
@@ -40,6 +50,11 @@ async function edits(address, design) {
 
 const BENCHMARKS = {
   "frames of scene 04": (address) => lesson(address, "04"),
+  async "frames of the toys"(address) {
+    const means = {};
+    for (const scene of ["02a", "03", "04", "05", "05a", "07"]) means[`mean of ${scene}`] = await toy(address, scene);
+    return means;
+  },
   "frames of a long run": async (address) => frameTimes(await watchLongRun(browser, address, 1)),
   "frames of twelve partitions": async (address) => frameTimes(await watchLongRun(browser, address, 12)),
   async sandbox(address) {

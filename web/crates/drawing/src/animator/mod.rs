@@ -112,7 +112,9 @@ impl Animator {
         for (shape, track) in self.shapes[..self.staying].iter().zip(&mut self.tracks) {
             let shift = clearance::shift(shape.plane, viewport);
             let way = obstacles.as_ref().zip(clearance::record_area(shape)).filter(|_| track.at != shape.at);
-            track.avoid(way.map(|(all, area)| all.between(area.moved(track.at), area.moved(shape.at), shift)));
+            // It may be changing its size too.
+            let from = clearance::record_area(track.form(shape)).unwrap_or_default().moved(track.at);
+            track.avoid(way.map(|(all, area)| all.between(from, area.moved(shape.at), shift)));
         }
     }
 
@@ -174,11 +176,11 @@ impl Animator {
             }
         }
         if let Some((from, to, mut clock)) = self.camera {
+            // While the logs scroll, so does what is in a record's way.
+            self.going = None;
             let t = clock.advance(delta_ms);
             (self.viewport, self.camera) = (t.map_or(to, |t| from.lerp(to, t)), t.map(|_| (from, to, clock)));
         }
-        // While the logs scroll, so does what is in a record's way.
-        self.going.take_if(|_| self.camera.is_some());
         self.make_way();
         if !self.is_moving()
             && let Some(picture) = self.waiting.take()

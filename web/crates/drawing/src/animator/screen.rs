@@ -1,7 +1,7 @@
 //! For tests: what the page shows while pictures follow each other, and what a moving record hides there.
 
 use super::{Animator, CHANGE_MS};
-use crate::kit::clearance::{record_area, shift, solid_areas};
+use crate::kit::clearance::{in_view, record_area, shift, solid_areas};
 use crate::paint::key::Key;
 use crate::paint::shape::{Bounds, Point, Shape, grow};
 use crate::paint::viewport::Viewport;
@@ -45,7 +45,9 @@ impl Screen {
         for (goal, track) in picture().filter(|(goal, track)| track.at != goal.at && !goal.class.contains("dropped")) {
             let by = shift(goal.plane, viewport);
             let rest = record_area(goal).map(|area| area.moved(goal.at + by));
-            moving.extend(record_area(track.seen(goal)).map(|area| (&goal.key, area.moved(track.at + by), rest)));
+            let seen =
+                record_area(track.seen(goal)).and_then(|area| in_view(area.moved(track.at), goal.plane, viewport));
+            moving.extend(seen.map(|area| (&goal.key, area, rest)));
         }
         if moving.is_empty() || self.0.is_rearranging() {
             return Vec::new();

@@ -24,7 +24,7 @@ pub(crate) fn shift(plane: Plane, viewport: Viewport) -> Point {
     point(if plane == Plane::Scrolled { -viewport.scroll / viewport.scale } else { 0.0 }, 0.0)
 }
 
-/// What can be seen of a shape's record, texts and button, where the picture isn't scrolled.
+/// What can be seen of a shape's record, texts and button.
 pub(crate) fn solid_areas(shape: &Shape, viewport: Viewport) -> Vec<Bounds> {
     let is_button = matches!(shape.role, Role::Slot(_) | Role::Control(_));
     let mut areas = match record_area(shape).or(shape.first_rect().filter(|_| is_button)) {
@@ -34,15 +34,18 @@ pub(crate) fn solid_areas(shape: &Shape, viewport: Viewport) -> Vec<Bounds> {
     for (_, area) in shape.text_bounds() {
         areas.push(Bounds { y: area.y + LEADING_PX, height: area.height - 2.0 * LEADING_PX, ..area });
     }
-    if shape.plane == Plane::Scrolled {
-        let [left, right] = [viewport.insets[0], viewport.width - viewport.insets[1]].map(|px| px / viewport.scale);
-        for area in &mut areas {
-            let seen = area.moved(shift(shape.plane, viewport));
-            *area = Bounds { x: seen.x.max(left), width: seen.right().min(right) - seen.x.max(left), ..seen };
-        }
-        areas.retain(|area| area.width > 0.0);
+    areas.into_iter().filter_map(|area| in_view(area, shape.plane, viewport)).collect()
+}
+
+/// The part of an area on a plane that can be seen, in the picture's box.
+pub(crate) fn in_view(area: Bounds, plane: Plane, viewport: Viewport) -> Option<Bounds> {
+    if plane != Plane::Scrolled {
+        return Some(area);
     }
-    areas
+    let [left, right] = [viewport.insets[0], viewport.width - viewport.insets[1]].map(|px| px / viewport.scale);
+    let moved = area.moved(shift(plane, viewport));
+    let x = moved.x.max(left);
+    Some(Bounds { x, width: moved.right().min(right) - x, ..moved }).filter(|seen| seen.width > 0.0)
 }
 
 /// What a moving record must not cover.
