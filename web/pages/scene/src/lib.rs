@@ -3,10 +3,10 @@
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
 use std::sync::Arc;
-use web_drawing::host::Carried;
 
 use leptos::prelude::*;
 
+use web_drawing::host::Carried;
 use web_drawing::sentence::with_identifiers;
 use web_lesson::loading::loaded;
 use web_lesson::opener::{Opener, goal_card};

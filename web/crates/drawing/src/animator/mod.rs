@@ -48,7 +48,7 @@ pub(crate) struct Animator {
     camera: Option<(Viewport, Viewport, Clock)>,
     /// For each plane, whether the painter has these shapes and no others, in their order.
     is_arranged: [bool; 3],
-    /// How many shapes were going somewhere when the obstacles were found. One that has stopped since is a new obstacle.
+    /// How many shapes were going somewhere when the obstacles were found. One that has stopped since is a new one.
     going: Option<usize>,
 }
 

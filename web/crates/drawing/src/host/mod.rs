@@ -218,8 +218,8 @@ impl Host {
 #[derive(Clone, Copy, Debug)]
 pub struct Buttonless;
 
-/// In the context of pictures that take each other's place. A new one's machines move in from where the previous one had
-/// them.
+/// In the context of pictures that take each other's place. A new one's machines move in from where the previous one
+/// had them.
 #[derive(Clone, Copy, Default)]
 pub struct Carried(StoredValue<Origins>);
 

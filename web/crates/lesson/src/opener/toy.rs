@@ -33,7 +33,8 @@ pub(super) fn stage(opener: Opener, toy: &Arc<Toy>) -> AnyView {
         let place = Memo::new(move |_| slots.read().iter().find(|it| it.0 == Slot::Control(index)).map(|it| it.1));
         let own = Control::clone(control);
         let is_high = Memo::new(move |_| place.get().is_some_and(|slot| has_two_lines(&own, slot)));
-        let control = view! { <div class="toy-control" class:has-two-lines=is_high>{controls::control(play, index, control)}</div> };
+        let inside = controls::control(play, index, control);
+        let control = view! { <div class="toy-control" class:has-two-lines=is_high>{inside}</div> };
         placed("toy-slot", place, control.into_any())
     };
     let kind = toy.picture.close_up.as_deref().and_then(View::close_up_named);
