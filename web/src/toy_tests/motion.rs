@@ -66,10 +66,9 @@ fn a_hop_takes_a_quarter_of_a_second_to_watch_however_fast_the_network_is() {
             game.advance(10);
             seen.extend(game.frame().worlds[0].stage.iter().flat_map(|stage| &stage.messages).map(|it| it.id));
         }
-        // The first may have left before the film began.
-        let first = seen[0];
-        let second = *seen.iter().rev().take(seen.len() / 2).last().filter(|id| **id != first).expect(scene);
-        let frames = seen.iter().filter(|id| **id == second).count();
-        assert!((24..=26).contains(&frames), "{scene}: {second} for {frames} frames");
+        // The first may have left before the film began, and the last may not have arrived.
+        let middle = seen[seen.len() / 2];
+        let frames = seen.iter().filter(|id| **id == middle).count();
+        assert!((24..=26).contains(&frames), "{scene}: {middle} for {frames} frames");
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_content::picture::View;
-use kafka_lab_model::ids::Endpoint;
+use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_picture::close_up::Kind;
 use kafka_lab_picture::cluster::{Entity, Target};
 use kafka_lab_play::toy::{Control, Toy};
@@ -80,7 +80,17 @@ fn gist(caption: &str) -> usize {
 
 chunk! { close_up:
 fn toy_close_up(play: Play, kind: Kind, selection: Selection) -> AnyView {
-    view! { <ToyCloseUp play kind selection/> }.into_any()
+    // A fresh run gets a fresh picture, or the two runs would be blended.
+    let runs = Memo::new(move |before: Option<&(u32, Tick)>| {
+        let now = play.frame.read().now;
+        (before.map_or(0, |(count, earlier)| count + u32::from(now < *earlier)), now)
+    });
+    let run = Memo::new(move |_| runs.get().0);
+    let picture = move || {
+        run.track();
+        view! { <ToyCloseUp play kind selection/> }
+    };
+    view! { {move || picture()} }.into_any()
 }
 }
 

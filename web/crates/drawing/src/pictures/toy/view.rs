@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kafka_lab_play::toy::{Toy, ToyFrame};
 use leptos::prelude::*;
-use web_platform::animation::wants_motion;
+use web_platform::animation::{wants_motion, wants_transitions};
 use web_platform::build::IS_PRERENDER;
 use web_platform::dom::set_style_px;
 use web_platform::signals::set_if_changed;
@@ -18,6 +18,8 @@ use crate::paint::viewport::Viewport;
 
 /// A lower box is one that hasn't been laid out yet.
 const HEIGHT_MIN: f64 = 64.0;
+/// At this speed, a mark has slid into place before the next hop ends.
+const SPEED: f64 = 1.6;
 
 /// `clock_ms` is the simulated time, and `slots` is kept up to date, in CSS pixels from the box's corner.
 pub fn toy_view(
@@ -52,7 +54,8 @@ pub fn toy_view(
             Some((picture, earlier)) if Arc::ptr_eq(&earlier, &frame) => (picture, None),
             Some((mut picture, _)) => {
                 let has_changed = picture.update(&toy, &frame);
-                (picture, Some((Transition::Glide, has_changed)))
+                let transition = if wants_transitions() { Transition::Play(SPEED) } else { Transition::Glide };
+                (picture, Some((transition, has_changed)))
             }
             None => (ToyPicture::new(&toy, &frame, size), Some((Transition::Cut, true))),
         };
