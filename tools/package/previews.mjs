@@ -54,8 +54,11 @@ function forResvg(sheet) {
   }).join("\n");
 }
 
-/** @param {string} html The last of its widest pictures: of two worlds, the one that is Kafka. */
-const pictureIn = (html) => [...html.matchAll(/class="first-picture wide"[^>]*>(<svg.*?<\/svg>)/gs)].at(-1)?.[1];
+/**
+ * The last of a page's widest pictures: of two worlds, the one that is Kafka. A toy's has others inside it.
+ * @param {string} html
+ */
+const pictureIn = (html) => [...html.matchAll(/class="first-picture wide"[^>]*>(<svg.*?<\/svg>)<\/div>/gs)].at(-1)?.[1];
 
 /** @type {(title: string, picture: string, style: string) => string} */
 function card(title, picture, style) {
