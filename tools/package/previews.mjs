@@ -55,10 +55,15 @@ function forResvg(sheet) {
 }
 
 /**
- * The last of a page's widest pictures: of two worlds, the one that is Kafka. A toy's has others inside it.
+ * The last of a page's widest pictures that has machines: of two worlds, the one that is Kafka. A toy's picture has
+ * others inside it.
  * @param {string} html
  */
-const pictureIn = (html) => [...html.matchAll(/class="first-picture wide"[^>]*>(<svg.*?<\/svg>)<\/div>/gs)].at(-1)?.[1];
+function pictureIn(html) {
+  const found = html.matchAll(/class="first-picture wide"[^>]*>(<svg.*?<\/svg>)<\/div>/gs);
+  const pictures = [...found].map(([, svg]) => svg);
+  return pictures.findLast((svg) => svg.includes("machine-band")) ?? pictures.at(-1);
+}
 
 /** @type {(title: string, picture: string, style: string) => string} */
 function card(title, picture, style) {

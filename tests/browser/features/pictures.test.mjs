@@ -69,7 +69,7 @@ test("each scene's opener covers about half of its stage", async () => {
   for (const scene of SCENES.filter((scene) => scene !== "09")) {
     await page.goto(`${lab.address}#/${scene}`);
     await page.locator(`.course-cell[aria-current]:text-is("${scene}")`).waitFor();
-    await page.locator('.toy [data-key*="body/"]').first().waitFor();
+    await page.locator(".toy .machine-band").first().waitFor();
     for (const [width, height] of [...WINDOWS].slice(1)) {
       await page.setViewportSize({ width, height });
       assert.deepEqual(await pictureProblems(page, { needsSubject: false }), []);

@@ -25,6 +25,8 @@ use crate::pictures::stage::layout::{self, Fit, Flanks, Layout, View};
 
 /// From this width on, clients can stand beside the brokers.
 const FLANKS_PX_MIN: f64 = 740.0;
+/// A box that is so much larger than usual is read from afar, so its labels stay large even if its stage gets compact.
+const PROJECTOR_SCALE: f64 = 1.25;
 const GAP: f64 = 8.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,12 +53,13 @@ struct Plan {
 impl Plan {
     /// The best first. The machines get the room: the chart goes before what they hold, and scaling down comes last.
     fn all(frame: &ToyFrame, (width, height): (f64, f64)) -> Vec<Plan> {
-        let scale = (width / 920.0).min(height / 520.0).clamp(1.0, 2.5);
+        let scale = (width / 920.0).min(height / 480.0).clamp(1.0, 2.5);
         let is_tall = matches!(&frame.worlds[..], [world] if world.stage.as_ref().is_some_and(|it| it.tapes.len() > 1));
         let roomy = Plan { scale, has_chart: true, has_flanks: is_tall && width >= FLANKS_PX_MIN, leanest: None };
         let mut plans = Vec::from_iter((scale > 1.0).then_some(roomy));
-        plans.extend(roomy.has_flanks.then_some(Plan { scale: 1.0, ..roomy }));
         let compact = Plan { scale: 1.0, has_flanks: false, leanest: Some(layout::Detail::BareLogs), ..roomy };
+        plans.extend((scale >= PROJECTOR_SCALE).then_some(Plan { scale, ..compact }));
+        plans.extend(roomy.has_flanks.then_some(Plan { scale: 1.0, ..roomy }));
         plans.push(compact);
         let lean = Plan { has_chart: false, leanest: Some(layout::Detail::SubjectOnly), ..compact };
         plans.extend((0..10_u8).map(|step| Plan { scale: 1.0 - 0.05 * f64::from(step), ..lean }));
